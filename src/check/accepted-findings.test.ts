@@ -45,7 +45,7 @@ const AWAY: WorkloadFinding = {
 };
 
 describe("settings", () => {
-  it("hold flags, and flags beat them", () => {
+  it("supply flags, which the command line overrides", () => {
     const settings =
       "version: 1\rfiles: k8s\rlose: [each, each-zone]\rworkers: 5\rjson: true\rwrite-baseline: b";
     expect(optionsOf(settings)).toMatchObject({
@@ -68,7 +68,7 @@ describe("settings", () => {
     );
   });
 
-  it("beat annotations", () => {
+  it("override annotations", () => {
     const { atLeast } = optionsOf("at-least: {a: 2, b: 5, default/b: 2}", "-", "--at-least=deployment/a=3");
     const annotations = { "kubarium/at-least": "0" };
     const objects = ["a", "b", "c"].map((name) => ({
@@ -104,7 +104,7 @@ describe("a baseline", () => {
     [{ future: "lose" }, "new"],
     [{ kind: "blocks-drain" }, "new"],
     [{ workload: "Deployment/test/web" }, "new"],
-  ])("takes %j as %s", (change, status) =>
+  ])("classifies %j as %s", (change, status) =>
     expect(statusIn(readBaseline(written("b.json", baselineOf([AWAY]))), { ...AWAY, ...change })).toBe(
       status,
     ),
@@ -115,7 +115,7 @@ describe("a baseline", () => {
     [`// accepted\n${baselineOf([AWAY])}`, "line 1: comments with //"],
     [baselineOf([AWAY]).replace('"drain",', '"drain", // for now'), "line 7: comments with //"],
     [baselineOf([AWAY]).replace("drain", "rain"), "finding 1: future must be"],
-  ])("is refused where it is broken: %#", (text, said) =>
+  ])("is rejected if malformed: %#", (text, said) =>
     expect(() => readBaseline(written("b.json", text))).toThrow(said),
   );
 
@@ -126,7 +126,7 @@ describe("a baseline", () => {
   });
 });
 
-it("tells each finding once, and what never ends first", () => {
+it("merges duplicate findings, and lists permanent ones first", () => {
   const hangs: WorkloadFinding = { ...AWAY, future: "restart", kind: "rollout-hangs", endless: true };
   expect(mergeFindings([AWAY, { ...AWAY, least: 0, futures: ["b drained"] }, hangs])).toEqual([
     hangs,
@@ -173,7 +173,7 @@ spec: {minAvailable: 1, selector: {matchLabels: {app: ${name}}}}\n---\n`;
     red = await run(manifests + budget("web"), "--baseline");
   }, 240_000);
 
-  it("begins green, and still shows what is accepted", () => {
+  it("passes with its baseline, and still shows accepted findings", () => {
     expect(green.holds).toBe(true);
     expect(sarifOf(green, folder, "-")).toContain('"results": []');
     expect(junitOf(green)).toContain('failures="0"');
@@ -181,7 +181,7 @@ spec: {minAvailable: 1, selector: {matchLabels: {app: ${name}}}}\n---\n`;
     expect(tableOf(green)).toMatch(/^known +PodDisruptionBudget default\/typo +It never works/m);
   });
 
-  it("turns red for a second budget that blocks the same drain", () => {
+  it("fails for a second budget that blocks the same drain", () => {
     expect(red.holds).toBe(false);
     expect(tableOf(red).match(/^FAILS.*/gm)).toEqual([
       expect.stringMatching(/Deployment default\/web .*my app.yaml:1$/),
@@ -211,7 +211,7 @@ spec: {minAvailable: 1, selector: {matchLabels: {app: ${name}}}}\n---\n`;
     expect(report.baseline?.unmatched).toMatchObject([{ future: "restart" }]);
   }, 120_000);
 
-  it("has users' text as text in SARIF and Markdown", () => {
+  it("escapes user text in SARIF and Markdown", () => {
     const report = { ...red, findings: [{ ...AWAY, sentences: ["`[a](1)` {0}\n# <b>"] }] };
     expect(markdownOf(report)).toContain("\n- `` a drained: `[a](1)` {0}\\n# <b> ``\n");
     expect(sarifOf(report, folder, "-")).toContain("`\\\\[a\\\\](1)` {{0}}");

@@ -18,7 +18,7 @@ afterEach(() => void vi.restoreAllMocks());
 
 type Parts = Readonly<Record<string, unknown>>;
 
-/** A Deployment, and a Service before it. */
+/** A Deployment and its Service. */
 function site(
   name: string,
   replicas: number,
@@ -70,7 +70,7 @@ const errand = (name: string, restartPolicy: string, script: string, image?: str
   },
 });
 
-/** An autoscaler that may go down to one copy. */
+/** An autoscaler that may scale down to one replica. */
 const scaler = (name: string): Parts => ({
   apiVersion: "autoscaling/v2",
   kind: "HorizontalPodAutoscaler",
@@ -87,7 +87,7 @@ const scaler = (name: string): Parts => ({
   },
 });
 
-/** Writes them into a file, as JSON documents one behind the other. */
+/** Writes the manifests to a file as a stream of JSON documents. */
 function written(...objects: readonly Parts[]): string {
   const file = path.join(folder, "manifests.yaml");
   writeFileSync(file, objects.map((one) => JSON.stringify(one)).join("\n---\n"));
@@ -107,7 +107,7 @@ async function tryThem(
 
 const nginx = { image: "nginx:1.27", ports: [{ containerPort: 80 }] };
 
-it("makes up what lives elsewhere, and not what was mistyped", () => {
+it("generates missing Secrets, unless the reference looks like a typo", () => {
   const keys = (name: string, namespace: string): Parts => ({
     apiVersion: "v1",
     kind: "Secret",
@@ -120,15 +120,15 @@ it("makes up what lives elsewhere, and not what was mistyped", () => {
     generateMissing(manifests, twin).titles.filter((title) => title.startsWith("Secret"));
   expect(made(keys("db-key", "default"), ...reads("db-keys", "mail"))).toEqual(["Secret default/mail"]);
   expect(made(keys("mail", "shop"), ...reads("mail"))).toEqual([]);
-  // Somebody's operator copies it.
+  // A third-party operator copies the Secret across namespaces.
   const annotations = { "reflector.v1.k8s.emberstack.com/reflection-auto-enabled": "true" };
   const copied = { ...keys("mail", "shop"), metadata: { name: "mail", namespace: "shop", annotations } };
   expect(made(copied, ...reads("mail"))).toEqual(["Secret default/mail"]);
-  // Each has its own.
+  // A similar name is not a typo if that Secret is also referenced.
   expect(made(keys("db-1", "default"), ...reads("db-1", "db-2"))).toEqual(["Secret default/db-2"]);
 });
 
-it("excuses budgets of pods that come and go, and no slip in a group of Kubernetes", () => {
+it("exempts budgets of Job pods, and generates no CRD for a mistyped built-in group", () => {
   const twin = { name: "", machines: [], objects: [], deeds: [], guesses: [] };
   const template = { metadata: { labels: { app: "night" } }, spec: { containers: [shell("a", "true")] } };
   const job = { apiVersion: "batch/v1", kind: "Job", metadata: { name: "night" }, spec: { template } };
@@ -151,13 +151,13 @@ describe("claims", () => {
     return generateMissing([claim, ...more], twin).titles.filter((title) => !title.startsWith("Namespace"));
   };
 
-  it("of a pod's own get their class, too", () => {
+  it("get a StorageClass for ephemeral volumes too", () => {
     const ephemeral = { volumeClaimTemplate: { spec: { storageClassName: "quick" } } };
     const pod = site("web", 1, nginx, { volumes: [{ name: "scratch", ephemeral }] });
     expect(made("", "ReadWriteOnce", ...pod)).toEqual(["StorageClass quick"]);
   });
 
-  it("get classes, and volumes where the cloud here has none of that kind", () => {
+  it("get StorageClasses, and volumes if the simulated cloud cannot provision them", () => {
     const theirs = {
       apiVersion: "storage.k8s.io/v1",
       kind: "StorageClass",
@@ -170,8 +170,8 @@ describe("claims", () => {
   });
 });
 
-describe("what never works", () => {
-  it("is a Service of UDP before servers that take only TCP, and none where nobody knows that", async () => {
+describe("permanent failures", () => {
+  it("include a UDP or SCTP Service only if its servers are known to be TCP-only", async () => {
     const udp = (port: number, protocol = "UDP"): Parts => ({ service: { ports: [{ port, protocol }] } });
     const stream = "echo 'events {} stream { server { listen 53 udp; return a; } }' > /etc/nginx/nginx.conf";
     const { report } = await tryThem(
@@ -195,7 +195,7 @@ describe("what never works", () => {
     ]);
   });
 
-  it("is found, each with its reason, and all that is named and not there is made up", async () => {
+  it("are reported with reasons, and missing referenced objects are generated", async () => {
     const { report, kept } = await tryThem(
       "--restart deaf",
       ...site("fine", 1, {
@@ -209,7 +209,7 @@ describe("what never works", () => {
       ...site("waiting", 1, nginx, {
         initContainers: [shell("late", "until nslookup late; do sleep 2; done")],
       }),
-      // What that program would wait for, nobody knows here.
+      // The check cannot determine what this program waits for.
       ...site("patient", 1, nginx, {
         initContainers: [shell("db", "until pg_isready; do sleep 2; done", "nginx")],
       }),
@@ -251,7 +251,7 @@ describe("what never works", () => {
       },
       { ...budget("mistyped", { minAvailable: 1 }), metadata: { name: "mistyped", namespace: "shop" } },
       budget("big", { minAvailable: 1 }),
-      // Nobody here knows these sites.
+      // These external hosts are unknown to the simulation.
       {
         apiVersion: "v1",
         kind: "Service",
@@ -299,7 +299,7 @@ describe("what never works", () => {
     expect(junitOf(report)).toContain('tests="2" failures="1"');
   });
 
-  it("is found where a probe begins late, and then ends a program again and again", async () => {
+  it("include a restart loop caused by a delayed liveness probe", async () => {
     const probed = (path: string): Parts => ({
       ...nginx,
       livenessProbe: { httpGet: { path, port: 80 }, initialDelaySeconds: 90 },
@@ -314,7 +314,7 @@ describe("what never works", () => {
     ]);
   });
 
-  it("is found in what is to happen at night", async () => {
+  it("include a broken CronJob that is not yet due", async () => {
     const keys = { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "keys" }, data: { user: "me" } };
     const nightly = (name: string, key: string): Parts => {
       const env = [{ name: "USER", valueFrom: { configMapKeyRef: { name: "keys", key } } }];
@@ -342,11 +342,11 @@ describe("manifests", () => {
     ["a stream of JSON", '{"kind": "A"}\n{"kind": "B"}\n'],
     ["a list", "# both\r\nkind: List\r\nitems:\r\n- kind: A\r\n- kind: B\r\n"],
     ["lists that say the kind of their items", "kind: AList\nitems: [{}]\n---\nkind: BList\nitems: [{}]\n"],
-  ])("are judged whole, as kubectl applies them: %s", (_, text) => {
+  ])("are parsed completely, as by kubectl: %s", (_, text) => {
     expect(objectsIn([{ place: "a.yaml", text }])).toEqual([{ kind: "A" }, { kind: "B" }]);
   });
 
-  it("are read as Windows writes them, and not in pieces", async () => {
+  it("are read from UTF-16 files, and rejected in a Kustomize folder", async () => {
     const place = path.join(folder, "shop");
     const file = path.join(place, "shop.yaml");
     mkdirSync(place);
@@ -358,7 +358,7 @@ describe("manifests", () => {
   });
 });
 
-describe("futures", () => {
+describe("scenarios", () => {
   const onWorker1 = { nodeSelector: { "kubernetes.io/hostname": "worker-1" } };
   const there = { key: "kubernetes.io/hostname", operator: "In", values: ["worker-1"] };
   const preferred = [{ weight: 100, preference: { matchExpressions: [there] } }];
@@ -366,15 +366,15 @@ describe("futures", () => {
     affinity: { nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: preferred } },
   };
 
-  it("tell one copy from two, and budgets with room from those without", async () => {
+  it("distinguish one replica from two, and blocking budgets from permissive ones", async () => {
     const { report, kept } = await tryThem(
       "--lose worker-1 --drain worker-1",
       ...site("two", 2, nginx),
-      // It goes down to one copy before the first future begins.
+      // Scales down to one replica before the first scenario starts.
       ...site("thin", 2, { ...nginx, resources: { requests: { cpu: "50m" } } }, atBest),
       scaler("thin"),
       ...site("tied", 2, nginx, onWorker1),
-      // Nobody knows here what this probe runs: it is taken that it succeeds.
+      // The probe's command is unknown, so it is assumed to succeed.
       ...site(
         "queue",
         2,
@@ -383,7 +383,7 @@ describe("futures", () => {
           service: { ports: [{ port: 5672 }] },
         },
       ),
-      // Nobody is to answer there.
+      // Scaled to zero, so its Service need not respond.
       ...site("asleep", 0, nginx),
       budget("two", { minAvailable: 1 }),
       budget("tied", { minAvailable: 2 }),
@@ -403,7 +403,7 @@ describe("futures", () => {
     expect(tableOf(report)).toContain("It does not hold in 2 of 2 futures.");
   });
 
-  it("see an absence of less than a second, and none where a probe waits for a new copy", async () => {
+  it("detect a sub-second outage, and none in a rollout with a readiness probe", async () => {
     const own = { image: "registry.example/shop/own:7", ports: [{ containerPort: 80 }] };
     const probed = { ...own, readinessProbe: { tcpSocket: { port: 80 } } };
     // Both machines have the image.
@@ -419,7 +419,7 @@ describe("futures", () => {
     ]);
   });
 
-  it("do not hold when a rollout needs a machine that there is not", async () => {
+  it("fail when no node can take a rollout's new pod", async () => {
     const port = { ...nginx, ports: [{ containerPort: 80, hostPort: 80 }] };
     const { report } = await tryThem("--restart each", ...site("both", 2, port), ...site("one", 1, nginx));
     expect(report.futures.map(({ what, holds, sentences }) => [what, holds, ...sentences])).toEqual([
@@ -428,7 +428,7 @@ describe("futures", () => {
     ]);
   });
 
-  it("do not hold when a quota keeps lost copies from being replaced; what operators make is not judged", async () => {
+  it("fail when a quota blocks replacement pods, and skip operator-managed backends", async () => {
     const quota = { apiVersion: "v1", kind: "ResourceQuota", metadata: { name: "small" } };
     const order = { apiVersion: "db.example/v1", kind: "Cluster", metadata: { name: "pg" }, spec: {} };
     const { report } = await tryThem(
@@ -460,7 +460,7 @@ describe("futures", () => {
   });
 });
 
-it("takes the kinds of others as they come, and does not say of nothing that it holds", async () => {
+it("accepts third-party kinds, and prints no success message if nothing ran", async () => {
   const of = (apiVersion: string, kind: string, name: string, spec: Parts = {}): Parts => ({
     apiVersion,
     kind,
@@ -490,7 +490,7 @@ it("takes the kinds of others as they come, and does not say of nothing that it 
   expect(tableOf(report)).not.toContain("It holds");
 });
 
-it("asks no webhook to convert a custom kind", async () => {
+it("calls no conversion webhook for a custom kind", async () => {
   const schema = { openAPIV3Schema: { type: "object" } };
   const clientConfig = { service: { namespace: "elsewhere", name: "operator" } };
   const spec = {
@@ -520,7 +520,7 @@ describe("secrets", () => {
   const script = (name: string, text: string, more: Parts = {}): readonly Parts[] =>
     site(name, 1, { ...shell(name, text), envFrom, ...more }).slice(0, 1);
 
-  it("are in no file, and clients still get in", async () => {
+  it("are replaced in saved files, and clients still authenticate", async () => {
     const { report, kept } = await tryThem(
       "--lose each",
       secret({
@@ -540,7 +540,7 @@ describe("secrets", () => {
     expect(tableOf(report)).toContain("Each file holds");
   });
 
-  it("are in no log that is quoted, and that stays text", async () => {
+  it("are replaced in quoted logs, whose control characters are escaped", async () => {
     const { report, kept } = await tryThem(
       "",
       secret({ WORD: "zqxWord" }),
@@ -554,7 +554,7 @@ describe("secrets", () => {
     }
   });
 
-  it("are used as they are where others change the verdict: then nothing is written or quoted", async () => {
+  it("are kept if replacing them changes the verdict, but never written or quoted", async () => {
     const isReal = "[ ${#WORD} = 7 ]";
     const piece = "echo $WORD | cut -c1-5";
     const { report, kept } = await tryThem(
@@ -581,7 +581,7 @@ describe("secrets", () => {
     expect(tableOf(report)).toMatch(/no luck.*no file is written/s);
   });
 
-  it("are not in what the API server says", async () => {
+  it("are replaced in API server errors", async () => {
     const wrong = site("web", 1, { ...nginx, imagePullPolicy: "zqxWord" });
     await expect(tryThem("", secret({ WORD: "zqxWord" }), ...wrong)).rejects.toThrow('"replaced001"');
   });
@@ -593,7 +593,7 @@ describe("the program", () => {
     ["web.yaml --workers many", "workers must be"],
     ["", "name files"],
     ["nowhere.yaml", "no file or folder nowhere.yaml"],
-  ])("ends with 2 for: %s", async (line, text) => {
+  ])("exits with 2 for: %s", async (line, text) => {
     const said = vi.spyOn(console, "error").mockReturnValue();
     await tryProgram(line.split(" ").filter(Boolean), "try");
     expect(said).toHaveBeenCalledWith(expect.stringContaining(text));
@@ -601,7 +601,7 @@ describe("the program", () => {
     process.exitCode = undefined;
   });
 
-  it("ends with 2 for what the API server refuses, in its words", async () => {
+  it("exits with 2 and the API server's message for a rejected manifest", async () => {
     const said = vi.spyOn(console, "error").mockReturnValue();
     const file = written(...site("web", -1, nginx));
     await tryProgram([file, "--workers=1"], "try");

@@ -3,7 +3,7 @@ import type { ClassEntry } from "./entry";
 /** In characters of JSON. Large messages delay later ones, and transports limit their size. */
 const MAX_LENGTH = 256 * 1024;
 
-/** Splits a long history entry, such as that of an opened file, into chunks that fit any transport. */
+/** Splits a long history entry, such as that of an opened file, into chunks. A single item is never split. */
 export function splitClassEntry(entry: ClassEntry): readonly ClassEntry[] {
   if (entry.t !== "history" || entry.entries.length < 2) return [entry];
   const pieces: ClassEntry[] = [];

@@ -60,7 +60,7 @@ describe("workers", () => {
   });
 });
 
-it("tries what works for its owner, beside what works for nobody", async () => {
+it("adapts the cluster to valid manifests, and reports only the broken ones", async () => {
   const rbac = "rbac.authorization.k8s.io";
   const resources = { requests: { storage: "1Gi" } };
   const report = await tryThem(
@@ -95,13 +95,13 @@ it("tries what works for its owner, beside what works for nobody", async () => {
   expect(report.futures).toMatchObject([{ what: "nas drained", least: { "Deployment/default/db": 0 } }]);
 });
 
-it("lives no future without a pod", async () => {
+it("runs no scenario without a pod", async () => {
   const report = await tryThem("--workers=1", of("v1", "ConfigMap", "alone"));
   expect(report).toMatchObject({ holds: true, futures: [] });
   expect(tableOf(report)).toMatch(/^Nothing can be tried/);
 });
 
-it("refuses in terms of the user's own files and flags", async () => {
+it("refers only to the user's own files and flags in errors", async () => {
   const refused = tryThem("--workers=1", of("v1", "Namespace", "_"), of("v1", "Namespace", "a", { odd: 1 }));
   await expect(refused).rejects.toThrow(/^(?!.*(?:made-up|--validate)).*all\.json/s);
   const chart = path.join(folder, "shop");

@@ -1,11 +1,11 @@
-/** Has an autoscaler come to rest, or is something wrong with it? */
+/** Detects whether an autoscaler has stabilized or can never scale. */
 import { findCondition } from "../../sim/api/objects/meta";
 import type { HorizontalPodAutoscaler } from "../../sim/api/types";
 
-/** What nobody but an adapter of somebody else could measure says nothing here. */
+/** Metric types that can be evaluated. The others need a third-party metrics adapter. */
 const MEASURED: ReadonlySet<string | undefined> = new Set(["Resource", "ContainerResource"]);
 
-/** An autoscaler takes its time: until it rests, there are more copies than there will be. */
+/** Scaling down is delayed, so the replica count can be too high until the autoscaler is stable. */
 export function isStable({ spec, status }: HorizontalPodAutoscaler): boolean {
   if (spec.scaleTargetRef.apiVersion !== "apps/v1") return true;
   if (spec.metrics?.some(({ type }) => !MEASURED.has(type)) === true) return true;
@@ -17,7 +17,7 @@ export function isStable({ spec, status }: HorizontalPodAutoscaler): boolean {
   );
 }
 
-/** What keeps it from its work for ever, in its own words. */
+/** Returns the condition's message if the autoscaler can never scale. */
 export function neverScales({ status }: HorizontalPodAutoscaler): string | undefined {
   const able = findCondition(status.conditions, "AbleToScale");
   if (able?.status === "False" && able.reason === "FailedGetScale") return able.message;

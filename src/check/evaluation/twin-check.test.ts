@@ -1,4 +1,4 @@
-/** From a dump to a twin that works, or that says what does not. */
+/** Tests that a twin built from a dump either works or reports its failures. */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -152,7 +152,7 @@ const BROUGHT: Readonly<Record<string, readonly object[]>> = {
   ],
 };
 
-it.each(Object.entries(BROUGHT))("a twin comes to life with %s", async (_, items) => {
+it.each(Object.entries(BROUGHT))("a twin boots with %s", async (_, items) => {
   const cluster = booted(await twinOf(node("a"), pod("shop"), ...items));
   expect(twinFaultsOf(cluster)).toEqual([]);
   const line = "kubectl create deploy new --image=nginx && kubectl rollout status deploy/new --timeout=60s";
@@ -160,9 +160,9 @@ it.each(Object.entries(BROUGHT))("a twin comes to life with %s", async (_, items
 });
 
 describe("a twin whose scheduler does not lead", () => {
-  it("says why, and gives no verdict until that is mended", async () => {
+  it("reports the reason, and gives no verdict until it is fixed", async () => {
     const read = await twinOf(node("a"), node("b"), pod("shop"));
-    // Past the repairs, as in a session that somebody kept.
+    // Bypasses the import's repairs, as a saved session does.
     const twin = { ...read, objects: [...read.objects, role("kube-scheduler", OPT_OUT)] };
     expect((await selfCheck(twin))[1]).toMatch(/kube-scheduler does not lead\. .*forbidden/);
     const cluster = booted(twin);
@@ -176,7 +176,7 @@ describe("a twin whose scheduler does not lead", () => {
   });
 });
 
-/** It fails for want of a password, and may not start again. */
+/** Fails because it has no password, and is never restarted. */
 const STALLED = pod("db", { image: "postgres:17" }, { nodeName: "b", restartPolicy: "Never" });
 const UNREADY = {
   ...pod("broken", {}, { nodeName: "b" }, {}),
@@ -186,8 +186,8 @@ const UNREADY = {
   },
 };
 
-describe("what did not run", () => {
-  it("is named with its reason, and never counts as not missed", async () => {
+describe("a workload that did not start", () => {
+  it("is reported with its reason, and never counts as unaffected", async () => {
     const twin = await twinOf(node("a"), node("b"), pod("shop"), STALLED);
     expect((await selfCheck(twin))[1]).toMatch(/Pod shop\/db: 1 pod does not work\..*password/);
     const cluster = booted(twin);
@@ -198,7 +198,7 @@ describe("what did not run", () => {
     expect(harmed.grounds).toContainEqual(ground);
   });
 
-  it("keeps `try --twin` from saying that all holds", async () => {
+  it("makes `try --twin` fail", async () => {
     const folder = mkdtempSync(path.join(tmpdir(), "twin-"));
     onTestFinished(() => rmSync(folder, { recursive: true }));
     const file = path.join(folder, "dump.json");
@@ -212,7 +212,7 @@ describe("what did not run", () => {
     expect(junitOf(report)).toContain("shop/db");
   });
 
-  it("is no fault of the twin if it did not run in the dump, or if somebody broke it later", async () => {
+  it("is not a twin fault if it was down in the dump or was broken later", async () => {
     const cluster = booted(await twinOf(node("a"), node("b"), pod("shop"), UNREADY));
     expect(without("b", cluster).grounds).toContainEqual({
       key: "was-down",
@@ -223,7 +223,7 @@ describe("what did not run", () => {
   });
 });
 
-it("a cluster without workers is asked about its masters", async () => {
+it("falls back to losing a master in a cluster without workers", async () => {
   const scene = new SceneBuilder(booted(await twinOf(node("a", MASTER), pod("shop")))).snapshot();
   expect(applicableQuestion("lose worker", scene)).toBe("lose master");
 });

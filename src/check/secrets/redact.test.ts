@@ -59,7 +59,7 @@ it.each<object>([
   expect(texts.join()).not.toContain("zqx");
 });
 
-it("replaces a value alike wherever it stands, however it is spelled", () => {
+it("replaces a value consistently in every location and encoding", () => {
   const uses = (word: string): object => ({
     args: [
       `-p${word}`,
@@ -87,7 +87,7 @@ it("keeps numbers, booleans, names, and words that only look like a value", () =
   ]);
 });
 
-it("makes keys and certificates anew, which still belong together", () => {
+it("regenerates keys and certificates as matching pairs", () => {
   const old = createTlsIdentity();
   const [made, hook] = after(secret(old), { caBundle: encodeBase64(old.cert) });
   const cert = String(at(made, "stringData.cert"));
@@ -98,7 +98,7 @@ it("makes keys and certificates anew, which still belong together", () => {
   expect(hook).toEqual({ caBundle: encodeBase64(cert) });
 });
 
-it("keeps flags that only speak of secrets", () => {
+it("keeps flags that only mention secrets", () => {
   const args = [
     "--token-file",
     "/a",

@@ -7,6 +7,7 @@ import { drawKubelet } from "./kubelet/draw";
 import { drawProxy } from "./proxy/draw";
 import { drawScheduler } from "./scheduler/draw";
 
+/** Builds the stations, captions and React content of an inside view, by component kind. */
 export function draw(view: InsideView): Drawing {
   const { picture } = view;
   switch (picture.kind) {

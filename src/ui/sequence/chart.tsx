@@ -119,7 +119,7 @@ function useScrolling(
 
 interface ChartProps {
   readonly view: SequenceView;
-  /** The row being narrated. */
+  /** The row that the user selected; if undefined, the row of the current beat is highlighted. */
   readonly current: number | undefined;
   readonly onOpen: (row: number) => void;
 }

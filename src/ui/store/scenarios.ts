@@ -1,4 +1,4 @@
-/** State of "What if": runs scenarios from the cluster's current state in separate workers. */
+/** State of "What if": runs scenarios from the displayed instant in separate workers. */
 import { create } from "zustand";
 import {
   KNOBS,
@@ -98,7 +98,7 @@ const batchOf = (variations: readonly Scenario[]): ReadonlySet<string> =>
   new Set(variations.map(({ id }) => id));
 
 let currentRun: ScenarioBatch | undefined;
-/** The cluster was playing when "What if" opened. */
+/** Play on close: the cluster was playing when "What if" opened, or a lesson's question opened it. */
 let shouldResume = false;
 /** Incremented with each question, so stale results are ignored. */
 let generation = 0;
@@ -278,7 +278,7 @@ export function stopScenarios(): void {
   useScenarios.setState(IDLE);
 }
 
-/** Returns to the stage, and resumes playback if it was playing. */
+/** Returns to the stage, and resumes playback if `shouldResume` is set. */
 export function closeWhatIf(): void {
   const goesOn = shouldResume;
   useUi.setState({ wondering: false });

@@ -1,4 +1,4 @@
-/** Parses and validates the flags of `Tuning`. */
+/** Parses and validates the flags of `Tuning`. An error is a program that prints the message and exits. */
 import { err, ok, type Result } from "../../../shared/result";
 import { DEFAULT_ELECTION, type ElectionConfig } from "../../client/leader-election";
 import { selectControllers } from "../../controllers/selection";

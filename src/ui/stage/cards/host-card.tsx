@@ -21,7 +21,7 @@ export const isRunning = ({ powered, faults }: HostView): boolean =>
 
 export const nodeStatusText = (host: HostView): string => host.node?.word ?? "Unknown";
 
-/** The believed node status. `quiet` hides it while Ready. In a twin, a managed master has no Node. */
+/** Node status as in the API. `quiet` hides it while Ready. In a twin, a managed master has no Node. */
 export function NodeStatusLabel({ host, quiet }: HostProps & { readonly quiet: boolean }): ReactNode {
   const isManaged = useCluster((state) => state.twin !== null) && host.kind === "master" && !host.node;
   const word = nodeStatusText(host);
