@@ -39,6 +39,8 @@ const SIMULATION = testsIn(
 );
 /** These tests run the real kubectl, Helm and client libraries. */
 const CLIENTS = testsIn("conformance/clients");
+/** This test installs the built package. */
+const PACKED = ["src/library/packed.test.ts"];
 /** These tests play every lesson. */
 const LESSONS = [...testsIn("lessons"), "src/ui/testing/play.test.ts"];
 
@@ -113,7 +115,8 @@ export default defineConfig({
     sequence: { sequencer: LongestFirst },
     projects: [
       simulationProject("core", CORE),
-      simulationProject("simulation", SIMULATION, CLIENTS),
+      simulationProject("simulation", SIMULATION, [...CLIENTS, ...PACKED]),
+      { extends: true, test: { name: "packed", include: PACKED } },
       simulationProject("clients", CLIENTS),
       simulationProject("lessons", LESSONS),
       // Isolated per file, since the page keeps state in modules and tests mock them.

@@ -21,7 +21,7 @@ export const PREREQUISITES = {
 };
 
 /**
- * @typedef {object} Told parsers for a step's report
+ * @typedef {object} ReportReader parsers for a step's report
  * @property {string} file
  * @property {(report: any) => import("./summary.mjs").Count} count
  * @property {(report: any) => string[]} failures
@@ -36,7 +36,7 @@ export const PREREQUISITES = {
  * @property {string[]} [after] earlier steps that must finish first
  * @property {(keyof typeof PREREQUISITES)[]} [needs]
  * @property {Record<string, string>} [env]
- * @property {Told} [report]
+ * @property {ReportReader} [report]
  */
 
 /**
@@ -106,9 +106,15 @@ export const CHECKS = [
     args: [".ci/size.mjs"],
   },
   {
+    name: "packed",
+    tier: "slow",
+    about: "the library, installed from the built package",
+    after: ["build"],
+    ...vitest("packed", "--project=packed"),
+  },
+  {
     name: "unit",
     about: "the simulation and the page's parts",
-    after: ["build"],
     ...vitest("unit", "--project=core", "--project=simulation", "--project=page"),
   },
   {

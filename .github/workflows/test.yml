@@ -18,7 +18,7 @@ jobs:
       matrix:
         include:
           - { name: static, steps: types lint format boundaries unused }
-          - { name: unit, steps: build size unit }
+          - { name: unit, steps: build size packed unit }
           - { name: clients, steps: clients, setup: true }
           - { name: browsers, steps: build lessons e2e, setup: true }
     steps:
