@@ -147,6 +147,8 @@ async function withClass(words: readonly string[], play: (server: ClassServer) =
 }
 
 test("a class follows, answers, tries it alone and comes back", async ({ device, page }) => {
+  // Several pages each run a cluster, which can exceed the default timeout on a busy machine.
+  test.slow();
   await withClass([], async (server) => playClass(device, page, server));
 });
 
