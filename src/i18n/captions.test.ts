@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { CaptionView } from "../scene/types";
+import type { CaptionView } from "../scene/model/captions";
 import { formatCaption, captionToString } from "./captions";
 import { rootCauseText } from "./why";
 

@@ -1,5 +1,5 @@
 /** Summarizes cluster health as short phrases. */
-import type { HealthView, TrafficView } from "../scene/types";
+import type { HealthView, TrafficView } from "../scene/model/health";
 import { afterFirst } from "../shared/text/path";
 import { text } from "./text";
 

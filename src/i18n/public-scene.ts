@@ -5,7 +5,11 @@ import { views } from "./en/views";
 import { healthSentence } from "./health";
 import { formatCaption, captionToString } from "./captions";
 import { detailText, rolloutBlockerText, podProblemText } from "./views";
-import type { CaptionView, HostView, PodView, ProcessView, Scene, WorkloadView } from "../scene/types";
+import type { CaptionView } from "../scene/model/captions";
+import type { HostView, ProcessView } from "../scene/model/hosts";
+import type { PodView } from "../scene/model/pods";
+import type { Scene } from "../scene/model/scene";
+import type { WorkloadView } from "../scene/model/workloads";
 
 type PublicPod = Omit<PodView, "word"> & { readonly word: string };
 type PublicProcess = Omit<ProcessView, "detail"> & { readonly detail: string };

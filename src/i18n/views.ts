@@ -2,7 +2,10 @@
 import type { UserAction } from "../scene/narration/user-actions";
 import type { Inspection, Row } from "../scene/inspection/inspect-types";
 import type { Phrase } from "../scene/narration/phrases";
-import type { Compared, PodView, ProcessView, WorkloadView } from "../scene/types";
+import type { Compared } from "../scene/model/captions";
+import type { ProcessView } from "../scene/model/hosts";
+import type { PodView } from "../scene/model/pods";
+import type { WorkloadView } from "../scene/model/workloads";
 import { formatUserAction } from "./action-messages";
 import { phrases as englishPhrases } from "./en/phrases";
 import type { PhraseMessages } from "./en/phrases";

@@ -2,7 +2,7 @@
 import type { Activity } from "../scene/inspection/inspect-types";
 import type { Reason, ReasonKey, Reasons, Verdict } from "../scene/why/reasons";
 import type { CaptionKey, CaptionMessages } from "../scene/narration/caption-messages";
-import type { CaptionView } from "../scene/types";
+import type { CaptionView } from "../scene/model/captions";
 import type { CaptionFormatter } from "./en/story";
 import { why as english } from "./en/why";
 import type { WhyMessages } from "./en/why";

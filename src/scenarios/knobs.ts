@@ -1,5 +1,6 @@
 /** Parameter sweeps: builds one scenario for each value of a workload setting, such as its replica count. */
-import type { Scene, WorkloadView } from "../scene/types";
+import type { Scene } from "../scene/model/scene";
+import type { WorkloadView } from "../scene/model/workloads";
 import type { WorkloadFault, Knob, Scenario } from "./experiment";
 
 interface KnobSpec {

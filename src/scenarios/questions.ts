@@ -1,5 +1,7 @@
 /** The "What if" questions. Each expands to one scenario per target, such as a power loss for each machine. */
-import type { HostView, Scene, WorkloadView } from "../scene/types";
+import type { HostView } from "../scene/model/hosts";
+import type { Scene } from "../scene/model/scene";
+import type { WorkloadView } from "../scene/model/workloads";
 import { drainCommandLine } from "../shared/kubernetes/kubectl-drain";
 import { restartCommandLine, ROLLOUT_KINDS } from "../shared/kubernetes/kubectl-rollout";
 import type { Command } from "../sim/cluster/commands";

@@ -5,7 +5,7 @@ import type { Recorded } from "../sim/cluster/recorded";
 import { ControllerManagerView } from "../sim/controllers/manager";
 import { MONITOR_GRACE } from "../sim/controllers/nodes/node-health";
 import type { Micros } from "../sim/kernel/time";
-import type { CaptionView } from "./types";
+import type { CaptionView } from "./model/captions";
 
 /** The grace period of the leading manager, else of a standby. Undefined: its node controller is disabled. */
 export function nodeMonitorGrace({ kernel }: Cluster): Micros | undefined {

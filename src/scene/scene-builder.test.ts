@@ -5,7 +5,8 @@ import { Rng } from "../sim/kernel/rng";
 import { containersOn } from "../sim/node/runtime/shims";
 import { ClusterHarness } from "../sim/testing/cluster-harness";
 import { SceneBuilder } from "./scene-builder";
-import type { PodView, Scene, SceneDelta } from "./types";
+import type { PodView } from "./model/pods";
+import type { Scene, SceneDelta } from "./model/scene";
 
 type Table = Record<string, { readonly [key: string]: unknown }>;
 const SECTIONS = ["hosts", "pods", "workloads", "services", "links"] as const;

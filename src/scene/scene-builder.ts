@@ -34,7 +34,9 @@ import {
   type ClusterHealth,
 } from "./narration/cluster-health";
 import type { VisibleState } from "./narration/beat-conditions";
-import type { CaptionView, MessageView, Scene, SceneDelta } from "./types";
+import type { CaptionView } from "./model/captions";
+import type { MessageView } from "./model/network";
+import type { Scene, SceneDelta } from "./model/scene";
 import { VolumeViews } from "./views/volume-views";
 import { workloadViews } from "./views/workload-views";
 

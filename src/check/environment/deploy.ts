@@ -5,7 +5,7 @@ import { isKubeSystemWorkload, AvailabilityMonitor } from "../../scenarios/runne
 import { SceneBuilder } from "../../scene/scene-builder";
 import { twinFaultsOf } from "../../scene/twin-check";
 import type { TwinFault } from "../../scene/twin-faults";
-import type { Scene } from "../../scene/types";
+import type { Scene } from "../../scene/model/scene";
 import type { Twin } from "../../shared/contracts/twin";
 import { err, ok, type Result } from "../../shared/result";
 import type { ClusterConfig } from "../../sim/cluster/commands";

@@ -1,5 +1,5 @@
 /** English messages for the stage and ledger. */
-import type { PodWord } from "../../scene/types";
+import type { PodWord } from "../../scene/model/pods";
 import { plural } from "./plural";
 
 export const stage = {

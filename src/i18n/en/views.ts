@@ -1,7 +1,9 @@
 /** English descriptions of user actions, mostly in kubectl's terms, and of entity states. */
 import type { UserActionValues } from "../../scene/narration/user-actions";
 import type { RowKey } from "../../scene/inspection/inspect-types";
-import type { ActualPod, RolloutBlocker, ProcessRole } from "../../scene/types";
+import type { ProcessRole } from "../../scene/model/hosts";
+import type { ActualPod } from "../../scene/model/pods";
+import type { RolloutBlocker } from "../../scene/model/workloads";
 import { faultCaptions } from "./fault-captions";
 
 type ActionMessages = { readonly [K in keyof UserActionValues]: (values: UserActionValues[K]) => string };

@@ -1,7 +1,8 @@
 /** Tests mistake detection on a running cluster, with lessons that do not declare the mistakes. */
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import type { PodView, Scene } from "../../scene/types";
+import type { PodView } from "../../scene/model/pods";
+import type { Scene } from "../../scene/model/scene";
 import type { Lesson } from "../format/lesson";
 import { readLesson } from "../format/read-lesson";
 import type { LearnerMistake } from "../judge/mistakes";

@@ -1,6 +1,6 @@
 /** A scripted student that follows a lesson without the UI. */
 import { SceneBuilder } from "../../scene/scene-builder";
-import type { Scene } from "../../scene/types";
+import type { Scene } from "../../scene/model/scene";
 import { Cluster } from "../../lazy/whole";
 import { SECOND } from "../../sim/kernel/time";
 import { PageTerminal } from "../../sim/testing/page-terminal";

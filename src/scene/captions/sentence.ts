@@ -1,4 +1,4 @@
-import type { CaptionView } from "../types";
+import type { CaptionView } from "../model/captions";
 import type { CaptionKey, CaptionMessages } from "../narration/caption-messages";
 
 /** The content of a caption. Its ID, time and cause come from the fact. */

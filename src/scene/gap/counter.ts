@@ -1,4 +1,4 @@
-import type { WorkloadView } from "../types";
+import type { WorkloadView } from "../model/workloads";
 import { WAIT_REASONS, type ClosedGap, type GapPoint, type Series, type Wait } from "./types";
 
 /** Applies to each list in the log. */

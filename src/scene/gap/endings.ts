@@ -1,5 +1,5 @@
 import { SECOND } from "../../sim/kernel/time";
-import type { CaptionView } from "../types";
+import type { CaptionView } from "../model/captions";
 import type { ClosedGap, GapLog } from "./types";
 
 /** Produces the closing caption of a workload's story: that it converged, and how long that took. */

@@ -1,4 +1,4 @@
-import type { LoopView } from "../types";
+import type { LoopView } from "../model/captions";
 import type { Reason, Why } from "../why/reasons";
 
 /** The subject of an inspection. */

@@ -4,7 +4,12 @@
  */
 import type { BeatKey } from "./beats";
 import type { CaptionMessages } from "./caption-messages";
-import type { CaptionView, LinkView, NodeView, PodView, ProcessView, Scene, WorkloadView } from "../types";
+import type { CaptionView } from "../model/captions";
+import type { NodeView, ProcessView } from "../model/hosts";
+import type { LinkView } from "../model/network";
+import type { PodView } from "../model/pods";
+import type { Scene } from "../model/scene";
+import type { WorkloadView } from "../model/workloads";
 
 type Section = "hosts" | "pods" | "workloads" | "services" | "policies" | "links";
 /** The state shown in one frame. */

@@ -6,7 +6,7 @@ import { actorsFromPaths, actorPathsOf } from "../../shared/contracts/actors";
 import { reconcileBeat } from "./reconcile-beat";
 import type { CaptionKey, CaptionMessages } from "./caption-messages";
 import type { VisibleState } from "./beat-conditions";
-import type { CaptionView } from "../types";
+import type { CaptionView } from "../model/captions";
 
 type Values<K extends CaptionKey> = CaptionMessages[K];
 /** Captions that appear in the story but never become beats. */

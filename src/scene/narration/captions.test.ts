@@ -4,7 +4,7 @@ import type { Fact } from "../../sim/kernel/trace";
 import { ClusterHarness } from "../../sim/testing/cluster-harness";
 import { captionOf } from "./captions";
 import { SceneBuilder } from "../scene-builder";
-import type { CaptionView } from "../types";
+import type { CaptionView } from "../model/captions";
 
 /** Returns a getter for the captions emitted from now on. */
 function story(world: ClusterHarness): () => readonly CaptionView[] {

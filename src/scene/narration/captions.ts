@@ -6,7 +6,7 @@ import { objectCaption } from "../captions/object-caption";
 import { makeSentence, type Sentence } from "../captions/sentence";
 import { shortPodName } from "../pod-name";
 import { requestAction } from "./request-action";
-import type { CaptionView } from "../types";
+import type { CaptionView } from "../model/captions";
 
 /** Returns the caption for a fact, or undefined if it needs none. */
 export function captionOf(fact: Fact): CaptionView | undefined {

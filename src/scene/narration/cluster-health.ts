@@ -4,7 +4,7 @@ import { memberOf } from "../../sim/cluster/components/member-of";
 import type { Host } from "../../sim/kernel/host";
 import { isBlockedByFirewall, type Network } from "../../sim/kernel/network";
 import { makeSentence, type Sentence } from "../captions/sentence";
-import type { FaultView } from "../types";
+import type { FaultView } from "../model/health";
 
 /** Actual cluster health, which no single component knows: etcd quorum, API availability and connectivity. */
 export interface ClusterHealth {

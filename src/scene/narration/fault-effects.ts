@@ -1,6 +1,6 @@
 import { MINUTE, type Micros } from "../../sim/kernel/time";
 import type { Outlook } from "./outlook";
-import type { CaptionView } from "../types";
+import type { CaptionView } from "../model/captions";
 
 /** Delays until a kubelet reports an unhealthy PLEG, and the end of disk pressure. */
 const PLEG_THRESHOLD = 3 * MINUTE;

@@ -6,7 +6,7 @@ import type { ControllerView } from "../../sim/controllers/framework/engine";
 import { SECOND } from "../../sim/kernel/time";
 import type { Fact } from "../../sim/kernel/trace";
 import { leaderOf } from "./path";
-import type { Compared, LoopView } from "../types";
+import type { Compared, LoopView } from "../model/captions";
 
 const MANAGER = "kube-controller-manager";
 /** A write follows its decision within this time. */

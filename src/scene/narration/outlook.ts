@@ -11,7 +11,9 @@ import {
   type ClusterHealth,
 } from "./cluster-health";
 import { renewedAt } from "../true-time";
-import type { PodView, TimerView, WorkloadView } from "../types";
+import type { PodView } from "../model/pods";
+import type { TimerView } from "../model/timers";
+import type { WorkloadView } from "../model/workloads";
 
 /** The changes expected without further user action. */
 export interface Outlook {

@@ -2,7 +2,7 @@ import { firstPart } from "../../shared/text/path";
 import { isRecord } from "../../shared/data/record";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { Fact } from "../../sim/kernel/trace";
-import type { WriteView } from "../types";
+import type { WriteView } from "../model/captions";
 
 /** The leading instance of a component, as `host/name`: the lease holder, or one that runs without leader election. */
 export function leaderOf({ recorded, kernel }: Cluster, process: string): string | undefined {

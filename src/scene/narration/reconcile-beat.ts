@@ -3,7 +3,8 @@ import { actorsFromPaths, actorPathsOf } from "../../shared/contracts/actors";
 import { firstPart } from "../../shared/text/path";
 import type { BeatKey } from "./beats";
 import { isPodBeatKey, beatHolds, POD_BEAT_CONDITIONS, uidsIn, type VisibleState } from "./beat-conditions";
-import type { CaptionView, PodView } from "../types";
+import type { CaptionView } from "../model/captions";
+import type { PodView } from "../model/pods";
 
 type Beat = Extract<CaptionView, { readonly key: BeatKey }>;
 type Of<K extends BeatKey> = Extract<CaptionView, { readonly key: K }>;

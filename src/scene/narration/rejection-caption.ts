@@ -7,7 +7,7 @@ import { roundOfRefusal } from "../../sim/apiserver/request-round";
 import { callOutcomeOf } from "../../sim/cluster/traffic/external-calls";
 import type { Fact, Trace } from "../../sim/kernel/trace";
 import { apiCallOf } from "../views/message-view";
-import type { CaptionView } from "../types";
+import type { CaptionView } from "../model/captions";
 
 const NOT_FOUND = 404;
 

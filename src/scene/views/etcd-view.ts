@@ -1,6 +1,6 @@
 import { memberOf } from "../../sim/cluster/components/member-of";
 import type { Host } from "../../sim/kernel/host";
-import type { EtcdView } from "../types";
+import type { EtcdView } from "../model/hosts";
 
 /** Entries that the mini-log shows. */
 const LOG_SHOWN = 14;

@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { healthView } from "./health-view";
-import type { EtcdView, HostView, WorkloadView } from "../types";
+import type { EtcdView, HostView } from "../model/hosts";
+import type { WorkloadView } from "../model/workloads";
 
 const row = (want: number, believedReady: number): WorkloadView => ({
   id: "",

@@ -1,5 +1,8 @@
 import { hasQuorum, isEtcdFull, type ClusterHealth } from "../narration/cluster-health";
-import type { HealthView, HostView, PodView, WorkloadView } from "../types";
+import type { HealthView } from "../model/health";
+import type { HostView } from "../model/hosts";
+import type { PodView } from "../model/pods";
+import type { WorkloadView } from "../model/workloads";
 
 /** From this many stand-in pods on, one notice replaces the per-pod notices. */
 const MIN_STAND_INS_FOR_SUMMARY = 6;

@@ -1,6 +1,8 @@
 import { FAULT_TARGETS } from "../../shared/contracts/faults";
 import { firstPart } from "../../shared/text/path";
-import type { FaultView, HostFault, HostView, LinkView } from "../types";
+import type { FaultView } from "../model/health";
+import type { HostFault, HostView } from "../model/hosts";
+import type { LinkView } from "../model/network";
 
 /** Adds the active faults to each host's view. A degraded link is attributed to the end that has more of them. */
 export function addFaults(

@@ -10,7 +10,7 @@ import { etcdView } from "./etcd-view";
 import { processViews } from "./process-views";
 import { isProcessRunning } from "../narration/cluster-health";
 import { changedAt, renewedAt } from "../true-time";
-import type { HostView, NodeView } from "../types";
+import type { HostView, NodeView } from "../model/hosts";
 
 interface Memo {
   readonly node: Node | undefined;

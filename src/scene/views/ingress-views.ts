@@ -1,6 +1,6 @@
 import type { Ingress } from "../../sim/api/types";
 import type { Recorded } from "../../sim/cluster/recorded";
-import type { ServiceView } from "../types";
+import type { ServiceView } from "../model/network";
 
 /** The Services that an Ingress sends requests to. */
 export function servicesBehind({ spec }: Ingress): readonly string[] {

@@ -3,7 +3,7 @@ import { Lazy } from "../../shared/lazy";
 import type { ApiObject } from "../../sim/api/types";
 import type { Recorded } from "../../sim/cluster/recorded";
 import type { Source } from "../source";
-import type { ServiceView } from "../types";
+import type { ServiceView } from "../model/network";
 import type { Why } from "../why/reasons";
 
 export const lazyIngress = new Lazy<{

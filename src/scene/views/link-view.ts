@@ -1,5 +1,5 @@
 import type { Network } from "../../sim/kernel/network";
-import type { LinkView } from "../types";
+import type { LinkView } from "../model/network";
 
 /** The links that are cut or bad, one view per pair of hosts. */
 export function linkViews(network: Network): LinkView[] {

@@ -6,7 +6,7 @@ import type { Exchange } from "../../sim/kernel/connection";
 import type { Message } from "../../sim/kernel/message";
 import type { Process } from "../../sim/kernel/process";
 import type { Stopped } from "../../sim/node/policy/stopped";
-import type { MessageShape, MessageView } from "../types";
+import type { MessageShape, MessageView } from "../model/network";
 
 /** Component ports, keyed by process name and port, since another program may use the same port on another host. */
 const listenerOf = new Map(Object.values(PORTS).map((each) => [`${each.by} ${each.port}`, each]));

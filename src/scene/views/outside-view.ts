@@ -1,7 +1,7 @@
 import type { Cluster } from "../../sim/cluster/cluster";
 import { SITE } from "../../sim/cluster/traffic/published-site";
 import { policyNarrationOf } from "../narration/lazy-policy-narration";
-import type { CloudView, TrafficView } from "../types";
+import type { CloudView, TrafficView } from "../model/health";
 
 /** Summarizes user requests over the last ten seconds. */
 export function trafficView(cluster: Cluster): TrafficView {

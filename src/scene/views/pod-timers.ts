@@ -4,7 +4,7 @@ import { SECOND } from "../../sim/kernel/time";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { KubeletView } from "../../sim/node/kubelet/view";
 import { writtenAt } from "../true-time";
-import type { TimerView } from "../types";
+import type { TimerView } from "../model/timers";
 
 const NO_TIMERS: readonly TimerView[] = [];
 

@@ -5,7 +5,8 @@ import type { ContainerStatus, Pod } from "../../sim/api/types";
 import type { ActualPodState } from "../actual";
 import { isMachinePart } from "./machine-part";
 import { shortPodName } from "../pod-name";
-import type { ActualPod, ContainerView, PodLook, PodView, PodWord, TimerView } from "../types";
+import type { ActualPod, ContainerView, PodLook, PodView, PodWord } from "../model/pods";
+import type { TimerView } from "../model/timers";
 
 /** A pod's placement on the stage, derived from its owners and host. */
 export interface PodPlace {

@@ -7,7 +7,8 @@ import { actualPods, type ActualPods, type ActualPodState } from "../actual";
 import { hostUid, kubeletOf, podTimers } from "./pod-timers";
 import { orphanView, podView } from "./pod-view";
 import { Slots, type Places } from "./slots";
-import type { PodView, TimerView } from "../types";
+import type { PodView } from "../model/pods";
+import type { TimerView } from "../model/timers";
 import { workloadOf } from "./workload-views";
 import { isMachinePart } from "./machine-part";
 

@@ -6,7 +6,8 @@ import { ClusterHarness } from "../../sim/testing/cluster-harness";
 import { inspect } from "../inspection/inspect";
 import type { InspectTarget } from "../inspection/inspect-types";
 import { SceneBuilder } from "../scene-builder";
-import type { CaptionView, Scene } from "../types";
+import type { CaptionView } from "../model/captions";
+import type { Scene } from "../model/scene";
 
 const POLICIES = "/apis/networking.k8s.io/v1/namespaces/default/networkpolicies";
 

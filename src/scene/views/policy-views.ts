@@ -1,7 +1,7 @@
 import { selectsPod } from "../../sim/api/objects/policy-selection";
 import type { NetworkPolicy } from "../../sim/api/types";
 import type { Recorded } from "../../sim/cluster/recorded";
-import type { PolicyView } from "../types";
+import type { PolicyView } from "../model/network";
 
 /** Views of NetworkPolicies and the pods they select, recomputed only when the etcd revision changes. */
 export class PolicyViews {

@@ -3,7 +3,7 @@ import type { LoadBalancerView } from "../../sim/cluster/machines/load-balancer"
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { Host } from "../../sim/kernel/host";
 import type { Process } from "../../sim/kernel/process";
-import type { ProcessDetail, ProcessRole, ProcessView } from "../types";
+import type { ProcessDetail, ProcessRole, ProcessView } from "../model/hosts";
 
 /** The processes that a host of each kind should run, in the order in which they are drawn. */
 const EXPECTED: Readonly<Record<string, readonly string[]>> = {

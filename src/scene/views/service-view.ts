@@ -1,6 +1,6 @@
 import type { Recorded } from "../../sim/cluster/recorded";
 import type { Service } from "../../sim/api/types";
-import type { ServiceView } from "../types";
+import type { ServiceView } from "../model/network";
 
 /** Builds the view of a recorded Service, with its ready endpoint count. */
 export function serviceView(s: Service, recorded: Recorded): ServiceView {

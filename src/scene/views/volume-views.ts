@@ -2,7 +2,9 @@ import { claimKeysOf, hasClaims } from "../../sim/api/objects/pod-claims";
 import type { PersistentVolume, PersistentVolumeClaim, Pod } from "../../sim/api/types";
 import type { Recorded } from "../../sim/cluster/recorded";
 import type { Fact } from "../../sim/kernel/trace";
-import type { CaptionView, PodView, VolumeView } from "../types";
+import type { CaptionView } from "../model/captions";
+import type { PodView } from "../model/pods";
+import type { VolumeView } from "../model/workloads";
 
 /** The pod and node that last used a volume, and the previous node if it moved. */
 interface LastUse {

@@ -9,7 +9,8 @@ import { compileLabelMap, compileLabelSelector } from "../../sim/api/requests/se
 import { SITE } from "../../sim/cluster/traffic/published-site";
 import type { Recorded } from "../../sim/cluster/recorded";
 import { noExecuteToleration } from "../effective-timers";
-import type { WorkloadSettings, PodView } from "../types";
+import type { PodView } from "../model/pods";
+import type { WorkloadSettings } from "../model/workloads";
 
 /** The workload fields that the settings come from. */
 interface WorkloadObject {

@@ -9,7 +9,8 @@ import type {
   ReplicaSet,
   StatefulSet,
 } from "../../sim/api/types";
-import type { RolloutBlocker, PodView, ReplicaSetView, WorkloadView } from "../types";
+import type { PodView } from "../model/pods";
+import type { ReplicaSetView, RolloutBlocker, WorkloadView } from "../model/workloads";
 
 const REVISION = "deployment.kubernetes.io/revision";
 

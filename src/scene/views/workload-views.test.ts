@@ -4,7 +4,7 @@ import { ClusterHarness } from "../../sim/testing/cluster-harness";
 import { SECOND } from "../../sim/kernel/time";
 import { inspect } from "../inspection/inspect";
 import { SceneBuilder } from "../scene-builder";
-import type { WorkloadView } from "../types";
+import type { WorkloadView } from "../model/workloads";
 
 it("has rows for StatefulSets, DaemonSets and Jobs, with their pods", () => {
   const world = new ClusterHarness({ masters: 1, workers: 2, workload: "none" });

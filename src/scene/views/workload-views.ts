@@ -2,7 +2,8 @@ import type { Recorded } from "../../sim/cluster/recorded";
 import { controllerOf } from "../../sim/api/objects/meta";
 import type { ReplicaSet } from "../../sim/api/types";
 import { workloadSettingsOf } from "./workload-settings";
-import type { PodView, WorkloadView } from "../types";
+import type { PodView } from "../model/pods";
+import type { WorkloadView } from "../model/workloads";
 import { bareSetView, daemonSetView, deploymentView, jobView } from "./workload-view";
 import { isProxy } from "./machine-part";
 

@@ -14,7 +14,7 @@ import { policyNarrationOf } from "../narration/lazy-policy-narration";
 import { kubeletOf, podTimers } from "../views/pod-timers";
 import type { Source } from "../source";
 import { subjectOf } from "../source";
-import type { TimerView } from "../types";
+import type { TimerView } from "../model/timers";
 import { faultReasons } from "./faults";
 import { fatalProbe } from "./probes";
 import { because, type Reason, type ReasonKey, type Verdict, type Why } from "./reasons";

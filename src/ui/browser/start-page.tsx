@@ -1,6 +1,6 @@
 /** The browser's start page: all URLs that are reachable from outside the cluster. */
 import type { ReactNode } from "react";
-import type { ServiceView } from "../../scene/types";
+import type { ServiceView } from "../../scene/model/network";
 import { browserMessages as words } from "../../i18n/browser";
 import { currentScene, listsOf, sceneOf, useCluster, type ClusterState } from "../store/cluster-store";
 import { navigateTo } from "./browsing";

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it, vi } from "vitest";
-import type { Scene } from "../../scene/types";
+import type { Scene } from "../../scene/model/scene";
 import { useCluster } from "../store/cluster-store";
 import { autosaveNow, savedSessionSummary, startAutosave, useAutosave } from "./autosave";
 import type { StoredSessionInfo } from "./storage";

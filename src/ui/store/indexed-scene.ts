@@ -5,17 +5,11 @@
  * are replaced, never mutated, so a selector for one id returns the same reference until that view changes. Lists
  * are replaced when they change.
  */
-import type {
-  HostView,
-  LinkView,
-  PodView,
-  PolicyView,
-  Scene,
-  SceneDelta,
-  ServiceView,
-  VolumeView,
-  WorkloadView,
-} from "../../scene/types";
+import type { HostView } from "../../scene/model/hosts";
+import type { LinkView, PolicyView, ServiceView } from "../../scene/model/network";
+import type { PodView } from "../../scene/model/pods";
+import type { Scene, SceneDelta } from "../../scene/model/scene";
+import type { VolumeView, WorkloadView } from "../../scene/model/workloads";
 import { compareText } from "../../shared/text/compare";
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };

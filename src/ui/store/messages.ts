@@ -1,5 +1,5 @@
 /** Network messages that the stage may have to draw, oldest first. The oldest are dropped at the limit. */
-import type { MessageView } from "../../scene/types";
+import type { MessageView } from "../../scene/model/network";
 
 const MAX_MESSAGES = 1200;
 let buffered: MessageView[] = [];

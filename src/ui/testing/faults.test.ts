@@ -5,7 +5,7 @@ import { gapLogOf } from "../../scene/gap/recorder";
 import { inspect } from "../../scene/inspection/inspect";
 import { SceneBuilder } from "../../scene/scene-builder";
 import { sequenceOf } from "../../scene/sequence/sequence";
-import type { Scene } from "../../scene/types";
+import type { Scene } from "../../scene/model/scene";
 import { FAULT_TARGETS } from "../../shared/contracts/faults";
 import { SECOND } from "../../sim/kernel/time";
 import { ClusterHarness } from "../../sim/testing/cluster-harness";

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import "../../lazy/whole";
 import { SceneBuilder } from "../../scene/scene-builder";
-import type { CaptionView } from "../../scene/types";
+import type { CaptionView } from "../../scene/model/captions";
 import { SECOND } from "../../sim/kernel/time";
 import { ClusterHarness } from "../../sim/testing/cluster-harness";
 import { formatCaption } from "../../i18n/captions";

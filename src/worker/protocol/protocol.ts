@@ -18,7 +18,9 @@ import type { UserAction } from "../../scene/narration/user-actions";
 import type { InsideQuery } from "../../scene/inside/types";
 import type { InspectTarget } from "../../scene/inspection/inspect-types";
 import type { Places } from "../../scene/views/slots";
-import type { CaptionView, MessageView, Scene, SceneDelta } from "../../scene/types";
+import type { CaptionView } from "../../scene/model/captions";
+import type { MessageView } from "../../scene/model/network";
+import type { Scene, SceneDelta } from "../../scene/model/scene";
 import type { ObjectRef } from "../../sim/userland/io";
 import type { ShellInput } from "../../sim/terminal/terminal";
 
@@ -26,7 +28,14 @@ export type { ObjectRef, ShellInput };
 
 export type * from "../../sim/cluster/commands";
 export type * from "../../scene/narration/user-actions";
-export type * from "../../scene/types";
+export type * from "../../scene/model/captions";
+export type * from "../../scene/model/health";
+export type * from "../../scene/model/hosts";
+export type * from "../../scene/model/network";
+export type * from "../../scene/model/pods";
+export type * from "../../scene/model/scene";
+export type * from "../../scene/model/timers";
+export type * from "../../scene/model/workloads";
 export type { Places };
 export type { ObjectsView } from "../../scene/objects/types";
 export type { SequenceView } from "../../scene/sequence/types";

@@ -1,5 +1,5 @@
 /** Sends a large scene's tables ahead in chunks, since deserializing it at once would block the page. */
-import type { Scene } from "../../scene/types";
+import type { Scene } from "../../scene/model/scene";
 import type { FromWorker } from "./protocol";
 
 /** The tables that grow with a cluster. */

@@ -1,7 +1,7 @@
 /** Converts cards and their layout to React Flow nodes and edges. */
 import { Position } from "@xyflow/react";
 import type { Card, ObjectNode, ObjectsView } from "../../../scene/objects/types";
-import type { CaptionView } from "../../../scene/types";
+import type { CaptionView } from "../../../scene/model/captions";
 import { groupBy } from "../../../shared/data/group-by";
 import { entityOfMark } from "../../store/entity-mark";
 import type { CardNode } from "./card-node";

@@ -3,7 +3,7 @@ import { ConnectionMode, ReactFlow } from "@xyflow/react";
 import { useEffect, useMemo, useRef, useState } from "react";
 import type { ReactNode, RefObject } from "react";
 import type { ObjectsView } from "../../../scene/objects/types";
-import type { CaptionView } from "../../../scene/types";
+import type { CaptionView } from "../../../scene/model/captions";
 import { objectsMessages } from "../../../i18n/objects";
 import { clearSelection } from "../selection/entity";
 import { useBatches } from "../cards/use-batches";

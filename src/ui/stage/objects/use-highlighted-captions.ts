@@ -1,6 +1,6 @@
 import { useMemo } from "react";
 import { useShallow } from "zustand/react/shallow";
-import type { CaptionView } from "../../../scene/types";
+import type { CaptionView } from "../../../scene/model/captions";
 import { useHighlight } from "../selection/use-highlight";
 import { sceneOf, useCluster, type ClusterState } from "../../store/cluster-store";
 

@@ -1,7 +1,7 @@
 /** Queries the worker for the objects at the displayed instant. */
 import { useCallback, useRef } from "react";
 import type { ObjectsView } from "../../../scene/objects/types";
-import type { CaptionView } from "../../../scene/types";
+import type { CaptionView } from "../../../scene/model/captions";
 import { currentScene, useCluster } from "../../store/cluster-store";
 import { entityMark } from "../../store/entity-mark";
 import { useUi } from "../../store/ui-store";

@@ -1,5 +1,6 @@
 /** Predicts pod counts from the declared replicas, so that the stage can reserve space in advance. */
-import type { HostView, WorkloadView } from "../../../scene/types";
+import type { HostView } from "../../../scene/model/hosts";
+import type { WorkloadView } from "../../../scene/model/workloads";
 
 export const DEFAULT_PODS_PER_NODE = 110;
 

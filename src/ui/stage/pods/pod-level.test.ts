@@ -1,5 +1,7 @@
 import { describe, expect, it } from "vitest";
-import type { HostView, PodView, WorkloadView } from "../../../scene/types";
+import type { HostView } from "../../../scene/model/hosts";
+import type { PodView } from "../../../scene/model/pods";
+import type { WorkloadView } from "../../../scene/model/workloads";
 import { hasPodChurn, slotsNeeded } from "./pod-forecast";
 import { fillOf, isAbnormal, isGhost } from "./pod-level";
 

@@ -1,5 +1,5 @@
 /** Maps a pod's state to its outline and fill. */
-import type { PodView } from "../../../scene/types";
+import type { PodView } from "../../../scene/model/pods";
 
 export type Fill = "full" | "half" | "low" | "none";
 

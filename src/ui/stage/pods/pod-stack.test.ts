@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { PodView } from "../../../scene/types";
+import type { PodView } from "../../../scene/model/pods";
 import { groupPods } from "./pod-stack";
 
 const pod = (

@@ -1,0 +1,53 @@
+import type { CaptionMessage } from "../narration/caption-messages";
+import type { Phrase } from "../narration/phrases";
+
+/** A write acknowledged by the API server. */
+export interface WriteView {
+  readonly method: string;
+  readonly resource: string;
+  /** 0 if the object no longer exists. */
+  readonly revision: number;
+}
+
+/** One iteration of a control loop: observe, compare, act. */
+export interface Compared {
+  /** The controller's name, as in `--controllers`. */
+  readonly by: string;
+  /** The reconciled key, e.g. `default/web`. */
+  readonly key: string;
+  readonly want: Phrase;
+  readonly have: Phrase;
+  readonly action: Phrase;
+}
+
+export interface LoopView {
+  readonly name: string;
+  /** Number of keys queued or being processed. */
+  readonly queue: number;
+  readonly last?: Omit<Compared, "by"> & { readonly at: number };
+}
+
+/** A caption for an event and its causes. The page renders the text from key and values. */
+export type CaptionView = CaptionMessage & {
+  /** Trace id of the event; increases with time. */
+  readonly id: number;
+  readonly at: number;
+  /** Trace id of the caption that caused it, or 0: the story is indented by this. */
+  readonly cause: number;
+  /** 0 = only for the story, 1 = worth the big caption, 2 = must be read (failures, decisions). */
+  readonly weight: 0 | 1 | 2;
+  /** Ids to highlight: hosts, processes (`host/name`), pod UIDs, workload ids. */
+  readonly about: readonly string[];
+  /** Processes involved, in order, as `host/name`. Omitted for story-only captions. */
+  readonly path?: readonly string[];
+  /** Paths of the simultaneous events merged into this caption. */
+  readonly besides?: readonly (readonly string[])[];
+  /** The write that the caption describes. */
+  readonly wrote?: WriteView;
+  /** The comparison behind the controller's decision. */
+  readonly compared?: Compared;
+  /** Time of the last merged event, if any were merged. */
+  readonly until?: number;
+  /** Names in a command recorded by another build, each paired with its substitute. */
+  readonly insteadOf?: readonly (readonly [string, string])[];
+};

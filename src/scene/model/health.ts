@@ -1,0 +1,54 @@
+import type { FaultName } from "../../shared/contracts/faults";
+
+export interface FaultView {
+  readonly fault: FaultName;
+  /** A machine, `host/process`, a zone, or "". */
+  readonly target: string;
+}
+
+export interface HealthView {
+  readonly etcdUp: number;
+  /** Number of voting etcd members. */
+  readonly etcdTotal: number;
+  /** Write availability: `ok`, or the missing prerequisite (leader, quorum, API server or space). */
+  readonly writes: "ok" | "electing" | "no-quorum" | "no-api" | "no-space";
+  /** Active faults, oldest first; absent if there are none. */
+  readonly faults?: readonly FaultView[];
+  /** A leader exists and a majority follows it: writes succeed. */
+  readonly quorum: boolean;
+  readonly apiUp: number;
+  readonly apiTotal: number;
+  /** Current write latency in microseconds; set only when slow. */
+  readonly writeTime?: number;
+  readonly nodesReady: number;
+  readonly nodesTotal: number;
+  /** Workers that are down, hung or partitioned but still recorded as Ready. */
+  readonly nodesReallyDown: number;
+  /** Desired pods that are recorded as Ready. */
+  readonly podsReady: number;
+  readonly podsWanted: number;
+  readonly podsReallyReady: number;
+  /** True if nearly all pods run stand-ins, so they need not be marked individually. */
+  readonly mostStandIn?: boolean;
+}
+
+export interface TrafficView {
+  readonly requestsPerSecond: number;
+  /** The Ingress or Gateway address that users request; "" for the Service's own address. */
+  readonly site: string;
+  /** Id of the target Service, which may not exist. */
+  readonly service?: string;
+  /** Success rate of user requests over the last 10 virtual seconds, 0..1; -1 without requests. */
+  readonly okShare: number;
+  readonly lastError: string;
+  /** NetworkPolicies that block all user traffic; empty while any gets through. */
+  readonly shutOutBy: readonly string[];
+}
+
+export interface CloudView {
+  readonly present: boolean;
+  readonly up: boolean;
+  readonly machines: number;
+  readonly loadBalancers: number;
+  readonly routes: number;
+}

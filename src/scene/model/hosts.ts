@@ -1,0 +1,92 @@
+import type { TimerView } from "./timers";
+import type { FaultName } from "../../shared/contracts/faults";
+
+export type ProcessRole = "leading" | "standby" | "active" | "follower" | "candidate" | "none";
+
+export type ProcessDetail =
+  | { readonly key: "api"; readonly watches: number; readonly revision: number }
+  | { readonly key: "queue"; readonly length: number }
+  | { readonly key: "backends"; readonly healthy: number; readonly all: number };
+
+export interface ProcessView {
+  /** Stable id `host/name`, e.g. `master-1/kube-apiserver`. */
+  readonly id: string;
+  readonly host: string;
+  /** kube-apiserver, etcd, kube-scheduler, kubelet, containerd, kube-proxy … */
+  readonly name: string;
+  readonly alive: boolean;
+  /** The process exists but is suspended, and so has no role. */
+  readonly frozen?: true;
+  readonly role: ProcessRole;
+  /** The component's key metric. */
+  readonly detail?: ProcessDetail;
+  readonly restarts: number;
+  readonly timers: readonly TimerView[];
+}
+
+export interface EtcdView {
+  readonly term: number;
+  readonly role: "leader" | "follower" | "candidate" | "pre-candidate" | "learner";
+  readonly commit: number;
+  readonly appended: number;
+  readonly applied: number;
+  /** Revision of the member's store. */
+  readonly revision: number;
+  /** Write latency through this member in microseconds; set only when slow. */
+  readonly writeTime?: number;
+  /** The last 14 entries at most, oldest first, with their commit state on this member. */
+  readonly log: readonly { readonly index: number; readonly committed: boolean }[];
+}
+
+/** Faults that a machine can show a badge for. */
+export type HostFault = FaultName | "slow-link" | "lossy-link";
+
+export interface HostView {
+  /** Host name: `load-balancer`, `workstation`, `users` or `cloud`. Machine names are arbitrary, so check `kind`. */
+  readonly id: string;
+  readonly kind: "master" | "worker" | "load-balancer" | "workstation" | "users" | "cloud";
+  readonly ip: string;
+  readonly powered: boolean;
+  /** Stable position within its band (masters, workers). New hosts are appended. */
+  readonly index: number;
+  /** Empty for hosts that are not cluster machines. */
+  readonly zone: string;
+  /** Capacity. */
+  readonly cpuMilli: number;
+  readonly memoryBytes: number;
+  readonly processes: readonly ProcessView[];
+  /** Only on masters. */
+  readonly etcd?: EtcdView;
+  /** The Node object's view; absent while there is no Node object of this name. */
+  readonly node?: NodeView;
+  /** Disk latency multiplier; absent at normal speed. */
+  readonly diskSlowdown?: number;
+  /** Other active faults; absent if there are none. */
+  readonly faults?: readonly HostFault[];
+  /** Actual current usage. */
+  readonly cpuUsedMilli: number;
+  readonly memoryUsedBytes: number;
+}
+
+export interface NodeView {
+  /** The header word: Ready, NotReady, Unknown (no condition yet). */
+  readonly word: "Ready" | "NotReady" | "Unknown";
+  /** Reason of the Ready condition: KubeletReady, NodeStatusUnknown … */
+  readonly reason: string;
+  /** When the Ready condition last changed. */
+  readonly since: number;
+  readonly schedulable: boolean;
+  readonly taints: readonly string[];
+  /** Last renewal and duration of the node's Lease in microseconds; both 0 without one. */
+  readonly leaseRenewed: number;
+  readonly leaseDuration: number;
+  readonly cpuAllocatableMilli: number;
+  readonly memoryAllocatableBytes: number;
+  readonly cpuRequestedMilli: number;
+  readonly memoryRequestedBytes: number;
+  readonly cpuLimitsMilli: number;
+  readonly memoryLimitsBytes: number;
+  readonly diskPressure?: true;
+  readonly maxPods: number;
+  readonly timers: readonly TimerView[];
+}

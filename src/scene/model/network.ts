@@ -1,0 +1,82 @@
+/** A Service, Ingress or Gateway. */
+export interface ServiceView {
+  /** `namespace/name`, prefixed with the kind for an Ingress or Gateway. */
+  readonly id: string;
+  readonly namespace: string;
+  readonly name: string;
+  /** The Service's type, or the kind. */
+  readonly type: string;
+  readonly clusterIP: string;
+  /** External addresses; `pending` while a load balancer is being provisioned. */
+  readonly external: readonly string[];
+  readonly selector: string;
+  readonly readyEndpoints: number;
+  /** Services only: UIDs of the pods that the EndpointSlices list as ready. */
+  readonly pods?: readonly string[];
+  /** Ingresses and Gateways only: ids of the backend Services. */
+  readonly backends?: readonly string[];
+  readonly ports: string;
+}
+
+/** A NetworkPolicy and the pods it selects. */
+export interface PolicyView {
+  /** `default/deny-all`. */
+  readonly id: string;
+  readonly namespace: string;
+  readonly name: string;
+  /** Uids of the pods that it selects. */
+  readonly pods: readonly string[];
+}
+
+/** A cut or degraded link between two hosts. */
+export interface LinkView {
+  readonly id: string;
+  readonly a: string;
+  readonly b: string;
+  /** blocked from a to b / from b to a */
+  readonly cutAB: boolean;
+  readonly cutBA: boolean;
+  readonly lossPpm: number;
+  readonly delay: number;
+}
+
+/** The message category, which determines its drawn shape. */
+export type MessageShape =
+  | "write"
+  | "read"
+  | "response"
+  | "watch"
+  | "raft"
+  | "raft-reply"
+  | "heartbeat"
+  /** User requests and their responses. */
+  | "traffic"
+  /** Probes, health checks, metrics, cloud API calls and pod-to-pod requests. */
+  | "call"
+  | "cri";
+
+/** A message on the simulated network: drawn between `sent` and `received` (virtual time). */
+export interface MessageView {
+  readonly id: number;
+  readonly cause: number;
+  /** Process ids `host/name`; outside: `users/users`, `workstation/kubectl`, `cloud/cloud`. */
+  readonly from: string;
+  readonly to: string;
+  /** Hosts it passes on the way, e.g. `load-balancer`. */
+  readonly via: readonly string[];
+  readonly sent: number;
+  readonly received: number;
+  readonly shape: MessageShape;
+  /** HTTP status for responses, else 0; for raft replies 1 = accepted, -1 = rejected. */
+  readonly code: number;
+  /** Lost in transit; the point of loss is drawn as ×. */
+  readonly dropped: boolean;
+  /** The NetworkPolicies that blocked the message, at the sender's or the receiver's node. */
+  readonly stopped?: { readonly by: readonly string[]; readonly at: "sender" | "receiver" };
+  /** Heartbeats, renewals, unchanged status and what follows from them: hidden unless "All messages". */
+  readonly quiet: boolean;
+  /** "PATCH pods/web-2 status · rev 418". */
+  readonly label: string;
+  /** The object to highlight: `pods/default/web-2`. */
+  readonly subject: string;
+}

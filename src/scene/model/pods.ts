@@ -1,0 +1,71 @@
+import type { TimerView } from "./timers";
+
+/** A pod's visual state, which determines its shape, glyph and label. */
+export type PodLook =
+  | "ready"
+  | "not-ready"
+  | "creating"
+  | "pending"
+  | "crash"
+  | "terminating"
+  | "succeeded"
+  | "unknown";
+
+/** The label under a pod's name, usually its `PodLook`. `believed` means recorded as running while nothing runs. */
+export type PodWord = PodLook | "believed" | "orphan" | "no-image" | "failed";
+
+/** The actual state of a pod's containers on its machine, regardless of recorded status. */
+export type ActualPod = "none" | "starting" | "running" | "ready" | "exited";
+
+export interface ContainerView {
+  readonly name: string;
+  readonly image: string;
+  /** As believed: `Running`, `Waiting: CrashLoopBackOff`, `Terminated: OOMKilled` … */
+  readonly state: string;
+  readonly ready: boolean;
+  readonly restarts: number;
+  /** Whether a process of this container is alive on the host. */
+  readonly alive: boolean;
+}
+
+export interface PodView {
+  readonly uid: string;
+  readonly namespace: string;
+  readonly name: string;
+  /** Without the hash of its template: `web-x7k2p`. */
+  readonly shortName: string;
+  /** Node it is bound to (spec.nodeName), or "" while unscheduled. */
+  readonly node: string;
+  /** Key of the workload it belongs to (Deployment, else its owner, else itself): `Deployment/default/web`. */
+  readonly workload: string;
+  /** Uid of the direct owner (ReplicaSet …), or "". */
+  readonly owner: string;
+  /** Whether the object exists in etcd. False for an orphan that still runs on a host. */
+  readonly recorded: boolean;
+  /** kubectl's STATUS column: Running, Pending, ContainerCreating, CrashLoopBackOff, Terminating … */
+  readonly status: string;
+  /** status.phase as recorded. */
+  readonly phase: string;
+  /** Condition Ready as recorded. */
+  readonly believedReady: boolean;
+  readonly actual: ActualPod;
+  readonly look: PodLook;
+  readonly word: PodWord;
+  readonly restarts: number;
+  readonly ip: string;
+  /** Stable position in the host's grid. System pods come last; unscheduled pods wait in a row. */
+  readonly slot: number;
+  readonly containers: readonly ContainerView[];
+  readonly timers: readonly TimerView[];
+  /** The Kubernetes message that explains why the pod is not running or ready, or "". */
+  readonly why: string;
+  /** requests in millicores and bytes. */
+  readonly cpuMilli: number;
+  readonly memoryBytes: number;
+  /** A container is frozen or hangs: its process exists, and does not respond. */
+  readonly unresponsive?: boolean;
+  /** True if a stand-in replaces a program that is not modelled. */
+  readonly standsIn?: boolean;
+  /** true for mirror pods of the control plane and other pods of kube-system that the stage draws as processes. */
+  readonly system: boolean;
+}

@@ -1,0 +1,7 @@
+/** An active timer, drawn as a draining ring. */
+export interface TimerView {
+  /** The Kubernetes term: "node lease", "node-monitor-grace-period", "toleration", "crash-loop back-off", … */
+  readonly name: string;
+  readonly start: number;
+  readonly end: number;
+}

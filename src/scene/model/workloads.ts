@@ -1,0 +1,79 @@
+/** One ReplicaSet of a Deployment. */
+export interface ReplicaSetView {
+  readonly uid: string;
+  readonly name: string;
+  readonly revision: number;
+  readonly want: number;
+  readonly have: number;
+  readonly ready: number;
+  readonly available: number;
+  readonly images: readonly string[];
+  /** Whether it matches the Deployment's current template. */
+  readonly current: boolean;
+}
+
+/**
+ * The limit that blocks a rollout: `new` (maxSurge, new pods wait), `old` (maxUnavailable, old pods stay) or `both`.
+ */
+export type RolloutBlocker = "paused" | "both" | "new" | "old";
+
+/** User-configured numbers of a workload, under their API names. */
+export interface WorkloadSettings {
+  /** How long replicas tolerate a lost node. */
+  readonly tolerationSeconds?: number;
+  /** Probe interval. */
+  readonly periodSeconds?: number;
+  /** Grace period of a replica that is restarted after a failed probe. */
+  readonly terminationGracePeriodSeconds?: number;
+  /** Replicas that the disruption budget keeps available; 0 without one. */
+  readonly minAvailable?: number;
+  /** The autoscaler's CPU target for the user-facing workload, in percent of its replicas' requests. */
+  readonly averageUtilization?: number;
+}
+
+/** A workload with its desired, reported and running replicas. */
+export interface WorkloadView {
+  /** `Deployment/default/web`. */
+  readonly id: string;
+  readonly kind: "Deployment" | "ReplicaSet" | "ReplicationController" | "Pod" | (string & {});
+  readonly namespace: string;
+  readonly name: string;
+  readonly want: number;
+  /** Pods that the cluster believes Ready. */
+  readonly believedReady: number;
+  /** Pods that really are ready on a host at this instant. */
+  readonly reallyReady: number;
+  readonly images: readonly string[];
+  readonly pods: readonly string[];
+  readonly replicaSets: readonly ReplicaSetView[];
+  /** While rolling: at most this many pods in all, at least this many available. */
+  readonly maxTotal: number;
+  readonly minAvailable: number;
+  readonly rolling: boolean;
+  /** The limit that blocks the rollout, or "". */
+  readonly blockedBy: RolloutBlocker | "";
+  readonly system: boolean;
+  readonly given?: WorkloadSettings;
+}
+
+/** A claim and its volume, drawn at the last pod's position until another pod uses it. */
+export interface VolumeView {
+  /** `Volume/default/data-db-0`, after the claim. */
+  readonly id: string;
+  readonly namespace: string;
+  readonly name: string;
+  /** Capacity, or the requested size while unbound: `1Gi`. */
+  readonly size: string;
+  readonly state: "waiting" | "attaching" | "used" | "free" | "lost";
+  /** The volume's node ("" for none) and its pod's slot on that node (-1 for none). */
+  readonly node: string;
+  readonly slot: number;
+  /** Uid of the pod that uses it, or waits for it; "" for none. */
+  readonly pod: string;
+  /** True for a node-local volume, which cannot move. */
+  readonly tied: boolean;
+  /** The event message that explains why the claim is unbound. */
+  readonly why: string;
+  /** The previous position, if the volume followed its pod to another machine. */
+  readonly from?: { readonly node: string; readonly slot: number };
+}
