@@ -8,7 +8,16 @@ import type { ClusterState } from "../store/cluster-store";
 import { leaveInside } from "../store/inside";
 import { send } from "../store/session";
 import { goBack, lookAtNextCaption, toggleRecordingPlayback } from "../store/time-navigation";
-import { browse, recentre, setSingleKeys, setTheme, toast, useUi } from "../store/ui-store";
+import {
+  browse,
+  openPanel,
+  recentre,
+  setDensity,
+  setSingleKeys,
+  setTheme,
+  toast,
+  useUi,
+} from "../store/ui-store";
 import type { DockTab } from "../store/ui-store";
 import { followItAction } from "./inside-actions";
 import { attempt } from "./requests";
@@ -244,19 +253,19 @@ export const globalActions: readonly Action[] = [
     id: "share",
     group: "view",
     label: () => text.keep.title,
-    perform: () => useUi.setState({ sharing: true }),
+    perform: () => openPanel("sharing"),
   },
   {
     id: "connect",
     group: "view",
     label: () => text.connect.title,
-    perform: () => useUi.setState({ connect: true }),
+    perform: () => openPanel("connect"),
   },
   ...(["follow", "important", "everything"] as const).map((density): Action => ({
     id: `density-${density}`,
     group: "view",
     label: () => `${text.top.density}: ${text.top.densities[density]}`,
-    perform: () => useUi.setState({ density }),
+    perform: () => setDensity(density),
   })),
   closeAction,
 ];

@@ -3,7 +3,7 @@ import type { PodView, WorkloadView } from "../../worker/protocol/protocol";
 import { text } from "../../i18n/text";
 import { noteKubectl } from "../store/kubectl-log";
 import { run } from "../store/session";
-import { useUi } from "../store/ui-store";
+import { inspect } from "../store/ui-store";
 import { bindAction } from "./binding";
 import { imageChoices } from "./images";
 import { lookInsideAction } from "./inside-actions";
@@ -156,7 +156,7 @@ const inspectAction: Action = {
   label: () => text.menu.inspect,
   kubectl: ({ scene, entity }) => describeCommand(scene, entity),
   shown: ({ entity }) => entity !== null && entity.kind !== "link",
-  perform: ({ entity }) => useUi.setState({ selected: entity, inspecting: true, tab: "summary" }),
+  perform: ({ entity }) => inspect(entity, "summary"),
 };
 
 const whyAction: Action = {
@@ -165,7 +165,7 @@ const whyAction: Action = {
   keys: ["W"],
   label: () => text.menu.why,
   shown: ({ entity }) => entity !== null && entity.kind !== "link",
-  perform: ({ entity }) => useUi.setState({ selected: entity, inspecting: true, tab: "why" }),
+  perform: ({ entity }) => inspect(entity, "why"),
 };
 
 const yamlAction: Action = {
@@ -175,7 +175,7 @@ const yamlAction: Action = {
   kubectl: ({ scene, entity }) =>
     describeCommand(scene, entity).replace("describe", "get").concat(" -o yaml"),
   shown: ({ scene, entity }) => describeCommand(scene, entity) !== "",
-  perform: ({ entity }) => useUi.setState({ selected: entity, inspecting: true, tab: "yaml" }),
+  perform: ({ entity }) => inspect(entity, "yaml"),
 };
 
 function describeCommand(scene: ActionContext["scene"], entity: ActionContext["entity"]): string {

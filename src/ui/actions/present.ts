@@ -3,7 +3,7 @@ import { text } from "../../i18n/text";
 import { runLessonAction } from "../store/board";
 import { stepInside, useInside } from "../store/inside";
 import { nextBeat, previousBeat } from "../store/time-navigation";
-import { useUi } from "../store/ui-store";
+import { setSpotlight, useUi } from "../store/ui-store";
 import { closeAction, togglePlay } from "./global-actions";
 import type { Action } from "./types";
 
@@ -60,7 +60,7 @@ export const presentActions: readonly Action[] = [
     "spotlight",
     ["S"],
     () => text.help.spotlight,
-    () => useUi.setState({ spotlight: true }),
+    () => setSpotlight(true),
   ),
   leaveAction,
 ];

@@ -10,7 +10,7 @@ import { useClasses } from "../store/classes";
 import { useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";
 import { leaveInside, useInside } from "../store/inside";
-import { embedded, toast, useUi } from "../store/ui-store";
+import { embedded, openPanel, toast, useUi } from "../store/ui-store";
 import { useViewState } from "../store/view";
 import { FloatingActions } from "../stage/selection/floating-actions";
 import { PhoneStage } from "../stage/phone-stage";
@@ -242,7 +242,7 @@ export function App({ top, beside, aside }: AppProps): ReactNode {
         className="btn skip"
         onClick={() => {
           leaveInside();
-          useUi.setState({ list: true });
+          openPanel("list");
           requestAnimationFrame(() => document.getElementById("outline")?.focus());
         }}
       >

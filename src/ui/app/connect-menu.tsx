@@ -9,7 +9,7 @@ import { copyText } from "../components/copy-text";
 import { Cross } from "../components/glyphs";
 import { text } from "../../i18n/text";
 import { useCluster } from "../store/cluster-store";
-import { useUi } from "../store/ui-store";
+import { closePanel, openPanel, setPanelOpen, useUi } from "../store/ui-store";
 
 /** How long the "copied" confirmation is shown. */
 const COPIED_MS = 2000;
@@ -85,7 +85,7 @@ function PlugButton(props: ComponentProps<typeof Button>): ReactNode {
 
 /** For the bottom bar when there is no top bar. Shown only if the bridge is locked. */
 export function ConnectMark(): ReactNode {
-  return useBridgeLocked() && <PlugButton onClick={() => useUi.setState({ connect: true })} />;
+  return useBridgeLocked() && <PlugButton onClick={() => openPanel("connect")} />;
 }
 
 /** Shows the menu's content over the stage until dismissed, in layouts without the menu. */
@@ -101,7 +101,7 @@ export function ConnectNote(): ReactNode {
         icon
         className="small"
         label={text.toast.dismiss}
-        onClick={() => useUi.setState({ connect: false })}
+        onClick={() => closePanel("connect")}
       >
         <Cross />
       </Button>
@@ -113,7 +113,7 @@ export function ConnectMenu(): ReactNode {
   const open = useUi((state) => state.connect);
   const bridge = useCluster((state) => state.bridge);
   return (
-    <Popover.Root open={open} onOpenChange={(connect) => useUi.setState({ connect })}>
+    <Popover.Root open={open} onOpenChange={(connect) => setPanelOpen("connect", connect)}>
       <Popover.Trigger asChild>
         <PlugButton />
       </Popover.Trigger>

@@ -9,7 +9,7 @@ import { nameOf } from "../actions/names";
 import { actionsFor, contextOf, isEnabled, perform } from "../actions/registry";
 import type { Action, ActionContext } from "../actions/types";
 import type { MenuRequest } from "../store/ui-store";
-import { useUi } from "../store/ui-store";
+import { closeMenu, useUi } from "../store/ui-store";
 import { focusEntity } from "../store/entity-mark";
 
 function KubectlLine({ action, context }: RowProps): ReactNode {
@@ -60,7 +60,7 @@ function Row({ action, context }: RowProps): ReactNode {
   );
 }
 
-const close = (): void => useUi.setState({ menu: null });
+const close = (): void => closeMenu();
 
 function Opened({ menu }: { readonly menu: MenuRequest }): ReactNode {
   const { entity, x, y } = menu;

@@ -2,7 +2,7 @@
 import { useEffect, useState } from "react";
 import type { KeyboardEvent, PointerEvent, ReactNode, RefObject } from "react";
 import { text } from "../../i18n/text";
-import { useUi } from "../store/ui-store";
+import { resizeDock } from "../store/ui-store";
 
 /** The dock's header and a few lines, in pixels. */
 const MIN_HEIGHT = 120;
@@ -15,9 +15,7 @@ const maxHeight = (): number => Math.max(MIN_HEIGHT, window.innerHeight - RESERV
 
 /** `null` restores the default height for the window. */
 export function setDockHeight(height: number | null): void {
-  useUi.setState({
-    dockHeight: height === null ? null : Math.round(Math.max(MIN_HEIGHT, Math.min(height, maxHeight()))),
-  });
+  resizeDock(height === null ? null : Math.round(Math.max(MIN_HEIGHT, Math.min(height, maxHeight()))));
 }
 
 /** The dock's rendered height. */

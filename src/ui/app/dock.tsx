@@ -7,7 +7,7 @@ import { LazyBoundary } from "../components/lazy-boundary";
 import { text } from "../../i18n/text";
 import { useCluster } from "../store/cluster-store";
 import { bufferTyped } from "../store/typing";
-import { browse, useUi } from "../store/ui-store";
+import { browse, setDock, useUi } from "../store/ui-store";
 import type { DockTab } from "../store/ui-store";
 import { Caption } from "../story/caption";
 import { DockHandle, RESERVED_STAGE_HEIGHT, setDockHeight } from "./dock-handle";
@@ -24,13 +24,13 @@ const TABS = ["story", "kubectl", "gap"] as const satisfies readonly DockTab[];
 /** The expanded dock's share of the window height. It fits long output and leaves a strip of stage. */
 const TALL_FRACTION = 0.58;
 
-const show = (dock: DockTab): void => useUi.setState({ dock });
+const show = (dock: DockTab): void => setDock(dock);
 
 function onTabKey(event: KeyboardEvent, dock: DockTab): void {
   const step = event.key === "ArrowRight" ? 1 : event.key === "ArrowLeft" ? -1 : 0;
   if (event.key === "Escape") {
     event.preventDefault();
-    useUi.setState({ dock: null });
+    setDock(null);
   }
   if (step === 0 || useUi.getState().stageHidden) return;
   event.preventDefault();
@@ -127,7 +127,7 @@ function SizeButtons(): ReactNode {
       >
         {height !== null ? <ChevronsDown size={15} /> : <ChevronsUp size={15} />}
       </Button>
-      <Button tone="plain" icon label={text.dock.close} onClick={() => useUi.setState({ dock: null })}>
+      <Button tone="plain" icon label={text.dock.close} onClick={() => setDock(null)}>
         <X size={15} />
       </Button>
     </>

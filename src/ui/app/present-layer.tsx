@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from "react";
 import type { PointerEvent as Move, ReactNode } from "react";
 import { useRestoreFocus } from "../hooks/focus";
 import { text } from "../../i18n/text";
-import { useUi } from "../store/ui-store";
+import { setBlackout, setSpotlight, useUi } from "../store/ui-store";
 
 function Spotlight(): ReactNode {
   const shade = useRef<HTMLDivElement>(null);
@@ -13,9 +13,9 @@ function Spotlight(): ReactNode {
       shade.current?.style.setProperty("--y", `${clientY}px`);
     };
     const end = ({ key }: KeyboardEvent): void => {
-      if (key.toLowerCase() === "s") useUi.setState({ spotlight: false });
+      if (key.toLowerCase() === "s") setSpotlight(false);
     };
-    const leave = (): void => useUi.setState({ spotlight: false });
+    const leave = (): void => setSpotlight(false);
     window.addEventListener("pointermove", follow);
     window.addEventListener("keyup", end);
     window.addEventListener("blur", leave);
@@ -28,7 +28,7 @@ function Spotlight(): ReactNode {
   return <div ref={shade} className="spotlight" aria-hidden />;
 }
 
-const endBlackout = (): void => useUi.setState({ blackout: false });
+const endBlackout = (): void => setBlackout(false);
 
 /** Modifier and volume keys do not end a blackout. */
 const IGNORED_KEY = /^(?:Shift|Control|Alt|AltGraph|Meta|Fn|CapsLock|Audio\w+|Unidentified)$/;

@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import { labelWithKey } from "../actions/keys";
 import { Button } from "../components/button";
 import { text } from "../../i18n/text";
-import { setTheme, useUi } from "../store/ui-store";
+import { openPanel, setTheme, useUi } from "../store/ui-store";
 
 export function ThemeAndHelp(): ReactNode {
   const isDark = useUi(({ theme }) => theme === "dark");
@@ -17,7 +17,7 @@ export function ThemeAndHelp(): ReactNode {
       >
         {isDark ? <Sun size={15} /> : <Moon size={15} />}
       </Button>
-      <Button icon label={labelWithKey(text.top.help, "help")} onClick={() => useUi.setState({ help: true })}>
+      <Button icon label={labelWithKey(text.top.help, "help")} onClick={() => openPanel("help")}>
         <CircleHelp size={15} />
       </Button>
     </>

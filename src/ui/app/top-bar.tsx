@@ -14,7 +14,7 @@ import { text } from "../../i18n/text";
 import { keyText } from "../../i18n/views";
 import { LazyBoundary } from "../components/lazy-boundary";
 import { useCluster } from "../store/cluster-store";
-import { useUi } from "../store/ui-store";
+import { openPanel, setDensity, toggleUi, useUi } from "../store/ui-store";
 import type { Density } from "../store/ui-store";
 import { ConnectMenu } from "./connect-menu";
 import { HealthInBar } from "./health";
@@ -41,7 +41,7 @@ function DensityMenu(): ReactNode {
       <Choice<Density>
         value={density}
         options={DENSITIES.map((value) => ({ value, label: text.top.densities[value] }))}
-        onChoose={(chosen) => useUi.setState({ density: chosen })}
+        onChoose={(chosen) => setDensity(chosen)}
       />
     </MenuButton>
   );
@@ -55,7 +55,7 @@ function Switches(): ReactNode {
         icon
         label={labelWithKey(text.top.truth, "truth")}
         aria-pressed={truth}
-        onClick={() => useUi.setState({ truth: !truth })}
+        onClick={() => toggleUi("truth")}
       >
         {truth ? <Eye size={15} /> : <EyeOff size={15} />}
       </Button>
@@ -63,7 +63,7 @@ function Switches(): ReactNode {
         icon
         label={labelWithKey(text.top.cut, "cutting")}
         aria-pressed={cutting}
-        onClick={() => useUi.setState({ cutting: !cutting })}
+        onClick={() => toggleUi("cutting")}
       >
         <Scissors size={15} />
       </Button>
@@ -71,7 +71,7 @@ function Switches(): ReactNode {
         icon
         label={labelWithKey(text.top.legend, "legend")}
         aria-pressed={legend}
-        onClick={() => useUi.setState({ legend: !legend })}
+        onClick={() => toggleUi("legend")}
       >
         <Shapes size={15} />
       </Button>
@@ -86,7 +86,7 @@ function ListButton(): ReactNode {
       icon
       label={labelWithKey(list ? text.top.graph : text.top.list, "list")}
       aria-pressed={list}
-      onClick={() => useUi.setState({ list: !list })}
+      onClick={() => toggleUi("list")}
     >
       {list ? <Network size={15} /> : <List size={15} />}
     </Button>
@@ -125,7 +125,7 @@ export function TopBar({ forcedList, small }: TopBarProps): ReactNode {
       )}
       <Button
         aria-pressed={learning}
-        onClick={() => useUi.setState({ learning: !learning })}
+        onClick={() => toggleUi("learning")}
         {...(small ? { icon: true, label: text.top.lessons } : {})}
       >
         <GraduationCap size={15} aria-hidden />
@@ -142,11 +142,7 @@ export function TopBar({ forcedList, small }: TopBarProps): ReactNode {
         </Button>
       )}
       <HealthInBar listed={list || forcedList} />
-      <Button
-        className="max-lg:hidden"
-        label={text.top.search}
-        onClick={() => useUi.setState({ palette: true })}
-      >
+      <Button className="max-lg:hidden" label={text.top.search} onClick={() => openPanel("palette")}>
         <Search size={14} aria-hidden />
         <kbd className="max-[1400px]:hidden">{keyText("Ctrl K")}</kbd>
       </Button>
@@ -155,12 +151,7 @@ export function TopBar({ forcedList, small }: TopBarProps): ReactNode {
         {!small && <Switches />}
         {!forcedList && <ListButton />}
       </div>
-      <Button
-        icon
-        label={text.keep.title}
-        aria-haspopup="dialog"
-        onClick={() => useUi.setState({ sharing: true })}
-      >
+      <Button icon label={text.keep.title} aria-haspopup="dialog" onClick={() => openPanel("sharing")}>
         <Share2 size={15} />
       </Button>
       {!small && (

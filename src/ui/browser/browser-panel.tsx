@@ -7,13 +7,13 @@ import { Button } from "../components/button";
 import { useRestoreFocus } from "../hooks/focus";
 import { browserMessages as words } from "../../i18n/browser";
 import { useClasses } from "../store/classes";
-import { useUi } from "../store/ui-store";
+import { closeBrowser, useUi } from "../store/ui-store";
 import { navigateTo, goBack, retryWith, useBrowsing } from "./browsing";
 import { SanitizedPage } from "./sanitized-page";
 import { hostsLine, StartPage } from "./start-page";
 import { promptsForPassword, typedAddress, type Page, type Visit } from "./visit";
 
-const close = (): void => useUi.setState({ browser: null });
+const close = (): void => closeBrowser();
 const visit = (to: Visit): void => void navigateTo(to);
 
 function open(typed: string): void {

@@ -10,7 +10,7 @@ import type { Language } from "../../i18n/text";
 import { keyText } from "../../i18n/views";
 import { useRestoreFocus } from "../hooks/focus";
 import { simulated as inEnglish } from "../../i18n/en/simulated";
-import { setSingleKeys, useUi } from "../store/ui-store";
+import { closePanel, setSingleKeys, useUi } from "../store/ui-store";
 import { usePresentScale } from "./present-scale";
 import { Simulated } from "./simulated";
 import { resetHelpStore, useHelpStore, type HelpTab } from "./help-store";
@@ -106,7 +106,7 @@ function LanguageChoice(): ReactNode {
 }
 
 function close(): void {
-  useUi.setState({ help: false });
+  closePanel("help");
   resetHelpStore();
 }
 

@@ -1,6 +1,6 @@
 /** Help's active tab and glossary query. Kept outside the dialog, which remounts on a language change. */
 import { create } from "zustand";
-import { useUi } from "../store/ui-store";
+import { openPanel } from "../store/ui-store";
 
 export type HelpTab = "tries" | "keys" | "words" | "simulated";
 
@@ -14,5 +14,5 @@ export const resetHelpStore = (): void => useHelpStore.setState({ tab: null, wor
 
 export function openGlossaryTerm(word: string): void {
   useHelpStore.setState({ tab: "words", word });
-  useUi.setState({ help: true });
+  openPanel("help");
 }

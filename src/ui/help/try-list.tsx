@@ -9,7 +9,7 @@ import { tries as inEnglish, type TryId } from "../../i18n/en/tries";
 import { activeTranslations } from "../../i18n/text";
 import { currentScene, useCluster } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
-import { select, useUi } from "../store/ui-store";
+import { openPanel, select, setDock } from "../store/ui-store";
 
 /** Call at render time, because the language can change. */
 export const tryMessages = (): typeof inEnglish => activeTranslations?.tries ?? inEnglish;
@@ -73,8 +73,8 @@ function availableButtons(): readonly (readonly [TryId, readonly TryButton[]])[]
         ? [actionButton(host(worker.id), "cut", words.cut(worker.id))]
         : [],
     ],
-    ["terminal", [{ label: words.terminal, perform: () => useUi.setState({ dock: "kubectl" }) }]],
-    ["client", [{ label: words.connect, perform: () => useUi.setState({ connect: true }) }]],
+    ["terminal", [{ label: words.terminal, perform: () => setDock("kubectl") }]],
+    ["client", [{ label: words.connect, perform: () => openPanel("connect") }]],
   ];
 }
 

@@ -9,7 +9,7 @@ import { reasonText, whyMessages } from "../../i18n/why";
 import { rowText, titleText } from "../../i18n/views";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
-import { openMenu, useUi } from "../store/ui-store";
+import { closePanel, openMenu, setInspectorTab, useUi } from "../store/ui-store";
 import type { InspectorTab } from "../store/ui-store";
 import type { Inspection } from "../../worker/protocol/protocol";
 import { GlossaryText } from "../glossary/glossary-text";
@@ -138,7 +138,7 @@ function panelOf(tab: InspectorTab, entity: Entity, found: Inspection, opened: n
 
 const TABS: readonly InspectorTab[] = ["summary", "yaml", "events", "conditions", "why"];
 
-const close = (): void => useUi.setState({ inspecting: false });
+const close = (): void => closePanel("inspecting");
 
 export function Inspector({ entity }: { readonly entity: Entity }): ReactNode {
   const found = useInspection(entity);
@@ -174,7 +174,7 @@ export function Inspector({ entity }: { readonly entity: Entity }): ReactNode {
       <Tabs.Root
         className="flex min-h-0 flex-1 flex-col"
         value={shown}
-        onValueChange={(next) => useUi.setState({ tab: next as InspectorTab })}
+        onValueChange={(next) => setInspectorTab(next as InspectorTab)}
       >
         <Tabs.List className="tabs" aria-label={text.inspector.title}>
           {tabs.map((name) => (

@@ -14,7 +14,7 @@ import {
 } from "../../i18n/why";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import { lookAtCaption } from "../store/time-navigation";
-import { inspect, useUi } from "../store/ui-store";
+import { clearExplanation, inspect, setExplanation, setExplanationTime, useUi } from "../store/ui-store";
 import type { Inspection, Verdict, Why } from "../../worker/protocol/protocol";
 import { GlossaryText } from "../glossary/glossary-text";
 import { causalChainOf } from "./chain";
@@ -53,7 +53,7 @@ function evidenceOf({ caption, deed, waited }: Hop, verdicts: readonly Verdict[]
 /** Seeks to a hop's instant without changing the explanation. */
 function lookAtHop({ caption }: Hop): void {
   lookAtCaption(caption);
-  useUi.setState({ explainedAt: useCluster.getState().looking?.time ?? null });
+  setExplanationTime(useCluster.getState().looking?.time ?? null);
 }
 
 interface ChainProps {
@@ -176,8 +176,7 @@ function useHighlight(hops: readonly Hop[], pointed: Hop | null, verdicts: reado
     const captions = (pointed ? [pointed] : hops).map(({ caption }) => caption);
     const next = { captions, first: 1 + (pointed ? Math.max(0, hops.indexOf(pointed)) : 0), verdicts };
     // Skip the update if a new response has the same content.
-    if (JSON.stringify(useUi.getState().explained) !== JSON.stringify(next))
-      useUi.setState({ explained: next });
+    if (JSON.stringify(useUi.getState().explained) !== JSON.stringify(next)) setExplanation(next);
   }, [hops, pointed, verdicts]);
-  useEffect(() => () => useUi.setState({ explained: null, explainedAt: null }), []);
+  useEffect(() => () => clearExplanation(), []);
 }

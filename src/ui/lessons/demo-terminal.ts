@@ -1,7 +1,7 @@
 /** Opens the terminal while a lesson demonstrates commands, and closes it afterwards unless the user has used it. */
 import type { Step } from "../../lessons/format/lesson";
 import { demonstrate } from "../store/demonstration";
-import { useUi } from "../store/ui-store";
+import { setDock, useUi } from "../store/ui-store";
 
 /** Matches a code block or an inline kubectl command. */
 const COMMAND = /^(?: {4}|\t|```)|`kubectl /m;
@@ -22,7 +22,7 @@ export function openTerminalFor({ moves, see, task, hint, inside, view }: Step):
 }
 
 export function closeDemoTerminal(): void {
-  if (useUi.getState().demonstrating) useUi.setState({ dock: null });
+  if (useUi.getState().demonstrating) setDock(null);
 }
 
 useUi.subscribe(({ dock, demonstrating }) => {

@@ -2,7 +2,7 @@
 import { Command } from "cmdk";
 import type { ReactNode } from "react";
 import { attempt } from "../actions/requests";
-import { useUi } from "../store/ui-store";
+import { closePanel, openPanel } from "../store/ui-store";
 import { openLesson } from "./player";
 import { allLessons, searchText } from "./catalog";
 import { lessonMessages } from "./messages";
@@ -16,7 +16,8 @@ export function LessonSearch(): ReactNode {
         value={`${searchText(shelved)} ${lessonMessages().title}`}
         className="menu-item"
         onSelect={() => {
-          useUi.setState({ palette: false, learning: true });
+          closePanel("palette");
+          openPanel("learning");
           attempt(lesson.title, openLesson(shelved));
         }}
       >

@@ -14,7 +14,7 @@ import { leaveInside, lookInside } from "../store/inside";
 import { currentRecording, onSceneRecorded } from "../store/displayed-scene";
 import { send } from "../store/session";
 import { switchToBranch } from "../store/time-navigation";
-import { select, useUi } from "../store/ui-store";
+import { closePanel, select, setPanelOpen, useUi } from "../store/ui-store";
 import { afterStory, isQuiet } from "./after-story";
 import { clearOutputCache } from "./lesson-shell";
 import { showFaultPollResults } from "./fault-poll";
@@ -61,7 +61,7 @@ export function showLessonList(): void {
 export function closeLessons(): void {
   showLessonList();
   lastPlayed = undefined;
-  useUi.setState({ learning: false });
+  closePanel("learning");
 }
 
 export async function openLesson(entry: CatalogLesson, step = 0): Promise<void> {
@@ -147,7 +147,7 @@ export async function toStep(at: number): Promise<void> {
   const step = get().playing?.lesson.steps[at];
   if (nav === undefined || step === undefined) return;
   const ownGeneration = ++generation;
-  if (at === get().step && get().asked !== "") useUi.setState({ list: wasList });
+  if (at === get().step && get().asked !== "") setPanelOpen("list", wasList);
   else wasList = useUi.getState().list;
   stopAwaitingNarration();
   endFastForward();
@@ -189,7 +189,7 @@ export function predict(answer: number | null): void {
 }
 
 /** Closes "What if", which covers the stage. */
-const clearStage = (): void => useUi.setState({ wondering: false });
+const clearStage = (): void => closePanel("wondering");
 
 /** Shows the stage and resumes playback. */
 export async function resumeWork(): Promise<void> {

@@ -3,7 +3,7 @@ import { useEffect, useLayoutEffect } from "react";
 import type { Pace } from "../../worker/protocol/protocol";
 import { useCluster } from "../store/cluster-store";
 import { send } from "../store/session";
-import { useUi } from "../store/ui-store";
+import { setGapStart, useUi } from "../store/ui-store";
 import { showGap } from "../store/view";
 
 export const hideStage = (stageHidden: boolean): void => useUi.setState({ stageHidden, dock: "kubectl" });
@@ -46,10 +46,10 @@ export function useRealTime(isReady: boolean): void {
 
 export function useGapFrom(gapFrom: number): void {
   useEffect(() => {
-    useUi.setState({ gapFrom });
+    setGapStart(gapFrom);
     showGap(true);
     return () => {
-      useUi.setState({ gapFrom: null });
+      setGapStart(null);
       showGap(false);
     };
   }, [gapFrom]);

@@ -3,7 +3,7 @@ import { trimEnd } from "../../shared/text/trim";
 import { persistenceMessages } from "../../i18n/persistence";
 import { run } from "../store/session";
 import { enterLines } from "../store/typing";
-import { toast, useUi } from "../store/ui-store";
+import { setDock, toast } from "../store/ui-store";
 import type { PackedFolder } from "./repository";
 
 export const MAX_WORKSTATION_FILE_CHARS = 4_000_000;
@@ -47,7 +47,7 @@ export async function uploadFiles(files: readonly TextFile[]): Promise<void> {
   for (const file of uploads)
     await run({ type: "write-file", path: file.path.replace("~", "/root"), text: file.text });
   const manifests = uploads.filter((file) => isManifest(file.text)).map(({ path }) => `-f ${path}`);
-  useUi.setState({ dock: "kubectl" });
+  setDock("kubectl");
   const waits = enterLines([
     `head -n ${PREVIEW_LINES} ${uploads.map(({ path }) => path).join(" ")}`,
     ...(manifests.length === 0 ? [] : [`kubectl apply ${manifests.join(" ")}`]),
@@ -59,7 +59,7 @@ export async function uploadFiles(files: readonly TextFile[]): Promise<void> {
 export async function uploadFolders({ archive, tops, leftOut }: PackedFolder): Promise<void> {
   const path = "/tmp/dropped.tar";
   await run({ type: "write-file", path, text: archive });
-  useUi.setState({ dock: "kubectl" });
+  setDock("kubectl");
   const homes = tops.map((top) => `~/${top}`);
   const waits = enterLines([`tar -xf ${path} -C ~ && rm ${path} && ls ${homes.join(" ")}`]);
   if (waits) toast("info", persistenceMessages().waits, persistenceMessages().folderWaits);

@@ -16,7 +16,7 @@ import { isLoopbackUrl } from "../store/address";
 import { followsClass } from "../store/classes";
 import { playbackOf, useCluster } from "../store/cluster-store";
 import { toggleRecordingPlayback } from "../store/time-navigation";
-import { useUi } from "../store/ui-store";
+import { closePanel, setPanelOpen } from "../store/ui-store";
 import { sendToWorker } from "../store/worker-connection";
 import { openFiles } from "./files";
 import { findSensitiveContent, type SensitiveContent } from "./sensitive-content";
@@ -33,7 +33,7 @@ import { screenshotOfStage } from "./screenshot";
 import { currentSessionLink, transcript } from "./share";
 import type { StoredSessionInfo } from "./storage";
 
-const close = (): void => useUi.setState({ sharing: false });
+const close = (): void => closePanel("sharing");
 
 function Warning({ inside }: { readonly inside: readonly SensitiveContent[] }): ReactNode {
   if (inside.length === 0) return null;
@@ -255,7 +255,7 @@ export function ShareDialog(): ReactNode {
   useLayoutEffect(pausePlayback, []);
   useEffect(() => void autosaveNow(), []);
   return (
-    <Dialog.Root open onOpenChange={(open) => useUi.setState({ sharing: open })}>
+    <Dialog.Root open onOpenChange={(open) => setPanelOpen("sharing", open)}>
       <Dialog.Portal>
         <Dialog.Overlay className="fixed inset-0 z-50 bg-bg/60" />
         <Dialog.Content className="panel keep-dialog" aria-describedby={undefined}>

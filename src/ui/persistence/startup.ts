@@ -3,7 +3,7 @@ import { persistenceMessages } from "../../i18n/persistence";
 import { hasSession, setAddress } from "../store/address";
 import { takeTwin } from "../store/bridge";
 import { openSession } from "../store/session";
-import { hasLesson, toast, useUi } from "../store/ui-store";
+import { hasLesson, openPanel, toast } from "../store/ui-store";
 import { listenForDrops } from "./files";
 import { openWithConsent } from "./sensitive-content";
 import { startAutosave } from "./autosave";
@@ -12,7 +12,7 @@ import { openLink } from "./share";
 /** Opens the session in the URL, if any, then clears the fragment. */
 async function openFromUrl(): Promise<boolean> {
   const { hash } = location;
-  if (hasLesson(hash)) useUi.setState({ learning: true });
+  if (hasLesson(hash)) openPanel("learning");
   try {
     const twin = await takeTwin();
     if (twin !== undefined) {

@@ -19,7 +19,7 @@ import { useBoard } from "./board";
 import { currentScene, useCluster } from "./cluster-store";
 import { knownHistory, send } from "./session";
 import { enterScenarioBranch } from "./time-navigation";
-import { select, useUi } from "./ui-store";
+import { closePanel, openPanel, select, useUi } from "./ui-store";
 
 /** Scenarios to run unless the user requests all. */
 const INITIAL_BATCH_SIZE = 24;
@@ -145,7 +145,7 @@ async function startWhatIf(what: Partial<WhatIfState>): Promise<void> {
     wanted: first.length,
     ...what,
   });
-  useUi.setState({ wondering: true });
+  openPanel("wondering");
   try {
     await send({ t: "pause" });
     const text = await send({ t: "save", brief: true });
@@ -181,7 +181,7 @@ export async function openBreakQuestion(
   )
     return startWhatIf({ breaking, variations });
   useScenarios.setState(lastBreakResults.found);
-  useUi.setState({ wondering: true });
+  openPanel("wondering");
   await send({ t: "pause" });
   await runChosen();
 }
@@ -281,7 +281,7 @@ export function stopScenarios(): void {
 /** Returns to the stage, and resumes playback if `shouldResume` is set. */
 export function closeWhatIf(): void {
   const goesOn = shouldResume;
-  useUi.setState({ wondering: false });
+  closePanel("wondering");
   if (goesOn) void send({ t: "play" }).catch(() => undefined);
 }
 

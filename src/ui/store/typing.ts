@@ -1,5 +1,5 @@
 /** Terminal input from elsewhere on the page, buffered until the terminal has loaded. */
-import { useUi } from "./ui-store";
+import { setDock } from "./ui-store";
 
 let typed = "";
 let lines: readonly string[] = [];
@@ -16,7 +16,7 @@ let write: ((text: string) => void) | undefined;
 /** Opens the terminal and writes text at the prompt, without pressing Enter. */
 export function writeAtPrompt(text: string): void {
   const line = text.trim();
-  useUi.setState({ dock: "kubectl" });
+  setDock("kubectl");
   if (write === undefined) bufferTyped(line);
   else write(line.replaceAll("\n", "\r"));
 }

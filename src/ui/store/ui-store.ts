@@ -54,6 +54,8 @@ export interface UiState {
   readonly tab: InspectorTab;
   /** Show what really happens on the machines, not only what the control plane knows. */
   readonly truth: boolean;
+  /** Draws, counts and narrates system pods like any others. */
+  readonly systemPods: boolean;
   readonly density: Density;
   readonly legend: boolean;
   readonly help: boolean;
@@ -122,6 +124,7 @@ export const useUi = create<UiState>()(() => ({
   inspecting: false,
   tab: "summary",
   truth: true,
+  systemPods: false,
   density: "important",
   legend: false,
   help: false,
@@ -159,10 +162,45 @@ export const useUi = create<UiState>()(() => ({
 
 const set = useUi.setState;
 
+/** A panel or dialog that is either open or closed. */
+type Panel =
+  | "inspecting"
+  | "legend"
+  | "help"
+  | "palette"
+  | "list"
+  | "connect"
+  | "sharing"
+  | "learning"
+  | "wondering";
+
+export const setPanelOpen = (panel: Panel, isOpen: boolean): void => set({ [panel]: isOpen });
+export const openPanel = (panel: Panel): void => setPanelOpen(panel, true);
+export const closePanel = (panel: Panel): void => setPanelOpen(panel, false);
+export const toggleUi = (key: Panel | "truth" | "cutting" | "systemPods"): void =>
+  set((state) => ({ [key]: !state[key] }));
+export const toggleSystemPods = (): void => toggleUi("systemPods");
+
+export const setDock = (dock: DockTab | null): void => set({ dock });
+export const resizeDock = (dockHeight: number): void => set({ dockHeight });
+export const setGapStart = (gapFrom: number | null): void => set({ gapFrom });
+export const setDensity = (density: Density): void => set({ density });
+export const setSpotlight = (spotlight: boolean): void => set({ spotlight });
+export const setBlackout = (blackout: boolean): void => set({ blackout });
+export const setEditing = (editing: boolean): void => set({ editing });
+export const setInspectorTab = (tab: InspectorTab): void => set({ tab });
+export const stopComparing = (): void => set({ comparing: null });
+export const closeMenu = (): void => set({ menu: null });
+export const highlight = (entity: Entity | null): void => set({ pointed: entity });
+
+export const setExplanation = (explained: Explained | null): void => set({ explained });
+export const setExplanationTime = (explainedAt: number | null): void => set({ explainedAt });
+export const clearExplanation = (): void => set({ explained: null, explainedAt: null });
+
 export const select = (entity: Entity | null): void => set({ selected: entity });
 
 /** Selects an entity and opens the inspector. */
-export const inspect = (entity: Entity, tab: InspectorTab = "summary"): void =>
+export const inspect = (entity: Entity | null, tab: InspectorTab = "summary"): void =>
   set({ selected: entity, inspecting: true, tab });
 
 export const openMenu = (entity: Entity, x: number, y: number): void =>
@@ -204,7 +242,8 @@ export const dismiss = (id: number): void =>
   set((state) => ({ toasts: state.toasts.filter((other) => other.id !== id) }));
 
 /** Opens the workstation's browser at `url`, or at its last page. */
-export const browse = (url = ""): void => useUi.setState({ browser: { url } });
+export const browse = (url = ""): void => set({ browser: { url } });
+export const closeBrowser = (): void => set({ browser: null });
 
 /** True if the editor or browser is open beside the stage. */
 export const isNarrowed = ({ editing, browser }: UiState): boolean => editing || browser !== null;

@@ -3,14 +3,14 @@ import type { ReactNode } from "react";
 import { Button } from "../components/button";
 import { text } from "../../i18n/text";
 import { FIRST_LESSON, setAddress } from "../store/address";
-import { embedded, useUi } from "../store/ui-store";
+import { embedded, openPanel, useUi } from "../store/ui-store";
 
 /** The lesson panel reads the URL when it opens. */
 function startCourse(): void {
   const address = new URL(location.href);
   address.searchParams.set("lesson", FIRST_LESSON);
   setAddress(address);
-  useUi.setState({ learning: true });
+  openPanel("learning");
 }
 
 export function CourseOffer(): ReactNode {

@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { Button } from "../components/button";
 import { text } from "../../i18n/text";
-import { useUi } from "../store/ui-store";
+import { setDock, useUi } from "../store/ui-store";
 
 export function ShowGap(): ReactNode {
   const isOpen = useUi((state) => state.dock === "gap");
@@ -11,7 +11,7 @@ export function ShowGap(): ReactNode {
       className="how to-gap"
       aria-label={text.transport.showGap}
       aria-expanded={isOpen}
-      onClick={() => useUi.setState({ dock: isOpen ? null : "gap" })}
+      onClick={() => setDock(isOpen ? null : "gap")}
     >
       {text.transport.gap}
     </Button>

@@ -8,7 +8,7 @@ import { useMedia, useWindowSize } from "../hooks/use-media";
 import { text } from "../../i18n/text";
 import { togglePlay } from "../actions/global-actions";
 import { useCluster } from "../store/cluster-store";
-import { useUi } from "../store/ui-store";
+import { setEditing, useUi } from "../store/ui-store";
 import { restoreDraft, dropEditor, discardDraft, useEditing } from "./editing";
 import { terminalScreen } from "./terminal-screen";
 
@@ -86,7 +86,7 @@ export function TerminalPanel({
   useEffect(() => {
     if (!running) dropEditor();
   }, [running]);
-  useEffect(() => useUi.setState({ editing: shown && editing !== null }), [shown, editing]);
+  useEffect(() => setEditing(shown && editing !== null), [shown, editing]);
   return (
     <div className="terminal">
       <div ref={place} className="terminal-place" role="group" aria-label={text.terminal.label} />

@@ -10,7 +10,7 @@ import { focusEntity } from "../store/entity-mark";
 import { onKubectlNotes } from "../store/kubectl-log";
 import { send } from "../store/session";
 import { onTerminalEvent } from "../store/terminal-events";
-import { browse, select, useUi } from "../store/ui-store";
+import { browse, highlight, select, setDock, useUi } from "../store/ui-store";
 import { trackOutputHeight } from "./output-height";
 import { Console } from "./console";
 import { openEditor } from "./editing";
@@ -111,8 +111,8 @@ function linkRows(terminal: Terminal, rows: LineRefIndex): void {
         range: { start: { x: 1, y: from + 1 }, end: { x: terminal.cols, y: to + 1 } },
         decorations: { pointerCursor: true, underline: false },
         activate: () => select(entity()),
-        hover: () => useUi.setState({ pointed: entity() }),
-        leave: () => useUi.setState({ pointed: null }),
+        hover: () => highlight(entity()),
+        leave: () => highlight(null),
       };
       callback([link]);
     },
@@ -181,7 +181,7 @@ function watchRewinds(console: Console): void {
     if (state.epoch === epoch || state.status !== "running") return;
     const another = state.session !== session;
     ({ epoch, session } = state);
-    useUi.setState({ pointed: null });
+    highlight(null);
     const opened = sceneOf(state)?.openedAt ?? 0;
     const { rewound, another: anew } = text.terminal;
     const word = another ? anew : rewound(clockText(state.clock.time - opened));
@@ -290,7 +290,7 @@ function closeTerminal(terminal: Terminal): void {
   terminal.blur();
   const { selected } = useUi.getState();
   if (selected) focusEntity(selected);
-  useUi.setState({ dock: null });
+  setDock(null);
 }
 
 /**

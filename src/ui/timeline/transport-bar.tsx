@@ -32,7 +32,7 @@ import { Button, RoundButton } from "../components/button";
 import { clockText, text } from "../../i18n/text";
 import { playbackOf, sceneOf, useCluster } from "../store/cluster-store";
 import { onSlowPaint } from "../store/ticker";
-import { embedded, useUi } from "../store/ui-store";
+import { embedded, setDock, useUi } from "../store/ui-store";
 import type { DockTab } from "../store/ui-store";
 import { BranchesMenu } from "./branches-menu";
 import { PaceMenu } from "./pace-menu";
@@ -87,9 +87,9 @@ function DockButton(props: {
         wantsToType.current = open && tab === "kubectl" && !document.activeElement?.closest(".terminal");
       }}
       onClick={() => {
-        flushSync(() => useUi.setState({ dock: open ? null : tab }));
+        flushSync(() => setDock(open ? null : tab));
         // Reopening the tab focuses it.
-        if (wantsToType.current) useUi.setState({ dock: tab });
+        if (wantsToType.current) setDock(tab);
         wantsToType.current = false;
       }}
     >

@@ -15,7 +15,7 @@ import { ClusterStoreContext, sceneOf, useCluster } from "../../store/cluster-st
 import type { ClusterState } from "../../store/cluster-store";
 import { recordedSceneAt } from "../../store/displayed-scene";
 import { switchToBranch } from "../../store/time-navigation";
-import { useUi } from "../../store/ui-store";
+import { setDock, stopComparing } from "../../store/ui-store";
 import "./compare.css";
 import { differences } from "./differences";
 import { entityHandlers } from "../selection/entity";
@@ -70,11 +70,11 @@ function Half({ branch, other }: { readonly branch: number; readonly other?: boo
       <header>
         <h2 title={name}>{name}</h2>
         <p title={state}>{state}</p>
-        {!other && <Button onClick={() => useUi.setState({ dock: "gap" })}>{text.transport.showGap}</Button>}
+        {!other && <Button onClick={() => setDock("gap")}>{text.transport.showGap}</Button>}
         {other && (
           <Button
             onClick={() => {
-              useUi.setState({ comparing: null });
+              stopComparing();
               attempt(text.branches.switchTo(name), switchToBranch(branch));
             }}
           >
@@ -121,12 +121,7 @@ export function Compare({ branch }: { readonly branch: number }): ReactNode {
   const [width = 0] = useWindowSize();
   return (
     <div className="compare" style={{ zoom: sideScale(width) }} data-compare>
-      <Button
-        icon
-        className="close"
-        label={text.compare.close}
-        onClick={() => useUi.setState({ comparing: null })}
-      >
+      <Button icon className="close" label={text.compare.close} onClick={() => stopComparing()}>
         <Cross />
       </Button>
       <Half branch={current} />
