@@ -182,7 +182,7 @@ export const toggleUi = (key: Panel | "truth" | "cutting" | "systemPods"): void 
 export const toggleSystemPods = (): void => toggleUi("systemPods");
 
 export const setDock = (dock: DockTab | null): void => set({ dock });
-export const resizeDock = (dockHeight: number): void => set({ dockHeight });
+export const resizeDock = (dockHeight: number | null): void => set({ dockHeight });
 export const setGapStart = (gapFrom: number | null): void => set({ gapFrom });
 export const setDensity = (density: Density): void => set({ density });
 export const setSpotlight = (spotlight: boolean): void => set({ spotlight });
