@@ -60,7 +60,7 @@ test("on a phone the same is told, and a thumb is enough", async ({ page }) => {
   await expect(page.getByRole("tabpanel", { name: "Story" })).toContainText("worker-2 lost its power");
   await page.getByRole("button", { name: /^Undo the last action/ }).click();
   await expect(worker).toHaveAttribute("data-actual", "on");
-  await expect(captionFor(page, "")).toContainText("You asked for 3 copies of web");
+  await expect(captionFor(page, "")).toContainText("You asked for 3 replicas of web");
 });
 
 test("a situation begins with what goes wrong, says who decided it, and opens its controllers", async ({

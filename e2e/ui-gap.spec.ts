@@ -15,25 +15,25 @@ test("a dead worker can be read in the gap, from the last row and by keyboard", 
     await kubarium.runUntil(kubarium.scene().time + 380e6);
   });
   await expect(page.locator("[data-caption=deployments-done]")).toContainText(
-    /All 3 copies of web run again, after 5 min \d+ s/,
+    /All 3 replicas of web run again, after 5 min \d+ s/,
   );
-  await page.getByRole("button", { name: "Show the gap" }).press("Enter");
-  const gap = page.getByRole("tabpanel", { name: "Gap" });
+  await page.getByRole("button", { name: "Show desired vs actual" }).press("Enter");
+  const gap = page.getByRole("tabpanel", { name: "Desired vs actual" });
   await expect(gap.locator("[data-stretch]")).toHaveText([/unnoticed/, /Kubernetes waits 300 s/]);
   await expect(gap.locator("[data-gap-mark]")).toContainText(["power off worker-2", "NotReady", "evicted"]);
   await expect(gap.locator("[data-outage]").first()).toHaveText(/\d+ % failed/);
-  await expect(gap.getByRole("row")).toHaveText([/actual$/, /333$/, /332$/, /322$/, /323$/, /333$/]);
+  await expect(gap.getByRole("row")).toHaveText([/running$/, /333$/, /332$/, /322$/, /323$/, /333$/]);
   await expect(gap.locator(".gap-axis")).toBeInViewport({ ratio: 1 });
   await expect.poll(() => unseen(page)).toEqual([]);
   expect(await faults(page, ".dock")).toEqual([]);
 
   const chart = gap.getByRole("slider");
   await chart.press("Home");
-  await expect(chart).toHaveAttribute("aria-valuetext", /believed 3, actual 2/);
+  await expect(chart).toHaveAttribute("aria-valuetext", /reported 3, running 2/);
   await gap.getByRole("button", { name: "NotReady" }).press("Enter");
   await expect(page.locator("[data-past]")).toBeVisible();
   await chart.press("ArrowRight");
-  await expect(chart).toHaveAttribute("aria-valuetext", /believed 2, actual 2/);
+  await expect(chart).toHaveAttribute("aria-valuetext", /reported 2, running 2/);
   await chart.press("End");
   await expect(page.locator("[data-past]")).toBeHidden();
 });

@@ -23,7 +23,7 @@ test("German from the address, and back to English by keyboard, with the same cl
   // The scripting API returns the same text in every language.
   const health = await page.evaluate(() => window.kubarium.scene().health.sentence);
   await expect(page.locator("[data-health]")).toHaveText(health);
-  expect(health).toContain("changes are saved");
+  expect(health).toContain("accepts changes");
   const { branches } = await page.evaluate(() => window.kubarium.branches());
   expect(branches.map(({ label }) => label)).toEqual(["power off worker-2"]);
 

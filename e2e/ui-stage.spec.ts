@@ -32,7 +32,7 @@ test("shows the three truths", async ({ page }) => {
   await expect(ghost).toHaveAttribute("data-actual", "none");
   await expect(ghost).toHaveAttribute("data-fill", "none");
   await expect(page.locator('[data-workload="Deployment/default/web"] [data-count=actual]')).toHaveText("2");
-  await expect(page.getByRole("status")).toHaveText(/etcd 3 of 3 · changes are saved/);
+  await expect(page.getByRole("status")).toHaveText(/etcd 3 of 3 · accepts changes/);
   // The health facts do not fit in the top bar of a tablet.
   await page.setViewportSize({ width: 820, height: 1180 });
   const facts = page.locator(".health-fact:visible");
@@ -43,7 +43,7 @@ test("shows the three truths", async ({ page }) => {
 
   await page.keyboard.press("h");
   await expect(ghost).toHaveAttribute("data-fill", "full");
-  await expect(page.locator('[data-workload="Deployment/default/web"]')).not.toContainText("Actual");
+  await expect(page.locator('[data-workload="Deployment/default/web"]')).not.toContainText("Running");
 });
 
 test("one menu, by mouse and keyboard, with the kubectl of each entry", async ({ page }) => {

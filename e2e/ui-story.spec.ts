@@ -136,7 +136,7 @@ test("two masters lose their power: no writes, but the pods live on", async ({ p
   await onHost(page, "master-2", /Power on/);
   await runFor(page, 90);
   await expect(health(page)).toContainText("etcd 3 of 3");
-  await expect(health(page)).toContainText("changes are saved");
+  await expect(health(page)).toContainText("accepts changes");
   expect((await get<Deployment>(page, WEB)).spec.replicas).toBe(4);
 });
 

@@ -15,7 +15,7 @@ export const gapCase = (): Promise<Measurement[]> =>
       await kubarium.run({ type: "shell", id: "restless", session: "bench", line, width: 80 });
     }, CREATE_RESTARTING_WORKLOAD);
     await simulateHour(page);
-    const button = page.getByRole("button", { name: "Gap", exact: true });
+    const button = page.getByRole("button", { name: "Desired vs actual", exact: true });
     await button.click();
     await page.locator("[data-gap]").waitFor();
     await button.click();

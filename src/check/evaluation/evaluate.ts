@@ -156,7 +156,7 @@ function evaluateScenario(
   const fewer = [...groupBy(below, ({ workload }) => policy.minimumOf(workload).copies)].flatMap(
     ([needed, some]) => {
       const names = some.map(({ workload, least }) => `${workload.split("/").at(-1)} (${least})`);
-      return needed > 1 ? `Fewer than ${needed} copies work of ${names.join(", ")}.` : [];
+      return needed > 1 ? `Fewer than ${needed} replicas work of ${names.join(", ")}.` : [];
     },
   );
   const affected = Object.keys(future.least).map((id) => id.slice(id.indexOf("/") + 1));

@@ -42,7 +42,7 @@ Applies manifests to a simulated cluster, and lives what may happen to it next: 
   --lose WHAT       each (worker), each-master, each-zone, each-pod, or the name of a machine or zone
   --drain WHAT      each (worker), or the name of a machine
   --restart WHAT    each (workload), or the name of one: it is rolled out anew
-  --at-least N      so many copies of each workload have to work all the time (default 1)
+  --at-least N      so many replicas of each workload have to work all the time (default 1)
   --at-least NAME=N the same for one workload; 0 excuses it. Its annotation ${AT_LEAST_ANNOTATION} says that, too
   --external KIND/NAME, --external KIND/NAMESPACE/NAME
                     this object exists outside the manifests. Adds to "external: [Secret/db]" in ${SETTINGS_FILE}

@@ -56,8 +56,8 @@ function successText(report: Report): string {
   const known = findings.filter(({ status }) => status === "known").length;
   if (known > 0) return `${holds}, but for ${plural(known, "finding", "findings")} in the baseline.`;
   if (futures.length === 0) return "Nothing fails, but that says little: no future was run.";
-  const byDefault = atLeast === 1 ? "a copy that works" : `${atLeast} copies that work`;
-  const replicas = Object.keys(report.atLeastOf).length > 0 ? "as many copies as it needs" : byDefault;
+  const byDefault = atLeast === 1 ? "a replica that works" : `${atLeast} replicas that work`;
+  const replicas = Object.keys(report.atLeastOf).length > 0 ? "as many replicas as it needs" : byDefault;
   const scenarios = futures.length === 1 ? "the one future" : `each of ${futures.length} futures`;
   const tried = [idle, untried, down, twinFaults].some((list) => list.length > 0) ? " that was tried" : "";
   return `${holds}: in ${scenarios}, every workload${tried} has ${replicas} all the time.`;

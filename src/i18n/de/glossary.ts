@@ -21,8 +21,8 @@ export const glossary: Glossary = {
     says: "Ändert die Zahl der Pods danach, wie viel sie zu tun haben, etwa nach ihrer CPU-Zeit.",
   },
   believed: {
-    name: "geglaubt",
-    as: "geglaubt|glaubt",
+    name: "gemeldet",
+    as: "gemeldet|geglaubt|glaubt",
     says:
       "Was die Control Plane zuletzt gehört hat. Das kann veraltet sein: Eine Maschine ohne Strom sagt nicht, dass " +
       "sie aus ist.",
@@ -257,6 +257,10 @@ export const glossary: Glossary = {
     name: "Mehrheit (Quorum)",
     as: "Mehrheit|Quorum",
     says: "Mehr als die Hälfte der Mitglieder von etcd. Ohne so viele kann nichts geschrieben werden.",
+  },
+  replica: {
+    name: "Replica",
+    says: "Einer von mehreren gleichen Pods mit demselben Programm. Fällt einer aus, laufen die anderen weiter.",
   },
   replicaSet: {
     name: "ReplicaSet",

@@ -66,8 +66,8 @@ export const legend: LegendMessages = {
   },
   figures: {
     desired: { name: "Gewünscht", means: "Wie viele Pods verlangt sind" },
-    believed: { name: "Geglaubt", means: "Wie viele bereit sind, soweit der Cluster weiß" },
-    actual: { name: "Tatsächlich", means: "Wie viele auf den Maschinen bereit sind" },
+    believed: { name: "Gemeldet", means: "Wie viele bereit sind, soweit der Cluster weiß" },
+    actual: { name: "Laufend", means: "Wie viele wirklich laufen und bereit sind" },
     term: { name: "Term", means: "Zählt die Wahlen in etcd" },
     follower: { name: "Follower", means: "Ein Mitglied von etcd, das das Log des Leaders übernimmt" },
     log: { name: "Log", means: "Die Nummer des letzten Eintrags dieses Mitglieds" },

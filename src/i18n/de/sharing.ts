@@ -50,5 +50,5 @@ export const compare: typeof englishCompare = {
   copies: (believed, really, want) =>
     believed === really
       ? `${believed} von ${want} bereit`
-      : `geglaubt ${believed} · tatsächlich ${really} von ${want}`,
+      : `gemeldet ${believed} · laufend ${really} von ${want}`,
 };

@@ -231,10 +231,10 @@ export const simulated: Translations["simulated"] = {
         jede Sekunde nach, ob sich etwas geändert hat. tar -z packt, ohne zu komprimieren. socat kennt nur TCP und
         arbeitet immer wie mit fork.`,
     ],
-    "Objekte, Ablauf und Lücke": [
+    "Objekte, Ablauf, Soll und Ist": [
       "Es gibt höchstens 200 Karten. Von den meisten eigenen Arten sind nur die Besitzer bekannt, keine Verweise.",
       "Ein Ablauf hat höchstens 2000 Zeilen. Was Timer bis 15 Minuten nach einem Ausfall tun, gilt als seine Folge.",
-      "Die Lücke zeigt die Nutzer des Service web, gleich welcher Workload gewählt ist.",
+      "„Soll und Ist“ zeigt die Nutzer des Service web, gleich welcher Workload gewählt ist.",
     ],
     "Platten, Uhren und andere Störungen": [
       `Ein Szenario von „Was wäre, wenn…“ dauert höchstens zehn Minuten. Ein Pod mit längerer Toleration wird in dieser

@@ -124,10 +124,10 @@ export const stage: Pick<Translations["text"], "volume" | "stage" | "pocket" | "
   },
 
   ledger: {
-    title: "Gewünschte, geglaubte und tatsächliche Pods",
+    title: "Gewünschte, gemeldete und laufende Pods",
     desired: "Gewünscht",
-    believed: "Geglaubt",
-    actual: "Tatsächlich",
+    believed: "Gemeldet",
+    actual: "Laufend",
     system: (count) => `System-Workloads: ${count}`,
     asking: (now, wish) => `${now} → ${wish}, angefragt…`,
     tooMany: (replicas) => `${replicas} sind zu viele für die Bühne`,

@@ -8,7 +8,7 @@ export const status: Pick<Translations["text"], "health" | "story"> = {
     label: "Zustand des Clusters",
     etcd: (up, total) => `etcd ${up} von ${total}`,
     writes: {
-      ok: "Speichern geht",
+      ok: "nimmt Änderungen an",
       electing: "etcd wählt einen Leader",
       "no-quorum": "keine Mehrheit: nichts wird gespeichert",
       "no-space": "etcd ist voll: nichts wird gespeichert",
@@ -30,9 +30,9 @@ export const status: Pick<Translations["text"], "health" | "story"> = {
     built: "Der Cluster wurde aufgebaut.",
     welcome: (want, name) =>
       want === 1
-        ? `Du wolltest eine Kopie von ${name}. Hier ist sie.`
-        : `Du wolltest ${want} Kopien von ${name}. Hier sind sie.`,
-    hint: "Jeder grüne Kasten ist ein Pod. Klicke auf ein Teil, um zu sehen, was es tut.",
+        ? `Du wolltest eine Replica von ${name}. Hier ist sie.`
+        : `Du wolltest ${want} Replicas von ${name}. Hier sind sie.`,
+    hint: "Jede Replica ist ein Pod: ein grüner Kasten. Klicke auf ein Teil, um zu sehen, was es tut.",
     restored: (when) => `Dein Cluster, wie er war${when && ` (${when})`}. Jeder Pod ist, wo er stand.`,
     how: "Wie?",
     course: "Kurs beginnen",

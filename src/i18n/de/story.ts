@@ -32,12 +32,12 @@ const settled = ({
   if (names.length > 1) return `${name} sind wie gewünscht${gap ? after : ": Alle ihre Pods sind bereit."}`;
   const ready = `${name} ist wie gewünscht: ${want} von ${want} bereit`;
   if (!gap?.isAgain) return ready + after;
-  const copies = want === 2 ? "Beide Kopien" : `Alle ${want} Kopien`;
+  const copies = want === 2 ? "Beide Replicas" : `Alle ${want} Replicas`;
   return [
     `${want === 1 ? `${name} läuft` : `${copies} von ${name} laufen`} wieder${after}`,
     gap.unnoticed < 1e6
       ? `${ready}.`
-      : `${exactSpanText(gap.unnoticed)} davon glaubte der Cluster an mehr Kopien, als antworteten.`,
+      : `${exactSpanText(gap.unnoticed)} davon meldete der Cluster mehr Replicas, als antworteten.`,
   ];
 };
 
@@ -358,7 +358,7 @@ const captionMessages: StoryMessages["tellings"] = {
   "volumes-detached": ({ claims, host }) =>
     `${by(claims, "Die Disk", "Die Disks")} von ${all(claims)} ${by(claims, "hat", "haben")} ${host} verlassen.`,
 
-  "deployment-made": ({ name, want }) => `Du möchtest ${plural(want, "Kopie", "Kopien")} von ${name}.`,
+  "deployment-made": ({ name, want }) => `Du möchtest ${plural(want, "Replica", "Replicas")} von ${name}.`,
   "deployment-scaled": ({ name, want, before }, byAutoscaler) =>
     `${name}: ${byAutoscaler ? "Der Autoscaler möchte" : "Du möchtest"} jetzt ` +
     `${plural(want, "Pod", "Pods")} statt ${before}.`,

@@ -21,7 +21,7 @@ const stretches: Readonly<Record<Stretch["key"], StretchLabels>> = {
   probe: () => ["a pod runs, but does not count as ready", "not ready"],
   termination: () => ["waiting for a pod to end", "ending"],
   missing: () => ["waiting for the controller to create a pod", "too few"],
-  surplus: () => ["more copies run than are desired", "too many"],
+  surplus: () => ["more replicas run than are desired", "too many"],
 };
 
 /** Beats shown as markers. When space is short, earlier entries keep their labels. */
@@ -60,14 +60,14 @@ const marks = {
 export const gap = {
   stretches,
   marks,
-  copiesOf: "Copies of",
-  none: "There is no workload yet. Create a Deployment, and its copies are drawn here.",
+  copiesOf: "Replicas of",
+  none: "There is no workload yet. Create a Deployment, and its replicas are drawn here.",
   desired: "desired",
-  believed: "believed",
-  actual: "actual",
+  believed: "reported",
+  actual: "running",
   users: "users",
   otherUsers: "other",
-  other: (name: string) => `actual in “${name}”`,
+  other: (name: string) => `running in “${name}”`,
   range: "What the chart shows",
   sinceAction: "Since the last action",
   since: (time: string) => `Since ${time}`,
@@ -75,7 +75,7 @@ export const gap = {
   against: (name: string) => `Compare with “${name}”`,
   chart: "Instant on the chart",
   time: "Time",
-  changes: "Changes of the copies",
+  changes: "Changes of the replicas",
   failed: (percent: number) => `${percent} % failed`,
   failedOf: (failed: number, total: number) => `${failed} of ${total} requests failed`,
   noneFailed: "no request failed",

@@ -33,8 +33,8 @@ export const glossary = {
     says: "Changes the number of pods when they are more or less busy, for example by the CPU time that they use.",
   },
   believed: {
-    name: "believed",
-    as: "believed|believes",
+    name: "reported",
+    as: "reported|believed|believes",
     says: "What the control plane heard last. It can be out of date: a machine without power cannot report that.",
   },
   claim: {
@@ -247,6 +247,10 @@ export const glossary = {
     name: "majority (quorum)",
     as: "majority|quorum",
     says: "More than half of the members of etcd. With fewer, nobody can write anything.",
+  },
+  replica: {
+    name: "replica",
+    says: "One of several equal pods that run the same program. If one fails, the others go on.",
   },
   replicaSet: {
     name: "ReplicaSet",

@@ -39,5 +39,5 @@ export const compare = {
   copies: (believed: number, really: number, want: number) =>
     believed === really
       ? `${believed} of ${want} ready`
-      : `believed ${believed} · actual ${really} of ${want}`,
+      : `reported ${believed} · running ${really} of ${want}`,
 };

@@ -202,10 +202,10 @@ const topics: Sections = {
       packages bring nothing, or are not known. bc has no statements, and inotifywait looks once a second for any
       change. tar -z packs without compressing. socat knows TCP alone, and always forks.`,
   ],
-  "Objects, Sequence and Gap": [
+  "Objects, Sequence, Desired vs actual": [
     "Objects draws at most 200 cards. Of most custom kinds it knows the owners, but not what their fields name.",
     "Sequence shows at most 2000 rows. For up to 15 minutes after a fault, what timers do counts as its result.",
-    "Gap shows the users of the Service web, whichever workload is chosen.",
+    "Desired vs actual shows the users of the Service web, whichever workload is chosen.",
   ],
   "Disks, clocks and other faults": [
     "A scenario of “What if…” lasts ten minutes at most. A pod with a longer toleration is not evicted in that time.",

@@ -118,10 +118,10 @@ export const stage = {
   },
 
   ledger: {
-    title: "Desired, believed and actual pods",
+    title: "Desired, reported and running pods",
     desired: "Desired",
-    believed: "Believed",
-    actual: "Actual",
+    believed: "Reported",
+    actual: "Running",
     system: (count: number) => `system workloads: ${count}`,
     asking: (now: number, wish: number) => `${now} → ${wish}, asking…`,
     tooMany: (replicas: number) => `${replicas} is too many for the stage`,

@@ -7,7 +7,7 @@ export const status = {
     label: "Health of the cluster",
     etcd: (up: number, total: number) => `etcd ${up} of ${total}`,
     writes: {
-      ok: "changes are saved",
+      ok: "accepts changes",
       electing: "etcd elects a leader",
       "no-quorum": "no majority: nothing is saved",
       "no-space": "etcd is full: nothing is saved",
@@ -26,9 +26,9 @@ export const status = {
     built: "The cluster was built.",
     welcome: (want: number, name: string) =>
       want === 1
-        ? `You asked for a copy of ${name}. Here it is.`
-        : `You asked for ${want} copies of ${name}. Here they are.`,
-    hint: "Each green box is a pod. Click any part to see what it does.",
+        ? `You asked for one replica of ${name}. Here it is.`
+        : `You asked for ${want} replicas of ${name}. Here they are.`,
+    hint: "Each replica is a pod: a green box. Click any part to see what it does.",
     restored: (when: string) =>
       `Your cluster, as it was${when && ` on ${when}`}. Every pod is where it stood.`,
     how: "How?",

@@ -43,10 +43,10 @@ function settled({ names, wants: [want = 0], gaps = [] }: CaptionMessages["deplo
   const ready = `${name} is as desired: ${want} of ${want} ready`;
   if (!gap?.isAgain) return ready + after;
   return [
-    `${want === 1 ? `${name} runs` : `${want === 2 ? "Both" : `All ${want}`} copies of ${name} run`} again${after}`,
+    `${want === 1 ? `${name} runs` : `${want === 2 ? "Both" : `All ${want}`} replicas of ${name} run`} again${after}`,
     gap.unnoticed < 1e6
       ? `${ready}.`
-      : `For ${exactSpanText(gap.unnoticed)} of that, the cluster believed in more copies than answered.`,
+      : `For ${exactSpanText(gap.unnoticed)} of that, the cluster reported more replicas than answered.`,
   ];
 }
 
@@ -334,7 +334,7 @@ const captionMessages: StoryMessages["tellings"] = {
   "volumes-detached": ({ claims, host }) =>
     `The ${it(claims, "disk", "disks")} of ${all(claims)} ${it(claims, "has", "have")} left ${host}.`,
 
-  "deployment-made": ({ name, want }) => `You asked for ${plural(want, "copy", "copies")} of ${name}.`,
+  "deployment-made": ({ name, want }) => `You asked for ${plural(want, "replica")} of ${name}.`,
   "deployment-scaled": ({ name, want, before }, byAutoscaler) =>
     `${byAutoscaler ? "The autoscaler now wants" : "You now want"} ` +
     `${plural(want, "pod", "pods")} of ${name} instead of ${before}.`,

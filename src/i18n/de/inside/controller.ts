@@ -54,7 +54,7 @@ export const controller: InsideMessages["controller"] = {
     ),
     watch: (kind, name, change) =>
       markedCaption(
-        `Sein Watch meldet: ${kind} *${name}* ${CHANGES[change]}.`,
+        `Er wird benachrichtigt: ${kind} *${name}* ${CHANGES[change]}.`,
         "Niemand gibt einem Controller Befehle. Er hört nur, was sich geändert hat.",
       ),
     monitors: markedCaption(

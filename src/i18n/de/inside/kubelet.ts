@@ -63,7 +63,7 @@ export const kubelet: InsideMessages["kubelet"] = {
   should: {
     bound: (pod) =>
       markedCaption(
-        `Sein Watch meldet: *${pod}* soll hier laufen.`,
+        `Es wird benachrichtigt: *${pod}* soll hier laufen.`,
         "Niemand befiehlt den Start. Das kubelet sieht den Namen seiner Maschine im Pod.",
       ),
     static: (pod) =>

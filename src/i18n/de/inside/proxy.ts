@@ -35,7 +35,7 @@ export const proxy: InsideMessages["proxy"] = {
   outcomes: { waiting: "wartet …", answered: "beantwortet", refused: "abgewiesen", silent: "keine Antwort" },
   idle: markedCaption(
     "Auf jeder Maschine ist ein Service *eine Liste von Regeln*.",
-    "kube-proxy ändert sie, wenn sein Watch Neues bringt.",
+    "kube-proxy ändert sie, wenn er benachrichtigt wird.",
   ),
   dead: (dead, total) =>
     markedCaption(
@@ -50,7 +50,7 @@ export const proxy: InsideMessages["proxy"] = {
   said: {
     watch: (kind, service) =>
       markedCaption(
-        `Sein Watch bringt Neues zum *${kind}* ${kind === "Service" ? "" : "von "}${service}.`,
+        `Er bekommt eine Nachricht zum *${kind}* ${kind === "Service" ? "" : "von "}${service}.`,
         "Der kube-proxy jeder Maschine beobachtet dieselben Objekte.",
       ),
     copy: (service, ready) =>

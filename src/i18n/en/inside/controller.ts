@@ -23,7 +23,7 @@ export const controller = {
   makeNamespace: "Make a namespace",
   makeSecret: "Make a token Secret",
   watched: (kind: string, change: Change) => `watch: ${kind} ${CHANGES[change]}`,
-  byClock: "no news: its timer wakes it",
+  byClock: "no change: its timer wakes it",
   watchCut: "watch: nothing arrives",
   notThere: "not there",
   itsPods: (count: number) => `its pods: ${count}`,
@@ -57,7 +57,7 @@ export const controller = {
     ),
     watch: (kind: string, name: string, change: Change) =>
       markedCaption(
-        `Its watch brings news: ${kind} *${name}* ${CHANGES[change]}.`,
+        `It is notified: ${kind} *${name}* ${CHANGES[change]}.`,
         "Nobody gives a controller orders. It only hears what has changed.",
       ),
     monitors: markedCaption(

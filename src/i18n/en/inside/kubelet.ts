@@ -63,7 +63,7 @@ export const kubelet = {
   should: {
     bound: (pod: string) =>
       markedCaption(
-        `Its watch says: *${pod}* should run here.`,
+        `It is notified: *${pod}* should run here.`,
         "Nobody orders the start. The kubelet sees its machine's name in the pod.",
       ),
     static: (pod: string) =>

@@ -33,7 +33,7 @@ export const proxy = {
   outcomes: { waiting: "waits…", answered: "answered", refused: "refused", silent: "no answer" },
   idle: markedCaption(
     "On each machine, a Service is *a list of rules*.",
-    "kube-proxy changes them when its watch brings news.",
+    "kube-proxy changes them when it is notified.",
   ),
   dead: (dead: number, total: number) =>
     markedCaption(
@@ -48,7 +48,7 @@ export const proxy = {
   said: {
     watch: (kind: string, service: string) =>
       markedCaption(
-        `Its watch brings news of the *${kind}* ${kind === "Service" ? "" : "of "}${service}.`,
+        `It is notified about the *${kind}* ${kind === "Service" ? "" : "of "}${service}.`,
         "The kube-proxy of every machine watches the same objects.",
       ),
     copy: (service: string, ready: number) =>
