@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { request, type IncomingMessage } from "node:http";
 import { json } from "node:stream/consumers";
 import { expect, test } from "@playwright/test";
+import { chooseFromMenu } from "./fixtures/menu";
 import type { Page } from "@playwright/test";
 import type { HistoryResponse } from "../src/worker/protocol/protocol";
 import { startBridgeServer, type BridgeServer } from "./fixtures/bridge-server";
@@ -102,7 +103,7 @@ test("lets a browser in that has the address, with all its tabs, and no other", 
   await expect(panel).toContainText("Open the last address that npm start printed");
   const presenter = await browser.newPage();
   await presenter.goto(address.replace("/#", "/?present=1#"));
-  const note = presenter.getByRole("complementary", { name: "Connect kubectl" });
+  const note = presenter.getByRole("dialog", { name: "Connect kubectl" });
   await presenter.getByRole("button", plug).click();
   await expect(note).toContainText("Open the last address that npm start printed");
   await presenter.close();
@@ -190,7 +191,7 @@ test("asks the tab that was opened last", async ({ context }) => {
 test("connects again when the server was started anew, and says so until then", async ({ page }) => {
   await openPage(page);
   expect((await call("POST", MAPS, map("before-the-restart"))).status).toBe(201);
-  await page.getByRole("button", { name: "Connect kubectl" }).click();
+  await chooseFromMenu(page, "cluster", "Connect kubectl");
   const panel = page.getByRole("dialog", { name: "Connect kubectl" });
   await expect(panel).toContainText(server.command);
   const { port } = new URL(server.url);
@@ -227,7 +228,7 @@ for (const theme of ["dark", "light"]) {
   test(`shows the line to paste, in the ${theme}`, async ({ page }) => {
     await page.goto((await server.address()).replace("/#", `/?theme=${theme}#`));
     await page.evaluate(() => kubarium.ready);
-    await page.getByRole("button", { name: "Connect kubectl" }).click();
+    await chooseFromMenu(page, "cluster", "Connect kubectl");
     const panel = page.getByRole("dialog", { name: "Connect kubectl" });
     await expect(panel).toContainText("Connected.");
     await expect(panel).toContainText(server.command);

@@ -1,5 +1,6 @@
 /** The stage narrates the components' decisions in order, one caption at a time. */
 import { expect } from "@playwright/test";
+import { chooseFromMenu } from "./fixtures/menu";
 import type { Locator, Page } from "@playwright/test";
 import { test } from "./fixtures/tab";
 import { places, unseen } from "./fixtures/visibility";
@@ -11,7 +12,7 @@ const spoken = (page: Page): Locator => page.locator("[aria-live=polite]");
 
 test("the death of a worker reads like a comic, from one click on", async ({ page }) => {
   await page.goto("/");
-  await page.getByRole("button", { name: /^Pull the plug of worker-/ }).click();
+  await page.getByRole("button", { name: /^Power off worker-/ }).click();
   await expect(captionFor(page, "power-lost")).toContainText("lost its power");
   // Who is away is lit, and the others are not.
   await expect(page.locator("section[data-lit]")).toHaveCount(1);
@@ -50,15 +51,15 @@ test("on a phone the same is told, and a thumb is enough", async ({ page }) => {
   await page.goto("/");
   const worker = page.locator("section[data-host=worker-2]");
   await worker.getByRole("button", { name: /^worker-2/ }).click();
-  await page.getByRole("button", { name: "Power off" }).click();
+  await page.getByRole("button", { name: "Power off", exact: true }).click();
   await expect(captionFor(page, "power-lost")).toContainText("worker-2 lost its power");
   await expect(worker).toHaveAttribute("data-actual", "off");
   await expect(worker).toHaveAttribute("data-lit", "");
   for (const key of ["node-silent", "pods-evicted", "pods-created", "pods-placed"])
     await expect(captionFor(page, key)).toBeVisible();
-  await page.getByRole("button", { name: "Story" }).click();
-  await expect(page.getByRole("tabpanel", { name: "Story" })).toContainText("worker-2 lost its power");
-  await page.getByRole("button", { name: /^Undo the last action/ }).click();
+  await chooseFromMenu(page, "view", "Timeline");
+  await expect(page.getByRole("tabpanel", { name: "Timeline" })).toContainText("worker-2 lost its power");
+  await page.getByRole("button", { name: /^Undo: / }).click();
   await expect(worker).toHaveAttribute("data-actual", "on");
   await expect(captionFor(page, "")).toContainText("You asked for 3 replicas of web");
 });
@@ -68,8 +69,7 @@ test("a situation begins with what goes wrong, says who decided it, and opens it
 }) => {
   await page.goto("/");
   await page.evaluate(() => window.kubarium.ready);
-  await page.getByRole("button", { name: /^Scenario/ }).click();
-  await page.getByRole("button", { name: /^A Service that finds no pods/ }).click();
+  await chooseFromMenu(page, "cluster", "A Service that finds no pods");
   await expect(captionFor(page, "service-empty")).toContainText(
     "The Service web has no pod for its requests",
   );

@@ -1,5 +1,6 @@
 /** The workstation's browser, on a real cluster. */
 import { expect } from "@playwright/test";
+import { chooseFromMenu } from "./fixtures/menu";
 import type { Locator, Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { runFor } from "./fixtures/page";
@@ -105,6 +106,6 @@ test("the dashboard warns of its certificate, takes a token, and scales a Deploy
   await runFor(page, 5);
   await expect(page.locator('[data-pod^="default/web-"]')).toHaveCount(5);
   expect(await page.evaluate(() => window.kubarium.save())).toContain("# with a password");
-  await page.getByRole("button", { name: "Keep and share" }).click();
+  await chooseFromMenu(page, "share", "Keep and share");
   await expect(page.getByRole("dialog").getByRole("alert")).toContainText("passwords too");
 });

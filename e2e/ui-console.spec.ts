@@ -1,14 +1,14 @@
 /** The teacher's console: a second window that previews upcoming steps and controls the stage. */
 import { expect } from "@playwright/test";
+import { chooseFromMenu } from "./fixtures/menu";
 import { faults } from "./fixtures/faults";
 import { test } from "./fixtures/tab";
 
 test("the console foretells what the stage then shows, and acts on it", async ({ page: stage, context }) => {
   await stage.goto("/");
   await stage.evaluate(() => window.kubarium.ready);
-  await stage.getByRole("button", { name: "Present" }).click();
   const opening = context.waitForEvent("page");
-  await stage.getByRole("menuitem", { name: "Teacher's console" }).click();
+  await chooseFromMenu(stage, "share", "Teacher's console");
   const desk = await opening;
   const controls = desk.getByRole("contentinfo", { name: "Controls of the stage" });
 

@@ -53,7 +53,7 @@ test("the story waits for those who ask for one of its words", async ({ page }) 
 test("Help has things to try, and does them", async ({ page }) => {
   await page.goto("/");
   await page.evaluate(() => window.kubarium.ready);
-  await page.getByRole("button", { name: "Help and keys" }).click();
+  await page.getByRole("button", { name: "Help" }).click();
   const help = page.getByRole("dialog", { name: "Help" });
   await expect(help.locator("[data-try]")).toHaveCount(7);
   for (const one of await help.locator("[data-try]").all())

@@ -1,6 +1,7 @@
 /** Sessions are saved in the browser, and can be shared by link or file. */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { expect } from "@playwright/test";
+import { chooseFromMenu } from "./fixtures/menu";
 import type { Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { test } from "./fixtures/tab";
@@ -25,7 +26,7 @@ async function kill(page: Page, host: string, seconds: number): Promise<void> {
 
 /** Until the browser has it. */
 async function kept(page: Page): Promise<void> {
-  await page.getByRole("button", { name: "Keep and share" }).click();
+  await chooseFromMenu(page, "share", "Keep and share");
   await expect(page.locator("[data-kept]").first()).toBeVisible();
   expect(await faults(page, "[role=dialog]")).toEqual([]);
   await page.keyboard.press("Escape");
@@ -48,12 +49,12 @@ test("a reload in mid-failure offers to go on, and a second tab goes on with a c
   const other = await context.newPage();
   await open(other);
   // A session that is open in another tab is not offered for resuming, but can be opened as a copy.
-  await other.getByRole("button", { name: "Keep and share" }).click();
+  await chooseFromMenu(other, "share", "Keep and share");
   await other.locator("[data-kept]").getByRole("button", { name: "Open" }).click();
   await expect.poll(() => hash(other)).toBe(before);
   await kill(other, "worker-3", 1);
   await kept(other);
-  await other.getByRole("button", { name: "Keep and share" }).click();
+  await chooseFromMenu(other, "share", "Keep and share");
   await expect(other.locator("[data-kept]")).toHaveCount(2);
 });
 
@@ -93,7 +94,7 @@ test("a link opens the same pods on the same nodes, elsewhere; a broken one says
 test("a file opens as editors save it; anything else is refused in a sentence", async ({ page }) => {
   await open(page);
   await kill(page, "worker-2", 5);
-  await page.getByRole("button", { name: "Keep and share" }).click();
+  await chooseFromMenu(page, "share", "Keep and share");
   await expect(page.getByText("It opens on this computer only.")).toBeVisible();
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Save as a file" }).click();
@@ -102,7 +103,7 @@ test("a file opens as editors save it; anything else is refused in a sentence", 
   const saved = await page.evaluate(() => window.kubarium.save());
   const before = await hash(page);
   const choose = async (buffer: Buffer): Promise<void> => {
-    await page.getByRole("button", { name: "Keep and share" }).click();
+    await chooseFromMenu(page, "share", "Keep and share");
     await page
       .locator("input[type=file]")
       .setInputFiles({ name: "class.json", mimeType: "text/plain", buffer });
@@ -139,7 +140,7 @@ test("the folder of a course lies on the workstation as a clone would, chosen or
     await expect(rows.filter({ hasText: `configmap/${name} created` })).toHaveCount(1);
   };
   await open(page);
-  await page.getByRole("button", { name: "Keep and share" }).click();
+  await chooseFromMenu(page, "share", "Keep and share");
   const chooser = page.waitForEvent("filechooser");
   await page.getByRole("button", { name: "Open a folder…" }).click();
   await (await chooser).setFiles(course("chosen"));
@@ -156,7 +157,7 @@ test("manifests that are opened lie on the workstation, are shown and applied; w
 }) => {
   await open(page);
   const choose = async (files: { name: string; buffer: Buffer }[]): Promise<void> => {
-    await page.getByRole("button", { name: "Keep and share" }).click();
+    await chooseFromMenu(page, "share", "Keep and share");
     const chosen = files.map((file) => ({ ...file, mimeType: "" }));
     await page.locator("input[type=file]").setInputFiles(chosen);
   };
@@ -247,7 +248,7 @@ test("an untouched cluster offers its picture, and time waits for the dialog", a
   await open(page);
   const pause = page.getByRole("button", { name: /^Pause/, includeHidden: true });
   await expect(pause).toHaveCount(1);
-  await page.getByRole("button", { name: "Keep and share" }).click();
+  await chooseFromMenu(page, "share", "Keep and share");
   await expect(page.getByRole("button", { name: "Picture" })).toBeEnabled();
   await expect(pause).toHaveCount(0);
   await page.keyboard.press("Escape");

@@ -41,7 +41,7 @@ test("German from the address, and back to English by keyboard, with the same cl
   expect(await hash(page)).toBe(before);
 
   // Who only looks something up goes on from where they were.
-  const lessons = page.getByRole("button", { name: "Lessons", exact: true });
+  const lessons = page.getByRole("button", { name: "Learn", exact: true });
   await lessons.focus();
   await page.keyboard.press("?");
   await expect(page.getByRole("dialog", { name: "Help" })).toBeVisible();

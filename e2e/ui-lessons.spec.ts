@@ -1,6 +1,7 @@
 /** Takes lessons with the mouse, with the keyboard and on a phone, and loads a teacher's custom lesson. */
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, type Page } from "@playwright/test";
+import { chooseFromMenu } from "./fixtures/menu";
 import { marked } from "marked";
 import { faults } from "./fixtures/faults";
 import { test } from "./fixtures/tab";
@@ -12,7 +13,7 @@ const hurry = (page: Page) => page.evaluate(() => window.kubarium.setPace({ mode
 
 test("a lesson waits for the guess, sees what is done, and says why", async ({ page }) => {
   await page.goto("/");
-  await page.getByRole("button", { name: "Lessons" }).click();
+  await chooseFromMenu(page, "learn", "All lessons");
   await panel(page)
     .getByRole("button", { name: /Want three, have three/ })
     .click();
@@ -207,7 +208,7 @@ test("steps can be skipped and gone back to; where one was is offered again", as
   await expect(heading).toHaveText("Without controllers");
   await expect(page.locator(".ledger")).not.toContainText("hello");
   await page.goto("/");
-  await page.getByRole("button", { name: "Lessons" }).click();
+  await chooseFromMenu(page, "learn", "All lessons");
   await panel(page)
     .getByRole("button", { name: /^Go on: .*step 2/ })
     .click();
@@ -217,8 +218,9 @@ test("steps can be skipped and gone back to; where one was is offered again", as
 test("a lesson begins at its title, but who types goes on typing", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 500 });
   await page.goto("/");
-  const opener = page.getByRole("button", { name: "Lessons", exact: true });
+  const opener = page.getByRole("button", { name: "Learn", exact: true });
   await opener.press("Enter");
+  await page.getByRole("menuitem", { name: "All lessons" }).press("Enter");
   const title = panel(page).getByRole("heading", { level: 2 });
   await expect(title).toBeFocused();
   await panel(page).getByRole("button", { name: "Close the lessons" }).press("Enter");

@@ -1,5 +1,6 @@
 /** The stage in isolation, with fixture scenes: its rendering and its requests to the worker. */
 import { expect } from "@playwright/test";
+import { chooseFromMenu, menuItem } from "./fixtures/menu";
 import type { Page } from "@playwright/test";
 import { fakeWorker } from "./fixtures/fake-worker";
 import { faults } from "./fixtures/faults";
@@ -98,10 +99,11 @@ test("a menu heeds the keys that it shows, and asks before harm", async ({ page 
   expect(await sent(page)).toContainEqual({ t: "command", command: { type: "power-off", host: "worker-3" } });
   await expect(machine).toBeFocused();
 
-  await page.getByRole("button", { name: "Present" }).click();
-  await expect(page.getByRole("menu")).toBeVisible();
-  await page.keyboard.press("p");
+  await expect(await menuItem(page, "view", "Legend")).toBeVisible();
+  await page.keyboard.press("l");
   await expect(page.getByRole("menu")).toHaveCount(0);
+  await expect(page.locator(".legend")).toBeVisible();
+  await page.getByRole("button", { name: "Present" }).click();
   await expect(page.locator("[data-present]").first()).toBeAttached();
 });
 
@@ -184,17 +186,15 @@ test("single-letter keys are switched off in Help, and stay off", async ({ page 
   await page.getByRole("checkbox", { name: /Single-letter keys/ }).click();
   await page.keyboard.press("Escape");
   await page.reload();
-  const truth = page.getByRole("button", { name: "Show the truth", exact: true });
+  await page.locator("section[data-host=master-1]").waitFor();
   await page.keyboard.press("h");
-  await expect(truth).toHaveAttribute("aria-pressed", "true");
+  await expect(await menuItem(page, "view", /^Show the truth$/)).toBeChecked();
+  await page.keyboard.press("Escape");
   await page.keyboard.press("Control+k");
   await page.getByRole("combobox").fill("letter keys on");
   await page.keyboard.press("Enter");
   await page.keyboard.press("h");
-  await expect(page.getByRole("button", { name: "Show the truth (H)" })).toHaveAttribute(
-    "aria-pressed",
-    "false",
-  );
+  await expect(await menuItem(page, "view", /^Show the truthH$/)).not.toBeChecked();
 });
 
 test("a stroke across a wire cuts it", async ({ page }) => {
@@ -233,7 +233,7 @@ test("becomes a list where there is no room for pictures, with the same actions"
   await page.goto("/");
   await page.locator("#outline").waitFor();
   await page.setViewportSize({ width: 390, height: 844 });
-  await page.getByRole("button", { name: "List view" }).click();
+  await chooseFromMenu(page, "view", "List view");
   const list = page.locator("#outline");
   expect(await list.evaluate((e) => e.scrollWidth - e.clientWidth)).toBe(0);
   expect(await faults(page)).toEqual([]);
@@ -258,11 +258,11 @@ for (const [width, height, theme] of [
     const cluster = page.locator(".pocket .cluster");
     expect(await cluster.evaluate((e) => e.scrollWidth - e.clientWidth)).toBe(0);
     expect(await faults(page)).toEqual([]);
-    const time = page.getByRole("contentinfo").locator("button:not(.when *)");
+    const time = page.getByRole("contentinfo").locator("button:not(.track *)");
     const middles = await time.evaluateAll((all) =>
       all.map((e) => e.getBoundingClientRect()).map(({ top, height }) => Math.round(top + height / 2)),
     );
-    // On one line, below the track.
+    // On one line.
     expect(new Set(middles.filter((middle) => middle > 0)).size).toBe(1);
     const bar = page.getByRole("region", { name: "What can be done" });
     for (const button of [
@@ -290,7 +290,7 @@ test("a phone folds what is the system's, and shows the Service", async ({ page 
     .click();
   await expect(system.first()).toBeVisible();
   await expect(page.locator("[data-workload]:visible")).toHaveCount(1);
-  await page.getByRole("button", { name: /system workloads/ }).click();
+  await chooseFromMenu(page, "view", "System pods");
   await expect(page.locator('[data-workload$="/coredns"]')).toBeVisible();
 });
 

@@ -1,5 +1,6 @@
 /** The user story on a real cluster: each test acts through the page, and asserts on both the page and the API. */
 import { expect } from "@playwright/test";
+import { chooseFromMenu } from "./fixtures/menu";
 import type { Locator, Page } from "@playwright/test";
 import { onHost, open, runFor } from "./fixtures/page";
 import type { WorkerApiResponse, HistoryResponse } from "../src/worker/protocol/protocol";
@@ -183,10 +184,8 @@ test("scales by button, number and key", async ({ page }) => {
 
 test("a new image rolls out", async ({ page }) => {
   await open(page);
-  await page
-    .locator('[data-workload="Deployment/default/web"]')
-    .getByTitle(/change the image/)
-    .click();
+  await page.locator('[data-workload="Deployment/default/web"]').getByTitle("Deployment web").click();
+  await page.getByRole("button", { name: "Image…" }).click();
   await page.getByRole("textbox", { name: /Which image/ }).fill("kubarium/web:2.0");
   await page.keyboard.press("Enter");
   await page.evaluate(() =>
@@ -203,9 +202,7 @@ test("a new image rolls out", async ({ page }) => {
 
 test("workers join, are cordoned, and leave", async ({ page }) => {
   await open(page);
-  await page.getByRole("button", { name: /Scenario/ }).click();
-  await page.getByRole("button", { name: "Add a worker" }).click();
-  await page.keyboard.press("Escape");
+  await chooseFromMenu(page, "cluster", "Add a worker");
   await runFor(page, 60);
   await expect(card(page, "worker-4")).toHaveAttribute("data-believed", "Ready");
   await onHost(page, "worker-4", /^Cordon/);
@@ -256,7 +253,7 @@ test("time steps, and goes back to the byte", async ({ page }) => {
 
 test("another cluster: one master, on-premises", async ({ page }) => {
   await open(page);
-  await page.getByRole("button", { name: /Scenario/ }).click();
+  await chooseFromMenu(page, "cluster", "New cluster");
   await page.getByText("1", { exact: true }).click();
   await page.getByText("On-premises").click();
   await page.getByRole("button", { name: "Build it" }).click();

@@ -45,7 +45,7 @@ test("kubectl answers in the page, pipes filter, and Escape leaves", async ({ pa
   await expect(row(page, /^worker-2\s+Ready/)).toHaveCount(1);
   // Who presses its button to type, though it is open, types there.
   await page.keyboard.press("Escape");
-  await page.locator(".transport").getByRole("button", { name: "kubectl" }).click();
+  await page.locator(".transport").getByRole("button", { name: "Terminal" }).click();
   await run(page, "");
   await expect(row(page, "v: command not found")).toHaveCount(1);
 });
@@ -149,7 +149,7 @@ test("the stage follows a line, and undo takes it back with what was typed later
   await expect(ending).toHaveCount(3);
   await run(page, "echo later");
   await expect(row(page, /^later/)).toHaveCount(1);
-  await page.getByRole("button", { name: /Undo the last action/ }).click();
+  await page.getByRole("button", { name: /Undo: / }).click();
   await expect(ready).toHaveCount(3);
   await expect(ending).toHaveCount(0);
   await expect(row(page, /rewound to/)).toHaveCount(1);

@@ -108,7 +108,7 @@ test("undo in the middle of anything, and all buttons live", async ({ page }) =>
   await more.click();
   await page
     .locator("footer")
-    .getByRole("button", { name: /^Undo the last action/ })
+    .getByRole("button", { name: /^Undo: / })
     .click();
   for (const want of [4, 5]) {
     await more.click();
@@ -160,8 +160,8 @@ test("a history of the first version opens, and the page says from when on it go
   expect(history.entries).toHaveLength(JSON.parse(text).history.entries.length);
   const note = /This session comes from another version of Kubarium\. From \d\d:\d\d\.\d on/;
   await expect(page.getByText(note).first()).toBeVisible();
-  await page.getByRole("button", { name: "Story" }).click();
-  await expect(page.getByRole("region", { name: "Story" })).toContainText(note);
+  await page.getByRole("button", { name: "Timeline" }).click();
+  await expect(page.getByRole("region", { name: "Timeline" })).toContainText(note);
 });
 
 test("two futures stand side by side, and say where they differ", async ({ page }) => {

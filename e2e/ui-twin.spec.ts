@@ -1,6 +1,7 @@
 /** A twin of a user's cluster, loaded from a kubectl dump. */
 import { readFileSync } from "node:fs";
 import { expect, test as cold, type Page } from "@playwright/test";
+import { chooseFromMenu } from "./fixtures/menu";
 import { faults } from "./fixtures/faults";
 import { test } from "./fixtures/tab";
 
@@ -69,7 +70,7 @@ const items = [
 async function openDump(page: Page, items: readonly object[]): Promise<void> {
   await page.goto("/");
   await page.evaluate(() => window.kubarium.ready);
-  await page.getByRole("button", { name: "Keep and share" }).click();
+  await chooseFromMenu(page, "share", "Keep and share");
   await page.locator("input[type=file]").setInputFiles({
     name: "prod.json",
     mimeType: "application/json",
@@ -124,8 +125,8 @@ cold(
 
     // And back to what it was before anything was lost.
     for (const deed of ["power on", "power off"])
-      await page.getByRole("button", { name: new RegExp(`^Undo .*${deed}`) }).click();
-    await expect(page.getByRole("button", { name: /^Undo the last action/ })).toBeDisabled();
+      await page.getByRole("button", { name: new RegExp(`^Undo: ${deed}`) }).click();
+    await expect(page.getByRole("button", { name: /^Undo: / })).toBeHidden();
     expect(await places()).toEqual(placed);
     await expect(page.locator(".caption")).not.toContainText("lost its power");
   },

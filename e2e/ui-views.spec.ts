@@ -5,7 +5,7 @@ import { test } from "./fixtures/tab";
 
 async function exported(page: Page, name: string): Promise<Buffer> {
   const saved = page.waitForEvent("download");
-  await page.getByRole("button", { name: "Export" }).click();
+  await page.getByRole("button", { name: /^(Share|Export)$/ }).click();
   await page.getByRole("menuitem", { name }).click();
   return readFileSync(await (await saved).path());
 }

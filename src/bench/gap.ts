@@ -15,10 +15,13 @@ export const gapCase = (): Promise<Measurement[]> =>
       await kubarium.run({ type: "shell", id: "restless", session: "bench", line, width: 80 });
     }, CREATE_RESTARTING_WORKLOAD);
     await simulateHour(page);
-    const button = page.getByRole("button", { name: "Desired vs actual", exact: true });
+    const menu = page.locator("[data-menu=view]");
+    const button = page.locator("[data-action=gap]");
+    await menu.click();
     await button.click();
     await page.locator("[data-gap]").waitFor();
-    await button.click();
+    await page.getByRole("button", { name: "Close the dock" }).click();
+    await menu.click();
     // Wait for the machines to expand into the freed space.
     await page.waitForTimeout(3000);
     let opening = 0;

@@ -42,14 +42,10 @@ export function healthFacts(
   ];
 }
 
-/** Short enough to read at a glance. */
-const MAX_SUMMARY_CHARS = 52;
-
-/** Keeps every problem, and as many healthy facts as fit, in their original order. */
+/** The problems, or a single word if there are none. */
 export function summarizeHealthFacts(facts: readonly HealthFact[]): HealthFact[] {
-  const wrong = facts.filter((fact) => fact.tone !== "good");
-  let letters = wrong.reduce((sum, { words }) => sum + words.length, 0);
-  return facts.filter((fact) => wrong.includes(fact) || (letters += fact.words.length) <= MAX_SUMMARY_CHARS);
+  const problems = facts.filter((fact) => fact.tone !== "good");
+  return problems.length > 0 ? problems : [{ tone: "good", words: text.health.healthy }];
 }
 
 function writesFact({ writes, writeTime = 0 }: HealthView, words: typeof text.health): HealthFact {

@@ -128,7 +128,6 @@ export const stage: Pick<Translations["text"], "volume" | "stage" | "pocket" | "
     desired: "Gewünscht",
     believed: "Gemeldet",
     actual: "Laufend",
-    system: (count) => `System-Workloads: ${count}`,
     asking: (now, wish) => `${now} → ${wish}, angefragt…`,
     tooMany: (replicas) => `${replicas} sind zu viele für die Bühne`,
     mostOffered: (most) => `Sie fordert höchstens ${most} Replicas an. Mit kubectl scale geht mehr.`,

@@ -3,6 +3,7 @@ import type { Translations } from "../text";
 
 export const status: Pick<Translations["text"], "health" | "story"> = {
   health: {
+    healthy: "Gesund",
     users: "Nutzer sehen Fehler",
     shutOut: (policies) => `Nutzer ausgesperrt durch Policy: ${policies}`,
     label: "Zustand des Clusters",
@@ -38,8 +39,8 @@ export const status: Pick<Translations["text"], "health" | "story"> = {
     course: "Kurs beginnen",
     courseHint: "Die Teile eines Clusters: neun kurze Lektionen",
     offers: "Was du jetzt tun könntest",
-    back: "Zurück zu davor",
-    invite: (host) => `Den Stecker von ${host} ziehen`,
+    addPod: "Ein Pod mehr",
+    invite: (host) => `${host} ausschalten`,
     differs: (time) =>
       `Diese Sitzung stammt aus einer anderen Version von Kubarium. Ab ${time} verläuft sie hier anders.`,
   },

@@ -30,7 +30,6 @@ export const text: Translations["text"] = {
   scenario: {
     label: (masters, workers) =>
       `${plural(masters, "Master", "Master")}, ${plural(workers, "Worker", "Worker")}`,
-    open: "Szenario",
     title: "Neuer Cluster",
     masters: "Master",
     workers: "Worker",
@@ -41,7 +40,6 @@ export const text: Translations["text"] = {
     seed: "Seed",
     create: "Aufbauen",
     reset: "Zurücksetzen",
-    addWorker: "Worker",
   },
 
   compare,
@@ -49,6 +47,13 @@ export const text: Translations["text"] = {
   situations,
 
   top: {
+    learn: "Lernen",
+    cluster: "Cluster",
+    share: "Teilen",
+    shareHint: "Ein Link, eine Datei oder deine gespeicherten Sitzungen",
+    loading: "Lädt…",
+    systemPods: "System-Pods",
+    lessonCount: (count) => plural(count, "Lektion", "Lektionen"),
     view: "Ansicht",
     views: { machines: "Maschinen", objects: "Objekte", sequence: "Ablauf" },
     export: "Exportieren",
@@ -65,7 +70,6 @@ export const text: Translations["text"] = {
     help: "Hilfe und Tasten",
     legend: "Legende",
     list: "Als Liste zeigen",
-    graph: "Als Bild zeigen",
     toLight: "Helles Design",
     toDark: "Dunkles Design",
     truth: "Die Wahrheit zeigen",
@@ -80,6 +84,7 @@ export const text: Translations["text"] = {
     label: "Zeit",
     restart: "Zurück zum Anfang",
     undo: "Letzte Aktion rückgängig machen",
+    undoNamed: (action) => `Rückgängig: ${action}`,
     undoOf: (label, back) => `Letzte Aktion rückgängig machen: „${label}“, vor ${back}`,
     play: "Abspielen",
     pause: "Anhalten",
@@ -88,9 +93,10 @@ export const text: Translations["text"] = {
     quietHint: "Ändere etwas im Cluster, oder lass mehr Zeit vergehen.",
     next: "Bis zum nächsten Ereignis",
     pace: "Tempo",
-    director: "Auto-Tempo",
+    director: "auto",
     directorHint: "langsam, wo es zählt; schnell, wo nichts geschieht",
     max: "So schnell es geht",
+    maxShort: "max",
     speed: (speed) => `${speed}×`,
     track: "Zeitleiste",
     mark: (label, time) => `${label}, ${time}`,

@@ -66,9 +66,9 @@ export const tries: typeof english = {
   more: "Gut zu wissen",
   facts: [
     "Die Seite merkt sich in diesem Browser, was du getan hast, und bietet es nach dem Neuladen wieder an.",
-    "Der Knopf zum Teilen macht einen Link, der sich bei diesem Augenblick öffnet, eine Datei, ein Bild oder den " +
+    "Das Menü „Teilen“ macht einen Link, der sich bei diesem Augenblick öffnet, eine Datei, ein Bild oder den " +
       "Verlauf als Text. Mit `?embed` in der Adresse passt der Link in einen Rahmen auf einer anderen Seite.",
-    "Das Menü oben links kann eine Situation beginnen, zum Beispiel eine Version, die abstürzt.",
+    "Das Menü „Cluster“ kann eine Situation beginnen, zum Beispiel eine Version, die abstürzt.",
     "Auf dem Telefon tippst du auf eine Maschine, einen Pod oder einen Workload: Die Leiste unten zeigt, was du " +
       "damit tun kannst.",
     "Vor Publikum drückst du `P`: Die Schrift wird groß, und nur die Leiste mit der Zeit bleibt. Das helle Design " +

@@ -122,7 +122,6 @@ export const stage = {
     desired: "Desired",
     believed: "Reported",
     actual: "Running",
-    system: (count: number) => `system workloads: ${count}`,
     asking: (now: number, wish: number) => `${now} → ${wish}, asking…`,
     tooMany: (replicas: number) => `${replicas} is too many for the stage`,
     mostOffered: (most: number) => `The stage asks for at most ${most} replicas. Use kubectl scale for more.`,

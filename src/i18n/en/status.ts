@@ -2,6 +2,7 @@
 
 export const status = {
   health: {
+    healthy: "Healthy",
     users: "users get errors",
     shutOut: (policies: string) => `a policy blocks users: ${policies}`,
     label: "Health of the cluster",
@@ -21,7 +22,7 @@ export const status = {
   },
 
   story: {
-    title: "Story",
+    title: "Timeline",
     empty: "Nothing has happened yet.",
     built: "The cluster was built.",
     welcome: (want: number, name: string) =>
@@ -35,8 +36,8 @@ export const status = {
     course: "Start the course",
     courseHint: "The parts of a cluster: nine short lessons",
     offers: "What you could do now",
-    back: "Go back to before that",
-    invite: (host: string) => `Pull the plug of ${host}`,
+    addPod: "Add a pod",
+    invite: (host: string) => `Power off ${host}`,
     differs: (time: string) =>
       `This session comes from another version of Kubarium. From ${time} on it runs differently here.`,
   },

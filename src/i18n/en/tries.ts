@@ -37,8 +37,8 @@ export const tries = {
     past: {
       title: "Go back and do something else",
       says:
-        "Cut off a healthy worker: its pods run, and the cluster does not know it. Then drag the timeline back, or " +
-        "click a line of the Story, and do something else there. A new future begins. The old one stays under " +
+        "Cut off a healthy worker: its pods run, and the cluster does not know it. Then drag the slider back, or " +
+        "click a line of the Timeline, and do something else there. A new future begins. The old one stays under " +
         "“Futures”, beside the clock: you can go on with it, or put both side by side.",
     },
     terminal: {
@@ -68,9 +68,9 @@ export const tries = {
   more: "Good to know",
   facts: [
     "The page keeps what you did in this browser, and offers it again after a reload.",
-    "The share button makes a link that opens at this moment, a file, a picture, or the story as text. With " +
+    "The Share menu makes a link that opens at this moment, a file, a picture, or the story as text. With " +
       "`?embed` in its address, the link fits into a frame of another page.",
-    "The menu at the top left can begin a situation, for example a version that crashes.",
+    "The Cluster menu can begin a situation, for example a version that crashes.",
     "On a phone, tap a machine, a pod or a workload: the bar below shows what you can do to it.",
     "For an audience, press `P`: the words grow, and only the bar with the time stays. The light theme is then " +
       "black on white, for weak projectors.",

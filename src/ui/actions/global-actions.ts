@@ -5,10 +5,10 @@ import { userActionText } from "../../i18n/views";
 import { followsClass, useClasses } from "../store/classes";
 import { playbackOf, useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";
-import { leaveInside } from "../store/inside";
 import { send } from "../store/session";
 import { goBack, lookAtNextCaption, toggleRecordingPlayback } from "../store/time-navigation";
 import {
+  DENSITIES,
   browse,
   openPanel,
   recentre,
@@ -16,14 +16,16 @@ import {
   setSingleKeys,
   setTheme,
   toast,
+  toggleSystemPods,
   useUi,
 } from "../store/ui-store";
 import type { DockTab } from "../store/ui-store";
 import { followItAction } from "./inside-actions";
+import { closeInnermost } from "./layers";
 import { attempt } from "./requests";
 import type { Action } from "./types";
 import { viewActions } from "./view-actions";
-import { closeWhatIf, whatIfAction } from "./what-if";
+import { whatIfAction } from "./what-if";
 
 export function togglePlay(): void {
   const { clock, looking } = useCluster.getState();
@@ -142,24 +144,7 @@ export const terminalAction: Action = {
   main: () => text.transport.terminal,
 };
 
-export const closeAction: Action = view(
-  "close",
-  "Esc",
-  () => text.inspector.close,
-  () => {
-    const { wondering, inspecting, legend, help } = useUi.getState();
-    if (wondering) closeWhatIf();
-    else if (!inspecting && !legend && !help) leaveInside();
-    useUi.setState({
-      inspecting: false,
-      cutting: false,
-      legend: false,
-      help: false,
-      comparing: null,
-      menu: null,
-    });
-  },
-);
+export const closeAction: Action = view("close", "Esc", () => text.inspector.close, closeInnermost);
 
 export const globalActions: readonly Action[] = [
   playAction,
@@ -171,6 +156,13 @@ export const globalActions: readonly Action[] = [
   whatIfAction,
   followItAction,
   ...viewActions,
+  { id: "system-pods", group: "view", label: () => text.top.systemPods, perform: toggleSystemPods },
+  {
+    id: "new-cluster",
+    group: "cluster",
+    label: () => `${text.scenario.title}…`,
+    perform: () => openPanel("newCluster"),
+  },
   view(
     "truth",
     "H",
@@ -261,7 +253,7 @@ export const globalActions: readonly Action[] = [
     label: () => text.connect.title,
     perform: () => openPanel("connect"),
   },
-  ...(["follow", "important", "everything"] as const).map((density): Action => ({
+  ...DENSITIES.map((density): Action => ({
     id: `density-${density}`,
     group: "view",
     label: () => `${text.top.density}: ${text.top.densities[density]}`,
@@ -269,3 +261,9 @@ export const globalActions: readonly Action[] = [
   })),
   closeAction,
 ];
+
+export function globalAction(id: string): Action {
+  const action = globalActions.find((candidate) => candidate.id === id);
+  if (!action) throw new Error(`Unknown action: ${id}`);
+  return action;
+}

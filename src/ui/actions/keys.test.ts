@@ -97,6 +97,20 @@ describe("help", () => {
   });
 });
 
+describe("Escape", () => {
+  it("closes one layer per press, ends the presentation last, and keeps the lesson", () => {
+    const layers = ["legend", "inspecting", "cutting", "selected", "dock", "present"] as const;
+    const selected = { kind: "process", id: "worker-1/kubelet" } as const;
+    useUi.setState({ legend: true, inspecting: true, cutting: true, selected, dock: "story" });
+    useUi.setState({ present: true, learning: true });
+    for (let closed = 1; closed <= layers.length + 1; closed++) {
+      expect(pressKey(press("Escape"))).toBe(true);
+      expect(layers.filter((layer) => useUi.getState()[layer])).toEqual(layers.slice(closed));
+    }
+    expect(useUi.getState().learning).toBe(true);
+  });
+});
+
 describe("registry", () => {
   it("has unique action ids", () => {
     const ids = allActions.map(({ id }) => id);

@@ -12,7 +12,7 @@ import { performByKey } from "./confirmation";
 import { globalActions, terminalAction } from "./global-actions";
 import { insideKeyActions, presentActions, stepKeyActions } from "./present";
 import { scaleDownAction, scaleUpAction } from "./pod-actions";
-import { actionsFor, allActions, contextOf, isEnabled } from "./registry";
+import { actionsFor, allActions, contextOf, isEnabled, perform } from "./registry";
 import type { Action, ActionContext } from "./types";
 
 export interface KeyPress {
@@ -69,6 +69,15 @@ export function menuActionForKey(
   if (press.altKey || press.ctrlKey || press.metaKey || isShortcutDisabled(key)) return undefined;
   const row = withKey(rows, key);
   return row && isEnabled(row, context) ? row : undefined;
+}
+
+/** Runs the shortcut of an item, marked with `data-action`, in an open bar menu. @returns whether there is one */
+export function performMenuShortcut(press: KeyPress & { readonly currentTarget: Element }): boolean {
+  const listed = globalActions.filter(({ id }) => press.currentTarget.querySelector(`[data-action="${id}"]`));
+  // Home and the arrow keys navigate the menu.
+  const action = press.key.length === 1 ? menuActionForKey(press, listed, contextOf()) : undefined;
+  if (action) perform(action);
+  return action !== undefined;
 }
 
 /** The action that a key press triggers in the current state. */

@@ -3,8 +3,9 @@ import { text } from "../../i18n/text";
 import { runLessonAction } from "../store/board";
 import { stepInside, useInside } from "../store/inside";
 import { nextBeat, previousBeat } from "../store/time-navigation";
-import { setSpotlight, useUi } from "../store/ui-store";
+import { setSpotlight, stopPresenting, useUi } from "../store/ui-store";
 import { closeAction, togglePlay } from "./global-actions";
+import { closeInnermost } from "./layers";
 import type { Action } from "./types";
 
 const presenting = (
@@ -14,11 +15,13 @@ const presenting = (
   perform: () => void,
 ): Action => ({ id, group: "view", keys, label, perform });
 
-export const leaveAction = presenting(
+const leaveAction = presenting(
   "leave",
   ["Esc"],
   () => text.help.leave,
-  () => useUi.setState({ present: false, blackout: false, spotlight: false }),
+  () => {
+    if (!closeInnermost()) stopPresenting();
+  },
 );
 
 const nextAction = presenting(

@@ -20,7 +20,7 @@ import { Offers } from "../story/offers";
 import { PastNote } from "../timeline/past-note";
 import { TransportBar } from "../timeline/transport-bar";
 import { installBackNavigation } from "./back-navigation";
-import { ConnectMark, ConnectNote } from "./connect-menu";
+import { ConnectMark } from "./connect-mark";
 import { ContextMenu } from "./context-menu";
 import { CrashScreen } from "./crash-screen";
 import { Dock } from "./dock";
@@ -65,6 +65,10 @@ const ClassButtons = lazy(async () => {
 });
 const KeepDialog = lazy(() =>
   import("../persistence/share-dialog").then((m) => ({ default: m.ShareDialog })),
+);
+const ConnectDialog = lazy(() => import("./connect-dialog").then((m) => ({ default: m.ConnectDialog })));
+const NewClusterDialog = lazy(() =>
+  import("./new-cluster-form").then((m) => ({ default: m.NewClusterDialog })),
 );
 const ReadingNote = lazy(() =>
   import("../persistence/import-progress").then((m) => ({ default: m.DumpImportProgress })),
@@ -119,12 +123,16 @@ function Overlays(): ReactNode {
   const help = useUi((state) => state.help);
   const palette = useUi((state) => state.palette);
   const sharing = useUi((state) => state.sharing);
+  const connect = useUi((state) => state.connect);
+  const newCluster = useUi((state) => state.newCluster);
   const reading = useUi((state) => state.reading);
   return (
     <>
       {help && part(<HelpOverlay />)}
       {palette && part(<CommandPalette>{part(<LessonSearch />)}</CommandPalette>)}
       {sharing && part(<KeepDialog />)}
+      {connect && part(<ConnectDialog />)}
+      {newCluster && part(<NewClusterDialog />)}
       {reading && part(<ReadingNote />)}
     </>
   );
@@ -251,7 +259,7 @@ export function App({ top, beside, aside }: AppProps): ReactNode {
       {!present && !embedded && (top ?? <TopBar forcedList={enlarged} small={small} />)}
       <div className="work">
         <div className="relative flex min-w-0 flex-1 flex-col">
-          {hasStage && !isInside && <ViewBar />}
+          {hasStage && !isInside && <ViewBar withExport={present || embedded || top !== undefined} />}
           <main className="relative min-h-0 flex-1">
             {list && !stageHidden && (
               <div className="listed">
@@ -275,7 +283,6 @@ export function App({ top, beside, aside }: AppProps): ReactNode {
               <CrashScreen />
             </WhenStatus>
             <PastNote />
-            {(present || small) && !embedded && <ConnectNote />}
             <WhenStatus status="running">
               <Staggered>{part(<KeptOffer />)}</Staggered>
             </WhenStatus>

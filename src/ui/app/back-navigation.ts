@@ -4,50 +4,18 @@
  */
 import { resolveConfirmation, useConfirmation } from "../actions/confirmation";
 import { usePrompt } from "../actions/prompt";
-import { closeWhatIf } from "../actions/what-if";
+import { BACK_LAYERS, isOpenNow, type Layer } from "../actions/layers";
 import { restoreAddress } from "../store/address";
-import { runLessonAction } from "../store/board";
-import { leaveInside, useInside } from "../store/inside";
-import { embedded, useUi, type UiState } from "../store/ui-store";
+import { useInside } from "../store/inside";
+import { embedded, useUi } from "../store/ui-store";
 
-const { setState: set, getState: get } = useUi;
-
-/** A closable panel, menu or dialog. */
-interface Layer {
-  readonly isOpen: (ui: UiState) => boolean;
-  readonly close: () => void;
-}
+const CONFIRMATION: Layer = {
+  isOpen: () => useConfirmation.getState().asked !== null,
+  close: () => resolveConfirmation(false),
+};
 
 /** Topmost first. */
-const LAYERS: readonly Layer[] = [
-  { isOpen: () => useConfirmation.getState().asked !== null, close: () => resolveConfirmation(false) },
-  {
-    isOpen: () => usePrompt.getState().question !== null,
-    close: () => usePrompt.getState().question?.answer(null),
-  },
-  { isOpen: ({ menu }) => menu !== null, close: () => set({ menu: null }) },
-  { isOpen: ({ palette }) => palette, close: () => set({ palette: false }) },
-  { isOpen: ({ sharing }) => sharing, close: () => set({ sharing: false }) },
-  { isOpen: ({ help }) => help, close: () => set({ help: false }) },
-  { isOpen: ({ connect }) => connect, close: () => set({ connect: false }) },
-  { isOpen: ({ legend }) => legend, close: () => set({ legend: false }) },
-  {
-    isOpen: ({ inspecting, selected }) => inspecting && selected !== null,
-    close: () => set({ inspecting: false }),
-  },
-  { isOpen: ({ wondering }) => wondering, close: closeWhatIf },
-  { isOpen: ({ comparing }) => comparing !== null, close: () => set({ comparing: null }) },
-  { isOpen: ({ browser }) => browser !== null, close: () => set({ browser: null }) },
-  { isOpen: () => useInside.getState().place !== null, close: leaveInside },
-  { isOpen: ({ dock }) => dock !== null, close: () => set({ dock: null }) },
-  {
-    isOpen: ({ learning }) => learning,
-    // Until the lessons have loaded, there is only their placeholder to close.
-    close: () => void (runLessonAction("close") || set({ learning: false })),
-  },
-];
-
-const openLayers = (): readonly Layer[] => LAYERS.filter(({ isOpen }) => isOpen(get()));
+const openLayers = (): readonly Layer[] => [CONFIRMATION, ...BACK_LAYERS].filter(isOpenNow);
 
 /** The `history.state` key for an entry's number of open layers. */
 const DEPTH_KEY = "kubariumOpen";

@@ -1,17 +1,14 @@
 /** The form for a new cluster's size and seed. */
-import { Plus } from "lucide-react";
 import { useState } from "react";
 import type { FormEvent, ReactNode } from "react";
-import { restartAction } from "../actions/global-actions";
-import { addWorkerAction } from "../actions/host-actions";
-import { perform } from "../actions/registry";
 import { attempt } from "../actions/requests";
 import type { ClusterConfig } from "../../worker/protocol/protocol";
 import { Button } from "../components/button";
 import { text } from "../../i18n/text";
 import { useCluster } from "../store/cluster-store";
 import { startSession } from "../store/session";
-import { recentre, select } from "../store/ui-store";
+import { closePanel, recentre, select } from "../store/ui-store";
+import { PanelDialog } from "./panel-dialog";
 
 const MASTERS = [1, 3, 5, 7];
 const MAX_WORKERS = 5000;
@@ -87,7 +84,9 @@ async function withMachines(base: ClusterConfig, lines: string): Promise<Cluster
   };
 }
 
-export function NewClusterForm({ close }: { readonly close: () => void }): ReactNode {
+const close = (): void => closePanel("newCluster");
+
+function NewClusterForm(): ReactNode {
   const config = useCluster((state) => state.config);
   const [masters, setMasters] = useState(String(config.masters));
   const [workers, setWorkers] = useState(String(config.workers));
@@ -117,7 +116,6 @@ export function NewClusterForm({ close }: { readonly close: () => void }): React
   };
   return (
     <form className="grid gap-3" onSubmit={(event) => void build(event)}>
-      <h2 className="text-[13.5px] font-semibold">{text.scenario.title}</h2>
       <Segments
         legend={text.scenario.masters}
         options={MASTERS.map((count) => ({ value: String(count), label: String(count) }))}
@@ -157,27 +155,12 @@ export function NewClusterForm({ close }: { readonly close: () => void }): React
       <Button tone="primary" type="submit">
         {text.scenario.create}
       </Button>
-      <div className="flex gap-1 border-t border-line pt-3">
-        <Button
-          className="flex-1"
-          onClick={() => {
-            close();
-            perform(restartAction);
-          }}
-        >
-          {text.scenario.reset}
-        </Button>
-        <Button
-          className="flex-1"
-          onClick={() => {
-            close();
-            perform(addWorkerAction);
-          }}
-        >
-          <Plus size={14} aria-hidden />
-          {text.scenario.addWorker}
-        </Button>
-      </div>
     </form>
   );
 }
+
+export const NewClusterDialog = (): ReactNode => (
+  <PanelDialog title={text.scenario.title} onClose={close}>
+    <NewClusterForm />
+  </PanelDialog>
+);

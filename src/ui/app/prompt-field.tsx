@@ -21,7 +21,11 @@ export function PromptField(): ReactNode {
     <form
       className="panel fixed left-1/2 top-14 z-50 grid w-[380px] max-w-[94vw] -translate-x-1/2 gap-3 p-4"
       onSubmit={submit}
-      onKeyDown={(event) => event.key === "Escape" && answer(null)}
+      onKeyDown={(event) => {
+        if (event.key !== "Escape") return;
+        event.preventDefault();
+        answer(null);
+      }}
       aria-label={title}
     >
       <label className="grid gap-2 font-semibold">

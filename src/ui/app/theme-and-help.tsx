@@ -1,4 +1,4 @@
-/** The theme and help buttons at the end of every top bar. */
+/** The theme and help buttons at the end of the student's top bar. */
 import { CircleHelp, Moon, Sun } from "lucide-react";
 import type { ReactNode } from "react";
 import { labelWithKey } from "../actions/keys";

@@ -41,7 +41,8 @@ function onKey(event: KeyboardEvent): void {
   // Ignore shortcuts while the cluster starts.
   if (useCluster.getState().status === "starting" && !event.ctrlKey) return;
   if (event.repeat && event.key === " ") return;
-  if (pressKey(event)) event.preventDefault();
+  // A held Escape closes one layer only.
+  if ((event.repeat && event.key === "Escape") || pressKey(event)) event.preventDefault();
 }
 
 export function useKeys(): void {

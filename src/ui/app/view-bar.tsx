@@ -13,7 +13,7 @@ import { useUi } from "../store/ui-store";
 import { useViewState } from "../store/view";
 import { onPartError } from "./part-error";
 
-const ExportItems = lazy(() =>
+export const ExportItems = lazy(() =>
   import("../persistence/export-items").then((m) => ({ default: m.ExportItems })),
 );
 
@@ -32,7 +32,8 @@ export function ExportMenu(): ReactNode {
   );
 }
 
-export function ViewBar(): ReactNode {
+/** `withExport` is for layouts without the Share menu. */
+export function ViewBar({ withExport }: { readonly withExport: boolean }): ReactNode {
   const shown = useViewState((state) => state.view);
   const inspecting = useUi((state) => state.inspecting);
   const isCovered = useUi(({ wondering, comparing }) => wondering || comparing !== null);
@@ -49,7 +50,7 @@ export function ViewBar(): ReactNode {
           {text.top.views[view]}
         </Button>
       ))}
-      <ExportMenu />
+      {withExport && <ExportMenu />}
     </nav>
   );
 }

@@ -28,7 +28,11 @@ function open(typed: string): void {
 
 /** Keeps key presses in the panel from reaching the stage. */
 function onKey(event: KeyboardEvent): void {
-  if (event.key === "Escape") close();
+  if (event.key === "Escape") {
+    // Some browsers leave full screen on an unhandled Escape.
+    event.preventDefault();
+    close();
+  }
   const isPalette = (event.ctrlKey || event.metaKey) && event.key.toLowerCase() === "k";
   if (!isPalette) event.stopPropagation();
 }

@@ -1,7 +1,8 @@
 /** Radix menus with the app's styles. */
 import { DropdownMenu } from "radix-ui";
 import { useRef, useState } from "react";
-import type { KeyboardEvent, ReactNode } from "react";
+import type { ComponentProps, KeyboardEvent, ReactNode } from "react";
+import { text } from "../../i18n/text";
 
 interface MenuButtonProps {
   readonly trigger: ReactNode;
@@ -18,9 +19,12 @@ export function MenuButton(props: MenuButtonProps): ReactNode {
   const [isOpen, setOpen] = useState(false);
   // After a mouse selection the button is not refocused, so that Space toggles playback again.
   const byMouse = useRef(false);
+  const button = useRef<HTMLButtonElement>(null);
   return (
     <DropdownMenu.Root modal={false} open={isOpen} onOpenChange={setOpen}>
-      <DropdownMenu.Trigger asChild>{trigger}</DropdownMenu.Trigger>
+      <DropdownMenu.Trigger ref={button} asChild>
+        {trigger}
+      </DropdownMenu.Trigger>
       <DropdownMenu.Portal>
         <DropdownMenu.Content
           className="menu"
@@ -34,13 +38,17 @@ export function MenuButton(props: MenuButtonProps): ReactNode {
           onKeyDownCapture={() => {
             byMouse.current = false;
           }}
+          onClickCapture={() => {
+            // A panel that the item opens returns focus to the element that had it before.
+            if (!byMouse.current) button.current?.focus();
+          }}
           onKeyDown={(event) => {
             if (onKey?.(event) !== true) return;
             event.preventDefault();
             setOpen(false);
           }}
           onCloseAutoFocus={(event) => {
-            if (byMouse.current) event.preventDefault();
+            if (byMouse.current || document.activeElement !== document.body) event.preventDefault();
             byMouse.current = false;
           }}
         >
@@ -50,6 +58,24 @@ export function MenuButton(props: MenuButtonProps): ReactNode {
     </DropdownMenu.Root>
   );
 }
+
+interface MenuItemProps extends ComponentProps<typeof DropdownMenu.Item> {
+  readonly shortcut?: string;
+  readonly hint?: string | undefined;
+}
+
+export function MenuItem({ children, shortcut, hint, ...rest }: MenuItemProps): ReactNode {
+  return (
+    <DropdownMenu.Item className="menu-item" {...rest}>
+      {children}
+      <kbd>{shortcut}</kbd>
+      {hint !== undefined && <small className="none">{hint}</small>}
+    </DropdownMenu.Item>
+  );
+}
+
+/** Placeholder for items that are still loading. */
+export const MenuLoading = (): ReactNode => <MenuItem disabled>{text.top.loading}</MenuItem>;
 
 interface ChoiceProps<T extends string> {
   readonly value: T;

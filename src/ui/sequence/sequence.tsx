@@ -2,6 +2,7 @@
 import { useCallback, useEffect, useState } from "react";
 import type { ReactNode } from "react";
 import type { Detail, SequenceView } from "../../scene/sequence/types";
+import { isStageCovered } from "../actions/layers";
 import { Button } from "../components/button";
 import { styleVars } from "../components/style-vars";
 import { sequenceMessages } from "../../i18n/sequence";
@@ -91,7 +92,7 @@ function useEscape(leave: (() => void) | undefined): void {
     if (!leave) return;
     const onKey = (event: KeyboardEvent): void => {
       const isOurs = event.target instanceof Element && event.target.matches("body, main, #stage, #stage *");
-      if (event.key !== "Escape" || event.defaultPrevented || !isOurs) return;
+      if (event.key !== "Escape" || event.defaultPrevented || !isOurs || isStageCovered()) return;
       event.preventDefault();
       leave();
     };

@@ -4,7 +4,8 @@ import type { CaptionView, Verdict } from "../../worker/protocol/protocol";
 import type { Entity } from "./entity-mark";
 import { loadPreference, savePreference } from "./preferences";
 
-export type Density = "follow" | "important" | "everything";
+export const DENSITIES = ["follow", "important", "everything"] as const;
+export type Density = (typeof DENSITIES)[number];
 export type Theme = "dark" | "light";
 export type InspectorTab = "summary" | "yaml" | "events" | "conditions" | "why" | "network";
 
@@ -83,6 +84,8 @@ export interface UiState {
   readonly cutting: boolean;
   /** Shows the connection instructions for real clients. */
   readonly connect: boolean;
+  /** Shows the form for a new cluster. */
+  readonly newCluster: boolean;
   readonly menu: MenuRequest | null;
   /** Presentation mode: large text and minimal controls. */
   readonly present: boolean;
@@ -142,6 +145,7 @@ export const useUi = create<UiState>()(() => ({
   list: false,
   cutting: false,
   connect: false,
+  newCluster: false,
   menu: null,
   present: params.get("present") === "1",
   blackout: false,
@@ -170,6 +174,7 @@ type Panel =
   | "palette"
   | "list"
   | "connect"
+  | "newCluster"
   | "sharing"
   | "learning"
   | "wondering";
@@ -187,6 +192,7 @@ export const setGapStart = (gapFrom: number | null): void => set({ gapFrom });
 export const setDensity = (density: Density): void => set({ density });
 export const setSpotlight = (spotlight: boolean): void => set({ spotlight });
 export const setBlackout = (blackout: boolean): void => set({ blackout });
+export const stopPresenting = (): void => set({ present: false, blackout: false, spotlight: false });
 export const setEditing = (editing: boolean): void => set({ editing });
 export const setInspectorTab = (tab: InspectorTab): void => set({ tab });
 export const stopComparing = (): void => set({ comparing: null });

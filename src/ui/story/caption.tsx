@@ -2,8 +2,9 @@
 import { AnimatePresence, LazyMotion, MotionConfig, m } from "framer-motion";
 import { Fragment, lazy, Suspense, useEffect, useState } from "react";
 import type { CSSProperties, ReactNode } from "react";
-import { attempt } from "../actions/requests";
-import { ignoreDoubleClick } from "../components/button";
+import { attempt, isScalable } from "../actions/requests";
+import { scaleBy } from "../actions/scaling";
+import { Button, ignoreDoubleClick } from "../components/button";
 import { Staggered } from "../components/staggered";
 import { readingTime } from "../components/reading-time";
 import { styleVars } from "../components/style-vars";
@@ -109,16 +110,10 @@ function Greeting(): ReactNode {
   const invitation = text.story.invite(withShortNames(config)(host));
   const greeting = (
     <>
-      <p
-        className="said"
-        style={lengthStyle(follows || learns ? welcome : `${welcome}${invitation}${text.story.course}`)}
-      >
+      <p className="said" style={lengthStyle(welcome)}>
         {welcome}
       </p>
-      <p
-        className="more"
-        style={lengthStyle(`${text.story.hint}${follows || learns ? "" : invitation + text.story.course}`)}
-      >
+      <p className="more" style={lengthStyle(text.story.hint)}>
         {text.story.hint}
       </p>
     </>
@@ -135,7 +130,12 @@ function Greeting(): ReactNode {
       >
         {invitation}
       </button>
-      {!twin && <CourseOffer />}
+      {!twin && isScalable(workload.kind) && (
+        <Button className="invitation" onClick={ignoreDoubleClick(() => scaleBy(workload, 1))}>
+          {text.story.addPod}
+        </Button>
+      )}
+      {!twin && <CourseOffer tone="primary" />}
     </div>
   );
 }

@@ -6,18 +6,20 @@ import { FIRST_LESSON, setAddress } from "../store/address";
 import { embedded, openPanel, useUi } from "../store/ui-store";
 
 /** The lesson panel reads the URL when it opens. */
-function startCourse(): void {
+export function startCourse(): void {
   const address = new URL(location.href);
   address.searchParams.set("lesson", FIRST_LESSON);
   setAddress(address);
   openPanel("learning");
 }
 
-export function CourseOffer(): ReactNode {
-  const isBusy = useUi(({ present, learning }) => present || learning);
-  if (isBusy || embedded) return null;
+export const useCanOfferCourse = (): boolean =>
+  useUi(({ present, learning }) => !present && !learning && !embedded);
+
+export function CourseOffer({ tone }: { readonly tone: "normal" | "primary" }): ReactNode {
+  if (!useCanOfferCourse()) return null;
   return (
-    <Button className="course-offer" title={text.story.courseHint} onClick={startCourse}>
+    <Button tone={tone} className="course-offer" title={text.story.courseHint} onClick={startCourse}>
       {text.story.course}
     </Button>
   );

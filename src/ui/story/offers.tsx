@@ -5,11 +5,12 @@ import { Button, ignoreDoubleClick } from "../components/button";
 import { lazyExtra } from "../components/lazy-extra";
 import { text } from "../../i18n/text";
 import { useBoard } from "../store/board";
+import { followsClass } from "../store/classes";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";
 import { run } from "../store/session";
-import { goBack } from "../store/time-navigation";
 import { useUi } from "../store/ui-store";
+import { CourseOffer, useCanOfferCourse } from "./course-offer";
 
 interface Offer {
   readonly label: string;
@@ -20,8 +21,6 @@ const powerOn = (host: string): Offer => ({
   label: `${text.menu.powerOn}: ${host}`,
   act: () => run({ type: "power-on", host }),
 });
-
-const undo = (): Offer => ({ label: text.story.back, act: () => goBack("undo") });
 
 /** Encodes the beat and the powered-off hosts as a string, so the buttons re-render only when these change. */
 function situationKey(state: ClusterState): string {
@@ -46,15 +45,11 @@ function offersIn(now: string): readonly Offer[] {
     case "api-gone":
     case "node-silent":
     case "shutdown":
+    case "deployments-done":
+    case "workloads-settled":
       return off.slice(0, 1).map(powerOn);
     case "cut-off":
       return [{ label: `${text.menu.heal}: ${cut}`, act: () => run({ type: "heal", a: cut, b: "*" }) }];
-    case "deployments-done":
-    case "workloads-settled":
-      return [...off.slice(0, 1).map(powerOn), undo()];
-    case "pods-unplaced":
-    case "pods-waiting":
-      return [undo()];
     default:
       return [];
   }
@@ -68,6 +63,12 @@ function canRepair(state: ClusterState): boolean {
   return [scene.health, ...Object.values(scene.hosts)].some((one) => one.faults ?? "diskSlowdown" in one);
 }
 
+/** After more actions than this, only the Learn menu offers the course. */
+const MAX_ACTIONS_FOR_COURSE_OFFER = 3;
+
+const isAfterFirstActions = ({ clock, twin, looking }: ClusterState): boolean =>
+  clock.canUndo && clock.marks.length <= MAX_ACTIONS_FOR_COURSE_OFFER && !clock.led && !twin && !looking;
+
 export function Offers(): ReactNode {
   const offers = offersIn(useCluster(situationKey));
   // In presentation mode, the gap chart is shown with its caption only.
@@ -75,7 +76,9 @@ export function Offers(): ReactNode {
   // In a lesson, the learner must find the repair.
   const isInLesson = useBoard((state) => state.board !== null);
   const showsRepair = useCluster(canRepair) && !isInLesson;
-  if ((offers.length === 0 && !showsRepair) || isCharted) return null;
+  const canOfferCourse = useCanOfferCourse();
+  const showsCourse = useCluster(isAfterFirstActions) && canOfferCourse && !isInLesson && !followsClass();
+  if ((offers.length === 0 && !showsRepair && !showsCourse) || isCharted) return null;
   return (
     <div className="offers" role="group" aria-label={text.story.offers}>
       {showsRepair && <RepairOffer />}
@@ -84,6 +87,7 @@ export function Offers(): ReactNode {
           {label}
         </Button>
       ))}
+      {showsCourse && <CourseOffer tone="normal" />}
     </div>
   );
 }

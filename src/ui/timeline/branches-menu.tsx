@@ -92,7 +92,6 @@ export function BranchesMenu(): ReactNode {
   const [open, setOpen] = useState(false);
   const { current, branches } = useCluster((state) => state.branches);
   const opened = useCluster((state) => sceneOf(state)?.openedAt ?? 0);
-  if (branches.length < 2) return null;
   return (
     <Popover.Root open={open} onOpenChange={setOpen}>
       <Popover.Trigger asChild>
@@ -101,7 +100,8 @@ export function BranchesMenu(): ReactNode {
           title={text.branches.title}
           className="flex-none gap-1"
         >
-          <GitBranch size={14} aria-hidden />
+          <GitBranch size="1em" aria-hidden />
+          <span className="max-lg:hidden">{text.branches.title}</span>
           {branches.length}
         </Button>
       </Popover.Trigger>

@@ -1,9 +1,11 @@
-/** Menu for the speed of virtual time relative to wall time. */
+/** Menu for the speed of virtual time relative to wall time, and for single steps. */
 import { ChevronDown, Gauge } from "lucide-react";
 import type { ComponentProps, ReactNode } from "react";
-import { setPace } from "../actions/global-actions";
+import { nextAction, restartAction, setPace, stepAction } from "../actions/global-actions";
+import { keyOf as shortcutOf, performMenuShortcut } from "../actions/keys";
+import { contextOf, perform } from "../actions/registry";
 import { Button } from "../components/button";
-import { Choice, MenuButton } from "../components/menu";
+import { Choice, MenuButton, MenuItem } from "../components/menu";
 import { speedText, text } from "../../i18n/text";
 import { useCluster } from "../store/cluster-store";
 import type { Pace } from "../../worker/protocol/protocol";
@@ -19,7 +21,7 @@ function paceOf(key: string): Pace {
 
 const nameOf = (pace: Pace): string => {
   if (pace.mode === "director") return text.transport.director;
-  return pace.mode === "max" ? text.transport.max : speedText(pace.speed);
+  return pace.mode === "max" ? text.transport.maxShort : speedText(pace.speed);
 };
 
 const options = (): ComponentProps<typeof Choice>["options"] => [
@@ -37,13 +39,30 @@ export function PaceMenu(): ReactNode {
   const trigger = (
     <Button aria-label={`${text.transport.pace}: ${nameOf(pace)}`} className="pace-button">
       <Gauge size={16} className="md:hidden" aria-hidden />
-      <span className="max-md:hidden">{nameOf(pace)}</span>
-      <span className="mono w-[38px] text-right text-[11px] text-dim max-md:hidden">{now}</span>
-      <ChevronDown size={13} className="max-md:hidden" aria-hidden />
+      <span className="max-md:hidden">
+        {text.transport.pace}: {nameOf(pace)}
+      </span>
+      <span className="mono w-[6ch] text-right text-[0.85em] text-dim max-lg:hidden">{now}</span>
+      <ChevronDown size="0.9em" className="max-md:hidden" aria-hidden />
     </Button>
   );
   return (
-    <MenuButton trigger={trigger} side="top">
+    <MenuButton trigger={trigger} side="top" onKey={performMenuShortcut}>
+      {[nextAction, stepAction, restartAction].map((action) => (
+        <MenuItem
+          key={action.id}
+          data-action={action.id}
+          shortcut={shortcutOf(action)}
+          onSelect={(event) => {
+            // Steps are usually repeated, so the menu stays open.
+            if (action !== restartAction) event.preventDefault();
+            perform(action);
+          }}
+        >
+          {action.label(contextOf())}
+        </MenuItem>
+      ))}
+      <hr className="menu-line border-0" />
       <Choice value={keyOf(pace)} options={options()} onChoose={(key) => setPace(paceOf(key))} />
     </MenuButton>
   );

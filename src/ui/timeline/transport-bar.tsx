@@ -1,42 +1,24 @@
-/** Playback controls: restart, undo, play, step, next event, pace and the track. */
-import { clsx } from "clsx";
-import {
-  ChevronLast,
-  ChevronUp,
-  ExternalLink,
-  Footprints,
-  Pause,
-  Play,
-  SkipBack,
-  StepForward,
-  Undo2,
-  X,
-} from "lucide-react";
+/** The bottom bar: play, speed, the track and the dock. Undo and "Follow it" appear after an action. */
+import { ExternalLink, Footprints, Pause, Play, Undo2, X } from "lucide-react";
 import { useEffect, useRef } from "react";
 import type { ReactNode } from "react";
 import { flushSync } from "react-dom";
-import {
-  nextAction,
-  playAction,
-  restartAction,
-  stepAction,
-  undoAction,
-  undoLabel,
-} from "../actions/global-actions";
+import { playAction, undoAction, undoLabel } from "../actions/global-actions";
 import { followItAction } from "../actions/inside-actions";
 import { labelWithKey } from "../actions/keys";
-import { leaveAction } from "../actions/present";
 import { perform } from "../actions/registry";
-import type { Action } from "../actions/types";
 import { Button, RoundButton } from "../components/button";
+import { lazyExtra } from "../components/lazy-extra";
+import { userActionText } from "../../i18n/views";
 import { clockText, text } from "../../i18n/text";
 import { playbackOf, sceneOf, useCluster } from "../store/cluster-store";
 import { onSlowPaint } from "../store/ticker";
-import { embedded, setDock, useUi } from "../store/ui-store";
+import { embedded, setDock, stopPresenting, useUi } from "../store/ui-store";
 import type { DockTab } from "../store/ui-store";
-import { BranchesMenu } from "./branches-menu";
 import { PaceMenu } from "./pace-menu";
 import { Track } from "./track";
+
+const BranchesMenu = lazyExtra(async () => (await import("./branches-menu")).BranchesMenu);
 
 /** Repaints itself every 100 ms, outside React. */
 function Clock(): ReactNode {
@@ -52,8 +34,8 @@ function Clock(): ReactNode {
   );
   return (
     <>
-      {rewinding && <span className="text-[11.5px] text-gold">{text.transport.rewinding}</span>}
-      <span ref={shown} className="mono min-w-[62px] text-right text-[13px] font-semibold" data-clock />
+      {rewinding && <span className="text-gold max-lg:sr-only">{text.transport.rewinding}</span>}
+      <span ref={shown} className="mono clock" data-clock />
     </>
   );
 }
@@ -76,11 +58,7 @@ function DockButton(props: {
   const wantsToType = useRef(false);
   return (
     <Button
-      className={clsx(
-        "flex-none max-sm:px-2",
-        tab === "story" && "max-sm:ml-auto",
-        tab === "gap" && "max-lg:hidden",
-      )}
+      data-dock={tab}
       aria-expanded={open}
       aria-pressed={open}
       onPointerDown={() => {
@@ -94,7 +72,28 @@ function DockButton(props: {
       }}
     >
       {label}
-      <ChevronUp size={13} className={clsx("max-sm:hidden", open && "rotate-180")} aria-hidden />
+    </Button>
+  );
+}
+
+/** Names the action that it would undo. */
+function UndoButton(): ReactNode {
+  const action = useCluster(({ clock }) => {
+    const mark = clock.marks.at(-1);
+    return clock.canUndo && mark ? userActionText(mark.deed) : null;
+  });
+  const tooltip = useCluster(undoLabel);
+  if (action === null) return null;
+  const label = text.transport.undoNamed(action);
+  return (
+    <Button
+      className="undo"
+      aria-label={label}
+      title={labelWithKey(tooltip, undoAction.id)}
+      onClick={() => perform(undoAction)}
+    >
+      <Undo2 size="1.1em" aria-hidden />
+      <span className="truncate max-md:hidden">{label}</span>
     </Button>
   );
 }
@@ -102,51 +101,39 @@ function DockButton(props: {
 /** `children` render beside the clock. */
 export function TransportBar({ children }: { readonly children?: ReactNode }): ReactNode {
   const playing = useCluster((state) => playbackOf(state).playing);
-  const canUndo = useCluster((state) => state.clock.canUndo);
+  const hasBranches = useCluster((state) => state.branches.branches.length > 1);
   const hasActed = useCluster((state) => state.clock.done > 0);
-  const undoWords = useCluster(undoLabel);
   const dock = useUi((state) => state.dock);
   const present = useUi((state) => state.present);
   // Subscribe, since the button labels include their shortcuts.
   useUi((state) => state.singleKeys);
-  const label = (action: Action): string =>
-    labelWithKey(action.label({ scene: null, entity: null }), action.id);
-  const button = (action: Action, icon: ReactNode, className = ""): ReactNode => (
-    <RoundButton className={className} label={label(action)} onClick={() => perform(action)}>
-      {icon}
-    </RoundButton>
-  );
+  const PlayIcon = playing ? Pause : Play;
   return (
     <footer className="transport" aria-label={text.transport.label}>
-      {button(restartAction, <SkipBack size={17} />, "max-sm:hidden")}
       <RoundButton
-        label={labelWithKey(undoWords, undoAction.id)}
-        disabled={!canUndo}
-        onClick={() => perform(undoAction)}
+        big
+        label={labelWithKey(text.transport[playing ? "pause" : "play"], playAction.id)}
+        onClick={() => perform(playAction)}
       >
-        <Undo2 size={17} />
+        <PlayIcon size="1.15em" fill="currentColor" />
       </RoundButton>
-      <RoundButton big label={label(playAction)} onClick={() => perform(playAction)}>
-        {playing ? <Pause size={16} fill="currentColor" /> : <Play size={16} fill="currentColor" />}
-      </RoundButton>
-      {button(stepAction, <StepForward size={17} />, "max-sm:hidden")}
-      {button(nextAction, <ChevronLast size={18} />)}
       <PaceMenu />
       <div className="when">
         <Track />
-        <BranchesMenu />
         <Clock />
+      </div>
+      {hasBranches && <BranchesMenu />}
+      <UndoButton />
+      {hasActed && (
         <Button
-          className="flex-none"
           aria-label={text.menu.followIt}
           title={labelWithKey(text.menu.followItHint, followItAction.id)}
-          disabled={!hasActed}
           onClick={() => perform(followItAction)}
         >
-          <Footprints size={15} aria-hidden />
-          <span className="max-lg:hidden">{text.menu.followIt}</span>
+          <Footprints size="1.1em" aria-hidden />
+          <span className="max-md:hidden">{text.menu.followIt}</span>
         </Button>
-      </div>
+      )}
       {children}
       {embedded ? (
         <Button
@@ -166,9 +153,12 @@ export function TransportBar({ children }: { readonly children?: ReactNode }): R
       ) : (
         <>
           <DockButton tab="story" label={text.transport.story} open={dock === "story"} />
-          <DockButton tab="kubectl" label={text.transport.kubectl} open={dock === "kubectl"} />
-          <DockButton tab="gap" label={text.transport.gap} open={dock === "gap"} />
-          {present && button(leaveAction, <X size={17} />)}
+          <DockButton tab="kubectl" label={text.transport.terminal} open={dock === "kubectl"} />
+          {present && (
+            <RoundButton label={labelWithKey(text.help.leave, "leave")} onClick={stopPresenting}>
+              <X size="1.2em" />
+            </RoundButton>
+          )}
         </>
       )}
     </footer>

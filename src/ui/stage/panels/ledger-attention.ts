@@ -1,9 +1,10 @@
-/** Decides when a system workload is expanded in the ledger. */
+/** Decides how much of a workload the ledger shows. */
 import type { WorkloadView } from "../../../worker/protocol/protocol";
 
 type Counted = Pick<WorkloadView, "id" | "kind" | "want" | "believedReady" | "reallyReady">;
 
 /**
+ * True if a system workload is highlighted or has no ready pod.
  * `highlighted` holds narrated or selected ids. Zero pods is normal for a finished Job or a DaemonSet that matches
  * no node.
  */
@@ -13,6 +14,9 @@ export const needsAttention = (
   truth: boolean,
 ): boolean =>
   highlighted.includes(id) ||
-  believedReady !== want ||
-  (truth && reallyReady !== want) ||
+  (want > 0 && (believedReady === 0 || (truth && reallyReady === 0))) ||
   (want === 0 && kind !== "Job" && kind !== "DaemonSet");
+
+/** True if exactly the desired pods exist and are ready, so that the counts need no further detail. */
+export const isSteady = ({ want, pods, believedReady, reallyReady }: WorkloadView, truth: boolean): boolean =>
+  pods.length === want && believedReady === want && (!truth || reallyReady === want);

@@ -20,7 +20,7 @@ import { listsOf, sceneOf, useCluster } from "../../store/cluster-store";
 import { inspect, useUi } from "../../store/ui-store";
 import type { PodView, ReplicaSetView, WorkloadView } from "../../../worker/protocol/protocol";
 import { entityMark } from "../selection/entity";
-import { needsAttention } from "./ledger-attention";
+import { isSteady, needsAttention } from "./ledger-attention";
 import { fillOf, lookOf } from "../pods/pod-level";
 import { useSelected, useTruth } from "../use-scene";
 import { useWorkloadLetter } from "../pods/workload-letters";
@@ -81,7 +81,10 @@ function WantField(props: { readonly workload: WorkloadView; readonly wanted: nu
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>): void => {
     // Blurring commits the value and returns the keyboard to the stage.
     if (event.key === "Enter") event.currentTarget.blur();
-    if (event.key === "Escape") setTyped(null);
+    if (event.key === "Escape" && typed !== null) {
+      event.preventDefault();
+      setTyped(null);
+    }
   };
   return (
     <input
@@ -104,7 +107,6 @@ function Scaler({ workload }: { readonly workload: WorkloadView }): ReactNode {
   return (
     <span className="scaler">
       <Button
-        tone="plain"
         icon
         className="small"
         label={text.ledger.fewer(workload.name)}
@@ -115,7 +117,6 @@ function Scaler({ workload }: { readonly workload: WorkloadView }): ReactNode {
       </Button>
       <WantField workload={workload} wanted={wanted} />
       <Button
-        tone="plain"
         icon
         className="small"
         label={text.ledger.more(workload.name)}
@@ -236,6 +237,7 @@ function RowContent({ workload, brief = false }: Brief & { readonly workload: Wo
   const scalable = isScalable(workload.kind);
   const { id, images } = workload;
   const sign = useWorkloadLetter(id);
+  const showsDetails = !isSteady(workload, useTruth());
   return (
     <>
       <div className="ledger-head">
@@ -251,7 +253,7 @@ function RowContent({ workload, brief = false }: Brief & { readonly workload: Wo
         </button>
       </div>
       {workload.kind === "Job" ? <JobProgress workload={workload} /> : <Counts workload={workload} />}
-      {images[0] !== undefined && (
+      {images[0] !== undefined && (showsDetails || workload.replicaSets.length > 1) && (
         <button
           type="button"
           className="image mono"
@@ -266,7 +268,7 @@ function RowContent({ workload, brief = false }: Brief & { readonly workload: Wo
       {workload.rolling && workload.replicaSets.length > 1 ? (
         <Rollout workload={workload} brief={brief} />
       ) : (
-        <Squares uids={workload.pods} want={workload.want} />
+        showsDetails && <Squares uids={workload.pods} want={workload.want} />
       )}
     </>
   );
@@ -320,34 +322,21 @@ function ByNamespace({ ids }: { readonly ids: readonly string[] }): ReactNode {
   );
 }
 
-/** Collapses system workloads into one line, except those that are narrated, selected or unhealthy. */
+/** Lists system workloads only if they are narrated, selected or down, or the View menu shows them. */
 function SystemRows({ ids, brief = false }: Brief & { readonly ids: readonly string[] }): ReactNode {
   const truth = useTruth();
   const selected = useUi((state) => state.selected?.id ?? "");
-  const [isUnfolded, setUnfolded] = useState(false);
+  const showsAll = useUi((state) => state.systemPods);
   const open = useCluster(
     useShallow((state) => {
       const scene = sceneOf(state);
       const highlighted = [selected, ...(scene?.beat?.about ?? [])];
       return ids.filter(
-        (id) =>
-          isUnfolded || (scene?.workloads[id] && needsAttention(scene.workloads[id], highlighted, truth)),
+        (id) => showsAll || (scene?.workloads[id] && needsAttention(scene.workloads[id], highlighted, truth)),
       );
     }),
   );
-  return (
-    <>
-      <button
-        type="button"
-        className="system-line"
-        aria-expanded={isUnfolded}
-        onClick={() => setUnfolded(!isUnfolded)}
-      >
-        {text.ledger.system(ids.length)}
-      </button>
-      <Rows ids={open} brief={brief} />
-    </>
-  );
+  return <Rows ids={open} brief={brief} />;
 }
 
 export function Ledger({ brief = false }: Brief): ReactNode {

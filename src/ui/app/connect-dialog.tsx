@@ -1,15 +1,14 @@
 /** Shows how to connect kubectl and other real clients to this tab's cluster. */
-import { Check, Copy, Plug } from "lucide-react";
-import { Popover } from "radix-ui";
+import { Check, Copy } from "lucide-react";
 import { useEffect, useState } from "react";
-import type { ComponentProps, ReactNode } from "react";
+import type { ReactNode } from "react";
 import type { BridgeState } from "../../worker/protocol/protocol";
 import { Button } from "../components/button";
 import { copyText } from "../components/copy-text";
-import { Cross } from "../components/glyphs";
 import { text } from "../../i18n/text";
 import { useCluster } from "../store/cluster-store";
-import { closePanel, openPanel, setPanelOpen, useUi } from "../store/ui-store";
+import { closePanel } from "../store/ui-store";
+import { PanelDialog } from "./panel-dialog";
 
 /** How long the "copied" confirmation is shown. */
 const COPIED_MS = 2000;
@@ -54,7 +53,6 @@ function Connection({ bridge }: { readonly bridge: BridgeState }): ReactNode {
   const { words, tone } = stateOf(bridge);
   return (
     <div className="grid gap-3">
-      <h2 className="text-[13px] font-semibold">{text.connect.title}</h2>
       <p role="status" className="m-0 flex gap-2 text-[12.5px] leading-snug">
         <span className={`mt-[5px] size-2 flex-none rounded-full ${tone}`} aria-hidden />
         {words}
@@ -70,64 +68,11 @@ function Connection({ bridge }: { readonly bridge: BridgeState }): ReactNode {
   );
 }
 
-/** True if the server has a bridge but the page lacks its key, so clients cannot reach this tab. */
-const useBridgeLocked = (): boolean => useCluster(({ bridge }) => bridge.status === "locked");
-
-function PlugButton(props: ComponentProps<typeof Button>): ReactNode {
-  const locked = useBridgeLocked();
-  const label = locked ? text.connect.shutOut : text.connect.title;
-  return (
-    <Button icon label={label} data-marked={locked} {...props}>
-      <Plug size={15} />
-    </Button>
-  );
-}
-
-/** For the bottom bar when there is no top bar. Shown only if the bridge is locked. */
-export function ConnectMark(): ReactNode {
-  return useBridgeLocked() && <PlugButton onClick={() => openPanel("connect")} />;
-}
-
-/** Shows the menu's content over the stage until dismissed, in layouts without the menu. */
-export function ConnectNote(): ReactNode {
-  const open = useUi((state) => state.connect);
+export function ConnectDialog(): ReactNode {
   const bridge = useCluster((state) => state.bridge);
-  if (!open) return null;
   return (
-    <aside className="panel connect-note" aria-label={text.connect.title}>
+    <PanelDialog title={text.connect.title} onClose={() => closePanel("connect")}>
       <Connection bridge={bridge} />
-      <Button
-        tone="plain"
-        icon
-        className="small"
-        label={text.toast.dismiss}
-        onClick={() => closePanel("connect")}
-      >
-        <Cross />
-      </Button>
-    </aside>
-  );
-}
-
-export function ConnectMenu(): ReactNode {
-  const open = useUi((state) => state.connect);
-  const bridge = useCluster((state) => state.bridge);
-  return (
-    <Popover.Root open={open} onOpenChange={(connect) => setPanelOpen("connect", connect)}>
-      <Popover.Trigger asChild>
-        <PlugButton />
-      </Popover.Trigger>
-      <Popover.Portal>
-        <Popover.Content
-          className="panel z-50 w-[400px] p-4"
-          align="end"
-          sideOffset={8}
-          collisionPadding={8}
-          aria-label={text.connect.title}
-        >
-          <Connection bridge={bridge} />
-        </Popover.Content>
-      </Popover.Portal>
-    </Popover.Root>
+    </PanelDialog>
   );
 }

@@ -1,0 +1,97 @@
+/** The top and bottom bars: few controls, each with a word, and menus for the rest. */
+import { expect, test, type Page } from "@playwright/test";
+import { faults } from "./fixtures/faults";
+import { chooseFromMenu, menuItem } from "./fixtures/menu";
+import { open, runFor } from "./fixtures/page";
+
+/** Controls outside the drawing. Of the Deployment's card, + and − count. The skip link is off screen. */
+const CONTROLS =
+  ":is(button, a, input, select, summary, [role=slider]):not(.react-flow *, .ledger *, .skip):visible, .scaler button";
+
+const heightOf = async (page: Page, selector: string): Promise<number> =>
+  (await page.locator(selector).first().boundingBox())?.height ?? Number.NaN;
+
+test.use({ viewport: { width: 1366, height: 768 } });
+
+for (const [lang, healthy] of Object.entries({ en: "Healthy", de: "Gesund" })) {
+  test(`the first screen has at most 22 controls, with words, and the bars fit every screen: ${lang}`, async ({
+    page,
+  }) => {
+    await page.goto(`/?lang=${lang}`);
+    await page.evaluate(() => window.kubarium.ready);
+    await expect(page.locator(".welcome button:visible")).toHaveCount(3);
+    await expect(page.locator(".health-fact")).toHaveText([healthy]);
+    const controls = page.locator(CONTROLS);
+    expect(await controls.count()).toBeLessThanOrEqual(22);
+    const wordless = controls.and(page.locator(".icon-round.big, .scaler button, [role=slider]"));
+    await expect(wordless).toHaveCount(4);
+    const labels = await controls.allInnerTexts();
+    expect(labels.filter((label) => !/\p{L}{3}/u.test(label))).toEqual(await wordless.allInnerTexts());
+
+    await page.locator(".invitation").first().click();
+    await page.locator(".transport .undo").waitFor();
+    for (const width of [1024, 820, 640, 390, 360]) {
+      await page.setViewportSize({ width, height: 900 });
+      for (const bar of await page.locator(".top-bar, .transport").all())
+        await expect.poll(() => bar.evaluate((element) => element.scrollWidth)).toBe(width);
+      expect(await heightOf(page, ".transport")).toBeLessThan(60);
+    }
+  });
+}
+
+test("a failure shows its details, a named Undo, and still offers the course", async ({ page }) => {
+  await open(page);
+  await page.getByRole("button", { name: /^Power off worker-/ }).click();
+  await runFor(page, 5);
+  await expect(page.locator(".health")).toContainText("1 actually down");
+  await expect(page.locator(".ledger .squares")).toHaveCount(1);
+  await expect(page.getByRole("button", { name: "Start the course" })).toBeVisible();
+  await page.getByText(/^Undo: power off worker-\d$/).click();
+  await expect(page.locator(".health")).toHaveText("Healthy");
+  await expect(page.locator(".ledger .squares")).toHaveCount(0);
+  await page.getByRole("button", { name: "Add a pod" }).click();
+  await expect(page.getByText("Undo: scale web to 4")).toBeVisible();
+});
+
+test("menus show system pods, open a course, and return the keyboard's focus", async ({ page }) => {
+  await open(page);
+  await expect(page.locator("[data-workload]:visible")).toHaveCount(1);
+  const systemPods = await menuItem(page, "view", "System pods");
+  await expect(systemPods).not.toBeChecked();
+  expect(await faults(page, ".menu")).toEqual([]);
+  await systemPods.click();
+  await expect(page.locator('[data-workload$="/coredns"]')).toBeVisible();
+
+  const cluster = page.locator("[data-menu=cluster]");
+  await cluster.press("Enter");
+  await page.getByRole("menuitem", { name: "New cluster" }).press("Enter");
+  await expect(page.getByRole("dialog", { name: "New cluster" }).locator(":focus")).toHaveCount(1);
+  await page.keyboard.press("Escape");
+  await expect(cluster).toBeFocused();
+
+  await chooseFromMenu(page, "learn", "45 minutes");
+  await expect(page.locator(".lesson").getByRole("combobox")).toHaveValue("45 minutes");
+});
+
+test("bars and the selection's buttons grow with the screen", async ({ page }) => {
+  await open(page);
+  await page.locator("section[data-host=worker-1] .name").click();
+  for (const selector of [".top-bar .btn", ".transport .btn", ".doings-at .btn"]) {
+    await page.setViewportSize({ width: 1366, height: 768 });
+    const before = await heightOf(page, selector);
+    await page.setViewportSize({ width: 1920, height: 1080 });
+    expect(await heightOf(page, selector)).toBeGreaterThan(1.3 * before);
+  }
+});
+
+test("Escape closes a component's card before it ends the presentation", async ({ page }) => {
+  await open(page);
+  await page.getByRole("button", { name: "Present" }).click();
+  await page.locator('[data-process="worker-1/kubelet"]').click();
+  await expect(page.locator(".doings-at")).toBeVisible();
+  await page.keyboard.press("Escape");
+  await expect(page.locator(".doings-at")).toBeHidden();
+  await expect(page.locator(".top-bar")).toBeHidden();
+  await page.keyboard.press("Escape");
+  await expect(page.locator(".top-bar")).toBeVisible();
+});

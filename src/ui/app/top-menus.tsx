@@ -1,0 +1,160 @@
+/** Contents of the top bar's menus. */
+import { DropdownMenu } from "radix-ui";
+import { lazy } from "react";
+import type { ReactNode } from "react";
+import { text } from "../../i18n/text";
+import { globalAction } from "../actions/global-actions";
+import { addWorkerAction } from "../actions/host-actions";
+import { keyOf } from "../actions/keys";
+import { contextOf, perform } from "../actions/registry";
+import { SITUATION_IDS, beginSituation } from "../actions/situations";
+import { LazyBoundary } from "../components/lazy-boundary";
+import { Choice, MenuItem, MenuLoading } from "../components/menu";
+import { listsOf, useCluster } from "../store/cluster-store";
+import { DENSITIES, recentre, select, setDensity, useUi } from "../store/ui-store";
+import { startCourse } from "../story/course-offer";
+import { onPartError } from "./part-error";
+import { ExportItems } from "./view-bar";
+
+const CourseItems = lazy(() => import("../lessons/course-items").then((m) => ({ default: m.CourseItems })));
+
+interface Layout {
+  /** The bar is too narrow for its commands, so the menus list them. */
+  readonly compact: boolean;
+  readonly small: boolean;
+  readonly forcedList: boolean;
+}
+
+const SEPARATOR = <DropdownMenu.Separator className="menu-line" />;
+
+function item(
+  id: string,
+  { label, hint }: { readonly label?: string; readonly hint?: string } = {},
+): ReactNode {
+  const action = globalAction(id);
+  return (
+    <MenuItem data-action={id} shortcut={keyOf(action)} hint={hint} onSelect={() => perform(action)}>
+      {label ?? action.label(contextOf())}
+    </MenuItem>
+  );
+}
+
+function toggle(id: string, checked: boolean, label?: string): ReactNode {
+  const action = globalAction(id);
+  return (
+    <DropdownMenu.CheckboxItem
+      className="menu-item"
+      data-action={id}
+      checked={checked}
+      onSelect={() => perform(action)}
+    >
+      {label ?? action.label(contextOf())}
+      <kbd>{keyOf(action)}</kbd>
+    </DropdownMenu.CheckboxItem>
+  );
+}
+
+function LearnItems(): ReactNode {
+  const learning = useUi((state) => state.learning);
+  return (
+    <>
+      {!learning && (
+        <>
+          <MenuItem hint={text.story.courseHint} onSelect={startCourse}>
+            {text.story.course}
+          </MenuItem>
+          {SEPARATOR}
+        </>
+      )}
+      <LazyBoundary failed={onPartError} fallback={<MenuLoading />}>
+        <CourseItems />
+      </LazyBoundary>
+    </>
+  );
+}
+
+function ClusterItems({ compact, small }: Layout): ReactNode {
+  const cutting = useUi((state) => state.cutting);
+  const size = useCluster((state) => {
+    const { masters, workers } = listsOf(state);
+    // During boot, only the configured counts are known.
+    return masters.length === 0
+      ? text.scenario.label(state.config.masters, state.config.workers)
+      : text.scenario.label(masters.length, workers.length);
+  });
+  return (
+    <>
+      <DropdownMenu.Label className="menu-title">{size}</DropdownMenu.Label>
+      {item("new-cluster")}
+      <MenuItem onSelect={() => perform(addWorkerAction)}>{text.menu.addWorker}</MenuItem>
+      {item("restart", { label: text.scenario.reset })}
+      {item("connect")}
+      {!small && toggle("cutting", cutting)}
+      {compact && item("what-if")}
+      {SEPARATOR}
+      <DropdownMenu.Label className="menu-title">{text.situations.title}</DropdownMenu.Label>
+      {SITUATION_IDS.map((id) => (
+        <MenuItem
+          key={id}
+          data-situation={id}
+          hint={text.situations[id].about}
+          onSelect={() => {
+            select(null);
+            recentre();
+            beginSituation(id);
+          }}
+        >
+          {text.situations[id].label}
+        </MenuItem>
+      ))}
+    </>
+  );
+}
+
+function ViewItems({ compact, small, forcedList }: Layout): ReactNode {
+  const { systemPods, truth, legend, list, dock, density, theme, stageHidden } = useUi();
+  return (
+    <>
+      {toggle("system-pods", systemPods)}
+      {toggle("truth", truth)}
+      {toggle("legend", legend)}
+      {!forcedList && toggle("list", list)}
+      {!stageHidden && toggle("story", dock === "story")}
+      {!stageHidden && toggle("gap", dock === "gap", text.transport.gap)}
+      {toggle("theme", theme === "dark", text.top.toDark)}
+      {compact && !small && item("present", { hint: text.top.presentHint })}
+      {compact && item("palette")}
+      {!small && (
+        <>
+          {SEPARATOR}
+          <DropdownMenu.Label className="menu-title">{text.top.density}</DropdownMenu.Label>
+          <Choice
+            value={density}
+            options={DENSITIES.map((value) => ({ value, label: text.top.densities[value] }))}
+            onChoose={setDensity}
+          />
+        </>
+      )}
+    </>
+  );
+}
+
+function ShareItems({ small, forcedList }: Layout): ReactNode {
+  const hasPicture = useUi((ui) => !ui.list && !ui.stageHidden && !ui.wondering && ui.comparing === null);
+  return (
+    <>
+      {item("share", { hint: text.top.shareHint })}
+      {!small && item("console", { hint: text.top.consoleHint })}
+      {hasPicture && !forcedList && (
+        <LazyBoundary failed={onPartError} fallback={<MenuLoading />}>
+          {SEPARATOR}
+          <ExportItems />
+        </LazyBoundary>
+      )}
+    </>
+  );
+}
+
+export type Menus = Readonly<Record<"learn" | "cluster" | "view" | "share", (layout: Layout) => ReactNode>>;
+
+export const MENUS: Menus = { learn: LearnItems, cluster: ClusterItems, view: ViewItems, share: ShareItems };
