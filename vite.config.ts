@@ -6,6 +6,7 @@ import { pageHtml } from "./.config/html.mjs";
 import { LongestFirst } from "./.ci/longest-first.mjs";
 import { collectLibraries, notices } from "./.config/notices.mjs";
 import { offline } from "./.config/offline.mjs";
+import { openingScene } from "./.config/opening-scene.mjs";
 import { prebuiltSimulation } from "./.ci/ready.mjs";
 import { kubernetesSchemas } from "./.config/schemas.mjs";
 import { sites } from "./.config/sites.mjs";
@@ -75,6 +76,7 @@ export default defineConfig({
     react(),
     tailwindcss(),
     pageHtml(),
+    openingScene(),
     kubernetesSchemas(),
     sites(),
     engine(),

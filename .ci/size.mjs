@@ -11,6 +11,8 @@ import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 
 const FIRST_LOAD_KIB = 286;
+/** The document, which every device fetches in addition to the scripts and styles of the first load. */
+const HTML_KIB = 9;
 /** Phones skip this chunk; all other devices fetch it immediately. */
 const DESKTOP_STAGE_CHUNK = "stage";
 /**
@@ -43,9 +45,6 @@ const LAZY_KIB = new Map([
 const PAGE_MARKERS = ["react.transitional.element", "react-flow__"];
 const WORKER_MARKERS = ["Operation cannot be fulfilled on", "too old resource version"];
 
-/** Marks the worker's preload link, which has its own budget. */
-export const FOR_WORKER = "data-worker";
-
 /** @param {string} html @returns {string[]} scripts and styles that are fetched before anything runs */
 export function eagerAssets(html) {
   /** @type {string[]} */
@@ -53,7 +52,7 @@ export function eagerAssets(html) {
   for (const [tag] of html.matchAll(/<(?:script|link)\b[^>]*>/g)) {
     const url = /\b(?:src|href)="([^"]+)"/.exec(tag)?.[1];
     const loads = tag.startsWith("<script") || /rel="(?:modulepreload|stylesheet)"/.test(tag);
-    if (url && loads && !tag.includes(FOR_WORKER)) found.push(url);
+    if (url && loads) found.push(url);
   }
   return found;
 }
@@ -140,6 +139,11 @@ function check(dist) {
   const sizes = [
     { name: "first load on a phone", kib: gzipKib(first), limit: FIRST_LOAD_KIB - 64 },
     { name: "first load", kib: gzipKib(page), limit: FIRST_LOAD_KIB },
+    {
+      name: "index.html with the opening scene",
+      kib: gzipKib([path.join(dist, "index.html")]),
+      limit: HTML_KIB,
+    },
     { name: "worker", kib: gzipKib(worker), limit: WORKER_KIB },
     ...lazyChunkSizes(worker),
   ];

@@ -4,7 +4,7 @@ import { chunkName, dynamicImports, eagerAssets, staticImports, workerAssets } f
 it("lists only the assets of the first load", () => {
   const html = `<link rel="icon" href="./favicon.svg"><script src="./before.js"></script>
     <script type="module" crossorigin src="./assets/index-a.js"></script>
-    <link rel="modulepreload" href="./assets/react-b.js"><link rel="modulepreload" href="./assets/w.js" data-worker>
+    <link rel="modulepreload" href="./assets/react-b.js"><script type="application/json">{}</script>
     <link rel="stylesheet" crossorigin href="./assets/c.css">`;
   expect(eagerAssets(html)).toEqual([
     "./before.js",

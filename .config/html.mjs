@@ -1,12 +1,11 @@
 // @ts-check
 /**
- * Speeds up the first paint of the built index.html: inlines the theme script, moves stylesheets so that they block
- * the app but not its placeholder, and preloads the worker.
+ * Speeds up the first paint of the built index.html: inlines the theme script, and moves stylesheets so that they
+ * block the app but not its placeholder.
  */
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { FOR_WORKER } from "../.ci/size.mjs";
 
 const THEME = fileURLToPath(new URL("../src/ui/theme/before-paint.js", import.meta.url));
 
@@ -49,20 +48,17 @@ export function pageHtml() {
       apply: "build",
       transformIndexHtml: {
         order: "post",
-        handler(html, { bundle }) {
+        handler(html) {
           /** @type {string[]} */
           const styles = [];
           const rest = html.replace(/\s*<link rel="stylesheet"[^>]*>/g, (tag) => {
             styles.push(tag);
             return "";
           });
-          const worker = Object.keys(bundle ?? {}).find((file) => /\/worker-[\w-]+\.js$/.test(file));
-          if (styles.length === 0 || !worker) throw new Error("the page has no styles or no worker");
-          // The worker is the largest file, so request it first. Chromium would not fetch it with `as="worker"`.
-          const early = `<link rel="modulepreload" crossorigin href="./${worker}" ${FOR_WORKER}>\n    `;
+          if (styles.length === 0) throw new Error("the page has no styles");
           return {
             html: rest
-              .replace('<script type="module"', (tag) => early + tag)
+
               .replace("</body>", () => `${styles.join("")}\n  </body>`),
             tags: [
               {

@@ -3,13 +3,14 @@ import type { ReactNode } from "react";
 import { createRoot } from "react-dom/client";
 import { assertDefined } from "./shared/assert";
 import { initLanguage, useLanguage } from "./ui/actions/language";
-import { App } from "./ui/app/app";
+import { App, stagePreloaded } from "./ui/app/app";
 import { automation, stageReady } from "./ui/app/automation";
+import { startFirstSession } from "./ui/app/first-session";
 import { registerServiceWorker } from "./ui/app/offline";
 import { joinBridge } from "./ui/store/bridge";
 import { awaitConsole, followsClass } from "./ui/store/classes";
-import { DEFAULT_CONFIG } from "./ui/store/cluster-store";
-import { claimClients, startSession } from "./ui/store/session";
+import { claimClients } from "./ui/store/session";
+import { deferWorkerUntil } from "./ui/store/worker-connection";
 import "./ui/theme/main.css";
 
 window.kubarium = automation;
@@ -43,9 +44,14 @@ const FollowingPage = lazy(async () => {
   }
 });
 
+const languageLoaded = initLanguage();
+/** The worker and the fonts are fetched only after this, so that the first picture has all the bandwidth. */
+const firstPictureLoaded = Promise.all([languageLoaded, stagePreloaded]);
+void firstPictureLoaded.then(() => document.documentElement.removeAttribute("data-system-fonts"));
+
 function beginStage(): void {
-  // A startup failure reaches the store as `fatal`, which the page displays.
-  startSession(DEFAULT_CONFIG).catch(() => undefined);
+  deferWorkerUntil(firstPictureLoaded);
+  startFirstSession();
   window.addEventListener("focus", claimClients);
   window.addEventListener("hashchange", () => void joinBridge());
   window.addEventListener("storage", () => void joinBridge());
@@ -66,7 +72,7 @@ function Page(): ReactNode {
 
 const root = createRoot(assertDefined(document.getElementById("root"), "index.html has no #root"));
 // Render in a transition, so that the large first render does not block slow phones.
-void initLanguage().then(() =>
+void languageLoaded.then(() =>
   startTransition(() =>
     root.render(
       <StrictMode>

@@ -14,6 +14,8 @@ export const text: Translations["text"] = {
   ...stage,
   appName: "Kubarium",
   starting: "Der Cluster entsteht…",
+  loading: "Wird geladen…",
+  actionQueued: "Der Cluster startet. Deine Aktion kommt gleich dran.",
   catchingUp: (time) => `Holt auf: ${time}`,
   skipToStage: "Zur Bühne springen",
   skipToList: "Zur Liste von allem springen",

@@ -14,6 +14,8 @@ export const text = {
   ...stage,
   appName: "Kubarium",
   starting: "Building the cluster…",
+  loading: "Loading…",
+  actionQueued: "The cluster is starting. Your action comes next.",
   catchingUp: (time: string) => `Catching up: ${time}`,
   skipToStage: "Skip to the stage",
   skipToList: "Skip to the list of everything",

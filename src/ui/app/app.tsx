@@ -1,6 +1,7 @@
 /** The page layout: top and bottom bars, the stage, and overlays. */
 import { lazy, useEffect } from "react";
 import type { ReactNode } from "react";
+import { Loading } from "../components/loading";
 import { Staggered } from "../components/staggered";
 import { LazyBoundary } from "../components/lazy-boundary";
 import { useMedia } from "../hooks/use-media";
@@ -41,7 +42,10 @@ const SMALL = "(width < 640px), (height < 480px) and (width < 1000px)";
 
 /** Phones have their own stage, so the large one is preloaded only on larger screens. */
 const loadStage = () => import("../stage/stage");
-if (typeof matchMedia === "function" && !matchMedia(SMALL).matches) void loadStage().catch(() => undefined);
+export const stagePreloaded: Promise<unknown> =
+  typeof matchMedia === "function" && !matchMedia(SMALL).matches
+    ? loadStage().catch(() => undefined)
+    : Promise.resolve();
 const Stage = lazy(() => loadStage().then((m) => ({ default: m.Stage })));
 
 const Inspector = lazy(() => import("../inspector/inspector").then((m) => ({ default: m.Inspector })));
@@ -101,7 +105,13 @@ function useDivergenceToast(): void {
 }
 
 /** One error boundary per child, so that a failed load does not affect the others. */
-const part = (child: ReactNode): ReactNode => <LazyBoundary failed={onPartError}>{child}</LazyBoundary>;
+const part = (child: ReactNode, fallback?: ReactNode): ReactNode => (
+  <LazyBoundary failed={onPartError} fallback={fallback}>
+    {child}
+  </LazyBoundary>
+);
+const area = (child: ReactNode): ReactNode => part(child, <Loading />);
+const overlay = (child: ReactNode): ReactNode => part(child, <Loading floating />);
 
 function Floating(): ReactNode {
   // "What if" takes up the whole stage area.
@@ -110,11 +120,11 @@ function Floating(): ReactNode {
   const legend = useUi((state) => state.legend);
   return (
     <>
-      {legend && part(<Legend />)}
+      {legend && overlay(<Legend />)}
       {inspecting &&
         selected &&
         selected.kind !== "link" &&
-        part(<Inspector key={`${selected.kind}:${selected.id}`} entity={selected} />)}
+        overlay(<Inspector key={`${selected.kind}:${selected.id}`} entity={selected} />)}
     </>
   );
 }
@@ -128,12 +138,12 @@ function Overlays(): ReactNode {
   const reading = useUi((state) => state.reading);
   return (
     <>
-      {help && part(<HelpOverlay />)}
-      {palette && part(<CommandPalette>{part(<LessonSearch />)}</CommandPalette>)}
-      {sharing && part(<KeepDialog />)}
-      {connect && part(<ConnectDialog />)}
-      {newCluster && part(<NewClusterDialog />)}
-      {reading && part(<ReadingNote />)}
+      {help && overlay(<HelpOverlay />)}
+      {palette && overlay(<CommandPalette>{part(<LessonSearch />)}</CommandPalette>)}
+      {sharing && overlay(<KeepDialog />)}
+      {connect && overlay(<ConnectDialog />)}
+      {newCluster && overlay(<NewClusterDialog />)}
+      {reading && overlay(<ReadingNote />)}
     </>
   );
 }
@@ -164,19 +174,19 @@ function ClusterArea({ small, taught }: ClusterAreaProps): ReactNode {
   );
   if (running && comparing !== null && known) {
     return (
-      <LazyBoundary failed={onPartError}>
+      <LazyBoundary failed={onPartError} fallback={<Loading />}>
         <Compare branch={comparing} />
       </LazyBoundary>
     );
   }
   if (running && wondering)
     return (
-      <LazyBoundary failed={onPartError}>
+      <LazyBoundary failed={onPartError} fallback={<Loading />}>
         <WhatIf />
       </LazyBoundary>
     );
-  if (running && inside) return part(<Inside place={inside} tools={<ExportMenu />} />);
-  if (running && view !== "machines") return part(<Diagram small={small} />);
+  if (running && inside) return area(<Inside place={inside} tools={<ExportMenu />} />);
+  if (running && view !== "machines") return area(<Diagram small={small} />);
   if (!small) {
     return (
       <Stage alone={taught}>
@@ -267,13 +277,13 @@ export function App({ top, beside, aside }: AppProps): ReactNode {
                   <Caption />
                   <Offers />
                 </WhenStatus>
-                <LazyBoundary failed={onPartError}>
+                <LazyBoundary failed={onPartError} fallback={<Loading />}>
                   <Outline />
                 </LazyBoundary>
               </div>
             )}
             {hasStage && (
-              <LazyBoundary failed={onPartError}>
+              <LazyBoundary failed={onPartError} fallback={<Loading />}>
                 <ClusterArea small={small} taught={taught} />
               </LazyBoundary>
             )}
@@ -287,18 +297,18 @@ export function App({ top, beside, aside }: AppProps): ReactNode {
               <Staggered>{part(<KeptOffer />)}</Staggered>
             </WhenStatus>
             <UnresponsiveNote />
-            {browsing && isTight && part(<BrowserPanel />)}
+            {browsing && isTight && overlay(<BrowserPanel />)}
           </main>
           <Dock captioned={hasStage && !small && !present && !isInside} />
         </div>
         <div id="editor-place" className="editor-place">
-          {browsing && !isTight && part(<BrowserPanel />)}
+          {browsing && !isTight && overlay(<BrowserPanel />)}
         </div>
         {taught && (
           <div className="taught">
             <Toasts />
             {beside}
-            {learning && part(<LessonPanel />)}
+            {learning && area(<LessonPanel />)}
             {!small && hasStage && <SideBelow />}
           </div>
         )}

@@ -24,7 +24,7 @@ export interface RunUntilOptions {
 }
 
 export interface Kubarium {
-  /** Resolves once a cluster is on the stage: the linked session's, if the URL has one. */
+  /** Resolves once the worker runs the cluster on the stage: the linked session's, if the URL has one. */
   readonly ready: Promise<void>;
   /** The scene as the page shows it now; a copy whose views must not be changed. */
   scene(): PublicScene;
@@ -139,18 +139,14 @@ function goTo(time: number): Promise<PublicScene> {
 const share = () => import("../persistence/share");
 
 const running = new Promise<void>((resolve) => {
-  if (useCluster.getState().status === "running") {
-    resolve();
-    return;
-  }
-  const stop = useCluster.subscribe(({ status }) => {
-    if (status !== "running") return;
+  const stop = useCluster.subscribe(({ status, precomputed }) => {
+    if (status !== "running" || precomputed) return;
     stop();
     resolve();
   });
 });
 
-/** Resolves once a cluster is on the stage and fully rendered. */
+/** Resolves once the worker runs a cluster, and its scene is fully rendered. */
 export const stageReady = running.then(whenAllMounted);
 
 async function linkOpened(): Promise<void> {

@@ -1,6 +1,7 @@
 /** Shows the Objects or Sequence view instead of the machines, with the same caption and actions. */
 import { lazy, useEffect } from "react";
 import type { ReactNode } from "react";
+import { Loading } from "../components/loading";
 import { pathOfView } from "../../shared/contracts/views";
 import { LazyBoundary } from "../components/lazy-boundary";
 import { text } from "../../i18n/text";
@@ -42,7 +43,9 @@ export function Diagram({ small }: { readonly small: boolean }): ReactNode {
         </div>
       )}
       <div className="diagram-body">
-        <LazyBoundary failed={onPartError}>{view === "objects" ? <Objects /> : <Sequence />}</LazyBoundary>
+        <LazyBoundary failed={onPartError} fallback={<Loading />}>
+          {view === "objects" ? <Objects /> : <Sequence />}
+        </LazyBoundary>
       </div>
       {captioned && <Caption />}
       {(captioned || small) && <Offers />}

@@ -2,6 +2,7 @@
 import { lazy, useLayoutEffect, useRef, useState } from "react";
 import type { CSSProperties, KeyboardEvent, ReactNode } from "react";
 import { ChevronsDown, ChevronsUp, Ear, Globe, X } from "lucide-react";
+import { Loading } from "../components/loading";
 import { Button } from "../components/button";
 import { LazyBoundary } from "../components/lazy-boundary";
 import { text } from "../../i18n/text";
@@ -185,7 +186,9 @@ export function Dock({ captioned }: { readonly captioned: boolean }): ReactNode 
           aria-labelledby={`dock-tab-${dock}`}
           className="dock-body"
         >
-          <LazyBoundary failed={onPartError}>{dock === "gap" ? <Gap /> : <StoryList />}</LazyBoundary>
+          <LazyBoundary failed={onPartError} fallback={<Loading />}>
+            {dock === "gap" ? <Gap /> : <StoryList />}
+          </LazyBoundary>
         </div>
       )}
       {opened && (

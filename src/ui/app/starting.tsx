@@ -1,23 +1,44 @@
-/** The loading overlay, shown until a cluster is on the stage. */
+/** Startup progress: covers the stage until its cluster runs, or notes that an action waits for the worker. */
 import type { ReactNode } from "react";
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
+import { lazyExtra } from "../components/lazy-extra";
 import { clockText, text } from "../../i18n/text";
 import { useCluster } from "../store/cluster-store";
 import { recoverSession } from "../store/session";
+import { useStartupProgress } from "../store/startup-progress";
+
+const UpcomingMachines = lazyExtra(async () => (await import("./upcoming-machines")).UpcomingMachines);
 
 /** Every cluster boots within this time (µs). Beyond it, history is being replayed. */
 const MAX_BOOT_TIME = 60e6;
 
+function QueuedActionNote(): ReactNode {
+  const isQueued = useStartupProgress(({ queued }) => queued.length > 0);
+  return (
+    isQueued && (
+      <p className="loading panel" role="alert" data-queued>
+        {text.actionQueued}
+      </p>
+    )
+  );
+}
+
 export function Starting(): ReactNode {
-  const isStarting = useCluster((state) => state.status === "starting");
+  const status = useCluster((state) => state.status);
+  const isReplaced = useStartupProgress(({ replacements }) => replacements > 0);
   // Followers of a class cannot cancel.
   const canCancel = useCluster(({ folded, clock }) => folded !== null && clock.led === undefined);
   const reached = useCluster((state) => state.reached);
-  if (!isStarting) return null;
+  if (status === "broken") return null;
+  if (status === "running" && !isReplaced) return <QueuedActionNote />;
   return (
-    <div className="absolute inset-0 z-10 bg-bg/70">
-      <p className="caption" role="alert">
+    <div
+      className="absolute inset-0 z-10 flex flex-col justify-center gap-3 overflow-hidden bg-bg"
+      data-starting
+    >
+      <UpcomingMachines />
+      <p className="loading h-auto flex-none" role="alert">
         <span className={reached > MAX_BOOT_TIME ? "sr-only" : ""}>{text.starting}</span>
         {reached > MAX_BOOT_TIME && <span aria-hidden>{text.catchingUp(clockText(reached))}</span>}
       </p>

@@ -1,5 +1,6 @@
 /** The student's page: the teacher's cluster in real time, with the lesson beside it. */
 import { lazy, type ReactNode } from "react";
+import { Loading } from "../components/loading";
 import { ClassBar, ClassWarning } from "../classroom/class-bar";
 import { ClassBoard } from "../classroom/class-board";
 import { joinClass, useStudent, type StudentState } from "../classroom/student";
@@ -25,7 +26,7 @@ function OwnGoals(): ReactNode {
   const running = useCluster(({ status }) => status === "running");
   if (goals === undefined || !running) return null;
   return (
-    <LazyBoundary failed={onPartError}>
+    <LazyBoundary failed={onPartError} fallback={<Loading />}>
       <Goals key={goals.at} goals={goals} tell={reportGoalsMet} />
     </LazyBoundary>
   );

@@ -2,6 +2,7 @@
 import { ChevronDown } from "lucide-react";
 import { memo, useDeferredValue, useState } from "react";
 import type { ReactNode } from "react";
+import { Loading } from "../components/loading";
 import type { GapView } from "../../scene/gap/types";
 import { branchName } from "../../i18n/branch-name";
 import { gapMessages } from "../../i18n/gap";
@@ -103,7 +104,7 @@ export function Gap(): ReactNode {
   const view = useGap({ workload, from: range === WHOLE ? 0 : gapFrom, other: other?.id });
   // Render the tables in a separate task.
   const deferredView = useDeferredValue(view instanceof Error ? undefined : view);
-  if (view === undefined) return null;
+  if (view === undefined) return <Loading />;
   if (view instanceof Error) return <p className="px-4 py-2 text-mut">{view.message}</p>;
   if (view.workload === "") return <p className="px-4 py-2 text-mut">{words.none}</p>;
   const otherName = other ? branchName(other) : "";

@@ -1,6 +1,7 @@
 /** The inside view of a component, shown in place of the machines. */
 import { useEffect, useMemo, useRef } from "react";
 import type { ReactNode } from "react";
+import { Loading } from "../components/loading";
 import type { InsideView } from "../../scene/inside/types";
 import type { InsidePlace } from "../../shared/contracts/components";
 import { Button } from "../components/button";
@@ -195,8 +196,10 @@ export function Inside({
         <p role="alert" className="p-4">
           {answer.message} <Button onClick={leaveInside}>{frame.machines}</Button>
         </p>
+      ) : answer ? (
+        <ComponentView answer={answer} tools={tools} />
       ) : (
-        answer && <ComponentView answer={answer} tools={tools} />
+        <Loading />
       )}
     </section>
   );

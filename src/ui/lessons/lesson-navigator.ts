@@ -10,6 +10,7 @@ import { useCluster } from "../store/cluster-store";
 import { applyDelta, type MutableScene } from "../store/indexed-scene";
 import { isSameCluster, currentRecording } from "../store/displayed-scene";
 import { knownHistory, openSession, send, startSession } from "../store/session";
+import { coverStageDuring, setUpcomingCluster } from "../store/startup-progress";
 import { goBack, goTo } from "../store/time-navigation";
 import { runMoves, LESSON_WAIT_TIMEOUT, passTime, sceneNow, type MoveFailure } from "./moves";
 import { StepWatch } from "./step-watch";
@@ -64,7 +65,9 @@ async function settled(): Promise<void> {
  * @param previousSession a session that must not be reused, because its branches belong to another lesson
  */
 async function ensureFreshCluster(config: Config, previousSession?: number): Promise<void> {
-  await settled();
+  setUpcomingCluster(config);
+  const before = useCluster.getState();
+  await (before.status === "starting" || before.precomputed ? coverStageDuring(settled()) : settled());
   const { status, config: now, clock, looking, session } = useCluster.getState();
   if (status !== "running" || session === previousSession || !isSameCluster(now, config))
     await startSession(config);

@@ -1,12 +1,14 @@
-/** Runs once the first cluster is on the stage: opens the page's link and starts autosave. */
+/** Opens the page's link and starts autosave. */
 import { persistenceMessages } from "../../i18n/persistence";
 import { hasSession, setAddress } from "../store/address";
 import { takeTwin } from "../store/bridge";
 import { openSession } from "../store/session";
+import { setUpcomingCluster } from "../store/startup-progress";
 import { hasLesson, openPanel, toast } from "../store/ui-store";
 import { listenForDrops } from "./files";
 import { openWithConsent } from "./sensitive-content";
 import { startAutosave } from "./autosave";
+import { readLink } from "./link";
 import { openLink } from "./share";
 
 /** Opens the session in the URL, if any, then clears the fragment. */
@@ -33,6 +35,12 @@ async function openFromUrl(): Promise<boolean> {
     // A later reload must not revert to the link's version of the session.
     setAddress(location.pathname + location.search);
   }
+}
+
+/** Shows the linked cluster's machines while the worker loads. `openInitialUrl` reports an invalid link. */
+export async function previewLinkedCluster(): Promise<void> {
+  const link = await readLink(location.hash).catch(() => undefined);
+  if (link) setUpcomingCluster(link.text);
 }
 
 let first: Promise<boolean> | undefined;

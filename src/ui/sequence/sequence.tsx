@@ -1,6 +1,7 @@
 /** The sequence diagram view: messages between components, in order. */
 import { useCallback, useEffect, useState } from "react";
 import type { ReactNode } from "react";
+import { Loading } from "../components/loading";
 import type { Detail, SequenceView } from "../../scene/sequence/types";
 import { isStageCovered } from "../actions/layers";
 import { Button } from "../components/button";
@@ -132,6 +133,7 @@ export function Sequence(): ReactNode {
       <p className="seq-notice" role="status">
         {view && <Notice view={view} replay={replay} />}
       </p>
+      {!view && <Loading />}
       {view?.root && (
         <Chart
           key={`${view.root.id} ${view.depth}`}

@@ -66,6 +66,8 @@ async function redeem(path: string, secret: string): Promise<Response | undefine
   return response.ok ? response : undefined;
 }
 
+export const hasTwin = (): boolean => find(TWIN_NAME) !== undefined;
+
 /** The twin with which the server was started. */
 export async function takeTwin(): Promise<string | undefined> {
   const secret = take(TWIN_NAME);

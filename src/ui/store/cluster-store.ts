@@ -27,6 +27,8 @@ export interface PastView {
 export interface ClusterState {
   /** `starting` until the first scene arrives; `broken` after the simulation itself has failed. */
   readonly status: "starting" | "running" | "broken";
+  /** The stage shows the scene that the build computed, and the worker has not sent its own yet. */
+  readonly precomputed: boolean;
   /** During startup: the time up to which the history has been replayed. */
   readonly reached: number;
   readonly config: ClusterConfig;
@@ -75,6 +77,7 @@ export const DEFAULT_CONFIG: ClusterConfig = DEFAULT_CLUSTER;
 
 const mainStore = createStore<ClusterState>()(() => ({
   status: "starting",
+  precomputed: false,
   reached: 0,
   config: DEFAULT_CONFIG,
   rewinding: 0,

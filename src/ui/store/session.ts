@@ -1,5 +1,5 @@
 /** Manages the session and its worker: starts it, mirrors its history and sends it requests. */
-import type { BranchesUpdate, Fatal, HistoryUpdate, ReplyTo } from "../../worker/client/client";
+import type { BranchesUpdate, Fatal, HistoryUpdate, ReplyTo, Snapshot } from "../../worker/client/client";
 import type {
   WorkerApiResponse,
   BranchRecord,
@@ -12,10 +12,16 @@ import type {
   PageRequest,
 } from "../../worker/protocol/protocol";
 import { joinBridge, offersBridge } from "./bridge";
-import { useCluster } from "./cluster-store";
+import { DEFAULT_CONFIG, useCluster } from "./cluster-store";
 import { resetLookahead, setLookahead } from "./lookahead";
 import { leaveInside } from "./inside";
 import { forgetRecordings, onBranches, onRecordedFrames, onFrame, onSnapshot } from "./displayed-scene";
+import {
+  dequeueActions,
+  setUpcomingCluster,
+  trackQueuedAction,
+  useStartupProgress,
+} from "./startup-progress";
 import { emitTerminalEvents } from "./terminal-events";
 import { returnToPresent, resetPlayback, branchAtViewedInstant } from "./time-navigation";
 import { useUi } from "./ui-store";
@@ -45,6 +51,7 @@ function onHistory({ branch: to, kept, entries }: HistoryUpdate): void {
     branch = to;
   }
   known.splice(kept, Infinity, ...entries);
+  dequeueActions(entries.length);
   historyListener(kept);
 }
 
@@ -91,12 +98,13 @@ let twin: { readonly hash: string; readonly text: string } | undefined;
 export async function openSession(text: string): Promise<void> {
   await leave();
   const { status } = useCluster.getState();
+  setUpcomingCluster(text);
   // Block actions on the old cluster until the new one is ready.
   useCluster.setState({ status: "starting" });
   try {
     await sendToWorker({ t: "open", text });
   } catch (error) {
-    useCluster.setState({ status });
+    useCluster.setState(({ fatal }) => ({ status: fatal ? "broken" : status }));
     throw error;
   }
   resetPlayback();
@@ -112,6 +120,35 @@ const allowsStandby = (): boolean => !matchMedia("(width < 640px), (height < 480
 export async function startSession(config: ClusterConfig): Promise<void> {
   await startAnew({ t: "init", config, spare: allowsStandby() });
   await sendToWorker({ t: "play" });
+}
+
+const fingerprintOf = ({ branch, scene }: Snapshot): string => JSON.stringify([branch, scene]);
+/** Fingerprint of the precomputed snapshot, for comparison with the worker's. */
+let precomputedScene = "";
+
+/**
+ * Starts the page's first cluster.
+ * @param opening shown until the worker has booted; omitted if the address leads to another cluster
+ */
+export async function startDefaultSession(opening: Snapshot | undefined): Promise<void> {
+  resetForSession(0);
+  const booted = restartWorker({ t: "init", config: DEFAULT_CONFIG, spare: allowsStandby() });
+  setUpcomingCluster(null);
+  if (opening) {
+    precomputedScene = fingerprintOf(opening);
+    useCluster.setState({ precomputed: true });
+    onSnapshot(opening);
+  }
+  // Queue `play` now, so that it cannot override a pause that the user requests during the boot.
+  await Promise.all([booted, sendToWorker({ t: "play" })]);
+}
+
+function onWorkerSnapshot(snapshot: Snapshot): void {
+  pendingConfig = null;
+  const { precomputed } = useCluster.getState();
+  // An identical scene stays in place, so that the handover redraws nothing.
+  if (!precomputed || fingerprintOf(snapshot) !== precomputedScene) onSnapshot(snapshot);
+  if (precomputed) useCluster.setState({ precomputed: false });
 }
 
 /** Like `startSession`, for a cluster that follows a leader. */
@@ -133,12 +170,10 @@ let pendingConfig: ClusterConfig | null = null;
 function restartWorker(first: Extract<PageRequest, { t: "init" | "recover" | "follow" }>): Promise<unknown> {
   const config = first.t === "follow" ? first.lead.config : first.config;
   pendingConfig = config;
+  setUpcomingCluster(config);
   resetLookahead();
   connectWorker({
-    snapshot: (snapshot) => {
-      pendingConfig = null;
-      onSnapshot(snapshot);
-    },
+    snapshot: onWorkerSnapshot,
     frame: onFrame,
     terminal: emitTerminalEvents,
     history: onHistory,
@@ -152,6 +187,7 @@ function restartWorker(first: Extract<PageRequest, { t: "init" | "recover" | "fo
   });
   useCluster.setState((state) => ({
     status: "starting",
+    precomputed: false,
     // Keep the displayed layout until the new cluster arrives.
     config: state.folded ? state.config : config,
     fatal: null,
@@ -178,6 +214,8 @@ export async function recoverSession(withoutLast: boolean): Promise<void> {
     const record = id === branch ? { entries: known } : (otherBranches.get(id) ?? { entries: [] });
     return { id, name, time: to, ...record };
   });
+  // The first worker may have failed before it reported a branch.
+  if (branches.length === 0) branches.push({ id: branch, name: "", time: 0, entries: [] });
   await restartWorker({
     ...{ t: "recover", config, branch, branches, withoutLast, spare: allowsStandby() },
     ...(twin?.hash === config.twin && twin !== undefined && { twin: twin.text }),
@@ -189,12 +227,18 @@ export function claimClients(): void {
   if (offersBridge()) void sendToWorker({ t: "focus" }).catch(() => undefined);
 }
 
+const PLAYBACK_REQUESTS: ReadonlySet<PageRequest["t"]> = new Set(["pause", "pace", "step", "run-until"]);
+
 /** Sends a request to the worker. Mutations apply at the instant that the stage shows. */
 export function send<R extends PageRequest>(request: R): Promise<ReplyTo<R>> {
   const { t } = request;
-  if (t === "command" || t === "request" || t === "shell") branchAtViewedInstant();
+  const isMutation = t === "command" || t === "request" || t === "shell";
+  if (isMutation) branchAtViewedInstant();
   if (t === "run-until" || t === "step") returnToPresent();
-  return sendToWorker(request);
+  const reply = sendToWorker(request);
+  const mustWait = useCluster.getState().precomputed || useStartupProgress.getState().queued.length > 0;
+  if (mustWait && (isMutation || PLAYBACK_REQUESTS.has(t))) trackQueuedAction(reply);
+  return reply;
 }
 
 /** Applies a command to the cluster. */

@@ -5,10 +5,27 @@ import type { PageRequest } from "../../worker/protocol/protocol";
 
 let client: ClusterClient | null = null;
 
+let startCondition: Promise<unknown> | undefined;
+
+/** Delays the next worker's download. Requests sent meanwhile are queued in order. */
+export function deferWorkerUntil(condition: Promise<unknown>): void {
+  startCondition = condition;
+}
+
+function deferredClient(condition: Promise<unknown>, handlers: ClientHandlers): ClusterClient {
+  const started = condition.then(() => startClient(handlers));
+  started.catch((error: unknown) => handlers.fatal({ t: "fatal", error: String(error) }));
+  return {
+    send: (request) => started.then(({ send }) => send(request)),
+    close: () => void started.then(({ close }) => close()),
+  };
+}
+
 /** Ends the worker, if there is one, and starts another. */
 export function connectWorker(handlers: ClientHandlers): void {
   client?.close();
-  client = startClient(handlers);
+  client = startCondition ? deferredClient(startCondition, handlers) : startClient(handlers);
+  startCondition = undefined;
 }
 
 export function markDisconnected(): void {

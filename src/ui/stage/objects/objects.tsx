@@ -1,6 +1,7 @@
 /** The Objects view: ownership and selector relations in one namespace. */
 import { useEffect } from "react";
 import type { ReactNode } from "react";
+import { Loading } from "../../components/loading";
 import type { ObjectsView } from "../../../scene/objects/types";
 import { lazyActions } from "../../actions/registry";
 import { objectsMessages } from "../../../i18n/objects";
@@ -62,7 +63,7 @@ export function Objects(): ReactNode {
   const captions = useHighlightedCaptions();
   const view = useObjects(captions);
   useRegisterActions(view instanceof Error ? undefined : view);
-  if (view === undefined) return null;
+  if (view === undefined) return <Loading />;
   if (view instanceof Error) return <p className="objects-note">{view.message}</p>;
   const words = objectsMessages();
   return (
