@@ -10,6 +10,7 @@ import { createsCase, loadCase, tableCase } from "./http";
 import { busyKernel } from "./kernel";
 import { measureCost, heapMb, type Measurement } from "./measure";
 import { objectsCase } from "./objects";
+import { openingCase } from "./opening";
 import { crowdCase, insideCase, pageCase, timeCase } from "./page";
 import { sequenceCase } from "./sequence";
 
@@ -136,6 +137,7 @@ export const CASES: readonly Case[] = [
   { name: "idle.100", run: () => idleCase(100) },
   { name: "churn", run: churnCase },
   { name: "page", run: pageCase },
+  { name: "opening", run: openingCase },
   { name: "objects", run: objectsCase },
   { name: "crowd", run: crowdCase },
   { name: "gap", run: gapCase },

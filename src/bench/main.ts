@@ -5,13 +5,15 @@ import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { CASES } from "./cases";
 import type { Measurement } from "./measure";
+import { openingCase } from "./opening";
 import { twinDumpCase } from "./twin";
 
-const USAGE = `usage: npm run bench -- [--json] [--only CASE]… | --twin PLACE
+const USAGE = `usage: npm run bench -- [--json] [--only CASE]… | --twin PLACE | --against DIR
 
   --json        one line {"name", "value", "unit"} a measurement, instead of a table
   --only CASE   only this case or this group of cases; may be given again
   --twin PLACE  only the cluster whose dump is in this file or folder
+  --against DIR only the case "opening", side by side with the built page in this folder
   --help        this text
 
 cases: ${CASES.map((c) => c.name).join(", ")}
@@ -24,6 +26,7 @@ interface Options {
   readonly json: boolean;
   readonly only: readonly string[];
   readonly twin: string | undefined;
+  readonly against: string | undefined;
   /** Internal: the case that this child process runs. */
   readonly run: string | undefined;
   readonly help: boolean;
@@ -35,12 +38,13 @@ function parseOptions(): Options {
       json: { type: "boolean", default: false },
       only: { type: "string", multiple: true, default: [] },
       twin: { type: "string" },
+      against: { type: "string" },
       run: { type: "string" },
       help: { type: "boolean", default: false },
     },
   });
-  const { json, only, twin, run, help } = values;
-  return { json, only, twin, run, help };
+  const { json, only, twin, against, run, help } = values;
+  return { json, only, twin, against, run, help };
 }
 
 function selectCases(only: readonly string[]): string[] {
@@ -80,6 +84,10 @@ async function main(): Promise<void> {
   }
   if (options.twin !== undefined) {
     for (const m of await twinDumpCase(options.twin)) show(m, options.json);
+    return;
+  }
+  if (options.against !== undefined) {
+    for (const m of await openingCase(options.against)) show(m, options.json);
     return;
   }
   if (options.run !== undefined) {

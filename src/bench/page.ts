@@ -5,7 +5,7 @@ import { launchOptions } from "../../.ci/chromium.mjs";
 import type { Command } from "../sim/cluster/commands";
 import type { Measurement } from "./measure";
 
-const VIEWPORT = { width: 1280, height: 720 };
+export const VIEWPORT = { width: 1280, height: 720 };
 const SECOND = 1e6;
 const HOUR = 3600;
 const ACTIONS: readonly Command[] = [
@@ -53,7 +53,7 @@ export async function inBrowser<T>(work: (page: Page, url: string) => Promise<T>
   }
 }
 
-const percentile = (values: readonly number[], share = 0.5): number =>
+export const percentile = (values: readonly number[], share = 0.5): number =>
   values.toSorted((a, b) => a - b)[Math.floor(values.length * share)] ?? 0;
 
 /** The page's heap usage after garbage collection, excluding the worker. */
