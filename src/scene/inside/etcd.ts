@@ -14,7 +14,7 @@ import type { EntryBrief, EntryView, EtcdPicture, MemberView } from "./etcd-type
 import type { Reader, ReaderContext } from "./reader";
 import { nameOf } from "./sync-view";
 
-const PRECEDING_ENTRIES = 3;
+const PRECEDING_ENTRIES = 2;
 const MAX_LISTED = 64;
 const HOUSEKEEPING_KEYS = /^\/registry\/(?:events|leases|masterleases)\/|^compact_rev_key$/;
 

@@ -11,6 +11,7 @@ export interface FeasibleNode {
   readonly name: string;
   /** Weighted, in the order of `plugins`. */
   readonly points: readonly number[];
+  /** The sum of `points`. */
   readonly total: number;
 }
 
@@ -34,7 +35,7 @@ export interface AttemptView {
   readonly asks: Readonly<Record<"cpu" | "memory", number>>;
   readonly nodeCount: number;
   readonly feasibleCount: number;
-  /** The plugins that awarded points. */
+  /** The plugins whose scores differ between nodes. The others cannot affect the choice. */
   readonly plugins: readonly { readonly name: string; readonly weight: number }[];
   /** The highest-scoring nodes, sorted by name. */
   readonly feasible: readonly FeasibleNode[];

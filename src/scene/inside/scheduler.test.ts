@@ -21,7 +21,7 @@ it.each([1, 2, 3])("shows scores that add up to the chosen node (seed %i)", (see
   const world = new ClusterHarness({ seed, workers: 2 * seed }, { rounds: true });
   for (const name of ["a", "b", "c"]) {
     const { feasible, dropped, chosen, binding } = run(world, name, `${300 * seed}m`);
-    for (const { points, total } of feasible) expect(points.reduce((a, b) => a + b)).toBe(total);
+    for (const { points, total } of feasible) expect(points.reduce((a, b) => a + b, 0)).toBe(total);
     const best = Math.max(...feasible.map(({ total }) => total));
     expect(feasible.find((node) => node.name === chosen)?.total).toBe(best);
     expect(dropped).toMatchObject([{ count: 3, areMasters: true, reason: "control-plane:NoSchedule" }]);
@@ -29,6 +29,14 @@ it.each([1, 2, 3])("shows scores that add up to the chosen node (seed %i)", (see
     const pod = world.request({ method: "GET", path: `/api/v1/namespaces/default/pods/${name}` });
     expect(pod).toMatchObject({ body: { spec: { nodeName: chosen } } });
   }
+});
+
+it("omits scores that are equal on all nodes", () => {
+  const world = new ClusterHarness({ workers: 3 }, { rounds: true });
+  run(world, "first", "2");
+  const names = run(world, "second", "1").plugins.map(({ name }) => name);
+  expect(names).toContain("NodeResourcesFit");
+  expect(names).not.toContain("TaintToleration");
 });
 
 it("shows free capacity for an unschedulable pod, and the victims of a preemption", () => {

@@ -68,20 +68,21 @@ function scoresOf(
   { nodes, plugins }: Decision,
   limit: number,
 ): Pick<AttemptView, "plugins" | "feasible" | "decisive"> {
-  const best = nodes.filter(({ failed }) => failed === undefined).slice(0, limit);
-  const giving = plugins
+  const scored = nodes.filter(({ failed }) => failed === undefined);
+  const best = scored.slice(0, limit);
+  const differing = plugins
     .map((plugin, i) => ({ plugin, points: best.map(({ scores }) => (scores?.[i] ?? 0) * plugin.weight) }))
-    .filter(({ points }) => points.some((one) => one > 0));
-  const leadOf = ({ points: [first = 0, second = 0] }: (typeof giving)[number]): number => first - second;
+    .filter((_, i) => new Set(scored.map(({ scores }) => scores?.[i] ?? 0)).size > 1);
+  const leadOf = ({ points: [first = 0, second = 0] }: (typeof differing)[number]): number => first - second;
   const [decisive] =
-    best[0]?.score === best[1]?.score ? [] : giving.toSorted((a, b) => leadOf(b) - leadOf(a));
+    best[0]?.score === best[1]?.score ? [] : differing.toSorted((a, b) => leadOf(b) - leadOf(a));
   return {
-    plugins: giving.map(({ plugin }) => plugin),
+    plugins: differing.map(({ plugin }) => plugin),
     feasible: best
-      .map(({ node, score = 0 }, i) => ({
+      .map(({ node }, i) => ({
         name: node,
-        total: score,
-        points: giving.map(({ points }) => points[i] ?? 0),
+        total: differing.reduce((sum, { points }) => sum + (points[i] ?? 0), 0),
+        points: differing.map(({ points }) => points[i] ?? 0),
       }))
       .toSorted(byName),
     decisive: decisive?.plugin.name,

@@ -10,6 +10,9 @@ export const etcd: InsideMessages["etcd"] = {
   title: (members) => `Ein Log, ${plural(members, "Kopie", "Kopien")}`,
   leftOut: "Raft · ohne Heartbeats und Events",
   entries: "Einträge",
+  entry: (index) => `Eintrag ${index}`,
+  later: "Spätere Einträge",
+  noneLater: "noch keine",
   stations: { append: "Eintragen", replicate: "Kopieren", commit: "Mehrheit", apply: "Anwenden" },
   roles: {
     leader: "Leader",
@@ -27,7 +30,8 @@ export const etcd: InsideMessages["etcd"] = {
   count: (have, all) => `${have} von ${all}`,
   states: { committed: "✓ gilt", waiting: "noch nicht", late: "keine Mehrheit", lost: "verworfen" },
   keeps: "Was es jetzt speichert",
-  size: (keys, revision) => `${keys} Schlüssel, Revision ${revision}`,
+  size: (keys, revision) =>
+    `${keys} Schlüssel, Revision ${revision} (zählt nur Einträge, die Schlüssel ändern)`,
   noKeys: "Schlüssel lassen sich nur in der Gegenwart lesen, bei einem Mitglied, das läuft.",
   up: "Einen Ordner höher",
   close: "Zurück zum Log",
@@ -76,9 +80,9 @@ export const etcd: InsideMessages["etcd"] = {
       "Der Eintrag wurde *verworfen*.",
       "Er hat nie gegolten. Ein neuer Leader hat ihn durch einen anderen ersetzt.",
     ),
-    applied: (name, revision) =>
+    applied: (name, index) =>
       markedCaption(
-        `etcd wendet die Änderung von *${name}* an: Revision ${revision}.`,
+        `etcd wendet Eintrag ${index} an: Die Änderung von *${name}* ist gespeichert.`,
         "Alle wenden dieselben Einträge in derselben Reihenfolge an. Jetzt erfahren es die API-Server.",
       ),
     inVain: markedCaption(

@@ -42,6 +42,7 @@ export const scheduler: InsideMessages["scheduler"] = {
   fits: "passt",
   chosen: "gewählt",
   nominated: "nominiert",
+  allEqual: "so viele Punkte wie die anderen",
   onlyOne: "der einzige: keine Punkte nötig",
   nodes: (count, areMasters) => `${count} ${areMasters ? "Master" : count === 1 ? "Node" : "Nodes"}`,
   moreNodes: (count) => (count === 1 ? "1 weiterer Node" : `${count} weitere Nodes`),
@@ -76,7 +77,7 @@ export const scheduler: InsideMessages["scheduler"] = {
     wins: (node, why) =>
       markedCaption(
         `*${node}* gewinnt: ${why}.`,
-        "Jede Regel gibt bis zu 100 Punkte. Manche zählen doppelt oder dreifach.",
+        "Jede Regel gibt bis zu 100 Punkte, mal ihr Gewicht. Was überall gleich ist, ist ausgeblendet.",
       ),
     tie: (node) =>
       markedCaption(

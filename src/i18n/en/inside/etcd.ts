@@ -10,6 +10,9 @@ export const etcd = {
   title: (members: number) => `One log, ${plural(members, "copy", "copies")}`,
   leftOut: "Raft · heartbeats and Events are left out",
   entries: "Entries",
+  entry: (index: number) => `entry ${index}`,
+  later: "Later entries",
+  noneLater: "none yet",
   stations: { append: "Leader writes", replicate: "Others copy", commit: "Majority", apply: "Keys change" },
   roles: {
     leader: "leader",
@@ -27,7 +30,8 @@ export const etcd = {
   count: (have: number, all: number) => `${have} of ${all}`,
   states: { committed: "✓ counts", waiting: "not yet", late: "no majority", lost: "dropped" },
   keeps: "What it keeps now",
-  size: (keys: number, revision: number) => `${plural(keys, "key")}, revision ${revision}`,
+  size: (keys: number, revision: number) =>
+    `${plural(keys, "key")}, revision ${revision} (counts only entries that change keys)`,
   noKeys: "Keys can be read only in the present, on a member that runs.",
   up: "One folder up",
   close: "Back to the log",
@@ -76,9 +80,9 @@ export const etcd = {
       "The entry was *dropped*.",
       "It never counted. A new leader has put another in its place.",
     ),
-    applied: (name: string, revision: number) =>
+    applied: (name: string, index: number) =>
       markedCaption(
-        `etcd applies the change of *${name}*: revision ${revision}.`,
+        `etcd applies entry ${index}: the change of *${name}* is saved.`,
         "All members apply the same entries in the same order. Now the API servers hear of it.",
       ),
     inVain: markedCaption(

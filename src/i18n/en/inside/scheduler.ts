@@ -50,6 +50,7 @@ export const scheduler = {
   fits: "fits",
   chosen: "chosen",
   nominated: "nominated",
+  allEqual: "the same points as the others",
   onlyOne: "the only one: no points needed",
   nodes: (count: number, areMasters: boolean) => plural(count, areMasters ? "master" : "node"),
   moreNodes: (count: number) => plural(count, "more node"),
@@ -83,7 +84,7 @@ export const scheduler = {
     wins: (node: string, why: string) =>
       markedCaption(
         `*${node}* wins: ${why}.`,
-        "Each rule gives up to 100 points, and some count double or triple.",
+        "Each rule gives up to 100 points, times its weight. Rules that rate all nodes alike are hidden.",
       ),
     tie: (node: string) =>
       markedCaption(`The best nodes are equal. Chance picks *${node}*.`, "They have the same points."),

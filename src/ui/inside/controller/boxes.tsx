@@ -75,7 +75,7 @@ export function CacheBox({ sync: { copies, members, memberCount, revision } }: S
           )}
         </div>
       )}
-      {revision > 0 && <small className="aside">{words.asOf(revision)}</small>}
+      {revision > 0 && <small className="aside detail">{words.asOf(revision)}</small>}
     </>
   );
 }

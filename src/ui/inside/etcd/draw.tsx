@@ -7,7 +7,7 @@ import { RoundChips } from "../lists";
 import { StationBox } from "../station";
 import "./etcd.css";
 import { Keys } from "./keys";
-import { Logs } from "./logs";
+import { LaterEntries, Logs } from "./logs";
 import { labelOf, stationsOf } from "./stations";
 
 export function drawEtcd(view: InsideView<EtcdPicture>): Drawing {
@@ -30,6 +30,7 @@ export function drawEtcd(view: InsideView<EtcdPicture>): Drawing {
           <Logs picture={view.picture} />
         </div>
         <Keys keys={keys} />
+        <LaterEntries view={view} />
       </div>
       <RoundChips
         view={view}

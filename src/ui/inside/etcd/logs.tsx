@@ -1,7 +1,9 @@
 /** Table of the Raft logs, one row per member. */
 import type { ReactNode } from "react";
 import type { EntryView, EtcdPicture } from "../../../scene/inside/etcd-types";
+import type { InsideView } from "../../../scene/inside/types";
 import { insideMessages } from "../../../i18n/inside";
+import { TruncatedList } from "../lists";
 import { useStation } from "../station";
 import { isOnDisk, labelOf, majorityOf } from "./stations";
 
@@ -49,7 +51,7 @@ export function Logs({ picture }: { readonly picture: EtcdPicture }): ReactNode 
             </th>
             {entries.map(({ id, index, copies }) => (
               <td key={id} data-copy={copies[at]}>
-                {copies[at] !== "missing" && <b>{index}</b>}{" "}
+                {copies[at] !== "missing" && index !== undefined && <b>{words.entry(index)}</b>}{" "}
                 <small>{words.copies[copies[at] ?? "missing"]}</small>
               </td>
             ))}
@@ -71,5 +73,37 @@ export function Logs({ picture }: { readonly picture: EtcdPicture }): ReactNode 
         </tr>
       </tfoot>
     </table>
+  );
+}
+
+const MAX_LATER_ENTRIES = 4;
+
+/** Summarizes the entries after the open one. Status updates are only counted, except those of pods. */
+export function LaterEntries({
+  view: { round, picture },
+}: {
+  readonly view: InsideView<EtcdPicture>;
+}): ReactNode {
+  const words = insideMessages().etcd;
+  const { isReached } = useStation("apply");
+  const position = picture.rounds.findIndex(({ id }) => id === round?.id);
+  const later =
+    isReached && position >= 0
+      ? picture.rounds.slice(position + 1).filter(({ index }) => index !== undefined)
+      : [];
+  return (
+    <div className="box later-entries">
+      <h3 className="heading">{words.later}</h3>
+      {later.length === 0 && <small>{words.noneLater}</small>}
+      <TruncatedList most={MAX_LATER_ENTRIES} total={later.length}>
+        {later
+          .filter((entry) => entry.deed !== "status" || entry.kind === "Pod")
+          .map((entry) => (
+            <p key={entry.id} title={labelOf(entry)}>
+              {entry.kind}: {words.deeds[entry.deed]} <small>{entry.name}</small>
+            </p>
+          ))}
+      </TruncatedList>
+    </div>
   );
 }

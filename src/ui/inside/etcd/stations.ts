@@ -39,7 +39,7 @@ function progressOf(entry: EntryView, members: EtcdPicture["members"]): StationS
     { state: "done", said: said.committed(copies.filter(isOnDisk).length, copies.length, needed) },
     revision === undefined
       ? { state: "failed", said: said.inVain }
-      : { state: "done", said: said.applied(name, revision) },
+      : { state: "done", said: said.applied(name, index) },
   ];
 }
 

@@ -29,15 +29,17 @@ function FeasibleNodeRow({
   const words = insideMessages().scheduler;
   const [filter, score, bind] = [useStation("filter"), useStation("score"), useStation("bind")];
   const { plugins, chosen, feasibleCount, binding } = attempt;
-  const maxTotal = Math.max(...attempt.feasible.map(({ total }) => total));
+  const maxTotal = Math.max(1, ...attempt.feasible.map(({ total }) => total));
   const isChosen = node.name === chosen && score.isReached;
   return (
     <li data-node={node.name} data-chosen={isChosen}>
       <NodeName name={node.name} />
       <b className="fits">{filter.isReached && `✓ ${words.fits}`}</b>
       <div className="points">
-        {score.isReached && feasibleCount === 1 && <small>{words.onlyOne}</small>}
-        {score.isReached && feasibleCount > 1 && (
+        {score.isReached && plugins.length === 0 && (
+          <small>{feasibleCount === 1 ? words.onlyOne : words.allEqual}</small>
+        )}
+        {score.isReached && plugins.length > 0 && (
           <>
             <span className="shares">
               {plugins.map(({ name }, i) => {
