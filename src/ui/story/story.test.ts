@@ -23,7 +23,7 @@ describe("reading time", () => {
 });
 
 it.each([
-  ["You asked for 1 replica of k.", "k", 24],
+  ["You asked for 1 replica of k.", "k", 27],
   ["worker-10 cannot reach worker-1.", "worker-1", 23],
   ["Nobody asked.", "k", -1],
   ["Nobody asked.", "", -1],
