@@ -89,8 +89,8 @@ test("a worker that fails to load gives the error screen, which can start anothe
   await expect(page.locator("[data-queued]")).toHaveCount(0);
   await page.unroute(WORKER);
   await screen.getByRole("button").first().click();
-  await expect(page.locator("[data-starting]").or(screen)).toHaveCount(0);
   await ready(page);
+  await expect(page.locator("[data-starting]").or(screen)).toHaveCount(0);
 });
 
 test("a link and a lesson show their own machines instead of the default scene", async ({ page }) => {

@@ -2,6 +2,7 @@
 import { Download } from "lucide-react";
 import { lazy } from "react";
 import type { ReactNode } from "react";
+import { Loading } from "../components/loading";
 import { VIEWS } from "../../shared/contracts/views";
 import { labelWithKey } from "../actions/keys";
 import { showView } from "../actions/view-actions";
@@ -25,7 +26,7 @@ export function ExportMenu(): ReactNode {
   );
   return (
     <MenuButton trigger={trigger} align="end">
-      <LazyBoundary failed={onPartError}>
+      <LazyBoundary failed={onPartError} fallback={<Loading />}>
         <ExportItems />
       </LazyBoundary>
     </MenuButton>
