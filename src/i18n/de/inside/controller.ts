@@ -41,6 +41,7 @@ export const controller: InsideMessages["controller"] = {
   outOfDate: "veraltet",
   silentFor: (seconds) => `letzter Heartbeat vor ${seconds} s gesehen`,
   limit: (seconds) => `Grenze: ${seconds} s`,
+  markNotReady: "als NotReady markieren",
   noAnswer: "keine Antwort",
   said: {
     idle: (who) =>

@@ -44,6 +44,7 @@ export const controller = {
   outOfDate: "out of date",
   silentFor: (seconds: number) => `last heartbeat seen ${seconds} s ago`,
   limit: (seconds: number) => `limit: ${seconds} s`,
+  markNotReady: "mark it NotReady",
   noAnswer: "no answer",
   said: {
     idle: (who: string) =>

@@ -6,7 +6,7 @@ import { insideMessages } from "../../../i18n/inside";
 import { phraseText } from "../../../i18n/views";
 import { TruncatedList } from "../lists";
 import { useStation } from "../station";
-import { hasFailed } from "./stations";
+import { hasFailed, marksNodeNotReady } from "./stations";
 
 interface SyncProps {
   readonly sync: SyncView;
@@ -193,24 +193,31 @@ export function CompareBox({ sync: { addresses, silence, counts, compared, acts 
   );
 }
 
-export function ActBox({ sync: { compared, acts, unlisted } }: SyncProps): ReactNode {
+export function ActBox({ sync }: SyncProps): ReactNode {
+  const { compared, acts, unlisted } = sync;
   const words = insideMessages().controller;
   if (!useStation("act").isReached) return null;
+  const summary = marksNodeNotReady(sync)
+    ? words.markNotReady
+    : (compared ?? acts.length === 0) && phraseText(compared?.action ?? "nothing");
+  const isRoutine = summary && acts.every((act) => act.status !== undefined && !hasFailed(act));
   return (
     <>
-      {(compared ?? acts.length === 0) && <span>{phraseText(compared?.action ?? "nothing")}</span>}
-      <TruncatedList most={2} total={acts.length + unlisted}>
-        {acts.map((act) => (
-          <small
-            key={`${act.line} ${act.status}`}
-            className={hasFailed(act) ? "bad" : undefined}
-            title={act.message}
-          >
-            {act.line.replaceAll(/(?<=\w)\//g, "\u200b/")}
-            {act.count > 1 && ` ×${act.count}`} → {act.status === 0 ? words.noAnswer : (act.status ?? "…")}
-          </small>
-        ))}
-      </TruncatedList>
+      {summary && <em>{summary}</em>}
+      <div className={isRoutine ? "requests detail" : "requests"}>
+        <TruncatedList most={2} total={acts.length + unlisted}>
+          {acts.map((act) => (
+            <small
+              key={`${act.line} ${act.status}`}
+              className={hasFailed(act) ? "bad" : undefined}
+              title={act.message}
+            >
+              {act.line.replaceAll(/(?<=\w)\//g, "\u200b/")}
+              {act.count > 1 && ` ×${act.count}`} → {act.status === 0 ? words.noAnswer : (act.status ?? "…")}
+            </small>
+          ))}
+        </TruncatedList>
+      </div>
     </>
   );
 }

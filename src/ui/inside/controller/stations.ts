@@ -31,9 +31,12 @@ function actionSummary({ want, action }: NonNullable<SyncView["compared"]>): str
   return isVague ? insideMessages().controller.provide(phraseText(want)) : phraseText(action);
 }
 
+export const marksNodeNotReady = (sync: SyncView): boolean =>
+  sync.silence !== undefined && mainAct(sync)?.line === "PUT /nodes/status";
+
 function actOf(sync: SyncView, isOpen: boolean): Pick<Station, "state" | "said"> {
   const { said } = insideMessages().controller;
-  const { compared, silence, name, retryAfter, acts } = sync;
+  const { compared, name, retryAfter, acts } = sync;
   const main = mainAct(sync);
   if (!main) return { state: isOpen ? "ahead" : "skipped" };
   // A rejected status update is shown only if it requeues the key.
@@ -47,7 +50,7 @@ function actOf(sync: SyncView, isOpen: boolean): Pick<Station, "state" | "said">
     return isOpen
       ? { state: "waiting", said: said.waits(main.isCloud) }
       : { state: "failed", said: said.broken };
-  if (silence && main.line === "PUT /nodes/status") return { state: "done", said: said.marks(name) };
+  if (marksNodeNotReady(sync)) return { state: "done", said: said.marks(name) };
   if (main.line.endsWith("/status")) return { state: "done", said: said.reports };
   if (sync.counts?.of === "addresses" && /^P(?:UT|ATCH)/.test(main.line))
     return { state: "done", said: said.acts(insideMessages().controller.rewrite, false) };
