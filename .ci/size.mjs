@@ -22,12 +22,13 @@ const DESKTOP_STAGE_CHUNK = "stage";
 const WORKER_KIB = 376;
 /** Budgets of the chunks that the worker fetches after the stage opens, by entry module. */
 const LAZY_KIB = new Map([
-  ["programs", 332],
+  ["programs", 340],
   ["machines", 64],
   ["guards", 23],
   ["expressions", 48],
-  ["kinds", 121],
-  ["requests", 38],
+  ["kinds", 125],
+  ["inspector", 11],
+  ["requests", 29],
   ["images", 281],
   ["sessions", 5],
   ["scenarios", 10],

@@ -29,7 +29,8 @@ import { manifestAt } from "../../sim/node/kubelet/pods/static-pods";
 import { COMPONENT_IMAGES } from "../../sim/cluster/bootstrap/images";
 import { loadArchive } from "../../sim/node/runtime/image-archive";
 import { pausesOn } from "../../sim/node/runtime/pauses";
-import { sandboxProcesses } from "../../sim/terminal/machine-system";
+import { lazyMachineSystem } from "../../sim/terminal/shell";
+import { machineSystem, sandboxProcesses } from "../../sim/terminal/machine-system";
 import { startExtras } from "../../sim/cluster/components/kubelet-extras";
 import { kubeletExtras } from "../../sim/node/kubelet/extras";
 import { freeMemory, takeMemory } from "../../sim/node/kubelet/memory-manager";
@@ -46,6 +47,7 @@ diskSpaceOf.provide(diskUsageOf);
 diskMonitor.provide(monitorDisk);
 kubeletExtras.provide({ start: startExtras, takeMemory, freeMemory });
 sandboxProcesses.provide(pausesOn);
+lazyMachineSystem.provide(machineSystem);
 lazyProcFiles.provide(withProcFiles);
 machineFile.provide(textOfMachineFile);
 machinePrograms.provide(

@@ -24,6 +24,10 @@ import { leavingTools, remoteTools } from "../../sim/terminal/programs/ssh";
 import { sshServer } from "../../sim/terminal/sshd";
 import { serveSsh } from "../../sim/terminal/programs/ssh-server";
 import { su, sudo, visudo } from "../../sim/terminal/programs/sudo";
+import { attachSession, failSession, runSession } from "../../sim/node/runtime/exec-session";
+import { lazyRuntime } from "../../sim/node/runtime/lazy-runtime";
+import { containerSystem } from "../../sim/node/runtime/programs/shell/container-system";
+import { fetchUrl, parseUrl } from "../../sim/userland/network/http";
 
 /** Programs that any machine or container may have. */
 const anywhere: ReadonlyMap<string, ShellProgram> = new Map<string, ShellProgram>([
@@ -59,4 +63,5 @@ programs.provide({
   ]),
 });
 lines.provide({ ...completion, ...reading });
+lazyRuntime.provide({ attachSession, containerSystem, failSession, fetchUrl, parseUrl, runSession });
 sshServer.provide(serveSsh);

@@ -1,6 +1,4 @@
-/** API server, kubelet and page features that only users and their tools request. */
-import { inspect } from "../../scene/inspection/inspect";
-import { inspector } from "../../scene/inspection/inspector";
+/** API server and kubelet features that only users and their tools request. */
 import { applyJsonPatch } from "../../sim/api/patch/json-patch";
 import { onlyResize } from "../../sim/api/validation/pod-resize";
 import { callWebhooks } from "../../sim/apiserver/admission/webhook-calls";
@@ -23,7 +21,7 @@ import { allComponentStatuses, componentStatus } from "../../sim/apiserver/regis
 import { podLogs } from "../../sim/apiserver/registry/pod-logs";
 import { podPorts, podSession } from "../../sim/apiserver/registry/pod-sessions";
 import { planResize } from "../../sim/apiserver/registry/resize";
-import { getScale, patchScale, scales, updateScale } from "../../sim/apiserver/registry/scale";
+import { getScale, applyScale, scales, updateScale } from "../../sim/apiserver/registry/scale-verbs";
 import { keepClientCertificate } from "../../sim/node/kubelet/certificates";
 import { clientCertificate } from "../../sim/node/kubelet/machine/node-agent";
 import { resizing } from "../../sim/node/kubelet/resize/lazy";
@@ -37,7 +35,6 @@ import { MetricsApi } from "../../sim/node/metrics-server/metrics-api";
 
 metricsApi.provide(MetricsApi);
 webhookCalls.provide(callWebhooks);
-inspector.provide(inspect);
 lazyBearerAuth.provide(bearerOf);
 lazyUserHandlers.provide(handleUserRequest);
 clientCertificate.provide(keepClientCertificate);
@@ -62,7 +59,7 @@ lazyHandlers.provide({
   scales,
   getScale,
   updateScale,
-  patchScale,
+  applyScale,
   onlyResize,
   planResize,
   Impersonation,

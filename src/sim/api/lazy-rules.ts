@@ -19,6 +19,7 @@ import type {
   Endpoints,
   EndpointSlice,
   Event,
+  FlowSchema,
   HorizontalPodAutoscaler,
   Ingress,
   IngressClass,
@@ -34,6 +35,7 @@ import type {
   PersistentVolumeClaim,
   PodDisruptionBudget,
   PodSpec,
+  PriorityLevelConfiguration,
   ResourceQuota,
   RuntimeClass,
   Secret,
@@ -77,6 +79,10 @@ export interface LazyRules {
     organizations(request: string): readonly string[];
   };
   readonly cronJob: WithDefaults<CronJob> & { readonly validateUpdate: CheckUpdate<CronJob> };
+  readonly flowSchema: Rules<FlowSchema> & { validateStatusUpdate(next: FlowSchema): FieldError[] };
+  readonly priorityLevel: Rules<PriorityLevelConfiguration> & {
+    validateStatusUpdate(next: PriorityLevelConfiguration): FieldError[];
+  };
   readonly deviceClaim: {
     defaults(claim: DeviceClaimSpec): DeviceClaimSpec;
     validate(claim: DeviceClaimSpec, at: string): FieldError[];

@@ -9,6 +9,7 @@ import { Child } from "../userland/process/signals";
 import type { System } from "../userland/system";
 import { diskFiles } from "../userland/filesystem/disk-files";
 import { lazyProcFiles } from "./files";
+import { ALIASES } from "./shell";
 import { namesOfMachine } from "../userland/network/resolver";
 import { world } from "../world";
 
@@ -45,7 +46,6 @@ const masterOf = ({ kernel }: Host): string =>
 /** A machine as shells see it: each program is a process of its own. */
 export function machineSystem({ host, has }: Machine): System {
   const { kernel } = host;
-  // Deferred until a command runs, so that a terminal opens without lazy modules.
   let made: System["files"] | undefined;
   const files = (): System["files"] => (made ??= lazyProcFiles.get()(host, diskFiles(host.disk)));
   const children = new WeakMap<Process, Child>();
@@ -68,10 +68,7 @@ export function machineSystem({ host, has }: Machine): System {
     names: namesOfMachine(files),
     dialect: GNU,
     folder: "/usr/local/bin",
-    aliases: new Map([
-      ["k", "kubectl"],
-      ["ll", "ls -l"],
-    ]),
+    aliases: new Map(ALIASES),
     find: (name) => (has(name) ? programNamed(name) : undefined),
     known: () => [...everywhere(), world.tools.get()].flatMap((some) => [...some.keys()]).filter(has),
     elsewhere: (name) =>

@@ -1,3 +1,4 @@
+import { Lazy } from "../../shared/lazy";
 import type { Process } from "../kernel/process";
 import { Signal, type Task } from "../kernel/task";
 import { programs } from "../userland/programs";
@@ -6,7 +7,15 @@ import { newState } from "../userland/shell/shell-state";
 import { Group } from "../userland/process/signals";
 import type { Streams } from "../userland/shell/streams";
 import type { Screen, System } from "../userland/system";
-import { machineSystem, type Machine } from "./machine-system";
+import type { machineSystem, Machine } from "./machine-system";
+
+/** Not needed until the first line runs, so a terminal shows its prompt without it. */
+export const lazyMachineSystem = new Lazy<typeof machineSystem>("the system of a machine's shell");
+
+export const ALIASES: ReadonlyMap<string, string> = new Map([
+  ["k", "kubectl"],
+  ["ll", "ls -l"],
+]);
 
 /** What whoever sits at a machine has in the environment. */
 export const environment = (given: Readonly<Record<string, string>>): Map<string, string> =>
@@ -23,14 +32,14 @@ export const environment = (given: Readonly<Record<string, string>>): Map<string
 /** The bash of a terminal: runs lines one after another. */
 export class Shell {
   readonly state: ShellState;
-  readonly #system: System;
+  readonly #machine: Machine;
+  #system: System | undefined;
   #group: Group | undefined;
 
   constructor(machine: Machine) {
-    this.#system = machineSystem(machine);
-    const { aliases } = this.#system;
+    this.#machine = machine;
     this.state = newState("bash", environment(machine.variables), {
-      aliases: new Map(aliases),
+      aliases: new Map(ALIASES),
       cwd: "/root",
     });
   }
@@ -43,6 +52,7 @@ export class Shell {
     state.exported.add("COLUMNS");
     const group = new Group(kernel);
     this.#group = group;
+    this.#system ??= lazyMachineSystem.get()(this.#machine);
     const place = {
       system: this.#system,
       process,

@@ -9,6 +9,7 @@ import { matchesNodeSelectorTerm } from "./node-affinity";
 import { compareQuantities } from "../notation/quantity";
 import { compileLabelSelector } from "../requests/selector";
 import type { Node, PersistentVolume, PersistentVolumeClaim, StorageClass } from "../types";
+import { requestedStorage } from "./requested-storage";
 
 /** Annotations through which the binder, scheduler and provisioners track a claim's progress. */
 export const BINDING = {
@@ -30,10 +31,6 @@ export const NO_PROVISIONER = "kubernetes.io/no-provisioner";
 
 export function annotationOf(obj: PersistentVolume | PersistentVolumeClaim, key: string): string | undefined {
   return obj.metadata.annotations?.[key];
-}
-
-export function requestedStorage({ spec }: PersistentVolumeClaim): string {
-  return spec.resources?.requests?.["storage"] ?? "0";
 }
 
 export function capacityOf({ spec }: PersistentVolume): string {

@@ -7,7 +7,7 @@ import { resolvePath } from "../../../shared/text/path";
 import type { PersistentVolume } from "../types";
 import { isDns1123Label, isDns1123Subdomain } from "../validation/names";
 import { validatePositiveQuantity } from "../validation/resources";
-import { validateNodeSelector } from "../validation/scheduling";
+import { validateNodeSelector } from "./placement";
 import { validateAccessModes, validateClassAndMode } from "../validation/volume-claim";
 import { validateNoBacksteps } from "./pod/paths";
 import { validateSource } from "./pod/sources";

@@ -17,6 +17,8 @@ import { endpoints, endpointSlice } from "./endpoints";
 import { event } from "./event";
 import { ingress } from "./ingress";
 import { ingressClass } from "./ingress-class";
+import { flowSchema } from "./flow-schema";
+import { priorityLevel } from "./priority-level";
 import { job } from "./job";
 import { limitRange } from "./limit-range";
 import { networkPolicy } from "./network-policy";
@@ -51,6 +53,8 @@ export const rules: LazyRules = {
   endpoints,
   endpointSlice,
   event,
+  flowSchema,
+  priorityLevel,
   goTypeOfField,
   ingress,
   ingressClass,

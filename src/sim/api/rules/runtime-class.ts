@@ -5,7 +5,7 @@ import { goValue } from "../go-value";
 import type { LazyRules } from "../lazy-rules";
 import { isDns1123Label } from "../validation/names";
 import { validateLabels } from "../validation/object-meta";
-import { validateTolerations } from "../validation/scheduling";
+import { validateTolerations } from "./placement";
 import { validateResources } from "./resources";
 
 /** The fields that identify a toleration. */

@@ -1,6 +1,6 @@
 /**
- * Entry points for pod and pod template validation. The rules (`rules/pod`) load lazily: until the first user
- * request, only the cluster's own pods exist, and those are valid.
+ * Entry points for pod and pod template validation. The rules (`rules/pod`) load lazily: until a request
+ * has waited for them, only the cluster's own pods exist, and those are valid.
  */
 import { Lazy } from "../../../shared/lazy";
 import type { FieldError } from "../field-error";

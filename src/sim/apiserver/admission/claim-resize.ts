@@ -2,7 +2,7 @@ import { persistentVolumeClaims } from "../../api/kinds/persistent-volume-claim"
 import { storageClasses } from "../../api/kinds/storage-class";
 import { storageClassOf } from "../../api/kinds/volume-parts";
 import { compareQuantities } from "../../api/notation/quantity";
-import { requestedStorage } from "../../api/objects/volume-binding";
+import { requestedStorage } from "../../api/objects/requested-storage";
 import type { PersistentVolumeClaim } from "../../api/types";
 import { refuse, type AdmissionPlugin } from "./plugin";
 

@@ -29,6 +29,7 @@ import { checkManagerOptions, managerOfAgent } from "../registry/manage";
 import { isApply, patchObject } from "../registry/patch";
 import { getObject, listObjects } from "../registry/read";
 import { handleReview } from "../registry/reviews";
+import { patchScale } from "../registry/scale";
 import { checkWriteOptions } from "../registry/field-validation";
 import type { Scope } from "../registry/scope";
 import { requestToken } from "../registry/token-request";
@@ -282,7 +283,7 @@ function* serveSubresource(call: Call): Task<ApiResponse | undefined> {
     case "scale update":
       return apiResponse(200, yield* lazyHandlers.get().updateScale(server, scope, body));
     case "scale patch":
-      return apiResponse(200, yield* lazyHandlers.get().patchScale(server, scope, contentType, body));
+      return apiResponse(200, yield* patchScale(server, scope, contentType, body));
     default:
       return refusal(serviceUnavailable(`${shown.def.resource}/${scope.subresource} is not served`));
   }

@@ -17,7 +17,7 @@ import type { evictPod } from "../registry/eviction";
 import type { podLogs } from "../registry/pod-logs";
 import type { podPorts, podSession } from "../registry/pod-sessions";
 import type { planResize } from "../registry/resize";
-import type { getScale, patchScale, scales, updateScale } from "../registry/scale";
+import type { getScale, applyScale, scales, updateScale } from "../registry/scale-verbs";
 import type { documentAt } from "./documents";
 import type { proxyRequest } from "./proxy";
 
@@ -43,7 +43,7 @@ export interface LazyHandlers {
   readonly scales: typeof scales;
   readonly getScale: typeof getScale;
   readonly updateScale: typeof updateScale;
-  readonly patchScale: typeof patchScale;
+  readonly applyScale: typeof applyScale;
   readonly onlyResize: typeof onlyResize;
   readonly planResize: typeof planResize;
   readonly Impersonation: typeof Impersonation;

@@ -8,7 +8,8 @@ import { findCondition, objectKey, removeCondition, setCondition } from "../../a
 import { compareQuantities } from "../../api/notation/quantity";
 import { formatTime } from "../../api/notation/time";
 import type { PersistentVolume, PersistentVolumeClaim } from "../../api/types";
-import { capacityOf, requestedStorage } from "../../api/objects/volume-binding";
+import { requestedStorage } from "../../api/objects/requested-storage";
+import { capacityOf } from "../../api/objects/volume-binding";
 import type { EventRecorder } from "../../client/event-recorder";
 import type { Informer } from "../../client/informer";
 import type { InformerFactory } from "../../client/informer-factory";

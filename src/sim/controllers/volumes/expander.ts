@@ -6,7 +6,8 @@ import { persistentVolumeClaims } from "../../api/kinds/persistent-volume-claim"
 import { persistentVolumes } from "../../api/kinds/persistent-volume";
 import { compareQuantities } from "../../api/notation/quantity";
 import type { PersistentVolumeClaim } from "../../api/types";
-import { capacityOf, requestedStorage } from "../../api/objects/volume-binding";
+import { requestedStorage } from "../../api/objects/requested-storage";
+import { capacityOf } from "../../api/objects/volume-binding";
 import type { Task } from "../../kernel/task";
 import type { ControllerContext } from "../framework/context";
 import { Engine, type SyncError } from "../framework/engine";

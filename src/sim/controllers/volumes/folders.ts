@@ -3,7 +3,7 @@
  * local-path-provisioner, which kind and k3s install). Such a volume is never anywhere else.
  */
 import { FOLDERS, FOLDERS_HOME } from "../../api/kinds/storage-class";
-import { requestedStorage } from "../../api/objects/volume-binding";
+import { requestedStorage } from "../../api/objects/requested-storage";
 import { candidateName } from "../../client/leader-election";
 import { Provisioner, type ProvisionRequest, type VolumeBackend } from "../../client/provisioner";
 import type { ControllerContext } from "../framework/context";

@@ -5,7 +5,7 @@ import type { Process } from "../../kernel/process";
 import type { Rng } from "../../kernel/rng";
 import { race, TIMED_OUT, within, type Task } from "../../kernel/task";
 import type { Micros } from "../../kernel/time";
-import { attachSession, failSession, runSession } from "./exec-session";
+import { lazyRuntime } from "./lazy-runtime";
 import { entrypointOf, missingEntrypoint } from "./container-program";
 import type { ContainerdOptions } from "./containerd";
 import { titleOf } from "./programs/shell/environment";
@@ -290,6 +290,7 @@ export class ContainerService {
       exchange.respond(err(noContainer(request.containerId)));
       return;
     }
+    const { attachSession, failSession, runSession } = lazyRuntime.get();
     if (request.method === "Attach") {
       yield* attachSession(this.#process, exchange, process, shim);
       return;

@@ -7,13 +7,13 @@ import { own } from "../../../shared/data/own";
 import { claimNameOf, notMadeFor } from "../../api/objects/pod-claims";
 import { compareQuantities } from "../../api/notation/quantity";
 import type { Node, PersistentVolume, PersistentVolumeClaim, Pod, StorageClass } from "../../api/types";
+import { requestedStorage } from "../../api/objects/requested-storage";
 import {
   annotationOf,
   BINDING,
   findVolume,
   isReachableFrom,
   NO_PROVISIONER,
-  requestedStorage,
   waitsForConsumer,
 } from "../../api/objects/volume-binding";
 import type { Informer } from "../../client/informer";

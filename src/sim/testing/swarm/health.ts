@@ -15,7 +15,8 @@ import { resourceQuotas } from "../../api/kinds/resource-quota";
 import { volumeAttachments } from "../../api/kinds/volume-attachment";
 import { compareQuantities } from "../../api/notation/quantity";
 import { toleratesAny } from "../../api/objects/taints";
-import { annotationOf, BINDING, requestedStorage } from "../../api/objects/volume-binding";
+import { requestedStorage } from "../../api/objects/requested-storage";
+import { annotationOf, BINDING } from "../../api/objects/volume-binding";
 import { resources } from "../../api/registry";
 import { compileLabelSelector } from "../../api/requests/selector";
 import type {

@@ -3,7 +3,8 @@ import { duplicate, forbiddenField, invalid, notSupported, required } from "../.
 import type { FieldError } from "../../field-error";
 import type { Affinity, Labels, PodSpec } from "../../types";
 import { isDns1123Label, isQualifiedName } from "../../validation/names";
-import { validateLabelSelector, validateNodeSelector, validateNodeTerm } from "../../validation/scheduling";
+import { validateLabelSelector } from "../../validation/scheduling";
+import { validateNodeSelector, validateNodeTerm } from "../placement";
 
 const NO_SELECTOR = "must not be specified when labelSelector is not set";
 const IN_SELECTOR = "exists in both matchLabelKeys and labelSelector";

@@ -5,7 +5,7 @@ import type { Container, PodSpec } from "../../types";
 import { isDns1123Subdomain, isQualifiedName } from "../../validation/names";
 import { validateLabels } from "../../validation/object-meta";
 import { oneOf } from "../../validation/ports";
-import { validateTolerations } from "../../validation/scheduling";
+import { validateTolerations } from "../placement";
 import { validateResources } from "../resources";
 import { validateAffinity, validateSpread } from "./affinity";
 import { containersOf } from "./annotations";

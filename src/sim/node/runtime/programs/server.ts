@@ -5,7 +5,8 @@ import type { Rng } from "../../../kernel/rng";
 import type { Task } from "../../../kernel/task";
 import { MS, SECOND, type Micros } from "../../../kernel/time";
 import { FileError } from "../../../userland/filesystem/files";
-import { fetchUrl, parseUrl, type HttpOutcome } from "../../../userland/network/http";
+import type { HttpOutcome } from "../../../userland/network/http";
+import { lazyRuntime } from "../lazy-runtime";
 import { mayCall } from "../files/confinement";
 import type { ProgramResponse, ProgramRequest, Behaviour, UpstreamRequest, Serving } from "./behaviour";
 import type { Call } from "./call";
@@ -127,7 +128,7 @@ export class RequestServer {
       if (outcome === undefined || (outcome.ok && outcome.status < 400)) continue;
       const why = outcome.ok ? `HTTP ${outcome.status}` : outcome.failure;
       const status = statusOf(outcome);
-      const problem = { status, body: `${parseUrl(url)?.host ?? url}: ${why}\n` };
+      const problem = { status, body: `${lazyRuntime.get().parseUrl(url)?.host ?? url}: ${why}\n` };
       this.finish({ ...pending, answer: answer.otherwise?.(status) ?? problem });
       return;
     }
@@ -172,6 +173,7 @@ export class RequestServer {
     { url: text, method, headers, body, timeout = CALL_TIMEOUT, connectTimeout }: UpstreamRequest,
     trust = "",
   ): Task<HttpOutcome | undefined> {
+    const { fetchUrl, parseUrl } = lazyRuntime.get();
     const url = parseUrl(text);
     if (url === undefined) return undefined;
     const { dns, name } = this.#call.context.sandbox;

@@ -1,5 +1,4 @@
 import type { Process } from "../../../../kernel/process";
-import { MS } from "../../../../kernel/time";
 import { nameOf } from "../../../../userland/filesystem/files";
 import { inputObservers } from "../../../../userland/input-observer";
 import { machinePrograms, programs, workshopPrograms } from "../../../../userland/programs";
@@ -15,7 +14,9 @@ import { PAUSE, pausesOn } from "../../pauses";
 import { containersOn } from "../../shims";
 import { shareOf, takeMore } from "../usage";
 import { borrowedIn, hasTool, programOf } from "./commands";
-import { dialectOf, toolsOf } from "./families";
+import { toolsOf } from "./families";
+import { FORK } from "./fork";
+import { dialectOf } from "./image-dialect";
 import { titleOf, workerOf } from "./environment";
 import { portableAt, releasedAt } from "./launch";
 import { traitOf, world } from "../../../../world";
@@ -24,9 +25,6 @@ import type { Thread } from "../../../../kernel/thread";
 const CGROUP = "/sys/fs/cgroup";
 /** Tools that listen for Ctrl+C: it ends them also as the first process. */
 const HANDLES_SIGINT = /^(?:\S*\/)?(?:ping|top|watch)\b/;
-
-/** A program takes at least this long: a fork, an exec. */
-export const FORK = 2 * MS;
 
 /** A program, and the container's process on its host that it is a thread of; none: the sandbox's own. */
 interface Seen {

@@ -5,7 +5,7 @@ import type { ContainerConfig } from "../../cri/types";
 import { imageOf, type Image } from "../../image-catalog";
 import { hostnameOf } from "../../files/container-root";
 import { versionOf } from "../../image-version";
-import { dialectOf, toolsOf } from "./families";
+import { hasGnuTools, toolsOf } from "./families";
 
 /**
  * The command line of a container: `command` takes the place of all that the image would run, `args` that of the
@@ -25,7 +25,7 @@ export function firstProcessOf(container: ContainerConfig, image: Image | undefi
   const [shell = "", flag, script = ""] = argv;
   if (flag !== "-c" || !PLAIN_CALL.test(script.trim())) return argv;
   const [name, tools] = [baseName(shell), toolsOf({ container })];
-  const makesWay = name === "bash" || (/^a?sh$/.test(name) && dialectOf({ container }).busybox);
+  const makesWay = name === "bash" || (/^a?sh$/.test(name) && !hasGnuTools({ container }));
   const words = (script.match(/'[^']*'|\S+/g) ?? []).map((word) => word.replaceAll("'", ""));
   const [program = ""] = words;
   const isThere = tools.has(program) || own(image?.programs, program) !== undefined;

@@ -1,5 +1,4 @@
-/** Image families, with their tools and tool dialects. */
-import { BUSYBOX_DIALECT, GNU, OLD_BUSYBOX_DIALECT, type Dialect } from "../../../../userland/text/dialect";
+/** Image families and their tools. */
 import type { ContainerContext } from "../../container-context";
 import { imageOf, type Tools } from "../../image-catalog";
 
@@ -47,9 +46,8 @@ const FAMILIES: Readonly<Record<Tools, ReadonlySet<string>>> = {
 export const toolsOf = ({ container }: Contained): ReadonlySet<string> =>
   FAMILIES[imageOf(container)?.tools ?? "none"];
 
-/** How the tools of its image put things. */
-export function dialectOf({ container }: Contained): Dialect {
+/** True if the image's tools are GNU's rather than BusyBox's. */
+export function hasGnuTools({ container }: Contained): boolean {
   const { tools = "none" } = imageOf(container) ?? {};
-  if (tools.startsWith("debian") || tools === "etcd") return GNU;
-  return tools.startsWith("old") ? OLD_BUSYBOX_DIALECT : BUSYBOX_DIALECT;
+  return tools.startsWith("debian") || tools === "etcd";
 }

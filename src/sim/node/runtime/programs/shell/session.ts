@@ -8,10 +8,11 @@ import { Group, INTERRUPTED } from "../../../../userland/process/signals";
 import { LimitExceededError } from "../../../../userland/process/effort";
 import { FileError } from "../../../../userland/filesystem/files";
 import type { ContainerContext } from "../../container-context";
+import { lazyRuntime } from "../../lazy-runtime";
 import type { Call, Executable } from "../call";
 import { programOf } from "./commands";
-import { containerSystem, FORK } from "./container-system";
 import { environmentOf, folderOf } from "./environment";
+import { FORK } from "./fork";
 import type { Output } from "./io";
 import { portableAt, refusal, scriptAt } from "./launch";
 import type { Terminal } from "./terminal";
@@ -111,7 +112,7 @@ function* runTool(
     return undefined;
   }
   const place = {
-    system: containerSystem(process, context, tty),
+    system: lazyRuntime.get().containerSystem(process, context, tty),
     process,
     pid: 0,
     begun: process.now,

@@ -4,7 +4,7 @@
 import { duplicate, forbiddenField, invalid, notSupported, required } from "../field-error";
 import type { FieldError } from "../field-error";
 import type { FlowPathRule, FlowResourceRule, FlowRule, FlowSubject, QueuingConfiguration } from "../types";
-import { isDns1123Label, isDns1123Subdomain } from "./names";
+import { isDns1123Label, isDns1123Subdomain } from "../validation/names";
 
 const ALL = "*";
 const VERBS = ["create", "delete", "deletecollection", "get", "list", "patch", "proxy", "update", "watch"];
