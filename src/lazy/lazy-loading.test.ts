@@ -4,9 +4,9 @@ import { Cluster } from "../sim/cluster/cluster";
 import type { Command } from "../sim/cluster/commands";
 import { DEFAULT_CONFIG } from "../sim/cluster/config";
 import { SECOND } from "../sim/kernel/time";
-import { loadLazyModules } from "./load";
+import { loadPart, SIMULATION_PARTS } from "./load";
 
-/** The command types that `mayNeedLazyModules` selects. */
+/** The command types for which `requiredParts` may name parts. */
 type LazyCommandType = "fault" | `${"http" | "shell"}${string}`;
 
 /** One of each command that needs no request or shell line, and the commands that undo them. */
@@ -67,7 +67,7 @@ it("gives the same run with lazy and eager loading", async () => {
   // None of these commands needed a lazy module.
   expect(faults).toEqual([]);
 
-  expect(await loadLazyModules()).toEqual([]);
+  await Promise.all(SIMULATION_PARTS.map(loadPart));
   const codes: number[] = [];
   for (const [i, line] of LINES.entries()) {
     const id = `line-${i}`;

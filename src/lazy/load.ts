@@ -1,14 +1,33 @@
 /** Loads the optional modules asynchronously, so that the browser's worker can open the stage first. */
 import "./units";
 
-const LAZY_MODULES = import.meta.glob("./parts/*.ts");
+/** Parts that a running cluster never calls. Each is small, and serves particular requests of the page. */
+const PAGE_PARTS = ["inspector", "inside", "diagrams", "sessions", "scenarios"] as const;
 
-/** Fetches all lazy modules. @returns the names of those that failed to load */
-export async function loadLazyModules(): Promise<readonly string[]> {
-  const failed: string[] = [];
-  const fetched = Object.entries(LAZY_MODULES).map(([file, load]) =>
-    load().catch(() => failed.push(file.replace(/^.*\/|\.ts$/g, ""))),
-  );
-  await Promise.all(fetched);
-  return failed;
+/** Parts that a cluster may call at any time once it has received arbitrary input. */
+export const SIMULATION_PARTS = [
+  "requests",
+  "faults",
+  "twin",
+  "guards",
+  "expressions",
+  "kinds",
+  "workshop",
+  "machines",
+  "programs",
+  "tools",
+  "images",
+  "sites",
+  "descriptions",
+] as const;
+
+/** The files in `parts/`, in prefetch order. */
+export const ALL_PARTS = [...PAGE_PARTS, ...SIMULATION_PARTS] as const;
+
+export type LazyPart = (typeof ALL_PARTS)[number];
+
+const IMPORTS = import.meta.glob("./parts/*.ts");
+
+export async function loadPart(part: LazyPart): Promise<void> {
+  await IMPORTS[`./parts/${part}.ts`]?.();
 }

@@ -3,7 +3,7 @@ import type { Command } from "../sim/cluster/commands";
 import { DEFAULT_CONFIG as config } from "../sim/cluster/config";
 import { ENGINE } from "../sim/cluster/history/engine";
 import { SECOND } from "../sim/kernel/time";
-import { mayNeedLazyModules } from "../worker/host/lazy-modules";
+import { requiredParts } from "../worker/host/required-parts";
 import { Session } from "../worker/host/session";
 import type { HistoryEntry, PageRequest, LeaderPosition } from "../worker/protocol/protocol";
 import "./units";
@@ -25,6 +25,7 @@ function examples(now: number): Examples {
   const done = (command: Command): HistoryEntry[] => [{ at: now, command }];
   return {
     init: [{ t: "init", config: { ...config, twin: "a" } }],
+    prepare: [{ t: "prepare", config }],
     pace: [{ t: "pace", pace: { mode: "director" } }],
     foresee: [true, false].map((on) => ({ t: "foresee", on })),
     play: [{ t: "play" }],
@@ -89,6 +90,6 @@ it("needs no lazy module for requests that do not wait for them", () => {
   };
   send({ t: "init", config, spare: true });
   for (const request of Object.values(examples(session.now ?? 0)).flat())
-    if (!mayNeedLazyModules(request)) send(request);
+    if (requiredParts(request).length === 0) send(request);
   expect(faults).not.toHaveBeenCalled();
 });

@@ -1,6 +1,6 @@
 /**
- * A slot for code that loads after the stage; a lazy module fills it. Any caller that may need it waits until all
- * lazy modules have loaded, so a cluster's behaviour never depends on load timing.
+ * A slot for code that loads after the stage; a lazy module fills it. Any request that may reach it waits until
+ * that module has loaded, so a cluster's behaviour never depends on load timing.
  */
 export class Lazy<T> {
   readonly #description: string;

@@ -1,4 +1,5 @@
 import { Cluster, type ClusterOptions } from "../../sim/cluster/cluster";
+import { configError } from "../../sim/cluster/config";
 import { ENGINE, HISTORY_VERSION } from "../../sim/cluster/history/engine";
 import { forgetTwinsExcept } from "../../sim/cluster/twin/twins";
 import {
@@ -56,6 +57,7 @@ export class HistoryNavigator {
   /** By branch id; kept after their clusters are discarded. */
   readonly #gapLogs = new Map<number, GapLog>();
   #hasStandby = false;
+  #prepared: NavigationResult | undefined;
   #cluster: Cluster | undefined;
 
   constructor(clock: () => number, options: ClusterOptions) {
@@ -76,9 +78,22 @@ export class HistoryNavigator {
     return this.#standby.busy;
   }
 
+  /** Boots a cluster ahead of `begin`. */
+  prepare(config: ClusterConfig): void {
+    this.#prepared = this.#boot(config);
+  }
+
+  #boot(config: ClusterConfig): NavigationResult {
+    const error = configError(config);
+    if (error !== undefined) throw new RequestError(error);
+    const prepared = this.#prepared;
+    if (prepared && JSON.stringify(prepared.cluster.config) === JSON.stringify(config)) return prepared;
+    return this.#replay(config, { entries: [], time: undefined });
+  }
+
   /** Starts a new session. */
   begin({ config, spare: withStandby }: Request<"init">): NavigationResult {
-    const arrival = this.#replay(config, { entries: [], time: undefined });
+    const arrival = this.#boot(config);
     this.#branches.reset();
     return this.#activate(arrival, withStandby);
   }
@@ -282,6 +297,7 @@ export class HistoryNavigator {
   #activate(arrival: NavigationResult, withStandby = this.#hasStandby): NavigationResult {
     if (this.#cluster?.config !== arrival.cluster.config) this.#standby.discard();
     this.#hasStandby = withStandby;
+    this.#prepared = undefined;
     this.#cluster = arrival.cluster;
     forgetTwinsExcept(arrival.cluster.config.twin);
     this.#branches.prune(this.#currentState());

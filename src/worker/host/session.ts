@@ -2,7 +2,6 @@ import { diagrams } from "../../scene/diagrams";
 import { twinFaults } from "../../scene/twin-faults";
 import type { Twin } from "../../shared/contracts/twin";
 import type { Cluster } from "../../sim/cluster/cluster";
-import { configError } from "../../sim/cluster/config";
 import { commandError } from "../../sim/cluster/history/history";
 import { twinByHash } from "../../sim/cluster/twin/twins";
 import type { WorkstationResponse } from "../../sim/cluster/machines/workstation";
@@ -155,13 +154,12 @@ export class Session {
   readonly #handlers: RequestHandlers = {
     // Replacing the cluster.
     init: ({ config, spare }, reply) => {
-      const wrong = configError(config);
-      if (wrong !== undefined) throw new RequestError(wrong);
       this.#activate(
         this.#navigator.begin({ t: "init", config, ...(spare !== undefined && { spare }) }),
         reply,
       );
     },
+    prepare: ({ config }) => this.#navigator.prepare(config),
     recover: (request, reply) => {
       this.#publisher.recover(request.branches.find(({ id }) => id === request.branch)?.entries ?? []);
       this.#activate(this.#navigator.recover(request), reply);

@@ -2,13 +2,14 @@
  * The worker's entry point: handles the page's requests, advances time and posts frames. Nothing runs while the
  * cluster is paused and no request is pending.
  */
-import { loadLazyModules } from "../../lazy/load";
+import { loadPart, SIMULATION_PARTS } from "../../lazy/load";
 import { splitIntoChunks } from "../protocol/scene-chunks";
 import type { Ack, FromWorker, PageRequest, Ping, ToWorker } from "../protocol/protocol";
 import { startBridge, type Bridge } from "./bridge";
 import type { ExternalClients } from "./clients";
-import { LazyModuleLoader, mayNeedLazyModules } from "./lazy-modules";
 import { RequestError } from "./request-error";
+import { RequestQueue } from "./request-queue";
+import { requiredParts } from "./required-parts";
 import { Session } from "./session";
 
 const FRAME_MS = 16;
@@ -16,7 +17,7 @@ const FRAME_MS = 16;
 const createSession = (): Session => new Session(() => performance.now(), post);
 
 let session = createSession();
-const lazyModules = new LazyModuleLoader(loadLazyModules);
+const queue = new RequestQueue(loadPart);
 let seq = 0;
 let acked = 0;
 let last = performance.now();
@@ -75,10 +76,10 @@ function scheduleTick(): void {
   timer = setTimeout(tick, session.moving ? FRAME_MS : 0);
 }
 
-function receive(message: ToWorker): void {
+function receive(message: ToWorker, loadError: string | undefined): void {
   const { id, request } = message;
   // Discard the old session, including its pace and pending requests.
-  if (request.t === "init") session = createSession();
+  if (request.t === "init" && session.cluster !== undefined) session = createSession();
   const reply = (value: unknown): void => {
     // A simulated program may be the caller, and must not be blamed for errors here.
     try {
@@ -96,8 +97,7 @@ function receive(message: ToWorker): void {
   const wasBusy = session.busy;
   const before = session.now;
   try {
-    if (lazyModules.problem !== undefined && mayNeedLazyModules(request))
-      throw new RequestError(lazyModules.problem);
+    if (loadError !== undefined) throw new RequestError(loadError);
     if (request.t === "bridge" || request.t === "focus") reply(handleBridgeRequest(request));
     else session.handle(request, reply, refuse);
   } catch (error) {
@@ -119,17 +119,18 @@ function handleBridgeRequest(request: Extract<PageRequest, { t: "bridge" | "focu
   else if (bridge !== undefined) bridge.accept(request.offer);
   else {
     bridge = startBridge(request.origin, request.offer, {
-      act: (work) => lazyModules.whenLoaded(() => actForClients(work)),
+      act: (work) =>
+        queue.add({ type: "request", parts: SIMULATION_PARTS, run: (error) => actForClients(work, error) }),
       tell: (state) => post({ t: "bridge", state }),
     });
   }
 }
 
 /** Runs an external client's operation and posts its effects. */
-function actForClients(work: (clients: ExternalClients) => void): void {
+function actForClients(work: (clients: ExternalClients) => void, loadError: string | undefined): void {
   if (broken) return;
   try {
-    session.clients.problem = lazyModules.problem;
+    session.clients.problem = loadError;
     work(session.clients);
     dirty = true;
     postFrame();
@@ -149,14 +150,10 @@ self.onmessage = (event: MessageEvent<ToWorker | Ack | Ping>) => {
     acked = data.ack;
     if (dirty) postFrame();
   } else if ("ping" in data) post({ t: "alive" });
-  else if (lazyModules.mustWait(data.request))
-    lazyModules.whenLoaded(
-      () => receive(data),
-      ["inspect", "inside", "objects", "sequence", "gap"].includes(data.request.t),
-    );
   else {
-    receive(data);
-    prefetchTimer ??= setTimeout(() => void lazyModules.fetch(), PREFETCH_DELAY_MS);
+    const { request } = data;
+    queue.add({ type: request.t, parts: requiredParts(request), run: (error) => receive(data, error) });
+    prefetchTimer ??= setTimeout(() => queue.prefetch(), PREFETCH_DELAY_MS);
   }
 };
 

@@ -80,6 +80,8 @@ export type PageRequest =
    * Builds a cluster and runs it until the stage opens. `spare` allows a standby cluster, which makes undo instant.
    */
   | { readonly t: "init"; readonly config: ClusterConfig; readonly spare?: boolean }
+  /** Boots a cluster in a worker that has none yet. An `init` with an equal configuration then starts with it. */
+  | { readonly t: "prepare"; readonly config: ClusterConfig }
   /**
    * Restores the page's version of the session after a worker crashed or hung. `withoutLast` omits the last command,
    * even a read-only one.

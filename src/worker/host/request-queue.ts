@@ -1,0 +1,87 @@
+import { ALL_PARTS, type LazyPart } from "../../lazy/load";
+import type { PageRequest } from "../protocol/protocol";
+
+type RequestType = PageRequest["t"];
+
+/** These leave the history alone, so they block nothing and may overtake a waiting command. */
+const QUERIES: ReadonlySet<RequestType> = new Set([
+  "inspect",
+  "inside",
+  "objects",
+  "sequence",
+  "gap",
+  "unfinished",
+  "linger",
+  "hold",
+]);
+/** These replace the cluster. Later queries refer to the new one, and must not overtake them. */
+const BARRIERS: ReadonlySet<RequestType> = new Set([
+  "init",
+  "open",
+  "recover",
+  "follow",
+  "go",
+  "undo",
+  "restart",
+]);
+
+interface Job {
+  readonly type: RequestType;
+  readonly parts: readonly LazyPart[];
+  /** `error` names those of the parts that failed to load. */
+  readonly run: (error: string | undefined) => void;
+}
+
+/** Holds each request until its lazy parts have loaded. All but queries keep their order, as the run depends on it. */
+export class RequestQueue {
+  readonly #load: (part: LazyPart) => Promise<void>;
+  readonly #states = new Map<LazyPart, "loading" | "loaded" | "failed">();
+  readonly #waiting = new Set<Job>();
+  #isPrefetching = false;
+
+  constructor(load: (part: LazyPart) => Promise<void>) {
+    this.#load = load;
+  }
+
+  /** Runs the job synchronously if it need not wait. */
+  add(job: Job): void {
+    for (const part of job.parts) this.#fetch(part);
+    this.#waiting.add(job);
+    this.#advance();
+  }
+
+  /** Loads the remaining parts one at a time, and only while no other is loading, to leave bandwidth to requests. */
+  prefetch(): void {
+    this.#isPrefetching = true;
+    this.#advance();
+  }
+
+  #fetch(part: LazyPart): void {
+    if (this.#states.has(part)) return;
+    this.#states.set(part, "loading");
+    const settle = (state: "loaded" | "failed") => (): void => {
+      this.#states.set(part, state);
+      this.#advance();
+    };
+    void this.#load(part).then(settle("loaded"), settle("failed"));
+  }
+
+  #advance(): void {
+    const isLoading = (part: LazyPart): boolean => this.#states.get(part) === "loading";
+    let isCommandWaiting = false;
+    for (const job of this.#waiting) {
+      const isQuery = QUERIES.has(job.type);
+      if ((isQuery || !isCommandWaiting) && !job.parts.some(isLoading)) this.#run(job);
+      else if (BARRIERS.has(job.type)) break;
+      else if (!isQuery) isCommandWaiting = true;
+    }
+    const next = ALL_PARTS.find((part) => !this.#states.has(part));
+    if (this.#isPrefetching && next !== undefined && !ALL_PARTS.some(isLoading)) this.#fetch(next);
+  }
+
+  #run(job: Job): void {
+    this.#waiting.delete(job);
+    const failed = job.parts.filter((part) => this.#states.get(part) === "failed").join(", ");
+    job.run(failed ? `a part of the simulation could not be loaded (${failed}): reload the page` : undefined);
+  }
+}

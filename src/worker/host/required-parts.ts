@@ -1,0 +1,128 @@
+/**
+ * Decides which lazy parts a request must wait for.
+ *
+ * The decision ignores the cluster's state. Webhooks, custom kinds, other images and the like enter a cluster only
+ * through requests that wait for all `SIMULATION_PARTS`. So either those are loaded, or the cluster holds nothing but
+ * its built-in workloads, on which the commands listed here reach only eager code.
+ */
+import { SIMULATION_PARTS, type LazyPart } from "../../lazy/load";
+import type {
+  ClusterConfig,
+  Command,
+  HistoryEntry,
+  HttpRequestSpec,
+  PageRequest,
+} from "../protocol/protocol";
+
+type Parts = readonly LazyPart[];
+type Branches = readonly { readonly entries: readonly HistoryEntry[] }[];
+
+export function requiredParts(request: PageRequest): Parts {
+  try {
+    return partsOfRequest(request);
+  } catch {
+    // Input from scripts and files is not validated yet. The session reports the error.
+    return ["sessions", ...SIMULATION_PARTS];
+  }
+}
+
+/** The switch is exhaustive, so a new request type does not compile until it is classified. */
+function partsOfRequest(request: PageRequest): Parts {
+  switch (request.t) {
+    case "inspect":
+      return ["inspector"];
+    case "inside":
+      return ["inside"];
+    case "gap":
+    case "sequence":
+    case "objects":
+      return ["diagrams"];
+    case "shell":
+    case "shell-input":
+    case "complete":
+    // Precedes each typed line. Waiting here, as a query, keeps that line from blocking the stage's actions.
+    case "unfinished":
+      return SIMULATION_PARTS;
+    case "future":
+      return ["sessions", "scenarios", ...SIMULATION_PARTS];
+    case "request":
+      return isEagerApiRequest(request.request) ? [] : SIMULATION_PARTS;
+    case "command":
+      return isEagerCommand(request.command) ? [] : SIMULATION_PARTS;
+    case "init":
+    case "prepare":
+      return partsOfReplay([], request.config);
+    case "go":
+      return partsOfReplay([{ entries: request.at?.more ?? [] }]);
+    case "follow":
+      return partsOfReplay([request.lead], request.lead.config);
+    case "led":
+      return partsOfReplay([request]);
+    case "recover":
+      return ["sessions", ...partsOfReplay(request.branches, request.config)];
+    case "open": {
+      // Text of any other shape throws, and so waits for everything.
+      const { lines, config } = JSON.parse(request.text) as { lines: Branches; config: ClusterConfig };
+      return ["sessions", ...partsOfReplay(lines, config)];
+    }
+    case "play":
+    case "pause":
+    case "pace":
+    case "linger":
+    case "hold":
+    case "step":
+    case "run-until":
+    case "shell-state":
+    case "stand":
+    case "alone":
+    case "history":
+    case "save":
+    case "name-branch":
+    case "drop-branch":
+    // These only replay commands whose parts this worker has already loaded.
+    case "undo":
+    case "restart":
+    case "film":
+    case "foresee":
+    // Requests of external clients wait separately.
+    case "bridge":
+    case "focus":
+      return [];
+  }
+}
+
+function partsOfReplay(branches: Branches, config?: ClusterConfig): Parts {
+  const isEager = branches.every(({ entries }) => entries.every(({ command }) => isEagerCommand(command)));
+  return isEager && config?.twin === undefined ? [] : SIMULATION_PARTS;
+}
+
+/** `lazy/lazy-loading.test.ts` must have an example of every other command type, and runs it without parts. */
+function isEagerCommand(command: Command): boolean {
+  if (command.type === "http") return isEagerApiRequest(command.request);
+  return !["fault", "shell", "shell-input", "http-input"].includes(command.type);
+}
+
+const POD_PATH = /^\/api\/v1\/namespaces\/[\w-]+\/pods\/\w[\w.-]*$/;
+const NODE_PATH = /^\/api\/v1\/nodes\/\w[\w.-]*$/;
+const SCALE_PATH = /^\/apis\/apps\/v1\/namespaces\/[\w-]+\/(?:deployments|replicasets)\/\w[\w.-]*\/scale$/;
+const MERGE_TYPES: ReadonlySet<unknown> = new Set([
+  "application/merge-patch+json",
+  "application/strategic-merge-patch+json",
+]);
+
+/** True for deleting a pod, scaling and cordoning, without any further header, parameter or field. */
+function isEagerApiRequest({ method, path, headers, body }: HttpRequestSpec): boolean {
+  if (method === "DELETE") return POD_PATH.test(path) && headers === undefined && body === undefined;
+  if (method !== "PATCH" || !MERGE_TYPES.has(soleField(headers, "content-type"))) return false;
+  const spec = soleField(body, "spec");
+  if (NODE_PATH.test(path)) return typeof soleField(spec, "unschedulable") === "boolean";
+  const replicas = soleField(spec, "replicas");
+  // The error for a value that is no int32 is worded by a lazy part.
+  return SCALE_PATH.test(path) && typeof replicas === "number" && replicas === (replicas | 0);
+}
+
+/** The value of `name`, if the object has no other field. */
+function soleField(object: unknown, name: string): unknown {
+  const [first, ...others] = Object.entries(object ?? {});
+  return first?.[0] === name && others.length === 0 ? first[1] : undefined;
+}
