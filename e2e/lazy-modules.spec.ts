@@ -1,9 +1,12 @@
 /** Lazy modules load after the stage. A missing module must produce an error, never a wrong result. */
 import { readdirSync } from "node:fs";
 import path from "node:path";
-import { expect, test, type Locator } from "@playwright/test";
+import { expect, test, type Locator, type Page } from "@playwright/test";
 
-const PARTS = readdirSync("src/lazy/parts").map((file) => path.basename(file, ".ts"));
+/** The parts that API requests and shell lines wait for. */
+const PARTS = readdirSync("src/lazy/parts")
+  .map((file) => path.basename(file, ".ts"))
+  .filter((part) => !["inspector", "inside", "diagrams", "sessions", "scenarios"].includes(part));
 
 test("parts that cannot be loaded are named to whoever may need them", async ({ page }) => {
   const faults: string[] = [];
@@ -50,7 +53,84 @@ test("a terminal opens before the parts are there, and its first line waits for 
   await page.keyboard.type("kubectl get nodes");
   await page.keyboard.press("Enter");
   await asked;
+  // The waiting line blocks no action on the stage.
+  await page.getByRole("button", { name: "One more web" }).click();
+  await expect(page.locator('[data-pod^="default/web-"]')).toHaveCount(4);
   await expect(row(/^worker-2/)).toHaveCount(0);
   letThrough();
   await expect(row(/^worker-2\s+Ready/)).toHaveCount(1);
+});
+
+const pass = (page: Page, seconds: number): Promise<unknown> =>
+  page.evaluate((span) => window.kubarium.runUntil(window.kubarium.scene().time + span), seconds * 1e6);
+
+/** Expects the same hash after a reload and a replay with all parts loaded. */
+async function expectSameReplay(page: Page): Promise<void> {
+  await pass(page, 1);
+  const saved = await page.evaluate(() => window.kubarium.save());
+  const { hash } = await page.evaluate(() => window.kubarium.history());
+  await page.unrouteAll({ behavior: "ignoreErrors" });
+  await page.goto("/");
+  const replayed = await page.evaluate(async (text) => {
+    await window.kubarium.ready;
+    await window.kubarium.request({ method: "GET", path: "/version" });
+    await window.kubarium.open(text);
+    return window.kubarium.history();
+  }, saved);
+  expect(replayed.hash).toBe(hash);
+}
+
+test("the stage's actions and views work while the simulation parts are held back", async ({ page }) => {
+  await page.route(new RegExp(`/assets/(?:${PARTS.join("|")})-`), () => {});
+  await page.goto("/");
+  await page.evaluate(() => window.kubarium.ready.then(() => window.kubarium.pause()));
+  const pods = page.locator('[data-pod^="default/web-"]');
+  await page.getByRole("button", { name: "One more web" }).click();
+  await pass(page, 20);
+  await expect(pods).toHaveCount(4);
+
+  const deleted = page.locator(`[data-pod="${await pods.first().getAttribute("data-pod")}"]`);
+  await deleted.click({ button: "right" });
+  await page.getByRole("menuitem", { name: "Delete pod" }).click();
+  await pass(page, 40);
+  await expect(deleted).toHaveCount(0);
+  await page.evaluate(() => window.kubarium.undo());
+  await expect(deleted).toHaveCount(1);
+
+  await deleted.click({ button: "right" });
+  await page.getByRole("menuitem", { name: /Inspect/ }).click();
+  for (const [name, content] of Object.entries({
+    YAML: "kind: Pod",
+    Events: "Scheduled",
+    Conditions: "Ready",
+  })) {
+    await page.getByRole("tab", { name }).click();
+    await expect(page.getByRole("tabpanel", { name })).toContainText(content);
+  }
+  await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-1" }));
+  await pass(page, 60);
+  await expectSameReplay(page);
+});
+
+test("an inside view opens while the simulation parts are held back", async ({ page }) => {
+  await page.route(new RegExp(`/assets/(?:${PARTS.join("|")})-`), () => {});
+  await page.goto("/?inside=etcd");
+  await expect(page.locator(".opened")).toContainText("master-3");
+});
+
+test("the next lesson starts in the worker that was prepared during the last step", async ({ page }) => {
+  let started = 0;
+  page.on("worker", () => started++);
+  await page.goto("/?lesson=01-want-three-have-three");
+  const lesson = page.locator(".lesson");
+  await expect(lesson).toHaveAttribute("data-ready", "true");
+  for (const last of await lesson.locator("nav [data-state]:last-child").all()) await last.click();
+  await expect.poll(() => page.workers().length).toBe(2);
+  const before = started;
+  await lesson.getByRole("button", { name: "All lessons" }).first().click();
+  await lesson.getByRole("button", { name: /A crash is not a delete/ }).click();
+  await expect.poll(() => page.workers().length).toBe(1);
+  await expect(lesson).toHaveAttribute("data-ready", "true");
+  expect(started).toBe(before);
+  await expectSameReplay(page);
 });

@@ -14,6 +14,7 @@ import { LessonStep, StepProgress } from "./lesson-step";
 import { showLessonList, closeLessons } from "./player";
 import { usePlayer } from "./player-state";
 import { positionInCourse } from "./catalog";
+import { usePreparedLesson } from "./use-prepared-lesson";
 import "./publish-board";
 import "../theme/lesson.css";
 import "../theme/votes.css";
@@ -56,6 +57,7 @@ function useTitleFocus(): RefObject<HTMLHeadingElement | null> {
 export function LessonPanel(): ReactNode {
   useEffect(watchLessonSources, []);
   const state = usePlayer();
+  usePreparedLesson();
   const titleRef = useTitleFocus();
   const { playing } = state;
   const present = useUi((ui) => ui.present);

@@ -37,3 +37,5 @@ export function sendToWorker<R extends PageRequest>(request: R): Promise<ReplyTo
   if (!client) return Promise.reject(new Error("no cluster is running"));
   return client.send(request);
 }
+
+export { prepareWorker } from "../../worker/client/prepared-worker";

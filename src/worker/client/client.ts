@@ -25,6 +25,7 @@ import type {
   ToWorker,
 } from "../protocol/protocol";
 import { createChunkAssembler } from "../protocol/scene-chunks";
+import { takePreparedWorker } from "./prepared-worker";
 import { startWorker } from "./start-worker";
 import { createWatchdog } from "./watchdog";
 
@@ -164,7 +165,7 @@ function whenDrawn(then: () => void): void {
 
 /** Starts a worker that waits for `init`. */
 export function startClient(handlers: ClientHandlers): ClusterClient {
-  const worker = startWorker("cluster");
+  const worker = takePreparedWorker() ?? startWorker("cluster");
   const pending = new Map<number, PendingRequest>();
   let nextId = 1;
   let closed = false;
