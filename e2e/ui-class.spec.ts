@@ -152,6 +152,23 @@ test("a class follows, answers, tries it alone and comes back", async ({ device,
   await withClass([], async (server) => playClass(device, page, server));
 });
 
+test("a class follows the teacher's tour", async ({ device, page }) => {
+  await withClass([], async (server) => {
+    const student = await begin(device, page, server, "01-want-three-have-three");
+    await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-2" }));
+    await page.evaluate(() => window.kubarium.runUntil(window.kubarium.scene().time + 70e6));
+    await page.getByRole("button", { name: "Follow it" }).click();
+    await page.getByRole("button", { name: "2 Node" }).click();
+    await expect(student.locator(".tour-card")).toContainText("Node controller");
+    await page.locator("[data-look-inside]").click();
+    await expect(student.locator(".opened")).toHaveAttribute("data-loop", "node-lifecycle-controller");
+    await page.keyboard.press("Escape");
+    await expect(student.locator("[data-stop]")).toHaveAttribute("data-stop", "2");
+    await page.keyboard.press("Escape");
+    await expect(student.locator(".tour")).toHaveCount(0);
+  });
+});
+
 test("a class goes on when its server is started again, in another room", async ({ device, page }) => {
   test.skip(natsServerPath() === undefined, "there is no nats-server");
   await withNats(async (nats) => {

@@ -71,24 +71,31 @@ const unreadable = (page: Page): Promise<string[]> =>
     ];
   });
 
-/** Presses a clicker's key until the way is over. @returns each station, as `component station` */
+/** Looks inside at each stop of the tour, and steps by a clicker's key. @returns each `component station` */
 async function follow(page: Page, atEach: (where: string) => Promise<void>): Promise<string[]> {
   const stations: string[] = [];
   const now = (): Promise<string> =>
-    page.locator(".opened").evaluate((view) => {
-      const station = view.querySelector("[data-station][aria-current]")?.getAttribute("data-station");
-      const component = view.getAttribute("data-component")?.split("/")[1];
-      return view.querySelector("[data-trail=over]") ? "over" : station ? `${component} ${station}` : "";
+    page.evaluate(() => {
+      const station = document.querySelector("[data-station][aria-current]")?.getAttribute("data-station");
+      const component = document.querySelector(".opened")?.getAttribute("data-component")?.split("/")[1];
+      return document.querySelector(".tour") ? "map" : station ? `${component} ${station}` : "";
     });
   await page.keyboard.press("g");
-  for (;;) {
-    await expect.poll(now, { intervals: [30] }).not.toMatch(new RegExp(`^(${stations.at(-1)})?$`));
-    const where = await now();
-    if (where === "over") return stations;
-    stations.push(where);
-    await atEach(where);
+  const stops = page.locator(".tour-strip li", { hasText: /\d/ });
+  await stops.nth(1).waitFor();
+  for (let left = (await stops.count()) - 1; left > 0; left--) {
     await page.keyboard.press("PageDown");
+    await page.locator("[data-look-inside]").click();
+    for (let where = "map"; ;) {
+      await expect.poll(now, { intervals: [30] }).not.toMatch(new RegExp(`^(${where})?$`));
+      where = await now();
+      if (where === "map") break;
+      stations.push(where);
+      await atEach(where);
+      await page.keyboard.press("PageDown");
+    }
   }
+  return stations;
 }
 
 const componentsOf = (stations: readonly string[]): unknown[] => [
@@ -115,6 +122,7 @@ for (const [width, height, query] of [
     );
     expect(componentsOf(stations)).toEqual(COMPONENTS);
     await page.keyboard.press("PageDown");
+    await expect(page.locator(".tour")).toHaveCount(0);
     await expect(page.locator("section[data-host=worker-1]")).toBeVisible();
   });
 
@@ -137,7 +145,7 @@ test("a refused pod stops at its gate, and a dead worker is noticed by the node 
   await pass(page, 400);
   const components = componentsOf(await follow(page, look));
   expect(components[0]).toBe("kube-controller-manager");
-  expect(new Set(components)).toEqual(new Set(COMPONENTS));
+  expect(new Set(components)).toEqual(new Set(COMPONENTS.slice(2)));
 });
 
 test("a part opens by its button, Enter, How? and the address; Esc and Back lead out", async ({ page }) => {

@@ -225,7 +225,7 @@ const openingMs = (page: Page): Promise<number> =>
   page.evaluate(async () => {
     const began = performance.now();
     window.dispatchEvent(new KeyboardEvent("keydown", { key: "g" }));
-    while (!document.querySelector("[data-station]")) await new Promise(requestAnimationFrame);
+    while (!document.querySelector("[data-stop]")) await new Promise(requestAnimationFrame);
     return performance.now() - began;
   });
 
@@ -238,7 +238,7 @@ export const insideCase = (): Promise<Measurement[]> =>
     await page.evaluate((span) => kubarium.runUntil(kubarium.scene().time + span), 15 * SECOND);
     await openingMs(page);
     await page.keyboard.press("Escape");
-    await page.locator("[data-component]").waitFor({ state: "detached" });
+    await page.locator("[data-stop]").waitFor({ state: "detached" });
     await wait(3000);
     let opening = 0;
     const longest = await longestTaskMs(page, async () => {

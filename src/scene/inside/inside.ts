@@ -11,7 +11,8 @@ import { headOf } from "./reader";
 import { isSignificantRound, readerOf, READERS } from "./readers";
 import { staleCacheOf } from "./stale-cache";
 import { isUserNamespaceRound, preferring, roundsOfAction, stopsAmong, trailOf } from "./trail";
-import type { InsideQuery, InsideView, TrailStop } from "./types";
+import { trailStopOf } from "./trail-stop";
+import type { InsideQuery, InsideView } from "./types";
 
 /** containerd's work is recorded in its kubelet's rounds. */
 const roundOwnerOf = (component: Component): string => (component === "containerd" ? "kubelet" : component);
@@ -106,13 +107,13 @@ function anyHost({ kernel }: Cluster, name: string): string {
   return (machines.find((host) => host.kind === kind && host.powered) ?? machines[0])?.name ?? "";
 }
 
-const stopAt = ({ process: { name, host }, loop, id }: Round): TrailStop[] =>
+const placeOf = ({ process: { name, host }, loop, id }: Round): InsideQuery[] =>
   isComponent(name) ? [{ component: name, host: host.name, loop, round: id }] : [];
 
 /** Resolves a query's caption to its round, and drops an unknown loop. */
 function resolveQuery(log: RoundLog, input: InsideQuery): InsideQuery {
   const captionRound = input.behind && roundBehind(log, input.behind.fact);
-  const [origin] = captionRound ? stopAt(originOf(captionRound)) : [];
+  const [origin] = captionRound ? placeOf(originOf(captionRound)) : [];
   if (origin) return { ...input, ...origin };
   const { component: name, loop = "" } = input;
   const loops = READERS[COMPONENTS[name]].loops?.(name);
@@ -188,7 +189,7 @@ export function lookInside(cluster: Cluster, input: InsideQuery, isUnsettled = f
     quietRounds: process?.quietRounds ?? 0,
     stale: process && staleCacheOf(cluster, process),
     picture: reader.picture({ cluster, host, name, process, loop, detail, time, round, rounds }),
-    trail: trail?.stops.flatMap(stopAt) ?? [],
+    trail: trail?.stops.flatMap((stop) => trailStopOf(cluster, stop)) ?? [],
     trailState: trail?.state ?? "over",
   };
 }

@@ -135,4 +135,8 @@ function picture(visit: ReaderContext): KubeletPicture {
 const matters = (round: Round): boolean =>
   round instanceof PodRound && (round.endedAt !== round.at || reasonOf(round) === "found");
 
-export const kubeletReader: Reader<KubeletPicture> = { matters, picture };
+export const kubeletReader: Reader<KubeletPicture> = {
+  matters,
+  isRemoval: (round) => round instanceof PodRound && reasonOf(round) === "deleted",
+  picture,
+};

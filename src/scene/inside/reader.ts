@@ -26,6 +26,8 @@ export interface Reader<Picture> {
   readonly matters: (round: Round) => boolean;
   /** Whether to leave a significant round out of an action's trail. */
   readonly isAside?: (round: Round) => boolean;
+  /** Whether the round stops a pod. A trail shows one removal besides a loop's other work. */
+  readonly isRemoval?: (round: Round) => boolean;
   /** The default loop, shown until an action triggers another. */
   readonly firstLoop?: (name: string) => string;
   /** The loops that a process of this name has, if it has several. */

@@ -1,9 +1,11 @@
 /** Traces the user's last action through the components, in causal order. */
+import { RequestRound } from "../../sim/apiserver/request-round";
 import type { Kernel } from "../../sim/kernel/kernel";
 import type { Round } from "../../sim/kernel/round";
 import { ROUND_LOG_LIMITS } from "../../sim/kernel/round-log";
-import { MINUTE, SECOND } from "../../sim/kernel/time";
+import { MINUTE, MS, SECOND } from "../../sim/kernel/time";
 import { isSignificantRound, readerOf } from "./readers";
+import { isOperatorRequest } from "./request-view";
 import type { TrailState } from "./types";
 
 /** A component that works again after this long gets another stop. */
@@ -48,20 +50,21 @@ export function roundsOfAction({ rounds: log, trace, network }: Kernel, age = 0)
     touchesMachine ||= /master|worker/.test(network.hosts.get(host)?.kind ?? "");
   }
   const all = rounds.filter(isSignificantRound);
-  const callsApi = all.find(({ cause }) => cause === fact)?.process.name === "kube-apiserver";
+  const first = all.find(({ cause }) => caused.has(cause));
+  const callsApi = first instanceof RequestRound && isOperatorRequest(first);
   const isFault = type === "shell" ? touchesMachine && !callsApi : type !== "http" && type !== "send-request";
   return { rounds: isFault ? all : all.filter(({ cause }) => caused.has(cause)), isFault };
 }
 
 /** The first round of each loop, and its first after each long pause. */
-export function stopsAmong(rounds: readonly Round[]): readonly Round[] {
+export function stopsAmong(rounds: readonly Round[], pause = PAUSE): readonly Round[] {
   const stops: Round[] = [];
   const lastAt = new Map<string, number>();
   for (const round of preferring(rounds, isUserNamespaceRound)) {
     const { process, loop, at } = round;
-    const key = `${process.name} ${loop}`;
+    const key = `${process.name} ${loop} ${readerOf(round)?.isRemoval?.(round)}`;
     const last = lastAt.get(key);
-    if (last === undefined || (at - last > PAUSE && !SHOWN_ONCE.has(process.name))) stops.push(round);
+    if (last === undefined || (at - last > pause && !SHOWN_ONCE.has(process.name))) stops.push(round);
     lastAt.set(key, at);
   }
   return stops;
@@ -73,13 +76,33 @@ export function stopsAmong(rounds: readonly Round[]): readonly Round[] {
  */
 const TIMEOUTS = { request: 2 * SECOND, write: MINUTE, fault: 6 * MINUTE };
 
+/** A pod's start takes longer than the control plane's simultaneous reactions, so it is listed after them. */
+const POD_START_DELAY = 100 * MS;
+
+function sortTimeOf(round: Round, now: number): number {
+  if (readerOf(round)?.isRemoval?.(round)) return round.endedAt ?? now;
+  return round.at + (round.process.name === "kubelet" ? POD_START_DELAY : 0);
+}
+
+/** Every machine's kube-proxy does the same work, and the map draws only those of workers. */
+const isMasterProxy = ({ process: { name, host } }: Round): boolean =>
+  name === "kube-proxy" && host.kind === "master";
+
 /** @param isUnsettled whether the cluster is still changing, possibly for another reason */
 export function trailOf(
   { rounds: log, now }: Kernel,
   { rounds, isFault }: ActionRounds,
   isUnsettled: boolean,
 ): { readonly stops: readonly Round[]; readonly state: TrailState } {
-  const stops = stopsAmong(rounds.filter((round) => !readerOf(round)?.isAside?.(round)));
+  const relevant = preferring(
+    rounds.filter((round) => !readerOf(round)?.isAside?.(round)),
+    (round) => !isMasterProxy(round),
+  );
+  // A request visits each loop once. A fault has phases, and their writes are incidental.
+  const selected = isFault
+    ? stopsAmong(preferring(relevant, ({ process }) => !SHOWN_ONCE.has(process.name)))
+    : stopsAmong(relevant, Infinity);
+  const stops = selected.toSorted((a, b) => sortTimeOf(a, now) - sortTimeOf(b, now));
   if (stops.length > MAX_STOPS || log?.trail?.rounds.length === ROUND_LOG_LIMITS.trail)
     return { stops: stops.slice(0, MAX_STOPS), state: "cut" };
   const last = stops.at(-1);

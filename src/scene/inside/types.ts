@@ -24,12 +24,26 @@ export interface InsideQuery extends InsidePlace {
   readonly withTrail?: boolean | undefined;
 }
 
+export interface WrittenObject {
+  readonly kind: string;
+  readonly name: string;
+  readonly uid: string;
+  readonly verb: "write" | "status" | "delete";
+}
+
 /** A round on the trail of the user's last action. */
 export interface TrailStop {
   readonly component: Component;
   readonly host: string;
   readonly loop: string;
   readonly round: number;
+  readonly head: RoundHead;
+  readonly endedAt: number | undefined;
+  /** Ids of the process that sent an API request, and of the first process that the round called. */
+  readonly client: string | undefined;
+  readonly server: string | undefined;
+  readonly written: readonly WrittenObject[];
+  readonly picture: InsidePicture;
 }
 
 /** `open`: more stops may follow. `cut`: the trail was truncated. */

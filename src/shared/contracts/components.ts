@@ -49,8 +49,10 @@ export const pathOfPlace = ({ host, component, loop }: InsidePlace): string =>
 export interface InsideState {
   /** Null while the machines view is shown. */
   readonly place: InsidePlace | null;
-  /** Whether the view follows the user's last action from component to component. */
+  /** Whether a tour of the user's last action is open: on the map, or with a `place` in that component. */
   readonly following: boolean;
+  /** Index of the tour's current stop; defaults to 0. */
+  readonly stop?: number | undefined;
   /** The round and station being narrated. Any other round starts at its first station. */
   readonly told: { readonly round: number; readonly station: number } | null;
 }

@@ -4,9 +4,10 @@ import type { CaptionView } from "../../worker/protocol/protocol";
 import { text } from "../../i18n/text";
 import { currentScene, useCluster } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
-import { followAction, lookInside } from "../store/inside";
+import { lookInside, showTourStop } from "../store/inside";
 import { returnToPresent } from "../store/time-navigation";
 import { useUi } from "../store/ui-store";
+import { setView } from "../store/view";
 import type { Action } from "./types";
 
 /** The id of a process is its path. */
@@ -72,10 +73,11 @@ export const followItAction: Action = {
   group: "view",
   keys: ["G"],
   label: () => text.menu.followIt,
-  enabled: () => useCluster.getState().clock.done > 0,
+  enabled: () => useCluster.getState().clock.marks.length > 0,
   perform: () => {
     if (useCluster.getState().looking) returnToPresent();
     closeOverlays();
-    followAction();
+    setView({ view: "machines" });
+    showTourStop(0);
   },
 };

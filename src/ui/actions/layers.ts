@@ -1,6 +1,6 @@
 /** The stack of open panels, menus and modes. Escape and the Back button close it from the top. */
 import { runLessonAction } from "../store/board";
-import { leaveInside, useInside } from "../store/inside";
+import { backFromInside, leaveInside, useInside } from "../store/inside";
 import { useUi, type UiState } from "../store/ui-store";
 import { usePrompt } from "./prompt";
 import { closeWhatIf } from "./what-if";
@@ -33,7 +33,8 @@ const OVERLAYS: readonly Layer[] = [
   { isOpen: ({ wondering }) => wondering, close: closeWhatIf },
   { isOpen: ({ comparing }) => comparing !== null, close: () => set({ comparing: null }) },
   { isOpen: ({ browser }) => browser !== null, close: () => set({ browser: null }) },
-  { isOpen: () => useInside.getState().place !== null, close: leaveInside },
+  { isOpen: () => useInside.getState().place !== null, close: backFromInside },
+  { isOpen: () => useInside.getState().following, close: leaveInside },
 ];
 
 const closeDock = (): void => set({ dock: null });

@@ -57,6 +57,7 @@ const Legend = lazy(() => import("../help/legend").then((m) => ({ default: m.Leg
 const HelpOverlay = lazy(() => import("../help/help-overlay").then((m) => ({ default: m.HelpOverlay })));
 const Compare = lazy(() => import("../stage/panels/compare").then((m) => ({ default: m.Compare })));
 const Inside = lazy(() => import("../inside/inside").then((m) => ({ default: m.Inside })));
+const Tour = lazy(() => import("../tour/tour").then((m) => ({ default: m.Tour })));
 const Diagram = lazy(() => import("./diagram").then((m) => ({ default: m.Diagram })));
 const WhatIf = lazy(() => import("../scenarios/what-if").then((m) => ({ default: m.WhatIf })));
 const TwinRow = lazy(() => import("./twin-mark").then((m) => ({ default: m.TwinRow })));
@@ -238,6 +239,7 @@ export function App({ top, beside, aside }: AppProps): ReactNode {
   const enlarged = useMedia(ENLARGED);
   const wondering = useUi((state) => state.wondering);
   const isInside = useInside((state) => state.place !== null);
+  const following = useInside((state) => state.following);
   const list = (useUi((state) => state.list) || enlarged) && !wondering && !isInside;
   const present = useUi((state) => state.present);
   const learning = useUi((state) => state.learning);
@@ -252,6 +254,7 @@ export function App({ top, beside, aside }: AppProps): ReactNode {
     <div
       className="flex h-full flex-col"
       data-present={present || undefined}
+      data-touring={(following && !isInside) || undefined}
       data-small={small || undefined}
       data-stage-hidden={stageHidden || undefined}
     >
@@ -299,7 +302,8 @@ export function App({ top, beside, aside }: AppProps): ReactNode {
             <UnresponsiveNote />
             {browsing && isTight && overlay(<BrowserPanel />)}
           </main>
-          <Dock captioned={hasStage && !small && !present && !isInside} />
+          {following && part(<Tour />)}
+          <Dock captioned={hasStage && !small && !present && !isInside && !following} />
         </div>
         <div id="editor-place" className="editor-place">
           {browsing && !isTight && overlay(<BrowserPanel />)}

@@ -3,7 +3,7 @@ import { COMPACTION_KEYS, type ClassEntry } from "../../class/entry";
 import { MemoryLog } from "../../class/memory-log";
 import { splitClassEntry } from "../../class/split-entry";
 import { useBoard } from "../store/board";
-import { useInside } from "../store/inside";
+import { isInsideOpen, useInside } from "../store/inside";
 import { startLeading } from "../store/lockstep";
 import { useUi, type UiState } from "../store/ui-store";
 import { useViewState } from "../store/view";
@@ -23,8 +23,8 @@ function broadcastTally(): void {
 }
 
 function broadcastInside(): void {
-  const { place, following, told: station } = useInside.getState();
-  broadcast({ t: "inside", inside: { place, following, told: station } });
+  const { place, following, stop, told: station } = useInside.getState();
+  broadcast({ t: "inside", inside: { place, following, stop, told: station } });
 }
 
 const showsGap = ({ dock }: UiState = useUi.getState()): boolean => dock === "gap";
@@ -47,7 +47,7 @@ export function startBroadcasting(): void {
     if (entry.t !== "begin") return;
     broadcast({ t: "board", board: useBoard.getState().board });
     broadcastTally();
-    if (useInside.getState().place) broadcastInside();
+    if (isInsideOpen()) broadcastInside();
     if (useViewState.getState().view !== "machines" || showsGap()) broadcastView();
   });
   useViewState.subscribe(broadcastView);

@@ -8,7 +8,7 @@ import type { ClassOffer } from "../../class/offer";
 import { fetchClassOffer, openLogs } from "../../class/open-logs";
 import { DEFAULT_VIEW } from "../../shared/contracts/views";
 import { useCluster } from "../store/cluster-store";
-import { leaveInside, moveInside } from "../store/inside";
+import { leaveInside, mirrorInside } from "../store/inside";
 import { followEntry, stopFollowing, useLockstep } from "../store/lockstep";
 import { startSession } from "../store/session";
 import { dismiss, select, toast } from "../store/ui-store";
@@ -75,7 +75,7 @@ function followStage(entry: ClassEntry): void {
     setView(entry.t === "view" ? entry.view : DEFAULT_VIEW);
     showGap(entry.t === "view" && entry.gap);
   }
-  if (entry.t === "inside") moveInside(entry.inside);
+  if (entry.t === "inside") mirrorInside(entry.inside);
   else if (isOfCluster(entry)) followEntry(entry);
 }
 

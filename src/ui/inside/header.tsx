@@ -10,7 +10,7 @@ import { insideMessages } from "../../i18n/inside";
 import { withShortNames } from "../../i18n/short-names";
 import { text } from "../../i18n/text";
 import { listsOf, sceneOf, useCluster } from "../store/cluster-store";
-import { leaveInside, lookInside } from "../store/inside";
+import { backFromInside, lookInside, useInside } from "../store/inside";
 import { useViewState } from "../store/view";
 
 /** Longer rows show only the machines around the current one. */
@@ -101,13 +101,20 @@ function ScaleControl(): ReactNode {
   );
 }
 
-export function Header({ view, tools }: { readonly view: InsideView; readonly tools: ReactNode }): ReactNode {
+export function Header({
+  view,
+  children,
+}: {
+  readonly view: InsideView;
+  readonly children: ReactNode;
+}): ReactNode {
   const host = useCluster(({ config }) => withShortNames(config)(view.host));
-  const { frame } = insideMessages();
-  const back = text.top.views[useViewState((state) => state.view)];
+  const { frame, tour } = insideMessages();
+  const stageView = useViewState((state) => state.view);
+  const back = useInside(({ following }) => following) ? tour.back : text.top.views[stageView];
   return (
     <div className="where">
-      <Button aria-label={back} onClick={leaveInside}>
+      <Button aria-label={back} onClick={backFromInside}>
         ‹ <span>{back}</span>
       </Button>
       <h2>
@@ -119,7 +126,7 @@ export function Header({ view, tools }: { readonly view: InsideView; readonly to
         <MapRow kind="masters" view={view} />
         <MapRow kind="workers" view={view} />
       </nav>
-      {tools}
+      {children}
     </div>
   );
 }

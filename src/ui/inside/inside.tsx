@@ -1,5 +1,5 @@
 /** The inside view of a component, shown in place of the machines. */
-import { useEffect, useMemo, useRef } from "react";
+import { useEffect, useMemo, useRef, useState } from "react";
 import type { ReactNode } from "react";
 import { Loading } from "../components/loading";
 import type { InsideView } from "../../scene/inside/types";
@@ -8,8 +8,10 @@ import { Button } from "../components/button";
 import { insideMessages } from "../../i18n/inside";
 import type { CaptionText } from "../../i18n/captions";
 import { sceneOf, useCluster } from "../store/cluster-store";
-import { followAction, leaveInside, lookInside, moveInside, useInside } from "../store/inside";
+import { leaveInside, lookInside, useInside } from "../store/inside";
 import { lookAtTime, branchAtViewedInstant } from "../store/time-navigation";
+import { useBoard } from "../store/board";
+import { useUi } from "../store/ui-store";
 import type { Station } from "./drawing";
 import "./inside.css";
 import { InsideCaptionBar } from "./caption-bar";
@@ -20,7 +22,9 @@ import { showRound } from "./lists";
 import { StationContext } from "./station";
 import { usePlaceInUrl, useOpenAnimation, useMutedStory } from "./use-opening";
 import { useInsideView, type InsideResponse } from "./use-view";
+import { useHistoryEvents } from "./use-history-events";
 import { useWalk } from "./use-walk";
+import { captionOf } from "./walk";
 
 type Condition = "works" | "standby" | "frozen" | "stopped" | "no-power" | "absent";
 
@@ -48,13 +52,6 @@ function conditionCaption(
   return stale && frame.stale(Math.round((time - stale.since) / 1e6), stale.missed);
 }
 
-/** Caption shown after the last stop of an action's trail. */
-function trailEndCaption({ trailState, trail }: InsideView): CaptionText {
-  const { frame } = insideMessages();
-  if (trailState !== "over") return trailState === "cut" ? frame.trailIsCut : frame.trailWaits;
-  return trail.length === 0 ? frame.noTrail : frame.trailEnds;
-}
-
 /** The caption that remains after a round. Its detail line notes when the story continues elsewhere. */
 function useLastCaption({ round }: InsideView, steps: readonly Station[]): CaptionText | undefined {
   const goesOn = useCluster(
@@ -71,6 +68,31 @@ function replayToPlace({ behind }: InsidePlace): void {
   branchAtViewedInstant();
 }
 
+/** In lessons and while presenting, lists and YAML are hidden behind a button. */
+function useDetails(): readonly [details: "shown" | "hidden", button: ReactNode] {
+  const [isShown, setShown] = useState(false);
+  const isTeaching = useUi(({ present, learning }) => present || learning);
+  const hasBoard = useBoard(({ board }) => board !== null);
+  if (!isTeaching && !hasBoard) return ["shown", null];
+  const button = (
+    <Button data-details-toggle aria-pressed={isShown} onClick={() => setShown(!isShown)}>
+      {insideMessages().frame.details}
+    </Button>
+  );
+  return [isShown ? "shown" : "hidden", button];
+}
+
+/** All captions of the round, for screen readers. */
+const StationList = ({ steps }: { readonly steps: readonly Station[] }): ReactNode => (
+  <ol className="sr-only" aria-label={insideMessages().frame.stations}>
+    {steps.map(({ id, title, said: caption }) => (
+      <li key={id}>
+        {title}: {caption?.sentence} {caption?.more}
+      </li>
+    ))}
+  </ol>
+);
+
 function ComponentView({
   answer,
   tools,
@@ -79,13 +101,16 @@ function ComponentView({
   readonly tools: ReactNode;
 }): ReactNode {
   const { view, place } = answer;
-  const { component, host, loop, leader, trail, isForgotten } = view;
+  const { component, host, loop, leader, isForgotten } = view;
   const { frame } = insideMessages();
   const following = useInside((state) => state.following);
   const condition = useCondition(view);
   const { stations, idle, warning, picture } = useMemo(() => draw(view), [view]);
   const problem = conditionCaption(view, condition);
-  const { current, steps, stop } = useWalk(answer, stations, problem === undefined);
+  const walk = useWalk(answer, stations, problem === undefined);
+  const { steps } = walk;
+  const current = steps[walk.index];
+  const [details, detailsButton] = useDetails();
   const shown = useMemo(() => ({ stations, current }), [stations, current]);
   const round = view.round?.id;
   useEffect(() => {
@@ -96,49 +121,38 @@ function ComponentView({
   useEffect(() => {
     document.querySelector(`.opened [data-station="${current?.id}"]`)?.scrollIntoView({ block: "nearest" });
   }, [current?.id]);
-  const last = useLastCaption(view, steps);
-  const isAtEnd = following && !current && stop === trail.length - 1;
-  const ending = isAtEnd ? trailEndCaption(view) : undefined;
-  const caption =
-    current?.said ??
-    ending ??
-    (isForgotten
-      ? frame.forgotten
-      : (problem ??
-        warning ??
-        last ??
-        (place.behind ? frame.noRound : place.since ? frame.awaits(component) : idle)));
+  const captions = {
+    evicted: isForgotten ? frame.forgotten : undefined,
+    unhealthy: problem,
+    warning,
+    result: useLastCaption(view, steps),
+    noRound: place.behind && frame.noRound,
+    awaitingAction: place.since ? frame.awaits(component) : undefined,
+  };
   return (
     <div
       className="opened"
       data-component={`${host}/${component}`}
       data-loop={loop}
       data-condition={condition}
+      data-details={details}
     >
-      <Header view={view} tools={tools} />
+      <Header view={view}>
+        {detailsButton}
+        {tools}
+      </Header>
       <StationContext value={shown}>
         <div className="picture" role="group" aria-label={component} tabIndex={0}>
           <Faults view={view} />
           {picture}
         </div>
       </StationContext>
-      <ol className="sr-only" aria-label={frame.stations}>
-        {steps.map(({ id, title, said: own }) => (
-          <li key={id}>
-            {title}: {own?.sentence} {own?.more}
-          </li>
-        ))}
-      </ol>
+      <StationList steps={steps} />
       <InsideCaptionBar
-        said={caption}
-        canGoBack={stop > 0 || current !== steps[0]}
+        said={captionOf(walk, captions, idle)}
+        canGoBack={following || walk.index > 0}
         canGoOn={following || current !== undefined}
       >
-        {stop >= 0 && (
-          <small data-stop={stop + 1} data-trail={isAtEnd ? view.trailState : "open"}>
-            {frame.stop(stop + 1, trail.length, view.trailState === "open")}
-          </small>
-        )}
         {isForgotten && (view.isPast || place.behind) && (
           <Button onClick={() => replayToPlace(place)}>{frame.goThere}</Button>
         )}
@@ -153,26 +167,6 @@ function ComponentView({
   );
 }
 
-/** Switches to the latest activity after a user action or a branch change. */
-function useFollowLatest(): void {
-  useEffect(
-    () =>
-      useCluster.subscribe(({ epoch, clock }, before) => {
-        const { place, following } = useInside.getState();
-        const isSame = epoch === before.epoch && clock.marks.length === before.clock.marks.length;
-        if (isSame || !place || clock.led) return;
-        if (following) followAction();
-        else {
-          // Round ids are reused across branches.
-          if (epoch !== before.epoch) moveInside({ told: null });
-          if (place.round !== undefined || place.behind)
-            moveInside({ place: { ...place, round: undefined, behind: undefined } });
-        }
-      }),
-    [],
-  );
-}
-
 export function Inside({
   place,
   tools,
@@ -180,13 +174,10 @@ export function Inside({
   readonly place: InsidePlace;
   readonly tools: ReactNode;
 }): ReactNode {
-  const answer = useInsideView(
-    place,
-    useInside((state) => state.following),
-  );
+  const answer = useInsideView(place);
   const section = useRef<HTMLElement>(null);
   const { frame } = insideMessages();
-  useFollowLatest();
+  useHistoryEvents();
   useOpenAnimation(section);
   usePlaceInUrl(place);
   useMutedStory();

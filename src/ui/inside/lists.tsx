@@ -6,6 +6,7 @@ import { insideMessages } from "../../i18n/inside";
 import { clockText } from "../../i18n/text";
 import { currentScene } from "../store/cluster-store";
 import { lookInside, useInside } from "../store/inside";
+import "./lists.css";
 
 /** Formats a time like the clock below the stage. */
 export function timeText(at: number): string {
@@ -53,7 +54,7 @@ export function RoundChips({ view, title, rounds, children }: RoundChipsProps): 
   const at = rounds.findIndex(({ id }) => id === shown);
   const from = Math.max(0, Math.min(rounds.length - MAX_CHIPS, at < 0 ? Infinity : at - 1));
   return (
-    <div className="chips" role="group" aria-label={title}>
+    <div className="chips round-chips" role="group" aria-label={title}>
       <small>{title}</small>
       {rounds.slice(from, from + MAX_CHIPS).map(({ id, at: time, label }) => (
         <Button

@@ -11,14 +11,14 @@ export interface InsideResponse {
   readonly place: InsidePlace;
 }
 
-export function useInsideView(place: InsidePlace, withTrail: boolean): InsideResponse | Error | undefined {
+export function useInsideView(place: InsidePlace): InsideResponse | Error | undefined {
   const response = useQuery<InsideResponse>(
     useCallback(
       async (at) => {
-        const view = await sendToWorker({ t: "inside", query: { ...place, at, withTrail } });
+        const view = await sendToWorker({ t: "inside", query: { ...place, at } });
         return view && { view, place };
       },
-      [place, withTrail],
+      [place],
     ),
   );
   useEffect(() => () => void sendToWorker({ t: "inside", query: null }).catch(() => undefined), []);

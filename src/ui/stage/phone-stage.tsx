@@ -311,7 +311,7 @@ export function PhoneStage({ told, first, children }: PhoneStageProps): ReactNod
   useEffect(() => {
     if (host !== "" && areAllThere) intoView(cluster.current?.querySelector(".card.selected") ?? null);
   }, [host, areAllThere]);
-  const actor = lit?.first === undefined ? lit?.captions[0]?.path?.[0] : undefined;
+  const actor = lit?.captions.length === 1 ? lit.captions[0]?.path?.[0] : undefined;
   // Mount from the top down, so that incremental rendering does not shift content.
   const hasMasters = useCluster((state) => listsOf(state).masters.length > 0);
   return (

@@ -1,6 +1,7 @@
-/** State of the inside view: the open component and the position in its round. */
+/** State of the inside view: the open component, the position in its round, and the tour's stop. */
 import { create } from "zustand";
 import { placeOfPath, type InsidePlace, type InsideState } from "../../shared/contracts/components";
+import { CLOSED, modeOf, reduceInside, type InsideEvent } from "./inside-reducer";
 
 interface Opening {
   /** Bounds of the card that was opened. */
@@ -10,27 +11,39 @@ interface Opening {
 const initialPath = new URLSearchParams(typeof location === "undefined" ? "" : location.search).get("inside");
 
 export const useInside = create<InsideState & Opening>()(() => ({
+  ...CLOSED,
   place: placeOfPath(initialPath ?? ""),
-  following: false,
-  told: null,
 }));
 
+const dispatch = (event: InsideEvent, opening?: Opening): void =>
+  useInside.setState((state) => ({ ...reduceInside(state, event), ...opening }));
+
 export const lookInside = (place: InsidePlace, origin?: DOMRect): void =>
-  useInside.setState({ place, following: false, told: null, origin });
+  dispatch({ type: "open", place }, { origin });
 
-export const leaveInside = (): void =>
-  useInside.setState({ place: null, following: false, told: null, origin: undefined });
+/** Adopts the state of a class's leader. */
+export const mirrorInside = (state: InsideState): void =>
+  useInside.setState({ ...CLOSED, ...state, origin: undefined });
 
-/** Until some component has noticed the action, the API server is shown. */
-export const followAction = (): void =>
-  useInside.setState({ place: { component: "kube-apiserver" }, following: true, told: null });
+/** Closes both the inside view and the tour. */
+export const leaveInside = (): void => mirrorInside(CLOSED);
 
-/** Navigates within the open view, or mirrors another page's state. */
-export const moveInside = (to: Partial<InsideState>): void => useInside.setState(to);
+/** Closes one level: an inside view that was opened during a tour returns to it. */
+export const backFromInside = (): void => dispatch({ type: "back" });
+
+/** Also starts the tour. */
+export const showTourStop = (stop: number): void => dispatch({ type: "stop", stop });
+
+export const showStation = (round: number, station: number): void =>
+  dispatch({ type: "station", round, station });
 
 /** Selects a detail of the diagram without leaving the station. */
-export const chooseDetail = (detail: string): void =>
-  useInside.setState(({ place }) => ({ place: place && { ...place, detail } }));
+export const chooseDetail = (detail: string): void => dispatch({ type: "detail", detail });
+
+export const reportHistoryChange = (type: "user-action" | "branch-change"): void => dispatch({ type });
+
+/** True if an inside view or the tour is open. */
+export const isInsideOpen = (): boolean => modeOf(useInside.getState()) !== "closed";
 
 type Stepper = (by: 1 | -1) => boolean;
 let stepper: Stepper | undefined;
@@ -42,9 +55,9 @@ export function registerStepper(handler: Stepper): () => void {
 }
 
 /** True if an open view handles the step keys. */
-export const hasSteps = (): boolean => stepper !== undefined || useInside.getState().place !== null;
+export const hasSteps = (): boolean => stepper !== undefined || isInsideOpen();
 
 /** Steps to the next or previous station or row. @returns false if there is none, so the key is unhandled */
 export const stepInside: Stepper = (by) =>
   // A view that is still loading swallows the key.
-  stepper?.(by) ?? useInside.getState().place !== null;
+  stepper?.(by) ?? isInsideOpen();

@@ -24,10 +24,15 @@ export interface MenuRequest {
   readonly y: number;
 }
 
+/** The subjects and actors to highlight: those of a caption, or of a tour's stop, which has no key. */
+export type Highlighted =
+  | CaptionView
+  | (Pick<CaptionView, "about" | "path" | "wrote" | "compared"> & { readonly key?: undefined });
+
 /** The current explanation, whose path is highlighted on the stage. */
 export interface Explained {
   /** The chain of causes, the oldest first, or one hop of it. */
-  readonly captions: readonly CaptionView[];
+  readonly captions: readonly Highlighted[];
   /** Number of the first caption. A single hop keeps its number from the chain. */
   readonly first: number;
   /** The scheduler's reason for rejecting each node. */

@@ -15,6 +15,7 @@ import { formatCaption } from "../../i18n/captions";
 import type { CaptionText } from "../../i18n/captions";
 import { useBoard } from "../store/board";
 import { isHeld, listsOf, sceneOf, useCluster } from "../store/cluster-store";
+import { useInside } from "../store/inside";
 import { run } from "../store/session";
 import { holdBeat } from "../store/time-navigation";
 import type { CaptionView } from "../../worker/protocol/protocol";
@@ -212,6 +213,8 @@ export function Caption(): ReactNode {
   const isAsked = asked?.turned === turned;
   const beat = isAsked ? asked.beat : now;
   const spoken = beat && captionTextOf(beat);
+  // The tour narrates in this space.
+  if (useInside((state) => state.following)) return <div className="caption" />;
   return (
     <LazyMotion features={loadFeatures} strict>
       <MotionConfig reducedMotion="user">

@@ -15,7 +15,7 @@ export const controller: InsideMessages["controller"] = {
   },
   controllers: "Seine Controller",
   busy: "Er hat seit deiner letzten Aktion gearbeitet",
-  rounds: "Runden",
+  rounds: "Letzte Arbeit",
   cloudApi: "die API der Cloud",
   makeNamespace: "Namespace anlegen",
   makeSecret: "Token-Secret anlegen",

@@ -15,7 +15,7 @@ export const frame: InsideMessages["frame"] = {
   goThere: "Dorthin gehen",
   atStart: "beim Start",
   more: (count) => `${count} weitere`,
-  stop: (at, all, isOpen) => (isOpen ? `Teil ${at}` : `Teil ${at} von ${all}`),
+  details: "Details",
   allFromHere: "alles Wissen über den Cluster kommt von hier",
   standby: (leader) =>
     markedCaption(
@@ -39,15 +39,6 @@ export const frame: InsideMessages["frame"] = {
     "Diese Runde ist *nicht mehr gespeichert*.",
     "Jede Schleife behält ihre 64 neuesten Runden. Geh zu dem Moment, um sie zu sehen.",
   ),
-  trailWaits: markedCaption(
-    "Jetzt *muss Zeit vergehen*.",
-    "Die nächste Komponente öffnet sich, sobald sie handelt.",
-  ),
-  trailEnds: markedCaption("Das war *der ganze Weg*.", "Keine weitere Komponente hat darauf reagiert."),
-  trailIsCut: markedCaption(
-    "Das war *der Anfang des Wegs*.",
-    "Es folgte mehr. Jede Komponente zeigt ihre eigenen Runden.",
-  ),
   awaits: (component) =>
     markedCaption(
       `Das ist *${component}* von innen.`,
@@ -58,8 +49,5 @@ export const frame: InsideMessages["frame"] = {
     "Hinter dem Satz steht *keine einzelne Runde*.",
     "Er sagt, was um die Schleifen herum geschah. Ihre Arbeit steht in der Liste.",
   ),
-  noTrail: markedCaption(
-    "*Keine Komponente* hat darauf reagiert.",
-    "Skaliere, tippe einen Befehl oder schalte eine Maschine aus. Folge dann dem.",
-  ),
+  noTrail: "Noch hat keine Komponente darauf reagiert.",
 };

@@ -7,6 +7,7 @@ import { frame } from "./frame";
 import { kubelet } from "./kubelet";
 import { proxy } from "./proxy";
 import { scheduler } from "./scheduler";
+import { tour } from "./tour";
 
 export const inside: InsideMessages = {
   apiserver,
@@ -17,4 +18,5 @@ export const inside: InsideMessages = {
   kubelet,
   proxy,
   scheduler,
+  tour,
 };

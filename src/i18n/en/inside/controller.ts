@@ -18,7 +18,7 @@ export const controller = {
   },
   controllers: "Its controllers",
   busy: "It has worked since your last action",
-  rounds: "Rounds",
+  rounds: "Recent work",
   cloudApi: "the cloud's API",
   makeNamespace: "Make a namespace",
   makeSecret: "Make a token Secret",

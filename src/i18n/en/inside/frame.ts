@@ -15,7 +15,7 @@ export const frame = {
   goThere: "Go there",
   atStart: "at start",
   more: (count: number) => `${count} more`,
-  stop: (at: number, all: number, isOpen: boolean) => (isOpen ? `part ${at}` : `part ${at} of ${all}`),
+  details: "Details",
   allFromHere: "all that it knows of the cluster comes from here",
   standby: (leader: string) =>
     markedCaption(
@@ -40,12 +40,6 @@ export const frame = {
     "This round is *not kept* any more.",
     "Each loop keeps its newest 64 rounds. Go to that moment to see it again.",
   ),
-  trailWaits: markedCaption("Now *time has to pass*.", "The next component opens as soon as it acts."),
-  trailEnds: markedCaption("That was *the whole way*.", "No other component has acted on it."),
-  trailIsCut: markedCaption(
-    "That was *the beginning of the way*.",
-    "More followed. Each component shows its own rounds.",
-  ),
   awaits: (component: string) =>
     markedCaption(
       `This is *${component}* from the inside.`,
@@ -56,8 +50,5 @@ export const frame = {
     "*No single round* is behind that sentence.",
     "It tells what happened around the loops. Their own work is in the list.",
   ),
-  noTrail: markedCaption(
-    "*No component* has acted on it.",
-    "Scale a workload, type a command or power off a machine. Then follow that.",
-  ),
+  noTrail: "No component has acted on it yet.",
 };

@@ -6,7 +6,8 @@ import { frame } from "./frame";
 import { kubelet } from "./kubelet";
 import { proxy } from "./proxy";
 import { scheduler } from "./scheduler";
+import { tour } from "./tour";
 
-export const inside = { apiserver, controller, etcd, frame, faults, kubelet, proxy, scheduler };
+export const inside = { apiserver, controller, etcd, frame, faults, kubelet, proxy, scheduler, tour };
 
 export type InsideMessages = typeof inside;

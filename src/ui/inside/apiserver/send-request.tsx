@@ -2,14 +2,17 @@ import type { ReactNode } from "react";
 import { SAMPLE_REQUESTS } from "../../../shared/kubernetes/sample-requests";
 import { attempt } from "../../actions/requests";
 import { insideMessages } from "../../../i18n/inside";
-import { followAction } from "../../store/inside";
+import { useCluster } from "../../store/cluster-store";
+import { lookInside } from "../../store/inside";
 import { send } from "../../store/session";
 
 /** Any API server may get the request, so the view follows it. */
 function sendSample(chosen: string): void {
   const [name, line] = SAMPLE_REQUESTS.find(([one]) => one === chosen) ?? SAMPLE_REQUESTS[0];
   const typed = send({ t: "shell", session: `sample-${name}`, line, width: 80 });
-  attempt(insideMessages().apiserver.send, Promise.all([typed, send({ t: "play" }).then(followAction)]));
+  const { looking, clock } = useCluster.getState();
+  lookInside({ component: "kube-apiserver", since: (looking ?? clock).time });
+  attempt(insideMessages().apiserver.send, Promise.all([typed, send({ t: "play" })]));
 }
 
 export function SendRequest(): ReactNode {

@@ -26,7 +26,7 @@ function compareCaption(
 }
 
 /** Expands vague actions such as "write it" for use in a headline. */
-function actionSummary({ want, action }: NonNullable<SyncView["compared"]>): string {
+export function actionSummary({ want, action }: NonNullable<SyncView["compared"]>): string {
   const isVague = typeof action === "string" && /^(?:create|write) (?:it|them)\b/.test(action);
   return isVague ? insideMessages().controller.provide(phraseText(want)) : phraseText(action);
 }

@@ -18,5 +18,8 @@ function justScaled(state: ClusterState): readonly CaptionView[] {
 export function useHighlightedCaptions(): readonly CaptionView[] {
   const lit = useHighlight();
   const scaled = useCluster(useShallow(justScaled));
-  return useMemo(() => [...(lit?.captions ?? []), ...scaled], [lit, scaled]);
+  return useMemo(
+    () => [...(lit?.captions ?? []).filter((one) => one.key !== undefined), ...scaled],
+    [lit, scaled],
+  );
 }

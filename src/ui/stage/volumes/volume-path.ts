@@ -1,5 +1,5 @@
 /** The path of a volume from its pod's old machine to the new one. */
-import type { CaptionView } from "../../../worker/protocol/protocol";
+import type { Highlighted } from "../../store/ui-store";
 import { currentScene } from "../../store/cluster-store";
 import type { Rect } from "../layout/geometry";
 import { slotRect, VOLUME_HEIGHT, type StagePlaces } from "../layout/pod-places";
@@ -29,7 +29,7 @@ function slotBottom(
   return { number: 0, x: x + w / 2, y: y + h, card };
 }
 
-export function volumeMovePath(layout: StagePlaces, { about }: CaptionView): VolumePath | undefined {
+export function volumeMovePath(layout: StagePlaces, { about }: Highlighted): VolumePath | undefined {
   const volume = about.map((id) => currentScene()?.volumes[id]).find((one) => one?.from !== undefined);
   if (!volume?.from) return undefined;
   const from = slotBottom(layout, volume.from);

@@ -3,7 +3,7 @@ import { useStore } from "@xyflow/react";
 import { useMemo } from "react";
 import type { ReactNode, RefObject } from "react";
 import { firstPart } from "../../../shared/text/path";
-import type { CaptionView } from "../../../worker/protocol/protocol";
+import type { Highlighted } from "../../store/ui-store";
 import { comparedText, wantHaveText } from "../../../i18n/views";
 import { bottom, right } from "../layout/geometry";
 import type { StageGeometry } from "./routes";
@@ -19,7 +19,7 @@ function Comparison({
   beat,
 }: {
   readonly layout: StageGeometry;
-  readonly beat: CaptionView;
+  readonly beat: Highlighted;
 }): ReactNode {
   const { compared, path = [] } = beat;
   const card = layout.hosts.get(firstPart(path[0] ?? ""));

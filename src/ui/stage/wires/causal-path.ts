@@ -2,7 +2,7 @@
 import { actorPathsOf } from "../../../shared/contracts/actors";
 import { firstPart } from "../../../shared/text/path";
 import { currentScene } from "../../store/cluster-store";
-import type { CaptionView } from "../../../worker/protocol/protocol";
+import type { Highlighted } from "../../store/ui-store";
 import { entityMark } from "../selection/entity";
 import { bottom, centreY, right } from "../layout/geometry";
 import { controlLane, isOutside } from "../layout/lanes";
@@ -28,7 +28,7 @@ export interface CausalPath {
 }
 
 /** Route endpoints for a caption's subjects: its scheduled pods if any, otherwise its processes. */
-function endsOf({ about, path = [] }: CaptionView): string[] {
+function endsOf({ about, path = [] }: Highlighted): string[] {
   const scene = currentScene();
   const ends = about.flatMap((id) => {
     const pod = scene?.pods[id];
@@ -41,7 +41,7 @@ function endsOf({ about, path = [] }: CaptionView): string[] {
 }
 
 /** A write continues from the API server to the etcd on the same machine. */
-const stagePaths = (beat: CaptionView): (readonly string[])[] =>
+const stagePaths = (beat: Highlighted): (readonly string[])[] =>
   actorPathsOf(beat).map((path) => (beat.wrote ? [...path, `${firstPart(path.at(-1) ?? "")}/etcd`] : path));
 
 const pathText = ({ points }: Route): string => `M${points.join(" ")}`;
@@ -50,7 +50,7 @@ const pathText = ({ points }: Route): string => `M${points.join(" ")}`;
  * The path of one decision from actor to actor. It ends where the decision was stored: only kubelets touch pods, and
  * they watch for changes rather than being called.
  */
-function decisionPath(layout: StageGeometry, beat: CaptionView): CausalPath {
+function decisionPath(layout: StageGeometry, beat: Highlighted): CausalPath {
   const moved = beat.key === "pods-back" ? volumeMovePath(layout, beat) : undefined;
   if (moved) return moved;
   const route = createRouter(layout, podsOn);
@@ -66,7 +66,7 @@ function decisionPath(layout: StageGeometry, beat: CaptionView): CausalPath {
 }
 
 /** The `data-entity` values of the captions' subjects and actors. */
-export function marksOf(captions: readonly CaptionView[]): Set<string> {
+export function marksOf(captions: readonly Highlighted[]): Set<string> {
   const scene = currentScene();
   return new Set(
     captions
@@ -84,7 +84,7 @@ export function marksOf(captions: readonly CaptionView[]): Set<string> {
 }
 
 /** Locates a hop at its subject pod or machine if that node reported it, otherwise at the actor. */
-function placeOf(caption: CaptionView): string | undefined {
+function placeOf(caption: Highlighted): string | undefined {
   const [actor] = caption.path ?? [];
   const host = caption.about.find((id) => currentScene()?.hosts[id]);
   const own =
@@ -122,7 +122,7 @@ function discAt(layout: StageGeometry, place: string, number: number, others = 0
 }
 
 /** Connects consecutive hops of a chain, numbered from `first`. */
-function chainPath(layout: StageGeometry, chain: readonly CaptionView[], first: number): CausalPath {
+function chainPath(layout: StageGeometry, chain: readonly Highlighted[], first: number): CausalPath {
   const route = createRouter(layout, podsOn);
   const hopCounts = new Map<string, number>();
   const hops: Hop[] = [];
@@ -145,7 +145,7 @@ function chainPath(layout: StageGeometry, chain: readonly CaptionView[], first: 
 
 /** A highlighted beat, chain of causes, or single hop of a chain. */
 export interface StageHighlight {
-  readonly captions: readonly CaptionView[];
+  readonly captions: readonly Highlighted[];
   /** Number of the first hop; undefined for a beat. */
   readonly first: number | undefined;
 }

@@ -1,0 +1,47 @@
+/** Follow it: the tour on the map. */
+import { expect } from "@playwright/test";
+import { faults } from "./fixtures/faults";
+import { test } from "./fixtures/tab";
+
+test("a running scale takes one press per stop, and Look inside leads back", async ({ page }) => {
+  await page.goto("/?present=1");
+  await page.evaluate(() => window.kubarium.ready);
+  await page.keyboard.press("+");
+  await page.getByRole("button", { name: "Follow it" }).click();
+  const current = page.locator(".tour [aria-current=step]");
+  await expect(current).toHaveText("1 You");
+  for (const name of [
+    "API server",
+    "etcd",
+    "Deployment",
+    "ReplicaSet",
+    "scheduler",
+    "kubelet",
+    "EndpointSlice",
+    "kube-proxy",
+  ]) {
+    await page.keyboard.press("PageDown");
+    await expect(current).toContainText(name, { timeout: 20_000 });
+  }
+  const pods = page.locator("section[data-host] [data-pod^=web], section[data-host] [data-pod*='/web']");
+  await expect(pods).toHaveCount(4);
+  await page.getByRole("button", { name: "5 ReplicaSet" }).click();
+  await expect(pods).toHaveCount(3);
+  await expect(page.locator(".tour-card")).toContainText(/wants4counts3writesPod web-/);
+  await expect(page.locator("[data-process$=kube-controller-manager][data-lit]")).toHaveCount(1);
+  expect(await faults(page, ".tour")).toEqual([]);
+
+  await page.getByRole("button", { name: "Look inside" }).click();
+  await expect(page.locator(".opened")).toHaveAttribute("data-details", "hidden");
+  await expect(page.getByText("Recent work")).toBeHidden();
+  await page.locator("[data-details-toggle]").click();
+  await expect(page.getByText("Recent work")).toBeVisible();
+  await page.keyboard.press("Escape");
+  await expect(current).toHaveText("5 ReplicaSet");
+  await page.keyboard.press("ArrowLeft");
+  await expect(current).toHaveText("4 Deployment");
+  await page.keyboard.press("Escape");
+  await expect(page.locator(".tour, [data-past]")).toHaveCount(0);
+  await expect(page.locator("[data-present]").first()).toBeVisible();
+  await expect(page.getByRole("button", { name: /^Pause/ })).toBeVisible();
+});

@@ -1,0 +1,47 @@
+/** Describes a round as a stop of the tour, from recorded data only. */
+import { isComponent } from "../../shared/contracts/components";
+import { at, textIn } from "../../shared/data/record";
+import { RequestRound } from "../../sim/apiserver/request-round";
+import type { Cluster } from "../../sim/cluster/cluster";
+import type { Call, Round } from "../../sim/kernel/round";
+import { shortPodName } from "../pod-name";
+import { headOf } from "./reader";
+import { readerOf } from "./readers";
+import type { TrailStop, WrittenObject } from "./types";
+
+/** The object in the response to a successful write, other than an Event. */
+function writtenBy({ request, answer }: Call): WrittenObject[] {
+  const body = at(answer?.ok ? answer.value : undefined, "body");
+  const [method, kind, metadata] = [textIn(request, "method"), textIn(body, "kind"), at(body, "metadata")];
+  const [name, uid] = [textIn(metadata, "name"), textIn(metadata, "uid")];
+  if (method === "GET" || kind === "Event" || uid === "") return [];
+  const verb =
+    method === "DELETE" ? "delete" : textIn(request, "path").endsWith("/status") ? "status" : "write";
+  return [{ kind, name: kind === "Pod" ? shortPodName(name) : name, uid, verb }];
+}
+
+export function trailStopOf(cluster: Cluster, round: Round): TrailStop[] {
+  const {
+    name,
+    host: { name: host },
+  } = round.process;
+  const reader = readerOf(round);
+  if (!reader || !isComponent(name)) return [];
+  const { loop, id, endedAt, calls } = round;
+  const { now: time, rounds: log } = cluster.kernel;
+  const context = { cluster, host, name, process: undefined, loop, detail: "", time, round, rounds: [round] };
+  return [
+    {
+      component: name,
+      host,
+      loop,
+      round: id,
+      head: headOf(round),
+      endedAt,
+      client: round instanceof RequestRound ? round.client.id : undefined,
+      server: log?.trail?.rounds.find(({ caller }) => caller === round)?.process.id,
+      written: calls.flatMap(writtenBy),
+      picture: reader.picture(context),
+    },
+  ];
+}

@@ -1,0 +1,16 @@
+import { useEffect } from "react";
+import { useCluster } from "../store/cluster-store";
+import { reportHistoryChange } from "../store/inside";
+
+/** Reports user actions and branch changes to the inside view's reducer. A follower mirrors its leader instead. */
+export function useHistoryEvents(): void {
+  useEffect(
+    () =>
+      useCluster.subscribe(({ epoch, clock }, before) => {
+        if (clock.led) return;
+        if (epoch !== before.epoch) reportHistoryChange("branch-change");
+        else if (clock.marks.length !== before.clock.marks.length) reportHistoryChange("user-action");
+      }),
+    [],
+  );
+}

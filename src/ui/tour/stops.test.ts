@@ -1,0 +1,73 @@
+import { expect, it } from "vitest";
+import "../../lazy/whole";
+import { lookInside } from "../../scene/inside/inside";
+import type { UserAction } from "../../scene/narration/user-actions";
+import { SECOND } from "../../sim/kernel/time";
+import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import { stopsOf, type Stop } from "./stops";
+
+const newWorld = (): ClusterHarness => new ClusterHarness({}, { rounds: true });
+
+function stopsAfter(world: ClusterHarness, action: UserAction, seconds: number): Stop[] {
+  const at = world.now;
+  world.run(seconds * SECOND);
+  const view = lookInside(world.cluster, { component: "kube-apiserver", withTrail: true })!;
+  return stopsOf({ at, deed: action, done: 0 }, view);
+}
+
+function tourOf(line: string, seconds = 15): Stop[] {
+  const world = newWorld();
+  world.do({ type: "shell", id: "a", session: "a", line, width: 80 });
+  return stopsAfter(world, { key: "typed", values: { line } }, seconds);
+}
+
+const names = (stops: readonly Stop[]): string => stops.map(({ name }) => name).join(", ");
+
+it.each([
+  [4, "1 pod too few, and creates 1", /^Pod web-\w+$/],
+  [40, "37 pods too few, and creates 37", /, 36 more$/],
+  [1, "2 pods too many, and deletes 2", /, 1 more$/],
+  [0, "3 pods too many, and deletes 3", /, 2 more$/],
+])("shows a scale to %i in at most nine stops", (replicas, sentence, written) => {
+  const stops = tourOf(`kubectl scale deployment web --replicas=${replicas}`);
+  expect(stops.length).toBeLessThanOrEqual(9);
+  expect(names(stops)).toMatch(/^You, API server, etcd, Deployment, ReplicaSet, .*kubelet/);
+  expect(stops[4]?.caption.sentence).toContain(sentence);
+  expect(stops[4]?.rows.map(({ value }) => value)).toEqual([
+    `${replicas}`,
+    "3",
+    expect.stringMatching(written),
+  ]);
+});
+
+it.each([
+  "kubectl delete pod $(kubectl get pods -o jsonpath='{.items[0].metadata.name}')",
+  "kubectl set image deployment/web web=kubarium/web:2.0",
+])("reaches the start of a new pod: %s", (line) => {
+  const stops = tourOf(line);
+  expect(stops.length).toBeLessThanOrEqual(12);
+  expect(stops.map(({ caption }) => caption.subject)).toContainEqual(expect.stringMatching(/^start web-/));
+});
+
+it.each([
+  ["kubectl run Bad_Name --image=nginx", "API server"],
+  ["kubectl set resources deployment web --requests=cpu=90 --limits=cpu=90", "scheduler"],
+  ["kubectl set image deployment/web '*=web:nope'", "kubelet"],
+])("ends where the chain fails: %s", (line, name) => {
+  expect(tourOf(line).at(-1)).toMatchObject({ name, state: "failed" });
+});
+
+it("does not claim the result of a round that still runs", () => {
+  const last = tourOf("kubectl scale deployment web --replicas=4", 0.5).at(-1);
+  expect(last).toMatchObject({ name: "kubelet", state: "running" });
+  expect(last?.rows.at(-1)).toEqual({ label: "reports", value: "ContainerCreating" });
+});
+
+it("starts a power cut at its machine, and leaves out incidental writes", () => {
+  const world = newWorld();
+  world.do({ type: "power-off", host: "worker-2" });
+  const stops = stopsAfter(world, { key: "power-off", values: { host: "worker-2" } }, 380);
+  expect(stops[0]?.about).toEqual(["worker-2"]);
+  expect(names(stops)).toMatch(/^You, Node, .*taint-eviction, ReplicaSet, scheduler, kubelet/);
+  expect(names(stops)).not.toMatch(/etcd|API server/);
+});

@@ -1,0 +1,100 @@
+/** Follow it: a tour of the user's last action, drawn over the map. */
+import { useEffect, useMemo } from "react";
+import type { ReactNode } from "react";
+import { insideMessages } from "../../i18n/inside";
+import { userActionText } from "../../i18n/views";
+import type { InsideView } from "../../scene/inside/types";
+import type { MarkView } from "../../worker/protocol/protocol";
+import { InsideCaptionBar } from "../inside/caption-bar";
+import { useHistoryEvents } from "../inside/use-history-events";
+import { useCluster } from "../store/cluster-store";
+import { leaveInside, registerStepper, showTourStop, useInside } from "../store/inside";
+import { setExplanation, toast, useUi } from "../store/ui-store";
+import { useQuery } from "../store/use-query";
+import { useViewState } from "../store/view";
+import { sendToWorker } from "../store/worker-connection";
+import { Card } from "./card";
+import { stopsOf, type Stop } from "./stops";
+import { Strip } from "./strip";
+import "./tour.css";
+import { useRestoredClock, useTourClock } from "./use-tour-clock";
+
+/** Always as of the present, although the map shows the past. */
+const queryTrail = (): Promise<InsideView | null> =>
+  sendToWorker({ t: "inside", query: { component: "kube-apiserver", withTrail: true } });
+
+/** Highlights a stop as one numbered hop in the chain of the action's effects. */
+function useStopHighlight(stop: Stop | undefined, index: number): void {
+  useEffect(() => {
+    if (!stop) return;
+    setExplanation({ captions: [stop], first: index + 1, verdicts: [] });
+    return () => setExplanation(null);
+  }, [stop, index]);
+}
+
+function MapTour({ action, view }: { readonly action: MarkView; readonly view: InsideView }): ReactNode {
+  const { tour } = insideMessages();
+  const stops = useMemo(() => stopsOf(action, view), [action, view]);
+  const index = useInside(({ stop = 0 }) => Math.min(stop, stops.length));
+  const stop = stops[index];
+  const { trailState } = view;
+  const hasMore = trailState !== "over";
+  const lastIndex = hasMore ? stops.length : stops.length - 1;
+  const isRunning = stop ? stop.state === "running" : trailState === "open";
+  useTourClock(
+    isRunning ? "running" : (stop?.time ?? "paused"),
+    isRunning ? undefined : stops[index + 1]?.time,
+  );
+  useStopHighlight(stop, index);
+  useEffect(() =>
+    registerStepper((by) => {
+      const next = Math.max(0, index + by);
+      if (next <= lastIndex) showTourStop(next);
+      else if (trailState !== "open") leaveInside();
+      return true;
+    }),
+  );
+  const number = Math.min(index + 1, stops.length);
+  return (
+    <div
+      className="tour"
+      data-tour={stop?.state ?? (isRunning ? "running" : "ended")}
+      data-component={stop?.place && stop.path[0]}
+      data-loop={stop?.place?.loop}
+    >
+      <Strip title={tour.title(userActionText(action.deed))} stops={stops} index={index} hasMore={hasMore} />
+      {stop && <Card stop={stop} />}
+      <InsideCaptionBar
+        said={stop?.caption ?? tour[trailState === "open" ? "waiting" : trailState]}
+        canGoBack={index > 0}
+        canGoOn={stop !== undefined || !isRunning}
+      >
+        <small data-stop={number} data-trail={index >= lastIndex ? trailState : "open"}>
+          {tour.position(number, stops.length, hasMore)}
+        </small>
+      </InsideCaptionBar>
+    </div>
+  );
+}
+
+/** The inside view needs the present: a past instant has no queues or keys. */
+function DetailClock(): ReactNode {
+  useTourClock("paused");
+  return null;
+}
+
+export function Tour(): ReactNode {
+  const view = useQuery(queryTrail);
+  const action = useCluster(({ clock }) => clock.marks.at(-1));
+  const isInside = useInside(({ place }) => place !== null);
+  const isCovered = useUi(({ wondering, comparing }) => wondering || comparing !== null);
+  const hasMap = useViewState((state) => state.view === "machines") && !isCovered;
+  useHistoryEvents();
+  useRestoredClock();
+  useEffect(() => {
+    if (view instanceof Error) toast("info", view.message, "");
+    if (view instanceof Error || !hasMap) leaveInside();
+  }, [view, hasMap]);
+  if (isInside) return <DetailClock />;
+  return action && view && !(view instanceof Error) && <MapTour action={action} view={view} />;
+}

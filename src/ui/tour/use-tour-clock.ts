@@ -1,0 +1,50 @@
+/** Controls the clock during a tour. A class follower's clock is its leader's, and is left alone. */
+import { useEffect } from "react";
+import { isHeld, sceneOf, useCluster } from "../store/cluster-store";
+import { currentRecording } from "../store/displayed-scene";
+import { leaveInside } from "../store/inside";
+import { holdBeat, lookAt, resetPlayback, returnToPresent } from "../store/time-navigation";
+import { sendToWorker } from "../store/worker-connection";
+
+const setPlaying = (isPlaying: boolean): void =>
+  void sendToWorker({ t: isPlaying ? "play" : "pause" }).catch(() => undefined);
+
+/** Restores the clock when the tour ends. Playing the recording ends the tour. */
+export function useRestoredClock(): void {
+  useEffect(() => {
+    const start = useCluster.getState();
+    const unsubscribe = useCluster.subscribe(({ looking }) => looking?.playing && leaveInside());
+    return () => {
+      unsubscribe();
+      const { session, clock, looking } = useCluster.getState();
+      if (session !== start.session || clock.led || looking?.playing) return;
+      returnToPresent();
+      // Never pause: a lesson step that ended the tour may just have started the clock.
+      if (start.clock.playing) setPlaying(true);
+    };
+  }, []);
+}
+
+/**
+ * @param target a time to show, or the present with the clock running or paused
+ * @param nextTime the time of the next stop, whose result must not be visible yet
+ */
+export function useTourClock(target: number | "running" | "paused", nextTime = Infinity): void {
+  const isLed = useCluster(({ clock }) => clock.led !== undefined);
+  useEffect(() => {
+    const recording = currentRecording();
+    if (isLed || !recording) return;
+    if (typeof target === "number") {
+      const after = recording.after(target);
+      lookAt(after.time < nextTime || nextTime < target ? after : { time: target, done: Infinity });
+      // Returning to the present must not resume the cluster.
+      resetPlayback();
+    } else returnToPresent();
+    setPlaying(target === "running");
+  }, [target, nextTime, isLed]);
+  // Story captions are hidden, so playback does not wait for them to be read.
+  const beat = useCluster((state) => (isHeld(state) ? sceneOf(state)?.beat?.id : undefined));
+  useEffect(() => {
+    if (beat !== undefined && target === "running" && !isLed) holdBeat(beat, 0);
+  }, [beat, target, isLed]);
+}
