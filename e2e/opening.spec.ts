@@ -13,7 +13,7 @@ async function hold(page: Page, files: RegExp): Promise<(how: "continue" | "abor
   return release;
 }
 
-const ready = (page: Page): Promise<void> => page.evaluate(() => window.kubarium.ready);
+const ready = (page: Page): Promise<unknown> => page.evaluate(() => window.kubarium.ready);
 
 test("the embedded scene equals the worker's, and nothing moves at the handover", async ({ page }) => {
   await page.addInitScript(() => {

@@ -53,7 +53,6 @@ export const text: Translations["text"] = {
     cluster: "Cluster",
     share: "Teilen",
     shareHint: "Ein Link, eine Datei oder deine gespeicherten Sitzungen",
-    loading: "Lädt…",
     systemPods: "System-Pods",
     lessonCount: (count) => plural(count, "Lektion", "Lektionen"),
     view: "Ansicht",

@@ -52,7 +52,6 @@ export const text = {
     cluster: "Cluster",
     share: "Share",
     shareHint: "A link, a file, or your saved sessions",
-    loading: "Loading…",
     systemPods: "System pods",
     lessonCount: (count: number) => plural(count, "lesson"),
     view: "View",

@@ -2,12 +2,11 @@
 import { Download } from "lucide-react";
 import { lazy } from "react";
 import type { ReactNode } from "react";
-import { Loading } from "../components/loading";
 import { VIEWS } from "../../shared/contracts/views";
 import { labelWithKey } from "../actions/keys";
 import { showView } from "../actions/view-actions";
 import { Button } from "../components/button";
-import { MenuButton } from "../components/menu";
+import { MenuButton, MenuLoading } from "../components/menu";
 import { LazyBoundary } from "../components/lazy-boundary";
 import { text } from "../../i18n/text";
 import { useUi } from "../store/ui-store";
@@ -26,7 +25,7 @@ export function ExportMenu(): ReactNode {
   );
   return (
     <MenuButton trigger={trigger} align="end">
-      <LazyBoundary failed={onPartError} fallback={<Loading />}>
+      <LazyBoundary failed={onPartError} fallback={<MenuLoading />}>
         <ExportItems />
       </LazyBoundary>
     </MenuButton>

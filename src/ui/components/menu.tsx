@@ -75,7 +75,7 @@ export function MenuItem({ children, shortcut, hint, ...rest }: MenuItemProps): 
 }
 
 /** Placeholder for items that are still loading. */
-export const MenuLoading = (): ReactNode => <MenuItem disabled>{text.top.loading}</MenuItem>;
+export const MenuLoading = (): ReactNode => <MenuItem disabled>{text.loading}</MenuItem>;
 
 interface ChoiceProps<T extends string> {
   readonly value: T;
