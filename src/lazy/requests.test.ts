@@ -29,6 +29,7 @@ function examples(now: number): Examples {
     pace: [{ t: "pace", pace: { mode: "director" } }],
     foresee: [true, false].map((on) => ({ t: "foresee", on })),
     play: [{ t: "play" }],
+    breakpoint: [{ t: "breakpoint", time: null }],
     linger: [{ t: "linger", beat: 1, ms: 1 }],
     pause: [{ t: "pause" }],
     "shell-state": [{ t: "shell-state", session: "1" }],

@@ -1,4 +1,5 @@
 import type { LessonMessages } from "../en/lessons";
+import { recap } from "./recap";
 
 const suggestion = (near: string, known = ""): string =>
   near === "" ? known && `es gibt ${known}` : `ist „${near}“ gemeint?`;
@@ -39,6 +40,8 @@ export const lessons: LessonMessages = {
   steps: "Schritte",
   place: (at, all, title) => `Schritt ${at} von ${all}${title && `: ${title}`}`,
   preparing: "Der Cluster wird vorbereitet…",
+  tryAgainSoon: "Versuche es gleich noch einmal.",
+  recap,
   elsewhere: "Der Cluster auf der Bühne gehört nicht zu diesem Schritt.",
   toTerminal: "Eintippen",
   guess: "Das vermute ich",
@@ -64,7 +67,7 @@ export const lessons: LessonMessages = {
     wrongWays: "Was nicht hilft",
     story: "Was geschah",
     call: "Der Anruf kommt.",
-    earlier: "Jemand:",
+    setup: "So wurde diese Störung vorbereitet",
     action: "Bereitschaft:",
   },
   met: "erreicht",

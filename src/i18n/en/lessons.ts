@@ -1,6 +1,7 @@
 /** English messages for the lesson player, loaded with it. */
 import type { Problems } from "../../lessons/format/problem";
 import { plural } from "./plural";
+import { recap } from "./recap";
 
 type ProblemMessages = { readonly [K in keyof Problems]: (values: Problems[K]) => string };
 
@@ -47,6 +48,8 @@ export const lessons = {
   steps: "Steps",
   place: (at: number, all: number, title: string) => `Step ${at} of ${all}${title && `: ${title}`}`,
   preparing: "The cluster is being set up…",
+  tryAgainSoon: "Try again in a moment.",
+  recap,
   elsewhere: "The cluster on the stage does not belong to this step.",
   toTerminal: "Type it",
   guess: "That is my guess",
@@ -72,7 +75,7 @@ export const lessons = {
     wrongWays: "What does not help",
     story: "What happened",
     call: "The call comes in.",
-    earlier: "Somebody:",
+    setup: "How this incident was set up",
     action: "On call:",
   },
   met: "reached",

@@ -1,4 +1,5 @@
 /** The registry of everything a user can do; menus, toolbar, palette, keys and help are made from it. */
+import { actionLock } from "../store/action-lock";
 import { currentLists, currentScene } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
 import { useUi } from "../store/ui-store";
@@ -99,7 +100,9 @@ export function mainActions(context: ActionContext): readonly Action[] {
 export const isEnabled = (action: Action, context: ActionContext): boolean =>
   action.enabled?.(context) ?? true;
 
-/** Performs the action if it is enabled. */
+/** Performs the action if it is enabled. During a lesson's setup, only the view can change. */
 export function perform(action: Action, context: ActionContext = contextOf()): void {
-  if (isEnabled(action, context)) action.perform(context);
+  const lock = actionLock();
+  if (lock && action.group !== "view") lock.onRefused();
+  else if (isEnabled(action, context)) action.perform(context);
 }

@@ -1,6 +1,7 @@
 /** The lesson catalog: built-in lessons, translated where possible, and parsing of custom lessons. */
 import type { Lesson } from "../../lessons/format/lesson";
 import { frontMatterOf, readLesson } from "../../lessons/format/read-lesson";
+import { own } from "../../shared/data/own";
 import { compareText } from "../../shared/text/compare";
 import { useLanguage } from "../actions/language";
 import { activeTranslations } from "../../i18n/text";
@@ -97,6 +98,17 @@ export const courses = (): readonly string[] => [
     ...allLessons().flatMap(({ lesson }) => lesson.courses.map(({ name }) => name)),
   ]),
 ];
+
+export const courseTitle = (course: string): string => own(lessonMessages().courseNames, course) ?? course;
+
+/** The next course in the list, wrapping around, that has a lesson whose id is not in `done`. */
+export function courseAfter(course: string, done: readonly string[]): string | undefined {
+  const all = courses();
+  const at = all.indexOf(course);
+  return [...all.slice(at + 1), ...all.slice(0, at)].find((name) =>
+    lessonsOf(name).some(({ id }) => !done.includes(id)),
+  );
+}
 
 /** Pseudo course name that selects all lessons. */
 export const ALL_LESSONS = "all";

@@ -7,11 +7,11 @@ import { openPanel } from "../store/ui-store";
 import { ALL_LESSONS, courses, lessonsOf } from "./catalog";
 import { lessonMessages } from "./messages";
 import { showLessonList } from "./player";
-import { usePlayer } from "./player-state";
+import { selectCourse } from "./player-state";
 
 function showCourse(course: string): void {
   showLessonList();
-  usePlayer.setState({ course });
+  selectCourse(course);
   openPanel("learning");
 }
 

@@ -12,7 +12,7 @@ import { ContinueButtons } from "./lesson-step";
 import { currentStepActions, currentConditionContext } from "./player";
 import type { PlayerState } from "./player-state";
 import { LessonText } from "./lesson-text";
-import { linesOf } from "./typed-lines";
+import { linesOf, type TypedLine } from "./typed-lines";
 import { useGapFrom } from "./use-incident-view";
 import { lessonMessages } from "./messages";
 import type { CaptionView, HistoryEntry, MarkView } from "../../worker/protocol/protocol";
@@ -45,7 +45,7 @@ function Timeline({ from }: { readonly from: number }): ReactNode {
     deeds: currentStepActions(),
     calledAt: currentConditionContext()?.begin.time ?? from,
   }));
-  const { call, earlier, action, story } = lessonMessages().incident;
+  const { call, setup, action, story } = lessonMessages().incident;
   const [entries, setEntries] = useState<readonly HistoryEntry[]>([]);
   useEffect(() => {
     ask({ t: "history" }).then(
@@ -53,28 +53,40 @@ function Timeline({ from }: { readonly from: number }): ReactNode {
       () => undefined,
     );
   }, []);
-  const rowsOf = (prefix: string, some: readonly MarkView[]): readonly Row[] =>
-    some.flatMap((mark) => linesOf(mark, entries)).map(({ at, text }) => ({ at, said: `${prefix} ${text}` }));
+  const linesIn = (some: readonly MarkView[]): readonly TypedLine[] =>
+    some.flatMap((mark) => linesOf(mark, entries));
+  const setupLines = linesIn(marks.slice(0, marks.length - deeds.length));
   const rows: readonly Row[] = [
-    ...rowsOf(earlier, marks.slice(0, marks.length - deeds.length)),
     { at: calledAt, said: call },
-    ...rowsOf(action, deeds),
+    ...linesIn(deeds).map(({ at, text }) => ({ at, said: `${action} ${text}` })),
     ...sentences.map((said) => ({ at: said.at, said })),
   ].toSorted((a, b) => a.at - b.at);
   return (
-    <ol className="incident-story" aria-label={story}>
-      {rows.map(({ at, said }, i) => (
-        <li key={i}>
-          <button
-            type="button"
-            onClick={() => (typeof said === "string" ? lookAtTime(at) : lookAtCaption(said))}
-          >
-            <span className="mono text-mut">{clockText(at - opened)}</span>
-            <span>{typeof said === "string" ? <strong>{said}</strong> : formatCaption(said).sentence}</span>
-          </button>
-        </li>
-      ))}
-    </ol>
+    <>
+      <ol className="incident-story" aria-label={story}>
+        {rows.map(({ at, said }, i) => (
+          <li key={i}>
+            <button
+              type="button"
+              onClick={() => (typeof said === "string" ? lookAtTime(at) : lookAtCaption(said))}
+            >
+              <span className="mono text-mut">{clockText(at - opened)}</span>
+              <span>{typeof said === "string" ? <strong>{said}</strong> : formatCaption(said).sentence}</span>
+            </button>
+          </li>
+        ))}
+      </ol>
+      {setupLines.length > 0 && (
+        <details className="incident-setup">
+          <summary>{setup}</summary>
+          {setupLines.map(({ text }, i) => (
+            <p key={i} className="mono">
+              {text}
+            </p>
+          ))}
+        </details>
+      )}
+    </>
   );
 }
 

@@ -48,13 +48,6 @@ vi.mock("./moves", async (original) => ({
   runMoves: (_moves: unknown, names: unknown) => Promise.resolve({ names, mishaps: [] }),
   passTime: () => Promise.resolve(true),
 }));
-/** Do not wait for narration. */
-vi.mock("./after-story", () => ({
-  afterStory: (then: () => void) => {
-    then();
-    return () => undefined;
-  },
-}));
 vi.stubGlobal("requestAnimationFrame", () => 0);
 
 const IDS = allLessons().map(({ id }) => id);

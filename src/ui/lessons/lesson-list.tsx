@@ -12,7 +12,7 @@ import { TemplateButton } from "./author";
 import { progressLink } from "./links";
 import { openLesson } from "./player";
 import { PrintPlanButton } from "./plan";
-import { usePlayer } from "./player-state";
+import { selectCourse, usePlayer } from "./player-state";
 import { useProgress } from "./progress";
 import {
   ALL_LESSONS,
@@ -123,11 +123,7 @@ export function LessonList(): ReactNode {
       <ResumeButton />
       <label className="lesson-course">
         {courses}
-        <select
-          className="field"
-          value={course}
-          onChange={(event) => usePlayer.setState({ course: event.target.value })}
-        >
+        <select className="field" value={course} onChange={(event) => selectCourse(event.target.value)}>
           <option value={ALL_LESSONS}>{all}</option>
           {coursesNow().map((name) => (
             <option key={name} value={name}>

@@ -12,8 +12,11 @@ import { isSameCluster, currentRecording } from "../store/displayed-scene";
 import { knownHistory, openSession, send, startSession } from "../store/session";
 import { coverStageDuring, setUpcomingCluster } from "../store/startup-progress";
 import { goBack, goTo } from "../store/time-navigation";
-import { runMoves, LESSON_WAIT_TIMEOUT, passTime, sceneNow, type MoveFailure } from "./moves";
+import { runMoves, LESSON_WAIT_TIMEOUT, passTime, sceneNow, SECOND, type MoveFailure } from "./moves";
 import { StepWatch } from "./step-watch";
+
+/** Time that commands from the previous step get to finish, so that the prompt is free. */
+const DRAIN_TIMEOUT = 40 * SECOND;
 
 type Config = Lesson["cluster"];
 
@@ -265,7 +268,7 @@ export class LessonNavigator {
     const expected = before?.watch.step.moves.filter(isAction).length ?? 0;
     const isStray = before !== undefined && (before.isStray || before.watch.actions.length > expected);
     this.#watch = undefined;
-    await send({ t: "pause" });
+    await send({ t: "pause", drain: DRAIN_TIMEOUT });
     const { names, mishaps } = await runMoves(step.setup, known, shouldContinue);
     if (!shouldContinue()) return;
     this.#failures = mishaps;

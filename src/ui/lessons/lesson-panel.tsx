@@ -1,10 +1,10 @@
 /** The lesson panel beside the stage: introduction, prediction, task and explanation. */
 import { ArrowLeft, X } from "lucide-react";
-import { useEffect, useRef, type ReactNode, type RefObject } from "react";
-import { own } from "../../shared/data/own";
+import { useEffect, useLayoutEffect, useRef, type ReactNode, type RefObject } from "react";
 import { Button } from "../components/button";
 import { isTyping, useRestoreFocus } from "../hooks/focus";
 import { scrollColumnToTop } from "../hooks/into-view";
+import { useCluster } from "../store/cluster-store";
 import { useUi } from "../store/ui-store";
 import { watchLessonSources } from "./lesson-sources";
 import { AuthorTools, LessonErrors } from "./author";
@@ -13,8 +13,9 @@ import { LessonList } from "./lesson-list";
 import { LessonStep, StepProgress } from "./lesson-step";
 import { showLessonList, closeLessons } from "./player";
 import { usePlayer } from "./player-state";
-import { positionInCourse } from "./catalog";
 import { usePreparedLesson } from "./use-prepared-lesson";
+import { Recap } from "./recap";
+import { courseTitle, positionInCourse } from "./catalog";
 import "./publish-board";
 import "../theme/lesson.css";
 import "../theme/votes.css";
@@ -25,11 +26,7 @@ function placeInCourse(): string {
   const { course, playing } = usePlayer.getState();
   const place = playing && positionInCourse(playing.id, course);
   if (!place) return "";
-  return lessonMessages().inCourse(
-    own(lessonMessages().courseNames, place.course) ?? place.course,
-    place.at,
-    place.all,
-  );
+  return lessonMessages().inCourse(courseTitle(place.course), place.at, place.all);
 }
 
 /** Scrolls to and focuses the title of each new step, for keyboard and screen reader users. */
@@ -59,7 +56,14 @@ export function LessonPanel(): ReactNode {
   const state = usePlayer();
   usePreparedLesson();
   const titleRef = useTitleFocus();
-  const { playing } = state;
+  const { playing, recap } = state;
+  // The controls that recover a failed worker must stay usable.
+  const hasFailed = useCluster(({ status, silent }) => status === "broken" || silent);
+  const isPreparing = playing !== null && !state.ready && !hasFailed;
+  useLayoutEffect(() => {
+    document.body.toggleAttribute("data-preparing", isPreparing);
+    return () => document.body.removeAttribute("data-preparing");
+  }, [isPreparing]);
   const present = useUi((ui) => ui.present);
   // The author tools would reveal an incident's cause.
   const stageHidden = useUi((ui) => ui.stageHidden);
@@ -79,6 +83,7 @@ export function LessonPanel(): ReactNode {
           </Button>
         )}
         <small>
+          {recap !== null && courseTitle(recap)}
           {playing &&
             [placeInCourse(), !present && minutes(playing.lesson.minutes), playing.lang && untranslated]
               .filter(Boolean)
@@ -89,8 +94,13 @@ export function LessonPanel(): ReactNode {
         </Button>
       </header>
       <h2 id="lesson-title" ref={titleRef} tabIndex={-1} lang={playing?.lang}>
-        {playing ? playing.lesson.title : title}
+        {playing ? playing.lesson.title : recap === null ? title : lessonMessages().recap.title}
       </h2>
+      {isPreparing && (
+        <p className="lesson-preparing panel" aria-hidden>
+          {lessonMessages().preparing}
+        </p>
+      )}
       {playing ? (
         <>
           {playing.lesson.steps.length > 1 && <StepProgress state={state} />}
@@ -105,7 +115,7 @@ export function LessonPanel(): ReactNode {
       ) : (
         <>
           {state.faulty && <LessonErrors faulty={state.faulty} />}
-          <LessonList />
+          {recap === null ? <LessonList /> : <Recap course={recap} />}
         </>
       )}
     </aside>

@@ -48,7 +48,7 @@ export function typeLine(line: string, isShown = false): Promise<LineResult> {
     printed = "";
     shown = isShown ? 0 : undefined;
     if (isShown) demonstrate({ t: "line", text: line.replace(/ \|\| true$/, "") });
-    const { code } = await send({ t: "shell", session: SESSION, line, width: WIDTH });
+    const { code } = await send({ t: "shell", session: SESSION, line, width: WIDTH }, "lesson");
     showUpTo(printed.length);
     return { code, printed };
   });

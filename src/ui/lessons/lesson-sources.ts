@@ -5,7 +5,7 @@ import { hasLesson, toast, useUi } from "../store/ui-store";
 import { lessonFromUrl, defaultCourseOf, syncLessonToUrl } from "./lesson-url";
 import { parseLessonLink } from "./links";
 import { changeLesson, openLesson, startSavingResumeState, reopenLesson } from "./player";
-import { usePlayer } from "./player-state";
+import { rejectLessonFile, selectCourse, usePlayer } from "./player-state";
 import { markLessonsDone, saveLessonPosition, useProgress, type LessonPosition } from "./progress";
 import { allLessons, parseCustomLesson, type CatalogLesson } from "./catalog";
 import { lessonMessages } from "./messages";
@@ -17,7 +17,7 @@ const open = (entry: CatalogLesson, step?: number): void =>
 export function openLessonFile(name: string, source: string, step = 0): void {
   const found = parseCustomLesson(name, source);
   if (!("lesson" in found)) {
-    usePlayer.setState({ faulty: { name, faults: found } });
+    rejectLessonFile(name, found);
     return;
   }
   const { playing } = usePlayer.getState();
@@ -64,7 +64,7 @@ export function watchLessonSources(): () => void {
   const entry = allLessons().find(({ id }) => id === requested?.id);
   const stopUrlSync = syncLessonToUrl();
   if (requested && entry && usePlayer.getState().playing === null) {
-    usePlayer.setState({ course: requested.course || defaultCourseOf(entry) });
+    selectCourse(requested.course || defaultCourseOf(entry));
     attempt(entry.lesson.title, reopenLesson(entry, requested.step));
   }
   const stopSaving = startSavingResumeState();

@@ -5,7 +5,7 @@ import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
 import { useUi } from "../store/ui-store";
 import { Notes } from "./notes";
-import { showLessonList, lessonAfter, openLesson, toStep } from "./player";
+import { endingCourse, showRecap, showLessonList, lessonAfter, openLesson, toStep } from "./player";
 import { currentStepOf, type PlayerState } from "./player-state";
 import { QuestionForm, AnsweredQuestion } from "./question";
 import type { CatalogLesson } from "./catalog";
@@ -46,7 +46,7 @@ export function StepProgress({ state }: Props): ReactNode {
 const open = (shelved: CatalogLesson): void => attempt(shelved.lesson.title, openLesson(shelved));
 
 export function ContinueButtons({ state }: Props): ReactNode {
-  const { next, nextLesson, finished, back } = lessonMessages();
+  const { next, nextLesson, finished, back, recap } = lessonMessages();
   const { step } = state;
   if (step + 1 < stepsOf(state).length)
     return (
@@ -54,11 +54,17 @@ export function ContinueButtons({ state }: Props): ReactNode {
         {next}
       </Button>
     );
-  const following = lessonAfter();
+  const ending = endingCourse();
+  const following = ending === undefined ? lessonAfter() : undefined;
   return (
     <>
       <p className="lesson-over">{finished}</p>
       <div className="lesson-doings">
+        {ending !== undefined && (
+          <Button tone="primary" onClick={() => showRecap(ending)}>
+            {recap.title}
+          </Button>
+        )}
         {following && (
           <Button tone="primary" onClick={() => open(following)}>
             <span>
@@ -66,7 +72,7 @@ export function ContinueButtons({ state }: Props): ReactNode {
             </span>
           </Button>
         )}
-        <Button tone={following ? "normal" : "primary"} onClick={showLessonList}>
+        <Button tone={following || ending ? "normal" : "primary"} onClick={showLessonList}>
           {back}
         </Button>
       </div>
@@ -79,7 +85,8 @@ export function StepNavigation({ state }: Props): ReactNode {
   const { before, again, skip, skipLesson } = lessonMessages();
   const { step, phase } = state;
   const isLast = step + 1 >= stepsOf(state).length;
-  const following = isLast ? lessonAfter() : undefined;
+  const ending = isLast ? endingCourse() : undefined;
+  const following = isLast && ending === undefined ? lessonAfter() : undefined;
   return (
     <footer className="lesson-ways">
       <Button tone="plain" disabled={step === 0} onClick={() => attempt(before, toStep(step - 1))}>
@@ -88,8 +95,11 @@ export function StepNavigation({ state }: Props): ReactNode {
       <Button tone="plain" onClick={() => attempt(again, toStep(step))}>
         <RotateCcw size={13} aria-hidden /> {again}
       </Button>
-      {phase !== "why" && !isLast && (
-        <Button tone="plain" onClick={() => attempt(skip, toStep(step + 1))}>
+      {phase !== "why" && (!isLast || ending !== undefined) && (
+        <Button
+          tone="plain"
+          onClick={() => (ending === undefined ? attempt(skip, toStep(step + 1)) : showRecap(ending))}
+        >
           {skip} <ChevronRight size={15} aria-hidden />
         </Button>
       )}

@@ -6,7 +6,7 @@ import { addName, holds, valueOf, withNames, type Names } from "../../lessons/ju
 import type { Command } from "../../worker/protocol/protocol";
 import { currentScene, useCluster } from "../store/cluster-store";
 import { fromSnapshot, type MutableScene } from "../store/indexed-scene";
-import { run, send } from "../store/session";
+import { send } from "../store/session";
 import { cachedOutputOf, typeLine } from "./lesson-shell";
 
 export const SECOND = 1_000_000;
@@ -112,7 +112,7 @@ export async function runMoves(
 
 /** Runs a command and returns its error message, or undefined on success. */
 const tryCommand = (command: Command): Promise<string | undefined> =>
-  run(command).then(
+  send({ t: "command", command }, "lesson").then(
     () => undefined,
     (error: unknown) => (error instanceof Error ? error.message : String(error)),
   );

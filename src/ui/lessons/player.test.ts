@@ -141,9 +141,8 @@ it("shows the explanation when the goal is met without an action", async () => {
   const show = (time: number, ready: number, done: number): void => {
     const delta = { time, upsert: { workloads: [web(ready)] }, remove: {} };
     onFrame({ delta, clock: clock(time, done), messages: [] } as unknown as Parameters<typeof onFrame>[0]);
-    vi.advanceTimersByTime(400);
   };
-  for (const time of [6, 7, 8, 9]) show(time, 4, 0);
+  show(6, 4, 0);
   expect(usePlayer.getState()).toMatchObject({ acted: false, phase: "why" });
   // A click at this moment was aimed at the previous caption.
   useUi.setState({ learning: true });

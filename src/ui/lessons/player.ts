@@ -2,11 +2,11 @@
  * The lesson player: sets up the cluster, waits for the quiz answer, and checks the learner's work against the
  * goals. It uses only actions that are also available to users.
  */
-import { shallow } from "zustand/shallow";
-import { withNames, type CheckContext, type Verdict } from "../../lessons/judge/check-evaluator";
+import { withNames, type CheckContext } from "../../lessons/judge/check-evaluator";
 import type { LearnerMistake } from "../../lessons/judge/mistakes";
 import type { MarkView } from "../../worker/protocol/protocol";
 import { attempt } from "../actions/requests";
+import { lockActionsDuring } from "../store/action-lock";
 import { registerLessonActions } from "../store/board";
 import { useCluster } from "../store/cluster-store";
 import type { MutableScene } from "../store/indexed-scene";
@@ -14,20 +14,29 @@ import { leaveInside, lookInside } from "../store/inside";
 import { currentRecording, onSceneRecorded } from "../store/displayed-scene";
 import { send } from "../store/session";
 import { switchToBranch } from "../store/time-navigation";
-import { closePanel, select, setPanelOpen, useUi } from "../store/ui-store";
-import { afterStory, isQuiet } from "./after-story";
+import { closePanel, select, setPanelOpen, toast, useUi } from "../store/ui-store";
+import { lessonMessages } from "./messages";
+import { isQuiet } from "./narration";
+import { isCheckingGoals } from "./player-reducer";
+import { pauseUntilAction, resumeClock, syncBreakpoint, waitsForLearner } from "./step-clock";
 import { clearOutputCache } from "./lesson-shell";
 import { showFaultPollResults } from "./fault-poll";
 import { loadResumeState, persistResumeState } from "./resume-state";
-import { closeDemoTerminal, openTerminalFor } from "./demo-terminal";
+import {
+  clearTerminal,
+  closeDemoTerminal,
+  closeUnusedTerminal,
+  openTerminalForDemo,
+  openTerminalForTask,
+} from "./step-terminal";
 import { passTime, LESSON_WAIT_TIMEOUT, sceneNow, SECOND } from "./moves";
-import { INITIAL_STEP_STATE, currentStepOf, usePlayer } from "./player-state";
-import { markLessonsDone, saveLessonPosition } from "./progress";
+import { currentStepOf, dispatch, selectCourse, usePlayer } from "./player-state";
+import { markLessonsDone, saveLessonPosition, useProgress } from "./progress";
 import { LessonNavigator } from "./lesson-navigator";
-import { lessonsOf, type CatalogLesson } from "./catalog";
+import { lessonsOf, positionInCourse, type CatalogLesson } from "./catalog";
 import { resetView, showViewOf } from "./step-view";
 
-const { setState: set, getState: get } = usePlayer;
+const { getState: get } = usePlayer;
 
 let lessonNavigator: LessonNavigator | undefined;
 /** The last lesson played. Cleared when the panel closes. */
@@ -37,25 +46,35 @@ let generation = 0;
 /** Resolves when the current step is set up. Requests made earlier wait for it. */
 let stepSetup: Promise<void> = Promise.resolve();
 
-/** Set while a solved step waits for narration to finish. */
-let cancelNarrationWait: (() => void) | undefined;
-
-function stopAwaitingNarration(): void {
-  cancelNarrationWait?.();
-  cancelNarrationWait = undefined;
-}
-
 /** Random, so that it is unique across tabs and reloads. */
 const newQuestionId = (): string =>
   crypto.getRandomValues(new Uint32Array(3)).reduce((name, part) => name + part.toString(36), "");
 
-export function showLessonList(): void {
+function leaveLesson(recap: string | null): void {
   generation += 1;
+  if (lessonNavigator !== undefined) resumeClock();
   lessonNavigator = undefined;
-  stopAwaitingNarration();
   endFastForward();
   closeDemoTerminal();
-  set({ playing: null, faulty: null });
+  dispatch({ type: "lesson-left", recap });
+  syncBreakpoint(null);
+}
+
+export const showLessonList = (): void => leaveLesson(null);
+export const showRecap = (course: string): void => leaveLesson(course);
+
+/** Opens the course's first unfinished lesson. */
+export async function startCourse(course: string): Promise<void> {
+  const { done } = useProgress.getState();
+  const entry = lessonsOf(course).find(({ id }) => !done.includes(id));
+  selectCourse(course);
+  if (entry !== undefined) await openLesson(entry);
+}
+
+/** Keeps user actions out until `setup` settles. */
+function lockDuring(setup: Promise<void>): Promise<void> {
+  lockActionsDuring(setup, () => toast("info", lessonMessages().preparing, lessonMessages().tryAgainSoon));
+  return setup;
 }
 
 export function closeLessons(): void {
@@ -71,7 +90,7 @@ export async function openLesson(entry: CatalogLesson, step = 0): Promise<void> 
     entry.lesson,
     lastPlayed?.id === entry.id ? undefined : lastPlayed?.session,
   );
-  set({ playing: entry, faulty: null, ...INITIAL_STEP_STATE });
+  dispatch({ type: "lesson-opened", entry });
   await toStep(Math.min(step, entry.lesson.steps.length - 1));
 }
 
@@ -83,8 +102,8 @@ export async function reopenLesson(entry: CatalogLesson, step: number): Promise<
   lessonNavigator = nav;
   const ownGeneration = ++generation;
   const { phase, asked, answer, names } = saved;
-  set({ playing: entry, faulty: null, ...INITIAL_STEP_STATE, step, phase, asked, answer, names });
-  stepSetup = nav.resume(saved.road, saved.session);
+  dispatch({ type: "lesson-opened", entry, saved: { step, phase, asked, answer, names } });
+  stepSetup = lockDuring(nav.resume(saved.road, saved.session));
   try {
     await stepSetup;
   } catch {
@@ -93,34 +112,26 @@ export async function reopenLesson(entry: CatalogLesson, step: number): Promise<
     return;
   }
   if (generation !== ownGeneration) return;
-  set({ mishaps: nav.failures, ready: true });
+  dispatch({ type: "setup-finished", names, mishaps: nav.failures });
   openStepView(phase === "predict");
   rememberPlace();
-  onScene(sceneNow());
-  if (saved.plays) await send({ t: "play" });
+  checkGoals();
+  if (get().phase === "work") openTerminalForTask(currentStepOf(get()));
+  if (saved.plays && get().phase === phase) await send({ t: "play" });
+  else if (phase !== "predict") pauseUntilAction();
 }
 
 /** Switches to an edited version of the current lesson, staying on the same step. */
 export async function changeLesson(entry: CatalogLesson): Promise<void> {
-  const { playing, phase, step, ready, answer } = get();
+  const { phase, step, ready } = get();
   if (!ready || lessonNavigator?.adoptEditedLesson(entry.lesson) !== true) {
     await openLesson(entry, step);
     return;
   }
-  stopAwaitingNarration();
-  const question = entry.lesson.steps[step]?.question;
-  const chosen = playing?.lesson.steps[step]?.question?.answers[answer ?? -1];
-  const at = question?.answers.findIndex(({ text }) => text === chosen?.text) ?? -1;
-  set({
-    playing: entry,
-    faulty: null,
-    phase: question !== undefined && phase === "predict" ? "predict" : "work",
-    answer: at < 0 ? null : at,
-    verdicts: [],
-  });
+  dispatch({ type: "lesson-edited", entry });
   openStepView(phase === "predict");
   rememberPlace();
-  onScene(sceneNow());
+  checkGoals();
 }
 
 /** @returns a function that stops saving */
@@ -147,24 +158,26 @@ export async function toStep(at: number): Promise<void> {
   const step = get().playing?.lesson.steps[at];
   if (nav === undefined || step === undefined) return;
   const ownGeneration = ++generation;
-  if (at === get().step && get().asked !== "") setPanelOpen("list", wasList);
+  const isNewLesson = get().asked === "";
+  if (at === get().step && !isNewLesson) setPanelOpen("list", wasList);
   else wasList = useUi.getState().list;
-  stopAwaitingNarration();
   endFastForward();
   clearStage();
   leaveInside();
   resetView();
-  closeDemoTerminal();
+  closeUnusedTerminal(isNewLesson ? undefined : step);
   clearOutputCache();
-  const phase = step.question === undefined ? "work" : "predict";
-  set({ ...INITIAL_STEP_STATE, names: nav.names, step: at, phase, asked: newQuestionId() });
+  dispatch({ type: "step-started", names: nav.names, step: at, asked: newQuestionId() });
+  syncBreakpoint(null);
   rememberPlace();
-  stepSetup = nav.toStep(at, () => generation === ownGeneration);
+  stepSetup = lockDuring(nav.toStep(at, () => generation === ownGeneration));
   await stepSetup;
+  // After the setup, which prints a notice when it replaces the cluster.
+  if (isNewLesson) clearTerminal();
   if (generation !== ownGeneration) return;
-  set({ names: nav.names, mishaps: nav.failures, ready: true });
+  dispatch({ type: "setup-finished", names: nav.names, mishaps: nav.failures });
   openStepView(true);
-  if (get().phase === "work") await beginWork();
+  if (get().phase === "work") beginWork();
 }
 
 /** Opens the step's view. If the task is still to be done, hides earlier rounds that would reveal the result. */
@@ -177,15 +190,25 @@ function openStepView(isAtBeginning: boolean): void {
   if (inside) lookInside({ ...inside, host: inside.host && withNames(inside.host, get().names), since });
 }
 
-/** Resumes playback, unless there are poll results to show first. */
-async function beginWork(): Promise<void> {
-  if (!showFaultPollResults()) await send({ t: "play" });
+/** Runs the clock, unless the step is solved or the learner has yet to begin. */
+function syncPlayback(): void {
+  const { playing, phase } = get();
+  const watch = lessonNavigator?.watch;
+  if (playing === null || watch === undefined) return;
+  if (phase === "why" || (!watch.hasBegun && waitsForLearner(playing.lesson, watch.step))) pauseUntilAction();
+  else resumeClock();
 }
 
-/** Records the quiz answer and resumes the run. */
+function beginWork(): void {
+  openTerminalForTask(currentStepOf(get()));
+  if (!showFaultPollResults()) syncPlayback();
+  checkGoals();
+}
+
+/** Records the quiz answer and shows the task. */
 export function predict(answer: number | null): void {
-  set({ answer, phase: "work" });
-  if (get().ready) attempt("", beginWork());
+  dispatch({ type: "answered", answer });
+  if (get().ready) beginWork();
 }
 
 /** Closes "What if", which covers the stage. */
@@ -201,15 +224,20 @@ export async function resumeWork(): Promise<void> {
  * Runs the solution from the start of the step, as ordinary actions that can be undone. The learner's attempt is
  * kept as a branch.
  */
-export async function showMe(): Promise<void> {
+export const showMe = (): Promise<void> => runSolution(false);
+
+/** Runs an incident's solution, then advances time until its checks have held long enough. */
+export const giveUp = (): Promise<void> => runSolution(true);
+
+async function runSolution(skipsWait: boolean): Promise<void> {
   const nav = lessonNavigator;
   const step = currentStepOf(get());
   if (nav === undefined || step === undefined || get().showing) return;
   const ownGeneration = generation;
   const isCurrent = (): boolean => generation === ownGeneration;
-  stopAwaitingNarration();
+  endFastForward();
   clearStage();
-  set({ showing: true, aside: null, mishaps: [] });
+  dispatch({ type: "demo-requested" });
   try {
     await stepSetup;
     const before = useCluster.getState();
@@ -217,34 +245,19 @@ export async function showMe(): Promise<void> {
     const begun = async (): Promise<void> => {
       const { session, branches } = useCluster.getState();
       const isAside = session === before.session && branches.current !== own;
-      set({ names: nav.names, aside: isAside ? own : null });
+      dispatch({ type: "demo-started", names: nav.names, aside: isAside ? own : null });
       openStepView(true);
-      openTerminalFor(step);
+      openTerminalForDemo(step);
       await send({ t: "play" });
     };
     await nav.show(begun, isCurrent);
-    if (!isCurrent()) return;
-    set({ mishaps: nav.failures });
-    await send({ t: "play" });
+    if (skipsWait) await passTime(LESSON_WAIT_TIMEOUT, () => get().phase === "why", isCurrent);
   } finally {
-    if (isCurrent()) set({ showing: false });
+    if (isCurrent()) dispatch({ type: "demo-finished", mishaps: nav.failures });
   }
-}
-
-/** Runs an incident's solution, then advances time until its checks have held long enough. */
-export async function giveUp(): Promise<void> {
-  const ownGeneration = generation;
-  const isCurrent = (): boolean => generation === ownGeneration;
-  endFastForward();
-  await showMe();
   if (!isCurrent()) return;
-  set({ showing: true });
-  try {
-    await passTime(LESSON_WAIT_TIMEOUT, () => lessonNavigator?.watch?.isSolved ?? true, isCurrent);
-    if (isCurrent()) await send({ t: "play" });
-  } finally {
-    if (isCurrent()) set({ showing: false });
-  }
+  if (get().phase === "why") pauseUntilAction();
+  else await send({ t: "play" });
 }
 
 /** User actions since the step began, excluding its setup. */
@@ -254,9 +267,9 @@ export const currentStepActions = (): readonly MarkView[] => lessonNavigator?.wa
 export async function restoreLearnerBranch(): Promise<void> {
   const { aside } = get();
   if (aside === null) return;
-  set({ aside: null });
   await switchToBranch(aside);
-  set({ phase: "work", verdicts: [] });
+  dispatch({ type: "attempt-restored" });
+  syncPlayback();
 }
 
 /** Wall time that a fast-forward takes, slow enough to follow. */
@@ -276,16 +289,17 @@ export async function fastForwardStep(): Promise<void> {
   const until = waitsUntil();
   if (until === undefined) return;
   const speed = Math.max(5, Math.ceil((until - clock.time) / SECOND / FAST_FORWARD_SECONDS));
-  set({ hurry: { from: clock.time, until, before: clock.pace } });
+  dispatch({ type: "fast-forward-changed", hurry: { from: clock.time, until, before: clock.pace } });
   await send({ t: "pace", pace: { mode: "speed", speed } });
-  await send({ t: "play" });
+  // The goal may have been met meanwhile.
+  if (get().hurry !== null) await send({ t: "play" });
 }
 
 /** Restores the previous pace. */
 function endFastForward(): void {
   const { hurry } = get();
   if (hurry === null) return;
-  set({ hurry: null });
+  dispatch({ type: "fast-forward-changed", hurry: null });
   attempt("", send({ t: "pace", pace: hurry.before }));
 }
 
@@ -304,12 +318,21 @@ export function lessonAfter(): CatalogLesson | undefined {
   return at < 0 ? undefined : others[at + 1];
 }
 
-/** Advances to the task, the next step or the next lesson. */
+/** The course that ends with the current lesson, if any. */
+export function endingCourse(): string | undefined {
+  const { playing, course } = get();
+  const place = playing && positionInCourse(playing.id, course);
+  return place && place.at === place.all ? place.course : undefined;
+}
+
+/** Advances to the task, the next step, the recap or the next lesson. */
 async function advance(): Promise<void> {
   const { phase, step, playing } = get();
   const next = lessonAfter();
+  const ending = endingCourse();
   if (phase === "predict") predict(null);
   else if (step + 1 < (playing?.lesson.steps.length ?? 0)) await toStep(step + 1);
+  else if (ending !== undefined) showRecap(ending);
   else if (next !== undefined) await openLesson(next);
 }
 
@@ -331,7 +354,8 @@ function click(): boolean {
   if (playing === null || !useUi.getState().learning || isCaptionShown(useCluster.getState())) return false;
   if (phase === "why" && performance.now() - explainedAt < CLICK_GUARD_MS) return true;
   if (phase !== "work") attempt("", advance());
-  else if (!ready || showing) return false;
+  else if (!ready) return true;
+  else if (showing) return false;
   else if (!acted && currentStepOf(get())?.moves.length !== 0) attempt("", showMe());
   else if (isQuiet() && (waitsUntil() ?? 0) > useCluster.getState().clock.time)
     attempt("", fastForwardStep());
@@ -346,50 +370,63 @@ registerLessonActions({
   "show-me": () => attempt("", showMe()),
 });
 
-const isSame = (a: readonly Verdict[], b: readonly Verdict[]): boolean =>
-  a.length === b.length && a.every((one, i) => shallow(one, b[i]));
-
 /** Built-in hints for mistakes reveal the solution, so incidents show only their author's hints. */
 const showableMistake = (
   slip: LearnerMistake | undefined,
   { lesson }: CatalogLesson,
 ): LearnerMistake | null => (slip && (lesson.kind !== "incident" || slip.key === "foreseen") ? slip : null);
 
-function onScene(scene: MutableScene): void {
-  if (lessonNavigator === undefined) return;
-  lessonNavigator.observe(scene);
-  const { ready, phase, playing, step, hurry, ...before } = get();
-  const { watch, isOffTrack: astray } = lessonNavigator;
-  if (!ready || playing === null || watch === undefined) return;
-  if (!astray) lastPlayed = { id: playing.id, session: useCluster.getState().session };
-  if (astray !== before.astray) set({ astray });
-  if (hurry !== null && scene.time >= hurry.until) endFastForward();
-  if (phase !== "work") return;
-  const { verdicts } = watch;
-  const acted = watch.since !== undefined;
-  // Undoing the action reopens the step.
-  if (astray || (before.acted && !acted)) stopAwaitingNarration();
-  // Once solved, the step stays solved whatever happens next.
-  if (astray || cancelNarrationWait !== undefined) return;
-  if (acted !== before.acted || !isSame(verdicts, before.verdicts)) set({ verdicts, acted });
-  const slip = watch.isSolved || before.showing ? null : showableMistake(watch.findMistake(scene), playing);
-  if (JSON.stringify(slip) !== JSON.stringify(before.slip)) set({ slip });
-  if (!watch.isSolved) return;
+function onSolved({ id, lesson }: CatalogLesson): void {
+  explainedAt = performance.now();
+  // A demonstration's remaining commands need the clock, so it pauses when they end.
+  if (!get().showing) pauseUntilAction();
   endFastForward();
-  cancelNarrationWait = afterStory(() => {
-    stopAwaitingNarration();
-    explainedAt = performance.now();
-    set({ phase: "why" });
-  });
-  if (step < playing.lesson.steps.length - 1) return;
-  markLessonsDone(playing.id);
+  if (get().step < lesson.steps.length - 1) return;
+  markLessonsDone(id);
   saveLessonPosition(null);
 }
 
+/** `StepWatch.hasBegun` as of the previous scene. */
+let hadBegun = false;
+
+function onScene(scene: MutableScene): void {
+  if (lessonNavigator === undefined) return;
+  lessonNavigator.observe(scene);
+  const { ready, playing, hurry, showing } = get();
+  const { watch, isOffTrack } = lessonNavigator;
+  if (!ready || playing === null || watch === undefined) return;
+  if (!isOffTrack) lastPlayed = { id: playing.id, session: useCluster.getState().session };
+  dispatch({ type: "track-checked", astray: isOffTrack });
+  const { verdicts, isSolved, hasBegun } = watch;
+  // The worker resumes by itself on an action, but not on a read-only command, and does not pause on an undo.
+  const mustSync = hasBegun !== hadBegun && watch.actions.length === 0 && !showing;
+  hadBegun = hasBegun;
+  if (isCheckingGoals(get())) {
+    const slip = isSolved || showing ? null : showableMistake(watch.findMistake(scene), playing);
+    dispatch({ type: "goals-checked", verdicts, acted: watch.since !== undefined, slip, isSolved });
+    if (isSolved) onSolved(playing);
+    else if (mustSync) syncPlayback();
+  }
+  if (hurry !== null && scene.time >= hurry.until) endFastForward();
+}
+
+function updateBreakpoint(): void {
+  const { time } = useCluster.getState().clock;
+  const watch = lessonNavigator?.watch;
+  if (watch !== undefined && isCheckingGoals(get())) syncBreakpoint(watch.nextCheckAfter(time));
+  // A demonstration that has met the goal is about to end.
+  else syncBreakpoint(get().showing ? time + SECOND / 4 : null);
+}
+
+function checkGoals(): void {
+  const recording = currentRecording();
+  if (recording !== undefined) onScene(recording.head.scene);
+  updateBreakpoint();
+}
+
 onSceneRecorded(onScene);
-// Re-check when the actions change: they arrive after their frame, and a paused cluster sends no frame after an
-// undo.
-useCluster.subscribe(({ clock: { marks } }, before) => {
-  const now = marks === before.clock.marks ? undefined : currentRecording();
-  if (now !== undefined) onScene(now.head.scene);
+useCluster.subscribe(({ clock }, before) => {
+  // Actions arrive after their frame, and a paused cluster sends no frame after an undo.
+  if (clock.marks !== before.clock.marks) checkGoals();
+  else if (clock !== before.clock) updateBreakpoint();
 });

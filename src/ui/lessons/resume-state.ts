@@ -1,7 +1,8 @@
 /** Saves the lesson state in sessionStorage, so that a reload resumes it. */
 import { useCluster } from "../store/cluster-store";
 import { send } from "../store/session";
-import { usePlayer, type PlayerState } from "./player-state";
+import type { SavedStep } from "./player-reducer";
+import { usePlayer } from "./player-state";
 import type { Milestone } from "./lesson-navigator";
 
 const KEY = "kubarium.left";
@@ -9,7 +10,7 @@ const KEY = "kubarium.left";
 const POLL_MS = 500;
 const SAVE_INTERVAL = 5_000_000;
 
-export interface ResumeState extends Pick<PlayerState, "step" | "phase" | "asked" | "answer" | "names"> {
+export interface ResumeState extends SavedStep {
   /** The lesson's id. */
   readonly id: string;
   readonly road: readonly Milestone[];

@@ -1,5 +1,5 @@
 /** Evaluates a step's checks on every frame from the start of the step. */
-import type { Step } from "../../lessons/format/lesson";
+import type { Check, Step } from "../../lessons/format/lesson";
 import {
   hasWaited,
   CheckEvaluator,
@@ -13,6 +13,18 @@ import { useCluster } from "../store/cluster-store";
 import type { MutableScene } from "../store/indexed-scene";
 import { knownHistory } from "../store/session";
 import { cachedOutputOf, clearOutputCache, lastLearnerOutput } from "./lesson-shell";
+import { SECOND } from "./moves";
+
+/** Virtual time between checks while the scene does not change. */
+const CHECK_INTERVAL = 5 * SECOND;
+/** The same for command output and traffic, whose changes trigger no breakpoint. */
+const POLL_INTERVAL = SECOND;
+
+const isAboutLearner = ({ condition: { left } }: Check): boolean =>
+  left.kind === "read" && left.subjects.includes("you");
+
+const needsPolling = ({ condition: { left } }: Check): boolean =>
+  left.kind === "line" || (left.kind === "read" && left.subjects.includes("users"));
 
 const commandIn = (line: string): string => line.trim().replace(/^k /, "kubectl ").split(/\s+/, 2).join(" ");
 
@@ -51,9 +63,7 @@ export class StepWatch {
   /** When the last command of a step that checks no cluster state was typed. Reads leave no mark on the timeline. */
   get #typedAt(): number | undefined {
     const last = this.step.moves.findLast((move) => move.kind === "typed" || move.kind === "done");
-    const checksCluster = this.step.checks.some(
-      ({ condition: { left } }) => left.kind !== "read" || !left.subjects.includes("you"),
-    );
+    const checksCluster = !this.step.checks.every(isAboutLearner);
     if (checksCluster || last?.kind !== "typed") return undefined;
     const wanted = commandIn(last.line);
     const entries = knownHistory().slice(this.done);
@@ -63,6 +73,26 @@ export class StepWatch {
   /** User actions since the step began. */
   get actions(): readonly MarkView[] {
     return useCluster.getState().clock.marks.filter(({ done }) => done >= this.done);
+  }
+
+  /** True once the learner has acted, or has run a read-only command that the step asks for. */
+  get hasBegun(): boolean {
+    if (this.actions.length > 0 || this.#typedAt !== undefined) return true;
+    return this.step.checks.some((check, i) => isAboutLearner(check) && this.verdicts[i]?.met === true);
+  }
+
+  /** The latest time at which to evaluate again, so that waits and `for` conditions end on time. */
+  nextCheckAfter(now: number): number {
+    const { checks, wait } = this.step;
+    const ends = checks.map(({ condition: { when } }, i) =>
+      when.kind === "for" ? (this.verdicts[i]?.heldSince ?? Infinity) + when.seconds * SECOND : Infinity,
+    );
+    if (wait?.isMost === false) ends.push((this.since ?? Infinity) + wait.seconds * SECOND);
+    const unmet = checks.filter(
+      (_, i) => !this.verdicts[i]?.met && this.verdicts[i]?.heldSince === undefined,
+    );
+    const interval = unmet.length > 0 && unmet.every(needsPolling) ? POLL_INTERVAL : CHECK_INTERVAL;
+    return Math.min(now + interval, ...ends.filter((end) => end > now));
   }
 
   conditionContext(scene: MutableScene): CheckContext {

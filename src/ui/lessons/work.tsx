@@ -13,7 +13,7 @@ import { useUi } from "../store/ui-store";
 import { showFaultPollResults } from "./fault-poll";
 import { SECOND } from "./moves";
 import { pauseFastForward, fastForwardStep, resumeWork, showMe, currentConditionContext } from "./player";
-import { usePlayer, type PlayerState } from "./player-state";
+import { revealHint, type PlayerState } from "./player-state";
 import { LessonText } from "./lesson-text";
 import { formatConditionProgress } from "./value";
 import { lessonMessages } from "./messages";
@@ -181,14 +181,12 @@ export function Work({ step, state }: { readonly step: Step; readonly state: Pla
         {step.ask && <WhatIfButton {...step.ask} />}
         <PollResultsButton step={step} />
         {!isDone && step.checks.length > 0 && <Checks key={state.asked} step={step} state={state} />}
-        <PausedNotice state={state} />
+        {step.wait === undefined && <PausedNotice state={state} />}
         <Wait step={step} state={state} />
       </section>
       {state.phase === "work" && (
         <div className="lesson-doings">
-          {step.hint !== "" && !state.hint && (
-            <Button onClick={() => usePlayer.setState({ hint: true })}>{hint}</Button>
-          )}
+          {step.hint !== "" && !state.hint && <Button onClick={revealHint}>{hint}</Button>}
           {step.moves.length > 0 && (
             <Button disabled={state.showing} onClick={() => attempt(show, showMe())}>
               {state.showing ? showing : show}

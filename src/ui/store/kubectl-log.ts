@@ -15,6 +15,8 @@ export function noteKubectl(line: string): void {
   else if (buffered.push(line) > MAX_BUFFERED) buffered.shift();
 }
 
+export const clearKubectlNotes = (): void => void buffered.splice(0);
+
 /** Sets the listener and flushes the buffer to it. */
 export function onKubectlNotes(onLine: Listener): void {
   listener = onLine;

@@ -11,6 +11,7 @@ import type {
   LeaderState,
   PageRequest,
 } from "../../worker/protocol/protocol";
+import { actionLock } from "./action-lock";
 import { joinBridge, offersBridge } from "./bridge";
 import { DEFAULT_CONFIG, useCluster } from "./cluster-store";
 import { resetLookahead, setLookahead } from "./lookahead";
@@ -229,10 +230,18 @@ export function claimClients(): void {
 
 const PLAYBACK_REQUESTS: ReadonlySet<PageRequest["t"]> = new Set(["pause", "pace", "step", "run-until"]);
 
-/** Sends a request to the worker. Mutations apply at the instant that the stage shows. */
-export function send<R extends PageRequest>(request: R): Promise<ReplyTo<R>> {
+/**
+ * Sends a request to the worker. Mutations apply at the instant that the stage shows. Those of the user wait for a
+ * lesson's setup.
+ */
+export function send<R extends PageRequest>(
+  request: R,
+  origin: "user" | "lesson" = "user",
+): Promise<ReplyTo<R>> {
   const { t } = request;
   const isMutation = t === "command" || t === "request" || t === "shell";
+  const lock = actionLock();
+  if (lock && isMutation && origin === "user") return lock.released.then(() => send(request));
   if (isMutation) branchAtViewedInstant();
   if (t === "run-until" || t === "step") returnToPresent();
   const reply = sendToWorker(request);

@@ -4,6 +4,7 @@
  */
 import { Director } from "../../worker/pace/director";
 import type { CaptionView, HistoryEntry, Pace } from "../../worker/protocol/protocol";
+import { actionLock } from "./action-lock";
 import { useCluster } from "./cluster-store";
 import {
   applyRecordedMoments,
@@ -32,8 +33,8 @@ const director = new Director();
 export function lookAt(instant: Instant, beat?: CaptionView): void {
   const recording = currentRecording();
   const { clock, looking, rewinding } = useCluster.getState();
-  // A pending seek takes precedence.
-  if (!recording || rewinding > 0) return;
+  // A pending seek or a lesson's setup takes precedence.
+  if (!recording || rewinding > 0 || actionLock()) return;
   stopPlayback();
   const found = recording.find(instant);
   if (!beat && found.time >= recording.end.time && found.done >= recording.end.done) {

@@ -169,6 +169,14 @@ export class Console {
     if (epoch === this.#epoch) this.refresh();
   }
 
+  /** Erases the screen, the scrollback and partly typed input. */
+  clear(): void {
+    this.line.reset();
+    this.#screen.clear();
+    this.#drawn = { row: 0 };
+    this.refresh();
+  }
+
   /** Redraws the line after the width or the prompt has changed. */
   refresh(): void {
     if (this.#running === null) this.#draw();

@@ -192,7 +192,11 @@ function watchRewinds(console: Console): void {
 /** Prints stage actions and lesson commands among the user's own. */
 function echoExternalCommands(console: Console, beginOutput: (isDemonstrated: boolean) => void): void {
   onKubectlNotes((line) => console.note(line));
-  onDemonstration((news) => (news.t === "begin" ? beginOutput(true) : console.show(news.t, news.text)));
+  onDemonstration((event) => {
+    if (event.t === "clear") console.clear();
+    else if (event.t === "begin") beginOutput(true);
+    else console.show(event.t, event.text);
+  });
 }
 
 let instance: TerminalScreen | undefined;

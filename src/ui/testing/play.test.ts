@@ -15,13 +15,6 @@ import { clusterNow } from "./same-thread";
 vi.mock("../store/worker-connection", () => import("./same-thread"));
 vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
 vi.mock("../lessons/moves", { spy: true });
-/** Do not wait for captions to be read. */
-vi.mock("../lessons/after-story", () => ({
-  afterStory: (then: () => void) => {
-    then();
-    return () => undefined;
-  },
-}));
 // Emulate a phone to disable the standby cluster, which would double the run time.
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
 vi.stubGlobal("requestAnimationFrame", () => 0);

@@ -42,6 +42,16 @@ async function tickWhilePending(): Promise<void> {
   isTicking = false;
 }
 
+/** Lets wall time pass, with a page that draws only every tenth frame. */
+export async function passWallTime(ms: number): Promise<void> {
+  for (let tick = 1; tick * TICK_MS <= ms; tick++) {
+    wall += TICK_MS;
+    session?.tick(TICK_MS);
+    if (tick % 10 === 0) postUpdates();
+    await new Promise((resolve) => setImmediate(resolve));
+  }
+}
+
 export const clusterNow = (): Session["cluster"] => session?.cluster;
 
 export function connectWorker(newHandlers: ClientHandlers): void {
@@ -57,6 +67,8 @@ export async function sendToWorker<R extends PageRequest>(request: R): Promise<R
   const target = session;
   if (target === undefined || request.t === "bridge" || request.t === "focus")
     throw new Error("no cluster is running");
+  // As with a real worker, a request never runs inside the listener of a frame.
+  await Promise.resolve();
   waiting += 1;
   try {
     return await new Promise<ReplyTo<R>>((resolve, reject) => {

@@ -28,6 +28,7 @@ export class FrameRecorder implements PlaybackObserver {
   directed = false;
   /** The user is waiting for a terminal command to finish. */
   awaited = false;
+  changes = 0;
   readonly #cluster: Cluster;
   readonly #builder: SceneBuilder;
   #passed: Moment[] = [];
@@ -77,7 +78,7 @@ export class FrameRecorder implements PlaybackObserver {
 
   /** Returns the changes since the last frame. */
   next(): FrameData {
-    const delta = this.#builder.delta(!this.directed);
+    const delta = this.#delta();
     const { messages, skipped } = this.#builder.messages();
     this.#markCaptured();
     return { delta, messages, skipped, passed: this.takePassed() };
@@ -97,7 +98,7 @@ export class FrameRecorder implements PlaybackObserver {
   }
 
   capture(): void {
-    const delta = this.#builder.delta(!this.directed);
+    const delta = this.#delta();
     const messages = this.#builder.messages().messages.filter(({ quiet }) => !quiet);
     this.#passed.push({ done: this.#cluster.history.entries.length, delta, messages });
     this.#markCaptured();
@@ -107,6 +108,14 @@ export class FrameRecorder implements PlaybackObserver {
     const passed = this.#passed;
     this.#passed = [];
     return passed;
+  }
+
+  #delta(): SceneDelta {
+    const delta = this.#builder.delta(!this.directed);
+    const { captions, upsert, remove } = delta;
+    if ([captions, upsert.pods, upsert.workloads, upsert.services, remove.pods].some((list) => list?.length))
+      this.changes++;
+    return delta;
   }
 
   #markCaptured(): void {

@@ -18,6 +18,7 @@ function ticking(): { cluster: Cluster; ticks: () => number } {
 /** An observer without beats. */
 const SILENT: PlaybackObserver = {
   captureIfDue: () => undefined,
+  changes: 0,
   captureForBeat: () => undefined,
   pollBeats: () => false,
   showNextBeat: () => false,

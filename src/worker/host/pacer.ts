@@ -2,6 +2,7 @@ import type { Cluster } from "../../sim/cluster/cluster";
 import { MS, type Micros } from "../../sim/kernel/time";
 import type { Pace } from "../protocol/protocol";
 import { Director, type Outlook } from "../pace/director";
+import { Breakpoint } from "./breakpoint";
 
 /** Maximum wall time that one frame catches up on, so time does not jump after a stall. */
 const MAX_FRAME_MS = 100;
@@ -10,6 +11,8 @@ export const BEAT_WINDOW: Micros = 400 * MS;
 
 /** Captures frames and supplies beats while time advances. */
 export interface PlaybackObserver {
+  /** Number of frames so far with a new caption or a changed pod, workload or Service. */
+  readonly changes: number;
   /** Call frequently; captures a frame if one is due. */
   captureIfDue(): void;
   /** Captures an event within a beat's window. */
@@ -27,6 +30,7 @@ export class Pacer {
   playing = false;
   /** The director waits while the page narrates the stations of a round. */
   held = false;
+  readonly breakpoint = new Breakpoint();
   readonly director = new Director();
   readonly #clock: () => number;
   /** Virtual microseconds owed, fractions included, so that the slowest paces move at all. */
@@ -77,11 +81,11 @@ export class Pacer {
 
   #runAtMaxSpeed({ kernel }: Cluster, frame: number, deadline: number, observer: PlaybackObserver): void {
     const before = kernel.now;
-    while (this.#clock() < deadline) {
-      kernel.runUntil(kernel.now + 20_000);
+    while (this.#clock() < deadline && !this.breakpoint.isHit(kernel.now, observer.changes)) {
+      kernel.runUntil(Math.min(kernel.now + 20_000, this.breakpoint.time));
       observer.captureIfDue();
     }
-    this.#speed = (kernel.now - before) / 1000 / Math.max(1, frame);
+    if (kernel.now > before) this.#speed = (kernel.now - before) / 1000 / Math.max(1, frame);
   }
 
   #runDirected(cluster: Cluster, frame: number, deadline: number, observer: PlaybackObserver): void {
@@ -118,7 +122,7 @@ export class Pacer {
     this.#debt += this.#speed * frame * 1000;
     const whole = Math.floor(this.#debt);
     this.#debt -= whole;
-    return kernel.now + whole;
+    return Math.min(kernel.now + whole, this.breakpoint.time);
   }
 
   /**
@@ -135,6 +139,7 @@ export class Pacer {
   ): boolean {
     let steps = 0;
     for (;;) {
+      if (watch !== "moment" && this.breakpoint.isHit(kernel.now, observer.changes)) return false;
       const next = kernel.nextTime();
       if (next === undefined || next > until) break;
       const { lastFact } = kernel.trace;
@@ -145,7 +150,7 @@ export class Pacer {
       }
       // Checks are expensive, so skip most steps, but not too many: one event can take milliseconds.
       if ((++steps & 7) !== 0) continue;
-      if ((steps & 63) === 0) observer.captureIfDue();
+      if ((steps & 63) === 0 || this.breakpoint.time !== Infinity) observer.captureIfDue();
       if (this.#clock() > deadline) return false;
     }
     kernel.runUntil(until);

@@ -68,6 +68,7 @@ function partsOfRequest(request: PageRequest): Parts {
     case "play":
     case "pause":
     case "pace":
+    case "breakpoint":
     case "linger":
     case "hold":
     case "step":

@@ -71,6 +71,9 @@ export class Session {
   #cluster: Cluster | undefined;
   #recorder: FrameRecorder | undefined;
   #requests = 0;
+  /** Ids of the page's API requests that have no response yet. */
+  readonly #inFlight = new Set<string>();
+  #resumesOnAction = false;
   /** A new cluster whose snapshot has not been sent to the page yet. */
   #arrival: NavigationResult | undefined;
   readonly #fastForward: FastForward;
@@ -127,6 +130,8 @@ export class Session {
 
   /** Call before a user action, so that its effects are narrated. */
   acted(): void {
+    if (this.#resumesOnAction) this.pacer.playing = true;
+    this.#resumesOnAction = false;
     this.#recorder?.acted();
     this.pacer.director.onAction(this.now ?? 0);
   }
@@ -176,8 +181,16 @@ export class Session {
     },
 
     // Playback.
-    play: () => void (this.pacer.playing = true),
-    pause: () => void (this.pacer.playing = false),
+    play: () => {
+      this.pacer.playing = true;
+      this.#resumesOnAction = false;
+    },
+    pause: ({ untilAction = false, drain }) => {
+      this.pacer.playing = false;
+      this.#resumesOnAction = untilAction;
+      if (drain) this.#terminals.drain(this.#requireCluster(), drain, () => this.#inFlight.size === 0);
+    },
+    breakpoint: ({ time }) => this.pacer.breakpoint.set(time, this.#recorder?.changes ?? 0),
     pace: ({ pace }) => void (this.pacer.pace = pace),
     step: ({ kind, patient = false }) => {
       this.pacer.playing = false;
@@ -316,12 +329,16 @@ export class Session {
   clockView(): ClockView {
     const cluster = this.#requireCluster();
     this.#publisher.updateMarks(cluster);
+    const { breakpoint } = this.pacer;
     const { marks, done } = this.#publisher;
     return {
       time: cluster.kernel.now,
       playing: this.pacer.playing,
       pace: this.pacer.pace,
       speed: this.pacer.speed,
+      ...(breakpoint.isHit(cluster.kernel.now, this.#recorder?.changes ?? 0) && {
+        breakpoint: breakpoint.serial,
+      }),
       ...this.#classSync.clock,
       canUndo: marks.length > 0,
       done,
@@ -348,6 +365,7 @@ export class Session {
     this.#recorder = recorder;
     this.#arrival = arrival;
     this.#terminals.reset();
+    this.#inFlight.clear();
     this.pacer.reset(cluster);
   }
 
@@ -366,16 +384,17 @@ export class Session {
     const command: Command = { type: "http", id: `request-${++this.#requests}`, request: spec };
     const wrong = commandError(command);
     if (wrong !== undefined) throw new RequestError(wrong);
-    let hasResponse = false;
+    this.#inFlight.add(command.id);
     cluster.onResponse(command.id, (answer: WorkstationResponse) => {
-      hasResponse = true;
+      this.#inFlight.delete(command.id);
       reply(answer satisfies WorkerApiResponse);
     });
     this.#command(command, isAction({ command }));
     if (this.flowing) return DEFERRED;
     // While paused, advance time only until the response arrives.
     const limit = cluster.kernel.now + REQUEST_TIMEOUT;
-    while (!hasResponse && (cluster.kernel.nextTime() ?? limit) < limit) cluster.kernel.step();
+    while (this.#inFlight.has(command.id) && (cluster.kernel.nextTime() ?? limit) < limit)
+      cluster.kernel.step();
     return DEFERRED;
   }
 

@@ -70,6 +70,11 @@ export class TerminalManager {
     return this.#pendingAdvances.length > 0;
   }
 
+  /** Advances a paused cluster by up to `timeout`, until commands have finished and `isIdle` returns true. */
+  drain(cluster: Cluster, timeout: Micros, isIdle: () => boolean): void {
+    step(cluster, timeout, () => !this.isAwaited(cluster) && isIdle());
+  }
+
   /** Call when the cluster is replaced or rewound. */
   reset(): void {
     this.#pendingAdvances = [];

@@ -121,7 +121,10 @@ export type PageRequest =
   | { readonly t: "drop-branch"; readonly branch: number }
   | { readonly t: "command"; readonly command: Command }
   | { readonly t: "play" }
-  | { readonly t: "pause" }
+  /** `untilAction` resumes on the next user action. Commands in flight get up to `drain` virtual µs to finish. */
+  | { readonly t: "pause"; readonly untilAction?: boolean; readonly drain?: number }
+  /** Playback waits for the next such request at `time`, or earlier if the scene changes. Null removes it. */
+  | { readonly t: "breakpoint"; readonly time: number | null }
   | { readonly t: "pace"; readonly pace: Pace }
   /** Sets a beat's reading time in wall milliseconds, since only the page knows its text. */
   | { readonly t: "linger"; readonly beat: number; readonly ms: number }
@@ -301,6 +304,8 @@ export interface Ack {
 }
 
 export interface ClockView {
+  /** Serial number of the breakpoint at which playback waits. */
+  readonly breakpoint?: number;
   readonly time: number;
   readonly playing: boolean;
   readonly pace: Pace;

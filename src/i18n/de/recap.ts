@@ -1,0 +1,54 @@
+/** German recaps of the courses. */
+import type { recap as english } from "../en/recap";
+
+export const recap: typeof english = {
+  title: "Das hast du gelernt",
+  progress: (done, all) => `Du hast ${done} von ${all} Lektionen geschafft.`,
+  next: (course) => `Nächster Kurs: ${course}`,
+  points: {
+    "The parts of a cluster": [
+      "Master entscheiden. Auf Workern laufen deine Pods.",
+      "Der API-Server prüft jede Änderung. etcd speichert sie mit Mehrheit.",
+      "Controller stellen den Sollzustand her.",
+      "Der Scheduler wählt den Node. Das Kubelet lässt die Runtime Container starten.",
+      "kube-proxy schreibt die Regeln, die zu Pods führen.",
+      "Der Cloud-Controller bestellt Load Balancer.",
+    ],
+    "45 minutes": [
+      "Ein gelöschter Pod wird ersetzt. Ein abgestürzter Container startet im selben Pod neu.",
+      "Die Teile arbeiten über den API-Server zusammen.",
+      "Ein Rolling Update wartet, bis neue Pods bereit sind.",
+      "Die Pods eines toten Workers werden nach fast sechs Minuten ersetzt.",
+      "Ohne Mehrheit in etcd laufen Pods weiter, aber du kannst nichts ändern.",
+    ],
+    "a day": [
+      "Du sagst, was du willst. Controller arbeiten darauf hin.",
+      "Requests und Taints entscheiden, wohin ein Pod passt.",
+      "Angenommen heißt nicht gestartet, und gestartet nicht bereit.",
+      "Ein Service findet seine Pods an ihren Labels.",
+      "Daten überleben den Pod nur auf einem dauerhaften Volume.",
+      "Replicas, Probes und Budgets helfen gegen verschiedene Ausfälle.",
+    ],
+    "distributed systems": [
+      "Eine stille Maschine kann tot sein oder nur abgeschnitten.",
+      "etcd braucht eine Mehrheit. Vier Mitglieder überstehen nicht mehr Ausfälle als drei.",
+      "Ein abgeschnittener Leader kann nichts festschreiben.",
+      "Eine Änderung an einer alten Version wird abgelehnt.",
+      "Ein Backup von etcd enthält Objekte, nicht die Daten deiner Apps.",
+    ],
+    "towards the CKA": [
+      "Events und Conditions sagen, warum ein Pod oder Node hängt.",
+      "401 fragt, wer du bist. 403 sagt, dass du nicht darfst.",
+      "Ein Drain achtet Budgets. etcd braucht eine Mehrheit und ein Backup.",
+      "Services brauchen passende Labels, Ingresses und Gateways einen Controller.",
+      "Requests, Taints und Volumes entscheiden, wo ein Pod laufen kann.",
+    ],
+    Incidents: [
+      "Beginne mit dem, was Nutzer merken, und folge ihm Teil für Teil.",
+      "Lies Events, Conditions und Logs, bevor du etwas änderst.",
+      "Zeigt kubectl keine Ursache, sieh mit ssh auf der Maschine nach.",
+      "Behebe die Ursache, sonst kommt das Symptom zurück.",
+      "Es ist erst vorbei, wenn die Reparatur hält.",
+    ],
+  },
+};

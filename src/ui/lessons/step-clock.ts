@@ -1,0 +1,38 @@
+/** Controls the clock during a step: it waits for the learner, and never runs ahead of the goal checks. */
+import type { Lesson, Step } from "../../lessons/format/lesson";
+import type { PageRequest } from "../../worker/protocol/protocol";
+import { useCluster } from "../store/cluster-store";
+import { send } from "../store/session";
+import { SECOND } from "./moves";
+
+/** The response to the command that met a goal may still be in flight. */
+const RESPONSE_TIMEOUT = 2 * SECOND;
+
+/** Errors are ignored: a cluster that is being replaced needs no clock control. */
+const control = (request: PageRequest): void => void send(request).catch(() => undefined);
+
+/** Pauses until the learner's next action. */
+export const pauseUntilAction = (): void =>
+  control({ t: "pause", untilAction: true, drain: RESPONSE_TIMEOUT });
+
+export const resumeClock = (): void => control({ t: "play" });
+
+/** True if a step's clock starts with the learner's action or wait button. An incident does not wait. */
+export const waitsForLearner = ({ kind }: Lesson, { moves, wait, question }: Step): boolean =>
+  kind !== "incident" && (moves.length > 0 || (wait !== undefined && question === undefined));
+
+/** The last breakpoint that was answered, since several frames may report the same one. */
+let answered: number | undefined;
+/** The epoch in which a breakpoint was set. A rewound or recovered cluster needs a new one. */
+let armedEpoch: number | undefined;
+
+/** Call after evaluating the goals. Lets playback continue to `time` at most; null removes the breakpoint. */
+export function syncBreakpoint(time: number | null): void {
+  const { clock, epoch } = useCluster.getState();
+  const wanted = time === null ? undefined : epoch;
+  const isHit = clock.breakpoint !== undefined && clock.breakpoint !== answered;
+  if (wanted === armedEpoch && !isHit) return;
+  armedEpoch = wanted;
+  answered = clock.breakpoint;
+  control({ t: "breakpoint", time });
+}

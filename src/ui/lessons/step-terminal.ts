@@ -1,0 +1,55 @@
+/** Opens the terminal in steps that use it, and closes it in the others. */
+import type { Step } from "../../lessons/format/lesson";
+import { demonstrate } from "../store/demonstration";
+import { clearKubectlNotes } from "../store/kubectl-log";
+import { setDock, useUi } from "../store/ui-store";
+
+const MIN_WINDOW_WIDTH = 1000;
+
+/** Matches a code block or an inline kubectl command. */
+const COMMAND = /^(?: {4}|\t|```)|`kubectl /m;
+
+const usesTerminal = ({ see, task, hint }: Step): boolean =>
+  [see, task, hint].some((text) => COMMAND.test(text));
+
+/** Opens the terminal without moving the focus. */
+function openTerminal(): void {
+  if (useUi.getState().dock !== "kubectl") useUi.setState({ dock: "kubectl", demonstrating: true });
+}
+
+/** On a projector or a narrow screen, the stage keeps its space until a command is typed. */
+export function openTerminalForTask(step: Step | undefined): void {
+  const { present, dock } = useUi.getState();
+  if (step === undefined || present || dock !== null || !(globalThis.innerWidth >= MIN_WINDOW_WIDTH)) return;
+  if (COMMAND.test(step.task) || (step.question === undefined && COMMAND.test(step.see))) openTerminal();
+}
+
+/** Closes the terminal, unless the learner has used it and the `next` step needs it too. */
+export function closeUnusedTerminal(next: Step | undefined): void {
+  if (next !== undefined && usesTerminal(next)) closeDemoTerminal();
+  else if (useUi.getState().dock === "kubectl") setDock(null);
+}
+
+export function clearTerminal(): void {
+  clearKubectlNotes();
+  demonstrate({ t: "clear" });
+}
+
+/**
+ * In presenter mode, opens unless an inside view or diagram needs the height. Otherwise opens only if the step's
+ * text contains a command.
+ */
+export function openTerminalForDemo(step: Step): void {
+  const { moves, inside, view } = step;
+  if (!moves.some(({ kind }) => kind === "typed")) return;
+  demonstrate({ t: "begin" });
+  if (useUi.getState().present ? !inside && !view : usesTerminal(step)) openTerminal();
+}
+
+export function closeDemoTerminal(): void {
+  if (useUi.getState().demonstrating) setDock(null);
+}
+
+useUi.subscribe(({ dock, demonstrating }) => {
+  if (demonstrating && dock !== "kubectl") useUi.setState({ demonstrating: false });
+});
