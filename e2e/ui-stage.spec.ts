@@ -278,20 +278,40 @@ for (const [width, height, theme] of [
   });
 }
 
-test("a phone folds what is the system's, and shows the Service", async ({ page }) => {
+test("a phone hides system pods until View shows them, and shows the Service", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto("/");
   await expect(page.locator("[data-service]")).toContainText("web");
   const system = page.locator('[data-pod^="kube-system/"]:visible');
   await expect(system).toHaveCount(0);
-  await page
-    .getByRole("button", { name: /system pods? on worker/ })
-    .first()
-    .click();
-  await expect(system.first()).toBeVisible();
+  await expect(page.locator('[data-pod^="kube-system/"]').first()).toBeAttached();
   await expect(page.locator("[data-workload]:visible")).toHaveCount(1);
   await chooseFromMenu(page, "view", "System pods");
   await expect(page.locator('[data-workload$="/coredns"]')).toBeVisible();
+  await expect(system.first()).toBeVisible();
+});
+
+test("symbols name themselves on hover and on focus", async ({ page }) => {
+  await open(page);
+  const tooltip = page.getByRole("tooltip");
+  // The tooltip's code is loaded after the stage.
+  await expect(async () => {
+    await page.mouse.move(0, 0);
+    await page.locator(".machine .lead").first().hover();
+    await expect(tooltip).toContainText("The leader", { timeout: 1000 });
+  }).toPass();
+  await page.mouse.move(0, 0);
+  for (const [selector, name] of Object.entries({
+    ".proc.standby": /on standby/,
+    ".proc:has(.log)": /etcd's log/,
+    ".proc:has(.lease)": /lease/,
+    ".fold": /kube-proxy/,
+  })) {
+    await page.locator(selector).first().focus();
+    await expect(tooltip).toContainText(name);
+  }
+  await page.keyboard.press("Escape");
+  await expect(tooltip).toBeHidden();
 });
 
 for (const theme of ["dark", "light"]) {

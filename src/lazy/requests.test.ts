@@ -64,6 +64,7 @@ function examples(now: number): Examples {
     sequence: [{ t: "sequence", query: {} }],
     gap: [{ t: "gap", query: {} }],
     inside: [{ t: "inside", query: { component: "kubelet" } }],
+    "system-pods": [{ t: "system-pods", on: false }],
     hold: [{ t: "hold", on: false }],
     inspect: [{ t: "inspect", target: { kind: "host", host: "worker-1" } }],
     open: [{ t: "open", text: "{}" }],

@@ -27,18 +27,16 @@ import { rejectionCaption } from "./narration/rejection-caption";
 import { serviceView } from "./views/service-view";
 import { lazyIngress } from "./views/lazy-ingress";
 import type { Places } from "./views/slots";
-import {
-  hasQuorum,
-  healthChangeCaptions,
-  clusterHealthOf,
-  type ClusterHealth,
-} from "./narration/cluster-health";
+import { healthChangeCaptions, clusterHealthOf, type ClusterHealth } from "./narration/cluster-health";
 import type { VisibleState } from "./narration/beat-conditions";
 import type { CaptionView } from "./model/captions";
 import type { MessageView } from "./model/network";
 import type { Scene, SceneDelta } from "./model/scene";
 import { VolumeViews } from "./views/volume-views";
 import { workloadViews } from "./views/workload-views";
+import { SystemActivity } from "./narration/system-activity";
+import { isInSystemNamespace } from "../shared/kubernetes/system-namespace";
+import { withClusterHealth, withDeleter } from "./narration/caption-context";
 
 const MAX_CAPTIONS = 300;
 /** Number of recent facts whose position in the story is retained. */
@@ -66,6 +64,9 @@ type Overview = Pick<Scene, "health" | "traffic" | "cloud">;
  * immutable objects they derive from.
  */
 export class SceneBuilder {
+  /** If true, `background` captions become beats too. */
+  narratesSystemPods = false;
+  readonly #system = new SystemActivity();
   readonly #cluster: Cluster;
   readonly #pods: PodViews;
   readonly #hosts: HostViews;
@@ -186,11 +187,14 @@ export class SceneBuilder {
 
   /** The expected changes, as of the latest frame. */
   outlook(): Outlook {
+    const includesSystem = this.narratesSystemPods || this.#system.isRelevant;
+    const isAwaited = (view: { readonly namespace: string }): boolean =>
+      includesSystem || !isInSystemNamespace(view);
     return outlookOf(
       this.#cluster,
       this.#health,
-      this.#tables.pods.values(),
-      this.#tables.workloads.values(),
+      [...this.#tables.pods.values()].filter(isAwaited),
+      [...this.#tables.workloads.values()].filter(isAwaited),
       this.#aftermath.outlook(this.#cluster.kernel.now),
     );
   }
@@ -326,7 +330,8 @@ export class SceneBuilder {
       if (f.kind === "firewall") rules = f;
       this.#volumes.observe(f);
       const base = rejectionCaption(trace, f) ?? withToleration(captionOf(f), this.#cluster.recorded);
-      const filtered = this.#filterServiceCaption(withClusterHealth(base, this.#health));
+      const classified = this.#system.classify(f, base, this.#cluster.openedAt);
+      const filtered = this.#filterServiceCaption(withClusterHealth(classified, this.#health));
       const caption =
         filtered &&
         this.#volumes.enrichCaption(
@@ -363,7 +368,8 @@ export class SceneBuilder {
   }
 
   #emit(news: readonly CaptionView[]): void {
-    for (const caption of news) this.#narrator.add(caption);
+    for (const caption of news)
+      if (this.narratesSystemPods || !caption.background) this.#narrator.add(caption);
     this.#unsentCaptions.push(...news);
     this.#captions = [...this.#captions, ...news].slice(-MAX_CAPTIONS);
   }
@@ -432,38 +438,6 @@ export class SceneBuilder {
     for (const id of gone) before.delete(id);
     if (gone.length > 0) remove[section] = gone;
   }
-}
-
-/** Adds the deleting controller to a pod deletion caption. */
-function withDeleter(caption: CaptionView): CaptionView {
-  if (caption.key !== "pods-deleted" || caption.compared === undefined) return caption;
-  return { ...caption, values: { ...caption.values, by: caption.compared.by } };
-}
-
-/**
- * Adjusts a caption for cluster health. An election highlights all members that could take part. Without quorum,
- * process exits are demoted, and stalled or failed requests mention the lost quorum.
- */
-function withClusterHealth(caption: CaptionView | undefined, health: ClusterHealth): CaptionView | undefined {
-  if (caption?.key === "processes-died" && caption.values.code === 1 && !hasQuorum(health))
-    return { ...caption, weight: 0 };
-  if (!hasQuorum(health)) {
-    const about = ["workstation", ...health.masters.map((host) => `${host}/etcd`)];
-    if (caption?.key === "no-answer")
-      return { ...caption, about, values: { ...caption.values, noMajority: true } };
-    if (
-      caption?.key === "refused" &&
-      (caption.values.status >= 500 || caption.values.message.startsWith("storage is"))
-    )
-      return { ...caption, about, values: { ...caption.values, noMajority: true } };
-    if (caption?.key === "you-sent") return { ...caption, values: { ...caption.values, noMajority: true } };
-    if (caption?.key === "you-typed" && /\b(?:k|kubectl|helm) /.test(caption.values.line))
-      return { ...caption, values: { ...caption.values, noMajority: true } };
-  }
-  if (caption?.key !== "etcd-leads") return caption;
-  const { mastersUp } = health;
-  const others = mastersUp.map((host) => `${host}/etcd`).filter((id) => !caption.about.includes(id));
-  return { ...caption, about: [...caption.about, ...others] };
 }
 
 function byId<T extends { readonly id: string }>(views: readonly T[]): Map<string, T> {

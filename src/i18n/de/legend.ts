@@ -23,7 +23,6 @@ export const legend: LegendMessages = {
     unknown: "Schraffiert: unbekannt oder verwaist (gelöscht, läuft aber noch)",
     believed: "Weg, aber der Cluster glaubt, dass er läuft",
     letter: "Pods mit demselben Buchstaben gehören zu einem Workload",
-    system: "Kleine Punkte: Pods des Systems. Ihre Marke klappt sie auf.",
     restarts: "Ein Strich für jeden Neustart, oder ihre Zahl",
     standIn: "Vertretung für ein Programm, das nicht simuliert ist",
     left: "Hier war eben noch ein Pod",

@@ -26,7 +26,7 @@ export const stage: Pick<Translations["text"], "volume" | "stage" | "pocket" | "
 
   stage: {
     label: "Der Cluster",
-    loadBalancer: "Load Balancer",
+    loadBalancer: "API-Load-Balancer",
     controlPlane: "Control Plane",
     workers: "Worker",
     parts: {
@@ -40,8 +40,9 @@ export const stage: Pick<Translations["text"], "volume" | "stage" | "pocket" | "
       containerd: "containerd",
     },
     nodeParts: (host) => `kubelet, kube-proxy und containerd von ${host}`,
-    system: "System",
-    systemPods: (count, host) => `${plural(count, "System-Pod", "System-Pods")} auf ${host}`,
+    cloudController: "Cloud-Controller",
+    noAddress: "ohne Adresse",
+    diskFull: "Platte voll",
     provider: "Anbieter",
     leading: "führt",
     leader: (term) => `Leader · Term ${term}`,

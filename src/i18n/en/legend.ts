@@ -21,7 +21,6 @@ export const legend = {
     unknown: "Hatched: unknown, or an orphan (deleted, but still running)",
     believed: "Gone, but the cluster believes that it runs",
     letter: "Pods with the same letter belong to one workload",
-    system: "Small dots: the system's pods. Their mark opens them.",
     restarts: "One stroke for each restart, or their number",
     standIn: "A stand-in for a program that is not simulated",
     left: "A pod has just left this place",

@@ -19,7 +19,7 @@ export const stage = {
 
   stage: {
     label: "The cluster",
-    loadBalancer: "load balancer",
+    loadBalancer: "API load balancer",
     controlPlane: "Control plane",
     workers: "Workers",
     parts: {
@@ -33,8 +33,9 @@ export const stage = {
       containerd: "containerd",
     },
     nodeParts: (host: string) => `kubelet, kube-proxy and containerd of ${host}`,
-    system: "system",
-    systemPods: (count: number, host: string) => `${plural(count, "system pod")} on ${host}`,
+    cloudController: "cloud controller",
+    noAddress: "no address yet",
+    diskFull: "disk full",
     provider: "provider",
     leading: "leading",
     leader: (term: number) => `leader · term ${term}`,

@@ -55,8 +55,8 @@ export interface KnobQuestion {
   readonly workload: string;
 }
 
-/** The row of machines that a step highlights. `hands` highlights both. */
-export const HIGHLIGHTED_ROWS = ["masters", "workers", "hands"] as const;
+/** The row of machines that a step highlights. `hands` highlights both; `system` reveals the system pods. */
+export const HIGHLIGHTED_ROWS = ["masters", "workers", "hands", "system"] as const;
 export type HighlightedRow = (typeof HIGHLIGHTED_ROWS)[number];
 
 /** A step of a lesson: observe, predict, act, watch, explain. Texts are Markdown; "" for none. */

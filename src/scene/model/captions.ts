@@ -36,6 +36,8 @@ export type CaptionView = CaptionMessage & {
   readonly cause: number;
   /** 0 = only for the story, 1 = worth the big caption, 2 = must be read (failures, decisions). */
   readonly weight: 0 | 1 | 2;
+  /** Routine activity of system pods, which is narrated only on request. */
+  readonly background?: true;
   /** Ids to highlight: hosts, processes (`host/name`), pod UIDs, workload ids. */
   readonly about: readonly string[];
   /** Processes involved, in order, as `host/name`. Omitted for story-only captions. */

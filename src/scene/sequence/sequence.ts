@@ -74,7 +74,7 @@ export function sequenceOf(
     isBehind,
   ].join(" ");
   if (stamp === query.known) return null;
-  const groups = progress === undefined ? groupsAt(source, segment, depth) : [];
+  const groups = progress === undefined ? groupsAt(source, segment, depth, query.systemPods) : [];
   const shown = groups.slice(0, MAX_ROWS);
   const opened = shown[open ?? -1]?.[0];
   const newest = new Set([

@@ -113,12 +113,17 @@ export const isSegmentComplete = (segment: TraceSegment | undefined, depth: Dept
     (depth === "decisions" && !segment.facts.some(({ kind }) => kind === "raft-leader")));
 
 /** Returns the steps of each row, with their trace data. */
-export function groupsAt(cluster: Cluster, segment: TraceSegment | undefined, depth: Depth): Group[] {
+export function groupsAt(
+  cluster: Cluster,
+  segment: TraceSegment | undefined,
+  depth: Depth,
+  systemPods = false,
+): Group[] {
   const fact = segment?.facts[0];
   if (!segment || !fact) return [];
   const steps =
     depth === "messages"
       ? messageSteps(segment, MAX_ROWS + 1)
-      : withVotes(cluster, withSetsNamed(writeSteps(cluster, segment, depth === "writes")), fact);
+      : withVotes(cluster, withSetsNamed(writeSteps(cluster, segment, depth === "writes", systemPods)), fact);
   return groupsOf(withAction(steps, fact, segment.first.deed), fact.at);
 }

@@ -8,6 +8,8 @@ export interface SequenceQuery {
   readonly at?: number | undefined;
   readonly root?: number | null;
   readonly depth?: Depth;
+  /** Includes routine activity of system pods among the decisions. */
+  readonly systemPods?: boolean;
   /** The row whose request and response to include. */
   readonly open?: number | null;
   /** Replay data that the trace has dropped, one slice per query. */

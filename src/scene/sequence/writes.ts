@@ -13,6 +13,7 @@ import { participantOf, requestBehind, writerOf, YOU, type Participant } from ".
 import { noteOf } from "./notes";
 import { rejectedWritesAmong, type RejectedWrite } from "./rejected-writes";
 import { label, type Step } from "./step";
+import { SystemActivity } from "../narration/system-activity";
 
 type Write = Fact<"object">;
 
@@ -58,13 +59,18 @@ class WriteStepBuilder {
   }
 
   /** Returns the decisions and the writes that triggered them. */
-  decisions(): ReadonlySet<Fact> {
+  decisions(systemPods: boolean): ReadonlySet<Fact> {
     const facts = [...this.#facts.values()];
-    const hasUserPods = facts.some((fact) => fact.subject.startsWith("pods/") && !isOfSystem(fact));
+    const activity = new SystemActivity();
+    const routine = new Set<Fact>();
+    for (const fact of systemPods ? [] : facts) {
+      const caption = activity.classify(fact, captionOf(fact), this.#cluster.openedAt);
+      if (caption ? caption.background : isOfSystem(fact) && !activity.isRelevant) routine.add(fact);
+    }
     const chosen = new Set<Fact>();
     for (const fact of facts.reverse()) {
       const actor = this.#actorOf(fact);
-      const matters = (fact.kind !== "object" || isDecision(fact)) && !(hasUserPods && isOfSystem(fact));
+      const matters = (fact.kind !== "object" || isDecision(fact)) && !routine.has(fact);
       if (!matters && actor?.lane !== YOU && !chosen.has(fact)) continue;
       chosen.add(fact);
       const reason = actor && this.#triggerOf(fact, actor);
@@ -185,10 +191,15 @@ class WriteStepBuilder {
   }
 }
 
-export function writeSteps(cluster: Cluster, consequences: Consequences, isAll: boolean): Step[] {
+export function writeSteps(
+  cluster: Cluster,
+  consequences: Consequences,
+  isAll: boolean,
+  systemPods: boolean,
+): Step[] {
   const writes = new WriteStepBuilder(cluster, consequences);
   const rejections = rejectedWritesAmong(consequences.messages ?? []).filter(
     ({ asked }) => isAll || asked.from?.lane === YOU,
   );
-  return writes.steps(isAll ? undefined : writes.decisions(), rejections);
+  return writes.steps(isAll ? undefined : writes.decisions(systemPods), rejections);
 }

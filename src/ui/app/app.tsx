@@ -36,6 +36,7 @@ import { Toasts } from "./toasts";
 import { TopBar } from "./top-bar";
 import { useKeys } from "./use-keys";
 import { ExportMenu, ViewBar } from "./view-bar";
+import { lazyExtra } from "../components/lazy-extra";
 
 /** A phone in either orientation. */
 const SMALL = "(width < 640px), (height < 480px) and (width < 1000px)";
@@ -87,6 +88,7 @@ const LessonSearch = lazy(() =>
 const CommandPalette = lazy(() =>
   import("../help/command-palette").then((m) => ({ default: m.CommandPalette })),
 );
+const SymbolTooltip = lazyExtra<object>(async () => (await import("../help/symbol-tooltip")).SymbolTooltip);
 
 /** Warns when a session saved by another build replays differently. */
 function useDivergenceToast(): void {
@@ -121,6 +123,9 @@ function Floating(): ReactNode {
   const legend = useUi((state) => state.legend);
   return (
     <>
+      <WhenStatus status="running">
+        <SymbolTooltip />
+      </WhenStatus>
       {legend && overlay(<Legend />)}
       {inspecting &&
         selected &&

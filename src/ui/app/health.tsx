@@ -6,9 +6,11 @@ import { summarizeHealthFacts, healthFacts, healthSentence } from "../../i18n/he
 import { sceneOf, useCluster } from "../store/cluster-store";
 import { useStateAbove } from "../stage/camera/use-state-above";
 import { useUi } from "../store/ui-store";
+import { useVisibleHealth } from "../store/pod-visibility";
 
 export function Health(): ReactNode {
   const health = useCluster((state) => sceneOf(state)?.health);
+  const visible = useVisibleHealth();
   const traffic = useCluster((state) => sceneOf(state)?.traffic);
   const truth = useUi((state) => state.truth);
   if (!health || !traffic) return <div className="flex-1" role="status" />;
@@ -31,12 +33,14 @@ export function Health(): ReactNode {
         {healthSentence(clusterHealth, truth, english)}
       </p>
       <p className="health" aria-hidden>
-        {summarizeHealthFacts(healthFacts(clusterHealth, truth)).map(({ tone, words }) => (
-          <span key={words} className="health-fact" data-tone={tone}>
-            <i className={`dot ${tone}`} />
-            {words}
-          </span>
-        ))}
+        {summarizeHealthFacts(healthFacts({ health: visible ?? health, traffic }, truth)).map(
+          ({ tone, words }) => (
+            <span key={words} className="health-fact" data-tone={tone}>
+              <i className={`dot ${tone}`} />
+              {words}
+            </span>
+          ),
+        )}
       </p>
     </div>
   );

@@ -13,6 +13,7 @@ import {
 } from "lucide-react";
 import type { ReactNode } from "react";
 import { faultMessages } from "../../i18n/faults";
+import { text } from "../../i18n/text";
 
 /** A registry outage belongs to no machine, and appears in the health summary instead. */
 export const FAULT_SIGNS = [
@@ -40,6 +41,7 @@ export function FaultSigns({ faults, said: showLabels = false }: FaultSignsProps
     return (
       <span key={fault} className="fault-sign" title={sign} data-fault={fault}>
         <Sign size={18} aria-hidden />
+        {fault === "disk-full" && !showLabels && <b aria-hidden>{text.stage.diskFull}</b>}
         <span className={showLabels ? undefined : "sr-only"}>{sign}</span>
       </span>
     );

@@ -51,10 +51,6 @@ const pods = (signs: LegendMessages["signs"]): Entry[] => [
     </b>,
   ],
   [
-    signs.system,
-    <span key="system" className="pod size-3" data-level="dot" data-look="ready" data-fill="full" />,
-  ],
-  [
     signs.restarts,
     <span key="restarts" className="pod size-6" data-look="ready">
       <span className="ticks">

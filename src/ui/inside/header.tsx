@@ -12,6 +12,7 @@ import { text } from "../../i18n/text";
 import { listsOf, sceneOf, useCluster } from "../store/cluster-store";
 import { backFromInside, lookInside, useInside } from "../store/inside";
 import { useViewState } from "../store/view";
+import { useVisibleHealth } from "../store/pod-visibility";
 
 /** Longer rows show only the machines around the current one. */
 const MAX_MAP_CELLS = 7;
@@ -60,7 +61,7 @@ function MapRow({
 
 /** Shows the cluster's most severe health problem. */
 function HealthWarning(): ReactNode {
-  const health = useCluster((state) => sceneOf(state)?.health);
+  const health = useVisibleHealth();
   const traffic = useCluster((state) => sceneOf(state)?.traffic);
   const facts = health && traffic ? healthFacts({ health, traffic }, true) : [];
   const worst = facts.find(({ tone }) => tone === "bad") ?? facts.find(({ tone }) => tone === "warn");

@@ -10,6 +10,7 @@ import { currentLists, currentScene, listsOf, sceneOf, useCluster } from "../sto
 import type { Entity } from "../store/entity-mark";
 import { openMenu, select, useUi } from "../store/ui-store";
 import type { PodView } from "../../worker/protocol/protocol";
+import { isPodVisible, useVisibility } from "../store/pod-visibility";
 
 /** Per table. */
 const MAX_ROWS = 200;
@@ -195,13 +196,20 @@ function PolicyTable(): ReactNode {
 const PodRow = memo(function PodRow({
   pod,
   truth,
+  hidden,
 }: {
   readonly pod: PodView;
+  readonly hidden: boolean;
   readonly truth: boolean;
 }): ReactNode {
   const key = `${pod.namespace}/${pod.name}`;
   return (
-    <tr data-pod={key} data-believed={pod.recorded ? pod.status : ""} data-actual={pod.actual}>
+    <tr
+      hidden={hidden}
+      data-pod={key}
+      data-believed={pod.recorded ? pod.status : ""}
+      data-actual={pod.actual}
+    >
       <th scope="row" className="own-line">
         {pod.name}
       </th>
@@ -216,11 +224,17 @@ const PodRow = memo(function PodRow({
 function PodTable(): ReactNode {
   const hosts = useCluster((state) => listsOf(state).workers);
   const masters = useCluster((state) => listsOf(state).masters);
-  const count = useCluster((state) => listsOf(state).podCount);
+  const scene = useCluster(sceneOf);
+  const visibility = useVisibility();
   useCluster((state) => state.frame);
   const truth = useUi((state) => state.truth);
   const { podsOf } = currentLists();
-  const pods = ["", ...masters, ...hosts].flatMap((host) => podsOf[host] ?? []).slice(0, MAX_ROWS);
+  const all = ["", ...masters, ...hosts].flatMap((host) => podsOf[host] ?? []);
+  const isVisible = (pod: PodView): boolean => isPodVisible(pod, scene, visibility);
+  const visible = all.filter(isVisible);
+  const hidden = all.filter((pod) => !isVisible(pod));
+  const pods = [...visible, ...hidden].slice(0, MAX_ROWS);
+  const count = visible.length;
   return (
     <table className="outline-table tall">
       <caption>
@@ -241,7 +255,7 @@ function PodTable(): ReactNode {
       </thead>
       <tbody>
         {pods.map((pod) => (
-          <PodRow key={pod.uid} pod={pod} truth={truth} />
+          <PodRow key={pod.uid} pod={pod} truth={truth} hidden={!isVisible(pod)} />
         ))}
       </tbody>
       {count > pods.length && (

@@ -5,6 +5,7 @@ import { useCluster } from "../store/cluster-store";
 import { useQuery } from "../store/use-query";
 import { useViewState } from "../store/view";
 import { sendToWorker } from "../store/worker-connection";
+import { useShowsSystemPods } from "../store/system-pods";
 
 interface SequenceResult {
   readonly view: SequenceView | undefined;
@@ -32,15 +33,16 @@ function createFetcher(
 export function useSequence(open: number | null): SequenceResult {
   const depth = useViewState((state) => state.depth);
   const root = useViewState((state) => state.root);
+  const systemPods = useShowsSystemPods();
   // Each query advances a replay by one slice. 0 means no replay.
   const [slice, setSlice] = useState(0);
   const view = useQuery(
     useMemo(
       () =>
-        createFetcher({ root, depth, open, replay: slice > 0 }, ({ progress }) =>
+        createFetcher({ root, depth, open, systemPods, replay: slice > 0 }, ({ progress }) =>
           setSlice((now) => (now !== slice ? now : progress === undefined ? 0 : now + 1)),
         ),
-      [depth, root, open, slice],
+      [depth, root, open, systemPods, slice],
     ),
   );
   if (view instanceof Error) throw view;

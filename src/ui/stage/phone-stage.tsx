@@ -3,7 +3,7 @@ import { clsx } from "clsx";
 import { memo, useEffect, useMemo, useRef } from "react";
 import type { ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
-import { isInSystemNamespace } from "../../shared/kubernetes/system-namespace";
+import { useBoard } from "../store/board";
 import { useUi } from "../store/ui-store";
 import { Crown } from "../components/glyphs";
 import { Staggered, useAllMounted } from "../components/staggered";
@@ -22,12 +22,12 @@ import { PodStack } from "./pods/pod-stack";
 import { shownServices } from "./layout/service-places";
 import { ProcessBox } from "./cards/process-box";
 import { ServiceCard } from "./cards/service-card";
-import { useUnfolded } from "./cards/unfolded";
+import { useVisiblePods } from "../store/pod-visibility";
 import { SelectionBar } from "./selection/selection-bar";
 import { useApplyHighlight, useHighlight } from "./selection/use-highlight";
 import { useSlots } from "./pods/use-slots";
 import { useHoverHighlight } from "./selection/use-pointed";
-import { useHost, usePodsOf, useSelectedOf, useTruth } from "./use-scene";
+import { useHost, useSelectedOf, useTruth } from "./use-scene";
 import { VolumesOf } from "./volumes/volumes";
 import { WaitingRow } from "./pods/waiting-row";
 import { HostCard, HostHead, isRunning } from "./cards/host-card";
@@ -128,29 +128,6 @@ function useParts(host: HostView | undefined): Record<"opened" | "stopped", Host
   };
 }
 
-/** Collapsed system pods: one dot for each of the first few. */
-function SystemDots({ host }: { readonly host: string }): ReactNode {
-  const pods = usePodsOf(host).filter(isInSystemNamespace);
-  const { systemPods, toggleSystemPods } = useUnfolded();
-  if (pods.length === 0) return null;
-  return (
-    <button
-      type="button"
-      className="system-dots"
-      aria-expanded={systemPods.includes(host)}
-      aria-label={text.stage.systemPods(pods.length, host)}
-      onClick={(event) => {
-        event.stopPropagation();
-        toggleSystemPods(host);
-      }}
-    >
-      {pods.slice(0, 4).map(({ uid }) => (
-        <i key={uid} />
-      ))}
-    </button>
-  );
-}
-
 const Master = memo(function Master(props: { readonly id: string; readonly actor: string }): ReactNode {
   const { id, actor } = props;
   const host = useHost(id);
@@ -159,9 +136,7 @@ const Master = memo(function Master(props: { readonly id: string; readonly actor
   return (
     <>
       <HostCard host={host}>
-        <HostHead host={host} wordBelow>
-          <SystemDots host={id} />
-        </HostHead>
+        <HostHead host={host} wordBelow />
         <Etcd host={host} />
         <MasterRole host={host} actor={actor} />
         <PodGrid host={id} level="name" slots={0} />
@@ -183,7 +158,7 @@ interface WorkerProps {
 const Worker = memo(function Worker({ id, shown, single }: WorkerProps): ReactNode {
   const host = useHost(id);
   const { opened, stopped } = useParts(host);
-  const pods = usePodsOf(id);
+  const pods = useVisiblePods(id);
   if (!host) return null;
   return (
     <>
@@ -192,7 +167,6 @@ const Worker = memo(function Worker({ id, shown, single }: WorkerProps): ReactNo
           <span className="timer">
             <HostTimer host={host} />
           </span>
-          {shown && !single && <SystemDots host={id} />}
         </HostHead>
         {shown && !single ? <PodGrid host={id} {...shown} /> : <PodStack pods={pods} single={single} />}
         {!single && <VolumesOf host={id} />}
@@ -311,6 +285,13 @@ export function PhoneStage({ told, first, children }: PhoneStageProps): ReactNod
   useEffect(() => {
     if (host !== "" && areAllThere) intoView(cluster.current?.querySelector(".card.selected") ?? null);
   }, [host, areAllThere]);
+  // A lesson leaves little height, so scroll to the row that its step is about.
+  const picture = useBoard(({ board, shown }) => board && (shown?.picture ?? "workers"));
+  useEffect(() => {
+    if (!picture || !areAllThere) return;
+    const row = picture === "masters" ? ".masters" : ".workers .pod:not([hidden])";
+    cluster.current?.querySelector(row)?.scrollIntoView({ block: "nearest" });
+  }, [picture, areAllThere]);
   const actor = lit?.captions.length === 1 ? lit.captions[0]?.path?.[0] : undefined;
   // Mount from the top down, so that incremental rendering does not shift content.
   const hasMasters = useCluster((state) => listsOf(state).masters.length > 0);

@@ -2,7 +2,6 @@
 import { useMemo, useState } from "react";
 import { currentScene, DEFAULT_CONFIG, listsOf, sceneOf, useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";
-import { useUi } from "../store/ui-store";
 import type { CardPlan } from "./layout/card-plans";
 import { stageLayout, type StageLayout } from "./layout/layout";
 import { placePods, type PodNeeds, type PodPlaces } from "./layout/pod-places";
@@ -10,9 +9,8 @@ import { placeServices, shownServices, type ShownService } from "./layout/servic
 import { zonesOf } from "./layout/worker-grid";
 import { podNameLength, podNeeds } from "./pods/pod-needs";
 import type { StageGeometry } from "./wires/routes";
-import { useUnfolded } from "./cards/unfolded";
+import { isPodVisible, useVisibility } from "../store/pod-visibility";
 import type { StageArea } from "./camera/use-stage-area";
-import { useTruth } from "./use-scene";
 import { maxUsedSlots, useSlots } from "./pods/use-slots";
 
 export function useLayout({ w, h, zoom, figures }: StageArea): StageLayout {
@@ -66,20 +64,19 @@ function createGeometryBuilder(layout: StageLayout): (needs: Needs) => StageGeom
 export function useStageGeometry(layout: StageLayout): StageGeometry {
   const make = useMemo(() => createGeometryBuilder(layout), [layout]);
   const onWorkers = useSlots();
-  const truth = useTruth();
-  const selected = useUi((state) => state.selected?.id ?? "");
-  const unfolded = useUnfolded((state) => state.systemPods);
+  const visibility = useVisibility();
   return useCluster((state: ClusterState) => {
     const scene = sceneOf(state);
     const { podsOf, podCount, volumes } = listsOf(state);
-    const told = [selected, ...(scene?.beat?.about ?? [])];
+    const told = [visibility.selected, ...(scene?.beat?.about ?? [])];
     const machines = podCount > MAX_DRAWN_PODS ? layout.masters : [...layout.plans.keys()];
     const letters = podNameLength(machines.flatMap((id) => podsOf[id] ?? []));
     const withVolumes = new Set(volumes.map((id) => scene?.volumes[id]?.node));
     const onMasters = maxUsedSlots(state, listsOf(state).masters);
     const pods = machines.map((id): [string, PodNeeds] => {
-      const own = podNeeds(podsOf[id] ?? [], { told, truth, unfolded: unfolded.includes(id) });
-      // Expanded system pods use the empty slots.
+      const visible = (podsOf[id] ?? []).filter((pod) => isPodVisible(pod, scene, visibility));
+      const own = podNeeds(visible, told);
+      // Visible system pods use the empty slots.
       const slots =
         own.opened.length > 0
           ? maxUsedSlots(state, [id])

@@ -9,7 +9,10 @@ export interface BoardState {
   readonly say: string;
   readonly right: number | null;
   /** The stage's focus at the start of a step. `at` is unique to each start of a step. */
-  readonly shown: { readonly at: string; readonly picture: "masters" | "workers" | "hands" } | null;
+  readonly shown: {
+    readonly at: string;
+    readonly picture: "masters" | "workers" | "hands" | "system";
+  } | null;
   /** Votes per answer; null until they are revealed, or without a class. */
   readonly tally: readonly number[] | null;
   /** Number of devices in the class. */

@@ -20,6 +20,10 @@ import { addMessages, clearMessages } from "./messages";
 import { Recording } from "./recording";
 import type { Instant } from "./recording";
 import { displayClock, requestPaint, requestSlowPaint } from "./ticker";
+import { useBoard } from "./board";
+import { narratesSystemPods } from "./system-pods";
+import { useUi } from "./ui-store";
+import { sendToWorker } from "./worker-connection";
 
 const recordings = new Map<number, Recording>();
 /** The current branch. */
@@ -40,6 +44,28 @@ function record(recording: Recording, moment: Moment): void {
 
 /** The recording of the current branch. */
 export const currentRecording = (): Recording | undefined => recordings.get(branch);
+
+let includesSystemPods = false;
+const foregroundCaptions = new WeakMap<object, Recording["captions"]>();
+
+/** The captions to list. The result keeps its identity until one is added. */
+function storyOf({ captions }: Recording): Recording["captions"] {
+  if (includesSystemPods) return captions;
+  const story = foregroundCaptions.get(captions) ?? captions.filter(({ background }) => !background);
+  foregroundCaptions.set(captions, story);
+  return story;
+}
+
+/** Applies a change of `narratesSystemPods` to the story and to the worker's narration. */
+function syncSystemPods(): void {
+  const recording = currentRecording();
+  if (!recording || includesSystemPods === narratesSystemPods()) return;
+  includesSystemPods = !includesSystemPods;
+  useCluster.setState({ story: storyOf(recording) });
+  sendToWorker({ t: "system-pods", on: includesSystemPods }).catch(() => undefined);
+}
+useUi.subscribe(syncSystemPods);
+useBoard.subscribe(syncSystemPods);
 
 export const isRecorded = (of: number): boolean => recordings.has(of);
 
@@ -69,6 +95,8 @@ export function onSnapshot(snapshot: Snapshot): void {
     past?.branch({ time, done: parent?.done ?? done }, scene, done) ?? new Recording(scene, done);
   recordings.set(to, recording);
   branch = to;
+  // The worker starts each snapshot with system pods left out.
+  includesSystemPods = false;
   // Another seek is pending, and the stage already shows its target.
   if (useCluster.getState().rewinding > 1) {
     useCluster.setState(({ clock: { playing } }) => ({ clock: { ...clock, playing } }));
@@ -83,7 +111,7 @@ export function onSnapshot(snapshot: Snapshot): void {
     epoch: state.epoch + 1,
     frame: state.frame + 1,
     folded: recording.head,
-    story: recording.captions,
+    story: storyOf(recording),
     clock,
     differsFrom,
     mayDiffer: snapshot.mayDiffer === true,
@@ -92,6 +120,7 @@ export function onSnapshot(snapshot: Snapshot): void {
     config: isSameCluster(state.config, config) ? state.config : config,
     fatal: null,
   }));
+  syncSystemPods();
   requestPaint();
 }
 
@@ -110,7 +139,7 @@ export function onFrame({ delta, clock, messages, passed }: Frame): void {
   const { folded, frame, clock: before, rewinding, looking } = useCluster.getState();
   // A seek is pending, so this frame is stale.
   if (rewinding > 0) return;
-  const known = { clock: keepMarks(before, clock), story: recording.captions };
+  const known = { clock: keepMarks(before, clock), story: storyOf(recording) };
   const held = isHeld({ clock, looking: null });
   if (looking || (held && !delta.beat)) {
     useCluster.setState(known);

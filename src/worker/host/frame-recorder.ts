@@ -58,6 +58,10 @@ export class FrameRecorder implements PlaybackObserver {
     return this.#builder.syncBeat(beat);
   }
 
+  narrateSystemPods(on: boolean): void {
+    this.#builder.narratesSystemPods = on;
+  }
+
   pollBeats(): boolean {
     return this.#builder.poll();
   }

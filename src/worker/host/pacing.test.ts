@@ -66,8 +66,7 @@ describe("the director", () => {
       "pods-placed",
       "pods-found",
     ]);
-    // coredns gets its own closing beat only if it finishes first.
-    expect(new Set(keys.slice(7))).toEqual(new Set(["deployments-done"]));
+    expect(keys.slice(7)).toEqual(["deployments-done"]);
     expect(shownBeats.at(-1)?.beat.values).toMatchObject({ names: ["web"], gaps: [{ isAgain: true }] });
     expect(Math.min(...durations(shownBeats))).toBeGreaterThanOrEqual(2500);
     const whole = shownBeats.at(-1)?.at ?? 0;

@@ -12,6 +12,7 @@ const QUERIES: ReadonlySet<RequestType> = new Set([
   "gap",
   "unfinished",
   "linger",
+  "system-pods",
   "hold",
 ]);
 /** These replace the cluster. Later queries refer to the new one, and must not overtake them. */

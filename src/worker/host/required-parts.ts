@@ -70,6 +70,7 @@ function partsOfRequest(request: PageRequest): Parts {
     case "pace":
     case "breakpoint":
     case "linger":
+    case "system-pods":
     case "hold":
     case "step":
     case "run-until":

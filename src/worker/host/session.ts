@@ -203,6 +203,7 @@ export class Session {
     linger: ({ beat, ms }) => {
       if (beat === this.#recorder?.beat?.id) this.pacer.director.setReadingTime(ms);
     },
+    "system-pods": ({ on }) => this.#recorder?.narrateSystemPods(on),
     hold: ({ on }) => void (this.pacer.held = on),
     "run-until": ({ time }, reply) => {
       this.#fastForward.set(time, () => reply(undefined), this.#cluster);

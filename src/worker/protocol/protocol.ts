@@ -128,6 +128,8 @@ export type PageRequest =
   | { readonly t: "pace"; readonly pace: Pace }
   /** Sets a beat's reading time in wall milliseconds, since only the page knows its text. */
   | { readonly t: "linger"; readonly beat: number; readonly ms: number }
+  /** Narrates routine activity of system pods, until the next snapshot. */
+  | { readonly t: "system-pods"; readonly on: boolean }
   | { readonly t: "step"; readonly kind: StepKind; readonly patient?: boolean }
   /** Runs at full speed to this virtual time (µs since boot), then pauses. */
   | { readonly t: "run-until"; readonly time: number }

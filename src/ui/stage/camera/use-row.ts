@@ -21,5 +21,7 @@ export function useRow(): { readonly row: Row; readonly isShown: boolean } {
   const [begun, setBegun] = useState({ step: shown?.at, beat });
   if (begun.step !== shown?.at) setBegun({ step: shown?.at, beat });
   const isShown = shown !== null && (beat === undefined || begun.beat === beat);
-  return { row: isShown ? shown.picture : beatRow, isShown };
+  return isShown && shown.picture !== "system"
+    ? { row: shown.picture, isShown }
+    : { row: beatRow, isShown: false };
 }

@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import type { HostView, TimerView } from "../../../worker/protocol/protocol";
 import { text } from "../../../i18n/text";
 import { TimerRing } from "./timer-ring";
-import { usePodsOf } from "../use-scene";
+import { useVisiblePods } from "../../store/pod-visibility";
 
 /** With less than this fraction left, renewal is overdue: it happens every quarter of the lease. */
 const OVERDUE_BELOW = 0.7;
@@ -43,7 +43,7 @@ export function HostTimer({
   readonly host: HostView;
   readonly withLease?: boolean;
 }): ReactNode {
-  const tolerations = usePodsOf(host.id).flatMap(({ timers }) => timers.filter(isToleration));
+  const tolerations = useVisiblePods(host.id).flatMap(({ timers }) => timers.filter(isToleration));
   const next = tolerations.toSorted((a, b) => a.end - b.end)[0];
   return next ? (
     <TimerRing {...next} lateBelow={1.01} words={text.stage.eviction} />

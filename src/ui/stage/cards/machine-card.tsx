@@ -75,7 +75,7 @@ export const MachineCard = memo(function MachineCard({ id, plan, places }: Machi
   const truth = useTruth();
   const isNarrated = useCluster((state) => sceneOf(state)?.beat?.about.includes(id) === true);
   if (!host) return null;
-  const { form, parts, head, resources, runtime, system } = plan;
+  const { form, parts, head, resources, runtime, countdown } = plan;
   const isWorker = host.kind === "worker";
   const isCompact = isWorker && form === "signs";
   const hasWord = isWorker && !isCompact && head.w >= 190;
@@ -124,7 +124,7 @@ export const MachineCard = memo(function MachineCard({ id, plan, places }: Machi
       })}
       <MachinePods id={id} plan={plan} places={places} />
       {isWorker && (
-        <div className="countdown" style={system && styleOf(system)}>
+        <div className="countdown" style={countdown && styleOf(countdown)}>
           <HostTimer host={host} withLease={isCompact} />
         </div>
       )}

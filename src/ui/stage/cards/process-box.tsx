@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import type { EtcdView, ProcessView } from "../../../worker/protocol/protocol";
 import { Crown, PartSign } from "../../components/glyphs";
 import { text } from "../../../i18n/text";
-import type { CardPlan } from "../layout/card-plans";
+import { CLOUD_NAME_WIDTH, type CardPlan } from "../layout/card-plans";
 import { styleOf, type Rect } from "../layout/geometry";
 import { isStopped, processDisplayName, processAttributes, processStateText } from "./process-attributes";
 import { useSelected, useTruth } from "../use-scene";
@@ -40,6 +40,7 @@ export const ProcessBox = memo(function ProcessBox({
   const member = dead ? undefined : etcd;
   const entries = Math.floor((w - LABEL_WIDTH) / LOG_ENTRY_WIDTH);
   const showsCandidate = member?.role.endsWith("candidate") === true && entries > 6;
+  const fitsLongName = process.name === "cloud-controller-manager" && w >= CLOUD_NAME_WIDTH;
   const figures = member ? etcdStatusText(member) : processStateText(process, dead);
   return (
     <button type="button" style={rect && styleOf(rect)} {...processAttributes(process, dead, selected)}>
@@ -47,11 +48,13 @@ export const ProcessBox = memo(function ProcessBox({
         {form === "signs" ? (
           <PartSign part={process.name} />
         ) : (
-          <span>{processDisplayName(process.name)}</span>
+          <span className={fitsLongName ? "text-[16px]" : undefined}>
+            {fitsLongName ? text.stage.cloudController : processDisplayName(process.name)}
+          </span>
         )}
         {showsCandidate && <em>{text.pocket.etcd.candidate}</em>}
         {member && entries > 0 && !showsCandidate && (
-          <span className="log" aria-hidden>
+          <span className="log" title="" aria-hidden>
             {member.log.slice(-entries).map(({ index, committed }) => (
               <i key={index} className={committed ? undefined : "loose"} />
             ))}
@@ -67,7 +70,7 @@ export const ProcessBox = memo(function ProcessBox({
         </span>
       )}
       {!dead && process.role === "leading" && (
-        <span className="lead">
+        <span className="lead" title="">
           <Crown size={17} />
         </span>
       )}

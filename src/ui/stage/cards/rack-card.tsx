@@ -10,6 +10,8 @@ import { entityMark } from "../selection/entity";
 import { DEFAULT_PODS_PER_NODE } from "../pods/pod-forecast";
 import { useSelectedOf, useTruth } from "../use-scene";
 import { FaultSigns, nodeStatusText } from "./host-card";
+import { isInSystemNamespace } from "../../../shared/kubernetes/system-namespace";
+import { useShowsSystemPods } from "../../store/system-pods";
 
 /** Fill of a powered machine without pods, in percent. */
 const MIN_FILL = 14;
@@ -62,8 +64,15 @@ export const RackCard = memo(function RackCard({ from, workers }: RackCardProps)
   const truth = useTruth();
   const to = from + workers.length;
   const hosts = useCluster(useShallow((state) => workers.flatMap((id) => sceneOf(state)?.hosts[id] ?? [])));
+  const showsAll = useShowsSystemPods();
+  // System pods are sorted last.
   const pods = useCluster(
-    useShallow((state) => hosts.map(({ id }) => listsOf(state).podsOf[id]?.length ?? 0)),
+    useShallow((state) =>
+      hosts.map(
+        ({ id }) =>
+          (listsOf(state).podsOf[id] ?? []).findLastIndex((pod) => showsAll || !isInSystemNamespace(pod)) + 1,
+      ),
+    ),
   );
   const ready = hosts.filter((host) => nodeStatusText(host) === "Ready").length;
   return (

@@ -24,8 +24,8 @@ export interface CardPlan extends Size {
   readonly parts: ReadonlyMap<string, Rect>;
   /** containerd's box, which contains the pods. */
   readonly runtime?: Rect;
-  /** The badge for collapsed system pods. Without it they appear among the other pods. */
-  readonly system?: Rect;
+  /** The eviction countdown, beside containerd's name. */
+  readonly countdown?: Rect;
   readonly pods: Rect;
 }
 
@@ -39,10 +39,13 @@ export const MIN_CARD_WIDTH = { master: 104, worker: 140, small: 96 };
 export const MIN_RUNTIME_HEIGHT = 58;
 /** Width for a master's components when pods are placed beside them. */
 const MASTER_PARTS_WIDTH = 300;
+const MASTER_NAME_WIDTH = 104;
+/** Fits the unabbreviated name of the cloud controller. */
+export const CLOUD_NAME_WIDTH = 148;
 
 type Parts = readonly (readonly [PartName, Rect])[];
 
-/** Adds containerd's box: its name and the system badge on one line, and the pods below. */
+/** Adds containerd's box: its name and the countdown on one line, and the pods below. */
 function withRuntime(plan: Omit<CardPlan, "pods">, box: Rect): CardPlan {
   const line = box.h > 80 ? 28 : 24;
   const name = rect(box.x, box.y, plan.form === "small" ? 98 : 108, line);
@@ -50,7 +53,7 @@ function withRuntime(plan: Omit<CardPlan, "pods">, box: Rect): CardPlan {
     ...plan,
     parts: new Map([...plan.parts, ["containerd", name]]),
     runtime: box,
-    system: rect(right(name), box.y, box.w - name.w - 4, line),
+    countdown: rect(right(name), box.y, box.w - name.w - 4, line),
     pods: rect(box.x + 6, bottom(name), box.w - 12, box.h - line - 5),
   };
 }
@@ -77,16 +80,13 @@ function controlPlane(w: number, detail: Detail, cloud: boolean): ControlPlane {
   const inner = w - 2 * PAD;
   const half = (inner - 12) / 2;
   const second = w - PAD - half;
-  if (detail === "tight") {
-    const cell = (x: number, row: number): Rect => rect(x, 6 + row * 31, half, 26);
-    const parts = placed(cell(second, 0), cell(second, 1), cell(PAD, 2), cell(second, 2), cell(PAD, 1));
-    return { form: "small", head: rect(0, 0, second, 34), parts };
-  }
-  const form = w < WIDE ? "small" : detail;
-  const h = form === "figures" ? 50 : 34;
-  const cell = (x: number, row: number, wide: number): Rect => rect(x, 42 + row * (h + 8), wide, h);
-  const inHead = Math.min(half, 116);
-  const corner = rect(w - PAD - inHead, 7, inHead, 27);
+  // Every level of detail has the same arrangement, so that no component moves when the height changes.
+  const isTight = detail === "tight";
+  const form = isTight || w < WIDE ? "small" : detail;
+  const [top, h, gap] = isTight ? [26, 22, 2] : [42, form === "figures" ? 50 : 34, 8];
+  const cell = (x: number, row: number, wide: number): Rect => rect(x, top + row * (h + gap), wide, h);
+  const inHead = inner >= MASTER_NAME_WIDTH + CLOUD_NAME_WIDTH ? CLOUD_NAME_WIDTH : Math.min(half, 116);
+  const corner = rect(w - PAD - inHead, isTight ? 3 : 7, inHead, isTight ? 20 : 27);
   const parts = placed(
     cell(PAD, 0, inner),
     cell(PAD, 1, inner),
@@ -94,14 +94,14 @@ function controlPlane(w: number, detail: Detail, cloud: boolean): ControlPlane {
     cell(second, 2, half),
     corner,
   );
-  return { form, head: rect(0, 0, cloud ? corner.x : w, 40), parts };
+  return { form, head: rect(0, 0, cloud ? corner.x : w, isTight ? top : 40), parts };
 }
 
 /** `forPods` is the extra height for user pods, or 0 if masters run none. */
 export function masterPlan(w: number, detail: Detail, cloud: boolean, forPods: number): CardPlan {
   const isBeside = forPods > 0 && w >= 2 * MASTER_PARTS_WIDTH;
   const { form, head, parts } = controlPlane(isBeside ? MASTER_PARTS_WIDTH : w, detail, cloud);
-  const end = Math.max(...parts.map(([, part]) => bottom(part))) + PAD;
+  const end = Math.max(...parts.map(([, part]) => bottom(part))) + (detail === "tight" ? 6 : PAD);
   const h = forPods === 0 ? end : end + forPods + (isBeside ? -MIN_RUNTIME_HEIGHT : PAD);
   const plan = { form, w, h, head, parts: new Map(parts) };
   // System pods can run on any master. They sit on its top edge and take no space.

@@ -8,6 +8,7 @@ import { bottom, centreX, centreY, overlap, right, type Rect } from "./geometry"
 import { hasName, lettersIn, placePods } from "./pod-places";
 import { placeServices, shownServices } from "./service-places";
 import { zonesOf } from "./worker-grid";
+import { masterPlan } from "./card-plans";
 
 const TERMINAL = { w: 960, h: 335 };
 const SCREENS = {
@@ -83,7 +84,7 @@ it.each([
 });
 
 describe("pods", () => {
-  const needs = { letters: 9, volumes: false, folded: [100_000], opened: [], named: [] };
+  const needs = { letters: 9, volumes: false, opened: [], named: [] };
   const planIn = (room: typeof PROJECTOR, workers = 3) =>
     testStageGeometry({ room, workers }).plans.get("worker-1")!;
 
@@ -96,11 +97,7 @@ describe("pods", () => {
   ])("%i on a machine are drawn as a %s each", (slots, level) => {
     const plan = planIn(PROJECTOR);
     const places = placePods(plan, { ...needs, slots });
-    expect([places.size, places.get(0)?.level, places.get(100_000)?.level]).toEqual([
-      slots + 1,
-      level,
-      "dot",
-    ]);
+    expect([places.size, places.get(0)?.level]).toEqual([slots, level]);
     expect(violations(places, plan.runtime!)).toEqual([]);
   });
 
@@ -150,6 +147,14 @@ describe("Service row", () => {
   const shown = (site: string, ...wanted: string[]) =>
     shownServices({ services, traffic: { site, service: "web" } as TrafficView }, wanted);
 
+  it("shows a Service only while it awaits its address", () => {
+    const count = (address: string): number => {
+      const db = { ...services["db"]!, type: "LoadBalancer", external: [address] };
+      return shownServices({ services: { db }, traffic: { site: "" } as TrafficView }, []).length;
+    };
+    expect([count("pending"), count("203.0.113.1")]).toEqual([1, 0]);
+  });
+
   it.each([
     ["", "", ["users>web"]],
     ["", "db", ["users>web", ">db"]],
@@ -166,4 +171,13 @@ describe("Service row", () => {
       ),
     ).toEqual([]);
   });
+});
+
+it.each([230, 300, 420])("arranges a master of width %i alike at every height", (w) => {
+  const [tight, ...others] = (["tight", "names", "figures"] as const).map((detail) =>
+    [...masterPlan(w, detail, true, 0).parts]
+      .sort(([, a], [, b]) => a.y - b.y)
+      .map(([name, { x }]) => [name, x]),
+  );
+  expect(others).toEqual([tight, tight]);
 });

@@ -142,7 +142,7 @@ function tryLayout(
   if (input.cloud) hosts.set("cloud", outside(row.y + 6, detail === "figures" ? 120 : 46));
   hosts.set("workstation", outside(lineY - 14, 46));
   hosts.set("users", detail === "figures" ? outside(size.h - 66, 66) : outside(size.h - 46, 46));
-  const balancer = rect(left - 4, lineY + 2, detail === "figures" ? 220 : 114, 22);
+  const balancer = rect(left - 4, lineY + 2, detail === "figures" ? 256 : 150, 22);
   hosts.set("load-balancer", balancer);
   return {
     zoom,
@@ -165,7 +165,7 @@ function tryLayout(
     zones: new Map(
       [...grid.zones].map(([name, zone]) => [name, expandRect(zone, 4, 4, ZONE_LABEL_HEIGHT + 2)]),
     ),
-    waiting: rect(right(balancer) + 30, lineY + 3, right(band) - right(balancer) - 30, 28),
+    waiting: rect(right(balancer) + 6, lineY + 3, Math.max(1, right(band) - right(balancer) - 6), 28),
   };
 }
 

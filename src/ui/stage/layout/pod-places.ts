@@ -1,6 +1,6 @@
-/** Lays out pods on their machine: user pods large, system pods small. */
+/** Lays out pods on their machine. */
 import type { CardPlan } from "./card-plans";
-import { bottom, centreY, onCard, rect, right, type Rect } from "./geometry";
+import { bottom, onCard, rect, right, type Rect } from "./geometry";
 import type { StageLayout } from "./layout";
 
 /** A pod's level of detail: name and state, name only, icon, or colour. */
@@ -21,8 +21,7 @@ export interface PodNeeds {
   readonly letters: number;
   /** Whether to reserve space for volumes below their pods. */
   readonly volumes: boolean;
-  /** Slots of system pods: `folded` in the badge, `opened` among the user pods. */
-  readonly folded: readonly number[];
+  /** Slots of the visible system pods. */
   readonly opened: readonly number[];
   /** Slots of narrated or selected pods, which keep their names among squares. */
   readonly named: readonly number[];
@@ -42,18 +41,10 @@ const NAME_PADDING = 12;
 const MIN_CHARS = 9;
 const MAX_CHARS = 28;
 const SQUARE_SIZES = [26, 20, 14, 10, 7];
-/** Distance between dots in the system badge. */
-const DOT_PITCH = 13;
 
 export const lettersIn = (w: number): number => Math.floor((w - NAME_PADDING) / CHAR_WIDTH + 0.01);
 const widthOf = (letters: number): number =>
   Math.min(MAX_CHARS, Math.max(MIN_CHARS, letters)) * CHAR_WIDTH + NAME_PADDING;
-
-/** The system badge's button, which has a label if that fits. */
-export function systemButton(badge: Rect): Rect {
-  const w = badge.w >= 96 ? 62 : 16;
-  return { ...badge, x: right(badge) - w, w };
-}
 
 /** Places pods with full names if they fit, otherwise in more and narrower columns. */
 function withNames(
@@ -94,13 +85,12 @@ function asSquares(
   let high = side;
   for (const slot of slots) {
     const isNamed = needs.named.includes(slot);
-    const own = slot >= needs.slots && !needs.opened.includes(slot) ? Math.min(side, DOT_PITCH - 3) : side;
-    const [w, h] = isNamed ? [Math.min(area.w, widthOf(needs.letters)), HEIGHT.name] : [own, own];
+    const [w, h] = isNamed ? [Math.min(area.w, widthOf(needs.letters)), HEIGHT.name] : [side, side];
     if (x + w > right(area)) [x, y, high] = [area.x, y + high + gap, side];
     high = Math.max(high, h);
     if (y + high > bottom(area)) return undefined;
-    const level = isNamed ? "name" : own >= 20 ? "square" : "dot";
-    places.set(slot, { x, y: isNamed ? y : y + side - own, w, h, level });
+    const level = isNamed ? "name" : side >= 20 ? "square" : "dot";
+    places.set(slot, { x, y, w, h, level });
     x += w + gap;
   }
   return places;
@@ -116,25 +106,14 @@ function inArea(area: Rect, slots: readonly number[], needs: PodNeeds): PodPlace
   }
 }
 
-/** Places dots leftwards from the button, in one or two rows. Pods that do not fit are only counted. */
-function inBadge(badge: Rect, slots: readonly number[]): (readonly [number, PodPlace])[] {
-  const end = systemButton(badge).x;
-  const columns = Math.max(0, Math.floor((end - badge.x) / DOT_PITCH));
-  const rows = slots.length > columns ? 2 : 1;
-  return slots.slice(0, rows * columns).map((slot, at) => {
-    const y = centreY(badge) + 1 + ((at % rows) - rows / 2) * 11;
-    return [slot, { ...rect(end - (Math.floor(at / rows) + 1) * DOT_PITCH, y, 10, 10), level: "dot" }];
-  });
-}
-
-export function placePods({ pods: area, system }: CardPlan, needs: PodNeeds): PodPlaces {
+export function placePods({ pods: area, runtime }: CardPlan, needs: PodNeeds): PodPlaces {
   const slots = [...Array.from({ length: needs.slots }, (_, slot) => slot), ...needs.opened];
-  if (!system) return inArea(area, [...slots, ...needs.folded], needs) ?? new Map();
+  if (!runtime) return inArea(area, slots, needs) ?? new Map();
   const places =
     withNames(area, slots, needs) ??
     withNames(area, slots, { ...needs, volumes: false }) ??
     inArea(area, slots, needs);
-  return new Map(places && [...places, ...inBadge(system, needs.folded)]);
+  return places ?? new Map();
 }
 
 /** A pod's rectangle on the stage, or undefined if it is not drawn individually. */

@@ -1,4 +1,5 @@
 /** Selects and positions the Services shown on the path of user traffic. */
+import type { ServiceView } from "../../../scene/model/network";
 import type { Scene } from "../../../worker/protocol/protocol";
 import { centreY, type Rect } from "./geometry";
 import type { StageLayout } from "./layout";
@@ -17,8 +18,12 @@ export interface ServicePlace extends ShownService {
   readonly laneY: number;
 }
 
+export const awaitsAddress = ({ type, external }: ServiceView): boolean =>
+  type === "LoadBalancer" && external[0] === "pending";
+
 /**
- * The Service that receives user traffic, and the first other one in `wanted`. Each follows its Ingress or Gateway.
+ * The Service that receives user traffic, and one other: the first in `wanted`, or else one that awaits its address.
+ * Each follows its Ingress or Gateway.
  */
 export function shownServices(
   { services, traffic }: Pick<Scene, "services" | "traffic">,
@@ -28,7 +33,11 @@ export function shownServices(
   const show = (id: string, from: string): string => {
     const view = services[id];
     if (view && !shown.has(id))
-      shown.set(id, { id, from, letters: view.name.length + (view.backends ? 8 : 15) });
+      shown.set(id, {
+        id,
+        from,
+        letters: view.name.length + (view.backends ? 8 : awaitsAddress(view) ? 21 : 15),
+      });
     return view ? id : from;
   };
   const frontendOf = (id: string): string =>
@@ -36,7 +45,11 @@ export function shownServices(
   const target = traffic.service ?? "";
   // An Ingress without an address carries no traffic.
   show(target, traffic.site === "" ? "users" : show(frontendOf(target), "users"));
-  const other = wanted.find((id) => services[id] && !shown.has(id)) ?? "";
+  const pending = Object.values(services)
+    .filter(awaitsAddress)
+    .map(({ id }) => id)
+    .sort();
+  const other = [...wanted, ...pending].find((id) => services[id] && !shown.has(id)) ?? "";
   const backends = services[other]?.backends;
   if (backends) show(backends[0] ?? "", show(other, ""));
   else show(other, show(frontendOf(other), ""));

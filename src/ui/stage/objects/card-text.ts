@@ -16,9 +16,13 @@ const missingText = (missing: Missing): string =>
   );
 
 /** The text before and after the replica count. */
-export function aroundCount({ key, image }: Extract<Summary, { want: number }>): readonly [string, string] {
+export function aroundCount(summary: Extract<Summary, { want: number }>): readonly [string, string] {
+  // The API accepts line breaks in an image name, but a card has one line for it.
+  const image = summary.image.replaceAll(/\s+/g, " ");
   const words = objectsMessages();
-  return key === "keeps" ? [`${image} · `, ""] : [`${words.wants} `, image && ` ${words.of} ${image}`];
+  return summary.key === "keeps"
+    ? [`${image} · `, ""]
+    : [`${words.wants} `, image && ` ${words.of} ${image}`];
 }
 
 export function linesOf({ summary, missing }: Card): readonly string[] {

@@ -16,6 +16,8 @@ import { EDGE_TYPES } from "./relation-edge";
 
 /** A larger container scales the graph up, as long as all of it fits. */
 const ENLARGE_ABOVE = { w: 1120, h: 480 };
+/** A narrower container scrolls sideways, since three columns would truncate every name. */
+const MIN_WIDTH = 600;
 const HEADINGS_HEIGHT = 30;
 
 interface ZoomedArea extends LayoutArea {
@@ -34,7 +36,7 @@ function useAvailableArea(container: RefObject<HTMLElement | null>): ZoomedArea 
       const minZoom = parseFloat(getComputedStyle(entry.target).fontSize) / 16;
       const maxZoom = Math.min(width / ENLARGE_ABOVE.w, height / ENLARGE_ABOVE.h);
       const areaAt = (zoom: number): ZoomedArea => ({
-        w: width / zoom,
+        w: Math.max(MIN_WIDTH, width / zoom),
         h: height / zoom - HEADINGS_HEIGHT,
         zoom,
       });
@@ -93,10 +95,14 @@ function Flow(props: FlowProps): ReactNode {
     if (nodes.length > 0) requestSlowPaint();
   }, [nodes]);
   const words = objectsMessages();
+  const minWidth = MIN_WIDTH * zoom;
   const { finders } = layout.columns;
   return (
     <>
-      <div className="objects-headings" style={{ fontSize: 16 * zoom, height: HEADINGS_HEIGHT * zoom }}>
+      <div
+        className="objects-headings"
+        style={{ minWidth, fontSize: 16 * zoom, height: HEADINGS_HEIGHT * zoom }}
+      >
         <p>
           <b>{words.owning}</b> <span>ownerReferences</span>
         </p>
@@ -104,7 +110,7 @@ function Flow(props: FlowProps): ReactNode {
           <b>{words.finding}</b> {finders.length > 1 && <span>{words.labels}</span>}
         </p>
       </div>
-      <div style={{ height: Math.floor(Math.max(layout.height, area.h) * zoom) }}>
+      <div style={{ minWidth, height: Math.floor(Math.max(layout.height, area.h) * zoom) }}>
         <ReactFlow
           ref={flow}
           aria-label={words.graph(props.view.namespace)}

@@ -20,6 +20,7 @@ import "./compare.css";
 import { differences } from "./differences";
 import { entityHandlers } from "../selection/entity";
 import { PhoneMachines } from "../phone-stage";
+import { useVisibleHealth } from "../../store/pod-visibility";
 
 const SYNC_INTERVAL_MS = 200;
 
@@ -45,11 +46,13 @@ function useBranchStore(branch: number): StoreApi<ClusterState> {
 /** The `other` half is inert, because actions apply only to the current branch. */
 function Half({ branch, other }: { readonly branch: number; readonly other?: boolean }): ReactNode {
   const view = useCluster(({ branches }) => branches.branches.find(({ id }) => id === branch));
-  const health = useCluster((state) => sceneOf(state)?.health);
+  const health = useVisibleHealth();
   const traffic = useCluster((state) => sceneOf(state)?.traffic);
   const time = useCluster((state) => sceneOf(state)?.time ?? 0);
   const opened = useCluster((state) => sceneOf(state)?.openedAt ?? 0);
-  const caption = useCluster((state) => sceneOf(state)?.captions.findLast(({ weight }) => weight === 2));
+  const caption = useCluster((state) =>
+    sceneOf(state)?.captions.findLast(({ weight, background }) => weight === 2 && !background),
+  );
   if (!view) return null;
   const name = branchName(view);
   // The other branch stays on its last frame after its end.

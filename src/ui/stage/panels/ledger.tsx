@@ -20,7 +20,7 @@ import { listsOf, sceneOf, useCluster } from "../../store/cluster-store";
 import { inspect, useUi } from "../../store/ui-store";
 import type { PodView, ReplicaSetView, WorkloadView } from "../../../worker/protocol/protocol";
 import { entityMark } from "../selection/entity";
-import { isSteady, needsAttention } from "./ledger-attention";
+import { isSteady, needsAttention } from "../../store/ledger-attention";
 import { fillOf, lookOf } from "../pods/pod-level";
 import { useSelected, useTruth } from "../use-scene";
 import { useWorkloadLetter } from "../pods/workload-letters";

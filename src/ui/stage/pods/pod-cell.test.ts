@@ -1,7 +1,8 @@
 import { expect, it } from "vitest";
 import type { PodView } from "../../../worker/protocol/protocol";
 import { truncatePodName } from "./pod-cell";
-import { podNeeds } from "./pod-needs";
+import type { Scene } from "../../../scene/model/scene";
+import { isPodVisible } from "../../store/pod-visibility";
 import { assignWorkloadLetters } from "./workload-letters";
 
 it.each([
@@ -24,13 +25,18 @@ it("gives each workload a unique letter, and none to a sole workload", () => {
   expect(new Set(signs(...Array.from({ length: 40 }, (_, at) => `app-${at}`))).size).toBe(40);
 });
 
-it("expands system pods that are narrated or unhealthy", () => {
-  const well = { namespace: "kube-system", look: "ready", actual: "ready", recorded: true };
-  const pods = [{}, { uid: "told" }, { actual: "none" }, { namespace: "default" }].map(
-    (more, slot) => ({ ...well, ...more, slot }) as PodView,
-  );
-  const attention = { told: ["told"], truth: true, unfolded: false };
-  expect(podNeeds(pods, attention)).toEqual({ folded: [0], opened: [1, 2], named: [1] });
-  expect(podNeeds(pods, { ...attention, truth: false }).folded).toEqual([0, 2]);
-  expect(podNeeds(pods, { ...attention, unfolded: true }).folded).toEqual([]);
+it.each([
+  ["healthy", false, {}, 2, {}],
+  ["on a dead node", false, { actual: "none" }, 1, {}],
+  ["the last replica, on a dead node", true, { actual: "none" }, 0, {}],
+  ["crashing", true, { look: "crash" }, 1, {}],
+  ["narrated", true, { uid: "narrated" }, 2, {}],
+  ["selected", true, {}, 2, { selected: "pod" }],
+  ["in the selected workload", true, {}, 2, { selected: "dns" }],
+  ["shown by the View menu", true, {}, 2, { showsAll: true }],
+])("a system pod that is %s: visible is %s", (_, expected, state, reallyReady, options) => {
+  const pod = { uid: "pod", namespace: "kube-system", workload: "dns", look: "ready", ...state } as PodView;
+  const workloads = { dns: { id: "dns", want: 2, believedReady: 2, reallyReady } };
+  const scene = { workloads, services: {}, beat: { about: ["narrated"] } } as unknown as Scene;
+  expect(isPodVisible(pod, scene, { showsAll: false, selected: "", truth: true, ...options })).toBe(expected);
 });

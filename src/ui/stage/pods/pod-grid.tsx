@@ -3,13 +3,12 @@ import { useEffect, useState } from "react";
 import type { ReactNode } from "react";
 import type { PodView } from "../../../worker/protocol/protocol";
 import { Cross } from "../../components/glyphs";
-import { currentScene, sceneOf, useCluster } from "../../store/cluster-store";
+import { currentScene } from "../../store/cluster-store";
 import { useUi } from "../../store/ui-store";
-import { podNeeds } from "./pod-needs";
-import { useUnfolded } from "../cards/unfolded";
 import { PodCell } from "./pod-cell";
 import type { PodLevel } from "../layout/pod-places";
 import { usePodsOf, useTruth } from "../use-scene";
+import { useVisiblePods } from "../../store/pod-visibility";
 
 /** How long a vacated slot stays marked. */
 const VACATED_MARK_MS = 2000;
@@ -66,9 +65,7 @@ export function PodGrid({ host, level, slots }: PodGridProps): ReactNode {
   const pods = usePodsOf(host);
   const truth = useTruth();
   const selected = useUi((state) => state.selected?.id ?? "");
-  const about = useCluster((state) => sceneOf(state)?.beat?.about) ?? [];
-  const unfolded = useUnfolded((state) => state.systemPods.includes(host));
-  const { folded } = podNeeds(pods, { told: [selected, ...about], truth, unfolded });
+  const visible = useVisiblePods(host);
   const { born, left } = usePodChanges(pods);
 
   const bySlot = new Map<number, PodView[]>();
@@ -96,7 +93,7 @@ export function PodGrid({ host, level, slots }: PodGridProps): ReactNode {
           level={level}
           truth={truth}
           selected={pod.uid === selected}
-          hidden={folded.includes(slot)}
+          hidden={!visible.includes(pod)}
           born={named && born.has(pod.uid)}
         />,
       );

@@ -2,33 +2,15 @@
 import { isInSystemNamespace } from "../../../shared/kubernetes/system-namespace";
 import type { PodView } from "../../../worker/protocol/protocol";
 import type { PodNeeds } from "../layout/pod-places";
-import { isAbnormal } from "./pod-level";
 
-interface PodFocus {
-  /** Pod UIDs and workload ids that are selected or mentioned in the caption. */
-  readonly told: readonly string[];
-  readonly truth: boolean;
-  /** The user has expanded the system pods. */
-  readonly unfolded: boolean;
-}
-
-/** System pods expand when they are mentioned in the caption, selected or unhealthy. */
-export function podNeeds(
-  pods: readonly PodView[],
-  { told, truth, unfolded }: PodFocus,
-): Pick<PodNeeds, "folded" | "opened" | "named"> {
-  const [folded, opened, named]: [number[], number[], number[]] = [[], [], []];
-  for (const pod of pods) {
-    const isHighlighted = told.includes(pod.uid);
-    if (isHighlighted) named.push(pod.slot);
-    if (!isInSystemNamespace(pod)) continue;
-    (unfolded || isHighlighted || told.includes(pod.workload) || isAbnormal(pod, truth)
-      ? opened
-      : folded
-    ).push(pod.slot);
-  }
-  return { folded, opened, named };
-}
+/** @param highlighted ids that are selected or mentioned in the caption */
+export const podNeeds = (
+  visible: readonly PodView[],
+  highlighted: readonly string[],
+): Pick<PodNeeds, "opened" | "named"> => ({
+  opened: visible.filter(isInSystemNamespace).map(({ slot }) => slot),
+  named: visible.filter(({ uid }) => highlighted.includes(uid)).map(({ slot }) => slot),
+});
 
 /** Characters to reserve for user pod names: the 80th percentile, so a rare long name is truncated. */
 export function podNameLength(pods: readonly PodView[]): number {

@@ -6,19 +6,37 @@ import { listsOf, sceneOf, useCluster } from "../../store/cluster-store";
 import { PodCell } from "./pod-cell";
 import { usePodsOf, useSelectedOf, useTruth } from "../use-scene";
 import { VolumesOf } from "../volumes/volumes";
+import { useVisiblePods } from "../../store/pod-visibility";
+import type { PodView } from "../../../scene/model/pods";
+import { isInSystemNamespace } from "../../../shared/kubernetes/system-namespace";
 
 const MAX_SHOWN = 8;
 const MAX_NAME_LENGTH = 20;
 /** Width of the label plus the overflow count. */
 const LABEL_WIDTH = 190;
 
-/** Unscheduled pods, drawn between the masters and the workers. */
-export const WaitingRow = memo(function WaitingRow({
-  width = Infinity,
-}: {
+interface WaitingRowProps {
   readonly width?: number;
-}): ReactNode {
-  const pods = usePodsOf("");
+}
+
+/** Unscheduled pods, drawn between the masters and the workers. Hidden ones keep their `data-*` hooks. */
+export const WaitingRow = memo(function WaitingRow({ width = Infinity }: WaitingRowProps): ReactNode {
+  const visible = useVisiblePods("");
+  const hidden = usePodsOf("").filter((pod) => isInSystemNamespace(pod) && !visible.includes(pod));
+  return (
+    <>
+      <WaitingPods pods={visible} width={width} />
+      {hidden.slice(0, MAX_SHOWN).map((pod) => (
+        <PodCell key={pod.uid} pod={pod} level="dot" truth selected={false} born={false} hidden />
+      ))}
+    </>
+  );
+});
+
+function WaitingPods({
+  pods,
+  width,
+}: Required<WaitingRowProps> & { readonly pods: readonly PodView[] }): ReactNode {
   const truth = useTruth();
   const selected = useSelectedOf("pod");
   const claims = useCluster((state) =>
@@ -54,4 +72,4 @@ export const WaitingRow = memo(function WaitingRow({
       <VolumesOf host="" />
     </div>
   );
-});
+}

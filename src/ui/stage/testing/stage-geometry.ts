@@ -24,7 +24,7 @@ export function testStageGeometry(
     sized: false,
     ...overrides,
   });
-  const all = { slots: 4, letters: 9, volumes: false, folded: [], opened: [], named: [], ...needs };
+  const all = { slots: 4, letters: 9, volumes: false, opened: [], named: [], ...needs };
   const pods = new Map([...layout.plans].map(([id, plan]) => [id, placePods(plan, all)]));
   return {
     ...layout,

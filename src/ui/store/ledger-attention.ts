@@ -1,5 +1,5 @@
 /** Decides how much of a workload the ledger shows. */
-import type { WorkloadView } from "../../../worker/protocol/protocol";
+import type { WorkloadView } from "../../worker/protocol/protocol";
 
 type Counted = Pick<WorkloadView, "id" | "kind" | "want" | "believedReady" | "reallyReady">;
 

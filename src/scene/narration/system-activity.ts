@@ -1,0 +1,51 @@
+import { isInSystemNamespace } from "../../shared/kubernetes/system-namespace";
+import type { Fact } from "../../sim/kernel/trace";
+import type { CaptionView } from "../model/captions";
+
+const WORKLOAD_RESOURCES = new Set(["deployments", "daemonsets", "statefulsets"]);
+
+interface Counted {
+  readonly status?: Partial<
+    Record<"replicas" | "readyReplicas" | "desiredNumberScheduled" | "numberReady", number>
+  >;
+}
+
+const hasNoReadyPod = ({ status = {} }: Counted = {}): boolean =>
+  (status.replicas ?? status.desiredNumberScheduled ?? 0) > 0 &&
+  !(status.readyReplicas ?? status.numberReady);
+
+/** Separates routine activity in kube-system from outages and from changes that the user made there. */
+export class SystemActivity {
+  /** Names of system workloads without a ready pod. */
+  readonly #unavailable = new Set<string>();
+  /** True if the user's last change was in kube-system. */
+  #isTargeted = false;
+
+  /** True if playback should wait for system pods. */
+  get isRelevant(): boolean {
+    return this.#isTargeted || this.#unavailable.size > 0;
+  }
+
+  /** Call for every fact, in order. @returns its caption, marked as `background` if it is routine */
+  classify(fact: Fact, caption: CaptionView | undefined, openedAt: number): CaptionView | undefined {
+    // Terminal lines and requests may be reads, so they count only through their writes.
+    if (fact.kind === "command" && !("id" in fact.data))
+      this.#isTargeted = fact.data.type === "crash-container" && isInSystemNamespace(fact.data);
+    if (fact.kind !== "object" && fact.kind !== "schedule-decision") return caption;
+    const [name = "", namespace = "", resource = ""] = fact.subject.split("/").reverse();
+    const isSystem = isInSystemNamespace({ namespace });
+    if (fact.kind === "object") {
+      // A drain evicts system pods without being aimed at them.
+      const isIncidental =
+        resource === "pods" && caption?.key !== "pods-deleted" && caption?.key !== "pods-created";
+      if (fact.at >= openedAt && !fact.data.user.startsWith("system:") && !isIncidental)
+        this.#isTargeted = isSystem;
+      if (isSystem && WORKLOAD_RESOURCES.has(resource))
+        // The resource determines the type of the object's status.
+        this.#unavailable[hasNoReadyPod(fact.data.next as Counted | undefined) ? "add" : "delete"](name);
+    }
+    if (!caption || !isSystem || this.#isTargeted || caption.key === "pods-waiting") return caption;
+    const isOutage = [...this.#unavailable].some((workload) => `${name}-`.startsWith(`${workload}-`));
+    return isOutage ? caption : { ...caption, background: true };
+  }
+}

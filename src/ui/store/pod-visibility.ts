@@ -1,0 +1,65 @@
+/** Decides which system pods are drawn and counted. */
+import { useShallow } from "zustand/react/shallow";
+import type { HealthView } from "../../scene/model/health";
+import { isInSystemNamespace } from "../../shared/kubernetes/system-namespace";
+import type { PodView, Scene } from "../../worker/protocol/protocol";
+import { listsOf, sceneOf, useCluster } from "./cluster-store";
+import { useShowsSystemPods } from "./system-pods";
+import { useUi } from "./ui-store";
+import { needsAttention } from "./ledger-attention";
+
+interface Visibility {
+  readonly showsAll: boolean;
+  readonly selected: string;
+  readonly truth: boolean;
+}
+
+export function useVisibility(): Visibility {
+  const selected = useUi((state) => state.selected?.id ?? "");
+  return { showsAll: useShowsSystemPods(), selected, truth: useUi((state) => state.truth) };
+}
+
+/** A system pod is visible if it is selected or narrated, if it crashes, or if its workload has no ready pod. */
+export function isPodVisible(
+  pod: PodView,
+  scene: Scene | null | undefined,
+  { showsAll, selected, truth }: Visibility,
+): boolean {
+  if (showsAll || !isInSystemNamespace(pod) || (pod.look === "crash" && pod.phase !== "Failed")) return true;
+  const highlighted = [selected, ...(scene?.beat?.about ?? [])];
+  const workload = scene?.workloads[pod.workload];
+  return (
+    highlighted.includes(pod.uid) ||
+    scene?.services[selected]?.pods?.includes(pod.uid) === true ||
+    (workload !== undefined && needsAttention(workload, highlighted, truth))
+  );
+}
+
+export function useVisiblePods(host: string): readonly PodView[] {
+  const visibility = useVisibility();
+  return useCluster(
+    useShallow((state) =>
+      (listsOf(state).podsOf[host] ?? []).filter((pod) => isPodVisible(pod, sceneOf(state), visibility)),
+    ),
+  );
+}
+
+/** Cluster health whose pod counts omit system workloads without a visible pod. */
+export function useVisibleHealth(): HealthView | undefined {
+  const visibility = useVisibility();
+  return useCluster(
+    useShallow((state) => {
+      const scene = sceneOf(state);
+      if (!scene || visibility.showsAll) return scene?.health;
+      const health = { ...scene.health };
+      for (const workload of Object.values(scene.workloads)) {
+        if (!workload.system || needsAttention(workload, [], visibility.truth)) continue;
+        if (workload.pods.some((uid) => scene.pods[uid] && isPodVisible(scene.pods[uid], scene, visibility)))
+          continue;
+        health.podsWanted -= workload.want;
+        health.podsReady -= Math.min(workload.want, workload.believedReady);
+      }
+      return health;
+    }),
+  );
+}
