@@ -76,7 +76,10 @@ function roundStop(stop: TrailStop, now: number): Stop[] {
       state: blocker?.state === "failed" ? "failed" : isUnfinished ? progress : "done",
       time: endedAt ?? (isUnfinished ? now : head.at),
       path: [`${host}/${component}`, ...(server === undefined ? [] : [server])],
-      about: [...about, ...written.filter(({ kind }) => kind === "Pod").map(({ uid }) => uid)],
+      about: [
+        ...about,
+        ...written.filter(({ kind, verb }) => kind === "Pod" && verb !== "status").map(({ uid }) => uid),
+      ],
       place: { component, host, loop, round },
     },
   ];

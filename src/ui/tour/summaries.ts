@@ -124,6 +124,7 @@ function syncSentence(sync: SyncView, title: string, write: Row): CaptionText | 
   const { tour } = insideMessages();
   const { counts, compared, silence, memberCount } = sync;
   const main = mainAct(sync);
+  if (silence && main?.line === "PUT /nodes/status") return tour.marks(title, sync.name);
   if (silence || !main) return undefined;
   if (counts && counts.want !== counts.have) {
     const missing = counts.want - counts.have;

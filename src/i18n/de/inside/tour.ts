@@ -71,9 +71,11 @@ export const tour: InsideMessages["tour"] = {
       "Nur an diese sendet ein Service Anfragen.",
     ),
   removes: (who, object) => markedCaption(`Der ${who} *löscht ${object}*.`),
+  marks: (who, node) => markedCaption(`Der ${who} markiert ${node} als *NotReady*.`),
   acts: (who, action) => markedCaption(`Der ${who} handelt: *${action}*.`),
   binds: (pod, node) => markedCaption(`Der Scheduler *wählt ${node}* für ${pod}.`),
-  starts: (pod) => markedCaption(`Das kubelet lässt containerd *${pod} starten*.`),
+  starts: (pod) =>
+    markedCaption(`Das kubelet lässt containerd *${pod} starten*.`, "Danach meldet es das dem API-Server."),
   stops: (pod) => markedCaption(`Das kubelet lässt containerd *${pod} stoppen*.`),
   routes: (service, count) =>
     markedCaption(`Die Regeln von kube-proxy führen ${service} jetzt zu *${pods(count)}*.`),

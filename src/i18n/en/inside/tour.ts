@@ -66,9 +66,11 @@ export const tour = {
       "A Service sends requests only to those.",
     ),
   removes: (who: string, object: string) => markedCaption(`The ${who} *deletes ${object}*.`),
+  marks: (who: string, node: string) => markedCaption(`The ${who} marks ${node} as *NotReady*.`),
   acts: (who: string, action: string) => markedCaption(`The ${who} acts: *${action}*.`),
   binds: (pod: string, node: string) => markedCaption(`The scheduler *picks ${node}* for ${pod}.`),
-  starts: (pod: string) => markedCaption(`The kubelet has containerd *start ${pod}*.`),
+  starts: (pod: string) =>
+    markedCaption(`The kubelet has containerd *start ${pod}*.`, "Then it reports to the API server."),
   stops: (pod: string) => markedCaption(`The kubelet has containerd *stop ${pod}*.`),
   routes: (service: string, count: number) =>
     markedCaption(`kube-proxy's rules now lead ${service} to *${plural(count, "pod")}*.`),
