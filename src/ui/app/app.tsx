@@ -307,7 +307,7 @@ export function App({ top, beside, aside }: AppProps): ReactNode {
             <UnresponsiveNote />
             {browsing && isTight && overlay(<BrowserPanel />)}
           </main>
-          {following && part(<Tour />)}
+          {following && overlay(<Tour />)}
           <Dock captioned={hasStage && !small && !present && !isInside && !following} />
         </div>
         <div id="editor-place" className="editor-place">
