@@ -2,6 +2,7 @@
 import { clsx } from "clsx";
 import { createContext, useContext } from "react";
 import type { ReactNode } from "react";
+import "./compact.css";
 import type { Station } from "./drawing";
 
 interface Stations {
