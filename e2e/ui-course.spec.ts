@@ -1,0 +1,186 @@
+/**
+ * Follows the course "The parts of a cluster" as written, waits 30 s after each goal, and checks that the picture
+ * still shows what the explanation says.
+ *
+ * Environment: COURSE_REAL_TIME=1 uses real clocks, COURSE_PHONE=1 a phone's screen, and COURSE_SCREENSHOTS=DIR saves
+ * a picture of each step.
+ */
+import { expect, test, type Page } from "@playwright/test";
+import { button, idle, installClocks, IS_PHONE, solveStep } from "./fixtures/learner";
+
+const { COURSE_SCREENSHOTS } = process.env;
+const READING_MS = 30_000;
+
+/** The number of visible matches of a selector, or their visible text. */
+type Evidence = readonly [selector: string, expected: number | RegExp];
+/** A claim quoted from the step's explanation, and the parts of the picture that show it. */
+type Step = readonly [claim: string, ...evidence: Evidence[]];
+
+const WEB_PODS = '#stage [data-pod^="default/web-"]';
+const running = (count: number): Evidence => [`${WEB_PODS}[data-actual=ready]`, count];
+const stopped = (process: string): Evidence => [`#stage [data-process$="/${process}"][data-actual=off]`, 1];
+const station = (id: string, text: RegExp, state = "done"): Evidence => [
+  `[data-station=${id}][data-state=${state}]`,
+  text,
+];
+const count = (of: string, value: number): Evidence => [
+  `[data-workload$="/web"] [data-count=${of}]`,
+  new RegExp(`\\b${value}\\b`),
+];
+const USERS_SERVED: Evidence = ["#stage", /100 % ok/];
+
+const COURSE: Readonly<Record<string, readonly Step[]>> = {
+  "42-masters-and-workers": [
+    ["Workers run your programs", running(4), ['[data-host^=master] [data-pod^="default/"]', 0]],
+    ["It sets one number", station("copy", /replicas: 4 5/), station("compare", /want 5 have 4/)],
+    ["make it as the file says", running(3), [".xterm-rows", /web configured/]],
+    ["those go on", ["section[data-host^=master][data-actual=off]", 3], running(3), USERS_SERVED],
+  ],
+  "43-the-api-server": [
+    ["Then it saves the change", [".request-line p", /you .*web/], [".gate .box[data-state=done]", 7]],
+    [
+      "stopped at validation",
+      station("validation", /422/, "failed"),
+      station("storage", /not reached/, "skipped"),
+    ],
+    [
+      "kubectl talks only to the API server",
+      stopped("kube-apiserver"),
+      [".xterm-rows", /refused/],
+      USERS_SERVED,
+    ],
+  ],
+  "44-etcd": [
+    [
+      "Your wish is one entry",
+      ["[data-copy=applied]", 3],
+      ["[data-member=leader]", 1],
+      [".later-entries", /Pod: new.*Pod: bound.*Pod: status/],
+    ],
+    ["two of three", ["[data-entry=committed]", /2 of 3/], ["[data-member=no-power] [data-copy=missing]", 1]],
+    [
+      "no new entry counts",
+      ["[data-entry]", /no majority/],
+      ["[data-member=no-power]", 2],
+      count("actual", 5),
+    ],
+  ],
+  "45-the-controllers": [
+    ["It wants four, and counts three", station("compare", /want 4 have 3/), station("act", /create 1 pod/)],
+    ["one address too many", ["[data-address=removed]", 1], station("act", /write/)],
+    [
+      "The new one had none",
+      station("compare", /ServiceAccount default have none/),
+      station("act", /create/),
+    ],
+    ["writes the missing one", station("compare", /a token.*have none/), station("act", /write/)],
+    [
+      "After 50 seconds",
+      station("copy", /worker-2/),
+      station("compare", /5\d s ago/),
+      station("act", /NotReady/),
+    ],
+    ["the gap stays", stopped("kube-controller-manager"), [WEB_PODS, 3], count("desired", 4)],
+  ],
+  "46-the-scheduler": [
+    [
+      "The master is out",
+      ["[data-node=master-1]", /✕ taint/],
+      station("score", /^Score room ?spread/),
+      ["[data-node][data-chosen=true]", /chosen/],
+    ],
+    ["It stays Pending", stopped("kube-scheduler"), [`${WEB_PODS}[data-believed=Pending]`, 1], running(5)],
+    ["has the pod started", stopped("kube-scheduler"), running(6)],
+    ["says OutOfcpu", ['#stage [data-pod="default/big"][data-believed=OutOfcpu]', 1], [".caption", /big/]],
+  ],
+  "47-the-kubelet": [
+    [
+      "Then it reports",
+      station("container", /✓/),
+      station("probes", /✓/),
+      station("report", /Running ready/),
+    ],
+    ["the masters hear nothing", stopped("kubelet"), running(3), count("believed", 4)],
+  ],
+  "48-the-container-runtime": [
+    [
+      "makes a sandbox",
+      station("sandbox", /✓/),
+      station("image", /✓/),
+      [".sandbox [data-runs=running]", /hello/],
+    ],
+    [
+      "that stayed",
+      [".sandbox", /hello sandbox 10\./],
+      ["[data-station=sandbox]", 0],
+      station("container", /✓/),
+    ],
+    ["the old ones go on", stopped("containerd"), running(3), [WEB_PODS, 4]],
+  ],
+  "49-kube-proxy": [
+    ["pick a pod by chance", [".packet-way [data-lit=true]", /1 in 3/], [".sender", /answered/]],
+    ["one request in four", ['.rule-box:has-text("1 in 4")', 4], [".target[data-target=up]", 4]],
+    ["the pod that is gone", [".target[data-target=dead]", /it is gone/], [".target[data-target=up]", 3]],
+  ],
+  "50-the-cloud-controller-manager": [
+    [
+      "orders a load balancer",
+      station("copy", /shop/),
+      station("compare", /load balancer/),
+      station("act", /\w/),
+    ],
+    ["writes its zone", station("copy", /worker-4/), [".stations", /zone/], station("act", /\w/)],
+    [
+      "stays <pending>",
+      stopped("cloud-controller-manager"),
+      ['[data-service="default/blog"]', /no address yet/],
+    ],
+  ],
+};
+
+async function checkStep(page: Page, name: string, [claim, ...evidence]: Step): Promise<void> {
+  const time = (): Promise<number> => page.evaluate(() => window.kubarium.scene().time);
+  await expect(page.locator(".lesson-why")).toContainText(claim);
+  const solvedAt = await time();
+  await idle(page, READING_MS);
+  if (COURSE_SCREENSHOTS) await page.screenshot({ path: `${COURSE_SCREENSHOTS}/${name}.png` });
+  for (const [selector, expected] of evidence) {
+    const texts = await page.locator(selector).filter({ visible: true }).allInnerTexts();
+    const label = `${name}: ${selector}`;
+    if (typeof expected === "number") expect.soft(texts.length, label).toBe(expected);
+    else expect.soft(texts.join(" ").replaceAll(/\s+/g, " "), label).toMatch(expected);
+  }
+  expect.soft(await time(), `${name}: time stands still`).toBe(solvedAt);
+}
+
+if (IS_PHONE) test.use({ viewport: { width: 390, height: 844 } });
+
+const LESSONS = Object.entries(COURSE);
+/** The course is split so that its parts can run in parallel. */
+const LESSONS_PER_TEST = 3;
+
+for (let first = 0; first < LESSONS.length; first += LESSONS_PER_TEST)
+  test(`each picture shows what Why says: lessons ${first + 1} to ${first + LESSONS_PER_TEST}`, async ({
+    page,
+  }) => {
+    test.setTimeout(20 * 60_000);
+    const lessons = LESSONS.slice(first, first + LESSONS_PER_TEST);
+    await installClocks(page);
+    await page.goto(first === 0 ? "/" : `/?lesson=${lessons[0]?.[0]}`);
+    if (first === 0) await button(page, /^Start the course/).click();
+    for (const [offset, [id, steps]] of lessons.entries()) {
+      await expect(page.locator(".lesson")).toHaveAttribute("data-lesson", id);
+      await expect(page.locator(".lesson-steps button")).toHaveCount(steps.length);
+      for (const [index, step] of steps.entries()) {
+        const name = `${first + offset + 1}.${index + 1}`;
+        await test.step(name, async () => {
+          await solveStep(page);
+          await checkStep(page, name, step);
+          await page.locator(".lesson-why .btn").first().click();
+        });
+      }
+    }
+    const next = LESSONS[first + LESSONS_PER_TEST];
+    if (next) await expect(page.locator(".lesson")).toHaveAttribute("data-lesson", next[0]);
+    else await expect(page.locator("[data-recap]")).toBeVisible();
+  });
