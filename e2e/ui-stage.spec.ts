@@ -291,6 +291,13 @@ test("a phone hides system pods until View shows them, and shows the Service", a
   await expect(system.first()).toBeVisible();
 });
 
+test("a phone shows a pod in the first lesson", async ({ page }) => {
+  await page.setViewportSize({ width: 375, height: 667 });
+  await page.goto("/?lesson=42-masters-and-workers");
+  await page.locator(".lesson-question").waitFor();
+  await expect(page.locator(".workers .pod:visible").first()).toBeInViewport({ ratio: 0.9 });
+});
+
 test("symbols name themselves on hover and on focus", async ({ page }) => {
   await open(page);
   const tooltip = page.getByRole("tooltip");

@@ -287,11 +287,12 @@ export function PhoneStage({ told, first, children }: PhoneStageProps): ReactNod
   }, [host, areAllThere]);
   // A lesson leaves little height, so scroll to the row that its step is about.
   const picture = useBoard(({ board, shown }) => board && (shown?.picture ?? "workers"));
+  const hasPods = useCluster((state) => listsOf(state).podCount > 0);
   useEffect(() => {
-    if (!picture || !areAllThere) return;
-    const row = picture === "masters" ? ".masters" : ".workers .pod:not([hidden])";
-    cluster.current?.querySelector(row)?.scrollIntoView({ block: "nearest" });
-  }, [picture, areAllThere]);
+    if (!picture || !hasPods || !areAllThere) return;
+    const row = picture === "masters" ? ".masters" : ".workers .card:has(.pod:not([hidden]))";
+    cluster.current?.querySelector(row)?.scrollIntoView({ block: "start" });
+  }, [picture, hasPods, areAllThere]);
   const actor = lit?.captions.length === 1 ? lit.captions[0]?.path?.[0] : undefined;
   // Mount from the top down, so that incremental rendering does not shift content.
   const hasMasters = useCluster((state) => listsOf(state).masters.length > 0);
