@@ -27,6 +27,9 @@ test("an incident hides its cause, is ended at the terminal, and has a debrief",
   await expect(panel.getByRole("list", { name: "What happened" })).toContainText(
     /On call: df -h.*On call:.*--ignore-daemonsets/,
   );
+  await expect(panel.getByRole("list", { name: "What happened" })).not.toContainText("kubectl create");
+  await panel.getByText("How this incident was set up").click();
+  await expect(panel.locator(".incident-setup p").first()).toBeVisible();
   await expect(page.locator("[data-gap]")).toHaveAttribute("data-gap", "Deployment/default/web");
   expect(await faults(page, ".lesson")).toEqual([]);
 });

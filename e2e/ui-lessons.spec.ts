@@ -8,7 +8,7 @@ import { test } from "./fixtures/tab";
 
 const panel = (page: Page) => page.locator(".lesson");
 
-/** Without the director, captions do not slow playback and the lesson shows its explanation at once. */
+/** Without the director, captions do not slow playback. */
 const hurry = (page: Page) => page.evaluate(() => window.kubarium.setPace({ mode: "speed", speed: 5 }));
 
 test("a lesson waits for the guess, sees what is done, and says why", async ({ page }) => {
@@ -47,6 +47,37 @@ test("a lesson can be taken by keyboard, and shown", async ({ page }) => {
   await hurry(page);
   await show.press("Enter");
   await expect(panel(page)).toContainText("Richtig vermutet:");
+});
+
+test("a step stops at its goal, and the terminal follows the steps", async ({ page }) => {
+  await page.goto("/?lesson=42-masters-and-workers&step=3");
+  await panel(page).getByRole("radio").first().check();
+  await panel(page).getByRole("button", { name: "That is my guess" }).click();
+  await page.locator(".xterm").click();
+  await page.evaluate(() => window.kubarium.setPace({ mode: "max" }));
+  await page.keyboard.type("kubectl apply -f web.yaml\n");
+  const rows = page.locator(".xterm-rows");
+  await expect(rows).toContainText("configured");
+  await expect(panel(page)).toHaveAttribute("data-phase", "why");
+  await page.waitForTimeout(2000);
+  await expect(page.locator("[data-clock]")).toContainText(/^00:/);
+  await panel(page).getByRole("button", { name: "Next step" }).click();
+  await expect(rows).toBeHidden();
+  await panel(page).getByRole("button", { name: "Next lesson" }).click();
+  await page.locator("[data-lesson^='43'][data-ready=true]").waitFor();
+  await page.keyboard.press("`");
+  await expect(rows).toBeVisible();
+  await expect(rows).not.toContainText("web.yaml");
+});
+
+test("a course ends with a recap that offers the next course", async ({ page }) => {
+  await page.goto("/?present=1&lesson=50-the-cloud-controller-manager&step=99");
+  await panel(page).getByRole("button", { name: "Skip" }).click();
+  await expect(panel(page)).toContainText("Masters decide.");
+  const next = panel(page).getByRole("button", { name: "Next course: 45 minutes" });
+  await expect(next).toBeInViewport({ ratio: 1 });
+  await next.click();
+  await expect(panel(page)).toHaveAttribute("data-lesson", "01-want-three-have-three");
 });
 
 test("a lesson fits on a phone", async ({ page }) => {
