@@ -398,8 +398,9 @@ function onScene(scene: MutableScene): void {
   if (!isOffTrack) lastPlayed = { id: playing.id, session: useCluster.getState().session };
   dispatch({ type: "track-checked", astray: isOffTrack });
   const { verdicts, isSolved, hasBegun } = watch;
-  // The worker resumes by itself on an action, but not on a read-only command, and does not pause on an undo.
-  const mustSync = hasBegun !== hadBegun && watch.actions.length === 0 && !showing;
+  // The worker does not pause on an undo, nor resume on a read-only command or after "What if" has paused it.
+  const hasEnteredBranch = hasBegun && useCluster.getState().rewinding > 0;
+  const mustSync = hasBegun !== hadBegun && !hasEnteredBranch && !showing;
   hadBegun = hasBegun;
   if (isCheckingGoals(get())) {
     const slip = isSolved || showing ? null : showableMistake(watch.findMistake(scene), playing);

@@ -63,7 +63,7 @@ it("flags a session from another build whose divergence cannot be checked", asyn
 
 it("shows a lesson's commands and their output, but not its setup and checks", async () => {
   let screen = "";
-  onDemonstration((news) => (screen += news.t === "begin" ? "" : `${news.text}\n`));
+  onDemonstration((news) => (screen += "text" in news ? `${news.text}\n` : ""));
   await openLesson(allLessons().find(({ id }) => id.startsWith("33-"))!);
   predict(0);
   await showMe();

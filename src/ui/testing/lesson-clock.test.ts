@@ -55,6 +55,14 @@ it("stops at the exact end of a wait, and resumes on the next action", async () 
   expect(useCluster.getState().clock.playing).toBe(true);
 });
 
+it("starts the clock on the first action after another view has paused it", async () => {
+  await open("worker-1.ready is no");
+  await send({ t: "pause" });
+  await powerOff("worker-1");
+  await passWallTime(100);
+  expect(useCluster.getState().clock.playing).toBe(true);
+});
+
 it("applies an action made during a setup only after it", async () => {
   const setup = block("setup", "scale web to 4\nwait until web.ready is 4");
   await open("worker-1.powered is no", `## Two\nLook.\n${setup}`);
