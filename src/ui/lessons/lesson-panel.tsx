@@ -77,7 +77,7 @@ export function LessonPanel(): ReactNode {
       data-ready={state.ready}
     >
       <header>
-        {playing && (
+        {(playing || recap !== null) && (
           <Button icon tone="plain" label={back} onClick={showLessonList}>
             <ArrowLeft size={15} />
           </Button>
