@@ -15,7 +15,7 @@ const MAX_NAME_LENGTH = 20;
 /** Width of the label plus the overflow count. */
 const LABEL_WIDTH = 190;
 
-interface WaitingRowProps {
+export interface WaitingRowProps {
   readonly width?: number;
 }
 
