@@ -157,6 +157,7 @@ test("a class follows the teacher's tour", async ({ device, page }) => {
     const student = await begin(device, page, server, "01-want-three-have-three");
     await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-2" }));
     await page.evaluate(() => window.kubarium.runUntil(window.kubarium.scene().time + 70e6));
+    await areTogether(page, student);
     await page.getByRole("button", { name: "Follow it" }).click();
     await page.getByRole("button", { name: "2 Node" }).click();
     await expect(student.locator(".tour-card")).toContainText("Node controller");

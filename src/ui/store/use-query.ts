@@ -19,7 +19,7 @@ export function useQuery<Result>(
     let polledAt = "";
     const poll = async (): Promise<void> => {
       const { clock, epoch, looking, rewinding } = useCluster.getState();
-      const now = `${epoch} ${clock.done} ${looking?.time ?? clock.time}`;
+      const now = `${epoch} ${clock.done} ${clock.time} ${looking?.time}`;
       if (isPolling || now === polledAt || rewinding > 0) return;
       [isPolling, polledAt] = [true, now];
       try {

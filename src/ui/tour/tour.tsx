@@ -41,11 +41,13 @@ function MapTour({ action, view }: { readonly action: MarkView; readonly view: I
   const hasMore = trailState !== "over";
   const lastIndex = hasMore ? stops.length : stops.length - 1;
   const isRunning = stop ? stop.state === "running" : trailState === "open";
-  // From a kubelet on, the pod must look as it was reported, even if the recording is coarse.
-  const isAfterKubelet = stops.slice(0, index + 1).some(({ place }) => place?.component === "kubelet");
+  // Once a stop reports a pod or node status, the map must show it, even if the recording is coarse.
+  const isAfterReport = stops
+    .slice(0, index + 1)
+    .some(({ place }) => place?.component === "kubelet" || place?.loop === "node-lifecycle-controller");
   useTourClock(
     isRunning ? "running" : (stop?.time ?? "paused"),
-    isRunning || isAfterKubelet ? undefined : stops[index + 1]?.time,
+    isRunning || isAfterReport ? undefined : stops[index + 1]?.time,
   );
   useStopHighlight(stop, index);
   useEffect(() =>
