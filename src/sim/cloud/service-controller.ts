@@ -107,6 +107,8 @@ export class ServiceController {
       return false;
     }
     this.#syncedMachines.set(key, machines);
+    // Node events during the call were ignored, because the load balancer was not yet known.
+    if (!deepEqual(machines, this.#machines())) this.queue.add(key);
     const ingress = [{ ip: made.value.ip, ipMode: "VIP" }];
     const written = yield* this.#tools.client.patch(services, namespace, name, {
       type: "merge",
