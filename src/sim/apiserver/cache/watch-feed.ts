@@ -18,6 +18,7 @@ import type { Process } from "../../kernel/process";
 import { within, TIMED_OUT, type Task } from "../../kernel/task";
 import { MS, SECOND, type Micros } from "../../kernel/time";
 import type { EtcdPort } from "../storage/etcd-port";
+import { ETCD_DIAL_TIMEOUT, exitWithoutEtcd } from "../storage/startup-deadline";
 import { decode, recordUnacknowledged, recordWrite, removalOf, StoredValue } from "../storage/stored-value";
 import { IDENTITY, type Transformer } from "../storage/transformer";
 import type { Cacher } from "./cacher";
@@ -51,6 +52,8 @@ export class WatchFeed {
   #noLeaderSince: Micros | undefined;
   #downSince: Micros | undefined;
   #lastWarning = "";
+  #hasReachedEtcd = false;
+  #isDeadlineArmed = false;
   #waiting: Waiting[] = [];
 
   constructor(
@@ -94,10 +97,19 @@ export class WatchFeed {
         delay = RETRY_MIN;
         const reread = yield* this.#follow(this.#etcd.watchAll(this.#revision + 1));
         if (reread) filled = false;
-      }
+      } else this.#armStartupDeadline();
       yield delay;
       delay = Math.min(delay * 2, RETRY_MAX);
     }
+  }
+
+  /** Armed only at half time, because an event in every normal start would change the hashes of saved runs. */
+  #armStartupDeadline(): void {
+    const process = this.#process;
+    const left = process.startedAt + ETCD_DIAL_TIMEOUT - process.now;
+    if (this.#hasReachedEtcd || this.#isDeadlineArmed || left > ETCD_DIAL_TIMEOUT / 2 + RETRY_MAX) return;
+    this.#isDeadlineArmed = true;
+    process.after(Math.max(0, left), () => this.#hasReachedEtcd || exitWithoutEtcd(process), undefined);
   }
 
   /** Waits until the caches have reached a revision; false when that took longer than `limit`. */
@@ -142,6 +154,7 @@ export class WatchFeed {
         this.#logFailure(read.error.message);
         return undefined;
       }
+      this.#hasReachedEtcd = true;
       if (revision === 0) ({ revision } = read.value);
       lists.push({ cacher, entries: read.value.entries });
     }

@@ -6,10 +6,10 @@ import type { TransportError } from "../../kernel/exchange";
 import type { Process } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
 import { SECOND, type Micros } from "../../kernel/time";
+import { ETCD_DIAL_TIMEOUT, exitWithoutEtcd } from "../storage/startup-deadline";
 import type { Extras, OwnFiles } from "./extras";
 
-/** So long a server tries before it gives up, and between two tries. */
-const CONNECT_TIMEOUT: Micros = 20 * SECOND;
+/** The delay between two attempts. */
 const PAUSE: Micros = 4 * SECOND;
 
 const UNTRUSTED =
@@ -30,7 +30,7 @@ export function readEtcd(flags: ReadonlyMap<string, string>, files: OwnFiles): E
   const servers = flags.get("etcd-servers");
   if (servers === undefined && isTrusted) return undefined;
   return function* find(process) {
-    const end = process.now + CONNECT_TIMEOUT;
+    const end = process.now + ETCD_DIAL_TIMEOUT;
     while (process.now < end) {
       for (const server of (servers ?? "127.0.0.1:2379").split(",")) {
         const address = server.replace(/^https?:\/\//, "").replace(/\/$/, "");
@@ -46,10 +46,7 @@ export function readEtcd(flags: ReadonlyMap<string, string>, files: OwnFiles): E
       }
       yield Math.min(PAUSE, Math.max(1, end - process.now));
     }
-    const reason = "error creating storage factory: context deadline exceeded";
-    klog(process, "F", "instance.go:226", `Error creating leases: ${reason}`);
-    process.exit(1, "Error");
-    return undefined;
+    return exitWithoutEtcd(process);
   };
 }
 
