@@ -19,6 +19,8 @@ export interface ClusterOptions {
   readonly workload?: "web" | "none";
   /** Requests per second to the Service `web`. */
   readonly traffic?: number;
+  /** Starts with no component running; see the command `start-component`. */
+  readonly empty?: boolean;
   readonly machines?: readonly Machine[];
 }
 
@@ -98,6 +100,19 @@ export type Command =
   | { type: "heal"; a: string; b: string }
   | { type: "set-link"; a: string; b: string; delay: number; lossPpm: number }
   | { type: "slow-disk"; host: string; factor: number }
+  | {
+      type: "start-component" | "stop-component";
+      host: string;
+      component:
+        | "etcd"
+        | "kube-apiserver"
+        | "kube-controller-manager"
+        | "kube-scheduler"
+        | "cloud-controller-manager"
+        | "containerd"
+        | "kubelet"
+        | "kube-proxy";
+    }
   | { type: "set-traffic"; requestsPerSecond: number }
   | { type: "send-request"; host: string; namespace: string; service: string; port?: number }
   | { type: "cloud-outage"; on: boolean }

@@ -15,6 +15,10 @@ const actionMessages: Translations["views"]["deeds"] = {
   fault: ({ fault, target, on }) => faultCaptions[fault].mark[on ? 0 : 1].replace("%", target),
   "send-request": ({ host, service }) => `Anfrage an ${service} über ${host}`,
   "add-worker": () => "Worker hinzufügen",
+  "start-component": ({ host, component }) =>
+    `${component}${component === "kube-proxy" ? "" : ` auf ${host}`} starten`,
+  "stop-component": ({ host, component }) =>
+    `${component}${component === "kube-proxy" ? "" : ` auf ${host}`} stoppen`,
   "remove-worker": ({ host }) => `${host} entfernen`,
   traffic: ({ rate }) => `${rate} Anfragen/s`,
   "cloud-out": () => "Ausfall der Cloud",

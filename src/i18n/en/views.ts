@@ -21,6 +21,10 @@ const actionMessages: ActionMessages = {
   fault: ({ fault, target, on }) => faultCaptions[fault].mark[on ? 0 : 1].replace("%", target),
   "send-request": ({ host, service }) => `request to ${service} through ${host}`,
   "add-worker": () => "add worker",
+  "start-component": ({ host, component }) =>
+    `start ${component}${component === "kube-proxy" ? "" : ` on ${host}`}`,
+  "stop-component": ({ host, component }) =>
+    `stop ${component}${component === "kube-proxy" ? "" : ` on ${host}`}`,
   "remove-worker": ({ host }) => `remove ${host}`,
   traffic: ({ rate }) => `${rate} requests/s`,
   "cloud-out": () => "cloud outage",

@@ -17,6 +17,8 @@ export interface ProcessView {
   readonly alive: boolean;
   /** The process exists but is suspended, and so has no role. */
   readonly frozen?: true;
+  /** The component was stopped or never started, and waits for Start. Absent after a crash. */
+  readonly stopped?: true;
   readonly role: ProcessRole;
   /** The component's key metric. */
   readonly detail?: ProcessDetail;

@@ -19,6 +19,8 @@ interface OfObject {
 export interface UserActionValues {
   "power-off": OfHost;
   "power-on": OfHost;
+  "start-component": OfHost & { readonly component: string };
+  "stop-component": OfHost & { readonly component: string };
   crash: { readonly what: string; readonly hangs?: true };
   cut: OfLink;
   heal: OfLink;

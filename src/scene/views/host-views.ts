@@ -4,6 +4,7 @@ import { effectiveSpec } from "../../sim/api/objects/effective-spec";
 import { specRequests } from "../../sim/api/objects/pod-requests";
 import type { Lease, Node, Pod } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";
+import { isStopped } from "../../sim/cluster/start-stop/is-stopped";
 import type { Host } from "../../sim/kernel/host";
 import { SECOND } from "../../sim/kernel/time";
 import { etcdView } from "./etcd-view";
@@ -73,7 +74,10 @@ export class HostViews {
       known.node === node &&
       known.lease === lease &&
       known.signature === signature &&
-      sameLoad(known.load, load)
+      sameLoad(known.load, load) &&
+      known.view.processes.every(
+        ({ name, stopped = false }) => stopped === isStopped(this.#cluster, host, name),
+      )
     ) {
       return known.view;
     }

@@ -1,6 +1,7 @@
 import { shimsOf } from "../../sim/node/runtime/shims";
 import type { LoadBalancerView } from "../../sim/cluster/machines/load-balancer";
 import type { Cluster } from "../../sim/cluster/cluster";
+import { isStopped } from "../../sim/cluster/start-stop/is-stopped";
 import type { Host } from "../../sim/kernel/host";
 import type { Process } from "../../sim/kernel/process";
 import type { ProcessDetail, ProcessRole, ProcessView } from "../model/hosts";
@@ -29,10 +30,10 @@ export function processViews(cluster: Cluster, host: Host): ProcessView[] {
   const names = (EXPECTED[host.kind] ?? []).filter(
     (n) => cluster.config.cloud || n !== "cloud-controller-manager",
   );
-  return names.map((name) => processView(host, name));
+  return names.map((name) => processView(cluster, host, name));
 }
 
-function processView(host: Host, name: string): ProcessView {
+function processView(cluster: Cluster, host: Host, name: string): ProcessView {
   const process = host.processes.get(name);
   const detail = detailOf(name, process?.view);
   return {
@@ -41,6 +42,7 @@ function processView(host: Host, name: string): ProcessView {
     name,
     alive: process !== undefined,
     ...(process?.frozen && { frozen: true }),
+    ...(isStopped(cluster, host, name) && { stopped: true }),
     role: roleOf(name, process),
     ...(detail === undefined ? {} : { detail }),
     restarts: restartsOf(host, name),

@@ -1,4 +1,5 @@
 import { assert } from "../../shared/assert";
+import type { StartStopCommand } from "../../shared/contracts/start-stop";
 import { FNV_START, hex8, mixText } from "../../shared/encoding/hash";
 import { Lazy } from "../../shared/lazy";
 import { ok, type Result } from "../../shared/result";
@@ -17,6 +18,7 @@ import { Installer } from "./bootstrap/installer";
 import { replayHistoryEntries, type ReplayLog } from "./history/replay-history";
 import { Machines } from "./machines/machines";
 import { Recorded } from "./recorded";
+import { missingStarts } from "./start-stop/start-order";
 import type { WorkstationResponse, StreamCall, StreamSink } from "./machines/workstation";
 
 /** The stage opens after this time even if the cluster has not settled. */
@@ -198,6 +200,11 @@ export class Cluster {
     return this.machines.containerProcesses(namespace, pod, container);
   }
 
+  /** The commands that start all stopped components, in dependency order. */
+  missingStarts(): StartStopCommand[] {
+    return missingStarts(this);
+  }
+
   /** A hash of all events, the stored state and the running processes. Equal runs have equal hashes. */
   hash(): string {
     return `${this.kernel.hash}-${this.recorded.digest()}-${this.#actualDigest()}`;
@@ -215,6 +222,7 @@ export class Cluster {
   #isSettled(): boolean {
     const { recorded, config, machines } = this;
     if (machines.restored !== undefined) return machines.restored.isSettled(recorded);
+    if (config.empty === true) return machines.masters.every(({ processes }) => processes.has("kubelet"));
     if (recorded.nodesReady() < config.masters + config.workers || !recorded.workloadsReady()) return false;
     return !config.cloud || recorded.addressesReady();
   }

@@ -5,8 +5,10 @@
  * No other external input may affect a cluster.
  */
 
+import { COMPONENTS, isComponent } from "../../shared/contracts/components";
 import { FAULT_TARGETS, type FaultCommand } from "../../shared/contracts/faults";
 import type { MachineSpec } from "../../shared/contracts/machine-spec";
+import type { StartStopCommand } from "../../shared/contracts/start-stop";
 import { err, ok } from "../../shared/result";
 import { describeInput } from "../../shared/text/describe-input";
 import type { ShellInput } from "../terminal/terminal";
@@ -16,6 +18,7 @@ import { rangeError, requestError } from "./command-validation";
 import type { HISTORY_VERSION } from "./history/engine";
 import { faultPlanner } from "./faults/planner";
 import { changeLinks, withCall, withHost, withMachine, type Plan } from "./plan";
+import { startStopPlanner } from "./start-stop/planner";
 import { sendRequest } from "./traffic/send-request";
 import { planTerminal, terminalError } from "./machines/terminal-commands";
 
@@ -33,6 +36,8 @@ export interface ClusterConfig {
   readonly workload: "none" | "web";
   /** Requests a second that users send to the Service `web`; 0 for none. */
   readonly traffic: number;
+  /** Starts with no component running, except the masters' kubelet and containerd. */
+  readonly empty?: boolean;
   /** Custom machines. If the list has any master, it must have all masters; likewise for workers. */
   readonly machines?: readonly MachineSpec[];
   /** The content hash of the twin to start from. */
@@ -93,6 +98,8 @@ type UserAction =
   /** Multiply the time that an fsync takes on a host; 1 restores it. */
   | { readonly type: "slow-disk"; readonly host: string; readonly factor: number }
   | FaultCommand
+  | StartStopCommand<"start-component">
+  | StartStopCommand<"stop-component">
   /** Add a worker, named with the next free `worker-N`. */
   | { readonly type: "add-worker" }
   /** Power off a worker and remove it permanently from the cloud or rack. */
@@ -167,6 +174,15 @@ const HOST = { strings: ["host"], subject: (c: { host: string }) => c.host } as 
 const ID = { strings: ["id"], subject: (c: { id: string }) => c.id } as const;
 const LINK = { strings: ["a", "b"], subject: (c: { a: string }) => c.a, plan: changeLinks } as const;
 const TERMINAL = { validate: terminalError, plan: planTerminal };
+const START_STOP: CommandDefinition<StartStopCommand> = {
+  strings: ["host", "component"],
+  validate: ({ component }) =>
+    isComponent(component)
+      ? undefined
+      : `unknown component ${describeInput(component)}; there are: ${Object.keys(COMPONENTS).join(", ")}`,
+  subject: (c) => `${c.host}/${c.component}`,
+  plan: (cluster, c) => startStopPlanner.get()(cluster, c),
+};
 
 export const COMMANDS: { readonly [T in keyof CommandByType]: CommandDefinition<CommandByType[T]> } = {
   "power-off": { ...HOST, plan: (cluster, c) => withMachine(cluster, c.host, (h) => ok(() => h.powerOff())) },
@@ -226,6 +242,8 @@ export const COMMANDS: { readonly [T in keyof CommandByType]: CommandDefinition<
     subject: (c) => c.target,
     plan: (cluster, c) => faultPlanner.get()(cluster, c),
   },
+  "start-component": START_STOP,
+  "stop-component": START_STOP,
   "add-worker": {
     strings: [],
     plan: ({ machines }) =>

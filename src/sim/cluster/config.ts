@@ -2,7 +2,7 @@ import { isRecord } from "../../shared/data/record";
 import { own } from "../../shared/data/own";
 import { describeInput } from "../../shared/text/describe-input";
 import type { ClusterConfig } from "./commands";
-import { DEFAULT_CLUSTER } from "./default-cluster";
+import { DEFAULT_CLUSTER, EMPTY_CLUSTER } from "./default-cluster";
 import {
   integer,
   machineFaults,
@@ -12,6 +12,7 @@ import {
 } from "./machine-config";
 
 export const DEFAULT_CONFIG: ClusterConfig = DEFAULT_CLUSTER;
+export const EMPTY_CONFIG: ClusterConfig = EMPTY_CLUSTER;
 
 export const MAX_MASTERS = 7;
 
@@ -31,6 +32,10 @@ const fields = (maxWorkers: number, isTwin: boolean): Readonly<Record<string, Fi
   cloud: { takes: "true or false", fits: (value) => typeof value === "boolean" },
   workload: { takes: "web or none", fits: (value) => value === "web" || value === "none" },
   traffic: integer(0, MAX_TRAFFIC),
+  empty: {
+    takes: isTwin ? "false in a twin" : "true or false",
+    fits: (value) => value === undefined || value === false || (value === true && !isTwin),
+  },
 });
 
 /** Returns all errors in an untrusted configuration. */
@@ -67,13 +72,14 @@ export function readConfig(
   const known = [...Object.keys(fields(maxWorkers, false)), "machines"];
   const unknownFields = Object.keys(input).filter((field) => !known.includes(field));
   const machines = normalizeMachines(input["machines"]);
-  const config: Record<string, unknown> = { ...DEFAULT_CONFIG, ...roleCounts(machines) };
+  const defaults = input["empty"] === true ? EMPTY_CONFIG : DEFAULT_CONFIG;
+  const config: Record<string, unknown> = { ...defaults, ...roleCounts(machines) };
   for (const field of known) if (own(input, field) !== undefined) config[field] = input[field];
   if (machines !== undefined) config["machines"] = machines;
   const invalid = faultsOf(config, maxWorkers);
   for (const { field } of invalid) {
-    if (field === "machines") delete config["machines"];
-    else config[field] = own({ ...DEFAULT_CONFIG }, field);
+    if (field === "machines" || field === "empty") delete config[field];
+    else config[field] = own({ ...defaults }, field);
   }
   return {
     config: config as unknown as ClusterConfig,

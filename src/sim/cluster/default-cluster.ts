@@ -7,3 +7,6 @@ export const DEFAULT_CLUSTER = {
   workload: "web",
   traffic: 10,
 } as const;
+
+/** The defaults of a cluster that the user builds. */
+export const EMPTY_CLUSTER = { ...DEFAULT_CLUSTER, masters: 1, workers: 2, empty: true } as const;

@@ -184,6 +184,11 @@ export class Host {
     return this.#stopped.has(name);
   }
 
+  /** True between a unit's exit and its automatic restart. */
+  isRestarting(name: string): boolean {
+    return this.#restarts.has(name);
+  }
+
   /** Starts a service at once, unless it runs. */
   startUnit(name: string): void {
     this.#stopped.delete(name);

@@ -6,7 +6,7 @@ import { SECOND, type Micros } from "../kernel/time";
 import { FakeApiServer } from "./fake-api-server";
 import { containerdProgram } from "../node/runtime/containerd";
 import { containersOn } from "../node/runtime/shims";
-import { kubeletProgram } from "../node/kubelet/kubelet";
+import { kubeletProgram } from "../node/kubelet/program";
 import type { KubeletOptions } from "../node/kubelet/options";
 import type { KubeletView } from "../node/kubelet/view";
 

@@ -9,6 +9,9 @@ export function userActionOf(command: Command): UserAction {
     case "power-on":
     case "remove-worker":
       return { key: command.type, values: { host: command.host } };
+    case "start-component":
+    case "stop-component":
+      return { key: command.type, values: { host: command.host, component: command.component } };
     case "crash-process":
       return { key: "crash", values: { what: `${command.host}/${command.process}` } };
     case "crash-container":

@@ -23,31 +23,43 @@ function asKubeadm(requests: readonly HttpRequestSpec[]): readonly HttpRequestSp
 export const installerOf = (body: unknown): string =>
   isRecord(body) && kubeadmBodies.has(body) ? "kubeadm" : "installer";
 
-/** Sets up a new cluster: waits for the API server, then installs DNS and the initial workload, in order. */
+/** Sets up a new cluster: waits for the API server, then installs roles, add-ons and the initial workload. */
 export class Installer {
   readonly #cluster: Cluster;
-  /** Requests that prepare the nodes before any workload runs. */
-  readonly #nodeSetup: readonly HttpRequestSpec[];
+  readonly #masterLabels: readonly HttpRequestSpec[];
+  readonly #kubeProxy: readonly HttpRequestSpec[];
   readonly #workloads: readonly HttpRequestSpec[];
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
-    const masters = cluster.machines.masters.map(({ name }) => markControlPlane(name));
     const network = defaultClusterNetwork(cluster.config.workers);
-    this.#nodeSetup = [...policyAgentAccess(), ...asKubeadm([...kubeProxy(network), ...masters])];
+    this.#masterLabels = asKubeadm(cluster.machines.masters.map(({ name }) => markControlPlane(name)));
+    this.#kubeProxy = asKubeadm(kubeProxy(network));
     this.#workloads = [...workloadRequests(cluster.config), ...asKubeadm(kubeadmConfig(network))];
   }
 
   begin(): void {
-    const { kernel } = this.#cluster;
-    kernel.schedule(RETRY_DELAY, (i: Installer) => i.#waitForApi(), this as Installer, true);
+    const install = (): void =>
+      this.#cluster.config.empty === true ? this.#installWithoutNodes() : this.#prepareNodes();
+    this.#retryLater(() => this.#poll("/readyz", install));
   }
 
-  #waitForApi(): void {
-    this.#cluster.submit({ method: "GET", path: "/readyz" }, (response) => {
-      if (response.status === 200) this.#prepareNodes();
-      else this.#retryLater(() => this.#waitForApi());
-    });
+  /** Polls until a GET succeeds. An empty cluster's stage is already open, so its polling is quiet. */
+  #poll(path: string, then: () => void): void {
+    const { machines, config } = this.#cluster;
+    const onResponse = ({ status }: WorkstationResponse): void => {
+      if (status === 200) then();
+      else this.#retryLater(() => this.#poll(path, then));
+    };
+    machines.workstation.submit({ method: "GET", path }, onResponse, config.empty);
+  }
+
+  /** Leaves kube-proxy to the user, and labels each master when its Node appears. */
+  #installWithoutNodes(): void {
+    for (const label of this.#masterLabels) this.#poll(label.path, () => this.#sendAll([label], () => {}));
+    this.#sendAll([...policyAgentAccess(), ...this.#workloads], () =>
+      this.#cluster.kernel.fact("addons-installed", "", {}),
+    );
   }
 
   /** Waits for all nodes before installing workloads, so that pods do not crowd onto the first. */
@@ -61,7 +73,9 @@ export class Installer {
   }
 
   #prepareNodes(): void {
-    this.#sendAll(this.#nodeSetup, () => this.#waitForNodes());
+    this.#sendAll([...policyAgentAccess(), ...this.#kubeProxy, ...this.#masterLabels], () =>
+      this.#waitForNodes(),
+    );
   }
 
   #install(): void {

@@ -4,9 +4,6 @@ import type { ComponentName } from "../../../shared/simulated-settings";
 import { COMPONENT_IMAGES } from "./images";
 import type { ClusterNetwork } from "../topology";
 
-/** The kubelet's static pod directory. */
-export const MANIFEST_DIRECTORY = "/etc/kubernetes/manifests";
-
 /** The directory of etcd's certificates on a master. etcd administrators have copies. */
 export const ETCD_PKI = "/etc/kubernetes/pki/etcd";
 

@@ -25,7 +25,8 @@ import {
 } from "../bootstrap/certificates";
 import type { HttpRequestSpec } from "../commands";
 import { kubeadmConfig, post } from "../bootstrap/kubeadm-config";
-import { DATA_DIRECTORY, MANIFEST_DIRECTORY, masterManifests } from "../bootstrap/manifests";
+import { MANIFEST_DIRECTORY } from "../../../shared/contracts/start-stop";
+import { DATA_DIRECTORY, masterManifests } from "../bootstrap/manifests";
 import { kubeProxy } from "../bootstrap/proxy-addon";
 import { ADDRESSES, defaultClusterNetwork, type ClusterNetwork } from "../topology";
 import { withExtras } from "./extras";

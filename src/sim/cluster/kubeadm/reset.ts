@@ -4,7 +4,8 @@ import type { Task } from "../../kernel/task";
 import { CriClient } from "../../node/runtime/cri/client";
 import type { ShellIo } from "../../userland/shell/shell-io";
 import { PKI } from "../bootstrap/certificates";
-import { DATA_DIRECTORY, MANIFEST_DIRECTORY } from "../bootstrap/manifests";
+import { MANIFEST_DIRECTORY } from "../../../shared/contracts/start-stop";
+import { DATA_DIRECTORY } from "../bootstrap/manifests";
 import { COMMON_FLAGS, fail, logPhase } from "./phases";
 
 const KUBECONFIGS = "admin super-admin kubelet bootstrap-kubelet controller-manager scheduler"

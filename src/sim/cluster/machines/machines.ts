@@ -10,7 +10,7 @@ import { containerdProgram } from "../../node/runtime/containerd";
 import { RESTART_DELAY } from "../../node/runtime/defaults";
 import { containersOn } from "../../node/runtime/shims";
 import { CONFIG_FILE, configurationOf } from "../../node/kubelet/configuration";
-import { kubeletProgram } from "../../node/kubelet/kubelet";
+import { kubeletProgram } from "../../node/kubelet/program";
 import { kubeProxyProgram } from "../../node/kube-proxy/kube-proxy";
 import { policyAgentProgram } from "../../node/policy/policy-agent";
 import type { KubeletOptions } from "../../node/kubelet/options";
@@ -20,7 +20,13 @@ import { componentPrograms } from "../components/components";
 import { MAX_WORKERS } from "../config";
 import { COMPONENT_IMAGES } from "../bootstrap/images";
 import { loadBalancerProgram } from "./load-balancer";
-import { MANIFEST_DIRECTORY, masterManifests, type Manifests } from "../bootstrap/manifests";
+import {
+  KUBE_PROXY_MANIFEST,
+  MANIFEST_DIRECTORY,
+  STOPPED_MANIFEST_DIRECTORY,
+} from "../../../shared/contracts/start-stop";
+import { masterManifests, type Manifests } from "../bootstrap/manifests";
+import { kubeProxyManifest } from "../bootstrap/proxy-addon";
 import type { Recorded } from "../recorded";
 import {
   addMachine,
@@ -80,6 +86,9 @@ export class Machines {
     this.workstation = new Workstation({ ip: ADDRESSES.loadBalancer, port: ADDRESSES.apiPort });
     this.#workstation = outside.workstation;
     this.terminals = new Terminals(provisionWorkstation(outside.workstation, config.masters));
+    outside.workstation.disk.provision(KUBE_PROXY_MANIFEST, {
+      asText: () => kubeProxyManifest(this.#network),
+    });
     this.workstationFiles = diskFiles(outside.workstation.disk);
     this.users = new Users(recorded, kernel.network, config.traffic);
     this.cloud = config.cloud ? new Cloud(outside.cloud) : undefined;
@@ -120,6 +129,7 @@ export class Machines {
     const spec = this.#specs.worker[i - 1];
     const host = addMachine(this.kernel, "worker", i, spec);
     this.#writeManifests(host, new Map());
+    if (this.config.empty === true) host.disabledUnits.add("containerd").add("kubelet");
     const apiServer = { ip: ADDRESSES.loadBalancer, port: ADDRESSES.apiPort };
     this.#installNode(host, i, { apiServer }, spec);
   }
@@ -151,16 +161,20 @@ export class Machines {
     return found;
   }
 
-  #installMaster(host: Host, i: number): void {
-    const { cloud } = this.config;
-    const manifests = masterManifests({
+  /** The static pods that kubeadm generates for a master. */
+  manifestsOf(host: Host): Manifests {
+    return masterManifests({
       name: host.name,
       ip: host.ip,
-      cloud: cloud && this.restored === undefined,
+      cloud: this.config.cloud && this.restored === undefined,
       network: this.#network,
       masters: this.masters,
     });
-    this.#writeManifests(host, manifests);
+  }
+
+  #installMaster(host: Host, i: number): void {
+    const { cloud } = this.config;
+    this.#writeManifests(host, this.manifestsOf(host));
     const apiServer = { ip: host.ip, port: ADDRESSES.apiPort };
     if (cloud && this.restored?.lacksCloudManager(host.name) === true)
       this.#installUnit(
@@ -177,7 +191,8 @@ export class Machines {
       this.restored.provisionDisk(host, manifests, this.masters);
       return;
     }
-    for (const [file, pod] of manifests) host.disk.provision(`${MANIFEST_DIRECTORY}/${file}`, pod);
+    const directory = this.config.empty === true ? STOPPED_MANIFEST_DIRECTORY : MANIFEST_DIRECTORY;
+    for (const [file, pod] of manifests) host.disk.provision(`${directory}/${file}`, pod);
   }
 
   /** Installs a component as a systemd unit, so that a twin has no more pods than the original cluster. */

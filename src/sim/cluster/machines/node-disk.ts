@@ -8,7 +8,7 @@ import { furnishUsr, MACHINE_FILES, machineFile } from "../../terminal/files";
 import { RUNTIME_FOLDER } from "../../kernel/disk-space";
 import { ReleasedFile } from "../../userland/filesystem/files";
 import type { Machine } from "../../terminal/machine-system";
-import { MANIFEST_DIRECTORY } from "../bootstrap/manifests";
+import { MANIFEST_DIRECTORY } from "../../../shared/contracts/start-stop";
 import { ADDRESSES } from "../topology";
 import {
   ADMIN_CONF,

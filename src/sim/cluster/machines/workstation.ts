@@ -44,6 +44,7 @@ interface Job {
   readonly spec: HttpRequestSpec;
   readonly sink: StreamSink;
   readonly context: KernelEvent;
+  readonly quiet: boolean;
   exchange: Exchange | undefined;
   cancelled: boolean;
 }
@@ -68,25 +69,30 @@ export class Workstation {
     this.program = (process) => this.#main(process);
   }
 
-  /** Sends a request. `done` runs in the event that delivers the response or the failure. */
-  submit(spec: HttpRequestSpec, done: (response: WorkstationResponse) => void): void {
-    const call = this.stream(spec, {
-      onResponse: (response, more) => {
-        done(response);
-        if (more) call.cancel();
+  /** Sends a request. `done` runs in the event that delivers the response or the failure. `quiet`: polling. */
+  submit(spec: HttpRequestSpec, done: (response: WorkstationResponse) => void, quiet = false): void {
+    const call = this.stream(
+      spec,
+      {
+        onResponse: (response, more) => {
+          done(response);
+          if (more) call.cancel();
+        },
+        onItem: () => {},
+        onEnd: () => {},
       },
-      onItem: () => {},
-      onEnd: () => {},
-    });
+      quiet,
+    );
   }
 
   /** Sends a request whose response may stream. */
-  stream(spec: HttpRequestSpec, sink: StreamSink): StreamCall {
+  stream(spec: HttpRequestSpec, sink: StreamSink, quiet = false): StreamCall {
     if (this.#inbox === undefined || this.#process === undefined) throw new Error("the workstation is off");
     const job: Job = {
       spec,
       sink,
       context: this.#process.kernel.context,
+      quiet,
       exchange: undefined,
       cancelled: false,
     };
@@ -118,7 +124,7 @@ export class Workstation {
       verify: verifyDates,
     });
     if (!job.cancelled) {
-      const exchange = connection.start(toRequest(job.spec), { timeout: CLIENT_TIMEOUT, quiet: false });
+      const exchange = connection.start(toRequest(job.spec), { timeout: CLIENT_TIMEOUT, quiet: job.quiet });
       job.exchange = exchange;
       const result = yield* exchange.response;
       if (!job.cancelled) yield* this.#deliver(job, exchange, result);

@@ -9,14 +9,13 @@ import type { Node, Pod } from "../../api/types";
 import { EventRecorder } from "../../client/event-recorder";
 import { Informer } from "../../client/informer";
 import { RestClient } from "../../client/rest-client";
-import { EXIT_EXEC } from "../../kernel/host";
-import type { Process, Program } from "../../kernel/process";
+import type { Process } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
 import { CriClient } from "../runtime/cri/client";
 import type { NodeAdmissionState } from "./pods/admission";
 import type { DnsConfig, ImageRecord, PodStatus as CriPod } from "../runtime/cri/types";
 import { Allocations } from "./resize/allocations";
-import { configured, MANIFESTS } from "./configuration";
+import { MANIFESTS } from "./configuration";
 import { API_BURST, API_QPS, HOUSEKEEPING_PERIOD } from "./defaults";
 import { kubeletControls, type KubeletControl } from "./machine/control";
 import { disruptedStatus } from "./pods/pod-end";
@@ -36,8 +35,7 @@ import { PodKiller } from "./pods/pod-killer";
 import { PodManager } from "./pods/pod-manager";
 import { PodRuntime } from "./pods/pod-runtime";
 import { KubeletPodSyncer } from "./pods/pod-syncer";
-import { commandFailed, extrasOf, logAndExit, type Extras } from "./extras";
-import { commandLineOf, launched, missingProgram } from "./launch";
+import type { Extras } from "./extras";
 import { PodWorkers } from "./pods/pod-workers";
 import { ProbeManager } from "./probes/probe-manager";
 import { ReasonCache } from "./containers/reason-cache";
@@ -52,28 +50,6 @@ import { viewOf, type KubeletView } from "./view";
 import { VolumeManager } from "./volumes/volume-manager";
 import { podRounds } from "./pod-round";
 
-/** The kubelet of a node: a service of its host. Its view is a `KubeletView`. */
-export function kubeletProgram(options: KubeletOptions): Program {
-  return function* main(process) {
-    process.cpuMilli = 30;
-    process.memoryBytes = 90 * 1024 * 1024;
-    const missing = missingProgram(process.host.disk);
-    if (missing !== undefined) {
-      process.print(`kubelet.service: Unable to locate executable '${missing}': No such file or directory`);
-      return process.exit(EXIT_EXEC, "Error");
-    }
-    const found = launched(process.host.disk, options);
-    const { configFile } = typeof found === "string" ? options : found;
-    if (configFile !== undefined) process.commandLine = () => commandLineOf(process.host.disk);
-    const told = typeof found === "string" ? found : configured(process, found);
-    if (typeof told === "string") return logAndExit(process, commandFailed(told));
-    const extras = extrasOf(process, told);
-    return extras.ok
-      ? yield* new Kubelet(process, told, extras.value).run(extras.value)
-      : logAndExit(process, extras.error);
-  };
-}
-
 /** Needed only by a user-edited configuration. */
 export const servingCertificate = new Lazy<(process: Process, client: RestClient, node: string) => Task>(
   "a kubelet's request for a certificate",
@@ -81,7 +57,7 @@ export const servingCertificate = new Lazy<(process: Process, client: RestClient
 
 const NO_VOLUMES: readonly string[] = [];
 
-class Kubelet {
+export class Kubelet {
   readonly #process: Process;
   readonly #options: KubeletOptions;
   readonly #nodeName: string;

@@ -14,6 +14,11 @@ export const noRuntimeAt = (endpoint = "/run/containerd/containerd.sock"): strin
   `rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: ` +
   `dial unix ${endpoint.replace("unix://", "")}: connect: no such file or directory"`;
 
+/** The kubelet's startup error if its runtime's socket does not exist. */
+export const runtimeConnectionError = (endpoint = "unix:///run/containerd/containerd.sock"): string =>
+  "failed to run Kubelet: validate service connection: " +
+  `validate CRI v1 runtime API for endpoint "${endpoint}": ${noRuntimeAt(endpoint)}`;
+
 /** The program that the unit names, if it is not there: systemd then has nothing to start. */
 export function missingProgram(disk: Disk): string | undefined {
   if (disk.read(DROP_IN) === undefined) return undefined;
@@ -30,7 +35,7 @@ export function launched(disk: Disk, options: KubeletOptions): KubeletOptions | 
   if (unknown !== undefined) return `failed to parse kubelet flag: unknown flag: --${unknown}`;
   const runtime = flags.get("container-runtime-endpoint");
   if (runtime !== undefined && !/^(?:unix:\/\/)?(?:\/var)?\/run\/containerd\/containerd\.sock$/.test(runtime))
-    return `failed to run Kubelet: validate service connection: ${noRuntimeAt(runtime)}`;
+    return runtimeConnectionError(runtime);
   const path = flags.get("kubeconfig") ?? KUBECONFIG;
   const configFile = flags.get("config") ?? options.configFile;
   const kubeconfig = disk.read(path);

@@ -35,8 +35,10 @@ type WeightedAction<T extends Command["type"]> = readonly [
   draw: (hand: Hand) => Extract<Command, { type: T }> | undefined,
 ];
 
-/** `faults.ts` draws the command `fault`. */
-const ACTIONS: { readonly [T in Exclude<Command["type"], "fault">]: WeightedAction<T> } = {
+/** `faults.ts` draws the command `fault`, and `start-stop.ts` the commands for components. */
+const ACTIONS: {
+  readonly [T in Exclude<Command["type"], "fault" | `${string}-component`>]: WeightedAction<T>;
+} = {
   "power-off": [5, ({ host }) => ({ type: "power-off", host: host.name })],
   "power-on": [
     10,

@@ -22,6 +22,7 @@ import type {
 } from "../../api/types";
 import type { Cluster } from "../../cluster/cluster";
 import { FAULT_DEFINITIONS } from "../../cluster/faults/plan-fault";
+import { missingStarts } from "../../cluster/start-stop/start-order";
 import { CONFLICT } from "../../scheduler/volumes/volume-plan";
 import { listOf } from "../invariants/list-of";
 import { machinesOf, runningLines } from "./actions";
@@ -57,6 +58,8 @@ export function repair(cluster: Cluster): boolean {
   // Some ways back need a cluster that works.
   for (const { fault, target } of cluster.kernel.faults.active)
     cluster.apply({ type: "fault", fault, target, on: false });
+  const starts = missingStarts(cluster);
+  for (const command of starts) cluster.apply(command);
   const crowdedOut = [...cluster.recorded.pods.values()].filter((pod) =>
     podCondition(pod, "PodScheduled")?.message?.includes("Insufficient"),
   );
@@ -64,7 +67,7 @@ export function repair(cluster: Cluster): boolean {
   if (crowdedOut.some((pod) => controllerOf(pod)?.kind !== "DaemonSet"))
     cluster.apply({ type: "add-worker" });
   const lines = [...nodeRepairs(cluster), ...workloadRepairs(cluster), ...podRepairs(cluster)];
-  if (lines.length === 0) return false;
+  if (lines.length === 0) return starts.length > 0;
   const id = `repair-${cluster.history.entries.length}`;
   cluster.apply({ type: "shell", id, session: "repair", line: lines.join("\n"), width: WIDTH });
   return true;

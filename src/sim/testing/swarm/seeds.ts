@@ -6,5 +6,16 @@ export const PLAIN_SEEDS: readonly number[] = [
   4175586483, 4181271661, 1902122568, 3837323034, 872964179, 1795484418, 507466860, 3772800287,
 ];
 
+/** Seeds run without `start-stop.ts`, for the same reason. */
+export const SEEDS_WITHOUT_STOPS: readonly number[] = [
+  ...PLAIN_SEEDS,
+  1018,
+  1026,
+  1044,
+  2031,
+  3068,
+  3887871075,
+];
+
 /** Regression seeds, included in every test run. Add a seed after fixing a bug that it found. */
-export const KNOWN_SEEDS: readonly number[] = [...PLAIN_SEEDS, 1018, 1026, 1044, 2031, 3068, 3887871075];
+export const KNOWN_SEEDS: readonly number[] = [...SEEDS_WITHOUT_STOPS, 5001, 5002, 5003];

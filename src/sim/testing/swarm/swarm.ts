@@ -9,7 +9,8 @@ import { performRandomAction } from "./actions";
 import { injectFault } from "./faults";
 import { healthViolations, unrest } from "./health";
 import { endFaults, repair } from "./repairs";
-import { PLAIN_SEEDS } from "./seeds";
+import { PLAIN_SEEDS, SEEDS_WITHOUT_STOPS } from "./seeds";
+import { startOrStopRandomly } from "./start-stop";
 
 /** Virtual time of random faults, and the time in which everything must be well again after they ended. */
 const FAULTS = 90 * SECOND;
@@ -57,11 +58,14 @@ export function swarm(seed: number): SwarmRun {
   };
   const faults = new Rng(seed, "faults");
   const faultsPpm = PLAIN_SEEDS.includes(seed) ? 0 : faults.pick([50_000, 150_000, 300_000]);
+  const stops = new Rng(seed, "start-stop");
+  const stopsPpm = SEEDS_WITHOUT_STOPS.includes(seed) ? 0 : 80_000;
   let next = 0;
   return executeRun(config, (cluster) => {
     const { now } = cluster.kernel;
     if (now >= next) {
       if (faults.chance(faultsPpm)) injectFault(cluster, faults);
+      else if (stops.chance(stopsPpm)) startOrStopRandomly(cluster, stops);
       else performRandomAction(cluster, rng);
       next = now + rng.between(100, 3500) * MS;
     }
