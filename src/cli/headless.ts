@@ -1,9 +1,11 @@
 /** Runs the page's cluster without a browser and serves its API on loopback. */
 import process from "node:process";
+import { createInterface } from "node:readline";
 import { hashAt } from "./hash-at";
 import { stopOnSignal } from "./main";
 import { parseOptions, usage } from "./options";
 import { printableLines } from "./printable";
+import { buildHelp, runBuildLine } from "../server/build-prompt";
 import { serve } from "../server/serve";
 import { configOfTwin } from "./twin/config";
 
@@ -32,4 +34,8 @@ export async function headless(args: readonly string[], command: string): Promis
   console.log(`ready ${server.url}`);
   console.log(`kubeconfig ${server.kubeconfig}`);
   stopOnSignal(server);
+  if (config.empty !== true) return;
+  console.log(buildHelp(server.cluster));
+  for await (const line of createInterface(process.stdin))
+    await runBuildLine(server.cluster, line, (text) => console.log(printableLines(text)));
 }

@@ -3,7 +3,7 @@ import { parseArgs } from "node:util";
 import type { ServeOptions } from "../server/serve";
 import { err, ok, type Result } from "../shared/result";
 import type { ClusterConfig } from "../sim/cluster/commands";
-import { configError, DEFAULT_CONFIG } from "../sim/cluster/config";
+import { configError, DEFAULT_CONFIG, EMPTY_CONFIG } from "../sim/cluster/config";
 import { readConfigText } from "../sim/cluster/config-text";
 import { textOf } from "../twin/reading/text";
 
@@ -28,6 +28,7 @@ export const CLUSTER_USAGE = `\
 export const usage = (command: string): string => `usage: ${command} [options]
 
 ${CLUSTER_USAGE}
+  --empty           1 master and 2 workers on which nothing runs; type "start master-1/etcd" and so on
   --speed X         virtual seconds a second, 0.001 to 1000 (default 1)
   --port N          port on 127.0.0.1, 0 for any free one (default 8001)
   --workload NAME   what runs at the start: web (default) or none
@@ -52,6 +53,7 @@ export const CLUSTER_FLAGS = {
 
 const FLAGS = {
   ...CLUSTER_FLAGS,
+  empty: { type: "boolean" },
   speed: { type: "string" },
   port: { type: "string" },
   workload: { type: "string" },
@@ -67,6 +69,7 @@ interface ClusterFlags {
   readonly workers?: string | undefined;
   readonly seed?: string | undefined;
   readonly "on-premises"?: boolean | undefined;
+  readonly empty?: boolean | undefined;
   readonly workload?: string | undefined;
   readonly traffic?: string | undefined;
 }
@@ -85,11 +88,13 @@ export function clusterConfigFromFlags(
   flags: ClusterFlags,
   readFile = readText,
 ): Result<ClusterConfig, string> {
-  const read = flags.config === undefined ? ok(DEFAULT_CONFIG) : readConfigFile(flags.config, readFile);
+  const defaults = flags.empty === true ? EMPTY_CONFIG : DEFAULT_CONFIG;
+  const read = flags.config === undefined ? ok(defaults) : readConfigFile(flags.config, readFile);
   if (!read.ok) return read;
   const fallback = read.value;
   const config: ClusterConfig = {
     ...fallback,
+    ...(flags.empty === true && { empty: true }),
     seed: numberOr(flags.seed, fallback.seed),
     masters: numberOr(flags.masters, fallback.masters),
     workers: numberOr(flags.workers, fallback.workers),
@@ -127,6 +132,7 @@ export function parseOptions(
     (until <= MAX_UNTIL ? undefined : "hash-at must be a number of seconds, at most a day");
   if (wrong !== undefined) return err(wrong);
   const { twin } = values;
+  if (twin !== undefined && config.value.empty === true) return err("a twin cannot start empty");
   const more = { ...(twin !== undefined && { twin }), ...(values["hash-at"] !== undefined && { until }) };
   return ok({ config: config.value, speed, port, ...more });
 }
