@@ -18,7 +18,7 @@ import { rangeError, requestError } from "./command-validation";
 import type { HISTORY_VERSION } from "./history/engine";
 import { faultPlanner } from "./faults/planner";
 import { changeLinks, withCall, withHost, withMachine, type Plan } from "./plan";
-import { startStopPlanner } from "./start-stop/planner";
+import { planStartStop } from "./start-stop/plan-start-stop";
 import { sendRequest } from "./traffic/send-request";
 import { planTerminal, terminalError } from "./machines/terminal-commands";
 
@@ -181,7 +181,7 @@ const START_STOP: CommandDefinition<StartStopCommand> = {
       ? undefined
       : `unknown component ${describeInput(component)}; there are: ${Object.keys(COMPONENTS).join(", ")}`,
   subject: (c) => `${c.host}/${c.component}`,
-  plan: (cluster, c) => startStopPlanner.get()(cluster, c),
+  plan: planStartStop,
 };
 
 export const COMMANDS: { readonly [T in keyof CommandByType]: CommandDefinition<CommandByType[T]> } = {

@@ -10,6 +10,14 @@ declare module "../kernel/trace" {
     readonly answer: CallOutcome;
     readonly command: Command;
     readonly "remove-worker": object;
+    /** The result of applying or deleting kube-proxy's DaemonSet. `status` is 0 if no API server responded. */
+    readonly "kube-proxy-changed": {
+      readonly starts: boolean;
+      readonly ok: boolean;
+      readonly status: number;
+    };
+    /** The roles, add-ons and workload of an empty cluster were applied. */
+    readonly "addons-installed": object;
     /** API objects, leader election and other control plane activity. */
     readonly object: ObjectFact;
     readonly leader: { readonly identity: string; readonly leading: boolean };
