@@ -9,6 +9,13 @@ import { loadPart, SIMULATION_PARTS } from "./load";
 /** The command types for which `requiredParts` may name parts. */
 type LazyCommandType = "fault" | `${"http" | "shell"}${string}`;
 
+/** One component for each kind of supervisor. */
+const COMPONENTS = [
+  { host: "master-2", component: "kube-scheduler" },
+  { host: "worker-3", component: "kubelet" },
+  { host: "worker-3", component: "kube-proxy" },
+] as const;
+
 /** One of each command that needs no request or shell line, and the commands that undo them. */
 const EAGER_COMMANDS: Readonly<Record<Exclude<Command["type"], LazyCommandType>, readonly Command[]>> = {
   "power-off": [{ type: "power-off", host: "worker-1" }],
@@ -28,6 +35,8 @@ const EAGER_COMMANDS: Readonly<Record<Exclude<Command["type"], LazyCommandType>,
     { type: "cloud-outage", on: false },
   ],
   "send-request": [{ type: "send-request", host: "master-1", namespace: "default", service: "web" }],
+  "stop-component": COMPONENTS.map((target) => ({ type: "stop-component", ...target })),
+  "start-component": COMPONENTS.map((target) => ({ type: "start-component", ...target })),
   "add-worker": [{ type: "add-worker" }],
   "set-traffic": [{ type: "set-traffic", requestsPerSecond: 5 }],
   "write-file": ["a", "b"].map((name) => ({ type: "write-file", path: `/root/${name}`, text: "a-1\n" })),
