@@ -80,7 +80,7 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
       station("compare", /5\d s ago/),
       station("act", /NotReady/),
     ],
-    ["the gap stays", stopped("kube-controller-manager"), [WEB_PODS, 3], count("desired", 4)],
+    ["the gap stays", stopped("kube-controller-manager"), [WEB_PODS, 3], [".caption", /want 4 pods/]],
   ],
   "46-the-scheduler": [
     [
@@ -115,7 +115,13 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
       ["[data-station=sandbox]", 0],
       station("container", /✓/),
     ],
-    ["the old ones go on", stopped("containerd"), running(3), [WEB_PODS, 4]],
+    [
+      "the old ones go on",
+      stopped("containerd"),
+      running(3),
+      [WEB_PODS, 4],
+      ["section[data-host=worker-1]", /NotReady/],
+    ],
   ],
   "49-kube-proxy": [
     ["pick a pod by chance", [".packet-way [data-lit=true]", /1 in 3/], [".sender", /answered/]],
