@@ -13,6 +13,27 @@ export interface KubeletProps {
   readonly view: InsideView<KubeletPicture>;
 }
 
+interface PodListProps {
+  readonly limit: number;
+  /** System pods come last. */
+  readonly pods: readonly { readonly isSystem: boolean }[];
+  /** One element for each pod. */
+  readonly children: readonly ReactNode[];
+}
+
+/** A truncated list in which system pods are shown and counted only with the details. */
+function PodList({ limit, pods, children }: PodListProps): ReactNode {
+  const { more } = insideMessages().frame;
+  const userPods = pods.filter(({ isSystem }) => !isSystem).length;
+  return (
+    <>
+      {children.slice(0, limit)}
+      {pods.length > limit && <small className="detail">{more(pods.length - limit)}</small>}
+      {userPods > limit && <small className="more-user-pods">{more(userPods - limit)}</small>}
+    </>
+  );
+}
+
 export function DesiredPodsBox({ view }: KubeletProps): ReactNode {
   const { sync, wanted } = view.picture;
   return (
@@ -22,7 +43,7 @@ export function DesiredPodsBox({ view }: KubeletProps): ReactNode {
           {sync.why === "deleted" || sync.why === "ended" ? <s>{sync.name}</s> : sync.name}
         </span>
       )}
-      <TruncatedList most={5}>
+      <PodList limit={5} pods={wanted}>
         {wanted.map(({ uid, name, isSystem, round }) => (
           <button
             key={uid}
@@ -36,7 +57,7 @@ export function DesiredPodsBox({ view }: KubeletProps): ReactNode {
             {name}
           </button>
         ))}
-      </TruncatedList>
+      </PodList>
     </StationBox>
   );
 }
@@ -125,7 +146,10 @@ export function RunningPodsBox({
     <StationBox id="runs" className={component === "containerd" ? "pod-sync is-visited" : "pod-sync"}>
       {isRuntimeDown && <strong>{words.down}</strong>}
       {sync && <Sandbox sync={sync} />}
-      <TruncatedList most={Math.max(1, 5 - (sync?.after.containers.length ?? 0) - Number(isRuntimeDown))}>
+      <PodList
+        pods={running}
+        limit={Math.max(1, 5 - (sync?.after.containers.length ?? 0) - Number(isRuntimeDown))}
+      >
         {running.map(({ uid, name, isSystem, containers }) => (
           <p
             key={uid}
@@ -137,7 +161,7 @@ export function RunningPodsBox({
             {containers > 0 ? words.running : words.empty}
           </p>
         ))}
-      </TruncatedList>
+      </PodList>
     </StationBox>
   );
 }
