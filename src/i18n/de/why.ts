@@ -1,5 +1,6 @@
 /** German messages for the "Why" view. */
 import type { PolicyPeerView } from "../../scene/why/reasons";
+import type { Component } from "../../shared/contracts/components";
 import { story } from "./story";
 import type { WhyMessages } from "../en/why";
 import { bytesText, coresText, spanText } from "../units";
@@ -23,6 +24,19 @@ function peerText({ pods, namespaces, block, except = [] }: PolicyPeerView): str
   return namespaces === "" ? `${who} aus jedem Namespace` : `${who} aus Namespaces mit ${namespaces}`;
 }
 
+const MISSING: Readonly<Record<Component, string>> = {
+  etcd: "Kein etcd läuft: Der Cluster kann nichts speichern.",
+  "kube-apiserver": "Kein API-Server läuft: Niemand kann Objekte lesen oder ändern.",
+  "kube-controller-manager":
+    "Keine Controller laufen: Niemand legt Pods an oder trägt sie bei einem Service ein.",
+  "kube-scheduler": "Kein Scheduler läuft: Niemand wählt einen Node für einen Pod.",
+  "cloud-controller-manager":
+    "Kein Cloud-Controller-Manager läuft: Niemand bestellt bei der Cloud einen Load Balancer.",
+  containerd: "Auf keinem Worker läuft containerd: Keiner kann Container starten.",
+  kubelet: "Auf keinem Worker läuft ein Kubelet: Keiner kann einen Pod aufnehmen.",
+  "kube-proxy": "Kein kube-proxy läuft: Niemand schreibt die Regeln, die vom Service zu seinen Pods führen.",
+};
+
 const reasons: WhyMessages["reasons"] = {
   "no-power": ({ host }) => `${host} hat keinen Strom.`,
   "cut-off": ({ host }) => `${host} ist von allen anderen abgeschnitten.`,
@@ -37,7 +51,13 @@ const reasons: WhyMessages["reasons"] = {
     `Zwischen ${host} und der API ` +
     (percent > 0 ? `gehen ${percent} % der Pakete verloren.` : `braucht jedes Paket ${ms} ms länger.`),
   "process-down": ({ host, process }) => `${process} läuft nicht auf ${host}.`,
+  "not-started": ({ host, process }) => `${process} läuft auf ${host} nicht und wartet auf den Start.`,
+  "exits-without": ({ host, process, needs }) =>
+    `${process} auf ${host} endet nach jedem Start: ${needs} läuft dort nicht.`,
+  "back-off": ({ process, seconds }) =>
+    `Das Kubelet wartet, bevor es ${process} neu startet.${retry(seconds)}`,
 
+  "component-missing": ({ component }) => MISSING[component],
   "no-quorum": ({ alive, members }) =>
     `Keine Mehrheit in etcd (${alive} von ${members}): Nichts kann geschrieben und kaum etwas gelesen werden.`,
   "no-space": () =>
@@ -186,6 +206,8 @@ const reasons: WhyMessages["reasons"] = {
   "disk-pressure": ({ host }) =>
     `${host} meldet DiskPressure und nimmt keine neuen Pods. ` +
     "Das endet normalerweise 5 Minuten, nachdem wieder Platz ist.",
+  uninitialized: ({ host }) =>
+    `${host} hat den Taint „uninitialized“. Er hält Pods fern, bis der Cloud-Controller-Manager ihn entfernt.`,
   cordoned: ({ host }) => `${host} ist gesperrt (cordon) und nimmt keine neuen Pods auf.`,
   "believed-ready": ({ host }) => `Der Cluster hält ${host} noch für bereit.`,
   "node-fine": ({ host, seconds }) => `${host} ist seit ${span(seconds)} bereit.`,
@@ -197,6 +219,7 @@ const reasons: WhyMessages["reasons"] = {
   refused: ({ status, message }) => `Deine letzte Anfrage wurde abgelehnt, ${status}${because(message)}`,
   answered: () => "Deine letzte Anfrage wurde beantwortet.",
   "users-fail": ({ percent, error }) => `${percent} % der Anfragen scheitern${because(error)}`,
+  "no-requests": () => "Die Nutzer schicken gerade keine Anfragen.",
   "users-served": () => "Alle Anfragen werden beantwortet.",
 };
 

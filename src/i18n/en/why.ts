@@ -2,6 +2,7 @@
 import type { ActKey, Relation } from "../../scene/inspection/inspect-types";
 import type { PolicyPeerView, Reasons } from "../../scene/why/reasons";
 import type { CaptionKey } from "../../scene/narration/caption-messages";
+import type { Component } from "../../shared/contracts/components";
 import { bytesText, coresText, spanText } from "../units";
 import { plural } from "./plural";
 import { story, type CaptionFormatter } from "./story";
@@ -54,6 +55,17 @@ function peerText({ pods, namespaces, block, except = [] }: PolicyPeerView): str
 
 const peersText = (peers: readonly PolicyPeerView[]): string => and(peers.map(peerText));
 
+const MISSING: Readonly<Record<Component, string>> = {
+  etcd: "No etcd runs: the cluster cannot store anything.",
+  "kube-apiserver": "No API server runs: nobody can read or change objects.",
+  "kube-controller-manager": "No controllers run: nobody creates pods, or lists them for a Service.",
+  "kube-scheduler": "No scheduler runs: nobody chooses a node for a pod.",
+  "cloud-controller-manager": "No cloud controller manager runs: nobody asks the cloud for a load balancer.",
+  containerd: "No worker runs containerd: none can start a container.",
+  kubelet: "No worker runs a kubelet: none can take a pod.",
+  "kube-proxy": "No kube-proxy runs: nobody writes the rules that lead from a Service to its pods.",
+};
+
 const reasons: WhyMessages["reasons"] = {
   "no-power": ({ host }) => `${host} has no power.`,
   "cut-off": ({ host }) => `${host} is cut off from all others.`,
@@ -67,7 +79,12 @@ const reasons: WhyMessages["reasons"] = {
     `Between ${host} and the API, ` +
     (percent > 0 ? `${percent} % of the packets are lost.` : `each packet takes ${ms} ms longer.`),
   "process-down": ({ host, process }) => `${process} does not run on ${host}.`,
+  "not-started": ({ host, process }) => `${process} does not run on ${host} until somebody starts it.`,
+  "exits-without": ({ host, process, needs }) =>
+    `${process} on ${host} exits after each start: ${needs} does not run there.`,
+  "back-off": ({ process, seconds }) => `The kubelet waits before it restarts ${process}.${retry(seconds)}`,
 
+  "component-missing": ({ component }) => MISSING[component],
   "no-quorum": ({ alive, members }) =>
     `etcd has no majority (${alive} of ${members}): nobody can write anything. Most reads fail, too.`,
   "no-space": () =>
@@ -208,6 +225,8 @@ const reasons: WhyMessages["reasons"] = {
   unready: ({ host, message }) => `${host} is not ready${because(message)}`,
   "disk-pressure": ({ host }) =>
     `${host} reports DiskPressure and takes no new pods. By default that ends 5 minutes after there is space again.`,
+  uninitialized: ({ host }) =>
+    `${host} has the taint “uninitialized”. It keeps pods away until the cloud controller manager removes it.`,
   cordoned: ({ host }) => `${host} is cordoned: it takes no new pods.`,
   "believed-ready": ({ host }) => `The cluster still believes that ${host} is ready.`,
   "node-fine": ({ host, seconds }) => `${host} has been ready for ${span(seconds)}.`,
@@ -219,6 +238,7 @@ const reasons: WhyMessages["reasons"] = {
   refused: ({ status, message }) => `Your last request was refused, ${status}${because(message)}`,
   answered: () => "Your last request was answered.",
   "users-fail": ({ percent, error }) => `${percent} % of the requests fail${because(error)}`,
+  "no-requests": () => "Users send no requests at the moment.",
   "users-served": () => "All requests are answered.",
 };
 

@@ -1,12 +1,17 @@
+import { isStopped } from "../../sim/cluster/start-stop/is-stopped";
 import type { Source } from "../source";
 import { hasQuorum, isEtcdFull, isFirewalledFromApi } from "../narration/cluster-health";
 import { faultReasons, isNodeAgent } from "./faults";
+import { missingComponents, notRunningReasons } from "./components";
 import { because, type Reason } from "./reasons";
 
 /** Problems that block all writes: no etcd quorum, no API server, or a full etcd. */
-export function controlPlaneProblems({ standing }: Source): Reason[] {
+export function controlPlaneProblems(source: Source): Reason[] {
+  const { standing } = source;
   if (standing === undefined) return [];
   const { together: alive, members, api } = standing;
+  const missing = missingComponents(source, hasQuorum(standing) ? "kube-apiserver" : "etcd");
+  if (missing.length > 0) return missing;
   if (!hasQuorum(standing)) return [because("no-quorum", { alive, members })];
   if (!api) return [because("no-api", {})];
   return isEtcdFull(standing) ? [because("no-space", {})] : [];
@@ -27,7 +32,9 @@ export function hostProblems(source: Source, name: string): Reason[] {
   if (standing?.cutOff.has(name) === true) return [because("cut-off", { host: name })];
   if (isFirewalledFromApi(host)) return [because("barred", { host: name })];
   const process = "kubelet";
+  if (host.processes.has(process) && isStopped(cluster, host, "containerd"))
+    return notRunningReasons(source, host, "containerd");
   return host.processes.get(process)?.alive === true
     ? faultReasons(source, ["process-frozen"], (target) => isNodeAgent(name, target))
-    : [because("process-down", { host: name, process })];
+    : notRunningReasons(source, host, process);
 }

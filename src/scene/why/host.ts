@@ -4,8 +4,10 @@ import { SECOND } from "../../sim/kernel/time";
 import { policyNarrationOf } from "../narration/lazy-policy-narration";
 import { trafficView } from "../views/outside-view";
 import type { Source } from "../source";
+import { isUninitialized } from "../start-stop/component-state";
 import { changedAt } from "../true-time";
 import { faultReasons, minorFaults } from "./faults";
+import { missingComponents } from "./components";
 import { because, type Reason, type Why } from "./reasons";
 import { whyService } from "./service";
 import { hostProblems, controlPlaneProblems } from "./cluster-health";
@@ -25,14 +27,14 @@ export function whyHost(source: Source, host: string): Why {
   const service = kind === "users" && source.standing ? emptyService(source) : undefined;
   if (service !== undefined) {
     const why = whyService(source, service);
-    return { ...why, reasons: [...why.reasons, users(source)] };
+    return { ...why, reasons: [...why.reasons, ...users(source)] };
   }
   if (kind === "users") {
     const { reasons, policies } = policyNarrationOf(source.cluster)?.whyShutOut(source) ?? {
       reasons: [],
       policies: [],
     };
-    const all = [...reasons, users(source)];
+    const all = [...reasons, ...users(source)];
     return { time: source.time, really: [], reasons: all, from: [...policies, host], verdicts: [], policies };
   }
   const machine = kind === "master" || kind === "worker";
@@ -52,7 +54,10 @@ function reasonsOf(source: Source, host: string, kind: string | undefined): read
     case "workstation":
       return [...controlPlaneProblems(source), lastResponse(source)];
     case "worker":
-      return nodeReasons(source, host);
+      return [
+        ...(source.get(`nodes/${host}`) ? [] : controlPlaneProblems(source)),
+        ...nodeReasons(source, host),
+      ];
     case "master":
       return [...controlPlaneProblems(source), ...nodeReasons(source, host)];
     default:
@@ -74,6 +79,7 @@ function nodeReasons(source: Source, host: string): readonly Reason[] {
         ? because("silent", { host, seconds })
         : because("unready", { host, message: ready?.message ?? "" });
   return [
+    ...(isUninitialized(node) ? [because("uninitialized", { host })] : []),
     ...(node.spec.unschedulable === true ? [because("cordoned", { host })] : []),
     ...(conditionHolds(node.status.conditions, "DiskPressure") ? [because("disk-pressure", { host })] : []),
     state,
@@ -96,9 +102,17 @@ function lastResponse({ cluster, time }: Source): Reason {
   return status < 400 ? because("answered", {}) : because("refused", { status, message });
 }
 
-function users({ cluster }: Source): Reason {
-  const { okShare, lastError } = trafficView(cluster);
-  return okShare < 0 || okShare === 1
-    ? because("users-served", {})
-    : because("users-fail", { percent: Math.round((1 - okShare) * 100), error: lastError });
+function users(source: Source): Reason[] {
+  const { okShare, lastError: error } = trafficView(source.cluster);
+  if (okShare === 1) return [because("users-served", {})];
+  if (okShare >= 0)
+    return [
+      ...missingComponents(source, "kube-proxy"),
+      because("users-fail", { percent: Math.round((1 - okShare) * 100), error }),
+    ];
+  const hasAddress = source.cluster.machines.users.control.target() !== undefined;
+  return [
+    ...(hasAddress ? [] : missingComponents(source, "cloud-controller-manager")),
+    because("no-requests", {}),
+  ];
 }

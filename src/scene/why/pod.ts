@@ -17,6 +17,7 @@ import { subjectOf } from "../source";
 import type { TimerView } from "../model/timers";
 import { faultReasons } from "./faults";
 import { fatalProbe } from "./probes";
+import { missingComponents, noWorkerReasons } from "./components";
 import { because, type Reason, type ReasonKey, type Verdict, type Why } from "./reasons";
 import { hostProblems, controlPlaneProblems } from "./cluster-health";
 import { volumeProblems } from "./volume";
@@ -281,11 +282,15 @@ function schedulingReasons(context: PodContext): Reason[] {
   const { source, decision } = context;
   const clusterReasons = controlPlaneProblems(source);
   if (clusterReasons.length > 0) return clusterReasons;
-  if (decision === undefined) return [unseen(context.pod)];
+  const missing = [...missingComponents(source, "kube-scheduler"), ...noWorkerReasons(source)];
+  if (decision === undefined) {
+    const reason = unseen(context.pod);
+    return reason.key === "not-looked-at" && missing.length > 0 ? missing : [reason];
+  }
   if (decision.node !== "") return [];
   // Strip the verbose note that preemption would not help.
   const message = decision.message.replace(/ (?:no new claims to deallocate, .*|not found)$/, "");
-  return [tooBig(context, decision) ?? because("fits-nowhere", { message })];
+  return [...missing, tooBig(context, decision) ?? because("fits-nowhere", { message })];
 }
 
 function unseen({ spec: { schedulingGates = [], schedulerName: name = SCHEDULER_NAME } }: Pod): Reason {

@@ -1,7 +1,10 @@
+import { isStopped } from "../../sim/cluster/start-stop/is-stopped";
 import { SECOND } from "../../sim/kernel/time";
 import { leaderOf } from "../narration/path";
 import type { Source } from "../source";
+import { missingDependency } from "../start-stop/component-state";
 import { faultReasons, slowDisk } from "./faults";
+import { missingComponents, notRunningReasons } from "./components";
 import { because, type Reason, type Why } from "./reasons";
 import { hostProblems, controlPlaneProblems } from "./cluster-health";
 
@@ -19,21 +22,37 @@ export function whyProcess(source: Source, host: string, name: string): Why {
         ? faultReasons(source, ["certificate-expired", "clock-skew"], (target) => target === host)
         : []),
     ],
-    reasons: problems.length > 0 ? problems : roleOf(source, host, name),
+    reasons:
+      problems.length > 0
+        ? problems
+        : [...dependencyReasons(source, host, name), ...roleOf(source, host, name)],
     from: [`${host}/${name}`, host],
     verdicts: [],
   };
 }
 
+/** Other components that a started component is waiting for. */
+function dependencyReasons(source: Source, host: string, name: string): readonly Reason[] {
+  const machine = source.standing && source.cluster.kernel.network.hosts.get(host);
+  if (machine?.powered !== true || isStopped(source.cluster, machine, name)) return [];
+  if (name === "kube-proxy" && !machine.processes.has(name))
+    return [
+      ...missingComponents(source, "kube-controller-manager", "kube-scheduler"),
+      ...hostProblems(source, host),
+    ];
+  const needs = missingDependency(machine, name);
+  return needs ? notRunningReasons(source, machine, needs) : [];
+}
+
 export function processDownReasons(source: Source, host: string, process: string): readonly Reason[] {
   const machine = source.standing && source.cluster.kernel.network.hosts.get(host);
   const off = hostProblems(source, host).filter(({ key, values }) =>
-    key === "fault" ? values.fault !== "process-frozen" : key !== "process-down" && key !== "barred",
+    key === "fault" ? values.fault !== "process-frozen" : key === "no-power" || key === "cut-off",
   );
   if (off.length > 0 || machine === undefined) return off;
   return machine.processes.get(process)?.alive === true
     ? faultReasons(source, ["process-frozen"], (target) => target === `${host}/${process}`)
-    : [because("process-down", { host, process })];
+    : notRunningReasons(source, machine, process);
 }
 
 export function roleOf(

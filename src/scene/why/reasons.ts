@@ -1,4 +1,5 @@
 /** Diagnosis reasons by key, with the values that each message needs. */
+import type { Component } from "../../shared/contracts/components";
 import type { FaultName } from "../../shared/contracts/faults";
 
 interface OfHost {
@@ -37,8 +38,14 @@ export interface Reasons {
   "slow-disk": OfHost & { readonly times: number };
   "bad-link": OfHost & { readonly ms: number; readonly percent: number };
   "process-down": OfHost & { readonly process: string };
+  "not-started": Reasons["process-down"];
+  /** The process exits at startup, because `needs` does not run on its machine. */
+  "exits-without": Reasons["process-down"] & { readonly needs: string };
+  "back-off": Retried & { readonly process: string };
 
   // The cluster as a whole.
+  /** The component is started on no machine. */
+  "component-missing": { readonly component: Component };
   "no-quorum": { readonly alive: number; readonly members: number };
   "no-api": object;
   "no-space": object;
@@ -173,6 +180,7 @@ export interface Reasons {
   unready: OfHost & { readonly message: string };
   "disk-pressure": OfHost;
   cordoned: OfHost;
+  uninitialized: OfHost;
   "node-fine": OfHost & { readonly seconds: number };
   /** The node has a problem that the cluster has not yet detected. */
   "believed-ready": OfHost;
@@ -186,6 +194,7 @@ export interface Reasons {
   answered: object;
   "users-fail": { readonly percent: number; readonly error: string };
   "users-served": object;
+  "no-requests": object;
 }
 
 export type ReasonKey = keyof Reasons;

@@ -4,6 +4,7 @@ import type { Service } from "../../sim/api/types";
 import { SITE } from "../../sim/cluster/traffic/published-site";
 import { policyNarrationOf } from "../narration/lazy-policy-narration";
 import type { Source } from "../source";
+import { missingComponents } from "./components";
 import { because, type Reason, type Why } from "./reasons";
 import { mostAffectedPod } from "./workload";
 
@@ -26,7 +27,11 @@ export function whyService(source: Source, service: Service): Why {
   const pods = source
     .pods()
     .filter(({ metadata }) => metadata.namespace === namespace && selects.matches(metadata.labels));
-  if (pods.length === 0) return diagnosis([because("selects-none", { selector })]);
+  if (pods.length === 0)
+    return diagnosis([
+      because("selects-none", { selector }),
+      ...missingComponents(source, "kube-controller-manager"),
+    ]);
   const ready = pods.filter(isPodReady).length;
   if (ready === 0) {
     const { pod, reasons } = mostAffectedPod(source, pods);
@@ -35,7 +40,18 @@ export function whyService(source: Source, service: Service): Why {
   }
   const shut = from[0] === SITE ? policyNarrationOf(source.cluster)?.whyShutOut(source) : undefined;
   const addressed = service.spec.type !== "LoadBalancer" || service.status.loadBalancer?.ingress?.length;
+  const isStale = source.cluster.recorded.readyEndpoints(namespace, name) !== ready;
+  const missing = [
+    ...(isStale ? missingComponents(source, "kube-controller-manager") : []),
+    ...(service.spec.clusterIP === "None" ? [] : missingComponents(source, "kube-proxy")),
+  ];
   const serves = because("serves", { selector, ready });
-  const all = [...(shut?.reasons ?? []), ...(addressed ? [] : [because("no-address", {})]), serves];
+  const all = [
+    ...(shut?.reasons ?? []),
+    ...(addressed
+      ? []
+      : [because("no-address", {}), ...missingComponents(source, "cloud-controller-manager")]),
+    ...(missing.length > 0 ? missing : [serves]),
+  ];
   return { ...diagnosis(all, shut?.policies), policies: shut?.policies ?? [] };
 }

@@ -5,6 +5,7 @@ import type { Source } from "../source";
 import { subjectOf } from "../source";
 import { deploymentView, rolloutBlockerOf } from "../views/workload-view";
 import { podProblemsOf } from "./pod";
+import { missingComponents } from "./components";
 import { because, type Reason, type Why } from "./reasons";
 import { controlPlaneProblems } from "./cluster-health";
 
@@ -12,6 +13,7 @@ import { controlPlaneProblems } from "./cluster-health";
 interface WorkloadObject extends ApiObject {
   readonly spec?: { readonly replicas?: number; readonly completions?: number };
   readonly status?: {
+    readonly observedGeneration?: number;
     readonly readyReplicas?: number;
     readonly numberReady?: number;
     readonly desiredNumberScheduled?: number;
@@ -28,6 +30,9 @@ export function whyWorkload(source: Source, workload: WorkloadObject): Why {
   const { pod, really, reasons: problems } = mostAffectedPod(source, pods);
   const reasons: Reason[] = [
     ...(ready < want || problems.length > 0 ? controlPlaneProblems(source) : []),
+    ...(pods.length !== want || isUnobserved(workload)
+      ? missingComponents(source, "kube-controller-manager")
+      : []),
     // Failures to create pods are more informative than terminating pods.
     ...replicaFailure(workload),
     ...problems,
@@ -42,6 +47,10 @@ export function whyWorkload(source: Source, workload: WorkloadObject): Why {
     verdicts: [],
   };
 }
+
+/** True if no controller has processed the latest spec. Jobs do not report this. */
+const isUnobserved = ({ kind, metadata, status }: WorkloadObject): boolean =>
+  kind !== "Job" && status?.observedGeneration !== metadata.generation;
 
 function countOf({ kind, spec, status }: WorkloadObject): { readonly ready: number; readonly want: number } {
   if (kind === "DaemonSet")

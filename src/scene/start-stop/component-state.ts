@@ -1,0 +1,41 @@
+/** Queries on the actual state of components, shared by captions, pacing and diagnoses. */
+import type { Component } from "../../shared/contracts/components";
+import { canStartAndStop } from "../../shared/contracts/start-stop";
+import type { Node } from "../../sim/api/types";
+import { UNINITIALIZED } from "../../sim/cloud/node-taints";
+import type { Cluster } from "../../sim/cluster/cluster";
+import { isStopped } from "../../sim/cluster/start-stop/is-stopped";
+import type { Host } from "../../sim/kernel/host";
+import type { Micros } from "../../sim/kernel/time";
+import type { KubeletView } from "../../sim/node/kubelet/view";
+
+/** True if no instance runs, and one waits for Start. A master's own kubelet and containerd do not count. */
+export function isMissing(cluster: Cluster, component: Component): boolean {
+  const hosts = [...cluster.kernel.network.hosts.values()].filter(({ kind }) =>
+    canStartAndStop(kind, component),
+  );
+  return (
+    (cluster.config.cloud || component !== "cloud-controller-manager") &&
+    !hosts.some((host) => host.processes.has(component)) &&
+    hosts.some((host) => isStopped(cluster, host, component))
+  );
+}
+
+/** The process that a component needs on its own machine, if that process does not run. */
+export function missingDependency(host: Host, component: string): "etcd" | "containerd" | undefined {
+  const needed = component === "kube-apiserver" ? "etcd" : component === "kubelet" ? "containerd" : undefined;
+  return needed && !host.processes.has(needed) ? needed : undefined;
+}
+
+/** The end of the crash-loop back-off of a component that runs in a pod. */
+export function backOffEnd(host: Host, component: string): Micros | undefined {
+  // The cast is safe: this process exposes no other view type.
+  const kubelet = host.processes.get("kubelet")?.view as KubeletView | undefined;
+  return kubelet
+    ?.pods()
+    .flatMap(({ timers }) => timers)
+    .find(({ container }) => container === component)?.end;
+}
+
+export const isUninitialized = (node: Node | undefined): boolean =>
+  node?.spec.taints?.some(({ key }) => key === UNINITIALIZED) === true;

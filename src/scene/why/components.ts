@@ -1,0 +1,35 @@
+/** Reasons that concern stopped components, and those that depend on them. */
+import type { Component } from "../../shared/contracts/components";
+import { isStopped } from "../../sim/cluster/start-stop/is-stopped";
+import type { Host } from "../../sim/kernel/host";
+import { SECOND } from "../../sim/kernel/time";
+import type { Source } from "../source";
+import { backOffEnd, isMissing, isUninitialized, missingDependency } from "../start-stop/component-state";
+import { because, type Reason } from "./reasons";
+
+/** One reason for each of the components that is started nowhere. */
+export const missingComponents = ({ cluster, standing }: Source, ...components: Component[]): Reason[] =>
+  components
+    .filter((component) => standing && isMissing(cluster, component))
+    .map((component) => because("component-missing", { component }));
+
+/** Explains why a process does not run on a working machine. */
+export function notRunningReasons(source: Source, machine: Host, process: string): Reason[] {
+  const host = machine.name;
+  if (isStopped(source.cluster, machine, process)) return [because("not-started", { host, process })];
+  const needs = missingDependency(machine, process);
+  const end = backOffEnd(machine, process);
+  return [
+    needs ? because("exits-without", { host, process, needs }) : because("process-down", { host, process }),
+    ...(end ? [because("back-off", { process, seconds: Math.ceil((end - source.time) / SECOND) })] : []),
+  ];
+}
+
+/** Explains why no worker takes pods, if none has joined or the cloud has initialized none. */
+export function noWorkerReasons(source: Source): Reason[] {
+  const { hosts } = source.cluster.kernel.network;
+  const workers = source.nodes().filter(({ metadata }) => hosts.get(metadata.name)?.kind === "worker");
+  const [first] = workers;
+  if (first === undefined) return missingComponents(source, "kubelet");
+  return workers.every(isUninitialized) ? [because("uninitialized", { host: first.metadata.name })] : [];
+}
