@@ -218,6 +218,7 @@ const OTHER_REASON: Values<Reasons> = {
 };
 
 const DEED: Values<UserActionValues> = {
+  component: "kubelet",
   fault: "disk-full",
   target: "worker-1",
   on: true,
