@@ -62,7 +62,9 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
       "no new entry counts",
       ["[data-entry]", /no majority/],
       ["[data-member=no-power]", 2],
-      count("actual", 5),
+      ["[data-copy=applied]", 0],
+      // A phone has no room for the counts beside an inside view.
+      ...(IS_PHONE ? [] : [count("actual", 5)]),
     ],
   ],
   "45-the-controllers": [
