@@ -74,10 +74,10 @@ test("a course ends with a recap that offers the next course", async ({ page }) 
   await page.goto("/?present=1&lesson=50-the-cloud-controller-manager&step=99");
   await panel(page).getByRole("button", { name: "Skip" }).click();
   await expect(panel(page)).toContainText("Masters decide.");
-  const next = panel(page).getByRole("button", { name: "Next course: 45 minutes" });
+  const next = panel(page).getByRole("button", { name: "Next course: Build a cluster" });
   await expect(next).toBeInViewport({ ratio: 1 });
   await next.click();
-  await expect(panel(page)).toHaveAttribute("data-lesson", "01-want-three-have-three");
+  await expect(panel(page)).toHaveAttribute("data-lesson", "57-the-control-plane");
 });
 
 test("a lesson fits on a phone", async ({ page }) => {

@@ -15,6 +15,7 @@ export const lessons: LessonMessages = {
   plan: "Plan dieses Kurses drucken",
   courseNames: {
     "The parts of a cluster": "Die Teile eines Clusters",
+    "Build a cluster": "Einen Cluster bauen",
     "45 minutes": "45 Minuten",
     "a day": "Ein Tag",
     "distributed systems": "Verteilte Systeme",
@@ -88,6 +89,9 @@ export const lessons: LessonMessages = {
     `wait until ${condition}\n${minutes} Minuten sind vergebens vergangen${now && `: jetzt ${now}`}`,
   nameless: (name) => `let ${name} = …\nes gibt nichts, was so heißen könnte`,
   slips: {
+    unplanned: (starts, component, host) =>
+      `**${component}**${host && ` auf **${host}**`} zu ${starts ? "starten" : "stoppen"} ` +
+      "gehört nicht zu diesem Schritt. Mit **Noch einmal** nimmst du es zurück.",
     image: ({ is, wanted }) =>
       `Ein Image \`${is}\` gibt es nicht. Gebraucht wird \`${wanted}\`: Drücke **Noch einmal** und tippe das.`,
     other: ({ is, wanted }) =>

@@ -14,6 +14,14 @@ export const recap: typeof english = {
       "kube-proxy schreibt die Regeln, die zu Pods führen.",
       "Der Cloud-Controller bestellt Load Balancer.",
     ],
+    "Build a cluster": [
+      "etcd und API-Server speichern nur Objekte.",
+      "Controller legen Pods an. Der Scheduler gibt ihnen einen Node.",
+      "Ein Kubelet meldet seinen Node an und braucht eine Runtime.",
+      "In der Cloud wartet ein neuer Node auf den Cloud-Controller.",
+      "Nutzer brauchen die Regeln von kube-proxy.",
+      "etcd braucht die Mehrheit, ein Scheduler die Lease.",
+    ],
     "45 minutes": [
       "Ein gelöschter Pod wird ersetzt. Ein abgestürzter Container startet im selben Pod neu.",
       "Die Teile arbeiten über den API-Server zusammen.",

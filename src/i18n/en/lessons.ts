@@ -96,6 +96,9 @@ export const lessons = {
   nameless: (name: string) => `let ${name} = …\nthere is nothing that could have this name`,
   /** Markdown hints for common learner mistakes. More are in `text.meant`. */
   slips: {
+    unplanned: (starts: boolean, component: string, host: string) =>
+      `You pressed ${starts ? "Start" : "Stop"} at **${component}**${host && ` on **${host}**`}. ` +
+      "That is not part of this step. Press **Again** to take it back.",
     image: ({ is, wanted }: Instead) =>
       `There is no image \`${is}\`. This step needs \`${wanted}\`: press **Again**, and type that.`,
     other: ({ is, wanted }: Instead) =>

@@ -13,6 +13,14 @@ export const recap = {
       "kube-proxy writes the rules that lead to pods.",
       "The cloud controller orders load balancers.",
     ],
+    "Build a cluster": [
+      "etcd and the API server only save objects.",
+      "Controllers make pods. The scheduler gives them a node.",
+      "A kubelet registers its node, and needs a runtime.",
+      "In a cloud, a new node waits for the cloud controller.",
+      "Users get in once kube-proxy has written its rules.",
+      "etcd needs a majority. A scheduler needs the lease.",
+    ],
     "45 minutes": [
       "A deleted pod is replaced. A crashed container restarts in the same pod.",
       "The parts work together through the API server.",

@@ -1,5 +1,6 @@
 /** Parses moves, one per line: shell commands (`$ kubectl …`) and stage actions (`power off worker-2`). */
 import { PLACEHOLDER_COMMAND_ID } from "../../scenarios/experiment";
+import { COMPONENTS, isComponent } from "../../shared/contracts/components";
 import {
   LOSSY_LINK,
   SLOW_DISK,
@@ -77,10 +78,21 @@ const faultMaker =
     on,
   });
 
+/** kube-proxy needs no machine, because its DaemonSet covers all nodes. */
+const startStopActions = (verb: "start" | "stop"): (readonly [string, CommandFactory])[] =>
+  Object.keys(COMPONENTS)
+    .filter(isComponent)
+    .map((component) => [
+      `${verb} ${component}(?: on ${HOST})${component === "kube-proxy" ? "?" : ""}`,
+      (host) => ({ type: `${verb}-component`, host: host || "master-1", component }),
+    ]);
+
 /** Stage actions, worded like the stage's menus. */
 const STAGE_ACTIONS: readonly (readonly [string, CommandFactory])[] = [
   [`power off ${HOST}`, (host) => ({ type: "power-off", host })],
   [`power on ${HOST}`, (host) => ({ type: "power-on", host })],
+  ...startStopActions("start"),
+  ...startStopActions("stop"),
   [`crash ${HOST} on ${HOST}`, (process, host) => ({ type: "crash-process", host, process })],
   [`crash ${HOST}`, (pod) => ({ type: "crash-container", namespace: "default", pod })],
   [`cut ${HOST} off`, (a) => ({ type: "cut", a, b: "*", direction: "both" })],

@@ -36,10 +36,15 @@ export const PROPERTIES = {
     powered: "yes or no",
     ready: "yes or no",
     status: "text",
+    /** Whether the machine has a Node object. */
+    registered: "yes or no",
+    taints: "text",
     schedulable: "yes or no",
     /** Excludes system pods. */
     pods: "number",
   },
+  /** One instance, such as `worker-1/kubelet`, or all instances, such as `kube-proxy`. */
+  component: { running: "yes or no", role: "text" },
   service: { endpoints: "number", address: "text" },
   users: { ok: "number", rate: "number" },
   etcd: {
@@ -76,7 +81,7 @@ const isSubject = (name: string): name is Subject => Object.hasOwn(PROPERTIES, n
 
 /** The existence check, available on every named subject. */
 export const EXISTS_PROPERTY = "there";
-const NAMED: ReadonlySet<Subject> = new Set(["workload", "pod", "machine", "service"]);
+const NAMED: ReadonlySet<Subject> = new Set(["workload", "pod", "machine", "component", "service"]);
 
 export const hasName = (subject: Subject): boolean => NAMED.has(subject);
 

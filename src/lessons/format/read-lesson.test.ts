@@ -314,3 +314,19 @@ it.each([
 ])("refuses an incident with %s", (_, file, key) => {
   expect(readLesson(file)).toMatchObject({ ok: false, problems: [{ key }] });
 });
+
+it("reads an empty cluster, with its own default size", () => {
+  const { cluster } = read(
+    "---\nformat: 1\ntitle: A\nminutes: 1\ncluster:\n  empty: true\n---\n\n## One\n\nLook.\n",
+  );
+  expect(cluster).toMatchObject({ empty: true, masters: 1, workers: 2 });
+});
+
+it.each([
+  ["start etcd on master-2", { type: "start-component", host: "master-2", component: "etcd" }],
+  ["stop kube-proxy", { type: "stop-component", host: "master-1", component: "kube-proxy" }],
+  ["stop kubelet", undefined],
+  ["start nginx on worker-1", undefined],
+])("reads the move '%s' as %j", (move, command) => {
+  expect(commandOf(move)).toEqual(command);
+});

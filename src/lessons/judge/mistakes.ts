@@ -10,6 +10,7 @@ import type { Move } from "../format/move";
 import { nearest } from "../format/nearest";
 import { holds, withNames, type CheckContext } from "./check-evaluator";
 import { createdInstead } from "./read-property";
+import type { UnplannedStartStop } from "./unplanned-start-stop";
 
 export type LearnerMistake =
   /** Declared by the lesson's author. */
@@ -19,6 +20,7 @@ export type LearnerMistake =
   /** The right action on the wrong target. */
   | { readonly key: "other"; readonly is: string; readonly wanted: string }
   | PodSuggestion
+  | UnplannedStartStop
   /** The object is in the wrong namespace. */
   | { readonly key: "namespace"; readonly is: string; readonly wanted: string; readonly name: string }
   /** The object's name is misspelled. */

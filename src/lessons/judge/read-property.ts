@@ -4,6 +4,7 @@ import type {
   HistoryEntry,
   HostView,
   PodView,
+  ProcessView,
   Scene,
   ServiceView,
   WorkloadView,
@@ -110,10 +111,23 @@ const MACHINE: Kind<"machine", HostView> = {
     powered: ({ powered }) => powered,
     ready: ({ node }) => node?.word === "Ready",
     status: ({ node }) => node?.word,
+    registered: ({ node }) => Boolean(node),
+    taints: ({ node }) => node?.taints.join(", "),
     schedulable: ({ node }) => node?.schedulable ?? false,
     pods: ({ id }, { scene }) =>
       Object.values(scene.pods).filter((pod) => pod.node === id && !pod.system).length,
   },
+};
+
+const processesOf = ({ hosts }: Scene): readonly ProcessView[] =>
+  Object.values(hosts).flatMap(({ processes }) => processes);
+
+const COMPONENT: Kind<"component", ProcessView> = {
+  find: (scene, name) => {
+    const instances = processesOf(scene).filter((process) => process.id === name || process.name === name);
+    return instances.find(({ alive }) => alive) ?? instances[0];
+  },
+  read: { running: ({ alive }) => alive, role: ({ role }) => role },
 };
 
 const SERVICE: Kind<"service", ServiceView> = {
@@ -196,6 +210,7 @@ const KINDS: Readonly<Record<Subject, AnyKind>> = {
   workload: WORKLOAD,
   pod: POD,
   machine: MACHINE,
+  component: COMPONENT,
   service: SERVICE,
   users: USERS,
   etcd: ETCD,
@@ -240,10 +255,12 @@ export function suggestMissingName(
 ): string | undefined {
   if (!subjects.some(hasName) || readProperty(subjects, name, EXISTS_PROPERTY, context) === true)
     return undefined;
-  const namesOf = (subject: Subject): readonly string[] =>
-    subject === "machine"
-      ? Object.keys(context.scene.hosts)
-      : Object.values(listOf(subject, context.scene)).map(nameOf);
+  const namesOf = (subject: Subject): readonly string[] => {
+    if (subject === "machine") return Object.keys(context.scene.hosts);
+    if (subject === "component")
+      return processesOf(context.scene).flatMap((process) => [process.id, process.name]);
+    return Object.values(listOf(subject, context.scene)).map(nameOf);
+  };
   return nearest(name, subjects.flatMap(namesOf));
 }
 

@@ -90,7 +90,13 @@ export function allLessons(): readonly CatalogLesson[] {
 }
 
 /** The courses that are listed first, in this order. */
-const FIRST_COURSES = ["The parts of a cluster", "45 minutes", "a day", "distributed systems"];
+const FIRST_COURSES = [
+  "The parts of a cluster",
+  "Build a cluster",
+  "45 minutes",
+  "a day",
+  "distributed systems",
+];
 
 export const courses = (): readonly string[] => [
   ...new Set([

@@ -6,6 +6,7 @@
 import type { Lesson, Step } from "../../lessons/format/lesson";
 import type { Move } from "../../lessons/format/move";
 import type { Names } from "../../lessons/judge/check-evaluator";
+import { usesStartStop } from "../../lessons/judge/unplanned-start-stop";
 import { useCluster } from "../store/cluster-store";
 import { applyDelta, type MutableScene } from "../store/indexed-scene";
 import { isSameCluster, currentRecording } from "../store/displayed-scene";
@@ -79,6 +80,7 @@ async function ensureFreshCluster(config: Config, previousSession?: number): Pro
 
 export class LessonNavigator {
   #steps: readonly Step[];
+  #usesStartStop: boolean;
   readonly #config: Config;
   #checkpoints: Checkpoint[] = [];
   /** Failures from setting up or demonstrating the latest step. */
@@ -101,6 +103,7 @@ export class LessonNavigator {
   constructor({ steps, cluster }: Lesson, previousSession?: number) {
     this.#previousSession = previousSession;
     this.#steps = steps;
+    this.#usesStartStop = usesStartStop(steps);
     this.#config = cluster;
   }
 
@@ -162,6 +165,7 @@ export class LessonNavigator {
     if (!watch || !step || !isSameCluster(cluster, this.#config) || scriptOf(steps) !== scriptOf(this.#steps))
       return false;
     this.#steps = steps;
+    this.#usesStartStop = usesStartStop(steps);
     this.#checkpoints = this.#checkpoints.map((checkpoint, i) => ({
       ...checkpoint,
       watch: checkpoint.watch.restartWith(steps[i] as Step),
@@ -174,7 +178,7 @@ export class LessonNavigator {
   observe(scene: MutableScene): void {
     // Latch the state: no later action can make this the step's cluster again.
     if (this.isOffTrack) this.#hasDiverged = true;
-    else this.#watch?.observe(scene);
+    else this.#watch?.observe(scene, this.#usesStartStop);
   }
 
   /** True if the user rewound to before the step or loaded another cluster. */

@@ -31,7 +31,7 @@ function failureText(failure: MoveFailure): string {
 }
 
 function mistakeText(slip: Exclude<LearnerMistake, { readonly key: "foreseen" }>): string {
-  const { image, other, name } = lessonMessages().slips;
+  const { image, other, name, unplanned } = lessonMessages().slips;
   switch (slip.key) {
     case "image":
       return image(slip);
@@ -39,6 +39,8 @@ function mistakeText(slip: Exclude<LearnerMistake, { readonly key: "foreseen" }>
       return other(slip);
     case "name":
       return name(slip);
+    case "unplanned":
+      return unplanned(slip.starts, slip.component, slip.host);
     default:
       return formatNameHint(slip);
   }

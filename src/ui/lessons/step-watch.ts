@@ -8,6 +8,7 @@ import {
   type Verdict,
 } from "../../lessons/judge/check-evaluator";
 import { findLearnerMistake, type LearnerMistake } from "../../lessons/judge/mistakes";
+import { findUnplannedStartStop } from "../../lessons/judge/unplanned-start-stop";
 import type { MarkView } from "../../worker/protocol/protocol";
 import { useCluster } from "../store/cluster-store";
 import type { MutableScene } from "../store/indexed-scene";
@@ -37,6 +38,7 @@ export class StepWatch {
   verdicts: readonly Verdict[] = [];
   isSolved = false;
   readonly #judge: CheckEvaluator;
+  #unplanned: LearnerMistake | undefined;
   #lastTime = 0;
   /** The timeline's actions as last observed. */
   #marks: readonly MarkView[] = [];
@@ -105,6 +107,7 @@ export class StepWatch {
 
   /** Detects a common mistake that the learner has just made. */
   findMistake(scene: MutableScene): LearnerMistake | undefined {
+    if (this.#unplanned !== undefined) return this.#unplanned;
     const { actions: deeds } = this;
     return deeds.length === 0
       ? undefined
@@ -129,11 +132,14 @@ export class StepWatch {
     clearOutputCache();
   }
 
-  observe(scene: MutableScene): void {
+  /** @param restrictsStartStop whether a Start or Stop that the step does not ask for keeps it unsolved */
+  observe(scene: MutableScene, restrictsStartStop = false): void {
     this.#handleRewind(scene.time);
     const { since, step } = this;
     this.verdicts = this.#judge.evaluate(this.conditionContext(scene), since);
+    this.#unplanned = restrictsStartStop ? findUnplannedStartStop(step, this.names, this.actions) : undefined;
     this.isSolved =
+      this.#unplanned === undefined &&
       (step.checks.length > 0 || since !== undefined) &&
       this.verdicts.every(({ met }) => met) &&
       hasWaited(step.wait, since, scene.time);

@@ -19,7 +19,7 @@ export function formatConditionProgress(condition: Condition, sight: CheckContex
   const { left, right } = condition;
   // Command output is a table or a yes/no, neither of which shows progress.
   if (left.kind === "line" || holds(condition, sight)) return "";
-  if (left.kind === "read" && left.property === "typed") return "";
+  if (left.kind === "read" && ["typed", "role", "taints"].includes(left.property)) return "";
   const value = valueOf(left, sight);
   const isNoneOfOne = value === 0 && right.kind === "plain" && right.value === 1;
   return typeof value === "boolean" || isNoneOfOne ? "" : formatConditionValue(value, left);

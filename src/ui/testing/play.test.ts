@@ -1,6 +1,7 @@
 /** Plays each lesson as the page does. "Show me" must solve each step, whatever the learner did before. */
 import { expect, it, onTestFinished, vi } from "vitest";
 import type { Step } from "../../lessons/format/lesson";
+import { commandOf } from "../../lessons/format/move";
 import template from "../../lessons/template.md?raw";
 import { cacheRun } from "../../lessons/testing/run-cache";
 import { RecordedRun } from "../../sim/testing/recorded-run";
@@ -105,6 +106,49 @@ it.each([
   predict(0);
   await type(line);
   expect(await solved(30)).toBe(false);
+});
+
+const press = (move: string): Promise<unknown> => send({ t: "command", command: commandOf(move)! });
+
+async function openAt(lesson: string, step: number): Promise<void> {
+  const entry = allLessons().find(({ id }) => id === lesson)!;
+  await startSession(entry.lesson.cluster);
+  await openLesson(entry, step);
+  predict(0);
+}
+
+it.each([
+  ["57-the-control-plane", 0, "start kube-proxy", "start etcd on master-1"],
+  ["58-a-worker", 1, "start kube-scheduler on master-1", "start kubelet on worker-1"],
+  ["58-a-worker", 4, "stop kube-proxy", "start kube-proxy on worker-1"],
+  ["59-three-masters", 1, "start etcd on master-3", "start etcd on master-2"],
+])(
+  "keeps %s, step %i unsolved after an unplanned '%s', until Again",
+  async (lesson, step, other, planned) => {
+    await openAt(lesson, step);
+    await press(other);
+    await press(planned);
+    expect(await solved(40)).toBe(false);
+    expect(usePlayer.getState().slip).toMatchObject({ key: "unplanned", component: other.split(" ")[1] });
+    await toStep(step);
+    predict(0);
+    await press(planned);
+    expect(await solved(40)).toBe(true);
+  },
+);
+
+it("takes back an unplanned Start after the goal when the next step begins", async () => {
+  await openAt("57-the-control-plane", 0);
+  await press("start etcd on master-1");
+  expect(await solved(40)).toBe(true);
+  await press("start kube-controller-manager on master-1");
+  await toStep(1);
+  predict(0);
+  await press("start kube-apiserver on master-1");
+  expect(await solved(40)).toBe(true);
+  expect(clusterNow()?.history.entries).not.toContainEqual(
+    expect.objectContaining({ command: commandOf("start kube-controller-manager on master-1") }),
+  );
 });
 
 it("preserves the learner's earlier actions", async () => {
