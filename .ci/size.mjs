@@ -40,6 +40,7 @@ const LAZY_KIB = new Map([
   ["inside", 13],
   ["diagrams", 14],
   ["faults", 4],
+  ["checklist", 3],
 ]);
 
 /** Strings that survive minification and must appear on one side only. */

@@ -9,6 +9,7 @@ import { teacherConsole } from "./en/console";
 import { exporting } from "./en/exporting";
 import { faults } from "./en/faults";
 import { scenarios } from "./en/scenarios";
+import { checklist } from "./en/checklist";
 import { gap } from "./en/gap";
 import { inside } from "./en/inside/messages";
 import { persistence } from "./en/persistence";
@@ -54,6 +55,7 @@ const LANGUAGES: Readonly<Record<string, Translations>> = {
     sequence,
     faults,
     gap,
+    checklist,
     exporting,
     desk: teacherConsole,
     twin,

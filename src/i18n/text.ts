@@ -5,6 +5,7 @@
  */
 import type { ExportMessages } from "./en/exporting";
 import type { FaultMessages } from "./en/faults";
+import type { ChecklistMessages } from "./en/checklist";
 import type { GapMessages } from "./en/gap";
 import type { ObjectsMessages } from "./en/objects";
 import type { SequenceMessages } from "./en/sequence";
@@ -49,6 +50,7 @@ export interface Translations {
   readonly objects: ObjectsMessages;
   readonly sequence: SequenceMessages;
   readonly faults: FaultMessages;
+  readonly checklist: ChecklistMessages;
   readonly gap: GapMessages;
   readonly exporting: ExportMessages;
   readonly desk: TeacherConsoleMessages;

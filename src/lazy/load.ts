@@ -2,7 +2,7 @@
 import "./units";
 
 /** Parts that a running cluster never calls. Each is small, and serves particular requests of the page. */
-const PAGE_PARTS = ["inspector", "inside", "diagrams", "sessions", "scenarios"] as const;
+const PAGE_PARTS = ["inspector", "inside", "diagrams", "sessions", "scenarios", "checklist"] as const;
 
 /** Parts that a cluster may call at any time once it has received arbitrary input. */
 export const SIMULATION_PARTS = [

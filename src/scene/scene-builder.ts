@@ -9,6 +9,7 @@ import { captionOf } from "./narration/captions";
 import { withToleration } from "./effective-timers";
 import { makeSentence, type Sentence } from "./captions/sentence";
 import type { FirewallNarrator } from "./views/firewall-narrator";
+import { lazyChecklist } from "./checklist/lazy-checklist";
 import { ConvergenceCaptions } from "./gap/endings";
 import { gapLogOf } from "./gap/recorder";
 import { healthView } from "./views/health-view";
@@ -57,7 +58,7 @@ const HEALTH_FACT_KINDS = new Set([
 type Table<T> = Map<string, T>;
 type Entities = Pick<Scene, "hosts" | "pods" | "workloads" | "services" | "policies" | "links" | "volumes">;
 type Section = keyof Entities;
-type Overview = Pick<Scene, "health" | "traffic" | "cloud">;
+type Overview = Pick<Scene, "health" | "traffic" | "cloud" | "checklist">;
 
 /**
  * Builds a cluster's scene and its per-frame deltas without affecting the cluster. Views are memoized on the
@@ -246,7 +247,7 @@ export class SceneBuilder {
     this.#diff("policies", this.#policies.build(), upsert, remove);
     this.#diff("links", byId(links), upsert, remove);
     const before = this.#overview;
-    const { health, traffic, cloud } = (this.#overview = this.#buildOverview());
+    const { health, traffic, cloud, checklist } = (this.#overview = this.#buildOverview());
     this.#updateBeat({ ...this.#tables, health, traffic, cloud }, newest);
     return {
       time: this.#cluster.kernel.now,
@@ -255,6 +256,7 @@ export class SceneBuilder {
       ...(health !== before?.health && { health }),
       ...(traffic !== before?.traffic && { traffic }),
       ...(cloud !== before?.cloud && { cloud }),
+      ...(checklist && checklist !== before?.checklist && { checklist }),
       ...this.#newCaptions(),
     };
   }
@@ -296,20 +298,18 @@ export class SceneBuilder {
     this.#emit([{ id, at: message.sent, cause, ...sentence } as CaptionView]);
   }
 
-  /** Builds the health, traffic and cloud views, reusing unchanged ones. */
+  /** Builds the cluster-wide views, reusing unchanged ones. */
   #buildOverview(): Overview {
     const { hosts, workloads, pods } = this.#tables;
-    const now: Overview = {
-      health: healthView(this.#health, hosts.values(), workloads.values(), pods.values()),
-      traffic: trafficView(this.#cluster),
-      cloud: cloudView(this.#cluster),
-    };
+    const cluster = this.#cluster;
     const before = this.#overview;
-    if (before === undefined) return now;
+    const health = healthView(this.#health, hosts.values(), workloads.values(), pods.values());
+    const checklist = cluster.config.empty && lazyChecklist.get()(cluster, health, hosts, pods);
     return {
-      health: deepEqual(now.health, before.health) ? before.health : now.health,
-      traffic: deepEqual(now.traffic, before.traffic) ? before.traffic : now.traffic,
-      cloud: deepEqual(now.cloud, before.cloud) ? before.cloud : now.cloud,
+      health: reuseIfEqual(health, before?.health),
+      traffic: reuseIfEqual(trafficView(cluster), before?.traffic),
+      cloud: reuseIfEqual(cloudView(cluster), before?.cloud),
+      ...(checklist && { checklist: reuseIfEqual(checklist, before?.checklist) }),
     };
   }
 
@@ -443,3 +443,6 @@ export class SceneBuilder {
 function byId<T extends { readonly id: string }>(views: readonly T[]): Map<string, T> {
   return new Map(views.map((v) => [v.id, v]));
 }
+
+const reuseIfEqual = <T>(now: T, before: T | undefined): T =>
+  before !== undefined && deepEqual(now, before) ? before : now;

@@ -1,6 +1,7 @@
 /** The complete German translation. */
 import type { Translations } from "../text";
 import { browser } from "./browser";
+import { checklist } from "./checklist";
 import { classroom } from "./classroom";
 import { teacherConsole } from "./console";
 import { exporting } from "./exporting";
@@ -40,6 +41,7 @@ export const german: Translations = {
   sequence,
   faults,
   gap,
+  checklist,
   exporting,
   desk: teacherConsole,
   twin,

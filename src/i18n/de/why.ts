@@ -117,6 +117,7 @@ const reasons: WhyMessages["reasons"] = {
   owned: ({ kind, name }) => `Das Objekt gehört ${kind} ${name}. Sind alle Besitzer weg, wird es gelöscht.`,
   "owner-gone": ({ kind, name }) =>
     `Der Besitzer, ${kind} ${name}, ist weg. Darum kümmert sich der Garbage Collector.`,
+  "no-object": ({ kind, name }) => `${kind} ${name} gibt es nicht.`,
   unowned: () => "Das Objekt hat keinen Besitzer. Es bleibt, bis jemand es löscht.",
   finalizers: ({ text }) => `Das Objekt wurde gelöscht und wartet auf seine Finalizer: ${text}.`,
   "names-missing": ({ kind, name }) => `Das Objekt nennt ${kind} ${name}, doch das gibt es nicht.`,
@@ -218,6 +219,7 @@ const reasons: WhyMessages["reasons"] = {
   "no-answer": ({ error }) => `Deine letzte Anfrage bekam keine Antwort${because(error)}`,
   refused: ({ status, message }) => `Deine letzte Anfrage wurde abgelehnt, ${status}${because(message)}`,
   answered: () => "Deine letzte Anfrage wurde beantwortet.",
+  "no-requests": () => "Die Nutzer senden keine Anfragen.",
   "users-fail": ({ percent, error }) => `${percent} % der Anfragen scheitern${because(error)}`,
   "no-requests": () => "Die Nutzer schicken gerade keine Anfragen.",
   "users-served": () => "Alle Anfragen werden beantwortet.",

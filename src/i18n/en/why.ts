@@ -141,6 +141,7 @@ const reasons: WhyMessages["reasons"] = {
   owned: ({ kind, name }) => `The ${kind} ${name} owns it. When all its owners are gone, it is deleted.`,
   "owner-gone": ({ kind, name }) =>
     `Its owner, the ${kind} ${name}, is gone. That is work for the garbage collector.`,
+  "no-object": ({ kind, name }) => `There is no ${kind} ${name}.`,
   unowned: () => "It has no owner. It stays until somebody deletes it.",
   finalizers: ({ text }) => `It was deleted, and waits for its finalizers: ${text}.`,
   "names-missing": ({ kind, name }) => `It names the ${kind} ${name}, which does not exist.`,
@@ -237,6 +238,7 @@ const reasons: WhyMessages["reasons"] = {
   "no-answer": ({ error }) => `Your last request got no answer${because(error)}`,
   refused: ({ status, message }) => `Your last request was refused, ${status}${because(message)}`,
   answered: () => "Your last request was answered.",
+  "no-requests": () => "Users send no requests.",
   "users-fail": ({ percent, error }) => `${percent} % of the requests fail${because(error)}`,
   "no-requests": () => "Users send no requests at the moment.",
   "users-served": () => "All requests are answered.",

@@ -6,6 +6,7 @@
  * entity's lifetime.
  */
 import type { CaptionView } from "./captions";
+import type { ChecklistView } from "./checklist";
 import type { CloudView, HealthView, TrafficView } from "./health";
 import type { HostView } from "./hosts";
 import type { LinkView, PolicyView, ServiceView } from "./network";
@@ -27,6 +28,8 @@ export interface Scene {
   readonly health: HealthView;
   readonly traffic: TrafficView;
   readonly cloud: CloudView;
+  /** Only in a cluster that started empty. */
+  readonly checklist?: ChecklistView;
   /** Newest last; bounded. */
   readonly captions: readonly CaptionView[];
   /** The beat currently shown. Null before the first action. */
@@ -59,6 +62,7 @@ export interface SceneDelta {
   readonly health?: HealthView;
   readonly traffic?: TrafficView;
   readonly cloud?: CloudView;
+  readonly checklist?: ChecklistView;
   /** New captions since the last delta. */
   readonly captions?: readonly CaptionView[];
   readonly beat?: CaptionView | null;

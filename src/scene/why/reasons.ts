@@ -98,6 +98,7 @@ export interface Reasons {
   owned: { readonly kind: string; readonly name: string };
   "owner-gone": { readonly kind: string; readonly name: string };
   unowned: object;
+  "no-object": { readonly kind: string; readonly name: string };
   finalizers: { readonly text: string };
   "names-missing": { readonly kind: string; readonly name: string };
   "matches-none": { readonly selector: string };
@@ -192,6 +193,7 @@ export interface Reasons {
   "no-answer": { readonly error: string };
   refused: { readonly status: number; readonly message: string };
   answered: object;
+  "no-requests": object;
   "users-fail": { readonly percent: number; readonly error: string };
   "users-served": object;
   "no-requests": object;

@@ -63,6 +63,9 @@ const Diagram = lazy(() => import("./diagram").then((m) => ({ default: m.Diagram
 const WhatIf = lazy(() => import("../scenarios/what-if").then((m) => ({ default: m.WhatIf })));
 const TwinRow = lazy(() => import("./twin-mark").then((m) => ({ default: m.TwinRow })));
 const LessonPanel = lazy(() => import("../lessons/lesson-panel").then((m) => ({ default: m.LessonPanel })));
+const ChecklistPanel = lazy(() =>
+  import("../checklist/checklist-panel").then((m) => ({ default: m.ChecklistPanel })),
+);
 /** The stage starts leading the class once this module has loaded. */
 const ClassButtons = lazy(async () => {
   const { beginLeading, ClassButtons } = await import("../classroom/class-buttons");
@@ -161,7 +164,7 @@ const ENLARGED = "(width < 340px) and (height < 400px)";
 
 interface ClusterAreaProps {
   readonly small: boolean;
-  /** True if a lesson is shown beside the stage. */
+  /** True if a lesson or the checklist is shown beside the stage. */
   readonly taught: boolean;
 }
 
@@ -251,7 +254,10 @@ export function App({ top, beside, aside }: AppProps): ReactNode {
   const browsing = useUi((state) => state.browser !== null);
   const stageHidden = useUi((state) => state.stageHidden);
   const hasStage = !list && !stageHidden;
-  const taught = learning || Boolean(beside);
+  const startedEmpty = useCluster(({ config }) => config.empty === true);
+  const hasLesson = learning || Boolean(beside);
+  const building = startedEmpty && !hasLesson && !embedded && !wondering && !isInside;
+  const taught = hasLesson || building;
   // In narrow windows the browser panel covers the stage, and the terminal stays visible.
   const isTight = useMedia(`(width < ${taught ? 1500 : 900}px)`);
   const watched = useClasses(({ offer, console }) => offer !== null || console);
@@ -318,6 +324,7 @@ export function App({ top, beside, aside }: AppProps): ReactNode {
             <Toasts />
             {beside}
             {learning && area(<LessonPanel />)}
+            {building && area(<ChecklistPanel />)}
             {!small && hasStage && <SideBelow />}
           </div>
         )}

@@ -173,6 +173,13 @@ export function previousBeat(): void {
   else if (recording) lookAt(recording.beginning);
 }
 
+const nextBeatListeners = new Set<() => void>();
+/** Reports each request for a beat that is not recorded yet. @returns a function that unsubscribes */
+export function onNextBeatRequested(listener: () => void): () => void {
+  nextBeatListeners.add(listener);
+  return () => void nextBeatListeners.delete(listener);
+}
+
 /** Shows the next recorded beat, or plays on if in the present. */
 export function nextBeat(): void {
   countBeatChange();
@@ -180,6 +187,7 @@ export function nextBeat(): void {
   const beat = folded?.scene.beat ?? null;
   if (!looking) {
     holdBeat(beat?.id ?? 0, 0);
+    for (const listener of nextBeatListeners) listener();
     if (!clock.playing) void sendToWorker({ t: "play" }).catch(() => undefined);
     return;
   }

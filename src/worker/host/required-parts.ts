@@ -22,7 +22,7 @@ export function requiredParts(request: PageRequest): Parts {
     return partsOfRequest(request);
   } catch {
     // Input from scripts and files is not validated yet. The session reports the error.
-    return ["sessions", ...SIMULATION_PARTS];
+    return ["sessions", "checklist", ...SIMULATION_PARTS];
   }
 }
 
@@ -44,7 +44,7 @@ function partsOfRequest(request: PageRequest): Parts {
     case "unfinished":
       return SIMULATION_PARTS;
     case "future":
-      return ["sessions", "scenarios", ...SIMULATION_PARTS];
+      return ["sessions", "scenarios", "checklist", ...SIMULATION_PARTS];
     case "request":
       return isEagerApiRequest(request.request) ? [] : SIMULATION_PARTS;
     case "command":
@@ -95,7 +95,8 @@ function partsOfRequest(request: PageRequest): Parts {
 
 function partsOfReplay(branches: Branches, config?: ClusterConfig): Parts {
   const isEager = branches.every(({ entries }) => entries.every(({ command }) => isEagerCommand(command)));
-  return isEager && config?.twin === undefined ? [] : SIMULATION_PARTS;
+  const parts = isEager && config?.twin === undefined ? [] : SIMULATION_PARTS;
+  return config?.empty ? ["checklist", ...parts] : parts;
 }
 
 /** `lazy/lazy-loading.test.ts` must have an example of every other command type, and runs it without parts. */

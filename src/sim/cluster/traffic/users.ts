@@ -1,14 +1,14 @@
 import type { Network } from "../../kernel/network";
 import type { Program } from "../../kernel/process";
-import { SECOND } from "../../kernel/time";
+import { SECOND, type Micros } from "../../kernel/time";
 import { usersProgram, type TrafficControl, type UsersView } from "../../node/traffic/users";
 import { publishedSite } from "./published-site";
 import type { Recorded } from "../recorded";
 
-/** Older request outcomes are ignored. */
+/** By default, older request outcomes are ignored. */
 const WINDOW = 10 * SECOND;
 
-/** Results of user requests in the last ten seconds. */
+/** Results of recent user requests. */
 export interface TrafficOutcomes {
   readonly total: number;
   readonly ok: number;
@@ -33,8 +33,8 @@ export class Users {
     return total - answered;
   }
 
-  outcomes(): TrafficOutcomes {
-    return this.#view?.recent(WINDOW) ?? { total: 0, ok: 0, lastError: "" };
+  outcomes(window: Micros = WINDOW): TrafficOutcomes {
+    return this.#view?.recent(window) ?? { total: 0, ok: 0, lastError: "" };
   }
 
   get #view(): UsersView | undefined {

@@ -1,0 +1,65 @@
+/** Builds the checklist with every frame, so that recordings and followers show it for their own instant. */
+import type { Component } from "../../shared/contracts/components";
+import { UNINITIALIZED } from "../../sim/cloud/node-taints";
+import type { Cluster } from "../../sim/cluster/cluster";
+import { SITE } from "../../sim/cluster/traffic/published-site";
+import type { ChecklistView, Goal, MissingStart } from "../model/checklist";
+import type { HealthView } from "../model/health";
+import type { HostView } from "../model/hosts";
+import type { PodView } from "../model/pods";
+import { currentSource, type Source } from "../source";
+import { controlPlaneProblems, hostProblems } from "../why/cluster-health";
+import { because, type Reason } from "../why/reasons";
+import { causesOf } from "./causes";
+import { PROBES, type ProbeInput } from "./probes";
+
+/** The line that the earlier components meet, in the usual order. */
+const DUE_AFTER: Readonly<Partial<Record<Component, Goal>>> = {
+  "kube-apiserver": "leader",
+  "kube-controller-manager": "api",
+  containerd: "pods",
+  "cloud-controller-manager": "node",
+  "kube-scheduler": "node",
+  "kube-proxy": "container",
+};
+
+export function checklistOf(
+  cluster: Cluster,
+  health: HealthView,
+  hosts: ReadonlyMap<string, HostView>,
+  pods: ReadonlyMap<string, PodView>,
+): ChecklistView {
+  const input: ProbeInput = {
+    cluster,
+    health,
+    masters: [...hosts.values()].filter(({ kind }) => kind === "master"),
+    workers: [...hosts.values()].filter(({ kind }) => kind === "worker"),
+    pods: [...pods.values()].filter(({ workload }) => workload === `Deployment/${SITE}`),
+  };
+  const source = currentSource(cluster);
+  const lines = PROBES.map(([goal, probe]) => ({ goal, met: probe(input) }));
+  const open = lines.filter(({ met }) => !met).map(({ goal }) => goal);
+  const isApiReachable = !open.includes("api") && hasHealthyBackend(hosts.get("load-balancer"));
+  const missing = cluster.missingStarts().map(({ host, component }): MissingStart => {
+    const blockedBy =
+      component === "kube-proxy" ? apiBlocker(source, isApiReachable) : machineBlocker(source, host);
+    const awaitsCloud = component === "kube-scheduler" && hasUninitializedNode(source);
+    const due = !awaitsCloud && open.every((goal) => goal !== DUE_AFTER[component]);
+    return { host, component, due, ...(blockedBy && { blockedBy }) };
+  });
+  return { lines, causes: open[0] ? causesOf(open[0], source, input) : [], missing };
+}
+
+const hasUninitializedNode = (source: Source): boolean =>
+  source.nodes().some(({ spec }) => spec.taints?.some(({ key }) => key === UNINITIALIZED));
+
+const hasHealthyBackend = (loadBalancer: HostView | undefined): boolean =>
+  loadBalancer?.processes.some(({ detail }) => detail?.key === "backends" && detail.healthy > 0) ?? true;
+
+const apiBlocker = (source: Source, isReachable: boolean): Reason | undefined =>
+  controlPlaneProblems(source)[0] ?? (isReachable ? undefined : because("no-api", {}));
+
+function machineBlocker(source: Source, name: string): Reason | undefined {
+  const { powered, frozen } = source.cluster.kernel.network.host(name);
+  return powered && !frozen ? undefined : hostProblems(source, name)[0];
+}

@@ -1,0 +1,72 @@
+/** The checklist's probes. They send no message and draw no random number, so the run's hash is unaffected. */
+import { ApiServerView } from "../../sim/apiserver/view";
+import type { Cluster } from "../../sim/cluster/cluster";
+import { SITE } from "../../sim/cluster/traffic/published-site";
+import { SECOND } from "../../sim/kernel/time";
+import { RuleTable } from "../../sim/node/kube-proxy/rule-table";
+import type { Goal } from "../model/checklist";
+import type { HealthView } from "../model/health";
+import type { HostView } from "../model/hosts";
+import type { PodView } from "../model/pods";
+
+/** The current frame's views. */
+export interface ProbeInput {
+  readonly cluster: Cluster;
+  readonly health: HealthView;
+  readonly masters: readonly HostView[];
+  readonly workers: readonly HostView[];
+  /** The pods of `web`. */
+  readonly pods: readonly PodView[];
+}
+
+/** Users count as served for about this many requests after a success, so that partial failure does not flicker. */
+const RECENT_REQUESTS = 10;
+
+export const isRunning = ({ processes }: HostView, component: string): boolean =>
+  processes.some(({ name, alive, frozen }) => name === component && alive && !frozen);
+
+const hasLiveContainer = ({ containers }: PodView): boolean => containers.some(({ alive }) => alive);
+
+/** A leader that has just lost its majority does not count, although it has not stepped down yet. */
+const hasLeader = ({ health }: ProbeInput): boolean => health.quorum && health.writes !== "no-quorum";
+
+/** Each API server uses the etcd member of its own machine. */
+function isApiServerReady({ kernel }: Cluster, master: HostView): boolean {
+  const view = kernel.network.host(master.id).processes.get("kube-apiserver")?.view;
+  return (
+    view instanceof ApiServerView &&
+    view.started &&
+    isRunning(master, "kube-apiserver") &&
+    isRunning(master, "etcd") &&
+    (master.etcd?.role === "leader" || master.etcd?.role === "follower") &&
+    master.faults?.includes("certificate-expired") !== true
+  );
+}
+
+function doRulesReachPod({ cluster, workers, pods }: ProbeInput): boolean {
+  const addresses = new Set(pods.filter(hasLiveContainer).map(({ ip }) => ip));
+  return workers.some(({ id }) =>
+    RuleTable.of(cluster.kernel.network.host(id))
+      ?.portsOf(SITE)
+      .some((port) => port.cluster.some(({ ip }) => addresses.has(ip))),
+  );
+}
+
+function areUsersServed({ cluster, pods }: ProbeInput): boolean {
+  const { users } = cluster.machines;
+  const rate = users.control.requestsPerSecond;
+  if (rate <= 0 || !pods.some(hasLiveContainer)) return false;
+  return users.outcomes(Math.max(1, RECENT_REQUESTS / rate) * SECOND).ok > 0;
+}
+
+/** In the order of the checklist. */
+export const PROBES: readonly (readonly [Goal, (input: ProbeInput) => boolean])[] = [
+  ["leader", hasLeader],
+  ["api", (input) => hasLeader(input) && input.masters.some((one) => isApiServerReady(input.cluster, one))],
+  ["pods", ({ pods }) => pods.some(({ recorded }) => recorded)],
+  ["node", ({ workers }) => workers.some(({ node }) => node?.word === "Ready")],
+  ["scheduled", ({ pods }) => pods.some(({ recorded, node }) => recorded && node !== "")],
+  ["container", ({ pods }) => pods.some(hasLiveContainer)],
+  ["rules", doRulesReachPod],
+  ["users", areUsersServed],
+];

@@ -1,0 +1,23 @@
+import type { Component } from "../../shared/contracts/components";
+import type { Reason } from "../why/reasons";
+
+export type Goal = "leader" | "api" | "pods" | "node" | "scheduled" | "container" | "rules" | "users";
+
+/** A stopped component. */
+export interface MissingStart {
+  readonly host: string;
+  readonly component: Component;
+  /** True once the components that start before it have taken effect. */
+  readonly due: boolean;
+  /** Present if Start would fail right now. */
+  readonly blockedBy?: Reason;
+}
+
+/** The progress of a cluster that started empty. */
+export interface ChecklistView {
+  readonly lines: readonly { readonly goal: Goal; readonly met: boolean }[];
+  /** Why the first open line is open. Empty if no obstacle is known. */
+  readonly causes: readonly Reason[];
+  /** In dependency order. */
+  readonly missing: readonly MissingStart[];
+}

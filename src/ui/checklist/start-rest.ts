@@ -1,0 +1,126 @@
+/**
+ * Starts the missing components one at a time, each after the captions of the previous one. Every Start is an
+ * ordinary command, so undo, links and classes need nothing more.
+ */
+import { create } from "zustand";
+import { checklistMessages } from "../../i18n/checklist";
+import type { MissingStart } from "../../scene/model/checklist";
+import { attempt } from "../actions/requests";
+import { isHeld, sceneOf, useCluster, type ClusterState } from "../store/cluster-store";
+import { currentRecording } from "../store/displayed-scene";
+import { knownHistory, run, send } from "../store/session";
+import { branchAtViewedInstant, goBack } from "../store/time-navigation";
+
+const POLL_MS = 100;
+/** Wall time without a caption after which the next Start follows. */
+const GAP_MS = 400;
+/** Fixed speeds do not hold captions, so the gap must cover the reading time. */
+const FIXED_SPEED_GAP_MS = 4000;
+/** Limits the wait for an effect that may never come, as on a machine without power. */
+const EFFECT_TIMEOUT_MS = 8000;
+/** The API may keep rejecting kube-proxy. */
+const MAX_ATTEMPTS = 3;
+/** A component that is missing on more machines starts on all of them at once. */
+const MAX_SINGLE_STARTS = 3;
+
+/** `one`: a clicker has requested the next sentence, which is a Start unless a caption comes first. */
+type Mode = "off" | "one" | "all";
+
+export const useStartRest = create<{ readonly mode: Mode }>()(() => ({ mode: "off" }));
+
+let timer: ReturnType<typeof setInterval> | undefined;
+let lastActivityAt = 0;
+const attempts = new Map<string, number>();
+
+const idOf = ({ host, component }: MissingStart): string => `${host}/${component}`;
+const attemptsOf = (start: MissingStart): number => attempts.get(idOf(start)) ?? 0;
+const isBusy = (state: ClusterState): boolean => !state.clock.playing || isHeld(state) || state.rewinding > 0;
+
+/** The first component that can start, or else the first that is blocked. */
+export const nextStartOf = (missing: readonly MissingStart[]): MissingStart | undefined =>
+  missing.find(({ blockedBy }) => !blockedBy) ?? missing[0];
+
+function setMode(mode: Mode): void {
+  clearInterval(timer);
+  if (mode !== "off") timer = setInterval(startNextIfDue, POLL_MS);
+  useStartRest.setState({ mode });
+}
+
+export function startRest(): void {
+  branchAtViewedInstant();
+  attempt(checklistMessages().startRest, send({ t: "play" }));
+  attempts.clear();
+  setMode("all");
+}
+
+export function pauseStartRest(): void {
+  attempts.clear();
+  setMode("off");
+}
+
+/** Handles a clicker's forward button. */
+export function requestNextStart(): void {
+  if (useStartRest.getState().mode === "off") setMode("one");
+}
+
+export function clearCluster(): void {
+  attempt(
+    checklistMessages().clear,
+    goBack("restart").then(() => send({ t: "play" })),
+  );
+}
+
+function requiredGap(next: MissingStart, { clock }: ClusterState): number {
+  if (!next.due || attemptsOf(next) > 0) return EFFECT_TIMEOUT_MS;
+  const isClicked = useStartRest.getState().mode === "one";
+  if (clock.pace.mode !== "director") return isClicked ? GAP_MS : FIXED_SPEED_GAP_MS;
+  // After a Stop, a clicker first shows the consequences that playback is fast-forwarding to.
+  const awaitsCaption = clock.speed > 1 && knownHistory().at(-1)?.command.type === "stop-component";
+  return isClicked && awaitsCaption ? EFFECT_TIMEOUT_MS : GAP_MS;
+}
+
+function startNextIfDue(): void {
+  const state = useCluster.getState();
+  if (state.rewinding > 0) return;
+  // The displayed scene lags behind the cluster while a caption is held.
+  const missing = currentRecording()?.head.scene.checklist?.missing ?? [];
+  const candidates = missing.filter((start) => attemptsOf(start) < MAX_ATTEMPTS);
+  const next = nextStartOf(candidates);
+  if (next === undefined) return pauseStartRest();
+  if (next.blockedBy || isBusy(state) || performance.now() - lastActivityAt < requiredGap(next, state))
+    return;
+  lastActivityAt = performance.now();
+  if (useStartRest.getState().mode === "one") setMode("off");
+  const peers = candidates.filter(({ component, blockedBy }) => component === next.component && !blockedBy);
+  for (const start of peers.length > MAX_SINGLE_STARTS ? peers : [next]) sendStart(start);
+}
+
+function sendStart(start: MissingStart): void {
+  attempts.set(idOf(start), attemptsOf(start) + 1);
+  const reply = run({ type: "start-component", host: start.host, component: start.component });
+  // A rejected command, as for a masked unit, is reported and skipped.
+  reply.catch(() => attempts.set(idOf(start), MAX_ATTEMPTS));
+  attempt(checklistMessages().startRest, reply);
+}
+
+/** True if going on would override the user, who went back in time, stopped a component or left the cluster. */
+function isInterrupted(state: ClusterState, before: ClusterState): boolean {
+  return (
+    state.status !== "running" ||
+    state.looking !== null ||
+    state.rewinding > before.rewinding ||
+    knownHistory()
+      .slice(before.clock.done, state.clock.done)
+      .some(({ command }) => command.type === "stop-component")
+  );
+}
+
+let beatId: number | undefined;
+
+useCluster.subscribe((state, before) => {
+  if (isBusy(state) || isBusy(before)) lastActivityAt = performance.now();
+  const shown = sceneOf(state)?.beat?.id ?? beatId;
+  if (isInterrupted(state, before)) pauseStartRest();
+  else if (shown !== beatId && useStartRest.getState().mode === "one") setMode("off");
+  beatId = shown;
+});
