@@ -68,6 +68,8 @@ export const tries: typeof english = {
     "Die Seite merkt sich in diesem Browser, was du getan hast, und bietet es nach dem Neuladen wieder an.",
     "Das Menü „Teilen“ macht einen Link, der sich bei diesem Augenblick öffnet, eine Datei, ein Bild oder den " +
       "Verlauf als Text. Mit `?embed` in der Adresse passt der Link in einen Rahmen auf einer anderen Seite.",
+    "„Einen Cluster bauen“ im Menü „Cluster“ gibt dir leere Maschinen. Starte die Komponenten in beliebiger " +
+      "Reihenfolge: Eine Liste sagt, was fehlt und warum. Beim Präsentieren startet „Bild ab“ die nächste.",
     "Das Menü „Cluster“ kann eine Situation beginnen, zum Beispiel eine Version, die abstürzt.",
     "Auf dem Telefon tippst du auf eine Maschine, einen Pod oder einen Workload: Die Leiste unten zeigt, was du " +
       "damit tun kannst.",

@@ -219,7 +219,6 @@ const reasons: WhyMessages["reasons"] = {
   "no-answer": ({ error }) => `Deine letzte Anfrage bekam keine Antwort${because(error)}`,
   refused: ({ status, message }) => `Deine letzte Anfrage wurde abgelehnt, ${status}${because(message)}`,
   answered: () => "Deine letzte Anfrage wurde beantwortet.",
-  "no-requests": () => "Die Nutzer senden keine Anfragen.",
   "users-fail": ({ percent, error }) => `${percent} % der Anfragen scheitern${because(error)}`,
   "no-requests": () => "Die Nutzer schicken gerade keine Anfragen.",
   "users-served": () => "Alle Anfragen werden beantwortet.",

@@ -70,6 +70,8 @@ export const tries = {
     "The page keeps what you did in this browser, and offers it again after a reload.",
     "The Share menu makes a link that opens at this moment, a file, a picture, or the story as text. With " +
       "`?embed` in its address, the link fits into a frame of another page.",
+    "“Build a cluster” in the Cluster menu gives you empty machines. Start the components in any order: a " +
+      "checklist says what is missing, and why. While presenting, PageDown starts the next one.",
     "The Cluster menu can begin a situation, for example a version that crashes.",
     "On a phone, tap a machine, a pod or a workload: the bar below shows what you can do to it.",
     "For an audience, press `P`: the words grow, and only the bar with the time stays. The light theme is then " +

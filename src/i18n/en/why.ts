@@ -238,7 +238,6 @@ const reasons: WhyMessages["reasons"] = {
   "no-answer": ({ error }) => `Your last request got no answer${because(error)}`,
   refused: ({ status, message }) => `Your last request was refused, ${status}${because(message)}`,
   answered: () => "Your last request was answered.",
-  "no-requests": () => "Users send no requests.",
   "users-fail": ({ percent, error }) => `${percent} % of the requests fail${because(error)}`,
   "no-requests": () => "Users send no requests at the moment.",
   "users-served": () => "All requests are answered.",

@@ -3,8 +3,10 @@ import type { Component } from "../../shared/contracts/components";
 import { SITE } from "../../sim/cluster/traffic/published-site";
 import type { Goal } from "../model/checklist";
 import type { HostView } from "../model/hosts";
+import type { PodView } from "../model/pods";
 import type { Source } from "../source";
 import { controlPlaneProblems } from "../why/cluster-health";
+import { missingComponents, noWorkerReasons } from "../why/components";
 import { whyHost } from "../why/host";
 import { whyProcess } from "../why/process";
 import { because, type Reason, type ReasonKey, type Why } from "../why/reasons";
@@ -20,10 +22,8 @@ const reasonsOf = ({ really, reasons }: Pick<Why, "really" | "reasons">): readon
   ...reasons,
 ];
 
-export const causesOf = (goal: Goal, source: Source, input: ProbeInput): readonly Reason[] =>
-  diagnose(goal, source, input)
-    .filter(({ key }) => !NOT_A_CAUSE.has(key))
-    .slice(0, 1);
+export const causeOf = (goal: Goal, source: Source, input: ProbeInput): Reason | undefined =>
+  diagnose(goal, source, input).find(({ key }) => !NOT_A_CAUSE.has(key));
 
 function diagnose(goal: Goal, source: Source, { masters, workers, pods }: ProbeInput): readonly Reason[] {
   switch (goal) {
@@ -43,15 +43,16 @@ function diagnose(goal: Goal, source: Source, { masters, workers, pods }: ProbeI
       return worker ? reasonsOf(whyHost(source, worker.id)) : [];
     }
     case "scheduled":
-    case "container": {
-      const waiting = pods.filter(({ node }) => goal === "scheduled" || node !== "");
-      return reasonsOf(
-        mostAffectedPod(
-          source,
-          waiting.flatMap(({ uid }) => source.podByUid(uid) ?? []),
-        ),
+      return [
+        ...noWorkerReasons(source),
+        ...whyDown(source, masters, "kube-scheduler"),
+        ...whyPods(source, pods),
+      ];
+    case "container":
+      return whyPods(
+        source,
+        pods.filter(({ node }) => node !== ""),
       );
-    }
     case "rules": {
       const service = source.cluster.recorded.services.get(SITE);
       if (service === undefined) return [because("no-object", { kind: "Service", name: SITE })];
@@ -60,18 +61,25 @@ function diagnose(goal: Goal, source: Source, { masters, workers, pods }: ProbeI
       return [...whyDown(source, workers, "kube-proxy"), ...reasons];
     }
     case "users":
-      return source.cluster.machines.users.control.requestsPerSecond > 0
-        ? reasonsOf(whyHost(source, "users"))
-        : [because("no-requests", {})];
+      return reasonsOf(whyHost(source, "users"));
   }
 }
 
 /** Explains why a component runs on none of these machines. Empty if it runs on one. */
 function whyDown(source: Source, hosts: readonly HostView[], component: Component): readonly Reason[] {
   const host = mostAdvanced(hosts, component);
-  return host === undefined || isRunning(host, component)
-    ? []
-    : whyProcess(source, host.id, component).really;
+  if (host === undefined || isRunning(host, component)) return [];
+  const reasons = reasonsOf(whyProcess(source, host.id, component));
+  const [first, second] = reasons;
+  if (first?.key === "not-started") return [...missingComponents(source, component), first];
+  // Prefer the reason behind "does not run".
+  const isExplained = second?.key === "back-off" || second?.key === "component-missing";
+  return first?.key === "process-down" && isExplained ? [second] : reasons;
+}
+
+function whyPods(source: Source, views: readonly PodView[]): readonly Reason[] {
+  const pods = views.flatMap(({ uid }) => source.podByUid(uid) ?? []);
+  return reasonsOf(mostAffectedPod(source, pods));
 }
 
 /** The machine that is closest to running a component. */

@@ -1,6 +1,5 @@
 /** Builds the checklist with every frame, so that recordings and followers show it for their own instant. */
 import type { Component } from "../../shared/contracts/components";
-import { UNINITIALIZED } from "../../sim/cloud/node-taints";
 import type { Cluster } from "../../sim/cluster/cluster";
 import { SITE } from "../../sim/cluster/traffic/published-site";
 import type { ChecklistView, Goal, MissingStart } from "../model/checklist";
@@ -8,9 +7,10 @@ import type { HealthView } from "../model/health";
 import type { HostView } from "../model/hosts";
 import type { PodView } from "../model/pods";
 import { currentSource, type Source } from "../source";
+import { isUninitialized } from "../start-stop/component-state";
 import { controlPlaneProblems, hostProblems } from "../why/cluster-health";
 import { because, type Reason } from "../why/reasons";
-import { causesOf } from "./causes";
+import { causeOf } from "./causes";
 import { PROBES, type ProbeInput } from "./probes";
 
 /** The line that the earlier components meet, in the usual order. */
@@ -43,15 +43,13 @@ export function checklistOf(
   const missing = cluster.missingStarts().map(({ host, component }): MissingStart => {
     const blockedBy =
       component === "kube-proxy" ? apiBlocker(source, isApiReachable) : machineBlocker(source, host);
-    const awaitsCloud = component === "kube-scheduler" && hasUninitializedNode(source);
+    const awaitsCloud = component === "kube-scheduler" && source.nodes().some(isUninitialized);
     const due = !awaitsCloud && open.every((goal) => goal !== DUE_AFTER[component]);
     return { host, component, due, ...(blockedBy && { blockedBy }) };
   });
-  return { lines, causes: open[0] ? causesOf(open[0], source, input) : [], missing };
+  const cause = open[0] && causeOf(open[0], source, input);
+  return { lines, ...(cause && { cause }), missing };
 }
-
-const hasUninitializedNode = (source: Source): boolean =>
-  source.nodes().some(({ spec }) => spec.taints?.some(({ key }) => key === UNINITIALIZED));
 
 const hasHealthyBackend = (loadBalancer: HostView | undefined): boolean =>
   loadBalancer?.processes.some(({ detail }) => detail?.key === "backends" && detail.healthy > 0) ?? true;

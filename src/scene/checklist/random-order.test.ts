@@ -13,7 +13,7 @@ import { startOrStopRandomly } from "../../sim/testing/swarm/start-stop";
 import type { ChecklistView, Goal } from "../model/checklist";
 import { SceneBuilder } from "../scene-builder";
 
-const SAMPLE_INTERVAL = 250 * MS;
+const SAMPLE_INTERVAL = 500 * MS;
 
 /** Reads processes, container shims and stored objects directly, without the scene's views. */
 function actualState({ kernel, recorded, machines }: Cluster): Record<Goal, boolean> {

@@ -16,8 +16,8 @@ export interface MissingStart {
 /** The progress of a cluster that started empty. */
 export interface ChecklistView {
   readonly lines: readonly { readonly goal: Goal; readonly met: boolean }[];
-  /** Why the first open line is open. Empty if no obstacle is known. */
-  readonly causes: readonly Reason[];
+  /** Why the first open line is open. Absent if no obstacle is known. */
+  readonly cause?: Reason;
   /** In dependency order. */
   readonly missing: readonly MissingStart[];
 }

@@ -193,7 +193,6 @@ export interface Reasons {
   "no-answer": { readonly error: string };
   refused: { readonly status: number; readonly message: string };
   answered: object;
-  "no-requests": object;
   "users-fail": { readonly percent: number; readonly error: string };
   "users-served": object;
   "no-requests": object;

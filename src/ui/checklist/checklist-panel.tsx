@@ -18,7 +18,7 @@ import {
 } from "./start-rest";
 import "./checklist.css";
 
-function Lines({ lines, causes }: Pick<ChecklistView, "lines" | "causes">): ReactNode {
+function Lines({ lines, cause }: Pick<ChecklistView, "lines" | "cause">): ReactNode {
   const words = checklistMessages();
   const current = lines.findIndex(({ met }) => !met);
   return (
@@ -29,7 +29,7 @@ function Lines({ lines, causes }: Pick<ChecklistView, "lines" | "causes">): Reac
             {met ? <path d="M2.5 8.5 6 12l7.5-8" /> : <circle cx="8" cy="8" r="6" />}
           </svg>
           {words.goals[goal]}
-          {index === current && <p data-cause={causes[0]?.key ?? ""}>{causes.map(reasonText).join(" ")}</p>}
+          {index === current && <p data-cause={cause?.key ?? ""}>{cause && reasonText(cause)}</p>}
         </li>
       ))}
     </ol>
@@ -80,7 +80,7 @@ export function ChecklistPanel(): ReactNode {
   const [expanded, setExpanded] = useState(false);
   if (!checklist) return null;
   const words = checklistMessages();
-  const { lines, causes, missing } = checklist;
+  const { lines, cause, missing } = checklist;
   const count = lines.filter(({ met }) => met).length;
   const isComplete = count === lines.length;
   const progress = words.progress(count, lines.length);
@@ -101,7 +101,7 @@ export function ChecklistPanel(): ReactNode {
         </Button>
       </header>
       {!follows && <p>{isComplete ? words.complete : words.intro}</p>}
-      <Lines lines={lines} causes={causes} />
+      <Lines lines={lines} cause={cause} />
       {!follows && <Controls missing={missing} />}
     </section>
   );

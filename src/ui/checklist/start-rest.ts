@@ -18,6 +18,8 @@ const GAP_MS = 400;
 const FIXED_SPEED_GAP_MS = 4000;
 /** Limits the wait for an effect that may never come, as on a machine without power. */
 const EFFECT_TIMEOUT_MS = 8000;
+/** Virtual microseconds after an action within which its first caption appears. */
+const CAPTION_DELAY = 500_000;
 /** The API may keep rejecting kube-proxy. */
 const MAX_ATTEMPTS = 3;
 /** A component that is missing on more machines starts on all of them at once. */
@@ -30,6 +32,7 @@ export const useStartRest = create<{ readonly mode: Mode }>()(() => ({ mode: "of
 
 let timer: ReturnType<typeof setInterval> | undefined;
 let lastActivityAt = 0;
+let pendingStarts = 0;
 const attempts = new Map<string, number>();
 
 const idOf = ({ host, component }: MissingStart): string => `${host}/${component}`;
@@ -81,7 +84,10 @@ function requiredGap(next: MissingStart, { clock }: ClusterState): number {
 
 function startNextIfDue(): void {
   const state = useCluster.getState();
-  if (state.rewinding > 0) return;
+  const { time, done, marks } = state.clock;
+  // Wait until a frame reflects the last action, however slow the worker is.
+  if (state.rewinding > 0 || pendingStarts > 0 || done < knownHistory().length) return;
+  if (time < (marks.at(-1)?.at ?? -Infinity) + CAPTION_DELAY) return;
   // The displayed scene lags behind the cluster while a caption is held.
   const missing = currentRecording()?.head.scene.checklist?.missing ?? [];
   const candidates = missing.filter((start) => attemptsOf(start) < MAX_ATTEMPTS);
@@ -98,8 +104,9 @@ function startNextIfDue(): void {
 function sendStart(start: MissingStart): void {
   attempts.set(idOf(start), attemptsOf(start) + 1);
   const reply = run({ type: "start-component", host: start.host, component: start.component });
+  pendingStarts++;
   // A rejected command, as for a masked unit, is reported and skipped.
-  reply.catch(() => attempts.set(idOf(start), MAX_ATTEMPTS));
+  void reply.catch(() => attempts.set(idOf(start), MAX_ATTEMPTS)).finally(() => pendingStarts--);
   attempt(checklistMessages().startRest, reply);
 }
 
