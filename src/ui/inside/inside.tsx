@@ -118,9 +118,12 @@ function ComponentView({
       lookInside({ component, host, loop, round });
   }, [place, component, host, loop, round]);
   // On a phone the stations overflow the screen.
+  const visibleStation = (current ?? steps.at(-1))?.id;
   useEffect(() => {
-    document.querySelector(`.opened [data-station="${current?.id}"]`)?.scrollIntoView({ block: "nearest" });
-  }, [current?.id]);
+    document
+      .querySelector(`.opened [data-station="${visibleStation}"]`)
+      ?.scrollIntoView({ block: "nearest" });
+  }, [visibleStation]);
   const captions = {
     evicted: isForgotten ? frame.forgotten : undefined,
     unhealthy: problem,

@@ -1,6 +1,7 @@
 /** Connects the walk through a round's stations to the store, the clock and the step keys. */
 import { useEffect } from "react";
 import { readingTime } from "../components/reading-time";
+import { useBoard } from "../store/board";
 import { useCluster } from "../store/cluster-store";
 import { backFromInside, registerStepper, showStation, useInside } from "../store/inside";
 import { sendToWorker } from "../store/worker-connection";
@@ -34,6 +35,14 @@ export function useWalk(
   const isLoading = place !== requested;
   const isNarrating = walk.status === "narrating" && !isLed;
   useHold(isNarrating);
+
+  // A lesson pauses at its goal, and explains the round's result.
+  const isSolved = useBoard(({ board }) => board?.phase === "why");
+  const showsResult = isSolved && !plays && !isLed && requested.round === undefined;
+  const stepCount = walk.steps.length;
+  useEffect(() => {
+    if (showsResult) showStation(round, stepCount);
+  }, [showsResult, round, stepCount]);
 
   const caption = walk.steps[walk.index]?.said;
   const ms = isNarrating && plays && !isLoading && caption ? readingTime(caption) : 0;
