@@ -30,6 +30,8 @@ export const legend: LegendMessages = {
     volume: "Ein Volume. Mit Schloss kann es seinen Node nicht verlassen.",
     crown: "Der Leader unter den Teilen dieses Namens",
     standby: "Ein gestrichelter Teil ist im Standby: Er kann den Leader ablösen",
+    slot: "Ein leerer Platz: Dieser Teil ist nicht gestartet. Start oder ▶ startet ihn.",
+    starting: "Dieser Teil ist gestartet, läuft aber noch nicht",
     stopped: "Dieser Teil ist gestoppt",
     log: "Einträge im Log von etcd. Gefüllt: von der Mehrheit bestätigt. Gestrichelt: noch nicht.",
     lease:

@@ -10,6 +10,7 @@ export const selected: Pick<Translations["text"], "selection" | "inspector"> = {
     delete: "Löschen",
     image: "Image…",
     heal: "Verbinden",
+    start: "Start",
     stop: "Stopp",
     apiDown: "API aus",
     apiUp: "API an",

@@ -3,6 +3,7 @@ import type { Translations } from "../text";
 
 export const status: Pick<Translations["text"], "health" | "story"> = {
   health: {
+    building: (started, total) => (started === 0 ? "Leer" : `${started} von ${total} gestartet`),
     healthy: "Gesund",
     users: "Nutzer sehen Fehler",
     shutOut: (policies) => `Nutzer ausgesperrt durch Policy: ${policies}`,
@@ -28,6 +29,8 @@ export const status: Pick<Translations["text"], "health" | "story"> = {
   story: {
     title: "Verlauf",
     empty: "Noch ist nichts geschehen.",
+    emptyMachines: "Diese Maschinen sind noch kein Cluster.",
+    startHint: "Starte die Komponenten in beliebiger Reihenfolge und sieh, was jede bewirkt.",
     built: "Der Cluster wurde aufgebaut.",
     welcome: (want, name) =>
       want === 1

@@ -28,6 +28,8 @@ export const legend = {
     volume: "A volume. With a lock, it cannot leave its node.",
     crown: "The leader among the parts of this name",
     standby: "A dashed part is on standby: it can take over from the leader",
+    slot: "An empty slot: this part is not started. Start or ▶ starts it.",
+    starting: "This part is started, but does not run yet",
     stopped: "This part has stopped",
     log: "Entries in etcd's log. Filled: a majority has confirmed it. Dashed: not yet.",
     lease: "The node's lease, which its kubelet renews. Gold: it is late, or pods will be evicted.",

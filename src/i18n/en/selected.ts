@@ -9,6 +9,7 @@ export const selected = {
     delete: "Delete",
     image: "Image…",
     heal: "Heal",
+    start: "Start",
     stop: "Stop",
     apiDown: "API down",
     apiUp: "API up",

@@ -2,6 +2,8 @@
 
 export const status = {
   health: {
+    building: (started: number, total: number): string =>
+      started === 0 ? "Empty" : `${started} of ${total} started`,
     healthy: "Healthy",
     users: "users get errors",
     shutOut: (policies: string) => `a policy blocks users: ${policies}`,
@@ -24,6 +26,8 @@ export const status = {
   story: {
     title: "Timeline",
     empty: "Nothing has happened yet.",
+    emptyMachines: "These machines are not a cluster yet.",
+    startHint: "Start the components in any order, and see what each one adds.",
     built: "The cluster was built.",
     welcome: (want: number, name: string) =>
       want === 1

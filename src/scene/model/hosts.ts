@@ -19,6 +19,8 @@ export interface ProcessView {
   readonly frozen?: true;
   /** The component was stopped or never started, and waits for Start. Absent after a crash. */
   readonly stopped?: true;
+  /** The component is started, but its first container does not exist yet. */
+  readonly starting?: true;
   readonly role: ProcessRole;
   /** The component's key metric. */
   readonly detail?: ProcessDetail;

@@ -1,3 +1,5 @@
+import { isComponent } from "../../shared/contracts/components";
+import { MANIFEST_DIRECTORY, supervisorOf } from "../../shared/contracts/start-stop";
 import { shimsOf } from "../../sim/node/runtime/shims";
 import type { LoadBalancerView } from "../../sim/cluster/machines/load-balancer";
 import type { Cluster } from "../../sim/cluster/cluster";
@@ -43,11 +45,26 @@ function processView(cluster: Cluster, host: Host, name: string): ProcessView {
     alive: process !== undefined,
     ...(process?.frozen && { frozen: true }),
     ...(isStopped(cluster, host, name) && { stopped: true }),
+    ...(isStarting(cluster, host, name) && { starting: true }),
     role: roleOf(name, process),
     ...(detail === undefined ? {} : { detail }),
     restarts: restartsOf(host, name),
     timers: [],
   };
+}
+
+function isStarting(cluster: Cluster, host: Host, name: string): boolean {
+  if (host.processes.has(name) || !host.powered || !isComponent(name)) return false;
+  const { twin, empty } = cluster.config;
+  if (twin !== undefined || supervisorOf(name) === "systemd" || isStopped(cluster, host, name)) return false;
+  // An edited manifest is stored as text, and may never produce a container.
+  if (typeof host.disk.read(`${MANIFEST_DIRECTORY}/${name}.yaml`) === "string") return false;
+  // In a cluster that is being built, kube-proxy may be applied before these two run.
+  if (!empty && !(host.processes.has("kubelet") && host.processes.has("containerd"))) return false;
+  const { containers, sandboxes } = shimsOf(host);
+  return ![...containers.values()].some(
+    ({ config, sandbox }) => config.name === name && sandboxes.has(sandbox.id),
+  );
 }
 
 function roleOf(name: string, process: Process | undefined): ProcessRole {

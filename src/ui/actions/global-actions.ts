@@ -2,16 +2,18 @@
 import type { Pace, StepKind } from "../../worker/protocol/protocol";
 import { spanText, text } from "../../i18n/text";
 import { userActionText } from "../../i18n/views";
+import { EMPTY_CONFIG } from "../store/build-address";
 import { followsClass, useClasses } from "../store/classes";
 import { playbackOf, useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";
-import { send } from "../store/session";
+import { send, startSession } from "../store/session";
 import { goBack, lookAtNextCaption, toggleRecordingPlayback } from "../store/time-navigation";
 import {
   DENSITIES,
   browse,
   openPanel,
   recentre,
+  select,
   setDensity,
   setSingleKeys,
   setTheme,
@@ -162,6 +164,16 @@ export const globalActions: readonly Action[] = [
     group: "cluster",
     label: () => `${text.scenario.title}…`,
     perform: () => openPanel("newCluster"),
+  },
+  {
+    id: "build-cluster",
+    group: "cluster",
+    label: () => text.scenario.build,
+    perform: () => {
+      select(null);
+      recentre();
+      attempt(text.scenario.build, startSession(EMPTY_CONFIG));
+    },
   },
   view(
     "truth",

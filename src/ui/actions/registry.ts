@@ -9,11 +9,14 @@ import { lookInsidePartsAction } from "./inside-actions";
 import { installIngressAction } from "./installing";
 import { nameOf } from "./names";
 import { podActions } from "./pod-actions";
+import { startAction, stopAction } from "./start-stop";
 import type { Action, ActionContext } from "./types";
 import { whatIfOfAction, whatIfRestartAction } from "./what-if";
 
 const entityActions: readonly Action[] = [
   ...podActions,
+  startAction,
+  stopAction,
   ...hostActions,
   lookInsidePartsAction,
   whatIfOfAction,
@@ -74,6 +77,26 @@ const byName = (): readonly PaletteEntry[] =>
     );
   });
 
+/** Components of further machines must be selected first. */
+const MAX_MACHINES_WITH_COMPONENTS = 12;
+
+function startStopEntries(selected: ActionContext): readonly PaletteEntry[] {
+  // These entries would reveal which component an incident has stopped.
+  if (useUi.getState().stageHidden) return [];
+  const { masters, workers } = currentLists();
+  const contexts = [...masters, ...workers]
+    .slice(0, MAX_MACHINES_WITH_COMPONENTS)
+    .flatMap((host) => selected.scene?.hosts[host]?.processes ?? [])
+    .map(({ id }) => contextOf({ kind: "process", id }));
+  const entries = [selected, ...contexts].flatMap((context) =>
+    [startAction, stopAction]
+      .filter((action) => action.shown?.(context))
+      .map((action) => offer(action, context)),
+  );
+  // kube-proxy has one entry for all nodes.
+  return [...new Map(entries.map((entry) => [entry.label, entry])).values()];
+}
+
 /** All entries that the palette currently offers. */
 export function paletteEntries(context: ActionContext): readonly PaletteEntry[] {
   const own = actionsFor(context).filter(
@@ -84,6 +107,7 @@ export function paletteEntries(context: ActionContext): readonly PaletteEntry[] 
     ...alwaysOffered.map((action) => offer(action, context)),
     ...own.map((action) => offer(action, context)),
     ...byName(),
+    ...startStopEntries(context),
   ];
 }
 

@@ -57,7 +57,7 @@ const SITUATIONS: Readonly<Record<SituationId, Step>> = {
 };
 
 async function begin(id: SituationId): Promise<void> {
-  const { machines: _, twin: _twin, ...config } = useCluster.getState().config;
+  const { machines: _, twin: _twin, empty: _empty, ...config } = useCluster.getState().config;
   // Three masters survive one loss but not two, and the other workers can take over.
   await startSession({ ...config, masters: 3, workers: 3, workload: "web" });
   const scene = currentScene();

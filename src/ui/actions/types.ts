@@ -11,6 +11,8 @@ export interface ActionContext {
 
 export interface Action {
   readonly id: string;
+  /** Shared by actions that replace each other, so that their button keeps its focus. */
+  readonly buttonKey?: string;
   /** The section in the help and the palette. */
   readonly group: "time" | "view" | "cluster" | "selected";
   readonly label: (context: ActionContext) => string;

@@ -1,7 +1,10 @@
 /** Starts the page's first cluster, and chooses the picture that is shown until it runs. */
 import type { Snapshot } from "../../worker/client/client";
-import { hasSession } from "../store/address";
+import { hasSession, setAddress } from "../store/address";
 import { hasTwin } from "../store/bridge";
+import { buildConfigOf, withBuildParams } from "../store/build-address";
+import { followsClass } from "../store/classes";
+import { useCluster, type ClusterState } from "../store/cluster-store";
 import { startDefaultSession } from "../store/session";
 import { coverStageDuring } from "../store/startup-progress";
 import { useUi } from "../store/ui-store";
@@ -20,10 +23,24 @@ async function openLinkedSession(): Promise<void> {
   await openInitialUrl();
 }
 
+/** Keeps `?build` in the address while the cluster is an empty one, unless a lesson or class provides it. */
+function syncBuildAddress({ config }: ClusterState, before: ClusterState): void {
+  if (config === before.config) return;
+  const address = new URL(location.href);
+  if (!config.empty && !address.searchParams.has("build")) return;
+  address.search = withBuildParams(
+    address.search,
+    useUi.getState().learning || followsClass() ? undefined : config,
+  );
+  setAddress(address);
+}
+
 export function startFirstSession(): void {
   const isLinked = hasSession(location.hash) || hasTwin();
   const isDefault = !isLinked && !useUi.getState().learning;
+  const empty = isDefault ? buildConfigOf(location.search) : undefined;
   // A startup failure reaches the store as `fatal`, which the page displays.
-  startDefaultSession(isDefault ? embeddedSnapshot() : undefined).catch(() => undefined);
+  startDefaultSession(isDefault && !empty ? embeddedSnapshot() : undefined, empty).catch(() => undefined);
+  useCluster.subscribe(syncBuildAddress);
   if (isLinked) coverStageDuring(openLinkedSession()).catch(() => undefined);
 }

@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { text as english } from "../../i18n/en/text";
 import { activeTranslations, text } from "../../i18n/text";
 import { summarizeHealthFacts, healthFacts, healthSentence } from "../../i18n/health";
+import { useBuildProgress } from "../store/build-progress";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import { useStateAbove } from "../stage/camera/use-state-above";
 import { useUi } from "../store/ui-store";
@@ -13,8 +14,17 @@ export function Health(): ReactNode {
   const visible = useVisibleHealth();
   const traffic = useCluster((state) => sceneOf(state)?.traffic);
   const truth = useUi((state) => state.truth);
+  const progress = useBuildProgress();
   if (!health || !traffic) return <div className="flex-1" role="status" />;
   const clusterHealth = { health, traffic };
+  const facts = healthFacts({ health: visible ?? health, traffic }, truth);
+  // Missing nodes and pods are expected while a cluster is being built, so only failures are added.
+  const summary = progress
+    ? [
+        { tone: "warn", words: text.health.building(progress.started, progress.total) },
+        ...facts.filter(({ tone }) => tone === "bad" && progress.started > 0),
+      ]
+    : summarizeHealthFacts(facts);
   return (
     <div className="flex min-w-0 flex-1 justify-center" aria-label={text.health.label} role="group">
       {activeTranslations && (
@@ -33,14 +43,12 @@ export function Health(): ReactNode {
         {healthSentence(clusterHealth, truth, english)}
       </p>
       <p className="health" aria-hidden>
-        {summarizeHealthFacts(healthFacts({ health: visible ?? health, traffic }, truth)).map(
-          ({ tone, words }) => (
-            <span key={words} className="health-fact" data-tone={tone}>
-              <i className={`dot ${tone}`} />
-              {words}
-            </span>
-          ),
-        )}
+        {summary.map(({ tone, words }) => (
+          <span key={words} className="health-fact" data-tone={tone}>
+            <i className={`dot ${tone}`} />
+            {words}
+          </span>
+        ))}
       </p>
     </div>
   );

@@ -5,14 +5,11 @@ import { attempt } from "../actions/requests";
 import type { ClusterConfig } from "../../worker/protocol/protocol";
 import { Button } from "../components/button";
 import { text } from "../../i18n/text";
+import { MASTER_COUNTS, MAX_SEED, MAX_WORKERS } from "../store/build-address";
 import { useCluster } from "../store/cluster-store";
 import { startSession } from "../store/session";
 import { closePanel, recentre, select } from "../store/ui-store";
 import { PanelDialog } from "./panel-dialog";
-
-const MASTERS = [1, 3, 5, 7];
-const MAX_WORKERS = 5000;
-const MAX_SEED = 2 ** 32 - 1;
 
 function Segments(props: {
   readonly legend: string;
@@ -64,6 +61,26 @@ function NumberField(props: {
   );
 }
 
+function MachinesField(props: {
+  readonly value: string;
+  readonly onChange: (value: string) => void;
+}): ReactNode {
+  return (
+    <details open={props.value !== ""}>
+      <summary className="text-[11px] font-semibold text-dim">{text.scenario.machines}</summary>
+      <textarea
+        className="field mono mt-1 w-full"
+        aria-label={text.scenario.machines}
+        rows={4}
+        spellCheck={false}
+        placeholder="- { name: gpu-1, cpu: 16, memory: 64Gi, zone: north }"
+        value={props.value}
+        onChange={(event) => props.onChange(event.target.value)}
+      />
+    </details>
+  );
+}
+
 /** The machines as editable YAML, one per line. */
 const linesOf = ({ machines = [] }: ClusterConfig): string =>
   machines.map((machine) => `- ${JSON.stringify(machine)}`).join("\n");
@@ -92,17 +109,19 @@ function NewClusterForm(): ReactNode {
   const [workers, setWorkers] = useState(String(config.workers));
   const [seed, setSeed] = useState(String(config.seed));
   const [cloud, setCloud] = useState(config.cloud);
+  const [empty, setEmpty] = useState(config.empty === true);
   const [machines, setMachines] = useState(linesOf(config));
   const [errorText, setErrorText] = useState("");
   const build = async (event: FormEvent): Promise<void> => {
     event.preventDefault();
-    const { machines: _, twin: _twin, ...others } = config;
+    const { machines: _, twin: _twin, empty: _empty, ...others } = config;
     const base = {
       ...others,
       masters: Number(masters),
       workers: Number(workers),
       seed: Number(seed),
       cloud,
+      ...(empty && { empty }),
     };
     try {
       const next = await withMachines(base, machines);
@@ -118,7 +137,7 @@ function NewClusterForm(): ReactNode {
     <form className="grid gap-3" onSubmit={(event) => void build(event)}>
       <Segments
         legend={text.scenario.masters}
-        options={MASTERS.map((count) => ({ value: String(count), label: String(count) }))}
+        options={MASTER_COUNTS.map((count) => ({ value: String(count), label: String(count) }))}
         value={masters}
         onChange={setMasters}
       />
@@ -135,18 +154,11 @@ function NewClusterForm(): ReactNode {
         <NumberField label={text.scenario.workers} max={MAX_WORKERS} value={workers} onChange={setWorkers} />
         <NumberField label={text.scenario.seed} max={MAX_SEED} value={seed} onChange={setSeed} />
       </div>
-      <details open={machines !== ""}>
-        <summary className="text-[11px] font-semibold text-dim">{text.scenario.machines}</summary>
-        <textarea
-          className="field mono mt-1 w-full"
-          aria-label={text.scenario.machines}
-          rows={4}
-          spellCheck={false}
-          placeholder="- { name: gpu-1, cpu: 16, memory: 64Gi, zone: north }"
-          value={machines}
-          onChange={(event) => setMachines(event.target.value)}
-        />
-      </details>
+      <label className="flex items-center gap-2">
+        <input type="checkbox" checked={empty} onChange={(event) => setEmpty(event.target.checked)} />
+        {text.scenario.empty}
+      </label>
+      <MachinesField value={machines} onChange={setMachines} />
       {errorText !== "" && (
         <p className="text-[11.5px] whitespace-pre-line text-mut" role="alert">
           {errorText}

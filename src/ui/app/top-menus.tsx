@@ -86,6 +86,7 @@ function ClusterItems({ compact, small }: Layout): ReactNode {
     <>
       <DropdownMenu.Label className="menu-title">{size}</DropdownMenu.Label>
       {item("new-cluster")}
+      {item("build-cluster", { hint: text.scenario.buildHint })}
       <MenuItem onSelect={() => perform(addWorkerAction)}>{text.menu.addWorker}</MenuItem>
       {item("restart", { label: text.scenario.reset })}
       {item("connect")}

@@ -1,8 +1,13 @@
 /** Describes a component: its full name, its purpose and its last action. */
 import type { ReactNode } from "react";
+import { useShallow } from "zustand/react/shallow";
 import type { Inspection } from "../../worker/protocol/protocol";
 import { titleText } from "../../i18n/views";
 import { lastActText, reasonText } from "../../i18n/why";
+import { text } from "../../i18n/text";
+import { shellLineOf } from "../../shared/contracts/start-stop";
+import { startStopCommandOf } from "../actions/start-stop";
+import { sceneOf, useCluster } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
 import { useDictionary } from "./dictionary";
 import { useEntityTerms } from "./entity-terms";
@@ -14,6 +19,19 @@ interface Props {
   readonly found: Inspection;
   /** Includes the name, for use without a heading. */
   readonly named?: boolean;
+}
+
+/** The shell line that has the effect of the component's Start or Stop. */
+function ShellLine({ entity }: Pick<Props, "entity">): ReactNode {
+  const command = useCluster(useShallow((state) => startStopCommandOf({ scene: sceneOf(state), entity })));
+  return (
+    command && (
+      <div className="text-[0.85em]" data-shell-line>
+        {command.type === "start-component" ? text.selection.start : text.selection.stop}:{" "}
+        <code className="mono select-all">{shellLineOf(command)}</code>
+      </div>
+    )
+  );
 }
 
 export function About({ entity, found, named = false }: Props): ReactNode {
@@ -28,6 +46,7 @@ export function About({ entity, found, named = false }: Props): ReactNode {
       {word && <div>{dictionary?.glossary[word].says}</div>}
       {now && <strong>{reasonText(now)}</strong>}
       {last && <div className="last-act">{lastActText(last)}</div>}
+      <ShellLine entity={entity} />
     </div>
   );
 }

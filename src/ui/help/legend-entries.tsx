@@ -79,6 +79,8 @@ const machines = (signs: LegendMessages["signs"]): Entry[] => [
     </span>,
   ],
   [signs.standby, <span key="standby" className="h-5 w-9 rounded border border-dashed border-mut" />],
+  [signs.slot, <span key="slot" className="h-5 w-9 rounded border-2 border-dotted border-(--pull)" />],
+  [signs.starting, <span key="starting" className="launching h-5 w-9 rounded" />],
   [
     signs.stopped,
     <s key="stopped" className="text-bad">

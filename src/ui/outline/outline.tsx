@@ -71,7 +71,9 @@ const HostRow = memo(function HostRow({ id }: { readonly id: string }): ReactNod
                 process.role !== "active" &&
                 `: ${viewMessages().roles[process.role]}`}
               {truth && process.frozen && ` (${text.stage.frozen})`}
-              {truth && !process.alive && ` (${text.stage.down})`}
+              {truth &&
+                !process.alive &&
+                ` (${text.stage[process.starting ? "starting" : process.stopped ? "notStarted" : "down"]})`}
             </button>
           ))}
         </div>

@@ -12,11 +12,13 @@ import { text } from "../../i18n/text";
 import { listsOf, sceneOf, useCluster } from "../store/cluster-store";
 import type { HostView } from "../../worker/protocol/protocol";
 import { entityHandlers } from "./selection/entity";
+import { keepFocus } from "./cards/empty-slot";
 import { HostTimer } from "./cards/host-timer";
 import { Ledger } from "./panels/ledger";
 import { isStopped, processDisplayName, processAttributes } from "./cards/process-attributes";
 import { OutsideCard } from "./cards/outside-card";
 import { PodGrid } from "./pods/pod-grid";
+import { MASTER_PARTS } from "./layout/card-plans";
 import type { PodLevel } from "./layout/pod-places";
 import { PodStack } from "./pods/pod-stack";
 import { shownServices } from "./layout/service-places";
@@ -63,9 +65,11 @@ function Etcd({ host }: { readonly host: HostView }): ReactNode {
   const { etcd } = host;
   if (!process) return null;
   const dead = truth && isStopped(process);
+  if (dead && (process.stopped ?? process.starting))
+    return <ProcessBox process={process} rect={undefined} form="small" />;
   const leads = !dead && etcd?.role === "leader";
   return (
-    <button type="button" {...processAttributes(process, dead, process.id === selected)}>
+    <button ref={keepFocus} type="button" {...processAttributes(process, dead, process.id === selected)}>
       <span className={clsx(leads && "lead")}>
         {leads && <Crown />}
         {dead && process.frozen
@@ -103,9 +107,10 @@ function MasterRole(props: { readonly host: HostView; readonly actor: string }):
 }
 
 function Parts({ parts }: { readonly parts: HostView["processes"] }): ReactNode {
+  const isEmpty = useCluster((state) => state.config.empty === true);
   return (
     parts.length > 0 && (
-      <div className="parts">
+      <div className="parts" data-building={isEmpty || undefined}>
         {parts.map((process) => (
           <ProcessBox key={process.id} process={process} rect={undefined} form="small" />
         ))}
@@ -122,6 +127,13 @@ function useParts(host: HostView | undefined): Record<"opened" | "stopped", Host
   const isOpen = useUi(
     ({ selected }) => selected?.id === host?.id || parts.some(({ id }) => id === selected?.id),
   );
+  // In a cluster that is being built, components keep the places of their slots.
+  if (useCluster((state) => state.config.empty === true)) {
+    const fixed = parts.filter(
+      ({ name }) => host?.kind === "worker" || MASTER_PARTS.some((part) => part === name),
+    );
+    return { opened: isOpen ? parts.filter((part) => !fixed.includes(part)) : [], stopped: fixed };
+  }
   return {
     opened: isOpen ? parts : [],
     stopped: parts.filter((part) => truth && isStopped(part) && !isOpen),

@@ -131,10 +131,13 @@ let precomputedScene = "";
  * Starts the page's first cluster.
  * @param opening shown until the worker has booted; omitted if the address leads to another cluster
  */
-export async function startDefaultSession(opening: Snapshot | undefined): Promise<void> {
+export async function startDefaultSession(
+  opening: Snapshot | undefined,
+  config: ClusterConfig = DEFAULT_CONFIG,
+): Promise<void> {
   resetForSession(0);
-  const booted = restartWorker({ t: "init", config: DEFAULT_CONFIG, spare: allowsStandby() });
-  setUpcomingCluster(null);
+  const booted = restartWorker({ t: "init", config, spare: allowsStandby() });
+  if (config === DEFAULT_CONFIG) setUpcomingCluster(null);
   if (opening) {
     precomputedScene = fingerprintOf(opening);
     useCluster.setState({ precomputed: true });

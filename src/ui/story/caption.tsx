@@ -14,6 +14,7 @@ import { momentText } from "../../i18n/units";
 import { formatCaption } from "../../i18n/captions";
 import type { CaptionText } from "../../i18n/captions";
 import { useBoard } from "../store/board";
+import { useBuildProgress } from "../store/build-progress";
 import { isHeld, listsOf, sceneOf, useCluster } from "../store/cluster-store";
 import { useInside } from "../store/inside";
 import { run } from "../store/session";
@@ -89,6 +90,17 @@ export function Sentence({ caption }: { readonly caption: CaptionView }): ReactN
   return <MarkedSentence {...captionTextOf(caption)} />;
 }
 
+const GreetingText = ({ welcome, hint }: Readonly<Record<"welcome" | "hint", string>>): ReactNode => (
+  <>
+    <p className="said" style={lengthStyle(welcome)}>
+      {welcome}
+    </p>
+    <p className="more" style={lengthStyle(hint)}>
+      {hint}
+    </p>
+  </>
+);
+
 /** Shown before the first action: describes the cluster and suggests an action. */
 function Greeting(): ReactNode {
   const workload = useCluster((state) => {
@@ -103,22 +115,15 @@ function Greeting(): ReactNode {
   const acted = useCluster((state) => state.clock.canUndo);
   const follows = useCluster((state) => state.clock.led !== undefined);
   const learns = useBoard((state) => state.board !== null);
+  const isUnbuilt = useBuildProgress()?.started === 0;
   if (acted) return null;
+  if (isUnbuilt) return <GreetingText welcome={text.story.emptyMachines} hint={text.story.startHint} />;
   if (!workload || !host) return <p className="m-0">{text.story.empty}</p>;
   const welcome = twin
     ? text.story.restored(twin.takenAt === undefined ? "" : momentText(twin.takenAt))
     : text.story.welcome(workload.want, workload.name);
   const invitation = text.story.invite(withShortNames(config)(host));
-  const greeting = (
-    <>
-      <p className="said" style={lengthStyle(welcome)}>
-        {welcome}
-      </p>
-      <p className="more" style={lengthStyle(text.story.hint)}>
-        {text.story.hint}
-      </p>
-    </>
-  );
+  const greeting = <GreetingText welcome={welcome} hint={text.story.hint} />;
   // No suggestion when following a class or a lesson.
   if (follows || learns) return greeting;
   return (

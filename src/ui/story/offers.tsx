@@ -66,8 +66,13 @@ function canRepair(state: ClusterState): boolean {
 /** After more actions than this, only the Learn menu offers the course. */
 const MAX_ACTIONS_FOR_COURSE_OFFER = 3;
 
-const isAfterFirstActions = ({ clock, twin, looking }: ClusterState): boolean =>
-  clock.canUndo && clock.marks.length <= MAX_ACTIONS_FOR_COURSE_OFFER && !clock.led && !twin && !looking;
+const isAfterFirstActions = ({ clock, twin, looking, config }: ClusterState): boolean =>
+  clock.canUndo &&
+  clock.marks.length <= MAX_ACTIONS_FOR_COURSE_OFFER &&
+  !clock.led &&
+  !twin &&
+  !config.empty &&
+  !looking;
 
 export function Offers(): ReactNode {
   const offers = offersIn(useCluster(situationKey));

@@ -21,15 +21,20 @@ export const isRunning = ({ powered, faults }: HostView): boolean =>
 
 export const nodeStatusText = (host: HostView): string => host.node?.word ?? "Unknown";
 
+/** In a cluster that is being built, a machine without a Node has yet to register. */
+const useIsUnregistered = (host: HostView): boolean =>
+  useCluster((state) => state.config.empty === true) && !host.node;
+
 /** Node status as in the API. `quiet` hides it while Ready. In a twin, a managed master has no Node. */
 export function NodeStatusLabel({ host, quiet }: HostProps & { readonly quiet: boolean }): ReactNode {
   const isManaged = useCluster((state) => state.twin !== null) && host.kind === "master" && !host.node;
   const word = nodeStatusText(host);
+  const isUnregistered = useIsUnregistered(host);
   return (
     !isManaged &&
-    !(quiet && word === "Ready") && (
-      <span className="word" data-word={word}>
-        {word}
+    !(quiet && (word === "Ready" || isUnregistered)) && (
+      <span className="word" data-word={word} data-unregistered={isUnregistered || undefined}>
+        {isUnregistered ? text.stage.notANode : word}
       </span>
     )
   );
@@ -44,7 +49,8 @@ export function HostSize({ host }: HostProps): ReactNode {
 export function HostName({ host }: HostProps): ReactNode {
   const off = useTruth() && !host.powered;
   const name = useCluster(({ config }) => withShortNames(config)(host.id));
-  const state = `${host.id}: ${nodeStatusText(host)}${off ? `, ${text.stage.noPower}` : ""}`;
+  const status = useIsUnregistered(host) ? text.stage.notANode : nodeStatusText(host);
+  const state = `${host.id}: ${status}${off ? `, ${text.stage.noPower}` : ""}`;
   return (
     <button
       type="button"

@@ -5,7 +5,7 @@ import type { HostView, ProcessView } from "../../../worker/protocol/protocol";
 import { attempt } from "../../actions/requests";
 import { PowerSign } from "../../components/glyphs";
 import { text } from "../../../i18n/text";
-import { sceneOf, useCluster } from "../../store/cluster-store";
+import { listsOf, sceneOf, useCluster } from "../../store/cluster-store";
 import { run } from "../../store/session";
 import { useUi } from "../../store/ui-store";
 import { HostCard, HostName, HostSigns, HostSize, isRunning, NodeStatusLabel } from "./host-card";
@@ -15,7 +15,7 @@ import { MachinePods, type MachineProps } from "../pods/machine-pods";
 import { ProcessBox } from "./process-box";
 import { isStopped } from "./process-attributes";
 import { Meters } from "./resources";
-import { useHost, useSelectedOf, useTruth } from "../use-scene";
+import { useHost, useSelected, useSelectedOf, useTruth } from "../use-scene";
 
 /** Components that the plan does not place. They expand on click, or when narrated, selected or stopped. */
 function FoldedParts({
@@ -35,10 +35,19 @@ function FoldedParts({
   const isNarrated = useCluster(
     (state) => host.powered && parts.some(({ id }) => sceneOf(state)?.beat?.about.includes(id)),
   );
+  // Slots stay collapsed, or they would cover other cards. Any worker's slot starts a master's kube-proxy, too.
+  const hasWorkers = useCluster((state) => listsOf(state).workers.length > 0);
+  const isEmpty = useCluster((state) => state.config.empty === true);
+  const needsAttention = (part: ProcessView): boolean =>
+    isStopped(part) &&
+    !part.starting &&
+    !(part.stopped && hasWorkers && (isEmpty || part.name === "kube-proxy"));
+  const isHostSelected = useSelected("host", host.id);
   const isOpen =
+    (isHostSelected && host.kind === "worker" && truth && parts.some((part) => part.stopped)) ||
     isExpanded ||
     isNarrated ||
-    parts.some((part) => part.id === selected || (truth && isRunning(host) && isStopped(part)));
+    parts.some((part) => part.id === selected || (truth && isRunning(host) && needsAttention(part)));
   const label = text.stage.nodeParts(host.id);
   return (
     <>
@@ -113,7 +122,7 @@ export const MachineCard = memo(function MachineCard({ id, plan, places }: Machi
             <ProcessBox
               key={name}
               process={process}
-              rect={rect}
+              rect={name === "containerd" && truth && process.stopped ? (runtime ?? rect) : rect}
               form={form}
               etcd={name === "etcd" ? host.etcd : undefined}
             >

@@ -37,12 +37,15 @@ function CloudSummary(): ReactNode {
 export function UsersSummary(): ReactNode {
   const traffic = useCluster((state) => sceneOf(state)?.traffic);
   const known = traffic !== undefined && traffic.okShare >= 0;
+  // Users send nothing until the Service has an address.
+  const hasNoWayIn = useCluster((state) => state.config.empty === true) && traffic?.requestsPerSecond !== 0;
+  const idle = hasNoWayIn ? text.stage.noWayIn : text.stage.noTraffic;
   const failing = known && isTrafficFailing(traffic);
   return (
     <>
       {text.stage.users}
       <b className={failing ? "text-bad" : ""} title={traffic?.lastError ?? ""}>
-        {known ? text.stage.served(Math.floor(traffic.okShare * 100)) : text.stage.noTraffic}
+        {known ? text.stage.served(Math.floor(traffic.okShare * 100)) : idle}
       </b>
       <small className="truncate" title={traffic?.site}>
         {traffic?.site || text.stage.rate(traffic?.requestsPerSecond ?? 0)}

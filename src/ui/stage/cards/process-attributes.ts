@@ -14,9 +14,17 @@ export function processDisplayName(process: string): string {
 export const isStopped = ({ alive, frozen }: ProcessView): boolean => frozen ?? !alive;
 
 export function processStateText(process: ProcessView, dead: boolean): string {
+  if (dead && process.starting) return text.stage.starting;
+  if (dead && process.stopped) return text.stage.notStarted;
   if (dead) return process.frozen ? text.stage.frozen : text.stage.down;
   if (process.role === "leading") return text.stage.leading;
   return process.role === "standby" ? text.stage.standby : detailText(process);
+}
+
+function inactiveClass({ frozen, stopped, starting }: ProcessView): string {
+  if (stopped) return "vacant";
+  if (starting) return "launching";
+  return frozen ? "frozen" : "dead";
 }
 
 export function processAttributes(
@@ -29,7 +37,7 @@ export function processAttributes(
     className: clsx(
       "proc",
       process.role === "standby" && !dead && "standby",
-      dead && (process.frozen ? "frozen" : "dead"),
+      dead && inactiveClass(process),
       selected && "selected",
     ),
     "data-entity": entityMark("process", process.id),

@@ -6,12 +6,15 @@ import { Crown, PartSign } from "../../components/glyphs";
 import { text } from "../../../i18n/text";
 import { CLOUD_NAME_WIDTH, type CardPlan } from "../layout/card-plans";
 import { styleOf, type Rect } from "../layout/geometry";
+import { EmptySlot, keepFocus } from "./empty-slot";
 import { isStopped, processDisplayName, processAttributes, processStateText } from "./process-attributes";
 import { useSelected, useTruth } from "../use-scene";
 
 /** Widths of one etcd log entry with its gap, and of the name plus the crown. */
 const LOG_ENTRY_WIDTH = 16;
 const LABEL_WIDTH = 76;
+/** Minimum width for a state beside the name. */
+const STATE_WIDTH = 190;
 
 function etcdStatusText({ role, term, commit, appended }: EtcdView): string {
   const { leader, member, commit: committed } = text.stage;
@@ -40,10 +43,16 @@ export const ProcessBox = memo(function ProcessBox({
   const member = dead ? undefined : etcd;
   const entries = Math.floor((w - LABEL_WIDTH) / LOG_ENTRY_WIDTH);
   const showsCandidate = member?.role.endsWith("candidate") === true && entries > 6;
-  const fitsLongName = process.name === "cloud-controller-manager" && w >= CLOUD_NAME_WIDTH;
+  const isSlot = dead && process.stopped === true;
+  const fitsLongName = !isSlot && process.name === "cloud-controller-manager" && w >= CLOUD_NAME_WIDTH;
   const figures = member ? etcdStatusText(member) : processStateText(process, dead);
-  return (
-    <button type="button" style={rect && styleOf(rect)} {...processAttributes(process, dead, selected)}>
+  const box = (
+    <button
+      ref={keepFocus}
+      type="button"
+      style={rect && !isSlot ? styleOf(rect) : undefined}
+      {...processAttributes(process, dead, selected)}
+    >
       <span className="named">
         {form === "signs" ? (
           <PartSign part={process.name} />
@@ -60,9 +69,10 @@ export const ProcessBox = memo(function ProcessBox({
             ))}
           </span>
         )}
-        {children}
+        {!isSlot && children}
+        {dead && process.starting && h <= 40 && w >= STATE_WIDTH && <em>{figures}</em>}
       </span>
-      {h > 40 && (
+      {h > 40 && !isSlot && (
         <span className="figures">
           {figures.split(/(?= · )/).map((part) => (
             <span key={part}>{part}</span>
@@ -75,5 +85,12 @@ export const ProcessBox = memo(function ProcessBox({
         </span>
       )}
     </button>
+  );
+  return isSlot ? (
+    <EmptySlot process={process} rect={rect}>
+      {box}
+    </EmptySlot>
+  ) : (
+    box
   );
 });

@@ -35,13 +35,20 @@ function dropTarget({ target, dataTransfer }: DragEvent): string | undefined {
   return currentScene()?.hosts[host]?.node ? host : undefined;
 }
 
+/** A double click on Start ends on the started component, and must not open it. */
+let beganOnStart = false;
+
 /** Handlers for the container of the entity elements. */
 export const entityHandlers = {
+  onClickCapture: ({ detail, target }: MouseEvent): void => {
+    if (detail < 2) beganOnStart = target instanceof Element && target.closest(".slot-start") !== null;
+  },
   onClick: (event: MouseEvent): void => {
     const hit = entityAt(event.target);
-    if (hit) select(hit.entity);
+    if (hit && !beganOnStart) select(hit.entity);
   },
   onDoubleClick: (event: MouseEvent): void => {
+    if (beganOnStart) return;
     const hit = entityAt(event.target);
     const place = placeOfEntity(hit?.entity ?? null);
     if (place) openInside(place);

@@ -78,7 +78,7 @@ export function Actions({
           const words = plain ? action.plain?.(context) : undefined;
           return (
             <Button
-              key={action.id}
+              key={action.buttonKey ?? action.id}
               data-main={action.id}
               disabled={!isEnabled(action, context)}
               aria-label={words ?? action.label(context)}
