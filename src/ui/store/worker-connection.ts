@@ -13,11 +13,20 @@ export function deferWorkerUntil(condition: Promise<unknown>): void {
 }
 
 function deferredClient(condition: Promise<unknown>, handlers: ClientHandlers): ClusterClient {
-  const started = condition.then(() => startClient(handlers));
-  started.catch((error: unknown) => handlers.fatal({ t: "fatal", error: String(error) }));
+  let running: ClusterClient | undefined;
+  let isClosed = false;
+  const started = condition.then(() => {
+    if (isClosed) throw new Error("the worker was ended");
+    return (running = startClient(handlers));
+  });
+  started.catch((error: unknown) => isClosed || handlers.fatal({ t: "fatal", error: String(error) }));
   return {
     send: (request) => started.then(({ send }) => send(request)),
-    close: () => void started.then(({ close }) => close()),
+    // Synchronous, so that this worker has ended before its successor starts.
+    close() {
+      isClosed = true;
+      running?.close();
+    },
   };
 }
 
