@@ -4,7 +4,6 @@
  * restarts the lesson and solves the earlier steps itself.
  */
 import type { Lesson, Step } from "../../lessons/format/lesson";
-import type { Move } from "../../lessons/format/move";
 import type { Names } from "../../lessons/judge/check-evaluator";
 import { usesStartStop } from "../../lessons/judge/unplanned-start-stop";
 import { useCluster } from "../store/cluster-store";
@@ -13,7 +12,15 @@ import { isSameCluster, currentRecording } from "../store/displayed-scene";
 import { knownHistory, openSession, send, startSession } from "../store/session";
 import { coverStageDuring, setUpcomingCluster } from "../store/startup-progress";
 import { goBack, goTo } from "../store/time-navigation";
-import { runMoves, LESSON_WAIT_TIMEOUT, passTime, sceneNow, SECOND, type MoveFailure } from "./moves";
+import {
+  isAction,
+  runMoves,
+  LESSON_WAIT_TIMEOUT,
+  passTime,
+  sceneNow,
+  SECOND,
+  type MoveFailure,
+} from "./moves";
 import { StepWatch } from "./step-watch";
 
 /** Time that commands from the previous step get to finish, so that the prompt is free. */
@@ -48,7 +55,15 @@ function entryBefore(done: number): string {
   return `${at} ${"id" in command ? command.id : command.type}`;
 }
 
-const isAction = ({ kind }: Move): boolean => kind === "typed" || kind === "done";
+/** The latest replacement of the cluster by any navigator. Never rejects. */
+let replacement: Promise<unknown> = Promise.resolve();
+
+/** Serializes replacements, so that an abandoned lesson's cluster cannot arrive after the next lesson's. */
+function replaceCluster(work: () => Promise<void>): Promise<void> {
+  const done = replacement.then(work);
+  replacement = done.catch(() => undefined);
+  return done;
+}
 
 /** Waits until a starting cluster is running and its opener has set its play state. */
 async function settled(): Promise<void> {
@@ -68,10 +83,15 @@ async function settled(): Promise<void> {
  * Provides a cluster without user actions, rewinding the current one if possible.
  * @param previousSession a session that must not be reused, because its branches belong to another lesson
  */
-async function ensureFreshCluster(config: Config, previousSession?: number): Promise<void> {
+async function ensureFreshCluster(
+  config: Config,
+  shouldContinue: () => boolean,
+  previousSession?: number,
+): Promise<void> {
   setUpcomingCluster(config);
   const before = useCluster.getState();
   await (before.status === "starting" || before.precomputed ? coverStageDuring(settled()) : settled());
+  if (!shouldContinue()) return;
   const { status, config: now, clock, looking, session } = useCluster.getState();
   if (status !== "running" || session === previousSession || !isSameCluster(now, config))
     await startSession(config);
@@ -107,6 +127,16 @@ export class LessonNavigator {
     this.#config = cluster;
   }
 
+  /** The session that this lesson has used, or else the previous lesson's. Another lesson must not reuse it. */
+  get usedSession(): number | undefined {
+    return this.#session < 0 ? this.#previousSession : this.#session;
+  }
+
+  /** Resolves when the navigations requested so far have ended. */
+  get idle(): Promise<unknown> {
+    return this.#queue;
+  }
+
   get watch(): StepWatch | undefined {
     return this.#watch;
   }
@@ -131,8 +161,7 @@ export class LessonNavigator {
   /** Reopens a saved session and replays its recorded frames through the step's watch. */
   resume(milestones: readonly Milestone[], session: string): Promise<void> {
     return this.#enqueue(async () => {
-      await settled();
-      await openSession(session);
+      await replaceCluster(() => settled().then(() => openSession(session)));
       this.#session = useCluster.getState().session;
       this.#checkpoints = this.#steps.flatMap((step, i) => {
         const milestone = milestones[i];
@@ -194,7 +223,7 @@ export class LessonNavigator {
 
   /** Brings the cluster to the start of a step. Stops midway if `shouldContinue` returns false. */
   toStep(at: number, shouldContinue: () => boolean): Promise<void> {
-    return this.#enqueue(() => this.#toStep(at, shouldContinue));
+    return this.#enqueue(() => this.#toStep(at, shouldContinue), shouldContinue);
   }
 
   /**
@@ -202,11 +231,14 @@ export class LessonNavigator {
    * is at the start.
    */
   show(begun: () => Promise<unknown>, shouldContinue: () => boolean): Promise<void> {
-    return this.#enqueue(() => this.#show(begun, shouldContinue));
+    return this.#enqueue(() => this.#show(begun, shouldContinue), shouldContinue);
   }
 
-  #enqueue(work: () => Promise<void>): Promise<void> {
-    const done = this.#queue.then(work);
+  #enqueue(work: () => Promise<void>, shouldContinue = (): boolean => true): Promise<void> {
+    const done = this.#queue.then(work).catch((error: unknown) => {
+      // The requests of an abandoned navigation are rejected when the next lesson replaces the worker.
+      if (shouldContinue()) throw error;
+    });
     this.#queue = done.catch(() => undefined);
     return done;
   }
@@ -243,7 +275,8 @@ export class LessonNavigator {
     this.#watch = undefined;
     this.#hasDiverged = false;
     this.#checkpoints = [];
-    await ensureFreshCluster(this.#config, this.#previousSession);
+    await replaceCluster(() => ensureFreshCluster(this.#config, shouldContinue, this.#previousSession));
+    if (!shouldContinue()) return;
     this.#session = useCluster.getState().session;
     await this.#begin({}, shouldContinue);
     const isFine = this.#failures.length === 0;

@@ -3,7 +3,7 @@ import { demonstrate } from "../store/demonstration";
 import { send } from "../store/session";
 import { onTerminalEvent } from "../store/terminal-events";
 
-const SESSION = "lesson";
+export const LESSON_SESSION = "lesson";
 const WIDTH = 160;
 const MAX_OUTPUT_CHARS = 4000;
 /** Virtual microseconds after which a check reruns its command. */
@@ -22,7 +22,7 @@ function showUpTo(end: number): void {
 }
 
 onTerminalEvent((news) => {
-  if (news.session === SESSION) {
+  if (news.session === LESSON_SESSION) {
     if (news.t === "output") printed += news.text;
     showUpTo(printed.lastIndexOf("\n") + 1);
   } else if (news.t === "started") learnerOutput = "";
@@ -48,7 +48,7 @@ export function typeLine(line: string, isShown = false): Promise<LineResult> {
     printed = "";
     shown = isShown ? 0 : undefined;
     if (isShown) demonstrate({ t: "line", text: line.replace(/ \|\| true$/, "") });
-    const { code } = await send({ t: "shell", session: SESSION, line, width: WIDTH }, "lesson");
+    const { code } = await send({ t: "shell", session: LESSON_SESSION, line, width: WIDTH }, "lesson");
     showUpTo(printed.length);
     return { code, printed };
   });

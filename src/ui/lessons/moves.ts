@@ -13,6 +13,8 @@ export const SECOND = 1_000_000;
 /** In virtual time. */
 export const LESSON_WAIT_TIMEOUT = 20 * 60 * SECOND;
 
+export const isAction = ({ kind }: Move): boolean => kind === "typed" || kind === "done";
+
 /** A snapshot of the current scene that later frames do not change. */
 export function sceneNow(): MutableScene {
   const scene = currentScene();

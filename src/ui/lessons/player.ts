@@ -6,7 +6,7 @@ import { withNames, type CheckContext } from "../../lessons/judge/check-evaluato
 import type { LearnerMistake } from "../../lessons/judge/mistakes";
 import type { MarkView } from "../../worker/protocol/protocol";
 import { attempt } from "../actions/requests";
-import { lockActionsDuring } from "../store/action-lock";
+import { cancelWaitingActions, lockActionsDuring } from "../store/action-lock";
 import { registerLessonActions } from "../store/board";
 import { useCluster } from "../store/cluster-store";
 import type { MutableScene } from "../store/indexed-scene";
@@ -40,21 +40,30 @@ const { getState: get } = usePlayer;
 
 let lessonNavigator: LessonNavigator | undefined;
 /** The last lesson played. Cleared when the panel closes. */
-let lastPlayed: { readonly id: string; readonly session: number } | undefined;
+let lastPlayed: { readonly id: string; readonly session: number | undefined } | undefined;
 /** Incremented on each navigation, so that async work can detect that it is stale. */
 let generation = 0;
-/** Resolves when the current step is set up. Requests made earlier wait for it. */
-let stepSetup: Promise<void> = Promise.resolve();
+/** True until a step of the newly opened lesson is set up. */
+let mustClearTerminal = false;
 
 /** Random, so that it is unique across tabs and reloads. */
 const newQuestionId = (): string =>
   crypto.getRandomValues(new Uint32Array(3)).reduce((name, part) => name + part.toString(36), "");
 
-function leaveLesson(recap: string | null): void {
-  generation += 1;
-  if (lessonNavigator !== undefined) resumeClock();
+/** Ends the current lesson's use of the cluster, in any phase. */
+function releaseLesson(): void {
+  const { playing } = get();
+  if (playing !== null) lastPlayed = { id: playing.id, session: lessonNavigator?.usedSession };
   lessonNavigator = undefined;
+  cancelWaitingActions();
   endFastForward();
+}
+
+function leaveLesson(recap: string | null): void {
+  const ownGeneration = ++generation;
+  // An interrupted setup or demonstration may still pause the clock.
+  void lessonNavigator?.idle.then(() => generation === ownGeneration && resumeClock());
+  releaseLesson();
   closeDemoTerminal();
   dispatch({ type: "lesson-left", recap });
   syncBreakpoint(null);
@@ -84,7 +93,8 @@ export function closeLessons(): void {
 }
 
 export async function openLesson(entry: CatalogLesson, step = 0): Promise<void> {
-  endFastForward();
+  releaseLesson();
+  mustClearTerminal = true;
   select(null);
   lessonNavigator = new LessonNavigator(
     entry.lesson,
@@ -103,9 +113,8 @@ export async function reopenLesson(entry: CatalogLesson, step: number): Promise<
   const ownGeneration = ++generation;
   const { phase, asked, answer, names } = saved;
   dispatch({ type: "lesson-opened", entry, saved: { step, phase, asked, answer, names } });
-  stepSetup = lockDuring(nav.resume(saved.road, saved.session));
   try {
-    await stepSetup;
+    await lockDuring(nav.resume(saved.road, saved.session));
   } catch {
     // A session saved by another build may not replay, so restart the step.
     if (generation === ownGeneration) await openLesson(entry, step);
@@ -170,11 +179,11 @@ export async function toStep(at: number): Promise<void> {
   dispatch({ type: "step-started", names: nav.names, step: at, asked: newQuestionId() });
   syncBreakpoint(null);
   rememberPlace();
-  stepSetup = lockDuring(nav.toStep(at, () => generation === ownGeneration));
-  await stepSetup;
-  // After the setup, which prints a notice when it replaces the cluster.
-  if (isNewLesson) clearTerminal();
+  await lockDuring(nav.toStep(at, () => generation === ownGeneration));
   if (generation !== ownGeneration) return;
+  // After the setup, which prints a notice when it replaces the cluster.
+  if (mustClearTerminal) clearTerminal();
+  mustClearTerminal = false;
   dispatch({ type: "setup-finished", names: nav.names, mishaps: nav.failures });
   openStepView(true);
   if (get().phase === "work") beginWork();
@@ -232,14 +241,13 @@ export const giveUp = (): Promise<void> => runSolution(true);
 async function runSolution(skipsWait: boolean): Promise<void> {
   const nav = lessonNavigator;
   const step = currentStepOf(get());
-  if (nav === undefined || step === undefined || get().showing) return;
+  if (nav === undefined || step === undefined || !get().ready || get().showing) return;
   const ownGeneration = generation;
   const isCurrent = (): boolean => generation === ownGeneration;
   endFastForward();
   clearStage();
   dispatch({ type: "demo-requested" });
   try {
-    await stepSetup;
     const before = useCluster.getState();
     const own = before.branches.current;
     const begun = async (): Promise<void> => {
@@ -395,7 +403,6 @@ function onScene(scene: MutableScene): void {
   const { ready, playing, hurry, showing } = get();
   const { watch, isOffTrack } = lessonNavigator;
   if (!ready || playing === null || watch === undefined) return;
-  if (!isOffTrack) lastPlayed = { id: playing.id, session: useCluster.getState().session };
   dispatch({ type: "track-checked", astray: isOffTrack });
   const { verdicts, isSolved, hasBegun } = watch;
   // The worker does not pause on an undo, nor resume on a read-only command or after "What if" has paused it.
@@ -414,7 +421,9 @@ function onScene(scene: MutableScene): void {
 function updateBreakpoint(): void {
   const { time } = useCluster.getState().clock;
   const watch = lessonNavigator?.watch;
-  if (watch !== undefined && isCheckingGoals(get())) syncBreakpoint(watch.nextCheckAfter(time));
+  const isIncident = get().playing?.lesson.kind === "incident";
+  if (watch !== undefined && isCheckingGoals(get()))
+    syncBreakpoint(watch.nextCheckAfter(time), !isIncident && watch.isBetweenActions);
   // A demonstration that has met the goal is about to end.
   else syncBreakpoint(get().showing ? time + SECOND / 4 : null);
 }

@@ -25,14 +25,19 @@ export const waitsForLearner = ({ kind }: Lesson, { moves, wait, question }: Ste
 let answered: number | undefined;
 /** The epoch in which a breakpoint was set. A rewound or recovered cluster needs a new one. */
 let armedEpoch: number | undefined;
+let wasRealTime = false;
 
-/** Call after evaluating the goals. Lets playback continue to `time` at most; null removes the breakpoint. */
-export function syncBreakpoint(time: number | null): void {
+/**
+ * Call after evaluating the goals. Lets playback continue to `time` at most; null removes the breakpoint.
+ * @param realTime keeps the automatic pace from fast-forwarding
+ */
+export function syncBreakpoint(time: number | null, realTime = false): void {
   const { clock, epoch } = useCluster.getState();
   const wanted = time === null ? undefined : epoch;
   const isHit = clock.breakpoint !== undefined && clock.breakpoint !== answered;
-  if (wanted === armedEpoch && !isHit) return;
+  if (wanted === armedEpoch && realTime === wasRealTime && !isHit) return;
+  wasRealTime = realTime;
   armedEpoch = wanted;
   answered = clock.breakpoint;
-  control({ t: "breakpoint", time });
+  control({ t: "breakpoint", time, realTime });
 }

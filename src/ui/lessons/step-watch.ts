@@ -2,6 +2,7 @@
 import type { Check, Step } from "../../lessons/format/lesson";
 import {
   hasWaited,
+  withNames,
   CheckEvaluator,
   type Names,
   type CheckContext,
@@ -13,8 +14,8 @@ import type { MarkView } from "../../worker/protocol/protocol";
 import { useCluster } from "../store/cluster-store";
 import type { MutableScene } from "../store/indexed-scene";
 import { knownHistory } from "../store/session";
-import { cachedOutputOf, clearOutputCache, lastLearnerOutput } from "./lesson-shell";
-import { SECOND } from "./moves";
+import { cachedOutputOf, clearOutputCache, lastLearnerOutput, LESSON_SESSION } from "./lesson-shell";
+import { isAction, SECOND } from "./moves";
 
 /** Virtual time between checks while the scene does not change. */
 const CHECK_INTERVAL = 5 * SECOND;
@@ -81,6 +82,23 @@ export class StepWatch {
   get hasBegun(): boolean {
     if (this.actions.length > 0 || this.#typedAt !== undefined) return true;
     return this.step.checks.some((check, i) => isAboutLearner(check) && this.verdicts[i]?.met === true);
+  }
+
+  /** True if some actions or typed lines have been entered, but fewer than the step's solution has. */
+  get isBetweenActions(): boolean {
+    const expected = this.step.moves.filter(isAction);
+    if (expected.length < 2) return false;
+    const isScripted = (line: string): boolean =>
+      expected.some((move) => move.kind === "typed" && withNames(move.line, this.names) === line);
+    const marked = new Set(this.actions.map(({ done }) => done - this.done));
+    const entered = knownHistory()
+      .slice(this.done)
+      .filter(({ command }, i) => {
+        if (command.type !== "shell") return marked.has(i);
+        // The lesson's shell runs both "Show me" and the polling of checks.
+        return command.session === LESSON_SESSION ? isScripted(command.line) : command.hidden !== true;
+      });
+    return entered.length > 0 && entered.length < expected.length;
   }
 
   /** The latest time at which to evaluate again, so that waits and `for` conditions end on time. */

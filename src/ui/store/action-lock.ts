@@ -1,4 +1,5 @@
 /** Keeps user actions out of a cluster while a lesson sets it up. */
+import { RewoundError } from "../../worker/client/client";
 
 interface ActionLock {
   readonly released: Promise<void>;
@@ -7,6 +8,17 @@ interface ActionLock {
 }
 
 let lock: ActionLock | undefined;
+let cancellations = 0;
+
+/** Drops the actions that wait for a lock, because they were aimed at a lesson that has been left. */
+export const cancelWaitingActions = (): void => void cancellations++;
+
+/** Resolves when the current lock is released. Rejects if the waiting actions were cancelled meanwhile. */
+export async function waitForUnlock(): Promise<void> {
+  const before = cancellations;
+  await lock?.released;
+  if (cancellations !== before) throw new RewoundError("the lesson was left before this could run");
+}
 
 export const actionLock = (): ActionLock | undefined => lock;
 

@@ -11,7 +11,7 @@ import type {
   LeaderState,
   PageRequest,
 } from "../../worker/protocol/protocol";
-import { actionLock } from "./action-lock";
+import { actionLock, waitForUnlock } from "./action-lock";
 import { joinBridge, offersBridge } from "./bridge";
 import { DEFAULT_CONFIG, useCluster } from "./cluster-store";
 import { resetLookahead, setLookahead } from "./lookahead";
@@ -243,8 +243,7 @@ export function send<R extends PageRequest>(
 ): Promise<ReplyTo<R>> {
   const { t } = request;
   const isMutation = t === "command" || t === "request" || t === "shell";
-  const lock = actionLock();
-  if (lock && isMutation && origin === "user") return lock.released.then(() => send(request));
+  if (actionLock() && isMutation && origin === "user") return waitForUnlock().then(() => send(request));
   if (isMutation) branchAtViewedInstant();
   if (t === "run-until" || t === "step") returnToPresent();
   const reply = sendToWorker(request);

@@ -1,12 +1,13 @@
 /** Tests the clock and the action lock of the lesson player against a real session. */
-import { expect, it, vi } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import type { Pace } from "../../worker/protocol/protocol";
-import { parseCustomLesson } from "../lessons/catalog";
+import { parseCustomLesson, type CatalogLesson } from "../lessons/catalog";
 import { SECOND } from "../lessons/moves";
-import { openLesson, toStep } from "../lessons/player";
+import { openLesson, showLessonList, showMe, toStep } from "../lessons/player";
 import { usePlayer } from "../lessons/player-state";
 import { useCluster } from "../store/cluster-store";
-import { run, send, startSession } from "../store/session";
+import { onDemonstration } from "../store/demonstration";
+import { beforeLeaving, run, send, startSession } from "../store/session";
 import { passWallTime } from "./same-thread";
 
 vi.stubGlobal("requestAnimationFrame", () => 0);
@@ -18,11 +19,18 @@ const block = (name: string, text: string): string => `\`\`\`${name}\n${text}\n\
 const now = (): number => useCluster.getState().clock.time;
 const powerOff = (host: string): Promise<unknown> => run({ type: "power-off", host });
 
-async function open(condition: string, rest = ""): Promise<void> {
-  const header = "---\nformat: 1\ntitle: t\nminutes: 1\ncluster: { masters: 1 }\n---\n## One\nLook.\n";
-  const step = block("check", `- Goal \`${condition}\``) + block("do", "power off worker-1");
-  const entry = parseCustomLesson("t.md", header + step + rest);
+function lessonOf(name: string, steps: string, workers = 3): CatalogLesson {
+  const header = `---\nformat: 1\ntitle: t\nminutes: 1\ncluster: { masters: 1, workers: ${workers} }\n---\n`;
+  const entry = parseCustomLesson(`${name}.md`, `${header}## One\nLook.\n${steps}`);
   if (!("lesson" in entry)) throw new Error(JSON.stringify(entry));
+  return entry;
+}
+
+const task = (condition: string, solution = "power off worker-1"): string =>
+  block("check", `- Goal \`${condition}\``) + block("do", solution);
+
+async function open(condition: string, rest = "", solution?: string): Promise<void> {
+  const entry = lessonOf("t", task(condition, solution) + rest);
   await startSession(entry.lesson.cluster);
   await openLesson(entry);
 }
@@ -69,4 +77,86 @@ it("applies an action made during a setup only after it", async () => {
   await Promise.all([toStep(1), powerOff("master-1")]);
   expect(usePlayer.getState()).toMatchObject({ ready: true, mishaps: [] });
   expect(useCluster.getState().clock.marks.at(-1)?.deed.values).toMatchObject({ host: "master-1" });
+});
+
+it.each([
+  ["power off worker-2", () => powerOff("worker-2")],
+  ["$ kubectl get nodes", () => send({ t: "shell", session: "1", line: "kubectl get no", width: 80 })],
+])("does not fast-forward until the step's last action: %s", async (last, act) => {
+  await open("worker-1.ready is no", "", `power off worker-1\n${last}`);
+  const start = now();
+  await powerOff("worker-1");
+  await passWallTime(15_000);
+  expect(now() - start).toBeLessThanOrEqual(16 * SECOND);
+  await act();
+  await passWallTime(20_000);
+  expect(usePlayer.getState().phase).toBe("why");
+});
+
+describe("an unfinished setup or demonstration", () => {
+  const goal = task("worker-1.powered is no", "wait 10 min\npower off worker-1");
+  const slow = lessonOf("slow", block("setup", "wait 10 min") + goal, 1);
+  const next = lessonOf("next", goal, 1);
+
+  /** Resolves while a `wait` has a request pending. */
+  async function untilWaiting(): Promise<void> {
+    const start = now();
+    while (now() < start + 5 * SECOND) await new Promise((resolve) => setImmediate(resolve));
+  }
+
+  function expectNextLesson(): void {
+    expect(usePlayer.getState()).toMatchObject({ playing: next, ready: true, astray: false, showing: false });
+    expect(useCluster.getState()).toMatchObject({ config: next.lesson.cluster, clock: { marks: [] } });
+  }
+
+  it("gives way to the next lesson in a new session, and drops waiting actions", async () => {
+    await startSession(slow.lesson.cluster);
+    const { session } = useCluster.getState();
+    const setup = openLesson(slow);
+    await untilWaiting();
+    const action = powerOff("worker-1");
+    await Promise.all([setup, expect(action).rejects.toThrow("lesson was left"), openLesson(next)]);
+    expectNextLesson();
+    expect(useCluster.getState().session).toBe(session + 1);
+  });
+
+  it("ends a demonstration without an error", async () => {
+    await openLesson(lessonOf("shown", goal, 1));
+    const demonstration = showMe();
+    await untilWaiting();
+    await Promise.all([expect(demonstration).resolves.toBeUndefined(), openLesson(next)]);
+    expectNextLesson();
+  });
+
+  it("does not replace the next lesson's cluster after a slow autosave", async () => {
+    await startSession(next.lesson.cluster);
+    let opened: Promise<void> | undefined;
+    onTestFinished(() => beforeLeaving(() => Promise.resolve()));
+    beforeLeaving(() => {
+      opened ??= openLesson(next);
+      return new Promise((resolve) => setTimeout(resolve, 50));
+    });
+    await openLesson(lessonOf("other", goal, 2));
+    expect(opened).toBeDefined();
+    await opened;
+    expectNextLesson();
+  });
+
+  it("leaves the clock running after a return to the list", async () => {
+    const setup = openLesson(slow);
+    await untilWaiting();
+    showLessonList();
+    await setup;
+    await passWallTime(200);
+    expect(useCluster.getState().clock.playing).toBe(true);
+  });
+
+  it("ignores Show me, and clears the terminal once, after the cluster has been replaced", async () => {
+    const clearedIn: number[] = [];
+    onDemonstration(({ t }) => t === "clear" && clearedIn.push(useCluster.getState().session));
+    await Promise.all([openLesson(next), toStep(0), showMe()]);
+    expectNextLesson();
+    await toStep(0);
+    expect(clearedIn).toEqual([useCluster.getState().session]);
+  });
 });

@@ -8,13 +8,15 @@ import { Session } from "../../worker/host/session";
 import type { PageRequest } from "../../worker/protocol/protocol";
 
 const TICK_MS = 16;
+const WORKER_ENDED = "the worker was ended";
 
 let handlers: ClientHandlers | undefined;
 let session: Session | undefined;
 let wall = 0;
 let seq = 0;
-let waiting = 0;
 let isTicking = false;
+/** Rejects each pending request. */
+const pending = new Set<(error: Error) => void>();
 
 function post(message: Parameters<typeof deliver>[1]): void {
   if (handlers !== undefined) deliver(handlers, message);
@@ -33,7 +35,7 @@ function postUpdates(): void {
 async function tickWhilePending(): Promise<void> {
   if (isTicking) return;
   isTicking = true;
-  while (waiting > 0) {
+  while (pending.size > 0) {
     wall += TICK_MS;
     session?.tick(TICK_MS);
     postUpdates();
@@ -55,6 +57,7 @@ export async function passWallTime(ms: number): Promise<void> {
 export const clusterNow = (): Session["cluster"] => session?.cluster;
 
 export function connectWorker(newHandlers: ClientHandlers): void {
+  for (const reject of pending) reject(new Error(WORKER_ENDED));
   handlers = newHandlers;
   session = new Session(() => wall, post);
 }
@@ -69,9 +72,11 @@ export async function sendToWorker<R extends PageRequest>(request: R): Promise<R
     throw new Error("no cluster is running");
   // As with a real worker, a request never runs inside the listener of a frame.
   await Promise.resolve();
-  waiting += 1;
+  if (target !== session) throw new Error(WORKER_ENDED);
+  let abort: (error: Error) => void = () => undefined;
   try {
     return await new Promise<ReplyTo<R>>((resolve, reject) => {
+      pending.add((abort = reject));
       const reply = (value: unknown): void => {
         postUpdates();
         // The worker responds to each request with its `ReplyTo` type.
@@ -82,6 +87,6 @@ export async function sendToWorker<R extends PageRequest>(request: R): Promise<R
       void tickWhilePending();
     });
   } finally {
-    waiting -= 1;
+    pending.delete(abort);
   }
 }

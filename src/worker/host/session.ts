@@ -190,7 +190,10 @@ export class Session {
       this.#resumesOnAction = untilAction;
       if (drain) this.#terminals.drain(this.#requireCluster(), drain, () => this.#inFlight.size === 0);
     },
-    breakpoint: ({ time }) => this.pacer.breakpoint.set(time, this.#recorder?.changes ?? 0),
+    breakpoint: ({ time, realTime = false }) => {
+      this.pacer.breakpoint.set(time, this.#recorder?.changes ?? 0);
+      this.pacer.director.realTime = realTime;
+    },
     pace: ({ pace }) => void (this.pacer.pace = pace),
     step: ({ kind, patient = false }) => {
       this.pacer.playing = false;

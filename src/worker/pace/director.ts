@@ -31,6 +31,8 @@ export const UNSETTLED_TIMEOUT = 90e6;
 const MAX_WAITS = 4;
 
 export class Director {
+  /** Disables fast-forwarding while the user is expected to act, unless they wait for a command. */
+  realTime = false;
   /** Required and elapsed hold time of the current beat, in wall milliseconds. */
   #holdMs = 0;
   #heldMs = 0;
@@ -84,6 +86,7 @@ export class Director {
 
   /** Virtual seconds per wall second for the next tick. */
   speed(now: number, { until, unsettled, awaited = false }: Outlook): number {
+    if (this.realTime && !awaited) return 1;
     if (until !== undefined && until > now) {
       if (until !== this.#waitEnd) {
         this.#waitEnd = until;

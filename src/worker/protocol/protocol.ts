@@ -124,7 +124,7 @@ export type PageRequest =
   /** `untilAction` resumes on the next user action. Commands in flight get up to `drain` virtual µs to finish. */
   | { readonly t: "pause"; readonly untilAction?: boolean; readonly drain?: number }
   /** Playback waits for the next such request at `time`, or earlier if the scene changes. Null removes it. */
-  | { readonly t: "breakpoint"; readonly time: number | null }
+  | { readonly t: "breakpoint"; readonly time: number | null; readonly realTime?: boolean }
   | { readonly t: "pace"; readonly pace: Pace }
   /** Sets a beat's reading time in wall milliseconds, since only the page knows its text. */
   | { readonly t: "linger"; readonly beat: number; readonly ms: number }
