@@ -7,7 +7,9 @@ import { Narrator } from "./narration/beats";
 import { reconcileBeat, describesState } from "./narration/reconcile-beat";
 import { captionOf } from "./narration/captions";
 import { withToleration } from "./effective-timers";
-import { makeSentence, type Sentence } from "./captions/sentence";
+import { TrafficCaptions } from "./narration/traffic-captions";
+import { StartStopCaptions } from "./start-stop/start-stop-captions";
+import { isSchedulingBlocked, withStartStop } from "./start-stop/start-stop-outlook";
 import type { FirewallNarrator } from "./views/firewall-narrator";
 import { lazyChecklist } from "./checklist/lazy-checklist";
 import { ConvergenceCaptions } from "./gap/endings";
@@ -67,7 +69,7 @@ type Overview = Pick<Scene, "health" | "traffic" | "cloud" | "checklist">;
 export class SceneBuilder {
   /** If true, `background` captions become beats too. */
   narratesSystemPods = false;
-  readonly #system = new SystemActivity();
+  readonly #system: SystemActivity;
   readonly #cluster: Cluster;
   readonly #pods: PodViews;
   readonly #hosts: HostViews;
@@ -99,11 +101,8 @@ export class SceneBuilder {
   #health: ClusterHealth;
   /** Maps each fact to the newest caption in its causal chain, itself included; 0 for none. */
   readonly #captionByFact = new Map<number, number>();
-  /** Services already captioned as having no ready pod. */
-  readonly #emptyServices = new Set<string>();
-  /** Failed user requests at the last check, and whether they are still failing. */
-  #failures = 0;
-  #failing = false;
+  readonly #traffic: TrafficCaptions;
+  readonly #startStop: StartStopCaptions;
   #lastFact = 0;
   /** Number of blocked connections captioned so far. */
   #blockedCount = 0;
@@ -116,6 +115,9 @@ export class SceneBuilder {
     this.#hosts = new HostViews(cluster);
     this.#policies = new PolicyViews(cluster.recorded);
     this.#endings = new ConvergenceCaptions(gapLogOf(cluster));
+    this.#traffic = new TrafficCaptions(cluster);
+    this.#startStop = new StartStopCaptions(cluster);
+    this.#system = new SystemActivity(cluster.config.empty);
     this.#messageCursor = cluster.kernel.trace.messageCount;
     this.#health = clusterHealthOf(cluster);
     // Earlier facts produce no beats.
@@ -134,7 +136,8 @@ export class SceneBuilder {
    */
   poll(): boolean {
     const { trace } = this.#cluster.kernel;
-    if (trace.lastFact !== this.#lastFact || this.#endings.hasPending) this.#processFacts();
+    if (trace.lastFact !== this.#lastFact || this.#endings.hasPending || this.#traffic.hasPending)
+      this.#processFacts();
     return this.#narrator.hasPending;
   }
 
@@ -191,13 +194,18 @@ export class SceneBuilder {
     const includesSystem = this.narratesSystemPods || this.#system.isRelevant;
     const isAwaited = (view: { readonly namespace: string }): boolean =>
       includesSystem || !isInSystemNamespace(view);
-    return outlookOf(
-      this.#cluster,
+    const cluster = this.#cluster;
+    const { isActive } = this.#startStop;
+    const isBlocked = isActive && isSchedulingBlocked(cluster);
+    const { until, unsettled } = this.#aftermath.outlook(cluster.kernel.now);
+    const usual = outlookOf(
+      cluster,
       this.#health,
-      [...this.#tables.pods.values()].filter(isAwaited),
-      [...this.#tables.workloads.values()].filter(isAwaited),
-      this.#aftermath.outlook(this.#cluster.kernel.now),
+      [...this.#tables.pods.values()].filter((pod) => isAwaited(pod) && !(isBlocked && pod.node === "")),
+      isBlocked ? [] : [...this.#tables.workloads.values()].filter(isAwaited),
+      { until, unsettled: unsettled || (!isBlocked && this.#traffic.expectsFirstUser) },
     );
+    return isActive ? withStartStop(usual, cluster, this.#health, this.#startStop) : usual;
   }
 
   /** The whole scene as of now. */
@@ -229,6 +237,7 @@ export class SceneBuilder {
     const { recorded } = this.#cluster;
     recorded.refresh();
     this.poll();
+    if (this.#startStop.isActive) this.#pollHealth();
     const pods = this.#pods.build();
     const hosts = this.#hosts.build();
     const links = linkViews(this.#cluster.kernel.network);
@@ -330,8 +339,9 @@ export class SceneBuilder {
       if (f.kind === "firewall") rules = f;
       this.#volumes.observe(f);
       const base = rejectionCaption(trace, f) ?? withToleration(captionOf(f), this.#cluster.recorded);
-      const classified = this.#system.classify(f, base, this.#cluster.openedAt);
-      const filtered = this.#filterServiceCaption(withClusterHealth(classified, this.#health));
+      const installedAt = this.#startStop.isInstalling ? Infinity : this.#cluster.openedAt;
+      const classified = this.#system.classify(f, this.#startStop.revise(f, base), installedAt);
+      const filtered = this.#traffic.filterServiceCaption(withClusterHealth(classified, this.#health));
       const caption =
         filtered &&
         this.#volumes.enrichCaption(
@@ -347,10 +357,11 @@ export class SceneBuilder {
     }
     news.push(...this.#endings.takeBefore(Infinity));
     this.#lastFact = trace.lastFact;
-    const trafficFailure = this.#trafficFailureCaption();
-    if (trafficFailure) {
+    const traffic = this.#traffic.next();
+    if (traffic) {
       const at = this.#cluster.kernel.now;
-      news.push({ id: this.#lastFact + 7 / 16, at, cause: 0, ...trafficFailure } as CaptionView);
+      const id = this.#lastFact + (traffic.key === "first-user-served" ? 15 : 7) / 16;
+      news.push({ id, at, cause: 0, ...traffic } as CaptionView);
     }
     if (rules) this.#firewall ??= new (lazyPolicyNarration.get().Doors)(this.#cluster);
     const policyCaption = rules && this.#firewall?.onRulesChanged();
@@ -374,34 +385,6 @@ export class SceneBuilder {
     this.#captions = [...this.#captions, ...news].slice(-MAX_CAPTIONS);
   }
 
-  /** Captions the onset of user request failures. Blocking by NetworkPolicies has its own caption. */
-  #trafficFailureCaption(): Sentence | undefined {
-    const { failures } = this.#cluster.machines.users;
-    if (failures === this.#failures && !this.#failing) return undefined;
-    this.#failures = failures;
-    const before = this.#failing;
-    const { okShare, lastError: error, shutOutBy } = trafficView(this.#cluster);
-    this.#failing = okShare >= 0 && okShare < 1;
-    if (before || !this.#failing || shutOutBy.length > 0) return undefined;
-    return makeSentence("users-fail", { error }, 2, ["users"]);
-  }
-
-  /** Drops the caption for an emptied slice if the Service has other ready endpoints or was deleted. */
-  #filterServiceCaption(caption: CaptionView | undefined): CaptionView | undefined {
-    if (caption?.key !== "service-empty" && caption?.key !== "service-served") return caption;
-    const { recorded } = this.#cluster;
-    recorded.refresh();
-    const [id = ""] = caption.about;
-    const service = recorded.services.get(id);
-    const [namespace = "", name = ""] = id.split("/");
-    const empty = service !== undefined && recorded.readyEndpoints(namespace, name) === 0;
-    if (caption.key === "service-served")
-      return this.#emptyServices.delete(id) && !empty ? caption : undefined;
-    if (!empty || this.#emptyServices.has(id)) return undefined;
-    this.#emptyServices.add(id);
-    return caption;
-  }
-
   /** The processes, write and controller comparison behind a caption. */
   #provenance(fact: Fact, { weight, path }: CaptionView): Pick<CaptionView, "path" | "wrote" | "compared"> {
     if (weight === 0 || path) return {};
@@ -410,11 +393,17 @@ export class SceneBuilder {
     return { path: pathOf(this.#cluster, fact), ...(wrote && { wrote }), ...(compared && { compared }) };
   }
 
+  /** A started etcd member counts only once it has read its disk, which emits no fact. */
+  #pollHealth(): void {
+    const news = this.#updateHealth({ id: this.#lastFact + 3 / 16, at: this.#cluster.kernel.now }, 0);
+    if (news.length > 0) this.#emit(news);
+  }
+
   /** Recomputes cluster health and captions any change, ordered between this fact and the next. */
-  #updateHealth({ id, at }: Fact, cause: number): CaptionView[] {
+  #updateHealth({ id, at }: Pick<Fact, "id" | "at">, cause: number): CaptionView[] {
     const before = this.#health;
     this.#health = clusterHealthOf(this.#cluster);
-    const news = healthChangeCaptions(before, this.#health);
+    const news = healthChangeCaptions(before, this.#health).filter((one) => this.#startStop.isNews(one));
     return news.map((one, i) => ({ id: id + (i + 1) / 16, at, cause, ...one }) as CaptionView);
   }
 

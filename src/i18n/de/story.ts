@@ -7,6 +7,7 @@ import { refusalReason, schedulerReasons, type RefusalReason } from "../refusal"
 import { exactSpanText } from "../units";
 import { faultCaptions } from "./faults";
 import { plural } from "./plural";
+import { startStopCaptions, TAINTS } from "./start-stop";
 import { views } from "./views";
 
 /** One by its name, several by their number. */
@@ -82,6 +83,7 @@ const ofFault = ({ fault, target }: CaptionMessages["fault-began"], phase: "bega
   faultCaptions[fault][phase].replace("%", target.replace(/(.*?)\/(.*)/, "$2 auf $1"));
 
 const captionMessages: StoryMessages["tellings"] = {
+  ...startStopCaptions,
   "you-cut-power": ({ host }) => `Du hast den Stecker von ${host} gezogen.`,
   "you-gave-power": ({ host }) => `Du hast ${host} wieder Strom gegeben.`,
   "you-killed-process": ({ host, process }) => `Du hast ${process} auf ${host} beendet.`,
@@ -180,16 +182,24 @@ const captionMessages: StoryMessages["tellings"] = {
     `${all(processes)} auf ${host} ${are(processes)} zu spät aufgewacht.`,
     "Der Lease, das Recht zu führen, wurde nicht rechtzeitig erneuert.",
   ],
-  "leases-taken": ({ hosts, processes }) => [
+  "leases-taken": ({ hosts, processes, wasFree }) => [
     `${all(hosts)} ${by([...new Set(hosts)], "führt", "führen")} jetzt: ${all(processes)}.`,
-    "Der Lease, das Recht zu führen, wurde nicht rechtzeitig erneuert. Wer ihn zuerst nimmt, führt.",
+    wasFree
+      ? "Der Lease, das Recht zu führen, war frei. Wer ihn zuerst nimmt, führt."
+      : "Der Lease, das Recht zu führen, wurde nicht rechtzeitig erneuert. Wer ihn zuerst nimmt, führt.",
   ],
-  "etcd-leads": ({ host, votes, members }) => [
-    votes > 0
-      ? `${host} bittet um Stimmen, bekommt ${votes} von ${members} und führt jetzt etcd.`
-      : `${host} ist der neue Leader von etcd.`,
-    "Ohne Leader konnte nichts geschrieben werden; was lief, lief weiter.",
-  ],
+  "etcd-leads": ({ host, votes, members, isFirst }) =>
+    isFirst
+      ? [
+          `${host} ist der erste Leader von etcd${members > 1 ? `, mit ${votes} von ${members} Stimmen` : ""}.`,
+          "Jetzt kann etcd Daten speichern.",
+        ]
+      : [
+          votes > 0
+            ? `${host} bittet um Stimmen, bekommt ${votes} von ${members} und führt jetzt etcd.`
+            : `${host} ist der neue Leader von etcd.`,
+          "Ohne Leader konnte nichts geschrieben werden; was lief, lief weiter.",
+        ],
   "settings-unsimulated": ({ host, process, settings }) =>
     `Kubarium simuliert diese Änderung an ${process} auf ${host} nicht: ` +
     `${settings.slice(0, 3).join(", ")}${settings.length > 3 ? " …" : "."}`,
@@ -216,7 +226,10 @@ const captionMessages: StoryMessages["tellings"] = {
 
   "node-registered": ({ host }) => `${host} meldet sich beim API-Server an.`,
   "node-deleted": ({ host }) => `Das Node-Objekt von ${host} ist gelöscht.`,
-  "node-ready": ({ host }) => [`${host} meldet Ready.`, "Neue Pods dürfen dorthin."],
+  "node-ready": ({ host, taint }) => [
+    `${host} meldet Ready.`,
+    taint ? TAINTS[taint] : "Neue Pods dürfen dorthin.",
+  ],
   "node-silent": ({ host }) => [
     `${host} schweigt schon zu lange: Der Node ist NotReady.`,
     "Das stellt der Node-Controller fest. Die Pods dort bekommen keine Anfragen mehr.",

@@ -4,6 +4,7 @@ import type { Component } from "../../shared/contracts/components";
 import { story } from "./story";
 import type { WhyMessages } from "../en/why";
 import { bytesText, coresText, spanText } from "../units";
+import { instanceName } from "./start-stop";
 import { plural } from "./plural";
 
 const span = (seconds: number): string => spanText(seconds * 1e6);
@@ -207,6 +208,8 @@ const reasons: WhyMessages["reasons"] = {
   "disk-pressure": ({ host }) =>
     `${host} meldet DiskPressure und nimmt keine neuen Pods. ` +
     "Das endet normalerweise 5 Minuten, nachdem wieder Platz ist.",
+  "no-pod-cidr": ({ host }) =>
+    `${host} hat keine Adressen für Pods: Es laufen keine Controller, die sie vergeben.`,
   uninitialized: ({ host }) =>
     `${host} hat den Taint „uninitialized“. Er hält Pods fern, bis der Cloud-Controller-Manager ihn entfernt.`,
   cordoned: ({ host }) => `${host} ist gesperrt (cordon) und nimmt keine neuen Pods auf.`,
@@ -263,6 +266,7 @@ export const why: WhyMessages = {
   reasons,
   ofPod: (sentence, pod) => sentence.replace(/\b[Dd]e[rn] Pod\b/, pod),
   beginnings: {
+    "you-stopped": (values) => `du ${instanceName(values)} gestoppt hast`,
     "you-cut-power": ({ host }) => `du den Stecker von ${host} gezogen hast`,
     "you-removed-worker": ({ host }) => `du ${host} aufgegeben hast`,
     "power-lost": ({ host }) => `${host} keinen Strom mehr hatte`,

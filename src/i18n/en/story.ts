@@ -6,6 +6,7 @@ import { refusalReason, schedulerReasons, type RefusalReason } from "../refusal"
 import { exactSpanText } from "../units";
 import { faultCaptions } from "./fault-captions";
 import { plural } from "./plural";
+import { startStopCaptions, TAINTS } from "./start-stop";
 import { views } from "./views";
 
 export type CaptionLines = string | readonly [sentence: string, more: string];
@@ -92,6 +93,7 @@ const ofFault = ({ fault, target }: CaptionMessages["fault-began"], phase: "bega
   faultCaptions[fault][phase].replace("%", target.replace(/(.*?)\/(.*)/, "$2 on $1"));
 
 const captionMessages: StoryMessages["tellings"] = {
+  ...startStopCaptions,
   "you-cut-power": ({ host }) => `You pulled the plug of ${host}.`,
   "you-gave-power": ({ host }) => `You gave ${host} its power back.`,
   "you-killed-process": ({ host, process }) => `You killed ${process} on ${host}.`,
@@ -169,16 +171,24 @@ const captionMessages: StoryMessages["tellings"] = {
     `${all(processes)} on ${host} woke up too late.`,
     "The lease, the right to lead, was not renewed in time.",
   ],
-  "leases-taken": ({ hosts, processes }) => [
+  "leases-taken": ({ hosts, processes, wasFree }) => [
     `${all(hosts)} ${it([...new Set(hosts)], "leads", "lead")} now: ${all(processes)}.`,
-    "The lease, the right to lead, was not renewed in time. The first to take it leads.",
+    wasFree
+      ? "The lease, the right to lead, was free. The first to take it leads."
+      : "The lease, the right to lead, was not renewed in time. The first to take it leads.",
   ],
-  "etcd-leads": ({ host, votes, members }) => [
-    votes > 0
-      ? `${host} asks for votes and gets ${votes} of ${members}. It leads etcd now.`
-      : `${host} is etcd’s new leader.`,
-    "Without a leader nobody could write anything. Running programs kept running.",
-  ],
+  "etcd-leads": ({ host, votes, members, isFirst }) =>
+    isFirst
+      ? [
+          `${host} is etcd’s first leader${members > 1 ? `, with ${votes} of ${members} votes` : ""}.`,
+          "Now etcd can save data.",
+        ]
+      : [
+          votes > 0
+            ? `${host} asks for votes and gets ${votes} of ${members}. It leads etcd now.`
+            : `${host} is etcd’s new leader.`,
+          "Without a leader nobody could write anything. Running programs kept running.",
+        ],
   "settings-unsimulated": ({ host, process, settings }) =>
     `Kubarium does not simulate this change to ${process} on ${host}: ` +
     `${settings.slice(0, 3).join(", ")}${settings.length > 3 ? " …" : "."}`,
@@ -204,7 +214,10 @@ const captionMessages: StoryMessages["tellings"] = {
 
   "node-registered": ({ host }) => `${host} registers itself with the API server.`,
   "node-deleted": ({ host }) => `The Node object of ${host} is gone.`,
-  "node-ready": ({ host }) => [`${host} reports Ready.`, "New pods may go there."],
+  "node-ready": ({ host, taint }) => [
+    `${host} reports Ready.`,
+    taint ? TAINTS[taint] : "New pods may go there.",
+  ],
   "node-silent": ({ host }) => [
     `${host} has been silent for too long: it is NotReady.`,
     "The node controller marks it, and its pods get no more requests.",

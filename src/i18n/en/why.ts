@@ -4,6 +4,7 @@ import type { PolicyPeerView, Reasons } from "../../scene/why/reasons";
 import type { CaptionKey } from "../../scene/narration/caption-messages";
 import type { Component } from "../../shared/contracts/components";
 import { bytesText, coresText, spanText } from "../units";
+import { instanceName } from "./start-stop";
 import { plural } from "./plural";
 import { story, type CaptionFormatter } from "./story";
 
@@ -226,6 +227,7 @@ const reasons: WhyMessages["reasons"] = {
   unready: ({ host, message }) => `${host} is not ready${because(message)}`,
   "disk-pressure": ({ host }) =>
     `${host} reports DiskPressure and takes no new pods. By default that ends 5 minutes after there is space again.`,
+  "no-pod-cidr": ({ host }) => `${host} has no addresses for pods: no controllers run to give it some.`,
   uninitialized: ({ host }) =>
     `${host} has the taint “uninitialized”. It keeps pods away until the cloud controller manager removes it.`,
   cordoned: ({ host }) => `${host} is cordoned: it takes no new pods.`,
@@ -244,6 +246,7 @@ const reasons: WhyMessages["reasons"] = {
 };
 
 const beginnings: WhyMessages["beginnings"] = {
+  "you-stopped": (values) => `you stopped ${instanceName(values)}`,
   "you-cut-power": ({ host }) => `you pulled the plug of ${host}`,
   "you-removed-worker": ({ host }) => `you removed ${host}`,
   "power-lost": ({ host }) => `${host} lost its power`,

@@ -111,6 +111,15 @@ const isBroken = ({ fault, target }: CaptionMessages["fault-began"], { health }:
   health.faults?.some((one) => one.fault === fault && one.target === target) === true;
 
 const BEAT_CONDITIONS: { readonly [K in BeatKey]: BeatCondition<K> } = {
+  "you-started": always,
+  "you-stopped": always,
+  "kube-proxy-failed": always,
+  "component-exited": always,
+  "component-recovered": always,
+  "addons-installed": always,
+  "node-initialized": always,
+  "users-unserved": (_, { traffic }) => traffic.okShare === 0,
+  "first-user-served": always,
   "you-added-worker": (_, { hosts }) =>
     [...hosts.values()].some((host) => host.kind === "worker" && host.node?.word !== "Ready"),
   "you-removed-worker": ({ host }, { hosts }) => !hosts.has(host),

@@ -6,6 +6,7 @@ import { actorsFromPaths, actorPathsOf } from "../../shared/contracts/actors";
 import { reconcileBeat } from "./reconcile-beat";
 import type { CaptionKey, CaptionMessages } from "./caption-messages";
 import type { VisibleState } from "./beat-conditions";
+import type { ComponentInstance } from "../start-stop/types";
 import type { CaptionView } from "../model/captions";
 
 type Values<K extends CaptionKey> = CaptionMessages[K];
@@ -44,9 +45,19 @@ const family = ({ pods }: { readonly pods: readonly string[] }): string =>
 const host = (values: { readonly host: string }): string => values.host;
 const name = (values: { readonly name: string }): string => values.name;
 const fault = (values: Values<"fault-began">): string => `${values.fault} ${values.target}`;
+const instance = (values: ComponentInstance): string => `${values.host}/${values.component}`;
 const always = (): string => "";
 
 const BEATS: DedupKeys = {
+  "you-started": instance,
+  "you-stopped": instance,
+  "kube-proxy-failed": always,
+  "component-exited": (values) => `${instance(values)} ${values.reason}`,
+  "component-recovered": instance,
+  "addons-installed": always,
+  "node-initialized": always,
+  "users-unserved": always,
+  "first-user-served": always,
   "you-added-worker": always,
   "you-removed-worker": host,
   "you-slowed-disk": ({ host: at, factor }) => `${at} ${factor}`,

@@ -1,5 +1,6 @@
 import type { FaultName } from "../../shared/contracts/faults";
 import type { UserAction } from "./user-actions";
+import type { StartStopMessages } from "../start-stop/types";
 import type { Convergence } from "../gap/types";
 
 /** One host, by name. */
@@ -57,7 +58,7 @@ interface PodBatch extends OfPods {
  * The values of every caption, by key. The page supplies the text. List values grow when simultaneous events are
  * merged.
  */
-export interface CaptionMessages {
+export interface CaptionMessages extends StartStopMessages {
   // User actions.
   "you-cut-power": OfHost;
   "you-gave-power": OfHost;
@@ -106,9 +107,19 @@ export interface CaptionMessages {
   "leases-lost": OfHost & { readonly processes: readonly string[] };
   /** The processes were frozen for longer than their lease duration. */
   "woke-late": CaptionMessages["leases-lost"];
-  "leases-taken": { readonly hosts: readonly string[]; readonly processes: readonly string[] };
+  /** `wasFree`: the lease was new or released, and did not have to expire. */
+  "leases-taken": {
+    readonly hosts: readonly string[];
+    readonly processes: readonly string[];
+    readonly wasFree?: true;
+  };
   /** `votes` out of `members`; 0 if no vote was needed. */
-  "etcd-leads": OfHost & { readonly term: number; readonly votes: number; readonly members: number };
+  "etcd-leads": OfHost & {
+    readonly term: number;
+    readonly votes: number;
+    readonly members: number;
+    readonly isFirst?: true;
+  };
   "settings-unsimulated": OfHost & { readonly process: string; readonly settings: readonly string[] };
   "etcd-restored": OfHost & { readonly revision: number };
   "quorum-lost": { readonly alive: number; readonly members: number };
@@ -122,7 +133,8 @@ export interface CaptionMessages {
   // Nodes.
   "node-registered": OfHost;
   "node-deleted": OfHost;
-  "node-ready": OfHost;
+  /** `taint` still keeps pods away. */
+  "node-ready": OfHost & { readonly taint?: "uninitialized" | "not-ready" | "control-plane" };
   "node-silent": OfHost;
   "node-unready": OfHost & { readonly message: string };
   "disk-pressure": OfHost & { readonly on: boolean };

@@ -10,6 +10,7 @@ import {
   isProcessRunning,
   type ClusterHealth,
 } from "./cluster-health";
+import { ELECTED_COMPONENTS, isMissing } from "../start-stop/component-state";
 import { renewedAt } from "../true-time";
 import type { PodView } from "../model/pods";
 import type { TimerView } from "../model/timers";
@@ -22,8 +23,6 @@ export interface Outlook {
   /** True if an operation of unknown duration is in progress. */
   readonly unsettled: boolean;
 }
-
-const LEADER_LEASES = ["kube-scheduler", "kube-controller-manager", "cloud-controller-manager"];
 
 /** The timer until the node controller notices missing heartbeats. Undefined while the kubelet can send them. */
 export function nodeGraceTimer(cluster: Cluster, host: Host, health: ClusterHealth): TimerView | undefined {
@@ -42,13 +41,15 @@ export function nodeGraceTimer(cluster: Cluster, host: Host, health: ClusterHeal
   return { name: "node-monitor-grace-period", start, end: start + grace };
 }
 
-/** Expiry times of leader election leases whose holder is down. */
-function leaseExpiries({ recorded, kernel }: Cluster): Micros[] {
-  return LEADER_LEASES.flatMap((name) => {
+/** Expiry times of leader election leases whose holder is down, unless nothing could take over. */
+function leaseExpiries(cluster: Cluster): Micros[] {
+  const { recorded, kernel } = cluster;
+  return ELECTED_COMPONENTS.flatMap((name) => {
     const lease = recorded.leases.get(`kube-system/${name}`);
     const holder = lease?.spec.holderIdentity?.split("_", 1)[0] ?? "";
     const host = kernel.network.hosts.get(holder);
     if (lease?.spec.renewTime === undefined || host === undefined || isProcessRunning(host, name)) return [];
+    if (isMissing(cluster, name)) return [];
     return [renewedAt(lease, host) + (lease.spec.leaseDurationSeconds ?? 0) * SECOND];
   });
 }

@@ -20,6 +20,14 @@ export class SystemActivity {
   readonly #unavailable = new Set<string>();
   /** True if the user's last change was in kube-system. */
   #isTargeted = false;
+  /** True if the last command was a Start or Stop, whose writes to kube-system have their own caption. */
+  #followsStartStop = false;
+  /** Names of system workloads that have had a ready pod. Tracked only in a cluster that began empty. */
+  readonly #everAvailable: Set<string> | undefined;
+
+  constructor(beganEmpty = false) {
+    this.#everAvailable = beganEmpty ? new Set() : undefined;
+  }
 
   /** True if playback should wait for system pods. */
   get isRelevant(): boolean {
@@ -28,6 +36,7 @@ export class SystemActivity {
 
   /** Call for every fact, in order. @returns its caption, marked as `background` if it is routine */
   classify(fact: Fact, caption: CaptionView | undefined, openedAt: number): CaptionView | undefined {
+    if (fact.kind === "command") this.#followsStartStop = "component" in fact.data;
     // Terminal lines and requests may be reads, so they count only through their writes.
     if (fact.kind === "command" && !("id" in fact.data))
       this.#isTargeted = fact.data.type === "crash-container" && isInSystemNamespace(fact.data);
@@ -39,13 +48,20 @@ export class SystemActivity {
       const isIncidental =
         resource === "pods" && caption?.key !== "pods-deleted" && caption?.key !== "pods-created";
       if (fact.at >= openedAt && !fact.data.user.startsWith("system:") && !isIncidental)
-        this.#isTargeted = isSystem;
+        this.#isTargeted = isSystem && !this.#followsStartStop;
       if (isSystem && WORKLOAD_RESOURCES.has(resource))
         // The resource determines the type of the object's status.
-        this.#unavailable[hasNoReadyPod(fact.data.next as Counted | undefined) ? "add" : "delete"](name);
+        this.#updateAvailability(name, fact.data.next as Counted | undefined);
     }
-    if (!caption || !isSystem || this.#isTargeted || caption.key === "pods-waiting") return caption;
-    const isOutage = [...this.#unavailable].some((workload) => `${name}-`.startsWith(`${workload}-`));
+    if (!caption || !isSystem || this.#isTargeted) return caption;
+    const relevant = caption.key === "pods-waiting" ? this.#everAvailable : this.#unavailable;
+    const isOutage = !relevant || [...relevant].some((workload) => `${name}-`.startsWith(`${workload}-`));
     return isOutage ? caption : { ...caption, background: true };
+  }
+
+  #updateAvailability(name: string, workload: Counted | undefined): void {
+    if (workload?.status?.readyReplicas ?? workload?.status?.numberReady) this.#everAvailable?.add(name);
+    const isOutage = hasNoReadyPod(workload) && this.#everAvailable?.has(name) !== false;
+    this.#unavailable[isOutage ? "add" : "delete"](name);
   }
 }

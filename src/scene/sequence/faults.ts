@@ -30,14 +30,20 @@ const STOPPING: ReadonlySet<string> = new Set([
 function effectOf(command: Command): Fault["effect"] {
   const { type } = command;
   if (type === "fault" && STOPPING.has(command.fault)) return command.on ? "stop" : "repair";
-  if (type === "power-on" || type === "heal") return "repair";
-  if (type === "power-off" || type === "remove-worker" || (type === "cut" && command.b === "*"))
+  if (type === "power-on" || type === "heal" || type === "start-component") return "repair";
+  if (
+    type === "power-off" ||
+    type === "stop-component" ||
+    type === "remove-worker" ||
+    (type === "cut" && command.b === "*")
+  )
     return "stop";
   return type === "crash-process" || type === "crash-container" ? "crash" : "degrade";
 }
 
 function targetsOf({ data, subject }: Fact<"command">): string[] {
   if (data.type === "crash-process") return [`${data.host}/${data.process}`];
+  if ("component" in data) return data.component === "kube-proxy" ? [] : [`${data.host}/${data.component}`];
   if (data.type === "crash-container") return [subject];
   if (data.type === "fault") return data.fault === "zone-outage" || data.target === "" ? [] : [data.target];
   if ("a" in data) return data.b === "*" ? [data.a] : [data.a, data.b];

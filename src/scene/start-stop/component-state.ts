@@ -1,6 +1,7 @@
 /** Queries on the actual state of components, shared by captions, pacing and diagnoses. */
 import type { Component } from "../../shared/contracts/components";
 import { canStartAndStop } from "../../shared/contracts/start-stop";
+import { isRecord } from "../../shared/data/record";
 import type { Node } from "../../sim/api/types";
 import { UNINITIALIZED } from "../../sim/cloud/node-taints";
 import type { Cluster } from "../../sim/cluster/cluster";
@@ -8,6 +9,13 @@ import { isStopped } from "../../sim/cluster/start-stop/is-stopped";
 import type { Host } from "../../sim/kernel/host";
 import type { Micros } from "../../sim/kernel/time";
 import type { KubeletView } from "../../sim/node/kubelet/view";
+
+/** Components that use leader election. */
+export const ELECTED_COMPONENTS: readonly Component[] = [
+  "kube-scheduler",
+  "kube-controller-manager",
+  "cloud-controller-manager",
+];
 
 /** True if no instance runs, and one waits for Start. A master's own kubelet and containerd do not count. */
 export function isMissing(cluster: Cluster, component: Component): boolean {
@@ -21,9 +29,12 @@ export function isMissing(cluster: Cluster, component: Component): boolean {
   );
 }
 
-/** The process that a component needs on its own machine, if that process does not run. */
-export function missingDependency(host: Host, component: string): "etcd" | "containerd" | undefined {
-  const needed = component === "kube-apiserver" ? "etcd" : component === "kubelet" ? "containerd" : undefined;
+/** The process that a component needs on its own machine. */
+export const dependencyOf = (component: string): Component | undefined =>
+  component === "kube-apiserver" ? "etcd" : component === "kubelet" ? "containerd" : undefined;
+
+export function missingDependency(host: Host, component: string): Component | undefined {
+  const needed = dependencyOf(component);
   return needed && !host.processes.has(needed) ? needed : undefined;
 }
 
@@ -35,6 +46,12 @@ export function backOffEnd(host: Host, component: string): Micros | undefined {
     ?.pods()
     .flatMap(({ timers }) => timers)
     .find(({ container }) => container === component)?.end;
+}
+
+/** Reads one member of a process's view; undefined if the process does not run. */
+export function viewMember(host: Host, process: string, member: string): unknown {
+  const view = host.processes.get(process)?.view;
+  return isRecord(view) ? view[member] : undefined;
 }
 
 export const isUninitialized = (node: Node | undefined): boolean =>

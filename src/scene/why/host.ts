@@ -79,6 +79,9 @@ function nodeReasons(source: Source, host: string): readonly Reason[] {
         ? because("silent", { host, seconds })
         : because("unready", { host, message: ready?.message ?? "" });
   return [
+    ...(node.spec.podCIDR
+      ? []
+      : missingComponents(source, "kube-controller-manager").map(() => because("no-pod-cidr", { host }))),
     ...(isUninitialized(node) ? [because("uninitialized", { host })] : []),
     ...(node.spec.unschedulable === true ? [because("cordoned", { host })] : []),
     ...(conditionHolds(node.status.conditions, "DiskPressure") ? [because("disk-pressure", { host })] : []),

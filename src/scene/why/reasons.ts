@@ -181,6 +181,7 @@ export interface Reasons {
   unready: OfHost & { readonly message: string };
   "disk-pressure": OfHost;
   cordoned: OfHost;
+  "no-pod-cidr": OfHost;
   uninitialized: OfHost;
   "node-fine": OfHost & { readonly seconds: number };
   /** The node has a problem that the cluster has not yet detected. */

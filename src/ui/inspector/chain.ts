@@ -15,6 +15,10 @@ type Key = CaptionView["key"];
 const UNKNOWN_TO_CONTROL_PLANE: ReadonlySet<Key> = new Set<Key>([
   "you-cut-power",
   "you-gave-power",
+  "you-started",
+  "you-stopped",
+  "component-exited",
+  "component-recovered",
   "you-killed-process",
   "you-killed-container",
   "you-slowed-disk",

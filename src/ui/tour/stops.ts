@@ -27,6 +27,7 @@ export interface Stop {
 const STALL_TIMEOUT = 35e6;
 
 function targetsOf({ values }: MarkView["deed"]): string[] {
+  if ("component" in values) return [`${values.host}/${values.component}`];
   if ("host" in values) return [values.host];
   if ("target" in values) return [values.target];
   if ("what" in values) return [values.what];

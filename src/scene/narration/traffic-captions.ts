@@ -1,0 +1,87 @@
+import type { Cluster } from "../../sim/cluster/cluster";
+import { SITE } from "../../sim/cluster/traffic/published-site";
+import { makeSentence, type Sentence } from "../captions/sentence";
+import type { CaptionView } from "../model/captions";
+import { isMissing, viewMember } from "../start-stop/component-state";
+import { trafficView } from "../views/outside-view";
+
+const hasServedUser = ({ kernel }: Cluster): boolean =>
+  Number(viewMember(kernel.network.host("users"), "users", "succeeded")) > 0;
+
+/** Captions changes in whether users and Services get responses. */
+export class TrafficCaptions {
+  readonly #cluster: Cluster;
+  /** Services already captioned as having no ready pod. */
+  readonly #emptyServices = new Set<string>();
+  /** Failed user requests at the last check, and whether they are still failing. */
+  #failures = 0;
+  #failing = false;
+  /** True until a cluster that began empty has served a user. */
+  #isUnserved: boolean;
+
+  constructor(cluster: Cluster) {
+    this.#cluster = cluster;
+    this.#isUnserved = cluster.config.empty === true && !hasServedUser(cluster);
+  }
+
+  /** User requests emit no facts, so the first success has to be polled for. */
+  get hasPending(): boolean {
+    return this.#isUnserved && hasServedUser(this.#cluster);
+  }
+
+  /** True if only timers, such as the load balancer's health checks, delay the first success. */
+  get expectsFirstUser(): boolean {
+    const cluster = this.#cluster;
+    const { control } = cluster.machines.users;
+    return (
+      this.#isUnserved &&
+      control.requestsPerSecond > 0 &&
+      cluster.recorded.services.get(SITE) !== undefined &&
+      !isMissing(cluster, "kube-proxy")
+    );
+  }
+
+  /** Captions the first success, and the onset of failures. Blocking by NetworkPolicies has its own caption. */
+  next(): Sentence | undefined {
+    if (this.hasPending) {
+      this.#isUnserved = false;
+      // The earlier failures still count towards the success rate.
+      this.#failing = true;
+      return makeSentence("first-user-served", {}, 2, ["users", SITE]);
+    }
+    if (this.#isUnserved && !this.#lacksOnlyProxy()) return undefined;
+    const { failures } = this.#cluster.machines.users;
+    if (failures === this.#failures && !this.#failing) return undefined;
+    this.#failures = failures;
+    const before = this.#failing;
+    const { okShare, lastError: error, shutOutBy } = trafficView(this.#cluster);
+    this.#failing = okShare >= 0 && okShare < 1;
+    if (before || !this.#failing || shutOutBy.length > 0) return undefined;
+    return this.#isUnserved
+      ? makeSentence("users-unserved", {}, 2, ["users"])
+      : makeSentence("users-fail", { error }, 2, ["users"]);
+  }
+
+  #lacksOnlyProxy(): boolean {
+    const [namespace = "", name = ""] = SITE.split("/");
+    return (
+      this.#cluster.recorded.readyEndpoints(namespace, name) > 0 && isMissing(this.#cluster, "kube-proxy")
+    );
+  }
+
+  /** Drops the caption for an emptied slice if the Service has other ready endpoints or was deleted. */
+  filterServiceCaption(caption: CaptionView | undefined): CaptionView | undefined {
+    if (caption?.key !== "service-empty" && caption?.key !== "service-served") return caption;
+    const { recorded } = this.#cluster;
+    recorded.refresh();
+    const [id = ""] = caption.about;
+    const service = recorded.services.get(id);
+    const [namespace = "", name = ""] = id.split("/");
+    const empty = service !== undefined && recorded.readyEndpoints(namespace, name) === 0;
+    if (caption.key === "service-served")
+      return this.#emptyServices.delete(id) && !empty ? caption : undefined;
+    if (!empty || this.#emptyServices.has(id)) return undefined;
+    this.#emptyServices.add(id);
+    return caption;
+  }
+}

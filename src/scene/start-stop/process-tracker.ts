@@ -1,0 +1,118 @@
+import { isComponent, type Component } from "../../shared/contracts/components";
+import type { Cluster } from "../../sim/cluster/cluster";
+import type { Fact } from "../../sim/kernel/trace";
+import { ELECTED_COMPONENTS, viewMember } from "./component-state";
+import type { ComponentInstance, SimpleStartEffect, StartEffect, StopEffect } from "./types";
+
+/**
+ * Tracks which components run as of the fact being captioned. After a replay, the cluster's own state is far ahead
+ * of that fact. Ids are `host/component`.
+ */
+export class ProcessTracker {
+  /** Started by a command, and not running yet. */
+  readonly starting = new Set<string>();
+  /** Stopped by a command, and not started since. */
+  readonly stopped = new Set<string>();
+  readonly #running = new Set<string>();
+  /** The host of each component's latest leader. */
+  readonly #leaders = new Map<string, string>();
+  readonly #cluster: Cluster;
+
+  /** Undoes the retained facts to find the state before the oldest. */
+  constructor(cluster: Cluster) {
+    this.#cluster = cluster;
+    const { network, trace } = cluster.kernel;
+    for (const host of network.hosts.values())
+      for (const process of host.processes.keys()) {
+        if (isComponent(process)) this.#running.add(`${host.name}/${process}`);
+        if (viewMember(host, process, "leading") === true) this.#leaders.set(process, host.name);
+      }
+    for (const { kind, host, process } of trace.factsAfter(0).toReversed())
+      if (kind === "leader") this.#leaders.delete(process);
+      else if ((kind === "process-start" || kind === "process-exit") && isComponent(process))
+        this.#running[kind === "process-exit" ? "add" : "delete"](`${host}/${process}`);
+  }
+
+  observe({ kind, host, process, data }: Fact): void {
+    if (kind === "power-off")
+      for (const ids of [this.#running, this.starting])
+        for (const id of ids) if (id.startsWith(`${host}/`)) ids.delete(id);
+    if (kind === "leader" && data.leading) this.#leaders.set(process, host);
+    if ((kind !== "process-start" && kind !== "process-exit") || !isComponent(process)) return;
+    const id = `${host}/${process}`;
+    if (kind === "process-exit") {
+      this.#running.delete(id);
+      if (this.#leaders.get(process) === host) this.#leaders.delete(process);
+      return;
+    }
+    this.#running.add(id);
+    this.starting.delete(id);
+    this.stopped.delete(id);
+  }
+
+  isUp(host: string, component: Component): boolean {
+    const id = `${host}/${component}`;
+    return this.starting.has(id) || (this.#running.has(id) && !this.stopped.has(id));
+  }
+
+  hostsOf(component: Component, kind = "master"): string[] {
+    return [...this.#cluster.kernel.network.hosts.values()]
+      .filter((host) => host.kind === kind && this.isUp(host.name, component))
+      .map(({ name }) => name);
+  }
+
+  get hasQuorum(): boolean {
+    return 2 * this.hostsOf("etcd").length > this.#cluster.config.masters;
+  }
+
+  /** Each API server uses the etcd member of its own machine. */
+  get hasApi(): boolean {
+    return this.hasQuorum && this.hostsOf("kube-apiserver").some((host) => this.isUp(host, "etcd"));
+  }
+
+  start({ host, component }: ComponentInstance): StartEffect {
+    const id = `${host}/${component}`;
+    const hadQuorum = this.hasQuorum;
+    if (component !== "kube-proxy" && !this.isUp(host, component)) this.starting.add(id);
+    const members = this.#cluster.config.masters;
+    if (component === "etcd" && members > 1) {
+      const alive = this.hostsOf(component).length;
+      return hadQuorum
+        ? { effect: "joins" }
+        : { effect: this.hasQuorum ? "majority" : "minority", alive, members };
+    }
+    const leader = this.#leaders.get(component) ?? host;
+    if (ELECTED_COMPONENTS.includes(component) && this.hasApi && leader !== host)
+      return { effect: "standby", leader };
+    return { effect: this.#obstacle(host, component) ?? "works" };
+  }
+
+  #obstacle(host: string, component: Component): SimpleStartEffect | undefined {
+    if (component === "etcd") return undefined;
+    if (component === "containerd") return this.isUp(host, "kubelet") ? undefined : "no-kubelet";
+    if (component === "kubelet" && !this.isUp(host, "containerd")) return "no-containerd";
+    if (component === "kube-apiserver") {
+      if (!this.isUp(host, "etcd")) return "no-etcd";
+      return this.hasQuorum ? undefined : "no-quorum";
+    }
+    if (!this.hasApi) return "no-api";
+    const lacksControllers = this.hostsOf("kube-controller-manager").length === 0;
+    if (component === "kubelet" && lacksControllers) return "no-pod-cidr";
+    if (component === "kube-proxy") {
+      if (lacksControllers) return "no-controllers";
+      if (this.hostsOf("kube-scheduler").length === 0) return "no-scheduler";
+    } else if (component !== "kube-scheduler") return undefined;
+    return this.hostsOf("kubelet", "worker").length === 0 ? "no-worker" : undefined;
+  }
+
+  stop({ host, component }: ComponentInstance): StopEffect {
+    const hosts = component === "kube-proxy" ? this.#cluster.kernel.network.hosts.keys() : [host];
+    for (const name of hosts) this.stopped.add(`${name}/${component}`);
+    this.starting.delete(`${host}/${component}`);
+    if (component === "etcd") return this.hasQuorum ? "majority-left" : "outage";
+    if (component === "kube-apiserver") return this.hasApi ? "redundant" : "outage";
+    if (!ELECTED_COMPONENTS.includes(component) || !this.hasApi || this.hostsOf(component).length === 0)
+      return "outage";
+    return this.#leaders.get(component) === host ? "failover" : "redundant";
+  }
+}

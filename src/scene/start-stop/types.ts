@@ -1,0 +1,47 @@
+import type { Component } from "../../shared/contracts/components";
+
+export interface ComponentInstance {
+  readonly host: string;
+  readonly component: Component;
+}
+
+/** The effect of a Start, or the reason why it has none yet. */
+export type StartEffect =
+  | { readonly effect: "minority" | "majority"; readonly alive: number; readonly members: number }
+  | { readonly effect: "standby"; readonly leader: string }
+  | { readonly effect: SimpleStartEffect };
+
+export type SimpleStartEffect =
+  | "works"
+  | "joins"
+  | "no-etcd"
+  | "no-quorum"
+  | "no-api"
+  | "no-containerd"
+  | "no-kubelet"
+  | "no-controllers"
+  | "no-pod-cidr"
+  | "no-scheduler"
+  | "no-worker";
+
+/** `outage`: nothing does the component's job now. `failover`: it led, and another instance can take over. */
+export type StopEffect = "outage" | "failover" | "redundant" | "majority-left";
+
+/** `back-off` is a repeated `no-etcd`. */
+export type ExitReason = "no-etcd" | "back-off" | "no-containerd" | "lease";
+
+export interface StartStopMessages {
+  "you-started": ComponentInstance & StartEffect;
+  "you-stopped": ComponentInstance & { readonly effect: StopEffect };
+  /** `status` is 0 if no API server responded. */
+  "kube-proxy-failed": { readonly starts: boolean; readonly status: number };
+  "component-exited": ComponentInstance & { readonly reason: ExitReason };
+  /** A restart has found the process whose absence caused the earlier exits. */
+  "component-recovered": ComponentInstance & { readonly needs: string };
+  /** `names`: the Deployments outside kube-system. */
+  "addons-installed": { readonly names: readonly string[] };
+  "node-initialized": { readonly hosts: readonly string[] };
+  /** The site has a ready pod, but kube-proxy has never routed a user to it. */
+  "users-unserved": object;
+  "first-user-served": object;
+}
