@@ -17,6 +17,8 @@ const CACHE_NAME = PREFIX + BUILD.id;
 const HASHED = "assets/";
 /** After this long, the cached page is shown. */
 const NETWORK_TIMEOUT_MS = 4000;
+/** More would take the bandwidth from code that the user is waiting for. */
+const MAX_PARALLEL_DOWNLOADS = 2;
 
 async function fetchFile(file: string): Promise<Response> {
   const response = await fetch(new URL(file, scope), {
@@ -32,11 +34,15 @@ async function fetchFile(file: string): Promise<Response> {
 /** Caches all files or none, since a partial build would not open. */
 async function cacheBuild(): Promise<void> {
   const cache = await caches.open(CACHE_NAME);
+  const remaining = [...BUILD.files];
+  const download = async (): Promise<void> => {
+    for (let file = remaining.shift(); file !== undefined; file = remaining.shift())
+      await cache.put(new URL(file, scope), await fetchFile(file));
+  };
   try {
-    await Promise.all(
-      BUILD.files.map(async (file) => cache.put(new URL(file, scope), await fetchFile(file))),
-    );
+    await Promise.all(Array.from({ length: MAX_PARALLEL_DOWNLOADS }, download));
   } catch (error) {
+    remaining.length = 0;
     await caches.delete(CACHE_NAME);
     throw error;
   }
