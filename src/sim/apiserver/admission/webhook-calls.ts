@@ -1,7 +1,7 @@
 /** Calls admission webhooks (apiserver `pkg/admission/plugin/webhook`). */
 import { klog } from "../../api/klog";
 import { readJson } from "../../../shared/data/read-json";
-import { isRecord, textsIn } from "../../../shared/data/record";
+import { at, isRecord, textsIn } from "../../../shared/data/record";
 import { decodeBase64 } from "../../api/notation/base64";
 import { endpoints } from "../../api/kinds/endpoints";
 import { mutatingWebhookConfigurations } from "../../api/kinds/webhook-configuration";
@@ -17,6 +17,7 @@ import type { ResourceDefinition } from "../../api/resource";
 import type { ApiObject, Labels, WebhookConfiguration } from "../../api/types";
 import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
+import { scaleOf } from "../registry/scale";
 import type { AdmissionAttributes, AdmissionEnvironment, Verdict } from "./plugin";
 
 type Webhook = NonNullable<WebhookConfiguration["webhooks"]>[0];
@@ -37,8 +38,9 @@ export function* callWebhooks(
   const { caches } = environment;
   for (const { metadata } of caches.of(configurations).all()) {
     for (const webhook of caches.find(configurations, "", metadata.name ?? "")?.webhooks ?? []) {
-      if (!concerns(webhook, attributes, environment)) continue;
-      const answer = yield* callWebhook(webhook, attributes, environment);
+      const request = asRequested(attributes);
+      if (!concerns(webhook, request, environment)) continue;
+      const answer = yield* callWebhook(webhook, request, environment);
       if (typeof answer === "string") {
         const { name, failurePolicy } = webhook;
         const why = `failed calling webhook ${JSON.stringify(name)}: failed to call webhook: ${answer}`;
@@ -60,6 +62,13 @@ export function* callWebhooks(
     }
   }
   return undefined;
+}
+
+/** A write to the scale subresource is stored as one to its parent, but webhooks see a Scale. */
+function asRequested(attributes: AdmissionAttributes): AdmissionAttributes {
+  const { def, door: subresource, object, old } = attributes;
+  if (subresource !== "scale" || !def.scale || !object || !old) return attributes;
+  return { ...attributes, subresource, object: scaleOf(def.scale, object), old: scaleOf(def.scale, old) };
 }
 
 /** Does a webhook want to see a write? */
@@ -152,7 +161,10 @@ function review({
     kind: "AdmissionReview",
     request: {
       uid: object?.metadata.uid ?? old?.metadata.uid ?? "",
-      kind: { group, version, kind },
+      kind:
+        subresource === "scale"
+          ? { group: "autoscaling", version: "v1", kind: "Scale" }
+          : { group, version, kind },
       resource: { group, version, resource },
       ...(subresource === "" ? {} : { subResource: subresource }),
       operation,
@@ -169,8 +181,12 @@ function mutate(attributes: AdmissionAttributes, patch: unknown): Verdict {
   const text = typeof patch === "string" ? decodeBase64(patch) : undefined;
   if (text === undefined) return undefined;
   try {
-    const changed = applyJsonPatch(attributes.object, readJson(text));
-    if (isApiObject(changed)) attributes.object = attributes.def.applyDefaults(changed);
+    const { def, object } = attributes;
+    const request = asRequested(attributes);
+    const changed = applyJsonPatch(request.object, readJson(text));
+    if (request.subresource === "scale" && def.scale && object)
+      attributes.object = def.scale.withReplicas(object, Number(at(at(changed, "spec"), "replicas") ?? 0));
+    else if (isApiObject(changed)) attributes.object = def.applyDefaults(changed);
     return undefined;
   } catch (e) {
     if (e instanceof PatchError) return internalError(e.message);

@@ -65,7 +65,7 @@ export function* changeScale(
   return changed.ok ? ok(scaleOf(access, changed.value.object)) : changed;
 }
 
-export function scaleOf(access: Access, object: ApiObject): Scale {
+export function scaleOf(access: Access, object: ApiObject): Scale & ApiObject {
   const from = object.metadata;
   const metadata: ObjectMeta = { name: from.name ?? "" };
   if (from.namespace !== undefined) metadata.namespace = from.namespace;
