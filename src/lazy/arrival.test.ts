@@ -1,6 +1,8 @@
 /** Runs the same requests with lazy parts arriving at different times, and compares responses and hashes. */
 import { beforeAll, expect, it, vi } from "vitest";
 import { COMPONENTS, isComponent } from "../shared/contracts/components";
+import { FAULT_NAMES, FAULT_TARGETS } from "../shared/contracts/faults";
+import { SAMPLE_REQUESTS } from "../shared/kubernetes/sample-requests";
 import { Lazy } from "../shared/lazy";
 import type { Pod } from "../sim/api/types";
 import type { Cluster } from "../sim/cluster/cluster";
@@ -9,7 +11,7 @@ import { SECOND } from "../sim/kernel/time";
 import { requiredParts } from "../worker/host/required-parts";
 import { Session } from "../worker/host/session";
 import type { ClusterConfig, HttpRequestSpec, InspectTarget } from "../worker/protocol/protocol";
-import { ALL_PARTS, loadPart, SIMULATION_PARTS, type LazyPart } from "./load";
+import { ALL_PARTS, CORE_PARTS, loadPart, SIMULATION_PARTS, type LazyPart } from "./load";
 
 type Request = Parameters<Session["handle"]>[0];
 type Script = (worker: TestWorker) => void;
@@ -160,6 +162,36 @@ it.each([SMALL, DEFAULT_CONFIG])("needs no simulation part for the stage of $mas
   expect(SIMULATION_PARTS.filter((part) => declared.has(part))).toEqual([]);
 });
 
+it("needs no images, tools or sites for sample requests and faults", () => {
+  const worker = new TestWorker();
+  worker.send({ t: "init", config: { ...SMALL, traffic: 0 } });
+  const results = SAMPLE_REQUESTS.map(([session, line]) =>
+    worker.send({ t: "shell", session, line, width: 80 }),
+  );
+  expect(results).toMatchObject([0, 0, 0, 1, 1].map((code) => ({ code })));
+  const zone =
+    worker.cluster.recorded.nodes.get("worker-2")?.metadata.labels?.["topology.kubernetes.io/zone"] ?? "";
+  const targets = {
+    process: "worker-1/containerd",
+    machine: "worker-1",
+    master: "master-1",
+    zone,
+    nothing: "",
+  };
+  for (const fault of FAULT_NAMES)
+    for (const on of [true, false]) {
+      worker.send({
+        t: "command",
+        command: { type: "fault", fault, target: targets[FAULT_TARGETS[fault]], on },
+      });
+      worker.send({ t: "request", request: scale("web", on ? 5 : 3) });
+      worker.pass(on ? 60 : 20);
+    }
+  for (const [session, line] of SAMPLE_REQUESTS) worker.send({ t: "shell", session, line, width: 80 });
+  expect(faults.mock.calls).toEqual([]);
+  expect([...worker.declared]).toEqual(CORE_PARTS);
+});
+
 const WEBHOOK = `
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
@@ -170,7 +202,7 @@ webhooks:
   namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: kube-system } }
   admissionReviewVersions: [v1]
   clientConfig: { service: { namespace: default, name: missing } }
-  rules: [{ apiGroups: [apps], apiVersions: [v1], operations: [UPDATE], resources: ["*/*"] }]`;
+  rules: [{ apiGroups: [apps], apiVersions: [v1], operations: [UPDATE], resources: [deployments/scale] }]`;
 const CUSTOM_KIND = `
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition

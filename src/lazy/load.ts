@@ -4,8 +4,8 @@ import "./units";
 /** Parts that a running cluster never calls. Each is small, and serves particular requests of the page. */
 const PAGE_PARTS = ["inspector", "inside", "diagrams", "sessions", "scenarios", "checklist"] as const;
 
-/** Parts that a cluster may call at any time once it has received arbitrary input. */
-export const SIMULATION_PARTS = [
+/** Kubernetes and its machines, without other products or the API's descriptions. */
+export const CORE_PARTS = [
   "requests",
   "faults",
   "twin",
@@ -15,11 +15,10 @@ export const SIMULATION_PARTS = [
   "workshop",
   "machines",
   "programs",
-  "tools",
-  "images",
-  "sites",
-  "descriptions",
 ] as const;
+
+/** Parts that a cluster may call at any time once it has received arbitrary input. */
+export const SIMULATION_PARTS = [...CORE_PARTS, "tools", "images", "sites", "descriptions"] as const;
 
 /** The files in `parts/`, in prefetch order. */
 export const ALL_PARTS = [...PAGE_PARTS, ...SIMULATION_PARTS] as const;

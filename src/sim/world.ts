@@ -59,9 +59,9 @@ export const world = {
 export const installedUnit = (name: string): InstalledUnit | undefined =>
   world.units.get().find((unit) => unit.name === name || unit.aliases.includes(name));
 
-/** Is it a tool that a machine lacks until somebody installs it? */
+/** True for a tool that must be installed first. Only built-in programs can run before the tools have loaded. */
 export const lacksTool = ({ kind }: Host, name: string): boolean =>
-  world.tools.get().get(name)?.on?.includes(kind) === false;
+  world.tools.ifLoaded?.get(name)?.on?.includes(kind) === false;
 
 export function traitOf<K extends keyof Trait>(kind: K, name: string | undefined): Trait[K] | undefined {
   if (name === undefined) return undefined;

@@ -3,9 +3,10 @@
  *
  * The decision ignores the cluster's state. Webhooks, custom kinds, other images and the like enter a cluster only
  * through requests that wait for all `SIMULATION_PARTS`. So either those are loaded, or the cluster holds nothing but
- * its built-in workloads, on which the commands listed here reach only eager code.
+ * its built-in workloads, on which the commands listed here reach only the parts that they declare.
  */
-import { SIMULATION_PARTS, type LazyPart } from "../../lazy/load";
+import { CORE_PARTS, SIMULATION_PARTS, type LazyPart } from "../../lazy/load";
+import { SAMPLE_REQUESTS } from "../../shared/kubernetes/sample-requests";
 import type {
   ClusterConfig,
   Command,
@@ -38,6 +39,7 @@ function partsOfRequest(request: PageRequest): Parts {
     case "objects":
       return ["diagrams"];
     case "shell":
+      return partsOfLine(request.line);
     case "shell-input":
     case "complete":
     // Precedes each typed line. Waiting here, as a query, keeps that line from blocking the stage's actions.
@@ -48,7 +50,7 @@ function partsOfRequest(request: PageRequest): Parts {
     case "request":
       return isEagerApiRequest(request.request) ? [] : SIMULATION_PARTS;
     case "command":
-      return isEagerCommand(request.command) ? [] : SIMULATION_PARTS;
+      return partsOfCommand(request.command);
     case "init":
     case "prepare":
       return partsOfReplay([], request.config);
@@ -94,16 +96,21 @@ function partsOfRequest(request: PageRequest): Parts {
 }
 
 function partsOfReplay(branches: Branches, config?: ClusterConfig): Parts {
-  const isEager = branches.every(({ entries }) => entries.every(({ command }) => isEagerCommand(command)));
-  const parts = isEager && config?.twin === undefined ? [] : SIMULATION_PARTS;
+  const commands = branches.flatMap(({ entries }) => entries.map(({ command }) => command));
+  const parts = config?.twin === undefined ? [...new Set(commands.flatMap(partsOfCommand))] : SIMULATION_PARTS;
   return config?.empty ? ["checklist", ...parts] : parts;
 }
 
 /** `lazy/lazy-loading.test.ts` must have an example of every other command type, and runs it without parts. */
-function isEagerCommand(command: Command): boolean {
-  if (command.type === "http") return isEagerApiRequest(command.request);
-  return !["fault", "shell", "shell-input", "http-input"].includes(command.type);
+function partsOfCommand(command: Command): Parts {
+  if (command.type === "http") return isEagerApiRequest(command.request) ? [] : SIMULATION_PARTS;
+  if (command.type === "shell") return partsOfLine(command.line);
+  if (command.type === "fault") return CORE_PARTS;
+  return command.type === "shell-input" || command.type === "http-input" ? SIMULATION_PARTS : [];
 }
+
+const partsOfLine = (line: string): Parts =>
+  SAMPLE_REQUESTS.some(([, sample]) => sample === line) ? CORE_PARTS : SIMULATION_PARTS;
 
 const POD_PATH = /^\/api\/v1\/namespaces\/[\w-]+\/pods\/\w[\w.-]*$/;
 const NODE_PATH = /^\/api\/v1\/nodes\/\w[\w.-]*$/;
