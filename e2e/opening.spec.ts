@@ -73,7 +73,7 @@ test("early actions wait visibly, then run in order", async ({ page }) => {
   const { history } = await page.evaluate(() => window.kubarium.history());
   expect(history.entries.slice(0, 3).map(({ command }) => command)).toMatchObject([
     { type: "power-off", host: "worker-2" },
-    { type: "http" },
+    { type: "http", request: { body: { spec: { replicas: 5 } } } },
     { type: "power-off", host: "worker-1" },
   ]);
   await expect(page.locator("[data-pod^='default/web']")).toHaveCount(5);

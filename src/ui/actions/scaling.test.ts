@@ -1,5 +1,7 @@
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import type { HttpRequestSpec, WorkloadView } from "../../worker/protocol/protocol";
+import { useCluster } from "../store/cluster-store";
+import { flushDeferredActions, useStartupProgress } from "../store/startup-progress";
 import { useUi } from "../store/ui-store";
 import { MAX_STAGE_REPLICAS, scaleBy, scaleTo, usePendingReplicas, targetReplicasOf } from "./scaling";
 
@@ -76,6 +78,16 @@ describe("scaling from the stage", () => {
     expect(requested).toEqual([4, 6]);
     await respond();
     expect(usePendingReplicas.getState()).toEqual({});
+  });
+
+  it("sends clicks during startup as one request", async () => {
+    useCluster.setState({ precomputed: true });
+    for (let click = 0; click < 3; click++) scaleBy(web(3), 1);
+    expect(useStartupProgress.getState().queued).toHaveLength(1);
+    useCluster.setState({ precomputed: false });
+    flushDeferredActions();
+    await respond();
+    expect([requested, useStartupProgress.getState().queued]).toEqual([[6], []]);
   });
 
   it("drops the pending target when the API rejects it", async () => {

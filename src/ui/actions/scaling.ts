@@ -2,7 +2,9 @@
 import { create } from "zustand";
 import type { WorkloadView } from "../../worker/protocol/protocol";
 import { text } from "../../i18n/text";
+import { useCluster } from "../store/cluster-store";
 import { noteKubectl } from "../store/kubectl-log";
+import { deferAction } from "../store/startup-progress";
 import { toast } from "../store/ui-store";
 import { namespaceFlag } from "./kubectl-args";
 import { requestOrToast, scaleRequest } from "./requests";
@@ -47,7 +49,10 @@ export function scaleTo(workload: WorkloadView, replicas: number): void {
   }
   const inFlight = pendingFor(workload) !== undefined;
   usePendingReplicas.setState({ [workload.id]: replicas });
-  if (!inFlight) void keepScaling(workload);
+  if (inFlight) return;
+  // During startup, clicks add up to one request. A second request would be overtaken by later actions.
+  if (useCluster.getState().precomputed) deferAction(() => void keepScaling(workload));
+  else void keepScaling(workload);
 }
 
 export function scaleBy(workload: WorkloadView, by: number): void {

@@ -19,6 +19,7 @@ import { leaveInside } from "./inside";
 import { forgetRecordings, onBranches, onRecordedFrames, onFrame, onSnapshot } from "./displayed-scene";
 import {
   dequeueActions,
+  flushDeferredActions,
   setUpcomingCluster,
   trackQueuedAction,
   useStartupProgress,
@@ -98,6 +99,7 @@ let twin: { readonly hash: string; readonly text: string } | undefined;
 /** Replaces the session with a serialized one. Rejects invalid text without changing anything. */
 export async function openSession(text: string): Promise<void> {
   await leave();
+  flushDeferredActions();
   const { status } = useCluster.getState();
   setUpcomingCluster(text);
   // Block actions on the old cluster until the new one is ready.
@@ -152,6 +154,7 @@ function onWorkerSnapshot(snapshot: Snapshot): void {
   const { precomputed } = useCluster.getState();
   // An identical scene stays in place, so that the handover redraws nothing.
   if (!precomputed || fingerprintOf(snapshot) !== precomputedScene) onSnapshot(snapshot);
+  flushDeferredActions();
   if (precomputed) useCluster.setState({ precomputed: false });
 }
 
@@ -173,6 +176,8 @@ let pendingConfig: ClusterConfig | null = null;
 
 function restartWorker(first: Extract<PageRequest, { t: "init" | "recover" | "follow" }>): Promise<unknown> {
   const config = first.t === "follow" ? first.lead.config : first.config;
+  // Deferred actions belong to the old cluster.
+  flushDeferredActions();
   pendingConfig = config;
   setUpcomingCluster(config);
   resetLookahead();
@@ -244,11 +249,13 @@ export function send<R extends PageRequest>(
   const { t } = request;
   const isMutation = t === "command" || t === "request" || t === "shell";
   if (actionLock() && isMutation && origin === "user") return waitForUnlock().then(() => send(request));
+  const isOrdered = isMutation || PLAYBACK_REQUESTS.has(t);
+  if (isOrdered) flushDeferredActions();
   if (isMutation) branchAtViewedInstant();
   if (t === "run-until" || t === "step") returnToPresent();
   const reply = sendToWorker(request);
   const mustWait = useCluster.getState().precomputed || useStartupProgress.getState().queued.length > 0;
-  if (mustWait && (isMutation || PLAYBACK_REQUESTS.has(t))) trackQueuedAction(reply);
+  if (mustWait && isOrdered) trackQueuedAction(reply);
   return reply;
 }
 

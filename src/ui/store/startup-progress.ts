@@ -38,6 +38,17 @@ export function trackQueuedAction(reply: Promise<unknown>): void {
   reply.then(remove, remove);
 }
 
+const deferred: (() => void)[] = [];
+
+/** Holds an action on the page until `flushDeferredActions`, and counts it as queued. */
+export function deferAction(action: () => void): void {
+  trackQueuedAction(new Promise<void>((resolve) => deferred.push(action, resolve)));
+}
+
+export function flushDeferredActions(): void {
+  for (const action of deferred.splice(0)) action();
+}
+
 /** Call when actions enter the history: their replies may take much longer. */
 export const dequeueActions = (count: number): void =>
   useStartupProgress.setState(({ queued }) => ({ queued: queued.slice(count) }));
