@@ -288,3 +288,15 @@ it("predicts no beats for an idle cluster", () => {
   expect(page.foreseen).toEqual([]);
   expect(page.foreseenUntil - page.clock.time).toBeGreaterThan(10 * 60 * SECOND);
 });
+
+it("predicts again when system pods are shown, even while paused", () => {
+  const page = new TestPage();
+  page.request({ t: "init", config: CONFIG });
+  for (const host of ["worker-1", "worker-2"])
+    page.request({ t: "command", command: { type: "power-off", host } });
+  page.request({ t: "foresee", on: true });
+  page.run(3000);
+  expect(page.foreseen).not.toEqual([]);
+  page.request({ t: "system-pods", on: true });
+  expect([page.foreseen, page.busy]).toEqual([[], true]);
+});

@@ -132,8 +132,8 @@ export class ClassSync {
   }
 
   /** Runs the lookahead for `ms`. `actions` is the number of actions so far. */
-  runLookahead(cluster: Cluster, actions: number, ms: number): void {
-    this.#lookahead?.track(cluster, actions);
+  runLookahead(cluster: Cluster, actions: number, systemPods: boolean, ms: number): void {
+    this.#lookahead?.track(cluster, actions, systemPods);
     this.#lookahead?.work(ms);
     const news = this.#lookahead?.takeUpdate();
     if (news !== undefined) this.#host.post({ t: "foreseen", ...news });

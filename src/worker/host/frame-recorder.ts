@@ -58,6 +58,10 @@ export class FrameRecorder implements PlaybackObserver {
     return this.#builder.syncBeat(beat);
   }
 
+  get narratesSystemPods(): boolean {
+    return this.#builder.narratesSystemPods;
+  }
+
   narrateSystemPods(on: boolean): void {
     this.#builder.narratesSystemPods = on;
   }

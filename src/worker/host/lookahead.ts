@@ -36,6 +36,7 @@ export class Lookahead {
   /** The tracked cluster, and its action count when the lookahead started. */
   #source: Cluster | undefined;
   #actions = 0;
+  #systemPods = false;
   #task: Generator<void, void, undefined> | undefined;
   #beats: CaptionView[] = [];
   #reached: Micros = 0;
@@ -57,10 +58,11 @@ export class Lookahead {
     return this.#beats.length < MAX_BEATS && this.#reached < now + HORIZON;
   }
 
-  /** Drops past beats, and restarts if the cluster or its number of actions has changed. */
-  track(cluster: Cluster, actions: number): void {
+  /** Drops past beats, and restarts if the cluster, its number of actions or the narration of system pods has changed. */
+  track(cluster: Cluster, actions: number, systemPods: boolean): void {
     const { now } = cluster.kernel;
-    if (cluster !== this.#source || actions !== this.#actions) {
+    if (cluster !== this.#source || actions !== this.#actions || systemPods !== this.#systemPods) {
+      this.#systemPods = systemPods;
       this.#source = cluster;
       this.#actions = actions;
       this.#beats = [];
@@ -109,6 +111,7 @@ export class Lookahead {
     // Record from the last action, since beat selection depends on the captions since then.
     const recorder = new FrameRecorder(cluster);
     recorder.directed = true;
+    recorder.narrateSystemPods(this.#systemPods);
     recorder.acted();
     for (const entry of entries.slice(before.length)) {
       yield* this.#collectBeats(cluster, recorder, entry.at, now);

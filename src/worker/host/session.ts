@@ -206,7 +206,10 @@ export class Session {
     linger: ({ beat, ms }) => {
       if (beat === this.#recorder?.beat?.id) this.pacer.director.setReadingTime(ms);
     },
-    "system-pods": ({ on }) => this.#recorder?.narrateSystemPods(on),
+    "system-pods": ({ on }) => {
+      this.#recorder?.narrateSystemPods(on);
+      this.#runLookahead(0);
+    },
     hold: ({ on }) => void (this.pacer.held = on),
     "run-until": ({ time }, reply) => {
       this.#fastForward.set(time, () => reply(undefined), this.#cluster);
@@ -286,10 +289,16 @@ export class Session {
     const budget = this.flowing ? PLAYING_BUDGET_MS : PAUSED_BUDGET_MS;
     const isStandbyBusy = this.#navigator.busy;
     if (isStandbyBusy) this.#navigator.work(budget);
-    this.#publisher.updateMarks(cluster);
     // Notify the lookahead of new actions immediately, even if it gets no budget in this tick.
-    this.#classSync.runLookahead(cluster, this.#publisher.marks.length, isStandbyBusy ? 0 : budget);
+    this.#runLookahead(isStandbyBusy ? 0 : budget);
     return moving || hasPassed;
+  }
+
+  #runLookahead(ms: number): void {
+    if (!this.#cluster || !this.#recorder) return;
+    this.#publisher.updateMarks(this.#cluster);
+    const actions = this.#publisher.marks.length;
+    this.#classSync.runLookahead(this.#cluster, actions, this.#recorder.narratesSystemPods, ms);
   }
 
   /** True if beats are shown one at a time. */
