@@ -205,3 +205,18 @@ it.each([1, 2, 3, 4])("draws only traced messages and writes, each after its cau
   expect(wrong).toEqual([]);
   expect(arrows).toBeGreaterThan(20);
 });
+
+it("omits routine writes to system pods from all writes, unless they are requested", () => {
+  const { world, cluster } = opened();
+  const dns = [...cluster.recorded.pods.values()].find(({ metadata }) =>
+    metadata.name?.startsWith("coredns"),
+  );
+  world.do({ type: "power-off", host: dns?.spec.nodeName ?? "" });
+  world.run(80 * SECOND);
+  const roots = rootsOf(cluster, cluster.kernel.trace.factsAfter(0), actionsOf(cluster));
+  const hasDnsWrite = (systemPods: boolean): boolean =>
+    roots
+      .flatMap((root) => groupsAt(cluster, traceSegmentAt(cluster, root, roots), "writes", systemPods).flat())
+      .some(({ fact }) => fact?.subject.startsWith("pods/kube-system/coredns"));
+  expect([hasDnsWrite(false), hasDnsWrite(true)]).toEqual([false, true]);
+});

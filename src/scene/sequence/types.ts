@@ -8,7 +8,7 @@ export interface SequenceQuery {
   readonly at?: number | undefined;
   readonly root?: number | null;
   readonly depth?: Depth;
-  /** Includes routine activity of system pods among the decisions. */
+  /** Includes routine activity of system pods among the decisions and writes. */
   readonly systemPods?: boolean;
   /** The row whose request and response to include. */
   readonly open?: number | null;

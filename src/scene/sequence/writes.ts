@@ -58,19 +58,23 @@ class WriteStepBuilder {
     }
   }
 
-  /** Returns the decisions and the writes that triggered them. */
-  decisions(systemPods: boolean): ReadonlySet<Fact> {
-    const facts = [...this.#facts.values()];
+  /** Returns the routine activity of system pods. */
+  routineFacts(): ReadonlySet<Fact> {
     const activity = new SystemActivity();
     const routine = new Set<Fact>();
-    for (const fact of systemPods ? [] : facts) {
+    for (const fact of this.#facts.values()) {
       const caption = activity.classify(fact, captionOf(fact), this.#cluster.openedAt);
       if (caption ? caption.background : isOfSystem(fact) && !activity.isRelevant) routine.add(fact);
     }
+    return routine;
+  }
+
+  /** Returns the decisions, or with `isAll` every fact, except `routine` ones that triggered none of the others. */
+  select(isAll: boolean, routine: ReadonlySet<Fact>): ReadonlySet<Fact> {
     const chosen = new Set<Fact>();
-    for (const fact of facts.reverse()) {
+    for (const fact of [...this.#facts.values()].reverse()) {
       const actor = this.#actorOf(fact);
-      const matters = (fact.kind !== "object" || isDecision(fact)) && !routine.has(fact);
+      const matters = (isAll || fact.kind !== "object" || isDecision(fact)) && !routine.has(fact);
       if (!matters && actor?.lane !== YOU && !chosen.has(fact)) continue;
       chosen.add(fact);
       const reason = actor && this.#triggerOf(fact, actor);
@@ -79,8 +83,7 @@ class WriteStepBuilder {
     return chosen;
   }
 
-  /** @param chosen the facts to include, or undefined for all */
-  steps(chosen: ReadonlySet<Fact> | undefined, rejections: RejectedWrite[]): Step[] {
+  steps(chosen: ReadonlySet<Fact>, rejections: RejectedWrite[], isAll: boolean): Step[] {
     const addRejectionsUntil = (time: number): void => {
       const later = rejections.findIndex(({ answered }) => answered.at > time);
       for (const { asked, answered, path } of rejections.splice(0, later < 0 ? Infinity : later)) {
@@ -92,7 +95,7 @@ class WriteStepBuilder {
     for (const fact of this.#facts.values()) {
       addRejectionsUntil(fact.at);
       const cause = isLoopFact(fact) ? undefined : this.#nearest.get(fact.cause);
-      const step = chosen?.has(fact) === false ? undefined : this.#stepOf(fact, cause, chosen === undefined);
+      const step = chosen.has(fact) ? this.#stepOf(fact, cause, isAll) : undefined;
       if (step) this.#steps.push(step);
       this.#nearest.set(fact.id, step ?? cause);
     }
@@ -198,8 +201,12 @@ export function writeSteps(
   systemPods: boolean,
 ): Step[] {
   const writes = new WriteStepBuilder(cluster, consequences);
-  const rejections = rejectedWritesAmong(consequences.messages ?? []).filter(
-    ({ asked }) => isAll || asked.from?.lane === YOU,
+  const routine = systemPods ? new Set<Fact>() : writes.routineFacts();
+  const routinePaths = new Set(
+    [...routine].map((fact) => fact.kind === "object" && requestBehind(cluster, fact)?.info.path),
   );
-  return writes.steps(isAll ? undefined : writes.decisions(systemPods), rejections);
+  const rejections = rejectedWritesAmong(consequences.messages ?? []).filter(
+    ({ asked, path }) => (isAll && !routinePaths.has(path)) || asked.from?.lane === YOU,
+  );
+  return writes.steps(writes.select(isAll, routine), rejections, isAll);
 }

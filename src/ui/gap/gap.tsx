@@ -1,4 +1,4 @@
-/** Desired, believed and actual replicas of one workload over time, with its availability to users. */
+/** Desired, reported and running replicas of one workload over time, with its availability to users. */
 import { ChevronDown } from "lucide-react";
 import { memo, useDeferredValue, useState } from "react";
 import type { ReactNode } from "react";
@@ -7,7 +7,9 @@ import type { GapView } from "../../scene/gap/types";
 import { branchName } from "../../i18n/branch-name";
 import { gapMessages } from "../../i18n/gap";
 import { clockText } from "../../i18n/text";
+import { isInSystemNamespace } from "../../shared/kubernetes/system-namespace";
 import { sceneOf, useCluster } from "../store/cluster-store";
+import { useShowsSystemPods } from "../store/system-pods";
 import { useUi } from "../store/ui-store";
 import { Chart } from "./chart";
 import { SERIES } from "./scale";
@@ -96,6 +98,7 @@ export function Gap(): ReactNode {
   const { current, branches } = useCluster((state) => state.branches);
   const opened = useCluster((state) => sceneOf(state)?.openedAt ?? 0);
   const comparing = useUi((state) => state.comparing);
+  const showsSystem = useShowsSystemPods();
   const gapFrom = useUi((state) => state.gapFrom);
   const [workload, pickWorkload] = usePicked(useUi((state) => state.selected));
   const [range = String(comparing), pickRange] = usePicked(`${comparing} ${gapFrom}`);
@@ -108,6 +111,10 @@ export function Gap(): ReactNode {
   if (view instanceof Error) return <p className="px-4 py-2 text-mut">{view.message}</p>;
   if (view.workload === "") return <p className="px-4 py-2 text-mut">{words.none}</p>;
   const otherName = other ? branchName(other) : "";
+  const workloads = view.workloads.filter(
+    (id) =>
+      showsSystem || id === view.workload || !isInSystemNamespace({ namespace: id.split("/")[1] ?? "" }),
+  );
   return (
     <div className="gap" data-gap={view.workload}>
       <div className="gap-head">
@@ -116,7 +123,7 @@ export function Gap(): ReactNode {
           <Picker
             label={words.copiesOf}
             value={view.workload}
-            options={view.workloads.map((id) => [id, nameOf(id, view.workloads)])}
+            options={workloads.map((id) => [id, nameOf(id, workloads)])}
             onChange={pickWorkload}
           />
         </div>
