@@ -88,6 +88,26 @@ function sortTimeOf(round: Round, now: number): number {
 const isMasterProxy = ({ process: { name, host } }: Round): boolean =>
   name === "kube-proxy" && host.kind === "master";
 
+/** With the user's action, a scale has nine stops. */
+const MAX_SCALE_STOPS = 8;
+const SCALING_LOOPS =
+  /^(?:deployment|replicaset|statefulset|replicationcontroller|endpointslice)-controller$/;
+
+function isScale(rounds: readonly Round[]): boolean {
+  const requests = rounds.filter((round) => round instanceof RequestRound).filter(isOperatorRequest);
+  return requests.length > 0 && requests.every(({ info }) => info.subresource === "scale");
+}
+
+/** Drops auxiliary controllers first, such as those of volumes, so that the tour still reaches the pod. */
+function limitScaleStops(stops: readonly Round[]): readonly Round[] {
+  const rank = ({ process, loop }: Round): number =>
+    Number(process.name.endsWith("controller-manager") && !SCALING_LOOPS.test(loop));
+  return stops
+    .toSorted((a, b) => rank(a) - rank(b))
+    .slice(0, MAX_SCALE_STOPS)
+    .sort((a, b) => stops.indexOf(a) - stops.indexOf(b));
+}
+
 /** @param isUnsettled whether the cluster is still changing, possibly for another reason */
 export function trailOf(
   { rounds: log, now }: Kernel,
@@ -102,7 +122,8 @@ export function trailOf(
   const selected = isFault
     ? stopsAmong(preferring(relevant, ({ process }) => !SHOWN_ONCE.has(process.name)))
     : stopsAmong(relevant, Infinity);
-  const stops = selected.toSorted((a, b) => sortTimeOf(a, now) - sortTimeOf(b, now));
+  const limited = !isFault && isScale(relevant) ? limitScaleStops(selected) : selected;
+  const stops = limited.toSorted((a, b) => sortTimeOf(a, now) - sortTimeOf(b, now));
   if (stops.length > MAX_STOPS || log?.trail?.rounds.length === ROUND_LOG_LIMITS.trail)
     return { stops: stops.slice(0, MAX_STOPS), state: "cut" };
   const last = stops.at(-1);

@@ -57,6 +57,24 @@ it.each([
   expect(tourOf(line).at(-1)).toMatchObject({ name, state: "failed" });
 });
 
+it("keeps to nine stops when a scale also involves volumes, a quota and a budget", () => {
+  const world = newWorld();
+  const manifest = `{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {replicas: 0,
+    selector: {matchLabels: {set: db}}, volumeClaimTemplates: [{metadata: {name: data},
+    spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}],
+    template: {metadata: {labels: {app: web, set: db}}, spec: {containers: [{name: db, image: "kubarium/web:1.0",
+    volumeMounts: [{name: data, mountPath: /data}]}]}}}}`;
+  const setup = `echo '---\n${manifest}' | kubectl apply -f -; kubectl create quota all --hard=pods=9
+    kubectl create pdb db --selector=set=db --min-available=1`;
+  world.do({ type: "shell", id: "a", session: "a", line: setup, width: 80 });
+  world.run(5 * SECOND);
+  const line = "kubectl scale statefulset db --replicas=1";
+  world.do({ type: "shell", id: "b", session: "a", line, width: 80 });
+  const stops = stopsAfter(world, { key: "typed", values: { line } }, 40);
+  expect(stops).toHaveLength(9);
+  expect(names(stops)).toMatch(/StatefulSet, .*scheduler, .*kubelet, .*kube-proxy$/i);
+});
+
 it("does not claim the result of a round that still runs", () => {
   const last = tourOf("kubectl scale deployment web --replicas=4", 0.5).at(-1);
   expect(last).toMatchObject({ name: "kubelet", state: "running" });
