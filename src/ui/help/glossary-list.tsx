@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { text } from "../../i18n/text";
 import { useDictionary } from "../glossary/dictionary";
 import { LessonLink } from "../glossary/lesson-link";
-import { useHelpStore } from "./help-store";
+import { setGlossaryQuery, useHelpStore } from "./help-store";
 import "../theme/glossary.css";
 import { searchGlossary } from "./search-glossary";
 
@@ -20,7 +20,7 @@ export function GlossaryList(): ReactNode {
         aria-label={text.help.findWord}
         placeholder={text.help.findWord}
         value={query}
-        onChange={({ target }) => useHelpStore.setState({ word: target.value })}
+        onChange={({ target }) => setGlossaryQuery(target.value)}
       />
       <p role="status" className="text-mut">
         {found.length === 0 && text.help.noWord}

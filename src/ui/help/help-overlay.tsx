@@ -13,7 +13,7 @@ import { simulated as inEnglish } from "../../i18n/en/simulated";
 import { closePanel, setSingleKeys, useUi } from "../store/ui-store";
 import { usePresentScale } from "./present-scale";
 import { Simulated } from "./simulated";
-import { resetHelpStore, useHelpStore, type HelpTab } from "./help-store";
+import { resetHelpStore, setHelpTab, useHelpStore, type HelpTab } from "./help-store";
 import { TryList, tryMessages } from "./try-list";
 import { GlossaryList } from "./glossary-list";
 
@@ -136,7 +136,7 @@ export function HelpOverlay(): ReactNode {
               </Button>
             </Dialog.Close>
           </div>
-          <Tabs.Root value={tab} onValueChange={(next) => useHelpStore.setState({ tab: next as HelpTab })}>
+          <Tabs.Root value={tab} onValueChange={(next) => setHelpTab(next as HelpTab)}>
             <Tabs.List className="tabs" aria-label={text.help.title}>
               <Tabs.Trigger value="tries" className="tab">
                 {tryMessages().tab}

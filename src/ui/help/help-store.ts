@@ -16,3 +16,6 @@ export function openGlossaryTerm(word: string): void {
   useHelpStore.setState({ tab: "words", word });
   openPanel("help");
 }
+
+export const setHelpTab = (tab: HelpTab): void => useHelpStore.setState({ tab });
+export const setGlossaryQuery = (word: string): void => useHelpStore.setState({ word });
