@@ -39,7 +39,7 @@ export type ClassEntry =
   /** The component and station that are open on the teacher's stage. */
   | { readonly t: "inside"; readonly inside: InsideState }
   /** The teacher's current view, and whether the Gap chart is open. */
-  | { readonly t: "view"; readonly view: ViewState; readonly gap: boolean }
+  | { readonly t: "view"; readonly view: ViewState; readonly gap: boolean; readonly systemPods?: boolean }
   /** Votes per answer of a question, revealed by the teacher. */
   | { readonly t: "tally"; readonly question: string; readonly counts: readonly number[] }
   /** Asks students who work independently to follow again. Applied once per `id`, as a log may be redelivered. */

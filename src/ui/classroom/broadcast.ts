@@ -23,13 +23,19 @@ function broadcastTally(): void {
 }
 
 function broadcastInside(): void {
-  const { place, following, stop, told: station } = useInside.getState();
-  broadcast({ t: "inside", inside: { place, following, stop, told: station } });
+  const { place, following, stop, showsDetails, told: station } = useInside.getState();
+  broadcast({ t: "inside", inside: { place, following, stop, showsDetails, told: station } });
 }
 
 const showsGap = ({ dock }: UiState = useUi.getState()): boolean => dock === "gap";
 
-const broadcastView = (): void => broadcast({ t: "view", view: useViewState.getState(), gap: showsGap() });
+const broadcastView = (): void =>
+  broadcast({
+    t: "view",
+    view: useViewState.getState(),
+    gap: showsGap(),
+    systemPods: useUi.getState().systemPods,
+  });
 
 /** A recall expires after this long, so that republishing the log does not repeat it. */
 const RECALL_TTL_MS = 10_000;
@@ -48,11 +54,12 @@ export function startBroadcasting(): void {
     broadcast({ t: "board", board: useBoard.getState().board });
     broadcastTally();
     if (isInsideOpen()) broadcastInside();
-    if (useViewState.getState().view !== "machines" || showsGap()) broadcastView();
+    if (useViewState.getState().view !== "machines" || showsGap() || useUi.getState().systemPods)
+      broadcastView();
   });
   useViewState.subscribe(broadcastView);
   useUi.subscribe((now, before) => {
-    if (showsGap(now) !== showsGap(before)) broadcastView();
+    if (showsGap(now) !== showsGap(before) || now.systemPods !== before.systemPods) broadcastView();
   });
   useInside.subscribe(broadcastInside);
   useBoard.subscribe((now, before) => {

@@ -11,7 +11,7 @@ import { useCluster } from "../store/cluster-store";
 import { leaveInside, mirrorInside } from "../store/inside";
 import { followEntry, stopFollowing, useLockstep } from "../store/lockstep";
 import { startSession } from "../store/session";
-import { dismiss, select, toast } from "../store/ui-store";
+import { dismiss, select, showSystemPods, toast } from "../store/ui-store";
 import { setView, showGap } from "../store/view";
 import { saveStudentValue, loadStudentValue } from "./student-storage";
 import { CoalescingWriter } from "./coalescing-writer";
@@ -74,6 +74,8 @@ function followStage(entry: ClassEntry): void {
   if (entry.t === "begin" || entry.t === "view") {
     setView(entry.t === "view" ? entry.view : DEFAULT_VIEW);
     showGap(entry.t === "view" && entry.gap);
+    // The rows of Sequence, which are mirrored by index, depend on this.
+    showSystemPods(entry.t === "view" && entry.systemPods === true);
   }
   if (entry.t === "inside") mirrorInside(entry.inside);
   else if (isOfCluster(entry)) followEntry(entry);

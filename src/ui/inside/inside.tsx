@@ -1,5 +1,5 @@
 /** The inside view of a component, shown in place of the machines. */
-import { useEffect, useMemo, useRef, useState } from "react";
+import { useEffect, useMemo, useRef } from "react";
 import type { ReactNode } from "react";
 import { Loading } from "../components/loading";
 import type { InsideView } from "../../scene/inside/types";
@@ -8,7 +8,7 @@ import { Button } from "../components/button";
 import { insideMessages } from "../../i18n/inside";
 import type { CaptionText } from "../../i18n/captions";
 import { sceneOf, useCluster } from "../store/cluster-store";
-import { leaveInside, lookInside, useInside } from "../store/inside";
+import { leaveInside, lookInside, toggleDetails, useInside } from "../store/inside";
 import { lookAtTime, branchAtViewedInstant } from "../store/time-navigation";
 import { useBoard } from "../store/board";
 import { useUi } from "../store/ui-store";
@@ -20,6 +20,7 @@ import { Faults } from "./faults";
 import { Header } from "./header";
 import { showRound } from "./lists";
 import { StationContext } from "./station";
+import { StopCounter } from "./stop-counter";
 import { usePlaceInUrl, useOpenAnimation, useMutedStory } from "./use-opening";
 import { useInsideView, type InsideResponse } from "./use-view";
 import { useHistoryEvents } from "./use-history-events";
@@ -70,12 +71,12 @@ function replayToPlace({ behind }: InsidePlace): void {
 
 /** In lessons and while presenting, lists and YAML are hidden behind a button. */
 function useDetails(): readonly [details: "shown" | "hidden", button: ReactNode] {
-  const [isShown, setShown] = useState(false);
+  const isShown = useInside(({ showsDetails = false }) => showsDetails);
   const isTeaching = useUi(({ present, learning }) => present || learning);
   const hasBoard = useBoard(({ board }) => board !== null);
   if (!isTeaching && !hasBoard) return ["shown", null];
   const button = (
-    <Button data-details-toggle aria-pressed={isShown} onClick={() => setShown(!isShown)}>
+    <Button data-details-toggle aria-pressed={isShown} onClick={toggleDetails}>
       {insideMessages().frame.details}
     </Button>
   );
@@ -156,6 +157,7 @@ function ComponentView({
         canGoBack={following || walk.index > 0}
         canGoOn={following || current !== undefined}
       >
+        <StopCounter />
         {isForgotten && (view.isPast || place.behind) && (
           <Button onClick={() => replayToPlace(place)}>{frame.goThere}</Button>
         )}

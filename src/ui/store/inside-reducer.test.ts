@@ -36,3 +36,9 @@ it("releases a selected round after an action, and also its station on another b
   });
   expect(after(open, station, { type: "branch-change" })).toEqual(released);
 });
+
+it("keeps the details shown until the view closes", () => {
+  const toggle: InsideEvent = { type: "toggle-details" };
+  expect(after(open, toggle, open, { type: "branch-change" }).showsDetails).toBe(true);
+  expect(after(open, toggle, back, open).showsDetails).toBe(false);
+});

@@ -11,9 +11,15 @@ export type InsideEvent =
   | { readonly type: "station"; readonly round: number; readonly station: number }
   | { readonly type: "detail"; readonly detail: string }
   | { readonly type: "stop"; readonly stop: number }
-  | { readonly type: "back" | "user-action" | "branch-change" };
+  | { readonly type: "back" | "toggle-details" | "user-action" | "branch-change" };
 
-export const CLOSED: InsideState = { place: null, following: false, told: null, stop: 0 };
+export const CLOSED: InsideState = {
+  place: null,
+  following: false,
+  told: null,
+  stop: 0,
+  showsDetails: false,
+};
 
 export function modeOf({ place, following }: InsideState): InsideMode {
   if (following) return place ? "tour-detail" : "tour";
@@ -28,7 +34,7 @@ const withDefaultRound = (place: InsidePlace | null): InsidePlace | null =>
     : place;
 
 export function reduceInside(state: InsideState, event: InsideEvent): InsideState {
-  const { place, following } = state;
+  const { place, following, showsDetails } = state;
   switch (event.type) {
     case "open":
       return { ...state, place: event.place, told: null };
@@ -36,6 +42,8 @@ export function reduceInside(state: InsideState, event: InsideEvent): InsideStat
       return place ? { ...state, told: { round: event.round, station: event.station } } : state;
     case "detail":
       return place ? { ...state, place: { ...place, detail: event.detail } } : state;
+    case "toggle-details":
+      return place ? { ...state, showsDetails: !showsDetails } : state;
     case "stop":
       return tourAt(event.stop);
     case "back":
@@ -44,6 +52,6 @@ export function reduceInside(state: InsideState, event: InsideEvent): InsideStat
       return modeOf(state) === "tour" ? tourAt(0) : { ...state, stop: 0, place: withDefaultRound(place) };
     case "branch-change":
       // Round ids are reused across branches.
-      return following ? CLOSED : { ...CLOSED, place: withDefaultRound(place) };
+      return following ? CLOSED : { ...CLOSED, showsDetails, place: withDefaultRound(place) };
   }
 }

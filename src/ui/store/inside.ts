@@ -40,6 +40,8 @@ export const showStation = (round: number, station: number): void =>
 /** Selects a detail of the diagram without leaving the station. */
 export const chooseDetail = (detail: string): void => dispatch({ type: "detail", detail });
 
+export const toggleDetails = (): void => dispatch({ type: "toggle-details" });
+
 export const reportHistoryChange = (type: "user-action" | "branch-change"): void => dispatch({ type });
 
 /** True if an inside view or the tour is open. */

@@ -189,6 +189,7 @@ export const openPanel = (panel: Panel): void => setPanelOpen(panel, true);
 export const closePanel = (panel: Panel): void => setPanelOpen(panel, false);
 export const toggleUi = (key: Panel | "truth" | "cutting" | "systemPods"): void =>
   set((state) => ({ [key]: !state[key] }));
+export const showSystemPods = (systemPods: boolean): void => useUi.setState({ systemPods });
 export const toggleSystemPods = (): void => toggleUi("systemPods");
 
 export const setDock = (dock: DockTab | null): void => set({ dock });

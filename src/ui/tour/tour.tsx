@@ -3,9 +3,10 @@ import { useEffect, useMemo } from "react";
 import type { ReactNode } from "react";
 import { insideMessages } from "../../i18n/inside";
 import { userActionText } from "../../i18n/views";
-import type { InsideView } from "../../scene/inside/types";
+import type { InsideView, TrailState } from "../../scene/inside/types";
 import type { MarkView } from "../../worker/protocol/protocol";
 import { InsideCaptionBar } from "../inside/caption-bar";
+import { StopCounter, useStopCount } from "../inside/stop-counter";
 import { useHistoryEvents } from "../inside/use-history-events";
 import { useCluster } from "../store/cluster-store";
 import { leaveInside, registerStepper, showTourStop, useInside } from "../store/inside";
@@ -32,12 +33,16 @@ function useStopHighlight(stop: Stop | undefined, index: number): void {
   }, [stop, index]);
 }
 
-function MapTour({ action, view }: { readonly action: MarkView; readonly view: InsideView }): ReactNode {
+interface MapTourProps {
+  readonly action: MarkView;
+  readonly stops: readonly Stop[];
+  readonly trailState: TrailState;
+}
+
+function MapTour({ action, stops, trailState }: MapTourProps): ReactNode {
   const { tour } = insideMessages();
-  const stops = useMemo(() => stopsOf(action, view), [action, view]);
   const index = useInside(({ stop = 0 }) => Math.min(stop, stops.length));
   const stop = stops[index];
-  const { trailState } = view;
   const hasMore = trailState !== "over";
   const lastIndex = hasMore ? stops.length : stops.length - 1;
   const isRunning = stop ? stop.state === "running" : trailState === "open";
@@ -58,7 +63,6 @@ function MapTour({ action, view }: { readonly action: MarkView; readonly view: I
       return true;
     }),
   );
-  const number = Math.min(index + 1, stops.length);
   return (
     <div
       className="tour"
@@ -73,9 +77,7 @@ function MapTour({ action, view }: { readonly action: MarkView; readonly view: I
         canGoBack={index > 0}
         canGoOn={stop !== undefined || !isRunning}
       >
-        <small data-stop={number} data-trail={index >= lastIndex ? trailState : "open"}>
-          {tour.position(number, stops.length, hasMore)}
-        </small>
+        <StopCounter />
       </InsideCaptionBar>
     </div>
   );
@@ -93,6 +95,9 @@ export function Tour(): ReactNode {
   const isInside = useInside(({ place }) => place !== null);
   const isCovered = useUi(({ wondering, comparing }) => wondering || comparing !== null);
   const hasMap = useViewState((state) => state.view === "machines") && !isCovered;
+  const trail = view instanceof Error ? undefined : view;
+  const stops = useMemo(() => (action && trail ? stopsOf(action, trail) : []), [action, trail]);
+  useStopCount(stops.length, trail?.trailState ?? "open");
   useHistoryEvents();
   useRestoredClock();
   useEffect(() => {
@@ -100,5 +105,5 @@ export function Tour(): ReactNode {
     if (view instanceof Error || !hasMap) leaveInside();
   }, [view, hasMap]);
   if (isInside) return <DetailClock />;
-  return action && view && !(view instanceof Error) && <MapTour action={action} view={view} />;
+  return action && trail && <MapTour action={action} stops={stops} trailState={trail.trailState} />;
 }
