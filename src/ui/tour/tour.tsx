@@ -5,6 +5,7 @@ import { insideMessages } from "../../i18n/inside";
 import { userActionText } from "../../i18n/views";
 import type { InsideView, TrailState } from "../../scene/inside/types";
 import type { MarkView } from "../../worker/protocol/protocol";
+import { Loading } from "../components/loading";
 import { InsideCaptionBar } from "../inside/caption-bar";
 import { StopCounter, useStopCount } from "../inside/stop-counter";
 import { useHistoryEvents } from "../inside/use-history-events";
@@ -105,5 +106,6 @@ export function Tour(): ReactNode {
     if (view instanceof Error || !hasMap) leaveInside();
   }, [view, hasMap]);
   if (isInside) return <DetailClock />;
-  return action && trail && <MapTour action={action} stops={stops} trailState={trail.trailState} />;
+  if (!trail) return <Loading floating />;
+  return action && <MapTour action={action} stops={stops} trailState={trail.trailState} />;
 }

@@ -97,7 +97,8 @@ function partsOfRequest(request: PageRequest): Parts {
 
 function partsOfReplay(branches: Branches, config?: ClusterConfig): Parts {
   const commands = branches.flatMap(({ entries }) => entries.map(({ command }) => command));
-  const parts = config?.twin === undefined ? [...new Set(commands.flatMap(partsOfCommand))] : SIMULATION_PARTS;
+  const parts =
+    config?.twin === undefined ? [...new Set(commands.flatMap(partsOfCommand))] : SIMULATION_PARTS;
   return config?.empty ? ["checklist", ...parts] : parts;
 }
 
