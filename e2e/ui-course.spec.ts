@@ -1,5 +1,5 @@
 /**
- * Follows the course "The parts of a cluster" as written, waits 30 s after each goal, and checks that the picture
+ * Follows the first two courses as written, waits 30 s after each goal, and checks that the picture
  * still shows what the explanation says.
  *
  * Environment: COURSE_REAL_TIME=1 uses real clocks, COURSE_PHONE=1 a phone's screen, and COURSE_SCREENSHOTS=DIR saves
@@ -27,6 +27,8 @@ const count = (of: string, value: number): Evidence => [
   `[data-workload$="/web"] [data-count=${of}]`,
   new RegExp(`\\b${value}\\b`),
 ];
+const slots = (empty: number): Evidence => ["#stage [data-slot]", empty];
+const PENDING: Evidence = [`${WEB_PODS}[data-believed=Pending]`, 3];
 const USERS_SERVED: Evidence = ["#stage", /100 % ok/];
 
 const COURSE: Readonly<Record<string, readonly Step[]>> = {
@@ -43,12 +45,14 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
       station("validation", /422/, "failed"),
       station("storage", /not reached/, "skipped"),
     ],
+    ["The pods run on", stopped("kube-apiserver"), running(4)],
     [
       "kubectl talks only to the API server",
       stopped("kube-apiserver"),
       [".xterm-rows", /refused/],
       USERS_SERVED,
     ],
+    ["Nothing is lost", slots(0), running(4)],
   ],
   "44-etcd": [
     [
@@ -83,6 +87,7 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
       station("act", /NotReady/),
     ],
     ["the gap stays", stopped("kube-controller-manager"), [WEB_PODS, 3], [".caption", /want 4 pods/]],
+    ["find the gap, and close it", slots(0), running(4)],
   ],
   "46-the-scheduler": [
     [
@@ -94,6 +99,7 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
     ["It stays Pending", stopped("kube-scheduler"), [`${WEB_PODS}[data-believed=Pending]`, 1], running(5)],
     ["has the pod started", stopped("kube-scheduler"), running(6)],
     ["says OutOfcpu", ['#stage [data-pod="default/big"][data-believed=OutOfcpu]', 1], [".caption", /big/]],
+    ["never moves a pod", slots(0), ['#stage [data-pod="default/big"][data-believed=OutOfcpu]', 1]],
   ],
   "47-the-kubelet": [
     [
@@ -102,7 +108,9 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
       station("probes", /✓/),
       station("report", /Running ready/),
     ],
+    ["They go on", stopped("kubelet"), running(4)],
     ["the masters hear nothing", stopped("kubelet"), running(3), count("believed", 4)],
+    ["starts what is missing", slots(0), running(4)],
   ],
   "48-the-container-runtime": [
     [
@@ -117,6 +125,7 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
       ["[data-station=sandbox]", 0],
       station("container", /✓/),
     ],
+    ["two separate programs", stopped("containerd"), slots(1)],
     [
       "the old ones go on",
       stopped("containerd"),
@@ -124,11 +133,14 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
       [WEB_PODS, 4],
       ["section[data-host=worker-1]", /NotReady/],
     ],
+    ["the missing container started", slots(0), running(4)],
   ],
   "49-kube-proxy": [
     ["pick a pod by chance", [".packet-way [data-lit=true]", /1 in 3/], [".sender", /answered/]],
     ["one request in four", ['.rule-box:has-text("1 in 4")', 4], [".target[data-target=up]", 4]],
+    ["Users still get answers", ['[data-slot="worker-1/kube-proxy"]', 1], USERS_SERVED],
     ["the pod that is gone", [".target[data-target=dead]", /it is gone/], [".target[data-target=up]", 3]],
+    ["writes all rules again", slots(0), USERS_SERVED],
   ],
   "50-the-cloud-controller-manager": [
     [
@@ -143,6 +155,25 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
       stopped("cloud-controller-manager"),
       ['[data-service="default/blog"]', /no address yet/],
     ],
+    ["orders one", slots(0), ['[data-service="default/blog"]:not(:has-text("no address yet"))', 1]],
+  ],
+  "57-the-control-plane": [
+    ["It needs an API server", slots(7), stopped("kube-apiserver")],
+    ["Nobody makes pods", slots(6), [WEB_PODS, 0]],
+    ["none runs", slots(5), PENDING],
+  ],
+  "58-a-worker": [
+    ["not a node yet", ["section[data-host=worker-1]", /not a node yet/]],
+    ["reports it as Ready", ["section[data-host=worker-1]", /\bReady/], PENDING],
+    ["Nobody writes that name", stopped("kube-scheduler"), PENDING],
+    ["Users still fail", running(3), ["#stage", /no way in|\b0 % ok/]],
+    ["Users now reach web", slots(0), USERS_SERVED],
+  ],
+  "59-three-masters": [
+    ["only its own vote", ['[data-slot$="/etcd"]', 2], ['[data-process$="/etcd"] .lead', 0]],
+    ["elected a leader", ['[data-slot$="/etcd"]', 1], ['[data-process$="/etcd"] .lead', 1]],
+    ["only one can win", ['[data-process="master-1/kube-scheduler"][data-role=leading]', 1]],
+    ["waits for the lease", ['[data-process="master-2/kube-scheduler"][data-role=standby]', 1]],
   ],
 };
 
@@ -189,6 +220,7 @@ for (let first = 0; first < LESSONS.length; first += LESSONS_PER_TEST)
       }
     }
     const next = LESSONS[first + LESSONS_PER_TEST];
+    if (next?.[0] === "57-the-control-plane") await button(page, "Next course: Build a cluster").click();
     if (next) await expect(page.locator(".lesson")).toHaveAttribute("data-lesson", next[0]);
     else await expect(page.locator("[data-recap]")).toBeVisible();
   });
