@@ -18,7 +18,7 @@ import {
 } from "./start-rest";
 import "./checklist.css";
 
-function Lines({ lines, cause }: Pick<ChecklistView, "lines" | "cause">): ReactNode {
+function Lines({ lines, cause }: ChecklistView): ReactNode {
   const words = checklistMessages();
   const current = lines.findIndex(({ met }) => !met);
   return (
@@ -80,7 +80,7 @@ export function ChecklistPanel(): ReactNode {
   const [expanded, setExpanded] = useState(false);
   if (!checklist) return null;
   const words = checklistMessages();
-  const { lines, cause, missing } = checklist;
+  const { lines, missing } = checklist;
   const count = lines.filter(({ met }) => met).length;
   const isComplete = count === lines.length;
   const progress = words.progress(count, lines.length);
@@ -101,7 +101,7 @@ export function ChecklistPanel(): ReactNode {
         </Button>
       </header>
       {!follows && <p>{isComplete ? words.complete : words.intro}</p>}
-      <Lines lines={lines} cause={cause} />
+      <Lines {...checklist} />
       {!follows && <Controls missing={missing} />}
     </section>
   );
