@@ -28,6 +28,7 @@ vi.mock("./moves", () => ({
   passTime: () => Promise.resolve(true),
   sceneNow: () => ({ time: 5, pods: {}, workloads: {} }),
   LESSON_WAIT_TIMEOUT: 1,
+  SECOND: 1_000_000,
 }));
 
 const FILE = [
