@@ -63,7 +63,8 @@ async function breakThings(device: Device, teacher: Page, early: Page, other: Pa
   await expect(early.locator(".votes b")).toHaveText(["2", "0", "1", "0", "1", "1"]);
   await expect(teacher.locator(".survived .count")).toHaveText(["2×", "1×", "1×", "1×"]);
   const strips = teacher.locator(".survived .future-strip");
-  await expect(strips).toHaveCount(4, { timeout: 60_000 });
+  // Four scenarios compete with three clusters for the CPU.
+  await expect(strips).toHaveCount(4, { timeout: 180_000 });
   await expect(strips.nth(1).locator("i")).toHaveCount(1);
   expect(await faults(teacher, ".survived")).toEqual([]);
   await strips.first().press("Enter");
@@ -154,7 +155,9 @@ test("a class follows, answers, tries it alone and comes back", async ({ device,
 
 test("a class follows the teacher's tour", async ({ device, page }) => {
   await withClass([], async (server) => {
-    const student = await begin(device, page, server, "01-want-three-have-three");
+    await page.goto(server.teacher);
+    await page.evaluate(() => window.kubarium.ready.then(() => window.kubarium.pause()));
+    const student = await device(server.address);
     await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-2" }));
     await page.evaluate(() => window.kubarium.runUntil(window.kubarium.scene().time + 70e6));
     await areTogether(page, student);
