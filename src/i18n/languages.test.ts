@@ -67,6 +67,13 @@ const LANGUAGES: Readonly<Record<string, Translations>> = {
 };
 
 const ONE: Values<CaptionMessages> = {
+  component: "etcd",
+  effect: "works",
+  impact: "outage",
+  exit: "no-etcd",
+  needs: "etcd",
+  starts: true,
+  leader: "master-1",
   fault: "process-frozen",
   target: "worker-1/kubelet",
   on: true,
@@ -123,6 +130,12 @@ const ONE: Values<CaptionMessages> = {
 };
 const SEVERAL: Values<CaptionMessages> = {
   ...ONE,
+  effect: "standby",
+  impact: "failover",
+  starts: false,
+  isFirst: true,
+  wasFree: true,
+  taint: "uninitialized",
   on: false,
   percent: 30,
   because: "shutdown",
@@ -150,6 +163,8 @@ const SEVERAL: Values<CaptionMessages> = {
 };
 
 const REASON: Values<Reasons> = {
+  component: "etcd",
+  dependency: "etcd",
   fault: "disk-full",
   target: "worker-1",
   ms: 500,

@@ -102,16 +102,16 @@ export const startStopCaptions: StartStopFormatters = {
   "you-started": (values) => [`Du hast ${instanceName(values)} gestartet.`, startDetail(values)],
   "you-stopped": (values) => [
     `Du hast ${instanceName(values)} gestoppt.`,
-    values.effect === "outage" ? COMPONENTS[values.component][2] : STOPS[values.effect],
+    values.impact === "outage" ? COMPONENTS[values.component][2] : STOPS[values.impact],
   ],
   "kube-proxy-failed": ({ starts, status }) => [
     `kube-proxy wurde nicht ${starts ? "gestartet" : "gestoppt"}: ` +
       (status === 0 ? "Kein API-Server hat geantwortet." : `Der API-Server meldet den Fehler ${status}.`),
     "Er ist ein DaemonSet, ein Objekt in der API. Versuch es wieder, wenn die API arbeitet.",
   ],
-  "component-exited": ({ component, host, reason }) => [
-    `${component} auf ${host} ${EXITS[reason][0]}.`,
-    EXITS[reason][1],
+  "component-exited": ({ component, host, exit }) => [
+    `${component} auf ${host} ${EXITS[exit][0]}.`,
+    EXITS[exit][1],
   ],
   "component-recovered": ({ component, host, needs }) => [
     `${component} auf ${host} wird neu gestartet.`,
@@ -123,7 +123,7 @@ export const startStopCaptions: StartStopFormatters = {
   ],
   "node-initialized": ({ hosts }) => [
     `Der Taint „uninitialized“ wird von ${hosts.length > 2 ? `${hosts.length} Nodes` : hosts.join(" und ")} entfernt.`,
-    "",
+    "Er hielt Pods fern.",
   ],
   "users-unserved": () => [
     "Nutzer versuchen es, aber noch kommt keiner durch.",

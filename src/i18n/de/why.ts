@@ -53,8 +53,8 @@ const reasons: WhyMessages["reasons"] = {
     (percent > 0 ? `gehen ${percent} % der Pakete verloren.` : `braucht jedes Paket ${ms} ms länger.`),
   "process-down": ({ host, process }) => `${process} läuft nicht auf ${host}.`,
   "not-started": ({ host, process }) => `${process} läuft auf ${host} nicht und wartet auf den Start.`,
-  "exits-without": ({ host, process, needs }) =>
-    `${process} auf ${host} endet nach jedem Start: ${needs} läuft dort nicht.`,
+  "exits-without": ({ host, process, dependency }) =>
+    `${process} auf ${host} endet nach jedem Start: ${dependency} läuft dort nicht.`,
   "back-off": ({ process, seconds }) =>
     `Das Kubelet wartet, bevor es ${process} neu startet.${retry(seconds)}`,
 

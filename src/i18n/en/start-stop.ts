@@ -115,16 +115,16 @@ export const startStopCaptions: StartStopFormatters = {
   "you-started": (values) => [`You started ${instanceName(values)}.`, startDetail(values)],
   "you-stopped": (values) => [
     `You stopped ${instanceName(values)}.`,
-    values.effect === "outage" ? COMPONENTS[values.component][2] : STOPS[values.effect],
+    values.impact === "outage" ? COMPONENTS[values.component][2] : STOPS[values.impact],
   ],
   "kube-proxy-failed": ({ starts, status }) => [
     `kube-proxy was not ${starts ? "started" : "stopped"}: ` +
       (status === 0 ? "no API server answered." : `the API server answered with error ${status}.`),
     "It is a DaemonSet, an object in the API. Try again when the API works.",
   ],
-  "component-exited": ({ component, host, reason }) => [
-    `${component} on ${host} ${EXITS[reason][0]}.`,
-    EXITS[reason][1],
+  "component-exited": ({ component, host, exit }) => [
+    `${component} on ${host} ${EXITS[exit][0]}.`,
+    EXITS[exit][1],
   ],
   "component-recovered": ({ component, host, needs }) => [
     `${component} on ${host} is restarted.`,
@@ -136,7 +136,7 @@ export const startStopCaptions: StartStopFormatters = {
   ],
   "node-initialized": ({ hosts }) => [
     `The taint “uninitialized” is removed from ${hosts.length > 2 ? `${hosts.length} nodes` : hosts.join(" and ")}.`,
-    "",
+    "It kept pods away.",
   ],
   "users-unserved": () => [
     "Users try, but none gets in yet.",

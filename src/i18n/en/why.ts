@@ -81,8 +81,8 @@ const reasons: WhyMessages["reasons"] = {
     (percent > 0 ? `${percent} % of the packets are lost.` : `each packet takes ${ms} ms longer.`),
   "process-down": ({ host, process }) => `${process} does not run on ${host}.`,
   "not-started": ({ host, process }) => `${process} does not run on ${host} until somebody starts it.`,
-  "exits-without": ({ host, process, needs }) =>
-    `${process} on ${host} exits after each start: ${needs} does not run there.`,
+  "exits-without": ({ host, process, dependency }) =>
+    `${process} on ${host} exits after each start: ${dependency} does not run there.`,
   "back-off": ({ process, seconds }) => `The kubelet waits before it restarts ${process}.${retry(seconds)}`,
 
   "component-missing": ({ component }) => MISSING[component],

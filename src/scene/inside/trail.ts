@@ -119,8 +119,11 @@ export function trailOf(
     (round) => !isMasterProxy(round),
   );
   // A request visits each loop once. A fault has phases, and their writes are incidental.
+  const isReaction = ({ process }: Round): boolean => !SHOWN_ONCE.has(process.name);
+  // A Start or Stop may have no effect yet, and an unrelated write must not pass for one.
+  const isStartOrStop = log?.trail?.type === "start-component" || log?.trail?.type === "stop-component";
   const selected = isFault
-    ? stopsAmong(preferring(relevant, ({ process }) => !SHOWN_ONCE.has(process.name)))
+    ? stopsAmong(isStartOrStop ? relevant.filter(isReaction) : preferring(relevant, isReaction))
     : stopsAmong(relevant, Infinity);
   const limited = !isFault && isScale(relevant) ? limitScaleStops(selected) : selected;
   const stops = limited.toSorted((a, b) => sortTimeOf(a, now) - sortTimeOf(b, now));

@@ -52,7 +52,7 @@ const BEATS: DedupKeys = {
   "you-started": instance,
   "you-stopped": instance,
   "kube-proxy-failed": always,
-  "component-exited": (values) => `${instance(values)} ${values.reason}`,
+  "component-exited": (values) => `${instance(values)} ${values.exit}`,
   "component-recovered": instance,
   "addons-installed": always,
   "node-initialized": always,

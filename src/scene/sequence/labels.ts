@@ -5,6 +5,7 @@ import type { Fact } from "../../sim/kernel/trace";
 import { captionOf } from "../narration/captions";
 import { shortPodName } from "../pod-name";
 import type { CaptionKey, CaptionMessage } from "../narration/caption-messages";
+import { initializesNode } from "../start-stop/component-state";
 import { label } from "./step";
 import type { Label, WriteKey } from "./types";
 
@@ -47,6 +48,7 @@ export function writeLabel(fact: Write, caption: CaptionMessage | undefined = ca
   const [resource, name] = [firstPart(fact.subject), nameOf(fact)];
   const known = caption && BY_CAPTION_KEY[caption.key];
   if (known) return label(known, name);
+  if (initializesNode(fact)) return label("untaint", name);
   if (resource === "events") return label("event", textIn(next, "reason"));
   if (type === "create") return label("create", resource === "pods" ? `Pod ${name}` : name);
   if (type === "delete" && !next) return label(prev?.metadata.deletionTimestamp ? "remove" : "delete", name);

@@ -6,6 +6,7 @@ import { SECOND } from "../../sim/kernel/time";
 import type { Fact } from "../../sim/kernel/trace";
 import { captionOf } from "../narration/captions";
 import { shortPodName } from "../pod-name";
+import { initializesNode } from "../start-stop/component-state";
 import type { Consequences } from "./causes";
 import { isLoopFact } from "./faults";
 import { watchLabel, writeLabel } from "./labels";
@@ -28,12 +29,24 @@ export function isDecision(fact: Write): boolean {
   if (BOOKKEEPING.test(fact.subject)) return isLoopFact(fact) && writeLabel(fact).key === "lease";
   if (!prev || !next) return prev !== next;
   return (
+    initializesNode(fact) ||
     writeLabel(fact).key === "scale" ||
     prev.metadata.ownerReferences?.length !== next.metadata.ownerReferences?.length
   );
 }
 
 const isOfSystem = ({ subject }: Fact): boolean => /^(?!leases)[^/]+\/kube-system\//.test(subject);
+
+/** The first API server's Start creates over a hundred roles and add-ons. Only Nodes and the workload are kept. */
+function withoutBootstrap(consequences: Consequences): Consequences {
+  const { facts } = consequences;
+  const start = facts.find(({ subject }) => subject === "namespaces/kube-system");
+  if (start?.kind !== "object" || start.data.type !== "create") return consequences;
+  const isBootstrap = ({ kind, subject, data }: Fact): boolean =>
+    kind === "object" &&
+    (data.user === start.data.user || (!data.user.startsWith("system:") && !subject.includes("/default/")));
+  return { ...consequences, facts: facts.filter((fact) => !isBootstrap(fact)) };
+}
 
 class WriteStepBuilder {
   readonly #cluster: Cluster;
@@ -200,7 +213,7 @@ export function writeSteps(
   isAll: boolean,
   systemPods: boolean,
 ): Step[] {
-  const writes = new WriteStepBuilder(cluster, consequences);
+  const writes = new WriteStepBuilder(cluster, isAll ? consequences : withoutBootstrap(consequences));
   const routine = systemPods ? new Set<Fact>() : writes.routineFacts();
   const routinePaths = new Set(
     [...routine].map((fact) => fact.kind === "object" && requestBehind(cluster, fact)?.info.path),

@@ -8,6 +8,7 @@ import type { Cluster } from "../../sim/cluster/cluster";
 import { isStopped } from "../../sim/cluster/start-stop/is-stopped";
 import type { Host } from "../../sim/kernel/host";
 import type { Micros } from "../../sim/kernel/time";
+import type { Fact } from "../../sim/kernel/trace";
 import type { KubeletView } from "../../sim/node/kubelet/view";
 
 /** Components that use leader election. */
@@ -52,6 +53,15 @@ export function backOffEnd(host: Host, component: string): Micros | undefined {
 export function viewMember(host: Host, process: string, member: string): unknown {
   const view = host.processes.get(process)?.view;
   return isRecord(view) ? view[member] : undefined;
+}
+
+/** True for the write that removes a Node's `uninitialized` taint. */
+export function initializesNode({ subject, data }: Fact<"object">): boolean {
+  // The subject determines the objects' type.
+  const [prev, next] = [data.prev, data.next] as (Node | undefined)[];
+  return (
+    subject.startsWith("nodes/") && next !== undefined && isUninitialized(prev) && !isUninitialized(next)
+  );
 }
 
 export const isUninitialized = (node: Node | undefined): boolean =>

@@ -6,7 +6,7 @@ import type { Cluster } from "../../sim/cluster/cluster";
 import type { Fact } from "../../sim/kernel/trace";
 import { makeSentence, type Sentence } from "../captions/sentence";
 import type { CaptionView } from "../model/captions";
-import { dependencyOf, isUninitialized } from "./component-state";
+import { dependencyOf, initializesNode, isUninitialized } from "./component-state";
 import { ProcessTracker } from "./process-tracker";
 import type { ComponentInstance, ExitReason } from "./types";
 
@@ -125,7 +125,7 @@ export class StartStopCaptions {
     const about = host === "" ? workers.map(({ name }) => `${name}/${component}`) : [id];
     this.exits.delete(id);
     if (!starts)
-      return makeSentence("you-stopped", { ...instance, effect: this.#processes.stop(instance) }, 2, about);
+      return makeSentence("you-stopped", { ...instance, impact: this.#processes.stop(instance) }, 2, about);
     const effect = this.#processes.start(instance);
     // This caption already reports the kubelet's immediate exit.
     if (effect.effect === "no-containerd") this.exits.set(id, 1);
@@ -142,7 +142,7 @@ export class StartStopCaptions {
       reason &&
       makeSentence(
         "component-exited",
-        { ...instance, reason },
+        { ...instance, exit: reason },
         reason === "lease" && !processes.hasApi ? 0 : 2,
         [id],
       );
@@ -171,7 +171,8 @@ export class StartStopCaptions {
       : usual;
   }
 
-  #write({ subject, data }: Fact<"object">, usual: CaptionView | undefined): Sentence | undefined {
+  #write(fact: Fact<"object">, usual: CaptionView | undefined): Sentence | undefined {
+    const { subject, data } = fact;
     const name = baseName(subject);
     if (subject.startsWith("leases/kube-system/")) {
       const isFree = data.prev
@@ -180,10 +181,10 @@ export class StartStopCaptions {
       this.#freeLeases[isFree ? "add" : "delete"](name);
     }
     if (!subject.startsWith("nodes/")) return usual;
-    // The subject determines the objects' type.
-    const [prev, next] = [data.prev, data.next] as (Node | undefined)[];
+    // The subject determines the object's type.
+    const next = data.next as Node | undefined;
     const isMaster = this.#cluster.kernel.network.hosts.get(name)?.kind === "master";
-    if (next && isUninitialized(prev) && !isUninitialized(next))
+    if (initializesNode(fact))
       return makeSentence("node-initialized", { hosts: [name] }, isMaster ? 0 : 2, [name]);
     if (usual?.key === "node-registered") return { ...usual, weight: 0 };
     if (usual?.key !== "node-ready") return usual;

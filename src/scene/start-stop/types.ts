@@ -6,10 +6,14 @@ export interface ComponentInstance {
 }
 
 /** The effect of a Start, or the reason why it has none yet. */
-export type StartEffect =
-  | { readonly effect: "minority" | "majority"; readonly alive: number; readonly members: number }
-  | { readonly effect: "standby"; readonly leader: string }
-  | { readonly effect: SimpleStartEffect };
+export interface StartEffect {
+  readonly effect: SimpleStartEffect | "minority" | "majority" | "standby";
+  /** Started and configured etcd members, for `minority` and `majority`. */
+  readonly alive?: number;
+  readonly members?: number;
+  /** The lease holder, for `standby`. */
+  readonly leader?: string;
+}
 
 export type SimpleStartEffect =
   | "works"
@@ -32,10 +36,10 @@ export type ExitReason = "no-etcd" | "back-off" | "no-containerd" | "lease";
 
 export interface StartStopMessages {
   "you-started": ComponentInstance & StartEffect;
-  "you-stopped": ComponentInstance & { readonly effect: StopEffect };
+  "you-stopped": ComponentInstance & { readonly impact: StopEffect };
   /** `status` is 0 if no API server responded. */
   "kube-proxy-failed": { readonly starts: boolean; readonly status: number };
-  "component-exited": ComponentInstance & { readonly reason: ExitReason };
+  "component-exited": ComponentInstance & { readonly exit: ExitReason };
   /** A restart has found the process whose absence caused the earlier exits. */
   "component-recovered": ComponentInstance & { readonly needs: string };
   /** `names`: the Deployments outside kube-system. */

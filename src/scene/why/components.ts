@@ -17,10 +17,12 @@ export const missingComponents = ({ cluster, standing }: Source, ...components: 
 export function notRunningReasons(source: Source, machine: Host, process: string): Reason[] {
   const host = machine.name;
   if (isStopped(source.cluster, machine, process)) return [because("not-started", { host, process })];
-  const needs = missingDependency(machine, process);
+  const dependency = missingDependency(machine, process);
   const end = backOffEnd(machine, process);
   return [
-    needs ? because("exits-without", { host, process, needs }) : because("process-down", { host, process }),
+    dependency
+      ? because("exits-without", { host, process, dependency })
+      : because("process-down", { host, process }),
     ...(end ? [because("back-off", { process, seconds: Math.ceil((end - source.time) / SECOND) })] : []),
   ];
 }

@@ -39,8 +39,8 @@ export interface Reasons {
   "bad-link": OfHost & { readonly ms: number; readonly percent: number };
   "process-down": OfHost & { readonly process: string };
   "not-started": Reasons["process-down"];
-  /** The process exits at startup, because `needs` does not run on its machine. */
-  "exits-without": Reasons["process-down"] & { readonly needs: string };
+  /** The process exits at startup, because `dependency` does not run on its machine. */
+  "exits-without": Reasons["process-down"] & { readonly dependency: string };
   "back-off": Retried & { readonly process: string };
 
   // The cluster as a whole.
