@@ -5,7 +5,8 @@ import { userActionText } from "../../i18n/views";
 import type { InsideView, TrailStop } from "../../scene/inside/types";
 import type { InsidePlace } from "../../shared/contracts/components";
 import type { MarkView } from "../../worker/protocol/protocol";
-import { requestLine, summaryOf, type Row } from "./summaries";
+import { requestLine } from "../inside/apiserver/request-line";
+import { summaryOf, type Row } from "./summaries";
 
 export interface Stop {
   readonly name: string;

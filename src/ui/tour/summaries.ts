@@ -10,6 +10,7 @@ import type { PodSyncView } from "../../scene/inside/kubelet-types";
 import type { ProxyPicture } from "../../scene/inside/proxy-types";
 import type { AttemptView } from "../../scene/inside/scheduler-types";
 import type { TrailStop } from "../../scene/inside/types";
+import { requestLine } from "../inside/apiserver/request-line";
 import { stationsOf as requestStations } from "../inside/apiserver/stations";
 import { loopName } from "../inside/controller/loops";
 import { actionSummary, hasFailed, mainAct, stationsOf as syncStations } from "../inside/controller/stations";
@@ -38,8 +39,6 @@ interface Summary {
   /** Further entities to highlight. */
   readonly about?: readonly string[];
 }
-
-export const requestLine = ({ verb, resource, name }: RequestView): string => `${verb} ${resource} ${name}`;
 
 function requestSummary(request: RequestView): Summary {
   const { tour, apiserver } = insideMessages();

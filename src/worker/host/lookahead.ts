@@ -58,7 +58,7 @@ export class Lookahead {
     return this.#beats.length < MAX_BEATS && this.#reached < now + HORIZON;
   }
 
-  /** Drops past beats, and restarts if the cluster, its number of actions or the narration of system pods has changed. */
+  /** Drops past beats, and restarts if any argument has changed. */
   track(cluster: Cluster, actions: number, systemPods: boolean): void {
     const { now } = cluster.kernel;
     if (cluster !== this.#source || actions !== this.#actions || systemPods !== this.#systemPods) {

@@ -10,13 +10,13 @@ import type { Drawing } from "../drawing";
 import { RoundChips, showRound } from "../lists";
 import { Heading, useStation } from "../station";
 import "./apiserver.css";
+import { requestLine } from "./request-line";
 import { SendRequest } from "./send-request";
 import { stationsOf, type GateStation } from "./stations";
 
 const SIGNS = { done: "✓", failed: "✕", waiting: "…", ahead: "", skipped: "" };
 
 const senderOf = ({ client }: RequestBrief): string => client || insideMessages().apiserver.you;
-const lineOf = ({ verb, resource, name }: RequestBrief): string => `${verb} ${resource} ${name}`;
 const isRefused = ({ status = 0 }: RequestBrief): boolean => status >= 400;
 
 function Gate({ id, outcome, status }: GateStation & Pick<RequestBrief, "status">): ReactNode {
@@ -51,7 +51,7 @@ function RecentRequests({ view }: { readonly view: InsideView<ApiserverPicture> 
             type="button"
             data-round={one.id}
             aria-pressed={one.id === view.round?.id}
-            title={`${senderOf(one)}: ${lineOf(one)}`}
+            title={`${senderOf(one)}: ${requestLine(one)}`}
             onClick={() => showRound(view, one.id)}
           >
             <b>{senderOf(one)}</b>
@@ -62,7 +62,7 @@ function RecentRequests({ view }: { readonly view: InsideView<ApiserverPicture> 
                 </i>
               ))}
             </span>
-            <span>{lineOf(one)}</span>
+            <span>{requestLine(one)}</span>
             <span className={isRefused(one) ? "text-bad" : "text-mut"}>{one.status ?? SIGNS.waiting}</span>
           </button>
         ))}
@@ -77,14 +77,14 @@ export function drawApiserver(view: InsideView<ApiserverPicture>): Drawing {
   const stations = stationsOf(request);
   const chips = requests.map((one) => ({
     ...one,
-    label: `${isRefused(one) ? `✕ ${one.status} ` : ""}${lineOf(one)}`,
+    label: `${isRefused(one) ? `✕ ${one.status} ` : ""}${requestLine(one)}`,
   }));
   const picture = (
     <div className="gates">
       <div className="gate-rail">
         <div className="box request-line">
           <p>
-            <b>{request && senderOf(request)}</b> {request && lineOf(request)}
+            <b>{request && senderOf(request)}</b> {request && requestLine(request)}
           </p>
           <SendRequest />
         </div>
