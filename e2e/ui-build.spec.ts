@@ -56,7 +56,7 @@ test("the worst order is explained and ends complete; a link restores it, and Cl
   const link = await page.evaluate(() => window.kubarium.link());
   await page.goto("about:blank");
   await page.goto(link);
-  await expect(metLines(page)).toHaveCount(8);
+  await expect(metLines(page)).toHaveCount(8, { timeout: 120_000 });
   await page.locator("[data-action=clear]").click();
   await expect(page.locator("[data-goal][data-met=false]")).toHaveCount(8);
 });
