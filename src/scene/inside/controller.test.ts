@@ -100,3 +100,13 @@ it.each(["endpoints", "endpointslice"])(
     }
   },
 );
+
+it("shows the successful retry of a round that lost a write conflict", () => {
+  const world = new ClusterHarness({ masters: 1 }, { rounds: true });
+  const since = world.cluster.kernel.now;
+  world.do({ type: "add-worker" });
+  world.run(60 * SECOND);
+  const { sync, rounds } = inside(world, "cloud-node", { component: "cloud-controller-manager", since });
+  expect(rounds.some(({ name, hasFailed }) => name === "worker-4" && hasFailed)).toBe(true);
+  expect(sync).toMatchObject({ name: "worker-4", retryAfter: undefined });
+});

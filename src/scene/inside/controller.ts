@@ -21,6 +21,23 @@ function matters(round: Round): boolean {
   return writes.some(({ line }) => !line.endsWith("/status"));
 }
 
+const CONFLICT = 409;
+
+/** For a round whose write lost a conflict, the later round that completed the same work. */
+export function successfulRetryOf(failed: Round, rounds: readonly Round[]): Round | undefined {
+  if (!(failed instanceof SyncRound) || failed.retryAfter === undefined) return undefined;
+  if (!requestGroupsOf(failed, Infinity).some(({ status }) => status === CONFLICT)) return undefined;
+  return rounds.find(
+    (round) =>
+      round instanceof SyncRound &&
+      round.at > failed.at &&
+      round.loop === failed.loop &&
+      round.subject === failed.subject &&
+      round.retryAfter === undefined &&
+      round.compared?.action === failed.compared?.action,
+  );
+}
+
 /** Loops whose work is only a side effect of another controller's. */
 const SECONDARY_LOOPS: ReadonlySet<string> = new Set([
   "endpoints-controller",

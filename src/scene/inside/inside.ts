@@ -6,6 +6,7 @@ import type { Host } from "../../sim/kernel/host";
 import type { Round } from "../../sim/kernel/round";
 import { ROUND_LOG_LIMITS, type RoundRing, type RoundLog } from "../../sim/kernel/round-log";
 import { leaderOf } from "../narration/path";
+import { successfulRetryOf } from "./controller";
 import { backlogOf, faultsAffecting } from "./faults";
 import { headOf } from "./reader";
 import { isSignificantRound, readerOf, READERS } from "./readers";
@@ -77,10 +78,9 @@ function defaultRound(
   const known = roundsIn(log, { ...scope, loop: loop ?? firstLoop }, time);
   // The learner is waiting for their action's round, so do not show background work.
   if (since > 0 && stops.length === 0) return undefined;
-  return (
-    preferring(stops, (round) => round.loop === firstLoop).at(-1) ??
-    preferring(preferring(known, isSignificantRound), isUserNamespaceRound).at(-1)
-  );
+  const stop = preferring(stops, (round) => round.loop === firstLoop).at(-1);
+  if (stop) return successfulRetryOf(stop, own) ?? stop;
+  return preferring(preferring(known, isSignificantRound), isUserNamespaceRound).at(-1);
 }
 
 /** The round of the newest earlier action that reached the component since `scope.since`. */
