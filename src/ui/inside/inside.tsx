@@ -1,9 +1,10 @@
 /** The inside view of a component, shown in place of the machines. */
 import { useEffect, useMemo, useRef } from "react";
-import type { ReactNode } from "react";
+import type { ReactNode, RefObject } from "react";
 import { Loading } from "../components/loading";
 import type { InsideView } from "../../scene/inside/types";
 import type { InsidePlace } from "../../shared/contracts/components";
+import { intoView } from "../hooks/into-view";
 import { Button } from "../components/button";
 import { insideMessages } from "../../i18n/inside";
 import type { CaptionText } from "../../i18n/captions";
@@ -83,6 +84,19 @@ function useDetails(): readonly [details: "shown" | "hidden", button: ReactNode]
   return [isShown ? "shown" : "hidden", button];
 }
 
+/** On a phone the stations overflow the picture, whose height changes with the terminal and the lesson. */
+function useStationInView(id: string | undefined): RefObject<HTMLDivElement | null> {
+  const ref = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const picture = ref.current;
+    if (!picture) return;
+    const observer = new ResizeObserver(() => intoView(picture.querySelector(`[data-station="${id}"]`)));
+    observer.observe(picture);
+    return () => observer.disconnect();
+  }, [id]);
+  return ref;
+}
+
 /** All captions of the round, for screen readers. */
 const StationList = ({ steps }: { readonly steps: readonly Station[] }): ReactNode => (
   <ol className="sr-only" aria-label={insideMessages().frame.stations}>
@@ -118,13 +132,7 @@ function ComponentView({
     if (place.behind && round !== undefined && place === useInside.getState().place)
       lookInside({ component, host, loop, round });
   }, [place, component, host, loop, round]);
-  // On a phone the stations overflow the screen.
-  const visibleStation = (current ?? steps.at(-1))?.id;
-  useEffect(() => {
-    document
-      .querySelector(`.opened [data-station="${visibleStation}"]`)
-      ?.scrollIntoView({ block: "nearest" });
-  }, [visibleStation]);
+  const pictureRef = useStationInView((current ?? steps.at(-1))?.id);
   const captions = {
     evicted: isForgotten ? frame.forgotten : undefined,
     unhealthy: problem,
@@ -146,7 +154,7 @@ function ComponentView({
         {tools}
       </Header>
       <StationContext value={shown}>
-        <div className="picture" role="group" aria-label={component} tabIndex={0}>
+        <div ref={pictureRef} className="picture" role="group" aria-label={component} tabIndex={0}>
           <Faults view={view} />
           {picture}
         </div>

@@ -262,6 +262,21 @@ function scrollToHighlighted(cluster: HTMLElement): void {
   if (!seen) wanted[0]?.scrollIntoView({ block: "center" });
 }
 
+/** The parts that a lesson's explanation may refer to, least important first. */
+const RESULT_SELECTORS = [
+  ".masters",
+  ".beyond",
+  ".workers .card",
+  "[data-slot]",
+  "[data-lit]:not(.ledger *)",
+  ".service.pending",
+  ".waiting",
+];
+
+function scrollToResult(cluster: HTMLElement): void {
+  for (const selector of RESULT_SELECTORS) intoView(cluster.querySelector(selector));
+}
+
 /** Machines, pods and Services alone. */
 export function PhoneMachines(): ReactNode {
   return (
@@ -305,6 +320,10 @@ export function PhoneStage({ told, first, children }: PhoneStageProps): ReactNod
     const row = picture === "masters" ? ".masters" : ".workers .card:has(.pod:not([hidden]))";
     cluster.current?.querySelector(row)?.scrollIntoView({ block: "start" });
   }, [picture, hasPods, areAllThere]);
+  const isSolved = useBoard(({ board }) => board?.phase === "why");
+  useEffect(() => {
+    if (isSolved && picture !== "masters" && cluster.current) scrollToResult(cluster.current);
+  }, [isSolved, picture]);
   const actor = lit?.captions.length === 1 ? lit.captions[0]?.path?.[0] : undefined;
   // Mount from the top down, so that incremental rendering does not shift content.
   const hasMasters = useCluster((state) => listsOf(state).masters.length > 0);
