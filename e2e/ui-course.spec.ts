@@ -177,19 +177,34 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
   ],
 };
 
+async function missingEvidence(page: Page, evidence: readonly Evidence[]): Promise<string[]> {
+  const missing: string[] = [];
+  for (const [selector, expected] of evidence) {
+    const texts = await page.locator(selector).filter({ visible: true }).allInnerTexts();
+    const text = texts.join(" ").replaceAll(/\s+/g, " ");
+    const isShown = typeof expected === "number" ? texts.length === expected : expected.test(text);
+    if (!isShown) missing.push(`${selector}: expected ${expected}, found ${texts.length} with "${text}"`);
+  }
+  return missing;
+}
+
 async function checkStep(page: Page, name: string, [claim, ...evidence]: Step): Promise<void> {
   const time = (): Promise<number> => page.evaluate(() => window.kubarium.scene().time);
   await expect(page.locator(".lesson-why")).toContainText(claim);
+  // The explanation can appear before the worker's last frame.
+  await expect(button(page.locator(".transport"), /^Play/)).toBeVisible();
+  await expect
+    .configure({ soft: true })
+    .poll(() => missingEvidence(page, evidence), name)
+    .toEqual([]);
   const solvedAt = await time();
   await idle(page, READING_MS);
   if (COURSE_SCREENSHOTS) await page.screenshot({ path: `${COURSE_SCREENSHOTS}/${name}.png` });
-  for (const [selector, expected] of evidence) {
-    const texts = await page.locator(selector).filter({ visible: true }).allInnerTexts();
-    const label = `${name}: ${selector}`;
-    if (typeof expected === "number") expect.soft(texts.length, label).toBe(expected);
-    else expect.soft(texts.join(" ").replaceAll(/\s+/g, " "), label).toMatch(expected);
-  }
+  expect.soft(await missingEvidence(page, evidence), `${name}: after reading`).toEqual([]);
   expect.soft(await time(), `${name}: time stands still`).toBe(solvedAt);
+  await expect
+    .soft(button(page, "Learn"), `${name}: the page has not scrolled`)
+    .toBeInViewport({ ratio: 0.9 });
 }
 
 if (IS_PHONE) test.use({ viewport: { width: 390, height: 844 } });
