@@ -28,7 +28,8 @@ const count = (of: string, value: number): Evidence => [
   new RegExp(`\\b${value}\\b`),
 ];
 const slots = (empty: number): Evidence => ["#stage [data-slot]", empty];
-const PENDING: Evidence = [`${WEB_PODS}[data-believed=Pending]`, 3];
+/** The stage lists only as many waiting pods as fit. */
+const PENDING: Evidence = [`${WEB_PODS}[data-believed=Pending]`, /\w/];
 const USERS_SERVED: Evidence = ["#stage", /100 % ok/];
 
 const COURSE: Readonly<Record<string, readonly Step[]>> = {
@@ -160,12 +161,12 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
   "57-the-control-plane": [
     ["It needs an API server", slots(7), stopped("kube-apiserver")],
     ["Nobody makes pods", slots(6), [WEB_PODS, 0]],
-    ["none runs", slots(5), PENDING],
+    ["none runs", slots(5), PENDING, running(0)],
   ],
   "58-a-worker": [
     ["not a node yet", ["section[data-host=worker-1]", /not a node yet/]],
-    ["reports it as Ready", ["section[data-host=worker-1]", /\bReady/], PENDING],
-    ["Nobody writes that name", stopped("kube-scheduler"), PENDING],
+    ["reports it as Ready", ["section[data-host=worker-1]", /\bReady/], PENDING, running(0)],
+    ["Nobody writes that name", stopped("kube-scheduler"), PENDING, running(0)],
     ["Users still fail", running(3), ["#stage", /no way in|\b0 % ok/]],
     ["Users now reach web", slots(0), USERS_SERVED],
   ],
