@@ -45,6 +45,8 @@ export const stage = {
     starting: "starting…",
     notStarted: "not started",
     notANode: "not a node yet",
+    withoutNode: "Pods without a node",
+    noNode: "no node",
     noWayIn: "no way in",
     down: "stopped",
     noPower: "no power",

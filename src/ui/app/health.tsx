@@ -17,7 +17,9 @@ export function Health(): ReactNode {
   const progress = useBuildProgress();
   if (!health || !traffic) return <div className="flex-1" role="status" />;
   const clusterHealth = { health, traffic };
-  const facts = healthFacts({ health: visible ?? health, traffic }, truth);
+  // The users' card already says that they have no way in.
+  const okShare = progress && traffic.okShare === 0 ? -1 : traffic.okShare;
+  const facts = healthFacts({ health: visible ?? health, traffic: { ...traffic, okShare } }, truth);
   // Missing nodes and pods are expected while a cluster is being built, so only failures are added.
   const summary = progress
     ? [

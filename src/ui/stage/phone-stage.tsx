@@ -120,7 +120,7 @@ function Parts({ parts }: { readonly parts: HostView["processes"] }): ReactNode 
 }
 
 /** Tapping a running machine expands its components. Until then, only stopped ones are shown. */
-function useParts(host: HostView | undefined): Record<"opened" | "stopped", HostView["processes"]> {
+function useParts(host: HostView | undefined): Record<"opened" | "inCard", HostView["processes"]> {
   const truth = useTruth();
   const parts =
     host && (isRunning(host) || !truth) ? host.processes.filter(({ name }) => name !== "etcd") : [];
@@ -132,18 +132,18 @@ function useParts(host: HostView | undefined): Record<"opened" | "stopped", Host
     const fixed = parts.filter(
       ({ name }) => host?.kind === "worker" || MASTER_PARTS.some((part) => part === name),
     );
-    return { opened: isOpen ? parts.filter((part) => !fixed.includes(part)) : [], stopped: fixed };
+    return { opened: isOpen ? parts.filter((part) => !fixed.includes(part)) : [], inCard: fixed };
   }
   return {
     opened: isOpen ? parts : [],
-    stopped: parts.filter((part) => truth && isStopped(part) && !isOpen),
+    inCard: parts.filter((part) => truth && isStopped(part) && !isOpen),
   };
 }
 
 const Master = memo(function Master(props: { readonly id: string; readonly actor: string }): ReactNode {
   const { id, actor } = props;
   const host = useHost(id);
-  const { opened, stopped } = useParts(host);
+  const { opened, inCard } = useParts(host);
   if (!host) return null;
   return (
     <>
@@ -152,7 +152,7 @@ const Master = memo(function Master(props: { readonly id: string; readonly actor
         <Etcd host={host} />
         <MasterRole host={host} actor={actor} />
         <PodGrid host={id} level="name" slots={0} />
-        <Parts parts={stopped} />
+        <Parts parts={inCard} />
       </HostCard>
       <Parts parts={opened} />
     </>
@@ -169,7 +169,7 @@ interface WorkerProps {
 
 const Worker = memo(function Worker({ id, shown, single }: WorkerProps): ReactNode {
   const host = useHost(id);
-  const { opened, stopped } = useParts(host);
+  const { opened, inCard } = useParts(host);
   const pods = useVisiblePods(id);
   if (!host) return null;
   return (
@@ -182,7 +182,7 @@ const Worker = memo(function Worker({ id, shown, single }: WorkerProps): ReactNo
         </HostHead>
         {shown && !single ? <PodGrid host={id} {...shown} /> : <PodStack pods={pods} single={single} />}
         {!single && <VolumesOf host={id} />}
-        <Parts parts={stopped} />
+        <Parts parts={inCard} />
       </HostCard>
       <Parts parts={opened} />
     </>

@@ -31,7 +31,8 @@ export function useLayout({ w, h, zoom, figures }: StageArea): StageLayout {
       workers.flatMap((id) => currentScene()?.hosts[id] ?? []),
     );
     const sized = config.machines !== undefined;
-    return stageLayout({ room: { w, h }, zoom, figures, masters, zones, cloud, podsOnMasters, sized });
+    const empty = config.empty === true;
+    return stageLayout({ room: { w, h }, zoom, figures, masters, zones, cloud, podsOnMasters, sized, empty });
   }, [w, h, zoom, figures, masters, workers, cloud, config, podsOnMasters]);
 }
 

@@ -19,6 +19,12 @@ export function useVisibility(): Visibility {
   return { showsAll: useShowsSystemPods(), selected, truth: useUi((state) => state.truth) };
 }
 
+/** Like `needsAttention`, except that add-ons without a ready pod are expected in a cluster that began empty. */
+export const isSystemWorkloadShown: typeof needsAttention = (workload, highlighted, truth) =>
+  useCluster.getState().config.empty
+    ? highlighted.includes(workload.id)
+    : needsAttention(workload, highlighted, truth);
+
 /** A system pod is visible if it is selected or narrated, if it crashes, or if its workload has no ready pod. */
 export function isPodVisible(
   pod: PodView,
@@ -31,7 +37,7 @@ export function isPodVisible(
   return (
     highlighted.includes(pod.uid) ||
     scene?.services[selected]?.pods?.includes(pod.uid) === true ||
-    (workload !== undefined && needsAttention(workload, highlighted, truth))
+    (workload !== undefined && isSystemWorkloadShown(workload, highlighted, truth))
   );
 }
 

@@ -15,9 +15,9 @@ interface EmptySlotProps {
 }
 
 /** A ref that passes focus on to the component's next element when a slot is filled or emptied. */
-export function keepFocus(element: HTMLElement): () => void {
+export function keepFocus(element: HTMLElement | null): () => void {
   return () => {
-    if (element !== document.activeElement) return;
+    if (!element || element !== document.activeElement) return;
     const stage = element.closest(".stage");
     const id = element.closest("[data-slot]")?.getAttribute("data-slot") ?? element.dataset["process"];
     queueMicrotask(() =>

@@ -26,7 +26,11 @@ const useIsUnregistered = (host: HostView): boolean =>
   useCluster((state) => state.config.empty === true) && !host.node;
 
 /** Node status as in the API. `quiet` hides it while Ready. In a twin, a managed master has no Node. */
-export function NodeStatusLabel({ host, quiet }: HostProps & { readonly quiet: boolean }): ReactNode {
+export function NodeStatusLabel({
+  host,
+  quiet,
+  brief,
+}: HostProps & { readonly quiet: boolean; readonly brief?: boolean }): ReactNode {
   const isManaged = useCluster((state) => state.twin !== null) && host.kind === "master" && !host.node;
   const word = nodeStatusText(host);
   const isUnregistered = useIsUnregistered(host);
@@ -34,7 +38,7 @@ export function NodeStatusLabel({ host, quiet }: HostProps & { readonly quiet: b
     !isManaged &&
     !(quiet && (word === "Ready" || isUnregistered)) && (
       <span className="word" data-word={word} data-unregistered={isUnregistered || undefined}>
-        {isUnregistered ? text.stage.notANode : word}
+        {isUnregistered ? text.stage[brief ? "noNode" : "notANode"] : word}
       </span>
     )
   );

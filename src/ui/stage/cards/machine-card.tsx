@@ -106,7 +106,7 @@ export const MachineCard = memo(function MachineCard({ id, plan, places }: Machi
     >
       <div className="card-head" style={styleOf(head)}>
         <HostName host={host} />
-        {hasWord && <NodeStatusLabel host={host} quiet={false} />}
+        {hasWord && <NodeStatusLabel host={host} quiet={false} brief={head.w < 240} />}
       </div>
       {resources && (
         <div className="meters" style={styleOf(resources)}>

@@ -71,7 +71,7 @@ export function nodesOf(layout: StageGeometry): Node[] {
   add("workstation", "outside");
   add("load-balancer", "balancer", {});
   layout.masters.forEach(addCard);
-  add("waiting pods", "waiting", { width: layout.waiting.w }, layout.waiting);
+  add("waiting pods", "waiting", { width: layout.waiting.w, height: layout.waiting.h }, layout.waiting);
   layout.workers.forEach(addCard);
   add("cloud", "outside");
   add("users", "outside");

@@ -5,6 +5,7 @@ import type { ReactNode } from "react";
 import { isTrafficFailing } from "../../../i18n/health";
 import { text } from "../../../i18n/text";
 import { detailText } from "../../../i18n/views";
+import { useBuildProgress } from "../../store/build-progress";
 import { sceneOf, useCluster } from "../../store/cluster-store";
 import { entityMark } from "../selection/entity";
 import { useHost, useSelected } from "../use-scene";
@@ -36,9 +37,12 @@ function CloudSummary(): ReactNode {
 
 export function UsersSummary(): ReactNode {
   const traffic = useCluster((state) => sceneOf(state)?.traffic);
-  const known = traffic !== undefined && traffic.okShare >= 0;
-  // Users send nothing until the Service has an address.
-  const hasNoWayIn = useCluster((state) => state.config.empty === true) && traffic?.requestsPerSecond !== 0;
+  const hasNoWayIn =
+    useBuildProgress() !== undefined &&
+    traffic !== undefined &&
+    traffic.requestsPerSecond > 0 &&
+    traffic.okShare <= 0;
+  const known = traffic !== undefined && traffic.okShare >= 0 && !hasNoWayIn;
   const idle = hasNoWayIn ? text.stage.noWayIn : text.stage.noTraffic;
   const failing = known && isTrafficFailing(traffic);
   return (

@@ -44,12 +44,13 @@ describe.each(Object.entries(SCREENS))("on a %s", (_, screen) => {
     "with %i masters, places every component without overlap or clipping",
     (count) => {
       for (const workers of [0, 1, 3, 4, 5, 6, 12, 20, 60, 61, 500])
-        for (const podsOnMasters of [false, true]) {
+        for (const [podsOnMasters = false, empty = false] of [[false], [true], [false, true]]) {
           const layout = testStageGeometry({
             ...screen,
             workers,
             podsOnMasters,
             sized: podsOnMasters,
+            empty,
             masters: machines("master", count),
           });
           const { hosts, plans, rackOf, size, waiting, services } = layout;

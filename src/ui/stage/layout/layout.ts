@@ -25,6 +25,8 @@ export interface LayoutInput {
   readonly podsOnMasters: boolean;
   /** Machines differ in size. */
   readonly sized: boolean;
+  /** The cluster began empty, so pods wait long for a node. */
+  readonly empty?: boolean;
 }
 
 type WorkerMode = "card" | "small" | "rack";
@@ -62,6 +64,8 @@ const FEW_WORKERS = 5;
 /** A wider master would only be emptier. */
 const MAX_MASTER_WIDTH = 480;
 const ZONE_LABEL_HEIGHT = 22;
+export const WAITING_ROW_HEIGHT = 28;
+const WAITING_BOX = { minWidth: 200, maxWidth: 340, gap: 24, minBand: 600 };
 
 function racksOf(zones: readonly Zone[]): Map<string, readonly string[]> {
   const all = zones.flatMap(({ workers }) => workers);
@@ -76,6 +80,20 @@ const rackCell = ({ x, y, w, h }: Rect, at: number): Rect =>
 
 const countOf = ({ zones }: LayoutInput): number =>
   zones.reduce((sum, { workers }) => sum + workers.length, 0);
+
+/** The masters' part of the band. In an empty cluster, a single master leaves space for the pods without a node. */
+function mastersBand({ empty, masters, podsOnMasters }: LayoutInput, band: Rect): Rect {
+  if (!empty || masters.length > 1 || podsOnMasters || band.w < WAITING_BOX.minBand) return band;
+  return { ...band, w: Math.min(MAX_MASTER_WIDTH, band.w - WAITING_BOX.minWidth - WAITING_BOX.gap) };
+}
+
+/** A box beside the masters if they leave space, or else a row beside the load balancer. */
+function waitingRect(band: Rect, masters: Rect, balancer: Rect): Rect {
+  const x = right(masters) + WAITING_BOX.gap;
+  if (x < right(band)) return { ...masters, x, w: Math.min(WAITING_BOX.maxWidth, right(band) - x) };
+  const left = right(balancer) + 6;
+  return rect(left, balancer.y + 1, Math.max(1, right(band) - left), WAITING_ROW_HEIGHT);
+}
 
 /** Lays out the masters' row. `below` is the height reserved for wires and Services. */
 function placeMasters(
@@ -112,7 +130,7 @@ function tryLayout(
   const zones = workerMode === "rack" ? [{ name: "", workers: [...racks.keys()] }] : input.zones;
   const named = zones.some(({ name }) => name !== "") ? ZONE_LABEL_HEIGHT : 0;
   const [between, under] = isFramed ? [74, 56 + named] : [52, 42 + named];
-  const { plan, row } = placeMasters(input, band, detail, between + under);
+  const { plan, row } = placeMasters(input, mastersBand(input, band), detail, between + under);
   const area = { ...band, y: bottom(row) + between, h: size.h - bottom(row) - between - under };
   const planFor = {
     card: (card: Size) => workerPlan(card, detail, input.sized),
@@ -124,7 +142,7 @@ function tryLayout(
 
   const hosts = new Map(grid.cards);
   const plans = new Map([...grid.cards.keys()].map((id) => [id, grid.plan]));
-  const first = left + Math.floor((band.w + COLUMN_GAP - input.masters.length * (plan.w + COLUMN_GAP)) / 2);
+  const first = left + Math.floor((row.w + COLUMN_GAP - input.masters.length * (plan.w + COLUMN_GAP)) / 2);
   for (const [at, id] of input.masters.entries()) {
     hosts.set(id, {
       ...row,
@@ -165,7 +183,7 @@ function tryLayout(
     zones: new Map(
       [...grid.zones].map(([name, zone]) => [name, expandRect(zone, 4, 4, ZONE_LABEL_HEIGHT + 2)]),
     ),
-    waiting: rect(right(balancer) + 6, lineY + 3, Math.max(1, right(band) - right(balancer) - 6), 28),
+    waiting: waitingRect(band, row, balancer),
   };
 }
 

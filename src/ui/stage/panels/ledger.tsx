@@ -20,7 +20,8 @@ import { listsOf, sceneOf, useCluster } from "../../store/cluster-store";
 import { inspect, useUi } from "../../store/ui-store";
 import type { PodView, ReplicaSetView, WorkloadView } from "../../../worker/protocol/protocol";
 import { entityMark } from "../selection/entity";
-import { isSteady, needsAttention } from "../../store/ledger-attention";
+import { isSteady } from "../../store/ledger-attention";
+import { isSystemWorkloadShown } from "../../store/pod-visibility";
 import { fillOf, lookOf } from "../pods/pod-level";
 import { useSelected, useTruth } from "../use-scene";
 import { useWorkloadLetter } from "../pods/workload-letters";
@@ -225,7 +226,7 @@ const WorkloadRow = memo(function WorkloadRow({ id, isOfMany, brief = false }: R
       ref={row}
       className={clsx("ledger-row", selected && "selected")}
       data-workload={id}
-      data-silent={(workload.system && !needsAttention(workload, [], truth)) || undefined}
+      data-silent={(workload.system && !isSystemWorkloadShown(workload, [], truth)) || undefined}
       data-far={!isNear || undefined}
     >
       {isNear ? <RowContent workload={workload} brief={brief} /> : workload.name}
@@ -332,7 +333,9 @@ function SystemRows({ ids, brief = false }: Brief & { readonly ids: readonly str
       const scene = sceneOf(state);
       const highlighted = [selected, ...(scene?.beat?.about ?? [])];
       return ids.filter(
-        (id) => showsAll || (scene?.workloads[id] && needsAttention(scene.workloads[id], highlighted, truth)),
+        (id) =>
+          showsAll ||
+          (scene?.workloads[id] && isSystemWorkloadShown(scene.workloads[id], highlighted, truth)),
       );
     }),
   );

@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { POD_DRAG_TYPE } from "../../actions/binding";
 import { text } from "../../../i18n/text";
 import { listsOf, sceneOf, useCluster } from "../../store/cluster-store";
+import { WAITING_ROW_HEIGHT } from "../layout/layout";
 import { PodCell } from "./pod-cell";
 import { usePodsOf, useSelectedOf, useTruth } from "../use-scene";
 import { VolumesOf } from "../volumes/volumes";
@@ -14,18 +15,24 @@ const MAX_SHOWN = 8;
 const MAX_NAME_LENGTH = 20;
 /** Width of the label plus the overflow count. */
 const LABEL_WIDTH = 190;
+const BOX = { padding: 20, title: 38, row: 32 };
 
 export interface WaitingRowProps {
   readonly width?: number;
+  /** With space for several rows, the pods are drawn in a box. */
+  readonly height?: number;
 }
 
 /** Unscheduled pods, drawn between the masters and the workers. Hidden ones keep their `data-*` hooks. */
-export const WaitingRow = memo(function WaitingRow({ width = Infinity }: WaitingRowProps): ReactNode {
-  const visible = useVisiblePods("");
+export const WaitingRow = memo(function WaitingRow({
+  width = Infinity,
+  height = 0,
+}: WaitingRowProps): ReactNode {
+  const visible = useVisiblePods("").toSorted((a, b) => Number(a.system) - Number(b.system));
   const hidden = usePodsOf("").filter((pod) => isInSystemNamespace(pod) && !visible.includes(pod));
   return (
     <>
-      <WaitingPods pods={visible} width={width} />
+      <WaitingPods pods={visible} width={width} height={height} />
       {hidden.slice(0, MAX_SHOWN).map((pod) => (
         <PodCell key={pod.uid} pod={pod} level="dot" truth selected={false} born={false} hidden />
       ))}
@@ -36,6 +43,7 @@ export const WaitingRow = memo(function WaitingRow({ width = Infinity }: Waiting
 function WaitingPods({
   pods,
   width,
+  height,
 }: Required<WaitingRowProps> & { readonly pods: readonly PodView[] }): ReactNode {
   const truth = useTruth();
   const selected = useSelectedOf("pod");
@@ -47,10 +55,13 @@ function WaitingPods({
     MAX_NAME_LENGTH,
     Math.max(...pods.slice(0, MAX_SHOWN).map(({ shortName }) => shortName.length)),
   );
-  const shown = Math.max(1, Math.min(MAX_SHOWN, Math.floor((width - LABEL_WIDTH) / (11 * letters + 44))));
+  const isBox = height > WAITING_ROW_HEIGHT;
+  const columns = Math.floor((width - (isBox ? BOX.padding : LABEL_WIDTH)) / (11 * letters + 44));
+  const rows = isBox ? Math.floor((height - BOX.title) / BOX.row) : 1;
+  const shown = Math.min(MAX_SHOWN, Math.max(1, columns) * rows);
   return (
-    <div className="waiting">
-      <span>{text.stage.waiting}</span>
+    <div className="waiting" data-box={isBox || undefined}>
+      <span>{isBox ? text.stage.withoutNode : text.stage.waiting}</span>
       {pods.slice(0, shown).map((pod) => (
         <div
           key={pod.uid}

@@ -1,0 +1,21 @@
+import { expect, it } from "vitest";
+import { buildConfigOf, EMPTY_CONFIG, withBuildParams } from "./build-address";
+
+it("round-trips an empty cluster's options, and keeps other parameters", () => {
+  const config = { ...EMPTY_CONFIG, masters: 3, workers: 0, seed: 7, cloud: false };
+  const search = withBuildParams("?inside=master-1/etcd&build&workers=9", config);
+  expect(search).toBe("build&masters=3&workers=0&seed=7&cloud=false&inside=master-1/etcd");
+  expect(buildConfigOf(search)).toEqual(config);
+  expect(withBuildParams(`?${search}`, undefined)).toBe("inside=master-1/etcd");
+});
+
+it.each(["masters=2", "workers=", "workers=-1", "workers=5001", "seed=1.5", "seed=x"])(
+  "ignores %s",
+  (option) => {
+    expect(buildConfigOf(`?build&${option}`)).toEqual(EMPTY_CONFIG);
+  },
+);
+
+it("ignores options without build", () => {
+  expect(buildConfigOf("?masters=3")).toBeUndefined();
+});
