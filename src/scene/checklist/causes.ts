@@ -25,9 +25,15 @@ const reasonsOf = ({ really, reasons }: Pick<Why, "really" | "reasons">): readon
 export const causeOf = (goal: Goal, source: Source, input: ProbeInput): Reason | undefined =>
   diagnose(goal, source, input).find(({ key }) => !NOT_A_CAUSE.has(key));
 
-function diagnose(goal: Goal, source: Source, { masters, workers, pods }: ProbeInput): readonly Reason[] {
+function diagnose(
+  goal: Goal,
+  source: Source,
+  { health, masters, workers, pods }: ProbeInput,
+): readonly Reason[] {
   switch (goal) {
     case "leader":
+      // An election has no obstacle, and the control plane's other problems do not explain it.
+      if (health.writes === "electing") return [];
       return [...whyDown(source, masters, "etcd"), ...controlPlaneProblems(source)];
     case "api": {
       const withEtcd = masters.filter((master) => isRunning(master, "etcd"));

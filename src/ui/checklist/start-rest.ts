@@ -20,6 +20,8 @@ const FIXED_SPEED_GAP_MS = 4000;
 const EFFECT_TIMEOUT_MS = 8000;
 /** Virtual microseconds after an action within which its first caption appears. */
 const CAPTION_DELAY = 500_000;
+/** Virtual microseconds to wait for an effect, since a slow device simulates little before the timeout. */
+const MIN_EFFECT_WAIT = 8_000_000;
 /** The API may keep rejecting kube-proxy. */
 const MAX_ATTEMPTS = 3;
 /** A component that is missing on more machines starts on all of them at once. */
@@ -87,12 +89,12 @@ function startNextIfDue(): void {
   const { time, done, marks } = state.clock;
   // Wait until a frame reflects the last action, however slow the worker is.
   if (state.rewinding > 0 || pendingStarts > 0 || done < knownHistory().length) return;
-  if (time < (marks.at(-1)?.at ?? -Infinity) + CAPTION_DELAY) return;
   // The displayed scene lags behind the cluster while a caption is held.
   const missing = currentRecording()?.head.scene.checklist?.missing ?? [];
   const candidates = missing.filter((start) => attemptsOf(start) < MAX_ATTEMPTS);
   const next = nextStartOf(candidates);
   if (next === undefined) return pauseStartRest();
+  if (time < (marks.at(-1)?.at ?? -Infinity) + (next.due ? CAPTION_DELAY : MIN_EFFECT_WAIT)) return;
   if (next.blockedBy || isBusy(state) || performance.now() - lastActivityAt < requiredGap(next, state))
     return;
   lastActivityAt = performance.now();
