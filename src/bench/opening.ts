@@ -12,6 +12,8 @@ const VISITS = 3;
 /** Milliseconds since the navigation began. */
 interface Timings {
   readonly machines: number;
+  /** The cluster has accepted the change. Most of the remaining time is the reading time of captions. */
+  readonly scaled: number;
   readonly fourth_pod: number;
 }
 
@@ -36,6 +38,7 @@ async function timeVisit(): Promise<Timings> {
   document.querySelector<HTMLElement>(plus)?.click();
   return {
     machines: await machines,
+    scaled: await drawn("[data-caption=deployment-scaled]", 1),
     fourth_pod: await drawn("[data-pod^='default/web'][data-look=ready]", 4),
   };
 }
@@ -68,7 +71,12 @@ async function compareBuilds(browser: Browser, folders: readonly string[]): Prom
   for (const folder of folders) tasks.push(await withFreshTab(browser, folder, longestTaskMs));
   const medians = (key: keyof Timings): number[] =>
     visits.map((all) => percentile(all.map((one) => one[key])));
-  const figures = { machines: medians("machines"), fourth_pod: medians("fourth_pod"), longest_task: tasks };
+  const figures = {
+    machines: medians("machines"),
+    scaled: medians("scaled"),
+    fourth_pod: medians("fourth_pod"),
+    longest_task: tasks,
+  };
   return Object.entries(figures).flatMap(([name, [own = 0, other]]) => [
     { name: `opening.${name}_ms`, value: own, unit: "ms" },
     ...(other === undefined
