@@ -28,7 +28,9 @@ export const WaitingRow = memo(function WaitingRow({
   width = Infinity,
   height = 0,
 }: WaitingRowProps): ReactNode {
-  const visible = useVisiblePods("").toSorted((a, b) => Number(a.system) - Number(b.system));
+  const visible = useVisiblePods("").toSorted(
+    (a, b) => Number(isInSystemNamespace(a)) - Number(isInSystemNamespace(b)),
+  );
   const hidden = usePodsOf("").filter((pod) => isInSystemNamespace(pod) && !visible.includes(pod));
   return (
     <>
