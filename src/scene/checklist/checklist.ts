@@ -44,7 +44,8 @@ export function checklistOf(
     const blockedBy =
       component === "kube-proxy" ? apiBlocker(source, isApiReachable) : machineBlocker(source, host);
     const awaitsCloud = component === "kube-scheduler" && source.nodes().some(isUninitialized);
-    const due = !awaitsCloud && open.every((goal) => goal !== DUE_AFTER[component]);
+    const awaitsInstaller = component === "kube-controller-manager" && !cluster.recorded.services.get(SITE);
+    const due = !awaitsCloud && !awaitsInstaller && open.every((goal) => goal !== DUE_AFTER[component]);
     return { host, component, due, ...(blockedBy && { blockedBy }) };
   });
   const cause = open[0] && causeOf(open[0], source, input);

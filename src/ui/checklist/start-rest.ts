@@ -18,7 +18,7 @@ const GAP_MS = 400;
 const FIXED_SPEED_GAP_MS = 4000;
 /** Limits the wait for an effect that may never come, as on a machine without power. */
 const EFFECT_TIMEOUT_MS = 8000;
-/** Virtual microseconds after an action within which its first caption appears. */
+/** Virtual microseconds after a change within which its first caption appears. */
 const CAPTION_DELAY = 500_000;
 /** Virtual microseconds to wait for an effect, since a slow device simulates little before the timeout. */
 const MIN_EFFECT_WAIT = 8_000_000;
@@ -35,6 +35,8 @@ export const useStartRest = create<{ readonly mode: Mode }>()(() => ({ mode: "of
 let timer: ReturnType<typeof setInterval> | undefined;
 let lastActivityAt = 0;
 let pendingStarts = 0;
+/** The latest virtual time at which the next Start still waited for an effect. */
+let awaitedAt = -Infinity;
 const attempts = new Map<string, number>();
 
 const idOf = ({ host, component }: MissingStart): string => `${host}/${component}`;
@@ -44,6 +46,12 @@ const isBusy = (state: ClusterState): boolean => !state.clock.playing || isHeld(
 /** The first component that can start, or else the first that is blocked. */
 export const nextStartOf = (missing: readonly MissingStart[]): MissingStart | undefined =>
   missing.find(({ blockedBy }) => !blockedBy) ?? missing[0];
+
+/** Reads the newest scene, because the displayed one lags behind while a caption is held. */
+function remainingStarts(): MissingStart[] {
+  const missing = currentRecording()?.head.scene.checklist?.missing ?? [];
+  return missing.filter((start) => attemptsOf(start) < MAX_ATTEMPTS);
+}
 
 function setMode(mode: Mode): void {
   clearInterval(timer);
@@ -89,12 +97,12 @@ function startNextIfDue(): void {
   const { time, done, marks } = state.clock;
   // Wait until a frame reflects the last action, however slow the worker is.
   if (state.rewinding > 0 || pendingStarts > 0 || done < knownHistory().length) return;
-  // The displayed scene lags behind the cluster while a caption is held.
-  const missing = currentRecording()?.head.scene.checklist?.missing ?? [];
-  const candidates = missing.filter((start) => attemptsOf(start) < MAX_ATTEMPTS);
+  const candidates = remainingStarts();
   const next = nextStartOf(candidates);
   if (next === undefined) return pauseStartRest();
   if (time < (marks.at(-1)?.at ?? -Infinity) + (next.due ? CAPTION_DELAY : MIN_EFFECT_WAIT)) return;
+  // An action would discard the effect's pending caption.
+  if (next.due && time < awaitedAt + CAPTION_DELAY) return;
   if (next.blockedBy || isBusy(state) || performance.now() - lastActivityAt < requiredGap(next, state))
     return;
   lastActivityAt = performance.now();
@@ -125,9 +133,13 @@ function isInterrupted(state: ClusterState, before: ClusterState): boolean {
 }
 
 let beatId: number | undefined;
+let wasAwaiting = false;
 
 useCluster.subscribe((state, before) => {
   if (isBusy(state) || isBusy(before)) lastActivityAt = performance.now();
+  const isAwaiting = nextStartOf(remainingStarts())?.due === false;
+  if (isAwaiting || wasAwaiting || state.clock.time < awaitedAt) awaitedAt = state.clock.time;
+  wasAwaiting = isAwaiting;
   const shown = sceneOf(state)?.beat?.id ?? beatId;
   if (isInterrupted(state, before)) pauseStartRest();
   else if (shown !== beatId && useStartRest.getState().mode === "one") setMode("off");
