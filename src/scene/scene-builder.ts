@@ -117,7 +117,7 @@ export class SceneBuilder {
     this.#endings = new ConvergenceCaptions(gapLogOf(cluster));
     this.#traffic = new TrafficCaptions(cluster);
     this.#startStop = new StartStopCaptions(cluster);
-    this.#system = new SystemActivity(cluster.config.empty);
+    this.#system = new SystemActivity(cluster);
     this.#messageCursor = cluster.kernel.trace.messageCount;
     this.#health = clusterHealthOf(cluster);
     // Earlier facts produce no beats.

@@ -53,6 +53,8 @@ export interface WorkloadView {
   /** The limit that blocks the rollout, or "". */
   readonly blockedBy: RolloutBlocker | "";
   readonly system: boolean;
+  /** A system workload on which no other workload depends. */
+  readonly unused?: true;
   readonly given?: WorkloadSettings;
 }
 

@@ -1,6 +1,8 @@
 import { isInSystemNamespace } from "../../shared/kubernetes/system-namespace";
+import type { Cluster } from "../../sim/cluster/cluster";
 import type { Fact } from "../../sim/kernel/trace";
 import type { CaptionView } from "../model/captions";
+import { isUnusedAddon } from "../views/unused-addon";
 
 const WORKLOAD_RESOURCES = new Set(["deployments", "daemonsets", "statefulsets"]);
 
@@ -25,8 +27,11 @@ export class SystemActivity {
   /** Names of system workloads that have had a ready pod. Tracked only in a cluster that began empty. */
   readonly #everAvailable: Set<string> | undefined;
 
-  constructor(beganEmpty = false) {
-    this.#everAvailable = beganEmpty ? new Set() : undefined;
+  readonly #cluster: Cluster;
+
+  constructor(cluster: Cluster) {
+    this.#cluster = cluster;
+    this.#everAvailable = cluster.config.empty ? new Set() : undefined;
   }
 
   /** True if playback should wait for system pods. */
@@ -61,7 +66,10 @@ export class SystemActivity {
 
   #updateAvailability(name: string, workload: Counted | undefined): void {
     if (workload?.status?.readyReplicas ?? workload?.status?.numberReady) this.#everAvailable?.add(name);
-    const isOutage = hasNoReadyPod(workload) && this.#everAvailable?.has(name) !== false;
+    const isOutage =
+      hasNoReadyPod(workload) &&
+      this.#everAvailable?.has(name) !== false &&
+      !isUnusedAddon(this.#cluster.recorded, name);
     this.#unavailable[isOutage ? "add" : "delete"](name);
   }
 }

@@ -73,7 +73,7 @@ class WriteStepBuilder {
 
   /** Returns the routine activity of system pods. */
   routineFacts(): ReadonlySet<Fact> {
-    const activity = new SystemActivity();
+    const activity = new SystemActivity(this.#cluster);
     const routine = new Set<Fact>();
     for (const fact of this.#facts.values()) {
       const caption = activity.classify(fact, captionOf(fact), this.#cluster.openedAt);

@@ -5,6 +5,7 @@ import { workloadSettingsOf } from "./workload-settings";
 import type { PodView } from "../model/pods";
 import type { WorkloadView } from "../model/workloads";
 import { bareSetView, daemonSetView, deploymentView, jobView } from "./workload-view";
+import { isUnusedAddon } from "./unused-addon";
 import { isProxy } from "./machine-part";
 
 /** Builds the ledger: one row per workload. ReplicaSets get a row only if they have no controller. */
@@ -27,7 +28,8 @@ export function workloadViews(recorded: Recorded, pods: ReadonlyMap<string, PodV
   for (const d of recorded.deployments.values()) {
     const id = `Deployment/${d.metadata.namespace}/${d.metadata.name}`;
     const view = deploymentView(d, setsOf.get(d.metadata.uid) ?? [], podsOf.get(id) ?? []);
-    rows.push({ ...view, given: workloadSettingsOf(recorded, d, podsOf.get(id)) });
+    const unused = view.system && isUnusedAddon(recorded, view.name);
+    rows.push({ ...view, ...(unused && { unused }), given: workloadSettingsOf(recorded, d, podsOf.get(id)) });
   }
   for (const s of alone) {
     const id = `ReplicaSet/${s.metadata.namespace}/${s.metadata.name}`;

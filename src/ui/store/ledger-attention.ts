@@ -1,20 +1,20 @@
 /** Decides how much of a workload the ledger shows. */
 import type { WorkloadView } from "../../worker/protocol/protocol";
 
-type Counted = Pick<WorkloadView, "id" | "kind" | "want" | "believedReady" | "reallyReady">;
+type Counted = Pick<WorkloadView, "id" | "kind" | "want" | "believedReady" | "reallyReady" | "unused">;
 
 /**
- * True if a system workload is highlighted or has no ready pod.
+ * True if a system workload is highlighted, or is in use and has no ready pod.
  * `highlighted` holds narrated or selected ids. Zero pods is normal for a finished Job or a DaemonSet that matches
  * no node.
  */
 export const needsAttention = (
-  { id, kind, want, believedReady, reallyReady }: Counted,
+  { id, kind, want, believedReady, reallyReady, unused }: Counted,
   highlighted: readonly string[],
   truth: boolean,
 ): boolean =>
   highlighted.includes(id) ||
-  (want > 0 && (believedReady === 0 || (truth && reallyReady === 0))) ||
+  (!unused && want > 0 && (believedReady === 0 || (truth && reallyReady === 0))) ||
   (want === 0 && kind !== "Job" && kind !== "DaemonSet");
 
 /** True if exactly the desired pods exist and are ready, so that the counts need no further detail. */

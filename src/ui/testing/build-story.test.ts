@@ -22,8 +22,6 @@ const SHORT_NAMES: Readonly<Record<string, string>> = {
 interface Playback {
   readonly transcript: string;
   readonly wallSeconds: number;
-  /** The most virtual seconds that passed after the last caption of a step. */
-  readonly maxOverrun: number;
 }
 
 /** @param steps such as `start etcd, stop kubelet worker-1`; the machine defaults to master-1 */
@@ -34,7 +32,7 @@ function play(config: ClusterConfig, steps: string): Playback {
   session.handle({ t: "play" }, ignore);
   session.frame(0);
   const lines: string[] = [];
-  let [wall, maxOverrun, lastId, lastAt] = [0, 0, 0, 0];
+  let [wall, lastId, lastAt] = [0, 0, 0];
   for (const step of steps.split(/,\s+/)) {
     const [verb, name = "", host = "master-1"] = step.split(" ");
     const component = SHORT_NAMES[name] ?? name;
@@ -54,9 +52,11 @@ function play(config: ClusterConfig, steps: string): Playback {
       wall += Math.max(2500, readingTime(formatCaption(beat)));
       session.handle({ t: "linger", beat: beat.id, ms: 0 }, ignore);
     }
-    maxOverrun = Math.max(maxOverrun, ((session.now ?? 0) - lastAt) / 1e6);
+    expect
+      .soft(((session.now ?? 0) - lastAt) / 1e6, `seconds after the last caption of "${step}"`)
+      .toBeLessThan(20);
   }
-  return { transcript: `${lines.join("\n")}\n`, wallSeconds: wall / 1000, maxOverrun };
+  return { transcript: `${lines.join("\n")}\n`, wallSeconds: wall / 1000 };
 }
 
 it.each<[name: string, config: ClusterConfig, maxWallSeconds: number, steps: string]>([
@@ -92,10 +92,9 @@ it.each<[name: string, config: ClusterConfig, maxWallSeconds: number, steps: str
 ])(
   "narrates %s, and does not fast-forward while waiting for the user",
   async (name, config, limit, steps) => {
-    const { transcript, wallSeconds, maxOverrun } = play(config, steps);
+    const { transcript, wallSeconds } = play(config, steps);
     await expect(transcript).toMatchFileSnapshot(`transcripts/${name}.txt`);
     expect(wallSeconds).toBeLessThan(limit);
-    expect(maxOverrun).toBeLessThan(20);
   },
   240_000,
 );

@@ -22,6 +22,7 @@ import type { PodView, ReplicaSetView, WorkloadView } from "../../../worker/prot
 import { entityMark } from "../selection/entity";
 import { isSteady } from "../../store/ledger-attention";
 import { isSystemWorkloadShown } from "../../store/pod-visibility";
+import { useShowsSystemPods } from "../../store/system-pods";
 import { fillOf, lookOf } from "../pods/pod-level";
 import { useSelected, useTruth } from "../use-scene";
 import { useWorkloadLetter } from "../pods/workload-letters";
@@ -327,7 +328,7 @@ function ByNamespace({ ids }: { readonly ids: readonly string[] }): ReactNode {
 function SystemRows({ ids, brief = false }: Brief & { readonly ids: readonly string[] }): ReactNode {
   const truth = useTruth();
   const selected = useUi((state) => state.selected?.id ?? "");
-  const showsAll = useUi((state) => state.systemPods);
+  const showsAll = useShowsSystemPods();
   const open = useCluster(
     useShallow((state) => {
       const scene = sceneOf(state);
