@@ -30,6 +30,7 @@ const count = (of: string, value: number): Evidence => [
 const slots = (empty: number): Evidence => ["#stage [data-slot]", empty];
 /** The stage lists only as many waiting pods as fit. */
 const PENDING: Evidence = [`${WEB_PODS}[data-believed=Pending]`, /\w/];
+const reportedDown = (process: string): Evidence => [".health", new RegExp(`${process} is down`)];
 const USERS_SERVED: Evidence = ["#stage", /100 % ok/];
 
 const COURSE: Readonly<Record<string, readonly Step[]>> = {
@@ -98,7 +99,7 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
       ["[data-node][data-chosen=true]", /chosen/],
     ],
     ["It stays Pending", stopped("kube-scheduler"), [`${WEB_PODS}[data-believed=Pending]`, 1], running(5)],
-    ["has the pod started", stopped("kube-scheduler"), running(6)],
+    ["has the pod started", stopped("kube-scheduler"), reportedDown("kube-scheduler"), running(6)],
     ["says OutOfcpu", ['#stage [data-pod="default/big"][data-believed=OutOfcpu]', 1], [".caption", /big/]],
     ["never moves a pod", slots(0), ['#stage [data-pod="default/big"][data-believed=OutOfcpu]', 1]],
   ],
@@ -109,7 +110,7 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
       station("probes", /✓/),
       station("report", /Running ready/),
     ],
-    ["They go on", stopped("kubelet"), running(4)],
+    ["They go on", stopped("kubelet"), reportedDown("kubelet"), running(4)],
     ["the masters hear nothing", stopped("kubelet"), running(3), count("believed", 4)],
     ["starts what is missing", slots(0), running(4)],
   ],
@@ -154,6 +155,7 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
     [
       "stays <pending>",
       stopped("cloud-controller-manager"),
+      reportedDown("cloud-controller-manager"),
       ['[data-service="default/blog"]', /no address yet/],
     ],
     ["orders one", slots(0), ['[data-service="default/blog"]:not(:has-text("no address yet"))', 1]],

@@ -1,5 +1,7 @@
 /** Summarizes cluster health as short phrases. */
 import type { HealthView, TrafficView } from "../scene/model/health";
+import type { HostView } from "../scene/model/hosts";
+import { isComponent } from "../shared/contracts/components";
 import { afterFirst } from "../shared/text/path";
 import { text } from "./text";
 
@@ -42,10 +44,20 @@ export function healthFacts(
   ];
 }
 
-/** The problems, or a single word if there are none. */
-export function summarizeHealthFacts(facts: readonly HealthFact[]): HealthFact[] {
+/** Describes the components that are not running; undefined if all are. */
+export function downComponentsText(hosts: readonly HostView[]): string | undefined {
+  const down = hosts.flatMap(({ processes }) =>
+    processes.filter(({ name, alive }) => !alive && isComponent(name)),
+  );
+  if (down.length > 1) return text.health.componentsDown(down.length);
+  return down[0] && text.health.componentDown(down[0].name, down[0].host);
+}
+
+/** The problems; without any, the warning about components that are `down`, or else a single word. */
+export function summarizeHealthFacts(facts: readonly HealthFact[], down?: string): HealthFact[] {
   const problems = facts.filter((fact) => fact.tone !== "good");
-  return problems.length > 0 ? problems : [{ tone: "good", words: text.health.healthy }];
+  if (problems.length > 0) return problems;
+  return [down ? { tone: "warn", words: down } : { tone: "good", words: text.health.healthy }];
 }
 
 function writesFact({ writes, writeTime = 0 }: HealthView, words: typeof text.health): HealthFact {

@@ -5,6 +5,8 @@ export const status: Pick<Translations["text"], "health" | "story"> = {
   health: {
     building: (started, total) => (started === 0 ? "Leer" : `${started} von ${total} gestartet`),
     healthy: "Gesund",
+    componentDown: (component, host) => `${component} läuft nicht auf ${host}`,
+    componentsDown: (count) => `${count} Komponenten laufen nicht`,
     users: "Nutzer sehen Fehler",
     shutOut: (policies) => `Nutzer ausgesperrt durch Policy: ${policies}`,
     label: "Zustand des Clusters",

@@ -5,6 +5,8 @@ export const status = {
     building: (started: number, total: number): string =>
       started === 0 ? "Empty" : `${started} of ${total} started`,
     healthy: "Healthy",
+    componentDown: (component: string, host: string) => `${component} is down on ${host}`,
+    componentsDown: (count: number) => `${count} components are down`,
     users: "users get errors",
     shutOut: (policies: string) => `a policy blocks users: ${policies}`,
     label: "Health of the cluster",

@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { text as english } from "../../i18n/en/text";
 import { activeTranslations, text } from "../../i18n/text";
-import { summarizeHealthFacts, healthFacts, healthSentence } from "../../i18n/health";
+import { downComponentsText, summarizeHealthFacts, healthFacts, healthSentence } from "../../i18n/health";
 import { useBuildProgress } from "../store/build-progress";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import { useStateAbove } from "../stage/camera/use-state-above";
@@ -15,6 +15,7 @@ export function Health(): ReactNode {
   const traffic = useCluster((state) => sceneOf(state)?.traffic);
   const truth = useUi((state) => state.truth);
   const progress = useBuildProgress();
+  const down = useCluster((state) => downComponentsText(Object.values(sceneOf(state)?.hosts ?? {})));
   if (!health || !traffic) return <div className="flex-1" role="status" />;
   const clusterHealth = { health, traffic };
   // The users' card already says that they have no way in.
@@ -26,7 +27,7 @@ export function Health(): ReactNode {
         { tone: "warn", words: text.health.building(progress.started, progress.total) },
         ...facts.filter(({ tone }) => tone === "bad" && progress.started > 0),
       ]
-    : summarizeHealthFacts(facts);
+    : summarizeHealthFacts(facts, truth ? down : undefined);
   return (
     <div className="flex min-w-0 flex-1 justify-center" aria-label={text.health.label} role="group">
       {activeTranslations && (
