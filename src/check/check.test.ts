@@ -105,6 +105,15 @@ async function tryThem(
   return { report, kept };
 }
 
+it("rejects the configuration of an empty cluster", () => {
+  const config = path.join(folder, "empty-cluster.yaml");
+  writeFileSync(config, "empty: true");
+  expect(parseTryOptions(["app.yaml", "--config", config])).toEqual({
+    ok: false,
+    error: `${config}: manifests cannot be checked on an empty cluster; remove "empty: true"`,
+  });
+});
+
 const nginx = { image: "nginx:1.27", ports: [{ containerPort: 80 }] };
 
 it("generates missing Secrets, unless the reference looks like a typo", () => {

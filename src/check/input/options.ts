@@ -133,6 +133,8 @@ function optionsOf(flags: FlagValues, file: FlagValues, settings: string): Resul
   const config = clusterConfigFromFlags(values);
   if (!config.ok)
     return clusterConfigFromFlags(flags.values).ok ? err(`${settings}: ${config.error}`) : config;
+  if (config.value.empty === true)
+    return err(`${values.config}: manifests cannot be checked on an empty cluster; remove "empty: true"`);
   // One master is enough unless a scenario affects masters.
   const isOneEnough =
     values.masters === undefined &&
