@@ -17,10 +17,13 @@ export class ProcessTracker {
   /** The host of each component's latest leader. */
   readonly #leaders = new Map<string, string>();
   readonly #cluster: Cluster;
+  /** Voters at etcd's latest election. A restore from a snapshot can leave fewer than there are masters. */
+  #members: number;
 
   /** Undoes the retained facts to find the state before the oldest. */
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
+    this.#members = cluster.config.masters;
     const { network, trace } = cluster.kernel;
     for (const host of network.hosts.values())
       for (const process of host.processes.keys()) {
@@ -37,6 +40,7 @@ export class ProcessTracker {
     if (kind === "power-off")
       for (const ids of [this.#running, this.starting])
         for (const id of ids) if (id.startsWith(`${host}/`)) ids.delete(id);
+    if (kind === "raft-leader") this.#members = data.members;
     if (kind === "leader" && data.leading) this.#leaders.set(process, host);
     if ((kind !== "process-start" && kind !== "process-exit") || !isComponent(process)) return;
     const id = `${host}/${process}`;
@@ -62,7 +66,7 @@ export class ProcessTracker {
   }
 
   get hasQuorum(): boolean {
-    return 2 * this.hostsOf("etcd").length > this.#cluster.config.masters;
+    return 2 * this.hostsOf("etcd").length > this.#members;
   }
 
   /** Each API server uses the etcd member of its own machine. */
@@ -74,7 +78,7 @@ export class ProcessTracker {
     const id = `${host}/${component}`;
     const hadQuorum = this.hasQuorum;
     if (component !== "kube-proxy" && !this.isUp(host, component)) this.starting.add(id);
-    const members = this.#cluster.config.masters;
+    const members = this.#members;
     if (component === "etcd" && members > 1) {
       const alive = this.hostsOf(component).length;
       return hadQuorum
