@@ -17,6 +17,11 @@ async function openEmpty(page: Page, query = ""): Promise<void> {
   await slot(page, "worker-2/kubelet").waitFor();
 }
 
+async function startAndRun(page: Page, ...ids: string[]): Promise<void> {
+  for (const id of ids) await slot(page, id).locator(".slot-start").click();
+  await runFor(page, 45);
+}
+
 test("a clicker leads from empty machines to served users, and no machine moves", async ({ page }) => {
   await openEmpty(page, "&present=1");
   const boxes = await machineBoxes(page);
@@ -36,10 +41,7 @@ test("the worst order is explained and ends complete; a link restores it, and Cl
 }) => {
   await openEmpty(page);
   await page.evaluate(() => window.kubarium.pause());
-  const start = async (...ids: string[]): Promise<void> => {
-    for (const id of ids) await slot(page, id).locator(".slot-start").click();
-    await runFor(page, 45);
-  };
+  const start = (...ids: string[]): Promise<void> => startAndRun(page, ...ids);
   const cause = page.locator("[data-goal] [data-cause]");
   await start("worker-1/kube-proxy", "worker-1/kubelet", "worker-2/kubelet");
   await start("master-1/kube-scheduler", "master-1/kube-controller-manager", "master-1/kube-apiserver");
@@ -88,4 +90,19 @@ test("Start the rest waits for a machine without power, and ends on Pause, Stop 
     await expect(rest).toHaveAttribute("data-running", "false");
     await rest.click();
   }
+});
+
+test("a worker shows its taint, and the component that its kube-proxy waits for", async ({ page }) => {
+  await openEmpty(page);
+  await page.evaluate(() => window.kubarium.pause());
+  await startAndRun(page, "master-1/etcd", "master-1/kube-apiserver", "master-1/kube-controller-manager");
+  await startAndRun(page, "worker-1/containerd", "worker-1/kubelet", "worker-1/kube-proxy");
+  const taint = page.getByRole("img", { name: "taint: uninitialized" });
+  const proxy = page.locator('[data-process="worker-2/kube-proxy"]');
+  await expect(taint).toBeVisible();
+  await expect(proxy).toHaveAccessibleName(/needs scheduler/);
+
+  await startAndRun(page, "master-1/kube-scheduler", "master-1/cloud-controller-manager");
+  await expect(taint).toHaveCount(0);
+  await expect(proxy).toHaveAccessibleName(/needs containerd/);
 });

@@ -28,9 +28,8 @@ const count = (of: string, value: number): Evidence => [
   new RegExp(`\\b${value}\\b`),
 ];
 const slots = (empty: number): Evidence => ["#stage [data-slot]", empty];
-/** The stage lists only as many waiting pods as fit. */
-const PENDING: Evidence = [`${WEB_PODS}[data-believed=Pending]`, /\w/];
 const reportedDown = (process: string): Evidence => [".health", new RegExp(`${process} is down`)];
+const PENDING: Evidence = [`${WEB_PODS}[data-believed=Pending]`, 3];
 const USERS_SERVED: Evidence = ["#stage", /100 % ok/];
 
 const COURSE: Readonly<Record<string, readonly Step[]>> = {
@@ -167,8 +166,13 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
   ],
   "58-a-worker": [
     ["not a node yet", ["section[data-host=worker-1]", /not a node yet/]],
-    ["reports it as Ready", ["section[data-host=worker-1]", /\bReady/], PENDING, running(0)],
-    ["Nobody writes that name", stopped("kube-scheduler"), PENDING, running(0)],
+    [
+      "reports it as Ready",
+      ["section[data-host=worker-1]", /\bReady.*taint: uninitialized/],
+      PENDING,
+      running(0),
+    ],
+    ["Nobody writes that name", stopped("kube-scheduler"), [".startup-taint", 0], PENDING, running(0)],
     ["Users still fail", running(3), ["#stage", /no way in|\b0 % ok/]],
     ["Users now reach web", slots(0), USERS_SERVED],
   ],

@@ -37,6 +37,7 @@ export const legend: LegendMessages = {
     lease:
       "Die Lease des Nodes, die sein kubelet erneuert. Gold: Sie ist überfällig, oder Pods werden bald geräumt.",
     fold: "Öffnet kubelet, kube-proxy und containerd eines Masters. Am Handy: Tippe auf die Maschine.",
+    uninitialized: "Für Pods gesperrt, bis der Cloud-Controller den Node eingerichtet hat",
     cordon: "Gesperrt (Cordon) für neue Pods",
     off: "Kein Strom. Die Maschine ist gestrichelt.",
     power: "Schaltet sie wieder ein",

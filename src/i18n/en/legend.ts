@@ -34,6 +34,7 @@ export const legend = {
     log: "Entries in etcd's log. Filled: a majority has confirmed it. Dashed: not yet.",
     lease: "The node's lease, which its kubelet renews. Gold: it is late, or pods will be evicted.",
     fold: "Opens a master's kubelet, kube-proxy and containerd. On a phone, tap the machine.",
+    uninitialized: "Closed to pods until the cloud controller manager has set it up",
     cordon: "Cordoned: closed to new pods",
     off: "No power. The machine is dashed.",
     power: "Switches it on again",

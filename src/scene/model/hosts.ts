@@ -21,6 +21,8 @@ export interface ProcessView {
   readonly stopped?: true;
   /** The component is started, but its first container does not exist yet. */
   readonly starting?: true;
+  /** While `starting`: the first missing component without which the container cannot be created. */
+  readonly waitsFor?: string;
   readonly role: ProcessRole;
   /** The component's key metric. */
   readonly detail?: ProcessDetail;

@@ -76,7 +76,8 @@ export class HostViews {
       known.signature === signature &&
       sameLoad(known.load, load) &&
       known.view.processes.every(
-        ({ name, stopped = false }) => stopped === isStopped(this.#cluster, host, name),
+        ({ name, stopped = false, starting }) =>
+          !starting && stopped === isStopped(this.#cluster, host, name),
       )
     ) {
       return known.view;

@@ -38,6 +38,8 @@ export function processViews(cluster: Cluster, host: Host): ProcessView[] {
 function processView(cluster: Cluster, host: Host, name: string): ProcessView {
   const process = host.processes.get(name);
   const detail = detailOf(name, process?.view);
+  const starting = isStarting(cluster, host, name);
+  const waitsFor = starting && missingPrerequisite(cluster, host, name);
   return {
     id: `${host.name}/${name}`,
     host: host.name,
@@ -45,7 +47,8 @@ function processView(cluster: Cluster, host: Host, name: string): ProcessView {
     alive: process !== undefined,
     ...(process?.frozen && { frozen: true }),
     ...(isStopped(cluster, host, name) && { stopped: true }),
-    ...(isStarting(cluster, host, name) && { starting: true }),
+    ...(starting && { starting }),
+    ...(waitsFor && { waitsFor }),
     role: roleOf(name, process),
     ...(detail === undefined ? {} : { detail }),
     restarts: restartsOf(host, name),
@@ -64,6 +67,16 @@ function isStarting(cluster: Cluster, host: Host, name: string): boolean {
   const { containers, sandboxes } = shimsOf(host);
   return ![...containers.values()].some(
     ({ config, sandbox }) => config.name === name && sandboxes.has(sandbox.id),
+  );
+}
+
+/** A static pod needs only its machine's kubelet and containerd; kube-proxy's pod also needs the control plane. */
+function missingPrerequisite({ machines }: Cluster, host: Host, name: string): string | undefined {
+  const controlPlane =
+    name === "kube-proxy" ? ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"] : [];
+  return (
+    controlPlane.find((needed) => !machines.masters.some(({ processes }) => processes.has(needed))) ??
+    ["containerd", "kubelet"].find((needed) => !host.processes.has(needed))
   );
 }
 

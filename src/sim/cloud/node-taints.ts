@@ -5,7 +5,7 @@ import type { Task } from "../kernel/task";
 import type { Result } from "../../shared/result";
 
 /** Taints of the cloud-controller-manager (upstream `cloud-provider/api/well_known_taints.go`). */
-export const UNINITIALIZED = "node.cloudprovider.kubernetes.io/uninitialized";
+export { UNINITIALIZED } from "../../shared/kubernetes/cloud-taint";
 export const SHUTDOWN = "node.cloudprovider.kubernetes.io/shutdown";
 
 /** Writes a node's taints; fails with Conflict if the node is newer than `node`. */

@@ -1,6 +1,6 @@
 /** Every symbol of the stage, with its meaning. */
 import type { ReactNode } from "react";
-import { HardDrive, Scissors, Turtle } from "lucide-react";
+import { Ban, HardDrive, Scissors, Turtle } from "lucide-react";
 import { FAULT_SIGNS } from "../components/fault-signs";
 import { Cross, Crown, Disk, Lock, PodStateIcon, PartSign, PowerSign, Unplugged } from "../components/glyphs";
 import type { PodIconName } from "../components/glyphs";
@@ -96,6 +96,7 @@ const machines = (signs: LegendMessages["signs"]): Entry[] => [
   ],
   [signs.lease, sign(<path d="M8 2a6 6 0 1 1-6 6" stroke="var(--ready)" strokeWidth="3" />)],
   [signs.fold, sign(<path d="M0 8h16" stroke="var(--mut)" strokeWidth="4" strokeDasharray="4 2" />)],
+  [signs.uninitialized, <Ban key="uninitialized" size={16} />],
   [signs.cordon, <Lock key="cordon" size={16} />],
   [
     signs.off,

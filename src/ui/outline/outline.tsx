@@ -9,7 +9,7 @@ import { viewMessages } from "../../i18n/views";
 import { currentLists, currentScene, listsOf, sceneOf, useCluster } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
 import { openMenu, select, useUi } from "../store/ui-store";
-import type { PodView } from "../../worker/protocol/protocol";
+import type { PodView, ProcessView } from "../../worker/protocol/protocol";
 import { isPodVisible, useVisibility } from "../store/pod-visibility";
 
 /** Per table. */
@@ -73,7 +73,7 @@ const HostRow = memo(function HostRow({ id }: { readonly id: string }): ReactNod
               {truth && process.frozen && ` (${text.stage.frozen})`}
               {truth &&
                 !process.alive &&
-                ` (${text.stage[process.starting ? "starting" : process.stopped ? "notStarted" : "down"]})`}
+                ` (${text.stage[process.stopped ? "notStarted" : inactiveState(process)]})`}
             </button>
           ))}
         </div>
@@ -330,3 +330,6 @@ export function Outline(): ReactNode {
     </section>
   );
 }
+
+const inactiveState = ({ waitsFor, starting }: ProcessView): "waits" | "starting" | "down" =>
+  waitsFor ? "waits" : starting ? "starting" : "down";

@@ -1,7 +1,8 @@
 /** Parts of a machine card shared by all stages: icons, name and status. */
 import { clsx } from "clsx";
-import { HardDrive } from "lucide-react";
+import { Ban, HardDrive } from "lucide-react";
 import type { ComponentProps, ReactNode } from "react";
+import { UNINITIALIZED } from "../../../shared/kubernetes/cloud-taint";
 import type { HostView } from "../../../worker/protocol/protocol";
 import { Lock, Unplugged } from "../../components/glyphs";
 import { lazyExtra } from "../../components/lazy-extra";
@@ -70,7 +71,7 @@ export function HostName({ host }: HostProps): ReactNode {
 
 export const FaultSigns = lazyExtra(async () => (await import("../../components/fault-signs")).FaultSigns);
 
-/** Icons for cordon, slow disk, faults and power loss. */
+/** Icons for cordon, the cloud's startup taint, slow disk, faults and power loss. */
 export function HostSigns({ host }: HostProps): ReactNode {
   const truth = useTruth();
   const off = truth && !host.powered;
@@ -81,6 +82,14 @@ export function HostSigns({ host }: HostProps): ReactNode {
           <Lock size={16} />
         </span>
       )}
+      {!off &&
+        host.kind === "worker" &&
+        host.node?.taints.some((taint) => taint.startsWith(UNINITIALIZED)) && (
+          <span className="startup-taint" role="img" title={text.stage.uninitialized}>
+            <Ban size={16} aria-hidden />
+            <span>{text.stage.uninitialized}</span>
+          </span>
+        )}
       {!off && host.diskSlowdown !== undefined && (
         <span className="slow-disk" title={text.stage.slowDisk(host.diskSlowdown)} data-slow-disk>
           <HardDrive size={16} aria-hidden /> ×{host.diskSlowdown}

@@ -14,6 +14,7 @@ export function processDisplayName(process: string): string {
 export const isStopped = ({ alive, frozen }: ProcessView): boolean => frozen ?? !alive;
 
 export function processStateText(process: ProcessView, dead: boolean): string {
+  if (dead && process.waitsFor) return text.stage.needs(processDisplayName(process.waitsFor));
   if (dead && process.starting) return text.stage.starting;
   if (dead && process.stopped) return text.stage.notStarted;
   if (dead) return process.frozen ? text.stage.frozen : text.stage.down;

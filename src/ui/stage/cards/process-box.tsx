@@ -15,6 +15,8 @@ const LOG_ENTRY_WIDTH = 16;
 const LABEL_WIDTH = 76;
 /** Minimum width for a state beside the name. */
 const STATE_WIDTH = 190;
+/** Minimum width for naming the component that this one waits for. */
+const PREREQUISITE_WIDTH = 280;
 
 function etcdStatusText({ role, term, commit, appended }: EtcdView): string {
   const { leader, member, commit: committed } = text.stage;
@@ -70,7 +72,9 @@ export const ProcessBox = memo(function ProcessBox({
           </span>
         )}
         {!isSlot && children}
-        {dead && process.starting && h <= 40 && w >= STATE_WIDTH && <em>{figures}</em>}
+        {dead && process.starting && h <= 40 && w >= STATE_WIDTH && (
+          <em>{process.waitsFor && w < PREREQUISITE_WIDTH ? text.stage.waits : figures}</em>
+        )}
       </span>
       {h > 40 && !isSlot && (
         <span className="figures">
