@@ -59,7 +59,7 @@ export function useVisibleHealth(): HealthView | undefined {
       if (!scene || visibility.showsAll) return scene?.health;
       const health = { ...scene.health };
       for (const workload of Object.values(scene.workloads)) {
-        if (!workload.system || needsAttention(workload, [], visibility.truth)) continue;
+        if (!workload.system || isSystemWorkloadShown(workload, [], visibility.truth)) continue;
         if (workload.pods.some((uid) => scene.pods[uid] && isPodVisible(scene.pods[uid], scene, visibility)))
           continue;
         health.podsWanted -= workload.want;
