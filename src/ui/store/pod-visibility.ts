@@ -19,9 +19,9 @@ export function useVisibility(): Visibility {
   return { showsAll: useShowsSystemPods(), selected, truth: useUi((state) => state.truth) };
 }
 
-/** Like `needsAttention`, except that add-ons without a ready pod are expected in a cluster that began empty. */
+/** Like `needsAttention`, except that add-ons without a ready pod are expected while a cluster is being built. */
 export const isSystemWorkloadShown: typeof needsAttention = (workload, highlighted, truth) =>
-  useCluster.getState().config.empty
+  sceneOf(useCluster.getState())?.checklist?.lines.some(({ met }) => !met)
     ? highlighted.includes(workload.id)
     : needsAttention(workload, highlighted, truth);
 
