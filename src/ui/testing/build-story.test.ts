@@ -52,9 +52,11 @@ function play(config: ClusterConfig, steps: string): Playback {
       wall += Math.max(2500, readingTime(formatCaption(beat)));
       session.handle({ t: "linger", beat: beat.id, ms: 0 }, ignore);
     }
+    // Auto pace also skips the grace period of a pod that is evicted from a node without a kubelet.
+    const grace = verb === "stop" && component === "kubelet" ? 30 : 0;
     expect
       .soft(((session.now ?? 0) - lastAt) / 1e6, `seconds after the last caption of "${step}"`)
-      .toBeLessThan(20);
+      .toBeLessThan(20 + grace);
   }
   return { transcript: `${lines.join("\n")}\n`, wallSeconds: wall / 1000 };
 }
