@@ -53,10 +53,15 @@ function withFreshTab<T>(
     const page = await browser.newPage({ viewport: VIEWPORT });
     // Tracing follows one renderer process, so enter the site first.
     await page.goto(`${url}favicon.svg`);
-    return measure(page, async () => {
+    const visit = async (): Promise<Timings> => {
       await page.goto(url, { waitUntil: "commit" });
       return page.evaluate(timeVisit);
-    }).finally(() => page.close());
+    };
+    try {
+      return await measure(page, visit);
+    } finally {
+      await page.close();
+    }
   });
 }
 
