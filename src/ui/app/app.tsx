@@ -58,7 +58,7 @@ const Legend = lazy(() => import("../help/legend").then((m) => ({ default: m.Leg
 const HelpOverlay = lazy(() => import("../help/help-overlay").then((m) => ({ default: m.HelpOverlay })));
 const Compare = lazy(() => import("../stage/panels/compare").then((m) => ({ default: m.Compare })));
 const Inside = lazy(() => import("../inside/inside").then((m) => ({ default: m.Inside })));
-const Tour = lazy(() => import("../tour/tour").then((m) => ({ default: m.Tour })));
+const Tour = lazy(() => import("../inside/tour/tour").then((m) => ({ default: m.Tour })));
 const Diagram = lazy(() => import("./diagram").then((m) => ({ default: m.Diagram })));
 const WhatIf = lazy(() => import("../scenarios/what-if").then((m) => ({ default: m.WhatIf })));
 const TwinRow = lazy(() => import("./twin-mark").then((m) => ({ default: m.TwinRow })));

@@ -1,14 +1,14 @@
 /** The card of a stop: the input and output of its component. */
 import { Fragment, useLayoutEffect, useRef } from "react";
 import type { ReactNode } from "react";
-import { insideMessages } from "../../i18n/inside";
-import { withShortNames } from "../../i18n/short-names";
-import { text } from "../../i18n/text";
-import { firstPart } from "../../shared/text/path";
-import { openInside } from "../actions/inside-actions";
-import { Button } from "../components/button";
-import { useCluster } from "../store/cluster-store";
-import { entityMark } from "../store/entity-mark";
+import { insideMessages } from "../../../i18n/inside";
+import { withShortNames } from "../../../i18n/short-names";
+import { text } from "../../../i18n/text";
+import { firstPart } from "../../../shared/text/path";
+import { openInside } from "../../actions/inside-actions";
+import { Button } from "../../components/button";
+import { useCluster } from "../../store/cluster-store";
+import { entityMark } from "../../store/entity-mark";
 import { connector, placeCard } from "./placement";
 import type { Stop } from "./stops";
 import type { Row } from "./summaries";

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import "../../lazy/whole";
-import { lookInside } from "../../scene/inside/inside";
-import type { UserAction } from "../../scene/narration/user-actions";
-import { SECOND } from "../../sim/kernel/time";
-import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import "../../../lazy/whole";
+import { lookInside } from "../../../scene/inside/inside";
+import type { UserAction } from "../../../scene/narration/user-actions";
+import { SECOND } from "../../../sim/kernel/time";
+import { ClusterHarness } from "../../../sim/testing/cluster-harness";
 import { stopsOf, type Stop } from "./stops";
 
 const newWorld = (): ClusterHarness => new ClusterHarness({}, { rounds: true });

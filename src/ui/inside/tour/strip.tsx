@@ -1,9 +1,9 @@
 /** The row of named stops above the map. */
 import { useEffect, useRef } from "react";
 import type { ReactNode } from "react";
-import { insideMessages } from "../../i18n/inside";
-import { Button } from "../components/button";
-import { leaveInside, showTourStop } from "../store/inside";
+import { insideMessages } from "../../../i18n/inside";
+import { Button } from "../../components/button";
+import { leaveInside, showTourStop } from "../../store/inside";
 import type { Stop } from "./stops";
 
 interface StripProps {

@@ -1,10 +1,10 @@
 /** Controls the clock during a tour. A class follower's clock is its leader's, and is left alone. */
 import { useEffect } from "react";
-import { isHeld, sceneOf, useCluster } from "../store/cluster-store";
-import { currentRecording } from "../store/displayed-scene";
-import { leaveInside } from "../store/inside";
-import { holdBeat, lookAt, resetPlayback, returnToPresent } from "../store/time-navigation";
-import { sendToWorker } from "../store/worker-connection";
+import { isHeld, sceneOf, useCluster } from "../../store/cluster-store";
+import { currentRecording } from "../../store/displayed-scene";
+import { leaveInside } from "../../store/inside";
+import { holdBeat, lookAt, resetPlayback, returnToPresent } from "../../store/time-navigation";
+import { sendToWorker } from "../../store/worker-connection";
 
 const setPlaying = (isPlaying: boolean): void =>
   void sendToWorker({ t: isPlaying ? "play" : "pause" }).catch(() => undefined);

@@ -1,11 +1,11 @@
 /** Builds the tour's stops: the user's action, then one for each round on its trail. */
-import type { CaptionText } from "../../i18n/captions";
-import { insideMessages } from "../../i18n/inside";
-import { userActionText } from "../../i18n/views";
-import type { InsideView, TrailStop } from "../../scene/inside/types";
-import type { InsidePlace } from "../../shared/contracts/components";
-import type { MarkView } from "../../worker/protocol/protocol";
-import { requestLine } from "../inside/apiserver/request-line";
+import type { CaptionText } from "../../../i18n/captions";
+import { insideMessages } from "../../../i18n/inside";
+import { userActionText } from "../../../i18n/views";
+import type { InsideView, TrailStop } from "../../../scene/inside/types";
+import type { InsidePlace } from "../../../shared/contracts/components";
+import type { MarkView } from "../../../worker/protocol/protocol";
+import { requestLine } from "../apiserver/request-line";
 import { summaryOf, type Row } from "./summaries";
 
 export interface Stop {
