@@ -24,6 +24,16 @@ const SECOND = 1_000_000;
 
 const type = (line: string): Promise<unknown> => send({ t: "shell", session: "page", line, width: 100 });
 
+/** Types a line, and stops waiting if the lesson pauses the clock, which suspends the command too. */
+async function typeUntilPaused(line: string): Promise<void> {
+  const paused = new Promise<void>((resolve) => {
+    onTestFinished(
+      useCluster.subscribe(({ clock }, before) => before.clock.playing && !clock.playing && resolve()),
+    );
+  });
+  await Promise.race([type(line), paused]);
+}
+
 const typedIn = (step: Step | undefined): readonly string[] =>
   step?.moves.flatMap((move) => (move.kind === "typed" ? [move.line] : [])) ?? [];
 
@@ -172,9 +182,11 @@ it.each(allLessons())("$id is solved by Show me after mistakes", async (entry) =
   for (const [at, step] of steps.entries()) {
     if (at > 0) await toStep(at);
     if (step.question !== undefined) predict(0);
+    // A question about what to break loads "What if" lazily, which then pauses the clock.
+    await vi.dynamicImportSettled();
     if (step.moves.length > 0) {
       for (const line of typedIn(step)) await type(withTypo(line));
-      await type("kubectl scale deployment web --replicas=0");
+      await typeUntilPaused("kubectl scale deployment web --replicas=0");
       await showMe();
     }
     expect([step.title, await solved(), usePlayer.getState().mishaps]).toEqual([step.title, true, []]);
