@@ -6,7 +6,9 @@ import { expect, test, type Locator, type Page } from "@playwright/test";
 /** The parts that API requests and shell lines wait for. */
 const PARTS = readdirSync("src/lazy/parts")
   .map((file) => path.basename(file, ".ts"))
-  .filter((part) => !["inspector", "inside", "diagrams", "sessions", "scenarios"].includes(part));
+  .filter(
+    (part) => !["inspector", "inside", "diagrams", "sessions", "scenarios", "checklist"].includes(part),
+  );
 
 test("parts that cannot be loaded are named to whoever may need them", async ({ page }) => {
   const faults: string[] = [];
