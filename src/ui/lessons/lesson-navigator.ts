@@ -321,7 +321,8 @@ export class LessonNavigator {
     this.#watch = undefined;
     this.#failures = mishaps;
     await goTo({ done: watch.done, time });
-    await send({ t: "pause" });
+    // A check may have started a command meanwhile. Suspended, it would block the lesson's shell.
+    await send({ t: "pause", drain: DRAIN_TIMEOUT });
     const again = watch.restartWith(watch.step);
     this.#checkpoints = [...this.#checkpoints.slice(0, at), { ...checkpoint, watch: again }];
     this.#watch = again;
