@@ -131,6 +131,9 @@ export function trailOf(
     return { stops: stops.slice(0, MAX_STOPS), state: "cut" };
   const last = stops.at(-1);
   const timeout = TIMEOUTS[isFault ? "fault" : stops.length === 1 && last?.endedAt ? "request" : "write"];
-  const isOpen = isUnsettled && now - (last?.endedAt ?? last?.at ?? log?.trail?.at ?? -Infinity) < timeout;
+  const idle = now - (last?.endedAt ?? last?.at ?? log?.trail?.at ?? -Infinity);
+  // kube-proxy syncs at most once a second, so its stop may come after the workload has settled.
+  const awaitsProxy = last?.loop === "endpointslice-controller" && idle < 2 * SECOND;
+  const isOpen = awaitsProxy || (isUnsettled && idle < timeout);
   return { stops, state: isOpen ? "open" : "over" };
 }
