@@ -25,8 +25,10 @@ test("a running scale takes one press per stop, and Look inside leads back", asy
   }
   const pods = page.locator("section[data-host] [data-pod^=web], section[data-host] [data-pod*='/web']");
   await expect(pods).toHaveCount(4);
-  await page.getByRole("button", { name: "5 ReplicaSet" }).click();
+  // The scheduler may bind the pod before the ReplicaSet's round ends, so check the map at an earlier stop.
+  await page.getByRole("button", { name: "3 etcd" }).click();
   await expect(pods).toHaveCount(3);
+  await page.getByRole("button", { name: "5 ReplicaSet" }).click();
   await expect(page.locator(".tour-card")).toContainText(/wants4counts3writesPod web-/);
   await expect(page.locator("[data-process$=kube-controller-manager][data-lit]")).toHaveCount(1);
   expect(await faults(page, ".tour")).toEqual([]);
