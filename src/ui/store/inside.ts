@@ -53,7 +53,9 @@ let stepper: Stepper | undefined;
 /** Registers the open view's step handler. @returns a function that unregisters it */
 export function registerStepper(handler: Stepper): () => void {
   stepper = handler;
-  return () => (stepper = undefined);
+  return () => {
+    if (stepper === handler) stepper = undefined;
+  };
 }
 
 /** True if an open view handles the step keys. */

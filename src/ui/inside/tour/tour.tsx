@@ -1,5 +1,5 @@
 /** Follow it: a tour of the user's last action, drawn over the map. */
-import { useEffect, useMemo } from "react";
+import { useEffect, useLayoutEffect, useMemo } from "react";
 import type { ReactNode } from "react";
 import { insideMessages } from "../../../i18n/inside";
 import { userActionText } from "../../../i18n/views";
@@ -56,7 +56,8 @@ function MapTour({ action, stops, trailState }: MapTourProps): ReactNode {
     isRunning || isAfterReport ? undefined : stops[index + 1]?.time,
   );
   useStopHighlight(stop, index);
-  useEffect(() =>
+  // Registered before paint, so that a press on a stop that has just appeared is not lost.
+  useLayoutEffect(() =>
     registerStepper((by) => {
       const next = Math.max(0, index + by);
       if (next <= lastIndex) showTourStop(next);
