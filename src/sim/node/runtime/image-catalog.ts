@@ -82,6 +82,8 @@ export interface Image {
   readonly home?: string;
   /** It is pulled with this registry's credentials alone. */
   readonly isPrivate?: boolean;
+  /** Its program runs a user's JavaScript, so the sandbox must be loaded before a container starts. */
+  readonly runsUserCode?: boolean;
 }
 
 const alpine: Layer = { id: "alpine:3.22", size: 3686 * KIB };
@@ -141,6 +143,9 @@ function lesson(behaviour: Partial<Behaviour>): Image {
   return { base: [alpine], size: 18 * MIB, tools: "teaching", entrypoint: ["app"], programs: { app: whole } };
 }
 
+/** The program of `kubarium/controller`. */
+export const controllerProgram = new Lazy<Executable>("the runtime of users' controllers");
+
 const TEACHING = "docker.io/kubarium/";
 
 const SYSTEMS: Readonly<Record<string, readonly [string, string, string]>> = {
@@ -193,6 +198,11 @@ const IMAGES: Readonly<Record<string, Image>> = {
   [`${TEACHING}slow-start`]: lesson({ startup: 30 * SECOND, serving: app }),
   [`${TEACHING}crash`]: lesson({ ends: { after: 5 * SECOND, code: 1 } }),
   [`${TEACHING}leak`]: lesson({ leak: 4 * MIB, startup: 300 * MS, serving: app }),
+  [`${TEACHING}controller`]: {
+    ...component(2, { controller: (call) => controllerProgram.get()(call) }),
+    asksApi: true,
+    runsUserCode: true,
+  },
   [`${TEACHING}job`]: lesson({ ends: { after: 10 * SECOND, code: 0 } }),
 };
 
