@@ -19,6 +19,7 @@ const INDIRECT_PACKAGES = [
   "@fontsource-variable/inter",
   "@fontsource-variable/jetbrains-mono",
   "@kubernetes/client-node",
+  "quickjs-wasi",
   "tailwindcss",
 ];
 

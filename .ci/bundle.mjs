@@ -22,7 +22,7 @@ if (!entry || !outDir) throw new Error("usage: bundle.mjs [--whole | --bare] ENT
 /** @type {Set<string>} */
 const libraries = new Set();
 const withPackages = {
-  plugins: [collectLibraries(libraries), notices(libraries, ["@kubernetes/client-node"])],
+  plugins: [collectLibraries(libraries), notices(libraries, ["@kubernetes/client-node", "quickjs-wasi"])],
   ssr: {
     noExternal: /** @type {const} */ (true),
     ...(bare ? { target: /** @type {const} */ ("webworker") } : {}),

@@ -1,7 +1,7 @@
 // @ts-check
 /**
  * Provides `virtual:engine`, a hash of all sources that affect a run. A history uses it to detect whether it was
- * recorded by this build.
+ * recorded by this build. Also provides `virtual:quickjs`, the one binary among those sources.
  */
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
@@ -15,7 +15,10 @@ const FILES = [".config/schema-facts.txt", ".config/schema-kinds.mjs", ".config/
 /** The package that the schema files read. */
 const SCHEMA_PACKAGE = "@kubernetes/client-node";
 const ID = "virtual:engine";
+const QUICKJS_ID = "virtual:quickjs";
 const DIGITS = 12;
+
+const quickJsBase64 = () => readFileSync(path.join(ROOT, "node_modules/quickjs-wasi/quickjs.wasm"), "base64");
 
 /** @param {string} file relative to the root, with forward slashes @returns {boolean} */
 export function isEngineFile(file) {
@@ -58,6 +61,7 @@ function sources() {
   const versions = enginePackages().map((name) => `${name} ${devDependencies[name]}`);
   return [
     ["packages", versions.join("\n")],
+    ["quickjs.wasm", quickJsBase64()],
     ...files.map(
       (file) => /** @type {[string, string]} */ ([file, readFileSync(path.join(ROOT, file), "utf8")]),
     ),
@@ -71,8 +75,11 @@ export const currentEngineHash = () => hashSources(sources());
 export function engine() {
   return {
     name: "kubarium:engine",
-    resolveId: (id) => (id === ID ? `\0${ID}` : undefined),
-    load: (id) => (id === `\0${ID}` ? `export default ${JSON.stringify(currentEngineHash())};` : undefined),
+    resolveId: (id) => (id === ID || id === QUICKJS_ID ? `\0${id}` : undefined),
+    load(id) {
+      if (id === `\0${QUICKJS_ID}`) return `export default "${quickJsBase64()}";`;
+      return id === `\0${ID}` ? `export default ${JSON.stringify(currentEngineHash())};` : undefined;
+    },
     hotUpdate({ file, modules }) {
       if (!isEngineFile(path.relative(ROOT, file).replaceAll(path.sep, "/"))) return undefined;
       const own = this.environment.moduleGraph.getModuleById(`\0${ID}`);

@@ -9,7 +9,7 @@ import { brotliCompress, constants } from "node:zlib";
 const WORKER = "service-worker.js";
 /** Files that are not needed offline. */
 const NOT_CACHED = /^(?:service-worker\.js|index\.html|notices\.txt|preview\.png)$|\.br$/;
-const COMPRESSED = /\.(?:js|css|json|svg|txt)$/;
+const COMPRESSED = /\.(?:js|css|json|svg|txt|wasm)$/;
 
 /** @param {string} folder @returns {string[]} */
 const filesIn = (folder) =>

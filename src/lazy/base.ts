@@ -5,6 +5,7 @@ import { internetOf } from "../world/base/internet";
 import { registriesOf } from "../world/base/registries";
 import { RELEASES } from "../world/base/tools";
 import { TRAITS } from "../world/base/traits";
+import "./embedded-quickjs";
 
 import.meta.glob(["./parts/*.ts", "!./parts/{images,sites,tools}.ts"], { eager: true });
 

@@ -1,4 +1,5 @@
 /** Loads the optional modules asynchronously, so that the browser's worker can open the stage first. */
+import { instantiateQuickJs } from "../sim/custom-controller/lazy-quickjs";
 import "./units";
 
 /** Parts that a running cluster never calls. Each is small, and serves particular requests of the page. */
@@ -29,4 +30,18 @@ const IMPORTS = import.meta.glob("./parts/*.ts");
 
 export async function loadPart(part: LazyPart): Promise<void> {
   await IMPORTS[`./parts/${part}.ts`]?.();
+}
+
+/** The cluster waits during the download, so a stalled one must end. */
+const SANDBOX_TIMEOUT_MS = 60_000;
+
+/** Downloads and compiles QuickJS, unless it is loaded. Unlike a failed `import()`, a failure can be retried. */
+export async function loadSandbox(): Promise<void> {
+  if (instantiateQuickJs.ifLoaded) return;
+  const url = new URL("quickjs-wasi/quickjs.wasm", import.meta.url);
+  const response = await fetch(url, { signal: AbortSignal.timeout(SANDBOX_TIMEOUT_MS) });
+  if (!response.ok) throw new Error(`HTTP ${response.status}`);
+  // Streaming compilation fails on hosts that send another content type.
+  const compiled = await WebAssembly.compile(await response.arrayBuffer());
+  instantiateQuickJs.provide((imports) => new WebAssembly.Instance(compiled, imports).exports);
 }

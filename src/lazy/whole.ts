@@ -2,6 +2,7 @@
  * Imports all optional modules eagerly, for every entry point except the browser's worker. Also the setup file of
  * tests, except the core's: see `base.ts`.
  */
+import "./embedded-quickjs";
 import "./units";
 
 export { Cluster } from "../sim/cluster/cluster";
