@@ -29,6 +29,7 @@ const CORE = testsIn("sim", "scene");
 const SIMULATION = testsIn(
   "world",
   "scenarios",
+  "controller-tests",
   "shared",
   "exercises",
   "worker",
