@@ -48,22 +48,30 @@ const SECONDARY_LOOPS: ReadonlySet<string> = new Set([
 const loops = (name: string): readonly string[] =>
   name === CLOUD ? CLOUD_CONTROLLERS : CONTROLLERS.map((entry) => entry.name);
 
-function picture({
-  cluster,
-  host,
-  name,
+export function queueStateOf({
   process,
   loop,
   time,
-  round,
-  rounds,
-}: ReaderContext): ControllerPicture {
+}: ReaderContext): Pick<ControllerPicture, "waiting" | "backoff"> {
+  const queues = (process && introspectionOf(process))?.queues.filter((queue) => queue.loop === loop) ?? [];
+  return {
+    waiting: queues.reduce((sum, { length }) => sum + length, 0),
+    backoff: queues.flatMap((queue) =>
+      queue
+        .delayed()
+        .filter(({ key }) => queue.numRequeues(key) > 0)
+        .map(({ key, readyAt }) => ({ name: nameOf(key), after: readyAt - time })),
+    ),
+  };
+}
+
+function picture(context: ReaderContext): ControllerPicture {
+  const { cluster, host, name, time, round, rounds } = context;
   const log = cluster.kernel.rounds;
   const id = `${host}/${name}`;
   const busy = new Set<string>();
   for (const one of log?.trail?.rounds ?? [])
     if (one.process.id === id && !busy.has(one.loop) && matters(one)) busy.add(one.loop);
-  const queues = (process && introspectionOf(process))?.queues.filter((queue) => queue.loop === loop) ?? [];
   return {
     kind: "controller",
     loops: [...new Set([...loops(name), ...(log?.rings.get(id)?.keys() ?? [])])].map((one) => ({
@@ -76,13 +84,7 @@ function picture({
         ? { ...briefOf(one), id: one.id, at: one.at, hasFailed: one.retryAfter !== undefined }
         : [],
     ),
-    waiting: queues.reduce((sum, { length }) => sum + length, 0),
-    backoff: queues.flatMap((queue) =>
-      queue
-        .delayed()
-        .filter(({ key }) => queue.numRequeues(key) > 0)
-        .map(({ key, readyAt }) => ({ name: nameOf(key), after: readyAt - time })),
-    ),
+    ...queueStateOf(context),
   };
 }
 

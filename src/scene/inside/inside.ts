@@ -1,5 +1,5 @@
 /** Builds the inside view of a component: finds the requested round and passes it to the component's reader. */
-import { COMPONENTS, isComponent, type Component } from "../../shared/contracts/components";
+import { COMPONENTS, USER_CONTROLLER, type Component } from "../../shared/contracts/components";
 import { firstPart } from "../../shared/text/path";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { Host } from "../../sim/kernel/host";
@@ -7,9 +7,10 @@ import type { Round } from "../../sim/kernel/round";
 import { ROUND_LOG_LIMITS, type RoundRing, type RoundLog } from "../../sim/kernel/round-log";
 import { leaderOf } from "../narration/path";
 import { successfulRetryOf } from "./controller";
+import { customView } from "./custom-view";
 import { backlogOf, faultsAffecting } from "./faults";
 import { headOf } from "./reader";
-import { isSignificantRound, readerOf, READERS } from "./readers";
+import { componentOf, isSignificantRound, readerOf, READERS } from "./readers";
 import { staleCacheOf } from "./stale-cache";
 import { isUserNamespaceRound, preferring, roundsOfAction, stopsAmong, trailOf } from "./trail";
 import { trailStopOf } from "./trail-stop";
@@ -107,8 +108,10 @@ function anyHost({ kernel }: Cluster, name: string): string {
   return (machines.find((host) => host.kind === kind && host.powered) ?? machines[0])?.name ?? "";
 }
 
-const placeOf = ({ process: { name, host }, loop, id }: Round): InsideQuery[] =>
-  isComponent(name) ? [{ component: name, host: host.name, loop, round: id }] : [];
+function placeOf(round: Round): InsideQuery[] {
+  const component = componentOf(round);
+  return component ? [{ component, host: round.process.host.name, loop: round.loop, round: round.id }] : [];
+}
 
 /** Resolves a query's caption to its round, and drops an unknown loop. */
 function resolveQuery(log: RoundLog, input: InsideQuery): InsideQuery {
@@ -116,6 +119,7 @@ function resolveQuery(log: RoundLog, input: InsideQuery): InsideQuery {
   const [origin] = captionRound ? placeOf(originOf(captionRound)) : [];
   if (origin) return { ...input, ...origin };
   const { component: name, loop = "" } = input;
+  if (name === USER_CONTROLLER) return input;
   const loops = READERS[COMPONENTS[name]].loops?.(name);
   const isKnown = loops && (loops.includes(loop) || ringsIn(log, { name, host: undefined, loop }).length > 0);
   return isKnown ? input : { ...input, loop: undefined };
@@ -149,6 +153,21 @@ export function lookInside(cluster: Cluster, input: InsideQuery, isUnsettled = f
   if (!log) return null;
   recorded.refresh();
   const query = resolveQuery(log, input);
+  const { component } = query;
+  if (component === USER_CONTROLLER) {
+    const anywhere = { name: component, host: undefined, loop: undefined };
+    return customView(cluster, log, query, query.round ? roundById(log, anywhere, query.round) : undefined);
+  }
+  return componentView(cluster, log, { ...query, component }, isUnsettled);
+}
+
+function componentView(
+  cluster: Cluster,
+  log: RoundLog,
+  query: InsideQuery & { readonly component: Component },
+  isUnsettled: boolean,
+): InsideView {
+  const { kernel } = cluster;
   const { component, detail = "" } = query;
   const reader = READERS[COMPONENTS[component]];
   const name = roundOwnerOf(component);

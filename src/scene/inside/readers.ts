@@ -1,7 +1,15 @@
-import { COMPONENTS, isComponent, type PictureKind } from "../../shared/contracts/components";
+import {
+  COMPONENTS,
+  isComponent,
+  USER_CONTROLLER,
+  type InsideComponent,
+  type PictureKind,
+} from "../../shared/contracts/components";
+import { CONTROLLER_LOOP } from "../../shared/contracts/controller";
 import type { Round } from "../../sim/kernel/round";
 import { apiserverReader } from "./apiserver";
 import { controllerReader } from "./controller";
+import { customReader } from "./custom";
 import { etcdReader } from "./etcd";
 import { kubeletReader } from "./kubelet";
 import { proxyReader } from "./proxy";
@@ -19,7 +27,14 @@ export const READERS: Readonly<Record<PictureKind, Reader<InsidePicture>>> = {
 };
 
 /** undefined for a program in a pod that uses the same code as a component. */
-export const readerOf = ({ process: { name } }: Round): Reader<InsidePicture> | undefined =>
-  isComponent(name) ? READERS[COMPONENTS[name]] : undefined;
+export function componentOf({ process: { name }, loop }: Round): InsideComponent | undefined {
+  if (loop === CONTROLLER_LOOP) return USER_CONTROLLER;
+  return isComponent(name) ? name : undefined;
+}
+
+export function readerOf(round: Round): Reader<InsidePicture> | undefined {
+  const component = componentOf(round);
+  return component === USER_CONTROLLER ? customReader : component && READERS[COMPONENTS[component]];
+}
 
 export const isSignificantRound = (round: Round): boolean => readerOf(round)?.matters(round) === true;

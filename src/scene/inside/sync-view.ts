@@ -106,16 +106,18 @@ export function briefOf(round: SyncRound): Pick<SyncView, "name" | "compared" | 
   };
 }
 
+export function changeOf({ change }: SyncRound): SyncView["change"] {
+  if (!change) return undefined;
+  const { def, old, next } = change;
+  const name = nameOf((next ?? old)?.metadata.name ?? "");
+  return { kind: def.kind, name, type: !old ? "added" : next ? "changed" : "deleted" };
+}
+
 export function syncView(round: SyncRound, time: number): SyncView {
-  const { change, queue, reads, members, memberCount, retryAfter } = round;
-  const changed = nameOf((change?.next ?? change?.old)?.metadata.name ?? "");
+  const { queue, reads, members, memberCount, retryAfter } = round;
   return {
     ...briefOf(round),
-    change: change && {
-      kind: change.def.kind,
-      name: changed,
-      type: !change.old ? "added" : change.next ? "changed" : "deleted",
-    },
+    change: changeOf(round),
     queue,
     addresses: round.addresses,
     copies: reads.slice(0, memberCount === undefined ? 2 : 1).map((read) => cachedObjectView(read, round)),

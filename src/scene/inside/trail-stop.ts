@@ -1,12 +1,11 @@
 /** Describes a round as a stop of the tour, from recorded data only. */
-import { isComponent } from "../../shared/contracts/components";
 import { at, textIn } from "../../shared/data/record";
 import { RequestRound } from "../../sim/apiserver/request-round";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { Call, Round } from "../../sim/kernel/round";
 import { shortPodName } from "../pod-name";
 import { headOf } from "./reader";
-import { readerOf } from "./readers";
+import { componentOf, readerOf } from "./readers";
 import type { TrailStop, WrittenObject } from "./types";
 
 /** The object in the response to a successful write, other than an Event. */
@@ -26,13 +25,15 @@ export function trailStopOf(cluster: Cluster, round: Round): TrailStop[] {
     host: { name: host },
   } = round.process;
   const reader = readerOf(round);
-  if (!reader || !isComponent(name)) return [];
+  const component = componentOf(round);
+  if (!reader || !component) return [];
   const { loop, id, endedAt, calls } = round;
   const { now: time, rounds: log } = cluster.kernel;
   const context = { cluster, host, name, process: undefined, loop, detail: "", time, round, rounds: [round] };
   return [
     {
-      component: name,
+      component,
+      process: round.process.id,
       host,
       loop,
       round: id,

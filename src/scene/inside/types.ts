@@ -1,7 +1,8 @@
 /** The inside view of a component as sent to the page: plain data, without display text. */
-import type { Component, InsidePlace } from "../../shared/contracts/components";
+import type { InsideComponent, InsidePlace } from "../../shared/contracts/components";
 import type { ApiserverPicture } from "./apiserver-types";
 import type { ControllerPicture } from "./controller-types";
+import type { CustomPicture } from "./custom-types";
 import type { EtcdPicture } from "./etcd-types";
 import type { Backlog, ComponentFault } from "./fault-types";
 import type { KubeletPicture } from "./kubelet-types";
@@ -12,6 +13,7 @@ import type { SchedulerPicture } from "./scheduler-types";
 export type InsidePicture =
   | ApiserverPicture
   | ControllerPicture
+  | CustomPicture
   | EtcdPicture
   | KubeletPicture
   | ProxyPicture
@@ -33,7 +35,9 @@ export interface WrittenObject {
 
 /** A round on the trail of the user's last action. */
 export interface TrailStop {
-  readonly component: Component;
+  readonly component: InsideComponent;
+  /** The id of the round's process. */
+  readonly process: string;
   readonly host: string;
   readonly loop: string;
   readonly round: number;
@@ -50,7 +54,7 @@ export interface TrailStop {
 export type TrailState = "open" | "over" | "cut";
 
 export interface InsideView<Picture extends InsidePicture = InsidePicture> {
-  readonly component: Component;
+  readonly component: InsideComponent;
   readonly host: string;
   readonly loop: string;
   readonly time: number;

@@ -1,5 +1,5 @@
 /** The participants of a sequence diagram and their left-to-right order. */
-import { isComponent } from "../../shared/contracts/components";
+import { isComponent, USER_CONTROLLER } from "../../shared/contracts/components";
 import { afterFirst, baseName, firstPart } from "../../shared/text/path";
 import { at, textIn } from "../../shared/data/record";
 import { RequestRound } from "../../sim/apiserver/request-round";
@@ -82,7 +82,11 @@ export function lanesOf(parties: Iterable<Participant>): Lane[] {
     process,
     loop,
     hosts: [...hosts],
-    place: isComponent(process) ? { component: process, host, loop: loop || undefined } : null,
+    place: isComponent(process)
+      ? { component: process, host, loop: loop || undefined }
+      : process.startsWith(`${USER_CONTROLLER}-`)
+        ? { component: USER_CONTROLLER }
+        : null,
   }));
   const nameOf = ({ id, loop }: Lane): string => (loop === "" ? id : "~");
   return lanes.sort(

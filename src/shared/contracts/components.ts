@@ -1,3 +1,5 @@
+import { CONTROLLER_IMAGE } from "./controller";
+
 /** Maps the process name of each inspectable component to the diagram that shows it. */
 export const COMPONENTS = {
   "kube-apiserver": "apiserver",
@@ -15,9 +17,15 @@ export type PictureKind = (typeof COMPONENTS)[Component];
 
 export const isComponent = (name: string): name is Component => Object.hasOwn(COMPONENTS, name);
 
+/** The user's controller has an inside view too, but runs as a pod on any machine. */
+export const USER_CONTROLLER = "my-controller";
+export type InsideComponent = Component | typeof USER_CONTROLLER;
+
+export const isControllerImage = (image: string): boolean => `/${image}:`.includes(`/${CONTROLLER_IMAGE}:`);
+
 /** A location in the inside view. */
 export interface InsidePlace {
-  readonly component: Component;
+  readonly component: InsideComponent;
   /** Defaults to the leader, or else the most recently active instance. */
   readonly host?: string | undefined;
   /** A controller, by its `--controllers` name. Defaults to the most recently active one. */
@@ -26,9 +34,11 @@ export interface InsidePlace {
   readonly round?: number | undefined;
   /** An alternative to `round`: selects the round that caused this caption. */
   readonly behind?: { readonly fact: number; readonly at: number } | undefined;
+  /** An alternative to `round` for the user's controller: selects its newest `k8s` call by that time. */
+  readonly call?: { readonly at: number; readonly line?: number | undefined } | undefined;
   /** Only the effects of actions from this time on are shown automatically, so that a learner can guess first. */
   readonly since?: number | undefined;
-  /** The selection within the diagram, such as an etcd key. */
+  /** The selection within the diagram, such as an etcd key, or a pod of the user's controller. */
   readonly detail?: string | undefined;
 }
 
@@ -37,13 +47,14 @@ export interface InsidePlace {
  */
 export function placeOfPath(path: string): InsidePlace | null {
   const parts = path.split("/");
+  if (parts.includes(USER_CONTROLLER)) return { component: USER_CONTROLLER };
   const at = isComponent(parts[1] ?? "") ? 1 : 0;
   const component = parts[at] ?? "";
   return isComponent(component) ? { component, host: parts[at - 1], loop: parts[at + 1] } : null;
 }
 
 export const pathOfPlace = ({ host, component, loop }: InsidePlace): string =>
-  [host, component, loop].filter(Boolean).join("/");
+  component === USER_CONTROLLER ? component : [host, component, loop].filter(Boolean).join("/");
 
 /** The state of a page's inside view, which a class mirrors. */
 export interface InsideState {

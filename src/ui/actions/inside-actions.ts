@@ -1,5 +1,10 @@
 /** Actions that open a component's inside view. */
-import { placeOfPath, type InsidePlace } from "../../shared/contracts/components";
+import {
+  isControllerImage,
+  placeOfPath,
+  USER_CONTROLLER,
+  type InsidePlace,
+} from "../../shared/contracts/components";
 import type { CaptionView } from "../../worker/protocol/protocol";
 import { text } from "../../i18n/text";
 import { currentScene, useCluster } from "../store/cluster-store";
@@ -10,9 +15,13 @@ import { useUi } from "../store/ui-store";
 import { setView } from "../store/view";
 import type { Action } from "./types";
 
-/** The id of a process is its path. */
-export const placeOfEntity = (entity: Entity | null): InsidePlace | null =>
-  entity?.kind === "process" ? placeOfPath(entity.id) : null;
+export function placeOfEntity(entity: Entity | null): InsidePlace | null {
+  const pod = entity?.kind === "pod" ? currentScene()?.pods[entity.id] : undefined;
+  if (pod?.containers.some(({ image }) => isControllerImage(image)))
+    return { component: USER_CONTROLLER, detail: `${pod.namespace}/${pod.name}` };
+  // The id of a process is its path.
+  return entity?.kind === "process" ? placeOfPath(entity.id) : null;
+}
 
 /** Closes everything that would cover or replace the view. */
 const closeOverlays = (): void =>

@@ -1,6 +1,7 @@
 import type { InsideView } from "../../scene/inside/types";
 import { drawApiserver } from "./apiserver/draw";
 import { drawController } from "./controller/draw";
+import { drawCustom } from "./custom/draw";
 import type { Drawing } from "./drawing";
 import { drawEtcd } from "./etcd/draw";
 import { drawKubelet } from "./kubelet/draw";
@@ -15,6 +16,8 @@ export function draw(view: InsideView): Drawing {
       return drawApiserver({ ...view, picture });
     case "controller":
       return drawController({ ...view, picture });
+    case "custom":
+      return drawCustom({ ...view, picture });
     case "etcd":
       return drawEtcd({ ...view, picture });
     case "kubelet":

@@ -110,7 +110,8 @@ export function Header({
   readonly children: ReactNode;
 }): ReactNode {
   const host = useCluster(({ config }) => withShortNames(config)(view.host));
-  const { frame, tour } = insideMessages();
+  const { frame, tour, custom } = insideMessages();
+  const isCustom = view.picture.kind === "custom";
   const stageView = useViewState((state) => state.view);
   const back = useInside(({ following }) => following) ? tour.back : text.top.views[stageView];
   return (
@@ -119,14 +120,18 @@ export function Header({
         ‹ <span>{back}</span>
       </Button>
       <h2>
-        <span>{host} ›</span> {view.component}
+        {host && <span>{host} ›</span>} {isCustom ? custom.name : view.component}
       </h2>
       <HealthWarning />
-      <ScaleControl />
-      <nav className="map" aria-label={frame.map}>
-        <MapRow kind="masters" view={view} />
-        <MapRow kind="workers" view={view} />
-      </nav>
+      {!isCustom && (
+        <>
+          <ScaleControl />
+          <nav className="map" aria-label={frame.map}>
+            <MapRow kind="masters" view={view} />
+            <MapRow kind="workers" view={view} />
+          </nav>
+        </>
+      )}
       {children}
     </div>
   );

@@ -30,8 +30,10 @@ import { captionOf } from "./walk";
 
 type Condition = "works" | "standby" | "frozen" | "stopped" | "no-power" | "absent";
 
-const useCondition = ({ host, component, isFrozen }: InsideView): Condition =>
+const useCondition = ({ host, component, isFrozen, picture }: InsideView): Condition =>
   useCluster((state) => {
+    // The drawing of the user's controller reports the state of its pod.
+    if (picture.kind === "custom") return "works";
     const machine = sceneOf(state)?.hosts[host];
     const process = machine?.processes.find(({ name }) => name === component);
     if (!machine || !process) return "absent";
@@ -55,12 +57,12 @@ function conditionCaption(
 }
 
 /** The caption that remains after a round. Its detail line notes when the story continues elsewhere. */
-function useLastCaption({ round }: InsideView, steps: readonly Station[]): CaptionText | undefined {
+function useLastCaption({ round, picture }: InsideView, steps: readonly Station[]): CaptionText | undefined {
   const goesOn = useCluster(
     ({ clock }) => clock.playing && clock.pace.mode === "director" && clock.speed !== 1,
   );
   const { said: caption, state } = steps.at(-1) ?? {};
-  const isDone = state === "done" && (round?.id ?? 0) > 0;
+  const isDone = state === "done" && (round?.id ?? 0) > 0 && picture.kind !== "custom";
   return caption && goesOn && isDone ? { ...caption, more: insideMessages().frame.meanwhile } : caption;
 }
 
@@ -169,7 +171,7 @@ function ComponentView({
         {isForgotten && (view.isPast || place.behind) && (
           <Button onClick={() => replayToPlace(place)}>{frame.goThere}</Button>
         )}
-        {!following && (place.round !== undefined || place.behind) && (
+        {!following && (place.round !== undefined || place.behind || place.call) && (
           <Button onClick={() => showRound(view)}>{frame.release}</Button>
         )}
         {!current && condition !== "works" && leader !== "" && leader !== host && (

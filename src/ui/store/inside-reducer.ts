@@ -29,8 +29,8 @@ export function modeOf({ place, following }: InsideState): InsideMode {
 const tourAt = (stop = 0): InsideState => ({ ...CLOSED, following: true, stop });
 
 const withDefaultRound = (place: InsidePlace | null): InsidePlace | null =>
-  place && (place.round !== undefined || place.behind)
-    ? { ...place, round: undefined, behind: undefined }
+  place && (place.round !== undefined || place.behind || place.call)
+    ? { ...place, round: undefined, behind: undefined, call: undefined }
     : place;
 
 export function reduceInside(state: InsideState, event: InsideEvent): InsideState {

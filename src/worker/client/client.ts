@@ -11,6 +11,7 @@ import type {
   BridgeState,
   FromWorker,
   HistoryResponse,
+  ControllerStatus,
   InsideView,
   GapView,
   SequenceView,
@@ -34,6 +35,7 @@ interface ReplyValues {
   readonly request: WorkerApiResponse;
   readonly inspect: Inspection | null;
   readonly inside: InsideView | null;
+  readonly "controller-status": ControllerStatus;
   readonly objects: ObjectsView | null;
   readonly sequence: SequenceView | null;
   readonly gap: GapView | null;

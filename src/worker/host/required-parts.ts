@@ -33,6 +33,7 @@ function partsOfRequest(request: PageRequest): Parts {
     case "inspect":
       return ["inspector"];
     case "inside":
+    case "controller-status":
       return ["inside"];
     case "gap":
     case "sequence":

@@ -40,6 +40,7 @@ export type { Places };
 export type { ObjectsView } from "../../scene/objects/types";
 export type { SequenceView } from "../../scene/sequence/types";
 export type { GapView } from "../../scene/gap/types";
+export type { ControllerStatus } from "../../scene/inside/custom-types";
 export type { InsideView } from "../../scene/inside/types";
 export type * from "../../scene/inspection/inspect-types";
 export type * from "../../scene/why/reasons";
@@ -159,6 +160,7 @@ export type PageRequest =
   | { readonly t: "gap"; readonly query: GapQuery }
   /** Queries a component's internals; null stops watching. */
   | { readonly t: "inside"; readonly query: InsideQuery | null }
+  | { readonly t: "controller-status" }
   /** Pauses time, as for a beat, while the stations of a round are narrated. */
   | { readonly t: "hold"; readonly on: boolean }
   /** Connects to the bridge of the page's server, so external clients can reach this cluster. */

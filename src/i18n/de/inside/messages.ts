@@ -1,6 +1,7 @@
 import type { InsideMessages } from "../../en/inside/messages";
 import { apiserver } from "./apiserver";
 import { controller } from "./controller";
+import { custom } from "./custom";
 import { etcd } from "./etcd";
 import { faults } from "./faults";
 import { frame } from "./frame";
@@ -12,6 +13,7 @@ import { tour } from "./tour";
 export const inside: InsideMessages = {
   apiserver,
   controller,
+  custom,
   etcd,
   frame,
   faults,

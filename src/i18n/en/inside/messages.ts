@@ -1,5 +1,6 @@
 import { apiserver } from "./apiserver";
 import { controller } from "./controller";
+import { custom } from "./custom";
 import { etcd } from "./etcd";
 import { faults } from "./faults";
 import { frame } from "./frame";
@@ -8,6 +9,6 @@ import { proxy } from "./proxy";
 import { scheduler } from "./scheduler";
 import { tour } from "./tour";
 
-export const inside = { apiserver, controller, etcd, frame, faults, kubelet, proxy, scheduler, tour };
+export const inside = { apiserver, controller, custom, etcd, frame, faults, kubelet, proxy, scheduler, tour };
 
 export type InsideMessages = typeof inside;

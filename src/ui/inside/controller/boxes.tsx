@@ -102,6 +102,15 @@ export function QueueBox({
               : words.onlyName}
         </small>
       )}
+      <QueueState waiting={waiting} backoff={backoff} />
+    </>
+  );
+}
+
+export function QueueState({ waiting, backoff }: Pick<ControllerPicture, "waiting" | "backoff">): ReactNode {
+  const words = insideMessages().controller;
+  return (
+    <>
       {waiting > 0 && <em>{words.waiting(waiting)}</em>}
       <TruncatedList most={1}>
         {backoff.map(({ name, after }) => (

@@ -77,7 +77,7 @@ function roundStop(stop: TrailStop, now: number): Stop[] {
       caption: success && !isUnfinished ? { ...success, more: success.more || last.more } : last,
       state: blocker?.state === "failed" ? "failed" : isUnfinished ? progress : "done",
       time: endedAt ?? (isUnfinished ? now : head.at),
-      path: [`${host}/${component}`, ...(server === undefined ? [] : [server])],
+      path: [stop.process, ...(server === undefined ? [] : [server])],
       about: [
         ...about,
         ...written.filter(({ kind, verb }) => kind === "Pod" && verb !== "status").map(({ uid }) => uid),

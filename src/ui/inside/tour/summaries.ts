@@ -5,6 +5,7 @@ import { insideMessages } from "../../../i18n/inside";
 import { phraseText } from "../../../i18n/views";
 import type { RequestView } from "../../../scene/inside/apiserver-types";
 import type { SyncView } from "../../../scene/inside/controller-types";
+import type { ReconcileView } from "../../../scene/inside/custom-types";
 import type { EtcdPicture } from "../../../scene/inside/etcd-types";
 import type { PodSyncView } from "../../../scene/inside/kubelet-types";
 import type { ProxyPicture } from "../../../scene/inside/proxy-types";
@@ -14,6 +15,7 @@ import { requestLine } from "../apiserver/request-line";
 import { stationsOf as requestStations } from "../apiserver/stations";
 import { loopName } from "../controller/loops";
 import { actionSummary, hasFailed, mainAct, stationsOf as syncStations } from "../controller/stations";
+import { callStationsOf } from "../custom/stations";
 import type { Station } from "../drawing";
 import { isOnDisk, labelOf, stationsOf as entryStations } from "../etcd/stations";
 import { stationsOf as podStations } from "../kubelet/stations";
@@ -198,6 +200,21 @@ function podSummary(sync: PodSyncView): Summary {
   };
 }
 
+function reconcileSummary(reconcile: ReconcileView): Summary {
+  const { change, key } = reconcile;
+  const stations = callStationsOf(reconcile);
+  const writes = stations.filter(({ request }) => request).slice(0, MAX_STEPS);
+  return {
+    name: insideMessages().custom.name,
+    stations,
+    rows: [
+      { label: "sees", value: change ? `${change.kind} ${change.name}` : key },
+      { label: "does", value: writes.map(({ title }) => title).join("\n") },
+    ],
+    success: writes[0]?.said,
+  };
+}
+
 function proxySummary(picture: ProxyPicture): Summary {
   const { tour, proxy } = insideMessages();
   const { round, ofRound, service, namespace } = picture;
@@ -230,6 +247,8 @@ export function summaryOf(stop: TrailStop): Summary | undefined {
       return entrySummary(picture);
     case "controller":
       return picture.sync && syncSummary(picture.sync, stop);
+    case "custom":
+      return picture.reconcile && reconcileSummary(picture.reconcile);
     case "scheduler":
       return picture.attempt && attemptSummary(picture.attempt, stop);
     case "kubelet":

@@ -1,0 +1,94 @@
+/** Selects a round of the user's controller. Its pods come and go, so the rounds of all of them form one list. */
+import { USER_CONTROLLER, type InsidePlace } from "../../shared/contracts/components";
+import { CONTROLLER_LOOP } from "../../shared/contracts/controller";
+import type { Cluster } from "../../sim/cluster/cluster";
+import { controllerActivityOf, type RecordedCall } from "../../sim/custom-controller/activity";
+import type { Round } from "../../sim/kernel/round";
+import { ROUND_LOG_LIMITS, type RoundLog } from "../../sim/kernel/round-log";
+import { customPicture, customReader, isWrite, reconcileOf } from "./custom";
+import { faultsAffecting } from "./faults";
+import { headOf } from "./reader";
+import { staleCacheOf } from "./stale-cache";
+import { isUserNamespaceRound, preferring } from "./trail";
+import type { InsideQuery, InsideView } from "./types";
+
+/** Trails retain an action's first rounds, which a hot loop soon evicts from its ring. */
+function knownRounds({ rings, trails, shown }: RoundLog, time: number): Round[] {
+  const own = [...rings.values()].flatMap((loops) => loops.get(CONTROLLER_LOOP) ?? []);
+  const all = [...own, ...trails].flatMap(({ rounds }) => rounds).concat(shown ?? []);
+  const rounds = new Set(all.filter(({ loop, at }) => loop === CONTROLLER_LOOP && at <= time));
+  return [...rounds].toSorted((a, b) => a.at - b.at || a.id - b.id);
+}
+
+/** The first reaction to the newest action that had one. Following each new round would hold the clock forever. */
+function defaultRound({ trails }: RoundLog, rounds: readonly Round[]): Round | undefined {
+  const newest = rounds.at(-1)?.at ?? -1;
+  const since = trails.find(({ at }) => at <= newest)?.at ?? newest;
+  const reactions = rounds.filter(({ at }) => at >= since);
+  return preferring(preferring(reactions, customReader.matters), isUserNamespaceRound)[0];
+}
+
+/** The newest call by that time, preferably of that line. Among simultaneous calls, a write wins. */
+function findCall(
+  rounds: readonly Round[],
+  { at, line }: NonNullable<InsidePlace["call"]>,
+): { readonly round: Round; readonly call: RecordedCall } | undefined {
+  const calls = rounds
+    .flatMap((round) => reconcileOf(round)?.calls.map((call) => ({ round, call })) ?? [])
+    .filter(({ call }) => call.at <= at)
+    .toSorted((a, b) => a.call.at - b.call.at || Number(isWrite(a.call)) - Number(isWrite(b.call)));
+  return calls.findLast(({ call }) => call.line === line) ?? calls.at(-1);
+}
+
+/** @param requested the round that the query names, if the caller found it */
+export function customView(
+  cluster: Cluster,
+  log: RoundLog,
+  query: InsideQuery,
+  requested: Round | undefined,
+): InsideView {
+  const { now } = cluster.kernel;
+  const { detail = "" } = query;
+  const time = Math.min(query.at ?? Infinity, now);
+  const isPast = time < now;
+  const known = knownRounds(log, time);
+  const instances = controllerActivityOf(cluster.kernel).instances.filter(
+    ({ startedAt }) => startedAt <= time,
+  );
+  const chosen = instances.find(({ pod, process }) => pod === detail && process.alive);
+  const current = chosen ?? instances.at(-1);
+  const candidates = known.filter((one) => {
+    const { pod, source } = reconcileOf(one)?.instance ?? {};
+    return chosen ? pod === chosen.pod : !current || source === current.source;
+  });
+  const found = query.call && findCall(known, query.call);
+  const round =
+    query.round === undefined
+      ? (found?.round ?? defaultRound(log, candidates))
+      : (known.find(({ id }) => id === query.round) ?? requested);
+  log.shown = round;
+  const process = [round?.process, current?.process].find((one) => !isPast && one?.alive);
+  const recent = known.slice(-ROUND_LOG_LIMITS.rounds);
+  const rounds = round && !recent.includes(round) ? [round, ...recent] : recent;
+  const loop = CONTROLLER_LOOP;
+  const context = { cluster, host: "", name: USER_CONTROLLER, process, loop, detail, time, round, rounds };
+  const picture = customPicture(context, found?.call);
+  return {
+    component: USER_CONTROLLER,
+    host: round?.process.host.name ?? picture.status?.host ?? "",
+    loop,
+    time,
+    isPast,
+    leader: "",
+    round: round && headOf(round),
+    isForgotten: !round && query.round !== undefined,
+    isFrozen: picture.status?.state === "frozen",
+    backlog: undefined,
+    faults: process ? faultsAffecting(process.host, process.name) : [],
+    quietRounds: 0,
+    stale: process && staleCacheOf(cluster, process),
+    picture,
+    trail: [],
+    trailState: "over",
+  };
+}
