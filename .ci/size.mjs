@@ -41,6 +41,7 @@ const LAZY_KIB = new Map([
   ["diagrams", 14],
   ["faults", 4],
   ["checklist", 3],
+  ["custom-controller", 12],
 ]);
 
 /** Strings that survive minification and must appear on one side only. */

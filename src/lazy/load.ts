@@ -19,7 +19,14 @@ export const CORE_PARTS = [
 ] as const;
 
 /** Parts that a cluster may call at any time once it has received arbitrary input. */
-export const SIMULATION_PARTS = [...CORE_PARTS, "tools", "images", "sites", "descriptions"] as const;
+export const SIMULATION_PARTS = [
+  ...CORE_PARTS,
+  "tools",
+  "images",
+  "sites",
+  "descriptions",
+  "custom-controller",
+] as const;
 
 /** The files in `parts/`, in prefetch order. */
 export const ALL_PARTS = [...PAGE_PARTS, ...SIMULATION_PARTS] as const;

@@ -1,4 +1,4 @@
-/** Records what users' controllers do, for the page and the fault tests. No process reads these records. */
+/** Records what users' controllers do, for the page and the fault tests. */
 import type { ControllerCall, ControllerProblem } from "../../shared/contracts/controller";
 import type { ApiObject } from "../api/types";
 import type { Kernel } from "../kernel/kernel";

@@ -1,14 +1,2 @@
-/** An in-cluster API client, configured from the pod's environment and service account token. */
-import { RestClient } from "./client";
-import type { Call } from "./runtime";
-
-export const TOKEN = "/var/run/secrets/kubernetes.io/serviceaccount/token";
-
-/** A client in the name of the pod's ServiceAccount; undefined where there is no token. */
-export function podClient({ process, variables, files }: Call, userAgent: string): RestClient | undefined {
-  const ip = variables.get("KUBERNETES_SERVICE_HOST");
-  const token = (): string | undefined => files.read(TOKEN);
-  if (ip === undefined || token() === undefined) return undefined;
-  const port = Number(variables.get("KUBERNETES_SERVICE_PORT") ?? 443);
-  return new RestClient(process, { ip, port, userAgent, token, qps: 20, burst: 40 });
-}
+/** Re-exports from the core: the in-cluster API client. */
+export { podClient, TOKEN } from "../../sim/client/pod-client";

@@ -12,6 +12,8 @@ import { civilFromDays, daysFromCivil } from "./civil";
 const SECOND = 1_000_000;
 /** Days from 1970-01-01 to the virtual epoch, 2026-01-01. */
 const EPOCH_DAYS = 20_454;
+/** The virtual epoch in microseconds since 1970. */
+export const EPOCH_MICROS = EPOCH_DAYS * 86_400 * SECOND;
 
 /** No day and no second at first: those before the epoch are negative. */
 let cachedDay = Number.NaN;

@@ -1,0 +1,87 @@
+/** The main program of the image `kubarium/controller`. */
+import { CONTROLLER_LOOP, SOURCE_FILE, SOURCE_FOLDER } from "../../shared/contracts/controller";
+import { CONTROLLER_NAME } from "../../shared/kubernetes/controller-manifests";
+import { EPOCH_MICROS } from "../api/notation/time";
+import { joinKey } from "../api/objects/meta";
+import { podClient } from "../client/pod-client";
+import { WorkQueue } from "../client/work-queue";
+import type { Task } from "../kernel/task";
+import type { Call } from "../node/runtime/programs/call";
+import { controllerActivityOf, type ControllerInstance } from "./activity";
+import { Faults } from "./faults";
+import { FatalProblem, limitExceeded, LIMITS } from "./limits";
+import { formatProblem, Reconciler } from "./reconciler";
+import { RestMapper } from "./rest-mapper";
+import { Sandbox } from "./sandbox";
+import { parseWatch, startWatches } from "./watches";
+
+const SOURCE_PATH = `${SOURCE_FOLDER}/${SOURCE_FILE}`;
+const KEPT = { instances: 2 * LIMITS.instances, outputLines: 100 };
+
+function register({ process, context: { sandbox }, files }: Call): ControllerInstance {
+  const { instances } = controllerActivityOf(process.kernel);
+  const instance: ControllerInstance = {
+    process,
+    pod: joinKey(sandbox.namespace, sandbox.name),
+    source: files.read(SOURCE_PATH) ?? "",
+    startedAt: process.now,
+    kinds: [],
+    problem: undefined,
+    output: [],
+  };
+  const oldestEnded = instances.findIndex((one) => !one.process.alive);
+  if (instances.push(instance) > KEPT.instances && oldestEnded >= 0) instances.splice(oldestEnded, 1);
+  return instance;
+}
+
+function createSandbox({ process, out }: Call, { output }: ControllerInstance): Sandbox {
+  const running = controllerActivityOf(process.kernel).instances.filter((one) => one.process.alive);
+  if (running.length > LIMITS.instances) throw limitExceeded("instances");
+  return new Sandbox({
+    seed: process.kernel.rng(CONTROLLER_LOOP).next(),
+    now: () => EPOCH_MICROS + process.wallTime,
+    log(text, line) {
+      out(`${text}\n`);
+      if (output.push({ at: process.now, line, text }) > KEPT.outputLines) output.shift();
+    },
+  });
+}
+
+function* serve(call: Call, instance: ControllerInstance): Task {
+  if (call.files.read(SOURCE_PATH) === undefined)
+    throw new FatalProblem("startup", `no such file. Mount a ConfigMap with this key at ${SOURCE_FOLDER}`);
+  const client = podClient(call, CONTROLLER_NAME);
+  if (!client) throw new FatalProblem("startup", "the pod has no service account token");
+  const log = (text: string): void => call.err(`${text}\n`);
+  const api = { client, mapper: new RestMapper(client), faults: new Faults(call), log };
+  const sandbox = createSandbox(call, instance);
+  const watch = parseWatch(sandbox.load(instance.source), instance.source);
+  const queue = new WorkQueue(call.process, CONTROLLER_LOOP);
+  const caches = yield* startWatches(api, watch, queue);
+  instance.kinds = [...caches.keys()];
+  log(`Watching ${instance.kinds.join(", ")}`);
+  const reconciler = new Reconciler({ ...api, instance, sandbox, caches, queue });
+  yield* queue.work((key) => reconciler.reconcile(key));
+}
+
+function* exitOnProblem(call: Call): Task {
+  const instance = register(call);
+  try {
+    yield* serve(call, instance);
+  } catch (error) {
+    if (!(error instanceof FatalProblem)) throw error;
+    instance.problem = error.problem;
+    call.err(`Fatal error: ${formatProblem(error.problem)}\n`);
+    call.process.exit(1, "Error");
+  }
+}
+
+export function* runController(call: Call): Task<number> {
+  if (!call.context.isMain) {
+    call.err("controller: runs only as the main process of its container\n");
+    return 1;
+  }
+  call.process.spawn("controller", exitOnProblem(call));
+  yield* call.context.term;
+  return 0;
+}

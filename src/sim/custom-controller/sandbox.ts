@@ -1,0 +1,243 @@
+/** Runs a user's module in QuickJS within the limits. Only JSON passes in and out. */
+import { MAX_SOURCE_BYTES, SOURCE_FILE, type ControllerProblem } from "../../shared/contracts/controller";
+import { own } from "../../shared/data/own";
+import { readJson } from "../../shared/data/read-json";
+import { at, listIn, textIn } from "../../shared/data/record";
+import { bytesOfText } from "../../shared/encoding/bytes-text";
+import { err, ok, type Result } from "../../shared/result";
+import { FatalProblem, limitExceeded, LIMITS, printable, type Limit } from "./limits";
+import { PRELUDE } from "./prelude";
+import { GuestException, QuickJs, type Handle } from "./quickjs";
+import { interruptedLine, lineOf } from "./source-lines";
+
+/** A call of a `k8s` method, not yet validated. */
+export interface GuestCall {
+  readonly id: number;
+  readonly method: string;
+  readonly args: readonly unknown[];
+  readonly line: number | undefined;
+}
+
+export type Reply =
+  | { readonly value: unknown }
+  /** The members of the error to throw. */
+  | {
+      readonly error: {
+        readonly message: string;
+        readonly name?: string;
+        readonly code?: number;
+        readonly reason?: string;
+      };
+    }
+  /** `respond` delivers the reply later. */
+  | { readonly isPending: true };
+
+interface SandboxHost {
+  readonly seed: number;
+  /** Microseconds since 1970. */
+  now(): number;
+  log(text: string, line: number | undefined): void;
+}
+
+/** The errors by which QuickJS reports an exhausted resource. */
+const ENGINE_LIMITS: Readonly<Record<string, Limit>> = {
+  "RangeError: Maximum call stack size exceeded": "stack",
+  "InternalError: out of memory": "memory",
+  "InternalError: string too long": "memory",
+  "RangeError: invalid string length": "memory",
+};
+
+const USE_REQUEUE = "To run again later, return { requeueAfter: seconds }.";
+const HINTS: Readonly<Record<string, string>> = {
+  "ReferenceError: setTimeout is not defined": USE_REQUEUE,
+  "ReferenceError: setInterval is not defined": USE_REQUEUE,
+  "ReferenceError: fetch is not defined": "A controller here reaches only the API server, through k8s.",
+  "ReferenceError: k8s is not defined": "It is the second parameter of reconcile.",
+};
+
+const BYTES_PER_WORK_UNIT = 10_000;
+/** Allocations fail only above the limit, so that there is usually room for an error with a source line. */
+const HARD_MEMORY_LIMIT = 1.5 * LIMITS.memoryBytes;
+
+/** Every method throws a `FatalProblem` if the container must end. The sandbox is unusable after that. */
+export class Sandbox {
+  readonly #host: SandboxHost;
+  readonly #engine: QuickJs;
+  readonly #prelude: Handle;
+  #onCall: ((call: GuestCall) => Reply) | undefined;
+  #used = { work: 0, promiseJobs: 0, logCalls: 0 };
+  #interruptedFor: Limit | undefined;
+  #source = "";
+
+  constructor(host: SandboxHost) {
+    this.#host = host;
+    this.#engine = new QuickJs(
+      {
+        now: () => host.now(),
+        shouldInterrupt: () => this.#shouldInterrupt(),
+        onCall: (text) => this.#encode(this.#handleCall(text)),
+      },
+      LIMITS.stackBytes,
+    );
+    this.#engine.setMemoryLimit(HARD_MEMORY_LIMIT);
+    this.#prelude = this.#engine.evaluate(PRELUDE, "prelude", "script");
+    this.#call("connect", this.#engine.hostFunction());
+    this.#call("seed", String(host.seed));
+  }
+
+  /** The work units used since the last `start`. */
+  get work(): number {
+    return this.#used.work;
+  }
+
+  /** Evaluates the module, and returns its `watch` export. */
+  load(source: string): unknown {
+    if (bytesOfText(source).length > MAX_SOURCE_BYTES) throw limitExceeded("source");
+    this.#source = source;
+    const module = this.#run("syntax", () => this.#engine.evaluate(source, SOURCE_FILE, "module"));
+    const exports = this.#run("startup", () => this.#decode(this.#call("load", this.#resultOf(module))));
+    if (at(exports, "hasReconcile") === true) return at(exports, "watch");
+    throw new FatalProblem(
+      "startup",
+      "the function reconcile is not exported. Add: export async function reconcile({ name, namespace }, k8s) { }",
+    );
+  }
+
+  /** Calls `reconcile`, and runs it until it ends or waits for a reply. Returns the promise to pass to `finish`. */
+  start(request: object, onCall: (call: GuestCall) => Reply): Handle {
+    this.#used = { work: 0, promiseJobs: 0, logCalls: 0 };
+    this.#onCall = onCall;
+    return this.#run("throw", () => this.#call("reconcile", this.#encode(request)));
+  }
+
+  respond({ id }: GuestCall, reply: Reply): void {
+    this.#run("throw", () => this.#engine.free(this.#call("respond", this.#encode({ id, reply }))));
+  }
+
+  /** Returns the result of `reconcile`, or the error that it threw. No reply may be outstanding. */
+  finish(promise: Handle): Result<unknown, ControllerProblem> {
+    this.#onCall = undefined;
+    const result = this.#attempt(() => this.#decode(this.#resultOf(promise)));
+    this.#engine.free(promise);
+    const unhandled = this.#engine.takeUnhandledRejection();
+    if (unhandled !== undefined) {
+      const { message, line } = this.#problemOf(unhandled);
+      this.#host.log(`Unhandled error, not retried. Is an "await" missing? ${message}`, line);
+    }
+    return result;
+  }
+
+  #call(method: string, argument: Handle | string): Handle {
+    return this.#engine.callMethod(this.#prelude, method, argument);
+  }
+
+  #encode(value: object): string {
+    const text = JSON.stringify(value);
+    this.#used.work += text.length / BYTES_PER_WORK_UNIT;
+    return text;
+  }
+
+  #decode(value: Handle): unknown {
+    const text = this.#engine.readString(value);
+    this.#engine.free(value);
+    return readJson(text);
+  }
+
+  #resultOf(promise: Handle): Handle {
+    const result = this.#engine.resultOf(promise);
+    if (result !== undefined) return result;
+    // QuickJS drops a promise callback that it cannot allocate.
+    if (this.#engine.peakBytes > HARD_MEMORY_LIMIT) throw limitExceeded("memory");
+    throw new FatalProblem("stuck", `the code awaits a promise that never settles. ${USE_REQUEUE}`);
+  }
+
+  /** Runs an action and the promise callbacks that follow. An exception is a fatal problem of the given type. */
+  #run<T>(type: ControllerProblem["type"], action: () => T): T {
+    const result = this.#attempt(() => {
+      const value = action();
+      while (this.#interruptedFor === undefined && this.#engine.runJob()) this.#used.promiseJobs++;
+      // Modules and promise executors turn an interrupt into a rejection.
+      const interrupt = this.#interruptedFor && this.#engine.takeUnhandledRejection();
+      if (interrupt !== undefined) throw new GuestException(interrupt);
+      return value;
+    });
+    if (!result.ok) throw new FatalProblem(type, result.error.message, result.error.line);
+    const limit = this.#exceededLimit();
+    if (limit) throw limitExceeded(limit);
+    return result.value;
+  }
+
+  #attempt<T>(action: () => T): Result<T, ControllerProblem> {
+    try {
+      return ok(action());
+    } catch (error) {
+      if (error instanceof GuestException) return err(this.#problemOf(error.value));
+      // Recursion within a built-in can exhaust the outer engine's stack, or trap, before QuickJS notices.
+      const isOverflow = error instanceof Error && /^(?:Range|Internal|Runtime)Error$/.test(error.name);
+      throw isOverflow ? limitExceeded("stack") : error;
+    }
+  }
+
+  /** Describes and frees a thrown value. */
+  #problemOf(thrown: Handle): ControllerProblem {
+    const error = this.#describe(thrown);
+    const [text, reason, line] = [textIn(error, "text"), textIn(error, "reason"), lineOf(error)];
+    // QuickJS throws null if it cannot allocate the error.
+    const isOutOfMemory = text === "null" && this.#engine.peakBytes > LIMITS.memoryBytes;
+    const limit = isOutOfMemory ? "memory" : (own(ENGINE_LIMITS, text) ?? this.#exceededLimit());
+    if (limit)
+      throw limitExceeded(limit, line && this.#interruptedFor ? interruptedLine(this.#source, line) : line);
+    const hint = own(HINTS, text);
+    const message = printable(hint === undefined ? text : `${text}. ${hint}`);
+    return { type: "throw", message, line, ...(reason !== "" && { reason: printable(reason) }) };
+  }
+
+  #describe(thrown: Handle): unknown {
+    this.#engine.setMemoryLimit(2 * HARD_MEMORY_LIMIT);
+    try {
+      return this.#decode(this.#call("describe", thrown));
+    } catch (error) {
+      if (!(error instanceof GuestException)) throw error;
+      this.#engine.free(error.value);
+      return { text: "a value was thrown that cannot be printed" };
+    } finally {
+      this.#engine.free(thrown);
+      this.#engine.setMemoryLimit(HARD_MEMORY_LIMIT);
+    }
+  }
+
+  #exceededLimit(): Limit | undefined {
+    if (this.#interruptedFor) return this.#interruptedFor;
+    if (this.#engine.allocatedBytes > LIMITS.memoryBytes) return "memory";
+    if (this.#used.promiseJobs > LIMITS.promiseJobs) return "promiseJobs";
+    return this.#used.work > LIMITS.work ? "work" : undefined;
+  }
+
+  /** The first interrupt raises an error that has the source line. Code that survives it is aborted. */
+  #shouldInterrupt(): boolean {
+    if (this.#interruptedFor) throw limitExceeded(this.#interruptedFor);
+    this.#used.work++;
+    this.#interruptedFor = this.#exceededLimit();
+    return this.#interruptedFor !== undefined;
+  }
+
+  #handleCall(text: string): Reply {
+    const call = readJson(text);
+    const [method, args, line] = [textIn(call, "method"), listIn(at(call, "args")), lineOf(call)];
+    this.#used.work += text.length / BYTES_PER_WORK_UNIT;
+    const limit = this.#exceededLimit();
+    if (limit) throw limitExceeded(limit, line);
+    if (method === "log") {
+      if (++this.#used.logCalls > LIMITS.logCalls) throw limitExceeded("logCalls", line);
+      this.#host.log(printable(typeof args[0] === "string" ? args[0] : ""), line);
+      return { value: undefined };
+    }
+    if (call === undefined || text.length > LIMITS.bodyLength)
+      return {
+        error: { message: `the object is larger than ${LIMITS.bodyLength / 1024} KB, or nested too deeply` },
+      };
+    const id = at(call, "id");
+    const reply = this.#onCall?.({ id: typeof id === "number" ? id : 0, method, args, line });
+    return reply ?? { error: { message: "k8s can be used only during a reconcile" } };
+  }
+}
