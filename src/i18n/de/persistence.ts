@@ -20,6 +20,22 @@ export const persistence: PersistenceMessages = {
   readable: "Wer den Link oder die Datei bekommt, kann das lesen.",
   toClass:
     "In dieser Sitzung wurde ein Passwort getippt. Jedes Gerät deiner Klasse bekommt es. Trotzdem öffnen?",
+  codeConsent: {
+    title: "Den Code dieses Controllers ausführen?",
+    text:
+      "Er kann aus einem Link, einer Datei oder einer Sitzung stammen, die nicht gut endete. Er erreicht weder das " +
+      "Netz noch deine Daten, kann aber die Simulation blockieren. Wenn du zustimmst, läuft auch jeder andere Code " +
+      "dieser Sitzung.",
+    cancel: "Angehalten lassen",
+    confirm: "Code ausführen",
+  },
+  sandboxFailed: {
+    title: "Der Controller kann nicht starten",
+    text: "Der Teil, der JavaScript ausführt, ließ sich nicht laden. Der Cluster ist angehalten. Prüfe die Verbindung.",
+    cancel: "Angehalten lassen",
+    confirm: "Noch einmal versuchen",
+  },
+  beforeController: "Beenden und vor den neuesten Code des Controllers zurückgehen",
   notToClass: "Das Passwort ging nicht an die Klasse.",
   file: "Als Datei speichern",
   picture: "Bild",

@@ -16,6 +16,21 @@ export const persistence = {
   },
   readable: "Everybody who gets the link or the file can read them.",
   toClass: "A password was typed in this session. Every device of your class will get it. Open it anyway?",
+  codeConsent: {
+    title: "Run this controller's code?",
+    text:
+      "It may come from a link, a file, or a session that did not end well. It cannot reach the network or your " +
+      "data, but it can make the simulation hang. If you agree, all other code in this session runs too.",
+    cancel: "Stay paused",
+    confirm: "Run the code",
+  },
+  sandboxFailed: {
+    title: "The controller cannot start",
+    text: "The part that runs JavaScript could not be loaded, so the cluster is paused. Check your connection.",
+    cancel: "Stay paused",
+    confirm: "Try again",
+  },
+  beforeController: "Stop it and go back to before the controller's newest code",
   notToClass: "The password did not go to the class.",
   file: "Save as a file",
   picture: "Picture",

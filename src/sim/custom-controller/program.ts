@@ -9,6 +9,7 @@ import type { Task } from "../kernel/task";
 import type { Call } from "../node/runtime/programs/call";
 import { controllerActivityOf, type ControllerInstance } from "./activity";
 import { Faults } from "./faults";
+import { awaitSandbox } from "./lazy-quickjs";
 import { FatalProblem, limitExceeded, LIMITS } from "./limits";
 import { formatProblem, Reconciler } from "./reconciler";
 import { RestMapper } from "./rest-mapper";
@@ -54,6 +55,7 @@ function* serve(call: Call, instance: ControllerInstance): Task {
   if (!client) throw new FatalProblem("startup", "the pod has no service account token");
   const log = (text: string): void => call.err(`${text}\n`);
   const api = { client, mapper: new RestMapper(client), faults: new Faults(call), log };
+  yield* awaitSandbox(call.process, instance.source);
   const sandbox = createSandbox(call, instance);
   const watch = parseWatch(sandbox.load(instance.source), instance.source);
   const queue = new WorkQueue(call.process, CONTROLLER_LOOP);

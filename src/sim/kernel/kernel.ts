@@ -75,6 +75,11 @@ export class Kernel {
   observer: KernelObserver | undefined;
   /** Receives the gaps that processes report. It must not influence the run. */
   onModelGap: ((process: Process, gap: ModelGap) => void) | undefined;
+  /**
+   * Checks to pass before the clock leaves this instant. One that throws stops `step` or `runUntil` between two
+   * events without affecting the run, and is repeated on the next attempt.
+   */
+  readonly advanceChecks: (() => void)[] = [];
   readonly #queue = new EventQueue();
   readonly #pulse: ((now: Micros) => void) | undefined;
   readonly #onFault: OnFault | undefined;
@@ -281,6 +286,7 @@ export class Kernel {
   /** Executes the next event, whenever it is. False when there is none. */
   step(): boolean {
     assert(!this.#busy, "step within an event");
+    if (this.advanceChecks.length > 0) this.#checkAdvance();
     const event = this.#queue.pop();
     if (event === undefined) return false;
     this.#execute(event);
@@ -291,11 +297,18 @@ export class Kernel {
   runUntil(until: Micros): void {
     assert(!this.#busy, "runUntil within an event");
     for (;;) {
+      if (this.advanceChecks.length > 0 && until > this.#now) this.#checkAdvance();
       const event = this.#queue.popUntil(until);
       if (event === undefined) break;
       this.#execute(event);
     }
     if (until > this.#now) this.#now = until;
+  }
+
+  #checkAdvance(): void {
+    if (this.nextTime() === this.#now) return;
+    for (const check of this.advanceChecks) check();
+    this.advanceChecks.length = 0;
   }
 
   #execute(event: KernelEvent): void {

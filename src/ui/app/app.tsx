@@ -10,6 +10,7 @@ import { clockText, text } from "../../i18n/text";
 import { useClasses } from "../store/classes";
 import { useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";
+import { useSandboxPrompt } from "../store/code-consent";
 import { leaveInside, useInside } from "../store/inside";
 import { embedded, openPanel, toast, useUi } from "../store/ui-store";
 import { useViewState } from "../store/view";
@@ -91,6 +92,7 @@ const LessonSearch = lazy(() =>
 const CommandPalette = lazy(() =>
   import("../help/command-palette").then((m) => ({ default: m.CommandPalette })),
 );
+const SandboxDialog = lazy(() => import("./sandbox-dialog").then((m) => ({ default: m.SandboxDialog })));
 const SymbolTooltip = lazyExtra<object>(async () => (await import("../help/symbol-tooltip")).SymbolTooltip);
 
 /** Warns when a session saved by another build replays differently. */
@@ -145,6 +147,7 @@ function Overlays(): ReactNode {
   const connect = useUi((state) => state.connect);
   const newCluster = useUi((state) => state.newCluster);
   const reading = useUi((state) => state.reading);
+  const { prompt } = useSandboxPrompt();
   return (
     <>
       {help && overlay(<HelpOverlay />)}
@@ -153,6 +156,7 @@ function Overlays(): ReactNode {
       {connect && overlay(<ConnectDialog />)}
       {newCluster && overlay(<NewClusterDialog />)}
       {reading && overlay(<ReadingNote />)}
+      {prompt && overlay(<SandboxDialog prompt={prompt} />)}
     </>
   );
 }

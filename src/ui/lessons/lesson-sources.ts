@@ -1,6 +1,7 @@
 /** Opens lessons from the URL, from dropped files and from saved progress. */
 import { attempt } from "../actions/requests";
 import { setAddress } from "../store/address";
+import { setLessonFromFile } from "../store/code-consent";
 import { hasLesson, toast, useUi } from "../store/ui-store";
 import { lessonFromUrl, defaultCourseOf, syncLessonToUrl } from "./lesson-url";
 import { parseLessonLink } from "./links";
@@ -9,6 +10,10 @@ import { rejectLessonFile, selectCourse, usePlayer } from "./player-state";
 import { markLessonsDone, saveLessonPosition, useProgress, type LessonPosition } from "./progress";
 import { allLessons, parseCustomLesson, type CatalogLesson } from "./catalog";
 import { lessonMessages } from "./messages";
+
+usePlayer.subscribe(({ playing }, before) => {
+  if (playing?.source !== before.playing?.source) setLessonFromFile(playing?.source !== undefined);
+});
 
 const open = (entry: CatalogLesson, step?: number): void =>
   attempt(entry.lesson.title, openLesson(entry, step));

@@ -9,9 +9,11 @@ import { persistenceMessages } from "../../i18n/persistence";
 import { spanText } from "../../i18n/text";
 import { userActionText } from "../../i18n/views";
 import { currentScene, useCluster } from "../store/cluster-store";
+import { sandboxHandler } from "../store/code-consent";
 import { beforeLeaving } from "../store/session";
 import { embedded, toast } from "../store/ui-store";
 import { sendToWorker } from "../store/worker-connection";
+import { hadCleanExit, setCleanExit } from "./clean-exits";
 import { lockSession, isSessionLocked, unlockSession } from "./session-locks";
 import { openWithConsent } from "./sensitive-content";
 import {
@@ -146,6 +148,7 @@ export async function autosaveNow(): Promise<void> {
   cooldownMs = Math.floor(saved.length / CHARS_PER_COOLDOWN) * COOLDOWN_MS;
   const snapshot = { about: { id: idOf(session), saved: Date.now(), ...summed }, text: saved };
   pendingSave = snapshot;
+  if (sandboxHandler.needsConsent()) setCleanExit(snapshot.about.id, false);
   await enqueue(() => write(session, snapshot));
 }
 
@@ -155,6 +158,12 @@ function saveIfChanged(): void {
   if (opening || passed < Math.min(cooldownMs, POLL_MS)) return;
   const changed = last.session !== session || last.done !== clock.done || last.branches !== branches;
   if (changed || (clock.playing && passed > PERIODIC_SAVE_MS)) void autosaveNow();
+}
+
+function recordExit(): void {
+  const { session, status, silent } = useCluster.getState();
+  const isClean = status === "running" && !silent && !sandboxHandler.needsConsent();
+  if (needsSaving()) setCleanExit(idOf(session), isClean);
 }
 
 /** Starts autosave. With `offers`, also offers to restore a session left by an earlier tab. */
@@ -169,11 +178,12 @@ export async function startAutosave(offers: boolean): Promise<void> {
   });
   saveIfChanged();
   window.addEventListener("pagehide", () => pendingSave && stashPendingSave(pendingSave));
+  window.addEventListener("pagehide", recordExit);
   document.addEventListener("visibilitychange", () => {
     if (document.visibilityState === "hidden") void autosaveNow();
   });
   const timeout = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, SAVE_TIMEOUT_MS));
-  beforeLeaving(() => Promise.race([autosaveNow(), timeout()]));
+  beforeLeaving(() => Promise.race([autosaveNow(), timeout()]).then(recordExit));
   await rescued;
   await refreshSavedSessions();
   if (!offers) return;
@@ -192,7 +202,9 @@ async function restore(kept: StoredSessionInfo): Promise<void> {
   }
   opening = true;
   try {
-    await openWithConsent(saved);
+    const origin = hadCleanExit(kept.id) ? "own" : "external";
+    setCleanExit(kept.id, false);
+    await openWithConsent(saved, origin);
     const { session } = useCluster.getState();
     const free = await lockSession(kept.id);
     useAutosave.setState({ own: free ? { session, kept } : null, offered: null });

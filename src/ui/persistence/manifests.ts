@@ -1,6 +1,7 @@
 /** Uploads files to the workstation's home directory and applies the manifests among them. */
 import { trimEnd } from "../../shared/text/trim";
 import { persistenceMessages } from "../../i18n/persistence";
+import { requireCodeConsent } from "../store/code-consent";
 import { run } from "../store/session";
 import { enterLines } from "../store/typing";
 import { setDock, toast } from "../store/ui-store";
@@ -44,6 +45,7 @@ export async function uploadFiles(files: readonly TextFile[]): Promise<void> {
   }));
   if (uploads.some((file) => file.text.length > MAX_WORKSTATION_FILE_CHARS))
     throw new Error(persistenceMessages().tooLongForWorkstation(MAX_WORKSTATION_FILE_CHARS / 1e6));
+  requireCodeConsent(true);
   for (const file of uploads)
     await run({ type: "write-file", path: file.path.replace("~", "/root"), text: file.text });
   const manifests = uploads.filter((file) => isManifest(file.text)).map(({ path }) => `-f ${path}`);
@@ -58,6 +60,7 @@ export async function uploadFiles(files: readonly TextFile[]): Promise<void> {
 /** Unpacks folders in the workstation's home folder, as `git clone` would leave them. Nothing is applied. */
 export async function uploadFolders({ archive, tops, leftOut }: PackedFolder): Promise<void> {
   const path = "/tmp/dropped.tar";
+  requireCodeConsent(true);
   await run({ type: "write-file", path, text: archive });
   setDock("kubectl");
   const homes = tops.map((top) => `~/${top}`);

@@ -32,12 +32,12 @@ export const findSensitiveContent = (saved: string): readonly SensitiveContent[]
   DETECTORS.filter(([, detect]) => detect(saved)).map(([kind]) => kind);
 
 /** Like `openSession`, but asks the teacher first if the history has passwords, because a class receives it. */
-export async function openWithConsent(saved: string): Promise<void> {
+export async function openWithConsent(saved: string, origin?: "own" | "external"): Promise<void> {
   const isShared =
     useClasses.getState().offer !== null &&
     hasPasswordField(saved) &&
     !findSensitiveContent(saved).includes("twin");
   if (isShared && !window.confirm(persistenceMessages().toClass))
     throw new Error(persistenceMessages().notToClass);
-  await openSession(saved);
+  await openSession(saved, origin);
 }

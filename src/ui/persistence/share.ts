@@ -23,7 +23,7 @@ export async function currentSessionLink(): Promise<string> {
 }
 
 /** Opens a link and restores its view. */
-export async function openLink(link: string, open: typeof openSession = openSession): Promise<void> {
+export async function openLink(link: string, open: typeof openSession): Promise<void> {
   const { text: saved, view } = await readLink(link);
   await open(saved);
   useUi.setState({ selected: view.selected, camera: view.camera, ownsCamera: view.camera !== null });
@@ -33,9 +33,11 @@ export async function openLink(link: string, open: typeof openSession = openSess
   if (view.gap) showGap(true);
 }
 
-/** Opens a session from its serialized text or from a link. */
+const openOwn = (saved: string): Promise<void> => openSession(saved, "own");
+
+/** Opens a session from its serialized text or from a link. For scripts, so it asks no question. */
 export const openAny = (input: string): Promise<void> =>
-  hasSession(input) ? openLink(input) : openSession(input);
+  hasSession(input) ? openLink(input, openOwn) : openOwn(input);
 
 /** The story so far, one caption per line. */
 export function transcript(): string {

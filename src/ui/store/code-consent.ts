@@ -1,9 +1,50 @@
 /** Decides whether a controller's code may run, and asks the user if it may have come from a link or a file. */
+import { create } from "zustand";
+import type { SandboxHandler } from "../../worker/client/sandbox-handler";
+import type { Consent } from "../../worker/protocol/sandbox";
 
-/** Sources that the user started from the editor. */
+export type SandboxPrompt = { readonly source: string } | { readonly loadError: string };
+
+export const useSandboxPrompt = create<{ readonly prompt: SandboxPrompt | null }>()(() => ({ prompt: null }));
+
+/** The session has content from a link or a file, and the user has not agreed to run its code. */
+let needsConsent = false;
+/** The same for the open lesson, which may start further sessions. */
+let lessonNeedsConsent = false;
+/** Sources that the user started from the editor since then. */
 const ownSources = new Set<string>();
+/** Scenario workers may all ask at once. */
+const waiting: ((consent: Consent) => void)[] = [];
 
 /** Lets the user's own code run without a question, even in a session from a link or a file. */
 export function allowUserCode(source: string): void {
   ownSources.add(source);
 }
+
+export function closeSandboxPrompt(agreed: boolean): void {
+  if (agreed) needsConsent = lessonNeedsConsent = false;
+  useSandboxPrompt.setState({ prompt: null });
+  for (const respond of waiting.splice(0)) respond(agreed ? "all" : "none");
+}
+
+/** Call before content enters the worker. Declines an open question, whose answer must not cover that content. */
+export function requireCodeConsent(required: boolean = lessonNeedsConsent): void {
+  closeSandboxPrompt(false);
+  ownSources.clear();
+  needsConsent = required;
+}
+
+export function setLessonFromFile(isFromFile: boolean): void {
+  lessonNeedsConsent = isFromFile;
+  if (isFromFile) requireCodeConsent();
+}
+
+export const sandboxHandler: SandboxHandler = {
+  needsConsent: () => needsConsent,
+  requestConsent(source) {
+    if (!needsConsent || ownSources.has(source)) return Promise.resolve("source");
+    useSandboxPrompt.setState({ prompt: { source } });
+    return new Promise((resolve) => void waiting.push(resolve));
+  },
+  onLoadError: (loadError) => useSandboxPrompt.setState({ prompt: { loadError } }),
+};

@@ -14,6 +14,7 @@ import type {
 import { actionLock, waitForUnlock } from "./action-lock";
 import { joinBridge, offersBridge } from "./bridge";
 import { DEFAULT_CONFIG, useCluster } from "./cluster-store";
+import { requireCodeConsent, sandboxHandler } from "./code-consent";
 import { resetLookahead, setLookahead } from "./lookahead";
 import { leaveInside } from "./inside";
 import { forgetRecordings, onBranches, onRecordedFrames, onFrame, onSnapshot } from "./displayed-scene";
@@ -96,9 +97,14 @@ function resetForSession(given: number): void {
 /** Source text of a twin session, which a replacement worker needs. */
 let twin: { readonly hash: string; readonly text: string } | undefined;
 
-/** Replaces the session with a serialized one. Rejects invalid text without changing anything. */
-export async function openSession(text: string): Promise<void> {
+/**
+ * Replaces the session with a serialized one. Rejects invalid text without changing anything.
+ * @param origin a controller in an external session runs only after the user agrees
+ */
+export async function openSession(text: string, origin: "own" | "external" = "external"): Promise<void> {
   await leave();
+  const neededConsent = sandboxHandler.needsConsent();
+  requireCodeConsent(origin === "external");
   flushDeferredActions();
   const { status } = useCluster.getState();
   setUpcomingCluster(text);
@@ -107,6 +113,7 @@ export async function openSession(text: string): Promise<void> {
   try {
     await sendToWorker({ t: "open", text });
   } catch (error) {
+    if (neededConsent) requireCodeConsent(true);
     useCluster.setState(({ fatal }) => ({ status: fatal ? "broken" : status }));
     throw error;
   }
@@ -164,6 +171,7 @@ export const followSession = (lead: LeaderState): Promise<void> =>
 
 async function startAnew(first: Extract<PageRequest, { t: "init" | "follow" }>): Promise<void> {
   await leave();
+  requireCodeConsent(first.t === "follow" ? false : undefined);
   forgetRecordings();
   resetForSession(0);
   known = [];
@@ -193,6 +201,7 @@ function restartWorker(first: Extract<PageRequest, { t: "init" | "recover" | "fo
     foreseen: setLookahead,
     fatal: onFatal,
     bridge: onBridge,
+    sandbox: sandboxHandler,
   });
   useCluster.setState((state) => ({
     status: "starting",
@@ -215,12 +224,16 @@ export const hasHistory = (): boolean => known.length > 0;
 /**
  * Replays the history in a fresh worker after a crash or hang, and leaves the cluster paused. `withoutLast` omits
  * the last action, which may have been the cause.
+ * @param entries the part of the current branch to replay
  */
-export async function recoverSession(withoutLast: boolean): Promise<void> {
+export async function recoverSession(
+  withoutLast: boolean,
+  entries: readonly HistoryEntry[] = known,
+): Promise<void> {
   const { config: currentConfig, branches: view } = useCluster.getState();
   const config = pendingConfig ?? currentConfig;
   const branches = view.branches.map(({ id, name, to }): BranchRecord => {
-    const record = id === branch ? { entries: known } : (otherBranches.get(id) ?? { entries: [] });
+    const record = id === branch ? { entries } : (otherBranches.get(id) ?? { entries: [] });
     return { id, name, time: to, ...record };
   });
   // The first worker may have failed before it reported a branch.

@@ -27,6 +27,7 @@ import type {
 } from "../protocol/protocol";
 import { createChunkAssembler } from "../protocol/scene-chunks";
 import { takePreparedWorker } from "./prepared-worker";
+import { respondWithConsent, type SandboxHandler } from "./sandbox-handler";
 import { startWorker } from "./start-worker";
 import { createWatchdog } from "./watchdog";
 
@@ -77,6 +78,7 @@ export interface ClientHandlers {
   /** Called when the worker becomes unresponsive, and when it recovers. */
   readonly silent: (silent: boolean) => void;
   readonly bridge: (state: BridgeState) => void;
+  readonly sandbox: SandboxHandler;
 }
 
 export interface ClusterClient {
@@ -140,6 +142,11 @@ export function deliver(handlers: ClientHandlers, message: Exclude<FromWorker, R
     case "bridge":
       handlers.bridge(message.state);
       return;
+    case "sandbox-failed":
+      handlers.sandbox.onLoadError(message.error);
+      return;
+    // The client responds to this itself.
+    case "consent-request":
     // Only scenario workers send this.
     case "progress":
       return;
@@ -208,6 +215,7 @@ export function startClient(handlers: ClientHandlers): ClusterClient {
     watchdog.heard(isPong && !isPlaying && pending.size === 0 ? "rest" : "more");
     if (data.t === "fatal") fail(data);
     else if (data.t === "reply") settle(pending, data);
+    else if (data.t === "consent-request") respondWithConsent(worker, data.source, handlers.sandbox);
     else deliver(handlers, data);
     if ("seq" in data) whenDrawn(() => post({ ack: data.seq }));
   };
@@ -223,7 +231,7 @@ export function startClient(handlers: ClientHandlers): ClusterClient {
       if (SEEK_REQUESTS.has(t)) rejectApiRequests(pending);
       return new Promise((resolve, reject) => {
         pending.set(id, { t, resolve: resolve as PendingRequest["resolve"], reject });
-        post({ id, request });
+        post({ id, request, needsConsent: handlers.sandbox.needsConsent() });
       });
     },
     close: () => close("the worker was ended"),

@@ -4,6 +4,7 @@ import type { StreamSink } from "../../sim/cluster/machines/workstation";
 import { MS, SECOND } from "../../sim/kernel/time";
 import type { Command, HttpRequestSpec } from "../protocol/protocol";
 import { isAction } from "./actions";
+import { resumable } from "./sandbox-gate";
 
 /** A request may take this much simulated time while the cluster is otherwise paused. */
 const RESPONSE_TIMEOUT = 70 * SECOND;
@@ -156,11 +157,13 @@ export class ExternalClients {
   #advanceIfPaused({ kernel }: Cluster, call: ClientCall): void {
     if (this.#host.flowing) return;
     const limit = kernel.now + RESPONSE_TIMEOUT;
-    while (!call.over) {
-      const next = kernel.nextTime() ?? limit;
-      if (next >= limit || (call.answered && next > call.heard + STREAM_IDLE_TIME)) return;
-      kernel.step();
-    }
+    resumable(() => {
+      while (!call.over) {
+        const next = kernel.nextTime() ?? limit;
+        if (next >= limit || (call.answered && next > call.heard + STREAM_IDLE_TIME)) return;
+        kernel.step();
+      }
+    });
   }
 
   #internHeaders(headers: NonNullable<HttpRequestSpec["headers"]>): NonNullable<HttpRequestSpec["headers"]> {

@@ -26,6 +26,7 @@ import { isAction } from "./actions";
 import { Branches, type BranchState } from "./branches";
 import { FrameRecorder } from "./frame-recorder";
 import { requireStarted, RequestError } from "./request-error";
+import { SandboxBlocked } from "./sandbox-gate";
 import { StandbyCluster } from "./standby-cluster";
 
 const NO_BRANCH = "there is no such branch any more";
@@ -133,13 +134,20 @@ export class HistoryNavigator {
     return this.#activate(arrival, withStandby);
   }
 
-  /** Replaces the session with a serialized one. Nothing changes unless the replay succeeds. */
-  open(text: string): NavigationResult {
+  /**
+   * Replaces the session with a serialized one. Nothing changes unless the replay succeeds. With `until`, a new branch
+   * starts at that time, and the saved one is kept whole.
+   */
+  open(text: string, until?: number): NavigationResult {
     const read = sessionReader.get()(text);
     if (!read.ok) throw new RequestError(read.error);
     const { config, lines, current } = read.value;
     const records = lines.map((line): BranchRecord => ({ ...line, id: this.#branches.newId() }));
-    const chosen = records[current] as BranchRecord;
+    let chosen = records[current] as BranchRecord;
+    if (until !== undefined) {
+      const entries = chosen.entries.filter(({ at }) => at <= until);
+      chosen = { ...chosen, id: this.#branches.newId(), name: "", entries, time: until };
+    }
     const arrival = this.#replayUntrusted(config, chosen);
     const others = records.filter((one) => one !== chosen);
     this.#branches.reset(chosen, others);
@@ -151,6 +159,7 @@ export class HistoryNavigator {
     try {
       return this.#replay(config, chosen, recorded);
     } catch (error) {
+      if (error instanceof SandboxBlocked) throw error;
       const why = error instanceof Error ? error.message : String(error);
       throw new RequestError(`this session cannot be replayed: ${why}`);
     }

@@ -7,6 +7,7 @@ import { isAction } from "./actions";
 import { gapLogOf } from "../../scene/gap/recorder";
 import { FrameRecorder } from "./frame-recorder";
 import { BEAT_WINDOW } from "./pacer";
+import { catchBlocked } from "./sandbox-gate";
 
 /** Number of upcoming beats to find. */
 const MAX_BEATS = 6;
@@ -41,6 +42,8 @@ export class Lookahead {
   #beats: CaptionView[] = [];
   #reached: Micros = 0;
   #changed = false;
+  /** The prediction ends where a controller cannot start yet, and restarts once the tracked cluster is past that. */
+  #blockedAt: Micros = Infinity;
   /** The time reached as of the last update. */
   #reportedUntil: Micros = 0;
 
@@ -61,10 +64,12 @@ export class Lookahead {
   /** Drops past beats, and restarts if any argument has changed. */
   track(cluster: Cluster, actions: number, systemPods: boolean): void {
     const { now } = cluster.kernel;
-    if (cluster !== this.#source || actions !== this.#actions || systemPods !== this.#systemPods) {
+    const isOutdated = cluster !== this.#source || now > this.#blockedAt;
+    if (isOutdated || actions !== this.#actions || systemPods !== this.#systemPods) {
       this.#systemPods = systemPods;
       this.#source = cluster;
       this.#actions = actions;
+      this.#blockedAt = Infinity;
       this.#beats = [];
       this.#reached = now;
       this.#changed = true;
@@ -78,8 +83,11 @@ export class Lookahead {
   /** Runs for `ms` of wall time. */
   work(ms: number): void {
     const deadline = this.#clock() + ms;
-    while (this.busy && this.#clock() < deadline)
-      if (this.#task?.next().done === true) this.#task = undefined;
+    const blocked = catchBlocked(() => {
+      while (this.busy && this.#clock() < deadline)
+        if (this.#task?.next().done === true) this.#task = undefined;
+    });
+    if (blocked) this.#blockedAt = blocked.at;
   }
 
   /** Returns the prediction if it has changed, or extends a minute further, since the last call. */

@@ -31,6 +31,11 @@ export class PendingRequests {
     }
   }
 
+  rejectAll(reason: string): void {
+    for (const refuse of this.#open.values()) refuse(reason);
+    this.#open.clear();
+  }
+
   /** Call after the page has received the new snapshot. */
   rejectStale(): void {
     const refused = this.#stale;

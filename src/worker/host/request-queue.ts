@@ -40,6 +40,7 @@ export class RequestQueue {
   readonly #states = new Map<LazyPart, "loading" | "loaded" | "failed">();
   readonly #waiting = new Set<Job>();
   #isPrefetching = false;
+  #isPaused = false;
 
   constructor(load: (part: LazyPart) => Promise<void>) {
     this.#load = load;
@@ -58,6 +59,12 @@ export class RequestQueue {
     this.#advance();
   }
 
+  /** While paused, all jobs wait. */
+  setPaused(paused: boolean): void {
+    this.#isPaused = paused;
+    this.#advance();
+  }
+
   #fetch(part: LazyPart): void {
     if (this.#states.has(part)) return;
     this.#states.set(part, "loading");
@@ -72,6 +79,7 @@ export class RequestQueue {
     const isLoading = (part: LazyPart): boolean => this.#states.get(part) === "loading";
     let isCommandWaiting = false;
     for (const job of this.#waiting) {
+      if (this.#isPaused) break;
       const isQuery = QUERIES.has(job.type);
       if ((isQuery || !isCommandWaiting) && !job.parts.some(isLoading)) this.#run(job);
       else if (BARRIERS.has(job.type)) break;

@@ -30,6 +30,7 @@ import type {
 import { Pacer } from "./pacer";
 import { createHeartbeat } from "./heartbeat";
 import { requireStarted, RequestError } from "./request-error";
+import { resumable, SandboxBlocked } from "./sandbox-gate";
 import { stepTo } from "./step";
 import { shellState, TerminalManager } from "./terminal-manager";
 import { HistoryNavigator, type NavigationResult } from "./history-navigator";
@@ -146,7 +147,7 @@ export class Session {
       const value = answer(request, once);
       if (value !== DEFERRED) once(value);
     } catch (error) {
-      this.#pending.drop(once);
+      if (!(error instanceof SandboxBlocked && error.resume)) this.#pending.drop(once);
       throw error;
     }
   }
@@ -154,6 +155,15 @@ export class Session {
   /** Rejects requests cancelled by a rewind. Call after the page has received the new snapshot. */
   rejectStaleRequests(): void {
     this.#pending.rejectStale();
+  }
+
+  /** Pauses a cluster that cannot advance, and cancels everything that waits for it. */
+  halt(reason: string): void {
+    this.pacer.playing = false;
+    this.#pending.rejectAll(reason);
+    this.#fastForward.finish(this.#cluster);
+    this.#terminals.reset();
+    this.clients.abortAll(reason);
   }
 
   readonly #handlers: RequestHandlers = {
@@ -169,8 +179,8 @@ export class Session {
       this.#publisher.recover(request.branches.find(({ id }) => id === request.branch)?.entries ?? []);
       this.#activate(this.#navigator.recover(request), reply);
     },
-    open: ({ text }, reply) => {
-      this.#activate(this.#navigator.open(text), reply);
+    open: ({ text, until }, reply) => {
+      this.#activate(this.#navigator.open(text, until), reply);
       this.pacer.playing = false;
     },
     go: (request, reply) => this.#activate(this.#navigator.go(request), reply),
@@ -407,8 +417,10 @@ export class Session {
     if (this.flowing) return DEFERRED;
     // While paused, advance time only until the response arrives.
     const limit = cluster.kernel.now + REQUEST_TIMEOUT;
-    while (this.#inFlight.has(command.id) && (cluster.kernel.nextTime() ?? limit) < limit)
-      cluster.kernel.step();
+    resumable(() => {
+      while (this.#inFlight.has(command.id) && (cluster.kernel.nextTime() ?? limit) < limit)
+        cluster.kernel.step();
+    });
     return DEFERRED;
   }
 

@@ -11,6 +11,7 @@ import type {
   ShellStateResponse,
   TerminalEvent,
 } from "../protocol/protocol";
+import { catchBlocked } from "./sandbox-gate";
 
 /** Maximum simulated time that a command may advance a paused cluster. */
 const COMMAND_TIMEOUT = 70 * SECOND;
@@ -165,7 +166,7 @@ export class TerminalManager {
       exit: () => (ended = true),
     });
     this.#owner.carryOut({ type: "shell", id, session, line, width, hidden: true }, false);
-    step(cluster, COMPLETION_TIMEOUT, () => ended);
+    catchBlocked(() => step(cluster, COMPLETION_TIMEOUT, () => ended));
     if (!ended) this.#owner.carryOut({ type: "shell-input", id, input: { kind: "interrupt" } }, false);
     return output;
   }
@@ -190,7 +191,8 @@ export class TerminalManager {
 
   #advanceUntil(cluster: Cluster, limit: number, enough: () => boolean): void {
     this.#pendingAdvances = [...this.#pendingAdvances, { until: cluster.kernel.now + limit, enough }];
-    this.work(cluster);
+    // If the sandbox's gate blocks this, the next tick opens it and continues.
+    catchBlocked(() => this.work(cluster));
   }
 
   /** Advances time for one slice only, so Ctrl+C gets through. @returns whether time advanced */

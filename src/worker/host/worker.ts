@@ -2,7 +2,9 @@
  * The worker's entry point: handles the page's requests, advances time and posts frames. Nothing runs while the
  * cluster is paused and no request is pending.
  */
-import { loadPart, SIMULATION_PARTS } from "../../lazy/load";
+import { loadPart, loadSandbox, SIMULATION_PARTS } from "../../lazy/load";
+import { sandboxCheck } from "../../sim/custom-controller/lazy-quickjs";
+import type { ConsentResponse } from "../protocol/sandbox";
 import { splitIntoChunks } from "../protocol/scene-chunks";
 import type { Ack, FromWorker, PageRequest, Ping, ToWorker } from "../protocol/protocol";
 import { startBridge, type Bridge } from "./bridge";
@@ -10,6 +12,7 @@ import type { ExternalClients } from "./clients";
 import { RequestError } from "./request-error";
 import { RequestQueue } from "./request-queue";
 import { requiredParts } from "./required-parts";
+import { SandboxBlocked, SandboxGate } from "./sandbox-gate";
 import { Session } from "./session";
 
 const FRAME_MS = 16;
@@ -26,6 +29,13 @@ let dirty = false;
 /** A simulation that threw must not go on. */
 let broken = false;
 let bridge: Bridge | undefined;
+
+const gate = new SandboxGate(loadSandbox, post);
+sandboxCheck.provide((source, now) => gate.check(source, now));
+/** True while ticks and requests wait for the gate. */
+let isSuspended = false;
+/** A session that was opened only up to a controller that could not start, and its hash there. */
+let partlyOpened: { readonly text: string; readonly hash: string | undefined } | undefined;
 
 function post(message: FromWorker): void {
   for (const piece of splitIntoChunks(message)) self.postMessage(piece);
@@ -55,8 +65,55 @@ function postFrame(force = false): void {
   post(frame);
 }
 
+/** Holds all work until the gate has opened or failed to. `next` then gets the reason for a failure. */
+function suspend({ source }: SandboxBlocked, next: (failure: string | undefined) => void): void {
+  isSuspended = true;
+  queue.setPaused(true);
+  void gate.open(source).then((failure) => {
+    isSuspended = false;
+    runAndPost(() => next(failure));
+    last = performance.now();
+    queue.setPaused(isSuspended);
+    scheduleTick();
+  });
+}
+
+/** Handles an error of work on the displayed cluster. */
+function onError(error: unknown): void {
+  if (!(error instanceof SandboxBlocked)) {
+    fatal(error);
+    return;
+  }
+  suspend(error, (failure) => {
+    if (failure !== undefined) session.halt(failure);
+    else if (error.resume) error.resume();
+    else finishOpening();
+  });
+}
+
+/** Replays the rest of a partly opened session on Play, unless the user has changed it meanwhile. */
+function finishOpening(): void {
+  if (!partlyOpened || !session.pacer.playing || session.cluster?.hash() !== partlyOpened.hash) return;
+  session.handle({ t: "open", text: partlyOpened.text }, () => undefined);
+  partlyOpened = undefined;
+  session.pacer.playing = true;
+}
+
+/** Repeats a blocked request. If the gate stays closed, a session opens up to that instant, and others fail. */
+function retry(message: ToWorker, blocked: SandboxBlocked, onRejected?: () => void): void {
+  const { id, request } = message;
+  suspend(blocked, (failure) => {
+    if (failure === undefined || request.t !== "open") receive(message, failure, onRejected);
+    else {
+      receive({ id, request: { ...request, until: blocked.at } }, undefined, onRejected);
+      if (session.now === blocked.at) partlyOpened = { text: request.text, hash: session.cluster?.hash() };
+    }
+  });
+}
+
 function tick(): void {
   timer = undefined;
+  if (isSuspended) return;
   const now = performance.now();
   try {
     if (session.tick(now - last)) dirty = true;
@@ -64,7 +121,7 @@ function tick(): void {
     postFrame();
     postTerminalEvents();
   } catch (error) {
-    fatal(error);
+    onError(error);
     return;
   }
   scheduleTick();
@@ -76,7 +133,7 @@ function scheduleTick(): void {
   timer = setTimeout(tick, session.moving ? FRAME_MS : 0);
 }
 
-function receive(message: ToWorker, loadError: string | undefined): void {
+function receive(message: ToWorker, loadError: string | undefined, onRejected?: () => void): void {
   const { id, request } = message;
   // Discard the old session, including its pace and pending requests.
   if (request.t === "init" && session.cluster !== undefined) session = createSession();
@@ -101,8 +158,16 @@ function receive(message: ToWorker, loadError: string | undefined): void {
     if (request.t === "bridge" || request.t === "focus") reply(handleBridgeRequest(request));
     else session.handle(request, reply, refuse);
   } catch (error) {
-    if (!(error instanceof RequestError)) fatal(error);
-    post({ t: "reply", id, ok: false, error: error instanceof Error ? error.message : String(error) });
+    const isBlocked = error instanceof SandboxBlocked;
+    if (isBlocked && error.resume) onError(error);
+    // A twin may start a controller while it boots, so that not even a part of it can be opened.
+    else if (isBlocked && !(request.t === "open" && request.until !== undefined))
+      retry(message, error, onRejected);
+    else {
+      if (!isBlocked && !(error instanceof RequestError)) fatal(error);
+      onRejected?.();
+      post({ t: "reply", id, ok: false, error: error instanceof Error ? error.message : String(error) });
+    }
   }
   // A terminal command may have advanced time without finishing.
   if (session.now !== before) {
@@ -126,17 +191,21 @@ function handleBridgeRequest(request: Extract<PageRequest, { t: "bridge" | "focu
   }
 }
 
-/** Runs an external client's operation and posts its effects. */
+/** Runs an external client's operation. */
 function actForClients(work: (clients: ExternalClients) => void, loadError: string | undefined): void {
+  session.clients.problem = loadError;
+  runAndPost(() => work(session.clients));
+}
+
+function runAndPost(work: () => void): void {
   if (broken) return;
   try {
-    session.clients.problem = loadError;
-    work(session.clients);
+    work();
     dirty = true;
     postFrame();
     postTerminalEvents();
   } catch (error) {
-    fatal(error);
+    onError(error);
   }
 }
 
@@ -144,15 +213,22 @@ function actForClients(work: (clients: ExternalClients) => void, loadError: stri
 const PREFETCH_DELAY_MS = 3000;
 let prefetchTimer: ReturnType<typeof setTimeout> | undefined;
 
-self.onmessage = (event: MessageEvent<ToWorker | Ack | Ping>) => {
+self.onmessage = (event: MessageEvent<ToWorker | Ack | Ping | ConsentResponse>) => {
   const { data } = event;
   if ("ack" in data) {
     acked = data.ack;
     if (dirty) postFrame();
   } else if ("ping" in data) post({ t: "alive" });
+  else if ("consent" in data) gate.receiveConsent(data.consent);
   else {
-    const { request } = data;
-    queue.add({ type: request.t, parts: requiredParts(request), run: (error) => receive(data, error) });
+    const { request, needsConsent = false } = data;
+    gate.needsConsent = needsConsent;
+    const isOtherSession = request.t === "open" || request.t === "future";
+    queue.add({
+      type: request.t,
+      parts: requiredParts(request),
+      run: (error) => receive(data, error, isOtherSession ? gate.forgetSources() : undefined),
+    });
     prefetchTimer ??= setTimeout(() => queue.prefetch(), PREFETCH_DELAY_MS);
   }
 };

@@ -8,6 +8,7 @@
 import type { GapQuery } from "../../scene/gap/types";
 import type { ObjectsQuery } from "../../scene/objects/types";
 import type { SequenceQuery } from "../../scene/sequence/types";
+import type { SandboxMessage } from "./sandbox";
 import type { SceneChunk } from "./scene-chunks";
 import type { TwinFault } from "../../scene/twin-faults";
 import type { Twin } from "../../shared/contracts/twin";
@@ -97,8 +98,8 @@ export type PageRequest =
       /** The session's source text, if it contains a twin. */
       readonly twin?: string;
     }
-  /** Opens a serialized session. If it is rejected, nothing changes. */
-  | { readonly t: "open"; readonly text: string }
+  /** Opens a serialized session. If it is rejected, nothing changes. `until` ends the replay early. */
+  | { readonly t: "open"; readonly text: string; readonly until?: number }
   /** Records another branch without moving the cluster. */
   | { readonly t: "film"; readonly branch: number }
   /** Serializes the session with all its branches. `brief` keeps at most one checkpoint per branch. */
@@ -295,6 +296,8 @@ export type TerminalEvent =
 export interface ToWorker {
   readonly id: number;
   readonly request: PageRequest;
+  /** Until the next request, new code of a controller needs the page's consent. */
+  readonly needsConsent?: boolean;
 }
 
 /** Sent after a period of silence. A responsive worker replies with `alive`. */
@@ -364,6 +367,7 @@ export interface BranchesView {
 }
 
 export type FromWorker =
+  | SandboxMessage
   /** A chunk of the next scene, if that is large (`scene-chunks.ts`). */
   | { readonly t: "part"; readonly part: SceneChunk }
   /** A whole scene: at the start, and after the cluster went to another instant. */

@@ -82,8 +82,6 @@ export interface Image {
   readonly home?: string;
   /** It is pulled with this registry's credentials alone. */
   readonly isPrivate?: boolean;
-  /** Its program runs a user's JavaScript, so the sandbox must be loaded before a container starts. */
-  readonly runsUserCode?: boolean;
 }
 
 const alpine: Layer = { id: "alpine:3.22", size: 3686 * KIB };
@@ -201,7 +199,6 @@ const IMAGES: Readonly<Record<string, Image>> = {
   [`${TEACHING}controller`]: {
     ...component(2, { controller: (call) => controllerProgram.get()(call) }),
     asksApi: true,
-    runsUserCode: true,
   },
   [`${TEACHING}job`]: lesson({ ends: { after: 10 * SECOND, code: 0 } }),
 };

@@ -1,0 +1,14 @@
+import type { Consent, ConsentResponse } from "../protocol/sandbox";
+
+/** The page's side of a worker's sandbox gate. */
+export interface SandboxHandler {
+  readonly needsConsent: () => boolean;
+  readonly requestConsent: (source: string) => Promise<Consent>;
+  readonly onLoadError: (error: string) => void;
+}
+
+export function respondWithConsent(worker: Worker, source: string, handler: SandboxHandler): void {
+  void handler
+    .requestConsent(source)
+    .then((consent) => worker.postMessage({ consent } satisfies ConsentResponse));
+}
