@@ -1,4 +1,5 @@
 import { text } from "../../i18n/text";
+import { closeSandboxPrompt } from "../store/code-consent";
 import { toast, useUi } from "../store/ui-store";
 
 /** Closes the open panels and shows a toast when a lazy component fails to load or render. */
@@ -12,5 +13,7 @@ export function onPartError(error: unknown): void {
     inspecting: false,
     legend: false,
   });
+  // The worker must not wait for a dialog that cannot be shown.
+  closeSandboxPrompt(false);
   toast("bad", text.toast.partMissing, error instanceof Error ? error.message : String(error));
 }

@@ -17,6 +17,7 @@ import {
 } from "../../worker/client/scenario-pool";
 import { useBoard } from "./board";
 import { currentScene, useCluster } from "./cluster-store";
+import { sandboxHandler } from "./code-consent";
 import { knownHistory, send } from "./session";
 import { enterScenarioBranch } from "./time-navigation";
 import { closePanel, openPanel, select, useUi } from "./ui-store";
@@ -249,6 +250,7 @@ async function runBatch(runs: readonly ScenarioJob[], list: "futures" | "others"
     onResult,
     workerCount(),
     (id, progress) => useProgress.setState({ [id]: progress }),
+    sandboxHandler,
   );
   try {
     await currentRun.done;

@@ -6,6 +6,7 @@ import type {
   ScenarioProgress,
   ToWorker,
 } from "../protocol/protocol";
+import { respondWithConsent, type SandboxHandler } from "./sandbox-handler";
 import { startWorker } from "./start-worker";
 
 /** A scenario request without the session text. */
@@ -41,6 +42,7 @@ export function runScenariosInWorkers(
   onResult: (result: ScenarioResult) => void,
   maxWorkers: number,
   onProgress?: (id: string, progress: ScenarioProgress) => void,
+  sandbox?: SandboxHandler,
 ): ScenarioBatch {
   const queue = [...jobs];
   const workers = new Set<Worker>();
@@ -56,7 +58,12 @@ export function runScenariosInWorkers(
     const next = (worker: Worker): void => {
       const job = queue.shift();
       if (job !== undefined) {
-        worker.postMessage({ id: 1, request: { t: "future", text, ...job } } satisfies ToWorker);
+        const needsConsent = sandbox?.needsConsent() ?? false;
+        worker.postMessage({
+          id: 1,
+          needsConsent,
+          request: { t: "future", text, ...job },
+        } satisfies ToWorker);
         return;
       }
       workers.delete(worker);
@@ -76,6 +83,7 @@ export function runScenariosInWorkers(
         // Ignore messages that arrive after a stop.
         if (!workers.has(worker)) return;
         if (data.t === "progress") onProgress?.(data.id, data.progress);
+        if (data.t === "consent-request" && sandbox) respondWithConsent(worker, data.source, sandbox);
         if (data.t === "fatal" || (data.t === "reply" && !data.ok)) fail(data.error);
         if (data.t !== "reply" || !data.ok) return;
         // The response to a scenario request has this type.
