@@ -3,6 +3,7 @@ import type { Activity } from "../scene/inspection/inspect-types";
 import type { Reason, ReasonKey, Reasons, Verdict } from "../scene/why/reasons";
 import type { CaptionKey, CaptionMessages } from "../scene/narration/caption-messages";
 import type { CaptionView } from "../scene/model/captions";
+import { USER_CONTROLLER } from "../shared/contracts/components";
 import type { CaptionFormatter } from "./en/story";
 import { why as english } from "./en/why";
 import type { WhyMessages } from "./en/why";
@@ -48,6 +49,7 @@ const actors: { readonly [K in CaptionKey]?: (values: CaptionMessages[K]) => str
 
 /** Names the actor behind a caption, or returns "" if there is none. */
 export function actorText({ key, values, path }: CaptionView): string {
+  if ("byController" in values) return USER_CONTROLLER;
   const known = (actors[key] as ((values: CaptionMessages[CaptionKey]) => string) | undefined)?.(values);
   if (known !== undefined) return known;
   const [host = "", process = ""] = path?.[0]?.split("/") ?? [];

@@ -56,6 +56,8 @@ const formatWait = (seconds: number): string =>
     ? `${seconds / 60} ${seconds === 60 ? "Minute" : "Minuten"}`
     : `${seconds} s`;
 
+const writer = (byController = false): string => (byController ? "Dein Controller hat" : "Du hast");
+
 const DNS = 53;
 const policy = (names: readonly string[]): string =>
   names.length === 1 ? `Policy ${names[0]} lässt` : `die Policies ${all(names)} lassen`;
@@ -256,15 +258,15 @@ const captionMessages: StoryMessages["tellings"] = {
   ],
   "node-untainted": ({ host }) => `${host} hat den Taint NoExecute nicht mehr: Die Pods dürfen bleiben.`,
 
-  "pods-created": ({ pods, owner, placed = 0, all: wanted = 0 }) => {
+  "pods-created": ({ pods, owner, placed = 0, all: wanted = 0, byController }) => {
     if (owner !== "" && wanted > 0)
       return [
         `Der ${owner}-Controller will ${wanted} ${wanted === 1 ? "weiteren Pod" : "weitere Pods"}.`,
         "Er erstellt einen nach dem anderen. Zuerst steht ein Pod nur in etcd; dann bekommt er eine Maschine.",
       ];
     return [
-      owner === ""
-        ? `Du hast ${by(pods, these(pods), `${pods.length} neue Pods`)} erstellt.`
+      owner === "" || byController
+        ? `${writer(byController)} ${by(pods, these(pods), `${pods.length} neue Pods`)} erstellt.`
         : `Der ${owner}-Controller erstellt ${by(pods, these(pods), `${pods.length} neue Pods`)}.`,
       placed > 0
         ? `Zuerst steht ein Pod nur in etcd. ${placed} von ${pods.length} ` +
@@ -280,9 +282,9 @@ const captionMessages: StoryMessages["tellings"] = {
     `Der Scheduler hat ${all(nodes)} für ${these(pods)} gewählt.`,
     "Er schreibt das auf und sagt es keiner Maschine.",
   ],
-  "pods-bound": ({ pods, host }) => [
-    `Du hast ${host} für ${these(pods)} gewählt.`,
-    "Kein Scheduler hat das geprüft.",
+  "pods-bound": ({ pods, host, byController }) => [
+    `${writer(byController)} ${host} für ${these(pods)} gewählt.`,
+    `Kein ${byController ? "anderer " : ""}Scheduler hat das geprüft.`,
   ],
   "pods-rejected": ({ pods, host, reason }) => [
     `Das Kubelet von ${host} lehnt ${these(pods)} ab.`,
@@ -334,9 +336,9 @@ const captionMessages: StoryMessages["tellings"] = {
     (because === "disk" ? ", um Platz auf der Festplatte zu schaffen." : " vor dem Herunterfahren."),
   "pods-preempted": ({ pods }) =>
     `${these(pods)} ${by(pods, "muss einem Pod", "müssen Pods")} mit höherer Priorität weichen.`,
-  "pods-deleted": ({ pods, seconds, byYou, by: controller = "", all: wanted = 0 }) => [
-    byYou
-      ? `Du hast ${these(pods)} gelöscht.`
+  "pods-deleted": ({ pods, seconds, byYou, by: controller = "", all: wanted = 0, byController }) => [
+    byYou || byController
+      ? `${writer(byController)} ${these(pods)} gelöscht.`
       : `Der ${controller === "" ? "Cluster" : `${controllerName(controller)}-Controller`} löscht ` +
         `${wanted > 0 ? `${wanted} Pods` : these(pods)}.`,
     `${wanted > 0 ? "Sie haben" : by(pods, "Er hat", "Sie haben")} höchstens ${seconds} s Zeit, um sich zu beenden.`,
@@ -398,6 +400,14 @@ const captionMessages: StoryMessages["tellings"] = {
   ],
   "namespace-gone": ({ name }) => `Der Namespace ${name} ist weg, und mit ihm alles, was darin war.`,
 
+  "objects-written": ({ kind, names, change, byController }) => [
+    `${writer(byController)} ${by(names, `${kind} ${names[0]}`, `${names.length} ${kind}-Objekte`)} ` +
+      { created: "erstellt.", changed: "geändert.", deleted: "gelöscht." }[change],
+    byController || change === "deleted"
+      ? ""
+      : "Das steht nur in etcd. Erst ein Controller macht etwas daraus.",
+  ],
+
   "policy-made": ({ name }) => [
     `Es gibt eine NetworkPolicy ${name}.`,
     "Jeder Node setzt sie für seine eigenen Pods durch, sobald er von ihr hört.",
@@ -423,6 +433,6 @@ const captionMessages: StoryMessages["tellings"] = {
 
 export const story: StoryMessages = {
   tellings: captionMessages,
-  who: /^(?:Du|Nutzer|Einige Nutzer|Die Lektion|Die Cloud)\b/,
+  who: /^(?:Du|Dein Controller|Nutzer|Einige Nutzer|Die Lektion|Die Cloud)\b/,
   standIn: (old, now) => `${old} gibt es in diesem Cluster nicht; ${now} steht dafür.`,
 };

@@ -113,6 +113,9 @@ const reasons: WhyMessages["reasons"] = {
         ? `Weil der Job ${name} erledigt werden soll.`
         : `Weil du ${plural(want, "Pod", "Pods")} von ${name} möchtest.`,
   static: ({ host }) => `Weil das Manifest auf ${host} liegt: Das Kubelet dort hält den Pod am Laufen.`,
+  "custom-owner": ({ kind, name }) =>
+    `Der Pod gehört zu ${kind} ${name}. Wie viele Pods es gibt, entscheidet der Controller dieser Art.`,
+  "by-controller": ({ kind, name }) => `Weil dein Controller ${kind} ${name} erstellt hat, ohne Besitzer.`,
   yours: () => "Weil du den Pod erstellt hast. Niemand ersetzt ihn, wenn er weg ist.",
 
   owned: ({ kind, name }) => `Das Objekt gehört ${kind} ${name}. Sind alle Besitzer weg, wird es gelöscht.`,
@@ -278,8 +281,10 @@ export const why: WhyMessages = {
       return byAutoscaler ? `der Autoscaler ${copies} wollte` : `du ${copies} wolltest`;
     },
     "deployment-image": ({ name, images }) => `${name} ${images} ausführen soll`,
-    "pods-deleted": ({ pods, byYou }) =>
-      byYou ? `du ${pods.join(", ")} gelöscht hast` : `der Cluster ${pods.join(", ")} gelöscht hat`,
+    "pods-deleted": ({ pods, byYou, byController }) =>
+      byYou
+        ? `du ${pods.join(", ")} gelöscht hast`
+        : `${byController ? "dein Controller" : "der Cluster"} ${pods.join(", ")} gelöscht hat`,
   },
   because: (beginning, ago) => `Weil ${beginning} (vor ${ago}).`,
   nothing: "Es ist nichts bekannt, was nicht stimmt.",

@@ -242,7 +242,7 @@ const captionMessages: StoryMessages["tellings"] = {
   ],
   "node-untainted": ({ host }) => `${host} lost its NoExecute taint: its pods may stay.`,
 
-  "pods-created": ({ pods, owner, placed = 0, all: wanted = 0 }) => {
+  "pods-created": ({ pods, owner, placed = 0, all: wanted = 0, byController }) => {
     if (owner !== "" && wanted > 0)
       return [
         `The ${owner} controller wants ${wanted} more pods.`,
@@ -250,7 +250,11 @@ const captionMessages: StoryMessages["tellings"] = {
       ];
     return [
       [
-        owner === "" ? "You created" : `The ${owner} controller creates`,
+        byController
+          ? "Your controller creates"
+          : owner === ""
+            ? "You created"
+            : `The ${owner} controller creates`,
         `${it(pods, these(pods), `${pods.length} new pods`)}.`,
       ].join(" "),
       placed > 0
@@ -267,9 +271,9 @@ const captionMessages: StoryMessages["tellings"] = {
     `The scheduler chose ${all(nodes)} for ${these(pods)}.`,
     "It writes that down, and tells no machine.",
   ],
-  "pods-bound": ({ pods, host }) => [
-    `You chose ${host} for ${these(pods)}.`,
-    "No scheduler has checked that.",
+  "pods-bound": ({ pods, host, byController }) => [
+    `${byController ? "Your controller" : "You"} chose ${host} for ${these(pods)}.`,
+    `No ${byController ? "other " : ""}scheduler has checked that.`,
   ],
   "pods-rejected": ({ pods, host, reason }) => [
     `The kubelet of ${host} refuses ${these(pods)}.`,
@@ -317,8 +321,9 @@ const captionMessages: StoryMessages["tellings"] = {
       : `ends ${these(pods)} for the shutdown.`),
   "pods-preempted": ({ pods }) =>
     `${these(pods)} must make room for ${it(pods, "a pod", "pods")} of higher priority.`,
-  "pods-deleted": ({ pods, seconds, byYou, by = "", all: wanted = 0 }) => [
-    `${byYou ? "You deleted" : `The ${deleter(by)} deletes`} ${wanted > 0 ? `${wanted} pods` : these(pods)}.`,
+  "pods-deleted": ({ pods, seconds, byYou, by = "", all: wanted = 0, byController }) => [
+    (byYou ? "You deleted" : byController ? "Your controller deletes" : `The ${deleter(by)} deletes`) +
+      ` ${wanted > 0 ? `${wanted} pods` : these(pods)}.`,
     `${wanted > 0 ? "They have" : it(pods, "It has", "They have")} at most ${seconds} s to end.`,
   ],
   "pods-moved-on": ({ pods, host }) => [
@@ -374,6 +379,14 @@ const captionMessages: StoryMessages["tellings"] = {
   ],
   "namespace-gone": ({ name }) => `The namespace ${name} is gone, with all that was in it.`,
 
+  "objects-written": ({ kind, names, change, byController }) => [
+    `${byController ? "Your controller" : "You"} ${change} ` +
+      it(names, `the ${kind} ${names[0]}.`, `${names.length} ${kind} objects.`),
+    byController || change === "deleted"
+      ? ""
+      : "That is only a record in etcd. It takes a controller to act on it.",
+  ],
+
   "policy-made": ({ name }) => [
     `There is a NetworkPolicy ${name}.`,
     "Each node applies it to its own pods as soon as it hears of it.",
@@ -403,6 +416,6 @@ const captionMessages: StoryMessages["tellings"] = {
 
 export const story: StoryMessages = {
   tellings: captionMessages,
-  who: /^(?:You|Users|Some users|The lesson|The cloud)\b/,
+  who: /^(?:Your controller|You|Users|Some users|The lesson|The cloud)\b/,
   standIn: (old, now) => `${old} is not in this cluster; ${now} stands in for it.`,
 };

@@ -109,7 +109,7 @@ const reasons: WhyMessages["reasons"] = {
   },
   "fits-nowhere": ({ message }) => `No node fits${because(message)}`,
   "not-looked-at": () => "The scheduler has not looked at it yet.",
-  "other-scheduler": ({ name }) => `It asks for the scheduler ${name}. None of that name has looked at it.`,
+  "other-scheduler": ({ name }) => `It asks for the scheduler ${name}. None of that name has placed it.`,
   gated: ({ name }) => `No scheduler looks at it until somebody removes its gate ${name}.`,
   tolerates: ({ host, seconds }) =>
     seconds > 0
@@ -137,6 +137,10 @@ const reasons: WhyMessages["reasons"] = {
         ? `Because the Job ${name} has work for it.`
         : `Because you asked for ${plural(want, "pod", "pods")} of ${name}.`,
   static: ({ host }) => `Because a file on ${host} describes it: the kubelet there keeps it running.`,
+  "custom-owner": ({ kind, name }) =>
+    `It belongs to the ${kind} ${name}. How many pods there are is up to that kind’s controller.`,
+  "by-controller": ({ kind, name }) =>
+    `Because your controller created the ${kind} ${name}, without an owner.`,
   yours: () => "Because you created it. If it goes, nobody replaces it.",
 
   owned: ({ kind, name }) => `The ${kind} ${name} owns it. When all its owners are gone, it is deleted.`,
@@ -256,7 +260,8 @@ const beginnings: WhyMessages["beginnings"] = {
   "deployment-scaled": ({ name, want }, byAutoscaler) =>
     `${byAutoscaler ? "the autoscaler" : "you"} asked for ${plural(want, "pod", "pods")} of ${name}`,
   "deployment-image": ({ name, images }) => `${name} got the image ${images}`,
-  "pods-deleted": ({ pods, byYou }) => `${byYou ? "you" : "the cluster"} deleted ${pods.join(", ")}`,
+  "pods-deleted": ({ pods, byYou, byController }) =>
+    `${byYou ? "you" : byController ? "your controller" : "the cluster"} deleted ${pods.join(", ")}`,
 };
 
 const acts: WhyMessages["acts"] = {

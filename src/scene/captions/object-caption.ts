@@ -15,6 +15,7 @@ import type {
 } from "../../sim/api/types";
 import type { ObjectFact } from "../../sim/apiserver/storage/stored-value";
 import type { Fact } from "../../sim/kernel/trace";
+import { byController } from "./custom-caption";
 import { makeSentence, type Sentence } from "./sentence";
 import { attachmentChange, claimChange } from "./volume-caption";
 import { isMachinePart } from "../views/machine-part";
@@ -77,7 +78,7 @@ function podChange(prev: Pod | undefined, next: Pod | undefined, change: ObjectF
   if (next === undefined) return makeSentence("pods-gone", { pods }, 0, about);
   if (prev === undefined) {
     const owner = pod.metadata.ownerReferences?.find((o) => o.controller)?.kind ?? "";
-    return makeSentence("pods-created", { pods, owner }, 1, about);
+    return makeSentence("pods-created", { pods, owner, ...byController(change) }, 1, about);
   }
   if (!prev.metadata.deletionTimestamp && next.metadata.deletionTimestamp)
     return deletion(pods, next, change);
@@ -99,24 +100,19 @@ export function kubeletTerminationCause({
 }
 
 /** Captions a pod's binding to a node, or its rejection by that node. */
-function placement(
-  pods: readonly string[],
-  prev: Pod,
-  next: Pod,
-  { user }: ObjectFact,
-): Sentence | undefined {
+function placement(pods: readonly string[], prev: Pod, next: Pod, change: ObjectFact): Sentence | undefined {
   const host = next.spec.nodeName ?? "";
   const about = [next.metadata.uid, host];
   if (!prev.spec.nodeName && host !== "")
-    return user.startsWith("system:")
+    return change.user.startsWith("system:") && !byController(change)
       ? makeSentence("pods-placed", { pods, nodes: [host] }, 1, about)
-      : makeSentence("pods-bound", { pods, host }, 2, about);
+      : makeSentence("pods-bound", { pods, host, ...byController(change) }, 2, about);
   const { reason = "", message = "" } = next.status;
   const isRejected = message !== prev.status.message && message.startsWith("Pod was rejected");
   return isRejected ? makeSentence("pods-rejected", { pods, host, reason }, 2, about) : undefined;
 }
 
-function deletion(pods: readonly string[], pod: Pod, { user }: ObjectFact): Sentence | undefined {
+function deletion(pods: readonly string[], pod: Pod, change: ObjectFact): Sentence | undefined {
   const about = [pod.metadata.uid];
   const host = pod.spec.nodeName ?? "";
   const disruption = findCondition(pod.status.conditions, "DisruptionTarget");
@@ -130,10 +126,10 @@ function deletion(pods: readonly string[], pod: Pod, { user }: ObjectFact): Sent
   const seconds = pod.metadata.deletionGracePeriodSeconds ?? 0;
   if (disruption?.reason === "EvictionByEvictionAPI")
     return makeSentence("pods-moved-on", { pods, host }, 1, about);
-  const byYou = user === "kubernetes-admin";
+  const byYou = change.user === "kubernetes-admin";
   // A controller is cleaning up a pod that is not running.
   if (seconds === 0 && !byYou) return undefined;
-  return makeSentence("pods-deleted", { pods, seconds, byYou }, 1, about);
+  return makeSentence("pods-deleted", { pods, seconds, byYou, ...byController(change) }, 1, about);
 }
 
 /** The time for which a pod tolerates an unreachable node. */

@@ -202,6 +202,7 @@ const BEAT_CONDITIONS: { readonly [K in BeatKey]: BeatCondition<K> } = {
     services.get(id)?.external.includes(address) === true,
   "namespace-ending": always,
   "namespace-gone": always,
+  "objects-written": always,
   "policy-made": (_, { policies }, [id = ""]) => policies.has(id),
   "policy-gone": (_, { policies }, [id = ""]) => !policies.has(id),
   "users-shut-out": always,

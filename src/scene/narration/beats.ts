@@ -128,6 +128,7 @@ const BEATS: DedupKeys = {
   "namespace-gone": name,
   "policy-made": name,
   "policy-gone": name,
+  "objects-written": ({ kind, change, byController }) => `${kind} ${change} ${byController}`,
   "users-shut-out": name,
   "users-let-in": name,
   "users-fail": always,
@@ -164,7 +165,8 @@ type Fields = Readonly<Record<string, unknown>>;
 
 /** Merges two captions about the same event on different objects; undefined if the events differ. */
 function mergeCaptions(one: CaptionView, other: CaptionView): CaptionView | undefined {
-  if (one.key !== other.key) return undefined;
+  if (one.key !== other.key || "byController" in one.values !== "byController" in other.values)
+    return undefined;
   // Do not count objects twice when a caption repeats them.
   const isAgain = other.about.length > 0 && other.about.every((id) => one.about.includes(id));
   const values: Record<string, unknown> = {};

@@ -19,6 +19,11 @@ interface Ended {
   readonly isFault?: true;
 }
 
+/** Set if the user's own controller made the write. */
+interface OfWriter {
+  readonly byController?: true;
+}
+
 interface OfFault {
   readonly fault: FaultName;
   readonly target: string;
@@ -146,10 +151,10 @@ export interface CaptionMessages extends StartStopMessages {
 
   // Pods.
   /** `owner`: the controller's kind, or "" for a bare pod. `placed`: how many are already scheduled. */
-  "pods-created": PodBatch & { readonly owner: string; readonly placed?: number };
+  "pods-created": PodBatch & OfWriter & { readonly owner: string; readonly placed?: number };
   "pods-placed": OfPods & { readonly nodes: readonly string[] };
-  /** Bound manually, not by a scheduler. */
-  "pods-bound": OfPods & OfHost;
+  /** Bound by the user or their controller. */
+  "pods-bound": OfPods & OfWriter & OfHost;
   /** Rejected by kubelet admission. */
   "pods-rejected": OfPods & OfHost & { readonly reason: string };
   /** The kubelets have observed the binding and are starting the pods. */
@@ -167,7 +172,8 @@ export interface CaptionMessages extends StartStopMessages {
   "pods-ended": OfPods & OfHost & { readonly because: "disk" | "shutdown" };
   "pods-preempted": OfPods;
   /** `by`: the deleting controller, e.g. `replicaset-controller`. */
-  "pods-deleted": PodBatch & { readonly seconds: number; readonly byYou: boolean; readonly by?: string };
+  "pods-deleted": PodBatch &
+    OfWriter & { readonly seconds: number; readonly byYou: boolean; readonly by?: string };
   /** Evicted through the Eviction API, as in a drain. */
   "pods-moved-on": OfPods & OfHost;
   "pods-gone": OfPods;
@@ -204,6 +210,12 @@ export interface CaptionMessages extends StartStopMessages {
   // NetworkPolicies.
   "policy-made": OfWorkload;
   "policy-gone": OfWorkload;
+  /** A user's write to a custom object, or their controller's to anything but a pod. */
+  "objects-written": OfWriter & {
+    readonly kind: string;
+    readonly names: readonly string[];
+    readonly change: "created" | "changed" | "deleted";
+  };
   /** `nobody`: the policies deny all ingress. */
   "users-shut-out": OfWorkload & { readonly policies: readonly string[]; readonly nobody: boolean };
   "users-let-in": OfWorkload;

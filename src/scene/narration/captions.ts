@@ -2,6 +2,7 @@
 import { firstPart } from "../../shared/text/path";
 import type { Command, HttpRequestSpec } from "../../sim/cluster/commands";
 import type { Fact } from "../../sim/kernel/trace";
+import { customCaption } from "../captions/custom-caption";
 import { objectCaption } from "../captions/object-caption";
 import { makeSentence, type Sentence } from "../captions/sentence";
 import { shortPodName } from "../pod-name";
@@ -55,7 +56,7 @@ function sentenceOf(fact: Fact): Sentence | undefined {
     case "schedule-decision":
       return decision(fact);
     case "object":
-      return objectCaption(fact);
+      return customCaption(fact) ?? objectCaption(fact);
     default:
       return undefined;
   }

@@ -2,6 +2,7 @@ import { firstPart } from "../../shared/text/path";
 import { isRecord } from "../../shared/data/record";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { Fact } from "../../sim/kernel/trace";
+import { byController } from "../captions/custom-caption";
 import type { WriteView } from "../model/captions";
 
 /** The leading instance of a component, as `host/name`: the lease holder, or one that runs without leader election. */
@@ -28,11 +29,13 @@ function actorOf(cluster: Cluster, user: string): string | undefined {
 }
 
 /** The processes involved in a fact, in order, as `host/name`. */
-export function pathOf(cluster: Cluster, { kind, host, process, data }: Fact): readonly string[] {
+export function pathOf(cluster: Cluster, { id, kind, host, process, data }: Fact): readonly string[] {
   if (process === "") return [];
   const here = `${host}/${process}`;
   if (kind !== "object") return [here];
-  const actor = actorOf(cluster, data.user);
+  const actor = byController(data)
+    ? cluster.kernel.rounds?.roundByFact.get(id)?.caller?.process.id
+    : actorOf(cluster, data.user);
   return actor === undefined ? [here] : [actor, here];
 }
 

@@ -41,6 +41,11 @@ function missingPartOf(object: ApiObject, { keys = [], port, optional }: Referen
   return isThere ? undefined : { key: "no-port", part: String(port) };
 }
 
+/** Cluster-scoped custom objects are drawn in `default`, besides the namespaces in which they own something. */
+function homeNamespaceOf([subject, object]: Entry): string | undefined {
+  return object.metadata.namespace ?? (builtInKind(object) || isGatewayApi(subject) ? undefined : "default");
+}
+
 class GraphBuilder {
   readonly nodes = new Map<string, ObjectNode>();
   readonly edges = new Map<string, ObjectEdge>();
@@ -53,7 +58,7 @@ class GraphBuilder {
   constructor(stored: StoredObjects, namespace: string) {
     this.#namespace = namespace;
     this.#byName = groupBy(stored, ([, { metadata }]) => metadata.name);
-    this.#own = [...stored].filter(([, { metadata }]) => metadata.namespace === namespace).sort(byAge);
+    this.#own = [...stored].filter((entry) => homeNamespaceOf(entry) === namespace).sort(byAge);
     this.#pods = this.#own.filter(([, object]) => isKind(object, "Pod"));
     this.#grants = [...stored].filter(
       ([subject, { kind }]) => kind === "ReferenceGrant" && isGatewayApi(subject),

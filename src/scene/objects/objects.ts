@@ -60,9 +60,10 @@ function visibleGraph(
   );
   const selected = all.find(({ mark }) => mark !== "" && mark === query.selected)?.id ?? "";
   const chosen = open.filter((ids) => ids.has(selected));
+  const owned = new Set(graph.edges.flatMap(({ type, to }) => (type === "owns" ? to : [])));
   const nodes = all.filter((node) => {
     const isDetail = node.role === "config" && !isDeadEnd(node) && workloads.edgesFrom(node.id).length === 0;
-    return (isDetail ? chosen : open).some((ids) => ids.has(node.id));
+    return (isDetail && !owned.has(node.id) ? chosen : open).some((ids) => ids.has(node.id));
   });
   const folded = fold(nodes, workloads);
   // Over the limit, claims are dropped first, since each folded pod may have one.

@@ -1,3 +1,4 @@
+import { isInSystemNamespace } from "../../shared/kubernetes/system-namespace";
 import { hasQuorum, isEtcdFull, type ClusterHealth } from "../narration/cluster-health";
 import type { HealthView } from "../model/health";
 import type { HostView } from "../model/hosts";
@@ -7,6 +8,15 @@ import type { WorkloadView } from "../model/workloads";
 /** From this many stand-in pods on, one notice replaces the per-pod notices. */
 const MIN_STAND_INS_FOR_SUMMARY = 6;
 const NEARLY_ALL = 0.8;
+
+const BUILT_IN_OWNER = /^(?:Deployment|ReplicaSet|ReplicationController|StatefulSet|DaemonSet|Job|Node)\//;
+
+/** A custom object has no row in the ledger and no known replica count, so each of its active pods is wanted. */
+const isWantedByCustomOwner = (pod: PodView): boolean =>
+  pod.owner !== "" &&
+  !BUILT_IN_OWNER.test(pod.workload) &&
+  !isInSystemNamespace(pod) &&
+  !["terminating", "succeeded", "failed"].includes(pod.word);
 
 /** Summarizes the cluster's actual health from the views that the stage draws. */
 export function healthView(
@@ -55,6 +65,10 @@ export function healthView(
   let running = 0;
   let standIns = 0;
   for (const p of pods) {
+    if (isWantedByCustomOwner(p)) {
+      podsWanted++;
+      podsReady += Number(p.believedReady);
+    }
     if (p.system || !p.recorded || p.actual === "none") continue;
     running++;
     if (p.standsIn === true) standIns++;

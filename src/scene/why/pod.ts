@@ -1,3 +1,6 @@
+import { USER_CONTROLLER } from "../../shared/contracts/components";
+import { at } from "../../shared/data/record";
+import { findKind } from "../../sim/api/registry";
 import { conditionHolds, controllerOf, findCondition, isPodReady } from "../../sim/api/objects/meta";
 import { podRequests } from "../../sim/api/objects/pod-requests";
 import { milliValue, value } from "../../sim/api/notation/quantity";
@@ -336,14 +339,28 @@ function freeCapacity(
   return { node: name, cpu, memory };
 }
 
+/** True if the user's controller set this field of the spec, which every creator must set. */
+const isCreatedByController = ({ metadata }: Pod | Deployment, field: string): boolean =>
+  (metadata.managedFields ?? []).some(
+    ({ manager, fieldsV1 }) => manager === USER_CONTROLLER && at(fieldsV1, `f:spec.f:${field}`) !== undefined,
+  );
+
 /** Explains why a healthy pod exists. */
 function ownershipReason({ source, pod }: PodContext): Reason {
   const { name, namespace } = pod.metadata;
   if (isMirror(pod)) return because("static", { host: pod.spec.nodeName ?? "" });
   const owner = controllerOf(pod);
-  if (owner === undefined) return because("yours", { name });
+  if (owner === undefined)
+    return isCreatedByController(pod, "containers")
+      ? because("by-controller", { kind: "Pod", name })
+      : because("yours", { name });
   const set = source.get(subjectOf(owner.kind, namespace, owner.name));
   const top = (set && controllerOf(set)) ?? owner;
   const controller = source.get(subjectOf(top.kind, namespace, top.name)) as Deployment | undefined;
+  const root = (controller && controllerOf(controller)) ?? top;
+  const names = { kind: root.kind, name: root.name };
+  if (!findKind(root.apiVersion, root.kind)) return because("custom-owner", names);
+  if (root === top && controller && isCreatedByController(controller, "selector"))
+    return because("by-controller", names);
   return because("kept", { kind: top.kind, name: top.name, want: controller?.spec.replicas ?? 1 });
 }

@@ -92,6 +92,9 @@ export interface Reasons {
   // Why a pod exists.
   kept: { readonly kind: string; readonly name: string; readonly want: number };
   static: OfHost;
+  "custom-owner": { readonly kind: string; readonly name: string };
+  /** The user's controller created the pod or its workload, and set no owner. */
+  "by-controller": { readonly kind: string; readonly name: string };
   yours: { readonly name: string };
 
   // Objects of any kind.

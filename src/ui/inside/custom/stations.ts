@@ -73,12 +73,13 @@ function endOf({ outcome, problem, calls, retryAfter, requeueAfter }: ReconcileV
     const sentence = `${said.sentence} ${captions.retries(retryAfter)}`;
     return { title, term: again(retryAfter), state: "failed", said: { ...said, sentence } };
   }
-  if (requeueAfter !== undefined)
+  const delay = requeueAfter ?? retryAfter;
+  if (delay !== undefined)
     return {
       title: "return",
-      term: again(requeueAfter),
+      term: again(delay),
       state: "done",
-      said: captions.requeues(requeueAfter),
+      said: captions.requeues(delay),
     };
   const writes = calls.reduce((sum, { result, count }) => sum + (result.type === "written" ? count : 0), 0);
   const hasFailed = calls.some(({ result }) => result.type === "failed");
