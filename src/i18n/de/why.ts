@@ -84,7 +84,7 @@ const reasons: WhyMessages["reasons"] = {
   "fits-nowhere": ({ message }) => `Kein Node passt${because(message)}`,
   "not-looked-at": () => "Der Scheduler hat den Pod noch nicht angesehen.",
   "other-scheduler": ({ name }) =>
-    `Der Pod verlangt den Scheduler ${name}. Keiner dieses Namens hat ihn angesehen.`,
+    `Der Pod verlangt den Scheduler ${name}. Keiner dieses Namens hat ihn platziert.`,
   gated: ({ name }) => `Kein Scheduler sieht den Pod an, bis jemand sein Gate ${name} entfernt.`,
   tolerates: ({ host, seconds }) =>
     seconds > 0

@@ -35,6 +35,8 @@ export interface ReconcileView extends Pick<SyncView, "change" | "retryAfter"> {
   readonly pod: string;
   /** Set if the process has ended. `code`: its source has been replaced too. */
   readonly earlier: "attempt" | "code" | undefined;
+  /** True if the key was enqueued because the process had just started. */
+  readonly isInitial: boolean;
   readonly retries: number;
   readonly cached: readonly { readonly kind: string; readonly count: number }[];
   readonly calls: readonly CallView[];

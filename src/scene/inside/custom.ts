@@ -80,6 +80,14 @@ function briefOf(round: Round, time: number): ReconcileBrief[] {
   ];
 }
 
+/** A key without a change comes from the first list, unless an earlier round requeued it. */
+function isInitial({ change, process, loop, subject, id, at: time }: SyncRound): boolean {
+  const { rounds = [], forgottenAt = -1 } = process.kernel.rounds?.rings.get(process.id)?.get(loop) ?? {};
+  const mayFollowEvicted = forgottenAt >= process.startedAt && forgottenAt < time;
+  const follows = rounds.some((one) => one.id < id && one.process === process && one.subject === subject);
+  return !change && !follows && !mayFollowEvicted;
+}
+
 export function customPicture(context: ReaderContext, selected?: RecordedCall): CustomPicture {
   const { cluster, round, rounds, time, detail } = context;
   const record = round && reconcileOf(round);
@@ -103,6 +111,7 @@ export function customPicture(context: ReaderContext, selected?: RecordedCall): 
     pod: nameOf(instance.pod),
     earlier: instance.process.alive || isPast ? undefined : earlier,
     change: changeOf(round),
+    isInitial: isInitial(round),
     retries: round.queue?.retries ?? 0,
     retryAfter: round.retryAfter,
     cached,

@@ -27,6 +27,7 @@ export const custom: InsideMessages["custom"] = {
   line: (line) => (line === undefined ? "Dein Code" : `Zeile ${line}`),
   earlier: { attempt: "dieser Prozess ist beendet", code: "dein früherer Code" },
   replica: (pod, count) => `${pod}, eine von ${count} Kopien`,
+  firstList: "List: alles, was es gibt",
   noChange: "Watch: nichts Neues",
   behind: (missed) => `Watch: ${plural(missed, "Änderung fehlt", "Änderungen fehlen")}`,
   found: "gefunden",
@@ -66,6 +67,10 @@ export const custom: InsideMessages["custom"] = {
         `Die Queue gibt *${key}* an reconcile().`,
         "Es bekommt nur den Namen, nicht die Änderung.",
       ),
+    started: markedCaption(
+      "Dein Controller startet und *listet, was es gibt*.",
+      "Jedes Objekt bekommt einen Lauf, ob geändert oder nicht.",
+    ),
     requeued: markedCaption(
       "Dein Code wollte jetzt *wieder laufen*.",
       "Ein früherer Lauf gab requeueAfter zurück.",

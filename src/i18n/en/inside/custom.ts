@@ -27,6 +27,7 @@ export const custom = {
   line: (line: number | undefined) => (line === undefined ? "Your code" : `Line ${line}`),
   earlier: { attempt: "this process has ended", code: "your earlier code" },
   replica: (pod: string, count: number) => `${pod}, one of ${count} copies`,
+  firstList: "list: all that exists",
   noChange: "watch: nothing new",
   behind: (missed: number) => `watch: ${plural(missed, "change")} behind`,
   found: "found",
@@ -63,6 +64,10 @@ export const custom = {
     cache: markedCaption("The watch keeps the *cache* up to date.", "get and list read only from there."),
     queue: (key: string) =>
       markedCaption(`The queue hands *${key}* to reconcile().`, "It gets only the name, not what changed."),
+    started: markedCaption(
+      "Your controller has started, and *lists what exists*.",
+      "Each object gets one run, changed or not.",
+    ),
     requeued: markedCaption("Your code asked to *run again* now.", "An earlier run returned requeueAfter."),
     get: (line: string, object: string, isFound: boolean) =>
       markedCaption(`${line} ${isFound ? "finds" : "does not find"} *${object}*.`, FROM_CACHE),

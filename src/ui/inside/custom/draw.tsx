@@ -25,7 +25,8 @@ function watchLabel({ stale, picture: { reconcile } }: InsideView<CustomPicture>
   const { custom, controller } = insideMessages();
   if (stale) return custom.behind(stale.missed);
   if (!reconcile) return controller.stations.watch.term;
-  const { change } = reconcile;
+  const { change, isInitial } = reconcile;
+  if (isInitial) return custom.firstList;
   return change ? controller.watched(`${change.kind} ${change.name}`, change.type) : custom.noChange;
 }
 

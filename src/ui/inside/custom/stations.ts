@@ -106,9 +106,10 @@ export function callStationsOf(reconcile: ReconcileView): CallStation[] {
   return [...calls, { id: "end", line: reconcile.problem?.line, ...endOf(reconcile) }];
 }
 
-function triggerCaption({ change, retries }: ReconcileView): CaptionText {
+function triggerCaption({ change, retries, isInitial }: ReconcileView): CaptionText {
   const { custom, controller } = insideMessages();
   if (change) return controller.said.watch(change.kind, change.name, change.type);
+  if (isInitial) return custom.captions.started;
   return retries > 0 ? controller.said.again : custom.captions.requeued;
 }
 
