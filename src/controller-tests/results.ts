@@ -113,11 +113,11 @@ export interface Causes {
 
 /** Measurements of a passed test. */
 export interface Successes {
-  reached: { changes: number; slowest: number };
+  reached: { changes: number };
   /** `requests` counts write requests that changed nothing. */
   quiet: { requests: number };
   "crash-points": { count: number };
-  retried: { delay: number };
+  retried: { delay: number | undefined };
 }
 
 /** A step chart of the number of pods or copies. The first and the last point span the time axis. */

@@ -10,6 +10,7 @@ import { exporting } from "./en/exporting";
 import { faults } from "./en/faults";
 import { scenarios } from "./en/scenarios";
 import { checklist } from "./en/checklist";
+import { controllerTests } from "./en/controller-tests";
 import { gap } from "./en/gap";
 import { inside } from "./en/inside/messages";
 import { persistence } from "./en/persistence";
@@ -54,6 +55,7 @@ const LANGUAGES: Readonly<Record<string, Translations>> = {
     objects,
     sequence,
     faults,
+    controllerTests,
     gap,
     checklist,
     exporting,

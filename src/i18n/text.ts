@@ -15,6 +15,7 @@ import type { ClassroomMessages } from "./en/classroom";
 import type { TeacherConsoleMessages } from "./en/console";
 import type { ScenarioMessages } from "./en/scenarios";
 import type { InsideMessages } from "./en/inside/messages";
+import type { ControllerTestMessages } from "./en/controller-tests";
 import type { PersistenceMessages } from "./en/persistence";
 import type { LegendMessages } from "./en/legend";
 import type { LessonMessages } from "./en/lessons";
@@ -52,6 +53,7 @@ export interface Translations {
   readonly faults: FaultMessages;
   readonly checklist: ChecklistMessages;
   readonly gap: GapMessages;
+  readonly controllerTests: ControllerTestMessages;
   readonly exporting: ExportMessages;
   readonly desk: TeacherConsoleMessages;
   readonly twin: TwinMessages;

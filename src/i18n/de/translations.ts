@@ -7,6 +7,7 @@ import { teacherConsole } from "./console";
 import { exporting } from "./exporting";
 import { faults } from "./faults";
 import { scenarios } from "./scenarios";
+import { controllerTests } from "./controller-tests";
 import { gap } from "./gap";
 import { inside } from "./inside/messages";
 import { lessonFiles } from "./lesson-files";
@@ -40,6 +41,7 @@ export const german: Translations = {
   objects,
   sequence,
   faults,
+  controllerTests,
   gap,
   checklist,
   exporting,

@@ -1,0 +1,219 @@
+/** Finds the cause of a violation in the controller's recorded calls. Each cause states only recorded facts. */
+import { groupBy } from "../../shared/data/group-by";
+import { isDeleting, objectKey } from "../../sim/api/objects/meta";
+import type { Reconcile } from "../../sim/custom-controller/activity";
+import type { Causes, Entry } from "../results";
+import { summarize, type LoggedCall } from "./call-log";
+import type { Violation } from "./plan";
+import { activePods } from "./site-plan";
+import { describeObject } from "./store-log";
+import type { TestRun } from "./test-run";
+
+export interface Diagnosis {
+  readonly cause: Entry<Causes>;
+  /** The call to show. */
+  readonly call?: LoggedCall | undefined;
+}
+
+type WriteCause =
+  | "no-owner"
+  | "deleted-owner"
+  | "cross-namespace-owner"
+  | "finalizer-removed"
+  | "last-write"
+  | "write";
+
+const blame = (key: WriteCause, call: LoggedCall | undefined): Diagnosis | undefined =>
+  call && { cause: { key, values: { write: summarize(call) } }, call };
+
+function lastCall(reconcile: Reconcile | undefined): LoggedCall | undefined {
+  const call = reconcile?.calls.at(-1);
+  return reconcile && call && { ...call, reconcile };
+}
+
+/** Finds another running replica that created an object of the same kind, unknown to this reconcile. */
+function concurrentCreate({ calls, changedAt }: TestRun, call: LoggedCall): Diagnosis | undefined {
+  const { instance, calls: own } = call.reconcile;
+  const seen = new Set(own.flatMap(({ objects }) => objects.map(({ metadata }) => metadata.uid)));
+  const other = calls.storedSince(changedAt).findLast(({ method, kind, change, reconcile }) => {
+    const isPeer =
+      reconcile.instance !== instance && reconcile.instance.process.alive && instance.process.alive;
+    const isUnseen = change && change.at <= (call.change?.at ?? 0) && !seen.has(change.object.metadata.uid);
+    return isPeer && isUnseen && method === "create" && kind === call.kind;
+  });
+  return (
+    other && {
+      cause: { key: "both-copies", values: { write: summarize(call), other: summarize(other).object } },
+      call,
+    }
+  );
+}
+
+function surplusPod({ driver: { store }, calls, fault }: TestRun, call: LoggedCall): Diagnosis {
+  const { reconcile, change } = call;
+  const write = summarize(call);
+  const owner = change?.object.metadata.ownerReferences?.[0]?.uid;
+  const read = reconcile.calls.findLast(
+    ({ method, kind, at }) => method === "list" && kind === "Pod" && at <= call.at,
+  );
+  if (read) {
+    const pods = store.listAt(read.at).filter(({ kind }) => kind === "Pod");
+    const [seen, stored] = [activePods(read.objects, owner).length, activePods(pods, owner).length];
+    // With a complete cache, the list's filter hid the pods.
+    const isComplete = reconcile.cached.some(({ kind, count }) => kind === "Pod" && count === pods.length);
+    if (seen < stored && (!isComplete || fault?.key === "slow-watch"))
+      return { cause: { key: "stale-read", values: { line: read.line, seen, stored, write } }, call };
+  }
+  const existing = activePods(store.listAt(change?.at ?? call.at), owner);
+  const restarted = calls
+    .storedSince(0)
+    .some(({ reconcile: { instance } }) => instance !== reconcile.instance && !instance.process.alive);
+  return {
+    cause: { key: "surplus-create", values: { write, stored: existing.length - 1, restarted } },
+    call,
+  };
+}
+
+function badOwner({ calls, driver: { store }, plan, changedAt }: TestRun): Diagnosis | undefined {
+  const creates = calls.storedSince(0).filter(({ method, kind }) => method === "create" && kind !== "Event");
+  const orphan = creates.find(({ kind, change }) => {
+    const stored = change && store.get(change.object);
+    return kind === "Pod" && stored && !stored.metadata.ownerReferences?.length;
+  });
+  if (orphan && plan.cleanup === "owner") return blame("no-owner", orphan);
+  const call = creates.findLast(({ at }) => at >= changedAt);
+  const [reference] = call?.change?.object.metadata.ownerReferences ?? [];
+  if (call === undefined || reference === undefined) return undefined;
+  const owner = store.listAt(call.at).find(({ metadata }) => metadata.uid === reference.uid);
+  if (owner === undefined) return blame("deleted-owner", call);
+  return (owner.metadata.namespace ?? call.namespace) === call.namespace
+    ? undefined
+    : blame("cross-namespace-owner", call);
+}
+
+function badFinalizer({ calls, plan, driver, changedAt }: TestRun): Diagnosis | undefined {
+  const [source] = plan.reconciled;
+  if (plan.cleanup !== "finalizer" || source === undefined) return undefined;
+  const object = describeObject(source);
+  const removal = driver.store.changesOf(source).findLast(({ isRemoval }) => isRemoval);
+  const call = calls
+    .storedSince(0)
+    .findLast(({ method, kind }) => method === "create" && kind === source.kind);
+  if (removal === undefined || call === undefined) return undefined;
+  if (call.at > removal.at) return blame("last-write", call);
+  if (!isDeleting(removal.object))
+    return { cause: { key: "no-finalizer", values: { write: summarize(call), object } }, call };
+  return blame(
+    "finalizer-removed",
+    calls.storedSince(changedAt).findLast((write) => summarize(write).object === object),
+  );
+}
+
+/** The reconciles of the test's own objects. Without an exercise, all count. */
+function relevantReconciles({ calls, driver, plan }: TestRun, since: number): Reconcile[] {
+  const keys = new Set([...plan.samples, ...driver.declared.values()].map(objectKey));
+  return calls.reconcilesSince(since).filter(({ key }) => plan.count === undefined || keys.has(key));
+}
+
+function thrown(run: TestRun): Diagnosis | undefined {
+  const byKey = [...groupBy(relevantReconciles(run, run.changedAt), ({ key }) => key).values()];
+  const failing = byKey.find((all) => all.findLast(({ endedAt }) => endedAt !== undefined)?.problem);
+  const problem = failing?.findLast((reconcile) => reconcile.problem)?.problem;
+  const first = failing?.find((reconcile) => reconcile.problem?.message === problem?.message);
+  return problem && { cause: { key: "threw", values: problem }, call: lastCall(first) };
+}
+
+/** Finds a failed write that never succeeded later, and whose reconcile neither threw nor asked for a retry. */
+function swallowed(
+  { calls, changedAt }: TestRun,
+  isRelevant: (call: LoggedCall, reason: string) => boolean,
+): Diagnosis | undefined {
+  for (const call of calls.writesSince(changedAt).reverse()) {
+    const { result, reconcile } = call;
+    if (result.type !== "failed" || !isRelevant(call, result.reason)) continue;
+    if (reconcile.problem || reconcile.endedAt === undefined || reconcile.requeueAfter !== undefined)
+      continue;
+    const write = summarize(call);
+    if (calls.storedSince(call.at).some((later) => summarize(later).object === write.object)) continue;
+    const error = `${result.code} ${result.reason}${result.code === 422 ? `: ${result.message}` : ""}`;
+    return { cause: { key: "swallowed", values: { write, error } }, call };
+  }
+  return undefined;
+}
+
+function repetition({ calls, changedAt }: TestRun): Diagnosis | undefined {
+  const stored = calls.storedSince(changedAt);
+  const all = calls.writesSince(changedAt);
+  // Changes drive a loop, unless nearly all requests change nothing.
+  const byLine = groupBy(
+    stored.length * 20 > all.length ? stored : all,
+    ({ line, method }) => `${line} ${method}`,
+  );
+  const [most = []] = [...byLine.values()].sort((a, b) => b.length - a.length);
+  const call = most[1] ?? most[0];
+  return call && { cause: { key: "repeated", values: { write: summarize(call), count: most.length } }, call };
+}
+
+function inaction(run: TestRun): Diagnosis | undefined {
+  const { calls, changedAt, instances, lastChange, plan } = run;
+  const startedAt = instances.at(-1)?.startedAt ?? 0;
+  const since = Math.max(changedAt, startedAt);
+  const written = calls.storedSince(since);
+  if (written.length > 0) return blame("last-write", written.at(-1));
+  const reconciles = relevantReconciles(run, since);
+  if (reconciles.length === 0) return { cause: { key: "not-called", values: {} } };
+  const call = lastCall(
+    reconciles.findLast(({ key }) => plan.reconciled.map(objectKey).includes(key)) ?? reconciles.at(-1),
+  );
+  const event = lastChange?.key === "recreate" ? "recreation" : "change";
+  const values = {
+    count: reconciles.length,
+    line: call?.line,
+    after: startedAt > changedAt ? "restart" : event,
+  } as const;
+  const { faulted } = calls;
+  return { cause: { key: "no-write", values }, call: faulted && faulted.at >= changedAt ? faulted : call };
+}
+
+function missedGoal(run: TestRun, { key, values }: Violation): Diagnosis | undefined {
+  const hasSurplus =
+    key === "left-over" || key === "not-deleted" || ("have" in values && values.have > values.wanted);
+  const writes = run.calls.storedSince(0);
+  if (key === "copy-unwanted" || key === "sample-deleted")
+    return blame(
+      "write",
+      writes.findLast((call) => summarize(call).object === values.object),
+    );
+  if (key === "count-differs" && hasSurplus) {
+    const call = writes.findLast(({ method, kind }) => method === "create" && kind === values.kind);
+    return call && (concurrentCreate(run, call) ?? blame("write", call));
+  }
+  return (
+    swallowed(run, ({ fault }) => fault === "refused") ??
+    badOwner(run) ??
+    (key === "left-over" ? badFinalizer(run) : undefined) ??
+    thrown(run) ??
+    swallowed(run, ({ method, kind }, reason) => {
+      if (reason === "AlreadyExists") return key === "copy-differs" || (key === "pod-count" && !hasSurplus);
+      return method !== "patchStatus" && kind !== "Event" && !(method === "delete" && reason === "NotFound");
+    }) ??
+    inaction(run)
+  );
+}
+
+export function diagnose(run: TestRun, violation: Violation): Diagnosis | undefined {
+  const { broken, calls } = run;
+  const { key, values } = violation;
+  if (broken) {
+    const call = calls.writes.find(({ change }) => change === broken.change);
+    if (call === undefined || key !== "too-many-pods") return blame("write", call);
+    return concurrentCreate(run, call) ?? surplusPod(run, call);
+  }
+  if (key === "not-started") return blame("last-write", calls.storedSince(0).at(-1));
+  if (key === "crashed") return values.type === "request-limit" ? badOwner(run) : undefined;
+  if (key === "writes-at-rest") return repetition(run);
+  if (key !== "runaway") return missedGoal(run, violation);
+  if (values.unit === "writes") return badOwner(run) ?? repetition(run);
+  const delay = calls.reconciles.findLast(({ endedAt }) => endedAt !== undefined)?.requeueAfter;
+  return delay === undefined ? repetition(run) : { cause: { key: "requeued", values: { delay } } };
+}

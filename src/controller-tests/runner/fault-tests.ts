@@ -1,0 +1,170 @@
+/** The eight tests. Each returns its measurements, or throws `RunFailed`. */
+import { FAULT_VARIABLES } from "../../shared/contracts/controller";
+import { MINUTE, MS, SECOND, type Micros } from "../../sim/kernel/time";
+import type { Entry, Successes, TestId } from "../results";
+import type { Steps } from "./driver";
+import { creation, deletion, pendingDeletion, type ChangeFactory, type Plan } from "./plan";
+import { describeObject } from "./store-log";
+import { FINAL_HOLD, GOAL_TIMEOUT, TestRun, type Subject } from "./test-run";
+
+type Success = Entry<Successes>;
+
+const REST: Micros = 5 * MINUTE;
+const WATCH_DELAY_SECONDS = 2;
+/** All touches fall within one watch delay. */
+const TOUCHES = { count: 4, interval: 400 * MS };
+const MAX_CRASH_POINTS = 10;
+/** The age of the controller at which `refused` makes its change. */
+const REFUSE_AFTER_SECONDS = 40;
+
+const removal = ({ cleanup, reconciled }: Plan): ChangeFactory[] => (cleanup ? reconciled.map(deletion) : []);
+
+const allChanges = (plan: Plan, further: readonly ChangeFactory[] = []): ChangeFactory[] => [
+  creation(plan.samples),
+  ...plan.changes,
+  ...further,
+  ...removal(plan),
+];
+
+/** Makes each change, and waits for the goal after it. */
+function* runChanges(
+  run: TestRun,
+  changes: readonly ChangeFactory[],
+  make: (change: ChangeFactory) => Steps = (change) => run.change(change),
+): Steps<Success> {
+  for (const [i, change] of changes.entries()) {
+    yield* make(change);
+    yield* run.reachGoal(i === changes.length - 1 ? FINAL_HOLD : undefined);
+  }
+  return { key: "reached", values: { changes: run.goalsReached } };
+}
+
+function* noFaults(subject: Subject): Steps<Success> {
+  return yield* runChanges(yield* TestRun.start(subject), allChanges(subject.plan, subject.plan.edgeCases));
+}
+
+function* quiet(subject: Subject): Steps<Success> {
+  const run = yield* TestRun.start(subject);
+  const { driver, calls } = run;
+  yield* runChanges(run, [creation(subject.plan.samples)]);
+  const start = driver.now;
+  run.changedAt = start;
+  while (driver.now < start + REST) {
+    yield* driver.wait(REST / 10);
+    const count = calls.storedSince(start).length;
+    if (count > 0) run.fail({ key: "writes-at-rest", values: { count, duration: driver.now - start } });
+  }
+  return { key: "quiet", values: { requests: calls.writesSince(start).length } };
+}
+
+function* slowWatch(subject: Subject): Steps<Success> {
+  const { childKinds, reconciled } = subject.plan;
+  const run = yield* TestRun.start(subject, {
+    env: {
+      [FAULT_VARIABLES.watchDelay]: childKinds.map((kind) => `${kind}=${WATCH_DELAY_SECONDS}`).join(","),
+    },
+    fault: { key: "slow-watch", values: { seconds: WATCH_DELAY_SECONDS } },
+  });
+  const { driver } = run;
+  let touches = 0;
+  return yield* runChanges(run, allChanges(subject.plan), function* (change) {
+    yield* run.change(change);
+    const objects = [...driver.declared.values()].filter(({ kind }) => kind === reconciled[0]?.kind);
+    for (let i = 0; i < TOUCHES.count; i++) {
+      const annotations = { "kubarium.dev/touched": String(++touches) };
+      yield* driver.wait(TOUCHES.interval);
+      for (const object of objects) yield* driver.patch(object, { metadata: { annotations } });
+    }
+  });
+}
+
+function* crash(subject: Subject): Steps<Success> {
+  const { plan } = subject;
+  let count = 0;
+  for (; count < MAX_CRASH_POINTS; count++) {
+    const env = { [FAULT_VARIABLES.crashAfterWrite]: String(count + 1) };
+    const run = yield* TestRun.start(subject, { env });
+    yield* runChanges(run, allChanges(plan));
+    const { faulted } = run.calls;
+    if (faulted === undefined) break;
+    if (plan.cleanup === "finalizer" && faulted.method === "create") yield* deleteDuringCrash(subject, env);
+  }
+  return { key: "crash-points", values: { count } };
+}
+
+/** A finalizer that is added too late shows only if its object is deleted before the controller restarts. */
+function* deleteDuringCrash(subject: Subject, env: Readonly<Record<string, string>>): Steps {
+  const run = yield* TestRun.start(subject, { env });
+  const [first] = run.instances;
+  yield* run.change(creation(subject.plan.samples));
+  yield* run.driver.wait(FINAL_HOLD, () => first?.process.alive === false);
+  yield* runChanges(run, removal(subject.plan));
+}
+
+function* down(subject: Subject): Steps<Success> {
+  const run = yield* TestRun.start(subject, { fault: { key: "down", values: {} } });
+  return yield* runChanges(run, allChanges(subject.plan), function* (change) {
+    yield* run.scaleController(0);
+    yield* run.change(change);
+    // A deleted pod finishes terminating in this time, so the controller sees none of its events.
+    yield* run.driver.wait(5 * SECOND);
+    yield* run.scaleController(1);
+  });
+}
+
+function* refused(subject: Subject): Steps<Success> {
+  const { samples, refusable, childKinds } = subject.plan;
+  const delays: Micros[] = [];
+  // Without an exercise, the only change is to create the samples.
+  for (const change of refusable.length > 0 ? refusable : [undefined]) {
+    const value = change ? `${childKinds[0]}=${REFUSE_AFTER_SECONDS}` : "0";
+    const run = yield* TestRun.start(subject, { env: { [FAULT_VARIABLES.failWriteAfter]: value } });
+    const { driver, calls } = run;
+    const armedAt = driver.now + REFUSE_AFTER_SECONDS * SECOND;
+    yield* runChanges(run, [creation(samples)]);
+    if (change) {
+      yield* driver.wait(armedAt - driver.now);
+      yield* runChanges(run, [change]);
+    }
+    const { faulted } = calls;
+    const retry = faulted && calls.storedSince(faulted.at).find(({ kind }) => kind === faulted.kind);
+    if (faulted && retry) delays.push(retry.at - faulted.at);
+  }
+  return { key: "retried", values: { delay: delays[0] } };
+}
+
+function* recreated(subject: Subject): Steps<Success> {
+  const { plan } = subject;
+  const run = yield* TestRun.start(subject);
+  const { driver } = run;
+  yield* run.change(creation(plan.samples));
+  for (const manifest of plan.reconciled) {
+    yield* run.reachGoal();
+    yield* run.change(deletion(manifest));
+    yield* driver.wait(GOAL_TIMEOUT, () => !driver.deletedUids.has(driver.store.get(manifest)?.metadata.uid));
+    const stuck = pendingDeletion(driver);
+    if (stuck) run.fail(stuck);
+    yield* run.change(() => ({
+      description: { key: "recreate", values: { object: describeObject(manifest) } },
+      apply: () => driver.declare([manifest]),
+    }));
+  }
+  yield* run.reachGoal(FINAL_HOLD);
+  return yield* runChanges(run, removal(plan));
+}
+
+function* twoCopies(subject: Subject): Steps<Success> {
+  const run = yield* TestRun.start(subject, { replicas: 2, fault: { key: "two-copies", values: {} } });
+  return yield* runChanges(run, allChanges(subject.plan));
+}
+
+export const FAULT_TESTS: Readonly<Record<TestId, (subject: Subject) => Steps<Success>>> = {
+  "no-faults": noFaults,
+  quiet,
+  "slow-watch": slowWatch,
+  crash,
+  down,
+  refused,
+  recreated,
+  "two-copies": twoCopies,
+};

@@ -1,0 +1,70 @@
+/** The changes, goal and invariant that an exercise supplies to the tests. */
+import type { Manifest } from "../../shared/kubernetes/controller-manifests";
+import type { ApiObject } from "../../sim/api/types";
+import type { Changes, Entry, Violations } from "../results";
+import type { Driver, Steps } from "./driver";
+import { describeObject, type StoredChange } from "./store-log";
+
+export type Violation = Entry<Violations>;
+
+export interface Change {
+  readonly description: Entry<Changes>;
+  readonly apply: () => Steps;
+}
+
+export type ChangeFactory = (driver: Driver) => Change;
+
+export interface Plan {
+  /** Runs before the controller is deployed. */
+  readonly setUp: (driver: Driver) => Steps;
+  /** The first change creates these. */
+  readonly samples: readonly Manifest[];
+  /** The samples that `recreated` deletes. `slow-watch` touches objects of their kind. */
+  readonly reconciled: readonly Manifest[];
+  readonly changes: readonly ChangeFactory[];
+  /** Further changes that only `no-faults` makes, to save time. */
+  readonly edgeCases: readonly ChangeFactory[];
+  /** Changes after the first that need a write of `childKinds[0]`. `refused` makes each in its own run. */
+  readonly refusable: readonly ChangeFactory[];
+  /** The kinds whose events `slow-watch` delays. */
+  readonly childKinds: readonly string[];
+  /** If set, the last change deletes the reconciled object, and this mechanism should remove its children. */
+  readonly cleanup?: "owner" | "finalizer";
+  readonly goal: (driver: Driver) => Violation | undefined;
+  readonly invariant?: (driver: Driver, change: StoredChange) => Violation | undefined;
+  readonly count?: (driver: Driver) => { readonly have: number; readonly wanted: number };
+}
+
+export const creation =
+  (manifests: readonly Manifest[], prepare?: (driver: Driver) => Steps): ChangeFactory =>
+  (driver) => ({
+    description: { key: "create", values: { objects: manifests.map(describeObject) } },
+    *apply() {
+      if (prepare) yield* prepare(driver);
+      yield* driver.declare(manifests);
+    },
+  });
+
+export const deletion =
+  (object: ApiObject): ChangeFactory =>
+  (driver) => ({
+    description: { key: "delete", values: { object: describeObject(object) } },
+    apply: () => driver.delete(object),
+  });
+
+/** Checks that the objects that the test deleted are gone. */
+export function pendingDeletion({ store, deletedUids }: Driver): Violation | undefined {
+  const stuck = store.list().find(({ metadata }) => deletedUids.has(metadata.uid));
+  if (stuck === undefined) return undefined;
+  const { finalizers = [] } = stuck.metadata;
+  return { key: "not-deleted", values: { object: describeObject(stuck), finalizers } };
+}
+
+/** Checks that the objects that the test created still exist. */
+export function missingSample({ store, declared }: Driver): Violation | undefined {
+  const missing = [...declared.values()].find((manifest) => store.get(manifest) === undefined);
+  return missing && { key: "sample-deleted", values: { object: describeObject(missing) } };
+}
+
+export const leftOver = (objects: readonly ApiObject[]): Violation | undefined =>
+  objects.length === 0 ? undefined : { key: "left-over", values: { objects: objects.map(describeObject) } };

@@ -1,0 +1,270 @@
+/** Messages of a controller's tests under faults. */
+import type { ExerciseId } from "../../controller-tests/exercises";
+import type {
+  Causes,
+  Changes,
+  Faults,
+  InputErrors,
+  Successes,
+  TestId,
+  Violations,
+  WriteSummary,
+} from "../../controller-tests/results";
+import { capitalize } from "../../shared/text/capitalize";
+import { formatShortDuration as span } from "../span";
+import { plural } from "./plural";
+
+export type Formatters<Table, Text = string> = {
+  readonly [K in keyof Table]: (values: Readonly<Table[K]>) => Text;
+};
+type ShortAndLong = readonly [summary: string, sentence: string];
+type ByTest = Readonly<Record<TestId, string>>;
+
+export interface ControllerTestMessages {
+  readonly titles: ByTest;
+  readonly publicBug: string;
+  readonly inputErrors: Formatters<InputErrors>;
+  readonly successes: Formatters<Successes, ShortAndLong>;
+  readonly changes: Formatters<Changes>;
+  readonly faults: Formatters<Faults>;
+  readonly violations: Formatters<Violations, ShortAndLong>;
+  readonly causes: Formatters<Causes>;
+  readonly hints: ByTest;
+  /** Each follows the test's general hint. */
+  readonly exerciseHints: Readonly<Record<ExerciseId, ByTest>>;
+}
+
+const VERBS = {
+  get: "read",
+  list: "listed",
+  create: "created",
+  update: "updated",
+  patch: "patched",
+  patchStatus: "wrote the status of",
+  delete: "deleted",
+  bind: "bound",
+};
+const NODE_PROBLEMS = {
+  master: "is a master",
+  cordoned: "is cordoned",
+  "not-ready": "is not Ready",
+  unknown: "does not exist",
+};
+const EVENTS = {
+  change: "After the change",
+  restart: "After the restart, with empty variables",
+  recreation: "For the new object with the old name",
+};
+
+const place = (line: number | undefined): string => (line === undefined ? "your code" : `line ${line}`);
+const wrote = ({ line, method, object }: WriteSummary): string => `${place(line)} ${VERBS[method]} ${object}`;
+const call = ({ line, method }: WriteSummary): string => `k8s.${method} in ${place(line)}`;
+const times = (count: number): string => (count === 1 ? "once" : `${count} times`);
+const names = (all: readonly string[]): string =>
+  all.length > 4 ? `${all.slice(0, 3).join(", ")} and ${all.length - 3} more` : all.join(", ");
+
+export const controllerTests: ControllerTestMessages = {
+  titles: {
+    "no-faults": "No faults",
+    quiet: "Quiet at rest",
+    "slow-watch": "Slow watch",
+    crash: "Crash after each write",
+    down: "Changes while it is down",
+    refused: "A write is refused",
+    recreated: "Deleted and created again",
+    "two-copies": "Two copies run at once",
+  },
+  publicBug: "Real operators have had this bug:",
+  inputErrors: {
+    empty: () => "The tests need at least one sample object for the controller to work on.",
+    "too-many": ({ max }) => `The tests take at most ${max} sample objects.`,
+    malformed: ({ position }) =>
+      `Sample ${position} is not a valid object with apiVersion, kind and metadata.name.`,
+    reserved: ({ object }) => `${object} runs the controller itself. Give your sample another name.`,
+    "unknown-kind": ({ kind, apiVersion }) =>
+      `The cluster has no kind ${kind} in ${apiVersion}. Add its CustomResourceDefinition to the samples.`,
+    rejected: ({ object, message }) => `The API server rejected ${object}: ${message}`,
+  },
+  successes: {
+    reached: ({ changes }) => [
+      `${plural(changes, "change")} handled`,
+      `The goal was reached after ${changes === 1 ? "the change" : `each of ${changes} changes`}, and it held.`,
+    ],
+    quiet: ({ requests }) =>
+      requests === 0
+        ? ["no writes in 5 min", "The controller wrote nothing in 5 minutes at rest."]
+        : [
+            "nothing changed in 5 min",
+            `Nothing changed in 5 minutes at rest, but the controller sent ${plural(requests, "needless request")}.`,
+          ],
+    "crash-points": ({ count }) => [
+      `${count} of ${plural(count, "crash point")}`,
+      `The controller crashed in ${plural(count, "run")}, each time after another write, and reached the goal.`,
+    ],
+    retried: ({ delay }) =>
+      delay === undefined
+        ? ["no retry needed", "The goal was reached without a retry."]
+        : [`retried after ${span(delay)}`, `The refused write was tried again after ${span(delay)}.`],
+  },
+  changes: {
+    create: ({ objects }) => `The test created ${names(objects)}.`,
+    scale: ({ object, from, to }) => `The test scaled ${object} from ${from} to ${to}.`,
+    edit: ({ object }) => `The test changed the data of ${object}.`,
+    label: ({ object }) => `The test gave ${object} the label.`,
+    delete: ({ object }) => `The test deleted ${object}.`,
+    recreate: ({ object }) => `The test deleted ${object} and created it again.`,
+  },
+  faults: {
+    "slow-watch": ({ seconds }) => `The watch was ${seconds} s late.`,
+    crash: ({ write }) => `The controller was made to crash right after ${wrote(write)}.`,
+    down: () => "The controller was stopped at that time, and then started again.",
+    refused: ({ write }) => `The write of ${write.object} was refused once.`,
+    "two-copies": () => "Two copies of the controller ran.",
+  },
+  violations: {
+    "pod-count": ({ object, have, wanted }) => [
+      `${plural(have, "pod")}, ${wanted} wanted`,
+      `${object} should own ${plural(wanted, "pod")}, but owned ${have} after 3 minutes.`,
+    ],
+    "too-many-pods": ({ object, have, wanted }) => [
+      `${plural(have, "pod")}, ${wanted} wanted`,
+      `${object} never asked for more than ${plural(wanted, "pod")}, but got ${have}.`,
+    ],
+    "left-over": ({ objects }) => [
+      `${objects.length} left over`,
+      `Nothing should be left, but ${names(objects)} stayed.`,
+    ],
+    "not-deleted": ({ object, finalizers }) => [
+      "deletion is stuck",
+      `${object} should be gone, but ` +
+        (finalizers.length > 0 ? `still waits for the finalizer ${names(finalizers)}.` : "is still there."),
+    ],
+    "sample-deleted": ({ object }) => ["wrong object deleted", `${object} should stay, but is gone.`],
+    unbound: ({ object }) => ["a pod has no node", `${object} should run, but had no node after 3 minutes.`],
+    "not-running": ({ object }) => [
+      "a pod does not run",
+      `${object} has a node, but did not run after 3 minutes.`,
+    ],
+    "wrong-node": ({ object, node, problem }) => [
+      `${node} ${NODE_PROBLEMS[problem]}`,
+      `${object} needs a Ready worker that is not cordoned, but got ${node}, which ${NODE_PROBLEMS[problem]}.`,
+    ],
+    "foreign-pod": ({ object }) => [
+      "not your pod",
+      `${object} has another schedulerName, and should be left alone.`,
+    ],
+    "copy-missing": ({ namespace }) => [
+      `no copy in ${namespace}`,
+      `${namespace} should have a copy with the same name, but had none after 3 minutes.`,
+    ],
+    "copy-differs": ({ object }) => [
+      "a copy differs",
+      `${object} should have the data of its source, but differed after 3 minutes.`,
+    ],
+    "copy-unwanted": ({ object }) => [
+      "one copy too many",
+      `${object} should not exist: both the source and the namespace need the label.`,
+    ],
+    "count-differs": ({ kind, have, wanted }) => [
+      `${kind}: ${have}, ${wanted} wanted`,
+      `The run without faults ended with ${plural(wanted, "object")} of kind ${kind}, and this run with ${have}.`,
+    ],
+    "spec-differs": ({ object }) => [
+      "another end state",
+      `${object} ended up different from the run without faults.`,
+    ],
+    "no-effect": () => ["nothing written", "The controller should act on the samples, but wrote nothing."],
+    "keeps-throwing": () => [
+      "keeps failing",
+      "Without faults reconcile should succeed, but it kept failing.",
+    ],
+    "writes-at-rest": ({ count, duration }) => [
+      `${plural(count, "write")} in ${span(duration)}`,
+      `Once the goal is reached the controller should rest, but it wrote ${times(count)} in ${span(duration)}.`,
+    ],
+    runaway: ({ count, unit, duration }) => [
+      `${count} ${unit} in ${span(duration)}`,
+      `The controller should come to rest, but was stopped after ${count} ${unit} in ${span(duration)}.`,
+    ],
+    crashed: ({ line, message }) => [
+      `error in ${place(line)}`,
+      `The controller ended with an error in ${place(line)}: ${message}`,
+    ],
+    "not-started": () => ["does not run", "The controller should run, but was not running after 3 minutes."],
+  },
+  causes: {
+    "stale-read": ({ line, seen, stored, write }) =>
+      `The cache was behind: ${place(line)} still listed ${seen} of ${plural(stored, "pod")}, so ${wrote(write)}.`,
+    "both-copies": ({ write, other }) =>
+      `One copy created ${other}. The other had not seen it, and its ${wrote(write)}.`,
+    "surplus-create": ({ write, stored, restarted }) =>
+      capitalize(
+        `${restarted ? `${EVENTS.restart}, ` : ""}${wrote(write)}, although the Site had ${stored} already.`,
+      ),
+    "no-owner": ({ write }) => `${capitalize(wrote(write))} without an owner reference.`,
+    "deleted-owner": ({ write }) =>
+      `${capitalize(wrote(write))} for an owner whose uid no longer exists. The garbage collector deletes such objects.`,
+    "cross-namespace-owner": ({ write }) =>
+      `${capitalize(wrote(write))} with an owner in another namespace. The garbage collector deletes such objects.`,
+    "no-finalizer": ({ write, object }) =>
+      `${capitalize(wrote(write))}, but ${object} had no finalizer, so its deletion did not wait for you.`,
+    "finalizer-removed": ({ write }) =>
+      `${capitalize(place(write.line))} removed the finalizer while copies still existed.`,
+    threw: ({ line, message }) => `${capitalize(place(line))} threw an error: ${message}`,
+    swallowed: ({ write, error }) =>
+      `${call(write)} failed for ${write.object} (${error}), but reconcile did not throw. So no retry was planned.`,
+    repeated: ({ write, count }) => `${call(write)} ran ${times(count)}, for example for ${write.object}.`,
+    requeued: ({ delay }) => `reconcile asks to run again after only ${span(delay)}.`,
+    "not-called": () => "reconcile was not called for this change. Check the kinds in watch.",
+    "no-write": ({ count, line, after }) =>
+      `${EVENTS[after]}, reconcile ran ${times(count)} and changed nothing.` +
+      (line === undefined ? "" : ` Its last call was in line ${line}.`),
+    "last-write": ({ write }) =>
+      `${capitalize(wrote(write))}, and after that the controller changed nothing.`,
+    write: ({ write }) => `${capitalize(wrote(write))}.`,
+  },
+  hints: {
+    "no-faults": "Each time, compare what is wanted with what exists, and fix the difference.",
+    quiet: "Each write to a watched object starts reconcile again. Write only if something differs.",
+    "slow-watch": "get and list read a cache, which may not show your own last write yet.",
+    crash: "The controller can stop after any write. The next run must be able to finish the job.",
+    down: "After a restart, variables are empty and past events are lost. Only the objects remain.",
+    refused:
+      "If reconcile throws, it runs again. Catch only the errors that you expect, and await every write.",
+    recreated: "A name can come back for a new object. Only metadata.uid is unique.",
+    "two-copies": "Both copies see the same state and do the same thing. Doing it twice must be harmless.",
+  },
+  exerciseHints: {
+    site: {
+      "no-faults": "Create missing pods with ownerReferences: [k8s.ownerRef(site)], and delete extra ones.",
+      quiet: "Do not put the current time in the status.",
+      "slow-watch":
+        'Give pods fixed names, such as name + "-" + i. Then a second create fails with AlreadyExists.',
+      crash: "Create each pod with its owner in one write, and do not skip work because of a “done” mark.",
+      down: "List the Site's pods each time, and do not remember them.",
+      refused: 'In a catch, throw the error again unless error.reason is "AlreadyExists" or "NotFound".',
+      recreated: "Remember nothing by name, and list pods with { owner: site }.",
+      "two-copies": 'Only fixed pod names help: use name: name + "-" + i in place of generateName.',
+    },
+    scheduler: {
+      "no-faults": "Bind only your own pods, and skip masters, cordoned nodes and nodes that are not Ready.",
+      quiet: "Return at once if the pod has spec.nodeName.",
+      "slow-watch": "A second bind of the same pod fails with Conflict, which does no harm.",
+      crash: "Do not mark a pod before you bind it: spec.nodeName is the mark.",
+      down: "Bind every pod that has no node, however old it is.",
+      refused: "Let a failed bind throw.",
+      recreated: "Look at spec.nodeName, and keep no list of bound names.",
+      "two-copies": "The API server accepts only the first bind. After a Conflict, leave the pod as it is.",
+    },
+    mirror: {
+      "no-faults": "Create missing copies, update those that differ, and delete them with their source.",
+      quiet: "Compare the data first, and do not put the current time on a copy.",
+      "slow-watch": "Let AlreadyExists and Conflict throw. The retry sees a newer cache.",
+      crash: "Add the finalizer before the first copy, and remove it after the last copy is gone.",
+      down: "A finalizer keeps a deleted source until you have removed its copies.",
+      refused: "If one copy fails, the whole reconcile should fail.",
+      recreated: "Look at the copies themselves, and do not remember what you have copied.",
+      "two-copies": "Give each copy the name of its source. NotFound on delete means that the job is done.",
+    },
+  },
+};
