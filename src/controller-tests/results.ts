@@ -135,18 +135,25 @@ export interface Failure {
   /** The source line of the call at `replay.callAt`, or of the error. */
   readonly line: number | undefined;
   readonly chart: Chart | undefined;
-  readonly replay: {
-    readonly history: History;
-    /** Where to pause: the faulty call has ended. */
-    readonly time: number;
-    /** The start of that call, and the controller's pod (`namespace/name`). Undefined if no call is at fault. */
-    readonly callAt: number | undefined;
-    readonly pod: string | undefined;
-  };
+  readonly replay: Replay;
+}
+
+/** The run and the call that "Show me" opens: the faulty call, or for a passed test the fault or the last write. */
+export interface Replay {
+  readonly history: History;
+  /** Where to pause: the call has ended. */
+  readonly time: number;
+  /** The start of the call. Undefined if there is none to show. */
+  readonly callAt: number | undefined;
+  /** The controller's pod that made the call, as `namespace/name`. */
+  readonly pod: string | undefined;
 }
 
 export type TestResult =
-  | { readonly id: TestId; readonly passed: true; readonly success: Entry<Successes> }
+  | ({ readonly id: TestId; readonly passed: true; readonly success: Entry<Successes> } & Pick<
+      Failure,
+      "line" | "replay"
+    >)
   | ({ readonly id: TestId; readonly passed: false } & Failure);
 
 export type InputError = Entry<InputErrors>;

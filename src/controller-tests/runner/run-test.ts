@@ -1,10 +1,11 @@
+import { assert } from "../../shared/assert";
 import { MAX_SOURCE_BYTES } from "../../shared/contracts/controller";
 import { err, ok } from "../../shared/result";
 import type { ClusterOptions } from "../../sim/cluster/cluster";
-import { MS, SECOND } from "../../sim/kernel/time";
+import { MS, SECOND, type Micros } from "../../sim/kernel/time";
 import type { ExerciseId } from "../exercises";
-import type { Chart, Failure, TestOutcome, TestRequest } from "../results";
-import { summarize } from "./call-log";
+import type { Chart, Failure, Replay, TestId, TestOutcome, TestRequest, TestResult } from "../results";
+import { summarize, type LoggedCall } from "./call-log";
 import { diagnose } from "./diagnosis";
 import { InvalidInput, type Steps } from "./driver";
 import { FAULT_TESTS } from "./fault-tests";
@@ -13,7 +14,7 @@ import type { Plan, Violation } from "./plan";
 import { samplePlan } from "./sample-plan";
 import { SCHEDULER_PLAN } from "./scheduler-plan";
 import { SITE_PLAN } from "./site-plan";
-import { RunFailed } from "./test-run";
+import { RunFailed, type Subject, type TestRun } from "./test-run";
 
 const PLANS: Readonly<Record<ExerciseId, Plan>> = {
   site: SITE_PLAN,
@@ -37,13 +38,26 @@ function closeChart(points: Chart): Chart | undefined {
   );
 }
 
+function replayOf({ driver }: TestRun, call: LoggedCall | undefined, errorAt?: Micros): Replay {
+  const { history } = driver.cluster;
+  const afterLastCommand = Math.min(driver.now, (history.entries.at(-1)?.at ?? 0) + 5 * SECOND);
+  const time = call?.endedAt ?? errorAt ?? afterLastCommand;
+  return { history, time, callAt: call?.at, pod: call?.reconcile.instance.pod };
+}
+
+function* runToSuccess(id: TestId, subject: Subject): Steps<TestResult> {
+  let first: TestRun | undefined;
+  const success = yield* FAULT_TESTS[id]({ ...subject, onStart: (run) => void (first ??= run) });
+  assert(first !== undefined, "every test starts a run");
+  const call = first.calls.faulted ?? first.calls.storedSince(0).at(-1);
+  return { id, passed: true, success, line: call?.line, replay: replayOf(first, call) };
+}
+
 function describeFailure({ run, violation }: RunFailed): Failure {
   const { driver, calls, changedAt } = run;
   const { cause, call } = diagnose(run, violation) ?? {};
   const { faulted } = calls;
   const error = violation.key === "crashed" ? violation : cause?.key === "threw" ? cause : undefined;
-  const { history } = driver.cluster;
-  const lastCommandAt = history.entries.at(-1)?.at ?? 0;
   return {
     change: run.lastChange,
     fault: faulted?.fault ? { key: faulted.fault, values: { write: summarize(faulted) } } : run.fault,
@@ -52,12 +66,7 @@ function describeFailure({ run, violation }: RunFailed): Failure {
     cause,
     line: error?.values.line ?? call?.line,
     chart: CHARTED.has(violation.key) ? closeChart(run.chart) : undefined,
-    replay: {
-      history,
-      time: call?.endedAt ?? (error ? driver.now : Math.min(driver.now, lastCommandAt + 5 * SECOND)),
-      callAt: call?.at,
-      pod: call?.reconcile.instance.pod,
-    },
+    replay: replayOf(run, call, error && driver.now),
   };
 }
 
@@ -69,7 +78,7 @@ export function* runControllerTest(request: TestRequest, options?: ClusterOption
   try {
     const plan =
       "exercise" in request ? PLANS[request.exercise] : yield* samplePlan(source, request.manifests, options);
-    return ok({ id, passed: true, success: yield* FAULT_TESTS[id]({ source, plan, options }) });
+    return ok(yield* runToSuccess(id, { source, plan, options }));
   } catch (error) {
     if (error instanceof RunFailed) return ok({ id, passed: false, ...describeFailure(error) });
     if (error instanceof InvalidInput) return err(error.reason);

@@ -30,6 +30,7 @@ export interface Subject {
   readonly source: string;
   readonly plan: Plan;
   readonly options: ClusterOptions | undefined;
+  readonly onStart?: (run: TestRun) => void;
 }
 
 interface RunOptions {
@@ -77,10 +78,11 @@ export class TestRun {
     this.instances = instances;
   }
 
-  static *start({ source, plan, options }: Subject, deployment: RunOptions = {}): Steps<TestRun> {
+  static *start({ source, plan, options, onStart }: Subject, deployment: RunOptions = {}): Steps<TestRun> {
     const cluster = new Cluster(CONFIG, options);
     yield* cluster.bootInSteps();
     const run = new TestRun(cluster, plan);
+    onStart?.(run);
     yield* plan.setUp(run.driver);
     yield* run.driver.apply(controllerManifests(source, deployment));
     yield* run.#awaitReplicas(deployment.replicas ?? 1);

@@ -13,7 +13,10 @@ export const FAULT_VARIABLES = {
   watchDelay: "FAULT_WATCH_DELAY",
   /** `3`: the container's first attempt exits once its third write is stored, before the code sees the response. */
   crashAfterWrite: "FAULT_CRASH_AFTER_WRITE",
-  /** `90`: the first write from this many seconds after the process started fails with status 500. */
+  /**
+   * `90`, or `Pod=90` for one kind: from this many seconds after the process started, the first write that would
+   * change something fails with status 500.
+   */
   failWriteAfter: "FAULT_FAIL_WRITE_AFTER",
 } as const;
 

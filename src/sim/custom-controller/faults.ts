@@ -1,5 +1,9 @@
 /** Faults that the container's environment asks for, so that they are part of the history. */
 import { FAULT_VARIABLES } from "../../shared/contracts/controller";
+import { applyMergePatch } from "../../shared/data/merge-patch";
+import { at } from "../../shared/data/record";
+import { deepEqual } from "../api/deep-equal";
+import { isDeleting } from "../api/objects/meta";
 import type { ResourceDefinition } from "../api/resource";
 import type { ApiObject } from "../api/types";
 import { Informer } from "../client/informer";
@@ -8,6 +12,7 @@ import type { Process } from "../kernel/process";
 import { SECOND, type Micros } from "../kernel/time";
 import type { Call } from "../node/runtime/programs/call";
 import { FatalProblem, printable } from "./limits";
+import type { Write } from "./writes";
 
 /** Delivers all but the first list late, in order. */
 class DelayedInformer extends Informer<ApiObject> {
@@ -49,21 +54,31 @@ function parseNumber(variable: string, text: string): number {
   throw new FatalProblem("startup", printable(`${variable}: expected a number, got "${text}"`));
 }
 
+/** True if the cache shows that the write is not needed. Refusing such a write would test nothing. */
+function isRedundant({ method, body }: Write, cached: ApiObject | undefined): boolean {
+  if (method === "create") return cached !== undefined;
+  if (cached === undefined) return true;
+  if (method === "delete") return isDeleting(cached);
+  if (method === "bind") return Boolean(at(cached, "spec.nodeName"));
+  return body !== undefined && deepEqual(applyMergePatch(cached, body), cached);
+}
+
 export class Faults {
   readonly #process: Process;
   readonly #watchDelays = new Map<string, Micros>();
+  readonly #failedKind: string | undefined;
   #writesUntilCrash: number;
   #failWriteAt: Micros;
 
   constructor({ process, variables, context }: Call) {
     const { watchDelay, crashAfterWrite, failWriteAfter } = FAULT_VARIABLES;
-    const read = (variable: string): number => {
-      const text = variables.get(variable) ?? "";
-      return text === "" ? Infinity : parseNumber(variable, text);
-    };
+    const read = (variable: string, text = variables.get(variable) ?? ""): number =>
+      text === "" ? Infinity : parseNumber(variable, text);
+    const [failAfter, failedKind] = variables.get(failWriteAfter)?.split("=").reverse() ?? [];
+    this.#failedKind = failedKind;
     this.#process = process;
     this.#writesUntilCrash = context.container.attempt === 0 ? read(crashAfterWrite) : Infinity;
-    this.#failWriteAt = process.startedAt + read(failWriteAfter) * SECOND;
+    this.#failWriteAt = process.startedAt + read(failWriteAfter, failAfter) * SECOND;
     for (const entry of variables.get(watchDelay)?.split(",").filter(Boolean) ?? []) {
       const [kind = "", seconds = ""] = entry.trim().split("=");
       this.#watchDelays.set(kind, Math.round(parseNumber(watchDelay, seconds) * SECOND));
@@ -75,15 +90,18 @@ export class Faults {
     return delay === undefined ? new Informer(client, def) : new DelayedInformer(client, def, delay);
   }
 
-  /** Called before each write. */
-  shouldRefuse(): boolean {
-    if (this.#process.now < this.#failWriteAt) return false;
+  /** Called before each write. `cached` is the write's object, if its kind is watched and it exists. */
+  shouldRefuse(write: Write, isWatched: boolean, cached: ApiObject | undefined): boolean {
+    if (this.#process.now < this.#failWriteAt || (this.#failedKind ?? write.kind) !== write.kind)
+      return false;
+    if (isWatched && isRedundant(write, cached)) return false;
     this.#failWriteAt = Infinity;
     return true;
   }
 
-  /** Called after each successful write. */
-  shouldCrash(): boolean {
+  /** Called after each successful write. One that leaves the cached version in place does not count. */
+  shouldCrash(cached: ApiObject | undefined, stored: ApiObject | undefined): boolean {
+    if (stored && stored.metadata.resourceVersion === cached?.metadata.resourceVersion) return false;
     return --this.#writesUntilCrash === 0;
   }
 }

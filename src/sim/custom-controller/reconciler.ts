@@ -2,7 +2,7 @@
 import { SOURCE_FILE, type ControllerProblem } from "../../shared/contracts/controller";
 import { at } from "../../shared/data/record";
 import { err, ok, type Result } from "../../shared/result";
-import { controllerRef, isApiObject, splitKey } from "../api/objects/meta";
+import { controllerRef, isApiObject, joinKey, splitKey } from "../api/objects/meta";
 import { internalError, isStatus } from "../api/requests/status";
 import type { ApiObject, Status } from "../api/types";
 import { syncRound } from "../client/sync-round";
@@ -173,7 +173,9 @@ export class Reconciler {
       calls[calls.indexOf(recorded)] = { ...recorded, endedAt: process.now, ...changes };
     };
     if (write.method === "create") this.#checkCreateLimits(recorded);
-    const isRefused = faults.shouldRefuse();
+    const cache = this.#deps.caches.get(write.kind);
+    const cached = cache?.get(joinKey(recorded.namespace, write.name));
+    const isRefused = faults.shouldRefuse(write, cache !== undefined, cached);
     const response = isRefused ? err(internalError("injected fault")) : yield* this.#send(write);
     if (!response.ok) {
       const { code = 0, reason = "", message = "" } = response.error;
@@ -183,7 +185,7 @@ export class Reconciler {
     }
     const { stored, value } = response.value;
     if (write.method === "create") this.#createTimes.push(process.now);
-    const crashes = faults.shouldCrash();
+    const crashes = faults.shouldCrash(cached, stored);
     complete({
       result: { type: "written" },
       ...(stored && { objects: [stored], name: stored.metadata.name ?? "" }),

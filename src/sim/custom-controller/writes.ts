@@ -18,6 +18,8 @@ export interface Write {
   readonly namespace: string;
   readonly name: string;
   readonly node?: string;
+  /** The object of `update`, or the patch of `patch`. */
+  readonly body?: object;
   send(client: RestClient, def: ResourceDefinition): Task<Result<unknown, Status>>;
 }
 
@@ -47,9 +49,11 @@ export function parseWrite({ method, args }: GuestCall, keyNamespace: string): W
     case "create":
       return { ...target, method, send: (client, def) => client.create(def, namespace, complete(def)) };
     case "update":
-      return { ...target, method, send: (client, def) => client.update(def, complete(def)) };
-    case "patch":
-      return { ...target, method, send: mergePatch(recordArgument(args[1], "a merge patch")) };
+      return { ...target, method, body: object, send: (client, def) => client.update(def, complete(def)) };
+    case "patch": {
+      const body = recordArgument(args[1], "a merge patch");
+      return { ...target, method, body, send: mergePatch(body) };
+    }
     case "patchStatus":
       return {
         ...target,
