@@ -9,6 +9,7 @@ import { teacherConsole } from "./en/console";
 import { exporting } from "./en/exporting";
 import { faults } from "./en/faults";
 import { scenarios } from "./en/scenarios";
+import { testResults } from "./en/test-results";
 import { checklist } from "./en/checklist";
 import { controllerTests } from "./en/controller-tests";
 import { gap } from "./en/gap";
@@ -57,6 +58,7 @@ const LANGUAGES: Readonly<Record<string, Translations>> = {
     faults,
     controllerTests,
     gap,
+    testResults,
     checklist,
     exporting,
     desk: teacherConsole,

@@ -5,6 +5,7 @@
  */
 import type { ExportMessages } from "./en/exporting";
 import type { FaultMessages } from "./en/faults";
+import type { TestResultMessages } from "./en/test-results";
 import type { ChecklistMessages } from "./en/checklist";
 import type { GapMessages } from "./en/gap";
 import type { ObjectsMessages } from "./en/objects";
@@ -51,6 +52,7 @@ export interface Translations {
   readonly objects: ObjectsMessages;
   readonly sequence: SequenceMessages;
   readonly faults: FaultMessages;
+  readonly testResults: TestResultMessages;
   readonly checklist: ChecklistMessages;
   readonly gap: GapMessages;
   readonly controllerTests: ControllerTestMessages;

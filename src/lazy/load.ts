@@ -3,7 +3,15 @@ import { instantiateQuickJs } from "../sim/custom-controller/lazy-quickjs";
 import "./units";
 
 /** Parts that a running cluster never calls. Each is small, and serves particular requests of the page. */
-const PAGE_PARTS = ["inspector", "inside", "diagrams", "sessions", "scenarios", "checklist"] as const;
+const PAGE_PARTS = [
+  "inspector",
+  "inside",
+  "diagrams",
+  "sessions",
+  "scenarios",
+  "checklist",
+  "controller-tests",
+] as const;
 
 /** Kubernetes and its machines, without other products or the API's descriptions. */
 export const CORE_PARTS = [

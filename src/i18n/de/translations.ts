@@ -1,6 +1,7 @@
 /** The complete German translation. */
 import type { Translations } from "../text";
 import { browser } from "./browser";
+import { testResults } from "./test-results";
 import { checklist } from "./checklist";
 import { classroom } from "./classroom";
 import { teacherConsole } from "./console";
@@ -43,6 +44,7 @@ export const german: Translations = {
   faults,
   controllerTests,
   gap,
+  testResults,
   checklist,
   exporting,
   desk: teacherConsole,

@@ -10,7 +10,7 @@ import { spanText } from "../../i18n/text";
 import { userActionText } from "../../i18n/views";
 import { currentScene, useCluster } from "../store/cluster-store";
 import { sandboxHandler } from "../store/code-consent";
-import { beforeLeaving } from "../store/session";
+import { beforeLeaving, openSession } from "../store/session";
 import { embedded, toast } from "../store/ui-store";
 import { sendToWorker } from "../store/worker-connection";
 import { hadCleanExit, setCleanExit } from "./clean-exits";
@@ -200,17 +200,31 @@ async function restore(kept: StoredSessionInfo): Promise<void> {
     await refreshSavedSessions();
     throw new Error(persistenceMessages().gone);
   }
+  const origin = hadCleanExit(kept.id) ? "own" : "external";
+  await continueRecord(kept, () => openWithConsent(saved, origin));
+}
+
+/** Opens a session whose later saves go to an existing record. */
+async function continueRecord(kept: StoredSessionInfo, open: () => Promise<void>): Promise<void> {
   opening = true;
   try {
-    const origin = hadCleanExit(kept.id) ? "own" : "external";
     setCleanExit(kept.id, false);
-    await openWithConsent(saved, origin);
+    await open();
     const { session } = useCluster.getState();
     const free = await lockSession(kept.id);
     useAutosave.setState({ own: free ? { session, kept } : null, offered: null });
   } finally {
     opening = false;
   }
+}
+
+/** Holds the current session in memory, with all its branches. @returns a function that reopens it */
+export async function suspendSession(): Promise<() => Promise<void>> {
+  const saved = await sendToWorker({ t: "save" });
+  const origin = sandboxHandler.needsConsent() ? "external" : "own";
+  const open = (): Promise<void> => openSession(saved, origin);
+  const { own } = useAutosave.getState();
+  return own?.session === useCluster.getState().session ? () => continueRecord(own.kept, open) : open;
 }
 
 export const openSavedSession = (kept: StoredSessionInfo): void =>

@@ -11,6 +11,7 @@ import {
 import { knobScenarios, workloadsWith } from "../../scenarios/knobs";
 import { applicableQuestion, scenariosFor, type Question } from "../../scenarios/questions";
 import {
+  defaultWorkerCount,
   runScenariosInWorkers,
   type ScenarioJob,
   type ScenarioBatch,
@@ -24,7 +25,6 @@ import { closePanel, openPanel, select, useUi } from "./ui-store";
 
 /** Scenarios to run unless the user requests all. */
 const INITIAL_BATCH_SIZE = 24;
-const MAX_WORKERS = 3;
 /** Additional seeds per scenario, to show the effect of randomness. */
 const EXTRA_SEEDS = 4;
 
@@ -107,11 +107,8 @@ let generation = 0;
 /** Above this size, one cluster takes the memory of several, so only one worker runs. */
 const MANY_PODS = 1000;
 
-const workerCount = (): number => {
-  const small = matchMedia("(width < 640px), (height < 480px)").matches;
-  const large = Object.keys(currentScene()?.pods ?? {}).length > MANY_PODS;
-  return small || large ? 1 : Math.max(1, Math.min(MAX_WORKERS, navigator.hardwareConcurrency - 1));
-};
+const workerCount = (): number =>
+  Object.keys(currentScene()?.pods ?? {}).length > MANY_PODS ? 1 : defaultWorkerCount();
 
 /** Resolves the subject and builds its scenarios. */
 function stateFor(subject: Subject, workload: string | undefined): Partial<WhatIfState> {

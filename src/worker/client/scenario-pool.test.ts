@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { runScenariosInWorkers, type ScenarioJob } from "./scenario-pool";
+import { runInWorkers, runScenariosInWorkers, type ScenarioJob } from "./scenario-pool";
 
 /** Workers that were started, and those that were terminated. */
 const started: FakeWorker[] = [];
@@ -53,4 +53,21 @@ it("terminates running workers immediately on stop", () => {
   runScenariosInWorkers("", RUNS, () => undefined, 2).stop();
   expect(ended).toEqual(started);
   expect(started).toHaveLength(2);
+});
+
+it("terminates a worker whose heartbeats stop, and runs the next request in a new one", async () => {
+  vi.spyOn(FakeWorker.prototype, "postMessage").mockReturnValueOnce();
+  const [onResult, onTimeout] = [vi.fn(), vi.fn()];
+  const timeout = { seconds: 5, onTimeout };
+  const { done } = runInWorkers([{ t: "play" }, { t: "pause" }], { maxWorkers: 1, onResult, timeout });
+  for (const pause of [20_000, 4000, 4000]) {
+    vi.advanceTimersByTime(pause);
+    started[0]?.onmessage?.({ data: { t: "alive", at: 0 } });
+  }
+  expect(ended).toEqual([]);
+  await vi.advanceTimersByTimeAsync(20_000);
+  await done;
+  expect(onTimeout.mock.calls).toEqual([[{ t: "play" }]]);
+  expect(onResult.mock.calls).toEqual([[{}, { t: "pause" }]]);
+  expect(ended).toEqual([started[0]]);
 });

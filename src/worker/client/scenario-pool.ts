@@ -18,6 +18,14 @@ export interface ScenarioBatch {
   readonly stop: () => void;
 }
 
+const MAX_WORKERS = 3;
+
+/** Leaves one core to the page. Phones lack the memory for more than one worker. */
+export const defaultWorkerCount = (): number =>
+  matchMedia("(width < 640px), (height < 480px)").matches
+    ? 1
+    : Math.max(1, Math.min(MAX_WORKERS, navigator.hardwareConcurrency - 1));
+
 /** Idle workers are kept for reuse, since their code is already JIT-compiled. */
 const IDLE_TIMEOUT_MS = 60_000;
 const idleWorkers: Worker[] = [];
@@ -31,11 +39,88 @@ function release(worker: Worker): void {
   }, IDLE_TIMEOUT_MS);
 }
 
-/**
- * @param text the serialized session that the scenarios start from
- * @param onResult called as each scenario finishes, in any order
- * @param onProgress called periodically with a scenario's id and progress
- */
+interface PoolOptions<Request, Result> {
+  readonly maxWorkers: number;
+  readonly sandbox?: SandboxHandler | undefined;
+  /** Called as each request finishes, in any order. */
+  readonly onResult: (result: Result, request: Request) => void;
+  /** Called periodically with a scenario's id and progress. */
+  readonly onProgress?: ((id: string, progress: ScenarioProgress) => void) | undefined;
+  /** Terminates a worker whose heartbeats pause this long. Loading, before the first one, has no limit. */
+  readonly timeout?: { readonly seconds: number; readonly onTimeout: (request: Request) => void };
+}
+
+/** Counts ticks, so that the time in which a device sleeps does not count. */
+function startTimeout(seconds: number, onTimeout: () => void): ReturnType<typeof setInterval> {
+  let remaining = seconds;
+  return setInterval(() => {
+    if (--remaining === 0) onTimeout();
+  }, 1000);
+}
+
+export function runInWorkers<Request extends PageRequest, Result>(
+  requests: readonly Request[],
+  { maxWorkers, onResult, onProgress, timeout, sandbox }: PoolOptions<Request, Result>,
+): ScenarioBatch {
+  const queue = [...requests];
+  /** The busy workers, each with its timer. */
+  const workers = new Map<Worker, ReturnType<typeof setInterval> | undefined>();
+  const remove = (worker: Worker): Worker => {
+    clearInterval(workers.get(worker));
+    workers.delete(worker);
+    return worker;
+  };
+  const stop = (): void => {
+    queue.length = 0;
+    for (const worker of workers.keys()) remove(worker).terminate();
+    end();
+  };
+  let end = (): void => undefined;
+  const done = new Promise<void>((resolve, reject) => {
+    end = resolve;
+    const fail = (error: string): void => {
+      reject(new Error(error));
+      stop();
+    };
+    const next = (): void => {
+      const request = queue.shift();
+      if (request === undefined) {
+        if (workers.size === 0) resolve();
+        return;
+      }
+      const worker = idleWorkers.pop() ?? startWorker("future");
+      const expire = (): void => {
+        remove(worker).terminate();
+        timeout?.onTimeout(request);
+        next();
+      };
+      workers.set(worker, undefined);
+      worker.onerror = ({ message }) => fail(message || "the worker could not start");
+      worker.onmessage = ({ data }: MessageEvent<FromWorker>) => {
+        // Ignore messages that arrive after a stop.
+        if (!workers.has(worker)) return;
+        if (timeout && data.t === "alive" && data.at !== undefined) {
+          clearInterval(workers.get(worker));
+          workers.set(worker, startTimeout(timeout.seconds, expire));
+        }
+        if (data.t === "progress") onProgress?.(data.id, data.progress);
+        if (data.t === "consent-request" && sandbox) respondWithConsent(worker, data.source, sandbox);
+        if (data.t === "fatal" || (data.t === "reply" && !data.ok)) fail(data.error);
+        if (data.t !== "reply" || !data.ok) return;
+        release(remove(worker));
+        // The caller names the response type of its requests.
+        onResult(data.value as Result, request);
+        next();
+      };
+      const needsConsent = sandbox?.needsConsent() ?? false;
+      worker.postMessage({ id: 1, needsConsent, request } satisfies ToWorker);
+    };
+    for (let i = 0; i < maxWorkers; i++) next();
+  });
+  return { done, stop };
+}
+
+/** @param text the serialized session that the scenarios start from */
 export function runScenariosInWorkers(
   text: string,
   jobs: readonly ScenarioJob[],
@@ -44,54 +129,6 @@ export function runScenariosInWorkers(
   onProgress?: (id: string, progress: ScenarioProgress) => void,
   sandbox?: SandboxHandler,
 ): ScenarioBatch {
-  const queue = [...jobs];
-  const workers = new Set<Worker>();
-  const stop = (): void => {
-    queue.length = 0;
-    for (const worker of workers) worker.terminate();
-    workers.clear();
-    end();
-  };
-  let end = (): void => undefined;
-  const done = new Promise<void>((resolve, reject) => {
-    end = resolve;
-    const next = (worker: Worker): void => {
-      const job = queue.shift();
-      if (job !== undefined) {
-        const needsConsent = sandbox?.needsConsent() ?? false;
-        worker.postMessage({
-          id: 1,
-          needsConsent,
-          request: { t: "future", text, ...job },
-        } satisfies ToWorker);
-        return;
-      }
-      workers.delete(worker);
-      release(worker);
-      if (workers.size === 0) resolve();
-    };
-    const fail = (error: string): void => {
-      reject(new Error(error));
-      stop();
-    };
-    if (queue.length === 0) resolve();
-    for (let i = 0; i < Math.min(maxWorkers, jobs.length); i++) {
-      const worker = idleWorkers.pop() ?? startWorker("future");
-      workers.add(worker);
-      worker.onerror = ({ message }) => fail(message || "the worker could not start");
-      worker.onmessage = ({ data }: MessageEvent<FromWorker>) => {
-        // Ignore messages that arrive after a stop.
-        if (!workers.has(worker)) return;
-        if (data.t === "progress") onProgress?.(data.id, data.progress);
-        if (data.t === "consent-request" && sandbox) respondWithConsent(worker, data.source, sandbox);
-        if (data.t === "fatal" || (data.t === "reply" && !data.ok)) fail(data.error);
-        if (data.t !== "reply" || !data.ok) return;
-        // The response to a scenario request has this type.
-        onResult(data.value as ScenarioResult);
-        next(worker);
-      };
-      next(worker);
-    }
-  });
-  return { done, stop };
+  const requests = jobs.map((job) => ({ t: "future", text, ...job }) as const);
+  return runInWorkers(requests, { maxWorkers, onResult, onProgress, sandbox });
 }

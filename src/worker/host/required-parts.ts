@@ -48,6 +48,8 @@ function partsOfRequest(request: PageRequest): Parts {
       return SIMULATION_PARTS;
     case "future":
       return ["sessions", "scenarios", "checklist", ...SIMULATION_PARTS];
+    case "test-controller":
+      return ["controller-tests", ...SIMULATION_PARTS];
     case "request":
       return isEagerApiRequest(request.request) ? [] : SIMULATION_PARTS;
     case "command":

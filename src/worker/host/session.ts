@@ -14,6 +14,7 @@ import { HistoryPublisher } from "./history-publisher";
 import { ExternalClients } from "./clients";
 import { ClassSync } from "./class-sync";
 import type { FrameRecorder } from "./frame-recorder";
+import { runTestRequest } from "./run-controller-test";
 import { runScenarioRequest, type ScenarioRequest } from "./run-scenario";
 import { FastForward, SLICE_MS } from "./fast-forward";
 import type {
@@ -84,6 +85,7 @@ export class Session {
   readonly #publisher: HistoryPublisher;
   readonly #navigator: HistoryNavigator;
   readonly #classSync: ClassSync;
+  readonly #runTest: (request: Parameters<typeof runTestRequest>[0]) => unknown;
   readonly #runScenario: (request: ScenarioRequest) => unknown;
 
   constructor(clock: () => number, post: (news: SessionNotification) => void = () => {}) {
@@ -100,6 +102,7 @@ export class Session {
     this.#fastForward = new FastForward(clock, this.pacer);
     const acted = (): void => this.acted();
     this.#classSync = new ClassSync(this.#navigator, { pacer: this.pacer, clock, post, acted });
+    this.#runTest = (request) => runTestRequest(request, clock, post);
     this.#runScenario = (request) => runScenarioRequest(request, clock, post);
   }
 
@@ -282,6 +285,7 @@ export class Session {
     alone: () => undefined,
 
     // Sent only to scenario workers.
+    "test-controller": (request) => this.#runTest(request),
     future: (request) => this.#runScenario(request),
   };
 

@@ -9,6 +9,7 @@ import type { GapQuery } from "../../scene/gap/types";
 import type { ObjectsQuery } from "../../scene/objects/types";
 import type { SequenceQuery } from "../../scene/sequence/types";
 import type { SandboxMessage } from "./sandbox";
+import type { ControllerTestRequest } from "./controller-test";
 import type { SceneChunk } from "./scene-chunks";
 import type { TwinFault } from "../../scene/twin-faults";
 import type { Twin } from "../../shared/contracts/twin";
@@ -198,6 +199,7 @@ export type PageRequest =
       /** Overrides the session's seed. */
       readonly seed?: number;
     }
+  | ControllerTestRequest
   /** History, its hash and the virtual time, for sharing and for tests of determinism. */
   | { readonly t: "history" };
 

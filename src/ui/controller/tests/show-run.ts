@@ -1,0 +1,71 @@
+/** "Show me": puts a test's run on the stage, and restores the user's own cluster afterwards. */
+import { create } from "zustand";
+import type { TestResult } from "../../../controller-tests/results";
+import { testResultMessages } from "../../../i18n/test-results";
+import { USER_CONTROLLER } from "../../../shared/contracts/components";
+import type { FinishedTest } from "../../../worker/protocol/controller-test";
+import { openInside } from "../../actions/inside-actions";
+import { attempt } from "../../actions/requests";
+import { suspendSession } from "../../persistence/autosave";
+import { useCluster } from "../../store/cluster-store";
+import { showTests, useController } from "../../store/controller";
+import { lookInside, useInside } from "../../store/inside";
+import { openSession, send } from "../../store/session";
+
+interface ShownRun {
+  readonly result: TestResult;
+  /** The number of the test's session. Any other session ends the visit. */
+  readonly session: number;
+  readonly restore: () => Promise<void>;
+}
+
+const useLastRun = create<{ readonly run: ShownRun | null }>()(() => ({ run: null }));
+
+function shownRun(): ShownRun | null {
+  const { run } = useLastRun.getState();
+  return run?.session === useCluster.getState().session ? run : null;
+}
+
+/** The result whose run is on the stage, if any. */
+export function useShownResult(): TestResult | undefined {
+  const { run } = useLastRun();
+  return useCluster(({ session }) => (run?.session === session ? run.result : undefined));
+}
+
+/** Switches run in turn, or a second click could save a test's run as the user's cluster. */
+let lastSwitch: Promise<void> = Promise.resolve();
+const inTurn = (work: () => Promise<void>): Promise<void> => (lastSwitch = lastSwitch.then(work, work));
+
+async function suspendOwnCluster(): Promise<ShownRun["restore"]> {
+  const { playing } = useCluster.getState().clock;
+  const { place } = useInside.getState();
+  const reopen = await suspendSession();
+  return async () => {
+    await reopen();
+    if (place) lookInside(place);
+    if (playing) await send({ t: "play" });
+  };
+}
+
+export const showRun = ({ result, session }: FinishedTest): Promise<void> =>
+  inTurn(async () => {
+    showTests(false);
+    const restore = shownRun()?.restore ?? (await suspendOwnCluster());
+    await openSession(session, "own");
+    useLastRun.setState({ run: { result, restore, session: useCluster.getState().session } });
+    const { callAt, time, pod } = result.replay;
+    const call = { at: callAt ?? time, line: result.line };
+    openInside({ component: USER_CONTROLLER, detail: pod, call });
+  });
+
+/** Does nothing unless a test's run is on the stage. */
+export const returnToOwnCluster = (): Promise<void> => inTurn(async () => shownRun()?.restore());
+
+export function leaveTests(): void {
+  showTests(false);
+  attempt(testResultMessages().toCluster, returnToOwnCluster());
+}
+
+useController.subscribe(({ open, exercise }, before) => {
+  if (before.open && (!open || exercise !== before.exercise)) leaveTests();
+});

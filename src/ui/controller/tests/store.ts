@@ -1,0 +1,80 @@
+/** Runs a controller's tests in the pool of workers, and holds their results. */
+import { create } from "zustand";
+import { failsAtStartup } from "../../../controller-tests/problems";
+import { TEST_IDS, type InputError, type TestId, type TestSubject } from "../../../controller-tests/results";
+import { defaultWorkerCount, runInWorkers, type ScenarioBatch } from "../../../worker/client/scenario-pool";
+import type { ControllerTestResponse, FinishedTest } from "../../../worker/protocol/controller-test";
+import { markPassed, showTests, useController } from "../../store/controller";
+
+/** Work inside JavaScript's built-ins escapes the sandbox's budget, so only the wall clock can end it. */
+export const TIMEOUT_SECONDS = 30;
+
+export type RunError =
+  | { readonly type: "input"; readonly error: InputError }
+  | { readonly type: "timeout"; readonly test: TestId }
+  | { readonly type: "internal"; readonly message: string };
+
+export interface TestsState {
+  readonly subject: TestSubject | null;
+  readonly running: boolean;
+  /** In order of arrival. */
+  readonly finished: readonly FinishedTest[];
+  /** The row that the user opened; null if they closed it, undefined to open the first failure. */
+  readonly expanded: TestId | null | undefined;
+  readonly error: RunError | null;
+}
+
+const INITIAL_STATE: TestsState = {
+  subject: null,
+  running: false,
+  finished: [],
+  expanded: undefined,
+  error: null,
+};
+
+export const useTests = create<TestsState>()(() => INITIAL_STATE);
+
+let batch: ScenarioBatch | undefined;
+
+export function stopTests(error: RunError | null = null): void {
+  batch?.stop();
+  useTests.setState({ running: false, error });
+}
+
+export const expandTest = (expanded: TestId | null): void => useTests.setState({ expanded });
+
+export const countPassed = (finished: readonly FinishedTest[]): number =>
+  finished.filter(({ result }) => result.passed).length;
+
+function addResult(response: ControllerTestResponse, subject: TestSubject): void {
+  if (!response.ok) {
+    stopTests({ type: "input", error: response.error });
+    return;
+  }
+  const finished = [...useTests.getState().finished, response.value];
+  useTests.setState({ finished, running: finished.length < TEST_IDS.length });
+  if (failsAtStartup(response.value.result)) stopTests();
+  if (countPassed(finished) === TEST_IDS.length && "exercise" in subject) markPassed(subject.exercise);
+}
+
+/** Shows the results panel, and replaces any run in progress. */
+export function runTests(subject: TestSubject): void {
+  batch?.stop();
+  useTests.setState({ ...INITIAL_STATE, subject, running: true });
+  showTests(true);
+  const requests = TEST_IDS.map((test) => ({ t: "test-controller", ...subject, test }) as const);
+  batch = runInWorkers(requests, {
+    maxWorkers: defaultWorkerCount(),
+    onResult: addResult,
+    timeout: { seconds: TIMEOUT_SECONDS, onTimeout: ({ test }) => stopTests({ type: "timeout", test }) },
+  });
+  batch.done.catch((error: unknown) =>
+    stopTests({ type: "internal", message: error instanceof Error ? error.message : String(error) }),
+  );
+}
+
+useController.subscribe(({ open, exercise }, before) => {
+  if (open === before.open && exercise === before.exercise) return;
+  batch?.stop();
+  useTests.setState(INITIAL_STATE);
+});

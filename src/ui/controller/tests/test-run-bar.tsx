@@ -1,0 +1,26 @@
+import type { ReactNode } from "react";
+import { testSummary, testTitle } from "../../../i18n/controller-tests";
+import { testResultMessages } from "../../../i18n/test-results";
+import { Button } from "../../components/button";
+import { showTests, useController } from "../../store/controller";
+import { leaveTests, useShownResult } from "./show-run";
+import "./tests.css";
+
+/** Marks the stage as a test's run, and leads back from it. */
+export function TestRunBar(): ReactNode {
+  const result = useShownResult();
+  const showsTests = useController((state) => state.showsTests);
+  const messages = testResultMessages();
+  if (result === undefined || showsTests) return null;
+  return (
+    <section className="test-run-bar" aria-label={messages.title} data-test-run={result.id}>
+      <p>
+        <b>{messages.testRun(testTitle(result.id))}</b> <span>{testSummary(result)}</span>
+      </p>
+      <Button tone="primary" onClick={() => showTests(true)}>
+        {messages.toResults}
+      </Button>
+      <Button onClick={leaveTests}>{messages.toCluster}</Button>
+    </section>
+  );
+}

@@ -1,0 +1,30 @@
+import { lazyTestRunner } from "../../controller-tests/lazy-runner";
+import type { TestRequest } from "../../controller-tests/results";
+import { ok } from "../../shared/result";
+import { sessionOf, writeSession } from "../../sim/cluster/history/saved-session";
+import type { ControllerTestResponse } from "../protocol/controller-test";
+import type { FromWorker } from "../protocol/protocol";
+import { reportFault } from "../report-fault";
+
+const HEARTBEAT_MS = 1000;
+
+/** Runs one test synchronously. Its heartbeats let the page distinguish a slow device from a blocked worker. */
+export function runTestRequest(
+  request: TestRequest,
+  clock: () => number,
+  post: (message: FromWorker) => void,
+): ControllerTestResponse {
+  const run = lazyTestRunner.get()(request, { onFault: reportFault });
+  let lastHeartbeatAt = -Infinity;
+  for (;;) {
+    if (clock() - lastHeartbeatAt >= HEARTBEAT_MS) {
+      lastHeartbeatAt = clock();
+      post({ t: "alive", at: 0 });
+    }
+    const { done, value: outcome } = run.next();
+    if (done !== true) continue;
+    if (!outcome.ok) return outcome;
+    const { history, time } = outcome.value.replay;
+    return ok({ result: outcome.value, session: writeSession(sessionOf(history, time)) });
+  }
+}
