@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // @ts-check
 /**
- * Runs `kubarium` (src/cli/kubarium.ts) from source, for `npm start` and the scripts `class`, `twin` and `try`.
+ * Runs `kubarium` (src/cli/kubarium.ts) from source, for `npm start` and the scripts of its subcommands.
  * Commands that serve the page build it first; `--no-build` serves the previous build.
  */
 import { execFileSync } from "node:child_process";
@@ -16,8 +16,8 @@ const BUILD = ["node_modules/vite/bin/vite.js", "build", "--logLevel", "error"];
 const root = fileURLToPath(new URL("..", import.meta.url));
 const args = process.argv.slice(2);
 const { INIT_CWD: userCwd = process.cwd(), npm_lifecycle_event: script } = process.env;
-// npm runs scripts in the package root, but these two take paths relative to the user's directory.
-if (script === "try" || script === "twin") process.chdir(userCwd);
+// npm runs scripts in the package root, but these take paths relative to the user's directory.
+if (script === "try" || script === "twin" || script === "test-controller") process.chdir(userCwd);
 const subcommand = npmScripts(root, userCwd);
 /** @type {typeof import("../src/cli/kubarium")} */
 const { kubarium } = await load("src/cli/kubarium.ts");

@@ -33,14 +33,14 @@ import type { Deployed } from "./environment/deploy";
 import { selectScenarios } from "./evaluation/select-scenarios";
 
 /** @param command the command line that starts this program, for messages */
-export async function tryProgram(args: readonly string[], command: string): Promise<void> {
-  try {
-    await runCommand(args, command);
-  } catch (error) {
-    const bug = "This is a bug in Kubarium, and there is no verdict. Please report it with this stack:";
-    console.error(printableLines(isUserError(error) ? error.message : `${bug}\n${inspect(error)}`));
-    process.exitCode = 2;
-  }
+export const tryProgram = (args: readonly string[], command: string): Promise<void> =>
+  runCommand(args, command).catch(reportError);
+
+/** Prints an error that prevented a verdict, and sets exit code 2. */
+export function reportError(error: unknown): void {
+  const bug = "This is a bug in Kubarium, and there is no verdict. Please report it with this stack:";
+  console.error(printableLines(isUserError(error) ? error.message : `${bug}\n${inspect(error)}`));
+  process.exitCode = 2;
 }
 
 async function runCommand(args: readonly string[], command: string): Promise<void> {

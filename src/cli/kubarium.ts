@@ -9,6 +9,7 @@ import { headless } from "./headless";
 import { tryPort } from "../server/listen";
 import { runMain, stopOnSignal } from "./main";
 import { numberIn, portError } from "./options";
+import { testControllerProgram } from "../check/controller/program";
 import { tryProgram } from "../check/program";
 import { twinProgram } from "./twin/program";
 
@@ -44,6 +45,7 @@ const usage = (caller: Caller): string => `usage: ${caller.command} [options]
 ${commandFor(caller, "twin")} FILE begins with a cluster of your own, from its dump.
 ${commandFor(caller, "class")} [options] also lets a class follow, on devices of its own.
 ${commandFor(caller, "cluster")} [options] runs the same cluster without a page.
+${commandFor(caller, "test-controller")} FILES tests controllers under faults.
 ${commandFor(caller, "try")} FILES says whether manifests hold when machines fail. Each has a --help.
 `;
 
@@ -74,6 +76,7 @@ export function kubarium(args: readonly string[], caller: Caller): void {
   runMain(() => {
     if (first === "cluster") return headless(rest, commandFor(caller, "cluster"));
     if (first === "try") return tryProgram(rest, commandFor(caller, "try"));
+    if (first === "test-controller") return testControllerProgram(rest, commandFor(caller, first));
     if (first === "twin")
       return twinProgram(rest, commandFor(caller, "twin"), (options, twin) => page(options, caller, twin));
     return first === "class" ? classProgram(rest, commandFor(caller, "class"), caller) : page(args, caller);

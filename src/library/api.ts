@@ -9,6 +9,12 @@ export declare function checkManifests(
   options?: CheckOptions,
 ): Promise<CheckReport>;
 
+/** Runs `kubarium test-controller` on JavaScript files, in one worker thread. Failed tests are results. */
+export declare function testController(
+  paths: readonly string[],
+  options: ControllerTestOptions,
+): Promise<ControllerReport>;
+
 type ByName<Value> = Readonly<Record<string, Value>>;
 
 export interface ClusterOptions {
@@ -216,4 +222,32 @@ export interface Finding {
   readonly file?: string;
   readonly line?: number;
   readonly session?: string;
+}
+
+/** Each option means the same as its flag of `kubarium test-controller`. Set either `exercise` or `with`. */
+export interface ControllerTestOptions {
+  readonly exercise?: "site" | "scheduler" | "mirror";
+  /** Files and folders with definitions and sample objects. */
+  readonly with?: readonly string[];
+  /** Wall seconds for one test. Default: 60. */
+  readonly timeout?: number;
+}
+
+/** The output of `kubarium test-controller --json`, in the order of the paths. */
+export interface ControllerReport {
+  readonly results: readonly { readonly file: string; readonly tests: readonly ControllerTest[] }[];
+}
+
+export interface ControllerTest {
+  readonly id:
+    | "no-faults"
+    | "quiet"
+    | "slow-watch"
+    | "crash"
+    | "down"
+    | "refused"
+    | "recreated"
+    | "two-copies";
+  readonly passed: boolean;
+  readonly message: string;
 }

@@ -15,3 +15,9 @@ export function checkOptions(options: object, known: readonly string[]): void {
 export function checkTime(name: string, value: number): void {
   checkArgument(Number.isFinite(value) && value >= 0, name, "a finite number of at least 0", value);
 }
+
+/** Rejects "-", since a library must not read standard input. */
+export function checkPaths(name: string, paths: unknown, of = "files and folders"): void {
+  const arePaths = Array.isArray(paths) && paths.every((path) => typeof path === "string" && path !== "-");
+  checkArgument(arePaths, name, `an array of ${of}`, paths);
+}

@@ -1,7 +1,7 @@
 import { parseTryFlags } from "../check/input/options";
 import { runCheck } from "../check/program";
 import type { CheckOptions, CheckReport } from "./api";
-import { checkArgument, checkOptions } from "./arguments";
+import { checkArgument, checkOptions, checkPaths } from "./arguments";
 
 const FLAGS: Readonly<Record<string, string>> = {
   lose: "lose",
@@ -37,8 +37,7 @@ export async function checkManifests(
   paths: readonly string[],
   options: CheckOptions = {},
 ): Promise<CheckReport> {
-  const arePaths = Array.isArray(paths) && paths.every((path) => typeof path === "string" && path !== "-");
-  checkArgument(arePaths, "paths", "an array of files and folders", paths);
+  checkPaths("paths", paths);
   checkOptions(options, Object.keys(FLAGS));
   const flags = Object.entries(options).flatMap(([name, value]) => toFlags(name, value));
   const parsed = parseTryFlags([...flags, "--", ...paths]);

@@ -1,2 +1,3 @@
 export { checkManifests } from "./check-manifests";
 export { createCluster } from "./create-cluster";
+export { testController } from "./test-controller";

@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import process from "node:process";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { solutionCode } from "../controller-tests/exercise-code";
 
 const project = fs.mkdtempSync(path.join(tmpdir(), "kubarium-library-"));
 const manual = fs.readFileSync("docs/library.md", "utf8");
@@ -36,6 +37,7 @@ beforeAll(() => {
   write("package.json", "{}");
   run("npm", "install", "--offline", "--silent", `./${run("npm", "pack", "--silent", "./source")}`);
   write("shop.yaml", blocks("yaml").join("---"));
+  write("site.js", solutionCode("site", "en"));
   write(".kubarium.yaml", "invalid: [");
   for (const { file, code } of examples) write(file, code);
 });
@@ -72,4 +74,19 @@ test("importing and checking leave the process unchanged", () => {
     await checkManifests(["shop.yaml"], { restart: ["each"], atLeast: 2 });
     assert.deepEqual(state(), before);`;
   expect(run(process.execPath, "--input-type=module", "--eval", script)).toBe("");
+});
+
+test("testController terminates a blocked thread, tests the next file, and rejects invalid arguments", () => {
+  write("hangs.js", 'const text = "a".repeat(2e6); for (;;) text.indexOf("a".repeat(1e3) + "b");');
+  write("broken.js", "\n)");
+  const script = `
+    import assert from "node:assert/strict";
+    import { testController } from "kubarium";
+    await assert.rejects(testController("site.js", { exercise: "site" }), /paths must be an array/);
+    await assert.rejects(testController(["site.js"], { exercise: "shop" }), /no exercise/);
+    const { results } = await testController(["hangs.js", "broken.js"], { exercise: "site", timeout: 15 });
+    for (const { tests } of results) console.log(tests[0].message);`;
+  expect(run(process.execPath, "--input-type=module", "--eval", script)).toMatch(
+    /more than 15 s.*\n.*line 2/i,
+  );
 });
