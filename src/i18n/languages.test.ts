@@ -84,6 +84,8 @@ const ONE: Values<CaptionMessages> = {
   ms: 500,
   percent: 0,
   because: "disk",
+  kind: "Site",
+  change: "created",
   host: "worker-1",
   process: "etcd",
   pod: "web-a",

@@ -63,6 +63,7 @@ function examples(now: number): Examples {
     objects: [{ t: "objects", query: {} }],
     sequence: [{ t: "sequence", query: {} }],
     gap: [{ t: "gap", query: {} }],
+    "controller-status": [{ t: "controller-status" }],
     inside: [{ t: "inside", query: { component: "kubelet" } }],
     "system-pods": [{ t: "system-pods", on: false }],
     hold: [{ t: "hold", on: false }],

@@ -10,6 +10,7 @@ import { insideMessages } from "../../i18n/inside";
 import { withShortNames } from "../../i18n/short-names";
 import { text } from "../../i18n/text";
 import { listsOf, sceneOf, useCluster } from "../store/cluster-store";
+import { openController, useController } from "../store/controller";
 import { backFromInside, lookInside, useInside } from "../store/inside";
 import { useViewState } from "../store/view";
 import { useVisibleHealth } from "../store/pod-visibility";
@@ -112,6 +113,7 @@ export function Header({
   const host = useCluster(({ config }) => withShortNames(config)(view.host));
   const { frame, tour, custom } = insideMessages();
   const isCustom = view.picture.kind === "custom";
+  const isEditorOpen = useController(({ open }) => open);
   const stageView = useViewState((state) => state.view);
   const back = useInside(({ following }) => following) ? tour.back : text.top.views[stageView];
   return (
@@ -123,6 +125,7 @@ export function Header({
         {host && <span>{host} ›</span>} {isCustom ? custom.name : view.component}
       </h2>
       <HealthWarning />
+      {isCustom && !isEditorOpen && <Button onClick={() => openController()}>{custom.showCode}</Button>}
       {!isCustom && (
         <>
           <ScaleControl />

@@ -152,7 +152,7 @@ function ComponentView({
       data-details={details}
     >
       <Header view={view}>
-        {detailsButton}
+        {view.picture.kind !== "custom" && detailsButton}
         {tools}
       </Header>
       <StationContext value={shown}>

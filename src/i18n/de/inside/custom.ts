@@ -23,6 +23,7 @@ export const custom: InsideMessages["custom"] = {
   cache: { title: "Cache", term: "eigene Kopie; kann veraltet sein" },
   queue: { title: "Queue", term: "ein Name nach dem anderen" },
   reconcile: { title: "Dein reconcile()", term: "jeder Aufruf, mit seiner Zeile" },
+  showCode: "Code zeigen",
   runs: "Läufe",
   line: (line) => (line === undefined ? "Dein Code" : `Zeile ${line}`),
   earlier: { attempt: "dieser Prozess ist beendet", code: "dein früherer Code" },

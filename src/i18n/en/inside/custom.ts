@@ -23,6 +23,7 @@ export const custom = {
   cache: { title: "Cache", term: "its own copy; may be behind" },
   queue: { title: "Queue", term: "one key at a time" },
   reconcile: { title: "Your reconcile()", term: "each call that it made, by line" },
+  showCode: "Show the code",
   runs: "Runs",
   line: (line: number | undefined) => (line === undefined ? "Your code" : `Line ${line}`),
   earlier: { attempt: "this process has ended", code: "your earlier code" },
