@@ -70,6 +70,7 @@ function examples(now: number): Examples {
     inspect: [{ t: "inspect", target: { kind: "host", host: "worker-1" } }],
     open: [{ t: "open", text: "{}" }],
     recover: [{ t: "recover", config, branch, branches: [], withoutLast: false, twin: "{}" }],
+    "test-controller": [{ t: "test-controller", source: "", exercise: "site", test: "quiet" }],
     future: [
       { t: "future", text: "{}", variation: { id: "a", what: { key: "told", text: "a" }, steps: [] } },
     ],

@@ -93,6 +93,7 @@ it.each([
   ["repeat --with", [good, "--with", "a.yaml", "b.yaml"]],
   ["bad.yaml: error", [good, "--with", write("bad.yaml", "kind: Pod\n---\na: [")]],
   ["not a Kubernetes object", [good, "--with", good]],
+  ["Pod a", [write("binary", "ab\0c"), "--with", write("pod.yaml", "kind: Pod")]],
   ["Pod a", [good, "--with", write("pod.yaml", "kind: Pod")]],
 ])("exits with 2 and reports: %s", async (message, args) => {
   expect(await run(...args)).toEqual({ code: 2, stdout: "", stderr: expect.stringContaining(message) });

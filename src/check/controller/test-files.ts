@@ -78,6 +78,16 @@ async function testSubject(
   return tests;
 }
 
+const IDLE_CONTROLLER = 'export const watch = { for: "Node" }; export function reconcile() {}';
+
+/** A test submits its samples only once the controller runs, so broken files would hide invalid manifests. */
+async function validateSamples(manifests: readonly unknown[], seconds: number): Promise<void> {
+  const thread = new TestThread();
+  const outcome = await thread.run({ source: IDLE_CONTROLLER, manifests, test: "no-faults" }, seconds);
+  await thread.close();
+  if (outcome !== "timeout" && !outcome.ok) throw new UserError(inputErrorText(outcome.error));
+}
+
 /** @throws a user error for invalid options, unreadable files and invalid manifests */
 export async function testFiles(
   files: readonly string[],
@@ -112,5 +122,7 @@ export async function testFiles(
     }
   };
   await Promise.all(Array.from({ length: threads }, drainQueue));
+  if (task.manifests && !reports.some(({ tests }) => tests[0]?.passed))
+    await validateSamples(task.manifests, timeout);
   return reports;
 }
