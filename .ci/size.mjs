@@ -4,7 +4,7 @@
  * Enforces gzipped size budgets for the page's first load, the worker, and each of the worker's lazy chunks. Also
  * checks that the worker contains no React and the page no simulation code.
  */
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
 import { fileURLToPath } from "node:url";
@@ -20,6 +20,8 @@ const DESKTOP_STAGE_CHUNK = "stage";
  * triggered by a request or shell command belongs in `src/lazy/parts`.
  */
 const WORKER_KIB = 376;
+/** QuickJS, which the worker fetches when a controller starts. */
+const WASM_KIB = 300;
 /** Budgets of the chunks that the worker fetches after the stage opens, by entry module. */
 const LAZY_KIB = new Map([
   ["programs", 340],
@@ -139,6 +141,7 @@ function check(dist) {
   );
   const worker = workers.flatMap((file) => closure(file));
   if (worker.length === 0) problems.push("the page starts no worker");
+  const assets = readdirSync(path.join(dist, "assets")).map((name) => path.join(dist, "assets", name));
   const sizes = [
     { name: "first load on a phone", kib: gzipKib(first), limit: FIRST_LOAD_KIB - 64 },
     { name: "first load", kib: gzipKib(page), limit: FIRST_LOAD_KIB },
@@ -149,6 +152,7 @@ function check(dist) {
     },
     { name: "worker", kib: gzipKib(worker), limit: WORKER_KIB },
     ...lazyChunkSizes(worker),
+    { name: "WebAssembly", kib: gzipKib(assets.filter((file) => file.endsWith(".wasm"))), limit: WASM_KIB },
   ];
   for (const { name, kib, limit } of sizes) {
     console.log(`${name}: ${kib.toFixed(1)} KiB gzip of ${limit}, ${(limit - kib).toFixed(1)} free`);

@@ -6,6 +6,13 @@ import { fileURLToPath } from "node:url";
 
 const MODULES = fileURLToPath(new URL("../node_modules/", import.meta.url));
 const FILE = /^(?:licen[cs]e|notice|copying)\b/i;
+/** The licence file of quickjs-wasi omits the authors of the engine that it contains. */
+const QUICKJS_NOTICE = `Contains QuickJS-NG, under the same MIT License:
+Copyright (c) 2017-2026 Fabrice Bellard
+Copyright (c) 2017-2024 Charlie Gordon
+Copyright (c) 2023-2026 Ben Noordhuis
+Copyright (c) 2023-2026 Saúl Ibarra Corretgé
+Its Unicode tables are Copyright © 1991-2026 Unicode, Inc., under the Unicode License V3.`;
 
 /** @param {string} id of a module @returns {string | undefined} the folder of the package that it belongs to */
 export function packageOf(id) {
@@ -30,6 +37,7 @@ function licenceIn(folder) {
   const texts = readdirSync(folder)
     .filter((file) => FILE.test(file))
     .map((file) => readFileSync(path.join(folder, file), "utf8").replaceAll("\r\n", "\n").trim());
+  if (name === "quickjs-wasi") texts.push(QUICKJS_NOTICE);
   return [`${name} ${version}`, texts.join("\n\n") || `License: ${license}`];
 }
 

@@ -28,9 +28,14 @@ test("lives the same run in JavaScriptCore as in Node", () => {
   const folder = mkdtempSync(path.join(tmpdir(), "kubarium-jsc-"));
   const run = (file: string, ...args: string[]): string => execFileSync(file, args, { encoding: "utf8" });
   try {
-    run(process.execPath, ".ci/bundle.mjs", "--bare", "src/cli/bare.ts", folder);
+    run(process.execPath, ".ci/bundle.mjs", "--bare", "src/cli/testing/bare.ts", folder);
     const wanted = run(process.execPath, "bin/kubarium.mjs", "cluster", "--hash-at", "90");
-    expect(run(program ?? "", "-m", path.join(folder, "main.mjs"))).toBe(wanted);
+    const main = path.join(folder, "main.mjs");
+    const printed = run(program ?? "", "-m", main);
+    expect(printed.slice(0, wanted.length)).toBe(wanted);
+    expect(printed).toBe(
+      run(process.execPath, "--import=data:text/javascript,globalThis.print=console.log", main),
+    );
   } finally {
     rmSync(folder, { recursive: true });
   }

@@ -1,9 +1,11 @@
 /**
  * `node .ci/run-ts.mjs src/lessons/testing/runs.ts` prints the runs that every engine must replay identically, one
- * per line: all solved lessons, and some random runs. Reuses runs that `npm test -- lessons` cached for this build.
+ * per line: all solved lessons, some random runs, and one with a user's controller.
+ * Reuses runs that `npm test -- lessons` cached for this build.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import process from "node:process";
+import { controllerRun } from "../../sim/testing/controller-run";
 import { randomRun } from "../../sim/testing/random-run";
 import { RecordedRun } from "../../sim/testing/recorded-run";
 import { readLesson } from "../format/read-lesson";
@@ -28,3 +30,4 @@ const print = (line: string): unknown => process.stdout.write(`${line}\n`);
 for (const file of readdirSync(FOLDER).filter((name) => /^\d+-.*\.md$/.test(name)))
   print(readCachedRun(file) ?? JSON.stringify(lessonRun(file)));
 for (const seed of SEEDS) print(JSON.stringify(randomRun(seed)));
+print(JSON.stringify(controllerRun()));

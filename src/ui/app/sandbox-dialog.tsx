@@ -7,6 +7,7 @@ import { MAX_SOURCE_BYTES } from "../../shared/contracts/controller";
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
 import { useRestoreFocus } from "../hooks/focus";
+import { useCluster } from "../store/cluster-store";
 import { closeSandboxPrompt, type SandboxPrompt } from "../store/code-consent";
 import { send } from "../store/session";
 
@@ -14,7 +15,9 @@ const dismiss = (): void => closeSandboxPrompt(false);
 
 function retryLoad(): void {
   dismiss();
-  attempt(text.starting, send({ t: "play" }));
+  // There is no cluster to play if joining a class or a recovery failed.
+  if (useCluster.getState().status === "starting") location.reload();
+  else attempt(text.starting, send({ t: "play" }));
 }
 
 export function SandboxDialog({ prompt }: { readonly prompt: SandboxPrompt }): ReactNode {

@@ -87,7 +87,9 @@ export class Lookahead {
       while (this.busy && this.#clock() < deadline)
         if (this.#task?.next().done === true) this.#task = undefined;
     });
-    if (blocked) this.#blockedAt = blocked.at;
+    if (blocked === undefined) return;
+    this.#blockedAt = blocked.at;
+    this.#task = undefined;
   }
 
   /** Returns the prediction if it has changed, or extends a minute further, since the last call. */

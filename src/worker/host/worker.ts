@@ -103,7 +103,9 @@ function finishOpening(): void {
 function retry(message: ToWorker, blocked: SandboxBlocked, onRejected?: () => void): void {
   const { id, request } = message;
   suspend(blocked, (failure) => {
-    if (failure === undefined || request.t !== "open") receive(message, failure, onRejected);
+    if (failure === undefined) receive(message, undefined, onRejected);
+    else if (request.t === "step") post({ t: "reply", id, ok: false, error: failure, rewound: true });
+    else if (request.t !== "open") receive(message, failure, onRejected);
     else {
       receive({ id, request: { ...request, until: blocked.at } }, undefined, onRejected);
       if (session.now === blocked.at) partlyOpened = { text: request.text, hash: session.cluster?.hash() };

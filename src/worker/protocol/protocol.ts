@@ -403,7 +403,7 @@ export type FromWorker =
   | { readonly t: "terminal"; readonly news: readonly TerminalEvent[] }
   | { readonly t: "bridge"; readonly state: BridgeState }
   | { readonly t: "reply"; readonly id: number; readonly ok: true; readonly value: unknown }
-  /** `rewound`: a rewind cancelled the request. */
+  /** `rewound`: a rewind or the sandbox's gate cancelled the request, which needs no error message. */
   | {
       readonly t: "reply";
       readonly id: number;
