@@ -1,6 +1,8 @@
+import { EXERCISE_IDS } from "../controller-tests/exercises";
 import { Cluster } from "../lazy/whole";
 import { SECOND } from "../sim/kernel/time";
 import { bootBenchCluster, config, createDeployment, scaleDeployment, untilReady } from "./drive";
+import { controllerTestsCase } from "./controller-tests";
 import { scenariosCase } from "./scenarios";
 import { tryCase } from "./try";
 import { twinCase } from "./twin";
@@ -129,6 +131,7 @@ export const CASES: readonly Case[] = [
   { name: "replay", run: replayCase },
   { name: "replay.hour", run: hourCase },
   { name: "futures", run: scenariosCase },
+  ...EXERCISE_IDS.map((id) => ({ name: `controller-tests.${id}`, run: () => controllerTestsCase(id) })),
   { name: "try", run: tryCase },
   // Six machines with 183 pods, and 500 with 5,000. Each worker adds two DaemonSet pods.
   twinCase("twin.183", { masters: 3, workers: 3, pods: 172 }),

@@ -106,7 +106,11 @@ export interface Causes {
   repeated: { write: WriteSummary; count: number };
   requeued: { delay: number };
   "not-called": NoValues;
-  "no-write": { count: number; line: number | undefined; after: "change" | "restart" | "recreation" };
+  "no-write": {
+    count: number;
+    line: number | undefined;
+    after: "change" | "crash" | "restart" | "recreation";
+  };
   "last-write": { write: WriteSummary };
   write: { write: WriteSummary };
 }

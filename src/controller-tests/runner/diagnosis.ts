@@ -49,22 +49,29 @@ function concurrentCreate({ calls, changedAt }: TestRun, call: LoggedCall): Diag
   );
 }
 
-function surplusPod({ driver: { store }, calls, fault }: TestRun, call: LoggedCall): Diagnosis {
+const ownerOf = ({ change }: LoggedCall): string | undefined =>
+  change?.object.metadata.ownerReferences?.[0]?.uid;
+
+function staleRead({ driver: { store }, fault }: TestRun, call: LoggedCall): Diagnosis | undefined {
+  const { calls, cached } = call.reconcile;
+  const read = calls.findLast(({ method, kind, at }) => method === "list" && kind === "Pod" && at <= call.at);
+  if (read === undefined || call.kind !== "Pod") return undefined;
+  const pods = store.listAt(read.at).filter(({ kind }) => kind === "Pod");
+  const seen = activePods(read.objects, ownerOf(call)).length;
+  const stored = activePods(pods, ownerOf(call)).length;
+  // With a complete cache, the list's filter hid the pods.
+  const isComplete = cached.some(({ kind, count }) => kind === "Pod" && count === pods.length);
+  if (seen >= stored || (isComplete && fault?.key !== "slow-watch")) return undefined;
+  return {
+    cause: { key: "stale-read", values: { line: read.line, seen, stored, write: summarize(call) } },
+    call,
+  };
+}
+
+function surplusPod({ driver: { store }, calls }: TestRun, call: LoggedCall): Diagnosis {
   const { reconcile, change } = call;
   const write = summarize(call);
-  const owner = change?.object.metadata.ownerReferences?.[0]?.uid;
-  const read = reconcile.calls.findLast(
-    ({ method, kind, at }) => method === "list" && kind === "Pod" && at <= call.at,
-  );
-  if (read) {
-    const pods = store.listAt(read.at).filter(({ kind }) => kind === "Pod");
-    const [seen, stored] = [activePods(read.objects, owner).length, activePods(pods, owner).length];
-    // With a complete cache, the list's filter hid the pods.
-    const isComplete = reconcile.cached.some(({ kind, count }) => kind === "Pod" && count === pods.length);
-    if (seen < stored && (!isComplete || fault?.key === "slow-watch"))
-      return { cause: { key: "stale-read", values: { line: read.line, seen, stored, write } }, call };
-  }
-  const existing = activePods(store.listAt(change?.at ?? call.at), owner);
+  const existing = activePods(store.listAt(change?.at ?? call.at), ownerOf(call));
   const restarted = calls
     .storedSince(0)
     .some(({ reconcile: { instance } }) => instance !== reconcile.instance && !instance.process.alive);
@@ -165,11 +172,12 @@ function inaction(run: TestRun): Diagnosis | undefined {
   const call = lastCall(
     reconciles.findLast(({ key }) => plan.reconciled.map(objectKey).includes(key)) ?? reconciles.at(-1),
   );
+  const restart = calls.faulted?.fault === "crash" ? "crash" : "restart";
   const event = lastChange?.key === "recreate" ? "recreation" : "change";
   const values = {
     count: reconciles.length,
     line: call?.line,
-    after: startedAt > changedAt ? "restart" : event,
+    after: startedAt > changedAt ? restart : event,
   } as const;
   const { faulted } = calls;
   return { cause: { key: "no-write", values }, call: faulted && faulted.at >= changedAt ? faulted : call };
@@ -186,7 +194,7 @@ function missedGoal(run: TestRun, { key, values }: Violation): Diagnosis | undef
     );
   if (key === "count-differs" && hasSurplus) {
     const call = writes.findLast(({ method, kind }) => method === "create" && kind === values.kind);
-    return call && (concurrentCreate(run, call) ?? blame("write", call));
+    return call && (concurrentCreate(run, call) ?? staleRead(run, call) ?? blame("write", call));
   }
   return (
     swallowed(run, ({ fault }) => fault === "refused") ??
@@ -207,7 +215,7 @@ export function diagnose(run: TestRun, violation: Violation): Diagnosis | undefi
   if (broken) {
     const call = calls.writes.find(({ change }) => change === broken.change);
     if (call === undefined || key !== "too-many-pods") return blame("write", call);
-    return concurrentCreate(run, call) ?? surplusPod(run, call);
+    return concurrentCreate(run, call) ?? staleRead(run, call) ?? surplusPod(run, call);
   }
   if (key === "not-started") return blame("last-write", calls.storedSince(0).at(-1));
   if (key === "crashed") return values.type === "request-limit" ? badOwner(run) : undefined;

@@ -74,7 +74,7 @@ export class Driver {
   /** Creates objects, or patches those that exist. */
   *apply(manifests: readonly ApiObject[]): Steps {
     for (const body of manifests) {
-      let response = yield* this.#request({ method: "POST", path: yield* this.#collection(body), body });
+      let response = yield* this.#request({ method: "POST", path: yield* this.collectionPath(body), body });
       if (response.status === 409) response = yield* this.patch(body, body);
       if (response.status >= 200 && response.status < 300) continue;
       const message = response.error || textIn(response.body, "message");
@@ -105,10 +105,11 @@ export class Driver {
   }
 
   *#path(object: ApiObject): Steps<string> {
-    return `${yield* this.#collection(object)}/${encodeURIComponent(object.metadata.name ?? "")}`;
+    return `${yield* this.collectionPath(object)}/${encodeURIComponent(object.metadata.name ?? "")}`;
   }
 
-  *#collection({ apiVersion, kind, metadata }: ApiObject): Steps<string> {
+  /** Throws `InvalidInput` if the API server does not serve the kind. */
+  *collectionPath({ apiVersion, kind, metadata }: ApiObject): Steps<string> {
     const path = `/${apiVersion.includes("/") ? "apis" : "api"}/${apiVersion}`;
     for (let attempt = 0; ; attempt++) {
       const resource = this.#discovery

@@ -118,7 +118,10 @@ function* refused(subject: Subject): Steps<Success> {
   // Without an exercise, the only change is to create the samples.
   for (const change of refusable.length > 0 ? refusable : [undefined]) {
     const value = change ? `${childKinds[0]}=${REFUSE_AFTER_SECONDS}` : "0";
-    const run = yield* TestRun.start(subject, { env: { [FAULT_VARIABLES.failWriteAfter]: value } });
+    // A Node's heartbeat enqueues all keys of a controller that reads Nodes, which would hide a missing retry.
+    const watchDelay = change ? "Node=3600" : "";
+    const env = { [FAULT_VARIABLES.failWriteAfter]: value, [FAULT_VARIABLES.watchDelay]: watchDelay };
+    const run = yield* TestRun.start(subject, { env });
     const { driver, calls } = run;
     const armedAt = driver.now + REFUSE_AFTER_SECONDS * SECOND;
     yield* runChanges(run, [creation(samples)]);

@@ -102,7 +102,11 @@ export function* samplePlan(
 ): Steps<Plan> {
   const manifests = validate(input);
   const plan: Plan = {
-    setUp: (driver) => driver.apply(manifests.filter(isDefinition)),
+    *setUp(driver) {
+      yield* driver.apply(manifests.filter(isDefinition));
+      // Reports an unknown kind as bad input, before a controller that watches it can fail.
+      for (const manifest of manifests) yield* driver.collectionPath(manifest);
+    },
     samples: manifests.filter((manifest) => !isDefinition(manifest)),
     reconciled: [],
     changes: [],

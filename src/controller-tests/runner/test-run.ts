@@ -21,7 +21,7 @@ const OVERRUN: Micros = 2 * SECOND;
 
 /** After each change, a controller may use the burst, and then the rate. More ends the run. */
 const ACTIVITY_LIMITS = {
-  stored: { burst: 100, perSecond: 3 },
+  stored: { burst: 80, perSecond: 2 },
   requests: { burst: 500, perSecond: 10 },
   reconciles: { burst: 1000, perSecond: 30 },
 } as const;

@@ -22,6 +22,7 @@ const NODE_PROBLEMS = {
 };
 const EVENTS = {
   change: "Nach der Änderung",
+  crash: "Nach dem Neustart",
   restart: "Nach dem Neustart mit leeren Variablen",
   recreation: "Für das neue Objekt mit dem alten Namen",
 };

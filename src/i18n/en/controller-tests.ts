@@ -52,6 +52,7 @@ const NODE_PROBLEMS = {
 };
 const EVENTS = {
   change: "After the change",
+  crash: "After the restart",
   restart: "After the restart, with empty variables",
   recreation: "For the new object with the old name",
 };
