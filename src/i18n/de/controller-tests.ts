@@ -36,8 +36,6 @@ const inverted = ({ line, method, object }: WriteSummary): string =>
 const call = ({ line, method }: WriteSummary): string => `k8s.${method} in ${place(line)}`;
 const times = (count: number): string => (count === 1 ? "einmal" : `${count}-mal`);
 const pods = (count: number): string => plural(count, "Pod", "Pods");
-const names = (all: readonly string[]): string =>
-  all.length > 4 ? `${all.slice(0, 3).join(", ")} und ${all.length - 3} weitere` : all.join(", ");
 
 export const controllerTests: ControllerTestMessages = {
   titles: {
@@ -84,7 +82,7 @@ export const controllerTests: ControllerTestMessages = {
         : [`nach ${span(delay)} wiederholt`, `Die abgelehnte Anfrage wurde nach ${span(delay)} wiederholt.`],
   },
   changes: {
-    create: ({ objects }) => `Der Test hat ${names(objects)} angelegt.`,
+    create: ({ objects }) => `Der Test hat ${objects.join(", ")} angelegt.`,
     scale: ({ object, from, to }) => `Der Test hat ${object} von ${from} auf ${to} skaliert.`,
     edit: ({ object }) => `Der Test hat die Daten von ${object} geändert.`,
     label: ({ object }) => `Der Test hat ${object} das Label gegeben.`,
@@ -109,13 +107,13 @@ export const controllerTests: ControllerTestMessages = {
     ],
     "left-over": ({ objects }) => [
       `${objects.length} übrig`,
-      `Nichts sollte übrig sein, aber es gibt noch ${names(objects)}.`,
+      `Nichts sollte übrig sein, aber es gibt noch ${objects.join(", ")}.`,
     ],
     "not-deleted": ({ object, finalizers }) => [
       "das Löschen hängt",
       `${object} sollte weg sein, ` +
         (finalizers.length > 0
-          ? `wartet aber noch auf den Finalizer ${names(finalizers)}.`
+          ? `wartet aber noch auf den Finalizer ${finalizers.join(", ")}.`
           : "ist aber noch da."),
     ],
     "sample-deleted": ({ object }) => ["falsches Objekt gelöscht", `${object} sollte bleiben, ist aber weg.`],

@@ -61,8 +61,6 @@ const place = (line: number | undefined): string => (line === undefined ? "your 
 const wrote = ({ line, method, object }: WriteSummary): string => `${place(line)} ${VERBS[method]} ${object}`;
 const call = ({ line, method }: WriteSummary): string => `k8s.${method} in ${place(line)}`;
 const times = (count: number): string => (count === 1 ? "once" : `${count} times`);
-const names = (all: readonly string[]): string =>
-  all.length > 4 ? `${all.slice(0, 3).join(", ")} and ${all.length - 3} more` : all.join(", ");
 
 export const controllerTests: ControllerTestMessages = {
   titles: {
@@ -108,7 +106,7 @@ export const controllerTests: ControllerTestMessages = {
         : [`retried after ${span(delay)}`, `The refused write was tried again after ${span(delay)}.`],
   },
   changes: {
-    create: ({ objects }) => `The test created ${names(objects)}.`,
+    create: ({ objects }) => `The test created ${objects.join(", ")}.`,
     scale: ({ object, from, to }) => `The test scaled ${object} from ${from} to ${to}.`,
     edit: ({ object }) => `The test changed the data of ${object}.`,
     label: ({ object }) => `The test gave ${object} the label.`,
@@ -133,12 +131,14 @@ export const controllerTests: ControllerTestMessages = {
     ],
     "left-over": ({ objects }) => [
       `${objects.length} left over`,
-      `Nothing should be left, but ${names(objects)} stayed.`,
+      `Nothing should be left, but ${objects.join(", ")} stayed.`,
     ],
     "not-deleted": ({ object, finalizers }) => [
       "deletion is stuck",
       `${object} should be gone, but ` +
-        (finalizers.length > 0 ? `still waits for the finalizer ${names(finalizers)}.` : "is still there."),
+        (finalizers.length > 0
+          ? `still waits for the finalizer ${finalizers.join(", ")}.`
+          : "is still there."),
     ],
     "sample-deleted": ({ object }) => ["wrong object deleted", `${object} should stay, but is gone.`],
     unbound: ({ object }) => ["a pod has no node", `${object} should run, but had no node after 3 minutes.`],
@@ -204,16 +204,16 @@ export const controllerTests: ControllerTestMessages = {
       ),
     "no-owner": ({ write }) => `${capitalize(wrote(write))} without an owner reference.`,
     "deleted-owner": ({ write }) =>
-      `${capitalize(wrote(write))} for an owner whose uid no longer exists. The garbage collector deletes such objects.`,
+      `${capitalize(wrote(write))} for an owner whose uid no longer exists. The garbage collector deletes it.`,
     "cross-namespace-owner": ({ write }) =>
-      `${capitalize(wrote(write))} with an owner in another namespace. The garbage collector deletes such objects.`,
+      `${capitalize(wrote(write))} with an owner in another namespace. The garbage collector deletes it.`,
     "no-finalizer": ({ write, object }) =>
-      `${capitalize(wrote(write))}, but ${object} had no finalizer, so its deletion did not wait for you.`,
+      `${capitalize(wrote(write))}, but ${object} had no finalizer, so its deletion did not wait.`,
     "finalizer-removed": ({ write }) =>
       `${capitalize(place(write.line))} removed the finalizer while copies still existed.`,
     threw: ({ line, message }) => `${capitalize(place(line))} threw an error: ${message}`,
     swallowed: ({ write, error }) =>
-      `${call(write)} failed for ${write.object} (${error}), but reconcile did not throw. So no retry was planned.`,
+      `${call(write)} failed for ${write.object} (${error}), but reconcile did not throw. No retry was planned.`,
     repeated: ({ write, count }) => `${call(write)} ran ${times(count)}, for example for ${write.object}.`,
     requeued: ({ delay }) => `reconcile asks to run again after only ${span(delay)}.`,
     "not-called": () => "reconcile was not called for this change. Check the kinds in watch.",
