@@ -55,7 +55,7 @@ test("Help has things to try, and does them", async ({ page }) => {
   await page.evaluate(() => window.kubarium.ready);
   await page.getByRole("button", { name: "Help" }).click();
   const help = page.getByRole("dialog", { name: "Help" });
-  await expect(help.locator("[data-try]")).toHaveCount(7);
+  await expect(help.locator("[data-try]")).toHaveCount(8);
   for (const one of await help.locator("[data-try]").all())
     await expect(one.getByRole("button").first()).toBeEnabled();
   expect(await faults(page, ".help")).toEqual([]);

@@ -148,7 +148,7 @@ test("an audience sees the first question of each lesson with its button", async
   const seen = await page.evaluate(async () => {
     await document.fonts.ready;
     const drawn = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
-    const entries = () => document.querySelectorAll<HTMLElement>(".lesson-list button");
+    const entries = () => document.querySelectorAll<HTMLElement>(".lesson-list:not([data-exercises]) button");
     const below: string[] = [];
     const count = entries().length;
     for (let at = 0; at < count; at++) {

@@ -25,6 +25,7 @@ import { story } from "./en/story";
 import { text as english } from "./en/text";
 import { tries } from "./en/tries";
 import { browser } from "./en/browser";
+import { controllerEditor } from "./en/controller-editor";
 import { twin } from "./en/twin";
 import { views } from "./en/views";
 import { why } from "./en/why";
@@ -62,6 +63,7 @@ const LANGUAGES: Readonly<Record<string, Translations>> = {
     checklist,
     exporting,
     desk: teacherConsole,
+    controllerEditor,
     twin,
     browser,
     keeping: persistence,

@@ -24,6 +24,7 @@ import type { PhraseMessages } from "./en/phrases";
 import type { simulated } from "./en/simulated";
 import type { StoryMessages } from "./en/story";
 import type { tries } from "./en/tries";
+import type { EditorMessages } from "./en/controller-editor";
 import type { TwinMessages } from "./en/twin";
 import type { views } from "./en/views";
 import type { WhyMessages } from "./en/why";
@@ -58,6 +59,7 @@ export interface Translations {
   readonly controllerTests: ControllerTestMessages;
   readonly exporting: ExportMessages;
   readonly desk: TeacherConsoleMessages;
+  readonly controllerEditor: EditorMessages;
   readonly twin: TwinMessages;
   readonly browser: BrowserMessages;
   readonly keeping: PersistenceMessages;

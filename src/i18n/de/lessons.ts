@@ -18,6 +18,7 @@ export const lessons: LessonMessages = {
     "Build a cluster": "Einen Cluster bauen",
     "45 minutes": "45 Minuten",
     "a day": "Ein Tag",
+    "Extend Kubernetes": "Kubernetes erweitern",
     "distributed systems": "Verteilte Systeme",
     "towards the CKA": "Auf dem Weg zum CKA",
     Incidents: "Störfälle",

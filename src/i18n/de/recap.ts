@@ -37,6 +37,11 @@ export const recap: typeof english = {
       "Daten überleben den Pod nur auf einem dauerhaften Volume.",
       "Replicas, Probes und Budgets helfen gegen verschiedene Ausfälle.",
     ],
+    "Extend Kubernetes": [
+      "Eine CustomResourceDefinition fügt eine Art hinzu.",
+      "Der API-Server prüft und speichert ihre Objekte nur.",
+      "Nichts geschieht, bis ein Controller sie liest.",
+    ],
     "distributed systems": [
       "Eine stille Maschine kann tot sein oder nur abgeschnitten.",
       "etcd braucht eine Mehrheit. Vier Mitglieder überstehen nicht mehr Ausfälle als drei.",

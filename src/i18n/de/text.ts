@@ -57,6 +57,7 @@ export const text: Translations["text"] = {
     share: "Teilen",
     shareHint: "Ein Link, eine Datei oder deine gespeicherten Sitzungen",
     systemPods: "System-Pods",
+    controller: "Einen Controller schreiben",
     lessonCount: (count) => plural(count, "Lektion", "Lektionen"),
     view: "Ansicht",
     views: { machines: "Maschinen", objects: "Objekte", sequence: "Ablauf" },

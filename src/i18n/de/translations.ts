@@ -9,6 +9,7 @@ import { exporting } from "./exporting";
 import { faults } from "./faults";
 import { scenarios } from "./scenarios";
 import { controllerTests } from "./controller-tests";
+import { controllerEditor } from "./controller-editor";
 import { gap } from "./gap";
 import { inside } from "./inside/messages";
 import { lessonFiles } from "./lesson-files";
@@ -48,6 +49,7 @@ export const german: Translations = {
   checklist,
   exporting,
   desk: teacherConsole,
+  controllerEditor,
   twin,
   browser,
   keeping: persistence,

@@ -54,6 +54,10 @@ export const tries: typeof english = {
         "Füge die Zeile ein, die `npm start` ausgibt, und behalte diese Seite im Blick. Tippe " +
         "`kubectl scale deployment/web --replicas=6`. Schalte dann die Master aus und frag noch einmal.",
     },
+    controller: {
+      title: "Schreibe deinen eigenen Controller",
+      says: "Etwa 20 Zeilen JavaScript laufen als Pod. Teste sie dann mit Abstürzen und anderen Störungen.",
+    },
   },
   off: (host) => `${host} ausschalten`,
   delete: (pod) => `${pod} löschen`,

@@ -36,6 +36,11 @@ export const recap = {
       "Data outlives a pod only on a persistent volume.",
       "Replicas, probes and budgets each help against different failures.",
     ],
+    "Extend Kubernetes": [
+      "A CustomResourceDefinition adds a kind.",
+      "The API server only checks and saves its objects.",
+      "Nothing happens until a controller reads them.",
+    ],
     "distributed systems": [
       "A silent machine may be dead, or only cut off.",
       "etcd needs a majority. Four members survive no more failures than three.",

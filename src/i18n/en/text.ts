@@ -56,6 +56,7 @@ export const text = {
     share: "Share",
     shareHint: "A link, a file, or your saved sessions",
     systemPods: "System pods",
+    controller: "Write a controller",
     lessonCount: (count: number) => plural(count, "lesson"),
     view: "View",
     views: { machines: "Machines", objects: "Objects", sequence: "Sequence" },

@@ -56,6 +56,10 @@ export const tries = {
         "Paste the line that `npm start` prints, and keep this page in view. Type " +
         "`kubectl scale deployment/web --replicas=6`. Then power off the masters, and ask again.",
     },
+    controller: {
+      title: "Write your own controller",
+      says: "About 20 lines of JavaScript run as a pod. Then test them against a slow watch, a crash and other faults.",
+    },
   } satisfies Readonly<Record<TryId, Try>>,
   off: (host: string) => `Power off ${host}`,
   delete: (pod: string) => `Delete ${pod}`,
@@ -79,4 +83,4 @@ export const tries = {
   ],
 };
 
-export type TryId = "worker" | "masters" | "pod" | "update" | "past" | "terminal" | "client";
+export type TryId = "worker" | "masters" | "pod" | "update" | "past" | "terminal" | "client" | "controller";

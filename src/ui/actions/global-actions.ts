@@ -28,6 +28,7 @@ import { attempt } from "./requests";
 import type { Action } from "./types";
 import { viewActions } from "./view-actions";
 import { whatIfAction } from "./what-if";
+import { writeController } from "./write-controller";
 
 export function togglePlay(): void {
   const { clock, looking } = useCluster.getState();
@@ -253,6 +254,7 @@ export const globalActions: readonly Action[] = [
     enabled: () => !followsClass(),
     perform: () => toggle("learning"),
   },
+  { id: "controller", group: "view", label: () => text.top.controller, perform: () => writeController() },
   {
     id: "share",
     group: "view",

@@ -1,5 +1,6 @@
 /** The stack of open panels, menus and modes. Escape and the Back button close it from the top. */
 import { runLessonAction } from "../store/board";
+import { closeController, showTests, useController } from "../store/controller";
 import { backFromInside, leaveInside, useInside } from "../store/inside";
 import { useUi, type UiState } from "../store/ui-store";
 import { usePrompt } from "./prompt";
@@ -25,6 +26,7 @@ const OVERLAYS: readonly Layer[] = [
   { isOpen: ({ help }) => help, close: () => set({ help: false }) },
   { isOpen: ({ connect }) => connect, close: () => set({ connect: false }) },
   { isOpen: ({ newCluster }) => newCluster, close: () => set({ newCluster: false }) },
+  { isOpen: () => useController.getState().showsTests, close: () => showTests(false) },
   { isOpen: ({ legend }) => legend, close: () => set({ legend: false }) },
   {
     isOpen: ({ inspecting, selected, wondering }) => inspecting && selected !== null && !wondering,
@@ -37,20 +39,20 @@ const OVERLAYS: readonly Layer[] = [
   { isOpen: () => useInside.getState().following, close: leaveInside },
 ];
 
+/** Until the lessons have loaded, there is only their placeholder to close. */
+export const closeLessonPanel = (): void => void (runLessonAction("close") || set({ learning: false }));
+
 const closeDock = (): void => set({ dock: null });
 
 /** The layers that get a browser history entry. */
 export const BACK_LAYERS: readonly Layer[] = [
   ...OVERLAYS,
   { isOpen: ({ dock }) => dock !== null, close: closeDock },
-  {
-    isOpen: ({ learning }) => learning,
-    // Until the lessons have loaded, there is only their placeholder to close.
-    close: () => void (runLessonAction("close") || set({ learning: false })),
-  },
+  { isOpen: ({ learning }) => learning, close: closeLessonPanel },
+  { isOpen: () => useController.getState().open, close: closeController },
 ];
 
-/** Escape never closes a lesson. */
+/** Escape never closes a lesson or the controller editor. */
 const ESCAPE_LAYERS: readonly Layer[] = [
   ...OVERLAYS,
   { isOpen: ({ cutting }) => cutting, close: () => set({ cutting: false }) },

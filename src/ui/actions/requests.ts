@@ -5,7 +5,7 @@ import { text } from "../../i18n/text";
 import { requestApi } from "../store/session";
 import { toast } from "../store/ui-store";
 
-const MERGE = { "content-type": "application/merge-patch+json" };
+export const MERGE = { "content-type": "application/merge-patch+json" };
 const STRATEGIC = { "content-type": "application/strategic-merge-patch+json" };
 
 /** Paths of the kinds that can be scaled. */

@@ -11,6 +11,7 @@ import { useClasses } from "../store/classes";
 import { useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";
 import { useSandboxPrompt } from "../store/code-consent";
+import { useController } from "../store/controller";
 import { leaveInside, useInside } from "../store/inside";
 import { embedded, openPanel, toast, useUi } from "../store/ui-store";
 import { useViewState } from "../store/view";
@@ -62,6 +63,10 @@ const Inside = lazy(() => import("../inside/inside").then((m) => ({ default: m.I
 const Tour = lazy(() => import("../inside/tour/tour").then((m) => ({ default: m.Tour })));
 const Diagram = lazy(() => import("./diagram").then((m) => ({ default: m.Diagram })));
 const WhatIf = lazy(() => import("../scenarios/what-if").then((m) => ({ default: m.WhatIf })));
+const loadEditor = () => import("../controller/controller-pane");
+const ControllerPane = lazy(() => loadEditor().then((m) => ({ default: m.ControllerPane })));
+const TestResults = lazy(() => loadEditor().then((m) => ({ default: m.PaneTestResults })));
+const TestRunBar = lazy(() => loadEditor().then((m) => ({ default: m.TestRunBar })));
 const TwinRow = lazy(() => import("./twin-mark").then((m) => ({ default: m.TwinRow })));
 const LessonPanel = lazy(() => import("../lessons/lesson-panel").then((m) => ({ default: m.LessonPanel })));
 const ChecklistPanel = lazy(() =>
@@ -168,7 +173,7 @@ const ENLARGED = "(width < 340px) and (height < 400px)";
 
 interface ClusterAreaProps {
   readonly small: boolean;
-  /** True if a lesson or the checklist is shown beside the stage. */
+  /** True if a lesson, the checklist or the controller editor is shown beside the stage. */
   readonly taught: boolean;
 }
 
@@ -257,13 +262,15 @@ export function App({ top, beside, aside }: AppProps): ReactNode {
   const learning = useUi((state) => state.learning);
   const browsing = useUi((state) => state.browser !== null);
   const stageHidden = useUi((state) => state.stageHidden);
-  const hasStage = !list && !stageHidden;
+  const writing = useController((state) => state.open) && !learning;
+  const testing = useController((state) => state.showsTests) && writing;
+  const hasStage = !list && !stageHidden && !testing;
   const startedEmpty = useCluster(({ config }) => config.empty === true);
   const hasLesson = learning || Boolean(beside);
-  const building = startedEmpty && !hasLesson && !embedded && !wondering && !isInside;
+  const building = startedEmpty && !hasLesson && !writing && !embedded && !wondering && !isInside;
   const taught = hasLesson || building;
   // In narrow windows the browser panel covers the stage, and the terminal stays visible.
-  const isTight = useMedia(`(width < ${taught ? 1500 : 900}px)`);
+  const isTight = useMedia(`(width < ${taught || writing ? 1500 : 900}px)`);
   const watched = useClasses(({ offer, console }) => offer !== null || console);
   return (
     <div
@@ -286,10 +293,13 @@ export function App({ top, beside, aside }: AppProps): ReactNode {
       </button>
       {!present && !embedded && (top ?? <TopBar forcedList={enlarged} small={small} />)}
       <div className="work">
+        {writing && overlay(<ControllerPane />)}
         <div className="relative flex min-w-0 flex-1 flex-col">
           {hasStage && !isInside && <ViewBar withExport={present || embedded || top !== undefined} />}
+          {writing && part(<TestRunBar />)}
           <main className="relative min-h-0 flex-1">
-            {list && !stageHidden && (
+            {testing && area(<TestResults />)}
+            {list && !stageHidden && !testing && (
               <div className="listed">
                 <WhenStatus status="running">
                   <Caption />
@@ -302,10 +312,10 @@ export function App({ top, beside, aside }: AppProps): ReactNode {
             )}
             {hasStage && (
               <LazyBoundary failed={onPartError} fallback={<Loading />}>
-                <ClusterArea small={small} taught={taught} />
+                <ClusterArea small={small} taught={taught || writing} />
               </LazyBoundary>
             )}
-            {!stageHidden && <Floating />}
+            {!stageHidden && !testing && <Floating />}
             <Starting />
             <WhenStatus status="broken">
               <CrashScreen />

@@ -6,6 +6,7 @@ import { resolveConfirmation, useConfirmation } from "../actions/confirmation";
 import { usePrompt } from "../actions/prompt";
 import { BACK_LAYERS, isOpenNow, type Layer } from "../actions/layers";
 import { restoreAddress } from "../store/address";
+import { useController } from "../store/controller";
 import { useInside } from "../store/inside";
 import { embedded, useUi } from "../store/ui-store";
 
@@ -63,7 +64,9 @@ const isFramed = (): boolean => embedded || window.parent !== window;
 /** @returns a cleanup function */
 export function installBackNavigation(): () => void {
   if (isFramed()) return () => undefined;
-  const stops = [useUi, useConfirmation, usePrompt, useInside].map((store) => store.subscribe(syncHistory));
+  const stops = [useUi, useConfirmation, usePrompt, useInside, useController].map((store) =>
+    store.subscribe(syncHistory),
+  );
   const touched = ["click", "keyup"] as const;
   for (const event of touched) window.addEventListener(event, syncHistory);
   window.addEventListener("popstate", onPopState);

@@ -69,6 +69,8 @@ function LearnItems(): ReactNode {
       <LazyBoundary failed={onPartError} fallback={<MenuLoading />}>
         <CourseItems />
       </LazyBoundary>
+      {SEPARATOR}
+      {item("controller")}
     </>
   );
 }

@@ -4,9 +4,10 @@ import { hasCuts } from "../actions/host-actions";
 import { actionsFor, contextOf, perform } from "../actions/registry";
 import { isScalable } from "../actions/requests";
 import { scaleTo } from "../actions/scaling";
+import { writeController } from "../actions/write-controller";
 import { Button } from "../components/button";
 import { tries as inEnglish, type TryId } from "../../i18n/en/tries";
-import { activeTranslations } from "../../i18n/text";
+import { activeTranslations, text } from "../../i18n/text";
 import { currentScene, useCluster } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
 import { openPanel, select, setDock } from "../store/ui-store";
@@ -75,6 +76,7 @@ function availableButtons(): readonly (readonly [TryId, readonly TryButton[]])[]
     ],
     ["terminal", [{ label: words.terminal, perform: () => setDock("kubectl") }]],
     ["client", [{ label: words.connect, perform: () => openPanel("connect") }]],
+    ["controller", [{ label: text.top.controller, perform: writeController }]],
   ];
 }
 

@@ -25,6 +25,7 @@ import {
   positionInCourse,
   type CatalogLesson,
 } from "./catalog";
+import { CONTROLLER_COURSE, ControllerExercises } from "./controller-exercises";
 import { lessonMessages } from "./messages";
 
 function Entry({ shelved }: { readonly shelved: CatalogLesson }): ReactNode {
@@ -153,6 +154,7 @@ export function LessonList(): ReactNode {
               <Entry key={shelved.id} shelved={shelved} />
             ))}
           </ol>
+          {[name, course].includes(CONTROLLER_COURSE) && <ControllerExercises />}
         </Fragment>
       ))}
       <ListFooter />

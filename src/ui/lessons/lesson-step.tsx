@@ -1,7 +1,9 @@
 /** Renders a step (introduction, prediction, task, explanation) and the navigation between steps. */
 import { ChevronLeft, ChevronRight, RotateCcw } from "lucide-react";
 import { useEffect, useRef, type ReactNode } from "react";
+import { text } from "../../i18n/text";
 import { attempt } from "../actions/requests";
+import { writeController } from "../actions/write-controller";
 import { Button } from "../components/button";
 import { useUi } from "../store/ui-store";
 import { Notes } from "./notes";
@@ -10,6 +12,7 @@ import { currentStepOf, type PlayerState } from "./player-state";
 import { QuestionForm, AnsweredQuestion } from "./question";
 import type { CatalogLesson } from "./catalog";
 import { LessonText } from "./lesson-text";
+import { CONTROLLER_COURSE } from "./controller-exercises";
 import { lessonMessages } from "./messages";
 import { Work } from "./work";
 
@@ -60,7 +63,12 @@ export function ContinueButtons({ state }: Props): ReactNode {
     <>
       <p className="lesson-over">{finished}</p>
       <div className="lesson-doings">
-        {ending !== undefined && (
+        {ending === CONTROLLER_COURSE && (
+          <Button tone="primary" onClick={() => writeController("site")}>
+            {text.top.controller}
+          </Button>
+        )}
+        {ending !== undefined && ending !== CONTROLLER_COURSE && (
           <Button tone="primary" onClick={() => showRecap(ending)}>
             {recap.title}
           </Button>

@@ -4,6 +4,7 @@ import { own } from "../../shared/data/own";
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
 import { courseAfter, courseTitle, lessonsOf } from "./catalog";
+import { CONTROLLER_COURSE, ControllerExercises } from "./controller-exercises";
 import { lessonMessages } from "./messages";
 import { showLessonList, startCourse } from "./player";
 import { useProgress } from "./progress";
@@ -21,6 +22,7 @@ export function Recap({ course }: { readonly course: string }): ReactNode {
           <li key={point}>{point}</li>
         ))}
       </ul>
+      {course === CONTROLLER_COURSE && <ControllerExercises />}
       <p className="lesson-over">{recap.progress(finished, lessons.length)}</p>
       <div className="lesson-doings">
         {next !== undefined && (

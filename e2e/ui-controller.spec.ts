@@ -1,0 +1,48 @@
+/** The controller editor: writing, running, errors and saved text. */
+import { expect, test } from "@playwright/test";
+import { faults } from "./fixtures/faults";
+import { chooseFromMenu } from "./fixtures/menu";
+
+const SOURCE = `export const watch = { for: "Site" };
+export async function reconcile({ name }, k8s) {
+  const site = await k8s.get("Site", name);
+  console.log('<b>$HOME</b>', site.spec.replicas);
+  if (site.spec.replicas > 3) throw new Error("too many");
+}`;
+
+test("runs the user's code, shows errors at their line, and keeps the text", async ({ page }) => {
+  test.slow();
+  await page.goto("/");
+  await chooseFromMenu(page, "learn", "Write a controller");
+  const pane = page.getByRole("region", { name: "Controller editor" });
+  const code = pane.getByRole("textbox");
+  const press = (name: string): Promise<void> => pane.getByRole("button", { name, exact: true }).click();
+
+  await code.fill("let a;\nlet b = );\n");
+  await expect(pane.locator("[data-problem=syntax]")).toContainText("Line 2:");
+  await code.pressSequentially("k8s.bi");
+  await expect(pane.getByRole("option")).toHaveText("bind(pod, nodeName)");
+
+  await code.fill(SOURCE);
+  await code.press("ControlOrMeta+Enter");
+  await page.waitForURL(/inside=my-controller/);
+  await expect(pane.getByRole("log")).toContainText("<b>$HOME</b> 3");
+  await code.press("Escape");
+  await page.keyboard.press("Tab");
+  await expect(code).not.toBeFocused();
+
+  await press("One replica more");
+  await page.evaluate(() => window.kubarium.runUntil(window.kubarium.scene().time + 30e6));
+  await expect(pane.locator("[data-problem=throw]")).toContainText("Line 5:");
+  await expect(pane.locator(".error-line")).toContainText("too many");
+  await press("API");
+  expect(await faults(page, ".controller-pane")).toEqual([]);
+
+  await press("Show a solution");
+  await press("Edit a copy");
+  await page.reload();
+  await expect(code).toContainText("Fixed names");
+  await press("controller.js");
+  await page.getByRole("menuitem", { name: "Restore my version 1" }).click();
+  await expect(code).toContainText("too many");
+});

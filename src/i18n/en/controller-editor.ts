@@ -1,0 +1,192 @@
+/** Messages of the controller editor. Tasks, hints and the API reference are Markdown. */
+import type { ProblemType } from "../../shared/contracts/controller";
+import { plural } from "./plural";
+
+const exercises = {
+  site: {
+    title: "Exercise 1 of 3: keep a Site running",
+    brief:
+      "A Site asks for a number of pods. Create those that are missing, and delete those that are too many.",
+    task: `The tests create, change and delete Sites, and delete pods. They demand:
+- A Site owns exactly \`spec.replicas\` pods, each with \`spec.pod\` as its spec. Pods that are being deleted do not count.
+- It never has more pods than the highest number it has asked for, not even for a moment.
+- When the Site is deleted, no pod is left. Kubernetes sees to that if each pod names the Site as its owner.`,
+    hints: [
+      `Compare what is there with what is wanted. Remove the \`//\` before the example that creates a pod, and put it
+inside \`if (pods.length < site.spec.replicas) { … }\`. Each new pod makes \`reconcile\` run again. Press **Run**.`,
+      `Too many pods? Delete one. A deleted pod stays in the list while it shuts down, with
+\`pod.metadata.deletionTimestamp\` set. Do not count it, and do not delete it again.`,
+      `Counting fails under faults: the list comes from a cache that may not know your newest pod, so you create one too
+many. Use **fixed names** instead of \`generateName\`: \`shop-0\`, \`shop-1\`, \`shop-2\`. The API server refuses a
+second pod of the same name. Let that error be thrown: \`reconcile\` then runs again.`,
+      `Compare names instead of counting. Fill in the two gaps:
+~~~
+const have = pods.map((pod) => pod.metadata.name);
+const want = [];
+for (let i = 0; i < site.spec.replicas; i++)
+  want.push(name + "-" + i);
+
+for (const pod of pods) {
+  if (want.includes(pod.metadata.name)) continue;
+  // delete this pod
+}
+for (const podName of want) {
+  if (have.includes(podName)) continue;
+  // create a pod, with name: podName
+}
+~~~`,
+    ],
+  },
+  scheduler: {
+    title: "Exercise 2 of 3: be the scheduler",
+    brief: "Pods with the schedulerName “mine” wait for you. Bind each to a worker that can take it.",
+    task: `The tests cordon workers, power one off, and create pods. They demand:
+- Each pod with \`schedulerName: mine\` is bound to a worker that is Ready and not cordoned, and runs there.
+- No pod is ever bound to a master. Leave the pods of other schedulers alone.`,
+    hints: [
+      "A pod can be bound only once. Return early if `pod.spec.nodeName` is set.",
+      `Use \`nodes.filter(…)\`. For a master, \`MASTER in node.metadata.labels\` is true; the label's value is empty.
+A cordoned node has \`node.spec.unschedulable\`.`,
+      `A node is Ready if \`node.status.conditions.some((c) => c.type === "Ready" && c.status === "True")\`.
+If no node fits, return: \`reconcile\` runs again when a node changes.`,
+    ],
+  },
+  mirror: {
+    title: "Exercise 3 of 3: mirror a ConfigMap",
+    brief:
+      "Copy each labelled ConfigMap into every labelled namespace. When it is deleted, delete its copies.",
+    task: `The label is \`mirror: "true"\`. The tests change, delete and create the source, and label another
+namespace. They demand:
+- Each labelled namespace, and no other, has a copy with the source's name and exactly its \`data\`.
+- After the source is deleted, no copy is left, and the source is gone too.
+
+An owner cannot be in another namespace, so use a **finalizer**: an entry in \`metadata.finalizers\`. While it is
+there, deleting only sets \`metadata.deletionTimestamp\`.`,
+    hints: [
+      `For each target, get the copy. Create it if it is missing. Update it only if its data differs; compare with
+\`JSON.stringify\`. Do not copy the label, or the copy becomes a source.`,
+      `Your controller can crash between any two writes. So add the finalizer before the first copy, and remove it after
+the last copy is deleted.`,
+      `The cache may not know a new copy yet. To clean up, delete by name without looking first:
+\`k8s.delete({ kind: "ConfigMap", metadata: { name, namespace } })\`. Ignore only the error \`NotFound\`.`,
+    ],
+  },
+  own: {
+    title: "Your own controller",
+    brief: "Reconcile any kind. Run applies your sample objects first.",
+    task: `Put your kinds and objects under **Sample objects**. The tests create them once without faults. Each run with
+a fault must end with the same kinds, counts and specs.`,
+    hints: [
+      "Read what is wanted and what is there, and write only the difference. Keep nothing in variables between runs.",
+      "Give what you create a fixed name and an owner. Let errors be thrown, so that the work is tried again.",
+    ],
+  },
+};
+
+const api = {
+  reconcile: `**\`reconcile({ name, namespace }, k8s)\`** runs for each object at the start, and when it changes or is
+deleted. It learns only the name, not what happened. Put \`await\` before each read and write. Calls use this
+namespace unless you name another. \`return { requeueAfter: 10 }\` runs it again in 10 seconds.`,
+  get: "Reads one object from the cache, which may be behind. Gives `undefined` if there is none.",
+  list: 'Reads a list from the cache, sorted by name. `namespace: "*"` means all namespaces.',
+  create: "Creates an object. Throws `AlreadyExists` if its name is taken.",
+  ownerRef: "Makes an entry for `ownerReferences`. An object is deleted with its owner.",
+  delete: "Deletes an object. Throws `NotFound` if it is gone.",
+  update: "Replaces an object. Throws `Conflict` if it changed since you read it.",
+  patch: "Changes only the given fields. `null` removes a field.",
+  patchStatus: "Changes fields of the object's status.",
+  bind: "Gives a pod its node, as a scheduler does.",
+  for: "The kind whose objects you reconcile.",
+  owns: "Kinds that you create. When one changes, its owner is reconciled.",
+  reads: "Other kinds that you read. When one changes, all objects are reconciled.",
+  errors: `**Errors.** A refused write throws an error with \`code\` and \`reason\`. If you do not catch it,
+\`reconcile\` runs again after a pause that grows each time.`,
+  limits: `**The sandbox.** \`console.log\` prints below the editor. There is no \`import\`, \`fetch\` or
+\`setTimeout\`. \`Date\` shows the simulated time. Variables are lost when the container restarts.`,
+};
+
+export const controllerEditor = {
+  exercises,
+  api,
+  howTo: `Press **Run** to start your code as a pod, and change the objects to see it react. Then press
+**Test under faults**. In each of the eight tests, the goal must be reached within 3 minutes and then hold. At rest,
+your controller must write nothing.`,
+  sample: "**The sample object**",
+  label: "Controller editor",
+  menu: "Exercises and file",
+  close: "Close the editor",
+  run: "Run",
+  runKeys: "Run (Ctrl+Enter or ⌘+Enter)",
+  keys: "Ctrl+Enter: run · Ctrl+/: comment · Esc, then Tab: leave",
+  completions: "Completions",
+  test: "Test under faults",
+  stop: "Stop",
+  showCode: "Show the code",
+  hideCode: "Hide the code",
+  topics: { task: "Task", hint: "Hint", api: "API" },
+  nextHint: "Next hint",
+  passed: "All tests passed",
+  showSolution: "Show a solution",
+  editSamples: "Sample objects",
+  readOnly: { solution: "A solution (read-only)", running: "The running code (read-only)" },
+  takeCode: "Edit a copy",
+  backToMine: "Back to my code",
+  download: "Download the file",
+  reset: "Reset to the start",
+  restore: (version: number, lines: number) => `Restore my version ${version} (${plural(lines, "line")})`,
+  backedUp: "Your earlier text is kept. Click the file's name to restore it.",
+  storage: {
+    sessionStorage:
+      "The browser's storage is full or blocked. Your text survives a reload, but not closing this tab.",
+    memory:
+      "The browser cannot save your text. Click the file's name and download it before you reload or leave.",
+  },
+  tooLong: (kilobytes: number) =>
+    `The code has ${kilobytes} KB. At most 64 KB can run, so please shorten it.`,
+  notManifest: (position: number) =>
+    `samples.yaml: object ${position} needs apiVersion, kind and metadata.name.`,
+  applyFailed: "The controller could not be started. kubectl says:",
+  differs: "The pod has other code. Run replaces it.",
+  showRunning: "Show that code",
+  lookInside: "Look inside your controller",
+  output: "Output of console.log",
+  states: {
+    absent: "Not started",
+    starting: "Starting…",
+    running: "Running",
+    frozen: "Frozen",
+    crashed: "Crashed",
+    stopped: "Stopped",
+  },
+  controls: {
+    fewer: "One replica fewer",
+    more: "One replica more",
+    create: "Create",
+    remove: "Delete",
+    deleting: "waits for its finalizer",
+    change: "Change",
+    addPod: "Add a pod",
+  },
+  atLine: (line: number) => `Line ${line}:`,
+  problems: {
+    syntax: "This is not valid JavaScript. Check brackets, commas and quotes, here and above.",
+    startup: "The code could not start. It must load without an error, and export watch and reconcile.",
+    "unknown-kind": "The controller cannot read a kind in watch. Is it spelled correctly, and is it defined?",
+    throw: "reconcile threw an error, and will be tried again.",
+    stuck: "reconcile waits for a promise that can never finish.",
+    "source-limit": "The code is longer than 64 KB.",
+    "work-limit": "The code did not finish. Is there an endless loop?",
+    "stack-limit": "Calls are nested too deeply. Does a function call itself without end?",
+    "memory-limit": "The code used too much memory. Does a list or a text grow without end?",
+    "promise-limit": "The code made too many promises.",
+    "log-limit": "The code printed too much. Is console.log in an endless loop?",
+    "request-limit": "The code made too many k8s calls. Does it write or create without end?",
+  } satisfies Record<ProblemType, string>,
+  /** Replace the sentence for `throw`, by Status reason. */
+  reasons: {
+    AlreadyExists: "That name is taken. This is normal while the cache is behind: reconcile will run again.",
+    Conflict: "The object has changed since it was read. reconcile will run again.",
+  },
+};
+
+export type EditorMessages = typeof controllerEditor;
