@@ -44,6 +44,7 @@ const LAZY_KIB = new Map([
   ["faults", 4],
   ["checklist", 3],
   ["custom-controller", 12],
+  ["controller-tests", 12],
 ]);
 
 /** Strings that survive minification and must appear on one side only. */

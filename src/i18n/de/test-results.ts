@@ -8,7 +8,7 @@ export const testResults: TestResultMessages = {
   doesNotStart: "Der Controller startet nicht",
   states: { passed: "bestanden", failed: "nicht bestanden", waiting: "wartet…", skipped: "nicht gelaufen" },
   stop: "Abbrechen",
-  outdated: "Du hast den Code geändert. Diese Ergebnisse gelten für den alten Code.",
+  outdated: "Diese Ergebnisse sind älter als deine letzte Änderung.",
   again: "Neu testen",
   timedOut: (test, seconds) =>
     `„${test}“ wurde abgebrochen, weil dein Code ${seconds} s lang nicht fertig wurde. ` +

@@ -7,7 +7,7 @@ export const testResults = {
   doesNotStart: "The controller does not start",
   states: { passed: "passed", failed: "failed", waiting: "waiting…", skipped: "not run" },
   stop: "Stop",
-  outdated: "You changed the code. These results are for the old code.",
+  outdated: "These results are from before your last change.",
   again: "Test again",
   timedOut: (test: string, seconds: number) =>
     `“${test}” was stopped, because your code did not return for ${seconds} s. ` +

@@ -12,7 +12,7 @@ const HEARTBEAT_MS = 1000;
 export function runTestRequest(
   request: TestRequest,
   clock: () => number,
-  post: (message: FromWorker) => void,
+  post: (message: Extract<FromWorker, { t: "alive" }>) => void,
 ): ControllerTestResponse {
   const run = lazyTestRunner.get()(request, { onFault: reportFault });
   let lastHeartbeatAt = -Infinity;

@@ -5,6 +5,7 @@ import { TEST_IDS, type InputError, type TestId, type TestSubject } from "../../
 import { defaultWorkerCount, runInWorkers, type ScenarioBatch } from "../../../worker/client/scenario-pool";
 import type { ControllerTestResponse, FinishedTest } from "../../../worker/protocol/controller-test";
 import { markPassed, showTests, useController } from "../../store/controller";
+import { useDrafts } from "../drafts";
 
 /** Work inside JavaScript's built-ins escapes the sandbox's budget, so only the wall clock can end it. */
 export const TIMEOUT_SECONDS = 30;
@@ -16,6 +17,8 @@ export type RunError =
 
 export interface TestsState {
   readonly subject: TestSubject | null;
+  /** The draft of the sample manifests when the run started. */
+  readonly samples: string | undefined;
   readonly running: boolean;
   /** In order of arrival. */
   readonly finished: readonly FinishedTest[];
@@ -26,6 +29,7 @@ export interface TestsState {
 
 const INITIAL_STATE: TestsState = {
   subject: null,
+  samples: undefined,
   running: false,
   finished: [],
   expanded: undefined,
@@ -57,11 +61,17 @@ function addResult(response: ControllerTestResponse, subject: TestSubject): void
   if (countPassed(finished) === TEST_IDS.length && "exercise" in subject) markPassed(subject.exercise);
 }
 
-/** Shows the results panel, and replaces any run in progress. */
+/** Shows the results panel. Runs are deterministic, so an unchanged subject keeps its results. */
 export function runTests(subject: TestSubject): void {
-  batch?.stop();
-  useTests.setState({ ...INITIAL_STATE, subject, running: true });
+  const last = useTests.getState();
+  const isReusable =
+    (last.running || last.finished.length === TEST_IDS.length) &&
+    JSON.stringify(last.subject) === JSON.stringify(subject);
+  const samples = useDrafts.getState().samples?.text;
+  useTests.setState(isReusable ? { samples } : { ...INITIAL_STATE, subject, samples, running: true });
   showTests(true);
+  if (isReusable) return;
+  batch?.stop();
   const requests = TEST_IDS.map((test) => ({ t: "test-controller", ...subject, test }) as const);
   batch = runInWorkers(requests, {
     maxWorkers: defaultWorkerCount(),

@@ -6,6 +6,7 @@ import { inputErrorText, testMessage, testSummary, testTitle } from "../../../i1
 import { testResultMessages } from "../../../i18n/test-results";
 import { Button } from "../../components/button";
 import { EXERCISE_CHOICES, markLine, openController, useController } from "../../store/controller";
+import { useDrafts } from "../drafts";
 import { leaveTests } from "./show-run";
 import { countPassed, stopTests, TIMEOUT_SECONDS, useTests, type RunError, type TestsState } from "./store";
 import { TestRow } from "./test-row";
@@ -65,6 +66,7 @@ interface TestResultsProps {
 export function TestResults({ source, onRerun }: TestResultsProps): ReactNode {
   const state = useTests();
   const { subject, running, finished, expanded, error } = state;
+  const samples = useDrafts((drafts) => drafts.samples?.text);
   const tests = TEST_IDS.map((id) => finished.find(({ result }) => result.id === id));
   const results = tests.flatMap((test) => test?.result ?? []);
   const startupFailure = results.find(failsAtStartup);
@@ -79,7 +81,7 @@ export function TestResults({ source, onRerun }: TestResultsProps): ReactNode {
   const messages = testResultMessages();
   const heading = startupFailure ? messages.doesNotStart : headingOf(state);
   const problem = startupFailure ? testMessage(startupFailure) : error && errorText(error);
-  const isOutdated = source !== subject.source;
+  const isOutdated = source !== subject.source || samples !== state.samples;
   return (
     <section ref={panel} className="test-results" aria-label={messages.title} tabIndex={-1}>
       <header className="test-actions">
