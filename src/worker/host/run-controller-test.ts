@@ -25,6 +25,12 @@ export function runTestRequest(
     if (done !== true) continue;
     if (!outcome.ok) return outcome;
     const { history, time } = outcome.value.replay;
-    return ok({ result: outcome.value, session: writeSession(sessionOf(history, time)) });
+    // The test went on after that instant, but a session ends at its time.
+    const entries = history.entries.filter(({ at }) => at <= time);
+    const checkpoints = history.checkpoints.filter(({ at }) => at <= time);
+    return ok({
+      result: outcome.value,
+      session: writeSession(sessionOf({ ...history, entries, checkpoints }, time)),
+    });
   }
 }

@@ -16,7 +16,7 @@ export function CountChart({ points }: { readonly points: Chart }): ReactNode {
   const y = (count: number): number => 100 - (100 * count) / top;
   const path = (series: "have" | "wanted"): string =>
     `M0 ${y(first[series])}${points.map((point) => `H${x(point.at)}V${y(point[series])}`).join("")}H104`;
-  const ticks = [last.wanted, last.have, top, 0].filter((count, i, all) =>
+  const ticks = [last.wanted, top, last.have, 0].filter((count, i, all) =>
     all.slice(0, i).every((other) => Math.abs(y(other) - y(count)) >= MIN_LABEL_GAP),
   );
   return (
