@@ -39,7 +39,7 @@ const LAZY_KIB = new Map([
   ["tools", 113],
   ["sites", 91],
   ["twin", 8],
-  ["inside", 13],
+  ["inside", 15],
   ["diagrams", 14],
   ["faults", 4],
   ["checklist", 3],

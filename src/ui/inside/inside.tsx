@@ -73,11 +73,11 @@ function replayToPlace({ behind }: InsidePlace): void {
 }
 
 /** In lessons and while presenting, lists and YAML are hidden behind a button. */
-function useDetails(): readonly [details: "shown" | "hidden", button: ReactNode] {
+function useDetails({ picture }: InsideView): readonly [details: "shown" | "hidden", button: ReactNode] {
   const isShown = useInside(({ showsDetails = false }) => showsDetails);
   const isTeaching = useUi(({ present, learning }) => present || learning);
   const hasBoard = useBoard(({ board }) => board !== null);
-  if (!isTeaching && !hasBoard) return ["shown", null];
+  if ((!isTeaching && !hasBoard) || picture.kind === "custom") return ["shown", null];
   const button = (
     <Button data-details-toggle aria-pressed={isShown} onClick={toggleDetails}>
       {insideMessages().frame.details}
@@ -127,7 +127,7 @@ function ComponentView({
   const walk = useWalk(answer, stations, problem === undefined);
   const { steps } = walk;
   const current = steps[walk.index];
-  const [details, detailsButton] = useDetails();
+  const [details, detailsButton] = useDetails(view);
   const shown = useMemo(() => ({ stations, current }), [stations, current]);
   const round = view.round?.id;
   useEffect(() => {
@@ -152,7 +152,7 @@ function ComponentView({
       data-details={details}
     >
       <Header view={view}>
-        {view.picture.kind !== "custom" && detailsButton}
+        {detailsButton}
         {tools}
       </Header>
       <StationContext value={shown}>

@@ -14,12 +14,12 @@ export interface CallsProps {
 }
 
 function CallRow({ call, onClick }: { readonly call: CallStation; readonly onClick: () => void }): ReactNode {
-  const { marks, isReached } = useStation(call.id);
+  const { marks } = useStation(call.id);
   return (
     <button type="button" {...marks} data-line={call.line} onClick={onClick}>
       <small>{call.line}</small>
       <code title={call.title}>{call.title}</code>
-      <span>{isReached && call.term}</span>
+      <span>{call.term}</span>
     </button>
   );
 }

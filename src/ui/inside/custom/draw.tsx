@@ -53,6 +53,7 @@ function CustomLoop({ view, calls }: CallsProps): ReactNode {
               </code>
             ))}
           </p>
+          {reconcile && <small>{custom.clusterWide}</small>}
         </StationBox>
         <Arrow to="queue" />
         <StationBox id="queue">
