@@ -15,7 +15,7 @@ const WATCH_DELAY_SECONDS = 2;
 const TOUCHES = { count: 4, interval: 400 * MS };
 const MAX_CRASH_POINTS = 10;
 /** The age of the controller at which `refused` makes its change. */
-const REFUSE_AFTER_SECONDS = 40;
+const REFUSE_AFTER_SECONDS = 20;
 
 const removal = ({ cleanup, reconciled }: Plan): ChangeFactory[] => (cleanup ? reconciled.map(deletion) : []);
 
@@ -75,19 +75,27 @@ function* slowWatch(subject: Subject): Steps<Success> {
       yield* driver.wait(TOUCHES.interval);
       for (const object of objects) yield* driver.patch(object, { metadata: { annotations } });
     }
+    // Lets the delayed events arrive before the next change.
+    yield* driver.wait(2 * WATCH_DELAY_SECONDS * SECOND);
   });
 }
 
 function* crash(subject: Subject): Steps<Success> {
   const { plan } = subject;
   let count = 0;
-  for (; count < MAX_CRASH_POINTS; count++) {
+  while (count < MAX_CRASH_POINTS) {
     const env = { [FAULT_VARIABLES.crashAfterWrite]: String(count + 1) };
     const run = yield* TestRun.start(subject, { env });
     yield* runChanges(run, allChanges(plan));
     const { faulted } = run.calls;
     if (faulted === undefined) break;
-    if (plan.cleanup === "finalizer" && faulted.method === "create") yield* deleteDuringCrash(subject, env);
+    count++;
+    const stored = run.calls.storedSince(0);
+    const firstChild = stored.find(
+      ({ method, kind }) => method === "create" && plan.childKinds.includes(kind),
+    );
+    if (plan.cleanup === "finalizer" && faulted === firstChild) yield* deleteDuringCrash(subject, env);
+    if (faulted === stored.at(-1)) break;
   }
   return { key: "crash-points", values: { count } };
 }
@@ -124,7 +132,8 @@ function* refused(subject: Subject): Steps<Success> {
     const run = yield* TestRun.start(subject, { env });
     const { driver, calls } = run;
     const armedAt = driver.now + REFUSE_AFTER_SECONDS * SECOND;
-    yield* runChanges(run, [creation(samples)]);
+    yield* run.change(creation(samples));
+    yield* run.reachGoal(change ? undefined : FINAL_HOLD);
     if (change) {
       yield* driver.wait(armedAt - driver.now);
       yield* runChanges(run, [change]);

@@ -111,6 +111,21 @@ describe("sample manifests in place of an exercise", SLOW, () => {
     );
   });
 
+  it("finds a Service that a crash left out, and ignores the controller's own Deployment", () => {
+    const twoWrites = `export const watch = { for: "Site", owns: ["Deployment"] };
+      export async function reconcile({ name }, k8s) {
+        const site = await k8s.get("Site", name), metadata = { name }, labels = { name };
+        if (await k8s.get("Deployment", name)) return;
+        const template = { metadata: { labels }, spec: site.spec.pod };
+        await k8s.create({ kind: "Deployment", metadata, spec: { selector: { matchLabels: labels }, template } });
+        await k8s.create({ kind: "Service", metadata, spec: { ports: [{ port: 80 }] } });
+      }`;
+    expect(verdictOf({ manifests, test: "two-copies", source: twoWrites })).toBe("passed");
+    expect(verdictOf({ manifests, test: "crash", source: twoWrites })).toMatch(
+      /line 6 created.*1 object of kind Service/,
+    );
+  });
+
   it("fails a controller that writes nothing", () => {
     expect(failureOf({ manifests, test: "quiet", source: starterCode("site") }).violation.key).toBe(
       "no-effect",

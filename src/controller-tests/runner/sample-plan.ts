@@ -61,10 +61,10 @@ function specOf(object: ApiObject): string {
   }).replace(GENERATED_TEXT, "");
 }
 
-/** Leaves out the controller's pods, and objects of the system that are as the boot left them. */
+/** Leaves out the controller itself, and the objects from the boot other than Nodes. */
 const comparedObjects = ({ store }: Driver, kind: string): ApiObject[] =>
   store.list(kind).filter((object) => {
-    const isSystem = object.metadata.namespace?.startsWith("kube-") && store.changesOf(object)[0]?.at === 0;
+    const isSystem = kind !== "Node" && store.changesOf(object)[0]?.at === 0;
     return !isSystem && !runsController(object) && !isDeleting(object);
   });
 

@@ -22,9 +22,10 @@ export const objectId = ({ kind, metadata }: Named): string =>
 export const describeObject = ({ kind, metadata: { namespace, name } }: Named): string =>
   `${kind} ${namespace && namespace !== "default" ? `${namespace}/` : ""}${name}`.trimEnd();
 
-/** True for the pods and the ReplicaSet of the controller under test. */
+/** True for the objects that run the controller under test. */
 export const runsController = ({ metadata }: ApiObject): boolean =>
-  metadata.ownerReferences?.some(({ name }) => name.startsWith(CONTROLLER_NAME)) === true;
+  (metadata.name === CONTROLLER_NAME || metadata.labels?.["app"] === CONTROLLER_NAME) &&
+  metadata.namespace === "default";
 
 export class StoreLog {
   readonly #etcd: EtcdView;

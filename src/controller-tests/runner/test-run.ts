@@ -5,17 +5,17 @@ import type { ClusterConfig } from "../../sim/cluster/commands";
 import { controllerActivityOf, type ControllerInstance } from "../../sim/custom-controller/activity";
 import { MS, SECOND, type Micros } from "../../sim/kernel/time";
 import type { Changes, Chart, Entry, Faults } from "../results";
-import { CallLog } from "./call-log";
+import { CallLog, summarize } from "./call-log";
 import { Driver, type Steps } from "./driver";
 import type { ChangeFactory, Plan, Violation } from "./plan";
-import type { StoredChange } from "./store-log";
+import { runsController, type StoredChange } from "./store-log";
 
 const CONFIG: ClusterConfig = { seed: 1, masters: 1, workers: 2, cloud: false, workload: "none", traffic: 0 };
 
 export const GOAL_TIMEOUT: Micros = 180 * SECOND;
 export const FINAL_HOLD: Micros = 30 * SECOND;
-/** The goal must hold for this long before the next change. Longer than two delayed watch events. */
-const SHORT_HOLD: Micros = 5 * SECOND;
+/** The goal must hold for this long before the next change. */
+const SHORT_HOLD: Micros = 2 * SECOND;
 /** A run continues for this long after a broken invariant, to record the response and the size of the error. */
 const OVERRUN: Micros = 2 * SECOND;
 
@@ -166,6 +166,11 @@ export class TestRun {
     if (broken && driver.now >= broken.change.at + OVERRUN) this.fail(broken.violation);
     for (const { problem } of this.instances)
       if (problem && problem.type !== "throw") this.fail({ key: "crashed", values: problem });
+    const stored = calls.storedSince(changedAt);
+    const own = stored.find(
+      ({ method, change }) => method === "delete" && change && runsController(change.object),
+    );
+    if (own) this.fail({ key: "sample-deleted", values: { object: summarize(own).object } });
     const duration = Math.max(MS, driver.now - (changedAt || (this.instances[0]?.startedAt ?? 0)));
     const check = (limit: keyof typeof ACTIVITY_LIMITS, { length: count }: readonly unknown[]): void => {
       const { burst, perSecond } = ACTIVITY_LIMITS[limit];
@@ -175,7 +180,7 @@ export class TestRun {
         values: { count, duration, unit: limit === "reconciles" ? limit : "writes" },
       });
     };
-    check("stored", calls.storedSince(changedAt));
+    check("stored", stored);
     check("requests", calls.writesSince(changedAt));
     check("reconciles", calls.reconcilesSince(changedAt));
   }

@@ -33,7 +33,6 @@ const wrote = ({ line, method, object }: WriteSummary): string =>
 /** The word order after an adverb. */
 const inverted = ({ line, method, object }: WriteSummary): string =>
   `hat ${place(line)} ${object} ${VERBS[method]}`;
-const call = ({ line, method }: WriteSummary): string => `k8s.${method} in ${place(line)}`;
 const times = (count: number): string => (count === 1 ? "einmal" : `${count}-mal`);
 const pods = (count: number): string => plural(count, "Pod", "Pods");
 
@@ -194,9 +193,10 @@ export const controllerTests: ControllerTestMessages = {
       `${place(write.line)} hat den Finalizer entfernt, als es noch Kopien gab.`,
     threw: ({ line, message }) => `${place(line)} hat einen Fehler geworfen: ${message}`,
     swallowed: ({ write, error }) =>
-      `${call(write)} schlug für ${write.object} fehl (${error}), aber reconcile warf keinen Fehler. ` +
-      "Darum wurde kein neuer Versuch geplant.",
-    repeated: ({ write, count }) => `${call(write)} lief ${times(count)}, zum Beispiel für ${write.object}.`,
+      `k8s.${write.method} in ${place(write.line)} schlug für ${write.object} fehl (${error}), ` +
+      "aber reconcile warf keinen Fehler. Darum wurde kein neuer Versuch geplant.",
+    repeated: ({ write, count }) =>
+      `k8s.${write.method} in ${place(write.line)} lief ${times(count)}, zum Beispiel für ${write.object}.`,
     requeued: ({ delay }) => `reconcile will schon nach ${span(delay)} wieder laufen.`,
     "not-called": () => "reconcile wurde für diese Änderung nicht aufgerufen. Prüfe die Arten in watch.",
     "no-write": ({ count, line, after }) =>

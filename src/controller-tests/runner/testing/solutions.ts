@@ -111,7 +111,7 @@ export const WRONG_SOLUTIONS: readonly (readonly [
     "site",
     "never scales down",
     "no-faults",
-    /4 to 2.*changed nothing/,
+    /3 to 2.*changed nothing/,
     edit(site(BLIND), "k8s.delete(pod)", "0"),
   ],
   ["site", "never replaces a pod", "no-faults", /deleted Pod.*owned 2/, REMEMBERING_SITE],
@@ -121,6 +121,13 @@ export const WRONG_SOLUTIONS: readonly (readonly [
     "no-faults",
     /had 3 already/,
     site(`for (;;) await create({ generateName: "a" });`),
+  ],
+  [
+    "site",
+    "deletes its own pod",
+    "no-faults",
+    /Line 16 deleted Pod my-controller/,
+    edit(solutionCode("site"), ", { owner: site }", ""),
   ],
   ["site", "has a syntax error", "crash", /line 6: SyntaxError/, site("const = 1;")],
   [
