@@ -263,7 +263,7 @@ export function App({ top, beside, aside }: AppProps): ReactNode {
   const browsing = useUi((state) => state.browser !== null);
   const stageHidden = useUi((state) => state.stageHidden);
   const writing = useController((state) => state.open) && !learning;
-  const testing = useController((state) => state.showsTests) && writing;
+  const testing = useController((state) => state.showsTests) && writing && !wondering;
   const hasStage = !list && !stageHidden && !testing;
   const startedEmpty = useCluster(({ config }) => config.empty === true);
   const hasLesson = learning || Boolean(beside);

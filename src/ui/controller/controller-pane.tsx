@@ -51,7 +51,9 @@ export function ControllerPane(): ReactNode {
   const [line, setSyntaxLine] = useState<number>();
   const syntax: ControllerProblem | undefined = line ? { type: "syntax", line, message: "" } : undefined;
   // Once the code has run, the engine's verdict replaces that of the editor's parser.
-  const problem = status?.source === content ? status.problem : syntax;
+  const hasRun = status?.source === content;
+  const problem = hasRun ? status.problem : syntax;
+  const markedLine = marked?.source === content ? marked.line : undefined;
 
   const pane = useRef<HTMLElement>(null);
   useRestoreFocus();
@@ -73,7 +75,8 @@ export function ControllerPane(): ReactNode {
         label={name}
         isYaml={isYaml}
         readOnly={file.text !== undefined}
-        markedLine={marked?.source === content ? marked.line : undefined}
+        markedLine={markedLine}
+        revealedLine={markedLine ?? (hasRun ? problem?.line : undefined)}
         errorLine={problem?.line}
         onChange={(changed) => editText(id, changed)}
         onSyntaxError={setSyntaxLine}

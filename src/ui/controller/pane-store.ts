@@ -38,8 +38,8 @@ const INITIAL = { file: { type: "code" }, help: null, hintCount: 1, collapsed: f
 export const usePane = create<PaneState>()(() => ({ ...INITIAL, starting: false }));
 const { setState: set, getState: get } = usePane;
 
-useController.subscribe(({ exercise }, before) => {
-  if (exercise !== before.exercise) set(INITIAL);
+useController.subscribe(({ open, exercise }, before) => {
+  if (!open || exercise !== before.exercise) set(INITIAL);
 });
 
 export const openFile = (file: OpenFile): void => set({ file, collapsed: false });

@@ -10,11 +10,12 @@ import {
 import { editorMessages } from "../../i18n/controller-editor";
 import type { Manifest } from "../../shared/kubernetes/controller-manifests";
 import type { HttpRequestSpec } from "../../worker/protocol/protocol";
-import { MERGE, requestOrToast } from "../actions/requests";
+import { MERGE } from "../actions/requests";
 import { Button } from "../components/button";
 import { showTests } from "../store/controller";
 import { send } from "../store/session";
 import { useQuery } from "../store/use-query";
+import { sendChange } from "./run";
 
 interface StoredSample {
   readonly metadata: { readonly deletionTimestamp?: string };
@@ -42,7 +43,7 @@ const collectionOf = ({ apiVersion, kind }: Manifest): string =>
 function write(method: HttpRequestSpec["method"], sample: Manifest, body: unknown = {}): Promise<unknown> {
   showTests(false);
   const path = collectionOf(sample) + (method === "POST" ? "" : `/${sample.metadata.name}`);
-  return requestOrToast(sample.kind, { method, path, body, ...(method === "PATCH" && { headers: MERGE }) });
+  return sendChange(sample.kind, { method, path, body, ...(method === "PATCH" && { headers: MERGE }) });
 }
 
 interface SampleProps {
@@ -54,7 +55,7 @@ interface SampleProps {
 function Sample({ sample, stored, children }: SampleProps): ReactNode {
   const { create, remove, deleting } = editorMessages().controls;
   return (
-    <>
+    <div className="controller-row">
       <span>
         {sample.kind} <b>{sample.metadata.name}</b>
       </span>
@@ -62,7 +63,7 @@ function Sample({ sample, stored, children }: SampleProps): ReactNode {
       <Button onClick={() => void (stored ? write("DELETE", sample) : write("POST", sample, sample))}>
         {stored ? remove : create}
       </Button>
-    </>
+    </div>
   );
 }
 

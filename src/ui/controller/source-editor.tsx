@@ -1,4 +1,5 @@
 /** A controlled CodeMirror editor that can mark one line and flag another as faulty. */
+import { completionStatus } from "@codemirror/autocomplete";
 import { Compartment, EditorState, type Extension } from "@codemirror/state";
 import { Decoration, EditorView } from "@codemirror/view";
 import { useEffect, useEffectEvent, useRef, type ReactNode } from "react";
@@ -14,6 +15,8 @@ interface Props {
   readonly readOnly: boolean;
   readonly markedLine: number | undefined;
   readonly errorLine: number | undefined;
+  /** The line to scroll to. */
+  readonly revealedLine: number | undefined;
   readonly onChange: (text: string) => void;
   readonly onSyntaxError: (line: number | undefined) => void;
   readonly onRun: () => void;
@@ -41,11 +44,11 @@ const lineClass = (line: number | undefined, name: string): Extension =>
 
 function reveal(view: EditorView | null, line: number | undefined): void {
   if (!view || !line || line > view.state.doc.lines) return;
-  view.dispatch({ effects: EditorView.scrollIntoView(view.state.doc.line(line).from, { yMargin: 40 }) });
+  view.dispatch({ effects: EditorView.scrollIntoView(view.state.doc.line(line).from, { yMargin: 20 }) });
 }
 
 export function SourceEditor(props: Props): ReactNode {
-  const { text, label, isYaml, readOnly, markedLine, errorLine, onSyntaxError } = props;
+  const { text, label, isYaml, readOnly, markedLine, errorLine, revealedLine, onSyntaxError } = props;
   const parent = useRef<HTMLDivElement>(null);
   const editor = useRef<EditorView>(null);
   const latest = useEffectEvent(() => props);
@@ -65,6 +68,8 @@ export function SourceEditor(props: Props): ReactNode {
       EditorState.phrases.of({ Completions: editorMessages().completions }),
       EditorView.contentAttributes.of({ tabindex: "0", "aria-describedby": "controller-keys" }),
       EditorView.lineWrapping,
+      // A message that appears below the editor must not cover the cursor.
+      EditorView.scrollMargins.of((view) => ({ bottom: 2.5 * view.defaultLineHeight })),
       tabHandling,
       lineMarks.of([]),
     ];
@@ -80,7 +85,9 @@ export function SourceEditor(props: Props): ReactNode {
     if (doc.toString() !== text) view.dispatch({ changes: { from: 0, to: doc.length, insert: text } });
     onSyntaxError(undefined);
     if (isYaml) return;
-    const timer = setTimeout(() => onSyntaxError(syntaxErrorLine(view.state)), SYNTAX_DELAY_MS);
+    const timer = setTimeout(() => {
+      if (completionStatus(view.state) === null) onSyntaxError(syntaxErrorLine(view.state));
+    }, SYNTAX_DELAY_MS);
     return () => clearTimeout(timer);
   }, [text, isYaml, onSyntaxError]);
 
@@ -88,7 +95,7 @@ export function SourceEditor(props: Props): ReactNode {
     const marks = [lineClass(markedLine, "marked-line"), lineClass(errorLine, "error-line")];
     editor.current?.dispatch({ effects: lineMarks.reconfigure(marks) });
   }, [markedLine, errorLine]);
-  useEffect(() => reveal(editor.current, markedLine), [markedLine]);
+  useEffect(() => reveal(editor.current, revealedLine), [revealedLine]);
 
   return (
     <div ref={parent} className="controller-code">

@@ -6,10 +6,11 @@ import type { ControllerProblem } from "../../shared/contracts/controller";
 import { own } from "../../shared/data/own";
 import { CONTROLLER_NAME } from "../../shared/kubernetes/controller-manifests";
 import type { ControllerStatus } from "../../worker/protocol/protocol";
-import { requestOrToast, scaleRequest } from "../actions/requests";
+import { scaleRequest } from "../actions/requests";
 import { Button } from "../components/button";
 import { useController } from "../store/controller";
 import { openFile, showInside, usePane, useSource } from "./pane-store";
+import { sendChange } from "./run";
 import { SampleControls } from "./sample-controls";
 
 const DEPLOYMENT = { kind: "Deployment", namespace: "default", name: CONTROLLER_NAME };
@@ -49,7 +50,7 @@ export function Status({ status }: { readonly status: ControllerStatus | undefin
   // Another exercise's controller may still run, without this one's objects.
   const hasSamples =
     exercise !== "own" && (other === undefined || status.kinds[0] === EXERCISES[exercise].samples[0]?.kind);
-  const stop = (): void => void requestOrToast(messages.stop, scaleRequest(DEPLOYMENT, 0));
+  const stop = (): void => void sendChange(messages.stop, scaleRequest(DEPLOYMENT, 0));
   return (
     <div className="controller-status" data-controller-state={state}>
       {status.output.length > 0 && <Output lines={status.output} />}
@@ -60,10 +61,13 @@ export function Status({ status }: { readonly status: ControllerStatus | undefin
             {status.state === "starting" && !starting && status.podStatus && ` (${status.podStatus})`}
           </span>
         </Button>
-        <Button disabled={starting || (state === "stopped" && !status.host)} onClick={stop}>
+        <Button
+          className="controller-stop"
+          disabled={starting || (state === "stopped" && !status.host)}
+          onClick={stop}
+        >
           {messages.stop}
         </Button>
-        <span className="ml-auto" />
         {hasSamples && <SampleControls exercise={exercise} />}
       </div>
       {other !== undefined && (
