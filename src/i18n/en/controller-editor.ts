@@ -8,7 +8,8 @@ const exercises = {
     brief:
       "A Site asks for a number of pods. Create those that are missing, and delete those that are too many.",
     task: `The tests create, change and delete Sites, and delete pods. They demand:
-- A Site owns exactly \`spec.replicas\` pods, each with \`spec.pod\` as its spec. Pods that are being deleted do not count.
+- A Site owns exactly \`spec.replicas\` pods, each with \`spec.pod\` as its spec. Pods that are being deleted
+  do not count.
 - It never has more pods than the highest number it has asked for, not even for a moment.
 - When the Site is deleted, no pod is left. Kubernetes sees to that if each pod names the Site as its owner.`,
     hints: [

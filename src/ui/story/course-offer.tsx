@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { Button } from "../components/button";
 import { text } from "../../i18n/text";
 import { FIRST_LESSON, setAddress } from "../store/address";
+import { useController } from "../store/controller";
 import { embedded, openPanel, useUi } from "../store/ui-store";
 
 /** The lesson panel reads the URL when it opens. */
@@ -13,8 +14,10 @@ export function startCourse(): void {
   openPanel("learning");
 }
 
-export const useCanOfferCourse = (): boolean =>
-  useUi(({ present, learning }) => !present && !learning && !embedded);
+export function useCanOfferCourse(): boolean {
+  const isWriting = useController((state) => state.open);
+  return useUi(({ present, learning }) => !present && !learning && !embedded) && !isWriting;
+}
 
 export function CourseOffer({ tone }: { readonly tone: "normal" | "primary" }): ReactNode {
   if (!useCanOfferCourse()) return null;
