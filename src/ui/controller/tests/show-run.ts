@@ -11,6 +11,7 @@ import { useCluster } from "../../store/cluster-store";
 import { showTests, useController } from "../../store/controller";
 import { lookInside, useInside } from "../../store/inside";
 import { openSession, send } from "../../store/session";
+import { useTests } from "./store";
 
 interface ShownRun {
   readonly result: TestResult;
@@ -68,4 +69,9 @@ export function leaveTests(): void {
 
 useController.subscribe(({ open, exercise }, before) => {
   if (before.open && (!open || exercise !== before.exercise)) leaveTests();
+});
+
+// Otherwise the editor would show the old run's pod status beside the new results.
+useTests.subscribe(({ subject }, before) => {
+  if (subject && subject !== before.subject) attempt(testResultMessages().toCluster, returnToOwnCluster());
 });
