@@ -31,8 +31,10 @@ function headingOf({ running, finished }: TestsState): string {
   return (running ? progress : stopped)(finished.length, total);
 }
 
-const announcementOf = (result: TestResult): string =>
-  `${testTitle(result.id)}: ${testResultMessages().states[result.passed ? "passed" : "failed"]}, ${testSummary(result)}`;
+function announcementOf(result: TestResult): string {
+  const { passed, failed } = testResultMessages().states;
+  return `${testTitle(result.id)}: ${result.passed ? passed : failed}, ${testSummary(result)}`;
+}
 
 function NextExercise(): ReactNode {
   const next = useController(({ exercise }) => EXERCISE_CHOICES[EXERCISE_CHOICES.indexOf(exercise) + 1]);
