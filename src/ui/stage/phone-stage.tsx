@@ -264,8 +264,6 @@ function scrollToHighlighted(cluster: HTMLElement): void {
 
 /** The parts that a lesson's explanation may refer to, least important first. */
 const RESULT_SELECTORS = [
-  // The lowest part comes first, so that the rest is reached from below and no space is wasted above it.
-  ".scaler",
   ".masters",
   ".beyond",
   ".workers .card",
