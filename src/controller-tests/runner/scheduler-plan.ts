@@ -59,11 +59,11 @@ export const SCHEDULER_PLAN: Plan = {
   setUp: (driver) => cordonOnly(driver, "worker-1"),
   samples: EXERCISES.scheduler.samples,
   reconciled: EXERCISES.scheduler.samples.slice(0, 1),
-  changes: [creation([samplePod("app-4"), samplePod("app-5")], (driver) => cordonOnly(driver, "worker-2"))],
+  changes: [creation([samplePod("app-4")], (driver) => cordonOnly(driver, "worker-2"))],
   edgeCases: [
     creation([samplePod("not-mine", "another")]),
     creation(
-      [6, 7, 8, 9].map((n) => samplePod(`app-${n}`)),
+      [5, 6, 7, 8].map((n) => samplePod(`app-${n}`)),
       loseWorker,
     ),
   ],

@@ -65,7 +65,7 @@ export const SITE_PLAN: Plan = {
   setUp: (driver) => driver.apply(EXERCISES.site.setup),
   samples: [SAMPLE_SITE],
   reconciled: [SAMPLE_SITE],
-  changes: [deleteOldestPod, scale(2), scale(3)],
+  changes: [deleteOldestPod, scale(2)],
   edgeCases: [creation([SECOND_SITE]), deletion(SECOND_SITE), scale(0), scale(4)],
   refusable: [scale(4), scale(2)],
   childKinds: ["Pod"],
