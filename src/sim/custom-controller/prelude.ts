@@ -21,7 +21,7 @@ const unwrap = (reply, error) => {
 const k8s = { ownerRef: (...args) => unwrap(send("ownerRef", args), new Error()) };
 for (const method of ["get", "list", "create", "update", "patch", "patchStatus", "delete", "bind"])
   k8s[method] = async (...args) => {
-    const error = new Error(), id = ++lastId;
+    const error = Object.assign(new Error(), { method }), id = ++lastId;
     const reply = send(method, args, error, id);
     return unwrap(reply.isPending ? await new Promise((resolve) => pending.set(id, resolve)) : reply, error);
   };
@@ -68,6 +68,7 @@ return {
     pending.get(id)(reply);
     pending.delete(id);
   },
-  describe: (error) => stringify({ text: format(error), stack: error?.stack, reason: error?.reason }),
+  describe: (error) =>
+    stringify({ text: format(error), stack: error?.stack, reason: error?.reason, method: error?.method }),
 };
 })()`;

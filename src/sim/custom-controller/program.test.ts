@@ -128,6 +128,16 @@ describe("the API", () => {
     expect(output()).toEqual(Object.values(mistakes).map((text) => expect.stringContaining(text)));
   });
 
+  it("reports a call that spans lines, and its failure, at its first line", () => {
+    const { writes, instances } = start(`await k8s.create({
+      kind: "Secret",
+      metadata: { ownerReferences: [k8s.ownerRef(note)] },
+      data: note.data,
+    });`);
+    expect(writes()[0]).toMatchObject({ line: 4 });
+    expect(instances[0]!.problem).toMatchObject({ line: 4, reason: "Invalid" });
+  });
+
   it("retries a throw with back-off, and honors requeueAfter", () => {
     const { reconciles, instances, log } = start(
       'if ((globalThis.n = (globalThis.n ?? 0) + 1) < 4) throw new Error("no"); return { requeueAfter: 2 };',

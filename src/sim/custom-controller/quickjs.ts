@@ -62,7 +62,7 @@ export class QuickJs {
   }
 
   get allocatedBytes(): number {
-    return Number(this.#wasm.qjs_get_allocated_size());
+    return this.#wasm.qjs_get_allocated_size();
   }
 
   /** Includes about 1.3 MB of the engine's own. */

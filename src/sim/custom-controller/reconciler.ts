@@ -178,7 +178,7 @@ export class Reconciler {
     const isRefused = faults.shouldRefuse(write, cache !== undefined, cached);
     const response = isRefused ? err(internalError("injected fault")) : yield* this.#send(write);
     if (!response.ok) {
-      const { code = 0, reason = "", message = "" } = response.error;
+      const { code, reason = "", message = "" } = response.error;
       const error = { code, reason, message: printable(message) };
       complete({ result: { type: "failed", ...error }, ...(isRefused && { fault: "refused" }) });
       return { error };

@@ -35,6 +35,7 @@ describe("problems", () => {
     ["\n\nwhile (true) {}", "work-limit", 6],
     ["await k8s.get(1);\n\nfor (;;) {}", "work-limit", 6],
     ["let i = 0;\nawait k8s.get(1);\nwhile (i < 3) { kept.length; }", "work-limit", 6],
+    ["const a = await k8s.get(1);\nif (!a) return;\nfor (;;);", "work-limit", 6],
     ["for (;;) try { for (;;) kept.pop(); } catch {}", "work-limit", 4],
     ["let i = 0;\nwhile (i < 3) {\n}\nfor (const a of kept);", "work-limit", 5],
     ["for (;;) new Promise(() => { for (;;); });", "work-limit", undefined],

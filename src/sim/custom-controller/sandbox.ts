@@ -8,7 +8,7 @@ import { err, ok, type Result } from "../../shared/result";
 import { FatalProblem, limitExceeded, LIMITS, printable, type Limit } from "./limits";
 import { PRELUDE } from "./prelude";
 import { GuestException, QuickJs, type Handle } from "./quickjs";
-import { interruptedLine, lineOf } from "./source-lines";
+import { callLine, interruptedLine, lineOf } from "./source-lines";
 
 /** A call of a `k8s` method, not yet validated. */
 export interface GuestCall {
@@ -67,7 +67,7 @@ export class Sandbox {
   #onCall: ((call: GuestCall) => Reply) | undefined;
   #used = { work: 0, promiseJobs: 0, logCalls: 0 };
   #interruptedFor: Limit | undefined;
-  #source = "";
+  #lines: readonly string[] = [];
 
   constructor(host: SandboxHost) {
     this.#host = host;
@@ -93,7 +93,7 @@ export class Sandbox {
   /** Evaluates the module, and returns its `watch` export. */
   load(source: string): unknown {
     if (bytesOfText(source).length > MAX_SOURCE_BYTES) throw limitExceeded("source");
-    this.#source = source;
+    this.#lines = source.split("\n");
     const module = this.#run("syntax", () => this.#engine.evaluate(source, SOURCE_FILE, "module"));
     const exports = this.#run("startup", () => this.#decode(this.#call("load", this.#resultOf(module))));
     if (at(exports, "hasReconcile") === true) return at(exports, "watch");
@@ -181,15 +181,21 @@ export class Sandbox {
   /** Describes and frees a thrown value. */
   #problemOf(thrown: Handle): ControllerProblem {
     const error = this.#describe(thrown);
-    const [text, reason, line] = [textIn(error, "text"), textIn(error, "reason"), lineOf(error)];
+    const [text, reason, line] = [textIn(error, "text"), textIn(error, "reason"), this.#lineOf(error)];
     // QuickJS throws null if it cannot allocate the error.
     const isOutOfMemory = text === "null" && this.#engine.peakBytes > LIMITS.memoryBytes;
     const limit = isOutOfMemory ? "memory" : (own(ENGINE_LIMITS, text) ?? this.#exceededLimit());
     if (limit)
-      throw limitExceeded(limit, line && this.#interruptedFor ? interruptedLine(this.#source, line) : line);
+      throw limitExceeded(limit, line && this.#interruptedFor ? interruptedLine(this.#lines, line) : line);
     const hint = own(HINTS, text);
     const message = printable(hint === undefined ? text : `${text}. ${hint}`);
     return { type: "throw", message, line, ...(reason !== "" && { reason: printable(reason) }) };
+  }
+
+  /** The line of a call, or of an error. The error of a failed call names its method. */
+  #lineOf(record: unknown): number | undefined {
+    const [line, method] = [lineOf(record), textIn(record, "method")];
+    return line !== undefined && method !== "" ? callLine(this.#lines, method, line) : line;
   }
 
   #describe(thrown: Handle): unknown {
@@ -223,7 +229,7 @@ export class Sandbox {
 
   #handleCall(text: string): Reply {
     const call = readJson(text);
-    const [method, args, line] = [textIn(call, "method"), listIn(at(call, "args")), lineOf(call)];
+    const [method, args, line] = [textIn(call, "method"), listIn(at(call, "args")), this.#lineOf(call)];
     this.#used.work += text.length / BYTES_PER_WORK_UNIT;
     const limit = this.#exceededLimit();
     if (limit) throw limitExceeded(limit, line);
