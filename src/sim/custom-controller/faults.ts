@@ -54,12 +54,17 @@ function parseNumber(variable: string, text: string): number {
   throw new FatalProblem("startup", printable(`${variable}: expected a number, got "${text}"`));
 }
 
+/** Unlike a merge patch, an update removes the entries that it leaves out of these fields. */
+const REPLACED = ["spec", "data", "metadata.labels", "metadata.annotations", "metadata.finalizers"];
+
 /** True if the cache shows that the write is not needed. Refusing such a write would test nothing. */
 function isRedundant({ method, body }: Write, cached: ApiObject | undefined): boolean {
   if (method === "create") return cached !== undefined;
   if (cached === undefined) return true;
   if (method === "delete") return isDeleting(cached);
   if (method === "bind") return Boolean(at(cached, "spec.nodeName"));
+  if (method === "update" && REPLACED.some((path) => !deepEqual(at(body, path), at(cached, path))))
+    return false;
   return body !== undefined && deepEqual(applyMergePatch(cached, body), cached);
 }
 

@@ -188,6 +188,14 @@ describe("injected faults", () => {
     expect(instances).toHaveLength(2);
   });
 
+  it("refuses an update that only removes a field", () => {
+    const body = `if (!note.x) await k8s.patch(note, { x: 1, spec: { a: 1 } });
+      else if (performance.now() < 4000) return { requeueAfter: 4 };
+      else if (note.spec.a) await k8s.update({ ...note, spec: {} });`;
+    const { writes } = start(body, { env: { [FAULT_VARIABLES.failWriteAfter]: "3" } });
+    expect(writes().map(({ method, fault }) => fault ?? method)).toEqual(["patch", "refused", "update"]);
+  });
+
   it("refuses one write", () => {
     const { writes } = start(KEEP_ONE, { env: { [FAULT_VARIABLES.failWriteAfter]: "0" } });
     expect(writes()).toMatchObject([
