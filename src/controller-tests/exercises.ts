@@ -51,11 +51,11 @@ const SITE_DEFINITION: Manifest = {
   },
 };
 
-export const sampleSite = (name: string, replicas: number): Manifest => ({
+export const sampleSite = (name: string, replicas: number, pod: object = POD_SPEC): Manifest => ({
   apiVersion: "kubarium.dev/v1",
   kind: "Site",
   metadata: { name, namespace: "default" },
-  spec: { replicas, pod: POD_SPEC },
+  spec: { replicas, pod },
 });
 
 export const samplePod = (name: string, schedulerName: string = SCHEDULER_NAME): Manifest => ({

@@ -71,6 +71,7 @@ export type NodeProblem = "master" | "cordoned" | "not-ready" | "unknown";
 export interface Violations {
   "pod-count": { object: string; have: number; wanted: number };
   "too-many-pods": { object: string; have: number; wanted: number };
+  "pod-image": { object: string; image: string };
   "left-over": { objects: readonly string[] };
   "not-deleted": { object: string; finalizers: readonly string[] };
   "sample-deleted": { object: string };
@@ -78,8 +79,9 @@ export interface Violations {
   "not-running": { object: string };
   "wrong-node": { object: string; node: string; problem: NodeProblem };
   "foreign-pod": { object: string };
-  "copy-missing": { namespace: string };
+  "copy-missing": { object: string; namespace: string };
   "copy-differs": { object: string };
+  "copy-extra-key": { object: string; dataKey: string };
   "copy-unwanted": { object: string };
   "count-differs": { kind: string; have: number; wanted: number };
   "spec-differs": { object: string };
@@ -101,6 +103,7 @@ export interface Causes {
   "cross-namespace-owner": { write: WriteSummary };
   "no-finalizer": { write: WriteSummary; object: string };
   "finalizer-removed": { write: WriteSummary };
+  "merge-patch": { write: WriteSummary };
   threw: ControllerProblem;
   swallowed: { write: WriteSummary; error: string };
   repeated: { write: WriteSummary; count: number };

@@ -20,6 +20,7 @@ type WriteCause =
   | "deleted-owner"
   | "cross-namespace-owner"
   | "finalizer-removed"
+  | "merge-patch"
   | "last-write"
   | "write";
 
@@ -105,7 +106,10 @@ function badFinalizer({ calls, plan, driver, changedAt }: TestRun): Diagnosis | 
   const removal = driver.store.changesOf(source).findLast(({ isRemoval }) => isRemoval);
   const call = calls
     .storedSince(0)
-    .findLast(({ method, kind }) => method === "create" && kind === source.kind);
+    .findLast(
+      ({ method, kind, name }) =>
+        method === "create" && kind === source.kind && name === source.metadata.name,
+    );
   if (removal === undefined || call === undefined) return undefined;
   if (call.at > removal.at) return blame("last-write", call);
   if (!isDeleting(removal.object))
@@ -156,9 +160,11 @@ function repetition({ calls, changedAt }: TestRun): Diagnosis | undefined {
     stored.length * 20 > all.length ? stored : all,
     ({ line, method }) => `${line} ${method}`,
   );
-  const [most = []] = [...byLine.values()].sort((a, b) => b.length - a.length);
-  const call = most[1] ?? most[0];
-  return call && { cause: { key: "repeated", values: { write: summarize(call), count: most.length } }, call };
+  const [busiest = []] = [...byLine.values()].sort((a, b) => b.length - a.length);
+  const call = busiest[1] ?? busiest[0];
+  return (
+    call && { cause: { key: "repeated", values: { write: summarize(call), count: busiest.length } }, call }
+  );
 }
 
 function inaction(run: TestRun): Diagnosis | undefined {
@@ -187,11 +193,15 @@ function missedGoal(run: TestRun, { key, values }: Violation): Diagnosis | undef
   const hasSurplus =
     key === "left-over" || key === "not-deleted" || ("have" in values && values.have > values.wanted);
   const writes = run.calls.storedSince(0);
-  if (key === "copy-unwanted" || key === "sample-deleted")
-    return blame(
-      "write",
-      writes.findLast((call) => summarize(call).object === values.object),
-    );
+  const isOnObject = (call: LoggedCall): boolean =>
+    "object" in values && summarize(call).object === values.object;
+  if (key === "copy-unwanted" || key === "sample-deleted" || key === "pod-image")
+    return blame("write", writes.findLast(isOnObject));
+  const last = run.calls
+    .writesSince(run.changedAt)
+    .findLast((call) => isOnObject(call) && call.result.type === "written");
+  if (key === "copy-extra-key" && last?.method === "patch") return blame("merge-patch", last);
+  if (key === "copy-missing" && last?.method === "delete") return blame("write", last);
   if (key === "count-differs" && hasSurplus) {
     const call = writes.findLast(({ method, kind }) => method === "create" && kind === values.kind);
     return call && (concurrentCreate(run, call) ?? staleRead(run, call) ?? blame("write", call));

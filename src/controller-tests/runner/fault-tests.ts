@@ -54,6 +54,9 @@ function* quiet(subject: Subject): Steps<Success> {
     const count = calls.storedSince(start).length;
     if (count > 0) run.fail({ key: "writes-at-rest", values: { count, duration: driver.now - start } });
   }
+  // A request that is rejected and retried without end stores nothing, but is a write loop too.
+  if (calls.writesSince(start).some(({ result, reconcile }) => result.type === "failed" && reconcile.problem))
+    run.fail({ key: "keeps-throwing", values: {} });
   return { key: "quiet", values: { requests: calls.writesSince(start).length } };
 }
 

@@ -8,6 +8,8 @@ import { creation, leftOver, missingSample, pendingDeletion } from "./plan";
 import type { ChangeFactory, Plan, Violation } from "./plan";
 import { describeObject, objectId } from "./store-log";
 
+const SECOND_SOURCE = { ...SOURCE, metadata: { ...SOURCE.metadata, name: "limits" }, data: { users: "10" } };
+const SOURCES = [SOURCE, SECOND_SOURCE];
 const UNLABELLED = { ...SOURCE, metadata: { name: "private", namespace: "default" } };
 
 const patch =
@@ -20,6 +22,7 @@ const patch =
   });
 
 const editSource = patch("edit", SOURCE, { data: { color: "green", size: "large" } });
+const removeKey = patch("edit", SOURCE, { data: { color: null } });
 const labelNamespace = patch("label", sampleNamespace("team-c"), { metadata: { labels: MIRROR_LABELS } });
 
 const targetsOf = ({ declared }: Driver): string[] =>
@@ -32,21 +35,25 @@ const copiesOf = ({ store }: Driver, { metadata: source }: ApiObject): ApiObject
     .list("ConfigMap")
     .filter(({ metadata }) => metadata.name === source.name && metadata.namespace !== source.namespace);
 
-function goal(driver: Driver): Violation | undefined {
-  const source = driver.declared.get(objectId(SOURCE));
-  const copies = copiesOf(driver, SOURCE);
+const dataKeys = (object: ApiObject): string[] => Object.keys(at(object, "data") ?? {});
+
+const unwanted = (copy: ApiObject | undefined): Violation | undefined =>
+  copy && { key: "copy-unwanted", values: { object: describeObject(copy) } };
+
+function checkCopies(driver: Driver, sample: ApiObject): Violation | undefined {
+  const source = driver.declared.get(objectId(sample));
+  const copies = copiesOf(driver, sample);
   if (source === undefined) return leftOver(copies);
   const targets = targetsOf(driver);
   for (const namespace of targets) {
     const copy = copies.find(({ metadata }) => metadata.namespace === namespace);
-    if (copy === undefined || isDeleting(copy)) return { key: "copy-missing", values: { namespace } };
-    if (!deepEqual(at(copy, "data"), at(source, "data")))
-      return { key: "copy-differs", values: { object: describeObject(copy) } };
+    const object = describeObject({ ...source, metadata: { ...source.metadata, namespace } });
+    if (copy === undefined || isDeleting(copy)) return { key: "copy-missing", values: { object, namespace } };
+    const dataKey = dataKeys(copy).find((key) => !dataKeys(source).includes(key));
+    if (dataKey !== undefined) return { key: "copy-extra-key", values: { object, dataKey } };
+    if (!deepEqual(at(copy, "data"), at(source, "data"))) return { key: "copy-differs", values: { object } };
   }
-  const unwanted =
-    copies.find(({ metadata }) => !targets.includes(metadata.namespace ?? "")) ??
-    copiesOf(driver, UNLABELLED)[0];
-  return unwanted && { key: "copy-unwanted", values: { object: describeObject(unwanted) } };
+  return unwanted(copies.find(({ metadata }) => !targets.includes(metadata.namespace ?? "")));
 }
 
 export const MIRROR_PLAN: Plan = {
@@ -54,13 +61,19 @@ export const MIRROR_PLAN: Plan = {
   samples: [SOURCE],
   reconciled: [SOURCE],
   changes: [editSource],
-  edgeCases: [labelNamespace, creation([UNLABELLED])],
+  edgeCases: [removeKey, labelNamespace, creation([UNLABELLED, SECOND_SOURCE])],
   refusable: [labelNamespace, editSource],
   childKinds: ["ConfigMap"],
   cleanup: "finalizer",
-  goal: (driver) => missingSample(driver) ?? pendingDeletion(driver) ?? goal(driver),
+  goal: (driver) =>
+    missingSample(driver) ??
+    pendingDeletion(driver) ??
+    checkCopies(driver, SOURCE) ??
+    checkCopies(driver, SECOND_SOURCE) ??
+    unwanted(copiesOf(driver, UNLABELLED)[0]),
   count: (driver) => ({
-    have: copiesOf(driver, SOURCE).length,
-    wanted: driver.declared.has(objectId(SOURCE)) ? targetsOf(driver).length : 0,
+    have: SOURCES.flatMap((source) => copiesOf(driver, source)).length,
+    wanted:
+      SOURCES.filter((source) => driver.declared.has(objectId(source))).length * targetsOf(driver).length,
   }),
 };

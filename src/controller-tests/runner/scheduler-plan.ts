@@ -4,7 +4,7 @@ import { MINUTE, SECOND } from "../../sim/kernel/time";
 import { EXERCISES, samplePod, SCHEDULER_NAME } from "../exercises";
 import type { NodeProblem } from "../results";
 import type { Driver, Steps } from "./driver";
-import { creation, missingSample, type Plan, type Violation } from "./plan";
+import { creation, missingSample, type ChangeFactory, type Plan, type Violation } from "./plan";
 import { describeObject, objectId, type StoredChange } from "./store-log";
 
 const node = (name: string): ApiObject => ({ apiVersion: "v1", kind: "Node", metadata: { name } });
@@ -29,11 +29,24 @@ function* cordonOnly(driver: Driver, cordoned?: string): Steps {
 
 /** The controller is not on worker-1, which was cordoned when it started. */
 function* loseWorker(driver: Driver): Steps {
-  yield* cordonOnly(driver);
+  yield* cordonOnly(driver, "worker-2");
   driver.cluster.apply({ type: "power-off", host: "worker-1" });
   yield* driver.wait(2 * MINUTE, () => nodeProblem(driver, "worker-1") !== undefined);
   yield* driver.wait(10 * SECOND);
 }
+
+/** No node fits at first, so a scheduler that ignores readiness cannot pick the right one by chance. */
+const createWithoutNode: ChangeFactory = (driver) => {
+  const { description, apply } = creation([samplePod("app-5")], loseWorker)(driver);
+  return {
+    description,
+    *apply() {
+      yield* apply();
+      yield* driver.wait(2 * SECOND);
+      yield* cordonOnly(driver);
+    },
+  };
+};
 
 function goal({ store, declared }: Driver): Violation | undefined {
   for (const manifest of [...declared.values()].filter(isMine)) {
@@ -60,13 +73,7 @@ export const SCHEDULER_PLAN: Plan = {
   samples: EXERCISES.scheduler.samples,
   reconciled: EXERCISES.scheduler.samples.slice(0, 1),
   changes: [creation([samplePod("app-4")], (driver) => cordonOnly(driver, "worker-2"))],
-  edgeCases: [
-    creation([samplePod("not-mine", "another")]),
-    creation(
-      [5, 6, 7, 8].map((n) => samplePod(`app-${n}`)),
-      loseWorker,
-    ),
-  ],
+  edgeCases: [creation([samplePod("not-mine", "another")]), createWithoutNode],
   refusable: [creation([samplePod("app-4")])],
   childKinds: ["Pod"],
   goal: (driver) => missingSample(driver) ?? goal(driver),

@@ -1,4 +1,4 @@
-import { at } from "../../shared/data/record";
+import { at, recordsIn, textIn } from "../../shared/data/record";
 import { isDeleting } from "../../sim/api/objects/meta";
 import type { ApiObject } from "../../sim/api/types";
 import { EXERCISES, SAMPLE_SITE, sampleSite } from "../exercises";
@@ -7,7 +7,7 @@ import { creation, deletion, leftOver, missingSample, pendingDeletion } from "./
 import type { ChangeFactory, Plan, Violation } from "./plan";
 import { describeObject, objectId, runsController, type StoredChange } from "./store-log";
 
-const SECOND_SITE = sampleSite("blog", 1);
+const SECOND_SITE = sampleSite("blog", 1, { containers: [{ name: "web", image: "kubarium/web:2" }] });
 
 const replicasOf = (site: ApiObject | undefined): number => Number(at(site, "spec.replicas") ?? 0);
 
@@ -41,11 +41,17 @@ const scale =
 // The goal holds before each change, so the Site has pods.
 const deleteOldestPod: ChangeFactory = (driver) => deletion(podsOf(driver, SAMPLE_SITE)[0]!)(driver);
 
+const imagesOf = (podSpec: unknown): string[] =>
+  recordsIn(at(podSpec, "containers")).map((container) => textIn(container, "image"));
+
 function goal(driver: Driver): Violation | undefined {
   if (driver.declared.size === 0) return leftOver(allPods(driver));
   for (const site of driver.declared.values()) {
     const [have, wanted] = [podsOf(driver, site).length, replicasOf(site)];
     if (have !== wanted) return { key: "pod-count", values: { object: describeObject(site), have, wanted } };
+    const [image = ""] = imagesOf(at(site, "spec.pod"));
+    const wrong = podsOf(driver, site).find((pod) => !imagesOf(at(pod, "spec")).includes(image));
+    if (wrong) return { key: "pod-image", values: { object: describeObject(wrong), image } };
   }
   return undefined;
 }

@@ -104,6 +104,10 @@ export const controllerTests: ControllerTestMessages = {
       `${pods(have)} statt ${wanted}`,
       `${object} wollte nie mehr als ${pods(wanted)}, bekam aber ${have}.`,
     ],
+    "pod-image": ({ object, image }) => [
+      "ein Pod weicht ab",
+      `${object} sollte aus spec.pod seiner Site entstehen, hat aber nicht das Image ${image}.`,
+    ],
     "left-over": ({ objects }) => [
       `${objects.length} übrig`,
       `Nichts sollte übrig sein, aber es gibt noch ${objects.join(", ")}.`,
@@ -132,13 +136,17 @@ export const controllerTests: ControllerTestMessages = {
       "nicht dein Pod",
       `${object} hat einen anderen schedulerName und sollte unberührt bleiben.`,
     ],
-    "copy-missing": ({ namespace }) => [
+    "copy-missing": ({ object, namespace }) => [
       `keine Kopie in ${namespace}`,
-      `${namespace} sollte eine Kopie mit demselben Namen haben, hatte nach 3 Minuten aber keine.`,
+      `Es sollte eine Kopie mit dem Namen der Quelle geben, aber ${object} fehlte nach 3 Minuten.`,
     ],
     "copy-differs": ({ object }) => [
       "eine Kopie weicht ab",
       `${object} sollte die Daten der Quelle haben, wich nach 3 Minuten aber ab.`,
+    ],
+    "copy-extra-key": ({ object, dataKey }) => [
+      "eine Kopie weicht ab",
+      `${object} hat den Schlüssel ${dataKey}, die Quelle aber nicht.`,
     ],
     "copy-unwanted": ({ object }) => [
       "eine Kopie zu viel",
@@ -191,6 +199,8 @@ export const controllerTests: ControllerTestMessages = {
       `${wrote(write)}, aber ${object} hatte keinen Finalizer. Darum hat das Löschen nicht auf dich gewartet.`,
     "finalizer-removed": ({ write }) =>
       `${place(write.line)} hat den Finalizer entfernt, als es noch Kopien gab.`,
+    "merge-patch": ({ write }) =>
+      `k8s.patch in ${place(write.line)} lässt andere Schlüssel stehen. Nimm k8s.update oder setze sie auf null.`,
     threw: ({ line, message }) => `${place(line)} hat einen Fehler geworfen: ${message}`,
     swallowed: ({ write, error }) =>
       `k8s.${write.method} in ${place(write.line)} schlug für ${write.object} fehl (${error}), ` +

@@ -129,6 +129,10 @@ export const controllerTests: ControllerTestMessages = {
       `${plural(have, "pod")}, ${wanted} wanted`,
       `${object} never asked for more than ${plural(wanted, "pod")}, but got ${have}.`,
     ],
+    "pod-image": ({ object, image }) => [
+      "a pod differs",
+      `${object} should be made from spec.pod of its Site, but lacks the image ${image}.`,
+    ],
     "left-over": ({ objects }) => [
       `${objects.length} left over`,
       `Nothing should be left, but ${objects.join(", ")} stayed.`,
@@ -154,13 +158,17 @@ export const controllerTests: ControllerTestMessages = {
       "not your pod",
       `${object} has another schedulerName, and should be left alone.`,
     ],
-    "copy-missing": ({ namespace }) => [
+    "copy-missing": ({ object, namespace }) => [
       `no copy in ${namespace}`,
-      `${namespace} should have a copy with the same name, but had none after 3 minutes.`,
+      `There should be a copy named like its source, ${object}, but it was missing after 3 minutes.`,
     ],
     "copy-differs": ({ object }) => [
       "a copy differs",
       `${object} should have the data of its source, but differed after 3 minutes.`,
+    ],
+    "copy-extra-key": ({ object, dataKey }) => [
+      "a copy differs",
+      `${object} has the key ${dataKey}, but its source does not.`,
     ],
     "copy-unwanted": ({ object }) => [
       "one copy too many",
@@ -211,6 +219,8 @@ export const controllerTests: ControllerTestMessages = {
       `${capitalize(wrote(write))}, but ${object} had no finalizer, so its deletion did not wait.`,
     "finalizer-removed": ({ write }) =>
       `${capitalize(place(write.line))} removed the finalizer while copies still existed.`,
+    "merge-patch": ({ write }) =>
+      `${call(write)} only merges, so keys that it leaves out stay. Use k8s.update, or set them to null.`,
     threw: ({ line, message }) => `${capitalize(place(line))} threw an error: ${message}`,
     swallowed: ({ write, error }) =>
       `${call(write)} failed for ${write.object} (${error}), but reconcile did not throw. No retry was planned.`,

@@ -61,7 +61,7 @@ export async function reconcile({ name }, k8s) { const source = await k8s.get("C
   const clean = async () => { for (const copy of copies) await k8s.delete(copy); };
   const copy = async () => { for (const n of await k8s.list("Namespace", { labels: { mirror: "true" } })) {
     const namespace = n.metadata.name, old = copies.find((c) => c.metadata.namespace === namespace);
-    if (old) await k8s.patch(old, { data: source.data });
+    if (old) await k8s.update({ ...old, data: source.data });
     else await k8s.create({ kind: "ConfigMap", metadata: { name, namespace, labels }, data: source.data });
   } };
   if (!source) return clean();
@@ -90,7 +90,7 @@ export const RIGHT_SOLUTIONS: readonly (readonly [
     FINALIZING_SITE,
   ],
   ["scheduler", "takes the first node", ["no-faults", "two-copies"], FIRST_FIT],
-  ["mirror", "labels and patches copies", ["quiet", "slow-watch", "two-copies"], mirror(CLEAN_UP, COPY)],
+  ["mirror", "labels and updates copies", ["quiet", "slow-watch", "two-copies"], mirror(CLEAN_UP, COPY)],
 ];
 
 export const WRONG_SOLUTIONS: readonly (readonly [
@@ -128,6 +128,13 @@ export const WRONG_SOLUTIONS: readonly (readonly [
     "no-faults",
     /Line 16 deleted Pod my-controller/,
     edit(solutionCode("site"), ", { owner: site }", ""),
+  ],
+  [
+    "site",
+    "ignores spec.pod",
+    "no-faults",
+    /blog-1 should .* spec.pod.*Line 5 created/,
+    edit(site(BLIND), "site.spec.pod", `{ containers: [{ name: "web", image: "kubarium/web:1" }] }`),
   ],
   ["site", "has a syntax error", "crash", /line 6: SyntaxError/, site("const = 1;")],
   [
@@ -171,7 +178,7 @@ export const WRONG_SOLUTIONS: readonly (readonly [
     "ignores readiness",
     "no-faults",
     /is not Ready/,
-    edit(SCHEDULER, `c.status === "True"`, "true"),
+    edit(edit(SCHEDULER, "nodes[i]", "nodes.at(-1)"), `c.status === "True"`, "true"),
   ],
   [
     "scheduler",
@@ -193,6 +200,32 @@ export const WRONG_SOLUTIONS: readonly (readonly [
     "recreated",
     /old name/,
     edit(SCHEDULER, "await k8s.bind", "fits[name] ??= k8s.bind"),
+  ],
+  [
+    "scheduler",
+    "binds bound pods",
+    "quiet",
+    /kept failing. Line 13 threw.*already assigned/,
+    edit(SCHEDULER, "if (pod.spec.nodeName) return;", ""),
+  ],
+  [
+    "mirror",
+    "merges data",
+    "no-faults",
+    /the key color.*k8s.patch in line 9 .* merge/,
+    edit(mirror(CLEAN_UP, COPY), "update({ ...old,", "patch(old, {"),
+  ],
+  [
+    "mirror",
+    "deletes the copies of other sources",
+    "no-faults",
+    /deleted ConfigMap team-a\/limits/,
+    edit(
+      solutionCode("mirror"),
+      "    metadata.finalizers = all.filter",
+      `for (const namespace of targets)
+      for (const other of await k8s.list(kind, { namespace })) await k8s.delete(other).catch(() => {}); $&`,
+    ),
   ],
   ["mirror", "has no finalizer", "down", /had no finalizer/, mirror("", "await copy();")],
   [
