@@ -229,7 +229,7 @@ export interface ControllerTestOptions {
   readonly exercise?: "site" | "scheduler" | "mirror";
   /** Files and folders with definitions and sample objects. */
   readonly with?: readonly string[];
-  /** Wall seconds for one test. Default: 60. */
+  /** Seconds of real time that a test may hang. It may take ten times that in all. Default: 60. */
   readonly timeout?: number;
 }
 

@@ -32,7 +32,8 @@ ${TEST_IDS.join(", ")}. Several files give one table.
   --exercise ID      ${EXERCISE_IDS.join(", ")}
   --with MANIFESTS   a file or folder with your own definitions and sample objects, or - for standard input.
                      The goal is the end state of the run without faults. Can be repeated
-  --timeout SECONDS  real time per test; then the file's later tests fail too (default ${DEFAULT_TIMEOUT_SECONDS})
+  --timeout SECONDS  real time that a test may hang (default ${DEFAULT_TIMEOUT_SECONDS}); it may take ten times
+                     that in all. After a timeout, the file's later tests fail too
   --json             print { results: [{ file, tests: [{ id, passed, message }] }] }
   --help             this text
 

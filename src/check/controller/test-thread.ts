@@ -1,37 +1,47 @@
 /** Runs tests in a worker thread, which can be terminated even while a user's code blocks it. */
-import { once } from "node:events";
+import { on, once } from "node:events";
 import { fileURLToPath } from "node:url";
 import { parentPort, Worker, workerData } from "node:worker_threads";
 import "../../lazy/whole";
 import type { TestOutcome, TestRequest } from "../../controller-tests/results";
 import { runControllerTest } from "../../controller-tests/runner/run-test";
-import { finish } from "../evaluation/scenario-pool";
 
 /** The `workerData` of these threads. */
 const TASK = "kubarium: test controllers";
+
+/** A test that makes progress may take this many timeouts in all, so that a busy machine fails no right solution. */
+const MAX_TIMEOUTS_PER_TEST = 10;
 
 /** Starts on first use, and again after a failure. It is reused otherwise, since a warm JIT is much faster. */
 export class TestThread {
   #worker: Worker | undefined;
 
-  /** Rejects if the thread crashes. */
+  /** Times out after `seconds` without progress. Rejects if the thread crashes. */
   async run(request: TestRequest, seconds: number): Promise<TestOutcome | "timeout"> {
-    let signal: AbortSignal | undefined;
+    const stalled = new AbortController();
+    let timer: NodeJS.Timeout | undefined;
     try {
       if (this.#worker === undefined) {
         // The caller's Node flags, such as --input-type, may be invalid for a thread.
         this.#worker = new Worker(fileURLToPath(import.meta.url), { workerData: TASK, execArgv: [] });
         await once(this.#worker, "message");
       }
-      signal = AbortSignal.timeout(Math.ceil(seconds * 1000));
+      const deadline = performance.now() + MAX_TIMEOUTS_PER_TEST * seconds * 1000;
+      timer = setTimeout(() => stalled.abort(), seconds * 1000);
       this.#worker.postMessage(request);
-      // The listener below posts exactly one outcome for each request.
-      const [outcome] = (await once(this.#worker, "message", { signal })) as [TestOutcome];
-      return outcome;
+      for await (const [message] of on(this.#worker, "message", { signal: stalled.signal })) {
+        // The listener below posts undefined for each step, and then the outcome.
+        if (message !== undefined) return message as TestOutcome;
+        if (performance.now() < deadline) timer.refresh();
+        else stalled.abort();
+      }
+      return "timeout";
     } catch (error) {
       await this.close();
-      if (signal?.aborted === true) return "timeout";
+      if (stalled.signal.aborted) return "timeout";
       throw error;
+    } finally {
+      clearTimeout(timer);
     }
   }
 
@@ -42,8 +52,11 @@ export class TestThread {
 }
 
 if (workerData === TASK) {
-  parentPort?.on("message", (request: TestRequest) =>
-    parentPort?.postMessage(finish(runControllerTest(request))),
-  );
+  parentPort?.on("message", (request: TestRequest) => {
+    const steps = runControllerTest(request);
+    let step = steps.next();
+    for (; step.done !== true; step = steps.next()) parentPort?.postMessage(undefined);
+    parentPort?.postMessage(step.value);
+  });
   parentPort?.postMessage("ready");
 }

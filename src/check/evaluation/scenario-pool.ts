@@ -30,7 +30,7 @@ interface ThreadMessage {
   readonly future: ScenarioResult;
 }
 
-export function finish<T>(run: Generator<unknown, T, undefined>): T {
+function finish<T>(run: Generator<unknown, T, undefined>): T {
   for (;;) {
     const { done, value } = run.next();
     if (done === true) return value;
