@@ -28,6 +28,7 @@ test("a failed test opens at its faulty write, and the user's cluster comes back
   await expect(page.locator("[data-test-run=no-faults]")).toBeVisible();
   await expect(page.locator(".inside")).toBeVisible();
   await expect(page.locator(".marked-line")).toContainText("k8s.create");
+  await expect(page.locator(".controller-task")).toContainText(/line 5/i);
   expect(await commands()).not.toEqual(own);
 
   await page.getByRole("button", { name: "Back to the results" }).click();

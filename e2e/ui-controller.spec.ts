@@ -18,6 +18,8 @@ test("runs the user's code, shows errors at their line, and keeps the text", asy
   const code = pane.getByRole("textbox");
   const press = (name: string): Promise<void> => pane.getByRole("button", { name, exact: true }).click();
 
+  await expect(page.locator("[data-inside-caption]")).toContainText("Press Run");
+  await expect(pane).toBeFocused();
   await code.fill("let a;\nlet b = );\n");
   await expect(pane.locator("[data-problem=syntax]")).toContainText("Line 2:");
   await code.pressSequentially("k8s.bi");
@@ -25,14 +27,14 @@ test("runs the user's code, shows errors at their line, and keeps the text", asy
 
   await code.fill(SOURCE);
   await code.press("ControlOrMeta+Enter");
-  await page.waitForURL(/inside=my-controller/);
+  await page.locator("[data-station=end]").waitFor();
+  await expect(pane.locator("[data-controller-state=running]")).toBeVisible();
   await expect(pane.getByRole("log")).toContainText("<b>$HOME</b> 3");
   await code.press("Escape");
   await page.keyboard.press("Tab");
   await expect(code).not.toBeFocused();
 
   await press("One replica more");
-  await page.evaluate(() => window.kubarium.runUntil(window.kubarium.scene().time + 30e6));
   await expect(pane.locator("[data-problem=throw]")).toContainText("Line 5:");
   await expect(pane.locator(".error-line")).toContainText("too many");
   await press("API");

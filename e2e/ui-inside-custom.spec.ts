@@ -11,6 +11,10 @@ test("opens from the controller's pod, and marks the line of each call", async (
   await run.click();
   await page.locator("[data-station=end]").waitFor();
   await expect(run).toBeEnabled();
+  await expect(page.locator("[data-station=copy] code")).toHaveText([
+    "Site shop: replicas 3",
+    "Pod: 0 found",
+  ]);
   await page.locator(".where").getByRole("button", { name: "Machines" }).click();
   await runFor(page, 5);
 

@@ -109,7 +109,8 @@ läuft \`reconcile\` nach einer Pause wieder, die jedes Mal länger wird.`,
 export const controllerEditor: EditorMessages = {
   exercises,
   api,
-  howTo: `Mit **Starten** läuft dein Code als Pod. Ändere die Objekte und sieh, wie er reagiert. Drücke dann
+  howTo: `Mit **Starten** läuft dein Code als Pod. Sein \`reconcile\` wird nach jeder Änderung aufgerufen: Probiere
+die Knöpfe unter dem Editor. **Maschinen** zeigt die Pods. Drücke dann
 **Mit Störungen testen**. In jedem der acht Tests muss das Ziel binnen 3 Minuten erreicht sein und dann halten. Ändert
 sich nichts, darf dein Controller nichts schreiben.`,
   sample: "**Das Beispielobjekt**",

@@ -19,7 +19,7 @@ export const testResults: TestResultMessages = {
   wanted: "gewünscht",
   chart: (highest, last, wanted) =>
     `Anzahl über die Zeit. Höchster Wert: ${highest}. Am Ende: ${last}. Gewünscht: ${wanted}.`,
-  allPassed: "Dein Controller übersteht jede Störung.",
+  allPassed: "Dieser Controller übersteht jede getestete Störung.",
   next: "Nächste Übung",
   own: "Eigenen Controller schreiben",
   testRun: (test) => `Testlauf: ${test}`,

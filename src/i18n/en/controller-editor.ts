@@ -109,7 +109,8 @@ namespace unless you name another. \`return { requeueAfter: 10 }\` runs it again
 export const controllerEditor = {
   exercises,
   api,
-  howTo: `Press **Run** to start your code as a pod, and change the objects to see it react. Then press
+  howTo: `Press **Run** to start your code as a pod. Its \`reconcile\` is called after each change: try the buttons
+below the editor. **Machines** shows the pods. Then press
 **Test under faults**. In each of the eight tests, the goal must be reached within 3 minutes and then hold. At rest,
 your controller must write nothing.`,
   sample: "**The sample object**",

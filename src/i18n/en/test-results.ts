@@ -18,7 +18,7 @@ export const testResults = {
   wanted: "wanted",
   chart: (highest: number, last: number, wanted: number) =>
     `Count over time. Highest: ${highest}. At the end: ${last}. Wanted: ${wanted}.`,
-  allPassed: "Your controller holds under every fault.",
+  allPassed: "This controller holds under every tested fault.",
   next: "Next exercise",
   own: "Write your own controller",
   testRun: (test: string) => `Test: ${test}`,

@@ -22,8 +22,11 @@ export function controllerStatusOf({ recorded, kernel }: Cluster, preferredPod =
       spec.containers.some(({ image = "" }) => isControllerImage(image)),
   );
   const pod = pods.find((one) => objectKey(one) === preferredPod) ?? pods[0];
-  const instance =
-    pod && controllerActivityOf(kernel).instances.findLast((one) => one.pod === objectKey(pod));
+  const attempts = controllerActivityOf(kernel).instances.filter((one) => pod && one.pod === objectKey(pod));
+  const [instance, previous] = attempts.toReversed();
+  // A restart must not hide the limit that this code exceeded.
+  const isRestarted = instance && stateOf(instance) === "running" && previous?.source === instance.source;
+  const lastCrash = isRestarted && previous.problem?.type.endsWith("-limit") ? previous.problem : undefined;
   const replicas = pod ? 1 : recorded.deployments.get(`default/${USER_CONTROLLER}`)?.spec.replicas;
   const withoutProcess = replicas === undefined ? "absent" : replicas > 0 ? "starting" : "stopped";
   return {
@@ -32,7 +35,7 @@ export function controllerStatusOf({ recorded, kernel }: Cluster, preferredPod =
     podStatus: pod ? podSummary(pod).status : "",
     source: instance?.source,
     kinds: instance?.kinds ?? [],
-    problem: instance?.problem,
+    problem: instance?.problem ?? lastCrash,
     output: [...(instance?.output ?? [])],
   };
 }

@@ -97,6 +97,11 @@ it("groups a loop's calls, and shows a throw with its retry", () => {
   expect(backoff).toMatchObject([{ name: "blog" }]);
 });
 
+it("still reports an endless loop after the container has restarted", () => {
+  const { status } = start(`${CREATE} while (!pods.length);`).look();
+  expect(status).toMatchObject({ state: "running", problem: { type: "work-limit" } });
+});
+
 it("selects the write before an injected crash by its time", () => {
   const { look } = start(CREATE, { env: { [FAULT_VARIABLES.crashAfterWrite]: "1" } });
   const { reconcile } = look({ call: { at: look().rounds[0]!.at } });

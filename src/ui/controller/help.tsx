@@ -1,16 +1,18 @@
-/** The exercise in brief, and the panel with its full task, hints and API reference. */
+/** The exercise or the shown test in brief, and the panel with the full task, hints and API reference. */
 import { X } from "lucide-react";
 import { useEffect, useRef, type ReactNode } from "react";
 import { stringify } from "yaml";
 import { EXERCISES } from "../../controller-tests/exercises";
 import { editorMessages } from "../../i18n/controller-editor";
+import { testMessage, testTitle } from "../../i18n/controller-tests";
 import { text } from "../../i18n/text";
 import { Button } from "../components/button";
 import { Markdown } from "../components/markdown";
 import { useRestoreFocus } from "../hooks/focus";
-import type { ExerciseChoice } from "../store/controller";
+import { useController, type ExerciseChoice } from "../store/controller";
 import { METHODS, WATCH_FIELDS } from "./api-reference";
 import { openFile, revealHint, showHelp, solutionOf, usePane, type HelpTopic } from "./pane-store";
+import { useShownResult } from "./tests/show-run";
 
 const TOPICS: readonly HelpTopic[] = ["task", "hint", "api"];
 
@@ -81,6 +83,10 @@ function HelpPanel({
 export function ExerciseHelp({ exercise }: { readonly exercise: ExerciseChoice }): ReactNode {
   const { exercises, topics, showSolution, editSamples } = editorMessages();
   const { help, file } = usePane();
+  const result = useShownResult();
+  const showsTests = useController((state) => state.showsTests);
+  const { title, brief } =
+    result && !showsTests ? { title: testTitle(result.id), brief: testMessage(result) } : exercises[exercise];
   const solution = solutionOf(exercise);
   const second =
     solution === undefined ? ({ type: "samples" } as const) : ({ type: "solution", text: solution } as const);
@@ -89,7 +95,7 @@ export function ExerciseHelp({ exercise }: { readonly exercise: ExerciseChoice }
     <>
       <div className="controller-task">
         <p>
-          <b>{exercises[exercise].title}.</b> <span>{exercises[exercise].brief}</span>
+          <b>{title}.</b> <span>{brief}</span>
         </p>
         <div className="controller-row">
           {TOPICS.map((topic) => (

@@ -8,7 +8,7 @@ import { MAX_SOURCE_BYTES } from "../../shared/contracts/controller";
 import { RewoundError } from "../../worker/client/client";
 import { openInside } from "../actions/inside-actions";
 import { useLanguage } from "../actions/language";
-import { showTests, useController, type ExerciseChoice } from "../store/controller";
+import { markPassed, showTests, useController, type ExerciseChoice } from "../store/controller";
 import { replaceDraft, saveDraft, useDrafts, type DraftId } from "./drafts";
 import { OWN_CODE, OWN_SAMPLES, parseSamples } from "./own";
 import { runController } from "./run";
@@ -111,8 +111,8 @@ export const runCode = (): void =>
 
 export const testCode = (): void =>
   void start((source, exercise) => {
-    runTests(
-      exercise === "own" ? { source, manifests: parseSamples(draftText("samples")) } : { source, exercise },
-    );
+    if (exercise === "own") runTests({ source, manifests: parseSamples(draftText("samples")) });
+    else if (source === solutionOf(exercise)) runTests({ source, exercise });
+    else runTests({ source, exercise }, () => markPassed(exercise));
     collapsePane(true);
   });

@@ -1,9 +1,7 @@
-/** Starts the user's controller in the page's cluster, and sends the pane's other changes. */
+/** Starts the user's controller in the page's cluster. */
 import { editorMessages } from "../../i18n/controller-editor";
-import type { ControllerStatus, HttpRequestSpec } from "../../worker/protocol/protocol";
-import { requestOrToast } from "../actions/requests";
+import type { ControllerStatus } from "../../worker/protocol/protocol";
 import { allowUserCode } from "../store/code-consent";
-import { isInsideOpen } from "../store/inside";
 import { send } from "../store/session";
 import { onTerminalEvent } from "../store/terminal-events";
 import { branchAtViewedInstant } from "../store/time-navigation";
@@ -50,20 +48,4 @@ export async function runController(source: string, objects: RunObjects): Promis
   } finally {
     await send({ t: "play" });
   }
-}
-
-async function skipSecond(): Promise<void> {
-  const { time, playing } = await send({ t: "stand" });
-  if (!playing) return;
-  await send({ t: "run-until", time: time + SECOND });
-  await send({ t: "play" });
-}
-
-/** Skips run in turn, since each pauses the cluster for a moment. */
-let lastSkip: Promise<void> = Promise.resolve();
-
-/** Sends a request. The inside view holds the clock while it narrates, so there the effect is run first. */
-export async function sendChange(label: string, request: HttpRequestSpec): Promise<void> {
-  const response = await requestOrToast(label, request);
-  if (response && isInsideOpen()) lastSkip = lastSkip.then(skipSecond).catch(() => undefined);
 }

@@ -10,12 +10,11 @@ import {
 import { editorMessages } from "../../i18n/controller-editor";
 import type { Manifest } from "../../shared/kubernetes/controller-manifests";
 import type { HttpRequestSpec } from "../../worker/protocol/protocol";
-import { MERGE } from "../actions/requests";
+import { MERGE, requestOrToast } from "../actions/requests";
 import { Button } from "../components/button";
 import { showTests } from "../store/controller";
 import { send } from "../store/session";
 import { useQuery } from "../store/use-query";
-import { sendChange } from "./run";
 
 interface StoredSample {
   readonly metadata: { readonly deletionTimestamp?: string };
@@ -43,7 +42,7 @@ const collectionOf = ({ apiVersion, kind }: Manifest): string =>
 function write(method: HttpRequestSpec["method"], sample: Manifest, body: unknown = {}): Promise<unknown> {
   showTests(false);
   const path = collectionOf(sample) + (method === "POST" ? "" : `/${sample.metadata.name}`);
-  return sendChange(sample.kind, { method, path, body, ...(method === "PATCH" && { headers: MERGE }) });
+  return requestOrToast(sample.kind, { method, path, body, ...(method === "PATCH" && { headers: MERGE }) });
 }
 
 interface SampleProps {

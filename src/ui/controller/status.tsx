@@ -6,11 +6,10 @@ import type { ControllerProblem } from "../../shared/contracts/controller";
 import { own } from "../../shared/data/own";
 import { CONTROLLER_NAME } from "../../shared/kubernetes/controller-manifests";
 import type { ControllerStatus } from "../../worker/protocol/protocol";
-import { scaleRequest } from "../actions/requests";
+import { requestOrToast, scaleRequest } from "../actions/requests";
 import { Button } from "../components/button";
 import { useController } from "../store/controller";
 import { openFile, showInside, usePane, useSource } from "./pane-store";
-import { sendChange } from "./run";
 import { SampleControls } from "./sample-controls";
 
 const DEPLOYMENT = { kind: "Deployment", namespace: "default", name: CONTROLLER_NAME };
@@ -50,7 +49,7 @@ export function Status({ status }: { readonly status: ControllerStatus | undefin
   // Another exercise's controller may still run, without this one's objects.
   const hasSamples =
     exercise !== "own" && (other === undefined || status.kinds[0] === EXERCISES[exercise].samples[0]?.kind);
-  const stop = (): void => void sendChange(messages.stop, scaleRequest(DEPLOYMENT, 0));
+  const stop = (): void => void requestOrToast(messages.stop, scaleRequest(DEPLOYMENT, 0));
   return (
     <div className="controller-status" data-controller-state={state}>
       {status.output.length > 0 && <Output lines={status.output} />}

@@ -195,7 +195,7 @@ export function Inside({
   useHistoryEvents();
   useOpenAnimation(section);
   usePlaceInUrl(place);
-  useMutedStory();
+  useMutedStory(place);
   return (
     <section ref={section} id="stage" className="inside" aria-label={frame.label} tabIndex={-1}>
       {answer instanceof Error ? (

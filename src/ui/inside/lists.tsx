@@ -42,21 +42,20 @@ interface RoundChipsProps {
   readonly title: string;
   /** Oldest first. */
   readonly rounds: readonly { readonly id: number; readonly at: number; readonly label: string }[];
+  readonly maxChips?: number;
   /** A trailing button. */
   readonly children?: ReactNode;
 }
 
-const MAX_CHIPS = 3;
-
 /** Round picker: chips for the current round and its neighbours, and a dropdown of all rounds. */
-export function RoundChips({ view, title, rounds, children }: RoundChipsProps): ReactNode {
+export function RoundChips({ view, title, rounds, maxChips = 3, children }: RoundChipsProps): ReactNode {
   const shown = view.round?.id;
   const at = rounds.findIndex(({ id }) => id === shown);
-  const from = Math.max(0, Math.min(rounds.length - MAX_CHIPS, at < 0 ? Infinity : at - 1));
+  const from = Math.max(0, Math.min(rounds.length - maxChips, at < 0 ? Infinity : at - 1));
   return (
     <div className="chips round-chips" role="group" aria-label={title}>
       <small>{title}</small>
-      {rounds.slice(from, from + MAX_CHIPS).map(({ id, at: time, label }) => (
+      {rounds.slice(from, from + maxChips).map(({ id, at: time, label }) => (
         <Button
           key={id}
           aria-pressed={id === shown}
@@ -69,7 +68,7 @@ export function RoundChips({ view, title, rounds, children }: RoundChipsProps): 
           </span>
         </Button>
       ))}
-      {rounds.length > MAX_CHIPS && (
+      {rounds.length > maxChips && (
         <select
           className="btn"
           aria-label={title}
@@ -77,7 +76,7 @@ export function RoundChips({ view, title, rounds, children }: RoundChipsProps): 
           onChange={({ target }) => showRound(view, Number(target.value))}
         >
           <option value="" hidden>
-            {insideMessages().frame.more(rounds.length - MAX_CHIPS)}
+            {insideMessages().frame.more(rounds.length - maxChips)}
           </option>
           {rounds.toReversed().map(({ id, at: time, label }) => (
             <option key={id} value={id}>

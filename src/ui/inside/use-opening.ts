@@ -1,6 +1,6 @@
 /** Effects of an open inside view: animate its card, put it in the URL, and mute the story. */
 import { useEffect, useLayoutEffect, type RefObject } from "react";
-import { pathOfPlace, type InsidePlace } from "../../shared/contracts/components";
+import { pathOfPlace, USER_CONTROLLER, type InsidePlace } from "../../shared/contracts/components";
 import { setQueryParam } from "../store/address";
 import { isHeld, sceneOf, useCluster } from "../store/cluster-store";
 import { focusEntity } from "../store/entity-mark";
@@ -56,9 +56,9 @@ export function usePlaceInUrl(place: InsidePlace): void {
 const BEAT_HOLD_MS = 450;
 
 /** Story captions are hidden, so playback does not wait for them to be read. */
-export function useMutedStory(): void {
+export function useMutedStory({ component }: InsidePlace): void {
   const beat = useCluster((state) => (isHeld(state) ? sceneOf(state)?.beat?.id : undefined));
   useEffect(() => {
-    if (beat !== undefined) holdBeat(beat, BEAT_HOLD_MS);
-  }, [beat]);
+    if (beat !== undefined) holdBeat(beat, component === USER_CONTROLLER ? 0 : BEAT_HOLD_MS);
+  }, [beat, component]);
 }

@@ -34,7 +34,8 @@ export function useWalk(
   const walk = initialWalk(stations, round, told, shouldNarrate);
   const isLoading = place !== requested;
   const isNarrating = walk.status === "narrating" && !isLed;
-  useHold(isNarrating);
+  // The user's controller keeps its round on screen, and its pods should start while the calls are narrated.
+  useHold(isNarrating && (following || view.picture.kind !== "custom"));
 
   // A lesson pauses at its goal, and explains the round's result.
   const isSolved = useBoard(({ board }) => board?.phase === "why");

@@ -24,7 +24,6 @@ export const custom: InsideMessages["custom"] = {
   queue: { title: "Queue", term: "ein Name nach dem anderen" },
   reconcile: { title: "Dein reconcile()", term: "jeder Aufruf, mit seiner Zeile" },
   showCode: "Code zeigen",
-  clusterWide: "im ganzen Cluster",
   runs: "Läufe",
   line: (line) => (line === undefined ? "Dein Code" : `Zeile ${line}`),
   earlier: { attempt: "dieser Prozess ist beendet", code: "dein früherer Code" },

@@ -24,7 +24,6 @@ export const custom = {
   queue: { title: "Queue", term: "one key at a time" },
   reconcile: { title: "Your reconcile()", term: "each call that it made, by line" },
   showCode: "Show the code",
-  clusterWide: "in the whole cluster",
   runs: "Runs",
   line: (line: number | undefined) => (line === undefined ? "Your code" : `Line ${line}`),
   earlier: { attempt: "this process has ended", code: "your earlier code" },

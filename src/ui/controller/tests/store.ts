@@ -4,7 +4,7 @@ import { failsAtStartup } from "../../../controller-tests/problems";
 import { TEST_IDS, type InputError, type TestId, type TestSubject } from "../../../controller-tests/results";
 import { defaultWorkerCount, runInWorkers, type ScenarioBatch } from "../../../worker/client/scenario-pool";
 import type { ControllerTestResponse, FinishedTest } from "../../../worker/protocol/controller-test";
-import { markPassed, showTests, useController } from "../../store/controller";
+import { showTests, useController } from "../../store/controller";
 import { useDrafts } from "../drafts";
 
 /** Work inside JavaScript's built-ins escapes the sandbox's budget, so only the wall clock can end it. */
@@ -50,7 +50,7 @@ export const expandTest = (expanded: TestId | null): void => useTests.setState({
 export const countPassed = (finished: readonly FinishedTest[]): number =>
   finished.filter(({ result }) => result.passed).length;
 
-function addResult(response: ControllerTestResponse, subject: TestSubject): void {
+function addResult(response: ControllerTestResponse, onPassed?: () => void): void {
   if (!response.ok) {
     stopTests({ type: "input", error: response.error });
     return;
@@ -58,11 +58,11 @@ function addResult(response: ControllerTestResponse, subject: TestSubject): void
   const finished = [...useTests.getState().finished, response.value];
   useTests.setState({ finished, running: finished.length < TEST_IDS.length });
   if (failsAtStartup(response.value.result)) stopTests();
-  if (countPassed(finished) === TEST_IDS.length && "exercise" in subject) markPassed(subject.exercise);
+  if (countPassed(finished) === TEST_IDS.length) onPassed?.();
 }
 
 /** Shows the results panel. Runs are deterministic, so an unchanged subject keeps its results. */
-export function runTests(subject: TestSubject): void {
+export function runTests(subject: TestSubject, onPassed?: () => void): void {
   const last = useTests.getState();
   const isReusable =
     (last.running || last.finished.length === TEST_IDS.length) &&
@@ -75,7 +75,7 @@ export function runTests(subject: TestSubject): void {
   const requests = TEST_IDS.map((test) => ({ t: "test-controller", ...subject, test }) as const);
   batch = runInWorkers(requests, {
     maxWorkers: defaultWorkerCount(),
-    onResult: addResult,
+    onResult: (response) => addResult(response, onPassed),
     timeout: { seconds: TIMEOUT_SECONDS, onTimeout: ({ test }) => stopTests({ type: "timeout", test }) },
   });
   batch.done.catch((error: unknown) =>

@@ -11,7 +11,7 @@ import { Loop } from "../loop";
 import { Arrow, StationBox, StationContext } from "../station";
 import { CallsBox, type CallsProps } from "./calls";
 import "./custom.css";
-import { callStationsOf, problemCaption, triggerStationsOf } from "./stations";
+import { callStationsOf, firstReadOf, problemCaption, triggerStationsOf } from "./stations";
 
 function labelOf({ outcome, writes, method, hasFailedCall }: ReconcileBrief): string {
   const { outcomes, wrote, failedCall } = insideMessages().custom;
@@ -46,14 +46,9 @@ function CustomLoop({ view, calls }: CallsProps): ReactNode {
         write={{ station: write?.id ?? "", label: write?.request }}
       >
         <StationBox id="copy">
-          <p className="cached">
-            {reconcile?.cached.map(({ kind, count }) => (
-              <code key={kind}>
-                {kind}: {count}
-              </code>
-            ))}
-          </p>
-          {reconcile && <small>{custom.clusterWide}</small>}
+          {reconcile?.cached.map(({ kind, count }) => (
+            <code key={kind}>{firstReadOf(kind, reconcile) ?? `${kind}: ${count}`}</code>
+          ))}
         </StationBox>
         <Arrow to="queue" />
         <StationBox id="queue">
@@ -68,7 +63,9 @@ function CustomLoop({ view, calls }: CallsProps): ReactNode {
         <Arrow to={calls[0]?.id ?? ""} />
         <CallsBox view={view} calls={calls} />
       </Loop>
-      {chips.length > 0 && <RoundChips view={view} title={custom.runs} rounds={chips} />}
+      {chips.length > 0 && (
+        <RoundChips view={view} title={custom.runs} rounds={chips} maxChips={replicas > 1 ? 2 : 3} />
+      )}
     </>
   );
 }

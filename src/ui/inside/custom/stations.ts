@@ -40,6 +40,12 @@ function successOf(call: CallView, reconcile: ReconcileView): Omit<Result, "stat
   return { term: node ?? custom.stored, said: { ...captions.writes(line, method, object, node), more } };
 }
 
+/** Summarizes a cached kind by the run's first read. Its total would include system objects that the stage hides. */
+export function firstReadOf(kind: string, reconcile: ReconcileView): string | undefined {
+  const call = reconcile.calls.find((one) => one.kind === kind && one.result.type === "read");
+  return call && `${objectOf(call, reconcile)}: ${successOf(call, reconcile).term}`;
+}
+
 function resultOf(call: CallView, reconcile: ReconcileView): Result {
   const { custom, controller } = insideMessages();
   const { captions } = custom;
