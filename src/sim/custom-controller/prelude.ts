@@ -18,8 +18,13 @@ const unwrap = (reply, error) => {
   return reply.value;
 };
 
-const k8s = { ownerRef: (...args) => unwrap(send("ownerRef", args), new Error()) };
-for (const method of ["get", "list", "create", "update", "patch", "patchStatus", "delete", "bind"])
+const k8s = {};
+for (const method of ["get", "list", "ownerRef"])
+  k8s[method] = (...args) => {
+    const error = Object.assign(new Error(), { method });
+    return unwrap(send(method, args, error), error);
+  };
+for (const method of ["create", "update", "patch", "patchStatus", "delete", "bind"])
   k8s[method] = async (...args) => {
     const error = Object.assign(new Error(), { method }), id = ++lastId;
     const reply = send(method, args, error, id);
@@ -36,7 +41,7 @@ Object.setPrototypeOf(k8s, new Proxy({}, {
 const members = "metadata spec status data length filter map find some every forEach slice sort toJSON";
 for (const name of [...members.split(" "), Symbol.iterator])
   Object.defineProperty(Promise.prototype, name, {
-    get() { throw new TypeError('this value is a promise. Is an "await" missing before a k8s call?'); },
+    get() { throw new TypeError('this value is a promise. Is an "await" missing?'); },
   });
 
 const collections = (_, value) => (value instanceof Set || value instanceof Map ? [...value] : value);

@@ -97,7 +97,7 @@ describe("the API", () => {
 
   it("filters and sorts lists, and enqueues all keys for a kind that it reads", () => {
     const body = `const all = await k8s.list("Secret", { namespace: "*", labels: { a: "b" } });
-      console.log(all.map((one) => one.kind + one.metadata.name), (await k8s.list("Secret")).length);`;
+      console.log(all.map((one) => one.kind + one.metadata.name), k8s.list("Secret").length);`;
     const { harness, post, output } = start(body, { watch: '{ for: "Note", reads: ["Secret"] }' });
     for (const entry of ["kube-system 1 b", "default 3 b", "default 2 b", "default 4 c"]) {
       const [namespace, name, a] = entry.split(" ");
@@ -122,7 +122,7 @@ describe("the API", () => {
     };
     const { output } = start(
       Object.keys(mistakes)
-        .map((call) => `await k8s.${call}.catch(console.log);`)
+        .map((call) => `try { await k8s.${call}; } catch (error) { console.log(error); }`)
         .join(""),
     );
     expect(output()).toEqual(Object.values(mistakes).map((text) => expect.stringContaining(text)));

@@ -68,9 +68,9 @@ describe("problems", () => {
   });
 
   it.each([
-    ["k8s.get(1).spec;", '"await" missing'],
-    ["for (const pod of k8s.list([]));", '"await" missing'],
-    ["k8s.ownerRef(k8s.get(1));", '"await" missing'],
+    ["k8s.create(1).spec;", '"await" missing'],
+    ["for (const pod of Promise.all([]));", '"await" missing'],
+    ["k8s.ownerRef(k8s.create(1));", '"await" missing'],
     ["k8s.remove(1);", "k8s.remove does not exist"],
     ["setTimeout(() => {}, 1);", "requeueAfter"],
   ])("explains the mistake in %s", (body, message) => {
