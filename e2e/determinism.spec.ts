@@ -10,10 +10,6 @@ interface Handle {
   run(command: Command): Promise<unknown>;
   runUntil(time: number): Promise<unknown>;
   pause(): Promise<unknown>;
-  step(unit: "event"): Promise<unknown>;
-  request(request: { method: string; path: string }): Promise<{ status: number }>;
-  link(): Promise<string>;
-  open(link: string): Promise<unknown>;
   undo(): Promise<unknown>;
   history(): Promise<HistoryResponse>;
 }

@@ -33,20 +33,26 @@ spec:
 const question = (page: Page): Locator => page.getByRole("dialog", { name: "Run this controller's code?" });
 const click = (page: Page, name: string | RegExp): Promise<void> =>
   page.getByRole("button", { name }).click();
-const historyOf = (page: Page) => page.evaluate(() => kubarium.history());
+const historyOf = (page: Page) => page.evaluate(() => window.kubarium.history());
 
 async function deploy(page: Page, source = SOURCE): Promise<void> {
   await page.evaluate(async (text) => {
-    await kubarium.run({ type: "write-file", path: "/root/c.yaml", text });
+    await window.kubarium.run({ type: "write-file", path: "/root/c.yaml", text });
     const id = `apply-${kubarium.scene().time}`;
-    await kubarium.run({ type: "shell", id, session: "9", line: "kubectl apply -f c.yaml", width: 80 });
+    await window.kubarium.run({
+      type: "shell",
+      id,
+      session: "9",
+      line: "kubectl apply -f c.yaml",
+      width: 80,
+    });
   }, manifestOf(source));
 }
 
 async function expectCodeToRun(page: Page): Promise<void> {
   await runFor(page, 15);
   const { status } = await page.evaluate(() =>
-    kubarium.request({ method: "GET", path: "/api/v1/namespaces/default/secrets/ran" }),
+    window.kubarium.request({ method: "GET", path: "/api/v1/namespaces/default/secrets/ran" }),
   );
   expect(status).toBe(200);
 }
@@ -88,8 +94,8 @@ test("asks for a link's code, stays paused if refused, and opens the rest on Pla
   await expectCodeToRun(page);
   await runFor(page, 1);
   const saved = await historyOf(page);
-  const link = await page.evaluate(() => kubarium.link());
-  await page.evaluate((url) => kubarium.open(url), link);
+  const link = await page.evaluate(() => window.kubarium.link());
+  await page.evaluate((url) => window.kubarium.open(url), link);
 
   await page.goto(link);
   await expect(question(page)).toContainText("<b>not markup</b>");
@@ -106,7 +112,7 @@ test("asks for a link's code, stays paused if refused, and opens the rest on Pla
   await page.goto("about:blank");
   await page.goto(link);
   await click(page, "Run the code");
-  await page.evaluate(() => kubarium.ready);
+  await page.evaluate(() => window.kubarium.ready);
   expect((await historyOf(page)).hash).toBe(saved.hash);
 });
 
@@ -114,7 +120,7 @@ test("asks for a dropped manifest's code in steps, API requests and scenarios", 
   await runFor(page, 1);
   await drop(page, "c.yaml", manifestOf(SOURCE));
   await expect(page.getByText(/pod\/code-\d+ created/).first()).toBeVisible();
-  for (const advance of [() => runFor(page, 15), () => page.evaluate(() => kubarium.step("event"))])
+  for (const advance of [() => runFor(page, 15), () => page.evaluate(() => window.kubarium.step("event"))])
     await Promise.all([expect(advance()).rejects.toThrow("not allowed to run"), click(page, "Stay paused")]);
 
   await click(page, /^What if/);
@@ -122,7 +128,7 @@ test("asks for a dropped manifest's code in steps, API requests and scenarios", 
   await click(page, "Stay paused");
 
   const before = await historyOf(page);
-  const response = page.evaluate(() => kubarium.request({ method: "GET", path: "/version" }));
+  const response = page.evaluate(() => window.kubarium.request({ method: "GET", path: "/version" }));
   await click(page, "Run the code");
   expect((await response).status).toBe(200);
   expect((await historyOf(page)).history.entries).toHaveLength(before.history.entries.length + 1);
