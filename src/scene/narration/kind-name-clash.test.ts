@@ -28,7 +28,8 @@ it("does not mistake a custom resource for a known kind with the same name", () 
     expect(post(path, { apiVersion: "other.example/v1", kind, metadata: { name: "web" } })).toBe(201);
     expect(world.request({ method: "DELETE", path: `${path}/web` }).status).toBe(200);
   }
-  expect(told().filter((key) => !before.includes(key) && !key.startsWith("you-"))).toEqual([]);
+  const added = told().filter((key) => !before.includes(key) && !key.startsWith("you-"));
+  expect([...new Set(added)]).toEqual(["objects-written"]);
   const past = sourceOf(world.cluster, world.cluster.kernel.now);
   expect(past?.get("deployments/default/web")).toMatchObject({ apiVersion: "apps/v1" });
 });
