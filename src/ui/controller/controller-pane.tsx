@@ -7,7 +7,7 @@ import { useRestoreFocus } from "../hooks/focus";
 import { useCluster } from "../store/cluster-store";
 import { useController } from "../store/controller";
 import { useQuery } from "../store/use-query";
-import { useDrafts } from "./drafts";
+import { addDraftListeners, useDrafts } from "./drafts";
 import { Header, replaceWithNotice } from "./header";
 import { ExerciseHelp } from "./help";
 import { editText, openFile, runCode, starterOf, testCode, usePane, useSource } from "./pane-store";
@@ -57,6 +57,7 @@ export function ControllerPane(): ReactNode {
 
   const pane = useRef<HTMLElement>(null);
   useRestoreFocus();
+  useEffect(() => addDraftListeners(), []);
   useEffect(() => pane.current?.focus(), []);
   return (
     <section

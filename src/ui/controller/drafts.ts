@@ -61,13 +61,19 @@ export function replaceDraft(id: DraftId, text: string, builtIn: readonly (strin
   );
 }
 
-// Follow other tabs, so that typing in a stale one does not overwrite their work.
-addEventListener("storage", ({ key, newValue }) => {
+/** Follows other tabs, so that typing in a stale one does not overwrite their work. */
+function handleStorage({ key, newValue }: StorageEvent): void {
   const id = DRAFT_IDS.find((candidate) => keyOf(candidate) === key);
   if (id && newValue && useDrafts.getState()[id]?.storage !== "memory")
     useDrafts.setState({ [id]: load(id) });
-});
+}
 
-addEventListener("beforeunload", (event) => {
+function handleBeforeUnload(event: Event): void {
   if (DRAFT_IDS.some((id) => useDrafts.getState()[id]?.storage === "memory")) event.preventDefault();
-});
+}
+
+/** Idempotent. The listeners stay when the editor closes, as the drafts do. */
+export function addDraftListeners(): void {
+  addEventListener("storage", handleStorage);
+  addEventListener("beforeunload", handleBeforeUnload);
+}

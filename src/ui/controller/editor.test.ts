@@ -64,7 +64,6 @@ describe("drafts", () => {
   }
 
   function reload() {
-    vi.stubGlobal("addEventListener", () => undefined);
     vi.resetModules();
     return import("./drafts");
   }
