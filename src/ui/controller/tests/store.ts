@@ -75,7 +75,7 @@ export function runTests(subject: TestSubject, onPassed?: () => void): void {
   const requests = TEST_IDS.map((test) => ({ t: "test-controller", ...subject, test }) as const);
   batch = runInWorkers(requests, {
     maxWorkers: defaultWorkerCount(),
-    onResult: (response) => addResult(response, onPassed),
+    onResult: (response: ControllerTestResponse) => addResult(response, onPassed),
     timeout: { seconds: TIMEOUT_SECONDS, onTimeout: ({ test }) => stopTests({ type: "timeout", test }) },
   });
   batch.done.catch((error: unknown) =>
