@@ -1,9 +1,10 @@
 /** The objects that run a user's controller as an ordinary workload. */
+import { USER_CONTROLLER } from "../contracts/components";
 import { CONTROLLER_IMAGE, SOURCE_FILE, SOURCE_FOLDER } from "../contracts/controller";
 import { longHash } from "../encoding/hash";
 
 /** The name of each of these objects, and the value of the pod's label `app`. */
-export const CONTROLLER_NAME = "my-controller";
+export const CONTROLLER_NAME: string = USER_CONTROLLER;
 
 export interface Manifest {
   readonly apiVersion: string;
