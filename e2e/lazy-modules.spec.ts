@@ -7,7 +7,10 @@ import { expect, test, type Locator, type Page } from "@playwright/test";
 const PARTS = readdirSync("src/lazy/parts")
   .map((file) => path.basename(file, ".ts"))
   .filter(
-    (part) => !["inspector", "inside", "diagrams", "sessions", "scenarios", "checklist"].includes(part),
+    (part) =>
+      !["inspector", "inside", "diagrams", "sessions", "scenarios", "checklist", "controller-tests"].includes(
+        part,
+      ),
   );
 
 test("parts that cannot be loaded are named to whoever may need them", async ({ page }) => {
