@@ -9,13 +9,17 @@ import process from "node:process";
 import type { FrozenProcess, Manager } from "./target";
 
 export const LOOPBACK = "127.0.0.1";
+/** The address that qemu forwards to the API server. */
+export const API_ADDRESS_IN_GUEST = "10.0.2.100";
+/** No node has an address of this type, so the API server never dials a node's address from the host. */
+const NO_KUBELET_ADDRESS = "--kubelet-preferred-address-types=ExternalDNS";
 const SERVICES = "--service-cluster-ip-range=10.96.0.0/12";
 const FLAGS = {
   "kube-apiserver": `--advertise-address=${LOOPBACK} --endpoint-reconciler-type=none --cert-dir=. --allow-privileged
     --tls-cert-file=ca.crt --tls-private-key-file=ca.key --client-ca-file=ca.crt --token-auth-file=tokens.csv
     --authorization-mode=Node,RBAC --enable-admission-plugins=NodeRestriction --enable-bootstrap-token-auth
     --service-account-issuer=https://kubernetes.default.svc.cluster.local --service-account-key-file=ca.key
-    --service-account-signing-key-file=ca.key ${SERVICES}`,
+    --service-account-signing-key-file=ca.key ${SERVICES} ${NO_KUBELET_ADDRESS}`,
   "kube-controller-manager": `--secure-port=0 --use-service-account-credentials --root-ca-file=ca.crt
     --service-account-private-key-file=ca.key --cluster-signing-cert-file=ca.crt --cluster-signing-key-file=ca.key
     --controllers=*,bootstrapsigner,tokencleaner --allocate-node-cidrs --cluster-cidr=10.244.0.0/16
@@ -66,12 +70,14 @@ export class ControlPlane {
   /** Starts etcd, and an API server connected to its first member. */
   async startApi(members: number, quota = 0): Promise<void> {
     const certificate = `req -x509 -newkey rsa:2048 -nodes -days 2 -subj /CN=kubernetes
-      -addext subjectAltName=IP:${LOOPBACK} -keyout ca.key -out ca.crt`;
+      -addext subjectAltName=IP:${LOOPBACK},IP:${API_ADDRESS_IN_GUEST} -keyout ca.key -out ca.crt`;
     execFileSync("openssl", certificate.split(/\s+/), { cwd: this.folder, stdio: "ignore" });
     this.port = await freePort();
     this.#kubeconfig("admin", this.token, "kubernetes-admin,,system:masters");
     for (const name of ["kube-scheduler", "kube-controller-manager"])
       this.#kubeconfig(name, randomUUID(), `system:${name},`);
+    this.#kubeconfig("kubelet", randomUUID(), "system:node:worker-1,,system:nodes", API_ADDRESS_IN_GUEST);
+    this.#kubeconfig("kube-proxy", randomUUID(), "system:kube-proxy,", API_ADDRESS_IN_GUEST);
     const urls = (): Promise<string[]> =>
       Promise.all(Array.from({ length: members }, async () => `http://${LOOPBACK}:${await freePort()}`));
     const peers = await urls();
@@ -123,10 +129,10 @@ export class ControlPlane {
     running.delete(this);
   }
 
-  #kubeconfig(file: string, token: string, user: string): void {
+  #kubeconfig(file: string, token: string, user: string, address = LOOPBACK): void {
     appendFileSync(path.join(this.folder, "tokens.csv"), `${token},${user}\n`);
     const name = "real";
-    const cluster = { server: `https://${LOOPBACK}:${this.port}`, "certificate-authority": "ca.crt" };
+    const cluster = { server: `https://${address}:${this.port}`, "certificate-authority": "ca.crt" };
     const config = {
       apiVersion: "v1",
       kind: "Config",

@@ -12,6 +12,8 @@ import type { ClientResult } from "../clients/programs";
 import { findKubectl } from "./binaries";
 import { ControlPlane, LOOPBACK } from "./control-plane";
 import { FakeKubelets } from "./fake-kubelets";
+import { Guest } from "./node/guest";
+import { has } from "./stories/steps";
 import { headersOf, type FrozenProcess, type Layout, type Manager, type Target } from "./target";
 
 const BOOT_TIMEOUT_SECONDS = 180;
@@ -24,11 +26,12 @@ function parseJsonOrText(body: string): unknown {
   }
 }
 
-/** A real control plane, with a stand-in for its kubelets. */
+/** A real control plane, with fake kubelets or with one real node in a guest. */
 export class RealTarget implements Target {
   readonly #plane: ControlPlane;
   readonly #agent: https.Agent;
   readonly #kubelets: FakeKubelets;
+  #guest: Guest | undefined;
 
   private constructor(plane: ControlPlane, layout: Layout) {
     this.#plane = plane;
@@ -41,15 +44,17 @@ export class RealTarget implements Target {
     await plane.startApi(layout.replicated === "etcd" ? 3 : 1, layout.etcdQuota);
     const target = new RealTarget(plane, layout);
     await target.#untilServed("/readyz");
-    await target.#kubelets.start();
+    if (layout.hasGuest !== true) await target.#kubelets.start();
     plane.startManagers(layout.replicated === "managers" ? 2 : 1);
     await target.#untilServed("/api/v1/namespaces/default/serviceaccounts/default");
+    if (layout.hasGuest === true) await target.#startGuest();
     return target;
   }
 
   /** Throws if a component exited unexpectedly, which invalidates the observations. */
   close(): void {
     this.#kubelets.stop();
+    this.#guest?.stop();
     this.#plane.close();
     this.#agent.destroy();
     if (this.#plane.failure !== undefined) throw new Error(this.#plane.failure);
@@ -71,8 +76,13 @@ export class RealTarget implements Target {
     });
   }
 
-  watch(query: string, onEvent: (event: unknown) => void, onEnd: () => void): () => void {
-    const request = this.#send({ method: "GET", path: query });
+  watch(
+    query: string,
+    onEvent: (event: unknown) => void,
+    onEnd: () => void,
+    accept = "application/json",
+  ): () => void {
+    const request = this.#send({ method: "GET", path: query, headers: { accept } });
     // "close" also follows an error.
     request.on("error", () => {}).on("close", onEnd);
     request.on("response", (response) => {
@@ -93,6 +103,11 @@ export class RealTarget implements Target {
     const { binaries, endpoints } = this.#plane;
     return (await this.#run(path.join(binaries, "etcdctl"), `--endpoints ${endpoints.join()} ${line}`))
       .stdout;
+  }
+
+  onNode(line: string): Promise<string> {
+    if (!this.#guest) throw new Error("This cluster has no guest.");
+    return this.#guest.run(line);
   }
 
   wait(seconds: number): Promise<void> {
@@ -116,11 +131,19 @@ export class RealTarget implements Target {
     return this.#plane.freezeLeader(manager);
   }
 
-  async #untilServed(what: string): Promise<void> {
+  async #startGuest(): Promise<void> {
+    this.#guest = new Guest(this.#plane);
+    console.log(await this.#guest.run("uname -sr; containerd --version; runc --version | head -1"));
+    await this.#untilServed("/api/v1/nodes/worker-1", (node) => has(node, "Ready"));
+  }
+
+  async #untilServed(what: string, holds: (body: unknown) => boolean = () => true): Promise<void> {
     const end = this.now() + BOOT_TIMEOUT_SECONDS;
-    while ((await this.request({ method: "GET", path: what })).status !== 200) {
+    for (;;) {
+      const { status, body } = await this.request({ method: "GET", path: what });
+      if (status === 200 && holds(body)) return;
       if (this.#plane.failure !== undefined || this.now() > end)
-        throw new Error(this.#plane.failure ?? `The real API server does not serve ${what}.`);
+        throw new Error(this.#plane.failure ?? `Timed out waiting for ${what} on the real API server.`);
       await this.wait(0.3);
     }
   }

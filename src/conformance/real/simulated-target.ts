@@ -1,4 +1,5 @@
 import { setImmediate } from "node:timers";
+import { shellWord } from "../../shared/text/shell-word";
 import { serialized } from "../../sim/api/requests/serialized";
 import { Cluster } from "../../sim/cluster/cluster";
 import type { Command, HttpRequestSpec } from "../../sim/cluster/commands";
@@ -26,8 +27,15 @@ export class SimulatedTarget implements Target {
   #isScheduled = false;
   #commandCount = 0;
 
-  constructor({ workers, etcdQuota }: Layout = { workers: 3 }, seed = 1) {
-    this.cluster = new Cluster({ seed, masters: 3, workers, cloud: true, workload: "none", traffic: 0 });
+  constructor({ workers, etcdQuota, hasGuest = false }: Layout = { workers: 3 }, seed = 1) {
+    this.cluster = new Cluster({
+      seed,
+      masters: hasGuest ? 1 : 3,
+      workers,
+      cloud: !hasGuest,
+      workload: "none",
+      traffic: 0,
+    });
     this.cluster.boot();
     const { kernel } = this.cluster;
     if (etcdQuota !== undefined) this.#setQuota(etcdQuota);
@@ -47,12 +55,21 @@ export class SimulatedTarget implements Target {
     );
   }
 
-  watch(path: string, onItem: (event: unknown) => void, onEnd: () => void): () => void {
+  watch(
+    path: string,
+    onItem: (event: unknown) => void,
+    onEnd: () => void,
+    accept = "application/json",
+  ): () => void {
     const { kernel } = this.cluster;
     const onResponse = (_response: WorkstationResponse, more: boolean): void => (more ? undefined : onEnd());
     let call: { cancel(): void } | undefined;
     kernel.external(
-      () => (call = this.#client.stream({ method: "GET", path }, { onResponse, onItem, onEnd })),
+      () =>
+        (call = this.#client.stream(
+          { method: "GET", path, headers: { accept } },
+          { onResponse, onItem, onEnd },
+        )),
     );
     return () => kernel.external(() => call?.cancel());
   }
@@ -63,6 +80,12 @@ export class SimulatedTarget implements Target {
 
   async etcdctl(line: string): Promise<string> {
     return (await this.#runShell(`source etcd.env; etcdctl ${line}`)).stdout;
+  }
+
+  async onNode(line: string): Promise<string> {
+    const { code, stdout, stderr } = await this.#runShell(`ssh worker-1 ${shellWord(line)}`);
+    if (code !== 0) throw new Error(`"${line}" failed: ${stderr}`);
+    return stdout;
   }
 
   wait(seconds: number): Promise<void> {

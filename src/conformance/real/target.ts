@@ -2,13 +2,15 @@ import type { HttpRequestSpec } from "../../sim/cluster/commands";
 import type { WorkstationResponse } from "../../sim/cluster/machines/workstation";
 import type { ClientResult } from "../clients/programs";
 
-/** The size of a cluster. Nodes master-1 to master-3 always exist. */
+/** The size of a cluster. Nodes master-1 to master-3 exist unless it has a guest. */
 export interface Layout {
   readonly workers: number;
   /** The component that the real cluster replicates. The simulation has three of everything. */
   readonly replicated?: "etcd" | "managers";
   /** etcd's `--quota-backend-bytes`. */
   readonly etcdQuota?: number;
+  /** The real cluster's only node is worker-1, in a guest. The simulation has one master and no cloud. */
+  readonly hasGuest?: boolean;
 }
 
 export type Manager = "kube-scheduler" | "kube-controller-manager";
@@ -30,11 +32,13 @@ export interface Target {
    * Starts a watch; `path` includes the query.
    * @returns a function that cancels the watch without calling `onEnd`
    */
-  watch(path: string, onEvent: (event: unknown) => void, onEnd: () => void): () => void;
+  watch(path: string, onEvent: (event: unknown) => void, onEnd: () => void, accept?: string): () => void;
   /** Runs `kubectl LINE` in a shell. */
   kubectl(line: string, stdin?: string): Promise<ClientResult>;
   /** Runs `etcdctl LINE` against all members, and returns its output. */
   etcdctl(line: string): Promise<string>;
+  /** Runs one line of shell on worker-1, and returns its output. Needs `hasGuest`. */
+  onNode(line: string): Promise<string>;
   wait(seconds: number): Promise<void>;
   now(): number;
   /** Powers a node and its etcd member on or off. */

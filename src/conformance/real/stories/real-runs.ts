@@ -1,22 +1,21 @@
 /** Stores raw story runs from the real cluster. They are large, so they are not committed. */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { RealTarget } from "../real-target";
-import { inParallel, runSuite, type StoryRun } from "./story-runner";
-import { suitesOf } from "./suites";
+import { inParallel, runSuite, type StoryRun, type Suite } from "./story-runner";
 
 const FOLDER = "reports/real";
-const RUN_NUMBERS = [1, 2, 3];
 
 const fileOf = (story: string, take: number): string => `${FOLDER}/${story}.${take}.json`;
 
-/** Runs each story three times, on at most `clusters` clusters concurrently. */
+/** Runs each suite once per run number, on at most `clusters` clusters concurrently. */
 export async function recordRealRuns(
   binaries: string,
-  names: readonly string[],
+  suites: readonly Suite[],
+  runNumbers: readonly number[],
   clusters: number,
 ): Promise<void> {
   mkdirSync(FOLDER, { recursive: true });
-  const runs = suitesOf(names).flatMap((suite) => RUN_NUMBERS.map((number) => ({ suite, number })));
+  const runs = runNumbers.flatMap((number) => suites.map((suite) => ({ suite, number })));
   let previousBoot: Promise<unknown> = Promise.resolve();
   await inParallel(runs, clusters, async ({ suite, number }) => {
     // Boot clusters one at a time, to avoid slowing down those that already run stories.
@@ -31,6 +30,6 @@ export async function recordRealRuns(
   });
 }
 
-export function readRealRuns(story: string): StoryRun[] {
-  return RUN_NUMBERS.map((number): StoryRun => JSON.parse(readFileSync(fileOf(story, number), "utf8")));
+export function readRealRuns(story: string, runNumbers: readonly number[]): StoryRun[] {
+  return runNumbers.map((number): StoryRun => JSON.parse(readFileSync(fileOf(story, number), "utf8")));
 }

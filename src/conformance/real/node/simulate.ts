@@ -1,0 +1,18 @@
+import "../../../lazy/whole";
+import { SimulatedTarget } from "../simulated-target";
+import { runSuite } from "../stories/story-runner";
+import { nodeDifferencesOf } from "./record";
+import { IMAGE } from "./steps";
+import { nodeSuitesOf } from "./stories";
+
+/** Plays the named stories in the simulation, and returns their differences from the record. */
+export async function simulatedDifferences(names: readonly string[]): Promise<string[]> {
+  const differences: string[] = [];
+  for (const suite of nodeSuitesOf(names)) {
+    const target = new SimulatedTarget(suite.layout);
+    // The guest has the image from the start.
+    await target.onNode(`crictl pull ${IMAGE}`);
+    await runSuite(target, suite, (name, run) => differences.push(...nodeDifferencesOf(name, run)));
+  }
+  return differences;
+}
