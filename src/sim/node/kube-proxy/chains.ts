@@ -1,9 +1,10 @@
 /** kube-proxy's rules as netfilter chains (`pkg/proxy/iptables/proxier.go`), computed on demand. */
 import { sha256 } from "../../../shared/encoding/digests";
+import { compareText } from "../../../shared/text/compare";
 import type { Host } from "../../kernel/host";
 import { SECOND } from "../../kernel/time";
 import type { Endpoint } from "./endpoints";
-import { RuleTable } from "./rule-table";
+import { isAmong, RuleTable } from "./rule-table";
 import type { ServicePortInfo, Spoken } from "./service-ports";
 
 /** One rule, as the arguments by which `iptables -A` adds it. */
@@ -12,6 +13,8 @@ export interface ChainRule {
   readonly source?: string | undefined;
   readonly destination?: string | undefined;
   readonly protocol?: string | undefined;
+  /** Matches that precede the comment. */
+  readonly beforeComment?: string;
   readonly comment?: string | undefined;
   /** Further conditions. */
   readonly when?: string;
@@ -34,29 +37,59 @@ function hashed(text: string): string {
 
 const MARK = "KUBE-MARK-MASQ";
 const REJECT = "REJECT --reject-with icmp-port-unreachable";
-const tcp = (protocol: string, port: number): string => `-m ${protocol} --dport ${port}`;
+const LOOPBACK = "127.0.0.0/8";
+const TO_THIS_NODE = "-m addrtype --dst-type LOCAL";
+const BY_SOURCE = "--mask 255.255.255.255 --rsource";
+/** The kernel stores a probability as a fraction of 2^31, so a third is printed as 0.33333333349. */
+const PROBABILITY_SCALE = 0x8000_0000;
 
-/** What every node has, whatever Services there are. */
+/** iptables prints two spaces before the name. */
+const counter = (name: string): string => `-m nfacct --nfacct-name  ${name}`;
+const addressOf = ({ ip, port }: Endpoint): string => `${ip}:${port}`;
+const onlyIf = (condition: boolean, ...rules: ChainRule[]): ChainRule[] => (condition ? rules : []);
+
+const newConnectionJumps = (chains: readonly string[], comment: string, jump: string): ChainRule[] =>
+  chains.map((chain) => ({ chain, beforeComment: "-m conntrack --ctstate NEW", comment, jump }));
+
+/** Rules that do not depend on Services. */
 const FILTER: readonly ChainRule[] = [
-  ...["INPUT", "FORWARD", "OUTPUT"].map((chain) => ({
-    chain,
-    when: "-m conntrack --ctstate NEW",
-    comment: "kubernetes load balancer firewall",
-    jump: "KUBE-PROXY-FIREWALL",
-  })),
+  ...newConnectionJumps(
+    ["INPUT", "FORWARD", "OUTPUT"],
+    "kubernetes load balancer firewall",
+    "KUBE-PROXY-FIREWALL",
+  ),
   { chain: "INPUT", comment: "kubernetes health check service ports", jump: "KUBE-NODEPORTS" },
-  ...["FORWARD", "OUTPUT"].map((chain) => ({
-    chain,
-    when: "-m conntrack --ctstate NEW",
-    comment: "kubernetes service portals",
-    jump: "KUBE-SERVICES",
-  })),
   { chain: "FORWARD", comment: "kubernetes forwarding rules", jump: "KUBE-FORWARD" },
-  { chain: "KUBE-FORWARD", when: "-m conntrack --ctstate INVALID", jump: "DROP" },
+  ...newConnectionJumps(["FORWARD", "OUTPUT"], "kubernetes service portals", "KUBE-SERVICES"),
+  ...newConnectionJumps(
+    ["INPUT", "FORWARD"],
+    "kubernetes externally-visible service portals",
+    "KUBE-EXTERNAL-SERVICES",
+  ),
+  ...["INPUT", "OUTPUT"].map((chain) => ({ chain, jump: "KUBE-FIREWALL" })),
+  {
+    chain: "KUBE-FIREWALL",
+    source: `! ${LOOPBACK}`,
+    destination: LOOPBACK,
+    comment: "block incoming localnet connections",
+    when: "-m conntrack ! --ctstate RELATED,ESTABLISHED,DNAT",
+    jump: "DROP",
+  },
+  {
+    chain: "KUBE-FORWARD",
+    when: `-m conntrack --ctstate INVALID ${counter("ct_state_invalid_dropped_pkts")}`,
+    jump: "DROP",
+  },
   {
     chain: "KUBE-FORWARD",
     comment: "kubernetes forwarding rules",
     when: "-m mark --mark 0x4000/0x4000",
+    jump: "ACCEPT",
+  },
+  {
+    chain: "KUBE-FORWARD",
+    comment: "kubernetes forwarding conntrack rule",
+    when: "-m conntrack --ctstate RELATED,ESTABLISHED",
     jump: "ACCEPT",
   },
 ];
@@ -84,22 +117,20 @@ export function tablesOn(host: Host): Tables | undefined {
   if (table === undefined) return undefined;
   const filter = [...FILTER];
   const nat = [...NAT];
-  const chains: ChainRule[] = [];
   for (const port of table.ports) {
     for (const spoken of port.spoken) {
-      const rules = new PortRules(port, spoken, table.pods);
-      filter.push(...rules.refusals());
-      nat.push(...rules.ways());
-      chains.push(...rules.chains(table.localOf(port)));
+      const rules = new PortRules(port, spoken, table);
+      filter.push(...rules.filter());
+      nat.push(...rules.nat(host.ip));
     }
   }
   nat.push({
     chain: "KUBE-SERVICES",
     comment: "kubernetes service nodeports; NOTE: this must be the last rule in this chain",
-    when: "-m addrtype --dst-type LOCAL",
+    when: TO_THIS_NODE,
     jump: "KUBE-NODEPORTS",
   });
-  return { filter, nat: [...nat, ...chains] };
+  return { filter, nat };
 }
 
 /** The rules of one port of a Service. */
@@ -110,75 +141,75 @@ class PortRules {
   readonly #name: string;
   readonly #protocol: string;
   readonly #hash: string;
+  readonly #local: readonly Endpoint[];
+  /** Whether the internal and the external traffic policy leave this node any endpoint to use. */
+  readonly #servesInternal: boolean;
+  readonly #servesExternal: boolean;
 
-  constructor(port: ServicePortInfo, { name, protocol }: Spoken, pods: string) {
+  constructor(port: ServicePortInfo, { name, protocol }: Spoken, table: RuleTable) {
     this.#port = port;
-    this.#pods = pods;
+    this.#pods = table.pods;
     this.#name = port.name.replace(/:[^:]*$/, "") + (name === "" ? "" : `:${name}`);
     this.#protocol = protocol.toLowerCase();
     this.#hash = hashed(this.#name + this.#protocol);
+    this.#local = table.localOf(port);
+    this.#servesInternal = (port.internalLocal ? this.#local : port.cluster).length > 0;
+    this.#servesExternal = (port.externalLocal ? this.#local : port.cluster).length > 0;
   }
 
-  /** REJECT rules for a port without endpoints. */
-  refusals(): readonly ChainRule[] {
-    const { cluster, port, clusterIps, externalIps, nodePort } = this.#port;
-    if (cluster.length > 0) return [];
-    const common = { protocol: this.#protocol, comment: `${this.#name} has no endpoints`, jump: REJECT };
+  /** Stops the packets that `nat` leaves untranslated, and admits health checks. */
+  filter(): ChainRule[] {
+    const { cluster, clusterIps, externalIps, loadBalancerIps, nodePort, healthCheckPort, guarded } =
+      this.#port;
+    const [reason, jump] =
+      cluster.length > 0 ? ["has no local endpoints", "DROP"] : ["has no endpoints", REJECT];
+    const chain = "KUBE-EXTERNAL-SERVICES";
     return [
-      ...[...clusterIps, ...externalIps].map((ip) => ({
-        chain: "KUBE-SERVICES",
-        destination: `${ip}/32`,
-        when: tcp(this.#protocol, port),
-        ...common,
-      })),
-      ...(nodePort === 0
-        ? []
-        : [{ chain: "KUBE-NODEPORTS", when: tcp(this.#protocol, nodePort), ...common }]),
+      ...onlyIf(!this.#servesInternal, ...this.#matchIps("KUBE-SERVICES", clusterIps, reason, jump)),
+      ...onlyIf(
+        !this.#servesExternal,
+        ...this.#matchIps(chain, [...externalIps, ...loadBalancerIps], reason, jump),
+      ),
+      ...onlyIf(!this.#servesExternal && nodePort !== 0, {
+        chain,
+        protocol: this.#protocol,
+        comment: `${this.#name} ${reason}`,
+        when: `${TO_THIS_NODE} ${this.#matchPort(nodePort)}`,
+        jump,
+      }),
+      ...onlyIf(
+        guarded !== undefined && cluster.length > 0,
+        ...this.#matchIps(
+          "KUBE-PROXY-FIREWALL",
+          loadBalancerIps,
+          `traffic not accepted by ${this.#chain("FW")}`,
+          "DROP",
+        ),
+      ),
+      ...onlyIf(healthCheckPort !== 0, {
+        chain: "KUBE-NODEPORTS",
+        protocol: "tcp",
+        comment: `${this.#name} health check node port`,
+        when: `-m tcp --dport ${healthCheckPort}`,
+        jump: "ACCEPT",
+      }),
     ];
   }
 
-  /** How packets come to the Service's own chains. */
-  ways(): readonly ChainRule[] {
-    const { cluster, port, clusterIps, externalIps, nodePort, internalLocal, guarded } = this.#port;
+  nat(nodeIp: string): ChainRule[] {
+    const { cluster, nodePort, externalIps, loadBalancerIps, internalLocal, externalLocal } = this.#port;
     if (cluster.length === 0) return [];
-    const protocol = this.#protocol;
-    const to = (ip: string, what: string, jump: string): ChainRule => ({
-      chain: "KUBE-SERVICES",
-      destination: `${ip}/32`,
-      protocol,
-      comment: `${this.#name} ${what}`,
-      when: tcp(protocol, port),
-      jump,
-    });
-    const isBalanced = (ip: string): boolean => guarded?.ips.includes(ip) === true;
+    const isExposed = nodePort !== 0 || externalIps.length > 0 || loadBalancerIps.length > 0;
+    const clusterWide = !internalLocal || isExposed ? cluster : [];
+    const local = internalLocal || (isExposed && externalLocal) ? this.#local : [];
     return [
-      ...clusterIps.map((ip) => to(ip, "cluster IP", this.#chain(internalLocal ? "SVL" : "SVC"))),
-      ...externalIps.map((ip) => to(ip, "external IP", this.#chain(isBalanced(ip) ? "FW" : "EXT"))),
-      ...(nodePort === 0
-        ? []
-        : [
-            {
-              chain: "KUBE-NODEPORTS",
-              protocol,
-              comment: this.#name,
-              when: tcp(protocol, nodePort),
-              jump: this.#chain("EXT"),
-            },
-          ]),
-    ];
-  }
-
-  chains(local: readonly Endpoint[]): readonly ChainRule[] {
-    const { cluster, internalLocal, externalLocal, guarded } = this.#port;
-    if (cluster.length === 0) return [];
-    const isOutside = this.#port.nodePort !== 0 || this.#port.externalIps.length > 0;
-    const ends = [...cluster, ...local.filter((one) => !cluster.includes(one))];
-    return [
-      ...(guarded === undefined ? [] : this.#guard(guarded.ranges)),
-      ...(isOutside ? this.#fromOutside() : []),
-      ...ends.flatMap((endpoint) => this.#end(endpoint)),
-      ...this.#shares("SVC", cluster),
-      ...(internalLocal || (isOutside && externalLocal) ? this.#shares("SVL", local) : []),
+      ...(this.#servesInternal ? this.#clusterIpRules() : []),
+      ...(isExposed
+        ? [...this.#externalJumps(), ...this.#firewallChain(nodeIp), ...this.#externalChain()]
+        : []),
+      ...this.#balancingChain("SVC", clusterWide),
+      ...this.#balancingChain("SVL", local),
+      ...[...new Set([...clusterWide, ...local])].flatMap((endpoint) => this.#endpointChain(endpoint)),
     ];
   }
 
@@ -186,17 +217,76 @@ class PortRules {
     return `KUBE-${kind}-${this.#hash}`;
   }
 
-  #endChain({ ip, port }: Endpoint): string {
-    return `KUBE-SEP-${hashed(`${this.#name}${this.#protocol}${ip}:${port}`)}`;
+  #endpointChainName(address: string): string {
+    return `KUBE-SEP-${hashed(this.#name + this.#protocol + address)}`;
   }
 
-  #guard(sources: readonly string[]): readonly ChainRule[] {
+  #matchPort(port: number): string {
+    return `-m ${this.#protocol} --dport ${port}`;
+  }
+
+  #matchIps(
+    chain: string,
+    ips: readonly string[],
+    remark: string,
+    jump: string,
+    source?: string,
+  ): ChainRule[] {
+    return ips.map((ip) => ({
+      chain,
+      source,
+      destination: `${ip}/32`,
+      protocol: this.#protocol,
+      comment: `${this.#name} ${remark}`,
+      when: this.#matchPort(this.#port.port),
+      jump,
+    }));
+  }
+
+  #clusterIpRules(): ChainRule[] {
+    const { clusterIps, internalLocal } = this.#port;
+    const chain = this.#chain(internalLocal ? "SVL" : "SVC");
+    return [
+      ...this.#matchIps("KUBE-SERVICES", clusterIps, "cluster IP", chain),
+      ...this.#matchIps(chain, clusterIps, "cluster IP", MARK, `! ${this.#pods}`),
+    ];
+  }
+
+  #externalJumps(): ChainRule[] {
+    const { externalIps, loadBalancerIps, nodePort, guarded } = this.#port;
+    const [when, jump] = [this.#matchPort(nodePort), this.#chain("EXT")];
+    const rule = { chain: "KUBE-NODEPORTS", protocol: this.#protocol, comment: this.#name, when, jump };
+    const counted = {
+      ...rule,
+      destination: LOOPBACK,
+      when: `${when} ${counter("localhost_nps_accepted_pkts")}`,
+    };
+    return [
+      ...this.#matchIps("KUBE-SERVICES", externalIps, "external IP", jump),
+      ...this.#matchIps(
+        "KUBE-SERVICES",
+        loadBalancerIps,
+        "loadbalancer IP",
+        guarded ? this.#chain("FW") : jump,
+      ),
+      ...onlyIf(nodePort !== 0, counted, rule),
+    ];
+  }
+
+  #firewallChain(nodeIp: string): ChainRule[] {
+    const { guarded, loadBalancerIps } = this.#port;
+    if (guarded === undefined || loadBalancerIps.length === 0) return [];
     const chain = this.#chain("FW");
     const comment = `${this.#name} loadbalancer IP`;
-    return sources.map((source) => ({ chain, source, comment, jump: this.#chain("EXT") }));
+    // A node that holds the load balancer's IP uses it as the source of its own requests.
+    const own = isAmong(guarded.sources, nodeIp) ? loadBalancerIps.map((ip) => `${ip}/32`) : [];
+    return [
+      ...[...guarded.ranges, ...own].map((source) => ({ chain, source, comment, jump: this.#chain("EXT") })),
+      { chain, comment: `other traffic to ${this.#name} will be dropped by KUBE-PROXY-FIREWALL`, jump: "" },
+    ];
   }
 
-  #fromOutside(): readonly ChainRule[] {
+  #externalChain(): ChainRule[] {
     const chain = this.#chain("EXT");
     const of = (what: string): string => `${what} for ${this.#name} external destinations`;
     if (!this.#port.externalLocal)
@@ -209,61 +299,44 @@ class PortRules {
       { chain, source: this.#pods, comment: of("pod traffic"), jump: this.#chain("SVC") },
       { chain, comment: of("masquerade LOCAL traffic"), when: isLocal, jump: MARK },
       { chain, comment: of("route LOCAL traffic"), when: isLocal, jump: this.#chain("SVC") },
-      { chain, jump: this.#chain("SVL") },
+      ...onlyIf(this.#servesExternal, { chain, jump: this.#chain("SVL") }),
     ];
   }
 
-  #end(endpoint: Endpoint): readonly ChainRule[] {
-    const chain = this.#endChain(endpoint);
-    const { ip, port } = endpoint;
-    const keeps = this.#port.affinity > 0 ? `-m recent --set --name ${chain} --rsource ` : "";
+  #endpointChain(endpoint: Endpoint): ChainRule[] {
+    const address = addressOf(endpoint);
+    const chain = this.#endpointChainName(address);
+    const affinity = this.#port.affinity > 0 ? `-m recent --set --name ${chain} ${BY_SOURCE} ` : "";
     return [
-      { chain, source: `${ip}/32`, comment: this.#name, jump: MARK },
+      { chain, source: `${endpoint.ip}/32`, comment: this.#name, jump: MARK },
       {
         chain,
         protocol: this.#protocol,
         comment: this.#name,
-        when: `${keeps}-m ${this.#protocol}`,
-        jump: `DNAT --to-destination ${ip}:${port}`,
+        when: `${affinity}-m ${this.#protocol}`,
+        jump: `DNAT --to-destination ${address}`,
       },
     ];
   }
 
-  /** Each of those that are left gets its share, and the last one all that comes to it. */
-  #shares(kind: "SVC" | "SVL", endpoints: readonly Endpoint[]): readonly ChainRule[] {
-    const chain = this.#chain(kind);
-    const { affinity, clusterIps, port } = this.#port;
-    const comment = (endpoint: Endpoint): string => `${this.#name} -> ${endpoint.ip}:${endpoint.port}`;
-    const masquerade = clusterIps.map((ip) => ({
-      chain,
-      source: `! ${this.#pods}`,
-      destination: `${ip}/32`,
-      protocol: this.#protocol,
-      comment: `${this.#name} cluster IP`,
-      when: tcp(this.#protocol, port),
-      jump: MARK,
-    }));
-    const sticky = endpoints.map((endpoint) => {
-      const end = this.#endChain(endpoint);
-      const when = `-m recent --rcheck --seconds ${affinity / SECOND} --reap --name ${end} --rsource`;
-      return { chain, comment: comment(endpoint), when, jump: end };
-    });
-    return [
-      ...masquerade,
-      ...(affinity > 0 ? sticky : []),
-      ...endpoints.map((endpoint, i) => {
-        const left = endpoints.length - i;
-        const when = `-m statistic --mode random --probability ${(1 / left).toFixed(11)}`;
-        return {
-          chain,
-          comment: comment(endpoint),
-          ...(left === 1 ? {} : { when }),
-          jump: this.#endChain(endpoint),
-        };
-      }),
-      ...(kind === "SVL" && endpoints.length === 0
-        ? [{ chain, comment: `${this.#name} has no local endpoints`, jump: "KUBE-MARK-DROP" }]
-        : []),
-    ];
+  /** With n endpoints remaining, a rule matches with probability 1/n, so all get an equal share. */
+  #balancingChain(kind: "SVC" | "SVL", endpoints: readonly Endpoint[]): ChainRule[] {
+    const addresses = endpoints.map(addressOf).sort(compareText);
+    const seconds = this.#port.affinity / SECOND;
+    const jumps = (match: (jump: string, remaining: number) => string): ChainRule[] =>
+      addresses.map((address, i) => {
+        const jump = this.#endpointChainName(address);
+        const when = match(jump, addresses.length - i);
+        return { chain: this.#chain(kind), comment: `${this.#name} -> ${address}`, when, jump };
+      });
+    const sticky = (jump: string): string =>
+      `-m recent --rcheck --seconds ${seconds} --reap --name ${jump} ${BY_SOURCE}`;
+    return [...(seconds > 0 ? jumps(sticky) : []), ...jumps((_, remaining) => matchOneIn(remaining))];
   }
+}
+
+function matchOneIn(count: number): string {
+  // kube-proxy passes ten digits.
+  const stored = Math.round(Number((1 / count).toFixed(10)) * PROBABILITY_SCALE) / PROBABILITY_SCALE;
+  return count === 1 ? "" : `-m statistic --mode random --probability ${stored.toFixed(11)}`;
 }

@@ -4,6 +4,7 @@ import { services } from "../../api/kinds/service";
 import type { EndpointSlice, Service } from "../../api/types";
 import { SECOND } from "../../kernel/time";
 import { fakeWorld } from "../../testing/fake-world";
+import { tablesOn } from "./chains";
 import { kubeProxyProgram, type KubeProxyView } from "./kube-proxy";
 import { RuleTable } from "./rule-table";
 import { servicePorts } from "./service-ports";
@@ -207,6 +208,88 @@ describe("endpoint choice", () => {
     rules.program("default/web", []);
     expect(ask("10.96.0.5", 80)).toBe("undefined");
     expect([ask(node.ip, 30080), ask("203.0.113.7", 80, true)]).toEqual(["2:8080", "2:8080"]);
+  });
+});
+
+describe("chains", () => {
+  const REMOTE = slice([["10.244.2.2", "other"]]);
+
+  /** The Service's rules as `chain destination target`, without the hashes in chain names. */
+  function chainsOf(spec: object, endpoints: EndpointSlice, ingress = ["203.0.113.7"]) {
+    const { rules, node } = table(service(spec, ingress), [endpoints]);
+    rules.install();
+    const { filter = [], nat = [] } = tablesOn(node) ?? {};
+    const summarize = (all: typeof nat): string[] =>
+      all
+        .filter(({ chain, comment = "" }) => comment.includes("default/web") || chain.startsWith("KUBE-EXT-"))
+        .map(({ chain, destination = "*", jump }) =>
+          `${chain} ${destination} ${jump}`.replaceAll(/KUBE-|-\w{16}| --.*/g, ""),
+        );
+    return { filter: summarize(filter), nat: summarize(nat), natRules: nat };
+  }
+
+  it("rejects external destinations without endpoints in KUBE-EXTERNAL-SERVICES", () => {
+    const { filter, nat } = chainsOf({ externalIPs: ["192.0.2.1"] }, slice([]));
+    expect(nat).toEqual([]);
+    expect(filter).toEqual([
+      "SERVICES 10.96.0.5/32 REJECT",
+      "EXTERNAL-SERVICES 192.0.2.1/32 REJECT",
+      "EXTERNAL-SERVICES 203.0.113.7/32 REJECT",
+      "EXTERNAL-SERVICES * REJECT",
+    ]);
+  });
+
+  it("drops external traffic without a local endpoint, and accepts health checks", () => {
+    const { filter, nat } = chainsOf({ ...LOCAL, healthCheckNodePort: 31000 }, REMOTE);
+    expect(filter).toEqual([
+      "EXTERNAL-SERVICES 203.0.113.7/32 DROP",
+      "EXTERNAL-SERVICES * DROP",
+      "NODEPORTS * ACCEPT",
+    ]);
+    expect(nat.join()).not.toContain("SVL");
+    expect(chainsOf(LOCAL, slice([["10.244.1.2", HERE]])).nat).toContain("EXT * SVL");
+  });
+
+  it("has chains only for local endpoints with internalTrafficPolicy Local", () => {
+    const spec = { internalTrafficPolicy: "Local", ports: [{ port: 80 }] };
+    expect(chainsOf(spec, REMOTE, [])).toMatchObject({ filter: ["SERVICES 10.96.0.5/32 DROP"], nat: [] });
+    expect(
+      chainsOf(
+        spec,
+        slice([
+          ["10.244.1.2", HERE],
+          ["10.244.2.2", "other"],
+        ]),
+        [],
+      ).nat,
+    ).toEqual([
+      "SERVICES 10.96.0.5/32 SVL",
+      "SVL 10.96.0.5/32 MARK-MASQ",
+      "SVL * SEP",
+      "SEP * MARK-MASQ",
+      "SEP * DNAT",
+    ]);
+  });
+
+  it("drops sources outside loadBalancerSourceRanges in KUBE-PROXY-FIREWALL", () => {
+    const { filter, nat } = chainsOf({ loadBalancerSourceRanges: ["198.51.100.0/24"] }, REMOTE);
+    expect(filter).toEqual(["PROXY-FIREWALL 203.0.113.7/32 DROP"]);
+    expect(nat.filter((rule) => rule.includes("FW"))).toEqual([
+      "SERVICES 203.0.113.7/32 FW",
+      "FW * EXT",
+      "FW * ",
+    ]);
+  });
+
+  it("sorts endpoints as text, and rounds probabilities as the kernel does", () => {
+    const { natRules } = chainsOf({}, slice([9, 8, 10].map((last) => [`10.244.1.${last}`, HERE])));
+    expect(
+      natRules.filter(({ jump }) => jump.startsWith("KUBE-SEP-")).map((it) => `${it.comment} ${it.when}`),
+    ).toEqual([
+      "default/web -> 10.244.1.10:8080 -m statistic --mode random --probability 0.33333333349",
+      "default/web -> 10.244.1.8:8080 -m statistic --mode random --probability 0.50000000000",
+      "default/web -> 10.244.1.9:8080 ",
+    ]);
   });
 });
 

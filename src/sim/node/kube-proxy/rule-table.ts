@@ -29,7 +29,7 @@ interface Sticky {
 /** Rules by address and port. Nested maps avoid building a key for every connection. */
 type Rules = Map<string, Map<number, Rule>>;
 
-function isAmong(blocks: readonly Block[], ip: string): boolean {
+export function isAmong(blocks: readonly Block[], ip: string): boolean {
   const bits = addressBits(ip) ?? "";
   return blocks.some((block) => isWithin(bits, block));
 }
@@ -176,8 +176,8 @@ export class RuleTable {
     // From inside the cluster, addresses outside are short-cut, whatever the policy for outside traffic is.
     const cluster = this.#rule(port, false, !port.externalLocal);
     const external = port.externalLocal ? this.#rule(port, true, false) : cluster;
-    for (const ip of port.externalIps) {
-      const sources = port.guarded?.ips.includes(ip) === true ? port.guarded.sources : undefined;
+    for (const ip of [...port.externalIps, ...port.loadBalancerIps]) {
+      const sources = port.loadBalancerIps.includes(ip) ? port.guarded?.sources : undefined;
       const guarded = (rule: Rule): Rule => (sources === undefined ? rule : { ...rule, sources });
       put(this.#internal, ip, port.port, guarded(cluster));
       put(this.#external, ip, port.port, guarded(external));
@@ -188,7 +188,7 @@ export class RuleTable {
   }
 
   #remove(port: ServicePortInfo): void {
-    for (const ip of [...port.clusterIps, ...port.externalIps])
+    for (const ip of [...port.clusterIps, ...port.externalIps, ...port.loadBalancerIps])
       for (const rules of [this.#internal, this.#external]) {
         drop(rules.get(ip), port.port, port);
         if (rules.get(ip)?.size === 0) rules.delete(ip);

@@ -24,16 +24,12 @@ export interface ServicePortInfo {
   readonly spoken: readonly Spoken[];
   /** 0: none. */
   readonly nodePort: number;
-  /** Load balancer IPs and user-assigned external IPs. */
+  /** 0: none. */
+  readonly healthCheckPort: number;
   readonly externalIps: readonly string[];
-  /** Those of load balancers, and from where alone they can be reached; undefined: from anywhere. */
-  readonly guarded:
-    | {
-        readonly ips: readonly string[];
-        readonly sources: readonly Block[];
-        readonly ranges: readonly string[];
-      }
-    | undefined;
+  readonly loadBalancerIps: readonly string[];
+  /** The only sources that may reach `loadBalancerIps`; undefined: any. */
+  readonly guarded: { readonly sources: readonly Block[]; readonly ranges: readonly string[] } | undefined;
   readonly all: readonly Endpoint[];
   /** What cluster-wide traffic goes to. */
   readonly cluster: readonly Endpoint[];
@@ -67,12 +63,11 @@ function make(service: Service, slices: readonly EndpointSlice[]): ServicePortIn
   const { spec, metadata, status } = service;
   const clusterIps = (spec.clusterIPs ?? [spec.clusterIP]).filter((ip): ip is string => isIp(ip));
   if (clusterIps.length === 0 || spec.type === "ExternalName") return [];
-  const published = (status.loadBalancer?.ingress ?? []).map((i) => i.ip).filter(isIp);
-  const externalIps = [...(spec.externalIPs ?? []), ...published];
+  const loadBalancerIps = (status.loadBalancer?.ingress ?? []).map((i) => i.ip).filter(isIp);
   const seconds = spec.sessionAffinityConfig?.clientIP?.timeoutSeconds ?? DEFAULT_AFFINITY_SECONDS;
   const sources = (spec.loadBalancerSourceRanges ?? []).flatMap((text) => parseCidr(text.trim()) ?? []);
   const ranges = (spec.loadBalancerSourceRanges ?? []).map((text) => text.trim());
-  const guarded = sources.length === 0 ? undefined : { ips: published, sources, ranges };
+  const guarded = sources.length === 0 ? undefined : { sources, ranges };
   const infos: ServicePortInfo[] = [];
   const seen = new Set<number>();
   for (const port of spec.ports ?? []) {
@@ -88,7 +83,9 @@ function make(service: Service, slices: readonly EndpointSlice[]): ServicePortIn
         .filter((other) => other.port === port.port)
         .map(({ name = "", protocol = "TCP" }) => ({ name, protocol })),
       nodePort: port.nodePort ?? 0,
-      externalIps,
+      healthCheckPort: spec.healthCheckNodePort ?? 0,
+      externalIps: spec.externalIPs ?? [],
+      loadBalancerIps,
       guarded,
       all,
       cluster: usable(all),

@@ -76,6 +76,30 @@ describe("on the machines of a cluster", () => {
     reboot();
   });
 
+  it("lists rules grouped by chain, with matches in kube-proxy's order", () => {
+    const saved = ask("ssh worker-1 iptables-save -t nat");
+    const runs = saved.match(/(?<=^-A )\S+/gm)?.filter((chain, i, all) => chain !== all[i - 1]);
+    expect(runs).toEqual(saved.match(/(?<=^:)\S+/gm)?.filter((chain) => saved.includes(`-A ${chain} `)));
+    expect(ask("ssh worker-1 iptables -nL OUTPUT")).toContain(
+      "  ctstate NEW /* kubernetes service portals */",
+    );
+  });
+
+  it("serves a node port on loopback, and accepts replies in KUBE-FORWARD before appended rules", () => {
+    ask("kubectl run web --image=nginx; kubectl wait --for=condition=Ready pod/web --timeout=50s");
+    ask("kubectl expose pod web --port 80 --type NodePort; sleep 3");
+    const port = ask("kubectl get service web -o jsonpath={..nodePort}").trim();
+    const ip = ask("kubectl get pod web -o jsonpath={.status.podIP}").trim();
+    const curl = (host: string, address: string): string =>
+      ask(`ssh ${host} curl -s -m 2 -o /dev/null ${address}; echo $?`);
+    expect(curl("worker-1", `127.0.0.1:${port}`)).toBe("0\n");
+    ask(`ssh worker-1 iptables -A FORWARD -s ${ip} -j DROP`);
+    expect(curl("master-1", ip)).toBe("0\n");
+    ask(`ssh worker-1 iptables -I FORWARD -s ${ip} -j DROP`);
+    expect(curl("master-1", ip)).toBe("28\n");
+    ask("ssh worker-1 iptables -F FORWARD");
+  });
+
   it("a ping is ICMP", () => {
     const ping = () => ask("ssh master-1 ping -c1 worker-1 > /dev/null; echo $?");
     ask("ssh worker-1 iptables -w 5 -A INPUT -p icmp --icmp-type echo-request -j REJECT");

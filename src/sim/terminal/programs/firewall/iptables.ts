@@ -26,6 +26,7 @@ const BUILT_IN: Readonly<Record<Table, readonly string[]>> = {
 interface Listed {
   /** All chains, the kernel's own first, each with its policy if it has one. */
   readonly chains: ReadonlyMap<string, string | undefined>;
+  /** Grouped by chain, in the order of `chains`. */
   readonly rules: readonly ChainRule[];
 }
 
@@ -48,16 +49,29 @@ function listedIn({ process: { host } }: ShellIo, name: Table): Listed {
     (chain) =>
       [chain, BUILT_IN[name].includes(chain) ? (policies.get(chain) ?? "ACCEPT") : undefined] as const,
   );
-  return { chains: new Map(chains), rules: [...ownRules(true), ...ofProxy, ...masking, ...ownRules(false)] };
+  const byChain = new Map<string, ChainRule[]>(chains.map(([chain]) => [chain, []]));
+  for (const rule of [...ownRules(true), ...ofProxy, ...masking, ...ownRules(false)])
+    byChain.get(rule.chain)?.push(rule);
+  return { chains: new Map(chains), rules: [...byChain.values()].flat() };
 }
 
 /** `-A KUBE-SERVICES -d 10.96.0.10/32 -p udp -m comment --comment "…" -m udp --dport 53 -j KUBE-SVC-…` */
-function written({ chain, source, destination, protocol, comment, when, jump }: ChainRule): string {
+function written({
+  chain,
+  source,
+  destination,
+  protocol,
+  beforeComment,
+  comment,
+  when,
+  jump,
+}: ChainRule): string {
   const parts = [
     `-A ${chain}`,
     source?.replace(/^(! )?/, "$1-s "),
     destination?.replace(/^(! )?/, "$1-d "),
     protocol?.replace(/^(! )?/, "$1-p "),
+    beforeComment,
     comment && `-m comment --comment "${comment}"`,
     when,
     jump && `-j ${jump}`,
@@ -228,11 +242,22 @@ function* list(io: ShellIo, table: Table): Task<number> {
   return 0;
 }
 
+/** Converts matches from the notation of `iptables-save` to that of `iptables -L`. */
+const listedMatches = (matches = ""): string =>
+  matches
+    .replaceAll(/(?:! )?-[io] \S+|-m (?:conntrack|nfacct) /g, "")
+    .replace(/-m addrtype (!?) ?--(\S+) /, "ADDRTYPE match $2 $1")
+    .replaceAll(/-m (\w+) --dport (\d+)/g, "$1 dpt:$2")
+    .replaceAll(/-m (\w+)(?: --|$)/g, "$1 ")
+    .trim()
+    .replaceAll("--", "");
+
 /** One row of `iptables -L -n`. */
 function shown({
   source = "0.0.0.0/0",
   destination = "0.0.0.0/0",
   protocol = "all",
+  beforeComment,
   comment,
   when,
   jump,
@@ -240,14 +265,9 @@ function shown({
   const [target = "", ...told] = jump.split(" ");
   const address = (text: string): string => text.replace(/^! /, "!").replace(/\/32$/, "").padEnd(20);
   const more = [
+    listedMatches(beforeComment),
     comment === undefined ? "" : `/* ${comment} */`,
-    (when ?? "")
-      .replaceAll(/(?:! )?-[io] \S+/g, "")
-      .replace(/-m addrtype (!?) ?--(\S+) /, "ADDRTYPE match $2 $1")
-      .replaceAll(/-m (\w+) --dport (\d+)/g, "$1 dpt:$2")
-      .replaceAll(/-m (\w+)(?: --|$)/g, "$1 ")
-      .trim()
-      .replaceAll("--", ""),
+    listedMatches(when),
     told
       .join(" ")
       .replace(/^--to-destination /, "to:")

@@ -66,6 +66,16 @@ function stop(host: Host, chains: Chains, packet: Omit<PacketFields, "in" | "out
   const link = (ip: string): string => (ip === host.ip ? "lo" : host.ownsAddress(ip) ? "cni0" : "eth0");
   const asked = { ...packet, in: link(source), out: link(destination) };
   const own = [...(source === host.ip ? ["OUTPUT"] : []), ...(destination === host.ip ? ["INPUT"] : [])];
+  const forward = chains.get("FORWARD");
+  if (own.length === 0 && packet.ctstate === "ESTABLISHED" && host.packetRules && forward) {
+    // KUBE-FORWARD accepts established connections, so only the rules before it can stop them.
+    const early = new Map(chains).set("FORWARD", {
+      ...forward,
+      rules: forward.rules.slice(0, forward.early),
+    });
+    const verdict = through(early, "FORWARD", asked, new Set());
+    return verdict === "ACCEPT" ? undefined : verdict;
+  }
   return (own.length === 0 ? ["FORWARD"] : own)
     .map((name) => through(chains, name, asked, new Set()) ?? chains.get(name)?.policy)
     .find((verdict) => verdict !== "ACCEPT");
