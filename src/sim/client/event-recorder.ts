@@ -62,6 +62,9 @@ export function objectRef(obj: ApiObject, fieldPath?: string): ObjectRef {
   };
 }
 
+/** Components on a node use its name as the UID, since the Node may not exist yet. */
+export const nodeRef = (name: string): ObjectRef => ({ apiVersion: "v1", kind: "Node", name, uid: name });
+
 const mutedKernels = new WeakSet<Kernel>();
 
 /** Suppresses Events while a cluster is being restored to the state of another. */

@@ -163,6 +163,8 @@ it.each([
   expect(condition("Ready")?.message).toMatch(
     /^\[container runtime is down, PLEG is not healthy: .* active 3m/,
   );
+  const code = error === "Unavailable" ? error : "DeadlineExceeded";
+  expect(sh("kubectl get events --field-selector reason=ContainerGCFailed")).toContain(`code = ${code}`);
   ssh(fixCommand);
   wait(25);
   expect([condition("Ready")?.status, status("new")?.phase, status("old")]).toEqual([

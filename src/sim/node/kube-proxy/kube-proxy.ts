@@ -7,6 +7,7 @@ import { PORTS } from "../../api/ports";
 import type { ApiRequest } from "../../api/requests/http";
 import type { EndpointSlice, Service } from "../../api/types";
 import { versionOf } from "../../api/version";
+import { EventRecorder, nodeRef } from "../../client/event-recorder";
 import { Informer } from "../../client/informer";
 import { RestClient } from "../../client/rest-client";
 import type { WatchChange } from "../../client/sync-round";
@@ -97,6 +98,7 @@ class KubeProxy implements KubeProxyView {
     this.#services = new Informer<Service>(client, services, { labelSelector });
     this.#slices = new Informer<EndpointSlice>(client, endpointSlices, { labelSelector });
     this.#slices.index("service", serviceOfSlice);
+    new EventRecorder(client.sibling({}), "kube-proxy").event(nodeRef(nodeName), "Normal", "Starting", "");
     process.view = this satisfies KubeProxyView;
   }
 

@@ -35,6 +35,8 @@ export const LEASE_BACKOFF_MAX: Micros = 7 * SECOND;
 /** pkg/kubelet/kubelet_node_status.go: registerWithAPIServer. */
 export const REGISTER_BACKOFF_INITIAL: Micros = 100 * MS;
 export const REGISTER_BACKOFF_MAX: Micros = 7 * SECOND;
+/** pkg/kubelet/kubelet.go: ContainerGCPeriod. */
+export const CONTAINER_GC_PERIOD: Micros = 1 * MINUTE;
 /** pkg/kubelet/kubelet.go: maxWaitForContainerRuntime. */
 export const RUNTIME_GRACE: Micros = 30 * SECOND;
 /** pkg/kubelet/kubelet.go: the loop's pause while the runtime cannot be reached. */

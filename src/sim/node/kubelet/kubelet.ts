@@ -190,7 +190,6 @@ export class Kubelet {
     const uid = yield* this.#nodeAgent.registered;
     if (this.#options.asksForCertificate === true)
       process.spawn("certificate", servingCertificate.get()(process, this.#client, this.#nodeName));
-    this.#nodeAgent.event("Normal", "NodeAllocatableEnforced", "Updated Node Allocatable limit across pods");
     yield* new NodeLease(process, this.#client.sibling({ qps: API_QPS }), this.#nodeName, heartbeat).run(uid);
   }
 

@@ -3,7 +3,7 @@ import { formatGoDuration } from "../../api/notation/go-duration";
 import type { Task } from "../../kernel/task";
 import type { Micros } from "../../kernel/time";
 import { criErrorText } from "../runtime/cri/client";
-import { RELIST_THRESHOLD, RUNTIME_GRACE } from "./defaults";
+import { CONTAINER_GC_PERIOD, RELIST_THRESHOLD, RUNTIME_GRACE } from "./defaults";
 import { noRuntimeAt } from "./launch";
 import type { KubeletControl } from "./machine/control";
 import { aggregated } from "./machine/node-object";
@@ -23,6 +23,7 @@ function* awaitStatus({ process, cri }: KubeletControl, onResponse: () => void):
 /** Can the container runtime be reached, and has it a network? (`pkg/kubelet/runtime.go`) */
 export class RuntimeState {
   #up = false;
+  #isGcRunning = false;
   /** When it was reached last. */
   #lastUp: Micros;
   #network: string | undefined =
@@ -79,6 +80,7 @@ export class RuntimeState {
     if (this.#up && frozenSince !== undefined) {
       this.setUp(false, frozenSince);
       process.spawn("runtime status", awaitStatus(kubelet, onResponse));
+      process.spawn("container gc", this.#reportGcFailures(kubelet));
       for (const limit of [RUNTIME_GRACE, RELIST_THRESHOLD + 1])
         process.after(
           Math.max(0, frozenSince + limit - process.now),
@@ -97,5 +99,24 @@ export class RuntimeState {
     klogS(process, "E", "log.go:32", "Status from runtime service failed", { err: noRuntimeAt() });
     const wait = Math.max(0, this.#lastUp + RUNTIME_GRACE - process.now);
     process.after(wait, () => kubelet.healthChanged(), undefined, true);
+    process.spawn("container gc", this.#reportGcFailures(kubelet));
+  }
+
+  /**
+   * Upstream's garbage collector lists the containers every minute. Pod syncs remove dead containers here, so that
+   * request is sent only during an outage, when its failure is visible.
+   */
+  *#reportGcFailures(kubelet: KubeletControl): Task {
+    const { process, cri } = kubelet;
+    if (this.#isGcRunning) return;
+    this.#isGcRunning = true;
+    while (!this.#up) {
+      yield CONTAINER_GC_PERIOD - ((process.now - process.startedAt) % CONTAINER_GC_PERIOD);
+      const listed = yield* cri.call("ListContainers", { podUid: undefined }, { quiet: true });
+      if (listed.ok) continue;
+      const message = listed.error.code === "Unavailable" ? noRuntimeAt() : criErrorText(listed.error);
+      kubelet.nodeEvent("Warning", "ContainerGCFailed", message);
+    }
+    this.#isGcRunning = false;
   }
 }

@@ -11,6 +11,22 @@ it("says what its kubelet can do that older ones cannot", () => {
   );
 });
 
+it("records the initial conditions except Ready, at registration and after a restart", () => {
+  const conditions = ["NodeHasSufficientMemory", "NodeHasNoDiskPressure", "NodeHasSufficientPID"];
+  const n = testNode();
+  n.boot();
+  n.run(5);
+  n.host.processes.get("kubelet")?.kill();
+  n.run(30);
+  const registration = ["Starting", ...conditions, "NodeAllocatableEnforced", "NodeReady"];
+  expect(n.reasons("worker-1")).toEqual([
+    ...registration,
+    "Starting",
+    "NodeAllocatableEnforced",
+    ...conditions,
+  ]);
+});
+
 it("says again what the API did not hear, as soon as it looks at its node next", () => {
   const n = testNode();
   n.boot();

@@ -4,7 +4,7 @@ import { deepEqual } from "../../../api/deep-equal";
 import { nodes } from "../../../api/kinds/node";
 import { conditionStatus } from "../../../api/objects/meta";
 import type { Node } from "../../../api/types";
-import type { EventRecorder } from "../../../client/event-recorder";
+import { nodeRef, type EventRecorder } from "../../../client/event-recorder";
 import type { RestClient } from "../../../client/rest-client";
 import { Future } from "../../../kernel/future";
 import type { Process } from "../../../kernel/process";
@@ -107,13 +107,14 @@ export class NodeAgent {
       if (made.ok) {
         this.#node = made.value;
         this.#reportConditions(undefined, status);
+        this.#reportAllocatable();
         this.registered.resolve(made.value.metadata.uid);
         klogS(this.#process, "I", "kubelet_node_status.go:78", "Successfully registered node", {
           node: made.value.metadata.name,
         });
         return;
       }
-      if (made.error.reason === "AlreadyExists" && (yield* this.#adopt())) return;
+      if (made.error.reason === "AlreadyExists" && (yield* this.#adopt(status))) return;
       klogS(this.#process, "E", "kubelet_node_status.go:106", "Unable to register node with API server", {
         err: made.error.message ?? "",
         node: this.#facts.nodeName,
@@ -124,7 +125,7 @@ export class NodeAgent {
   }
 
   /** Updates the labels of a Node that was already registered. */
-  *#adopt(): Task<boolean> {
+  *#adopt(initial: NodeStatus): Task<boolean> {
     const { nodeName, labels, host } = this.#facts;
     const found = yield* this.#client.get<Node>(nodes, undefined, nodeName);
     if (!found.ok) return false;
@@ -142,8 +143,12 @@ export class NodeAgent {
       if (!patched.ok) return false;
     }
     this.#node = node;
+    // Upstream records the conditions whenever it builds an initial Node. Its container manager starts before
+    // registration, and needs an initial Node only if there is no stored one. Hence the two orders.
+    this.#reportAllocatable();
+    this.#reportConditions(undefined, initial);
     const before = node.status.nodeInfo?.bootID;
-    const next = nodeStatus(this.#facts, this.#health(), [], this.#process.wallTime).nodeInfo?.bootID;
+    const next = initial.nodeInfo?.bootID;
     if (before !== undefined && before !== "" && before !== next) {
       this.event("Warning", "Rebooted", `Node ${host.name} has been rebooted, boot id: ${next}`);
     }
@@ -215,21 +220,24 @@ export class NodeAgent {
     this.event("Normal", reason, `Node ${this.#facts.nodeName} status is now: ${reason}`);
   }
 
-  /** An Event for each condition that is another than before. */
+  #reportAllocatable(): void {
+    this.event("Normal", "NodeAllocatableEnforced", "Updated Node Allocatable limit across pods");
+  }
+
+  /** Records an Event for each changed condition, except for the initial value of Ready (`nodestatus/setters.go`). */
   #reportConditions(before: NodeStatus | undefined, status: NodeStatus): void {
     const name = this.#facts.nodeName;
     for (const [type, whenTrue, whenFalse] of EVENTS) {
       const now = conditionStatus(status.conditions, type);
-      if (conditionStatus(before?.conditions, type) === now) continue;
+      if (conditionStatus(before?.conditions, type) === now || (type === "Ready" && before === undefined))
+        continue;
       const reason = now === "True" ? whenTrue : whenFalse;
       this.event("Normal", reason, `Node ${name} status is now: ${reason}`);
     }
   }
 
   event(type: "Normal" | "Warning", reason: string, message: string): void {
-    const { nodeName } = this.#facts;
-    const ref = { apiVersion: "v1", kind: "Node", name: nodeName, uid: nodeName };
-    this.#recorder.event(ref, type, reason, message);
+    this.#recorder.event(nodeRef(this.#facts.nodeName), type, reason, message);
   }
 }
 
