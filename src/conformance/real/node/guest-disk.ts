@@ -14,7 +14,7 @@ export const BUSYBOX = path.join(PACKAGES_ROOT, "usr/bin/busybox");
 
 /** The cloud kernel has NVMe and ext4 built in, so it needs no initrd. */
 const PACKAGES = `linux-image-cloud-amd64 containerd runc containernetworking-plugins iptables nftables conntrack
-  busybox-static kmod mount util-linux iproute2 coreutils dash base-files findutils libc-bin`;
+  busybox-static kmod mount util-linux iproute2 coreutils dash base-files findutils libc-bin perl-base`;
 
 /** The host's programs, with the Debian package of each. */
 const TOOLS = {

@@ -8,10 +8,10 @@ import { API_ADDRESS_IN_GUEST, LOOPBACK, type ControlPlane } from "../control-pl
 import { buildDisk, BUSYBOX } from "./guest-disk";
 
 const COMMAND_TIMEOUT_MS = 300_000;
-/** Without address randomization, qemu reuses its translations of runc and the CNI plugins. */
+/** Without address randomization, qemu reuses its translations of programs. Zeroing pages is slow in emulation. */
 const KERNEL_ARGUMENTS =
   "console=ttyS0 root=/dev/nvme0n1 rw rootwait init=/init mitigations=off norandmaps quiet panic=-1 tsc=reliable " +
-  "kubarium-guest";
+  "init_on_alloc=0 transparent_hugepage=never audit=0 apparmor=0 nowatchdog highres=off preempt=none kubarium-guest";
 
 /** `restrict=on` blocks all traffic but the one forwarded port. Nothing on the host listens for the guest. */
 export function qemuArguments(apiPort: number): string[] {

@@ -72,12 +72,17 @@ function observeChange({ plural, object, type }: Change): Observation[] {
   ];
 }
 
+/** The kubelet records these from goroutines of their own, so in no fixed order with its other Events. */
+const CONCURRENT_REASONS = new Set(["ContainerGCFailed", "InvalidDiskCapacity", "NodeAllocatableEnforced"]);
+
 /** Each Event once, by first occurrence. Components race with each other, so each has its own sequence. */
 function observeEvents(events: readonly unknown[]): Observation[] {
   const observations = events.map((event): Observation => {
     const source = fields(event, "reportingComponent") || fields(event, "source.component");
     const text = fields(event, "type", "reason", "involvedObject.fieldPath", "message");
-    return [`${fields(event, "involvedObject.name")}: Events from ${source}`, normalize(text)];
+    const reason = fields(event, "reason");
+    const group = CONCURRENT_REASONS.has(reason) ? reason : "Events";
+    return [`${fields(event, "involvedObject.name")}: ${group} from ${source}`, normalize(text)];
   });
   return [...new Map(observations.map((it) => [it.join(), it])).values()];
 }

@@ -44,7 +44,7 @@ const RESTARTS: Stories = {
   "always-0": [pod(exits(0)), untilRestarted(3)],
   "on-failure-1": [pod(exits(1), ON_FAILURE), untilRestarted(3)],
   "init-crash-loop": [pod(server(), { initContainers: [exits(1, "one")] }), untilRestarted(3)],
-  "no-command": [pod(server({ command: ["nosuch"] })), untilRestarted(3, "waiting"), 22],
+  "no-command": [pod(server({ command: ["nosuch"] })), untilRestarted(4, "waiting")],
 };
 
 const LIFECYCLE: Stories = {

@@ -40,7 +40,8 @@ const WHOLE_NODE: Stories = {
     [pod(container(UNTIL_TERM)), untilReady(), 4, includeNode, onNode("systemctl stop containerd"), mark],
     // The kubelet checks the runtime every 5 s, and its own status every 10 s.
     timed("the node is not ready", (play) => !has(play.one("nodes"), "Ready"), 15),
-    [15, onNode("systemctl start containerd")],
+    // The outage lasts over a minute, so that a garbage collection falls into it.
+    [35, onNode("systemctl start containerd")],
     [until("the node is ready", (play) => has(play.one("nodes"), "Ready")), untilReady(), 10],
   ],
 };
@@ -54,5 +55,5 @@ export function nodeSuitesOf(names: readonly string[]): Suite[] {
     const wrapped = Object.fromEntries(chosen.map(([name, steps]) => [name, [nodeStory(steps)]]));
     return chosen.length > 0 ? [{ layout: { workers: 1, hasGuest: true }, stories: wrapped, atOnce }] : [];
   };
-  return [...suiteOf(WHOLE_NODE, 1), ...suiteOf(POD_STORIES, 3)];
+  return [...suiteOf(WHOLE_NODE, 1), ...suiteOf(POD_STORIES, 2)];
 }
