@@ -260,6 +260,11 @@ export class Connection {
     this.#kernel.adopt(here);
   }
 
+  listenerClosed(listener: Listener): void {
+    if (listener === this.#listener && this.#exchanges().length === 0)
+      this.processGone(listener.process, false);
+  }
+
   /** Called when the client, the server or a proxy ends. */
   processGone(process: Process, silent: boolean): void {
     if (this.#state === "closed") return;

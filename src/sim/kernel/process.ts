@@ -268,11 +268,13 @@ export class Process {
     this.#listen({ process: this, port, onRequest: this.own(onRequest), certificate, local });
   }
 
-  /** Stops listening on a port. Existing connections stay open. */
+  /** Stops listening on a port, and closes its idle connections. */
   unlisten(port: number): void {
     const at = this.#listeners.findIndex((listener) => listener.port === port);
-    for (const listener of at < 0 ? [] : this.#listeners.splice(at, 1))
+    for (const listener of at < 0 ? [] : this.#listeners.splice(at, 1)) {
       this.host.closePort(this.ip, listener);
+      for (const connection of this.connections) connection.listenerClosed(listener);
+    }
     this.changed();
   }
 
