@@ -31,7 +31,7 @@ v1.CinderPersistentVolumeSource fsType readOnly
 v1.CinderVolumeSource fsType readOnly
 v1.ClusterTrustBundleProjection labelSelector name optional path signerName
 v1.ConfigMapNodeConfigSource kubeletConfigKey resourceVersion
-v1.ContainerStatus stopSignal volumeMounts
+v1.ContainerStatus stopSignal
 v1.Counter value
 v1.CounterSet counters name
 v1.Device allowMultipleAllocations bindingConditions bindingFailureConditions bindsToNode consumesCounters

@@ -312,11 +312,13 @@ const captionMessages: StoryMessages["tellings"] = {
       ? `Neustart ${times}, gleicher Pod, gleiche Maschine.`
       : "Gleiche Pods, gleiche Maschinen.",
   ],
-  "pods-waiting": ({ pods, reason, image = "", message = "" }) => [
+  "pods-waiting": ({ pods, reason, isCrashLoop, image = "", message = "" }) => [
     /^(?:ErrImagePull|ImagePullBackOff)$/.test(reason) && image !== ""
       ? `Das Image ${image} lässt sich nicht holen: ${these(pods)} ${by(pods, "kann", "können")} nicht starten.`
-      : reason === "CrashLoopBackOff"
-        ? `${these(pods)} ${by(pods, "stürzt", "stürzen")} immer wieder ab.`
+      : isCrashLoop
+        ? reason === "Completed"
+          ? `${these(pods)} ${by(pods, "endet", "enden")} immer wieder.`
+          : `${these(pods)} ${by(pods, "stürzt", "stürzen")} immer wieder ab.`
         : `${these(pods)} ${by(pods, "kann", "können")} nicht starten.`,
     `${reason}: ${message || "Das Kubelet versucht es immer wieder und wartet jedes Mal länger"}.`,
   ],

@@ -298,10 +298,12 @@ const captionMessages: StoryMessages["tellings"] = {
     `The kubelet restarted the container of ${these(pods)}.`,
     pods.length === 1 ? `Restart ${times}, same pod, same machine.` : "Same pods, same machines.",
   ],
-  "pods-waiting": ({ pods, reason, image = "", message = "" }) => [
+  "pods-waiting": ({ pods, reason, isCrashLoop, image = "", message = "" }) => [
     /^(?:ErrImagePull|ImagePullBackOff)$/.test(reason) && image !== ""
       ? `The image ${image} cannot be pulled: ${these(pods)} cannot start.`
-      : `${these(pods)} ${reason === "CrashLoopBackOff" ? `${it(pods, "keeps", "keep")} crashing` : "cannot start"}.`,
+      : isCrashLoop
+        ? `${these(pods)} ${it(pods, "keeps", "keep")} ${reason === "Completed" ? "exiting" : "crashing"}.`
+        : `${these(pods)} cannot start.`,
     `${reason}: ${message || "the kubelet keeps trying, and waits longer each time"}.`,
   ],
   "pods-done": ({ pods }) => `${these(pods)} ${it(pods, "has done its", "have done their")} work.`,

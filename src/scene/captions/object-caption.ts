@@ -13,6 +13,7 @@ import type {
   ReplicaSet,
   Service,
 } from "../../sim/api/types";
+import { allContainerStatuses, isCrashLooping } from "../views/crash-loop";
 import type { ObjectFact } from "../../sim/apiserver/storage/stored-value";
 import type { Fact } from "../../sim/kernel/trace";
 import { byController } from "./custom-caption";
@@ -151,8 +152,8 @@ const restarts = (pod: Pod): number =>
 export const shortRuntimeMessage = (message = ""): string => /\bexec: .*$/s.exec(message)?.[0] ?? message;
 
 /** The first waiting container, with init containers first. */
-const blockingContainer = ({ status }: Pod): ContainerStatus | undefined =>
-  [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])].find(
+const blockingContainer = (pod: Pod): ContainerStatus | undefined =>
+  allContainerStatuses(pod).find(
     ({ state }) => (state?.waiting?.reason ?? "") !== "" && state?.waiting?.reason !== "PodInitializing",
   );
 
@@ -164,8 +165,23 @@ function waitingSentence(pods: readonly string[], pod: Pod): Sentence {
   const image = [...initContainers, ...containers].find((container) => container.name === name)?.image ?? "";
   const reason = waitingReason(pod);
   // The kubelet's back-off message gives the duration, not the cause.
-  const message = /BackOff|Pull/.test(reason) ? "" : shortRuntimeMessage(state?.waiting?.message);
+  const message = reason.includes("Pull") ? "" : shortRuntimeMessage(state?.waiting?.message);
   return makeSentence("pods-waiting", { pods, reason, image, message }, 1, [pod.metadata.uid]);
+}
+
+/** Captions each failed start, and each round of a crash loop. */
+function containerFailure(pods: readonly string[], prev: Pod, next: Pod): Sentence | undefined {
+  const before = allContainerStatuses(prev);
+  for (const status of allContainerStatuses(next)) {
+    const old = before.find((it) => it.name === status.name && it.restartCount === status.restartCount);
+    if (!isCrashLooping(next, status) || (old && (old.state?.waiting || isCrashLooping(prev, old)))) continue;
+    const { reason = "" } = status.state?.terminated ?? status.state?.waiting ?? {};
+    return makeSentence("pods-waiting", { pods, reason, isCrashLoop: true }, 1, [next.metadata.uid]);
+  }
+  const reason = waitingReason(next);
+  return reason !== waitingReason(prev) && /PullBackOff|Err/.test(reason)
+    ? waitingSentence(pods, next)
+    : undefined;
 }
 
 const hasContainerStatuses = ({ status }: Pod): boolean => (status.containerStatuses ?? []).length > 0;
@@ -188,10 +204,11 @@ function podStatusChange(
   if (next.status.phase === "Succeeded" && prev.status.phase !== "Succeeded")
     // A deleted pod that exits cleanly has not completed its work.
     return next.metadata.deletionTimestamp ? undefined : makeSentence("pods-done", { pods }, 1, about);
-  if (restarts(next) > restarts(prev))
+  const failure = containerFailure(pods, prev, next);
+  if (failure) return failure;
+  // An eviction raises the restart count without a restart.
+  if (restarts(next) > restarts(prev) && next.status.phase !== "Failed")
     return makeSentence("pods-restarted", { pods, times: restarts(next) }, 1, about);
-  if (waitingReason(next) !== waitingReason(prev) && /BackOff|Err/.test(waitingReason(next)))
-    return waitingSentence(pods, next);
   // Completed containers become unready, which is not a failure.
   if (isPodReady(prev) === isPodReady(next) || hasSucceeded(next)) return undefined;
   if (isPodReady(next)) return makeSentence("pods-ready", { pods, nodes: [node] }, 1, about);

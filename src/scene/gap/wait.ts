@@ -1,6 +1,7 @@
 import { findCondition, isPodReady } from "../../sim/api/objects/meta";
 import type { Node, Pod } from "../../sim/api/types";
 import { SECOND } from "../../sim/kernel/time";
+import { allContainerStatuses, isCrashLooping } from "../views/crash-loop";
 import { evictionTimer } from "../views/pod-timers";
 import type { Wait } from "./types";
 
@@ -22,13 +23,15 @@ export function waitOf(pod: Pod, node: Node | undefined): Wait | undefined {
 export const isNodeReady = (node: Node | undefined): boolean =>
   findCondition(node?.status.conditions, "Ready")?.status === "True";
 
-function containersWait({
-  status: { phase, initContainerStatuses = [], containerStatuses = [] },
-}: Pod): Wait["key"] {
-  const states = [...initContainerStatuses, ...containerStatuses].map(({ state }) => state);
-  const reasons = states.map((state) => state?.waiting?.reason).join();
+function containersWait(pod: Pod): Wait["key"] {
+  const { phase, containerStatuses = [] } = pod.status;
+  const all = allContainerStatuses(pod);
+  const reasons = all.map(({ state }) => state?.waiting?.reason).join();
   if (reasons.includes("Image")) return "image";
-  if (reasons.includes("BackOff") || containerStatuses.some(({ state }) => state?.terminated))
+  if (
+    all.some((status) => isCrashLooping(pod, status)) ||
+    containerStatuses.some(({ state }) => state?.terminated)
+  )
     return "backOff";
   if (reasons.includes("Err")) return "config";
   return phase === "Running" ? "probe" : "start";

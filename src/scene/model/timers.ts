@@ -2,6 +2,8 @@
 export interface TimerView {
   /** The Kubernetes term: "node lease", "node-monitor-grace-period", "toleration", "crash-loop back-off", … */
   readonly name: string;
+  /** Set for a back-off. */
+  readonly container?: string;
   readonly start: number;
   readonly end: number;
 }

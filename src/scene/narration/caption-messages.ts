@@ -164,7 +164,12 @@ export interface CaptionMessages extends StartStopMessages {
   "pods-unready": OfPods;
   "pods-restarted": OfPods & { readonly times: number };
   /** `message`: the kubelet's message, if it adds to the reason. */
-  "pods-waiting": OfPods & { readonly reason: string; readonly image?: string; readonly message?: string };
+  "pods-waiting": OfPods & {
+    readonly reason: string;
+    readonly isCrashLoop?: boolean;
+    readonly image?: string;
+    readonly message?: string;
+  };
   "pods-done": OfPods;
   /** `seconds`: how long the pods tolerated the node's taint. */
   "pods-evicted": OfPods & OfHost & { readonly seconds: number };

@@ -1,4 +1,5 @@
 import { formatTime, parseTime } from "../../sim/api/notation/time";
+import { isPodReady } from "../../sim/api/objects/meta";
 import type { Node, Pod } from "../../sim/api/types";
 import { SECOND } from "../../sim/kernel/time";
 import type { Cluster } from "../../sim/cluster/cluster";
@@ -46,16 +47,13 @@ export function podTimers(
   return backoffs.length > 0 ? [...(timers ?? []), ...backoffs] : (timers ?? NO_TIMERS);
 }
 
-/** The kubelet's back-off timers for the pod. Queried only if the pod's status reports a back-off. */
+/** The kubelet's back-off timers for the pod. They start before the pod's status names the back-off. */
 function backoffTimers(pod: Pod, kubelet: KubeletView): readonly TimerView[] {
-  const waits = (pod.status.containerStatuses ?? []).some((s) =>
-    s.state?.waiting?.reason?.endsWith("BackOff"),
-  );
-  if (!waits) return NO_TIMERS;
+  if (isPodReady(pod)) return NO_TIMERS;
   const timers = kubelet.pod(hostUid(pod))?.timers ?? [];
   return timers
     .filter((t) => t.kind !== "termination grace")
-    .map((t) => ({ name: t.kind, start: t.start, end: t.end }));
+    .map(({ kind, ...timer }) => ({ name: kind, ...timer }));
 }
 
 /** When the taint-eviction controller will delete the pod: the shortest toleration of a NoExecute taint. */

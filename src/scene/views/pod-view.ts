@@ -3,6 +3,7 @@ import { podRequests } from "../../sim/api/objects/pod-requests";
 import { podSummary } from "../../sim/api/printing/pod";
 import type { ContainerStatus, Pod } from "../../sim/api/types";
 import type { ActualPodState } from "../actual";
+import { allContainerStatuses, isCrashLooping } from "./crash-loop";
 import { isMachinePart } from "./machine-part";
 import { shortPodName } from "../pod-name";
 import type { ActualPod, ContainerView, PodLook, PodView, PodWord } from "../model/pods";
@@ -17,7 +18,6 @@ export interface PodPlace {
 }
 
 const FAILURE_REASONS = new Set([
-  "CrashLoopBackOff",
   "ErrImagePull",
   "ImagePullBackOff",
   "InvalidImageName",
@@ -25,6 +25,7 @@ const FAILURE_REASONS = new Set([
   "CreateContainerConfigError",
   "CreateContainerError",
   "RunContainerError",
+  "PostStartHookError",
 ]);
 
 /** Builds the view of a pod from its object in etcd and its actual state on the host. */
@@ -120,7 +121,7 @@ function lookOf(pod: Pod, status: string, actual: ActualPod): PodLook {
   if (pod.status.phase === "Failed") return "crash";
   const bad = (s: ContainerStatus): boolean =>
     FAILURE_REASONS.has(s.state?.waiting?.reason ?? "") || (s.state?.terminated?.exitCode ?? 0) !== 0;
-  if ((pod.status.containerStatuses ?? []).some(bad)) return "crash";
+  if (allContainerStatuses(pod).some((s) => bad(s) || isCrashLooping(pod, s))) return "crash";
   if (pod.spec.nodeName === undefined || pod.spec.nodeName === "") return "pending";
   if (pod.status.phase === "Running") return isPodReady(pod) ? "ready" : "not-ready";
   if (status === "Unknown") return "unknown";

@@ -14,6 +14,7 @@ import { kubeletTerminationCause, shortRuntimeMessage } from "../captions/object
 import { newestEvent } from "../inspection/events";
 import { isNodeReady } from "../gap/wait";
 import { policyNarrationOf } from "../narration/lazy-policy-narration";
+import { isCrashLooping } from "../views/crash-loop";
 import { kubeletOf, podTimers } from "../views/pod-timers";
 import type { Source } from "../source";
 import { subjectOf } from "../source";
@@ -117,7 +118,7 @@ function recordedProblems(context: PodContext): readonly Reason[] {
     ...terminationReasons(context),
     ...nodeReasons(context),
     ...failed(pod),
-    ...containers(context),
+    ...(pod.status.reason === "Evicted" ? [] : containers(context)),
   ];
   if (found.length === 0 && !isPodReady(pod)) found.push(...unready(context));
   return found;
@@ -126,8 +127,8 @@ function recordedProblems(context: PodContext): readonly Reason[] {
 const secondsLeft = ({ source }: PodContext, timer: TimerView | undefined): number =>
   timer === undefined ? 0 : Math.max(0, Math.ceil((timer.end - source.time) / SECOND));
 
-const timerNamed = ({ timers }: PodContext, name: string): TimerView | undefined =>
-  timers.find((timer) => timer.name === name);
+const timerNamed = ({ timers }: PodContext, name: string, container?: string): TimerView | undefined =>
+  timers.find((timer) => timer.name === name && timer.container === container);
 
 function terminationReasons(context: PodContext): Reason[] {
   const { pod, node } = context;
@@ -177,16 +178,18 @@ function containers(context: PodContext): Reason[] {
       ({ name }) => name === one.name,
     )?.image;
     if (waiting && PULLING.has(waiting.reason ?? "")) {
-      const seconds = secondsLeft(context, timerNamed(context, "image pull back-off"));
+      const seconds = secondsLeft(context, timerNamed(context, "image pull back-off", one.name));
       const { message = "" } = waiting;
       return UNKNOWN_IMAGE.test(message)
         ? [because("no-image", { image: image ?? "", seconds })]
         : [because("image-fails", { image: image ?? "", message, seconds })];
     }
-    if (waiting?.reason === "CrashLoopBackOff" || (terminated && terminated.exitCode !== 0))
+    if (isCrashLooping(context.pod, one) || (terminated && terminated.exitCode !== 0))
       return crash(context, one);
     if (waiting?.reason === undefined || STARTING_REASONS.has(waiting.reason)) return [];
-    return [because("cannot-start", { reason: waiting.reason, message: waiting.message ?? "" })];
+    return [
+      because("cannot-start", { reason: waiting.reason, message: shortRuntimeMessage(waiting.message) }),
+    ];
   });
 }
 
@@ -199,7 +202,7 @@ function crash(context: PodContext, status: ContainerStatus): Reason[] {
   } = state?.terminated ?? lastState?.terminated ?? {};
   if (ended === "StartError")
     return [because("cannot-start", { reason: ended, message: shortRuntimeMessage(message) })];
-  const seconds = secondsLeft(context, timerNamed(context, "crash-loop back-off"));
+  const seconds = secondsLeft(context, timerNamed(context, "crash-loop back-off", status.name));
   const isInit = context.pod.status.initContainerStatuses?.includes(status) === true;
   const crashes = because("crashes", {
     times: restartCount + 1,
@@ -251,7 +254,7 @@ function unready(context: PodContext): Reason[] {
   if (host === "") return [];
   const begun = initReasons(context);
   if (begun.length > 0) return begun;
-  // Check volumes first. The MountVolume error is more informative than the mount timeout.
+  // Check volumes first. The MountVolume error is more informative than the list of unmounted volumes.
   const mount =
     newestEvent(source, pod, "FailedMount", "MountVolume") ?? newestEvent(source, pod, "FailedMount");
   if (mount !== undefined && !conditionHolds(pod.status.conditions, "PodReadyToStartContainers"))
@@ -259,7 +262,7 @@ function unready(context: PodContext): Reason[] {
   const statuses = pod.status.containerStatuses ?? [];
   if (!statuses.some(({ state }) => state?.running)) return [because("starting", { host })];
   const probe = newestEvent(source, pod, "Unhealthy");
-  if (probe !== undefined) return [because("probe", { message: probe.message ?? "" })];
+  if (probe !== undefined) return [because("probe", { message: probe.message?.trimEnd() ?? "" })];
   const { message = "" } = findCondition(pod.status.conditions, "Ready") ?? {};
   return [because("not-ready", { message })];
 }

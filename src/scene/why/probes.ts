@@ -24,5 +24,5 @@ export function fatalProbe(source: Source, pod: Pod, container: string): string 
   const { message = "" } = newestEvent(source, pod, "Killing", `Container ${container} failed `) ?? {};
   const [, kind = ""] = / failed (\w+) probe/.exec(message) ?? [];
   const begins = `${kind.charAt(0).toUpperCase()}${kind.slice(1)} probe`;
-  return kind === "" ? undefined : newestEvent(source, pod, "Unhealthy", begins)?.message;
+  return kind === "" ? undefined : newestEvent(source, pod, "Unhealthy", begins)?.message?.trimEnd();
 }

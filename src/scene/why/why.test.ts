@@ -173,7 +173,7 @@ describe("why", () => {
   it("reports the probe for which a container was killed", () => {
     const world = new ClusterHarness();
     const livenessProbe = { httpGet: { port: 8081 }, periodSeconds: 1 };
-    change(world, { livenessProbe });
+    change(world, { livenessProbe }, 100);
     expect(why(world, newest(world)).reasons).toMatchObject([
       { key: "probe", values: { message: expect.stringMatching(/^Liveness probe .*connection refused/) } },
       { key: "crashes" },
@@ -198,7 +198,6 @@ describe("why", () => {
     const spec = { template: { spec: { volumes: [{ name: "look", configMap: { name: "colors" } }] } } };
     const headers = { "content-type": "application/strategic-merge-patch+json" };
     world.request({ method: "PATCH", path: WEB, headers, body: { spec } });
-    // After two minutes the kubelet reports a timeout without its cause.
     world.run(150 * SECOND);
     const message = expect.stringContaining('configmap "colors" not found') as string;
     expect(first(world, newest(world))).toEqual({
@@ -213,7 +212,7 @@ describe("why", () => {
     const message = 'exec: "/app/run.sh": stat /app/run.sh: no such file or directory';
     expect(first(world, newest(world))).toEqual({
       key: "cannot-start",
-      values: { reason: "StartError", message },
+      values: { reason: "RunContainerError", message },
     });
   });
 

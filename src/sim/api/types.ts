@@ -281,6 +281,12 @@ export interface RestartRule {
 }
 /** With what the published types lack. */
 export type ContainerStatus = core.ContainerStatus & {
+  volumeMounts?: readonly {
+    readonly name: string;
+    readonly mountPath: string;
+    readonly readOnly?: boolean;
+    readonly recursiveReadOnly?: string;
+  }[];
   user?: {
     readonly linux: {
       readonly uid: number;

@@ -1,7 +1,7 @@
 import { toResources, type Resources } from "../api/objects/pod-requests";
 import { value } from "../api/notation/quantity";
 import type { Labels, Node, Taint } from "../api/types";
-import { HostPorts } from "./host-ports";
+import { HostPorts } from "../api/objects/host-ports";
 import type { PodInfo } from "./pod-info";
 
 const NO_LABELS: Labels = {};

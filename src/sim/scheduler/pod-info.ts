@@ -1,3 +1,4 @@
+import { hostPorts, type HostPort } from "../api/objects/host-ports";
 import { compileLabelSelector, type Selector } from "../api/requests/selector";
 import { deepEqual } from "../api/deep-equal";
 import { effectiveSpec } from "../api/objects/effective-spec";
@@ -8,13 +9,6 @@ import type { Container, Labels, Pod, PodSpec } from "../api/types";
 /** What a container without requests counts as in scores (upstream `pkg/scheduler/util/pod_resources.go`). */
 export const DEFAULT_MILLI_CPU = 100;
 export const DEFAULT_MEMORY_BYTES = 200 * 1024 * 1024;
-
-/** A port that a pod takes on its node's own address. */
-export interface HostPort {
-  readonly ip: string;
-  readonly protocol: string;
-  readonly port: number;
-}
 
 /** One term of a pod's (anti-)affinity to other pods, compiled. */
 export interface AffinityTerm {
@@ -151,18 +145,6 @@ function scored(spec: PodSpec, resource: "cpu" | "memory"): number {
   const overhead = spec.overhead?.[resource];
   const extra = overhead === undefined ? 0 : resource === "cpu" ? milliValue(overhead) : value(overhead);
   return Math.max(total + sidecars, peak) + extra;
-}
-
-function hostPorts(spec: PodSpec): HostPort[] {
-  const ports: HostPort[] = [];
-  for (const container of spec.containers) {
-    for (const port of container.ports ?? []) {
-      if (port.hostPort === undefined || port.hostPort <= 0) continue;
-      const ip = port.hostIP === undefined || port.hostIP === "" ? "0.0.0.0" : port.hostIP;
-      ports.push({ ip, protocol: port.protocol ?? "TCP", port: port.hostPort });
-    }
-  }
-  return ports;
 }
 
 type Required = NonNullable<

@@ -81,12 +81,12 @@ export class ContainerMachine {
     return new TestContainer(this, id);
   }
 
-  exec(containerId: string, command: readonly string[]): ExecResult {
+  exec(containerId: string, command: readonly string[]): Omit<ExecResult, "stderr"> {
     const result = this.#callRuntime((cri) =>
       cri.call("ExecSync", { containerId, command, timeout: 30 * SECOND }),
     );
     if (!result.ok) throw new Error(result.error.message);
-    return result.value;
+    return { exitCode: result.value.exitCode, output: result.value.output.replace(/\n$/, "") };
   }
 
   stop(containerId: string): void {
@@ -171,7 +171,7 @@ export class TestContainer {
     return outcome.ok ? outcome.headers : {};
   }
 
-  exec(...command: readonly string[]): ExecResult {
+  exec(...command: readonly string[]): Omit<ExecResult, "stderr"> {
     return this.#machine.exec(this.#shim.id, command);
   }
 

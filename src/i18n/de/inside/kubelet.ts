@@ -133,7 +133,7 @@ export const kubelet: InsideMessages["kubelet"] = {
       markedCaption(
         `Der Container endet immer wieder. ` +
           `Er muss *${left === undefined ? "" : `noch ${formatShortDuration(left)} `}warten*.`,
-        "Das ist CrashLoopBackOff. Die Wartezeit verdoppelt sich jedes Mal, bis zu 5 Minuten.",
+        "Das ist CrashLoopBackOff, auch bei STATUS Error. Die Pause verdoppelt sich, bis 5 Minuten.",
       ),
     noBackoff: markedCaption(
       "Er darf *sofort* neu starten.",

@@ -127,7 +127,7 @@ export const kubelet = {
       markedCaption(
         `The container keeps ending. ` +
           `It has to *wait${left === undefined ? "" : ` ${formatShortDuration(left)} more`}*.`,
-        "That is CrashLoopBackOff. The wait doubles each time, up to 5 minutes.",
+        "That is CrashLoopBackOff, even if STATUS says Error. The wait doubles, up to 5 minutes.",
       ),
     noBackoff: markedCaption(
       "It may start again *at once*.",

@@ -44,7 +44,7 @@ const before = Cluster.replay({ ...foreignHistory(), engine: ENGINE });
 const [OLD, OTHER] = ["zzzzz", "zzzz2"].map((end) => `web-${hash(before)}-${end}`) as [string, string];
 
 describe("replaying a history from another build", () => {
-  const LEFT = ["web-6bd9785cd7-c7lsg", "web-6bd9785cd7-z8lvl"];
+  const LEFT = ["web-6bd9785cd7-c7lsg", "web-6bd9785cd7-xdjts"];
 
   it("replays version 1 in full, and records it as a history of this build", () => {
     const { history, time } = saved("history-1.json");

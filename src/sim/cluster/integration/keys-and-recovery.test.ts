@@ -234,7 +234,10 @@ describe("etcd --force-new-cluster", () => {
       expect(admin.logs("etcd", 2)).toContain("permanently removed");
       expect(memberCount(admin)).toBe("1");
       admin.ssh(`mv ${MANIFESTS}/etcd.yaml /tmp; sleep 30; rm -rf /var/lib/etcd/member`, 2);
-      admin.run(`${ETCDCTL} member add master-2 --peer-urls=https://10.0.0.12:2380`);
+      // A removed member accepts connections for a moment after each restart.
+      const survivor = `source etcd.env; ETCDCTL_ENDPOINTS=https://10.0.0.1${last}:2379 etcdctl`;
+      const added = admin.run(`${survivor} member add master-2 --peer-urls=https://10.0.0.12:2380`);
+      expect(added).toContain("added to cluster");
       const peers = [last, 2].map((n) => `master-${n}=https://10.0.0.1${n}:2380`);
       const flags = `initial-cluster=${peers.join()}\\n    - --initial-cluster-state=existing`;
       const join = `/initial-cluster-state/d; s#initial-cluster=.*#${flags}#`;

@@ -105,6 +105,7 @@ describe("managedFields after scaling up and down", () => {
       "helm",
       "kube-apiserver",
       "kube-controller-manager",
+      "kube-proxy",
       "kube-scheduler",
       "kubectl",
       "kubelet",

@@ -6,9 +6,11 @@ export const RELIST_PERIOD: Micros = 1 * SECOND;
 export const RELIST_THRESHOLD: Micros = 3 * MINUTE;
 /** pkg/kubelet/kubelet.go: housekeepingPeriod. */
 export const HOUSEKEEPING_PERIOD: Micros = 2 * SECOND;
-/** pkg/kubelet/pod_workers.go: a failed sync comes again after this, ±50 %. */
+/** pkg/kubelet/pod_workers.go: the delay after a failed sync, before jitter. */
 export const SYNC_BACKOFF: Micros = 10 * SECOND;
-/** pkg/kubelet/pod_workers.go: the same while the network is not ready. */
+/** pkg/kubelet/apis/config/v1beta1/defaults.go: SyncFrequency. */
+export const SYNC_FREQUENCY: Micros = 1 * MINUTE;
+/** pkg/kubelet/pod_workers.go: the delay between syncs while the network is not ready. */
 export const NETWORK_BACKOFF: Micros = 1 * SECOND;
 /** pkg/kubelet/kubelet.go: containers that fail, and images that cannot be pulled. */
 export const BACKOFF_INITIAL: Micros = 10 * SECOND;

@@ -18,7 +18,7 @@ import { Allocations } from "./resize/allocations";
 import { MANIFESTS } from "./configuration";
 import { API_BURST, API_QPS, HOUSEKEEPING_PERIOD } from "./defaults";
 import { kubeletControls, type KubeletControl } from "./machine/control";
-import { disruptedStatus } from "./pods/pod-end";
+import { evictedStatus } from "./pods/pod-end";
 import { EvictionManager } from "./machine/eviction";
 import { ImageManager } from "./containers/image-manager";
 import { clusterDomainOf, dnsConfigOf } from "./containers/dns-config";
@@ -429,9 +429,9 @@ export class Kubelet {
       healthChanged: () => this.#nodeAgent.poke(),
       nodeEvent: (type, reason, message) => this.#nodeAgent.event(type, reason, message),
       activePods: () => this.#intake.active(),
-      evict: (pod, message, graceSeconds, reason = "Evicted") => {
+      evict: (pod, message, graceSeconds, cause = "pressure") => {
         const now = formatTime(this.#process.wallTime);
-        this.#statuses.set(pod, disruptedStatus(pod, this.#statuses.previous(pod), reason, message, now));
+        this.#statuses.set(pod, evictedStatus(pod, this.#statuses.previous(pod), cause, message, now));
         this.#workers.end(pod.metadata.uid, pod, graceSeconds);
       },
       hasEnded: (uid) => this.#podInformer.synced.settled && !this.#statuses.couldRun(uid),
@@ -443,11 +443,7 @@ export class Kubelet {
     return viewOf({
       workers: this.#workers,
       probes: this.#probes,
-      pleg: this.#pleg,
-      runtimeBackoff: this.#runtime.backoff,
-      imageBackoff: this.#images.backoff,
       reasons: this.#reasons,
-      statuses: this.#statuses,
       now: () => this.#process.now,
     });
   }

@@ -7,6 +7,7 @@ import type { CriClient } from "../runtime/cri/client";
 import type { ContainerEvent, PodStatus } from "../runtime/cri/types";
 import { RELIST_PERIOD, RUNTIME_RETRY_INITIAL, RUNTIME_RETRY_MAX } from "./defaults";
 import type { Extras } from "./extras";
+import { newest } from "./status/container-statuses";
 
 /** Longer than the runtime's latency, so that requests stay in order. */
 const EVENT_DELAY: Micros = 20 * MS;
@@ -181,8 +182,18 @@ export class Pleg {
     if (before === status) return undefined;
     if (status === undefined) this.#cache.delete(uid);
     else this.#cache.set(uid, status);
+    if (before && status && isOnlyGarbageCollected(before, status)) return undefined;
     return () => this.#changed(uid, before, status);
   }
+}
+
+/** Removing a replaced container or sandbox triggers no sync (`pkg/kubelet/kubelet.go` isSyncPodWorthy). */
+function isOnlyGarbageCollected(before: PodStatus, now: PodStatus): boolean {
+  return (
+    before.sandboxes[0] === now.sandboxes[0] &&
+    now.containers.every((container) => before.containers.includes(container)) &&
+    before.containers.every(({ name }) => newest(before, name) === newest(now, name))
+  );
 }
 
 function tick(pleg: Pleg): void {

@@ -1,16 +1,12 @@
-import type { ItemBackoff } from "../../client/item-backoff";
 import type { Micros } from "../../kernel/time";
-import { containerHash } from "./pods/pod-actions";
-import { newest } from "./status/container-statuses";
-import type { Pleg } from "./pleg";
 import type { PodWorkers, WorkerState } from "./pods/pod-workers";
+import type { Backoff } from "./pods/sync-schedule";
 import type { ProbeManager, ProbeView } from "./probes/probe-manager";
 import type { ReasonCache } from "./containers/reason-cache";
-import type { StatusManager } from "./status/status-manager";
 
 /** A timer that a pod waits for on its node. */
 export interface KubeletTimer {
-  readonly kind: "crash-loop back-off" | "image pull back-off" | "termination grace";
+  readonly kind: Backoff["kind"] | "termination grace";
   /** "" for the pod as a whole. */
   readonly container: string;
   readonly start: Micros;
@@ -38,11 +34,7 @@ export interface KubeletView {
 interface Parts {
   readonly workers: PodWorkers;
   readonly probes: ProbeManager;
-  readonly pleg: Pleg;
-  readonly runtimeBackoff: ItemBackoff;
-  readonly imageBackoff: ItemBackoff;
   readonly reasons: ReasonCache;
-  readonly statuses: StatusManager;
   readonly now: () => Micros;
 }
 
@@ -78,20 +70,12 @@ function timersOf(uid: string, parts: Parts): KubeletTimer[] {
     const start = worker.terminatingSince;
     timers.push({ kind: "termination grace", container: "", start, end: worker.deadline });
   }
-  for (const c of worker.pod?.spec.containers ?? []) {
-    const why = parts.reasons.get(uid, c.name)?.reason;
-    if (why === "CrashLoopBackOff") {
-      const finished = newest(parts.pleg.get(uid), c.name)?.finishedAt ?? now;
-      const key = `${uid}_${c.name}_${containerHash(c)}`;
-      const end = parts.runtimeBackoff.waitsUntil(key, finished, now);
-      if (end !== undefined)
-        timers.push({ kind: "crash-loop back-off", container: c.name, start: finished, end });
-    } else if (why === "ImagePullBackOff") {
-      const key = `${uid}_${c.image ?? ""}`;
-      const end = parts.imageBackoff.waitsUntilUpdate(key, now);
-      const start = end === undefined ? now : end - parts.imageBackoff.get(key);
-      if (end !== undefined) timers.push({ kind: "image pull back-off", container: c.name, start, end });
-    }
+  if (worker.state !== "syncing") return timers;
+  const { initContainers = [], containers = [] } = worker.pod?.spec ?? {};
+  for (const { name } of [...initContainers, ...containers]) {
+    const { backoff, syncs } = parts.reasons.get(uid, name) ?? {};
+    const end = syncs?.at(-1) ?? 0;
+    if (backoff && end > now) timers.push({ ...backoff, container: name, end });
   }
   return timers;
 }

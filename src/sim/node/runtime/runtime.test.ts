@@ -176,7 +176,7 @@ describe("container", () => {
     const { id } = run(kernel, host, (cri) => startPod(cri, sandbox(), config), 2);
     const exec = (cri: CriClient) =>
       cri.call("ExecSync", { containerId: id, command: ["cat", "/tmp/healthy"], timeout: SECOND });
-    expect(run(kernel, host, exec, 1)).toEqual({ ok: true, value: { exitCode: 0, output: "" } });
+    expect(run(kernel, host, exec, 1)).toEqual({ ok: true, value: { exitCode: 0, output: "", stderr: "" } });
     expect(run(kernel, host, exec, 10).ok).toBe(true);
     expect(run(kernel, host, exec, 1)).toMatchObject({ ok: false, error: { code: "NotFound" } });
   });

@@ -1,14 +1,10 @@
+import { NO_FREE_PORTS, portsConflict, type HostPort } from "../../api/objects/host-ports";
 import { NODE_ADDED, POD_DELETED } from "../framework/events";
 import { Rejection, type NodeFilter, type Plugin } from "../framework/plugin";
-import { portsConflict } from "../host-ports";
 import type { NodeInfo } from "../node-info";
-import { PodInfo, type HostPort } from "../pod-info";
+import { PodInfo } from "../pod-info";
 
-const REJECTED = new Rejection(
-  "NodePorts",
-  "Unschedulable",
-  "node(s) didn't have free ports for the requested pod ports",
-);
+const REJECTED = new Rejection("NodePorts", "Unschedulable", NO_FREE_PORTS);
 
 class NodePortsFilter implements NodeFilter {
   readonly #ports: readonly HostPort[];

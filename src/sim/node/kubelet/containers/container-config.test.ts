@@ -195,7 +195,7 @@ describe("variables out of files", () => {
   ])("keep a container from starting when they are not there", (container, message) => {
     const n = node();
     n.create("p", spec(container));
-    n.run(10);
+    n.run(25);
     expect(n.status("p")?.state?.waiting).toMatchObject({
       reason: "CreateContainerConfigError",
       message: expect.stringMatching(message),

@@ -7,6 +7,7 @@ import type { Process } from "../../../kernel/process";
 import { race, type Task } from "../../../kernel/task";
 import { SECOND, type Micros } from "../../../kernel/time";
 import { criErrorText, type CriClient } from "../../runtime/cri/client";
+import { fullName } from "../pods/pod-kind";
 
 type Handler = NonNullable<NonNullable<Container["lifecycle"]>["preStop"]> & {
   /** Newer than the types' package. */
@@ -71,13 +72,31 @@ function* run(
     const command = handler.exec.command ?? [];
     const { containerId } = target;
     const result = yield* cri.call("ExecSync", { containerId, command, timeout: limit }, { timeout: 0 });
-    if (!result.ok) return criErrorText(result.error);
-    const { exitCode, output } = result.value;
-    if (exitCode === 0) return undefined;
-    return `command '${command.join(" ")}' exited with ${exitCode}: ${output}`;
+    if (result.ok && result.value.exitCode === 0) return undefined;
+    const line = command.join(" ");
+    const error = result.ok
+      ? `command '${line}' exited with ${result.value.exitCode}: ${result.value.stderr}`
+      : criErrorText(result.error);
+    const output = JSON.stringify(result.ok ? result.value.output : "");
+    return hookError(`Exec lifecycle hook ([${line}])`, target, `${error}, message: ${output}`);
   }
   const http = handler.httpGet;
   if (http === undefined) return undefined;
+  const error = yield* runHttpGet(process, http, target, limit);
+  return error && hookError(`HTTP lifecycle hook (${http.path ?? "/"})`, target, error);
+}
+
+function hookError(hook: string, { pod, container }: HookTarget, error: string): string {
+  const podName = `${fullName(pod)}(${pod.metadata.uid})`;
+  return `${hook} for Container "${container.name}" in Pod "${podName}" failed - error: ${error}`;
+}
+
+function* runHttpGet(
+  process: Process,
+  http: HttpGet,
+  target: HookTarget,
+  limit: Micros,
+): Task<string | undefined> {
   const resolved = portNumber(target.container, http.port);
   if (!resolved.ok) return resolved.error;
   const port = resolved.value;

@@ -12,16 +12,10 @@ import { criErrorText, type CriClient } from "../../runtime/cri/client";
 import type { CriResult, ImageRecord, RegistryLogin } from "../../runtime/cri/types";
 import { BACKOFF_INITIAL, BACKOFF_MAX } from "../defaults";
 import type { Extras } from "../extras";
+import { containerRef } from "./container-ref";
+import type { StartError } from "./reason-cache";
 import { pullSecrets } from "./pull-secrets";
 import { podRounds } from "../pod-round";
-
-/** Why a container could not be started. */
-export interface StartError {
-  readonly reason: string;
-  readonly message: string;
-  /** When it may be tried again; undefined: as any error. */
-  readonly retryAt?: Micros;
-}
 
 /** Who needs an image: a container, or without a name a volume of the pod. */
 export type Needing = Pick<Container, "name" | "image" | "imagePullPolicy">;
@@ -57,7 +51,7 @@ export class ImageManager {
   readonly #provided: Extras["logins"];
   readonly #queue: Mailbox<PullRequest>;
   readonly #lastError = new Map<string, string>();
-  readonly backoff = new ItemBackoff(BACKOFF_INITIAL, BACKOFF_MAX);
+  readonly #backoff = new ItemBackoff(BACKOFF_INITIAL, BACKOFF_MAX);
   /** Called when the images on the disk have changed. */
   onPulled: (() => void) | undefined;
 
@@ -122,7 +116,7 @@ export class ImageManager {
   ): Task<Result<ImageRecord, StartError>> {
     const key = `${pod.metadata.uid}_${image}`;
     const from = this.#process.now;
-    const until = this.backoff.waitsUntilUpdate(key, from);
+    const until = this.#backoff.waitsUntilUpdate(key, from);
     if (until !== undefined) {
       const message = `Back-off pulling image "${image}"`;
       this.#event(pod, container, "Normal", "BackOff", message);
@@ -130,7 +124,7 @@ export class ImageManager {
       return err({
         reason: "ImagePullBackOff",
         message: `${message}: ErrImagePull: ${last}`,
-        retryAt: until,
+        backoff: { kind: "image pull back-off", start: until - this.#backoff.get(key), end: until },
       });
     }
     const { logins: own, missing } = yield* pullSecrets(this.#client, pod);
@@ -164,20 +158,18 @@ export class ImageManager {
     const text = criErrorText(result.error);
     this.#event(pod, container, "Warning", "Failed", `Failed to pull image "${image}": ${text}`);
     this.#lastError.set(key, text);
-    this.backoff.next(key, now, now);
+    this.#backoff.next(key, now, now);
     return err({ reason: "ErrImagePull", message: text });
   }
 
   /** Forgets a pod that is gone. */
   forget(uid: string): void {
-    this.backoff.forget(`${uid}_`);
+    this.#backoff.forget(`${uid}_`);
     for (const key of this.#lastError.keys()) if (key.startsWith(`${uid}_`)) this.#lastError.delete(key);
   }
 
   #event(pod: Pod, container: Needing, type: "Normal" | "Warning", reason: string, message: string): void {
-    const { name } = container;
-    const ref = name === "" ? objectRef(pod) : objectRef(pod, `spec.containers{${name}}`);
-    this.#recorder.event(ref, type, reason, message);
+    this.#recorder.event(containerRef(pod, container.name), type, reason, message);
   }
 }
 

@@ -6,6 +6,7 @@ import type { Process } from "../../../kernel/process";
 import type { Task } from "../../../kernel/task";
 import { MS, type Micros } from "../../../kernel/time";
 import type { CriClient } from "../../runtime/cri/client";
+import type { EvictionCause } from "../pods/pod-end";
 import type { Pleg } from "../pleg";
 
 /** `KubeletConfiguration`, as it was written. */
@@ -24,8 +25,8 @@ export interface KubeletControl {
   nodeEvent(type: "Normal" | "Warning", reason: string, message: string): void;
   /** Those that run here. */
   activePods(): Iterable<Pod>;
-  /** Ends a pod for good. The reason is `Evicted` by default. */
-  evict(pod: Pod, message: string, graceSeconds: number, reason?: string): void;
+  /** Fails and terminates a pod. The default cause is `pressure`. */
+  evict(pod: Pod, message: string, graceSeconds: number, cause?: EvictionCause): void;
   /** Is it known that nothing of the pod runs any more? */
   hasEnded(uid: string): boolean;
   /** Brings the node's list of images up to date. */

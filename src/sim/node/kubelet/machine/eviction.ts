@@ -79,7 +79,7 @@ export class EvictionManager {
       if (message === undefined || !active.has(pod.metadata.uid)) continue;
       this.#process.kernel.setQuiet(false);
       this.#recorder.event(objectRef(pod), "Warning", "Evicted", message);
-      this.#host.evict(pod, message, 1);
+      this.#host.evict(pod, message, 1, "limit");
     }
   }
 

@@ -61,7 +61,7 @@ export function* shutDownPods(
           gracePeriod,
         },
       );
-      kubelet.evict(pod, MESSAGE, gracePeriod, "Terminated");
+      kubelet.evict(pod, MESSAGE, gracePeriod, "shutdown");
     }
     yield* waitUntil(
       () => pods.every(({ metadata }) => kubelet.hasEnded(metadata.uid)),

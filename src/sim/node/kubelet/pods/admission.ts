@@ -1,3 +1,4 @@
+import { hostPorts, NO_FREE_PORTS, portsConflict } from "../../../api/objects/host-ports";
 import { matchesRequiredNodeAffinity } from "../../../api/objects/node-affinity";
 import { specRequests, type Resources } from "../../../api/objects/pod-requests";
 import { qosClass } from "../../../api/objects/qos";
@@ -31,7 +32,7 @@ export interface NodeAdmissionState {
  */
 export function checkPodAdmission(
   pod: Pod,
-  others: Iterable<Pod>,
+  others: readonly Pod[],
   nodeState: NodeAdmissionState,
 ): AdmissionRejection | undefined {
   if (nodeState.isShuttingDown === true)
@@ -59,6 +60,11 @@ export function checkPodAdmission(
       message: AFFINITY,
     };
   }
+  const ports = hostPorts(pod.spec);
+  const clashes = ({ metadata, spec }: Pod): boolean =>
+    metadata.uid !== pod.metadata.uid && portsConflict(ports, hostPorts(spec));
+  if (ports.length > 0 && others.some(clashes))
+    return { reason: "NodePorts", message: `Predicate NodePorts failed: ${NO_FREE_PORTS}` };
   const taint = findUntolerated(node.spec.taints, pod.spec.tolerations, ["NoExecute"]);
   if (taint === undefined) return undefined;
   const which = `{${taint.key}: ${taint.value ?? ""}}`;

@@ -17,14 +17,23 @@ export function endedStatus(pod: Pod, status: PodStatus): PodStatus {
   return ended;
 }
 
-/** Of a pod that the kubelet ends for the node's sake. */
-export function disruptedStatus(
+export type EvictionCause = "pressure" | "shutdown" | "limit";
+
+/** A pod that exceeded its own storage limit gets no `DisruptionTarget` condition. */
+export function evictedStatus(
   pod: Pod,
   before: PodStatus,
-  reason: string,
+  cause: EvictionCause,
   message: string,
   now: string,
 ): PodStatus {
+  const status = {
+    ...before,
+    phase: "Failed",
+    reason: cause === "shutdown" ? "Terminated" : "Evicted",
+    message,
+  };
+  if (cause === "limit") return status;
   const disruption: PodCondition = {
     type: "DisruptionTarget",
     status: "True",
@@ -33,13 +42,7 @@ export function disruptedStatus(
     lastTransitionTime: now,
   };
   if (pod.metadata.generation !== undefined) disruption.observedGeneration = pod.metadata.generation;
-  return {
-    ...before,
-    phase: "Failed",
-    reason,
-    message,
-    conditions: setCondition(before.conditions, disruption),
-  };
+  return { ...status, conditions: setCondition(before.conditions, disruption) };
 }
 
 function lostUnlessEnded(status: ContainerStatus): ContainerStatus {

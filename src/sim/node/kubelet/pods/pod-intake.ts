@@ -1,6 +1,7 @@
 import { compareText } from "../../../../shared/text/compare";
 import { qosClass } from "../../../api/objects/qos";
 import { findCondition, isPodTerminal } from "../../../api/objects/meta";
+import { formatTime } from "../../../api/notation/time";
 import { klogS } from "../../../api/klog";
 import type { Pod, PodStatus } from "../../../api/types";
 import type { Process } from "../../../kernel/process";
@@ -158,7 +159,7 @@ export class PodIntake {
       const refusal = isExempt(pod) ? undefined : checkPodAdmission(pod, admitted, room);
       if (refusal === undefined) admitted.push(pod);
       else {
-        this.#parts.statuses.setFinal(pod, { qosClass: qosClass(pod.spec), ...this.#reject(pod, refusal) });
+        this.#parts.statuses.setFinal(pod, this.#reject(pod, refusal));
         this.#parts.workers.end(pod.metadata.uid, undefined, 1);
       }
     }
@@ -177,20 +178,26 @@ export class PodIntake {
   /** Runs admission. A rejected pod is never started, and its status gives the reason. */
   #admit(pod: Pod): boolean {
     const { allocations } = this.#parts;
-    const refusal = checkPodAdmission(allocations.apply(pod), this.#promised(), this.#parts.room());
+    const refusal = checkPodAdmission(allocations.apply(pod), [...this.#promised()], this.#parts.room());
     // Pods that were started before a restart of the kubelet are checked by `readmit`.
     if (refusal === undefined || this.#parts.pleg.get(pod.metadata.uid) !== undefined) return true;
     if (pod.status.phase === "Running" || isPodTerminal(pod)) return true;
-    this.#parts.statuses.set(pod, { ...pod.status, ...this.#reject(pod, refusal) });
+    this.#parts.statuses.set(pod, this.#reject(pod, refusal));
     return false;
   }
 
-  /** Records the Event of a rejection, and returns its status fields. */
+  /** Records the Event of a rejection, and returns the pod's status. */
   #reject(pod: Pod, refusal: AdmissionRejection): PodStatus {
     this.#parts.recorder.event(objectRef(pod), "Warning", refusal.reason, refusal.message);
     podRounds(this.#parts.process)?.begin(pod, "refuse");
-    const message = `Pod was rejected: ${refusal.message}`;
-    return { phase: "Failed", reason: refusal.reason, message };
+    return {
+      phase: "Failed",
+      reason: refusal.reason,
+      message: `Pod was rejected: ${refusal.message}`,
+      qosClass: qosClass(pod.spec),
+      startTime: pod.status.startTime ?? formatTime(this.#parts.process.wallTime),
+      observedGeneration: pod.metadata.generation ?? 1,
+    };
   }
 
   /** The same with what they were promised. */

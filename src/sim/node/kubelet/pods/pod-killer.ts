@@ -1,11 +1,12 @@
 import type { Container, Pod } from "../../../api/types";
 import { freeCpus } from "../cpu-manager";
 import { memoryManagerOn } from "../extras";
-import { objectRef, type EventRecorder } from "../../../client/event-recorder";
+import type { EventRecorder } from "../../../client/event-recorder";
+import { containerRef } from "../containers/container-ref";
 import { Future } from "../../../kernel/future";
 import type { Process } from "../../../kernel/process";
 import type { Thread } from "../../../kernel/thread";
-import type { Task } from "../../../kernel/task";
+import { within, type Task } from "../../../kernel/task";
 import { SECOND, type Micros } from "../../../kernel/time";
 import type { CriClient } from "../../runtime/cri/client";
 import type { ContainerStatus as CriContainer, PodStatus as CriPod } from "../../runtime/cri/types";
@@ -29,25 +30,12 @@ export class PodKiller {
   }
 
   /**
-   * Ends all that runs of a pod, then its sandboxes: regular containers together, sidecars after them in reverse
-   * order, out of the same grace. `pod` is undefined when the kubelet no longer knows its spec. False: the runtime
-   * did not do it.
+   * Stops a pod's containers, then its sandboxes. All preStop hooks start at once; sidecars get SIGTERM after the other
+   * containers have exited, in reverse order. `pod` is undefined if its spec is unknown. Returns false on an error.
    */
   *killPod(pod: Pod | undefined, status: CriPod, grace: Micros): Task<boolean> {
-    const until = this.#process.now + grace;
     const running = status.containers.filter((c) => c.state === "RUNNING");
-    const sidecars = (pod?.spec.initContainers ?? []).filter(isSidecar);
-    const isSide = (c: CriContainer): boolean => sidecars.some((s) => s.name === c.name);
-    let fine = yield* this.#killTogether(
-      pod,
-      running.filter((c) => !isSide(c)),
-      grace,
-    );
-    for (const sidecar of [...sidecars].reverse()) {
-      const left = Math.max(0, until - this.#process.now);
-      const found = running.filter((c) => c.name === sidecar.name);
-      fine = (yield* this.#killTogether(pod, found, left)) && fine;
-    }
+    let fine = yield* this.#killTogether(pod, running, grace);
     for (const sandbox of status.sandboxes) {
       if (sandbox.state !== "READY" && sandbox.ip === "") continue;
       const stopped = yield* this.#cri.call("StopPodSandbox", { sandboxId: sandbox.id });
@@ -63,32 +51,36 @@ export class PodKiller {
     const first = containers[0];
     if (first === undefined) return true;
     if (containers.length === 1) return yield* this.killContainer(pod, first, undefined, grace);
-    const threads: Thread<boolean>[] = containers.map((c) =>
-      this.#process.spawn("kill", this.killContainer(pod, c, undefined, grace)),
-    );
+    const sidecars = (pod?.spec.initContainers ?? []).filter(isSidecar).reverse();
+    const position = ({ name }: CriContainer): number => sidecars.findIndex((it) => it.name === name);
+    const threads: Thread<boolean>[] = [];
+    for (const container of containers.toSorted((a, b) => position(a) - position(b))) {
+      const after = position(container) < 0 ? [] : [...threads];
+      threads.push(this.#process.spawn("kill", this.killContainer(pod, container, undefined, grace, after)));
+    }
     let fine = true;
     for (const thread of threads) fine = (yield* thread.done) && fine;
     return fine;
   }
 
-  /** Ends one container: pre-stop hook, SIGTERM, and SIGKILL when the grace is over. */
+  /** Runs the preStop hook, waits for `after`, sends SIGTERM, and SIGKILL at the end of the grace period. */
   *killContainer(
     pod: Pod | undefined,
     container: CriContainer,
     message: string | undefined,
     grace: Micros,
+    after: readonly Thread<boolean>[] = [],
   ): Task<boolean> {
     const spec = pod && findContainer(pod, container.name);
     if (pod !== undefined) {
-      const ref = objectRef(pod, `spec.containers{${container.name}}`);
+      const ref = containerRef(pod, container.name);
       this.#recorder.event(ref, "Normal", "Killing", message ?? `Stopping container ${container.name}`);
     }
     const rounds = podRounds(this.#process);
     const of = { container: container.name, message };
-    let left = grace;
+    const deadline = this.#process.now + grace;
     const preStop = spec?.lifecycle?.preStop;
     if (pod !== undefined && spec !== undefined && preStop !== undefined && grace > 0) {
-      const from = this.#process.now;
       const podIp = pod.status.podIP ?? "";
       const target = { pod, container: spec, containerId: container.id, podIp };
       const hurried = new Future<void>(this.#process.kernel);
@@ -98,12 +90,12 @@ export class PodKiller {
       this.#hooks.delete(container.id);
       rounds?.note(pod, "hook", "done", of);
       if (failed !== undefined) {
-        const ref = objectRef(pod, `spec.containers{${container.name}}`);
+        const ref = containerRef(pod, container.name);
         this.#recorder.event(ref, "Warning", "FailedPreStopHook", "PreStopHook failed");
       }
-      left -= this.#process.now - from;
     }
-    const timeout = Math.max(left, MINIMUM_GRACE);
+    for (const { done } of after) yield* within(done, Math.max(0, deadline - this.#process.now));
+    const timeout = Math.max(deadline - this.#process.now, MINIMUM_GRACE);
     const params = { containerId: container.id, timeout };
     rounds?.note(pod, "signal", "waiting", { ...of, retryAt: this.#process.now + timeout });
     const result = yield* this.#cri.call("StopContainer", params, { timeout: timeout + 120 * SECOND });

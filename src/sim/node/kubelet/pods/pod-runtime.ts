@@ -10,6 +10,7 @@ import { ItemBackoff } from "../../../client/item-backoff";
 import { claimsDevices } from "../../../api/objects/device-claims";
 import { devices } from "../devices/lazy";
 import { objectRef, type EventRecorder } from "../../../client/event-recorder";
+import { containerRef } from "../containers/container-ref";
 import type { RestClient } from "../../../client/rest-client";
 import type { Future } from "../../../kernel/future";
 import type { Process } from "../../../kernel/process";
@@ -28,14 +29,15 @@ import { containerEnv } from "../containers/container-env";
 import { newest } from "../status/container-statuses";
 import { BACKOFF_INITIAL, BACKOFF_MAX } from "../defaults";
 import { runHook } from "../containers/hooks";
-import { imagesMounted, type ImageManager, type StartError } from "../containers/image-manager";
+import { imagesMounted, type ImageManager } from "../containers/image-manager";
 import { containerHash, podActions, type ProbeVerdicts } from "./pod-actions";
 import type { PodPlace } from "../containers/pod-fields";
 import { specGrace } from "./pod-kind";
 import { graceOf, type PodKiller } from "./pod-killer";
 import { ALL_RESTARTING } from "./restart-all";
+import { scheduleSyncs } from "./sync-schedule";
 import { resizing } from "../resize/lazy";
-import type { ReasonCache } from "../containers/reason-cache";
+import type { ReasonCache, StartError } from "../containers/reason-cache";
 import { verifyRunAsNonRoot } from "../containers/run-as";
 import type { ServiceVariables } from "../containers/service-variables";
 import type { LastingVolumes } from "../volumes/lasting-volumes";
@@ -44,10 +46,8 @@ import { podRounds, type PodNote, type SyncStep } from "../pod-round";
 /** What a sync of a pod's containers came to. */
 export interface RuntimeOutcome {
   readonly failed: boolean;
-  /** Something waits until then; undefined: nothing does. */
+  /** The time of the next sync, if a container is backing off. */
   readonly retryAt: Micros | undefined;
-  /** Reasons why containers wait have changed. */
-  readonly reasonsChanged: boolean;
   /** Why a resize could not be carried out. */
   readonly resizeError?: string;
 }
@@ -75,7 +75,7 @@ export interface PodRuntimeParts {
 
 /** Reconciles a pod's containers with its spec (`pkg/kubelet/kuberuntime/kuberuntime_manager.go` SyncPod). */
 export class PodRuntime {
-  readonly backoff = new ItemBackoff(BACKOFF_INITIAL, BACKOFF_MAX);
+  readonly #backoff = new ItemBackoff(BACKOFF_INITIAL, BACKOFF_MAX);
   readonly #parts: PodRuntimeParts;
 
   constructor(parts: PodRuntimeParts) {
@@ -113,11 +113,11 @@ export class PodRuntime {
     if (actions.createSandbox && !cancel.settled) {
       podRounds(process)?.note(pod, "sandbox", "waiting");
       const made = yield* this.#createSandbox(pod, actions.attempt);
-      if (!made.ok) return { failed: true, retryAt: undefined, reasonsChanged: false };
+      if (!made.ok) return { failed: true, retryAt: undefined };
       onSandbox(made.value.listed);
       ({ sandbox } = made.value);
     }
-    let outcome: RuntimeOutcome = { failed: false, retryAt: undefined, reasonsChanged: false };
+    let outcome: RuntimeOutcome = { failed: false, retryAt: undefined };
     if (sandbox === undefined) return outcome;
     if (actions.toResize.length > 0 && !cancel.settled) {
       const resizeError = yield* resizing.get().resizeContainers(cri, pod, actions.toResize);
@@ -126,19 +126,20 @@ export class PodRuntime {
     for (const container of [...actions.initToStart, ...actions.toStart]) {
       if (cancel.settled || !process.alive) break;
       const started = yield* this.#start(pod, container, status, reported, sandbox, cancel);
-      const before = reasons.get(pod.metadata.uid, container.name);
       if (started.ok) {
         reasons.clear(pod.metadata.uid, container.name);
         continue;
       }
-      const { reason, message, retryAt } = started.error;
-      reasons.set(pod.metadata.uid, container.name, { reason, message });
+      const { reason, message, syncs } = started.error;
+      reasons.set(pod.metadata.uid, container.name, started.error);
       klogS(process, "E", "pod_workers.go:1324", "Error syncing pod, skipping", {
         err: `failed to "StartContainer" for "${container.name}" with ${reason}: ${JSON.stringify(message)}`,
         pod: `${pod.metadata.namespace}/${pod.metadata.name}`,
         podUID: pod.metadata.uid,
       });
-      outcome = merge(outcome, retryAt, before?.reason !== reason || before.message !== message);
+      const next = syncs?.find((at) => at > process.now);
+      if (next === undefined) outcome = { ...outcome, failed: true };
+      else outcome = { ...outcome, retryAt: Math.min(next, outcome.retryAt ?? next) };
     }
     if (status !== undefined) yield* this.#collectGarbage(cri, status);
     return outcome;
@@ -153,7 +154,7 @@ export class PodRuntime {
       const removed = yield* cri.call("RemoveContainer", { containerId: container.id });
       fine &&= removed.ok;
     }
-    return { failed: !fine, retryAt: undefined, reasonsChanged: false };
+    return { failed: !fine, retryAt: undefined };
   }
 
   *#createSandbox(
@@ -206,7 +207,12 @@ export class PodRuntime {
     const held = this.#heldBack(pod, container, status);
     const rounds = podRounds(this.#parts.process);
     const note = (step: SyncStep, state: PodNote["state"], error?: StartError): void =>
-      rounds?.note(pod, step, state, { container: container.name, ...error });
+      rounds?.note(pod, step, state, {
+        container: container.name,
+        reason: error?.reason,
+        message: error?.message,
+        retryAt: error?.syncs?.at(-1),
+      });
     if (last) note("backoff", held ? "waiting" : "done", held);
     if (held !== undefined) return err(held);
     const claimed = claimsDevices(pod)
@@ -220,8 +226,12 @@ export class PodRuntime {
     }
     for (const wanted of [...imagesMounted(pod, container), container]) {
       const image = yield* this.#parts.images.ensure(pod, wanted, cancel);
-      note("image", image.ok ? "done" : "failed", image.ok ? undefined : image.error);
-      if (!image.ok) return err(this.#failed(pod, container, image.error.reason, image.error));
+      if (!image.ok) {
+        const error = this.#withSyncs(pod, container, image.error);
+        note("image", "failed", error);
+        return err(this.#failed(pod, container, error.reason, error));
+      }
+      note("image", "done");
       if (image.value.asksApi === true) yield* this.#parts.look(pod.metadata.uid);
     }
     if (cancel.settled) return err({ reason: "ContainerCreating", message: "" });
@@ -264,7 +274,7 @@ export class PodRuntime {
   ): Task<Result<null, StartError>> {
     const { cri, recorder, killer, process } = this.#parts;
     const { hostIp } = this.#parts.place;
-    const ref = objectRef(pod, `spec.containers{${container.name}}`);
+    const ref = containerRef(pod, container.name);
     takeCpus(process.host, pod, container);
     memoryManagerOn(process.host)?.takeMemory(process.host, pod, container);
     const created = yield* cri.call("CreateContainer", { sandboxId, config });
@@ -292,7 +302,7 @@ export class PodRuntime {
 
   /** Records the Event of a failed start. */
   #failed(pod: Pod, container: Container, text: string, error: StartError): StartError {
-    const ref = objectRef(pod, `spec.containers{${container.name}}`);
+    const ref = containerRef(pod, container.name);
     this.#parts.recorder.event(ref, "Warning", "Failed", `Error: ${text}`);
     return error;
   }
@@ -305,18 +315,28 @@ export class PodRuntime {
     const { process, recorder } = this.#parts;
     const { name, namespace, uid } = pod.metadata;
     const key = `${uid}_${container.name}_${containerHash(container)}`;
-    const until = this.backoff.waitsUntil(key, last.finishedAt, process.now);
+    const until = this.#backoff.waitsUntil(key, last.finishedAt, process.now);
     if (until === undefined) {
-      this.backoff.next(key, last.finishedAt, process.now);
+      this.#backoff.next(key, last.finishedAt, process.now);
       return undefined;
     }
     const full = `${name}_${namespace}(${uid})`;
-    const ref = objectRef(pod, `spec.containers{${container.name}}`);
+    const ref = containerRef(pod, container.name);
     const text = `Back-off restarting failed container ${container.name} in pod ${full}`;
     recorder.event(ref, "Warning", "BackOff", text);
-    const delay = formatGoDuration(this.backoff.get(key));
+    const delay = formatGoDuration(this.#backoff.get(key));
     const message = `back-off ${delay} restarting failed container=${container.name} pod=${full}`;
-    return { reason: "CrashLoopBackOff", message, retryAt: until };
+    const backoff = { kind: "crash-loop back-off", start: last.finishedAt, end: until } as const;
+    return this.#withSyncs(pod, container, { reason: "CrashLoopBackOff", message, backoff });
+  }
+
+  /** Schedules the syncs once per back-off. */
+  #withSyncs(pod: Pod, container: Container, error: StartError): StartError {
+    const { process, reasons } = this.#parts;
+    if (error.backoff === undefined) return error;
+    const previous = reasons.get(pod.metadata.uid, container.name);
+    if (previous?.backoff?.end === error.backoff.end) return previous;
+    return { ...error, syncs: scheduleSyncs(process, error.backoff) };
   }
 
   /** Keeps one ended container of each name, and no sandbox that holds none. */
@@ -343,7 +363,7 @@ export class PodRuntime {
   }
 
   forget(uid: string): void {
-    this.backoff.forget(`${uid}_`);
+    this.#backoff.forget(`${uid}_`);
     this.#parts.images.forget(uid);
     this.#parts.reasons.forget(uid);
   }
@@ -355,13 +375,6 @@ function restartsSoFar(
   name: string,
 ): number {
   return [...initContainerStatuses, ...containerStatuses].find((s) => s.name === name)?.restartCount ?? 0;
-}
-
-function merge(outcome: RuntimeOutcome, retryAt: Micros | undefined, changed: boolean): RuntimeOutcome {
-  const reasonsChanged = outcome.reasonsChanged || changed;
-  if (retryAt === undefined) return { ...outcome, failed: true, reasonsChanged };
-  const earliest = outcome.retryAt === undefined ? retryAt : Math.min(outcome.retryAt, retryAt);
-  return { ...outcome, retryAt: earliest, reasonsChanged };
 }
 
 /** Grace of a container that its probe gave up: the probe's own, if it has one. */

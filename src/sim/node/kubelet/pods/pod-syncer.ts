@@ -51,6 +51,8 @@ export class KubeletPodSyncer implements PodSyncer {
   readonly #parts: PodSyncerParts;
   /** What runs of the pods that are being ended. */
   readonly #ending = new Map<string, CriPod>();
+  /** Evicted pods whose containers are yet to be removed. */
+  readonly #evicted = new Map<string, CriPod>();
 
   constructor(parts: PodSyncerParts) {
     this.#parts = parts;
@@ -80,12 +82,13 @@ export class KubeletPodSyncer implements PodSyncer {
       return { kind: "network" };
     }
     if (isStatic(pod)) mirrors.ensure(pod);
-    if (!volumes.ready(pod) && !(yield* volumes.mount(pod, worker.ending))) return FAILED;
+    const mount = volumes.ready(pod) ? "mounted" : yield* volumes.mount(pod, worker.ending);
+    // Upstream also retries mounts between syncs, so a timeout must not delay the next attempt.
+    if (mount === "timed out") return { kind: "at", at: this.#parts.process.now };
+    if (mount === "failed") return FAILED;
     rounds?.note(pod, "volumes", "done");
     probes.add(pod);
-    let made: CriPod | undefined;
     const outcome = yield* runtime.sync(pod, runtimePod, status, worker.ending, (listed) => {
-      made = listed;
       rounds?.note(pod, "sandbox", "done");
       rounds?.see(pod, listed);
       const { process, statuses } = this.#parts;
@@ -96,22 +99,13 @@ export class KubeletPodSyncer implements PodSyncer {
       resizes.failed(pod, outcome.resizeError);
       this.report(worker.pod ?? wanted, pleg.get(worker.uid), false);
     }
-    if (outcome.reasonsChanged) {
-      const known = pleg.get(worker.uid);
-      // The last relist may have been before the sandbox was made.
-      const isNewer = made === undefined || known?.sandboxes[0]?.id === made.sandboxes[0]?.id;
-      this.report(worker.pod ?? wanted, isNewer ? known : made, false);
-    }
-    if (outcome.failed && outcome.reasonsChanged) {
-      // What was started meanwhile makes upstream look again at the next relist.
-      return { kind: "at", at: this.#parts.process.now + 1 * SECOND };
-    }
+    // Start errors reach the status with the next sync. So a pod shows `Error` before `CrashLoopBackOff`.
     if (outcome.failed) return FAILED;
     return outcome.retryAt === undefined ? DONE : { kind: "at", at: outcome.retryAt };
   }
 
   *terminate(worker: PodWorker): Task<boolean> {
-    const { cri, killer, pleg, probes, process } = this.#parts;
+    const { cri, killer, pleg, probes, process, statuses } = this.#parts;
     const { uid } = worker;
     probes.stopLiveness(uid);
     if (worker.pod !== undefined && pleg.listed) this.report(worker.pod, pleg.get(uid), false);
@@ -137,12 +131,24 @@ export class KubeletPodSyncer implements PodSyncer {
     const left = after.value[0];
     if (left?.containers.some((c) => c.state === "RUNNING") === true) return false;
     podRounds(process)?.note(pod, "teardown", "done");
-    if (worker.pod !== undefined) this.report(worker.pod, left, true);
+    if (worker.pod === undefined) return true;
+    // Upstream's removal of an evicted pod's containers races with reading their exit codes
+    // (kubernetes/kubernetes#122160). Here the removal always comes first, as on the recorded node.
+    if (left && statuses.previous(worker.pod).reason === "Evicted") {
+      this.#evicted.set(uid, left);
+      this.report(worker.pod, undefined, false);
+    } else this.report(worker.pod, left, true);
     return true;
   }
 
   *terminated(worker: PodWorker): Task {
     const { pod, uid } = worker;
+    const evicted = this.#evicted.get(uid);
+    if (pod && evicted) {
+      this.#evicted.delete(uid);
+      yield* this.#parts.runtime.remove(evicted);
+      this.report(pod, undefined, true);
+    }
     this.#parts.volumes.lasting?.release(uid);
     if (pod !== undefined && claimsDevices(pod)) yield* devices.get().release(this.#parts.process, uid);
     if (pod !== undefined) this.#parts.statuses.finish(pod);

@@ -7,6 +7,7 @@ import type { Task } from "../../../kernel/task";
 import { SECOND, type Micros } from "../../../kernel/time";
 import { NETWORK_BACKOFF, SYNC_BACKOFF } from "../defaults";
 import { podRounds } from "../pod-round";
+import { withJitter } from "./sync-schedule";
 
 /** A worker's way: a pod is synced, then ended, then cleared away; there is no way back. */
 export type WorkerState = "syncing" | "terminating" | "terminated" | "finished";
@@ -193,7 +194,7 @@ export class PodWorkers {
       }
       case "terminating":
         if (!(yield* this.#syncer.terminate(entry))) {
-          this.#again(entry, this.#jittered(SYNC_BACKOFF));
+          this.#again(entry, withJitter(this.#process, SYNC_BACKOFF));
           return;
         }
         entry.state = "terminated";
@@ -231,19 +232,14 @@ export class PodWorkers {
         entry.pending = true;
         return;
       case "failed":
-        this.#again(entry, this.#jittered(SYNC_BACKOFF));
+        this.#again(entry, withJitter(this.#process, SYNC_BACKOFF));
         return;
       case "network":
-        this.#again(entry, this.#jittered(NETWORK_BACKOFF));
+        this.#again(entry, withJitter(this.#process, NETWORK_BACKOFF));
         return;
       case "at":
         this.#again(entry, Math.max(0, outcome.at - this.#process.now));
     }
-  }
-
-  /** ±50 %. */
-  #jittered(delay: Micros): Micros {
-    return delay / 2 + this.#process.kernel.rng(`kubelet/${this.#process.host.name}`).below(delay);
   }
 
   /** The loop looks for due pods once a second. */

@@ -1,12 +1,14 @@
 import type { Container, Pod, Probe } from "../../../api/types";
 import { conditionStatus } from "../../../api/objects/meta";
 import { parseTime } from "../../../api/notation/time";
-import { objectRef, type EventRecorder } from "../../../client/event-recorder";
+import type { EventRecorder } from "../../../client/event-recorder";
+import { containerRef } from "../containers/container-ref";
 import type { Process } from "../../../kernel/process";
 import { Signal, within, type Task } from "../../../kernel/task";
 import type { Thread } from "../../../kernel/thread";
 import { SECOND, type Micros } from "../../../kernel/time";
 import type { CriClient } from "../../runtime/cri/client";
+import { RELIST_PERIOD } from "../defaults";
 import type { KubeletCast } from "../options";
 import { containerId } from "../status/container-statuses";
 import { isSidecar } from "../pods/pod-kind";
@@ -160,7 +162,7 @@ export class ProbeManager {
         type,
         result,
         streak,
-        complaint,
+        complaint: complaint.trimEnd(),
       }),
     );
   }
@@ -210,7 +212,18 @@ export class ProbeManager {
       }
       this.#process.kernel.setQuiet(true);
       worker.due += period;
+      const isFirst = worker.last === undefined;
       yield* this.#attempt(worker);
+      // Upstream probes an unready container at each sync, and the first probe causes a sync one relist later.
+      if (
+        isFirst &&
+        worker.last === false &&
+        worker.type === "readiness" &&
+        !worker.probe.initialDelaySeconds
+      ) {
+        yield RELIST_PERIOD;
+        if (this.#hasTarget(worker, period)) yield* this.#attempt(worker);
+      }
       worker.due = Math.max(worker.due, this.#process.now);
     }
   }
@@ -256,7 +269,7 @@ export class ProbeManager {
     const verdict = success === undefined ? "errored and resulted in unknown state" : "failed";
     worker.complaint = success ? "" : `${TITLES[worker.type]} probe ${verdict}: ${output}`;
     if (!success) {
-      const ref = objectRef(worker.pod, `spec.containers{${worker.container.name}}`);
+      const ref = containerRef(worker.pod, worker.container.name);
       this.#process.kernel.setQuiet(false);
       this.#recorder.event(ref, "Warning", "Unhealthy", worker.complaint);
     }

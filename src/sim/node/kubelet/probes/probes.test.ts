@@ -41,7 +41,7 @@ describe("readiness", () => {
     [
       "a command that fails",
       { exec: { command: ["cat", "/no"] } },
-      "Readiness probe failed: cat: /no: No such file or directory",
+      "Readiness probe failed: cat: /no: No such file or directory\n",
     ],
   ])("%s keeps it unready, and is told", (_name, handler, message) => {
     const n = running({ image: "nginx:1.28", readinessProbe: { periodSeconds: 2, ...handler } });
@@ -93,7 +93,7 @@ describe("liveness", () => {
     n.run(1);
     expect(n.messages("p")).toContain("Container main failed liveness probe, will be restarted");
     expect(n.messages("p")).toContain(
-      "Liveness probe failed: cat: can't open '/tmp/healthy': No such file or directory",
+      "Liveness probe failed: cat: can't open '/tmp/healthy': No such file or directory\n",
     );
   });
 

@@ -129,10 +129,26 @@ function fromRuntime(
     started,
     resources: statusResources(container, current),
     user: userIn(current),
+    ...volumeMountsOf(container, old),
   };
   const promised = container.resources?.requests;
   if (promised !== undefined) status.allocatedResources = promised;
   return status;
+}
+
+/** Mounts are immutable, so all statuses of a container share one array. */
+function volumeMountsOf(
+  container: Container,
+  old: ContainerStatus | undefined,
+): Pick<ContainerStatus, "volumeMounts"> {
+  const volumeMounts =
+    old?.volumeMounts ??
+    container.volumeMounts?.map(({ name, mountPath, readOnly, recursiveReadOnly: mode = "Disabled" }) =>
+      readOnly === true
+        ? { name, mountPath, readOnly, recursiveReadOnly: mode === "Disabled" ? mode : "Enabled" }
+        : { name, mountPath },
+    );
+  return volumeMounts?.length ? { volumeMounts } : {};
 }
 
 /** Whom a container runs as; its own group is among all of them. */
@@ -194,6 +210,7 @@ function withoutRuntime(
     image: container.image ?? "",
     imageID: "",
     started: false,
+    ...volumeMountsOf(container, old),
   };
   if (old === undefined) return fresh;
   if (old.state?.terminated !== undefined) return old;
@@ -223,6 +240,7 @@ function asWaiting(
   const why = facts.waitingReason(container.name);
   if (why === undefined) return status;
   const ended = status.state?.terminated === undefined ? status.lastState : status.state;
-  const state: State = { waiting: why.message === "" ? { reason: why.reason } : { ...why } };
+  const { reason, message } = why;
+  const state: State = { waiting: message === "" ? { reason } : { reason, message } };
   return { ...status, state, lastState: ended ?? {}, ready: false, started: false };
 }

@@ -66,7 +66,7 @@ export function podConditions(before: readonly PodCondition[], input: ConditionI
 export function withSandbox(pod: Pod, status: PodStatus, now: string): PodStatus {
   const before = status.conditions ?? [];
   const ready = conditionOf("PodReadyToStartContainers", TRUE, before, { pod, now });
-  return { ...status, conditions: [...before.filter(({ type }) => type !== ready.type), ready] };
+  return { ...status, conditions: before.map((it) => (it.type === ready.type ? ready : it)) };
 }
 
 /** Reuses the old condition if unchanged. The transition time changes only with the status. */

@@ -15,7 +15,7 @@ export type MountProblem =
   /** What it is cannot even be looked up: its pod is tried again later. */
   | { readonly kind: "unknown"; readonly text: string }
   /** The volume must be attached first. `asked` is true once attachment has been requested. */
-  | { readonly kind: "unattached"; readonly asked: boolean };
+  | { readonly kind: "unattached"; readonly asked: boolean; readonly hasNoDriver?: true };
 
 /** Where a volume lies on its node. */
 export interface MountPlace {

@@ -7,6 +7,7 @@ import { TIMED_OUT, within, type Task } from "../../../kernel/task";
 import { MINUTE, MS, SECOND, type Micros } from "../../../kernel/time";
 import { mountsOf } from "../../runtime/cri/file-tree";
 import { ConfigSources } from "../containers/config-data";
+import { SYNC_FREQUENCY } from "../defaults";
 import { hostPathProblem } from "./host-path";
 import { isLasting, lastingVolumes, type LastingVolumes, type MountProblem } from "./lasting-volumes";
 import { sameFiles, volumeFiles, type VolumeFiles } from "./volume-files";
@@ -20,8 +21,6 @@ const MOUNT_TIMEOUT: Micros = 2 * MINUTE + 3 * SECOND;
 /** pkg/util/goroutinemap/exponentialbackoff: initialDurationBeforeRetry, maxDurationBeforeRetry. */
 const RETRY_INITIAL: Micros = 500 * MS;
 const RETRY_MAX: Micros = 2 * MINUTE + 2 * SECOND;
-/** pkg/kubelet/kubelet.go: a pod is synced again after SyncFrequency, and up to half as much again. */
-const RESYNC: Micros = 1 * MINUTE;
 /** A token is refreshed after this fraction of its TTL (`pkg/kubelet/token/token_manager.go`). */
 const TOKEN_RENEWAL = 0.8;
 const TOKEN_SECONDS = 3600;
@@ -36,6 +35,8 @@ interface Held {
   /** How long the next try waits after one that failed. */
   backoff: Micros;
   retryAt: Micros;
+  /** The result of the last attempt. */
+  problems?: Problems;
   /** When its files are read again. */
   timer: KernelEvent | undefined;
   renewTokens: Micros;
@@ -97,23 +98,28 @@ export class VolumeManager {
     this.#refreshAfter(held, 0);
   }
 
-  /** Makes what is missing; false: it could not be made in time, or the pod is to end. */
-  *mount(pod: Pod, cancel: Future<void>): Task<boolean> {
+  /** Mounts the missing volumes. Fails if the pod terminates first. */
+  *mount(pod: Pod, cancel: Future<void>): Task<"mounted" | "failed" | "timed out"> {
     const { process } = this.#parts;
     const held = this.#pods.get(pod.metadata.uid);
-    if (held === undefined) return true;
+    if (held === undefined) return "mounted";
     const end = process.now + MOUNT_TIMEOUT;
-    let problems: Problems = new Map();
     while (held.missing.length > 0) {
-      podRounds(process)?.note(pod, "volumes", "waiting", { message: [...problems.values()].map(textOf)[0] });
+      const last = [...(held.problems?.values() ?? [])];
+      podRounds(process)?.note(pod, "volumes", "waiting", { message: last.map(textOf)[0] });
       const wait = Math.min(held.retryAt, end) - process.now;
-      if (wait > 0 && (yield* within(cancel, wait)) !== TIMED_OUT) return false;
-      if (process.now >= end) return this.#reportMountFailure(held, problems, "context deadline exceeded");
-      problems = yield* this.#setUp(held, held.missing);
+      if (wait > 0 && (yield* within(cancel, wait)) !== TIMED_OUT) return "failed";
+      if (process.now >= end)
+        // Upstream records no Event here. This one replaces the attach controller's, which knows only our driver.
+        return last.some((problem) => "hasNoDriver" in problem)
+          ? this.#reportMountFailure(held, "context deadline exceeded")
+          : "timed out";
+      const problems = yield* this.#setUp(held, held.missing);
+      held.problems = problems;
       held.missing = [...problems.keys()];
-      if (cancel.settled) return false;
+      if (cancel.settled) return "failed";
       const unknown = [...problems.values()].filter(({ kind }) => kind === "unknown");
-      if (unknown.length > 0) return this.#reportMountFailure(held, problems, unknown.map(textOf).join("; "));
+      if (unknown.length > 0) return this.#reportMountFailure(held, unknown.map(textOf).join("; "));
       // No attempt counts until the node has requested the disk.
       const tried = [...problems.values()].some((problem) => problem.kind !== "unattached" || problem.asked);
       if (held.backoff === 0 || !tried) held.backoff = RETRY_INITIAL;
@@ -121,14 +127,14 @@ export class VolumeManager {
       held.retryAt = process.now + held.backoff;
     }
     this.#follow(held);
-    return true;
+    return "mounted";
   }
 
   /** Reports why a pod cannot start (`pkg/kubelet/volumemanager/volume_manager.go` WaitForAttachAndMount). */
-  #reportMountFailure(held: Held, problems: Problems, why: string): false {
+  #reportMountFailure(held: Held, why: string): "failed" {
     const names = (kind?: MountProblem["kind"]): string =>
       held.missing
-        .filter((volume) => kind === undefined || problems.get(volume)?.kind === kind)
+        .filter((volume) => kind === undefined || held.problems?.get(volume)?.kind === kind)
         .map(({ name }) => name)
         .join(" ");
     const unattached = `unattached volumes=[${names("unattached")}]`;
@@ -139,7 +145,7 @@ export class VolumeManager {
       message: text,
     });
     this.#parts.recorder.event(objectRef(held.pod), "Warning", "FailedMount", text);
-    return false;
+    return "failed";
   }
 
   /** Somebody is about to look at a pod's files: all of them have to be there. */
@@ -205,8 +211,8 @@ export class VolumeManager {
     held.renewTokens = now + (renewal ?? Math.min(...lives) * TOKEN_RENEWAL * SECOND);
     const { volumes = [] } = held.pod.spec;
     const changes = shown(held).some((volume) => !isApiAccess(volume)) || volumes.some(isLasting);
-    const jitter = changes ? process.kernel.rng(`volumes/${process.host.name}`).below(RESYNC / 2) : 0;
-    const next = Math.min(changes ? now + RESYNC + jitter : Infinity, held.renewTokens);
+    const jitter = changes ? process.kernel.rng(`volumes/${process.host.name}`).below(SYNC_FREQUENCY / 2) : 0;
+    const next = Math.min(changes ? now + SYNC_FREQUENCY + jitter : Infinity, held.renewTokens);
     if (next < Infinity) this.#refreshAfter(held, next - now);
   }
 
@@ -227,7 +233,7 @@ export class VolumeManager {
     const problems = yield* this.#setUp(held, volumes);
     if (this.#pods.get(held.pod.metadata.uid) !== held) return;
     if (left > 0) this.#follow(held, left);
-    else this.#follow(held, problems.size > 0 ? RESYNC : undefined);
+    else this.#follow(held, problems.size > 0 ? SYNC_FREQUENCY : undefined);
   }
 
   /** A pod is gone, and what was in its volumes with it. */

@@ -216,11 +216,7 @@ describe("a pod waits for", () => {
     n.run(130);
     expect(n.pod("p").status.phase).toBe("Pending");
     expect(n.status("p")?.state?.waiting?.reason).toBe("ContainerCreating");
-    expect(n.messages("p")).toContain(`MountVolume.SetUp failed for volume "v" : ${why}`);
-    expect(n.messages("p")).toContain(
-      "Unable to attach or mount volumes: unmounted volumes=[v], unattached volumes=[], " +
-        "failed to process volumes=[]: context deadline exceeded",
-    );
+    expect(n.messages("p")).toEqual([`MountVolume.SetUp failed for volume "v" : ${why}`]);
   });
 
   it("a ConfigMap until it is there, unless it is optional", () => {

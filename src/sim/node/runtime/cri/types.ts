@@ -247,7 +247,9 @@ export interface ContainerDetails {
 
 export interface ExecResult {
   readonly exitCode: number;
+  /** Both streams. */
   readonly output: string;
+  readonly stderr: string;
 }
 
 /** Pushed on the stream of GetContainerEvents: something about a pod is not as it was. */

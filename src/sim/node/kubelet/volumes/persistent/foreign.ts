@@ -39,7 +39,7 @@ export function foreignProblem(
   // No machine has `iscsiadm`, nor anything that light could come from.
   if (kinds.has("iscsi")) return failed("WaitForAttach", name, "executable file not found in $PATH");
   if (kinds.has("fc")) return failed("WaitForAttach", name, "no fc disk found");
-  if (ATTACHED.some((kind) => kinds.has(kind))) return { kind: "unattached", asked: true };
+  if (ATTACHED.some((kind) => kinds.has(kind))) return { kind: "unattached", asked: true, hasNoDriver: true };
   const text = `failed to get Plugin from volumeSpec for volume "${name}" err=no volume plugin matched`;
   return { kind: "unknown", text };
 }

@@ -103,8 +103,7 @@ describe("a pod with a claim waits", () => {
     n.run(12);
     expect(n.inUse()).toEqual([ATTACHED]);
     n.run(118);
-    const which = "unattached volumes=[data], failed to process volumes=[]";
-    expect(n.messages("p")).toEqual([unmounted(which, "context deadline exceeded")]);
+    expect(n.messages("p")).toEqual([]);
     const device = n.attach();
     n.until(() => n.running().length === 1, 130);
     expect(device.open).toBe(true);

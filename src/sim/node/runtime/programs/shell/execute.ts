@@ -12,9 +12,13 @@ export function* execute(
   context: ContainerContext,
   command: readonly string[],
 ): Task<ExecResult> {
-  let text = "";
-  const write: Output = (more) => (text += more);
-  const streams = { input: emptyPipe(process.kernel), out: write, err: write };
+  let [output, stderr] = ["", ""];
+  const out: Output = (text) => (output += text);
+  const err: Output = (text) => {
+    output += text;
+    stderr += text;
+  };
+  const streams = { input: emptyPipe(process.kernel), out, err };
   const exitCode = yield* runCommand(process, context, command, streams);
-  return { exitCode, output: text.replace(/\n$/, "") };
+  return { exitCode, output, stderr };
 }

@@ -1,5 +1,13 @@
-import type { HostPort } from "./pod-info";
+import type { PodSpec } from "../types";
 
+/** A port that a pod takes on its node's own address. */
+export interface HostPort {
+  readonly ip: string;
+  readonly protocol: string;
+  readonly port: number;
+}
+
+export const NO_FREE_PORTS = "node(s) didn't have free ports for the requested pod ports";
 const ANY = "0.0.0.0";
 
 /** The host ports that are taken on one node (upstream `framework.HostPortInfo`). */
@@ -38,4 +46,16 @@ export function portsConflict(a: readonly HostPort[], b: readonly HostPort[]): b
   const taken = new HostPorts();
   for (const port of a) taken.add(port);
   return b.some((port) => taken.conflicts(port));
+}
+
+export function hostPorts(spec: PodSpec): HostPort[] {
+  const ports: HostPort[] = [];
+  for (const container of spec.containers) {
+    for (const port of container.ports ?? []) {
+      if (port.hostPort === undefined || port.hostPort <= 0) continue;
+      const ip = port.hostIP === undefined || port.hostIP === "" ? "0.0.0.0" : port.hostIP;
+      ports.push({ ip, protocol: port.protocol ?? "TCP", port: port.hostPort });
+    }
+  }
+  return ports;
 }
