@@ -1,7 +1,7 @@
 /** Accepted differences between the simulation and the recordings of real clusters, with reasons. */
 
 export interface Difference {
-  readonly in: "stories" | "requests";
+  readonly in: "stories" | "requests" | "node";
   /** Matches the difference as a failing test prints it. */
   readonly pattern: RegExp;
   /** A feature gate or other change between the recorded version and ours, or a quote from Help. */
@@ -122,4 +122,54 @@ const IN_REQUESTS: readonly Difference[] = [
   ),
 ];
 
-export const DIFFERENCES: readonly Difference[] = [...IN_STORIES, ...IN_REQUESTS];
+function node(pattern: RegExp, reason: Difference["reason"]): Difference {
+  return { in: "node", pattern, reason };
+}
+
+/** `sim/node/kubelet/pods/crash-loop.test.ts` checks the times of 1.36. */
+const BACKOFF_SYNC = {
+  change:
+    "Since 1.35 (kubernetes/kubernetes#133066) a pod in a back-off is synced when it ends, or after a minute, " +
+    "plus up to 50 %. 1.34 synced it every 10 to 15 s.",
+};
+
+const ON_NODE: readonly Difference[] = [
+  node(/ \| seconds \| exit [3-7] until CrashLoopBackOff = .*, simulated: [1-9]\d$/, BACKOFF_SYNC),
+  node(/ last status \| simulated: \.\w+\[\w+\]\.user\.linux\./, {
+    change: "containerd reports a container's user since 2.0.",
+  }),
+  node(/^resize \| pod: Events from kubelet \| simulated: Normal ResizeStarted /, {
+    change: "1.35 added the Event ResizeStarted (kubernetes/kubernetes#134825).",
+  }),
+  node(
+    /^kubelet-restart \| probed: (condition \w*Ready \| real: |.* real: (.\/1 Running 0|restarts 0, started.*)$)/,
+    {
+      gate: "ChangeContainerStatusOnKubeletRestart",
+    },
+  ),
+  node(/^iptables \| .* chains of \w+ \| real: :KUBE-(\w+-CANARY|IPTABLES-HINT)$/, {
+    help: "iptables lacks the empty chains",
+  }),
+  node(/^(registration|kubelet-restart) \| worker-1: InvalidDiskCapacity from kubelet \| real: /, {
+    help: "A real kubelet often warns InvalidDiskCapacity",
+  }),
+  node(/^containerd-stopped \| pod: .* simulated: Normal TaintManagerEviction Cancelling /, {
+    help: "The compared cluster had only one node",
+  }),
+];
+
+export const DIFFERENCES: readonly Difference[] = [...IN_STORIES, ...IN_REQUESTS, ...ON_NODE];
+
+/** Messages that changed after the recorded versions. The node's record is reworded to keep comparing them. */
+export const REWORDINGS: readonly { readonly from: RegExp; readonly to: string }[] = [
+  // 1.35, kubernetes/kubernetes#134043.
+  { from: /Created container: \w+$/, to: "Container created" },
+  { from: /Started container \w+$/, to: "Container started" },
+  // 1.35, gate KubeletEnsureSecretPulledImages.
+  { from: /already present on machine$/, to: "$& and can be accessed by the pod" },
+  // 1.35, kubernetes/kubernetes#134825. The story's two resizes are generations 2 and 3.
+  { from: /(Pod resize completed: .*64Mi.*)\}$/, to: '$1,"generation":2}' },
+  { from: /(Pod resize completed: .*96Mi.*)\}$/, to: '$1,"generation":3}' },
+  // runc 1.2 added the prefix, and containerd 2 dropped the suffix.
+  { from: /(?<=container process: )(exec: .*): unknown/, to: "error during container init: $1" },
+];

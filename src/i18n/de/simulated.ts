@@ -31,7 +31,8 @@ export const simulated: Translations["simulated"] = {
         besteht Prüfungen, an denen das echte Programm scheitern kann.`,
       `Bei seltenen Feldern prüft der API-Server den Typ, aber nicht jeden Wert: Er nimmt vielleicht, was ein echter
         ablehnt.`,
-      "Die Control Plane wurde mit einer echten (1.34) verglichen; Kubelet, kube-proxy, Cloud und Netzwerk nicht.",
+      `Die Control Plane und ein Node wurden mit echten (1.34) verglichen. Auf dem Node stimmen 39 von 43 Abläufen
+        überein, bis auf Änderungen zwischen den Versionen. Die Cloud und das Pod-Netz wurden nie verglichen.`,
       "Ein Netz für Pods, NetworkPolicies, eine StorageClass und metrics-server funktionieren von Anfang an.",
       "Schlüssel und Zertifikate sehen echt aus, aber nichts ist verschlüsselt.",
     ],
@@ -126,6 +127,14 @@ export const simulated: Translations["simulated"] = {
       "Images mit Modell haben Programme ohne eines: Für sie läuft ein Ersatz.",
     ],
     "Kubelet und Container": [
+      `Ein abstürzender Pod zeigt bis zu 90 s lang Error und erst dann CrashLoopBackOff, wie in Kubernetes seit 1.35.
+        Solange er Error zeigt, geht kubectl logs nur ohne --previous.`,
+      `Ein Pod, den das Kubelet räumt, zeigt ContainerStatusUnknown. Ein echtes Kubelet ist manchmal schnell genug, um
+        Error oder Completed zu zeigen.`,
+      `Ein echtes Kubelet warnt beim Start oft mit InvalidDiskCapacity, dieses nicht. In iptables fehlen die leeren
+        Ketten, die Kubelet und kube-proxy als Markierung nutzen.`,
+      "Für eine Platte einer anderen Cloud meldet das Kubelet FailedMount, ein echter Cluster FailedAttachVolume.",
+      "Der verglichene Cluster hatte nur einen Node. Das Räumen bei gestoppter Runtime wurde daher nicht geprüft.",
       `Von zwei Dateien für einen statischen Pod zählt immer die dem Namen nach letzte. Ein echtes Kubelet folgt bis
         zu 20 s lang der gerade geschriebenen.`,
       "Nach einem Neustart prüft ein Kubelet erneut, ob seine Pods zum Node passen, aber nicht die Pods eines Dumps.",

@@ -15,7 +15,8 @@ const overview: Sections = {
     `No real image runs. Known programs are small models. For the others a stand-in (≈) runs, which passes checks
       that the real program may fail.`,
     "For rare fields, the API server checks the type but not every value. It may accept what a real one refuses.",
-    "The control plane was compared with a real one (1.34). Kubelet, kube-proxy, cloud and network were not.",
+    `The control plane and a node were compared with real ones (1.34). On the node, 39 of 43 stories agree, apart from
+      changes between versions. The cloud and the pod network were never compared.`,
     "A network for pods, NetworkPolicies, a StorageClass and metrics-server work from the start.",
     "Keys and certificates look real, but nothing is encrypted.",
   ],
@@ -105,6 +106,14 @@ const topics: Sections = {
     "Images with a model have programs without one: a stand-in runs for these.",
   ],
   "Kubelet and containers": [
+    `A crashing pod shows Error for up to 90 s before CrashLoopBackOff, as in Kubernetes since 1.35. While it shows
+      Error, kubectl logs works only without --previous.`,
+    `A pod that the kubelet evicts shows ContainerStatusUnknown. A real kubelet is sometimes quick enough to show
+      Error or Completed.`,
+    `A real kubelet often warns InvalidDiskCapacity as it starts. This one does not. iptables lacks the empty chains
+      that the kubelet and kube-proxy use as markers.`,
+    "For a disk of another cloud, the kubelet reports FailedMount. A real cluster reports FailedAttachVolume.",
+    "The compared cluster had only one node, so evictions from a node with a stopped runtime were not checked.",
     `Of two files for one static pod, the last by name always counts. A real kubelet follows the one that was just
       written, for up to 20 s.`,
     "A kubelet that restarts checks again whether its pods fit the node, but not the pods of a dump.",

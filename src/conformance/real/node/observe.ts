@@ -72,7 +72,7 @@ function observeChange({ plural, object, type }: Change): Observation[] {
   ];
 }
 
-/** The kubelet records these from goroutines of their own, so in no fixed order with its other Events. */
+/** The kubelet records these, and `Killing` for each sidecar, from goroutines that race with the others. */
 const CONCURRENT_REASONS = new Set(["ContainerGCFailed", "InvalidDiskCapacity", "NodeAllocatableEnforced"]);
 
 /** Each Event once, by first occurrence. Components race with each other, so each has its own sequence. */
@@ -81,7 +81,9 @@ function observeEvents(events: readonly unknown[]): Observation[] {
     const source = fields(event, "reportingComponent") || fields(event, "source.component");
     const text = fields(event, "type", "reason", "involvedObject.fieldPath", "message");
     const reason = fields(event, "reason");
-    const group = CONCURRENT_REASONS.has(reason) ? reason : "Events";
+    const path = fields(event, "involvedObject.fieldPath");
+    const stopsSidecar = reason === "Killing" && path.startsWith("spec.initContainers");
+    const group = stopsSidecar || CONCURRENT_REASONS.has(reason) ? `${reason} ${path}`.trim() : "Events";
     return [`${fields(event, "involvedObject.name")}: ${group} from ${source}`, normalize(text)];
   });
   return [...new Map(observations.map((it) => [it.join(), it])).values()];

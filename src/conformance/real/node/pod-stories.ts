@@ -111,7 +111,7 @@ const TERMINATION: Stories = {
   "pre-stop-fails": [pod(server({ lifecycle: { preStop: FAILING_HOOK } })), deleteWhenReady],
   "ready-while-terminating": [
     pod(
-      container(`httpd -p 80 -h /tmp; ${IGNORE_TERM}`, {
+      container('httpd -f -p 80 -h /tmp & trap "kill $!; sleep 9999" TERM; wait', {
         readinessProbe: {
           tcpSocket: { port: 80 },
           initialDelaySeconds: 8,
@@ -119,7 +119,7 @@ const TERMINATION: Stories = {
           timeoutSeconds: 4,
         },
       }),
-      grace(25),
+      grace(27),
     ),
     deleteWhenReady,
   ],

@@ -1,6 +1,7 @@
 /** Writes the record of a node story, and compares a simulated run with it. Order and extra lines matter. */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { diffArrays } from "diff";
+import { REWORDINGS } from "../differences";
 import type { StoryRun } from "../stories/story-runner";
 import { observe, type Sequences } from "./observe";
 import { timingsOf } from "./timings";
@@ -69,11 +70,14 @@ function compareTimings(ranges: readonly string[], run: StoryRun): string[] {
   });
 }
 
+const reword = (line: string): string =>
+  REWORDINGS.reduce((text, { from, to }) => text.replace(from, to), line);
+
 /** Returns each difference as `story | subject | side: line`. */
 export function nodeDifferencesOf(story: string, run: StoryRun): string[] {
   const [record, simulated] = [readNodeRecord(story), observe(run)];
   return [...new Set([...record.keys(), ...simulated.keys()])].flatMap((subject) => {
-    const recorded = record.get(subject) ?? [];
+    const recorded = (record.get(subject) ?? []).map(reword);
     const lines =
       subject === SECONDS
         ? compareTimings(recorded, run)

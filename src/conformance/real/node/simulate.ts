@@ -6,10 +6,10 @@ import { IMAGE } from "./steps";
 import { nodeSuitesOf } from "./stories";
 
 /** Plays the named stories in the simulation, and returns their differences from the record. */
-export async function simulatedDifferences(names: readonly string[]): Promise<string[]> {
+export async function simulatedDifferences(names: readonly string[], seed = 1): Promise<string[]> {
   const differences: string[] = [];
   for (const suite of nodeSuitesOf(names)) {
-    const target = new SimulatedTarget(suite.layout);
+    const target = new SimulatedTarget(suite.layout, seed);
     // The guest has the image from the start.
     await target.onNode(`crictl pull ${IMAGE}`);
     await runSuite(target, suite, (name, run) => differences.push(...nodeDifferencesOf(name, run)));

@@ -1,5 +1,6 @@
 /** Measures the durations in a node story that a timer sets. */
 import { at, textIn } from "../../../shared/data/record";
+import { normalizeText } from "../stories/normalize";
 import type { Change, StoryRun, Timing } from "../stories/story-runner";
 import { changesOf } from "./observe";
 import { containerStatuses } from "./steps";
@@ -26,7 +27,9 @@ function restartTimings(pods: readonly Change[]): Timing[] {
     }
     const seconds =
       secondsAt(status, "state.running.startedAt") - secondsAt(status, "lastState.terminated.finishedAt");
-    return { what: `back-off before restart ${restarts}`, seconds, tolerance: RETRY_DELAY };
+    // A short back-off must not disappear in the tolerance.
+    const tolerance = Math.min(RETRY_DELAY, restarts * RUNTIME_DELAY);
+    return { what: `back-off before restart ${restarts}`, seconds, tolerance };
   });
 }
 
@@ -44,6 +47,12 @@ function terminationTimings(pods: readonly Change[]): Timing[] {
   }));
 }
 
+function deadlineTiming(changes: readonly Change[], pod: unknown): Timing {
+  const event = changes.find(({ object }) => at(object, "reason") === "DeadlineExceeded")?.object;
+  const seconds = secondsAt(event, "firstTimestamp") - secondsAt(pod, "status.startTime");
+  return { what: "start until DeadlineExceeded", seconds, tolerance: 1 };
+}
+
 /** Mount retries and probes repeat their Event on a timer. */
 function eventTimings(changes: readonly Change[]): Timing[] {
   return changes
@@ -56,8 +65,8 @@ function eventTimings(changes: readonly Change[]): Timing[] {
       ({ reason, count }) =>
         (reason === "FailedMount" && count > 1) || (reason === "Unhealthy" && count === 2),
     )
-    .map(({ event, reason, count }) => ({
-      what: `${reason} 1 until ${count}`,
+    .map(({ event, count }) => ({
+      what: `Event 1 until ${count} of ${normalizeText(textIn(event, "message")).trim()}`,
       seconds: secondsAt(event, "lastTimestamp") - secondsAt(event, "firstTimestamp"),
       tolerance: 3,
     }));
@@ -67,7 +76,13 @@ function eventTimings(changes: readonly Change[]): Timing[] {
 export function timingsOf(run: StoryRun): Timing[] {
   const changes = changesOf(run);
   const pods = changes.filter(({ plural }) => plural === "pods");
-  return [...run.timings, ...restartTimings(pods), ...terminationTimings(pods), ...eventTimings(changes)]
+  return [
+    ...run.timings,
+    ...restartTimings(pods),
+    ...terminationTimings(pods),
+    ...eventTimings(changes),
+    deadlineTiming(changes, pods.at(-1)?.object),
+  ]
     .filter(({ seconds }) => Number.isFinite(seconds))
     .filter(({ what }, i, all) => all.findIndex((other) => other.what === what) === i);
 }
