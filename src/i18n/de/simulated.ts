@@ -31,8 +31,10 @@ export const simulated: Translations["simulated"] = {
         besteht Prüfungen, an denen das echte Programm scheitern kann.`,
       `Bei seltenen Feldern prüft der API-Server den Typ, aber nicht jeden Wert: Er nimmt vielleicht, was ein echter
         ablehnt.`,
-      `Die Control Plane und ein Node wurden mit echten (1.34) verglichen. Auf dem Node stimmen 39 von 43 Abläufen
-        überein, bis auf Änderungen zwischen den Versionen. Die Cloud und das Pod-Netz wurden nie verglichen.`,
+      `Die Control Plane und ein Node wurden mit echtem Kubernetes 1.34 verglichen. Auf dem Node stimmen
+        39 von 43 Testfällen überein, Änderungen späterer Versionen nicht gezählt. Vier weichen in einer Einzelheit
+        ab: siehe „Kubelet und Container“.`,
+      "Die Cloud und das Pod-Netz wurden nie mit echten verglichen.",
       "Ein Netz für Pods, NetworkPolicies, eine StorageClass und metrics-server funktionieren von Anfang an.",
       "Schlüssel und Zertifikate sehen echt aus, aber nichts ist verschlüsselt.",
     ],

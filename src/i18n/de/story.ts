@@ -320,7 +320,9 @@ const captionMessages: StoryMessages["tellings"] = {
           ? `${these(pods)} ${by(pods, "endet", "enden")} immer wieder.`
           : `${these(pods)} ${by(pods, "stürzt", "stürzen")} immer wieder ab.`
         : `${these(pods)} ${by(pods, "kann", "können")} nicht starten.`,
-    `${reason}: ${message || "Das Kubelet versucht es immer wieder und wartet jedes Mal länger"}.`,
+    isCrashLoop
+      ? "Das Kubelet wartet jedes Mal länger. Die Pause heißt CrashLoopBackOff."
+      : `${reason}: ${message || "Das Kubelet versucht es immer wieder und wartet jedes Mal länger"}.`,
   ],
   "pods-done": ({ pods }) => `${these(pods)} ${by(pods, "hat", "haben")} die Arbeit erledigt.`,
   "pods-evicted": ({ pods, host, seconds }) => [

@@ -75,7 +75,8 @@ const reasons: WhyMessages["reasons"] = {
     `Der Pod soll enden, aber ${host} ist nicht bereit und hat ihn noch nicht beendet.`,
   "tolerates-unready": ({ host, seconds }) =>
     `${host} meldet, nicht bereit zu sein. Bleibt das so, wird der Pod in ${seconds} s entfernt.`,
-  "ended-by-kubelet": ({ message }) => `Der Pod wurde von seinem Kubelet beendet${because(message)}`,
+  "ended-by-kubelet": ({ message }) =>
+    `Das Kubelet hat den Pod beendet, er bleibt als Failed in der Liste${because(message)}`,
   "too-big": ({ resource, needs, free, node }) => {
     const amount = resource === "cpu" ? coresText : bytesText;
     const what = resource === "cpu" ? "CPU" : "Speicher";
@@ -94,9 +95,11 @@ const reasons: WhyMessages["reasons"] = {
   "image-fails": ({ image, message, seconds }) =>
     `Das Image ${image} kann nicht geladen werden${because(message)}${retry(seconds)}`,
   crashes: ({ times, code, ended, seconds, initContainer }) =>
-    `${initContainer === undefined ? "Der Pod" : `Sein Init-Container ${initContainer}`} ` +
-    `ist ${times}-mal abgestürzt: ` +
-    `${ended === "" || ended === "Error" ? "" : `${ended}, `}Exit-Code ${code}.${retry(seconds)}`,
+    code === 0
+      ? `Das Programm endete ${times}-mal ohne Fehler. Die restartPolicy startet es wieder.${retry(seconds)}`
+      : `${initContainer === undefined ? "Der Pod" : `Sein Init-Container ${initContainer}`} ` +
+        `ist ${times}-mal abgestürzt: ` +
+        `${ended === "" || ended === "Error" ? "" : `${ended}, `}Exit-Code ${code}.${retry(seconds)}`,
   "init-runs": ({ name }) => `Sein Init-Container ${name} ist noch nicht fertig`,
   "last-words": ({ text }) => `Sein Log endet mit „${text}“`,
   "cannot-start": ({ reason, message }) => `Der Container kann nicht starten, ${reason}${because(message)}`,

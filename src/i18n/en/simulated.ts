@@ -15,8 +15,9 @@ const overview: Sections = {
     `No real image runs. Known programs are small models. For the others a stand-in (≈) runs, which passes checks
       that the real program may fail.`,
     "For rare fields, the API server checks the type but not every value. It may accept what a real one refuses.",
-    `The control plane and a node were compared with real ones (1.34). On the node, 39 of 43 stories agree, apart from
-      changes between versions. The cloud and the pod network were never compared.`,
+    `The control plane and a node were compared with real Kubernetes 1.34. On the node, 39 of 43 test cases agree,
+      not counting changes in later versions. Four differ in a detail: see “Kubelet and containers”.`,
+    "The cloud and the pod network were never compared with real ones.",
     "A network for pods, NetworkPolicies, a StorageClass and metrics-server work from the start.",
     "Keys and certificates look real, but nothing is encrypted.",
   ],

@@ -304,7 +304,9 @@ const captionMessages: StoryMessages["tellings"] = {
       : isCrashLoop
         ? `${these(pods)} ${it(pods, "keeps", "keep")} ${reason === "Completed" ? "exiting" : "crashing"}.`
         : `${these(pods)} cannot start.`,
-    `${reason}: ${message || "the kubelet keeps trying, and waits longer each time"}.`,
+    isCrashLoop
+      ? "The kubelet waits longer each time. That pause is CrashLoopBackOff."
+      : `${reason}: ${message || "the kubelet keeps trying, and waits longer each time"}.`,
   ],
   "pods-done": ({ pods }) => `${these(pods)} ${it(pods, "has done its", "have done their")} work.`,
   "pods-evicted": ({ pods, host, seconds }) => [

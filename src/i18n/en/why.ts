@@ -101,7 +101,8 @@ const reasons: WhyMessages["reasons"] = {
   "ending-unready": ({ host }) => `It was told to end, but ${host} is not ready and has not ended it yet.`,
   "tolerates-unready": ({ host, seconds }) =>
     `${host} says that it is not ready. Unless that changes, this pod is evicted in ${seconds} s.`,
-  "ended-by-kubelet": ({ message }) => `Its kubelet has ended it${because(message)}`,
+  "ended-by-kubelet": ({ message }) =>
+    `Its kubelet has stopped it, and it stays listed as Failed${because(message)}`,
   "too-big": ({ resource, needs, free, node }) => {
     const amount = resource === "cpu" ? coresText : bytesText;
     const what = resource === "cpu" ? "CPU" : "memory";
@@ -119,8 +120,10 @@ const reasons: WhyMessages["reasons"] = {
   "image-fails": ({ image, message, seconds }) =>
     `The image ${image} cannot be pulled${because(message)}${retry(seconds)}`,
   crashes: ({ times: count, code, ended, seconds, initContainer }) =>
-    `${initContainer === undefined ? "It" : `Its init container ${initContainer}`} crashed ${times(count)}: ` +
-    `${ended === "" || ended === "Error" ? "" : `${ended}, `}exit code ${code}.${retry(seconds)}`,
+    code === 0
+      ? `Its program ended ${times(count)} without an error. The restart policy starts it again.${retry(seconds)}`
+      : `${initContainer === undefined ? "It" : `Its init container ${initContainer}`} crashed ${times(count)}: ` +
+        `${ended === "" || ended === "Error" ? "" : `${ended}, `}exit code ${code}.${retry(seconds)}`,
   "init-runs": ({ name }) => `Its init container ${name} has not ended yet`,
   "last-words": ({ text }) => `Its log ends with “${text}”`,
   "cannot-start": ({ reason, message }) => `Its container cannot start, ${reason}${because(message)}`,

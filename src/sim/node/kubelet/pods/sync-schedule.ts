@@ -16,7 +16,7 @@ export function withJitter({ kernel, host }: Process, delay: Micros): Micros {
 
 /**
  * Returns the times of the syncs during a back-off. The last one retries the start. Upstream draws each delay after
- * the previous sync; drawing them in advance lets the page count down to the retry.
+ * the previous sync; drawing them in advance lets the page state the time of the retry.
  */
 export function scheduleSyncs(process: Process, { kind, end }: Backoff): Micros[] {
   const times: Micros[] = [];
