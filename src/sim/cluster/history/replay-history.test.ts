@@ -77,7 +77,7 @@ describe("replaying a history from another build", () => {
     expect(pods(cluster)).toEqual(LEFT);
   });
 
-  it("reports no divergence if the visible state is the same", () => {
+  it("reports no divergence for different hashes alone", () => {
     const { history, time } = saved("history-2.json");
     expect(history.engine).not.toBe(ENGINE);
     const cluster = Cluster.replay(history, time);
