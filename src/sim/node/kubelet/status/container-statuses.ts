@@ -129,25 +129,20 @@ function fromRuntime(
     started,
     resources: statusResources(container, current),
     user: userIn(current),
-    ...volumeMountsOf(container, old),
+    ...volumeMountsOf(container),
   };
   const promised = container.resources?.requests;
   if (promised !== undefined) status.allocatedResources = promised;
   return status;
 }
 
-/** Mounts are immutable, so all statuses of a container share one array. */
-function volumeMountsOf(
-  container: Container,
-  old: ContainerStatus | undefined,
-): Pick<ContainerStatus, "volumeMounts"> {
-  const volumeMounts =
-    old?.volumeMounts ??
-    container.volumeMounts?.map(({ name, mountPath, readOnly, recursiveReadOnly: mode = "Disabled" }) =>
+function volumeMountsOf(container: Container): Pick<ContainerStatus, "volumeMounts"> {
+  const volumeMounts = container.volumeMounts?.map(
+    ({ name, mountPath, readOnly, recursiveReadOnly: mode = "Disabled" }) =>
       readOnly === true
         ? { name, mountPath, readOnly, recursiveReadOnly: mode === "Disabled" ? mode : "Enabled" }
         : { name, mountPath },
-    );
+  );
   return volumeMounts?.length ? { volumeMounts } : {};
 }
 
@@ -210,7 +205,7 @@ function withoutRuntime(
     image: container.image ?? "",
     imageID: "",
     started: false,
-    ...volumeMountsOf(container, old),
+    ...volumeMountsOf(container),
   };
   if (old === undefined) return fresh;
   if (old.state?.terminated !== undefined) return old;
