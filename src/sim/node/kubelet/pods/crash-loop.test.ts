@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { formatGoDuration } from "../../../api/notation/go-duration";
 import { SECOND } from "../../../kernel/time";
 import { shell, testNode, web } from "../../../testing/kubelet-world";
 
@@ -24,7 +25,14 @@ it("shows Error until the next sync, and restarts when the pod's timer ends", ()
       syncDelay,
       syncDelay * 1.5,
     );
-    expect(state()?.waiting?.reason).toBe("CrashLoopBackOff");
+    expect(state()?.waiting).toEqual({
+      reason: "CrashLoopBackOff",
+      message: `back-off ${formatGoDuration(backoff * SECOND)} restarting failed container=main pod=p_default(${uid})`,
+    });
+    expect(node.status("p")?.lastState?.terminated).toMatchObject({ exitCode: 3, reason: "Error" });
+    expect(node.messages("p")).toContain(
+      `Back-off restarting failed container main in pod p_default(${uid})`,
+    );
     expect(node.pod("p").status).toMatchObject({ phase: "Running", podIP: "10.244.1.2" });
     node.until(() => state()?.running !== undefined, 300);
     expectSeconds(node.kernel.now - timer!.start, backoff, backoff + syncDelay / 2);
