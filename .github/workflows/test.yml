@@ -22,12 +22,12 @@ jobs:
           - { name: clients, steps: clients, setup: true }
           - { name: browsers, steps: build lessons e2e, setup: true }
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
       - run: npm ci
       - run: npm run setup
         if: matrix.setup
       - run: npm test -- ${{ matrix.steps }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: reports-${{ matrix.name }}
