@@ -54,6 +54,11 @@ export class Pacer {
     return this.playing && this.pace.mode === "director" && (this.held || this.director.holding);
   }
 
+  /** True while a beat's window runs, which takes several ticks on a slow machine. */
+  get isAheadOfBeat(): boolean {
+    return this.playing && this.pace.mode === "director" && this.#beatWindowEnd !== undefined;
+  }
+
   /** Call after the cluster was replaced or advanced by other means. */
   reset(cluster: Cluster): void {
     this.#debt = 0;

@@ -33,6 +33,8 @@ const MAX_WAITS = 4;
 export class Director {
   /** Disables fast-forwarding while the user is expected to act, unless they wait for a command. */
   realTime = false;
+  /** Fast-forwards as for a terminal command, because the user only waits for time to pass. */
+  skipsIdle = false;
   /** Required and elapsed hold time of the current beat, in wall milliseconds. */
   #holdMs = 0;
   #heldMs = 0;
@@ -85,7 +87,8 @@ export class Director {
   }
 
   /** Virtual seconds per wall second for the next tick. */
-  speed(now: number, { until, unsettled, awaited = false }: Outlook): number {
+  speed(now: number, { until, unsettled, ...outlook }: Outlook): number {
+    const awaited = this.skipsIdle || outlook.awaited === true;
     if (this.realTime && !awaited) return 1;
     if (until !== undefined && until > now) {
       if (until !== this.#waitEnd) {
