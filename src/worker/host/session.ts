@@ -203,9 +203,10 @@ export class Session {
       this.#resumesOnAction = untilAction;
       if (drain) this.#terminals.drain(this.#requireCluster(), drain, () => this.#inFlight.size === 0);
     },
-    breakpoint: ({ time, realTime = false }) => {
+    breakpoint: ({ time, realTime = false, skipIdle = false }) => {
       this.pacer.breakpoint.set(time, this.#recorder?.changes ?? 0);
       this.pacer.director.realTime = realTime;
+      this.pacer.director.skipsIdle = skipIdle;
     },
     pace: ({ pace }) => void (this.pacer.pace = pace),
     step: ({ kind, patient = false }) => {
@@ -364,6 +365,7 @@ export class Session {
       playing: this.pacer.playing,
       pace: this.pacer.pace,
       speed: this.pacer.speed,
+      ...(this.pacer.isAheadOfBeat && { aheadOfBeat: true }),
       ...(breakpoint.isHit(cluster.kernel.now, this.#recorder?.changes ?? 0) && {
         breakpoint: breakpoint.serial,
       }),

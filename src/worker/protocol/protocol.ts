@@ -127,7 +127,13 @@ export type PageRequest =
   /** `untilAction` resumes on the next user action. Commands in flight get up to `drain` virtual µs to finish. */
   | { readonly t: "pause"; readonly untilAction?: boolean; readonly drain?: number }
   /** Playback waits for the next such request at `time`, or earlier if the scene changes. Null removes it. */
-  | { readonly t: "breakpoint"; readonly time: number | null; readonly realTime?: boolean }
+  | {
+      readonly t: "breakpoint";
+      readonly time: number | null;
+      readonly realTime?: boolean;
+      /** Automatic speed fast-forwards even if nothing is pending. */
+      readonly skipIdle?: boolean;
+    }
   | { readonly t: "pace"; readonly pace: Pace }
   /** Sets a beat's reading time in wall milliseconds, since only the page knows its text. */
   | { readonly t: "linger"; readonly beat: number; readonly ms: number }
@@ -320,6 +326,8 @@ export interface ClockView {
   readonly pace: Pace;
   /** Virtual seconds per wall second right now (the director's choice, too). */
   readonly speed: number;
+  /** The cluster has passed a beat that is not shown yet, so the stage must not draw this frame. */
+  readonly aheadOfBeat?: boolean;
   readonly canUndo: boolean;
   /** Number of history entries. */
   readonly done: number;
