@@ -28,6 +28,8 @@ export const persistence: PersistenceMessages = {
       "dieser Sitzung.",
     cancel: "Angehalten lassen",
     confirm: "Code ausführen",
+    versions: (count) => `Diese Sitzung führt ${count} Versionen des Codes aus.`,
+    version: (number, isNewest) => `Version ${number}${isNewest ? " (neueste)" : ""}`,
   },
   sandboxFailed: {
     title: "Der Controller kann nicht starten",

@@ -23,6 +23,8 @@ export const persistence = {
       "data, but it can make the simulation hang. If you agree, all other code in this session runs too.",
     cancel: "Stay paused",
     confirm: "Run the code",
+    versions: (count: number) => `This session runs ${count} versions of the code.`,
+    version: (number: number, isNewest: boolean) => `Version ${number}${isNewest ? " (newest)" : ""}`,
   },
   sandboxFailed: {
     title: "The controller cannot start",

@@ -1,6 +1,6 @@
 /** Asks before a controller's code from a link or a file runs, and reports a sandbox that failed to load. */
 import { Dialog } from "radix-ui";
-import type { ReactNode } from "react";
+import { useMemo, useState, type ReactNode } from "react";
 import { persistenceMessages } from "../../i18n/persistence";
 import { text } from "../../i18n/text";
 import { MAX_SOURCE_BYTES } from "../../shared/contracts/controller";
@@ -10,6 +10,7 @@ import { useRestoreFocus } from "../hooks/focus";
 import { useCluster } from "../store/cluster-store";
 import { closeSandboxPrompt, type SandboxPrompt } from "../store/code-consent";
 import { send } from "../store/session";
+import { controllerSources } from "./controller-sources";
 
 const dismiss = (): void => closeSandboxPrompt(false);
 
@@ -18,6 +19,37 @@ function retryLoad(): void {
   // There is no cluster to play if joining a class or a recovery failed.
   if (useCluster.getState().status === "starting") location.reload();
   else attempt(text.starting, send({ t: "play" }));
+}
+
+const Listing = ({ children }: { readonly children: string | undefined }): ReactNode => (
+  <pre className="panel mono m-0 min-h-0 overflow-auto whitespace-pre-wrap p-3" tabIndex={0}>
+    {children?.slice(0, MAX_SOURCE_BYTES)}
+  </pre>
+);
+
+/** Shows the newest version of the code first. Agreeing runs them all, so each can be read. */
+function Versions({ source, session }: Extract<SandboxPrompt, { source: string }>): ReactNode {
+  const sources = useMemo(() => controllerSources(session, source), [session, source]);
+  const [chosen, setChosen] = useState(Infinity);
+  const index = Math.min(chosen, sources.length - 1);
+  const { versions, version } = persistenceMessages().codeConsent;
+  return (
+    <>
+      {sources.length > 1 && (
+        <label className="flex flex-wrap items-center justify-between gap-2">
+          {versions(sources.length)}
+          <select className="btn" value={index} onChange={({ target }) => setChosen(Number(target.value))}>
+            {sources.map((code, i) => (
+              <option key={code} value={i}>
+                {version(i + 1, i === sources.length - 1)}
+              </option>
+            ))}
+          </select>
+        </label>
+      )}
+      <Listing>{sources[index]}</Listing>
+    </>
+  );
 }
 
 export function SandboxDialog({ prompt }: { readonly prompt: SandboxPrompt }): ReactNode {
@@ -36,9 +68,7 @@ export function SandboxDialog({ prompt }: { readonly prompt: SandboxPrompt }): R
         >
           <Dialog.Title className="m-0 text-[20px] font-[560]">{messages.title}</Dialog.Title>
           <Dialog.Description className="m-0 text-mut">{messages.text}</Dialog.Description>
-          <pre className="panel mono m-0 min-h-0 overflow-auto whitespace-pre-wrap p-3" tabIndex={0}>
-            {isQuestion ? prompt.source.slice(0, MAX_SOURCE_BYTES) : prompt.loadError}
-          </pre>
+          {isQuestion ? <Versions {...prompt} /> : <Listing>{prompt.loadError}</Listing>}
           <div className="flex flex-wrap justify-end gap-2">
             <Button onClick={dismiss}>{messages.cancel}</Button>
             <Button tone="primary" onClick={isQuestion ? () => closeSandboxPrompt(true) : retryLoad}>

@@ -10,7 +10,16 @@ import { useQuery } from "../store/use-query";
 import { addDraftListeners, useDrafts } from "./drafts";
 import { Header, replaceWithNotice } from "./header";
 import { ExerciseHelp } from "./help";
-import { editText, openFile, runCode, starterOf, testCode, usePane, useSource } from "./pane-store";
+import {
+  editText,
+  openFile,
+  openSharedCode,
+  runCode,
+  starterOf,
+  testCode,
+  usePane,
+  useSource,
+} from "./pane-store";
 import { queryStatus } from "./run";
 import { SourceEditor } from "./source-editor";
 import { Problem, Status } from "./status";
@@ -54,6 +63,11 @@ export function ControllerPane(): ReactNode {
   const hasRun = status?.source === content;
   const problem = hasRun ? status.problem : syntax;
   const markedLine = marked?.source === content ? marked.line : undefined;
+
+  const runningSource = status?.source;
+  useEffect(() => {
+    if (runningSource !== undefined) openSharedCode(runningSource);
+  }, [runningSource]);
 
   const pane = useRef<HTMLElement>(null);
   useRestoreFocus();

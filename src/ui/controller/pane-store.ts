@@ -8,7 +8,13 @@ import { MAX_SOURCE_BYTES } from "../../shared/contracts/controller";
 import { RewoundError } from "../../worker/client/client";
 import { openInside } from "../actions/inside-actions";
 import { useLanguage } from "../actions/language";
-import { markPassed, showTests, useController, type ExerciseChoice } from "../store/controller";
+import {
+  EXERCISE_CHOICES,
+  markPassed,
+  showTests,
+  useController,
+  type ExerciseChoice,
+} from "../store/controller";
 import { replaceDraft, saveDraft, useDrafts, type DraftId } from "./drafts";
 import { OWN_CODE, OWN_SAMPLES, parseSamples } from "./own";
 import { runController } from "./run";
@@ -64,6 +70,21 @@ export function useSource(): string {
   return usePane(({ file }) => file.text) ?? draft ?? starterOf(exercise);
 }
 
+/** The source of the last Run or test on this page. */
+let lastStarted: string | undefined;
+
+/** Opens running code that came from elsewhere, such as a link or a class, unless the user has a draft. */
+export function openSharedCode(source: string): void {
+  const { exercise } = useController.getState();
+  const { type } = get().file;
+  if (useDrafts.getState()[exercise] || type === "solution" || type === "samples") return;
+  const isOwn =
+    source === lastStarted ||
+    EXERCISE_CHOICES.some((id) => source === draftText(id) || (id !== exercise && source === solutionOf(id)));
+  if (!isOwn) set({ file: { type: "running", text: source } });
+  else if (type === "running" && source === draftText(exercise)) set({ file: { type: "code" } });
+}
+
 export function editText(id: DraftId, text: string): void {
   saveDraft(id, text);
   set({ failure: "" });
@@ -87,6 +108,7 @@ async function start(
   if (get().starting) return;
   const { exercise } = useController.getState();
   const source = get().file.text ?? draftText(exercise);
+  lastStarted = source;
   set({ starting: true, failure: "", help: null });
   try {
     const { size } = new Blob([source]);

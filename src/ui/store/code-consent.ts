@@ -3,7 +3,9 @@ import { create } from "zustand";
 import type { SandboxHandler } from "../../worker/client/sandbox-handler";
 import type { Consent } from "../../worker/protocol/sandbox";
 
-export type SandboxPrompt = { readonly source: string } | { readonly loadError: string };
+export type SandboxPrompt =
+  /** `session` is the serialized session that brought the code, if one did. */
+  { readonly source: string; readonly session: string | undefined } | { readonly loadError: string };
 
 export const useSandboxPrompt = create<{ readonly prompt: SandboxPrompt | null }>()(() => ({ prompt: null }));
 
@@ -11,6 +13,7 @@ export const useSandboxPrompt = create<{ readonly prompt: SandboxPrompt | null }
 let needsConsent = false;
 /** The same for the open lesson, which may start further sessions. */
 let lessonNeedsConsent = false;
+let openedSession: string | undefined;
 /** Sources that the user started from the editor since then. */
 const ownSources = new Set<string>();
 /** Scenario workers may all ask at once. */
@@ -28,10 +31,11 @@ export function closeSandboxPrompt(agreed: boolean): void {
 }
 
 /** Call before content enters the worker. Declines an open question, whose answer must not cover that content. */
-export function requireCodeConsent(required: boolean = lessonNeedsConsent): void {
+export function requireCodeConsent(required: boolean = lessonNeedsConsent, session?: string): void {
   closeSandboxPrompt(false);
   ownSources.clear();
   needsConsent = required;
+  openedSession = required ? session : undefined;
 }
 
 export function setLessonFromFile(isFromFile: boolean): void {
@@ -43,7 +47,7 @@ export const sandboxHandler: SandboxHandler = {
   needsConsent: () => needsConsent,
   requestConsent(source) {
     if (!needsConsent || ownSources.has(source)) return Promise.resolve("source");
-    useSandboxPrompt.setState({ prompt: { source } });
+    useSandboxPrompt.setState({ prompt: { source, session: openedSession } });
     return new Promise((resolve) => void waiting.push(resolve));
   },
   onLoadError: (loadError) => useSandboxPrompt.setState({ prompt: { loadError } }),

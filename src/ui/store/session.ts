@@ -104,7 +104,7 @@ let twin: { readonly hash: string; readonly text: string } | undefined;
 export async function openSession(text: string, origin: "own" | "external" = "external"): Promise<void> {
   await leave();
   const neededConsent = sandboxHandler.needsConsent();
-  requireCodeConsent(origin === "external");
+  requireCodeConsent(origin === "external", text);
   flushDeferredActions();
   const { status } = useCluster.getState();
   setUpcomingCluster(text);
