@@ -173,6 +173,36 @@ test("a class follows the teacher's tour", async ({ device, page }) => {
   });
 });
 
+test("a class sees the teacher's test results, and the name of the test that is shown", async ({
+  device,
+  page,
+}) => {
+  test.slow();
+  await withClass([], async (server) => {
+    await page.goto(server.teacher.replace("/#", "/?controller=site#"));
+    await page.evaluate(() => window.kubarium.ready.then(() => window.kubarium.pause()));
+    await page.locator(".cm-content").fill(`export const watch = { for: "Site" }; // does nothing
+export function reconcile() {}`);
+    const student = await device(server.address);
+    await page.getByRole("button", { name: "Test under faults" }).click();
+    const failure = student.locator("[data-test=no-faults][data-state=failed] .test-details p");
+    await expect(failure).toContainText("Site shop", { timeout: 90_000 });
+    const explanation = await failure.innerText();
+    expect(await faults(student, ".test-results")).toEqual([]);
+
+    await page.getByRole("button", { name: "Show me" }).click();
+    await expect(student.locator("[data-test-run=no-faults]")).toContainText(explanation);
+    await student.reload();
+    await expect(student.locator("[data-test-run=no-faults]")).toContainText("Test: No faults");
+    await student.getByRole("button", { name: "Show the code" }).click();
+    await expect(student.locator(".cm-content")).toContainText("does nothing");
+
+    await page.getByRole("button", { name: "Back to my cluster" }).click();
+    await expect(student.locator("section[data-host]")).toHaveCount(6);
+    await expect(student.locator("[data-test-run], .test-results")).toHaveCount(0);
+  });
+});
+
 test("a class goes on when its server is started again, in another room", async ({ device, page }) => {
   test.skip(natsServerPath() === undefined, "there is no nats-server");
   await withNats(async (nats) => {

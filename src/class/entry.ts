@@ -4,6 +4,7 @@
  */
 import type { InsideState } from "../shared/contracts/components";
 import type { ViewState } from "../shared/contracts/views";
+import type { TestReport } from "../worker/protocol/controller-test";
 import type { CaptionView, ClusterConfig, HistoryEntry, LeaderPosition } from "../worker/protocol/protocol";
 import type { Board } from "./board";
 
@@ -40,6 +41,8 @@ export type ClassEntry =
   | { readonly t: "inside"; readonly inside: InsideState }
   /** The teacher's current view, and whether the Gap chart is open. */
   | { readonly t: "view"; readonly view: ViewState; readonly gap: boolean; readonly systemPods?: boolean }
+  /** The results of a controller's tests, or the test whose run is on the stage; null for neither. */
+  | { readonly t: "tests"; readonly report: TestReport | null }
   /** Votes per answer of a question, revealed by the teacher. */
   | { readonly t: "tally"; readonly question: string; readonly counts: readonly number[] }
   /** Asks students who work independently to follow again. Applied once per `id`, as a log may be redelivered. */

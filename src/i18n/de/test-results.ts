@@ -22,6 +22,7 @@ export const testResults: TestResultMessages = {
   allPassed: "Dieser Controller übersteht jede getestete Störung.",
   next: "Nächste Übung",
   own: "Eigenen Controller schreiben",
+  ofTeacher: "Tests des Controllers deiner Lehrkraft",
   testRun: (test) => `Testlauf: ${test}`,
   toResults: "Zu den Ergebnissen",
   toCluster: "Zu meinem Cluster",

@@ -21,6 +21,7 @@ export const testResults = {
   allPassed: "This controller holds under every tested fault.",
   next: "Next exercise",
   own: "Write your own controller",
+  ofTeacher: "Tests of your teacher's controller",
   testRun: (test: string) => `Test: ${test}`,
   toResults: "Back to the results",
   toCluster: "Back to my cluster",

@@ -246,9 +246,11 @@ interface AppProps {
   readonly top?: ReactNode;
   readonly beside?: ReactNode;
   readonly aside?: ReactNode;
+  /** The teacher's test results, in place of the stage. */
+  readonly results?: ReactNode;
 }
 
-export function App({ top, beside, aside }: AppProps): ReactNode {
+export function App({ top, beside, aside, results }: AppProps): ReactNode {
   useKeys();
   useEffect(installBackNavigation, []);
   useDivergenceToast();
@@ -263,7 +265,8 @@ export function App({ top, beside, aside }: AppProps): ReactNode {
   const browsing = useUi((state) => state.browser !== null);
   const stageHidden = useUi((state) => state.stageHidden);
   const writing = useController((state) => state.open) && !learning;
-  const testing = useController((state) => state.showsTests) && writing && !wondering;
+  const hasOwnResults = useController((state) => state.showsTests) && writing;
+  const testing = (hasOwnResults || Boolean(results)) && !wondering;
   const hasStage = !list && !stageHidden && !testing;
   const startedEmpty = useCluster(({ config }) => config.empty === true);
   const hasLesson = learning || Boolean(beside);
@@ -298,7 +301,7 @@ export function App({ top, beside, aside }: AppProps): ReactNode {
           {hasStage && !isInside && <ViewBar withExport={present || embedded || top !== undefined} />}
           {writing && part(<TestRunBar />)}
           <main className="relative min-h-0 flex-1">
-            {testing && area(<TestResults />)}
+            {testing && area(hasOwnResults ? <TestResults /> : results)}
             {list && !stageHidden && !testing && (
               <div className="listed">
                 <WhenStatus status="running">

@@ -8,6 +8,7 @@ import { TryButton } from "../classroom/try-button";
 import { CatchingUp, PrivateClusterNote, OtherBuild, Waiting } from "../classroom/waiting";
 import { useCluster } from "../store/cluster-store";
 import { useLockstep } from "../store/lockstep";
+import { useTestReports } from "../store/test-report";
 import { LazyBoundary } from "../components/lazy-boundary";
 import { App } from "./app";
 import { HealthInBar } from "./health";
@@ -17,6 +18,9 @@ import { ThemeAndHelp } from "./theme-and-help";
 import "../classroom/classroom.css";
 
 const Goals = lazy(() => import("../lessons/class-goals").then((m) => ({ default: m.ClassGoals })));
+const loadTests = () => import("../controller/tests/class-tests");
+const TestResults = lazy(() => loadTests().then((m) => ({ default: m.ClassTestResults })));
+const TestRunBar = lazy(() => loadTests().then((m) => ({ default: m.ClassTestRunBar })));
 
 const reportGoalsMet = (met: StudentState["met"]): void => useStudent.setState({ met });
 
@@ -37,6 +41,7 @@ export const beginFollowing = (): void => void joinClass();
 export function Page(): ReactNode {
   const { begun, alone, board } = useStudent();
   const { otherEngine, keptBack } = useLockstep();
+  const tests = useTestReports(({ teacher }) => (alone ? null : teacher));
   // The lesson stays visible when the teacher switches clusters.
   const isCatchingUp = useCluster(({ status, clock }) => status === "starting" && clock.led === undefined);
   if (!begun) return <Waiting />;
@@ -62,6 +67,11 @@ export function Page(): ReactNode {
     <>
       <ClassBar health={<HealthInBar />} buttons={<ThemeAndHelp />} />
       <ClassWarning />
+      {tests?.shows === "run" && (
+        <LazyBoundary failed={onPartError}>
+          <TestRunBar result={tests.result} />
+        </LazyBoundary>
+      )}
     </>
   );
   return (
@@ -69,6 +79,7 @@ export function Page(): ReactNode {
       top={top}
       beside={board && <ClassBoard board={board} goals={<OwnGoals />} />}
       aside={<TryButton />}
+      results={tests?.shows === "results" && <TestResults progress={tests.progress} />}
     />
   );
 }

@@ -5,6 +5,7 @@ import { splitClassEntry } from "../../class/split-entry";
 import { useBoard } from "../store/board";
 import { isInsideOpen, useInside } from "../store/inside";
 import { startLeading } from "../store/lockstep";
+import { useTestReports } from "../store/test-report";
 import { useUi, type UiState } from "../store/ui-store";
 import { useViewState } from "../store/view";
 
@@ -26,6 +27,8 @@ function broadcastInside(): void {
   const { place, following, stop, showsDetails, told: station } = useInside.getState();
   broadcast({ t: "inside", inside: { place, following, stop, showsDetails, told: station } });
 }
+
+const broadcastTests = (): void => broadcast({ t: "tests", report: useTestReports.getState().own });
 
 const showsGap = ({ dock }: UiState = useUi.getState()): boolean => dock === "gap";
 
@@ -53,6 +56,7 @@ export function startBroadcasting(): void {
     if (entry.t !== "begin") return;
     broadcast({ t: "board", board: useBoard.getState().board });
     broadcastTally();
+    if (useTestReports.getState().own) broadcastTests();
     if (isInsideOpen()) broadcastInside();
     if (useViewState.getState().view !== "machines" || showsGap() || useUi.getState().systemPods)
       broadcastView();
@@ -62,6 +66,7 @@ export function startBroadcasting(): void {
     if (showsGap(now) !== showsGap(before) || now.systemPods !== before.systemPods) broadcastView();
   });
   useInside.subscribe(broadcastInside);
+  useTestReports.subscribe((now, before) => now.own !== before.own && broadcastTests());
   useBoard.subscribe((now, before) => {
     if (now.board !== before.board) broadcast({ t: "board", board: now.board });
     if (now.tally !== before.tally) broadcastTally();

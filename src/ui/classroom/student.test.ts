@@ -1,14 +1,18 @@
 import { afterEach, expect, it, vi } from "vitest";
-import type { ClassEntry } from "../../class/entry";
+import { LOG_FORMAT, type ClassEntry } from "../../class/entry";
 import { DEFAULT_VIEW, type ViewState } from "../../shared/contracts/views";
-import { useCluster } from "../store/cluster-store";
+import { DEFAULT_CONFIG, useCluster } from "../store/cluster-store";
 import { leaveInside, useInside } from "../store/inside";
+import { useTestReports } from "../store/test-report";
 import { setView, useViewState } from "../store/view";
 import { joinClass, useStudent } from "./student";
 
 const view: ViewState = { ...DEFAULT_VIEW, view: "sequence", namespace: "shop", root: 4, row: 2 };
 const place = { component: "kube-apiserver" } as const;
+const progress = { exercise: "site", running: true, results: [], expanded: null, error: null } as const;
+const report = { shows: "results", progress } as const;
 const LOG: ClassEntry[] = [
+  { t: "tests", report },
   { t: "view", view, gap: false },
   { t: "inside", inside: { place, following: false, told: null } },
 ];
@@ -40,4 +44,14 @@ it("restores the teacher's view when the cluster starts after the view was recei
   useStudent.setState({ alone: true });
   anotherSession();
   expect([useViewState.getState().root, useInside.getState().place]).toEqual([null, null]);
+});
+
+it("shows the teacher's tests, and drops them when a cluster begins without any", async () => {
+  vi.useFakeTimers().stubGlobal("document", new EventTarget());
+  useStudent.setState({ alone: false });
+  await joinClass();
+  expect(useTestReports.getState().teacher).toEqual(report);
+  LOG.push({ t: "begin", format: LOG_FORMAT, engine: "", config: DEFAULT_CONFIG });
+  await joinClass();
+  expect(useTestReports.getState().teacher).toBeNull();
 });

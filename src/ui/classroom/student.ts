@@ -11,6 +11,7 @@ import { useCluster } from "../store/cluster-store";
 import { leaveInside, mirrorInside } from "../store/inside";
 import { followEntry, stopFollowing, useLockstep } from "../store/lockstep";
 import { startSession } from "../store/session";
+import { useTestReports } from "../store/test-report";
 import { dismiss, select, showSystemPods, toast } from "../store/ui-store";
 import { setView, showGap } from "../store/view";
 import { saveStudentValue, loadStudentValue } from "./student-storage";
@@ -77,6 +78,8 @@ function followStage(entry: ClassEntry): void {
     // The rows of Sequence, which are mirrored by index, depend on this.
     showSystemPods(entry.t === "view" && entry.systemPods === true);
   }
+  if (entry.t === "begin" || entry.t === "tests")
+    useTestReports.setState({ teacher: entry.t === "tests" ? entry.report : null });
   if (entry.t === "inside") mirrorInside(entry.inside);
   else if (isOfCluster(entry)) followEntry(entry);
 }

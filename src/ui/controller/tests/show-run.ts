@@ -20,9 +20,9 @@ interface ShownRun {
   readonly restore: () => Promise<void>;
 }
 
-const useLastRun = create<{ readonly run: ShownRun | null }>()(() => ({ run: null }));
+export const useLastRun = create<{ readonly run: ShownRun | null }>()(() => ({ run: null }));
 
-function shownRun(): ShownRun | null {
+export function shownRun(): ShownRun | null {
   const { run } = useLastRun.getState();
   return run?.session === useCluster.getState().session ? run : null;
 }

@@ -1,30 +1,26 @@
 /** Runs a controller's tests in the pool of workers, and holds their results. */
 import { create } from "zustand";
 import { failsAtStartup } from "../../../controller-tests/problems";
-import { TEST_IDS, type InputError, type TestId, type TestSubject } from "../../../controller-tests/results";
+import { TEST_IDS, type TestId, type TestSubject } from "../../../controller-tests/results";
 import { defaultWorkerCount, runInWorkers, type ScenarioBatch } from "../../../worker/client/scenario-pool";
-import type { ControllerTestResponse, FinishedTest } from "../../../worker/protocol/controller-test";
+import type {
+  ControllerTestResponse,
+  FinishedTest,
+  TestProgress,
+  TestRunError,
+} from "../../../worker/protocol/controller-test";
 import { showTests, useController } from "../../store/controller";
 import { useDrafts } from "../drafts";
 
 /** Work inside JavaScript's built-ins escapes the sandbox's budget, so only the wall clock can end it. */
-export const TIMEOUT_SECONDS = 30;
+const TIMEOUT_SECONDS = 30;
 
-export type RunError =
-  | { readonly type: "input"; readonly error: InputError }
-  | { readonly type: "timeout"; readonly test: TestId }
-  | { readonly type: "internal"; readonly message: string };
-
-export interface TestsState {
+export interface TestsState extends Pick<TestProgress, "running" | "expanded" | "error"> {
   readonly subject: TestSubject | null;
   /** The draft of the sample manifests when the run started. */
   readonly samples: string | undefined;
-  readonly running: boolean;
   /** In order of arrival. */
   readonly finished: readonly FinishedTest[];
-  /** The row that the user opened; null if they closed it, undefined to open the first failure. */
-  readonly expanded: TestId | null | undefined;
-  readonly error: RunError | null;
 }
 
 const INITIAL_STATE: TestsState = {
@@ -40,7 +36,7 @@ export const useTests = create<TestsState>()(() => INITIAL_STATE);
 
 let batch: ScenarioBatch | undefined;
 
-export function stopTests(error: RunError | null = null): void {
+export function stopTests(error: TestRunError | null = null): void {
   batch?.stop();
   useTests.setState({ running: false, error });
 }
@@ -76,7 +72,10 @@ export function runTests(subject: TestSubject, onPassed?: () => void): void {
   batch = runInWorkers(requests, {
     maxWorkers: defaultWorkerCount(),
     onResult: (response: ControllerTestResponse) => addResult(response, onPassed),
-    timeout: { seconds: TIMEOUT_SECONDS, onTimeout: ({ test }) => stopTests({ type: "timeout", test }) },
+    timeout: {
+      seconds: TIMEOUT_SECONDS,
+      onTimeout: ({ test }) => stopTests({ type: "timeout", test, seconds: TIMEOUT_SECONDS }),
+    },
   });
   batch.done.catch((error: unknown) =>
     stopTests({ type: "internal", message: error instanceof Error ? error.message : String(error) }),

@@ -1,40 +1,15 @@
 /** The results of a controller's tests, in place of the stage. */
 import { useEffect, useRef, type ReactNode } from "react";
-import { failsAtStartup } from "../../../controller-tests/problems";
-import { TEST_IDS, type TestResult } from "../../../controller-tests/results";
-import { inputErrorText, testMessage, testSummary, testTitle } from "../../../i18n/controller-tests";
+import { TEST_IDS, type TestId, type TestResult } from "../../../controller-tests/results";
 import { testResultMessages } from "../../../i18n/test-results";
+import { attempt } from "../../actions/requests";
 import { Button } from "../../components/button";
 import { EXERCISE_CHOICES, markLine, openController, useController } from "../../store/controller";
 import { useDrafts } from "../drafts";
-import { leaveTests } from "./show-run";
-import { countPassed, stopTests, TIMEOUT_SECONDS, useTests, type RunError, type TestsState } from "./store";
-import { TestRow } from "./test-row";
-import "./tests.css";
-
-function errorText(error: RunError): string {
-  const messages = testResultMessages();
-  switch (error.type) {
-    case "input":
-      return inputErrorText(error.error);
-    case "timeout":
-      return messages.timedOut(testTitle(error.test), TIMEOUT_SECONDS);
-    case "internal":
-      return messages.broken(error.message);
-  }
-}
-
-function headingOf({ running, finished }: TestsState): string {
-  const { progress, stopped, score } = testResultMessages();
-  const total = TEST_IDS.length;
-  if (finished.length === total) return score(countPassed(finished), total);
-  return (running ? progress : stopped)(finished.length, total);
-}
-
-function announcementOf(result: TestResult): string {
-  const { passed, failed } = testResultMessages().states;
-  return `${testTitle(result.id)}: ${result.passed ? passed : failed}, ${testSummary(result)}`;
-}
+import { progressOf } from "./report";
+import { ResultList, selectedResult } from "./result-list";
+import { leaveTests, showRun } from "./show-run";
+import { countPassed, expandTest, stopTests, useTests } from "./store";
 
 function NextExercise(): ReactNode {
   const next = useController(({ exercise }) => EXERCISE_CHOICES[EXERCISE_CHOICES.indexOf(exercise) + 1]);
@@ -67,13 +42,10 @@ interface TestResultsProps {
 
 export function TestResults({ source, onRerun }: TestResultsProps): ReactNode {
   const state = useTests();
-  const { subject, running, finished, expanded, error } = state;
+  const { subject, running, finished } = state;
   const samples = useDrafts((drafts) => drafts.samples?.text);
-  const tests = TEST_IDS.map((id) => finished.find(({ result }) => result.id === id));
-  const results = tests.flatMap((test) => test?.result ?? []);
-  const startupFailure = results.find(failsAtStartup);
-  const selected = results.find(({ id, passed }) => (expanded === undefined ? !passed : id === expanded));
-  useMarkedLine(startupFailure ?? selected, subject?.source);
+  const progress = progressOf(state);
+  useMarkedLine(selectedResult(progress), subject?.source);
   const panel = useRef<HTMLElement>(null);
   useEffect(() => {
     // The button that was pressed may be gone.
@@ -81,41 +53,25 @@ export function TestResults({ source, onRerun }: TestResultsProps): ReactNode {
   });
   if (subject === null) return null;
   const messages = testResultMessages();
-  const heading = startupFailure ? messages.doesNotStart : headingOf(state);
-  const problem = startupFailure ? testMessage(startupFailure) : error && errorText(error);
   const isOutdated = source !== subject.source || samples !== state.samples;
+  const show = (id: TestId): void => {
+    const test = finished.find(({ result }) => result.id === id);
+    if (test) attempt(messages.show, showRun(test));
+  };
+  const action = running ? (
+    <Button onClick={() => stopTests()}>{messages.stop}</Button>
+  ) : (
+    <Button onClick={leaveTests}>{messages.toCluster}</Button>
+  );
+  const note = isOutdated && (
+    <div className="test-note test-actions" data-outdated>
+      <p role="status">{messages.outdated}</p>
+      <Button onClick={onRerun}>{messages.again}</Button>
+    </div>
+  );
   return (
     <section ref={panel} className="test-results" aria-label={messages.title} tabIndex={-1}>
-      <header className="test-actions">
-        <h2>{heading}</h2>
-        {running ? (
-          <Button onClick={() => stopTests()}>{messages.stop}</Button>
-        ) : (
-          <Button onClick={leaveTests}>{messages.toCluster}</Button>
-        )}
-      </header>
-      <div role="log" className="sr-only">
-        {!startupFailure && finished.map(({ result }) => <p key={result.id}>{announcementOf(result)}</p>)}
-        {!running && <p>{heading}</p>}
-      </div>
-      {isOutdated && (
-        <div className="test-note test-actions" data-outdated>
-          <p role="status">{messages.outdated}</p>
-          <Button onClick={onRerun}>{messages.again}</Button>
-        </div>
-      )}
-      {problem && (
-        <p className="test-note" role="alert" data-state="failed">
-          {problem}
-        </p>
-      )}
-      {!startupFailure && (
-        <ol>
-          {TEST_IDS.map((id, i) => (
-            <TestRow key={id} id={id} test={tests[i]} isExpanded={id === selected?.id} />
-          ))}
-        </ol>
-      )}
+      <ResultList progress={progress} action={action} note={note} onExpand={expandTest} onShow={show} />
       {!isOutdated && countPassed(finished) === TEST_IDS.length && <NextExercise />}
     </section>
   );

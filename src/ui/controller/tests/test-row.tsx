@@ -1,24 +1,22 @@
 import { useState, type ReactNode } from "react";
-import type { TestId } from "../../../controller-tests/results";
+import type { TestId, TestResult } from "../../../controller-tests/results";
 import { publicBug, testHint, testMessage, testSummary, testTitle } from "../../../i18n/controller-tests";
 import { testResultMessages } from "../../../i18n/test-results";
-import type { FinishedTest } from "../../../worker/protocol/controller-test";
-import { attempt } from "../../actions/requests";
+import type { TestProgress } from "../../../worker/protocol/controller-test";
 import { Button, ignoreDoubleClick } from "../../components/button";
 import { intoView } from "../../hooks/into-view";
 import { CountChart } from "./count-chart";
-import { showRun } from "./show-run";
-import { expandTest, useTests } from "./store";
 
 const MARKS = { passed: "✓", failed: "✗", waiting: "·", skipped: "–" } as const;
 
-function Details({ test }: { readonly test: FinishedTest }): ReactNode {
+interface DetailsProps extends Pick<TestProgress, "exercise"> {
+  readonly result: TestResult;
+  readonly onShow: (() => void) | undefined;
+}
+
+function Details({ result, exercise, onShow }: DetailsProps): ReactNode {
   const [showsHint, setShowsHint] = useState(false);
-  const exercise = useTests(({ subject }) =>
-    subject && "exercise" in subject ? subject.exercise : undefined,
-  );
   const messages = testResultMessages();
-  const { result } = test;
   const bug = publicBug(result.id);
   // A crash of the code is not the bug that the test looks for.
   const hasAdvice = !result.passed && result.violation.key !== "crashed";
@@ -27,9 +25,11 @@ function Details({ test }: { readonly test: FinishedTest }): ReactNode {
       <p>{testMessage(result)}</p>
       {hasAdvice && result.chart && <CountChart points={result.chart} />}
       <div className="test-actions">
-        <Button tone="primary" onClick={ignoreDoubleClick(() => attempt(messages.show, showRun(test)))}>
-          {messages.show}
-        </Button>
+        {onShow && (
+          <Button tone="primary" onClick={ignoreDoubleClick(onShow)}>
+            {messages.show}
+          </Button>
+        )}
         {hasAdvice && (
           <>
             <Button aria-expanded={showsHint} onClick={() => setShowsHint(!showsHint)}>
@@ -53,30 +53,26 @@ function Details({ test }: { readonly test: FinishedTest }): ReactNode {
   );
 }
 
-interface TestRowProps {
+interface TestRowProps extends Omit<DetailsProps, "result">, Pick<TestProgress, "running"> {
   readonly id: TestId;
-  readonly test: FinishedTest | undefined;
+  readonly result: TestResult | undefined;
   readonly isExpanded: boolean;
+  readonly onToggle: () => void;
 }
 
-export function TestRow({ id, test, isExpanded }: TestRowProps): ReactNode {
-  const unfinished = useTests(({ running }) => (running ? "waiting" : "skipped"));
-  const state = test ? (test.result.passed ? "passed" : "failed") : unfinished;
+export function TestRow({ id, result, running, isExpanded, onToggle, ...details }: TestRowProps): ReactNode {
+  const unfinished = running ? "waiting" : "skipped";
+  const state = result ? (result.passed ? "passed" : "failed") : unfinished;
   const stateText = testResultMessages().states[state];
   return (
     <li data-test={id} data-state={state}>
-      <button
-        type="button"
-        disabled={!test}
-        aria-expanded={isExpanded}
-        onClick={() => expandTest(isExpanded ? null : id)}
-      >
+      <button type="button" disabled={!result} aria-expanded={isExpanded} onClick={onToggle}>
         <b aria-hidden>{MARKS[state]}</b>
         <span>{testTitle(id)}</span>
-        {test && <span className="sr-only">{stateText}</span>}
-        <small>{test ? testSummary(test.result) : stateText}</small>
+        {result && <span className="sr-only">{stateText}</span>}
+        <small>{result ? testSummary(result) : stateText}</small>
       </button>
-      {test && isExpanded && <Details test={test} />}
+      {result && isExpanded && <Details result={result} {...details} />}
     </li>
   );
 }

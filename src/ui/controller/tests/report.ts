@@ -1,0 +1,37 @@
+/** Summarizes this page's tests for a class. */
+import type { TestResult } from "../../../controller-tests/results";
+import type { TestProgress } from "../../../worker/protocol/controller-test";
+import { useCluster } from "../../store/cluster-store";
+import { useController } from "../../store/controller";
+import { useTestReports } from "../../store/test-report";
+import { shownRun, useLastRun } from "./show-run";
+import { useTests, type TestsState } from "./store";
+
+export const progressOf = ({ subject, running, finished, expanded, error }: TestsState): TestProgress => ({
+  exercise: subject && "exercise" in subject ? subject.exercise : undefined,
+  running,
+  results: finished.map(({ result }) => result),
+  expanded,
+  error,
+});
+
+/** A history is large, and a class receives that of a shown run as the cluster's own. */
+const withoutHistory = (result: TestResult): TestResult => ({
+  ...result,
+  replay: { ...result.replay, history: { ...result.replay.history, entries: [], checkpoints: [] } },
+});
+
+function updateReport(): void {
+  const tests = useTests.getState();
+  const run = shownRun();
+  if (useController.getState().showsTests && tests.subject) {
+    const progress = progressOf(tests);
+    const results = progress.results.map(withoutHistory);
+    useTestReports.setState({ own: { shows: "results", progress: { ...progress, results } } });
+  } else useTestReports.setState({ own: run && { shows: "run", result: withoutHistory(run.result) } });
+}
+
+useTests.subscribe(updateReport);
+useLastRun.subscribe(updateReport);
+useController.subscribe((now, before) => now.showsTests !== before.showsTests && updateReport());
+useCluster.subscribe((now, before) => now.session !== before.session && updateReport());

@@ -1,0 +1,13 @@
+/** The results of a controller's tests, as a class shares them. */
+import { create } from "zustand";
+import type { TestReport } from "../../worker/protocol/controller-test";
+
+/** Each is null while neither results nor a test's run are shown. */
+interface TestReports {
+  /** This page's tests, which a teacher broadcasts. */
+  readonly own: TestReport | null;
+  /** The teacher's tests, on a student's device. */
+  readonly teacher: TestReport | null;
+}
+
+export const useTestReports = create<TestReports>()(() => ({ own: null, teacher: null }));
