@@ -30,6 +30,7 @@ test("runs the user's code, shows errors at their line, and keeps the text", asy
   await page.locator("[data-station=end]").waitFor();
   await expect(pane.locator("[data-controller-state=running]")).toBeVisible();
   await expect(pane.getByRole("log")).toContainText("<b>$HOME</b> 3");
+  await expect(pane.locator("[data-goal-met=false]")).toContainText("Site shop: 0 pods, 3 wanted");
   await code.press("Escape");
   await page.keyboard.press("Tab");
   await expect(code).not.toBeFocused();
@@ -47,4 +48,41 @@ test("runs the user's code, shows errors at their line, and keeps the text", asy
   await press("controller.js");
   await page.getByRole("menuitem", { name: "Restore my version 1" }).click();
   await expect(code).toContainText("too many");
+});
+
+test("shows the live result of two versions, and a link offers and opens the newer one", async ({ page }) => {
+  test.slow();
+  await page.goto("/?controller=site");
+  const pane = page.getByRole("region", { name: "Controller editor" });
+  const code = pane.getByRole("textbox");
+  const press = (name: string): Promise<void> => page.getByRole("button", { name, exact: true }).click();
+  await code.fill(`export const watch = { for: "Site", owns: ["Pod"] };
+export async function reconcile({ name }, k8s) {
+  const site = await k8s.get("Site", name);
+  const metadata = { generateName: "surplus-", ownerReferences: [k8s.ownerRef(site)] };
+  if ((await k8s.list("Pod", { owner: site })).length < 12)
+    await k8s.create({ kind: "Pod", metadata, spec: site.spec.pod });
+}`);
+  await press("Run");
+  await expect(pane.locator("[data-goal-met=false]")).toContainText(/Site shop: 1\d pods, 3 wanted/);
+  await expect(page.locator("[data-station=copy]")).toContainText("Pod: 11 found");
+
+  await expect(pane.locator("[data-controller-state=running]")).toBeVisible();
+  await press("Show a solution");
+  await press("Run");
+  await expect(pane.locator("[data-goal-met=true]")).toContainText("Site shop: 3 pods, 3 wanted");
+  await expect(pane.locator("[data-controller-state=running]")).toBeVisible();
+  expect(await faults(page, ".controller-pane")).toEqual([]);
+
+  const link = await page.evaluate(() => window.kubarium.link());
+  await page.evaluate(() => localStorage.removeItem("kubarium.controller.site"));
+  await page.goto("about:blank");
+  await page.goto(link);
+  const question = page.getByRole("dialog", { name: "Run this controller's code?" });
+  await expect(question).toContainText("2 versions");
+  await expect(question).toContainText("Fixed names");
+  await question.getByRole("combobox").selectOption("Version 1");
+  await expect(question).toContainText("surplus-");
+  await press("Run the code");
+  await expect(code).toContainText("Fixed names");
 });

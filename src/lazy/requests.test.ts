@@ -64,6 +64,7 @@ function examples(now: number): Examples {
     sequence: [{ t: "sequence", query: {} }],
     gap: [{ t: "gap", query: {} }],
     "controller-status": [{ t: "controller-status" }],
+    "controller-result": [{ t: "controller-result", goal: { type: "site" } }],
     inside: [{ t: "inside", query: { component: "kubelet" } }],
     "system-pods": [{ t: "system-pods", on: false }],
     hold: [{ t: "hold", on: false }],

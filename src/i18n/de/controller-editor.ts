@@ -109,8 +109,39 @@ läuft \`reconcile\` nach einer Pause wieder, die jedes Mal länger wird.`,
 export const controllerEditor: EditorMessages = {
   exercises,
   api,
+  result: {
+    label: "Aktuelles Ergebnis",
+    met: "Ziel erreicht",
+    notMet: "Ziel nicht erreicht",
+    empty: "Dein Controller verwaltet keine Objekte.",
+    wanted: (count) => `${count} gewünscht`,
+    more: (count) => `und ${count} mehr`,
+    counts: {
+      pods: (count, site) => `Site ${site}: ${plural(count, "Pod", "Pods")}`,
+      ownerless: (count) => `${plural(count, "Pod", "Pods")} ohne Site als Besitzer`,
+      scheduled: (count) => `${plural(count, "Pod", "Pods")} an einen passenden Worker gebunden`,
+      copies: (count, source) => `ConfigMap ${source}: ${plural(count, "Kopie", "Kopien")}`,
+      sourceless: (count) => `${plural(count, "Kopie", "Kopien")} ohne Quelle`,
+      reconciled: (count, kind) =>
+        `Dein Controller gleicht ${plural(count, `${kind}-Objekt`, `${kind}-Objekte`)} ab`,
+      written: (count, kind) =>
+        `Er hat ${plural(count, `${kind}-Objekt`, `${kind}-Objekte`)} erstellt oder geändert`,
+    },
+    problems: {
+      unbound: "hat keinen Node",
+      master: "ist ein Master",
+      cordoned: "war gesperrt",
+      "not-ready": "war nicht Ready",
+      "unknown-node": "ist kein Node",
+      "other-image": "hat ein anderes Image",
+      missing: "fehlt",
+      "not-deleted": "wartet auf einen Finalizer",
+      "other-data": "weicht von der Quelle ab",
+      "unlabelled-namespace": "Namespace hat kein Label",
+    },
+  },
   howTo: `Mit **Starten** läuft dein Code als Pod. Sein \`reconcile\` wird nach jeder Änderung aufgerufen: Probiere
-die Knöpfe unter dem Editor. **Maschinen** zeigt die Pods. Drücke dann
+die Knöpfe unter dem Editor, und beobachte das Ergebnis darunter. Drücke dann
 **Mit Störungen testen**. In jedem der acht Tests muss das Ziel binnen 3 Minuten erreicht sein und dann halten. Ändert
 sich nichts, darf dein Controller nichts schreiben.`,
   sample: "**Das Beispielobjekt**",

@@ -1,4 +1,5 @@
 /** Messages of the controller editor. Tasks, hints and the API reference are Markdown. */
+import type { ObjectGroup, ObjectProblem } from "../../scene/inside/result-types";
 import type { ProblemType } from "../../shared/contracts/controller";
 import { plural } from "./plural";
 
@@ -106,11 +107,44 @@ namespace unless you name another. \`return { requeueAfter: 10 }\` runs it again
 \`setTimeout\`. \`Date\` shows the simulated time. Variables are lost when the container restarts.`,
 };
 
+const counts: Record<ObjectGroup["type"], (count: number, subject: string) => string> = {
+  pods: (count, site) => `Site ${site}: ${plural(count, "pod")}`,
+  ownerless: (count) => `${plural(count, "pod")} without a Site as owner`,
+  scheduled: (count) => `${plural(count, "pod")} bound to a suitable worker`,
+  copies: (count, source) => `ConfigMap ${source}: ${plural(count, "copy", "copies")}`,
+  sourceless: (count) => `${plural(count, "copy", "copies")} without a source`,
+  reconciled: (count, kind) => `Your controller reconciles ${plural(count, `${kind} object`)}`,
+  written: (count, kind) => `It has created or changed ${plural(count, `${kind} object`)}`,
+};
+
+const result = {
+  label: "Live result",
+  met: "Goal reached",
+  notMet: "Goal not reached",
+  empty: "Your controller manages no objects.",
+  wanted: (count: number) => `${count} wanted`,
+  more: (count: number) => `and ${count} more`,
+  counts,
+  problems: {
+    unbound: "has no node",
+    master: "is a master",
+    cordoned: "was cordoned",
+    "not-ready": "was not Ready",
+    "unknown-node": "is not a node",
+    "other-image": "has another image",
+    missing: "is missing",
+    "not-deleted": "waits for a finalizer",
+    "other-data": "differs from the source",
+    "unlabelled-namespace": "namespace has no label",
+  } satisfies Record<ObjectProblem, string>,
+};
+
 export const controllerEditor = {
   exercises,
   api,
+  result,
   howTo: `Press **Run** to start your code as a pod. Its \`reconcile\` is called after each change: try the buttons
-below the editor. **Machines** shows the pods. Then press
+below the editor, and watch the result under them. Then press
 **Test under faults**. In each of the eight tests, the goal must be reached within 3 minutes and then hold. At rest,
 your controller must write nothing.`,
   sample: "**The sample object**",

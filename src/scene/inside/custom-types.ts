@@ -67,4 +67,6 @@ export interface CustomPicture extends Pick<ControllerPicture, "waiting" | "back
   readonly replicas: number;
   readonly reconcile: ReconcileView | undefined;
   readonly rounds: readonly ReconcileBrief[];
+  /** The controller keeps writing, so the view shows its newest write and narrates nothing. */
+  readonly followsNewest: boolean;
 }

@@ -20,12 +20,27 @@ function knownRounds({ rings, trails, shown }: RoundLog, time: number): Round[] 
   return [...rounds].toSorted((a, b) => a.at - b.at || a.id - b.id);
 }
 
-/** The first reaction to the newest action that had one. Following each new round would hold the clock forever. */
-function defaultRound({ trails }: RoundLog, rounds: readonly Round[]): Round | undefined {
+/** After more rounds with a write than this, the first of them no longer represents what the controller does. */
+const MAX_WRITING_ROUNDS = 8;
+
+const hasWritten = (round: Round, time: number): boolean =>
+  reconcileOf(round)?.calls.some(
+    ({ result, endedAt = 0 }) => result.type === "written" && endedAt <= time,
+  ) === true;
+
+/** The first reaction to the newest action that had one, or the newest reaction if the controller keeps writing. */
+function defaultRound(
+  { trails }: RoundLog,
+  rounds: readonly Round[],
+  time: number,
+): { readonly round: Round | undefined; readonly followsNewest: boolean } {
   const newest = rounds.at(-1)?.at ?? -1;
   const since = trails.find(({ at }) => at <= newest)?.at ?? newest;
   const reactions = rounds.filter(({ at }) => at >= since);
-  return preferring(preferring(reactions, customReader.matters), isUserNamespaceRound)[0];
+  const writing = reactions.filter((round) => hasWritten(round, time));
+  if (writing.length > MAX_WRITING_ROUNDS) return { round: writing.at(-1), followsNewest: true };
+  const [round] = preferring(preferring(reactions, customReader.matters), isUserNamespaceRound);
+  return { round, followsNewest: false };
 }
 
 /** The newest call by that time, preferably of that line. Among simultaneous calls, a write wins. */
@@ -62,9 +77,10 @@ export function customView(
     return chosen ? pod === chosen.pod : !current || source === current.source;
   });
   const found = query.call && findCall(known, query.call);
+  const fallback = query.round === undefined && !found ? defaultRound(log, candidates, time) : undefined;
   const round =
     query.round === undefined
-      ? (found?.round ?? defaultRound(log, candidates))
+      ? (found ?? fallback)?.round
       : (known.find(({ id }) => id === query.round) ?? requested);
   log.shown = round;
   const process = [round?.process, current?.process].find((one) => !isPast && one?.alive);
@@ -72,7 +88,7 @@ export function customView(
   const rounds = round && !recent.includes(round) ? [round, ...recent] : recent;
   const loop = CONTROLLER_LOOP;
   const context = { cluster, host: "", name: USER_CONTROLLER, process, loop, detail, time, round, rounds };
-  const picture = customPicture(context, found?.call);
+  const picture = { ...customPicture(context, found?.call), followsNewest: fallback?.followsNewest === true };
   return {
     component: USER_CONTROLLER,
     host: round?.process.host.name ?? picture.status?.host ?? "",

@@ -97,6 +97,17 @@ it("groups a loop's calls, and shows a throw with its retry", () => {
   expect(backoff).toMatchObject([{ name: "blog" }]);
 });
 
+it("follows the newest write of a controller that keeps writing, unless a round is requested", () => {
+  const { look } = start(`if (pods.length < 20)
+    await k8s.create({ kind: "Pod", metadata: { name: name + pods.length, ownerReferences }, spec });`);
+  const { reconcile, followsNewest, rounds } = look();
+  expect([followsNewest, reconcile?.calls[1]?.result]).toEqual([true, { type: "read", count: 19 }]);
+  expect(look({ round: rounds[0]?.id })).toMatchObject({
+    followsNewest: false,
+    round: { id: rounds[0]?.id },
+  });
+});
+
 it("still reports an endless loop after the container has restarted", () => {
   const { status } = start(`${CREATE} while (!pods.length);`).look();
   expect(status).toMatchObject({ state: "running", problem: { type: "work-limit" } });

@@ -99,6 +99,7 @@ export function customPicture(context: ReaderContext, selected?: RecordedCall): 
     replicas: instances.filter(({ process }) => process.alive).length,
     reconcile: undefined,
     rounds: rounds.flatMap((one) => briefOf(one, time)),
+    followsNewest: false,
     ...queueStateOf(context),
   };
   if (!record || !(round instanceof SyncRound)) return picture;

@@ -1,12 +1,6 @@
 /** Buttons that change an exercise's sample objects, so that the controller has something to reconcile. */
 import { useCallback, useState, type ReactNode } from "react";
-import {
-  EXERCISES,
-  SAMPLE_CONFIG_MAP,
-  SAMPLE_SITE,
-  samplePod,
-  type ExerciseId,
-} from "../../controller-tests/exercises";
+import { SAMPLE_CONFIG_MAP, SAMPLE_SITE, samplePod, type ExerciseId } from "../../controller-tests/exercises";
 import { editorMessages } from "../../i18n/controller-editor";
 import type { Manifest } from "../../shared/kubernetes/controller-manifests";
 import type { HttpRequestSpec } from "../../worker/protocol/protocol";
@@ -97,31 +91,17 @@ function SchedulerControls(): ReactNode {
   return <Button onClick={add}>{editorMessages().controls.addPod}</Button>;
 }
 
-function Color({ namespace }: { readonly namespace: string }): ReactNode {
-  const stored = useStored(`configmaps/${namespace}/${SAMPLE_CONFIG_MAP.metadata.name}`);
-  return (
-    <span>
-      {namespace}: <b>{stored ? (stored.data?.color ?? "{}") : "–"}</b>
-    </span>
-  );
-}
-
 function MirrorControls(): ReactNode {
   const stored = useStored(`configmaps/default/${SAMPLE_CONFIG_MAP.metadata.name}`);
-  const color = COLORS[(COLORS.indexOf(stored?.data?.color ?? "") + 1) % COLORS.length];
+  const current = stored?.data?.color;
+  const color = COLORS[(COLORS.indexOf(current ?? "") + 1) % COLORS.length];
   return (
-    <>
-      <Sample sample={SAMPLE_CONFIG_MAP} stored={stored}>
-        <Button onClick={() => void write("PATCH", SAMPLE_CONFIG_MAP, { data: { color } })}>
-          {editorMessages().controls.change}
-        </Button>
-      </Sample>
-      <div className="controller-row">
-        {["default", ...EXERCISES.mirror.setup.map(({ metadata }) => metadata.name)].map((namespace) => (
-          <Color key={namespace} namespace={namespace} />
-        ))}
-      </div>
-    </>
+    <Sample sample={SAMPLE_CONFIG_MAP} stored={stored}>
+      <code>{current}</code>
+      <Button onClick={() => void write("PATCH", SAMPLE_CONFIG_MAP, { data: { color } })}>
+        {editorMessages().controls.change}
+      </Button>
+    </Sample>
   );
 }
 

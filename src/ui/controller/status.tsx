@@ -1,4 +1,4 @@
-/** The controller's state, problem and console output, below the editor. */
+/** The controller's state, problem, console output and live result, below the editor. */
 import { useEffect, useRef, type ReactNode } from "react";
 import { EXERCISES } from "../../controller-tests/exercises";
 import { editorMessages } from "../../i18n/controller-editor";
@@ -9,6 +9,7 @@ import type { ControllerStatus } from "../../worker/protocol/protocol";
 import { requestOrToast, scaleRequest } from "../actions/requests";
 import { Button } from "../components/button";
 import { useController } from "../store/controller";
+import { ManagedObjects } from "./managed-objects";
 import { openFile, showInside, usePane, useSource } from "./pane-store";
 import { SampleControls } from "./sample-controls";
 
@@ -49,6 +50,7 @@ export function Status({ status }: { readonly status: ControllerStatus | undefin
   // Another exercise's controller may still run, without this one's objects.
   const hasSamples =
     exercise !== "own" && (other === undefined || status.kinds[0] === EXERCISES[exercise].samples[0]?.kind);
+  const goal = hasSamples ? exercise : "own";
   const stop = (): void => void requestOrToast(messages.stop, scaleRequest(DEPLOYMENT, 0));
   return (
     <div className="controller-status" data-controller-state={state}>
@@ -69,6 +71,7 @@ export function Status({ status }: { readonly status: ControllerStatus | undefin
         </Button>
         {hasSamples && <SampleControls exercise={exercise} />}
       </div>
+      <ManagedObjects key={goal} exercise={goal} />
       {other !== undefined && (
         <p>
           {messages.differs}{" "}

@@ -29,8 +29,10 @@ export function useWalk(
   const plays = useCluster(({ clock, looking }) => clock.playing && looking === null);
   const isDirected = useCluster(({ clock }) => clock.pace.mode === "director");
   const round = view.round?.id ?? 0;
-  // Heartbeats are too frequent to narrate, as is everything when playing at a manual speed.
-  const shouldNarrate = requested.round !== undefined || (isHealthy && round > 0 && (isDirected || !plays));
+  // Heartbeats and hot loops are too frequent to narrate, as is everything when playing at a manual speed.
+  const isSteady = view.picture.kind !== "custom" || !view.picture.followsNewest;
+  const shouldNarrate =
+    requested.round !== undefined || (isHealthy && isSteady && round > 0 && (isDirected || !plays));
   const walk = initialWalk(stations, round, told, shouldNarrate);
   const isLoading = place !== requested;
   const isNarrating = walk.status === "narrating" && !isLed;

@@ -11,6 +11,7 @@ import type {
   BridgeState,
   FromWorker,
   HistoryResponse,
+  ControllerResult,
   ControllerStatus,
   InsideView,
   GapView,
@@ -37,6 +38,7 @@ interface ReplyValues {
   readonly inspect: Inspection | null;
   readonly inside: InsideView | null;
   readonly "controller-status": ControllerStatus;
+  readonly "controller-result": ControllerResult | undefined;
   readonly objects: ObjectsView | null;
   readonly sequence: SequenceView | null;
   readonly gap: GapView | null;

@@ -8,6 +8,7 @@ const QUERIES: ReadonlySet<RequestType> = new Set([
   "inspect",
   "inside",
   "controller-status",
+  "controller-result",
   "objects",
   "sequence",
   "gap",

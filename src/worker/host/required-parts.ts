@@ -34,6 +34,7 @@ function partsOfRequest(request: PageRequest): Parts {
       return ["inspector"];
     case "inside":
     case "controller-status":
+    case "controller-result":
       return ["inside"];
     case "gap":
     case "sequence":

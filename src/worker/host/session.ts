@@ -7,7 +7,7 @@ import { twinByHash } from "../../sim/cluster/twin/twins";
 import type { WorkstationResponse } from "../../sim/cluster/machines/workstation";
 import { SECOND } from "../../sim/kernel/time";
 import { reportFault } from "../report-fault";
-import { lazyControllerStatus, lazyLookInside } from "../../scene/inside/lazy-inside";
+import { lazyControllerResult, lazyControllerStatus, lazyLookInside } from "../../scene/inside/lazy-inside";
 import { inspector } from "../../scene/inspection/inspector";
 import { isAction } from "./actions";
 import { HistoryPublisher } from "./history-publisher";
@@ -248,6 +248,7 @@ export class Session {
     gap: ({ query }) =>
       diagrams.get().gapOf(this.#requireCluster(), query, this.#navigator.otherGap(query.other)),
     "controller-status": () => lazyControllerStatus.get()(this.#requireCluster()),
+    "controller-result": ({ goal, at }) => lazyControllerResult.get()(this.#requireCluster(), goal, at),
     inside: ({ query }) => {
       const cluster = this.#requireCluster();
       if (cluster.kernel.rounds) cluster.kernel.rounds.watched = "";

@@ -17,6 +17,7 @@ import type { ClusterConfig, Command, History, HistoryEntry } from "../../sim/cl
 import type { ScenarioResult, ScenarioProgress, Scenario } from "../../scenarios/experiment";
 import type { BridgeOffer, BridgeState } from "./bridge";
 import type { UserAction } from "../../scene/narration/user-actions";
+import type { ControllerGoal } from "../../scene/inside/result-types";
 import type { InsideQuery } from "../../scene/inside/types";
 import type { InspectTarget } from "../../scene/inspection/inspect-types";
 import type { Places } from "../../scene/views/slots";
@@ -43,6 +44,12 @@ export type { ObjectsView } from "../../scene/objects/types";
 export type { SequenceView } from "../../scene/sequence/types";
 export type { GapView } from "../../scene/gap/types";
 export type { ControllerStatus } from "../../scene/inside/custom-types";
+export type {
+  ControllerGoal,
+  ControllerResult,
+  ManagedObject,
+  ObjectGroup,
+} from "../../scene/inside/result-types";
 export type { InsideView } from "../../scene/inside/types";
 export type * from "../../scene/inspection/inspect-types";
 export type * from "../../scene/why/reasons";
@@ -169,6 +176,7 @@ export type PageRequest =
   /** Queries a component's internals; null stops watching. */
   | { readonly t: "inside"; readonly query: InsideQuery | null }
   | { readonly t: "controller-status" }
+  | { readonly t: "controller-result"; readonly goal: ControllerGoal; readonly at?: number | undefined }
   /** Pauses time, as for a beat, while the stations of a round are narrated. */
   | { readonly t: "hold"; readonly on: boolean }
   /** Connects to the bridge of the page's server, so external clients can reach this cluster. */

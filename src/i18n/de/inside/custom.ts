@@ -21,6 +21,7 @@ const LOST = "Seine Variablen und seine Queue sind verloren.";
 export const custom: InsideMessages["custom"] = {
   name: "dein Controller",
   cache: { title: "Cache", term: "eigene Kopie; kann veraltet sein" },
+  earlierCache: "Stand während dieses Laufs",
   queue: { title: "Queue", term: "ein Name nach dem anderen" },
   reconcile: { title: "Dein reconcile()", term: "jeder Aufruf, mit seiner Zeile" },
   showCode: "Code zeigen",
@@ -62,6 +63,10 @@ export const custom: InsideMessages["custom"] = {
         "Dein Controller hat *nichts zu tun*.",
         kind && `reconcile() läuft für jedes ${kind}-Objekt.`,
       ),
+    manyWrites: markedCaption(
+      "Dein Controller hat *in vielen Läufen geschrieben*.",
+      "Das ist der neueste. Jedes Schreiben kann einen Lauf auslösen.",
+    ),
     cache: markedCaption("Der Watch hält den *Cache* aktuell.", "get und list lesen nur dort."),
     queue: (key) =>
       markedCaption(

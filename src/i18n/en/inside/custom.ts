@@ -21,6 +21,7 @@ const RESTARTS = "The kubelet starts it again. Its variables and its queue are l
 export const custom = {
   name: "your controller",
   cache: { title: "Cache", term: "its own copy; may be behind" },
+  earlierCache: "as it was during this run",
   queue: { title: "Queue", term: "one key at a time" },
   reconcile: { title: "Your reconcile()", term: "each call that it made, by line" },
   showCode: "Show the code",
@@ -62,6 +63,10 @@ export const custom = {
         "Your controller has *nothing to do*.",
         kind && `reconcile() runs once for each ${kind}.`,
       ),
+    manyWrites: markedCaption(
+      "Your controller has *written in many runs*.",
+      "This is the newest of them. Each write can trigger another run.",
+    ),
     cache: markedCaption("The watch keeps the *cache* up to date.", "get and list read only from there."),
     queue: (key: string) =>
       markedCaption(`The queue hands *${key}* to reconcile().`, "It gets only the name, not what changed."),

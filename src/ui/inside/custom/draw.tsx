@@ -81,12 +81,13 @@ function statusCaption({ state, problem, podStatus }: ControllerStatus): Caption
 }
 
 export function drawCustom(view: InsideView<CustomPicture>): Drawing {
-  const { reconcile, status } = view.picture;
+  const { reconcile, status, rounds, followsNewest } = view.picture;
+  const { captions } = insideMessages().custom;
   const calls = reconcile ? callStationsOf(reconcile) : [];
   return {
-    stations: [...triggerStationsOf(reconcile), ...calls],
-    idle: insideMessages().custom.captions.idle(status?.kinds[0] ?? ""),
-    warning: status && statusCaption(status),
+    stations: [...triggerStationsOf(reconcile, rounds.at(-1)?.id !== view.round?.id), ...calls],
+    idle: captions.idle(status?.kinds[0] ?? ""),
+    warning: (status && statusCaption(status)) ?? (followsNewest ? captions.manyWrites : undefined),
     picture: <CustomLoop view={view} calls={calls} />,
   };
 }

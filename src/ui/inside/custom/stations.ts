@@ -119,12 +119,14 @@ function triggerCaption({ change, retries, isInitial }: ReconcileView): CaptionT
   return retries > 0 ? controller.said.again : custom.captions.requeued;
 }
 
-export function triggerStationsOf(reconcile: ReconcileView | undefined): Station[] {
+/** @param hasLaterRuns the cache may have changed since this run read it */
+export function triggerStationsOf(reconcile: ReconcileView | undefined, hasLaterRuns: boolean): Station[] {
   const { custom, controller } = insideMessages();
   const state = reconcile ? "done" : "ahead";
+  const cache = reconcile && hasLaterRuns ? { ...custom.cache, term: custom.earlierCache } : custom.cache;
   return [
     { id: "watch", ...controller.stations.watch, state, said: reconcile && triggerCaption(reconcile) },
-    { id: "copy", ...custom.cache, state, said: reconcile && custom.captions.cache },
+    { id: "copy", ...cache, state, said: reconcile && custom.captions.cache },
     { id: "queue", ...custom.queue, state, said: reconcile && custom.captions.queue(reconcile.key) },
   ];
 }
