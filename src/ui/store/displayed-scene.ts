@@ -15,7 +15,7 @@ import type {
 import { isHeld, listsOf, useCluster } from "./cluster-store";
 import type { PastView } from "./cluster-store";
 import type { IndexedScene, MutableScene } from "./indexed-scene";
-import { applyDelta, reuseEqualLists } from "./indexed-scene";
+import { applyDelta, fromSnapshot, reuseEqualLists } from "./indexed-scene";
 import { addMessages, clearMessages } from "./messages";
 import { Recording } from "./recording";
 import type { Instant } from "./recording";
@@ -131,9 +131,18 @@ function keepMarks(before: ClockView, clock: ClockView): ClockView {
   return same ? { ...clock, marks } : clock;
 }
 
+/** Detaches the stage from the recording's head, which each frame changes in place. */
+function freezeStage({ head }: Recording): void {
+  if (useCluster.getState().folded !== head) return;
+  const folded = fromSnapshot(head.scene);
+  reuseEqualLists(folded, head.lists);
+  useCluster.setState({ folded });
+}
+
 export function onFrame({ delta, clock, messages, passed }: Frame): void {
   const recording = currentRecording();
   if (!recording) return;
+  if (clock.aheadOfBeat) freezeStage(recording);
   for (const moment of passed ?? []) record(recording, moment);
   record(recording, { done: clock.done, delta, messages });
   const { folded, frame, clock: before, rewinding, looking } = useCluster.getState();
@@ -141,7 +150,7 @@ export function onFrame({ delta, clock, messages, passed }: Frame): void {
   if (rewinding > 0) return;
   const known = { clock: keepMarks(before, clock), story: storyOf(recording) };
   const held = isHeld({ clock, looking: null });
-  if (looking || (held && !delta.beat)) {
+  if (looking || clock.aheadOfBeat || (held && !delta.beat)) {
     useCluster.setState(known);
     return;
   }

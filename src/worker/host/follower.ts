@@ -29,6 +29,8 @@ export class Follower {
   speed = 0;
   /** Until this time, beats are close together and each needs its own frame. */
   #beatWindowEnd = 0;
+  /** True between the instant of a beat that the leader holds and the position at which it is shown. */
+  #isAheadOfBeat = false;
   #isApplying = false;
   #differs = false;
 
@@ -54,8 +56,13 @@ export class Follower {
   clock(playing: boolean): Partial<ClockView> {
     const led = { behind: this.#behind, differs: this.#differs };
     if (!playing) return { led };
-    const { speed } = this;
-    return { playing: this.#leaderPosition.playing || this.moving, pace: { mode: "director" }, speed, led };
+    return {
+      playing: this.#leaderPosition.playing || this.moving,
+      pace: { mode: "director" },
+      speed: this.speed,
+      led,
+      ...(this.#isAheadOfBeat && { aheadOfBeat: true }),
+    };
   }
 
   /** @returns the instant to rewind to, if the leader has diverged from the local run */
@@ -95,6 +102,9 @@ export class Follower {
     // Report speed 0 in the same frame as a beat that the leader is holding.
     const isHeld = beatChanged && this.#behind === 0 && this.#leaderPosition.speed === 0;
     this.speed = isHeld ? 0 : (kernel.now - before) / 1000 / Math.max(1, wallMs);
+    const { beat, playing, speed } = this.#syncPoints[0] ?? {};
+    const heldBeat = playing && speed === 0 && beat?.id !== recorder.beat?.id ? beat : undefined;
+    this.#isAheadOfBeat = !beatChanged && kernel.now >= (heldBeat?.at ?? Infinity);
   }
 
   /** Captures each beat at the same instant as the leader. @returns whether the beat changed */
