@@ -42,6 +42,7 @@ vi.mock("../store/session", () => ({
 vi.mock("../store/time-navigation", () => ({
   goBack: () => Promise.resolve(),
   goTo: () => Promise.resolve(),
+  onNextBeatRequested: () => () => undefined,
 }));
 vi.mock("./moves", async (original) => ({
   ...(await original<object>()),

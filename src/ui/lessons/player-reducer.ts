@@ -36,6 +36,8 @@ export interface PlayerState {
   readonly hint: boolean;
   /** "Show me" is running the solution. */
   readonly showing: boolean;
+  /** "Show me" has run the solution on the current branch. */
+  readonly demonstrated: boolean;
   /** The branch that holds the learner's attempt from before "Show me", if any. */
   readonly aside: number | null;
   /** Failures of the lesson's scripted moves. */
@@ -58,6 +60,7 @@ const INITIAL_STEP_STATE = {
   acted: false,
   hint: false,
   showing: false,
+  demonstrated: false,
   aside: null,
   mishaps: [],
   hurry: null,
@@ -143,13 +146,13 @@ function reduceStep(state: PlayerState, event: StepEvent): PlayerState {
       return isUnchanged ? state : { ...state, verdicts, acted, slip };
     }
     case "demo-requested":
-      return { ...state, showing: true, aside: null, mishaps: [] };
+      return { ...state, showing: true, demonstrated: false, aside: null, mishaps: [] };
     case "demo-started":
       return { ...state, phase: "work", names: event.names, aside: event.aside };
     case "demo-finished":
-      return { ...state, showing: false, mishaps: event.mishaps };
+      return { ...state, showing: false, demonstrated: true, mishaps: event.mishaps };
     case "attempt-restored":
-      return { ...state, phase: "work", aside: null, verdicts: [] };
+      return { ...state, phase: "work", demonstrated: false, aside: null, verdicts: [] };
     case "fast-forward-changed":
       return { ...state, hurry: event.hurry };
   }

@@ -13,12 +13,12 @@ import type { MutableScene } from "../store/indexed-scene";
 import { leaveInside, lookInside } from "../store/inside";
 import { currentRecording, onSceneRecorded } from "../store/displayed-scene";
 import { send } from "../store/session";
-import { switchToBranch } from "../store/time-navigation";
+import { onNextBeatRequested, switchToBranch } from "../store/time-navigation";
 import { closePanel, select, setPanelOpen, toast, useUi } from "../store/ui-store";
 import { lessonMessages } from "./messages";
 import { isQuiet } from "./narration";
 import { isCheckingGoals } from "./player-reducer";
-import { pauseUntilAction, resumeClock, syncBreakpoint, waitsForLearner } from "./step-clock";
+import { pauseUntilAction, resumeClock, syncBreakpoint, waitsForLearner, type Pacing } from "./step-clock";
 import { clearOutputCache } from "./lesson-shell";
 import { showFaultPollResults } from "./fault-poll";
 import { loadResumeState, persistResumeState } from "./resume-state";
@@ -35,6 +35,7 @@ import { markLessonsDone, saveLessonPosition, useProgress } from "./progress";
 import { LessonNavigator } from "./lesson-navigator";
 import { lessonsOf, positionInCourse, type CatalogLesson } from "./catalog";
 import { resetView, showViewOf } from "./step-view";
+import type { StepWatch } from "./step-watch";
 
 const { getState: get } = usePlayer;
 
@@ -365,11 +366,21 @@ function click(): boolean {
   else if (!ready) return true;
   else if (showing) return false;
   else if (!acted && currentStepOf(get())?.moves.length !== 0) attempt("", showMe());
-  else if (isQuiet() && (waitsUntil() ?? 0) > useCluster.getState().clock.time)
-    attempt("", fastForwardStep());
-  else return false;
+  else return skipQuietWait();
   return true;
 }
+
+/** Fast-forwards through the step's wait if nothing is being narrated. @returns whether it does */
+function skipQuietWait(): boolean {
+  const skips = isQuiet() && (waitsUntil() ?? 0) > useCluster.getState().clock.time;
+  if (skips) attempt("", fastForwardStep());
+  return skips;
+}
+
+// Outside of a presentation, the "next" key only asks for the next caption.
+onNextBeatRequested(() => {
+  if (isCheckingGoals(get()) && get().acted && !get().showing) skipQuietWait();
+});
 
 registerLessonActions({
   click,
@@ -418,12 +429,17 @@ function onScene(scene: MutableScene): void {
   if (hurry !== null && scene.time >= hurry.until) endFastForward();
 }
 
+function pacingOf(watch: StepWatch, now: number): Pacing {
+  const { playing, demonstrated } = get();
+  if (demonstrated && watch.isWaitingAt(now)) return "skip-idle";
+  return playing?.lesson.kind !== "incident" && watch.isBetweenActions ? "real-time" : "auto";
+}
+
 function updateBreakpoint(): void {
   const { time } = useCluster.getState().clock;
   const watch = lessonNavigator?.watch;
-  const isIncident = get().playing?.lesson.kind === "incident";
   if (watch !== undefined && isCheckingGoals(get()))
-    syncBreakpoint(watch.nextCheckAfter(time), !isIncident && watch.isBetweenActions);
+    syncBreakpoint(watch.nextCheckAfter(time), pacingOf(watch, time));
   // A demonstration that has met the goal is about to end.
   else syncBreakpoint(get().showing ? time + SECOND / 4 : null);
 }

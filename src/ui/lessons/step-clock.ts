@@ -21,23 +21,23 @@ export const resumeClock = (): void => control({ t: "play" });
 export const waitsForLearner = ({ kind }: Lesson, { moves, wait, question }: Step): boolean =>
   kind !== "incident" && (moves.length > 0 || (wait !== undefined && question === undefined));
 
+/** Adjusts the automatic pace: `real-time` never fast-forwards, and `skip-idle` does even if nothing is pending. */
+export type Pacing = "auto" | "real-time" | "skip-idle";
+
 /** The last breakpoint that was answered, since several frames may report the same one. */
 let answered: number | undefined;
 /** The epoch in which a breakpoint was set. A rewound or recovered cluster needs a new one. */
 let armedEpoch: number | undefined;
-let wasRealTime = false;
+let lastPacing: Pacing = "auto";
 
-/**
- * Call after evaluating the goals. Lets playback continue to `time` at most; null removes the breakpoint.
- * @param realTime keeps the automatic pace from fast-forwarding
- */
-export function syncBreakpoint(time: number | null, realTime = false): void {
+/** Call after evaluating the goals. Lets playback continue to `time` at most; null removes the breakpoint. */
+export function syncBreakpoint(time: number | null, pacing: Pacing = "auto"): void {
   const { clock, epoch } = useCluster.getState();
   const wanted = time === null ? undefined : epoch;
   const isHit = clock.breakpoint !== undefined && clock.breakpoint !== answered;
-  if (wanted === armedEpoch && realTime === wasRealTime && !isHit) return;
-  wasRealTime = realTime;
+  if (wanted === armedEpoch && pacing === lastPacing && !isHit) return;
+  lastPacing = pacing;
   armedEpoch = wanted;
   answered = clock.breakpoint;
-  control({ t: "breakpoint", time, realTime });
+  control({ t: "breakpoint", time, realTime: pacing === "real-time", skipIdle: pacing === "skip-idle" });
 }

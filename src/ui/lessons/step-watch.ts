@@ -101,6 +101,14 @@ export class StepWatch {
     return entered.length > 0 && entered.length < expected.length;
   }
 
+  /** True while the step's wait lasts, or a goal only has to hold for longer. */
+  isWaitingAt(now: number): boolean {
+    const { since, step, verdicts } = this;
+    if (since === undefined) return false;
+    const isHolding = verdicts.some(({ met, heldSince }) => !met && heldSince !== undefined);
+    return isHolding || now < since + (step.wait?.seconds ?? 0) * SECOND;
+  }
+
   /** The latest time at which to evaluate again, so that waits and `for` conditions end on time. */
   nextCheckAfter(now: number): number {
     const { checks, wait } = this.step;

@@ -7,7 +7,9 @@ import { openLesson, showLessonList, showMe, toStep } from "../lessons/player";
 import { usePlayer } from "../lessons/player-state";
 import { useCluster } from "../store/cluster-store";
 import { onDemonstration } from "../store/demonstration";
+import { currentRecording } from "../store/displayed-scene";
 import { beforeLeaving, run, send, startSession } from "../store/session";
+import { nextBeat } from "../store/time-navigation";
 import { passWallTime } from "./same-thread";
 
 vi.stubGlobal("requestAnimationFrame", () => 0);
@@ -61,6 +63,35 @@ it("stops at the exact end of a wait, and resumes on the next action", async () 
   expect(now() - start).toBe(12 * SECOND);
   await powerOff("worker-2");
   expect(useCluster.getState().clock.playing).toBe(true);
+});
+
+it.each([
+  ["a wait", "master-1.powered is no", block("wait", "45 s")],
+  ["a goal that must hold", "for 45 s master-1.powered is no", ""],
+])("skips %s after Show me, although nothing is pending", async (_, goal, wait) => {
+  await open(goal, wait, "power off master-1");
+  const start = now();
+  await showMe();
+  await passWallTime(20_000);
+  expect(usePlayer.getState().phase).toBe("why");
+  expect(now() - start).toBeLessThan(46 * SECOND);
+  expect(
+    currentRecording()
+      ?.beatsBetween(start, now())
+      .map(({ key }) => key),
+  ).toContain("quorum-lost");
+});
+
+it("skips the wait after the learner's own action when the next caption is requested", async () => {
+  await open("master-1.powered is no", block("wait", "45 s"), "power off master-1");
+  await powerOff("master-1");
+  await passWallTime(15_000);
+  expect(usePlayer.getState().phase).toBe("work");
+  const clock = vi.spyOn(performance, "now").mockReturnValue(performance.now() + 2000);
+  onTestFinished(() => clock.mockRestore());
+  nextBeat();
+  await passWallTime(12_000);
+  expect(usePlayer.getState().phase).toBe("why");
 });
 
 it("starts the clock on the first action after another view has paused it", async () => {
