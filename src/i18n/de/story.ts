@@ -3,6 +3,7 @@ import type { CaptionMessages } from "../../scene/narration/caption-messages";
 import { controllerName } from "../controllers";
 import type { StoryMessages, CaptionLines } from "../en/story";
 import { formatUserAction } from "../action-messages";
+import { nameList } from "../name-list";
 import { refusalReason, schedulerReasons, type RefusalReason } from "../refusal";
 import { exactSpanText } from "../units";
 import { faultCaptions } from "./faults";
@@ -17,18 +18,14 @@ const by = (things: readonly string[], one: string, many: string): string =>
   things.length === 1 ? one : many;
 const are = (things: readonly string[]): string => by(things, "ist", "sind");
 
-/** a, b und c; each once. */
-function all(names: readonly string[]): string {
-  const each = [...new Set(names)];
-  return each.length < 2 ? (each[0] ?? "") : `${each.slice(0, -1).join(", ")} und ${each.at(-1)}`;
-}
+const listed = nameList("und");
 
 const settled = ({
   names,
   wants: [want = 0],
   gaps = [],
 }: CaptionMessages["deployments-done"]): CaptionLines => {
-  const [name, gap] = [all(names), gaps[0]];
+  const [name, gap] = [listed(names, "Workloads"), gaps[0]];
   const after = gap ? `, nach ${exactSpanText(Math.max(1e5, ...gaps.map(({ took }) => took)))}.` : ".";
   if (names.length > 1) return `${name} sind wie gewünscht${gap ? after : ": Alle ihre Pods sind bereit."}`;
   const ready = `${name} ist wie gewünscht: ${want} von ${want} bereit`;
@@ -58,9 +55,20 @@ const formatWait = (seconds: number): string =>
 
 const writer = (byController = false): string => (byController ? "Dein Controller hat" : "Du hast");
 
+const imagesText = (images: readonly string[]): string =>
+  listed(
+    images.map((image) => `das Image ${image}`),
+    "Images",
+  );
+
 const DNS = 53;
 const policy = (names: readonly string[]): string =>
-  names.length === 1 ? `Policy ${names[0]} lässt` : `die Policies ${all(names)} lassen`;
+  names.length === 1
+    ? `Policy ${names[0]} lässt`
+    : `${listed(
+        names.map((name) => `Policy ${name}`),
+        "Policies",
+      )} lassen`;
 
 const REFUSALS: Readonly<Record<RefusalReason, string>> = {
   policy: "lehnt ab: Eine Regel des Clusters verbietet das",
@@ -146,13 +154,13 @@ const captionMessages: StoryMessages["tellings"] = {
   },
   "processes-died": ({ processes, host, code, isFault }) =>
     code === 0
-      ? `${all(processes)} auf ${host} ${by(processes, "wurde", "wurden")} angehalten.`
+      ? `${listed(processes, "Prozesse")} auf ${host} ${by(processes, "wurde", "wurden")} angehalten.`
       : blamed(
-          `${all(processes)} auf ${host} ${by(processes, "ist", "sind")} abgestürzt, Exit-Code ${code}.`,
+          `${listed(processes, "Prozesse")} auf ${host} ${by(processes, "ist", "sind")} abgestürzt, Exit-Code ${code}.`,
           isFault,
         ),
   "processes-run": ({ processes, host }) =>
-    `${all(processes)} ${by(processes, "läuft", "laufen")} auf ${host}.`,
+    `${listed(processes, "Prozesse")} ${by(processes, "läuft", "laufen")} auf ${host}.`,
   "link-cut": ({ from, to }) => `${from} kann ${to} nicht mehr erreichen.`,
   "link-bad": ({ from, to }) => `Die Leitung von ${from} zu ${to} ist schlecht.`,
   "link-back": ({ from, to }) => `${from} erreicht ${to} wieder.`,
@@ -174,18 +182,18 @@ const captionMessages: StoryMessages["tellings"] = {
   "cloud-back": () => "Die Cloud antwortet wieder.",
 
   "leases-lost": ({ host, processes }) =>
-    `${all(processes)} auf ${host} ` +
+    `${listed(processes, "Prozesse")} auf ${host} ` +
     by(
       processes,
       "konnte den Lease nicht erneuern und führt nicht mehr.",
       "konnten die Leases nicht erneuern und führen nicht mehr.",
     ),
   "woke-late": ({ host, processes }) => [
-    `${all(processes)} auf ${host} ${are(processes)} zu spät aufgewacht.`,
+    `${listed(processes, "Prozesse")} auf ${host} ${are(processes)} zu spät aufgewacht.`,
     "Der Lease, das Recht zu führen, wurde nicht rechtzeitig erneuert.",
   ],
   "leases-taken": ({ hosts, processes, wasFree }) => [
-    `${all(hosts)} ${by([...new Set(hosts)], "führt", "führen")} jetzt: ${all(processes)}.`,
+    `${listed(hosts, "Nodes")} ${by([...new Set(hosts)], "führt", "führen")} jetzt: ${listed(processes, "Prozesse")}.`,
     wasFree
       ? "Der Lease, das Recht zu führen, war frei. Wer ihn zuerst nimmt, führt."
       : "Der Lease, das Recht zu führen, wurde nicht rechtzeitig erneuert. Wer ihn zuerst nimmt, führt.",
@@ -279,7 +287,7 @@ const captionMessages: StoryMessages["tellings"] = {
     ];
   },
   "pods-placed": ({ pods, nodes }) => [
-    `Der Scheduler hat ${all(nodes)} für ${these(pods)} gewählt.`,
+    `Der Scheduler hat ${listed(nodes, "Nodes")} für ${these(pods)} gewählt.`,
     "Er schreibt das auf und sagt es keiner Maschine.",
   ],
   "pods-bound": ({ pods, host, byController }) => [
@@ -292,8 +300,8 @@ const captionMessages: StoryMessages["tellings"] = {
   ],
   "pods-found": ({ pods, nodes }) => [
     new Set(nodes).size === 1
-      ? `Das Kubelet von ${all(nodes)} findet ${pods.length === 1 ? "seinen Pod" : "seine Pods"}.`
-      : `Die Kubelets von ${all(nodes)} finden ihre Pods.`,
+      ? `Das Kubelet von ${listed(nodes, "Nodes")} findet ${pods.length === 1 ? "seinen Pod" : "seine Pods"}.`
+      : `Die Kubelets von ${listed(nodes, "Nodes")} finden ihre Pods.`,
     new Set(nodes).size === 1
       ? "Niemand hat es ihm gesagt: Es beobachtet den API-Server. Jetzt startet es die Container."
       : "Niemand hat es ihnen gesagt: Sie beobachten den API-Server. Jetzt starten sie die Container.",
@@ -302,7 +310,7 @@ const captionMessages: StoryMessages["tellings"] = {
     `${these(pods)} ${by(pods, "passt", "passen")} nirgendwohin.`,
     schedulerReasons(message) || "Kein Node ist geeignet.",
   ],
-  "pods-ready": ({ pods, nodes }) => `${these(pods)} ${are(pods)} bereit auf ${all(nodes)}.`,
+  "pods-ready": ({ pods, nodes }) => `${these(pods)} ${are(pods)} bereit auf ${listed(nodes, "Nodes")}.`,
   "pods-unready": ({ pods }) =>
     `${these(pods)} ${by(pods, "gilt", "gelten")} nicht mehr als bereit und ` +
     `${by(pods, "bekommt", "bekommen")} keine Anfragen.`,
@@ -365,24 +373,25 @@ const captionMessages: StoryMessages["tellings"] = {
   "claims-made": ({ claims, size }) =>
     `${claims.length === 1 ? claims[0] : `${claims.length} Claims`} ` +
     `${by(claims, "möchte", "möchten")} ${size} Speicher.`,
-  "claims-bound": ({ claims }) => `${all(claims)} ${by(claims, "hat sein Volume", "haben ihre Volumes")}.`,
+  "claims-bound": ({ claims }) =>
+    `${listed(claims, "Claims")} ${by(claims, "hat sein Volume", "haben ihre Volumes")}.`,
   "claims-lost": ({ claims }) => [
-    `${all(claims)} ${by(claims, "hat sein Volume", "haben ihre Volumes")} verloren.`,
+    `${listed(claims, "Claims")} ${by(claims, "hat sein Volume", "haben ihre Volumes")} verloren.`,
     "Jemand hat das Volume gelöscht, obwohl ein Claim es benutzt hat. Die Daten sind verloren.",
   ],
   "claims-gone": ({ claims }) =>
-    `${by(claims, "Der Claim", "Die Claims")} ${all(claims)} ${are(claims)} weg.`,
+    `${by(claims, `Der Claim ${claims[0]} ist`, `${claims.length} Claims sind`)} weg.`,
   "volumes-attached": ({ claims, host }) =>
-    `${by(claims, "Die Disk", "Die Disks")} von ${all(claims)} ${by(claims, "hängt", "hängen")} jetzt an ${host}.`,
+    `${by(claims, "Die Disk", "Die Disks")} von ${listed(claims, "Claims")} ${by(claims, "hängt", "hängen")} jetzt an ${host}.`,
   "volumes-detached": ({ claims, host }) =>
-    `${by(claims, "Die Disk", "Die Disks")} von ${all(claims)} ${by(claims, "hat", "haben")} ${host} verlassen.`,
+    `${by(claims, "Die Disk", "Die Disks")} von ${listed(claims, "Claims")} ${by(claims, "hat", "haben")} ${host} verlassen.`,
 
   "deployment-made": ({ name, want }) => `Du möchtest ${plural(want, "Replica", "Replicas")} von ${name}.`,
   "deployment-scaled": ({ name, want, before }, byAutoscaler) =>
     `${name}: ${byAutoscaler ? "Der Autoscaler möchte" : "Du möchtest"} jetzt ` +
     `${plural(want, "Pod", "Pods")} statt ${before}.`,
   "deployment-image": ({ name, images }) => [
-    `${name} bekommt das Image ${images}.`,
+    `${name} bekommt ${imagesText(images.split(", "))}.`,
     "Ein Rolling Update beginnt: Neue Pods lösen die alten ab, immer nur wenige auf einmal.",
   ],
   "deployments-done": settled,

@@ -2,6 +2,7 @@
 import type { CaptionKey, CaptionMessages } from "../../scene/narration/caption-messages";
 import { controllerName } from "../controllers";
 import { formatUserAction } from "../action-messages";
+import { nameList } from "../name-list";
 import { refusalReason, schedulerReasons, type RefusalReason } from "../refusal";
 import { exactSpanText } from "../units";
 import { faultCaptions } from "./fault-captions";
@@ -31,14 +32,10 @@ const are = (things: readonly string[]): string => (things.length === 1 ? "is" :
 const it = (things: readonly string[], one: string, many: string): string =>
   things.length === 1 ? one : many;
 
-/** a, b and c; each once. */
-function all(names: readonly string[]): string {
-  const each = [...new Set(names)];
-  return each.length < 2 ? (each[0] ?? "") : `${each.slice(0, -1).join(", ")} and ${each.at(-1)}`;
-}
+const listed = nameList("and");
 
 function settled({ names, wants: [want = 0], gaps = [] }: CaptionMessages["deployments-done"]): CaptionLines {
-  const [name, gap] = [all(names), gaps[0]];
+  const [name, gap] = [listed(names, "workloads"), gaps[0]];
   const after = gap ? `, after ${exactSpanText(Math.max(1e5, ...gaps.map(({ took }) => took)))}.` : ".";
   if (names.length > 1) return `${name} are as desired${gap ? after : ": all their pods are ready."}`;
   const ready = `${name} is as desired: ${want} of ${want} ready`;
@@ -66,9 +63,20 @@ const formatWait = (seconds: number): string =>
 
 const deleter = (by: string): string => (by === "" ? "cluster" : `${controllerName(by)} controller`);
 
+const imagesText = (images: readonly string[]): string =>
+  listed(
+    images.map((image) => `the image ${image}`),
+    "images",
+  );
+
 const DNS = 53;
 const policy = (names: readonly string[], one: string, many: string): string =>
-  names.length === 1 ? `policy ${names[0]} ${one}` : `policies ${all(names)} ${many}`;
+  names.length === 1
+    ? `policy ${names[0]} ${one}`
+    : `${listed(
+        names.map((name) => `policy ${name}`),
+        "policies",
+      )} ${many}`;
 
 const REFUSALS: Readonly<Record<RefusalReason, string>> = {
   policy: "refuses: a rule of the cluster forbids that",
@@ -142,9 +150,10 @@ const captionMessages: StoryMessages["tellings"] = {
   },
   "processes-died": ({ processes, host, code, isFault }) =>
     code === 0
-      ? `${all(processes)} on ${host} ${it(processes, "was", "were")} stopped.`
-      : blamed(`${all(processes)} on ${host} died, exit code ${code}.`, isFault),
-  "processes-run": ({ processes, host }) => `${all(processes)} ${are(processes)} running on ${host}.`,
+      ? `${listed(processes, "processes")} on ${host} ${it(processes, "was", "were")} stopped.`
+      : blamed(`${listed(processes, "processes")} on ${host} died, exit code ${code}.`, isFault),
+  "processes-run": ({ processes, host }) =>
+    `${listed(processes, "processes")} ${are(processes)} running on ${host}.`,
   "link-cut": ({ from, to }) => `${from} cannot reach ${to} any more.`,
   "link-bad": ({ from, to }) => `The link from ${from} to ${to} is bad.`,
   "link-back": ({ from, to }) => `${from} reaches ${to} again.`,
@@ -166,13 +175,13 @@ const captionMessages: StoryMessages["tellings"] = {
   "cloud-back": () => "The cloud answers again.",
 
   "leases-lost": ({ host, processes }) =>
-    `${host} could not renew its lease: its ${all(processes)} ${it(processes, "stops", "stop")} leading.`,
+    `${host} could not renew its lease: its ${listed(processes, "processes")} ${it(processes, "stops", "stop")} leading.`,
   "woke-late": ({ host, processes }) => [
-    `${all(processes)} on ${host} woke up too late.`,
+    `${listed(processes, "processes")} on ${host} woke up too late.`,
     "The lease, the right to lead, was not renewed in time.",
   ],
   "leases-taken": ({ hosts, processes, wasFree }) => [
-    `${all(hosts)} ${it([...new Set(hosts)], "leads", "lead")} now: ${all(processes)}.`,
+    `${listed(hosts, "nodes")} ${it([...new Set(hosts)], "leads", "lead")} now: ${listed(processes, "processes")}.`,
     wasFree
       ? "The lease, the right to lead, was free. The first to take it leads."
       : "The lease, the right to lead, was not renewed in time. The first to take it leads.",
@@ -268,7 +277,7 @@ const captionMessages: StoryMessages["tellings"] = {
     ];
   },
   "pods-placed": ({ pods, nodes }) => [
-    `The scheduler chose ${all(nodes)} for ${these(pods)}.`,
+    `The scheduler chose ${listed(nodes, "nodes")} for ${these(pods)}.`,
     "It writes that down, and tells no machine.",
   ],
   "pods-bound": ({ pods, host, byController }) => [
@@ -281,8 +290,8 @@ const captionMessages: StoryMessages["tellings"] = {
   ],
   "pods-found": ({ pods, nodes }) => [
     new Set(nodes).size === 1
-      ? `The kubelet of ${all(nodes)} finds ${pods.length === 1 ? "its pod" : "its pods"}.`
-      : `The kubelets of ${all(nodes)} find their pods.`,
+      ? `The kubelet of ${listed(nodes, "nodes")} finds ${pods.length === 1 ? "its pod" : "its pods"}.`
+      : `The kubelets of ${listed(nodes, "nodes")} find their pods.`,
     new Set(nodes).size === 1
       ? "Nobody told it: it watches the API server. Now it starts the containers."
       : "Nobody told them: they watch the API server. Now they start the containers.",
@@ -291,7 +300,7 @@ const captionMessages: StoryMessages["tellings"] = {
     `${these(pods)} ${it(pods, "fits", "fit")} nowhere.`,
     schedulerReasons(message) || "No node is suitable.",
   ],
-  "pods-ready": ({ pods, nodes }) => `${these(pods)} ${are(pods)} ready on ${all(nodes)}.`,
+  "pods-ready": ({ pods, nodes }) => `${these(pods)} ${are(pods)} ready on ${listed(nodes, "nodes")}.`,
   "pods-unready": ({ pods }) =>
     `${these(pods)} no longer ${it(pods, "counts", "count")} as ready: no traffic for ${it(pods, "it", "them")}.`,
   "pods-restarted": ({ pods, times }) => [
@@ -345,23 +354,25 @@ const captionMessages: StoryMessages["tellings"] = {
   "claims-made": ({ claims, size }) =>
     `${claims.length === 1 ? claims[0] : `${claims.length} claims`} ` +
     `${it(claims, "asks", "ask")} for ${size} of storage.`,
-  "claims-bound": ({ claims }) => `${all(claims)} ${it(claims, "has its volume", "have their volumes")}.`,
+  "claims-bound": ({ claims }) =>
+    `${listed(claims, "claims")} ${it(claims, "has its volume", "have their volumes")}.`,
   "claims-lost": ({ claims }) => [
-    `${all(claims)} ${it(claims, "has lost its volume", "have lost their volumes")}.`,
+    `${listed(claims, "claims")} ${it(claims, "has lost its volume", "have lost their volumes")}.`,
     "Somebody deleted the volume while a claim used it. Its data is lost.",
   ],
-  "claims-gone": ({ claims }) => `The ${it(claims, "claim", "claims")} ${all(claims)} ${are(claims)} gone.`,
+  "claims-gone": ({ claims }) =>
+    `${it(claims, `The claim ${claims[0]} is`, `${claims.length} claims are`)} gone.`,
   "volumes-attached": ({ claims, host }) =>
-    `The ${it(claims, "disk", "disks")} of ${all(claims)} ${are(claims)} attached to ${host}.`,
+    `The ${it(claims, "disk", "disks")} of ${listed(claims, "claims")} ${are(claims)} attached to ${host}.`,
   "volumes-detached": ({ claims, host }) =>
-    `The ${it(claims, "disk", "disks")} of ${all(claims)} ${it(claims, "has", "have")} left ${host}.`,
+    `The ${it(claims, "disk", "disks")} of ${listed(claims, "claims")} ${it(claims, "has", "have")} left ${host}.`,
 
   "deployment-made": ({ name, want }) => `You asked for ${plural(want, "replica")} of ${name}.`,
   "deployment-scaled": ({ name, want, before }, byAutoscaler) =>
     `${byAutoscaler ? "The autoscaler now wants" : "You now want"} ` +
     `${plural(want, "pod", "pods")} of ${name} instead of ${before}.`,
   "deployment-image": ({ name, images }) => [
-    `${name} gets the image ${images}.`,
+    `${name} gets ${imagesText(images.split(", "))}.`,
     "A rolling update begins: new pods replace the old ones, a few at a time.",
   ],
   "deployments-done": settled,
