@@ -1,6 +1,8 @@
 import { describe, expect, it } from "vitest";
 import type { CaptionView } from "../scene/model/captions";
 import { formatCaption, captionToString } from "./captions";
+import { story as german } from "./de/story";
+import { story as english } from "./en/story";
 import { rootCauseText } from "./why";
 
 describe("caption text", () => {
@@ -11,6 +13,37 @@ describe("caption text", () => {
     expect(placed(["web-a", "web-b", "web-c"], ["worker-1", "worker-2", "worker-1"])).toBe(
       "The scheduler chose worker-1 and worker-2 for 3 pods.",
     );
+  });
+
+  it("sorts up to three nodes by number, and counts more", () => {
+    const ready = (nodes: string[]): string =>
+      formatCaption({ key: "pods-ready", values: { pods: nodes, nodes } }).sentence;
+    expect(ready(["worker-10", "worker-2", "worker-1"])).toBe(
+      "3 pods are ready on worker-1, worker-2 and worker-10.",
+    );
+    expect(ready(["a", "b", "c", "d", "a"])).toBe("5 pods are ready on 4 nodes.");
+  });
+
+  it.each([english, german])("never lists 20 names, language %#", (language) => {
+    const many = Array.from({ length: 20 }, (_, i) => `item-${i}`);
+    const lists = ["pods", "nodes", "hosts", "names", "claims", "processes", "policies", "settings"];
+    const values = {
+      ...Object.fromEntries(lists.map((name) => [name, many])),
+      ...{ images: many.join(", "), wants: [1], message: "", error: "", target: "", fault: "etcd-full" },
+      ...{
+        component: "etcd",
+        effect: "works",
+        impact: "outage",
+        exit: "lease",
+        through: "node",
+        change: "created",
+      },
+    };
+    const listing = Object.keys(language.tellings).filter((key) =>
+      // One set of values serves all keys.
+      /item-(?:4|19)\b/.test(captionToString({ key, values } as unknown as CaptionView, language)),
+    );
+    expect(listing).toEqual([]);
   });
 
   it("sets the subject only if it has a name", () => {

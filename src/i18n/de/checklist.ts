@@ -3,6 +3,7 @@ import type { ChecklistMessages } from "../en/checklist";
 export const checklist: ChecklistMessages = {
   title: "Einen Cluster bauen",
   intro: "Starte die Komponenten in beliebiger Reihenfolge.",
+  allStarted: "Alle Komponenten sind gestartet.",
   complete: "Er läuft. Stoppe nun eine Komponente: Was bleibt wahr?",
   goals: {
     leader: "etcd hat einen Leader",

@@ -1,6 +1,9 @@
 /** German captions for Start, Stop and a cluster's first boot. */
-import type { ComponentInstance, StartEffect } from "../../scene/start-stop/types";
+import type { ComponentInstance, StartEffect, UserRoute } from "../../scene/start-stop/types";
 import type { ComponentTexts, StartStopFormatters } from "../en/start-stop";
+import { nameList } from "../name-list";
+
+const listed = nameList("und");
 
 /** Names are in the accusative. */
 const COMPONENTS: ComponentTexts = {
@@ -74,6 +77,17 @@ const EXITS = {
   lease: ["endet: Er kann seinen Lease nicht erneuern", "Das Kubelet startet ihn neu."],
 } as const;
 
+const FIRST_USERS: Readonly<Record<UserRoute, readonly [string, string]>> = {
+  node: [
+    "Der erste Nutzer bekommt eine Antwort.",
+    "Die Anfrage kam zu einem Node, und die Regeln von kube-proxy führten sie zu einem Pod.",
+  ],
+  "load-balancer": [
+    "Nutzer erreichen web über seinen Load Balancer.",
+    "Er leitet jede Anfrage an einen Node, und die Regeln von kube-proxy führen sie zu einem Pod.",
+  ],
+};
+
 export const TAINTS = {
   uninitialized: "Der Taint „uninitialized“ hält Pods fern, bis der Cloud-Controller-Manager ihn entfernt.",
   "not-ready": "Der Taint „not-ready“ hält Pods fern, bis die Controller ihn entfernen.",
@@ -118,19 +132,16 @@ export const startStopCaptions: StartStopFormatters = {
     `Diesmal ist ${needs} da.`,
   ],
   "addons-installed": ({ names }) => [
-    `Der API-Server antwortet: Der Installer legt ${["die Add-ons", ...names].join(" und ")} an.`,
+    `Der API-Server antwortet: Der Installer legt die Add-ons${names.length > 0 ? ` und ${listed(names, "Deployments")}` : ""} an.`,
     "Zuerst sind das nur Einträge in etcd.",
   ],
   "node-initialized": ({ hosts }) => [
-    `Der Taint „uninitialized“ wird von ${hosts.length > 2 ? `${hosts.length} Nodes` : hosts.join(" und ")} entfernt.`,
+    `Der Taint „uninitialized“ wird von ${listed(hosts, "Nodes")} entfernt.`,
     "Er hielt Pods fern.",
   ],
   "users-unserved": () => [
     "Nutzer versuchen es, aber noch kommt keiner durch.",
     "Ohne kube-proxy führt sie keine Regel zu einem Pod.",
   ],
-  "first-user-served": () => [
-    "Der erste Nutzer bekommt eine Antwort.",
-    "Die Anfrage kam zu einem Node, und die Regeln von kube-proxy führten sie zu einem Pod.",
-  ],
+  "first-user-served": ({ through }) => FIRST_USERS[through],
 };

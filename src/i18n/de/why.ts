@@ -3,6 +3,7 @@ import type { PolicyPeerView } from "../../scene/why/reasons";
 import type { Component } from "../../shared/contracts/components";
 import { story } from "./story";
 import type { WhyMessages } from "../en/why";
+import { nameList } from "../name-list";
 import { bytesText, coresText, spanText } from "../units";
 import { instanceName } from "./start-stop";
 import { plural } from "./plural";
@@ -52,6 +53,7 @@ const reasons: WhyMessages["reasons"] = {
     `Zwischen ${host} und der API ` +
     (percent > 0 ? `gehen ${percent} % der Pakete verloren.` : `braucht jedes Paket ${ms} ms länger.`),
   "process-down": ({ host, process }) => `${process} läuft nicht auf ${host}.`,
+  "process-starting": ({ host, process }) => `${process} startet gerade auf ${host}.`,
   "not-started": ({ host, process }) => `${process} läuft auf ${host} nicht und wartet auf den Start.`,
   "exits-without": ({ host, process, dependency }) =>
     `${process} auf ${host} endet nach jedem Start: ${dependency} läuft dort nicht.`,
@@ -61,6 +63,7 @@ const reasons: WhyMessages["reasons"] = {
   "component-missing": ({ component }) => MISSING[component],
   "no-quorum": ({ alive, members }) =>
     `Keine Mehrheit in etcd (${alive} von ${members}): Nichts kann geschrieben und kaum etwas gelesen werden.`,
+  "etcd-starting": () => "etcd startet gerade.",
   "no-space": () =>
     "etcd ist voll (NOSPACE): Nichts Neues wird gespeichert. Es helfen compact, defrag und alarm disarm.",
   "no-api": () => "Kein API-Server ist erreichbar.",
@@ -154,6 +157,7 @@ const reasons: WhyMessages["reasons"] = {
   "selects-unready": ({ selector, pods }) =>
     `Der Service hat niemanden, dem er Anfragen schicken kann: Von ${pods} Pods mit ${selector} ist keiner bereit.`,
   "selects-nothing": () => "Der Service wählt selbst keine Pods: Seine Endpoints schreiben andere.",
+  "balancer-pending": () => "Die Cloud richtet den Load Balancer noch ein.",
   "no-address": () => "Die Cloud hat dem Service noch keine Adresse gegeben.",
   serves: ({ selector, ready }) =>
     ready === 1
@@ -286,8 +290,8 @@ export const why: WhyMessages = {
     "deployment-image": ({ name, images }) => `${name} ${images} ausführen soll`,
     "pods-deleted": ({ pods, byYou, byController }) =>
       byYou
-        ? `du ${pods.join(", ")} gelöscht hast`
-        : `${byController ? "dein Controller" : "der Cluster"} ${pods.join(", ")} gelöscht hat`,
+        ? `du ${nameList("und")(pods, "Pods")} gelöscht hast`
+        : `${byController ? "dein Controller" : "der Cluster"} ${nameList("und")(pods, "Pods")} gelöscht hat`,
   },
   because: (beginning, ago) => `Weil ${beginning} (vor ${ago}).`,
   nothing: "Es ist nichts bekannt, was nicht stimmt.",

@@ -15,6 +15,7 @@ const goals: Readonly<Record<Goal, string>> = {
 export const checklist = {
   title: "Build a cluster",
   intro: "Start the components in any order.",
+  allStarted: "All components are started.",
   complete: "It works. Now stop a component: which lines stay true?",
   goals,
   met: "done",

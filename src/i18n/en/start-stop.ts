@@ -6,8 +6,10 @@ import type {
   StartEffect,
   StartStopMessages,
   StopEffect,
+  UserRoute,
 } from "../../scene/start-stop/types";
 import type { Component } from "../../shared/contracts/components";
+import { nameList } from "../name-list";
 
 export type StartStopFormatters = {
   readonly [K in keyof StartStopMessages]: (values: StartStopMessages[K]) => readonly [string, string];
@@ -16,6 +18,8 @@ export type StartStopFormatters = {
 export type ComponentTexts = Readonly<
   Record<Component, readonly [name: string, started: string, stopped: string]>
 >;
+
+const listed = nameList("and");
 
 const COMPONENTS: ComponentTexts = {
   etcd: [
@@ -87,6 +91,17 @@ const EXITS: Readonly<Record<ExitReason, readonly [string, string]>> = {
   lease: ["exits: it cannot renew its lease", "The kubelet restarts it."],
 };
 
+const FIRST_USERS: Readonly<Record<UserRoute, readonly [string, string]>> = {
+  node: [
+    "The first user gets an answer.",
+    "The request reached a node, and kube-proxy’s rules led it to a pod.",
+  ],
+  "load-balancer": [
+    "Users reach web through its load balancer.",
+    "It forwards each request to a node, and kube-proxy’s rules route it to a pod.",
+  ],
+};
+
 export const TAINTS = {
   uninitialized: "Its taint “uninitialized” keeps pods away until the cloud controller manager removes it.",
   "not-ready": "Its taint “not-ready” keeps pods away until the controllers remove it.",
@@ -131,19 +146,16 @@ export const startStopCaptions: StartStopFormatters = {
     `This time ${needs} is there.`,
   ],
   "addons-installed": ({ names }) => [
-    `The API server answers: the installer applies ${["the add-ons", ...names].join(" and ")}.`,
+    `The API server answers: the installer applies the add-ons${names.length > 0 ? ` and ${listed(names, "Deployments")}` : ""}.`,
     "They begin as records in etcd.",
   ],
   "node-initialized": ({ hosts }) => [
-    `The taint “uninitialized” is removed from ${hosts.length > 2 ? `${hosts.length} nodes` : hosts.join(" and ")}.`,
+    `The taint “uninitialized” is removed from ${listed(hosts, "nodes")}.`,
     "It kept pods away.",
   ],
   "users-unserved": () => [
     "Users try, but none gets in yet.",
     "Without kube-proxy, no rule leads them to a pod.",
   ],
-  "first-user-served": () => [
-    "The first user gets an answer.",
-    "The request reached a node, and kube-proxy’s rules led it to a pod.",
-  ],
+  "first-user-served": ({ through }) => FIRST_USERS[through],
 };

@@ -3,6 +3,7 @@ import type { ActKey, Relation } from "../../scene/inspection/inspect-types";
 import type { PolicyPeerView, Reasons } from "../../scene/why/reasons";
 import type { CaptionKey } from "../../scene/narration/caption-messages";
 import type { Component } from "../../shared/contracts/components";
+import { nameList } from "../name-list";
 import { bytesText, coresText, spanText } from "../units";
 import { instanceName } from "./start-stop";
 import { plural } from "./plural";
@@ -80,6 +81,7 @@ const reasons: WhyMessages["reasons"] = {
     `Between ${host} and the API, ` +
     (percent > 0 ? `${percent} % of the packets are lost.` : `each packet takes ${ms} ms longer.`),
   "process-down": ({ host, process }) => `${process} does not run on ${host}.`,
+  "process-starting": ({ host, process }) => `${process} is starting on ${host}.`,
   "not-started": ({ host, process }) => `${process} does not run on ${host} until somebody starts it.`,
   "exits-without": ({ host, process, dependency }) =>
     `${process} on ${host} exits after each start: ${dependency} does not run there.`,
@@ -88,6 +90,7 @@ const reasons: WhyMessages["reasons"] = {
   "component-missing": ({ component }) => MISSING[component],
   "no-quorum": ({ alive, members }) =>
     `etcd has no majority (${alive} of ${members}): nobody can write anything. Most reads fail, too.`,
+  "etcd-starting": () => "etcd is starting.",
   "no-space": () =>
     "etcd is full (NOSPACE): nothing new is saved. Compact it, defragment it and disarm the alarm.",
   "no-api": () => "No API server can be reached.",
@@ -181,6 +184,7 @@ const reasons: WhyMessages["reasons"] = {
       pods === 1 ? `the only pod with ${selector}` : `none of the ${pods} pods with ${selector}`
     } is ${pods === 1 ? "not " : ""}ready.`,
   "selects-nothing": () => "It selects no pods by itself: somebody else writes its endpoints.",
+  "balancer-pending": () => "The cloud is still setting up the load balancer.",
   "no-address": () => "The cloud has not given it an address yet.",
   serves: ({ selector, ready }) =>
     `It sends requests to ${ready} ready ${ready === 1 ? "pod" : "pods"} with ${selector}.`,
@@ -264,7 +268,7 @@ const beginnings: WhyMessages["beginnings"] = {
     `${byAutoscaler ? "the autoscaler" : "you"} asked for ${plural(want, "pod", "pods")} of ${name}`,
   "deployment-image": ({ name, images }) => `${name} got the image ${images}`,
   "pods-deleted": ({ pods, byYou, byController }) =>
-    `${byYou ? "you" : byController ? "your controller" : "the cluster"} deleted ${pods.join(", ")}`,
+    `${byYou ? "you" : byController ? "your controller" : "the cluster"} deleted ${nameList("and")(pods, "pods")}`,
 };
 
 const acts: WhyMessages["acts"] = {

@@ -5,6 +5,8 @@ import type { Goal } from "../model/checklist";
 import type { HostView } from "../model/hosts";
 import type { PodView } from "../model/pods";
 import type { Source } from "../source";
+import { loadBalancerState } from "../start-stop/load-balancer-state";
+import { trafficView } from "../views/outside-view";
 import { controlPlaneProblems } from "../why/cluster-health";
 import { missingComponents, noWorkerReasons } from "../why/components";
 import { whyHost } from "../why/host";
@@ -67,8 +69,15 @@ function diagnose(
       return [...whyDown(source, workers, "kube-proxy"), ...reasons];
     }
     case "users":
-      return reasonsOf(whyHost(source, "users"));
+      return [...whyNoBalancer(source), ...reasonsOf(whyHost(source, "users"))];
   }
+}
+
+/** Empty unless the load balancer is all that users lack. */
+function whyNoBalancer(source: Source): readonly Reason[] {
+  const { cluster } = source;
+  if (loadBalancerState(cluster) !== "pending" || trafficView(cluster).okShare <= 0) return [];
+  return [...missingComponents(source, "cloud-controller-manager"), because("balancer-pending", {})];
 }
 
 /** Explains why a component runs on none of these machines. Empty if it runs on one. */

@@ -8,6 +8,7 @@ import type { Goal } from "../model/checklist";
 import type { HealthView } from "../model/health";
 import type { HostView } from "../model/hosts";
 import type { PodView } from "../model/pods";
+import { loadBalancerState } from "../start-stop/load-balancer-state";
 
 /** The current frame's views. */
 export interface ProbeInput {
@@ -55,7 +56,7 @@ function doRulesReachPod({ cluster, workers, pods }: ProbeInput): boolean {
 function areUsersServed({ cluster, pods }: ProbeInput): boolean {
   const { users } = cluster.machines;
   const rate = users.control.requestsPerSecond;
-  if (rate <= 0 || !pods.some(hasLiveContainer)) return false;
+  if (rate <= 0 || !pods.some(hasLiveContainer) || loadBalancerState(cluster) === "pending") return false;
   return users.outcomes(Math.max(1, RECENT_REQUESTS / rate) * SECOND).ok > 0;
 }
 

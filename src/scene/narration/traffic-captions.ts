@@ -3,6 +3,7 @@ import { SITE } from "../../sim/cluster/traffic/published-site";
 import { makeSentence, type Sentence } from "../captions/sentence";
 import type { CaptionView } from "../model/captions";
 import { isMissing, viewMember } from "../start-stop/component-state";
+import { loadBalancerState } from "../start-stop/load-balancer-state";
 import { trafficView } from "../views/outside-view";
 
 const hasServedUser = ({ kernel }: Cluster): boolean =>
@@ -18,15 +19,20 @@ export class TrafficCaptions {
   #failing = false;
   /** True until a cluster that began empty has served a user. */
   #isUnserved: boolean;
+  /** True until a cluster that began empty has served a user through its load balancer, or needs none. */
+  #awaitsBalancer: boolean;
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
     this.#isUnserved = cluster.config.empty === true && !hasServedUser(cluster);
+    this.#awaitsBalancer =
+      this.#isUnserved || (cluster.config.empty === true && loadBalancerState(cluster) === "pending");
   }
 
   /** User requests emit no facts, so the first success has to be polled for. */
   get hasPending(): boolean {
-    return this.#isUnserved && hasServedUser(this.#cluster);
+    if (this.#isUnserved) return hasServedUser(this.#cluster);
+    return this.#awaitsBalancer && loadBalancerState(this.#cluster) !== "pending";
   }
 
   /** True if only timers, such as the load balancer's health checks, delay the first success. */
@@ -34,7 +40,7 @@ export class TrafficCaptions {
     const cluster = this.#cluster;
     const { control } = cluster.machines.users;
     return (
-      this.#isUnserved &&
+      (this.#isUnserved || (this.#awaitsBalancer && !isMissing(cluster, "cloud-controller-manager"))) &&
       control.requestsPerSecond > 0 &&
       cluster.recorded.services.get(SITE) !== undefined &&
       !isMissing(cluster, "kube-proxy")
@@ -44,10 +50,12 @@ export class TrafficCaptions {
   /** Captions the first success, and the onset of failures. Blocking by NetworkPolicies has its own caption. */
   next(): Sentence | undefined {
     if (this.hasPending) {
-      this.#isUnserved = false;
-      // The earlier failures still count towards the success rate.
-      this.#failing = true;
-      return makeSentence("first-user-served", {}, 2, ["users", SITE]);
+      const balancer = loadBalancerState(this.#cluster);
+      const isNews = this.#isUnserved || balancer === "serving";
+      this.#isUnserved = this.#failing = false;
+      this.#awaitsBalancer = balancer === "pending";
+      const through = balancer === "serving" ? "load-balancer" : "node";
+      if (isNews) return makeSentence("first-user-served", { through }, 2, ["users", SITE]);
     }
     if (this.#isUnserved && !this.#lacksOnlyProxy()) return undefined;
     const { failures } = this.#cluster.machines.users;

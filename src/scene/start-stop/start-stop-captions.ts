@@ -31,7 +31,7 @@ export class StartStopCaptions {
   readonly #freeLeases = new Set<string>();
   /** Processes that have lost their lease, and are about to exit. */
   readonly #lostLeases = new Set<string>();
-  readonly #installed: string[] = [];
+  #hasInstalledWorkload = false;
   #isApiGone = false;
 
   constructor(cluster: Cluster) {
@@ -95,14 +95,9 @@ export class StartStopCaptions {
           ? this.#command(starts, { host: "", component: "kube-proxy" })
           : makeSentence("kube-proxy-failed", { starts, status }, 2, ["workstation"]);
       }
-      case "addons-installed": {
+      case "addons-installed":
         this.#reach(fact.kind);
-        const about = this.#processes.hostsOf("kube-apiserver").map((host) => `${host}/kube-apiserver`);
-        return makeSentence(fact.kind, { names: this.#installed.map(baseName) }, 2, [
-          ...this.#installed,
-          ...about,
-        ]);
-      }
+        return this.#hasInstalledWorkload ? undefined : this.#installation([]);
       case "process-start":
       case "process-exit": {
         const { host, process: component } = fact;
@@ -116,6 +111,14 @@ export class StartStopCaptions {
       default:
         return usual;
     }
+  }
+
+  #installation(workloads: readonly string[]): Sentence {
+    const servers = this.#processes.hostsOf("kube-apiserver").map((host) => `${host}/kube-apiserver`);
+    return makeSentence("addons-installed", { names: workloads.map(baseName) }, 2, [
+      ...workloads,
+      ...servers,
+    ]);
   }
 
   #command(starts: boolean, { host, component }: ComponentInstance): Sentence {
@@ -180,6 +183,12 @@ export class StartStopCaptions {
         : data.type === "create";
       this.#freeLeases[isFree ? "add" : "delete"](name);
     }
+    if (usual?.key === "deployment-made" && this.isInstalling) {
+      if (subject.includes("/kube-system/")) return undefined;
+      // Running controllers react to this write before the installer has finished.
+      this.#hasInstalledWorkload = true;
+      return this.#installation(usual.about);
+    }
     if (!subject.startsWith("nodes/")) return usual;
     // The subject determines the object's type.
     const next = data.next as Node | undefined;
@@ -221,10 +230,6 @@ export class StartStopCaptions {
       case "backend-out":
       case "backends-out":
         return this.#isBefore(`backend ${id}`) ? undefined : caption;
-      case "deployment-made":
-        if (!this.isInstalling) return caption;
-        if (!id.includes("/kube-system/")) this.#installed.push(id);
-        return undefined;
       default:
         return caption;
     }

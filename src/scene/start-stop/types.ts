@@ -34,6 +34,8 @@ export type StopEffect = "outage" | "failover" | "redundant" | "majority-left";
 /** `back-off` is a repeated `no-etcd`. */
 export type ExitReason = "no-etcd" | "back-off" | "no-containerd" | "lease";
 
+export type UserRoute = "node" | "load-balancer";
+
 export interface StartStopMessages {
   "you-started": ComponentInstance & StartEffect;
   "you-stopped": ComponentInstance & { readonly impact: StopEffect };
@@ -47,5 +49,6 @@ export interface StartStopMessages {
   "node-initialized": { readonly hosts: readonly string[] };
   /** The site has a ready pod, but kube-proxy has never routed a user to it. */
   "users-unserved": object;
-  "first-user-served": object;
+  /** The first success at a node port, or at the address of the load balancer. */
+  "first-user-served": { readonly through: UserRoute };
 }

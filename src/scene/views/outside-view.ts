@@ -3,11 +3,12 @@ import { SITE } from "../../sim/cluster/traffic/published-site";
 import { policyNarrationOf } from "../narration/lazy-policy-narration";
 import type { CloudView, TrafficView } from "../model/health";
 
-/** Summarizes user requests over the last ten seconds. */
+/** Summarizes user requests over the last ten seconds. Failures during the building of a cluster do not linger. */
 export function trafficView(cluster: Cluster): TrafficView {
-  const { requestsPerSecond, target } = cluster.machines.users.control;
+  const { users } = cluster.machines;
+  const { requestsPerSecond, target } = users.control;
   const { host, path = "", ip = "" } = target() ?? {};
-  const outcomes = cluster.machines.users.outcomes();
+  const outcomes = cluster.config.empty ? users.outcomesSinceLaunch() : users.outcomes();
   return {
     requestsPerSecond,
     site: host === undefined ? "" : (host || ip) + path,

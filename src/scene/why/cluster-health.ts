@@ -1,8 +1,10 @@
+import { memberOf } from "../../sim/cluster/components/member-of";
 import { isStopped } from "../../sim/cluster/start-stop/is-stopped";
+import type { Host } from "../../sim/kernel/host";
 import type { Source } from "../source";
 import { hasQuorum, isEtcdFull, isFirewalledFromApi } from "../narration/cluster-health";
 import { faultReasons, isNodeAgent } from "./faults";
-import { missingComponents, notRunningReasons } from "./components";
+import { isStarting, missingComponents, notRunningReasons } from "./components";
 import { because, type Reason } from "./reasons";
 
 /** Problems that block all writes: no etcd quorum, no API server, or a full etcd. */
@@ -12,7 +14,12 @@ export function controlPlaneProblems(source: Source): Reason[] {
   const { together: alive, members, api } = standing;
   const missing = missingComponents(source, hasQuorum(standing) ? "kube-apiserver" : "etcd");
   if (missing.length > 0) return missing;
-  if (!hasQuorum(standing)) return [because("no-quorum", { alive, members })];
+  if (!hasQuorum(standing)) {
+    const isLoading = (host: Host): boolean => !memberOf(host) && isStarting(source, host, "etcd");
+    if (source.cluster.machines.masters.some(isLoading)) return [because("etcd-starting", {})];
+    // Only a running member knows the membership.
+    return [because("no-quorum", { alive, members: members || standing.masters.length })];
+  }
   if (!api) return [because("no-api", {})];
   return isEtcdFull(standing) ? [because("no-space", {})] : [];
 }

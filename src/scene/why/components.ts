@@ -3,9 +3,13 @@ import type { Component } from "../../shared/contracts/components";
 import { isStopped } from "../../sim/cluster/start-stop/is-stopped";
 import type { Host } from "../../sim/kernel/host";
 import { SECOND } from "../../sim/kernel/time";
+import { isProcessRunning } from "../narration/cluster-health";
 import type { Source } from "../source";
 import { backOffEnd, isMissing, isUninitialized, missingDependency } from "../start-stop/component-state";
 import { because, type Reason } from "./reasons";
+
+/** A component that still does not run this long after its Start has a problem. */
+const STARTUP_TIME = 10 * SECOND;
 
 /** One reason for each of the components that is started nowhere. */
 export const missingComponents = ({ cluster, standing }: Source, ...components: Component[]): Reason[] =>
@@ -13,12 +17,31 @@ export const missingComponents = ({ cluster, standing }: Source, ...components: 
     .filter((component) => standing && isMissing(cluster, component))
     .map((component) => because("component-missing", { component }));
 
+/** True shortly after a Start, if the machine can run the component. One Start covers kube-proxy on all nodes. */
+export function isStarting({ cluster, time }: Source, machine: Host, process: string): boolean {
+  const needed: Component[] = process === "kube-proxy" ? ["kube-controller-manager", "kube-scheduler"] : [];
+  return (
+    cluster.history.entries.some(
+      ({ at, command }) =>
+        time - at < STARTUP_TIME &&
+        command.type === "start-component" &&
+        command.component === process &&
+        (command.host === machine.name || process === "kube-proxy"),
+    ) &&
+    ["kubelet", "containerd"].every((agent) => isProcessRunning(machine, agent)) &&
+    !isStopped(cluster, machine, process) &&
+    !needed.some((component) => isMissing(cluster, component))
+  );
+}
+
 /** Explains why a process does not run on a working machine. */
 export function notRunningReasons(source: Source, machine: Host, process: string): Reason[] {
   const host = machine.name;
   if (isStopped(source.cluster, machine, process)) return [because("not-started", { host, process })];
   const dependency = missingDependency(machine, process);
   const end = backOffEnd(machine, process);
+  if (!dependency && !end && isStarting(source, machine, process))
+    return [because("process-starting", { host, process })];
   return [
     dependency
       ? because("exits-without", { host, process, dependency })

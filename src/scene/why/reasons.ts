@@ -38,6 +38,7 @@ export interface Reasons {
   "slow-disk": OfHost & { readonly times: number };
   "bad-link": OfHost & { readonly ms: number; readonly percent: number };
   "process-down": OfHost & { readonly process: string };
+  "process-starting": Reasons["process-down"];
   "not-started": Reasons["process-down"];
   /** The process exits at startup, because `dependency` does not run on its machine. */
   "exits-without": Reasons["process-down"] & { readonly dependency: string };
@@ -48,6 +49,7 @@ export interface Reasons {
   "component-missing": { readonly component: Component };
   "no-quorum": { readonly alive: number; readonly members: number };
   "no-api": object;
+  "etcd-starting": object;
   "no-space": object;
 
   // Pods.
@@ -130,6 +132,7 @@ export interface Reasons {
   "selects-none": { readonly selector: string };
   "selects-unready": { readonly selector: string; readonly pods: number };
   "selects-nothing": object;
+  "balancer-pending": object;
   "no-address": object;
   serves: { readonly selector: string; readonly ready: number };
 

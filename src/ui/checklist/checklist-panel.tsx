@@ -1,6 +1,7 @@
 /** The checklist beside a cluster that started empty. Narrow screens show only its first open line until expanded. */
 import { useEffect, useState, type ReactNode } from "react";
 import { checklistMessages } from "../../i18n/checklist";
+import { isTrafficFailing } from "../../i18n/health";
 import { text } from "../../i18n/text";
 import { reasonText } from "../../i18n/why";
 import type { ChecklistView, MissingStart } from "../../scene/model/checklist";
@@ -77,12 +78,17 @@ function Controls({ missing }: Pick<ChecklistView, "missing">): ReactNode {
 export function ChecklistPanel(): ReactNode {
   const checklist = useCluster((state) => sceneOf(state)?.checklist);
   const follows = useCluster(({ clock }) => clock.led !== undefined);
+  const isFailing = useCluster((state) => {
+    const traffic = sceneOf(state)?.traffic;
+    return traffic !== undefined && isTrafficFailing(traffic);
+  });
   const [expanded, setExpanded] = useState(false);
   if (!checklist) return null;
   const words = checklistMessages();
   const { lines, missing } = checklist;
   const count = lines.filter(({ met }) => met).length;
-  const isComplete = count === lines.length;
+  const isComplete = count === lines.length && !isFailing;
+  const hint = missing.length > 0 ? words.intro : words.allStarted;
   const progress = words.progress(count, lines.length);
   return (
     <section
@@ -100,7 +106,7 @@ export function ChecklistPanel(): ReactNode {
           {progress} <span aria-hidden>{expanded ? "▾" : "▸"}</span>
         </Button>
       </header>
-      {!follows && <p>{isComplete ? words.complete : words.intro}</p>}
+      {!follows && <p>{isComplete ? words.complete : hint}</p>}
       <Lines {...checklist} />
       {!follows && <Controls missing={missing} />}
     </section>

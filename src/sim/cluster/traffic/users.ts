@@ -37,6 +37,16 @@ export class Users {
     return this.#view?.recent(window) ?? { total: 0, ok: 0, lastError: "" };
   }
 
+  /** Once requests succeed, leaves out those that failed before their address first worked. */
+  outcomesSinceLaunch(): TrafficOutcomes {
+    const counted = this.#view?.recent(WINDOW, true);
+    return counted && counted.ok > 0 ? counted : this.outcomes();
+  }
+
+  hasReached(ip: string): boolean {
+    return this.#view?.reached.has(ip) === true;
+  }
+
   get #view(): UsersView | undefined {
     return this.#network.host("users").processes.get("users")?.view as UsersView | undefined;
   }

@@ -36,6 +36,8 @@ export interface UserRequestOutcome {
   readonly took: Micros;
   /** Empty on success, else `connection refused`, `timed out`, `HTTP 503`, … */
   readonly error: string;
+  /** It failed, and was sent to a Service's address at which no request had succeeded yet. */
+  readonly isPremature?: boolean;
 }
 
 export interface OutcomeCount {
@@ -51,7 +53,9 @@ export interface UsersView {
   readonly total: number;
   readonly succeeded: number;
   /** The outcomes of the last `window` microseconds, counted. */
-  recent(window: Micros): OutcomeCount;
+  recent(window: Micros, skipsPremature?: boolean): OutcomeCount;
+  /** The addresses at which a request has succeeded. */
+  readonly reached: ReadonlySet<string>;
   /** The newest outcomes, oldest first. */
   outcomes(): readonly UserRequestOutcome[];
 }
@@ -95,6 +99,7 @@ export function* requestSite(
 class Users implements UsersView {
   total = 0;
   succeeded = 0;
+  readonly reached = new Set<string>();
   readonly #process: Process;
   readonly #control: TrafficControl;
   #outcomes: UserRequestOutcome[] = [];
@@ -108,7 +113,7 @@ class Users implements UsersView {
     return this.#outcomes;
   }
 
-  recent(window: Micros): OutcomeCount {
+  recent(window: Micros, skipsPremature = false): OutcomeCount {
     const from = this.#process.now - window;
     let total = 0;
     let ok = 0;
@@ -116,6 +121,7 @@ class Users implements UsersView {
     for (let i = this.#outcomes.length - 1; i >= 0; i--) {
       const outcome = this.#outcomes[i] as UserRequestOutcome;
       if (outcome.at < from) break;
+      if (skipsPremature && outcome.isPremature) continue;
       total++;
       if (outcome.error === "") ok++;
       else if (lastError === "") lastError = outcome.error;
@@ -142,15 +148,24 @@ class Users implements UsersView {
 
   *#request(site: Site): Task {
     const from = this.#process.now;
+    const isNewAddress = site.host === undefined && !this.reached.has(site.ip);
     const { answer } = yield* requestSite(this.#process, site);
     const status = answer.ok ? (answer.value as ApiResponse).status : 0;
     let error = "";
     if (!answer.ok) error = ERRORS[answer.error];
     else if (status >= 400) error = `HTTP ${status}`;
     this.total++;
-    if (error === "") this.succeeded++;
+    if (error === "") {
+      this.succeeded++;
+      this.reached.add(site.ip);
+    }
     const { now } = this.#process;
-    const outcome = { at: now, took: now - from, error };
+    const outcome = {
+      at: now,
+      took: now - from,
+      error,
+      ...(error !== "" && isNewAddress && { isPremature: true }),
+    };
     this.#outcomes.push(outcome);
     this.#control.onOutcome?.(outcome);
     if (this.#outcomes.length > 2 * REMEMBERED) this.#outcomes = this.#outcomes.slice(-REMEMBERED);
