@@ -132,7 +132,8 @@ export const startStopCaptions: StartStopFormatters = {
     `Diesmal ist ${needs} da.`,
   ],
   "addons-installed": ({ names }) => [
-    `Der API-Server antwortet: Der Installer legt die Add-ons${names.length > 0 ? ` und ${listed(names, "Deployments")}` : ""} an.`,
+    `Der API-Server antwortet: Der Installer legt die Add-ons` +
+      `${names.length > 0 ? ` und ${listed(names, "Deployments")}` : ""} an.`,
     "Zuerst sind das nur Einträge in etcd.",
   ],
   "node-initialized": ({ hosts }) => [
@@ -143,5 +144,5 @@ export const startStopCaptions: StartStopFormatters = {
     "Nutzer versuchen es, aber noch kommt keiner durch.",
     "Ohne kube-proxy führt sie keine Regel zu einem Pod.",
   ],
-  "first-user-served": ({ through }) => FIRST_USERS[through],
+  "first-user-served": ({ through = "node" }) => FIRST_USERS[through],
 };

@@ -382,9 +382,11 @@ const captionMessages: StoryMessages["tellings"] = {
   "claims-gone": ({ claims }) =>
     `${by(claims, `Der Claim ${claims[0]} ist`, `${claims.length} Claims sind`)} weg.`,
   "volumes-attached": ({ claims, host }) =>
-    `${by(claims, "Die Disk", "Die Disks")} von ${listed(claims, "Claims")} ${by(claims, "hängt", "hängen")} jetzt an ${host}.`,
+    `${by(claims, "Die Disk", "Die Disks")} von ${listed(claims, "Claims")} ` +
+    `${by(claims, "hängt", "hängen")} jetzt an ${host}.`,
   "volumes-detached": ({ claims, host }) =>
-    `${by(claims, "Die Disk", "Die Disks")} von ${listed(claims, "Claims")} ${by(claims, "hat", "haben")} ${host} verlassen.`,
+    `${by(claims, "Die Disk", "Die Disks")} von ${listed(claims, "Claims")} ` +
+    `${by(claims, "hat", "haben")} ${host} verlassen.`,
 
   "deployment-made": ({ name, want }) => `Du möchtest ${plural(want, "Replica", "Replicas")} von ${name}.`,
   "deployment-scaled": ({ name, want, before }, byAutoscaler) =>

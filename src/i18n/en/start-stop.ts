@@ -146,7 +146,8 @@ export const startStopCaptions: StartStopFormatters = {
     `This time ${needs} is there.`,
   ],
   "addons-installed": ({ names }) => [
-    `The API server answers: the installer applies the add-ons${names.length > 0 ? ` and ${listed(names, "Deployments")}` : ""}.`,
+    `The API server answers: the installer applies the add-ons` +
+      `${names.length > 0 ? ` and ${listed(names, "Deployments")}` : ""}.`,
     "They begin as records in etcd.",
   ],
   "node-initialized": ({ hosts }) => [
@@ -157,5 +158,5 @@ export const startStopCaptions: StartStopFormatters = {
     "Users try, but none gets in yet.",
     "Without kube-proxy, no rule leads them to a pod.",
   ],
-  "first-user-served": ({ through }) => FIRST_USERS[through],
+  "first-user-served": ({ through = "node" }) => FIRST_USERS[through],
 };

@@ -175,7 +175,8 @@ const captionMessages: StoryMessages["tellings"] = {
   "cloud-back": () => "The cloud answers again.",
 
   "leases-lost": ({ host, processes }) =>
-    `${host} could not renew its lease: its ${listed(processes, "processes")} ${it(processes, "stops", "stop")} leading.`,
+    `${host} could not renew its lease: ` +
+    `its ${listed(processes, "processes")} ${it(processes, "stops", "stop")} leading.`,
   "woke-late": ({ host, processes }) => [
     `${listed(processes, "processes")} on ${host} woke up too late.`,
     "The lease, the right to lead, was not renewed in time.",

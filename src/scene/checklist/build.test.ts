@@ -1,13 +1,12 @@
 /** Builds a cluster as quickly as a clicker does, and samples the checklist and the traffic throughout. */
 import { expect, it } from "vitest";
+import type { ClusterConfig } from "../../sim/cluster/commands";
 import { SITE } from "../../sim/cluster/traffic/published-site";
 import { EMPTY_CLUSTER } from "../../sim/cluster/default-cluster";
 import { MS, SECOND } from "../../sim/kernel/time";
 import { ClusterHarness } from "../../sim/testing/cluster-harness";
 import type { Scene } from "../model/scene";
 import { SceneBuilder } from "../scene-builder";
-
-type ClusterConfig = typeof EMPTY_CLUSTER;
 
 const SAMPLE_INTERVAL = 100 * MS;
 

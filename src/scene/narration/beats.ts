@@ -57,7 +57,7 @@ const BEATS: DedupKeys = {
   "addons-installed": always,
   "node-initialized": always,
   "users-unserved": always,
-  "first-user-served": ({ through }) => through,
+  "first-user-served": ({ through = "node" }) => through,
   "you-added-worker": always,
   "you-removed-worker": host,
   "you-slowed-disk": ({ host: at, factor }) => `${at} ${factor}`,

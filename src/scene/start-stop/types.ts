@@ -49,6 +49,6 @@ export interface StartStopMessages {
   "node-initialized": { readonly hosts: readonly string[] };
   /** The site has a ready pod, but kube-proxy has never routed a user to it. */
   "users-unserved": object;
-  /** The first success at a node port, or at the address of the load balancer. */
-  "first-user-served": { readonly through: UserRoute };
+  /** The first success at a node port (the default), or at the address of the load balancer. */
+  "first-user-served": { readonly through?: UserRoute };
 }
