@@ -211,6 +211,8 @@ export class StatusManager {
       }
       entry.written = version;
       rounds?.reported(entry.pod, told, entry.version === version);
+      // The cache may be newer than the base: it can change before the first report, and during any report.
+      this.observe(uid, this.#pods.pods.get(of) ?? this.#objectOf(entry) ?? object);
     }
     return yield* this.#deleteFinished(entry);
   }
@@ -228,14 +230,14 @@ export class StatusManager {
     return isOver(status) && !isOver(recorded) && this.couldRun(uid) ? notYetOver(recorded, status) : status;
   }
 
-  /** What a failed report means: gone objects are forgotten, the rest is tried again. */
+  /** Handles a failed report. False: to be tried again, since the server or the credentials may recover. */
   #refused(uid: string, code: number, reason: string | undefined): boolean {
     if (code === 404 || (code === 409 && reason === "Conflict")) {
       const entry = this.#entries.get(uid);
       if (entry !== undefined) entry.written = entry.version;
       return true;
     }
-    return code !== 0 && code < 500 && reason !== TRANSPORT && code !== 429;
+    return code !== 0 && code < 500 && reason !== TRANSPORT && ![401, 403, 429].includes(code);
   }
 
   *#deleteFinished(entry: Entry): Task<boolean> {
