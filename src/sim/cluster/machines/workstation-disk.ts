@@ -45,7 +45,13 @@ export function provisionWorkstation(host: Host, masters: number): Machine {
   const endpoints = Array.from({ length: masters }, (_, i) => `https://${masterIp(i + 1)}:2379`);
   files.write("/root/etcd.env", etcdEnvironment(endpoints));
   files.write("/etc/hosts", "127.0.0.1\tlocalhost\n");
-  for (const path of ["/etc/group", "/etc/os-release", "/etc/passwd", "/etc/sudoers"] as const)
+  for (const path of [
+    "/etc/group",
+    "/etc/hostname",
+    "/etc/os-release",
+    "/etc/passwd",
+    "/etc/sudoers",
+  ] as const)
     host.disk.provision(path, { asText: () => machineFile.get()(path, host, "") });
   return {
     host,
