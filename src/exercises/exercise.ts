@@ -17,6 +17,7 @@ export interface Step {
   readonly moments: readonly Moment[];
   /** Strings that no output line may contain. */
   readonly never: readonly string[];
+  readonly exitCode: number;
 }
 
 export interface Exercise {
@@ -29,11 +30,11 @@ export interface Exercise {
 interface Draft {
   title: string;
   notYet: string | undefined;
-  steps: { line: string; again: boolean; moments: Moment[]; never: string[] }[];
+  steps: { line: string; again: boolean; moments: Moment[]; never: string[]; exitCode: number }[];
 }
 
 const KEYS = { "^C": "interrupt", "^D": "end" } as const;
-const ROW = /^(?<mark>==|not yet:|[$?>!<]|\^[CD])(?: (?<rest>.*))?$/;
+const ROW = /^(?<mark>==|not yet:|exit:|[$?>!<]|\^[CD])(?: (?<rest>.*))?$/;
 /** Opens a here-document; what follows is typed, too, up to its last word. */
 const HERE_DOCUMENT = /<<-?\s*["']?(?<word>\w+)/;
 
@@ -54,7 +55,7 @@ export function readExercises(text: string): readonly Exercise[] {
     else if (exercise === undefined || row.trim() === "") continue;
     else if (mark === "not yet:") exercise.notYet = rest;
     else if (mark === "$" || mark === "?") {
-      exercise.steps.push({ line: rest, again: mark === "?", moments: [], never: [] });
+      exercise.steps.push({ line: rest, again: mark === "?", moments: [], never: [], exitCode: 0 });
       typedUntil = HERE_DOCUMENT.exec(rest)?.groups?.["word"];
     } else {
       const step = exercise.steps.at(-1);
@@ -62,6 +63,7 @@ export function readExercises(text: string): readonly Exercise[] {
         throw new Error(`line ${index + 1}: nothing was typed that "${row}" could answer`);
       if (mark === ">") step.line += `\n${rest}`;
       else if (mark === "!") step.never.push(rest);
+      else if (mark === "exit:") step.exitCode = Number(rest);
       else if (mark === "<") step.moments.push({ kind: "typed", text: rest });
       else if (mark === "") step.moments.push({ kind: "answer", text: row });
       else step.moments.push({ kind: "key", key: KEYS[mark as keyof typeof KEYS] });

@@ -9,6 +9,8 @@ const TIMEOUT_SECONDS = 300;
 const TYPING_PAUSE = 1;
 /** Between looking and looking again. */
 const PAUSE = 3;
+/** A shell's exit code for a command that Ctrl+C has ended. */
+const INTERRUPTED = 130;
 
 const plain = (line: string): string => line.replaceAll(/\s+/g, " ").trim();
 
@@ -52,7 +54,7 @@ export class Learner {
     const terminal = new PageTerminal(this.#cluster, name);
     const other = new PageTerminal(this.#cluster, "other");
     const must = (at: PageTerminal, line: string): void =>
-      this.#take(at, { line, again: false, moments: [], never: [] });
+      this.#take(at, { line, again: false, moments: [], never: [], exitCode: 0 });
     must(other, `kubectl create namespace ${name}`);
     must(other, `kubectl config set-context --current --namespace=${name}`);
     must(terminal, `mkdir ${name} && cd ${name}`);
@@ -74,7 +76,8 @@ export class Learner {
     }
   }
 
-  #try(terminal: PageTerminal, { line, again, moments, never }: Step): { wrong?: string; screen: string } {
+  #try(terminal: PageTerminal, step: Step): { wrong?: string; screen: string } {
+    const { line, again, moments, never, exitCode } = step;
     const typed = terminal.type(line);
     const reader = new Reader(typed);
     const missing = moments.find(
@@ -89,7 +92,9 @@ export class Learner {
     if (missing !== undefined) return { wrong: "it had ended before all was typed", screen };
     if (forbidden !== undefined) return { wrong: `a line with "${forbidden}"`, screen };
     if (!ended) return { wrong: "it did not end", screen };
-    if (moments.length === 0 && code !== 0) return { wrong: `it ended with ${code}`, screen };
+    const pressedCtrlC = moments.some((moment) => moment.kind === "key" && moment.key === "interrupt");
+    if (code !== exitCode && !(pressedCtrlC && code === INTERRUPTED))
+      return { wrong: `exit code ${code}, expected ${exitCode}`, screen };
     return { screen };
   }
 
