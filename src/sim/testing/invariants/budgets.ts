@@ -12,7 +12,10 @@ import type { Change, Report, Watcher } from "./watcher";
 /** Upper bound for a controller to observe a loss, under any network and disk conditions. */
 const PROPAGATION_TIMEOUT = 60 * SECOND;
 
-/** The controller counts cached pods, so it misses those just created, as upstream does. */
+/**
+ * The controller counts cached pods, so it can miss those created within this time of a recount. As upstream, the
+ * usage then stays too low until the next recount, which a pod's creation does not trigger.
+ */
 const RECOUNT = 2 * SECOND;
 
 /** Evictions leave what disruption budgets need, and no namespace has more pods than its quota. */
@@ -26,6 +29,8 @@ export class Budgets implements Watcher {
 
   /** When each quota was last counted anew. */
   readonly #recounted = new Map<string, number>();
+  /** Creation times of pods, by uid. */
+  readonly #createdAt = new Map<string, number>();
 
   constructor(_cluster: Cluster, report: Report, ledger: Ledger) {
     this.#report = report;
@@ -64,16 +69,21 @@ export class Budgets implements Watcher {
     if (this.#limits.get(subject)?.most !== most) this.#limits.set(subject, { most, since: at });
   }
 
-  #created({ metadata: { name, namespace } }: Pod, at: number): void {
+  #created({ metadata: { name, namespace, uid } }: Pod, at: number): void {
+    this.#createdAt.set(uid, at);
     for (const { metadata } of this.#in<ResourceQuota>(namespace, "resourcequotas")) {
       const subject = `resourcequotas/${namespace}/${metadata.name}`;
       const limit = this.#limits.get(subject);
       if (limit?.most === undefined || at - limit.since < PROPAGATION_TIMEOUT) continue;
-      if (at - (this.#recounted.get(subject) ?? -RECOUNT) < RECOUNT) continue;
+      const recounted = this.#recounted.get(subject) ?? -RECOUNT;
+      if (at - recounted < RECOUNT) continue;
       const most = Number(limit.most);
-      const there = this.#in<Pod>(namespace, "pods").filter((pod) => isCounted(pod, at)).length;
-      if (there > most)
-        this.#report("quotas are kept", `${name} is pod ${there}, ${metadata.name} allows ${most}`);
+      const counted = this.#in<Pod>(namespace, "pods").filter((pod) => isCounted(pod, at));
+      const possiblyMissed = counted.filter(
+        (pod) => Math.abs((this.#createdAt.get(pod.metadata.uid) ?? Infinity) - recounted) < RECOUNT,
+      );
+      if (counted.length - possiblyMissed.length > most)
+        this.#report("quotas are kept", `${name} is pod ${counted.length}, ${metadata.name} allows ${most}`);
     }
   }
 

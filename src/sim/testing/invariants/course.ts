@@ -52,17 +52,24 @@ const PODS: readonly Rule<Pod>[] = [
     promise: "no restart is forgotten",
     needsMemory: true,
     broken: (before, after) => {
-      for (const { name, restartCount } of before.status.containerStatuses ?? []) {
-        const now = after.status.containerStatuses?.find((c) => c.name === name)?.restartCount;
+      const isMirror = after.metadata.annotations?.["kubernetes.io/config.mirror"] !== undefined;
+      for (const { name, restartCount, containerID } of before.status.containerStatuses ?? []) {
+        const current = after.status.containerStatuses?.find((c) => c.name === name);
+        // The count comes from the runtime. A static pod whose manifest is removed and restored starts with new
+        // containers, and keeps its mirror pod if the kubelet could not delete it.
+        if (isMirror && current?.containerID !== containerID) continue;
+        const now = current?.restartCount;
         if (now !== undefined && now < restartCount) return `${name}: ${restartCount} became ${now}`;
       }
       return undefined;
     },
   },
   rule("what may not restart does not", (_, { spec, status }) => {
-    // One that was made and never begun is counted as well, and is no run.
+    // As upstream, the count also grows without a second run: for a container that was created but never started,
+    // and for one that the runtime no longer lists, as after an eviction. The latter has no id.
     const again = status.containerStatuses?.find(
-      ({ restartCount, lastState }) => restartCount > 0 && lastState?.terminated !== undefined,
+      ({ restartCount, lastState, containerID }) =>
+        restartCount > 0 && containerID !== undefined && lastState?.terminated !== undefined,
     );
     return spec.restartPolicy === "Never" && again !== undefined ? `${again.name} did` : undefined;
   }),

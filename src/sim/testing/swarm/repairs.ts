@@ -191,6 +191,13 @@ const hasPostdatedReadiness = (pod: Pod, { kernel }: Cluster): boolean =>
   isPodReady(pod) &&
   (podCondition(pod, "Ready")?.lastTransitionTime ?? "") > formatTime(kernel.now);
 
+/** Only a StatefulSet recreates a deleted claim, so a pod that it has orphaned stays Pending. */
+const hasDeletedClaim = ({ metadata, spec }: Pod, { recorded }: Cluster): boolean =>
+  (spec.volumes ?? [])
+    .flatMap((volume) => volume.persistentVolumeClaim?.claimName ?? [])
+    .map((name) => recorded.persistentVolumeClaims.get(`${metadata.namespace}/${name}`))
+    .some((claim) => claim === undefined || claim.metadata.deletionTimestamp !== undefined);
+
 const NO_SETTINGS = "CreateContainerConfigError";
 
 /** Pods that cannot get well by themselves, and that nobody replaces while they are there. */
@@ -210,22 +217,26 @@ function podRepairs(cluster: Cluster): string[] {
     if (claims.length > 0)
       return [`kubectl delete pvc -n ${namespace} ${claims.join(" ")} --wait=false`, away];
     const owner = controllerOf(pod)?.kind;
+    if (owner === undefined && hasDeletedClaim(pod, cluster)) return [away];
     return usesBadImage(pod.spec) && (owner === "StatefulSet" || owner === undefined) ? [away] : [];
   });
 }
 
 /**
  * Volumes of a cluster without a cloud are folders of one machine, and go with it. What somebody has deleted is
- * attached to no machine any more.
+ * attached to no machine any more. As upstream, a volume that was deleted before its claim was bound is never
+ * bound, and its provisioner's finalizer keeps it until the claim is gone.
  */
 function lostClaims(pod: Pod, { recorded, config }: Cluster): string[] {
   const why = podCondition(pod, "PodScheduled")?.message ?? "";
   const isOutOfReach = !config.cloud && (why.includes(CONFLICT) || /volume.*not found/.test(why));
+  const deleted = [...recorded.persistentVolumes.values()].filter(
+    ({ metadata }) => metadata.deletionTimestamp !== undefined,
+  );
   return (pod.spec.volumes ?? [])
     .flatMap((volume) => volume.persistentVolumeClaim?.claimName ?? [])
     .filter((claim) => {
-      const { spec } = recorded.persistentVolumeClaims.get(`${pod.metadata.namespace}/${claim}`) ?? {};
-      const volume = recorded.persistentVolumes.get(spec?.volumeName ?? "");
-      return isOutOfReach || volume?.metadata.deletionTimestamp !== undefined;
+      const { metadata } = recorded.persistentVolumeClaims.get(`${pod.metadata.namespace}/${claim}`) ?? {};
+      return isOutOfReach || (metadata && deleted.some(({ spec }) => spec.claimRef?.uid === metadata.uid));
     });
 }

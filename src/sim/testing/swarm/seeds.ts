@@ -18,4 +18,15 @@ export const SEEDS_WITHOUT_STOPS: readonly number[] = [
 ];
 
 /** Regression seeds, included in every test run. Add a seed after fixing a bug that it found. */
-export const KNOWN_SEEDS: readonly number[] = [...SEEDS_WITHOUT_STOPS, 5001, 5002, 5003];
+export const KNOWN_SEEDS: readonly number[] = [
+  ...SEEDS_WITHOUT_STOPS,
+  5001,
+  5002,
+  5003,
+  3902836793,
+  52760400,
+  660066984,
+  3524199975,
+  935648914,
+  2479430078,
+];
