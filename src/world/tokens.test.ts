@@ -38,11 +38,19 @@ function readsToken(image: string): boolean {
   return reads;
 }
 
-it("each image that reads its token says so", { timeout: 120_000 }, () => {
-  const silent = CATALOGUE.filter(
-    ({ entrypoint, cmd, anything }) => (entrypoint ?? cmd ?? anything) !== undefined,
-  )
-    .map(imageOf)
-    .filter((image) => found(image)?.asksApi !== true && readsToken(image));
-  expect(silent).toEqual([]);
+const RUNNABLE = CATALOGUE.filter(
+  ({ entrypoint, cmd, anything }) => (entrypoint ?? cmd ?? anything) !== undefined,
+).map(imageOf);
+
+it.each([
+  ["quay.io/jetstack/cert-manager-controller", true],
+  ["kiamol/ch17-kube-explorer", true],
+  ["prom/node-exporter", false],
+])("detects whether %s reads its token: %s", (name, reads) => {
+  const images = RUNNABLE.filter((image) => image.includes(`${name}:`));
+  expect(images.map(readsToken)).toEqual([reads]);
+});
+
+it("each image that reads its token declares it", { timeout: 120_000 }, () => {
+  expect(RUNNABLE.filter((image) => found(image)?.asksApi !== true && readsToken(image))).toEqual([]);
 });

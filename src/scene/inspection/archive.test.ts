@@ -59,7 +59,10 @@ describe("inspect, at an earlier time", () => {
 
   it("omits later events and objects", () => {
     const shown = inspect(world.cluster, { kind: "pod", uid }, world.cluster.openedAt);
-    expect(shown.events.every(({ at }) => at <= world.cluster.openedAt)).toBe(true);
+    const isLater = ({ at }: { at: number }): boolean => at > world.cluster.openedAt;
+    expect(inspect(world.cluster, { kind: "pod", uid }).events.some(isLater)).toBe(true);
+    expect(shown.events).not.toHaveLength(0);
+    expect(shown.events.filter(isLater)).toEqual([]);
     expect(inspect(world.cluster, { kind: "workload", id }, 0).object).toBeNull();
   });
 });

@@ -103,7 +103,7 @@ describe("LeaderElector", () => {
     world.run(30);
     const cursor = world.kernel.trace.messageCount;
     world.run(20);
-    expect(world.kernel.trace.messagesSince(cursor).every((m) => m.quiet)).toBe(true);
+    expect(new Set(world.kernel.trace.messagesSince(cursor).map((m) => m.quiet))).toEqual(new Set([true]));
     a.kill();
     world.run(25);
     expect(world.kernel.trace.messagesSince(cursor).some((m) => !m.quiet)).toBe(true);

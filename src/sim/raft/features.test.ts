@@ -274,6 +274,7 @@ describe("tags", () => {
     cluster.delivered = [];
     cluster.propose(2, "pod", false);
     cluster.settle();
+    expect(cluster.delivered.map((m) => m.type)).toContain("MsgAppResp");
     expect(cluster.delivered.every((m) => !m.quiet)).toBe(true);
   });
 });

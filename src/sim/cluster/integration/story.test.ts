@@ -42,6 +42,7 @@ describe("worker power loss", () => {
     const world = new ClusterHarness();
     const lost = busiest(world);
     const before = webPods(world).filter((p) => p.spec.nodeName === lost);
+    expect(before).not.toHaveLength(0);
     const running = actualReady(world.cluster);
     world.do({ type: "power-off", host: lost });
     const t0 = world.now;
@@ -61,7 +62,11 @@ describe("worker power loss", () => {
     expect(taints).toContain("node.kubernetes.io/unreachable:NoSchedule");
     expect(taints).toContain("node.kubernetes.io/unreachable:NoExecute");
     world.run(240 * SECOND);
-    expect(webPods(world).every((p) => p.metadata.deletionTimestamp === undefined)).toBe(true);
+    expect(webPods(world).map((p) => p.metadata.deletionTimestamp !== undefined)).toEqual([
+      false,
+      false,
+      false,
+    ]);
     world.until("evicted and replaced", () => {
       const pods = webPods(world);
       const gone = pods

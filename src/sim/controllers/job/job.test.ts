@@ -125,7 +125,7 @@ describe("Job controller", () => {
     kubelet.reap = false;
     kubelet.run(15);
     expect(conditions()).toEqual(["FailureTarget=True DeadlineExceeded"]);
-    expect(pods().every((p) => p.metadata.deletionTimestamp !== undefined)).toBe(true);
+    expect(pods().map((p) => p.metadata.deletionTimestamp !== undefined)).toEqual([true, true]);
     kubelet.reap = true;
     kubelet.run(5);
     expect(conditions()).toEqual(["FailureTarget=True DeadlineExceeded", "Failed=True DeadlineExceeded"]);

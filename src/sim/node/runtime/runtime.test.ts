@@ -264,7 +264,7 @@ describe("crashes", () => {
     kernel.runUntil(kernel.now + SECOND);
     expect(containersOn(host).some((s) => s.alive)).toBe(false);
     const after = containerdView(host.processes.get("containerd"))?.pods() ?? [];
-    expect(after.every((p) => p.containers[0]?.state === "EXITED")).toBe(true);
+    expect(after.map((p) => p.containers[0]?.state)).toEqual(["EXITED", "EXITED"]);
   });
 
   it("a power cut ends everything; what was on the disk is listed as lost", () => {
