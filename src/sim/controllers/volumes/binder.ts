@@ -67,6 +67,9 @@ class VolumeBinder implements Controller {
       onDelete: (claim) => {
         this.#waiting.delete(objectKey(claim));
         if (claim.spec.volumeName) byVolume.queue.add(claim.spec.volumeName);
+        // A volume can be reserved for a claim that was never bound to it. Upstream's periodic resync finds those.
+        for (const volume of this.#volumes.values())
+          if (volume.spec.claimRef?.uid === claim.metadata.uid) byVolume.enqueue(volume);
       },
     });
     this.#volumes.addHandler({
