@@ -58,11 +58,11 @@ describe("inspect, at an earlier time", () => {
   });
 
   it("omits later events and objects", () => {
-    const shown = inspect(world.cluster, { kind: "pod", uid }, world.cluster.openedAt);
-    const isLater = ({ at }: { at: number }): boolean => at > world.cluster.openedAt;
-    expect(inspect(world.cluster, { kind: "pod", uid }).events.some(isLater)).toBe(true);
-    expect(shown.events).not.toHaveLength(0);
-    expect(shown.events.filter(isLater)).toEqual([]);
+    const reasons = (at?: number): string[] =>
+      inspect(world.cluster, { kind: "pod", uid }, at).events.map(({ reason }) => reason);
+    expect(reasons()).toContain("Killing");
+    expect(reasons(before)).toContain("Started");
+    expect(reasons(before)).not.toContain("Killing");
     expect(inspect(world.cluster, { kind: "workload", id }, 0).object).toBeNull();
   });
 });

@@ -23,7 +23,7 @@ function violations(createdAt: readonly number[]): string[] {
       subject,
       user,
       verb: "create",
-      type: "ADDED",
+      type: "create",
       prev: undefined,
       next,
     };
