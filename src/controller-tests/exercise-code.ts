@@ -21,7 +21,7 @@ export async function reconcile({ name }, k8s) {
 
 const MIRROR_HEAD = `export const watch = {
   for: "ConfigMap",
-  reads: ["Namespace"],
+  reads: ["Namespace", "ConfigMap"],
 };
 const FINALIZER = "kubarium.dev/mirror";
 const labels = { mirror: "true" };
@@ -79,11 +79,12 @@ const STARTERS: Readonly<Record<ExerciseId, Template>> = {
   // });
 
   // 2. ${t("A finalizer makes a deletion wait for you:", "Mit einem Finalizer wartet das Löschen auf dich:")}
-  // source.metadata.finalizers = [FINALIZER];
+  // const all = source.metadata.finalizers ?? [];
+  // source.metadata.finalizers = [...all, FINALIZER];
   // await k8s.update(source);
 
   // 3. ${t("Is source.metadata.deletionTimestamp set?", "Ist source.metadata.deletionTimestamp gesetzt?")}
-  //    ${t("Delete the copies, and remove the finalizer.", "Lösche die Kopien und entferne den Finalizer.")}
+  //    ${t("Delete the copies, and remove your finalizer.", "Lösche die Kopien und entferne deinen Finalizer.")}
 }
 `,
 };

@@ -54,7 +54,12 @@ export interface Changes {
   edit: { object: string };
   label: { object: string };
   delete: { object: string };
+  "delete-foreground": { object: string };
   recreate: { object: string };
+  /** Each creates `object` while only `node` is not cordoned. */
+  "stop-runtime": { node: string; object: string };
+  "power-off": { node: string; object: string };
+  "add-worker": { node: string; object: string };
 }
 
 export interface Faults {
@@ -72,9 +77,13 @@ export interface Violations {
   "pod-count": { object: string; have: number; wanted: number };
   "too-many-pods": { object: string; have: number; wanted: number };
   "pod-image": { object: string; image: string };
+  "pod-while-deleting": { object: string };
+  "pod-spec": { object: string };
   "left-over": { objects: readonly string[] };
   "not-deleted": { object: string; finalizers: readonly string[] };
   "sample-deleted": { object: string };
+  "sample-changed": { object: string };
+  "foreign-finalizer": { object: string; finalizer: string };
   unbound: { object: string };
   "not-running": { object: string };
   "wrong-node": { object: string; node: string; problem: NodeProblem };
@@ -83,6 +92,7 @@ export interface Violations {
   "copy-differs": { object: string };
   "copy-extra-key": { object: string; dataKey: string };
   "copy-unwanted": { object: string };
+  "copy-as-source": { object: string; copy: string };
   "count-differs": { kind: string; have: number; wanted: number };
   "spec-differs": { object: string };
   "no-effect": NoValues;
@@ -109,6 +119,8 @@ export interface Causes {
   repeated: { write: WriteSummary; count: number };
   requeued: { delay: number };
   "not-called": NoValues;
+  /** `reconcile` ran only for `object`, a copy, and not for its source. */
+  "copy-only": { object: string };
   "no-write": {
     count: number;
     line: number | undefined;
@@ -124,7 +136,7 @@ export interface Successes {
   /** `requests` counts write requests that changed nothing. */
   quiet: { requests: number };
   "crash-points": { count: number };
-  retried: { delay: number | undefined };
+  "refused-writes": { count: number };
 }
 
 /** A step chart of the number of pods or copies. The first and the last point span the time axis. */

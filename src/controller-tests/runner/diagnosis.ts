@@ -1,6 +1,6 @@
 /** Finds the cause of a violation in the controller's recorded calls. Each cause states only recorded facts. */
 import { groupBy } from "../../shared/data/group-by";
-import { isDeleting, objectKey } from "../../sim/api/objects/meta";
+import { isDeleting, objectKey, splitKey } from "../../sim/api/objects/meta";
 import type { Reconcile } from "../../sim/custom-controller/activity";
 import type { Causes, Entry } from "../results";
 import { summarize, type LoggedCall } from "./call-log";
@@ -167,6 +167,14 @@ function repetition({ calls, changedAt }: TestRun): Diagnosis | undefined {
   );
 }
 
+function notCalled({ calls, plan }: TestRun, since: number): Diagnosis {
+  const [other] = plan.cleanup === "finalizer" ? calls.reconcilesSince(since) : [];
+  const isCopy = other && plan.reconciled.some(({ metadata }) => metadata.name === splitKey(other.key).name);
+  return {
+    cause: isCopy ? { key: "copy-only", values: { object: other.key } } : { key: "not-called", values: {} },
+  };
+}
+
 function inaction(run: TestRun): Diagnosis | undefined {
   const { calls, changedAt, instances, lastChange, plan } = run;
   const startedAt = instances.at(-1)?.startedAt ?? 0;
@@ -174,7 +182,7 @@ function inaction(run: TestRun): Diagnosis | undefined {
   const written = calls.storedSince(since);
   if (written.length > 0) return blame("last-write", written.at(-1));
   const reconciles = relevantReconciles(run, since);
-  if (reconciles.length === 0) return { cause: { key: "not-called", values: {} } };
+  if (reconciles.length === 0) return notCalled(run, since);
   const call = lastCall(
     reconciles.findLast(({ key }) => plan.reconciled.map(objectKey).includes(key)) ?? reconciles.at(-1),
   );
@@ -195,7 +203,7 @@ function missedGoal(run: TestRun, { key, values }: Violation): Diagnosis | undef
   const writes = run.calls.storedSince(0);
   const isOnObject = (call: LoggedCall): boolean =>
     "object" in values && summarize(call).object === values.object;
-  if (key === "copy-unwanted" || key === "sample-deleted" || key === "pod-image")
+  if (key === "copy-unwanted" || key === "sample-deleted" || key === "pod-image" || key === "pod-spec")
     return blame("write", writes.findLast(isOnObject));
   const last = run.calls
     .writesSince(run.changedAt)

@@ -98,10 +98,18 @@ export class Driver {
     return yield* this.#request({ method: "PATCH", path: yield* this.#path(object), headers, body });
   }
 
-  *delete(object: ApiObject): Steps {
+  /** Changes single items of a list, such as conditions or finalizers. `declared` stays as it is. */
+  *strategicPatch(object: ApiObject, body: object, subresource?: "status"): Steps {
+    const path = `${yield* this.#path(object)}${subresource ? `/${subresource}` : ""}`;
+    const headers = { "content-type": "application/strategic-merge-patch+json" };
+    yield* this.#request({ method: "PATCH", path, headers, body });
+  }
+
+  *delete(object: ApiObject, propagationPolicy?: "Foreground"): Steps {
     this.declared.delete(objectId(object));
     this.deletedUids.add(this.store.get(object)?.metadata.uid ?? "");
-    yield* this.#request({ method: "DELETE", path: yield* this.#path(object) });
+    const query = propagationPolicy ? `?propagationPolicy=${propagationPolicy}` : "";
+    yield* this.#request({ method: "DELETE", path: `${yield* this.#path(object)}${query}` });
   }
 
   *#path(object: ApiObject): Steps<string> {

@@ -2,6 +2,7 @@
 import { FAULT_VARIABLES } from "../../shared/contracts/controller";
 import { MINUTE, MS, SECOND, type Micros } from "../../sim/kernel/time";
 import type { Entry, Successes, TestId } from "../results";
+import { summarize } from "./call-log";
 import type { Steps } from "./driver";
 import { creation, deletion, pendingDeletion, type ChangeFactory, type Plan } from "./plan";
 import { describeObject } from "./store-log";
@@ -14,8 +15,11 @@ const WATCH_DELAY_SECONDS = 2;
 /** All touches fall within one watch delay. */
 const TOUCHES = { count: 4, interval: 400 * MS };
 const MAX_CRASH_POINTS = 10;
-/** The age of the controller at which `refused` makes its change. */
-const REFUSE_AFTER_SECONDS = 20;
+const MAX_REFUSED_WRITES = 16;
+/** Otherwise the events of neighbouring writes would retry a swallowed error by chance. More would grow the back-off. */
+const REFUSED_RETRIES = 4;
+/** Lets new pods start, so that their events do not retry the next change. */
+const HOLD_BEFORE_REFUSAL: Micros = 10 * SECOND;
 
 const removal = ({ cleanup, reconciled }: Plan): ChangeFactory[] => (cleanup ? reconciled.map(deletion) : []);
 
@@ -123,29 +127,41 @@ function* down(subject: Subject): Steps<Success> {
   });
 }
 
-function* refused(subject: Subject): Steps<Success> {
-  const { samples, refusable, childKinds } = subject.plan;
-  const delays: Micros[] = [];
-  // Without an exercise, the only change is to create the samples.
-  for (const change of refusable.length > 0 ? refusable : [undefined]) {
-    const value = change ? `${childKinds[0]}=${REFUSE_AFTER_SECONDS}` : "0";
+/** Refuses the write with this index. Returns "last" if no other write follows it, and "none" if there is none. */
+function* refuseWrite(subject: Subject, index: number): Steps<"none" | "more" | "last"> {
+  const { plan } = subject;
+  const env = {
+    [FAULT_VARIABLES.failWriteAfter]: plan.refusedKind ? `${plan.refusedKind}=0` : "0",
+    [FAULT_VARIABLES.failWriteSkip]: String(index),
+    [FAULT_VARIABLES.failWriteRetries]: String(REFUSED_RETRIES),
     // A Node's heartbeat enqueues all keys of a controller that reads Nodes, which would hide a missing retry.
-    const watchDelay = change ? "Node=3600" : "";
-    const env = { [FAULT_VARIABLES.failWriteAfter]: value, [FAULT_VARIABLES.watchDelay]: watchDelay };
-    const run = yield* TestRun.start(subject, { env });
-    const { driver, calls } = run;
-    const armedAt = driver.now + REFUSE_AFTER_SECONDS * SECOND;
-    yield* run.change(creation(samples));
-    yield* run.reachGoal(change ? undefined : FINAL_HOLD);
-    if (change) {
-      yield* driver.wait(armedAt - driver.now);
-      yield* runChanges(run, [change]);
-    }
-    const { faulted } = calls;
-    const retry = faulted && calls.storedSince(faulted.at).find(({ kind }) => kind === faulted.kind);
-    if (faulted && retry) delays.push(retry.at - faulted.at);
+    [FAULT_VARIABLES.watchDelay]: plan.refusedKind ? "Node=3600" : "",
+  };
+  const run = yield* TestRun.start(subject, { env });
+  const { calls } = run;
+  const remaining = [creation(plan.samples), ...plan.refusable];
+  // A further change would repair the damage, such as a missing finalizer, so only the deletion follows.
+  for (let change; calls.faulted === undefined && (change = remaining.shift());) {
+    yield* run.change(change);
+    yield* run.reachGoal(HOLD_BEFORE_REFUSAL);
   }
-  return { key: "retried", values: { delay: delays[0] } };
+  for (const change of removal(plan)) yield* run.change(change);
+  yield* run.reachGoal(FINAL_HOLD);
+  const { faulted } = calls;
+  if (faulted === undefined) return "none";
+  const { object } = summarize(faulted);
+  const isLast = calls.storedSince(faulted.at).every((call) => summarize(call).object === object);
+  return remaining.length === 0 && isLast ? "last" : "more";
+}
+
+function* refused(subject: Subject): Steps<Success> {
+  let count = 0;
+  while (count < MAX_REFUSED_WRITES) {
+    const position = yield* refuseWrite(subject, count);
+    if (position !== "none") count++;
+    if (position !== "more") break;
+  }
+  return { key: "refused-writes", values: { count } };
 }
 
 function* recreated(subject: Subject): Steps<Success> {

@@ -1,6 +1,8 @@
 /** The changes, goal and invariant that an exercise supplies to the tests. */
 import type { Manifest } from "../../shared/kubernetes/controller-manifests";
 import type { ApiObject } from "../../sim/api/types";
+import { SECOND } from "../../sim/kernel/time";
+import { sampleNamespace } from "../exercises";
 import type { Changes, Entry, Violations } from "../results";
 import type { Driver, Steps } from "./driver";
 import { describeObject, type StoredChange } from "./store-log";
@@ -24,8 +26,10 @@ export interface Plan {
   readonly changes: readonly ChangeFactory[];
   /** Further changes that only `no-faults` makes, to save time. */
   readonly edgeCases: readonly ChangeFactory[];
-  /** Changes after the first that need a write of `childKinds[0]`. `refused` makes each in its own run. */
+  /** The changes that `refused` makes after the first. Each should need few writes. */
   readonly refusable: readonly ChangeFactory[];
+  /** If set, `refused` fails only the writes of this kind. */
+  readonly refusedKind?: string;
   /** The kinds whose events `slow-watch` delays. */
   readonly childKinds: readonly string[];
   /** If set, the last change deletes the reconciled object, and this mechanism should remove its children. */
@@ -43,6 +47,18 @@ export const creation =
       if (prepare) yield* prepare(driver);
       yield* driver.declare(manifests);
     },
+  });
+
+export const inNamespace = (namespace: string, manifest: Manifest): Manifest => ({
+  ...manifest,
+  metadata: { ...manifest.metadata, namespace },
+});
+
+/** Creates an object in a new namespace, which admits pods once it has its ServiceAccount. */
+export const creationInNewNamespace = (manifest: Manifest): ChangeFactory =>
+  creation([manifest], function* (driver) {
+    yield* driver.apply([sampleNamespace(manifest.metadata.namespace ?? "")]);
+    yield* driver.wait(2 * SECOND);
   });
 
 export const deletion =

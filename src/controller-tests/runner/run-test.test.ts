@@ -7,25 +7,11 @@ import { parseHistory } from "../../sim/cluster/history/history";
 import { controllerActivityOf, type Reconcile } from "../../sim/custom-controller/activity";
 import { solutionCode, starterCode } from "../exercise-code";
 import { EXERCISE_IDS, EXERCISES, SAMPLE_SITE, sampleSite, type ExerciseId } from "../exercises";
-import { TEST_IDS, type Failure, type TestOutcome, type TestRequest, type TestResult } from "../results";
-import { runControllerTest } from "./run-test";
+import { TEST_IDS, type Failure, type TestRequest, type TestResult } from "../results";
+import { outcomeOf, resultOf } from "./testing/results";
 import { COUNTING_SITE, RIGHT_SOLUTIONS, WRONG_SOLUTIONS } from "./testing/solutions";
 
 const SLOW = { timeout: 120_000 };
-
-function outcomeOf(request: TestRequest): TestOutcome {
-  const steps = runControllerTest(request);
-  for (;;) {
-    const { done, value } = steps.next();
-    if (done === true) return value;
-  }
-}
-
-function resultOf(request: TestRequest): TestResult {
-  const outcome = outcomeOf(request);
-  assert(outcome.ok, () => JSON.stringify(outcome));
-  return outcome.value;
-}
 
 function failureOf(request: TestRequest): TestResult & Failure {
   const result = resultOf(request);

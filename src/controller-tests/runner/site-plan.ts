@@ -1,13 +1,27 @@
-import { at, recordsIn, textIn } from "../../shared/data/record";
+import { at, isRecord, recordsIn, textIn } from "../../shared/data/record";
 import { isDeleting } from "../../sim/api/objects/meta";
 import type { ApiObject } from "../../sim/api/types";
+import { SECOND } from "../../sim/kernel/time";
 import { EXERCISES, SAMPLE_SITE, sampleSite } from "../exercises";
 import type { Driver } from "./driver";
-import { creation, deletion, leftOver, missingSample, pendingDeletion } from "./plan";
+import {
+  creation,
+  creationInNewNamespace,
+  deletion,
+  inNamespace,
+  leftOver,
+  missingSample,
+  pendingDeletion,
+} from "./plan";
 import type { ChangeFactory, Plan, Violation } from "./plan";
 import { describeObject, objectId, runsController, type StoredChange } from "./store-log";
 
-const SECOND_SITE = sampleSite("blog", 1, { containers: [{ name: "web", image: "kubarium/web:2" }] });
+const SECOND_SITE = sampleSite("blog", 1, {
+  containers: [{ name: "web", image: "kubarium/web:2", env: [{ name: "TITLE", value: "Blog" }] }],
+  terminationGracePeriodSeconds: 10,
+});
+/** Has the name of the first Site. */
+const OTHER_NAMESPACE_SITE = inNamespace("team-a", SAMPLE_SITE);
 
 const replicasOf = (site: ApiObject | undefined): number => Number(at(site, "spec.replicas") ?? 0);
 
@@ -24,7 +38,7 @@ const podsOf = ({ store }: Driver, site: ApiObject): ApiObject[] =>
   activePods(store.list("Pod"), store.get(site)?.metadata.uid);
 
 const allPods = ({ store }: Driver): ApiObject[] =>
-  store.list("Pod").filter((pod) => pod.metadata.namespace === "default" && !runsController(pod));
+  store.list("Pod").filter((pod) => pod.metadata.namespace !== "kube-system" && !runsController(pod));
 
 const scale =
   (to: number): ChangeFactory =>
@@ -41,6 +55,20 @@ const scale =
 // The goal holds before each change, so the Site has pods.
 const deleteOldestPod: ChangeFactory = (driver) => deletion(podsOf(driver, SAMPLE_SITE)[0]!)(driver);
 
+/** The Site stays, with a deletion timestamp, until its pods are gone. */
+const deleteInForeground: ChangeFactory = (driver) => ({
+  description: { key: "delete-foreground", values: { object: describeObject(OTHER_NAMESPACE_SITE) } },
+  apply: () => driver.delete(OTHER_NAMESPACE_SITE, "Foreground"),
+});
+
+/** True if `actual` has all fields and items of `wanted`. Defaults and admission add further ones. */
+function includes(actual: unknown, wanted: unknown): boolean {
+  if (Array.isArray(wanted))
+    return Array.isArray(actual) && wanted.every((item) => actual.some((other) => includes(other, item)));
+  if (!isRecord(wanted)) return actual === wanted;
+  return isRecord(actual) && Object.entries(wanted).every(([key, value]) => includes(actual[key], value));
+}
+
 const imagesOf = (podSpec: unknown): string[] =>
   recordsIn(at(podSpec, "containers")).map((container) => textIn(container, "image"));
 
@@ -52,14 +80,30 @@ function goal(driver: Driver): Violation | undefined {
     const [image = ""] = imagesOf(at(site, "spec.pod"));
     const wrong = podsOf(driver, site).find((pod) => !imagesOf(at(pod, "spec")).includes(image));
     if (wrong) return { key: "pod-image", values: { object: describeObject(wrong), image } };
+    const partial = podsOf(driver, site).find((pod) => !includes(at(pod, "spec"), at(site, "spec.pod")));
+    if (partial) return { key: "pod-spec", values: { object: describeObject(partial) } };
   }
   return undefined;
 }
 
-function invariant(driver: Driver, { object }: StoredChange): Violation | undefined {
-  if (object.kind !== "Pod") return undefined;
+/** A create that was already on its way when the deletion began does not count. */
+function isCreatedWhileDeleting({ store }: Driver, site: ApiObject, change: StoredChange): boolean {
+  const { uid } = site.metadata;
+  if (change.before !== undefined || activePods([change.object], uid).length === 0) return false;
+  return store
+    .changesOf(site)
+    .some(
+      ({ at: time, object }) =>
+        object.metadata.uid === uid && isDeleting(object) && time < change.at - SECOND,
+    );
+}
+
+function invariant(driver: Driver, change: StoredChange): Violation | undefined {
+  if (change.object.kind !== "Pod") return undefined;
   for (const site of driver.store.list("Site")) {
-    const wanted = Math.max(...driver.store.changesOf(site).map((change) => replicasOf(change.object)));
+    if (isCreatedWhileDeleting(driver, site, change))
+      return { key: "pod-while-deleting", values: { object: describeObject(site) } };
+    const wanted = Math.max(...driver.store.changesOf(site).map(({ object }) => replicasOf(object)));
     const have = podsOf(driver, site).length;
     if (have > wanted)
       return { key: "too-many-pods", values: { object: describeObject(site), have, wanted } };
@@ -72,8 +116,16 @@ export const SITE_PLAN: Plan = {
   samples: [SAMPLE_SITE],
   reconciled: [SAMPLE_SITE],
   changes: [deleteOldestPod, scale(2)],
-  edgeCases: [creation([SECOND_SITE]), deletion(SECOND_SITE), scale(0), scale(4)],
-  refusable: [scale(4), scale(2)],
+  edgeCases: [
+    creation([SECOND_SITE]),
+    deletion(SECOND_SITE),
+    creationInNewNamespace(OTHER_NAMESPACE_SITE),
+    deleteInForeground,
+    scale(0),
+    scale(4),
+  ],
+  refusable: [scale(4), scale(3)],
+  refusedKind: "Pod",
   childKinds: ["Pod"],
   cleanup: "owner",
   goal: (driver) => missingSample(driver) ?? pendingDeletion(driver) ?? goal(driver),

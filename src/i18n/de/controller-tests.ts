@@ -75,10 +75,10 @@ export const controllerTests: ControllerTestMessages = {
       `${count} von ${plural(count, "Absturz", "Abstürzen")}`,
       `Der Controller ist ${times(count)} abgestürzt, immer an anderer Stelle, und hat das Ziel erreicht.`,
     ],
-    retried: ({ delay }) =>
-      delay === undefined
-        ? ["kein neuer Versuch nötig", "Das Ziel wurde ohne neuen Versuch erreicht."]
-        : [`nach ${span(delay)} wiederholt`, `Die abgelehnte Anfrage wurde nach ${span(delay)} wiederholt.`],
+    "refused-writes": ({ count }) => [
+      `${count} von ${plural(count, "Ablehnung", "Ablehnungen")}`,
+      `Der Controller hat das Ziel in ${plural(count, "Lauf", "Läufen")} erreicht. In jedem wurde eine andere Anfrage abgelehnt.`,
+    ],
   },
   changes: {
     create: ({ objects }) => `Der Test hat ${objects.join(", ")} angelegt.`,
@@ -86,13 +86,21 @@ export const controllerTests: ControllerTestMessages = {
     edit: ({ object }) => `Der Test hat die Daten von ${object} geändert.`,
     label: ({ object }) => `Der Test hat ${object} das Label gegeben.`,
     delete: ({ object }) => `Der Test hat ${object} gelöscht.`,
+    "delete-foreground": ({ object }) =>
+      `Der Test hat ${object} im Vordergrund gelöscht. Das Objekt bleibt also, bis seine Pods weg sind.`,
+    "stop-runtime": ({ node, object }) =>
+      `Der Test hat containerd auf ${node} eine Weile gestoppt (Ready ist False), den anderen Worker gesperrt und ${object} angelegt.`,
+    "power-off": ({ node, object }) =>
+      `Der Test hat ${node} ausgeschaltet (Ready ist Unknown) und ${object} angelegt, als die anderen Worker kurz gesperrt waren.`,
+    "add-worker": ({ node, object }) =>
+      `Der Test hat beide Worker gesperrt, ${node} hinzugefügt und ${object} angelegt.`,
     recreate: ({ object }) => `Der Test hat ${object} gelöscht und neu angelegt.`,
   },
   faults: {
     "slow-watch": ({ seconds }) => `Der Watch kam ${seconds} s zu spät.`,
     crash: ({ write }) => `${wrote(write)}, und gleich danach ließ der Test den Controller abstürzen.`,
     down: () => "Der Controller war dabei gestoppt und wurde danach wieder gestartet.",
-    refused: ({ write }) => `Das Schreiben von ${write.object} wurde einmal abgelehnt.`,
+    refused: ({ write }) => `Das Schreiben von ${write.object} wurde abgelehnt, bis zu fünfmal nacheinander.`,
     "two-copies": () => "Zwei Instanzen des Controllers liefen.",
   },
   violations: {
@@ -108,6 +116,14 @@ export const controllerTests: ControllerTestMessages = {
       "ein Pod weicht ab",
       `${object} sollte aus spec.pod seiner Site entstehen, hat aber nicht das Image ${image}.`,
     ],
+    "pod-while-deleting": ({ object }) => [
+      "ein Pod für eine gelöschte Site",
+      `${object} hat einen deletionTimestamp und sollte keinen neuen Pod bekommen, bekam aber einen.`,
+    ],
+    "pod-spec": ({ object }) => [
+      "ein Pod weicht ab",
+      `${object} sollte das ganze spec.pod seiner Site als Spec haben, aber einige Felder fehlen.`,
+    ],
     "left-over": ({ objects }) => [
       `${objects.length} übrig`,
       `Nichts sollte übrig sein, aber es gibt noch ${objects.join(", ")}.`,
@@ -119,7 +135,18 @@ export const controllerTests: ControllerTestMessages = {
           ? `wartet aber noch auf den Finalizer ${finalizers.join(", ")}.`
           : "ist aber noch da."),
     ],
-    "sample-deleted": ({ object }) => ["falsches Objekt gelöscht", `${object} sollte bleiben, ist aber weg.`],
+    "sample-deleted": ({ object }) => [
+      "falsches Objekt gelöscht",
+      `${object} sollte bleiben, wurde aber gelöscht.`,
+    ],
+    "sample-changed": ({ object }) => [
+      "falsches Objekt geändert",
+      `${object} ist keine Kopie und sollte die eigenen Daten behalten, wurde aber überschrieben.`,
+    ],
+    "foreign-finalizer": ({ object, finalizer }) => [
+      "nicht dein Finalizer",
+      `${object} hat den Finalizer ${finalizer} verloren, der einem anderen Controller gehört.`,
+    ],
     unbound: ({ object }) => [
       "ein Pod ohne Node",
       `${object} sollte laufen, hatte nach 3 Minuten aber keinen Node.`,
@@ -151,6 +178,10 @@ export const controllerTests: ControllerTestMessages = {
     "copy-unwanted": ({ object }) => [
       "eine Kopie zu viel",
       `${object} sollte es nicht geben: Quelle und Namespace brauchen beide das Label.`,
+    ],
+    "copy-as-source": ({ object, copy }) => [
+      "eine Kopie wirkt als Quelle",
+      `Die Änderung der Kopie ${copy} sollte zurückgesetzt werden, kam aber in ${object} an. Hat die Kopie das Label?`,
     ],
     "count-differs": ({ kind, have, wanted }) => [
       `${kind}: ${have} statt ${wanted}`,
@@ -209,6 +240,8 @@ export const controllerTests: ControllerTestMessages = {
       `k8s.${write.method} in ${place(write.line)} lief ${times(count)}, zum Beispiel für ${write.object}.`,
     requeued: ({ delay }) => `reconcile will schon nach ${span(delay)} wieder laufen.`,
     "not-called": () => "reconcile wurde für diese Änderung nicht aufgerufen. Prüfe die Arten in watch.",
+    "copy-only": ({ object }) =>
+      `reconcile lief für die Kopie ${object}, aber nicht für ihre Quelle. Trage "ConfigMap" in watch.reads ein.`,
     "no-write": ({ count, line, after }) =>
       `${EVENTS[after]} lief reconcile ${times(count)} und änderte nichts.` +
       (line === undefined ? "" : ` Der letzte Aufruf war in Zeile ${line}.`),
@@ -229,7 +262,8 @@ export const controllerTests: ControllerTestMessages = {
   },
   exerciseHints: {
     site: {
-      "no-faults": "Lege fehlende Pods mit ownerReferences: [k8s.ownerRef(site)] an, und lösche überzählige.",
+      "no-faults":
+        "Lege fehlende Pods mit ownerReferences: [k8s.ownerRef(site)] an, und lösche überzählige. Lege für eine Site mit deletionTimestamp keine an.",
       quiet: "Schreibe nicht die Uhrzeit in den Status.",
       "slow-watch":
         'Gib Pods feste Namen wie name + "-" + i. Dann scheitert ein zweites create mit AlreadyExists.',
@@ -240,7 +274,8 @@ export const controllerTests: ControllerTestMessages = {
       "two-copies": 'Nur feste Pod-Namen helfen: Nimm name: name + "-" + i statt generateName.',
     },
     scheduler: {
-      "no-faults": "Binde nur deine Pods, und nur an Worker, die Ready und nicht gesperrt sind.",
+      "no-faults":
+        'Binde nur deine Pods, in jedem Namespace. Liste die Nodes auf, und nimm einen Worker, der nicht gesperrt ist und dessen Ready-Condition "True" ist.',
       quiet: "Höre sofort auf, wenn der Pod spec.nodeName hat.",
       "slow-watch": "Ein zweites bind desselben Pods scheitert mit Conflict. Das schadet nicht.",
       crash: "Markiere einen Pod nicht vor dem Binden: spec.nodeName ist die Marke.",
@@ -251,13 +286,15 @@ export const controllerTests: ControllerTestMessages = {
         "Der API-Server nimmt nur das erste bind an. Lass den Pod nach einem Conflict, wie er ist.",
     },
     mirror: {
-      "no-faults": "Lege fehlende Kopien an, ändere abweichende, und lösche sie mit ihrer Quelle.",
+      "no-faults":
+        'Lege fehlende Kopien ohne das Label an, ändere abweichende, und lösche sie mit ihrer Quelle. Mit "ConfigMap" in watch.reads läuft reconcile auch für die Quelle, wenn sich eine Kopie ändert.',
       quiet: "Vergleiche erst die Daten, und schreibe keine Uhrzeit in die Kopie.",
       "slow-watch":
         "Fange AlreadyExists und Conflict nicht ab. Der nächste Versuch sieht einen neueren Cache.",
       crash: "Setze den Finalizer vor der ersten Kopie, und entferne ihn erst, wenn die letzte weg ist.",
       down: "Ein Finalizer hält eine gelöschte Quelle fest, bis du ihre Kopien entfernt hast.",
-      refused: "Scheitert eine Kopie, sollte das ganze reconcile scheitern.",
+      refused:
+        "Scheitert ein Schreiben, sollte das ganze reconcile scheitern. Das gilt auch für jedes delete und den Finalizer.",
       recreated: "Sieh dir die Kopien selbst an, statt dir zu merken, was du kopiert hast.",
       "two-copies": "Gib jeder Kopie den Namen ihrer Quelle. NotFound bei delete heißt: schon erledigt.",
     },

@@ -100,10 +100,10 @@ export const controllerTests: ControllerTestMessages = {
       `${count} of ${plural(count, "crash point")}`,
       `The controller crashed in ${plural(count, "run")}, each time after another write, and reached the goal.`,
     ],
-    retried: ({ delay }) =>
-      delay === undefined
-        ? ["no retry needed", "The goal was reached without a retry."]
-        : [`retried after ${span(delay)}`, `The refused write was tried again after ${span(delay)}.`],
+    "refused-writes": ({ count }) => [
+      `${count} of ${plural(count, "refused write")}`,
+      `The controller reached the goal in ${plural(count, "run")}, in each of which another write was refused.`,
+    ],
   },
   changes: {
     create: ({ objects }) => `The test created ${objects.join(", ")}.`,
@@ -111,13 +111,21 @@ export const controllerTests: ControllerTestMessages = {
     edit: ({ object }) => `The test changed the data of ${object}.`,
     label: ({ object }) => `The test gave ${object} the label.`,
     delete: ({ object }) => `The test deleted ${object}.`,
+    "delete-foreground": ({ object }) =>
+      `The test deleted ${object} in the foreground, so it stays until its pods are gone.`,
+    "stop-runtime": ({ node, object }) =>
+      `The test stopped containerd on ${node} for a while (Ready is False), cordoned the other worker, and created ${object}.`,
+    "power-off": ({ node, object }) =>
+      `The test powered ${node} off (Ready is Unknown), and created ${object} while the other workers were briefly cordoned.`,
+    "add-worker": ({ node, object }) =>
+      `The test cordoned both workers, added ${node}, and created ${object}.`,
     recreate: ({ object }) => `The test deleted ${object} and created it again.`,
   },
   faults: {
     "slow-watch": ({ seconds }) => `The watch was ${seconds} s late.`,
     crash: ({ write }) => `The controller was made to crash right after ${wrote(write)}.`,
     down: () => "The controller was stopped at that time, and then started again.",
-    refused: ({ write }) => `The write of ${write.object} was refused once.`,
+    refused: ({ write }) => `The write of ${write.object} was refused, up to five times in a row.`,
     "two-copies": () => "Two copies of the controller ran.",
   },
   violations: {
@@ -133,6 +141,14 @@ export const controllerTests: ControllerTestMessages = {
       "a pod differs",
       `${object} should be made from spec.pod of its Site, but lacks the image ${image}.`,
     ],
+    "pod-while-deleting": ({ object }) => [
+      "a pod for a deleted Site",
+      `${object} has a deletionTimestamp and should get no new pod, but got one.`,
+    ],
+    "pod-spec": ({ object }) => [
+      "a pod differs",
+      `${object} should have all of spec.pod of its Site as its spec, but lacks some fields.`,
+    ],
     "left-over": ({ objects }) => [
       `${objects.length} left over`,
       `Nothing should be left, but ${objects.join(", ")} stayed.`,
@@ -144,7 +160,15 @@ export const controllerTests: ControllerTestMessages = {
           ? `still waits for the finalizer ${finalizers.join(", ")}.`
           : "is still there."),
     ],
-    "sample-deleted": ({ object }) => ["wrong object deleted", `${object} should stay, but is gone.`],
+    "sample-deleted": ({ object }) => ["wrong object deleted", `${object} should stay, but was deleted.`],
+    "sample-changed": ({ object }) => [
+      "wrong object changed",
+      `${object} is not a copy and should keep its data, but was overwritten.`,
+    ],
+    "foreign-finalizer": ({ object, finalizer }) => [
+      "not your finalizer",
+      `${object} lost the finalizer ${finalizer}, which belongs to another controller.`,
+    ],
     unbound: ({ object }) => ["a pod has no node", `${object} should run, but had no node after 3 minutes.`],
     "not-running": ({ object }) => [
       "a pod does not run",
@@ -173,6 +197,10 @@ export const controllerTests: ControllerTestMessages = {
     "copy-unwanted": ({ object }) => [
       "one copy too many",
       `${object} should not exist: both the source and the namespace need the label.`,
+    ],
+    "copy-as-source": ({ object, copy }) => [
+      "a copy acts as a source",
+      `The edit of the copy ${copy} should be undone, but spread to ${object}. Does the copy have the label?`,
     ],
     "count-differs": ({ kind, have, wanted }) => [
       `${kind}: ${have}, ${wanted} wanted`,
@@ -227,6 +255,8 @@ export const controllerTests: ControllerTestMessages = {
     repeated: ({ write, count }) => `${call(write)} ran ${times(count)}, for example for ${write.object}.`,
     requeued: ({ delay }) => `reconcile asks to run again after only ${span(delay)}.`,
     "not-called": () => "reconcile was not called for this change. Check the kinds in watch.",
+    "copy-only": ({ object }) =>
+      `reconcile ran for the copy ${object}, but not for its source. Add "ConfigMap" to watch.reads.`,
     "no-write": ({ count, line, after }) =>
       `${EVENTS[after]}, reconcile ran ${times(count)} and changed nothing.` +
       (line === undefined ? "" : ` Its last call was in line ${line}.`),
@@ -247,7 +277,8 @@ export const controllerTests: ControllerTestMessages = {
   },
   exerciseHints: {
     site: {
-      "no-faults": "Create missing pods with ownerReferences: [k8s.ownerRef(site)], and delete extra ones.",
+      "no-faults":
+        "Create missing pods with ownerReferences: [k8s.ownerRef(site)], and delete extra ones. Create none for a Site with a deletionTimestamp.",
       quiet: "Do not put the current time in the status.",
       "slow-watch":
         'Give pods fixed names, such as name + "-" + i. Then a second create fails with AlreadyExists.',
@@ -258,7 +289,8 @@ export const controllerTests: ControllerTestMessages = {
       "two-copies": 'Only fixed pod names help: use name: name + "-" + i in place of generateName.',
     },
     scheduler: {
-      "no-faults": "Bind only your own pods, and skip masters, cordoned nodes and nodes that are not Ready.",
+      "no-faults":
+        'Bind only your own pods, in any namespace. List the nodes, and take a worker that is not cordoned and whose Ready condition is "True".',
       quiet: "Return at once if the pod has spec.nodeName.",
       "slow-watch": "A second bind of the same pod fails with Conflict, which does no harm.",
       crash: "Do not mark a pod before you bind it: spec.nodeName is the mark.",
@@ -268,12 +300,14 @@ export const controllerTests: ControllerTestMessages = {
       "two-copies": "The API server accepts only the first bind. After a Conflict, leave the pod as it is.",
     },
     mirror: {
-      "no-faults": "Create missing copies, update those that differ, and delete them with their source.",
+      "no-faults":
+        'Create missing copies without the label, update those that differ, and delete them with their source. With "ConfigMap" in watch.reads, a changed copy reconciles its source.',
       quiet: "Compare the data first, and do not put the current time on a copy.",
       "slow-watch": "Let AlreadyExists and Conflict throw. The retry sees a newer cache.",
       crash: "Add the finalizer before the first copy, and remove it after the last copy is gone.",
       down: "A finalizer keeps a deleted source until you have removed its copies.",
-      refused: "If one copy fails, the whole reconcile should fail.",
+      refused:
+        "If a write fails, the whole reconcile should fail. This includes each delete and the finalizer.",
       recreated: "Look at the copies themselves, and do not remember what you have copied.",
       "two-copies": "Give each copy the name of its source. NotFound on delete means that the job is done.",
     },

@@ -18,6 +18,10 @@ export const FAULT_VARIABLES = {
    * change something fails with status 500.
    */
   failWriteAfter: "FAULT_FAIL_WRITE_AFTER",
+  /** `2`: `failWriteAfter` lets two such writes pass first. */
+  failWriteSkip: "FAULT_FAIL_WRITE_SKIP",
+  /** `4`: up to four retries of the failed write fail too, if they come within five seconds. */
+  failWriteRetries: "FAULT_FAIL_WRITE_RETRIES",
 } as const;
 
 export const MAX_SOURCE_BYTES = 64 * 1024;

@@ -68,15 +68,21 @@ function isRedundant({ method, body }: Write, cached: ApiObject | undefined): bo
   return body !== undefined && deepEqual(applyMergePatch(cached, body), cached);
 }
 
+/** Later retries succeed, so that a controller with a long retry delay is refused only once. */
+const REFUSAL_WINDOW: Micros = 5 * SECOND;
+
 export class Faults {
   readonly #process: Process;
   readonly #watchDelays = new Map<string, Micros>();
   readonly #failedKind: string | undefined;
   #writesUntilCrash: number;
-  #failWriteAt: Micros;
+  readonly #failWriteAt: Micros;
+  #writesToSkip: number;
+  #retriesToRefuse: number;
+  #refused: { readonly id: string; readonly at: Micros } | undefined;
 
   constructor({ process, variables, context }: Call) {
-    const { watchDelay, crashAfterWrite, failWriteAfter } = FAULT_VARIABLES;
+    const { watchDelay, crashAfterWrite, failWriteAfter, failWriteSkip, failWriteRetries } = FAULT_VARIABLES;
     const read = (variable: string, text = variables.get(variable) ?? ""): number =>
       text === "" ? Infinity : parseNumber(variable, text);
     const [failAfter, failedKind] = variables.get(failWriteAfter)?.split("=").reverse() ?? [];
@@ -84,6 +90,8 @@ export class Faults {
     this.#process = process;
     this.#writesUntilCrash = context.container.attempt === 0 ? read(crashAfterWrite) : Infinity;
     this.#failWriteAt = process.startedAt + read(failWriteAfter, failAfter) * SECOND;
+    this.#writesToSkip = read(failWriteSkip, variables.get(failWriteSkip) || "0");
+    this.#retriesToRefuse = read(failWriteRetries, variables.get(failWriteRetries) || "0");
     for (const entry of variables.get(watchDelay)?.split(",").filter(Boolean) ?? []) {
       const [kind = "", seconds = ""] = entry.trim().split("=");
       this.#watchDelays.set(kind, Math.round(parseNumber(watchDelay, seconds) * SECOND));
@@ -97,10 +105,16 @@ export class Faults {
 
   /** Called before each write. `cached` is the write's object, if its kind is watched and it exists. */
   shouldRefuse(write: Write, isWatched: boolean, cached: ApiObject | undefined): boolean {
-    if (this.#process.now < this.#failWriteAt || (this.#failedKind ?? write.kind) !== write.kind)
-      return false;
+    const { now } = this.#process;
+    if (now < this.#failWriteAt || (this.#failedKind ?? write.kind) !== write.kind) return false;
     if (isWatched && isRedundant(write, cached)) return false;
-    this.#failWriteAt = Infinity;
+    const id = [write.method, write.kind, write.namespace, write.name].join("/");
+    if (this.#refused)
+      return (
+        id === this.#refused.id && now < this.#refused.at + REFUSAL_WINDOW && this.#retriesToRefuse-- > 0
+      );
+    if (this.#writesToSkip-- > 0) return false;
+    this.#refused = { id, at: now };
     return true;
   }
 

@@ -51,13 +51,14 @@ const stamping = (time: string, then = ""): string =>
   site(`${BLIND} await k8s.patchStatus(site, { at: ${time} }); ${then}`);
 
 const SCHEDULER = solutionCode("scheduler");
+const MIRROR = solutionCode("mirror");
 const FIRST_FIT = edit(SCHEDULER, "nodes[i]", "nodes[0]");
 
 const mirror = (onDelete: string, otherwise: string): string => `export const watch = { for: "ConfigMap",
   reads: ["Namespace", "ConfigMap"] };
 export async function reconcile({ name }, k8s) { const source = await k8s.get("ConfigMap", name);
   const labels = { from: name }, copies = await k8s.list("ConfigMap", { namespace: "*", labels });
-  const finalize = (...finalizers) => k8s.patch(source, { metadata: { finalizers } });
+  const finalize = (...own) => k8s.patch(source, { metadata: { finalizers: [...others(source), ...own] } });
   const clean = async () => { for (const copy of copies) await k8s.delete(copy); };
   const copy = async () => { for (const n of await k8s.list("Namespace", { labels: { mirror: "true" } })) {
     const namespace = n.metadata.name, old = copies.find((c) => c.metadata.namespace === namespace);
@@ -67,7 +68,8 @@ export async function reconcile({ name }, k8s) { const source = await k8s.get("C
   if (!source) return clean();
   if (source.metadata.labels?.mirror !== "true") return;
   if (source.metadata.deletionTimestamp) { ${onDelete} } else { ${otherwise} }
-}`;
+}
+const others = ({ metadata }) => (metadata.finalizers ?? []).filter((f) => f !== "example.com/copies");`;
 const CLEAN_UP = "await clean(); await finalize();";
 const COPY = `await finalize("example.com/copies"); await copy();`;
 
@@ -136,6 +138,20 @@ export const WRONG_SOLUTIONS: readonly (readonly [
     /blog-1 should .* spec.pod.*Line 5 created/,
     edit(site(BLIND), "site.spec.pod", `{ containers: [{ name: "web", image: "kubarium/web:1" }] }`),
   ],
+  [
+    "site",
+    "takes only the containers of spec.pod",
+    "no-faults",
+    /blog-1 .* lacks some fields/,
+    edit(site(BLIND), "site.spec.pod", "{ containers: site.spec.pod.containers }"),
+  ],
+  [
+    "site",
+    "looks only in default",
+    "no-faults",
+    /team-a\/shop should own 3 pods/,
+    edit(solutionCode("site"), `"Site", name)`, `"Site", name, { namespace: "default" })`),
+  ],
   ["site", "has a syntax error", "crash", /line 6: SyntaxError/, site("const = 1;")],
   [
     "site",
@@ -182,6 +198,34 @@ export const WRONG_SOLUTIONS: readonly (readonly [
   ],
   [
     "scheduler",
+    "skips only Unknown nodes",
+    "no-faults",
+    /Ready is False.*is not Ready/,
+    edit(SCHEDULER, `=== "True"`, `!== "Unknown"`),
+  ],
+  [
+    "scheduler",
+    "skips only False nodes",
+    "no-faults",
+    /Ready is Unknown.*is not Ready/,
+    edit(SCHEDULER, `=== "True"`, `!== "False"`),
+  ],
+  [
+    "scheduler",
+    "knows only two workers",
+    "no-faults",
+    /added worker-3.*had no node/,
+    edit(SCHEDULER, "MASTER in node.metadata.labels", "!/^worker-[12]$/.test(node.metadata.name)"),
+  ],
+  [
+    "scheduler",
+    "looks only in default",
+    "no-faults",
+    /team-a\/app-1 should run/,
+    edit(SCHEDULER, `"Pod", name)`, `"Pod", name, { namespace: "default" })`),
+  ],
+  [
+    "scheduler",
     "binds all pods",
     "no-faults",
     /another schedulerName/,
@@ -217,15 +261,36 @@ export const WRONG_SOLUTIONS: readonly (readonly [
   ],
   [
     "mirror",
-    "deletes the copies of other sources",
+    "deletes other ConfigMaps",
     "no-faults",
-    /deleted ConfigMap team-a\/limits/,
+    /team-b\/notes should stay/,
     edit(
       solutionCode("mirror"),
       "    metadata.finalizers = all.filter",
       `for (const namespace of targets)
       for (const other of await k8s.list(kind, { namespace })) await k8s.delete(other).catch(() => {}); $&`,
     ),
+  ],
+  [
+    "mirror",
+    "gives copies the label",
+    "no-faults",
+    /edit of the copy .* spread/,
+    edit(MIRROR, "namespace } };", "namespace, labels } };"),
+  ],
+  [
+    "mirror",
+    "does not repair copies",
+    "no-faults",
+    /ran for the copy team-a\/settings, but not for its source/,
+    edit(MIRROR, `, "ConfigMap"]`, "]"),
+  ],
+  [
+    "mirror",
+    "replaces other finalizers",
+    "no-faults",
+    /lost the finalizer example.com\/backup/,
+    edit(MIRROR, "[...all, FINALIZER]", "[FINALIZER]"),
   ],
   ["mirror", "has no finalizer", "down", /had no finalizer/, mirror("", "await copy();")],
   [

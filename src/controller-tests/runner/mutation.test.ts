@@ -1,0 +1,35 @@
+import { describe, expect, it } from "vitest";
+import { solutionCode } from "../exercise-code";
+import { EXERCISE_IDS } from "../exercises";
+import { MUTANTS } from "./testing/mutants";
+import { resultOf } from "./testing/results";
+
+/** Conditions, optional chains, defaults, filters, list options and writes. */
+const GUARD_OR_WRITE =
+  /\bif \(|&&|\|\||\?\.|\?\?|\.filter\(|\{ (?:owner|labels)\b|\.(?:create|update|patch|patchStatus|delete|bind)\((?!pod\.metadata)/g;
+
+describe.each(EXERCISE_IDS)("mutants of the %s solution", (exercise) => {
+  const solution = solutionCode(exercise);
+  const mutants = MUTANTS[exercise];
+
+  it("each change one place, and together cover every guard and write", () => {
+    expect(mutants.filter(({ from }) => solution.split(from).length !== 2)).toEqual([]);
+    const uncovered = [...solution.matchAll(GUARD_OR_WRITE)].filter(({ index }) =>
+      mutants.every(
+        ({ from }) => index < solution.indexOf(from) || index >= solution.indexOf(from) + from.length,
+      ),
+    );
+    expect(uncovered.map(({ index }) => solution.slice(index, index + 40))).toEqual([]);
+  });
+
+  for (const mutant of mutants) {
+    const { from, to, test } = mutant;
+    const verdict = "harmless" in mutant ? `passes ${test}: ${mutant.harmless}` : `fails ${test}`;
+    it(`a mutant of ${JSON.stringify(from.replaceAll(/\s+/g, " "))} ${verdict}`, () => {
+      const result = resultOf({ exercise, test, source: solution.replace(from, to) });
+      expect(result.passed ? undefined : result.violation.key).toBe(
+        "violation" in mutant ? mutant.violation : undefined,
+      );
+    });
+  }
+});
