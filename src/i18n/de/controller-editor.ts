@@ -5,11 +5,14 @@ const exercises: EditorMessages["exercises"] = {
   site: {
     title: "Übung 1 von 3: Halte eine Site am Laufen",
     brief: "Eine Site wünscht sich eine Zahl von Pods. Erstelle die fehlenden und lösche die überzähligen.",
-    task: `Die Tests erstellen, ändern und löschen Sites, und löschen Pods. Sie verlangen:
-- Einer Site gehören genau \`spec.replicas\` Pods, jeder mit \`spec.pod\` als Spec. Pods,
+    task: `Die Tests erstellen, skalieren und löschen Sites in mehreren Namespaces, und löschen Pods. Sie verlangen:
+- Einer Site gehören genau \`spec.replicas\` Pods, jeder mit dem ganzen \`spec.pod\` als Spec. Pods,
   die gelöscht werden, zählen nicht.
 - Sie hat nie mehr Pods als die höchste bisher gewünschte Zahl, auch nicht für einen Augenblick.
-- Wird die Site gelöscht, bleibt kein Pod. Dafür sorgt Kubernetes, wenn jeder Pod die Site als Besitzer nennt.`,
+- Eine Site mit \`metadata.deletionTimestamp\` bekommt keinen neuen Pod.
+- Wird die Site gelöscht, bleibt kein Pod. Dafür sorgt Kubernetes, wenn jeder Pod die Site als Besitzer nennt.
+
+Eine Änderung von \`spec.pod\` wird nicht getestet.`,
     hints: [
       `Vergleiche Ist und Soll. Entferne die \`//\` vor dem Beispiel, das einen Pod erstellt, und setze es in
 \`if (pods.length < site.spec.replicas) { … }\`. Nach jedem neuen Pod läuft \`reconcile\` wieder. Drücke **Starten**.`,
@@ -40,9 +43,12 @@ for (const podName of soll) {
     title: "Übung 2 von 3: Sei der Scheduler",
     brief:
       "Pods mit dem schedulerName „mine“ warten auf dich. Binde jeden an einen Worker, der ihn nehmen kann.",
-    task: `Die Tests sperren Worker (Cordon), schalten einen aus und erstellen Pods. Sie verlangen:
-- Jeder Pod mit \`schedulerName: mine\` ist an einen Worker gebunden, der Ready und nicht gesperrt ist, und läuft dort.
-- Kein Pod wird je an einen Master gebunden. Lass die Pods anderer Scheduler in Ruhe.`,
+    task: `Die Tests sperren Worker (Cordon), stoppen auf einem containerd, schalten einen aus, fügen einen hinzu und
+erstellen Pods in mehreren Namespaces. Sie verlangen:
+- Jeder Pod mit \`schedulerName: mine\` ist an einen Worker gebunden und läuft dort. Solange keiner passt, wartet er.
+- Dieser Worker ist nicht gesperrt, und seine Condition \`Ready\` ist \`"True"\`, nicht \`"False"\` oder \`"Unknown"\`.
+  Ein Node hat auch andere Conditions.
+- Kein Pod wird je an einen Master gebunden. Lass die Pods anderer Scheduler in Ruhe, und die, die einen Node haben.`,
     hints: [
       "Ein Pod lässt sich nur einmal binden. Höre mit `return` auf, wenn `pod.spec.nodeName` gesetzt ist.",
       `Nimm \`nodes.filter(…)\`. Bei einem Master ist \`MASTER in node.metadata.labels\` wahr; der Wert des Labels ist
@@ -55,16 +61,22 @@ Passt keiner, höre auf: \`reconcile\` läuft wieder, wenn sich ein Node ändert
     title: "Übung 3 von 3: Spiegle eine ConfigMap",
     brief:
       "Kopiere jede markierte ConfigMap in jeden markierten Namespace. Wird sie gelöscht, lösche die Kopien.",
-    task: `Das Label ist \`mirror: "true"\`. Die Tests ändern, löschen und erstellen die Quelle und markieren einen
-weiteren Namespace. Sie verlangen:
-- Jeder markierte Namespace, und kein anderer, hat eine Kopie mit dem Namen der Quelle und genau ihren \`data\`.
+    task: `Das Label ist \`mirror: "true"\`. Die Tests erstellen, ändern und löschen Quellen in mehreren Namespaces,
+ändern und löschen Kopien, und markieren und erstellen Namespaces. Sie verlangen:
+- Jeder markierte Namespace außer dem der Quelle, und kein anderer, hat eine Kopie mit dem Namen der Quelle und genau
+  ihren \`data\`.
+- Eine geänderte oder gelöschte Kopie wird wiederhergestellt. Die Änderung erreicht nie die Quelle oder andere Kopien.
 - Nach dem Löschen der Quelle bleibt keine Kopie, und auch die Quelle ist weg.
+- Du löschst nur Kopien und änderst nur deren Daten. Die Finalizer anderer Controller bleiben.
+
+Das Entfernen eines Labels wird nicht getestet.
 
 Ein Besitzer kann nicht in einem anderen Namespace liegen. Nimm also einen **Finalizer**: einen Eintrag in
 \`metadata.finalizers\`. Solange er da ist, setzt das Löschen nur \`metadata.deletionTimestamp\`.`,
     hints: [
       `Hole in jedem Ziel die Kopie. Fehlt sie, erstelle sie. Ändere sie nur, wenn ihre Daten abweichen; vergleiche mit
-\`JSON.stringify\`. Kopiere das Label nicht, sonst wird die Kopie zur Quelle.`,
+\`JSON.stringify\`. Kopiere das Label nicht, sonst wird die Kopie zur Quelle.
+Mit \`"ConfigMap"\` in \`watch.reads\` läuft \`reconcile\` auch für die Quelle, wenn sich eine Kopie ändert.`,
       `Dein Controller kann nach jedem Schreiben abstürzen. Setze den Finalizer also vor der ersten Kopie, und entferne
 ihn erst, wenn die letzte gelöscht ist.`,
       `Der Cache kennt eine neue Kopie vielleicht noch nicht. Lösche beim Aufräumen nach Namen, ohne erst nachzusehen:

@@ -8,11 +8,14 @@ const exercises = {
     title: "Exercise 1 of 3: keep a Site running",
     brief:
       "A Site asks for a number of pods. Create those that are missing, and delete those that are too many.",
-    task: `The tests create, change and delete Sites, and delete pods. They demand:
-- A Site owns exactly \`spec.replicas\` pods, each with \`spec.pod\` as its spec. Pods that are being deleted
+    task: `The tests create, scale and delete Sites in several namespaces, and delete pods. They demand:
+- A Site owns exactly \`spec.replicas\` pods, each with all of \`spec.pod\` as its spec. Pods that are being deleted
   do not count.
 - It never has more pods than the highest number it has asked for, not even for a moment.
-- When the Site is deleted, no pod is left. Kubernetes sees to that if each pod names the Site as its owner.`,
+- A Site with \`metadata.deletionTimestamp\` gets no new pod.
+- When the Site is deleted, no pod is left. Kubernetes sees to that if each pod names the Site as its owner.
+
+Changing \`spec.pod\` is not tested.`,
     hints: [
       `Compare what is there with what is wanted. Remove the \`//\` before the example that creates a pod, and put it
 inside \`if (pods.length < site.spec.replicas) { … }\`. Each new pod makes \`reconcile\` run again. Press **Run**.`,
@@ -42,9 +45,12 @@ for (const podName of want) {
   scheduler: {
     title: "Exercise 2 of 3: be the scheduler",
     brief: "Pods with the schedulerName “mine” wait for you. Bind each to a worker that can take it.",
-    task: `The tests cordon workers, power one off, and create pods. They demand:
-- Each pod with \`schedulerName: mine\` is bound to a worker that is Ready and not cordoned, and runs there.
-- No pod is ever bound to a master. Leave the pods of other schedulers alone.`,
+    task: `The tests cordon workers, stop containerd on one, power one off, add one, and create pods in several namespaces.
+They demand:
+- Each pod with \`schedulerName: mine\` is bound to a worker and runs there. While no worker fits, the pod waits.
+- That worker is not cordoned, and its condition \`Ready\` is \`"True"\`, not \`"False"\` or \`"Unknown"\`. A node has
+  other conditions too.
+- No pod is ever bound to a master. Leave the pods of other schedulers alone, and those that have a node.`,
     hints: [
       "A pod can be bound only once. Return early if `pod.spec.nodeName` is set.",
       `Use \`nodes.filter(…)\`. For a master, \`MASTER in node.metadata.labels\` is true; the label's value is empty.
@@ -57,16 +63,22 @@ If no node fits, return: \`reconcile\` runs again when a node changes.`,
     title: "Exercise 3 of 3: mirror a ConfigMap",
     brief:
       "Copy each labelled ConfigMap into every labelled namespace. When it is deleted, delete its copies.",
-    task: `The label is \`mirror: "true"\`. The tests change, delete and create the source, and label another
-namespace. They demand:
-- Each labelled namespace, and no other, has a copy with the source's name and exactly its \`data\`.
+    task: `The label is \`mirror: "true"\`. The tests create, change and delete sources in several namespaces, edit and
+delete copies, and label and create namespaces. They demand:
+- Each labelled namespace except the source's own, and no other, has a copy with the source's name and exactly its
+  \`data\`.
+- A copy that is edited or deleted is restored. The edit never reaches the source or another copy.
 - After the source is deleted, no copy is left, and the source is gone too.
+- You delete only copies, and change only their data. The finalizers of other controllers stay.
+
+Removing a label is not tested.
 
 An owner cannot be in another namespace, so use a **finalizer**: an entry in \`metadata.finalizers\`. While it is
 there, deleting only sets \`metadata.deletionTimestamp\`.`,
     hints: [
       `For each target, get the copy. Create it if it is missing. Update it only if its data differs; compare with
-\`JSON.stringify\`. Do not copy the label, or the copy becomes a source.`,
+\`JSON.stringify\`. Do not copy the label, or the copy becomes a source.
+With \`"ConfigMap"\` in \`watch.reads\`, \`reconcile\` also runs for the source when a copy changes.`,
       `Your controller can crash between any two writes. So add the finalizer before the first copy, and remove it after
 the last copy is deleted.`,
       `The cache may not know a new copy yet. To clean up, delete by name without looking first:
