@@ -6,5 +6,6 @@ import "./embedded-quickjs";
 import "./units";
 
 export { Cluster } from "../sim/cluster/cluster";
+export { controllerWatchdog } from "../sim/custom-controller/lazy-watchdog";
 
 import.meta.glob("./parts/*.ts", { eager: true });

@@ -62,7 +62,8 @@ return {
   seed(text) { seed = Number(text) | 1; },
   load(exports) {
     module = exports;
-    return stringify({ watch: module.watch, hasReconcile: typeof module.reconcile === "function" });
+    const hasReconcile = typeof module.reconcile === "function";
+    return stringify({ watch: module.watch, hasReconcile, hasDefault: "default" in module });
   },
   async reconcile(request) {
     const { requeue, requeueAfter } = (await module.reconcile(parse(request), k8s)) ?? {};

@@ -1,5 +1,6 @@
 /** The main program of the image `kubarium/controller`. */
 import { CONTROLLER_LOOP, SOURCE_FILE, SOURCE_FOLDER } from "../../shared/contracts/controller";
+import { ControllerTimeout } from "../../shared/controller-timeout";
 import { CONTROLLER_NAME } from "../../shared/kubernetes/controller-manifests";
 import { EPOCH_MICROS } from "../api/notation/time";
 import { joinKey } from "../api/objects/meta";
@@ -10,6 +11,7 @@ import type { Call } from "../node/runtime/programs/call";
 import { controllerActivityOf, type ControllerInstance } from "./activity";
 import { Faults } from "./faults";
 import { awaitSandbox } from "./lazy-quickjs";
+import { controllerWatchdog } from "./lazy-watchdog";
 import { FatalProblem, limitExceeded, LIMITS } from "./limits";
 import { formatProblem, Reconciler } from "./reconciler";
 import { RestMapper } from "./rest-mapper";
@@ -35,12 +37,13 @@ function register({ process, context: { sandbox }, files }: Call): ControllerIns
   return instance;
 }
 
-function createSandbox({ process, out }: Call, { output }: ControllerInstance): Sandbox {
+function createSandbox({ process, out }: Call, { pod, output }: ControllerInstance): Sandbox {
   const running = controllerActivityOf(process.kernel).instances.filter((one) => one.process.alive);
   if (running.length > LIMITS.instances) throw limitExceeded("instances");
   return new Sandbox({
     seed: process.kernel.rng(CONTROLLER_LOOP).next(),
     now: () => EPOCH_MICROS + process.wallTime,
+    guard: controllerWatchdog.ifLoaded?.(process.kernel, pod),
     log(text, line) {
       out(`${text}\n`);
       if (output.push({ at: process.now, line, text }) > KEPT.outputLines) output.shift();
@@ -71,6 +74,8 @@ function* exitOnProblem(call: Call): Task {
   try {
     yield* serve(call, instance);
   } catch (error) {
+    // The watchdog has stopped the clock. An exit would put real time into the run.
+    if (error instanceof ControllerTimeout) return;
     if (!(error instanceof FatalProblem)) throw error;
     instance.problem = error.problem;
     call.err(`Fatal error: ${formatProblem(error.problem)}\n`);

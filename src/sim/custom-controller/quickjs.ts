@@ -11,7 +11,7 @@ export type Handle = number;
 type ExportName =
   | "_initialize"
   | `wasm_${"malloc" | "free"}`
-  | `qjs_${"init" | "eval" | "call" | "new_string" | "new_host_function" | "free_value" | "free_cstring"}`
+  | `qjs_${"init" | "run_gc" | "eval" | "call" | "new_string" | "new_host_function" | "free_value" | "free_cstring"}`
   | `qjs_set_${"memory_limit" | "max_stack_size" | "interrupt_handler" | "promise_rejection_handler"}`
   | `qjs_get_${"string" | "exception" | "prop_string" | "allocated_size" | "value_ptr"}`
   | `qjs_${"is_exception" | "is_job_pending" | "execute_pending_job" | "promise_state" | "promise_result"}`;
@@ -72,6 +72,11 @@ export class QuickJs {
 
   setMemoryLimit(bytes: number): void {
     this.#wasm.qjs_set_memory_limit(bytes);
+  }
+
+  /** Frees unreachable cycles. Reference counting frees all other values at once. */
+  collectGarbage(): void {
+    this.#wasm.qjs_run_gc();
   }
 
   /** A module evaluates to a promise of its exports. */

@@ -77,6 +77,52 @@ describe("problems", () => {
     expect(run(moduleWith(body)).problem?.message).toContain(message);
   });
 
+  const BODY = 'const watch = { for: "Pod" };\nasync function reconcile() {}';
+  it.each([
+    [`${BODY}\nmodule.exports = { watch, reconcile };`, "not CommonJS", 3],
+    [`${BODY}\nexports.reconcile = reconcile;`, "not CommonJS", 3],
+    [`const k8s = require("k8s");\n${BODY}`, "cannot load other modules", 1],
+    [`import k8s from "k8s";\n${BODY}`, "cannot load other modules", undefined],
+    ["export default async function reconcile() {}", "default export", undefined],
+    [`${BODY}\nexport default { watch, reconcile };`, "default export", undefined],
+    [`\`\`\`js\n${moduleWith("")}\n\`\`\``, "Markdown code fence", 1],
+    [`Here it is:\r\n\r\n\`\`\`\r\n${moduleWith("`${key}`;")}\r\n\`\`\``, "Markdown code fence", 3],
+    [`${moduleWith("")}\n\`\`\``, "Markdown code fence", 6],
+    [moduleWith("k8s.get(“Pod”);"), "“ is a curly quote", 4],
+    [moduleWith("k8s.get('Pod’);"), "’ is a curly quote", 4],
+    [moduleWith("await k8s.get().catch(() => null);"), "not a promise", 4],
+    [moduleWith("await k8s.get({ a: ')' }).catch(() => null);"), "not a promise", 4],
+    [
+      moduleWith("await k8s\n.list([])\n.then((pods) => {\npods.pop();\n});"),
+      "not a promise",
+      expect.any(Number),
+    ],
+    [moduleWith("const pod = k8s.get({});\npod.finally(() => {});"), "not a promise", 5],
+  ])("names the cause of the error in %j", (source, message, line) => {
+    expect(run(source).problem).toMatchObject({ message: expect.stringContaining(message), line });
+  });
+
+  it.each([
+    ["/*\n```\n*/ const = 1;", "SyntaxError: variable name expected"],
+    ['const = "“a”"; // it’s', "SyntaxError: variable name expected"],
+    ["k8s.get({}).sort();", "TypeError: not a function"],
+    ["if (!key) k8s.get({}).catch(() => {});\nkey.a();", "TypeError: not a function"],
+  ])("adds no unrelated hint to the error in %j", (body, message) => {
+    expect(run(moduleWith(body)).problem?.message).toBe(message);
+  });
+
+  it.each([
+    [5.8e6, "for (let i = 0; i < 1e5; i++) { const a = {}; a.a = a; }"],
+    [7e6, "for (let i = 0; i < 100; i++) { const a = { big: new ArrayBuffer(7e5) }; a.a = a; }"],
+    [
+      7e6,
+      "for (let i = 0; i < 100; i++) { const a = { big: new ArrayBuffer(1e5) }; a.a = a; await k8s.get(1); }",
+    ],
+  ])("does not count cyclic garbage beside %d live bytes: %s", (bytes, loop) => {
+    const body = `kept[0] ??= new ArrayBuffer(${bytes}); ${loop}`;
+    expect(run(moduleWith(body), { times: 3 }).problem).toBeUndefined();
+  });
+
   it("logs a rejection only if nothing handles it", () => {
     const body = "Promise.reject(new Error('a')).catch(() => {}); Promise.reject(new Error('b'));";
     expect(run(moduleWith(body)).logs).toEqual([expect.stringMatching(/^Unhandled error.*Error: b$/)]);

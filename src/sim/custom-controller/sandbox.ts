@@ -1,10 +1,12 @@
 /** Runs a user's module in QuickJS within the limits. Only JSON passes in and out. */
 import { MAX_SOURCE_BYTES, SOURCE_FILE, type ControllerProblem } from "../../shared/contracts/controller";
+import type { TimeGuard } from "../../shared/controller-timeout";
 import { own } from "../../shared/data/own";
 import { readJson } from "../../shared/data/read-json";
 import { at, listIn, textIn } from "../../shared/data/record";
 import { bytesOfText } from "../../shared/encoding/bytes-text";
 import { err, ok, type Result } from "../../shared/result";
+import { hintFor, missingReconcile, pasteProblem, USE_REQUEUE } from "./hints";
 import { FatalProblem, limitExceeded, LIMITS, printable, type Limit } from "./limits";
 import { PRELUDE } from "./prelude";
 import { GuestException, QuickJs, type Handle } from "./quickjs";
@@ -37,6 +39,7 @@ interface SandboxHost {
   /** Microseconds since 1970. */
   now(): number;
   log(text: string, line: number | undefined): void;
+  readonly guard?: TimeGuard | undefined;
 }
 
 /** The errors by which QuickJS reports an exhausted resource. */
@@ -47,19 +50,17 @@ const ENGINE_LIMITS: Readonly<Record<string, Limit>> = {
   "RangeError: invalid string length": "memory",
 };
 
-const USE_REQUEUE = "To run again later, return { requeueAfter: seconds }.";
-const HINTS: Readonly<Record<string, string>> = {
-  "ReferenceError: setTimeout is not defined": USE_REQUEUE,
-  "ReferenceError: setInterval is not defined": USE_REQUEUE,
-  "ReferenceError: fetch is not defined": "A controller here reaches only the API server, through k8s.",
-  "ReferenceError: k8s is not defined": "It is the second parameter of reconcile.",
-};
-
 const BYTES_PER_WORK_UNIT = 10_000;
-/** Allocations fail only above the limit, so that there is usually room for an error with a source line. */
-const HARD_MEMORY_LIMIT = 1.5 * LIMITS.memoryBytes;
+/**
+ * Allocations fail only here. That leaves room for an error with a source line, and for garbage, which QuickJS
+ * collects once the heap has grown by half.
+ */
+const HARD_MEMORY_LIMIT = 2 * LIMITS.memoryBytes;
 
-/** Every method throws a `FatalProblem` if the container must end. The sandbox is unusable after that. */
+/**
+ * Every method throws a `FatalProblem` if the container must end, or the guard's `ControllerTimeout`. The sandbox is
+ * unusable after either.
+ */
 export class Sandbox {
   readonly #host: SandboxHost;
   readonly #engine: QuickJs;
@@ -68,6 +69,7 @@ export class Sandbox {
   #used = { work: 0, promiseJobs: 0, logCalls: 0 };
   #interruptedFor: Limit | undefined;
   #lines: readonly string[] = [];
+  #isGuarded = false;
 
   constructor(host: SandboxHost) {
     this.#host = host;
@@ -94,13 +96,9 @@ export class Sandbox {
   load(source: string): unknown {
     if (bytesOfText(source).length > MAX_SOURCE_BYTES) throw limitExceeded("source");
     this.#lines = source.split("\n");
-    const module = this.#run("syntax", () => this.#engine.evaluate(source, SOURCE_FILE, "module"));
-    const exports = this.#run("startup", () => this.#decode(this.#call("load", this.#resultOf(module))));
+    const exports = this.#evaluate(source);
     if (at(exports, "hasReconcile") === true) return at(exports, "watch");
-    throw new FatalProblem(
-      "startup",
-      "the function reconcile is not exported. Add: export async function reconcile({ name, namespace }, k8s) { }",
-    );
+    throw new FatalProblem("startup", missingReconcile(at(exports, "hasDefault") === true));
   }
 
   /** Calls `reconcile`, and runs it until it ends or waits for a reply. Returns the promise to pass to `finish`. */
@@ -125,6 +123,28 @@ export class Sandbox {
       this.#host.log(`Unhandled error, not retried. Is an "await" missing? ${message}`, line);
     }
     return result;
+  }
+
+  #evaluate(source: string): unknown {
+    try {
+      const module = this.#run("syntax", () => this.#engine.evaluate(source, SOURCE_FILE, "module"));
+      return this.#run("startup", () => this.#decode(this.#call("load", this.#resultOf(module))));
+    } catch (error) {
+      const cause = error instanceof FatalProblem ? pasteProblem(source, error.problem) : undefined;
+      throw cause ? new FatalProblem(cause.type, cause.message, cause.line) : error;
+    }
+  }
+
+  /** Wraps everything that can run the user's code. Each use of the guard starts a thread, so it is not nested. */
+  #guarded<T>(action: () => T): T {
+    const { guard } = this.#host;
+    if (guard === undefined || this.#isGuarded) return action();
+    this.#isGuarded = true;
+    try {
+      return guard(action);
+    } finally {
+      this.#isGuarded = false;
+    }
   }
 
   #call(method: string, argument: Handle | string): Handle {
@@ -153,14 +173,15 @@ export class Sandbox {
 
   /** Runs an action and the promise callbacks that follow. An exception is a fatal problem of the given type. */
   #run<T>(type: ControllerProblem["type"], action: () => T): T {
-    const result = this.#attempt(() => {
+    const runToEnd = (): T => {
       const value = action();
       while (this.#interruptedFor === undefined && this.#engine.runJob()) this.#used.promiseJobs++;
       // Modules and promise executors turn an interrupt into a rejection.
       const interrupt = this.#interruptedFor && this.#engine.takeUnhandledRejection();
       if (interrupt !== undefined) throw new GuestException(interrupt);
       return value;
-    });
+    };
+    const result = this.#guarded(() => this.#attempt(runToEnd));
     if (!result.ok) throw new FatalProblem(type, result.error.message, result.error.line);
     const limit = this.#exceededLimit();
     if (limit) throw limitExceeded(limit);
@@ -180,14 +201,15 @@ export class Sandbox {
 
   /** Describes and frees a thrown value. */
   #problemOf(thrown: Handle): ControllerProblem {
-    const error = this.#describe(thrown);
+    // Describing a value runs its getters.
+    const error = this.#guarded(() => this.#describe(thrown));
     const [text, reason, line] = [textIn(error, "text"), textIn(error, "reason"), this.#lineOf(error)];
     // QuickJS throws null if it cannot allocate the error.
     const isOutOfMemory = text === "null" && this.#engine.peakBytes > LIMITS.memoryBytes;
     const limit = isOutOfMemory ? "memory" : (own(ENGINE_LIMITS, text) ?? this.#exceededLimit());
     if (limit)
       throw limitExceeded(limit, line && this.#interruptedFor ? interruptedLine(this.#lines, line) : line);
-    const hint = own(HINTS, text);
+    const hint = hintFor(text, this.#lines.join("\n"), line);
     const message = printable(hint === undefined ? text : `${text}. ${hint}`);
     return { type: "throw", message, line, ...(reason !== "" && { reason: printable(reason) }) };
   }
@@ -214,9 +236,16 @@ export class Sandbox {
 
   #exceededLimit(): Limit | undefined {
     if (this.#interruptedFor) return this.#interruptedFor;
-    if (this.#engine.allocatedBytes > LIMITS.memoryBytes) return "memory";
+    if (this.#isOverMemoryLimit()) return "memory";
     if (this.#used.promiseJobs > LIMITS.promiseJobs) return "promiseJobs";
     return this.#used.work > LIMITS.work ? "work" : undefined;
+  }
+
+  /** Unreachable cycles do not count. The checks happen at counted points, so collection is deterministic. */
+  #isOverMemoryLimit(): boolean {
+    if (this.#engine.allocatedBytes <= LIMITS.memoryBytes) return false;
+    this.#engine.collectGarbage();
+    return this.#engine.allocatedBytes > LIMITS.memoryBytes;
   }
 
   /** The first interrupt raises an error that has the source line. Code that survives it is aborted. */
