@@ -2,6 +2,7 @@
 import { availableParallelism } from "node:os";
 import process from "node:process";
 import { inspect } from "node:util";
+import { enableControllerWatchdog } from "../server/controller-watchdog";
 import { isUserError, UserError } from "../shared/user-error";
 import type { History } from "../sim/cluster/commands";
 import { sessionOf, writeSession } from "../sim/cluster/history/saved-session";
@@ -69,6 +70,7 @@ export async function runCheck(
   command?: string,
   show: (progress: string) => void = () => undefined,
 ): Promise<Report> {
+  enableControllerWatchdog();
   const known = baseline === undefined || writeBaseline !== undefined ? [] : readBaseline(baseline);
   const manifests = await manifestsAt(files, command);
   const objects = objectsIn(manifests);

@@ -1,8 +1,9 @@
 import { execFileSync, spawn, type ChildProcess } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { controllerManifests } from "../shared/kubernetes/controller-manifests";
 
 const PROGRAM = "src/cli/cluster.ts";
 /** `npm run cluster` bundles the program and runs it. For most tests it is bundled once. */
@@ -62,6 +63,26 @@ describe("npm run cluster", () => {
       expect(existsSync(file)).toBe(false);
     },
   );
+
+  it("ends a hanging controller, names its pod and cleans up", async () => {
+    const { output, ended } = start(bundled, "--masters=1", "--workers=1", "--port=0", "--speed=20");
+    await expect.poll(() => output.out).toMatch(/kubeconfig .*\n/);
+    const file = /^kubeconfig (.+)$/m.exec(output.out)?.[1] ?? "";
+    const url = /server: (http:.+)/.exec(readFileSync(file, "utf8"))?.[1] ?? "";
+    const source = "const all = []; for (let i = 0; ; i++) if (!all.includes(i)) all.push(i);";
+    for (const object of controllerManifests(source)) {
+      const group = object.apiVersion === "v1" ? "api/v1" : `apis/${object.apiVersion}`;
+      const scope = object.metadata.namespace === undefined ? "" : "/namespaces/default";
+      await fetch(`${url}/${group}${scope}/${object.kind.toLowerCase()}s`, {
+        method: "POST",
+        headers: { "content-type": "application/json" },
+        body: JSON.stringify(object),
+      });
+    }
+    expect(await ended).toBe(1);
+    expect(output.err).toMatch(/^the controller in pod default\/my-controller-.*10 s.*\n$/);
+    expect(existsSync(file)).toBe(false);
+  });
 
   it.each(["nowhere.json", "package.json"])("reports in one line that %s is not a dump", async (file) => {
     const { output, ended } = start(bundled, "--twin", file);

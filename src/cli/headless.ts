@@ -7,6 +7,7 @@ import { parseOptions, usage } from "./options";
 import { printableLines } from "./printable";
 import { buildHelp, runBuildLine } from "../server/build-prompt";
 import { serve } from "../server/serve";
+import { ControllerTimeout } from "../shared/controller-timeout";
 import { configOfTwin } from "./twin/config";
 
 /** @param command the command name to show in usage */
@@ -28,8 +29,9 @@ export async function headless(args: readonly string[], command: string): Promis
     return;
   }
   const server = await serve({ ...options.value, config }, (error) => {
-    console.error(`the simulation has a bug (${JSON.stringify(config)}):`, error);
-    process.exit(1);
+    if (error instanceof ControllerTimeout) console.error(error.message);
+    else console.error(`the simulation has a bug (${JSON.stringify(config)}):`, error);
+    void server.close().finally(() => process.exit(1));
   });
   console.log(`ready ${server.url}`);
   console.log(`kubeconfig ${server.kubeconfig}`);

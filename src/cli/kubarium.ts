@@ -3,6 +3,7 @@ import process from "node:process";
 import { parseArgs } from "node:util";
 import { err, ok, type Result } from "../shared/result";
 import { serveBridge } from "../server/bridge/serve";
+import { enableControllerWatchdog } from "../server/controller-watchdog";
 import { openInBrowser } from "./browser";
 import { classProgram } from "./class/program";
 import { headless } from "./headless";
@@ -73,6 +74,7 @@ export function parsePageOptions(
 
 export function kubarium(args: readonly string[], caller: Caller): void {
   const [first, ...rest] = args;
+  enableControllerWatchdog();
   runMain(() => {
     if (first === "cluster") return headless(rest, commandFor(caller, "cluster"));
     if (first === "try") return tryProgram(rest, commandFor(caller, "try"));

@@ -5,8 +5,10 @@
  */
 import process from "node:process";
 import { text } from "node:stream/consumers";
+import { enableControllerWatchdog } from "../server/controller-watchdog";
 import { replaySession } from "./replay-session";
 
+enableControllerWatchdog();
 const session = replaySession(await text(process.stdin), console.error);
 if (session.ok) {
   console.log(session.value.hash());

@@ -8,6 +8,8 @@ import { writeKubeconfig } from "./kubeconfig";
 import type { ClusterConfig } from "../sim/cluster/commands";
 import { Pace } from "./pace";
 
+export { controllerTimeoutOf, enableControllerWatchdog } from "./controller-watchdog";
+
 export interface ServeOptions {
   readonly config: ClusterConfig;
   /** Virtual seconds per wall second. */

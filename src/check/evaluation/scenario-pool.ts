@@ -1,10 +1,12 @@
 /** Runs scenarios in parallel, on the main thread and in worker threads. */
+import { once } from "node:events";
 import { fileURLToPath } from "node:url";
 import { isMainThread, parentPort, Worker, workerData } from "node:worker_threads";
 import { runRolloutScenarios } from "../../scenarios/runner/rollouts";
 import "../../lazy/whole";
 import type { ScenarioResult, Scenario } from "../../scenarios/experiment";
 import { runScenario, type BranchPoint } from "../../scenarios/runner/run-scenario";
+import { enableControllerWatchdog } from "../../server/controller-watchdog";
 import { isRecord } from "../../shared/data/record";
 import { registerTwin, twinByHash } from "../../sim/cluster/twin/twins";
 import { reportFault } from "../../worker/report-fault";
@@ -90,19 +92,23 @@ export async function runScenarios(
   };
   const workerCount =
     Math.min(threads, Math.floor(batchesOf(variations).length / MIN_BATCHES_PER_THREAD)) - 1;
-  const exits = Array.from({ length: Math.max(0, workerCount) }, () => {
-    const worker = new Worker(fileURLToPath(import.meta.url), { workerData: task });
-    worker.on("message", collect);
-    return new Promise<void>((resolve, reject) => worker.on("error", reject).on("exit", () => resolve()));
-  });
+  const workers = Array.from({ length: Math.max(0, workerCount) }, () =>
+    new Worker(fileURLToPath(import.meta.url), { workerData: task }).on("message", collect),
+  );
+  const exits = workers.map((worker) => once(worker, "exit"));
   // Messages are not delivered while this thread is busy, so progress comes from the shared counter.
   const report = (): void => onProgress?.(Math.min(Atomics.load(counters, 1) + 1, variations.length));
   report();
-  runBatches(task, (message) => {
-    collect(message);
-    report();
-  });
-  await Promise.all(exits);
+  try {
+    runBatches(task, (message) => {
+      collect(message);
+      report();
+    });
+    await Promise.all(exits);
+  } finally {
+    // After an error, other threads may still be running, or fail too.
+    await Promise.allSettled([...exits, ...workers.map((worker) => worker.terminate())]);
+  }
   return results;
 }
 
@@ -110,6 +116,7 @@ const isTask = (data: unknown): data is Task => isRecord(data) && data["task"] =
 
 function serve(data: unknown): void {
   if (isMainThread || !isTask(data)) return;
+  enableControllerWatchdog();
   registerTwin(data.twin);
   runBatches(data, (message) => parentPort?.postMessage(message));
 }
