@@ -1,4 +1,5 @@
 /** The public types of the `kubarium` package. This file ships as its declarations, so it must import nothing. */
+/// <reference lib="esnext.disposable" />
 
 /** Boots a cluster. Its time advances only during calls, or while it is served. */
 export declare function createCluster(options?: ClusterOptions): Promise<SimulatedCluster>;
@@ -42,8 +43,15 @@ export interface Machine {
   readonly resources?: ByName<number | string>;
 }
 
+/**
+ * If a controller's code exceeds 10 s of real time, the call rejects with an error whose `code` is
+ * "ERR_CONTROLLER_TIMEOUT" and whose `pod` is "namespace/name". Only `scene` and `save` work after that.
+ */
 export interface SimulatedCluster {
-  /** Runs a command line on the simulated workstation, advancing time until it exits. */
+  /**
+   * Runs a command line on the simulated workstation, advancing time until it exits. While the cluster is served,
+   * it waits in real time, so that clients can react.
+   */
   shell(line: string, options?: WaitOptions): Promise<ShellResult>;
   /** Calls the API as cluster admin, advancing time until the response arrives. Rejects streams. */
   request(request: ApiRequest, options?: WaitOptions): Promise<ApiResponse>;
@@ -179,7 +187,10 @@ export interface Server {
   readonly token: string;
   /** Path of a temporary kubeconfig, which `close` deletes. */
   readonly kubeconfig: string;
+  /** Rejects if the simulation stopped while it was served. */
   close(): Promise<void>;
+  /** The same as `close`, for `await using`. */
+  [Symbol.asyncDispose](): Promise<void>;
 }
 
 /** Each option means the same as its flag of `kubarium try`. */

@@ -1,6 +1,6 @@
 import { Cluster } from "../lazy/whole";
 import { gapLogOf } from "../scene/gap/recorder";
-import { serveCluster } from "../server/serve";
+import { controllerTimeoutOf, enableControllerWatchdog, serveCluster } from "../server/serve";
 import { isRecord } from "../shared/data/record";
 import { faultText, readConfig } from "../sim/cluster/config";
 import { sessionOf, writeSession } from "../sim/cluster/history/saved-session";
@@ -25,30 +25,48 @@ export function createCluster(options: api.ClusterOptions = {}): Promise<api.Sim
     checkArgument(isRecord(options), "options", "an object", options);
     const { config, faults } = readConfig(structuredClone(options));
     if (faults.length > 0) throw new TypeError(faults.map(faultText).join("; "));
+    enableControllerWatchdog();
     const cluster = new Cluster(config, { onFault: reportFault, onOpen: gapLogOf });
     cluster.boot();
     return facadeOf(cluster, new Driver(cluster));
   });
 }
 
+function assertUsable({ kernel }: Cluster): void {
+  const timeout = controllerTimeoutOf(kernel);
+  if (timeout === undefined) return;
+  const error = new Error(`this cluster is no longer usable; create a new one. Earlier, ${timeout.message}`);
+  throw Object.assign(error, { code: timeout.code, pod: timeout.pod });
+}
+
+/** After a timeout, the session ends just before the call that hung, so that it still opens. */
+function save({ history, kernel }: Cluster): string {
+  return writeSession(sessionOf(history, controllerTimeoutOf(kernel) ? kernel.now - 1 : kernel.now));
+}
+
 function facadeOf(cluster: Cluster, driver: Driver): api.SimulatedCluster {
+  const ifUsable = <T>(action: () => T | Promise<T>): Promise<T> =>
+    attempt(() => {
+      assertUsable(cluster);
+      return action();
+    });
   return {
     scene: () => driver.scene(),
-    run: (command) => attempt(() => driver.run(command)),
+    run: (command) => ifUsable(() => driver.run(command)),
     shell: (line, options) =>
-      attempt(() => {
+      ifUsable(() => {
         checkArgument(typeof line === "string", "the command line", "a string", line);
         return driver.shell(line, limitOf(options));
       }),
-    request: (request, options) => attempt(() => driver.request(request, limitOf(options))),
+    request: (request, options) => ifUsable(() => driver.request(request, limitOf(options))),
     advance: (seconds) =>
-      attempt(() => {
+      ifUsable(() => {
         checkTime("seconds", seconds);
         driver.waitFor(() => false, seconds * SECOND);
         return driver.scene();
       }),
     runUntil: (until, options) =>
-      attempt(() => {
+      ifUsable(() => {
         const limit = limitOf(options, 60 * MINUTE);
         if (typeof until !== "function") {
           checkTime("the time", until);
@@ -57,8 +75,8 @@ function facadeOf(cluster: Cluster, driver: Driver): api.SimulatedCluster {
           throw new Error(`the predicate was still false after ${limit / SECOND} virtual seconds`);
         return driver.scene();
       }),
-    save: () => attempt(() => writeSession(sessionOf(cluster.history, cluster.kernel.now))),
-    serve: (options = {}) => startServer(cluster, driver, options),
+    save: () => attempt(() => save(cluster)),
+    serve: (options = {}) => ifUsable(() => startServer(cluster, driver, options)),
   };
 }
 
@@ -74,9 +92,14 @@ async function startServer(cluster: Cluster, driver: Driver, options: api.ServeO
   checkArgument(Number.isFinite(speed) && speed > 0, "speed", "a positive number", speed);
   let crash: Error | undefined;
   let closed: Promise<void> | undefined;
+  const stop = (): Promise<void> => {
+    if (closed === undefined) driver.serverCount--;
+    return (closed ??= server.close());
+  };
   const onCrash = (cause: unknown): void => {
+    crash ??= controllerTimeoutOf(cluster.kernel);
     crash ??= new Error("a bug in Kubarium stopped the simulation", { cause });
-    closed ??= server.close();
+    void stop();
   };
   const server = await serveCluster(
     cluster,
@@ -84,13 +107,11 @@ async function startServer(cluster: Cluster, driver: Driver, options: api.ServeO
     { port, speed },
     onCrash,
   );
-  return {
-    url: server.url,
-    token: server.token,
-    kubeconfig: server.kubeconfig,
-    async close() {
-      await (closed ??= server.close());
-      if (crash !== undefined) throw crash;
-    },
+  driver.serverCount++;
+  const close = async (): Promise<void> => {
+    await stop();
+    if (crash !== undefined) throw crash;
   };
+  const { url, token, kubeconfig } = server;
+  return { url, token, kubeconfig, close, [Symbol.asyncDispose]: close };
 }

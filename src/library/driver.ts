@@ -1,19 +1,31 @@
 import { toPublicScene } from "../i18n/public-scene";
 import type { Cluster } from "../lazy/whole";
 import { SceneBuilder } from "../scene/scene-builder";
+import { controllerTimeoutOf } from "../server/serve";
 import type { Command } from "../sim/cluster/commands";
 import { commandError } from "../sim/cluster/history/history";
 import type { StreamCall, StreamSink } from "../sim/cluster/machines/workstation";
 import { MS, SECOND, type Micros } from "../sim/kernel/time";
 import type { ApiRequest, ApiResponse, Scene, ShellResult } from "./api";
+import { ClientActivity } from "./client-activity";
 
 const TERMINAL_COLUMNS = 400;
 const INTERRUPT_TIMEOUT = 5 * SECOND;
+/** Real time between two looks at a line that waits for clients. */
+const POLL_MS = 2;
 
-/** Drives a booted cluster through recorded commands. All waiting is synchronous, so calls cannot interleave. */
+/**
+ * Drives a booted cluster through recorded commands. Waiting is synchronous, so calls cannot interleave. Only a shell
+ * line on a served cluster yields to the event loop.
+ */
 export class Driver {
+  /** The number of open servers. */
+  serverCount = 0;
   readonly #cluster: Cluster;
   readonly #scenes: SceneBuilder;
+  readonly #clients = new ClientActivity();
+  /** Settles when all started and queued shell lines have ended. Undefined if there are none. */
+  #lastLine: Promise<unknown> | undefined;
   #lastId = 0;
   #terminal = 1;
 
@@ -27,6 +39,7 @@ export class Driver {
   }
 
   run(command: Command): void {
+    this.#throwIfTimedOut();
     const error = commandError(command);
     if (error !== undefined) throw new TypeError(error);
     // The history keeps the command, so copy it in the form that a session file restores.
@@ -44,12 +57,50 @@ export class Driver {
       if (kernel.now >= end) return false;
       const step = Math.min(SECOND, MS + Math.floor((kernel.now - start) / 10));
       kernel.runUntil(Math.min(end, kernel.now + step));
+      this.#throwIfTimedOut();
       this.#scenes.poll();
     }
     return true;
   }
 
-  shell(line: string, limit: Micros): ShellResult {
+  /** Lines share one terminal, so each waits for the previous one. */
+  shell(line: string, limit: Micros): Promise<ShellResult> {
+    if (this.serverCount === 0 && this.#lastLine === undefined) return this.#runLine(line, limit);
+    const start = (): Promise<ShellResult> => this.#runLine(line, limit);
+    const result = this.#lastLine?.then(start) ?? start();
+    const release = (): void => {
+      if (this.#lastLine === ended) this.#lastLine = undefined;
+    };
+    const ended: Promise<void> = result.then(release, release);
+    this.#lastLine = ended;
+    return result;
+  }
+
+  /**
+   * Like `waitFor`, but leaves time to the servers while a client may react, and only keeps it from running slower
+   * than real time.
+   */
+  async #waitWithClients(condition: () => boolean, limit: Micros): Promise<void> {
+    const { kernel } = this.#cluster;
+    const [start, startMs] = [kernel.now, performance.now()];
+    const end = start + Math.round(limit);
+    this.#clients.touch();
+    while (!condition() && kernel.now < end) {
+      const lag = start + (performance.now() - startMs) * MS - kernel.now;
+      const step = this.serverCount === 0 || this.#clients.isIdle ? SECOND : Math.min(lag, SECOND);
+      if (this.waitFor(condition, Math.min(step, end - kernel.now))) return;
+      await new Promise((resolve) => void setTimeout(resolve, POLL_MS));
+      this.#throwIfTimedOut();
+    }
+  }
+
+  /** The kernel reports a timeout only when its clock is to advance again. */
+  #throwIfTimedOut(): void {
+    const timeout = controllerTimeoutOf(this.#cluster.kernel);
+    if (timeout) throw timeout;
+  }
+
+  async #runLine(line: string, limit: Micros): Promise<ShellResult> {
     const id = this.#nextId();
     const output = { stdout: "", stderr: "" };
     let code: number | undefined;
@@ -62,7 +113,9 @@ export class Driver {
     this.run({ type: "shell", id, session: `library-${this.#terminal}`, line, width: TERMINAL_COLUMNS });
     // Rejected, harmlessly, if the line has already exited.
     this.#cluster.apply({ type: "shell-input", id, input: { kind: "end" } });
-    this.waitFor(() => code !== undefined || isEditing, limit);
+    const hasStopped = (): boolean => code !== undefined || isEditing;
+    if (this.serverCount > 0) await this.#waitWithClients(hasStopped, limit);
+    else this.waitFor(hasStopped, limit);
     if (code !== undefined) return { code, ...output };
 
     const reason = isEditing ? "needs an editor" : `did not end within ${limit / SECOND} virtual seconds`;
@@ -100,6 +153,10 @@ export class Driver {
   stream(request: ApiRequest, sink: StreamSink, onCrash: (error: unknown) => void): StreamCall {
     const id = this.#nextId();
     let isOpen = true;
+    const onResponse: StreamSink["onResponse"] = (response, more) => {
+      if (!more) this.#clients.close(id);
+      if (isOpen) sink.onResponse(response, more);
+    };
     // The HTTP layer may call from inside a kernel event, where no command can be applied.
     const enqueue = (command: Command): void => {
       Promise.resolve()
@@ -107,20 +164,25 @@ export class Driver {
           const error = commandError(command);
           if (error === undefined) return void this.#cluster.apply(command);
           return command.type === "http"
-            ? sink.onResponse({ status: 0, headers: {}, body: undefined, error }, false)
+            ? onResponse({ status: 0, headers: {}, body: undefined, error }, false)
             : undefined;
         })
         .catch(onCrash);
     };
+    this.#clients.open(id);
     this.#cluster.calls.subscribe(id, {
-      onResponse: (response, more) => void (isOpen && sink.onResponse(response, more)),
+      onResponse,
       onItem: (item) => void (isOpen && sink.onItem(item)),
-      onEnd: (error) => void (isOpen && sink.onEnd(error)),
+      onEnd: (error) => {
+        this.#clients.close(id);
+        if (isOpen) sink.onEnd(error);
+      },
     });
     enqueue({ type: "http", id, request, stream: true });
     return {
       send: (input) => enqueue({ type: "http-input", id, input }),
-      cancel() {
+      cancel: () => {
+        this.#clients.close(id);
         isOpen = false;
         enqueue({ type: "http-cancel", id });
       },

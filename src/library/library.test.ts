@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { expect, expectTypeOf, onTestFinished, test } from "vitest";
 import { Cluster } from "../lazy/whole";
 import type { FaultName } from "../shared/contracts/faults";
+import { controllerManifests } from "../shared/kubernetes/controller-manifests";
 import type { Command } from "../sim/cluster/commands";
 import { readSession } from "../sim/cluster/history/read-session";
 import { historyOf } from "../sim/cluster/history/saved-session";
@@ -73,4 +74,54 @@ test("a served cluster answers after a jump in time, and its saved session repla
   replay.kernel.runUntil(replay.kernel.now + 1e6);
   expect(bodies).toEqual([body]);
   expect(replay.differsFrom).toBeUndefined();
+});
+
+test("a watching client reacts while a shell line waits, and lines run in order", async () => {
+  const server = await cluster.serve();
+  onTestFinished(() => server.close());
+  const headers = { authorization: `Bearer ${server.token}`, "content-type": "application/merge-patch+json" };
+  const watch = await fetch(`${server.url}${CONFIG_MAPS}?watch=true&fieldSelector=metadata.name=job`, {
+    headers,
+  });
+  const react = async (): Promise<number> => {
+    await watch.body?.getReader().read();
+    const body = JSON.stringify({ data: { state: "done" } });
+    return (await fetch(`${server.url}${CONFIG_MAPS}/job`, { method: "PATCH", headers, body })).status;
+  };
+  const [status, waited, next] = await Promise.all([
+    react(),
+    cluster.shell(
+      "kubectl create cm job && kubectl wait cm/job --for=jsonpath={.data.state}=done --timeout=60s",
+    ),
+    cluster.shell("kubectl get cm job -o jsonpath={.data.state}"),
+  ]);
+  expect([status, waited.code, next.stdout]).toEqual([200, 0, "done"]);
+});
+
+test("a shell line keeps its limit while served, and continues after the server is disposed", async () => {
+  const server = await cluster.serve();
+  await expect(cluster.shell("sleep 100", { limit: 1e5 })).rejects.toThrow("did not end within 0.1");
+  const line = cluster.shell("sleep 400; echo ok");
+  await server[Symbol.asyncDispose]();
+  expect([existsSync(server.kubeconfig), (await line).stdout]).toEqual([false, "ok\n"]);
+});
+
+test("a hanging controller stops only its own cluster, whose session still replays", async () => {
+  const hung = await createCluster({ masters: 1, workers: 1, workload: "none" });
+  const source = "const all = []; for (let i = 0; ; i++) if (!all.includes(i)) all.push(i);";
+  const text = JSON.stringify({ apiVersion: "v1", kind: "List", items: controllerManifests(source) });
+  await hung.run({ type: "write-file", path: "/tmp/controller.json", text });
+  await hung.shell("kubectl apply -f /tmp/controller.json");
+  const server = await hung.serve();
+  const timeout = { code: "ERR_CONTROLLER_TIMEOUT", pod: expect.stringMatching(/^default\/my-controller-/) };
+  await expect(hung.advance(60)).rejects.toMatchObject(timeout);
+  await expect.poll(() => existsSync(server.kubeconfig)).toBe(false);
+  await expect(server.close()).rejects.toMatchObject(timeout);
+  await expect(hung.run({ type: "add-worker" })).rejects.toThrow(/no longer usable.*my-controller-.*10 s/);
+
+  const session = readSession(await hung.save());
+  if (!session.ok) throw new Error(session.error);
+  const replay = Cluster.replay(historyOf(session.value), session.value.lines[0]?.time);
+  expect([replay.differsFrom, replay.kernel.now]).toEqual([undefined, hung.scene().time - 1]);
+  expect((await cluster.shell("kubectl get nodes")).code).toBe(0);
 });

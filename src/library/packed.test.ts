@@ -6,6 +6,7 @@ import path from "node:path";
 import process from "node:process";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { solutionCode } from "../controller-tests/exercise-code";
+import { controllerManifests } from "../shared/kubernetes/controller-manifests";
 
 const project = fs.mkdtempSync(path.join(tmpdir(), "kubarium-library-"));
 const manual = fs.readFileSync("docs/library.md", "utf8");
@@ -15,6 +16,7 @@ const blocks = (language: string): string[] =>
     .filter((part) => part.startsWith(`${language}\n`))
     .map((part) => part.slice(language.length));
 const examples = blocks("js").map((code, i) => ({ file: `example-${i + 1}.mjs`, code }));
+const HANG = 'const text = "a".repeat(2e6); for (;;) text.indexOf("a".repeat(1e3) + "b");';
 const write = (file: string, text: string): void => fs.writeFileSync(path.join(project, file), text);
 
 function run(program: string, ...args: string[]): string {
@@ -57,7 +59,12 @@ test("the declarations equal the checked-in report, and type-check the examples 
   const shipped = path.join(project, "node_modules/kubarium/dist/server/library.d.mts");
   expect(fs.readFileSync(shipped, "utf8")).toBe(fs.readFileSync("src/library/api.ts", "utf8"));
   const compilerOptions = { strict: true, checkJs: true, noEmit: true, module: "nodenext", types: [] };
-  write("tsconfig.json", JSON.stringify({ compilerOptions, files: examples.map(({ file }) => file) }));
+  write(
+    "dispose.mts",
+    'import { createCluster } from "kubarium"; await using server = await (await createCluster()).serve();',
+  );
+  const files = ["dispose.mts", ...examples.map(({ file }) => file)];
+  write("tsconfig.json", JSON.stringify({ compilerOptions, files }));
   expect(run(path.resolve("node_modules/.bin/tsc"))).toBe("");
 });
 
@@ -77,7 +84,7 @@ test("importing and checking leave the process unchanged", () => {
 });
 
 test("testController terminates a blocked thread, tests the next file, and rejects invalid arguments", () => {
-  write("hangs.js", 'const text = "a".repeat(2e6); for (;;) text.indexOf("a".repeat(1e3) + "b");');
+  write("hangs.js", HANG);
   write("broken.js", "\n)");
   const script = `
     import assert from "node:assert/strict";
@@ -89,4 +96,17 @@ test("testController terminates a blocked thread, tests the next file, and rejec
   expect(run(process.execPath, "--input-type=module", "--eval", script)).toMatch(
     /more than 15 s.*\n.*line 2/i,
   );
+});
+
+test("kubarium try ends a hanging controller with exit code 2, and names its pod", () => {
+  const folder = fs.mkdtempSync(path.join(project, "try-"));
+  const input = JSON.stringify({ apiVersion: "v1", kind: "List", items: controllerManifests(HANG) });
+  const program = path.join(project, "node_modules/kubarium/bin/kubarium.mjs");
+  const { status, stderr } = spawnSync(process.execPath, [program, "try", "-"], {
+    cwd: folder,
+    input,
+    encoding: "utf8",
+    timeout: 200_000,
+  });
+  expect([status, stderr]).toEqual([2, expect.stringMatching(/^the controller in pod default\/.*10 s.*\n$/)]);
 });
