@@ -180,6 +180,14 @@ describe("warnings of kinds", () => {
     expect(deployments.warnings(made, { ...made })).toEqual([]);
   });
 
+  it("leave out healthCheckNodePort, which kube-proxy serves", () => {
+    const warningsFor = (fields: Service["spec"]): readonly string[] =>
+      // The warning depends only on the kind and the spec.
+      ignoredFieldWarnings({ apiVersion: "v1", kind: "Service", spec: fields } as Service, undefined);
+    expect(warningsFor({ healthCheckNodePort: 30_999 })).toEqual([]);
+    expect(warningsFor({ trafficDistribution: "PreferClose" })).toHaveLength(1);
+  });
+
   it("name the fields that nothing here acts on, once for each object", () => {
     const made = (of: object, podOf: object = {}): Deployment => {
       const containers = [{ name: "a" }, { name: "b", ...of }, { name: "c", ...of }];
