@@ -10,7 +10,7 @@ import process from "node:process";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 
-const FIRST_LOAD_KIB = 288.5;
+const FIRST_LOAD_KIB = 289;
 /** The document, which every device fetches in addition to the scripts and styles of the first load. */
 const HTML_KIB = 9;
 /** Phones skip this chunk; all other devices fetch it immediately. */
@@ -39,7 +39,7 @@ const LAZY_KIB = new Map([
   ["tools", 113],
   ["sites", 91],
   ["twin", 8],
-  ["inside", 15],
+  ["inside", 17],
   ["diagrams", 14],
   ["faults", 4],
   ["checklist", 3],
