@@ -39,7 +39,7 @@ function stateOf({ ip, port, nodeName }: Endpoint, from: Host): TargetState {
   if (!host.powered) return "no-power";
   if (!host.ownsAddress(ip)) return "gone";
   const listener = host.listener(ip, port);
-  if (!listener) return "closed";
+  if (!listener || !host.accepts(ip, port)) return "closed";
   if (listener.process.hangs || listener.process.frozen) return "hangs";
   return network.fault(from, host)?.cut || network.fault(host, from)?.cut ? "cut" : "up";
 }

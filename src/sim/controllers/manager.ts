@@ -89,7 +89,7 @@ export function controllerManagerProgram(options: ControllerManagerOptions = {})
       qps: CONTROLLER_QPS,
       burst: CONTROLLER_BURST,
     });
-    process.listen(MANAGER_PORT, serveHealth, SELF_SIGNED, options.isLocal);
+    process.listen(MANAGER_PORT, serveHealth, SELF_SIGNED, options.isLocal ? ["localhost"] : []);
     klogServing(process, MANAGER_PORT, options.isLocal);
     const identity = candidateName(process);
     const electing = base.sibling({ userAgent: `${AGENT}/leader-election`, timeout: 5 * SECOND });

@@ -1,3 +1,4 @@
+import { acceptsAt, isLoopback } from "./bind-address";
 import type { Connection } from "./connection";
 import type { Host, Translation } from "./host";
 import type { Listener } from "./listener";
@@ -7,7 +8,6 @@ import { SECOND, type Micros } from "./time";
 
 /** Initial SYN retransmission delay. It doubles with each retry. */
 const SYN_RETRY: Micros = 1 * SECOND;
-const LOCALHOST = "127.0.0.1";
 /** The number of further targets that a proxy tries after a refusal or timeout. */
 const PROXY_RETRIES = 2;
 /** Longer routes are treated as address translation loops. */
@@ -31,6 +31,8 @@ export class Dial {
   readonly #proxies: ProxyHop[] = [];
   /** The source IP substituted by a masquerading host on the route. */
   #masquerade: string | undefined;
+  /** The loopback address that the client or the last proxy dialed, if any. */
+  #loopback: string | undefined;
   #attempt = 0;
   /** The target of the current attempt has accepted. */
   #found = false;
@@ -44,11 +46,16 @@ export class Dial {
   }
 
   start(): void {
-    const { source, ip, port } = this.#connection;
-    // All of 127.0.0.0/8 is this host: Debian has its own name at 127.0.1.1.
-    const to = { ip: ip.startsWith("127.") ? source : ip, port };
+    const { source, port } = this.#connection;
+    const to = this.#beginLeg(this.#connection);
     const own = this.#redirectOf(this.#connection.client.host, source, port, false);
     this.#routeSyn(own ?? to, false, SYN_RETRY);
+  }
+
+  /** All of 127.0.0.0/8 leads to the dialer's own network namespace: Debian has its own name at 127.0.1.1. */
+  #beginLeg({ ip, port }: Address): Address {
+    this.#loopback = isLoopback(ip) ? ip : undefined;
+    return { ip: this.#loopback === undefined ? ip : this.#source, port };
   }
 
   /** The redirect target set by the rules of the network namespace at `ip`, if any. */
@@ -148,7 +155,9 @@ export class Dial {
       return;
     }
     const found = host.listener(to.ip, (this.#redirectOf(host, to.ip, to.port, true) ?? to).port);
-    const listener = found?.local === true && this.#connection.ip !== LOCALHOST ? undefined : found;
+    // A connection to localhost that was translated to a pod, as for a hostPort, arrives at the pod's IP.
+    const destination = to.ip === this.#source ? (this.#loopback ?? to.ip) : to.ip;
+    const listener = acceptsAt(found?.ips, destination) ? found : undefined;
     if (listener?.accept !== undefined) {
       this.#proxies.push({ listener, depth: this.route.length });
       const near = this.route.slice(0, this.#proxies[0]?.depth);
@@ -190,7 +199,7 @@ export class Dial {
           if (!this.#found) this.#retryOrRefuse();
         });
       }
-      this.#routeSyn(target, false, SYN_RETRY);
+      this.#routeSyn(this.#beginLeg(target), false, SYN_RETRY);
     }
   }
 

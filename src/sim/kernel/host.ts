@@ -1,4 +1,5 @@
 import { assert } from "../../shared/assert";
+import { acceptsAt } from "./bind-address";
 import type { BlockDevice } from "./block-device";
 import type { Connection } from "./connection";
 import { Disk } from "./disk";
@@ -261,6 +262,12 @@ export class Host {
   listener(ip: string, port: number | string): Listener | undefined {
     const own = this.#ports.get(port)?.get(ip);
     return own ?? (typeof port === "number" ? this.#ports.get(ANY_PORT)?.get(ip) : undefined);
+  }
+
+  /** True if a listener is bound to this address and port, and not only to loopback. */
+  accepts(ip: string, port: number): boolean {
+    const listener = this.listener(ip, port);
+    return listener !== undefined && acceptsAt(listener.ips, ip);
   }
 
   isTaken(ip: string, port: number): boolean {

@@ -27,8 +27,8 @@ export interface Listener {
    * backend's certificate.
    */
   readonly onConnect?: (connection: Connection, accept: (certificate?: unknown) => void) => void;
-  /** Accepts only connections to 127.0.0.1. */
-  readonly local?: boolean;
+  /** The IPs that it is bound to; undefined for all of its network namespace. */
+  readonly ips?: readonly string[] | undefined;
   readonly accept?: Acceptor;
   /** A proxy's connect timeout, after which it tries another target; undefined for none. */
   readonly patience?: Micros;

@@ -1,3 +1,4 @@
+import { boundIps, type BindAddresses } from "./bind-address";
 import type { Connection } from "./connection";
 import type { KernelEvent } from "./event-queue";
 import type { Freezer } from "./freezer";
@@ -261,11 +262,22 @@ export class Process {
   }
 
   /**
-   * Serves requests on a port, with TLS if there is a certificate. Exits with code 1 if the port is taken. `local`:
-   * accept only connections to 127.0.0.1.
+   * Serves requests on a port, with TLS if there is a certificate. Exits with code 1 if the port is taken, at whatever
+   * address.
    */
-  listen(port: number | string, onRequest: RequestHandler, certificate?: unknown, local = false): void {
-    this.#listen({ process: this, port, onRequest: this.own(onRequest), certificate, local });
+  listen(
+    port: number | string,
+    onRequest: RequestHandler,
+    certificate?: unknown,
+    addresses: BindAddresses = [],
+  ): void {
+    this.#listen({
+      process: this,
+      port,
+      onRequest: this.own(onRequest),
+      certificate,
+      ips: boundIps(addresses, port),
+    });
   }
 
   /** Stops listening on a port, and closes its idle connections. */
@@ -278,18 +290,18 @@ export class Process {
     this.changed();
   }
 
-  /**
-   * Listens on behalf of another server, with a callback for each connection. `local`: accept only connections to
-   * 127.0.0.1.
-   */
-  listenRelay(port: number, relay: Required<Pick<Listener, "onConnect" | "onRequest" | "local">>): void {
-    const { onConnect, onRequest, local } = relay;
+  /** Listens on behalf of another server, with a callback for each connection. */
+  listenRelay(
+    port: number,
+    relay: Required<Pick<Listener, "onConnect" | "onRequest">> & { readonly addresses?: BindAddresses },
+  ): void {
+    const { onConnect, onRequest, addresses = [] } = relay;
     this.#listen({
       process: this,
       port,
       onConnect: this.own(onConnect),
       onRequest: this.own(onRequest),
-      local,
+      ips: boundIps(addresses, port),
     });
   }
 
@@ -297,11 +309,12 @@ export class Process {
    * Listens as a connection proxy. `accept` picks the target, and is called again after a refusal or after
    * `connectTimeout`.
    */
-  listenProxy(port: number, accept: Acceptor, connectTimeout?: Micros): void {
+  listenProxy(port: number, accept: Acceptor, connectTimeout?: Micros, addresses: BindAddresses = []): void {
     this.#listen({
       process: this,
       port,
       accept: this.own(accept),
+      ips: boundIps(addresses, port),
       ...(connectTimeout === undefined ? {} : { patience: connectTimeout }),
     });
   }

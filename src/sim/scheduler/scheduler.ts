@@ -85,7 +85,12 @@ export function schedulerProgram(options: SchedulerOptions = {}): Program {
     const made = new Scheduler(process, options);
     process.view = made.view;
     const healthy = { status: 200, headers: {}, body: "ok" };
-    process.listen(HEALTH_PORT, (exchange) => exchange.respond(healthy), SELF_SIGNED, options.isLocal);
+    process.listen(
+      HEALTH_PORT,
+      (exchange) => exchange.respond(healthy),
+      SELF_SIGNED,
+      options.isLocal ? ["localhost"] : [],
+    );
     klogServing(process, HEALTH_PORT, options.isLocal);
     yield* made.run();
     klogS(process, "E", "server.go:301", "Leaderelection lost");

@@ -11,6 +11,7 @@ import {
   type Behaviour,
   type Call,
   type Executable,
+  type Serving,
 } from "../kit/runtime";
 import { apacheVersion, NEWEST } from "../kit/server-versions";
 import { FileError } from "../kit/shell";
@@ -34,10 +35,17 @@ function problem(status: keyof typeof TITLES): ProgramResponse {
   );
 }
 
-/** Where Debian's Apache listens. */
-export function apachePorts({ files }: Call): readonly number[] {
-  const said = [...(files.read("/etc/apache2/ports.conf") ?? "").matchAll(/^Listen (?:\S*:)?(\d+)/gm)];
-  return said.length === 0 ? [80] : said.map(([, port]) => Number(port));
+export const DEBIAN_PORTS = "/etc/apache2/ports.conf";
+
+/** The ports and addresses of a file's `Listen` directives. Indented ones are taken to be conditional. */
+export function apacheListeners(
+  { files }: Call,
+  path: string,
+  defaultPort: number,
+): Pick<Serving, "ports" | "addresses"> {
+  const found = [...(files.read(path) ?? "").matchAll(/^Listen[ \t]+((?:\S*:)?(\d+))/gm)];
+  const ports = found.length === 0 ? [defaultPort] : [...new Set(found.map(([, , port]) => Number(port)))];
+  return { ports, addresses: found.map(([, address]) => address) };
 }
 
 export function apachePage(
@@ -70,13 +78,13 @@ export function apachePage(
   }
 }
 
-const httpd = (port: number, folder: string): Behaviour =>
+const httpd = (listeners: Pick<Serving, "ports" | "addresses">, folder: string): Behaviour =>
   behaviorWith({
     voice: APACHE,
     memoryBytes: 20 * MIB,
     startup: 200 * MS,
     serving: {
-      ports: [port],
+      ...listeners,
       onlyTcp: true,
       latency: [300, 2 * MS],
       cpuPerRequest: 400,
@@ -89,6 +97,7 @@ const httpd = (port: number, folder: string): Behaviour =>
     },
   });
 
+const CONFIG = "/usr/local/apache2/conf/httpd.conf";
 const PID_FILE = "/usr/local/apache2/logs/httpd.pid";
 
 /** It does not begin where it cannot note its number. */
@@ -102,18 +111,19 @@ const begun = (port: number, folder: string): Executable =>
     if (/^(?:-k )?(?:graceful|restart)$/.test(asked)) return 0;
     // These commands do not start the server.
     if (/^(?:-[lLMST]|-t |(?:full)?status)/.test(asked)) return yield* standIn(call);
+    const server = httpd(apacheListeners(call, CONFIG, port), folder);
     try {
       call.files.write(PID_FILE, "1\n");
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
-      if (error.message !== "Read-only file system") return yield* behave(httpd(port, folder), call);
+      if (error.message !== "Read-only file system") return yield* behave(server, call);
       call.err(`[core:error] [pid 1] (30)${error.message}: AH00099: could not create ${PID_FILE}.\n`);
       call.err(
         "[core:error] [pid 1] AH00100: httpd: could not log pid to file /usr/local/apache2/logs/httpd.pid\n",
       );
       return 1;
     }
-    return yield* behave(httpd(port, folder), call);
+    return yield* behave(server, call);
   };
 
 const apache = (port: number, folder = FOLDER) =>
@@ -134,6 +144,7 @@ const apache = (port: number, folder = FOLDER) =>
     },
   }) as const;
 
+const RED_HAT_SERVER = httpd({ ports: [8080] }, "/var/www/html");
 const RED_HATS = ["registry.redhat.io", "registry.access.redhat.com"];
 const RED_HAT_NAMES = ["rhscl/httpd-24-rhel7", "ubi8/httpd-24", "ubi9/httpd-24"];
 
@@ -150,6 +161,6 @@ export const IMAGES: readonly Entry[] = [
     user: "1001",
     cmd: ["run-httpd"],
     title: "httpd -D FOREGROUND",
-    programs: { "run-httpd": httpd(8080, "/var/www/html"), httpd: httpd(8080, "/var/www/html") },
+    programs: { "run-httpd": RED_HAT_SERVER, httpd: RED_HAT_SERVER },
   },
 ];

@@ -76,6 +76,7 @@ export const TUTORIALS: readonly Entry[] = [
   hello("kennethreitz/httpbin docker.io/kong/httpbin", "*", {
     port: 80,
     portOf: ({ words }) => Number((flagOf(words, "b") ?? flagOf(words, "bind"))?.split(":").at(-1)),
+    addressOf: ({ words }) => flagOf(words, "b") ?? flagOf(words, "bind"),
     commands: ["gunicorn", "pipenv"],
     answer: httpbin,
     tools: "debian",

@@ -146,7 +146,16 @@ const mosquitto: Executable = function* (call) {
     path === undefined ? "Using default config." : `Config loaded from ${path}.`,
     ...ports.map((port) => `Opening ipv4 listen socket on port ${port}.`),
   ];
-  const serving = { ports, latency: [200, 500], cpuPerRequest: 100, answer: () => NO_HTTP } as const;
+  const addresses = [...settings.matchAll(/^\s*listener\s+(\d+)[ \t]*(\S*)/gm)].map(
+    ([, port, host]) => `${host}:${port}`,
+  );
+  const serving = {
+    ports,
+    addresses,
+    latency: [200, 500],
+    cpuPerRequest: 100,
+    answer: () => NO_HTTP,
+  } as const;
   return yield* behave(behaviorWith({ memoryBytes: 2 * MIB, serving, voice: { start: () => said } }), call);
 };
 

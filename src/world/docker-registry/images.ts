@@ -50,9 +50,11 @@ function handleRequest(asked: ProgramRequest, { files, variables }: Call): Progr
 }
 
 function registry(call: Call): Task<number> {
-  const port = Number(/:(\d+)$/.exec(call.variables.get("REGISTRY_HTTP_ADDR") ?? "")?.[1] ?? 5000);
+  const address = call.variables.get("REGISTRY_HTTP_ADDR");
+  const port = Number(/:(\d+)$/.exec(address ?? "")?.[1] ?? 5000);
   const serving = {
     ports: [port],
+    addresses: [address],
     onlyTcp: true,
     latency: [300, 2 * MS],
     cpuPerRequest: 500,

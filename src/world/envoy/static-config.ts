@@ -41,18 +41,25 @@ interface Setup {
   /** Path of the admin access log. */
   readonly log: string;
   readonly listeners: readonly Listener[];
+  /** The bind addresses of the listeners and the admin server. */
+  readonly addresses: readonly string[];
 }
 
 const portIn = (value: unknown): number => Number(find(value, "port_value") ?? 0);
+
+function addressIn(value: unknown): string {
+  const address = find(value, "socket_address");
+  return `${textIn(address, "address")}:${portIn(address)}`;
+}
 
 function setupOf(text: string): Setup {
   const read = readYaml(text);
   const config = read.ok ? read.value : undefined;
   const clusters = new Map(
-    recordsIn(at(config, "static_resources.clusters")).map((one) => {
-      const address = find(one["load_assignment"] ?? one["hosts"], "socket_address");
-      return [textIn(one, "name"), `${textIn(address, "address")}:${portIn(address)}`];
-    }),
+    recordsIn(at(config, "static_resources.clusters")).map((one) => [
+      textIn(one, "name"),
+      addressIn(one["load_assignment"] ?? one["hosts"]),
+    ]),
   );
   const listeners = recordsIn(at(config, "static_resources.listeners")).map((one) => {
     const routes = recordsIn(find(one["filter_chains"], "routes")).map((route) => ({
@@ -70,7 +77,11 @@ function setupOf(text: string): Setup {
   });
   const admin = at(config, "admin.address");
   const log = textAt(at(config, "admin"), "path");
-  return { admin: admin === undefined ? undefined : portIn(admin), log, listeners };
+  const addresses = [
+    admin,
+    ...recordsIn(at(config, "static_resources.listeners")).map((one) => one["address"]),
+  ].map(addressIn);
+  return { admin: admin === undefined ? undefined : portIn(admin), log, listeners, addresses };
 }
 
 /** Processes that were instructed to fail health checks. */
@@ -105,7 +116,7 @@ export const envoyByFile: Executable = function* (call: Call) {
     call.err(`error initializing configuration '${path}': unable to read file: ${path}\n`);
     return 1;
   }
-  const { admin, log, listeners } = setupOf(text);
+  const { admin, log, listeners, addresses } = setupOf(text);
   const version = versionOf(call.context, "1.37.0");
   const answer = (asked: ProgramRequest): ProgramResponse => {
     if (asked.port === admin) {
@@ -140,7 +151,14 @@ export const envoyByFile: Executable = function* (call: Call) {
       certificateFrom(files.read(file) ?? "") ?? selfSigned([["CN", "example.com"]], ["example.com"], file)
     );
   };
-  const serving = { ports, latency: [300, 1 * MS], cpuPerRequest: 300, answer, certificate } as const;
+  const serving = {
+    ports,
+    addresses,
+    latency: [300, 1 * MS],
+    cpuPerRequest: 300,
+    answer,
+    certificate,
+  } as const;
   const voice = {
     start: () => [`[info][main] [source/server/server.cc:1020] starting main dispatch loop`],
   };

@@ -309,8 +309,11 @@ export const grafana: Executable = function* (call) {
   if (!call.context.isMain) return (call.err("grafana: not modelled here: nothing was done\n"), 1);
   try {
     const [self, port] = [new Grafana(call), portOf(settingOf(call, "server", "http_port"), 3000)];
-    call.out(`logger=http.server level=info msg="HTTP Server Listen" address=[::]:${port} protocol=http\n`);
-    return yield* serve(call, [port], 80, (asked) => self.handle(asked));
+    const address = settingOf(call, "server", "http_addr", "[::]");
+    call.out(
+      `logger=http.server level=info msg="HTTP Server Listen" address=${address}:${port} protocol=http\n`,
+    );
+    return yield* serve(call, { ports: [port], addresses: [address] }, 80, (asked) => self.handle(asked));
   } catch (e) {
     if (!(e instanceof Refusal)) throw e;
     call.err(`Error: Datasource provisioning error: ${e.message}\n`);

@@ -71,7 +71,10 @@ function* haproxy(call: Call): Task<number> {
     return { status: 200, body: "", passes: { url: `http://${server}${asked}` }, otherwise: unavailable };
   };
   const ports = [...served.keys()].filter((port) => port > 0);
-  const serving = { ports, latency: [100, 1 * MS], cpuPerRequest: 100, answer } as const;
+  const addresses = sections
+    .flatMap((section) => linesOf(section, "bind"))
+    .flatMap(([, at = ""]) => at.split(","));
+  const serving = { ports, addresses, latency: [100, 1 * MS], cpuPerRequest: 100, answer } as const;
   const voice = { start: () => ["[NOTICE]   (1) : Loading success."] };
   return yield* behave(behaviorWith({ memoryBytes: 20 * MIB, serving, voice }), call);
 }

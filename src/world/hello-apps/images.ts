@@ -152,6 +152,7 @@ const httpEcho: Executable = (call) => {
   const answer = (): ProgramResponse => plain(`${text}\n`);
   const serving = {
     ports: [port],
+    addresses: [flagOf(call.words, "listen")],
     onlyTcp: true,
     latency: [200, 1 * MS],
     cpuPerRequest: 200,
@@ -280,6 +281,7 @@ export const IMAGES: readonly Entry[] = [
   }),
   hello("stefanprodan/podinfo ghcr.io/stefanprodan/podinfo", "*", {
     port: 9898,
+    addressOf: ({ words }) => flagOf(words, "host"),
     size: 25,
     answer: ({ path }, call) => {
       const version = versionOf(call.context, "6.9.4");

@@ -159,7 +159,6 @@ export class Proxy {
     const process = this.#process;
     const wayOf = (near: Connection): Way => (port === INBOUND ? this.#wayIn(near) : this.#wayOut(near));
     process.listenRelay(port, {
-      local: false,
       onConnect: (near, answer) => {
         const way = wayOf(near);
         if (this.#orders?.protocols[way.meant] === "http") answer();

@@ -34,6 +34,7 @@ const server: Executable = (call) => {
   const startup = 15 * SECOND;
   const serving = {
     ports: [port, 50_000],
+    addresses: [`${flagOf(options, "httpListenAddress") ?? ""}:${port}`],
     latency: [2000, 9000],
     cpuPerRequest: 3000,
     answer: ({ path: asked }: { readonly path: string }) =>

@@ -2,7 +2,7 @@
 import { NO_HTTP } from "./responses";
 import { debian, behaviorWith, type Entry } from "./entry";
 import { gosu, standInPrograms, versioned } from "./helpers";
-import type { Micros, Task } from "./kernel";
+import type { BindAddresses, Micros, Task } from "./kernel";
 import {
   behave,
   MIB,
@@ -20,6 +20,8 @@ export interface Database {
   readonly size: number;
   readonly memory: number;
   readonly ports: readonly number[];
+  /** Reads the bind addresses from the server's flags and configuration. */
+  readonly addresses?: (call: Call) => BindAddresses;
   readonly program: string;
   /** Until it serves; the first time it takes as long again. */
   readonly startup: Micros;
@@ -90,19 +92,21 @@ export function database(given: Database): Entry {
     cpuPerRequest: 300,
     answer: answer ?? (() => NO_HTTP),
   } as const;
-  const server = behaviorWith({ startup, memoryBytes: memory * MIB, cpuMilli: 3, serving, voice });
+  const server = behaviorWith({ startup, memoryBytes: memory * MIB, cpuMilli: 3, voice });
   const entrypoint: Executable = function* (call) {
     const [, first = "", ...rest] = call.words;
     const words = first.startsWith("-") ? [program, first, ...rest] : [first, ...rest];
     if (servers.includes(words[0] ?? "") && !(yield* setUp(given, call))) return 1;
     return yield* call.run(words);
   };
-  const serve: Executable = (call) => behave(server, call);
+  const serve: Executable = (call) =>
+    behave({ ...server, serving: { ...serving, addresses: given.addresses?.(call) ?? [] } }, call);
   const own = { ...Object.fromEntries(servers.map((name) => [name, serve])), ...clients };
   return {
     names,
     tags,
     title: program,
+    keepsData: true,
     base: [debian],
     size: size * MIB,
     tools: "debian",

@@ -1,4 +1,5 @@
 /** Re-exports from the core: time, tasks, processes and networking. */
+export { boundIps, LOCALHOST, type BindAddresses } from "../../sim/kernel/bind-address";
 export { Channel, type Connection, type Exchange } from "../../sim/kernel/connection";
 export { STREAM_END } from "../../sim/kernel/exchange";
 export { Future } from "../../sim/kernel/future";

@@ -13,6 +13,7 @@ import {
   type Call,
   type Executable,
   type Image,
+  type Serving,
   type Tools,
 } from "./runtime";
 import { baseName } from "./shared";
@@ -28,6 +29,8 @@ export interface Hello {
   readonly portVariable?: string;
   /** Overrides the port from another source. */
   readonly portOf?: (call: Call) => number | undefined;
+  /** Reads the bind address, if the program takes one. */
+  readonly addressOf?: (call: Call) => string | undefined;
   /** What else manifests call to start it. */
   readonly commands?: readonly string[];
 }
@@ -42,13 +45,21 @@ export function hello(names: string, tags: string, given: Hello): Entry {
     image,
     portVariable = "",
     portOf,
+    addressOf,
     commands = [],
   } = given;
   const server: Executable = (call) => {
     const ports = [
       Number(flagOf(call.words, "port") ?? call.variables.get(portVariable) ?? portOf?.(call)) || port,
     ];
-    const serving = { ports, onlyTcp: true, latency: [300, 2 * MS], cpuPerRequest: 500, answer } as const;
+    const serving = {
+      ports,
+      addresses: [addressOf?.(call)],
+      onlyTcp: true,
+      latency: [300, 2 * MS],
+      cpuPerRequest: 500,
+      answer,
+    } as const;
     return behave(behaviorWith({ startup: 200 * MS, memoryBytes: 14 * MIB, serving, ...more }), call);
   };
   const base = tools === "none" ? [] : [tools.startsWith("debian") ? debian : alpine];
@@ -59,7 +70,7 @@ export function hello(names: string, tags: string, given: Hello): Entry {
 }
 
 interface Front {
-  readonly port: number | ((call: Call) => readonly number[]);
+  readonly port: number | ((call: Call) => Pick<Serving, "ports" | "addresses">);
   /** Environment variable that overrides the port. */
   readonly portVariable?: string;
   /** What else manifests call to start it, and what else is in it. */
@@ -73,10 +84,10 @@ export function front(
   { port, portVariable = "", answer, commands = [], others }: Front,
 ): Entry {
   const server: Executable = (call) => {
-    const ports =
-      typeof port === "function" ? port(call) : [Number(call.variables.get(portVariable)) || port];
+    const listeners =
+      typeof port === "function" ? port(call) : { ports: [Number(call.variables.get(portVariable)) || port] };
     const serving = {
-      ports,
+      ...listeners,
       onlyTcp: true,
       latency: [2 * MS, 8 * MS],
       cpuPerRequest: 2 * MS,

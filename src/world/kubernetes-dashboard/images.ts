@@ -5,6 +5,7 @@
 import { deferredResponse } from "../kit/responses";
 import { selfSigned } from "../kit/certificates";
 import { behaviorWith, type Entry } from "../kit/entry";
+import { flagOf } from "../kit/flags";
 import { button, form, postedFields } from "../kit/forms";
 import { SECOND, type Task } from "../kit/kernel";
 import { TOKEN } from "../kit/pod-client";
@@ -99,6 +100,7 @@ const dashboard: Executable = (call) => {
   const certificate = selfSigned([], ["localhost"], call.context.sandbox.podUid);
   const serving = {
     ports: [isSecure(call) ? 8443 : 9090],
+    addresses: [flagOf(call.words, isSecure(call) ? "bind-address" : "insecure-bind-address")],
     latency: [1000, 4000],
     cpuPerRequest: 1000,
     certificate: () => (isSecure(call) ? certificate : undefined),

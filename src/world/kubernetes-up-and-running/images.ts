@@ -278,6 +278,7 @@ const kuard: Executable = function* (call) {
       `${slashed(at)} ${ip}:${40_000 + (text.length % 1000)} ${method} ${text}`;
   const serving = {
     ports: proof === undefined ? [port] : [port, secure],
+    addresses: [flagOf(call.words, "address"), flagOf(call.words, "tls-address")],
     onlyTcp: true,
     latency: [300, 2 * MS],
     cpuPerRequest: 500,

@@ -38,6 +38,7 @@ function* pythonServer(call: Call): Task<number> {
   const port = Number(call.words.slice(at + 1).find((word) => /^\d+$/.test(word)) ?? 8000);
   const option = call.words.findIndex((word) => word === "-d" || word === "--directory");
   const folder = option < 0 ? call.cwd : (call.words[option + 1] ?? call.cwd);
+  const address = flagOf(call.words.slice(at), "bind") ?? flagOf(call.words.slice(at), "b") ?? "0.0.0.0";
   const answer = ({ path }: ProgramRequest): ProgramResponse => {
     const found = findPage(call.files, folder, path, ["index.html"]);
     if (found.kind === "page")
@@ -56,12 +57,13 @@ function* pythonServer(call: Call): Task<number> {
   };
   const serving = {
     ports: [port],
+    addresses: [address],
     onlyTcp: true,
     latency: [1 * MS, 3 * MS],
     cpuPerRequest: 1 * MS,
     answer,
   } as const;
-  const voice = { start: () => [`Serving HTTP on 0.0.0.0 port ${port} (http://0.0.0.0:${port}/) ...`] };
+  const voice = { start: () => [`Serving HTTP on ${address} port ${port} (http://${address}:${port}/) ...`] };
   // As the first process of a container it has no handler for the signal to end.
   const onTerm = { kind: "ignore" } as const;
   return yield* behave(

@@ -1,9 +1,25 @@
+import { readYaml } from "../kit/api";
 import { database } from "../kit/database";
 import type { Entry, InUnknownImages } from "../kit/entry";
 import { flagOf } from "../kit/flags";
-import { SECOND } from "../kit/kernel";
+import { SECOND, type BindAddresses } from "../kit/kernel";
+import type { Call } from "../kit/runtime";
+import { at, textIn } from "../kit/shared";
 import { mongosh } from "./mongosh";
 import { handleMongoRequest, firstDocuments, MONGO } from "./server";
+
+function bindAddresses({ words, files }: Call): BindAddresses {
+  const path = flagOf(words, "config") ?? flagOf(words, "f");
+  const file = readYaml((path && files.read(path)) ?? "");
+  const config = file.ok ? file.value : undefined;
+  if (words.includes("--bind_ip_all") || at(config, "net.bindIpAll") === true) return [];
+  const list = flagOf(words, "bind_ip") ?? textIn(at(config, "net"), "bindIp");
+  // Entries that are paths name Unix sockets.
+  return list
+    .split(",")
+    .map((entry) => entry.trim())
+    .filter((entry) => !entry.startsWith("/"));
+}
 
 export const IMAGES: readonly Entry[] = [
   database({
@@ -12,6 +28,7 @@ export const IMAGES: readonly Entry[] = [
     size: 280,
     memory: 80,
     ports: [MONGO],
+    addresses: bindAddresses,
     program: "mongod",
     startup: 1 * SECOND,
     mark: ({ words }) => `${flagOf(words, "dbpath") ?? "/data/db"}/WiredTiger`,

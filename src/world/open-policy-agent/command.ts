@@ -39,12 +39,7 @@ function* serve(io: Io, store: Store, given: GoFlags, usual: string, end: Future
     if (port < 1 || port > 65_535) return fail(io, `error: listen tcp: address ${addr}: invalid port`);
     if (process.host.isTaken(process.ip, port))
       return fail(io, `error: listen tcp ${addr}: bind: address already in use`);
-    process.listen(
-      port,
-      accept,
-      addr.startsWith("http://") ? undefined : pair,
-      /localhost:|127\.0\.0\.1:/.test(addr),
-    );
+    process.listen(port, accept, addr.startsWith("http://") ? undefined : pair, [addr]);
   }
   yield* end;
   return 0;

@@ -1,5 +1,5 @@
 /** PHP under Apache, FastCGI and the CLI. The images' other programs are stand-ins. */
-import { apachePage, apachePorts } from "../apache-httpd/images";
+import { apacheListeners, apachePage, DEBIAN_PORTS } from "../apache-httpd/images";
 import { deferredResponse, NO_HTTP, plain, withServerHeaders } from "../kit/responses";
 import { debian, behaviorWith, type Entry } from "../kit/entry";
 import { MS } from "../kit/kernel";
@@ -30,10 +30,10 @@ const ran = (
 
 const serving = (
   call: Call,
-  ports: readonly number[],
+  listeners: Pick<Serving, "ports" | "addresses">,
   answer: Serving["answer"] & {},
 ): ReturnType<Executable> => {
-  const serves = { ports, onlyTcp: true, latency: [MS, 4 * MS], cpuPerRequest: MS, answer } as const;
+  const serves = { ...listeners, onlyTcp: true, latency: [MS, 4 * MS], cpuPerRequest: MS, answer } as const;
   return behave(behaviorWith({ startup: 300 * MS, memoryBytes: 12 * MIB, serving: serves }), call);
 };
 
@@ -43,7 +43,7 @@ const INDEX = ["index.php", "index.html"];
 const site =
   (server: string, root: string): Executable =>
   (call) =>
-    serving(call, apachePorts(call), (asked) => {
+    serving(call, apacheListeners(call, DEBIAN_PORTS, 80), (asked) => {
       const found = findPage(call.files, root, asked.path, INDEX);
       const finish = (answer: ProgramResponse): ProgramResponse => withServerHeaders(server, answer);
       if (found.kind === "page" && found.path.endsWith(".php")) return ran(call, found.text, asked, finish);
@@ -51,7 +51,7 @@ const site =
     });
 
 const fpm: Executable = (call) =>
-  serving(call, [9000], (asked) => {
+  serving(call, { ports: [9000] }, (asked) => {
     const script = asked.headers[SCRIPT_HEADER];
     if (script === undefined) return NO_HTTP;
     const path = resolvePath("/", script);

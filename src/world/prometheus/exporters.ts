@@ -33,7 +33,7 @@ export const nodeExporter: Executable = (call) => {
   const isBehind =
     /^(?:127\.|localhost:)/.test(address) && expectedPorts(call.context.container)?.includes(port) === false;
   let idle = 0;
-  return serve(call, isBehind ? [] : [port], 12, ({ path }) => {
+  return serve(call, { ports: isBehind ? [] : [port], addresses: [address] }, 12, ({ path }) => {
     if (path !== (flagsOf(call, "web.telemetry-path")[0] ?? "/metrics")) return front("Node Exporter");
     const cores = Math.ceil(host.cpuMilli / 1000);
     const busy = host.cpuTime / cores;
@@ -163,7 +163,10 @@ export const stateMetrics: Executable = function* (call) {
   for (const [, informer] of kinds)
     informer.addHandler({ onAdd: changed, onUpdate: changed, onDelete: changed });
   const ports = [portOf(flagsOf(call, "port")[0], 8080), portOf(flagsOf(call, "telemetry-port")[0], 8081)];
-  return yield* serve(call, ports, 16, ({ path, port }) => {
+  const addresses = ["host", "telemetry-host"].map(
+    (name, i) => `${flagsOf(call, name)[0] ?? ""}:${ports[i]}`,
+  );
+  return yield* serve(call, { ports, addresses }, 16, ({ path, port }) => {
     if (/^\/(?:healthz|livez|readyz)$/.test(path)) return plain("OK");
     if (path !== "/metrics") return front("kube-state-metrics");
     if (port !== ports[0])
@@ -203,8 +206,9 @@ export const reloader: Executable = (call) => {
     );
   }
   repeat(process, 5 * SECOND, 5 * SECOND, () => (process.spawn("look", look()), true));
-  const ports = flagsOf(call, "listen-address").map((address) => portOf(address, 8080));
-  return serve(call, ports, 8, ({ path }) =>
+  const addresses = flagsOf(call, "listen-address");
+  const ports = addresses.map((address) => portOf(address, 8080));
+  return serve(call, { ports, addresses }, 8, ({ path }) =>
     path === "/healthz" || path === "/metrics" ? plain("") : NOT_FOUND,
   );
 };

@@ -10,6 +10,7 @@ import {
   type ProgramRequest,
   type Call,
   type Executable,
+  type Serving,
 } from "../kit/runtime";
 import { escapeMarkup, isRecord } from "../kit/shared";
 import { UNKNOWN } from "../kit/stand-in";
@@ -31,11 +32,11 @@ export function portOf(address: string | undefined, usual: number): number {
 
 export function serve(
   call: Call,
-  ports: readonly number[],
+  listeners: Pick<Serving, "ports" | "addresses">,
   mebibytes: number,
   answer: (asked: ProgramRequest) => ProgramResponse,
 ): Task<number> {
-  const serving = { ports, latency: [1 * MS, 4 * MS], cpuPerRequest: 1 * MS, answer } as const;
+  const serving = { ...listeners, latency: [1 * MS, 4 * MS], cpuPerRequest: 1 * MS, answer } as const;
   return behave(behaviorWith({ serving, memoryBytes: mebibytes * MIB }), call);
 }
 

@@ -318,7 +318,8 @@ export const prometheus: Executable = function* (call) {
       : page("Prometheus Time Series Collection and Processing Server", LINKS, [...parts, note]);
   }
 
-  return yield* serve(call, [portOf(flag("web.listen-address"), 9090)], 60, (asked) => {
+  const address = flag("web.listen-address");
+  return yield* serve(call, { ports: [portOf(address, 9090)], addresses: [address] }, 60, (asked) => {
     if (!asked.path.startsWith(prefix)) return asked.path === "/" ? redirect(prefix) : NOT_FOUND;
     const path = asked.path.slice(prefix.length) || "/";
     const made = answer(asked, path);

@@ -12,6 +12,7 @@ import {
   type ProgramRequest,
   type Call,
   type Executable,
+  type Serving,
 } from "../kit/runtime";
 import { isRecord } from "../kit/shared";
 import { fetchUrl, FileError } from "../kit/shell";
@@ -45,6 +46,19 @@ export const command = (host: string, words: readonly string[], password = "") =
 });
 
 const nobody = (): Pick<Store, "followers" | "listeners"> => ({ followers: new Map(), listeners: new Map() });
+
+const servingOf = (
+  settings: ReadonlyMap<string, string>,
+  answer: (asked: ProgramRequest) => ProgramResponse,
+): Serving => ({
+  ports: [Number(settings.get("port")) || PORT],
+  // A leading `-` marks an address as optional.
+  addresses: (settings.get("bind") ?? "").split(" ").map((address) => address.replace(/^-/, "")),
+  onlyTcp: true,
+  latency: [100, 300],
+  cpuPerRequest: 50,
+  answer,
+});
 
 function* server(call: Call): Task<number> {
   const [, first = "", ...rest] = call.words;
@@ -103,8 +117,7 @@ function* server(call: Call): Task<number> {
     if (settings.get("appendonly") === "yes") save();
     return said(reply);
   };
-  const ports = [Number(settings.get("port")) || PORT];
-  const serving = { ports, onlyTcp: true, latency: [100, 300], cpuPerRequest: 50, answer } as const;
+  const serving = servingOf(settings, answer);
   follow();
   const onTerm = { kind: "exit", code: 0 } as const;
   const behaviour = behaviorWith({ voice: REDIS, memoryBytes: 14 * MIB, startup: 100 * MS, serving, onTerm });
@@ -343,6 +356,7 @@ const REDIS_IMAGE = {
   entrypoint: ["docker-entrypoint.sh"],
   cmd: ["redis-server"],
   title: "redis-server *:6379",
+  keepsData: true,
   programs: {
     "docker-entrypoint.sh": entrypoint,
     ...standInPrograms("redis-benchmark redis-check-aof redis-check-rdb redis-sentinel"),

@@ -55,15 +55,20 @@ const ncat: Executable = function* (call) {
   const port = Number(given.rest.at(-1));
   const command = given.value("c");
   if (given.has("l") && command !== undefined) {
-    process.listen(port, (exchange) => {
-      process.spawn(
-        "ncat",
-        (function* say() {
-          yield* call.run(["sh", "-c", `${command} > ${SPOKEN}`]);
-          exchange.respond({ ...plain(files.read(SPOKEN) ?? ""), headers: {} });
-        })(),
-      );
-    });
+    process.listen(
+      port,
+      (exchange) => {
+        process.spawn(
+          "ncat",
+          (function* say() {
+            yield* call.run(["sh", "-c", `${command} > ${SPOKEN}`]);
+            exchange.respond({ ...plain(files.read(SPOKEN) ?? ""), headers: {} });
+          })(),
+        );
+      },
+      undefined,
+      [given.rest.at(-2)],
+    );
     for (;;) yield 3600 * SECOND;
   }
   const [host = ""] = given.rest;

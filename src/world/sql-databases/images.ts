@@ -8,6 +8,7 @@ import type { Call, Executable, LogFormat } from "../kit/runtime";
 import { NEWEST } from "../kit/server-versions";
 import { BACKUPS } from "./backup";
 import { baseBackup, layOut } from "./base-backup";
+import { bindAddresses } from "./bind-addresses";
 import { mysqldump, POSTGRES_DUMPS } from "./dump";
 import { mysql, MYSQL, noMysql } from "./mysql";
 import { POSTGRES, POSTGRES_WRAPPERS, psql } from "./psql";
@@ -101,6 +102,7 @@ const socket = (host: string): string => (host === "localhost" ? "/var/run/postg
 
 const speaking = (product: Product): Partial<Database> => ({
   onlyTcp: true,
+  addresses: (call) => bindAddresses(call, product),
   runScripts: (call) => firstData(call, product),
   answer: sqlHandler(product),
 });

@@ -2,6 +2,7 @@
 import { html } from "../kit/responses";
 import { database } from "../kit/database";
 import { debian, type Entry } from "../kit/entry";
+import { flagOf } from "../kit/flags";
 import { SECOND } from "../kit/kernel";
 import { MIB } from "../kit/runtime";
 import { certificate, withSecrets } from "../kit/secrets";
@@ -54,6 +55,7 @@ export const IMAGES: readonly Entry[] = [
     size: 30,
     memory: 4,
     ports: [11_211],
+    addresses: ({ words }) => (flagOf(words, "l") ?? flagOf(words, "listen"))?.split(",") ?? [],
     program: "memcached",
     startup: SECOND / 10,
     version: ["1.6.40", (name, version) => `${name} ${version}`],

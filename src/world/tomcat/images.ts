@@ -42,7 +42,9 @@ function handleRequest({ path }: ProgramRequest, call: Call): ProgramResponse {
 }
 
 const catalina: Executable = (call) => {
-  const port = Number(/<Connector\s[^>]*?port="(\d+)"/.exec(call.files.read(SETTINGS) ?? "")?.[1] ?? 8080);
+  const [connector = "", given = 8080] =
+    /<Connector\s[^>]*?port="(\d+)"[^>]*/.exec(call.files.read(SETTINGS) ?? "") ?? [];
+  const port = Number(given);
   const said = [
     `Server version name:   Apache Tomcat/${version(call)}`,
     `Starting ProtocolHandler ["http-nio-${port}"]`,
@@ -52,6 +54,7 @@ const catalina: Executable = (call) => {
     said.map((line) => `${dateText(unixTime(process.wallTime), "%d-%b-%Y %T")}.000 INFO [main] ${line}`);
   const serving = {
     ports: [port],
+    addresses: [/\saddress="([^"]*)"/.exec(connector)?.[1]],
     onlyTcp: true,
     latency: [1000, 4000],
     cpuPerRequest: 1000,

@@ -124,6 +124,7 @@ const traefik: Executable = function* (call) {
       startup: 500 * MS,
       serving: {
         ports: [...new Set(points.values())],
+        addresses: words.map((word) => /^--entrypoints\.\w+\.address=([^:]*:\d+)/i.exec(word)?.[1]),
         latency: [200, 1 * MS],
         cpuPerRequest: 200,
         certificate: (port) => (port === points.get("websecure") ? proxy?.certificate : undefined),

@@ -20,6 +20,7 @@ const server: Executable = function* (call) {
   call.out("==> Vault server started! Log data will stream in below:\n\n");
   const serving = {
     ports: [8200, 8201],
+    addresses: [flagOf(words, "dev-listen-address") ?? variables.get("VAULT_DEV_LISTEN_ADDRESS")],
     latency: [300, 1000],
     cpuPerRequest: 300,
     answer: handleVaultRequest,

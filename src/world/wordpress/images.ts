@@ -1,5 +1,5 @@
 /** WordPress, modeled up to installation. The site title is stored in its database. */
-import { apachePorts } from "../apache-httpd/images";
+import { apacheListeners, DEBIAN_PORTS } from "../apache-httpd/images";
 import { html } from "../kit/responses";
 import type { Entry } from "../kit/entry";
 import { backTo, postedFields } from "../kit/forms";
@@ -66,7 +66,7 @@ function* site(asked: ProgramRequest, call: Call): Task<ProgramResponse> {
 
 export const IMAGES: readonly Entry[] = [
   front("wordpress", {
-    port: apachePorts,
+    port: (call) => apacheListeners(call, DEBIAN_PORTS, 80),
     commands: ["apache2-foreground"],
     others: "a2enmod apache2ctl php php-fpm",
     answer(asked, call) {

@@ -31,10 +31,9 @@ export class Forwarder {
     this.#stream = stream;
   }
 
-  /** Opens a local port, for this machine's own programs alone if it is `local`. */
-  listen(port: ForwardedPort, local: boolean): void {
+  listen(port: ForwardedPort, addresses: readonly string[]): void {
     this.#context.io.process.listenRelay(port.local, {
-      local,
+      addresses,
       onConnect: (connection, answer) => this.#connect(port, connection, answer),
       onRequest: (exchange) => this.#forwardRequest(exchange),
     });

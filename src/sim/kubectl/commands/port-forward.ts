@@ -125,10 +125,7 @@ function listen(
     context.err(`Unable to listen on port ${port}: ${failed}: [${problems.join(" ")}]\n`);
     return false;
   }
-  forwarder.listen(
-    { local: port, remote },
-    addresses.every((a) => a === LOCALHOST),
-  );
+  forwarder.listen({ local: port, remote }, addresses);
   for (const address of addresses) context.out(`Forwarding from ${address}:${port} -> ${remote}\n`);
   return true;
 }

@@ -59,7 +59,7 @@ export const proxy: Command = {
     }
     const server = new ApiProxy(context);
     process.listenRelay(port, {
-      local: address === LOCALHOST || address === "localhost",
+      addresses: [address],
       onConnect: (_connection, answer) => answer(),
       onRequest: httpOnly((exchange) => void process.spawn("request", server.serve(exchange))),
     });

@@ -55,6 +55,8 @@ export interface Image {
   readonly unlessSlim?: readonly string[];
   /** The program calls the API even without a dedicated service account. */
   readonly asksApi?: boolean;
+  /** A database or broker: separate replicas have separate data unless they are set up to replicate. */
+  readonly keepsData?: boolean;
   readonly labels?: Readonly<Record<string, string>>;
   /** Declared ports (`EXPOSE`). */
   readonly exposes?: readonly number[];

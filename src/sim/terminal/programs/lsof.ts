@@ -21,7 +21,7 @@ export function* lsof(io: ShellIo): Task<number> {
   const rows: string[] = [];
   const pids = new Set<number>();
   for (let port = Number(first); port <= Math.min(Number(last), PORTS); port++) {
-    const { process } = host.listener(address, port) ?? {};
+    const { process, ips = [address] } = host.listener(address, port) ?? {};
     if (process === undefined) continue;
     const line = process.commandLine?.() || process.name;
     // A container counts its processes itself, and does not see those of others.
@@ -32,7 +32,7 @@ export function* lsof(io: ShellIo): Task<number> {
     if (!command.startsWith(given.value("c") ?? "")) continue;
     pids.add(pid);
     const who = `${command.padEnd(9)} ${String(pid).padStart(7)} ${user.name.padStart(4)}`;
-    rows.push(`${who}  IPv4  TCP ${address}:${port} (LISTEN)\n`);
+    for (const ip of new Set(ips)) rows.push(`${who}  IPv4  TCP ${ip}:${port} (LISTEN)\n`);
   }
   if (given.has("t")) for (const pid of pids) io.out(`${pid}\n`);
   else if (rows.length > 0) io.out(`${"COMMAND".padEnd(9)}     PID USER  TYPE NODE NAME\n${rows.join("")}`);

@@ -5,14 +5,15 @@ import type { Connection, Exchange } from "../../kernel/connection";
 import type { Process } from "../../kernel/process";
 import { tryRelay, linkConnections } from "../../kernel/relay";
 import type { Task } from "../../kernel/task";
+import { boundIps } from "../../kernel/bind-address";
 import { resolve, type Names } from "../../userland/network/resolver";
 import type { Options } from "../../userland/tools/options";
 import type { SshRequest } from "../sshd";
 
 export interface Tunnel {
   readonly port: number;
-  /** Is it there for this machine's own programs alone? */
-  readonly local: boolean;
+  /** The bind address. */
+  readonly address: string;
   /** Undefined if each client chooses it through SOCKS. */
   readonly to: Destination | undefined;
 }
@@ -51,7 +52,7 @@ export function tunnelsIn(given: Options): Result<readonly Tunnel[], string> {
       if (!isPort(port) || !isPort(remote ?? port))
         return err(`Bad ${kind} forwarding specification '${text}'`);
       const to = host === undefined ? undefined : { host, port: Number(remote) };
-      tunnels.push({ port: Number(port), local: /^(?:localhost$|127\.)/.test(address), to });
+      tunnels.push({ port: Number(port), address, to });
     }
   return ok(tunnels);
 }
@@ -62,12 +63,12 @@ export function tunnelsIn(given: Options): Result<readonly Tunnel[], string> {
  */
 export function openTunnel(
   process: Process,
-  { port, local, to }: Tunnel,
+  { port, address, to }: Tunnel,
   way: Pick<Connection, "ip" | "port">,
   complain: (text: string) => void,
 ): boolean {
   if (process.host.isTaken(process.ip, port)) {
-    complain(`bind [${local ? "127.0.0.1" : "0.0.0.0"}]:${port}: Address already in use\n`);
+    complain(`bind [${boundIps([address], port)?.[0] ?? "0.0.0.0"}]:${port}: Address already in use\n`);
     return false;
   }
   function* open(near: Connection, destination: Destination, then: (opened: SocksResponse) => void): Task {
@@ -83,7 +84,7 @@ export function openTunnel(
     then(opened);
   }
   process.listenRelay(port, {
-    local,
+    addresses: [address],
     onConnect(near, answer) {
       const go = ({ problem, certificate }: SocksResponse): void => {
         answer(certificate);

@@ -2,6 +2,7 @@
 import { resolvePath } from "../../../shared/text/path";
 import { textIn } from "../../../shared/data/record";
 import type { ApiResponse } from "../../api/requests/http";
+import type { Exchange } from "../../kernel/connection";
 import { Future } from "../../kernel/future";
 import type { Task } from "../../kernel/task";
 import type { ShellIo } from "../shell/shell-io";
@@ -29,12 +30,13 @@ export function* httpd(io: ShellIo): Task<number> {
   if (!io.files.isFolder(home))
     return reportToolError(io, `can't change directory to '${given.value("h")}': No such file or directory`);
   if (process.host.isTaken(process.ip, port)) return reportToolError(io, "bind: Address already in use");
-  process.listen(port, (exchange) => {
+  const serve = (exchange: Exchange): void => {
     const page = pageAt(io, home, textIn(exchange.request, "path") ?? "/");
     if (given.has("v") && given.has("f"))
       io.err(`[::ffff:${exchange.connection.source}]: response:${page.status}\n`);
     exchange.respond(page);
-  });
+  };
+  process.listen(port, serve, undefined, [given.value("p")]);
   // Without -f it goes on in the background, for as long as its container does.
   if (!given.has("f")) return 0;
   try {

@@ -2,6 +2,7 @@
 import { quotedForShell } from "../shell/printing";
 import { resolvePath } from "../../../shared/text/path";
 import type { Connection, Exchange } from "../../kernel/connection";
+import { boundIps } from "../../kernel/bind-address";
 import { Future } from "../../kernel/future";
 import type { Process } from "../../kernel/process";
 import { race, type Task } from "../../kernel/task";
@@ -140,13 +141,16 @@ export function* nc(io: ShellIo): Task<number> {
   // The arguments after `-e` are the handler program, unless the port has not appeared yet.
   const at = io.args.indexOf("-e");
   const end = at > 0 && /\d/.test(io.args.slice(0, at).join()) ? at : io.args.length;
-  const given = options(io.args.slice(0, end), { flags: "zvnlkuNq", values: "wpe" });
+  const given = options(io.args.slice(0, end), { flags: "zvnlkuNq", values: "wpes" });
   if (given.problem !== undefined) return unsupported(io, given.problem);
   const [first = "", second] = given.rest;
   const port = Number(given.has("l") ? (given.value("p") ?? second ?? first) : second);
   if (!Number.isInteger(port) || port < 1 || port > 65_535)
     return reportToolError(io, second === undefined ? "missing port number" : `bad port '${second}'`);
-  if (given.has("l")) return yield* served(io, port, given.has("k"), io.args.slice(end + 1));
+  if (given.has("l")) {
+    const address = given.value("s") ?? (given.has("p") || second !== undefined ? given.rest[0] : undefined);
+    return yield* served(io, port, address, given.has("k"), io.args.slice(end + 1));
+  }
   const found = yield* resolve(io.process, first, io.place.system.names);
   if (!found.ok) return reportToolError(io, `bad address '${first}'`);
   const { address } = found.value;
@@ -239,10 +243,16 @@ export function respondWithText(exchange: Exchange, text: string): void {
 }
 
 type PortHandler = (exchange: Exchange) => void;
-/** Handlers for the ports opened by `nc -l`. A process never releases its ports. */
+/** Handlers for the ports opened by `nc -l`. A process keeps these ports open after `nc` has ended. */
 const portHandlers = new WeakMap<Process, Map<number, PortHandler | undefined>>();
 
-function* served(io: ShellIo, port: number, again: boolean, program: readonly string[]): Task<number> {
+function* served(
+  io: ShellIo,
+  port: number,
+  address: string | undefined,
+  again: boolean,
+  program: readonly string[],
+): Task<number> {
   const { process } = io;
   const ports = portHandlers.get(process) ?? new Map<number, PortHandler | undefined>();
   portHandlers.set(process, ports);
@@ -259,12 +269,19 @@ function* served(io: ShellIo, port: number, again: boolean, program: readonly st
     if (!again) done.resolve();
   }
   ports.set(port, (exchange) => void process.spawn("nc", respond(exchange)));
-  if (!mine)
-    process.listen(port, (exchange) => {
-      const answer = ports.get(port);
-      if (answer === undefined) exchange.connection.abort();
-      else answer(exchange);
-    });
+  if (mine && String(process.host.listener(process.ip, port)?.ips) !== String(boundIps([address], port)))
+    process.unlisten(port);
+  if (!mine || !process.host.isTaken(process.ip, port))
+    process.listen(
+      port,
+      (exchange) => {
+        const answer = ports.get(port);
+        if (answer === undefined) exchange.connection.abort();
+        else answer(exchange);
+      },
+      undefined,
+      [address],
+    );
   try {
     yield* race(process.kernel, [done as Future<unknown>]);
   } finally {

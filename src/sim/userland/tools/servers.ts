@@ -59,10 +59,10 @@ export const isRemoved = ({ files }: ShellIo, unit: string): boolean =>
   Object.values(SERVERS).some((server) => server.unit === unit) && !files.isFile(fileOf(unit));
 
 /** What stands between `<IfModule>` and its end is for modules that are not loaded. */
-const portsIn = (text: string): readonly number[] =>
+const addressesIn = (text: string): readonly string[] =>
   Array.from(
-    text.replaceAll(/<IfModule[^]*?<\/IfModule>/g, "").matchAll(/^[ \t]*Listen +(?:\S+:)?(\d+)/gm),
-    ([, port]) => Number(port),
+    text.replaceAll(/<IfModule[^]*?<\/IfModule>/g, "").matchAll(/^[ \t]*Listen +((?:\S+:)?\d+)/gm),
+    ([, address = ""]) => address,
   );
 
 const programOf = ({ program, port, portsFile, title }: Server): Program =>
@@ -70,23 +70,29 @@ const programOf = ({ program, port, portsFile, title }: Server): Program =>
     const { host } = process;
     process.commandLine = () => program;
     const text = portsFile === undefined ? undefined : host.disk.read(portsFile);
-    const ports = new Set(typeof text === "string" ? portsIn(text) : port === undefined ? [] : [port]);
+    const addresses = typeof text === "string" ? addressesIn(text) : port === undefined ? [] : [`${port}`];
+    const ports = new Set(addresses.map((address) => Number(address.split(":").at(-1))));
     const taken = [...ports].find((one) => host.isTaken(host.ip, one));
     if (taken !== undefined) {
       process.output?.(`bind() to 0.0.0.0:${taken} failed (98: Address already in use)`);
       process.exit(1, "Error");
     } else
       for (const one of ports)
-        process.listen(one, (exchange) => {
-          if (title === undefined) return exchange.connection.abort();
-          const own = host.disk.read("/var/www/html/index.html");
-          const body = typeof own === "string" ? own : `<title>${title}</title>\n<h1>${title}</h1>\n`;
-          exchange.respond({
-            status: 200,
-            headers: { "content-type": "text/html" },
-            body,
-          } satisfies ApiResponse);
-        });
+        process.listen(
+          one,
+          (exchange) => {
+            if (title === undefined) return exchange.connection.abort();
+            const own = host.disk.read("/var/www/html/index.html");
+            const body = typeof own === "string" ? own : `<title>${title}</title>\n<h1>${title}</h1>\n`;
+            exchange.respond({
+              status: 200,
+              headers: { "content-type": "text/html" },
+              body,
+            } satisfies ApiResponse);
+          },
+          undefined,
+          addresses,
+        );
     yield* new Future<void>(process.kernel);
   };
 

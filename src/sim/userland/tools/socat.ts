@@ -11,6 +11,7 @@ import { options } from "./options";
 
 const LISTENS = /^tcp4?-l(?:isten)?:(\d+)(?:,|$)/i;
 const CONNECTS = /^tcp4?(?:-connect)?:([^:,]+):(\d+)(?:,|$)/i;
+const BIND = /^tcp4?-l.*,bind=([^,]+)/i;
 const STREAMS = /^(?:-|stdio|stdin|stdout)(?:,|$)/i;
 const COMMAND = /^(?:system|exec):((?:[^\\,]|\\.)+)/is;
 const KNOWN = "TCP-LISTEN:PORT with TCP:HOST:PORT, SYSTEM:COMMAND or -, and - with TCP:HOST:PORT";
@@ -18,10 +19,19 @@ const KNOWN = "TCP-LISTEN:PORT with TCP:HOST:PORT, SYSTEM:COMMAND or -, and - wi
 /** The real one looks for a name with each connection. */
 const LOOKS_AGAIN = 10 * SECOND;
 
-function* forward({ process, place }: ShellIo, port: number, name: string, to: number): Task<never> {
+function* forward(
+  { process, place }: ShellIo,
+  port: number,
+  name: string,
+  to: number,
+  address?: string,
+): Task<never> {
   let found = yield* resolve(process, name, place.system.names);
-  process.listenProxy(port, (_, attempt) =>
-    found.ok && attempt === 0 ? { ip: found.value.address, port: to } : undefined,
+  process.listenProxy(
+    port,
+    (_, attempt) => (found.ok && attempt === 0 ? { ip: found.value.address, port: to } : undefined),
+    undefined,
+    [address],
   );
   for (;;) {
     yield LOOKS_AGAIN;
@@ -29,12 +39,12 @@ function* forward({ process, place }: ShellIo, port: number, name: string, to: n
   }
 }
 
-function* serve(io: ShellIo, port: number, command: string): Task {
+function* serve(io: ShellIo, port: number, command: string, address?: string): Task {
   const { process } = io;
   function* answer(exchange: Exchange): Task {
     respondWithText(exchange, yield* io.output(command));
   }
-  process.listen(port, (exchange) => void process.spawn("fork", answer(exchange)));
+  process.listen(port, (exchange) => void process.spawn("fork", answer(exchange)), undefined, [address]);
   yield* new Future<void>(process.kernel);
 }
 
@@ -45,7 +55,8 @@ export function* socat(io: ShellIo): Task<number> {
     return reportToolError(io, `exactly 2 addresses required (there are ${rest.length})`);
   const among = (form: RegExp): readonly string[] => rest.flatMap((one) => form.exec(one) ?? []);
   const [[, port], [, name, to = ""], [, command]] = [among(LISTENS), among(CONNECTS), among(COMMAND)];
-  const other = port === undefined ? name && [name, to] : ["-lk", "-p", port];
+  const [, address] = among(BIND);
+  const other = port === undefined ? name && [name, to] : ["-lk", "-s", address ?? "0.0.0.0", "-p", port];
   if (other && among(STREAMS).length > 0) return yield* nc({ ...io, args: other });
   const number = Number(port);
   if (!(number > 0 && number < 65_536) || (name ?? command) === undefined)
@@ -54,8 +65,8 @@ export function* socat(io: ShellIo): Task<number> {
   if (process.host.isTaken(process.ip, number))
     return reportToolError(io, `bind(0.0.0.0:${port}): Address already in use`);
   try {
-    if (name !== undefined) yield* forward(io, number, name, Number(to));
-    else yield* serve(io, number, command?.replaceAll(/\\([:,])/g, "$1") ?? "");
+    if (name !== undefined) yield* forward(io, number, name, Number(to), address);
+    else yield* serve(io, number, command?.replaceAll(/\\([:,])/g, "$1") ?? "", address);
     return 0;
   } finally {
     process.unlisten(number);

@@ -24,8 +24,8 @@ function listening(host: Host, address: string): readonly Socket[] {
     const listener = host.listener(address, port);
     // A stand-in that takes any port has none of its own.
     if (listener === undefined || listener.port === ANY_PORT) continue;
-    const local = `${listener.local === true ? "127.0.0.1" : address}:${port}`;
-    found.push({ state: "LISTEN", local, peer: "0.0.0.0:*", process: listener.process });
+    for (const ip of new Set(listener.ips ?? [address]))
+      found.push({ state: "LISTEN", local: `${ip}:${port}`, peer: "0.0.0.0:*", process: listener.process });
   }
   return found;
 }

@@ -11,6 +11,7 @@ import { ConfError, readConf, type Directive } from "./conf";
 import { ACCESS_LOG, ERROR_LOG, openLog, writeLog } from "./logs";
 import {
   accessLogOf,
+  addressesOf,
   handleNginxRequest,
   certificateFile,
   portsOf,
@@ -33,7 +34,7 @@ const ERRORS: Readonly<Record<string, number>> = {
 interface Running {
   site: Site;
   /** Listens on one more port. */
-  open?: (port: number) => void;
+  open?: (port: number, addresses: readonly string[]) => void;
 }
 
 const running = new WeakMap<Process, Running>();
@@ -165,6 +166,7 @@ export const nginx: Executable = function* (call) {
         startup: 150 * MS,
         serving: {
           ports,
+          addresses: site.servers.flatMap(addressesOf),
           onlyTcp: site.onlyTcp,
           latency: [300, 2 * MS],
           cpuPerRequest: 400,
@@ -211,7 +213,8 @@ function signalled(call: Call, signal: string, site: Site): number {
   if (signal === "reload") {
     const { host, ip } = call.process;
     state.site = site;
-    for (const port of site.servers.flatMap(portsOf)) if (!host.isTaken(ip, port)) state.open?.(port);
+    for (const port of site.servers.flatMap(portsOf))
+      if (!host.isTaken(ip, port)) state.open?.(port, site.servers.flatMap(addressesOf));
   } else if (signal === "stop" || signal === "quit") call.context.term.resolve();
   else {
     call.err(`nginx: invalid option: "-s ${signal}"\n`);

@@ -1,4 +1,5 @@
 /** nginx request routing: selects a server and location, and applies their directives. */
+import { boundIps, LOCALHOST } from "../../kit/kernel";
 import { HTML, reasonOf, withServerHeaders } from "../../kit/responses";
 import type { ProgramResponse, ProgramRequest, Call } from "../../kit/runtime";
 import { baseName, compileExpression, ExpressionError } from "../../kit/shared";
@@ -40,10 +41,13 @@ const allOf = (chain: Chain, name: string): readonly Directive[] =>
 /** The port of `80`, `*:80`, `[::]:80` or `127.0.0.1:80`. */
 export const portOf = (listen: string): number => Number(/(?:^|:)(\d+)$/.exec(listen)?.[1] ?? 80);
 
-export const portsOf = (server: Directive): readonly number[] => {
-  const ports = named(server.block ?? [], "listen").map(({ args }) => portOf(args[0] ?? ""));
-  return ports.length === 0 ? [80] : ports;
-};
+/** The addresses of a server's `listen` directives, each with its port. */
+export function addressesOf(server: Directive): readonly string[] {
+  const given = named(server.block ?? [], "listen").map(({ args }) => args[0] ?? "");
+  return given.length === 0 ? ["80"] : given.map((one) => (/(?:^|:)\d+$/.test(one) ? one : `${one}:80`));
+}
+
+export const portsOf = (server: Directive): readonly number[] => addressesOf(server).map(portOf);
 
 /** A directive's arguments for the TLS server on a port, if both exist. */
 function tlsSetting({ http, servers }: Site, port: number, name: string): readonly string[] | undefined {
@@ -113,8 +117,20 @@ interface Request {
 const hostOf = ({ headers }: ProgramRequest): string =>
   (headers.host ?? "").replace(/:\d+$/, "").toLowerCase();
 
-function serverOf({ servers }: Site, asked: ProgramRequest): Directive | undefined {
-  const here = servers.filter((server) => portsOf(server).includes(asked.port));
+/** The servers that listen where a request arrived. A specific address takes precedence over a wildcard. */
+function serversAt({ servers }: Site, { port, ip: client }: ProgramRequest): readonly Directive[] {
+  const onPort = servers.filter((server) => portsOf(server).includes(port));
+  if (onPort.length < 2) return onPort;
+  const ipsOf = (server: Directive): readonly string[] | undefined => boundIps(addressesOf(server), port);
+  const specific = onPort.filter((server) =>
+    ipsOf(server)?.some((ip) => (ip === LOCALHOST) === (client === LOCALHOST)),
+  );
+  const wildcards = onPort.filter((server) => ipsOf(server) === undefined);
+  return [specific, wildcards].find((found) => found.length > 0) ?? onPort;
+}
+
+function serverOf(site: Site, asked: ProgramRequest): Directive | undefined {
+  const here = serversAt(site, asked);
   const host = hostOf(asked);
   const names = (server: Directive): readonly string[] =>
     named(server.block ?? [], "server_name").flatMap(({ args }) => args);

@@ -27,11 +27,11 @@ export class ProgramEnvironment {
   readonly begun: Micros;
   /** Where what is printed goes. */
   out: (text: string) => void;
-  /** Where it listens, once it does. `isLocal`: for its own pod alone. */
+  /** Where it listens, once it does. */
   server:
     | {
         readonly port: number;
-        readonly isLocal: boolean;
+        readonly address: string | undefined;
         readonly answer: (asked: ProgramRequest) => ProgramResponse;
       }
     | undefined;
@@ -117,7 +117,7 @@ export class ProgramEnvironment {
     const number = Number(textOf(port));
     if (this.server !== undefined || !Number.isInteger(number) || number < 1 || number > 65_535)
       throw UNSUPPORTED;
-    this.server = { port: number, isLocal: host === "127.0.0.1" || host === "localhost", answer };
+    this.server = { port: number, address: typeof host === "string" ? host : undefined, answer };
   }
 }
 

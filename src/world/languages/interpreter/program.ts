@@ -117,7 +117,6 @@ function createHandler(
   const { server } = world;
   return (asked) => {
     if (server === undefined) return NO_HTTP;
-    if (server.isLocal && asked.ip !== "127.0.0.1") return NO_HTTP;
     const made = attempt(scope, () => server.answer(asked));
     const now = weightIn(scope.effort.here);
     if (Math.abs(now - weight) > MIB) weighIn(call, now);
@@ -194,6 +193,7 @@ function* interpret(call: Run, { text, path, language, isWhole = false, served }
   const stop = (): readonly string[] => (attempt(scope, () => invoke(world.onTerm, [])), []);
   const serving = {
     ports: server === undefined ? [] : [server.port],
+    addresses: [server?.address],
     onlyTcp: true,
     latency: [300, 2 * MS],
     cpuPerRequest: 500,

@@ -1,3 +1,4 @@
+import type { BindAddresses } from "../../../kernel/bind-address";
 import type { Task } from "../../../kernel/task";
 import type { Micros } from "../../../kernel/time";
 import type { Call } from "./call";
@@ -61,6 +62,8 @@ export interface UpstreamRequest {
 /** Describes how a program serves requests. */
 export interface Serving {
   readonly ports: readonly number[];
+  /** The addresses that the program was configured to listen on. Default: all. */
+  readonly addresses?: BindAddresses;
   /** True if the real program is known to accept only TCP. Unverified for most programs. */
   readonly onlyTcp?: boolean;
   /** Minimum and maximum response latency, excluding CPU time. */
@@ -72,7 +75,7 @@ export interface Serving {
   /** What it proves to be on a port that speaks TLS. */
   readonly certificate?: (port: number) => unknown;
   /** Called once the program is serving, with a function that opens more ports. */
-  readonly opens?: (open: (port: number) => void) => void;
+  readonly opens?: (open: (port: number, addresses?: BindAddresses) => void) => void;
   /** Writes a line about a request; default: into the container's log. */
   readonly log?: (asked: ProgramRequest, line: () => string) => void;
 }

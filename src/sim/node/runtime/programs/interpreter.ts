@@ -30,10 +30,9 @@ export function* behave(declared: Behaviour, call: Call): Task<number> {
   let server: RequestServer | undefined;
   if (serving !== undefined) {
     server = new RequestServer(call, behaviour, serving, callsOf(behaviour, call.variables));
-    const taken = server.open();
-    if (taken !== undefined) {
-      const text = `bind() to 0.0.0.0:${taken} failed (98: Address already in use)`;
-      say([voice.taken?.(taken, process.wallTime) ?? text]);
+    const error = server.open();
+    if (error !== undefined) {
+      say([error]);
       return 1;
     }
   }

@@ -1,4 +1,5 @@
 import { queryOf, type ApiRequest, type ApiResponse } from "../../../api/requests/http";
+import { boundIps, isLoopback, LOCALHOST } from "../../../kernel/bind-address";
 import type { Exchange } from "../../../kernel/connection";
 import type { Process } from "../../../kernel/process";
 import type { Rng } from "../../../kernel/rng";
@@ -65,20 +66,28 @@ export class RequestServer {
     return this.#serving.onlyTcp === true;
   }
 
-  /** Opens its ports. @returns the first that somebody else has, if there is one */
-  open(): number | undefined {
-    const { host, ip } = this.#process;
-    const { ports } = this.#serving;
-    const taken = ports.find((port) => host.isTaken(ip, port));
-    if (taken !== undefined) return taken;
+  /** Opens its ports. @returns the error message if one is in use, or is to be bound to another machine's address */
+  open(): string | undefined {
+    const { host, ip, wallTime } = this.#process;
+    const { ports, addresses = [] } = this.#serving;
+    for (const port of ports) {
+      const foreign = boundIps(addresses, port)?.find((bound) => bound !== ip && !isLoopback(bound));
+      if (foreign !== undefined)
+        return `bind() to ${foreign}:${port} failed (99: Cannot assign requested address)`;
+      if (host.isTaken(ip, port))
+        return (
+          this.#logFormat.taken?.(port, wallTime) ??
+          `bind() to 0.0.0.0:${port} failed (98: Address already in use)`
+        );
+    }
     for (const port of ports) this.#open(port);
-    this.#serving.opens?.((port) => this.#open(port));
+    this.#serving.opens?.((port, at) => this.#open(port, at));
     return undefined;
   }
 
-  #open(port: number): void {
+  #open(port: number, addresses = this.#serving.addresses): void {
     const accept = (exchange: Exchange): void => this.#accept(exchange, port);
-    this.#process.listen(port, accept, this.#serving.certificate?.(port));
+    this.#process.listen(port, accept, this.#serving.certificate?.(port), addresses);
   }
 
   #accept(exchange: Exchange, port: number): void {
@@ -259,8 +268,6 @@ interface Pending {
 function finish(pending: Pending): void {
   pending.server.finish(pending);
 }
-
-const LOCALHOST = "127.0.0.1";
 
 function toProgramRequest({ request, connection }: Exchange, port: number): ProgramRequest {
   const { method = "GET", path = "/", headers = {}, query = {} } = request as Partial<ApiRequest>;
