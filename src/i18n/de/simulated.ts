@@ -166,8 +166,13 @@ export const simulated: Translations["simulated"] = {
         Andere Nodes kennen einen neuen Pod erst, wenn sein Kubelet die Adresse gemeldet hat, etwa eine Sekunde nach
         dem Start. Eine offene Verbindung bleibt offen, welche Policy auch kommt.`,
       "Eine tote Verbindung fällt nach 45 s auf, ohne dass jedes Keepalive-Paket simuliert wird.",
-      `CoreDNS tut, was sein Corefile sagt, mit den Plugins hosts, kubernetes, rewrite (von Namen), forward, log und
-        reload; die anderen liest es, und sie tun nichts.`,
+      `CoreDNS tut, was sein Corefile sagt, mit den Plugins hosts, kubernetes, rewrite (von Namen), forward, bind,
+        loop, log und reload; die anderen liest es, und sie tun nichts. Eine Schleife findet es nur, wenn forward eine
+        IP-Adresse nennt: /etc/resolv.conf führt immer aus dem Cluster hinaus.`,
+      `Ein Programm, das auf 127.0.0.1 lauscht, ist nur aus dem eigenen Pod und über kubectl port-forward erreichbar.
+        Übliche Flags und Konfigurationsdateien legen diese Adresse fest; ohne sie lauscht jeder Server außer Flask und
+        Gunicorn auf allen Adressen, ebenso ein Ersatz. Zwei Programme können einen Port nicht auf verschiedenen
+        Adressen teilen.`,
       "Ein Node ist nur mit einer Konfiguration in /etc/cni/net.d Ready. Ihr Inhalt zählt nur bei Weave.",
       "Große Cluster (über 200 Worker am Anfang) bekommen die Adressen der Pods aus 10.128.0.0/10.",
       `Vom Internet gibt es die Manifeste, die die Dokumentation nennt (k8s.io/examples/…), in unseren Worten, für

@@ -143,8 +143,12 @@ const topics: Sections = {
       nodes know a new pod only once its kubelet has reported its address, about a second after its start. An open
       connection stays open when a new policy forbids it.`,
     "A dead connection is noticed after 45 s without simulating each keepalive packet.",
-    `CoreDNS does what its Corefile says with the plugins hosts, kubernetes, rewrite (of names), forward, log and
-      reload; it reads the others, and they do nothing.`,
+    `CoreDNS does what its Corefile says with the plugins hosts, kubernetes, rewrite (of names), forward, bind,
+      loop, log and reload; it reads the others, and they do nothing. It finds a loop only if forward names an IP
+      address: /etc/resolv.conf always leads out of the cluster.`,
+    `A program that listens on 127.0.0.1 is reachable only from its own pod and through kubectl port-forward. Common
+      flags and configuration files set that address; without them, every server but Flask and Gunicorn listens on
+      all addresses, and so does a stand-in. Two programs cannot share a port at different addresses.`,
     "A node is Ready only with a configuration in /etc/cni/net.d. What it says counts only for Weave.",
     "Large clusters (over 200 workers at the start) get pods’ addresses from 10.128.0.0/10.",
     `The internet has only the manifests that the documentation names (k8s.io/examples/…), in our own words.

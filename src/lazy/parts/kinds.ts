@@ -30,6 +30,8 @@ import { contentConditions } from "../../sim/controllers/namespaces/namespace-co
 import { deleteContent } from "../../sim/controllers/namespaces/namespace-content";
 import { usedOf } from "../../sim/controllers/namespaces/quota-usage";
 import { usageOf } from "../../sim/api/quota/usage";
+import { loopPlugin } from "../../sim/node/dns/coredns";
+import { startLoopProbe } from "../../sim/node/dns/loop";
 import { rareRecords } from "../../sim/node/dns/records";
 import { ownersOf, servicesAt } from "../../sim/node/dns/rare-records";
 import { enforce } from "../../sim/node/policy/enforce";
@@ -67,6 +69,7 @@ lazyRules.provide(rules);
 podRules.provide(rulesOfPods);
 podSecurityStandards.provide(evaluatePodSecurity);
 namedSites.provide(siteByName);
+loopPlugin.provide(startLoopProbe);
 rareRecords.provide({ servicesAt, ownersOf });
 volumeScheduling.provide(scheduleVolumes);
 deviceScheduling.provide((tools) => new DeviceScheduling(tools));

@@ -1,6 +1,6 @@
 /** Simulated DNS messages: one question, one answer. */
 
-export type DnsType = "A" | "AAAA" | "CNAME" | "SRV" | "PTR" | "TXT" | "NS" | "MX" | "SOA" | "ANY";
+export type DnsType = "A" | "AAAA" | "CNAME" | "SRV" | "PTR" | "TXT" | "NS" | "MX" | "SOA" | "HINFO" | "ANY";
 
 export interface DnsQuery {
   /** Fully qualified, lower case, without the final dot. */

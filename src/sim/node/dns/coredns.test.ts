@@ -4,6 +4,7 @@ import type { Process } from "../../kernel/process";
 import { idle, createTestNetwork } from "../../kernel/test-network";
 import { SECOND } from "../../kernel/time";
 import { corednsProgram } from "./coredns";
+import { COREFILE } from "./corefile";
 
 /** CoreDNS on a host, with this configuration; there is no API server. */
 function start(host: Host, corefile: () => string | undefined): { process: Process; printed: string[] } {
@@ -55,4 +56,51 @@ it("ends a question that servers only hand to each other", () => {
   kernel.runUntil(20 * SECOND);
   expect(asked.response.value).toMatchObject({ value: { code: "SERVFAIL" } });
   expect(printed.at(-1)).toContain('"A IN x. udp 19 false 512" SERVFAIL');
+});
+
+const forwardingTo = (server: string): string => COREFILE.replace("/etc/resolv.conf", server);
+
+it.each(["127.0.0.1", "127.0.0.53:53", "10.0.0.1"])("exits if it forwards to itself at %s", (server) => {
+  const { kernel, a } = createTestNetwork();
+  const { process, printed } = start(a, () => forwardingTo(server));
+  kernel.runUntil(10 * SECOND);
+  expect(process.exited.value).toMatchObject({ code: 1 });
+  expect(printed.at(-1)).toMatch(
+    /^\[FATAL\] plugin\/loop: Loop \([\d.:]+ -> :53\) detected for zone "\.", .*"HINFO \d+\.\d+\."$/,
+  );
+});
+
+it("exits if a reload forms a loop through another server", () => {
+  const { kernel, a, b } = createTestNetwork();
+  let text = COREFILE;
+  const { process } = start(a, () => text);
+  start(b, () => `. {\n  forward . ${a.ip}\n}`);
+  kernel.runUntil(10 * SECOND);
+  expect(process.alive).toBe(true);
+  text = forwardingTo(b.ip);
+  kernel.runUntil(60 * SECOND);
+  expect(process.exited.value).toMatchObject({ code: 1 });
+});
+
+it.each([
+  ["a working server", forwardingTo("10.0.0.2")],
+  ["a server that is down", forwardingTo("10.0.0.3")],
+  ["itself, without the loop plugin", forwardingTo("127.0.0.1").replace("loop", "")],
+  ["itself, for another zone only", COREFILE.replace("forward .", "forward corp 127.0.0.1\nforward .")],
+])("keeps running if it forwards to %s", (_, text) => {
+  const { kernel, a, b } = createTestNetwork();
+  start(b, () => COREFILE);
+  const { process } = start(a, () => text);
+  kernel.runUntil(60 * SECOND);
+  expect(process.alive).toBe(true);
+});
+
+it("listens only on the addresses of the bind plugin", () => {
+  const { kernel, a } = createTestNetwork();
+  start(a, () => COREFILE.replace("errors", "bind 127.0.0.1"));
+  kernel.runUntil(10 * SECOND);
+  const client = idle(a);
+  const queries = ["127.0.0.1", a.ip].map((ip) => client.connect(ip, 53).start({ name: "x" }));
+  kernel.runUntil(11 * SECOND);
+  expect(queries.map(({ response }) => response.value?.ok)).toEqual([true, false]);
 });

@@ -1,3 +1,4 @@
+import { Lazy } from "../../../shared/lazy";
 import { PORTS } from "../../api/ports";
 import type { ApiResponse } from "../../api/requests/http";
 import { endpointSlices, serviceOfSlice } from "../../api/kinds/endpoint-slice";
@@ -7,14 +8,17 @@ import type { ClientCertificate } from "../../api/requests/http";
 import type { EndpointSlice, Namespace, Service } from "../../api/types";
 import { Informer } from "../../client/informer";
 import { RestClient } from "../../client/rest-client";
+import { boundIps, LOCALHOST, type BindAddresses } from "../../kernel/bind-address";
 import { Future } from "../../kernel/future";
 import type { Exchange } from "../../kernel/exchange";
 import type { Process, Program } from "../../kernel/process";
 import { within, type Task } from "../../kernel/task";
 import { MS, SECOND, type Micros } from "../../kernel/time";
 import { queryNameServer } from "../../sites/external-network";
+import { isOutside } from "../../sites/sites";
 import type { DnsAnswer, DnsQuery } from "../../wire/dns";
 import { COREFILE, parseCorefile, type ServerBlock } from "./corefile";
+import type { LoopProbe, startLoopProbe } from "./loop";
 import { metricsText } from "./metrics";
 import { blockFor, outcomeOf, withBefore, type ForwardedQuery } from "./plugins";
 import type { ServiceLookup } from "./records";
@@ -34,6 +38,9 @@ const FORWARD_TIMEOUT: Micros = 2 * SECOND;
 /** Servers that forward to each other stop after so many. */
 const MAX_HOPS = 8;
 const SERVFAIL: DnsAnswer = { code: "SERVFAIL", addresses: [] };
+
+/** Only an edited Corefile can form a loop. */
+export const loopPlugin = new Lazy<typeof startLoopProbe>("loop plugin");
 
 export interface CoreDnsOptions {
   /** Default: the Service `kubernetes`, as pods find the API server: through the node's packet rules. */
@@ -63,6 +70,7 @@ class CoreDns implements ServiceLookup {
   readonly #process: Process;
   readonly #read: () => string | undefined;
   #blocks: readonly ServerBlock[] = [];
+  #loopProbes: readonly LoopProbe[] = [];
   readonly #port: number;
   readonly #services: Informer<Service>;
   readonly #slices: Informer<EndpointSlice>;
@@ -107,10 +115,30 @@ class CoreDns implements ServiceLookup {
     });
     yield* this.#waitForApi();
     for (const line of [`.:${this.#port}`, ...VERSION]) process.print(line);
-    process.listen(this.#port, (exchange) => this.#serve(exchange));
+    process.listen(this.#port, (exchange) => this.#serve(exchange), undefined, this.#addresses);
+    this.#probeForLoops();
     process.kernel.setQuiet(true);
     yield* this.#reload(text);
     yield* new Future<void>(process.kernel);
+  }
+
+  /** The `bind` addresses of all server blocks. A block without any listens on all. */
+  get #addresses(): BindAddresses {
+    return this.#blocks.flatMap(
+      ({ directives }) => directives.get("bind")?.flatMap(({ args }) => args) ?? "",
+    );
+  }
+
+  /** Skips blocks that would answer the probe themselves or forward it out of the cluster: it could not return. */
+  #probeForLoops(): void {
+    const [ip = LOCALHOST] = boundIps(this.#addresses, this.#port) ?? [];
+    this.#loopProbes = this.#blocks.flatMap((block) => {
+      const [zone = ""] = block.zones;
+      const outcome = outcomeOf(block, zone === "" ? "0.0" : `0.0.${zone}`, undefined);
+      return block.directives.has("loop") && "servers" in outcome && !outcome.servers.every(isOutside)
+        ? loopPlugin.get()(this.#process, ip, this.#port, zone)
+        : [];
+    });
   }
 
   *#waitForApi(): Task {
@@ -147,6 +175,8 @@ class CoreDns implements ServiceLookup {
       return;
     }
     const query = exchange.request as DnsQuery;
+    for (const probe of this.#loopProbes) probe.inspect(exchange, query);
+    if (!process.alive) return;
     const block = blockFor(this.#blocks, query.name);
     const outcome = block && outcomeOf(block, query.name, this.#synced ? this : undefined, query.type);
     const from = process.now;
@@ -183,8 +213,10 @@ class CoreDns implements ServiceLookup {
       last = now;
       process.print("[INFO] Reloading");
       const wrong = this.#configure(now);
-      if (wrong === undefined) process.print("[INFO] Reloading complete");
-      else {
+      if (wrong === undefined) {
+        process.print("[INFO] Reloading complete");
+        this.#probeForLoops();
+      } else {
         process.print(`[ERROR] Restart failed: ${wrong}`);
         process.print(`[ERROR] plugin/reload: Corefile changed but reload failed: ${wrong}`);
       }
@@ -215,7 +247,7 @@ function* forward(
   { type = "A", hops = 0 }: DnsQuery,
   answer: (found: DnsAnswer) => void,
 ): Task {
-  // Real CoreDNS exits when it detects a forwarding loop (`plugin/loop`); here only the query fails.
+  // In a loop that `plugin/loop` does not detect, real CoreDNS runs out of memory; here only the query fails.
   for (const server of hops < MAX_HOPS ? servers : []) {
     const found = yield* queryNameServer(process, server, { name, type, hops: hops + 1 }, FORWARD_TIMEOUT);
     if (found !== undefined) {
