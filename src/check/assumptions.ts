@@ -7,6 +7,8 @@ export type AssumptionKind =
   | "stub"
   /** An object that the manifests refer to and do not contain. */
   | "generated-object"
+  /** A volume whose data is on a node's own disk. The check counts working replicas, and does not compare their data. */
+  | "node-local-data"
   | "node-label"
   | "cluster-size";
 
@@ -14,7 +16,7 @@ export interface Assumption {
   readonly kind: AssumptionKind;
   /** As `Deployment/shop/web`; absent if the assumption concerns the whole cluster. */
   readonly workload?: string;
-  /** The container, image, object or label that is assumed. */
+  /** The container, image, object, volume or label that is assumed. */
   readonly subject: string;
   /** One sentence, without the workload's name. */
   readonly message: string;

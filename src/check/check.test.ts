@@ -198,7 +198,7 @@ describe("permanent failures", () => {
         ],
       }),
     );
-    expect(report.troubles).toEqual([
+    expect(report.troubles).toMatchObject([
       { id: "Service/default/web", reasons: [expect.stringContaining("over UDP")] },
       { id: "Service/default/store", reasons: [expect.stringContaining("over SCTP")] },
     ]);

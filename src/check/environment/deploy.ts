@@ -17,7 +17,8 @@ import { findIdleWorkloads, budgetsWithoutPods } from "../evaluation/idle-worklo
 import type { Assumption } from "../assumptions";
 import { portAssumptions, type StubsOf } from "../evaluation/service-reachability";
 import { delayedExits } from "../evaluation/delayed-exits";
-import { probesWithoutPort } from "../evaluation/probe-ports";
+import { probePortAssumptions, probesWithoutPort } from "../evaluation/probe-ports";
+import { findWorkloadData } from "../evaluation/workload-data";
 import { recordContainerRuns } from "../../sim/cluster/container-runs";
 import { configOf } from "./cluster-config";
 import { explainFailures, type FailureContext } from "./explain-failures";
@@ -42,6 +43,8 @@ export interface Deployed {
   readonly troubles: readonly StartupFailure[];
   /** Ready replicas of each evaluated workload. */
   readonly copies: ReadonlyMap<string, number>;
+  /** Workloads that keep data. */
+  readonly stateful: ReadonlySet<string>;
   /** True if the workload is evaluated. */
   readonly isTried: (id: string) => boolean;
   /** Workloads that keep no pod here. */
@@ -123,7 +126,8 @@ function deploy(
   const scene = new SceneBuilder(cluster).snapshot();
   const emptyBudgets = budgetsWithoutPods(cluster.recorded, ids);
   const ready = ids.filter((id) => !unready.some((failure) => failure.id === id));
-  const assumptions = portAssumptions(cluster, ready, stubbedBy(stubs));
+  const data = findWorkloadData(cluster.recorded, all, isTried);
+  const assumptions = [...undeclaredPorts(cluster, ready, context), ...data.assumptions];
   // From here on the cluster runs past the moment at which the scenarios start.
   const { crashes, remarks } = delayedExits(cluster, runs.values(), ready);
   const failures = [...unready, ...crashes];
@@ -145,6 +149,7 @@ function deploy(
     past,
     troubles,
     copies: new Map(copies),
+    stateful: data.stateful,
     isTried,
     unlabelled,
     faults,
@@ -159,6 +164,19 @@ function deploy(
     stubs: new Map([...stubs, ...explained]),
   });
 }
+
+/** Assumptions about the ports that working Services and probes use, and stubs do not declare. */
+const undeclaredPorts = (
+  cluster: Cluster,
+  ready: readonly string[],
+  { containers, stubs }: Pick<FailureContext, "containers" | "stubs">,
+): readonly Assumption[] => [
+  ...portAssumptions(cluster, ready, stubbedBy(stubs)),
+  ...probePortAssumptions(
+    containers.filter(({ workload }) => ready.includes(workload)),
+    stubs,
+  ),
+];
 
 const stubbedBy =
   (stubs: Stubs): StubsOf =>

@@ -60,6 +60,7 @@ export function resolveMissing(
 /** One failure for each object, with all of its reasons. */
 export const mergeFailures = (failures: readonly StartupFailure[]): readonly StartupFailure[] =>
   [...groupBy(failures, ({ id }) => id)].map(([id, group]) => ({
+    ...group.find(({ cause }) => cause !== undefined),
     id,
     reasons: group.flatMap(({ reasons }) => reasons),
   }));

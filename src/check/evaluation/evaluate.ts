@@ -14,7 +14,7 @@ import type { StartupFailure } from "./readiness";
 import type { Minimum } from "../input/min-replicas";
 import { statusIn } from "../input/baseline";
 import { fails, type ScenarioKind, type Violation, type WorkloadFinding } from "./findings";
-import { fixFor } from "./fixes";
+import { fixFor, fixForCause } from "./fixes";
 
 /** A repository's requirements. */
 export interface Policy {
@@ -35,14 +35,17 @@ export interface EvaluatedScenario {
 const statusOf = (violation: Violation, { baseline }: Policy): WorkloadFinding["status"] =>
   baseline === "all" ? "known" : statusIn(baseline, violation);
 
-export function evaluateStartupFailure({ id, reasons }: StartupFailure, policy: Policy): WorkloadFinding {
+export function evaluateStartupFailure(
+  { id, reasons, cause }: StartupFailure,
+  policy: Policy,
+): WorkloadFinding {
   const violation: Violation = { workload: id, future: "apply", kind: "never-works", endless: true };
   return {
     ...violation,
     status: statusOf(violation, policy),
     futures: [],
     sentences: reasons,
-    ...fixFor(violation, [], false),
+    ...(cause === undefined ? fixFor(violation, [], false) : fixForCause(cause)),
   };
 }
 
@@ -115,6 +118,7 @@ export function evaluateScenarios(
   results: readonly (ScenarioResult | undefined)[],
   copies: ReadonlyMap<string, number>,
   policy: Policy,
+  stateful: ReadonlySet<string> = new Set(),
 ): { readonly evaluated: readonly EvaluatedScenario[]; readonly skipped: readonly SkippedScenario[] } {
   const evaluated: EvaluatedScenario[] = [];
   const skipped: SkippedScenario[] = [];
@@ -123,7 +127,7 @@ export function evaluateScenarios(
     if (result === undefined) skipped.push({ what, reason: "The simulation returned no result." });
     else if (result.finding.key === "not-run")
       skipped.push({ what, reason: result.grounds.map(scenarioReasonText).map(asSentence).join(" ") });
-    else evaluated.push(evaluateScenario(variation, result, copies, policy));
+    else evaluated.push(evaluateScenario(variation, result, copies, policy, stateful));
   }
   return { evaluated, skipped };
 }
@@ -133,6 +137,7 @@ function evaluateScenario(
   future: ScenarioResult,
   copies: ReadonlyMap<string, number>,
   policy: Policy,
+  stateful: ReadonlySet<string>,
 ): EvaluatedScenario {
   const findings = [...violationsIn(what, future, copies, policy)].map(
     ({ finding, grounds, ...rest }): WorkloadFinding => {
@@ -148,7 +153,7 @@ function evaluateScenario(
           ...(finding === undefined ? [] : sentencesOf(finding, grounds)),
           ...(isBelow ? [`It needs ${needed} working replicas, and has ${violation.least} at worst.`] : []),
         ],
-        ...fixFor(violation, grounds, ready > Math.max(1, needed)),
+        ...fixFor(violation, grounds, ready > Math.max(1, needed), stateful.has(violation.workload)),
       };
     },
   );

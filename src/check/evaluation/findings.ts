@@ -44,7 +44,9 @@ export interface WorkloadFinding extends Violation {
   readonly fix: string;
   /** Paths of the fields that the fix changes, without list indices, the most likely first. */
   readonly fixFields?: readonly string[];
-  /** The first of these fields in the object, its disruption budget or its autoscaler. */
+  /** Ids of the objects that have these fields, if the fix is not in the failing object. */
+  readonly fixObjects?: readonly string[];
+  /** The first of these fields in `fixObjects`, or else in the object, its disruption budget or its autoscaler. */
   readonly fixAt?: { readonly file: string; readonly line?: number };
   /** With `line`, the start of the object's manifest. */
   readonly file?: string;

@@ -3,7 +3,14 @@ import type { FindingReason } from "../../scenarios/experiment";
 import type { ReasonKey } from "../../scene/why/reasons";
 import type { Violation, WorkloadFinding } from "./findings";
 
-type Fix = Pick<WorkloadFinding, "fix" | "fixFields">;
+type Fix = Pick<WorkloadFinding, "fix" | "fixFields" | "fixObjects">;
+
+/** The reason that a Service with ready pods is unreachable. */
+export interface FailureCause {
+  readonly kind: "loopback" | "network-policy" | "protocol" | "target-port";
+  /** Ids of the objects to change, if the Service itself is correct. */
+  readonly objects?: readonly string[];
+}
 
 const fix = (text: string, ...fixFields: readonly string[]): Fix => ({ fix: text, fixFields });
 
@@ -64,17 +71,61 @@ const OF_KIND: ReadonlyMap<string, Fix> = new Map([
   ],
 ]);
 
+const BY_CAUSE: Readonly<Record<FailureCause["kind"], Fix>> = {
+  loopback: fix(
+    "Configure the program in its pods to listen on 0.0.0.0 or on the pod's IP.",
+    `${POD}.containers.args`,
+    `${POD}.containers.command`,
+    `${POD}.containers`,
+    "spec.containers",
+  ),
+  "network-policy": fix(
+    "Let the NetworkPolicy admit the Service's clients on the port that its pods listen on, which is the targetPort.",
+    "spec.ingress",
+    "spec.policyTypes",
+    "spec",
+  ),
+  protocol: fix("Set the protocol of its ports to TCP.", "spec.ports.protocol"),
+  "target-port": fix(
+    "Set its targetPort to a port that its pods listen on.",
+    "spec.ports.targetPort",
+    "spec.ports",
+  ),
+};
+
+export const fixForCause = ({ kind, objects }: FailureCause): Fix => ({
+  ...BY_CAUSE[kind],
+  ...(objects && { fixObjects: objects }),
+});
+
+const REPLICATE_DATA =
+  "It keeps data, so a higher replica count alone is not enough: use the application's own replication, " +
+  "with a volume for each pod, as a StatefulSet or an operator provides it.";
+const STATEFUL = fix(
+  `${REPLICATE_DATA} If it may be away, set its at-least to 0.`,
+  "spec.volumeClaimTemplates",
+  `${POD}.volumes`,
+);
+const STATEFUL_BUDGET = fix(
+  `Let its PodDisruptionBudget allow one eviction: set maxUnavailable: 1. Keep one budget per pod. ${REPLICATE_DATA}`,
+  ...BUDGET_LIMITS,
+);
+
 const BUDGET = fix(
   "Let its PodDisruptionBudget allow one eviction: add a replica, or set maxUnavailable: 1. Keep one budget per pod.",
   ...BUDGET_LIMITS,
   ...REPLICAS,
 );
 
-/** @param hasSpare the workload has more replicas than its minimum */
+/**
+ * @param hasSpare the workload has more replicas than its minimum
+ * @param isStateful it keeps data, so that more replicas are no fix by themselves
+ */
 export function fixFor(
   { workload, future, kind }: Violation,
   causes: readonly FindingReason[],
   hasSpare: boolean,
+  isStateful = false,
 ): Fix {
   const [type = ""] = workload.split("/");
   const [reason] = causes.flatMap((cause) => (cause.key === "why" ? cause.values.reason.key : []));
@@ -82,6 +133,7 @@ export function fixFor(
     return OF_KIND.get(type) ?? fix("Correct what the reason names: often a probe, a name or a request.");
   if (type === "Cluster") return fix("Keep the control plane working while a machine is drained.");
   if (type === "Pod") return fix("Let a Deployment or a StatefulSet keep this pod.", "kind");
+  if (kind === "blocks-drain" && reason === undefined && isStateful) return STATEFUL_BUDGET;
   if (kind === "blocks-drain")
     return reason === undefined
       ? BUDGET
@@ -108,10 +160,12 @@ export function fixFor(
         ...STRATEGY,
       )
     );
+  if (isStateful && reason === "attached-elsewhere") return STATEFUL;
   const known = reason && BY_REASON[reason];
   if (known !== undefined) return known;
   if (kind === "not-replaced")
     return fix("Keep room for one more of its pods on the other machines.", REQUESTS);
+  if (!hasSpare && isStateful) return STATEFUL;
   // With the strategy Recreate, more replicas would not help.
   if (!hasSpare && future === "restart" && type === "Deployment")
     return fix(

@@ -1,5 +1,7 @@
-/** Probes on a port name that their container does not declare. The kubelet cannot run them, whatever the image. */
-import type { DeclaredContainer } from "../environment/stubs";
+/** Probes on ports that their container does not declare. */
+import { containersOf } from "../../twin/repair/templates";
+import type { Assumption } from "../assumptions";
+import type { DeclaredContainer, Stubs } from "../environment/stubs";
 import type { StartupFailure } from "./readiness";
 
 const CONSEQUENCES = [
@@ -8,6 +10,7 @@ const CONSEQUENCES = [
   ["liveness", "the probe never runs"],
 ] as const;
 
+/** The kubelet cannot run a probe with an unknown port name, whatever the image. */
 export const probesWithoutPort = (containers: readonly DeclaredContainer[]): readonly StartupFailure[] =>
   containers.flatMap(({ workload, container }) =>
     CONSEQUENCES.flatMap(([type, consequence]) => {
@@ -18,3 +21,29 @@ export const probesWithoutPort = (containers: readonly DeclaredContainer[]): rea
       return [{ id: workload, reasons: [`${problem}: ${consequence}.`] }];
     }),
   );
+
+/** A stub listens wherever it is probed. As for Services, one that declares no port is assumed to listen on all. */
+export const probePortAssumptions = (
+  containers: readonly DeclaredContainer[],
+  stubs: Stubs,
+): readonly Assumption[] =>
+  containers.flatMap(({ key, workload, pod, container }) => {
+    if (!stubs.has(key) || (container.ports ?? []).length === 0) return [];
+    // The containers of a pod share their ports.
+    const declared = new Set(
+      containersOf(pod)
+        .flatMap(({ ports = [] }) => ports)
+        .flatMap(({ containerPort, protocol = "TCP" }) => (protocol === "TCP" ? containerPort : [])),
+    );
+    const probed = CONSEQUENCES.flatMap(([type]) => {
+      const { httpGet, tcpSocket, grpc } = container[`${type}Probe`] ?? {};
+      const port = (httpGet ?? tcpSocket ?? grpc)?.port;
+      return typeof port === "number" && !declared.has(port) ? port : [];
+    });
+    return [...new Set(probed)].map((port): Assumption => ({
+      kind: "stub",
+      workload,
+      subject: `port ${port}`,
+      message: `Container ${container.name} is assumed to answer probes on port ${port}, which it does not declare.`,
+    }));
+  });

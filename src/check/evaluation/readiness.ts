@@ -11,6 +11,7 @@ import { whyPod } from "../../scene/why/pod";
 import { findCondition, isPodReady } from "../../sim/api/objects/meta";
 import { isReachable, whyUnreachable, type StubsOf } from "./service-reachability";
 import { asSentence } from "./evaluate";
+import type { FailureCause } from "./fixes";
 import { neverScales, isStable } from "./autoscalers";
 import type { Pod } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";
@@ -27,6 +28,7 @@ export interface StartupFailure {
   /** As `Deployment/default/web`. */
   readonly id: string;
   readonly reasons: readonly string[];
+  readonly cause?: FailureCause;
 }
 
 /** These describe a state, not its cause. */
@@ -91,7 +93,7 @@ function endedByProbes(cluster: Cluster, ids: readonly string[]): readonly Start
 
 /** Omits Services and Ingresses that only repeat their workload's failure. */
 function failuresOf(cluster: Cluster, ids: readonly string[], stubsOf: StubsOf): readonly StartupFailure[] {
-  const all = ids.map((id) => ({ id, reasons: reasonsFor(cluster, id, stubsOf) }));
+  const all = ids.map((id) => ({ id, ...explain(cluster, id, stubsOf) }));
   const leads = (id: string): boolean => /^(?:Service|Ingress)\//.test(id);
   const known = new Set(all.flatMap(({ id, reasons }) => (leads(id) ? [] : reasons)));
   return all.filter(({ id, reasons }) => !leads(id) || !reasons.some((one) => known.has(one)));
@@ -164,18 +166,21 @@ function works(cluster: Cluster, id: string, stubsOf: StubsOf): boolean {
   }
 }
 
-function reasonsFor(cluster: Cluster, id: string, stubsOf: StubsOf): readonly string[] {
+function explain(cluster: Cluster, id: string, stubsOf: StubsOf): Omit<StartupFailure, "id"> {
   const [kind = "", namespace = "", name = ""] = id.split("/");
   const key = `${namespace}/${name}`;
   const scaler = kind === "HorizontalPodAutoscaler" && cluster.recorded.horizontalPodAutoscalers.get(key);
-  if (scaler) return [asSentence(`It cannot scale: ${neverScales(scaler)}`)];
+  if (scaler) return { reasons: [asSentence(`It cannot scale: ${neverScales(scaler)}`)] };
   const reasons = reasonsIn(cluster, id);
-  if (reasons === undefined) return ["It is not there."];
+  if (reasons === undefined) return { reasons: ["It is not there."] };
   const service = kind === "Service" ? cluster.recorded.services.get(key) : undefined;
-  if (service !== undefined && reasons.some((one) => one.key === "serves"))
-    return [whyUnreachable(cluster, service, stubsOf)];
+  if (service !== undefined && reasons.some((one) => one.key === "serves")) {
+    const { reason, ...rest } = whyUnreachable(cluster, service, stubsOf);
+    return { reasons: [reason], ...rest };
+  }
   const causes = reasons.filter(({ key }) => !NO_REASONS.has(key));
-  return [...new Set((causes.length > 0 ? causes : reasons).map((reason) => asSentence(reasonText(reason))))];
+  const texts = (causes.length > 0 ? causes : reasons).map((reason) => asSentence(reasonText(reason)));
+  return { reasons: [...new Set(texts)] };
 }
 
 function reasonsIn(cluster: Cluster, id: string): readonly Reason[] | undefined {

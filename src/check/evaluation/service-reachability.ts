@@ -9,6 +9,7 @@ import type { Container, NetworkPolicy, Pod, Service } from "../../sim/api/types
 import type { Cluster } from "../../sim/cluster/cluster";
 import { containersOf } from "../../twin/repair/templates";
 import type { Assumption } from "../assumptions";
+import type { FailureCause } from "./fixes";
 
 /** The containers of a pod that run as stubs. */
 export type StubsOf = (pod: Pod) => readonly Container[];
@@ -31,7 +32,9 @@ export function isReachable(cluster: Cluster, service: Service, stubsOf: StubsOf
   const all = readyEndpoints(cluster, service);
   const responds = all.some(({ pod, ports }) => {
     // A headless Service only provides DNS names, whatever ports it lists.
-    const isUsed = ports.some(({ port }) => port !== undefined && listens(cluster, pod, port));
+    const isUsed = ports.some(
+      ({ port }) => port !== undefined && (listens(cluster, pod, port) || isLoopbackOnly(cluster, pod, port)),
+    );
     if (service.spec.clusterIP === "None" && !isUsed) return true;
     // Endpoints have no ports if the Service has none, or if no named target port resolves.
     if (ports.length === 0) return (service.spec.ports ?? []).length === 0;
@@ -39,7 +42,7 @@ export function isReachable(cluster: Cluster, service: Service, stubsOf: StubsOf
       protocol !== "TCP"
         ? !takesOnlyTcp(cluster, pod)
         : port !== undefined &&
-          (hasUnknownPorts(stubsOf(pod)) || listens(cluster, pod, port)) &&
+          mayAccept(cluster, pod, port, stubsOf) &&
           blockingPolicies(cluster, pod, port).length === 0,
     );
   });
@@ -96,7 +99,9 @@ function deadPorts(
       !endpoints.some(({ pod, ports }) => {
         const target = ports.find((candidate) => (candidate.name ?? "") === name)?.port;
         return (
-          target !== undefined && (protocol !== "TCP" || mayListen({ pod, ports }) || isOpen(pod, target))
+          target !== undefined &&
+          (protocol !== "TCP" ||
+            (!isLoopbackOnly(cluster, pod, target) && (mayListen({ pod, ports }) || isOpen(pod, target))))
         );
       }),
   );
@@ -112,8 +117,7 @@ function closedEndpoints(cluster: Cluster, service: Service, stubsOf: StubsOf): 
   // Clients of a headless Service choose a specific pod.
   if (service.spec.clusterIP === "None") return [];
   const all = readyEndpoints(cluster, service);
-  const accepts = (pod: Pod, port: number): boolean =>
-    hasUnknownPorts(stubsOf(pod)) || listens(cluster, pod, port);
+  const accepts = (pod: Pod, port: number): boolean => mayAccept(cluster, pod, port, stubsOf);
   const openPorts = new Set(
     all.flatMap(({ pod, ports }) =>
       ports.flatMap(({ name = "", port }) => (port !== undefined && accepts(pod, port) ? [name] : [])),
@@ -130,25 +134,51 @@ function closedEndpoints(cluster: Cluster, service: Service, stubsOf: StubsOf): 
 }
 
 /** Explains why a Service with ready pods is not reachable. */
-export function whyUnreachable(cluster: Cluster, service: Service, stubsOf: StubsOf): string {
+export function whyUnreachable(
+  cluster: Cluster,
+  service: Service,
+  stubsOf: StubsOf,
+): { readonly reason: string; readonly cause?: FailureCause } {
+  const all = readyEndpoints(cluster, service);
+  const targets = all.flatMap(({ pod, ports }) =>
+    ports.flatMap(({ port }) => (port === undefined ? [] : { pod, port })),
+  );
+  const loopback = targets.find(({ pod, port }) => isLoopbackOnly(cluster, pod, port));
+  if (loopback !== undefined)
+    return {
+      reason: `Its pods listen on port ${loopback.port} only at a loopback address, which other pods cannot reach.`,
+      cause: { kind: "loopback", objects: [workloadOf(cluster.recorded, loopback.pod)] },
+    };
   const closed = closedEndpoints(cluster, service, stubsOf).map((pod) => workloadOf(cluster.recorded, pod));
   const names = [...new Set(closed)].map((id) => id.split("/").at(-1));
   if (names.length > 0)
-    return `Some requests fail: it also sends them to pods of ${names.join(", ")}, which do not listen there.`;
-  const all = readyEndpoints(cluster, service);
+    return {
+      reason: `Some requests fail: it also sends them to pods of ${names.join(", ")}, which do not listen there.`,
+    };
   const protocols = new Set(all.flatMap(({ ports }) => ports.map(({ protocol = "TCP" }) => protocol)));
   if (protocols.size > 0 && !protocols.has("TCP"))
-    return `It sends requests over ${[...protocols].join(" and ")}, and its pods listen for TCP alone.`;
-  const policies = all.flatMap(({ pod, ports }) =>
-    ports.flatMap(({ port }) => (port === undefined ? [] : blockingPolicies(cluster, pod, port))),
+    return {
+      reason: `It sends requests over ${[...protocols].join(" and ")}, and its pods listen for TCP alone.`,
+      cause: { kind: "protocol" },
+    };
+  // A policy is right to block a port on which nothing listens.
+  const blocking = targets.flatMap(({ pod, port }) =>
+    mayAccept(cluster, pod, port, stubsOf) ? blockingPolicies(cluster, pod, port) : [],
   );
-  if (policies.length === 0)
-    return (
-      deadPorts(cluster, service, ({ pod }) => hasUnknownPorts(stubsOf(pod)))
-        .map(describeDeadPort)
-        .join(" ") || "Its pods do not listen where it sends requests."
-    );
-  return `No pod gets through to its pods: NetworkPolicy ${[...new Set(policies)].join(", ")} lets none of them in.`;
+  const policies = [...new Set(blocking)];
+  if (policies.length > 0)
+    return {
+      reason: `No pod gets through to its pods: NetworkPolicy ${policies.join(", ")} lets none of them in.`,
+      cause: {
+        kind: "network-policy",
+        objects: policies.map((name) => `NetworkPolicy/${service.metadata.namespace}/${name}`),
+      },
+    };
+  const dead = deadPorts(cluster, service, ({ pod }) => hasUnknownPorts(stubsOf(pod)));
+  return {
+    reason: dead.map(describeDeadPort).join(" ") || "Its pods do not listen where it sends requests.",
+    cause: { kind: "target-port" },
+  };
 }
 
 /** Skip ExternalName Services, those without a selector, and those whose workload is scaled to zero. */
@@ -180,8 +210,25 @@ function readyEndpoints({ recorded }: Cluster, { metadata }: Service): readonly 
     );
 }
 
-const listens = ({ kernel }: Cluster, { spec, status }: Pod, port: number): boolean =>
-  kernel.network.hosts.get(spec.nodeName ?? "")?.isTaken(status.podIP ?? "", port) === true;
+/** `loopback`: the port is open, but not at the pod's IP. */
+function portState(
+  { kernel }: Cluster,
+  { spec, status: { podIP = "" } }: Pod,
+  port: number,
+): "open" | "loopback" | "closed" {
+  const host = kernel.network.hosts.get(spec.nodeName ?? "");
+  if (host?.isTaken(podIP, port) !== true) return "closed";
+  return host.accepts(podIP, port) ? "open" : "loopback";
+}
+
+const listens = (cluster: Cluster, pod: Pod, port: number): boolean =>
+  portState(cluster, pod, port) === "open";
+
+const isLoopbackOnly = (cluster: Cluster, pod: Pod, port: number): boolean =>
+  portState(cluster, pod, port) === "loopback";
+
+const mayAccept = (cluster: Cluster, pod: Pod, port: number, stubsOf: StubsOf): boolean =>
+  listens(cluster, pod, port) || (hasUnknownPorts(stubsOf(pod)) && !isLoopbackOnly(cluster, pod, port));
 
 /** The simulated network does not distinguish protocols, so only a container's model can rule out UDP and SCTP. */
 function takesOnlyTcp({ kernel }: Cluster, pod: Pod): boolean {

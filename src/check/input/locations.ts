@@ -77,11 +77,12 @@ export function withLocations(
     const related = [...sources.values()].filter(({ object }) =>
       isBudgetOrAutoscalerOf(source.object, object),
     );
+    const targets = finding.fixObjects?.flatMap((id) => sources.get(id) ?? []) ?? [source, ...related];
     return {
       ...finding,
       file: source.file,
       ...(!source.isTemplate && { line: source.line }),
-      ...fixLocation(finding.fixFields ?? [], [source, ...related]),
+      ...fixLocation(finding.fixFields ?? [], targets),
     };
   });
 }
