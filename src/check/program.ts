@@ -137,7 +137,8 @@ async function runSelected(
   const results = await runScenarios(deployed.past, variations, threads, (n) =>
     show(`Future ${n} of ${variations.length}…`),
   );
-  const { evaluated, skipped } = evaluateScenarios(variations, results, deployed.copies, policy);
+  const { copies, stateful } = deployed;
+  const { evaluated, skipped } = evaluateScenarios(variations, results, copies, policy, stateful);
   return { evaluated, notTried: [...selected.value.skipped, ...skipped] };
 }
 
