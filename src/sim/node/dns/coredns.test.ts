@@ -97,10 +97,16 @@ it.each([
 
 it("listens only on the addresses of the bind plugin", () => {
   const { kernel, a } = createTestNetwork();
-  start(a, () => COREFILE.replace("errors", "bind 127.0.0.1"));
+  let text = COREFILE.replace("errors", "bind 127.0.0.1");
+  start(a, () => text);
   kernel.runUntil(10 * SECOND);
   const client = idle(a);
   const queries = ["127.0.0.1", a.ip].map((ip) => client.connect(ip, 53).start({ name: "x" }));
   kernel.runUntil(11 * SECOND);
   expect(queries.map(({ response }) => response.value?.ok)).toEqual([true, false]);
+  text = COREFILE;
+  kernel.runUntil(70 * SECOND);
+  const afterReload = client.connect(a.ip, 53).start({ name: "x" });
+  kernel.runUntil(71 * SECOND);
+  expect(afterReload.response.value?.ok).toBe(true);
 });

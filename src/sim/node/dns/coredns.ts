@@ -115,11 +115,15 @@ class CoreDns implements ServiceLookup {
     });
     yield* this.#waitForApi();
     for (const line of [`.:${this.#port}`, ...VERSION]) process.print(line);
-    process.listen(this.#port, (exchange) => this.#serve(exchange), undefined, this.#addresses);
+    this.#listen();
     this.#probeForLoops();
     process.kernel.setQuiet(true);
     yield* this.#reload(text);
     yield* new Future<void>(process.kernel);
+  }
+
+  #listen(): void {
+    this.#process.listen(this.#port, (exchange) => this.#serve(exchange), undefined, this.#addresses);
   }
 
   /** The `bind` addresses of all server blocks. A block without any listens on all. */
@@ -133,6 +137,9 @@ class CoreDns implements ServiceLookup {
   #probeForLoops(): void {
     const [ip = LOCALHOST] = boundIps(this.#addresses, this.#port) ?? [];
     this.#loopProbes = this.#blocks.flatMap((block) => {
+      // Resolving the probe needs lazy modules, which are not loaded yet when the default Corefile starts.
+      const upstreams = block.directives.get("forward")?.flatMap(({ args }) => args.slice(1)) ?? [];
+      if (upstreams.every((upstream) => upstream.startsWith("/"))) return [];
       const [zone = ""] = block.zones;
       const outcome = outcomeOf(block, zone === "" ? "0.0" : `0.0.${zone}`, undefined);
       return block.directives.has("loop") && "servers" in outcome && !outcome.servers.every(isOutside)
@@ -212,8 +219,13 @@ class CoreDns implements ServiceLookup {
       if (now === undefined || now === last) continue;
       last = now;
       process.print("[INFO] Reloading");
+      const addresses = this.#addresses.join();
       const wrong = this.#configure(now);
       if (wrong === undefined) {
+        if (this.#addresses.join() !== addresses) {
+          process.unlisten(this.#port);
+          this.#listen();
+        }
         process.print("[INFO] Reloading complete");
         this.#probeForLoops();
       } else {
