@@ -37,7 +37,7 @@ it.each<[image: string, port: number, command: string | readonly string[]]>([
   ["busybox", 80, "nc -lk -s ADDRESS -p 80"],
   ["busybox", 80, "nc -lk ADDRESS 80"],
   ["alpine", 80, "apk add socat; socat TCP-LISTEN:80,fork,bind=ADDRESS SYSTEM:date"],
-  ["redis", 6379, ["--bind", "ADDRESS", "-::1"]],
+  ["redis", 6379, ["--bind", "ADDRESS", "-::1", "-192.168.7.7"]],
   ["mongo:7", 27_017, ["--bind_ip", "localhost,ADDRESS"]],
   ["mongo:7", 27_017, withFile("/tmp/a.conf", "net: {bindIp: ADDRESS}", "mongod --config /tmp/a.conf")],
   ["mysql:8", 3306, ["--bind-address=ADDRESS"]],

@@ -140,6 +140,8 @@ describe("workloads with data and undeclared ports", () => {
       reader: mounting("reader", { hostPath }, true),
       system: mounting("system", { hostPath: { path: "/var/run" } }),
       agent: mounting("agent", { hostPath }, false, "DaemonSet"),
+      logger: mounting("logger", { hostPath: { path: "/var/log/app" } }),
+      memcached: workload("memcached", { image: "memcached" }),
       cache: workload("cache", { image: "redis" }),
       declared: probed("declared", 80),
       undeclared: probed("undeclared", 8080),
@@ -154,10 +156,19 @@ describe("workloads with data and undeclared ports", () => {
     expect(found[0]?.message).toContain("separate on each node, and stays behind when a pod moves");
   });
 
-  it.each(["shared", "reader", "system", "declared"])("advises another replica for %s", (name) => {
-    expect(report.findings.find((one) => one.workload === `Deployment/default/${name}`)?.fix).toMatch(
-      /^Add a replica/,
-    );
+  it.each(["shared", "reader", "system", "logger", "memcached", "declared"])(
+    "advises another replica for %s",
+    (name) => {
+      expect(report.findings.find((one) => one.workload === `Deployment/default/${name}`)?.fix).toMatch(
+        /^Add a replica/,
+      );
+    },
+  );
+
+  it.each(["manual", "disk", "inline", "cache"])("advises no plain second replica for %s", (name) => {
+    const { fix } = report.findings.find((one) => one.workload === `Deployment/default/${name}`) ?? {};
+    expect(fix).toMatch(/replication/);
+    expect(fix).not.toMatch(/^Add a replica/);
   });
 
   it("names a probe's undeclared port once", () => {

@@ -8,8 +8,8 @@ import type { Assumption } from "../assumptions";
 
 type Recorded = Cluster["recorded"];
 
-/** Paths that give access to the node itself, such as a runtime's socket. They hold no data of the workload. */
-const SYSTEM_PATH = /^\/(?:dev|etc|proc|sys|(?:var\/)?run|lib\/modules)(?:\/|$)/;
+/** Paths that give access to the node itself, such as a runtime's socket, or its logs. They hold no data of the workload. */
+const SYSTEM_PATH = /^\/(?:dev|etc|proc|sys|(?:var\/)?run|var\/log|lib\/modules)(?:\/|$)/;
 const SPECIAL_FILES: ReadonlySet<string | undefined> = new Set(["Socket", "CharDevice", "BlockDevice"]);
 
 /** `per-node`: a directory that every node has for itself. `pinned`: a directory of one particular node. */
@@ -53,6 +53,7 @@ function storageOfClaim(
   declared: readonly string[],
 ): Storage {
   const volume = recorded.persistentVolumes.get(claim.volumeName ?? "");
+  if (volume?.spec.hostPath !== undefined && !holdsData(volume.spec.hostPath)) return "shared";
   if (volume !== undefined && (volume.spec.hostPath ?? volume.spec.local) && !isSubstitute(volume, declared))
     return volume.spec.nodeAffinity === undefined ? "per-node" : "pinned";
   return claim.accessModes?.some((mode) => mode.endsWith("Many")) === true ? "shared" : "disk";

@@ -49,11 +49,15 @@ const nobody = (): Pick<Store, "followers" | "listeners"> => ({ followers: new M
 
 const servingOf = (
   settings: ReadonlyMap<string, string>,
+  ip: string,
   answer: (asked: ProgramRequest) => ProgramResponse,
 ): Serving => ({
   ports: [Number(settings.get("port")) || PORT],
-  // A leading `-` marks an address as optional.
-  addresses: (settings.get("bind") ?? "").split(" ").map((address) => address.replace(/^-/, "")),
+  // A leading `-` marks an address as optional: it is skipped if the pod does not have it.
+  addresses: (settings.get("bind") ?? "")
+    .split(" ")
+    .filter((address) => !/^-(?!127\.)[1-9][\d.]+$/.test(address) || address === `-${ip}`)
+    .map((address) => address.replace(/^-/, "")),
   onlyTcp: true,
   latency: [100, 300],
   cpuPerRequest: 50,
@@ -117,7 +121,7 @@ function* server(call: Call): Task<number> {
     if (settings.get("appendonly") === "yes") save();
     return said(reply);
   };
-  const serving = servingOf(settings, answer);
+  const serving = servingOf(settings, call.process.ip, answer);
   follow();
   const onTerm = { kind: "exit", code: 0 } as const;
   const behaviour = behaviorWith({ voice: REDIS, memoryBytes: 14 * MIB, startup: 100 * MS, serving, onTerm });

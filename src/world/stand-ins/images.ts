@@ -57,6 +57,7 @@ export const IMAGES: readonly Entry[] = [
     ports: [11_211],
     addresses: ({ words }) => (flagOf(words, "l") ?? flagOf(words, "listen"))?.split(",") ?? [],
     program: "memcached",
+    image: { keepsData: false },
     startup: SECOND / 10,
     version: ["1.6.40", (name, version) => `${name} ${version}`],
     voice: {},

@@ -42,9 +42,9 @@ function handleRequest({ path }: ProgramRequest, call: Call): ProgramResponse {
 }
 
 const catalina: Executable = (call) => {
-  const [connector = "", given = 8080] =
+  const [connector = "", portText = 8080] =
     /<Connector\s[^>]*?port="(\d+)"[^>]*/.exec(call.files.read(SETTINGS) ?? "") ?? [];
-  const port = Number(given);
+  const port = Number(portText);
   const said = [
     `Server version name:   Apache Tomcat/${version(call)}`,
     `Starting ProtocolHandler ["http-nio-${port}"]`,

@@ -43,8 +43,8 @@ export const portOf = (listen: string): number => Number(/(?:^|:)(\d+)$/.exec(li
 
 /** The addresses of a server's `listen` directives, each with its port. */
 export function addressesOf(server: Directive): readonly string[] {
-  const given = named(server.block ?? [], "listen").map(({ args }) => args[0] ?? "");
-  return given.length === 0 ? ["80"] : given.map((one) => (/(?:^|:)\d+$/.test(one) ? one : `${one}:80`));
+  const listens = named(server.block ?? [], "listen").map(({ args }) => args[0] ?? "");
+  return listens.length === 0 ? ["80"] : listens.map((one) => (/(?:^|:)\d+$/.test(one) ? one : `${one}:80`));
 }
 
 export const portsOf = (server: Directive): readonly number[] => addressesOf(server).map(portOf);
