@@ -110,6 +110,7 @@ async function startServer(cluster: Cluster, driver: Driver, options: api.ServeO
   driver.serverCount++;
   const close = async (): Promise<void> => {
     await stop();
+    crash ??= controllerTimeoutOf(cluster.kernel);
     if (crash !== undefined) throw crash;
   };
   const { url, token, kubeconfig } = server;

@@ -108,15 +108,16 @@ test("a shell line keeps its limit while served, and continues after the server 
 
 test("a hanging controller stops only its own cluster, whose session still replays", async () => {
   const hung = await createCluster({ masters: 1, workers: 1, workload: "none" });
-  const source = "const all = []; for (let i = 0; ; i++) if (!all.includes(i)) all.push(i);";
+  const source = `export const watch = { for: "Node" };
+    export async function reconcile() { const all = []; for (let i = 0; ; i++) if (!all.includes(i)) all.push(i); }`;
   const text = JSON.stringify({ apiVersion: "v1", kind: "List", items: controllerManifests(source) });
   await hung.run({ type: "write-file", path: "/tmp/controller.json", text });
   await hung.shell("kubectl apply -f /tmp/controller.json");
   const server = await hung.serve();
   const timeout = { code: "ERR_CONTROLLER_TIMEOUT", pod: expect.stringMatching(/^default\/my-controller-/) };
   await expect(hung.advance(60)).rejects.toMatchObject(timeout);
-  await expect.poll(() => existsSync(server.kubeconfig)).toBe(false);
   await expect(server.close()).rejects.toMatchObject(timeout);
+  expect(existsSync(server.kubeconfig)).toBe(false);
   await expect(hung.run({ type: "add-worker" })).rejects.toThrow(/no longer usable.*my-controller-.*10 s/);
 
   const session = readSession(await hung.save());
