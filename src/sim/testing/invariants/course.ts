@@ -57,7 +57,7 @@ const PODS: readonly Rule<Pod>[] = [
         const current = after.status.containerStatuses?.find((c) => c.name === name);
         // The count comes from the runtime. A static pod whose manifest is removed and restored starts with new
         // containers, and keeps its mirror pod if the kubelet could not delete it.
-        if (isMirror && current?.containerID !== containerID) continue;
+        if (isMirror && current?.containerID !== containerID && !current?.lastState?.terminated) continue;
         const now = current?.restartCount;
         if (now !== undefined && now < restartCount) return `${name}: ${restartCount} became ${now}`;
       }
