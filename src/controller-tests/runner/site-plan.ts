@@ -1,4 +1,5 @@
-import { at, isRecord, recordsIn, textIn } from "../../shared/data/record";
+import { includes } from "../../shared/data/includes";
+import { at, recordsIn, textIn } from "../../shared/data/record";
 import { isDeleting } from "../../sim/api/objects/meta";
 import type { ApiObject } from "../../sim/api/types";
 import { SECOND } from "../../sim/kernel/time";
@@ -60,14 +61,6 @@ const deleteInForeground: ChangeFactory = (driver) => ({
   description: { key: "delete-foreground", values: { object: describeObject(OTHER_NAMESPACE_SITE) } },
   apply: () => driver.delete(OTHER_NAMESPACE_SITE, "Foreground"),
 });
-
-/** True if `actual` has all fields and items of `wanted`. Defaults and admission add further ones. */
-function includes(actual: unknown, wanted: unknown): boolean {
-  if (Array.isArray(wanted))
-    return Array.isArray(actual) && wanted.every((item) => actual.some((other) => includes(other, item)));
-  if (!isRecord(wanted)) return actual === wanted;
-  return isRecord(actual) && Object.entries(wanted).every(([key, value]) => includes(actual[key], value));
-}
 
 const imagesOf = (podSpec: unknown): string[] =>
   recordsIn(at(podSpec, "containers")).map((container) => textIn(container, "image"));

@@ -146,6 +146,7 @@ export const controllerEditor: EditorMessages = {
       "not-ready": "war nicht Ready",
       "unknown-node": "ist kein Node",
       "other-image": "hat ein anderes Image",
+      "other-spec": "hat nicht das ganze spec.pod",
       missing: "fehlt",
       "not-deleted": "wartet auf einen Finalizer",
       "other-data": "weicht von der Quelle ab",

@@ -144,6 +144,7 @@ const result = {
     "not-ready": "was not Ready",
     "unknown-node": "is not a node",
     "other-image": "has another image",
+    "other-spec": "lacks part of spec.pod",
     missing: "is missing",
     "not-deleted": "waits for a finalizer",
     "other-data": "differs from the source",

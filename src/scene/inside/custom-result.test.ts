@@ -58,6 +58,7 @@ export async function reconcile({ name }, k8s) {
   if (!site) return;
   const ownerReferences = name === "stray" ? [] : [k8s.ownerRef(site)];
   if (name === "old") site.spec.pod.containers[0].image = "kubarium/web:2";
+  if (name === "part") site.spec.pod = { containers: site.spec.pod.containers };
   for (let i = 0; i < 8; i++)
     await k8s.create({ kind: "Pod", metadata: { name: name + i, ownerReferences }, spec: site.spec.pod })
       .catch(() => {});
@@ -82,6 +83,14 @@ it("counts a Site's pods against its replicas, now and at a past time", () => {
     ],
     unlistedGroups: 1,
   });
+});
+
+it("does not accept a pod that lacks part of the Site's pod spec", () => {
+  const { apply, result } = start({ type: "site" }, SITE_SOURCE, [SITE_DEFINITION]);
+  apply({ ...site("part", 8), spec: { replicas: 8, pod: { containers, terminationGracePeriodSeconds: 5 } } });
+  expect(result().groups).toMatchObject([
+    { goal: { isMet: false }, objects: { 0: { problem: "other-spec" } } },
+  ]);
 });
 
 it("lists the reconciled and the written objects if there is no goal", () => {

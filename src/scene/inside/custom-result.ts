@@ -1,5 +1,6 @@
 /** Compares the objects in etcd with the goal of the user's controller. */
 import { USER_CONTROLLER } from "../../shared/contracts/components";
+import { includes } from "../../shared/data/includes";
 import { at, isRecord, recordsIn } from "../../shared/data/record";
 import { compareText } from "../../shared/text/compare";
 import { deepEqual } from "../../sim/api/deep-equal";
@@ -82,6 +83,11 @@ const runsImagesOf = (site: ApiObject, { spec }: Pod): boolean =>
     spec.containers.some(({ image }) => image === wanted["image"]),
   );
 
+function sitePodProblem(site: ApiObject, pod: Pod): ObjectProblem | undefined {
+  if (!runsImagesOf(site, pod)) return "other-image";
+  return includes(pod.spec, at(site, "spec.pod") ?? {}) ? undefined : "other-spec";
+}
+
 const isOwnedBy = ({ metadata }: ApiObject, owner: ApiObject): boolean =>
   metadata.ownerReferences?.some(({ uid }) => uid === owner.metadata.uid) === true;
 
@@ -93,7 +99,7 @@ function siteGroups(stored: readonly ApiObject[]): ObjectGroup[] {
     const active = owned.filter((pod) => !isDeleting(pod));
     const objects = [
       ...pendingDeletion(site),
-      ...active.map((pod) => describe(pod, runsImagesOf(site, pod) ? undefined : "other-image")),
+      ...active.map((pod) => describe(pod, sitePodProblem(site, pod))),
       ...owned.filter(isDeleting).map((pod) => describe(pod)),
     ];
     const wanted = isDeleting(site) ? 0 : Number(at(site, "spec.replicas") ?? 0);

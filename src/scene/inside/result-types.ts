@@ -13,6 +13,7 @@ export type ObjectProblem =
   | NodeProblem
   | "unbound"
   | "other-image"
+  | "other-spec"
   | "missing"
   | "not-deleted"
   | "other-data"
