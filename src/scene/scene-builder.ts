@@ -26,6 +26,7 @@ import { cloudView, trafficView } from "./views/outside-view";
 import { pathOf, writeOf } from "./narration/path";
 import { PodViews } from "./views/pod-views";
 import { PolicyViews } from "./views/policy-views";
+import { problemsOf } from "./problems/problems";
 import { rejectionCaption } from "./narration/rejection-caption";
 import { serviceView } from "./views/service-view";
 import { lazyIngress } from "./views/lazy-ingress";
@@ -60,7 +61,7 @@ const HEALTH_FACT_KINDS = new Set([
 type Table<T> = Map<string, T>;
 type Entities = Pick<Scene, "hosts" | "pods" | "workloads" | "services" | "policies" | "links" | "volumes">;
 type Section = keyof Entities;
-type Overview = Pick<Scene, "health" | "traffic" | "cloud" | "checklist">;
+type Overview = Pick<Scene, "health" | "traffic" | "cloud" | "checklist" | "problems" | "reportedProblems">;
 
 /**
  * Builds a cluster's scene and its per-frame deltas without affecting the cluster. Views are memoized on the
@@ -256,7 +257,8 @@ export class SceneBuilder {
     this.#diff("policies", this.#policies.build(), upsert, remove);
     this.#diff("links", byId(links), upsert, remove);
     const before = this.#overview;
-    const { health, traffic, cloud, checklist } = (this.#overview = this.#buildOverview());
+    this.#overview = this.#buildOverview();
+    const { health, traffic, cloud, checklist, problems, reportedProblems } = this.#overview;
     this.#updateBeat({ ...this.#tables, health, traffic, cloud }, newest);
     return {
       time: this.#cluster.kernel.now,
@@ -266,6 +268,8 @@ export class SceneBuilder {
       ...(traffic !== before?.traffic && { traffic }),
       ...(cloud !== before?.cloud && { cloud }),
       ...(checklist && checklist !== before?.checklist && { checklist }),
+      ...(problems !== before?.problems && { problems }),
+      ...(reportedProblems !== before?.reportedProblems && { reportedProblems }),
       ...this.#newCaptions(),
     };
   }
@@ -314,10 +318,15 @@ export class SceneBuilder {
     const before = this.#overview;
     const health = healthView(this.#health, hosts.values(), workloads.values(), pods.values());
     const checklist = cluster.config.empty && lazyChecklist.get()(cluster, health, hosts, pods);
+    const traffic = trafficView(cluster);
+    const cloud = cloudView(cluster);
+    const { problems, reportedProblems } = problemsOf({ cluster, ...this.#tables, health, traffic, cloud });
     return {
       health: reuseIfEqual(health, before?.health),
-      traffic: reuseIfEqual(trafficView(cluster), before?.traffic),
-      cloud: reuseIfEqual(cloudView(cluster), before?.cloud),
+      traffic: reuseIfEqual(traffic, before?.traffic),
+      cloud: reuseIfEqual(cloud, before?.cloud),
+      problems: reuseIfEqual(problems, before?.problems),
+      reportedProblems: reuseIfEqual(reportedProblems, before?.reportedProblems),
       ...(checklist && { checklist: reuseIfEqual(checklist, before?.checklist) }),
     };
   }

@@ -1,14 +1,21 @@
 /** German messages for the health summary and story bar. */
 import type { Translations } from "../text";
+import { problems } from "./problems";
 
 export const status: Pick<Translations["text"], "health" | "story"> = {
   health: {
     building: (started, total) => (started === 0 ? "Leer" : `${started} von ${total} gestartet`),
     healthy: "Gesund",
-    componentDown: (component, host) => `${component} läuft nicht auf ${host}`,
+    updating: "Wird aktualisiert",
+    more: (count) => `+${count} weitere${count === 1 ? "s" : ""}`,
+    omitted: (count) => `und ${count} weitere${count === 1 ? "s" : ""} dieser Art`,
+    nodesDown: (count, undetected) =>
+      `${count} ${count === 1 ? "Node" : "Nodes"} ausgefallen` +
+      (undetected === 0 ? "" : `, ${undetected === count ? "" : `${undetected} `}noch nicht erkannt`),
+    nodesNotReady: (count) => `${count} Nodes sind NotReady`,
     componentsDown: (count) => `${count} Komponenten laufen nicht`,
-    users: "Nutzer sehen Fehler",
-    shutOut: (policies) => `Nutzer ausgesperrt durch Policy: ${policies}`,
+    componentsFrozen: (count) => `${count} Prozesse sind eingefroren`,
+    problems,
     label: "Zustand des Clusters",
     etcd: (up, total) => `etcd ${up} von ${total}`,
     writes: {
@@ -22,7 +29,6 @@ export const status: Pick<Translations["text"], "health" | "story"> = {
       "registry-outage": "die Registry ist ausgefallen",
       "certificate-expired": "ein Zertifikat ist abgelaufen",
     },
-    slowWrites: (seconds) => `Schreiben dauert ${seconds.replace(".", ",")} s`,
     nodes: (ready, total) => `${ready} von ${total} Nodes bereit`,
     reallyDown: (ready, off) => `Nodes: ${ready} bereit gemeldet, ${off} ausgefallen`,
     pods: (ready, wanted) => `${ready} von ${wanted} Pods bereit`,

@@ -1,14 +1,26 @@
 /** English messages for the health summary and story bar. */
+import { plural } from "./plural";
+import { problems } from "./problems";
 
 export const status = {
   health: {
     building: (started: number, total: number): string =>
       started === 0 ? "Empty" : `${started} of ${total} started`,
     healthy: "Healthy",
-    componentDown: (component: string, host: string) => `${component} is down on ${host}`,
+    updating: "Updating",
+    more: (count: number) => `+${count} more`,
+    omitted: (count: number) => `and ${count} more of this kind`,
+    nodesDown: (count: number, undetected: number): string =>
+      `${plural(count, "node")} down` +
+      (undetected === 0
+        ? ""
+        : undetected === count
+          ? ", not yet detected"
+          : `, ${undetected} not yet detected`),
+    nodesNotReady: (count: number) => `${count} nodes are NotReady`,
     componentsDown: (count: number) => `${count} components are down`,
-    users: "users get errors",
-    shutOut: (policies: string) => `a policy blocks users: ${policies}`,
+    componentsFrozen: (count: number) => `${count} processes are frozen`,
+    problems,
     label: "Health of the cluster",
     etcd: (up: number, total: number) => `etcd ${up} of ${total}`,
     writes: {
@@ -19,7 +31,6 @@ export const status = {
       "no-api": "no API server answers",
     },
     faults: { "registry-outage": "the registry is down", "certificate-expired": "a certificate has expired" },
-    slowWrites: (seconds: string) => `a write takes ${seconds} s`,
     nodes: (ready: number, total: number) => `${ready} of ${total} nodes ready`,
     reallyDown: (ready: number, off: number) => `nodes: ${ready} reported ready, ${off} actually down`,
     pods: (ready: number, wanted: number) => `${ready} of ${wanted} pods ready`,

@@ -11,10 +11,11 @@ import type { CloudView, HealthView, TrafficView } from "./health";
 import type { HostView } from "./hosts";
 import type { LinkView, PolicyView, ServiceView } from "./network";
 import type { PodView } from "./pods";
+import type { ProblemLists } from "./problems";
 import type { VolumeView, WorkloadView } from "./workloads";
 
 /** Entities by id. Views are replaced, never mutated: the same reference means unchanged. */
-export interface Scene {
+export interface Scene extends ProblemLists {
   readonly time: number;
   /** Virtual time at which the stage opens (the cluster has booted); the page shows times relative to it. */
   readonly openedAt: number;
@@ -37,7 +38,7 @@ export interface Scene {
 }
 
 /** Changes since the previous scene. Apply with `applyDelta`. */
-export interface SceneDelta {
+export interface SceneDelta extends Partial<ProblemLists> {
   readonly time: number;
   readonly openedAt?: number;
   readonly upsert: {

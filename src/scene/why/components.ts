@@ -18,7 +18,11 @@ export const missingComponents = ({ cluster, standing }: Source, ...components: 
     .map((component) => because("component-missing", { component }));
 
 /** True shortly after a Start, if the machine can run the component. One Start covers kube-proxy on all nodes. */
-export function isStarting({ cluster, time }: Source, machine: Host, process: string): boolean {
+export function isStarting(
+  { cluster, time }: Pick<Source, "cluster" | "time">,
+  machine: Host,
+  process: string,
+): boolean {
   const needed: Component[] = process === "kube-proxy" ? ["kube-controller-manager", "kube-scheduler"] : [];
   return (
     cluster.history.entries.some(

@@ -1,8 +1,8 @@
 /** The checklist beside a cluster that started empty. Narrow screens show only its first open line until expanded. */
 import { useEffect, useState, type ReactNode } from "react";
 import { checklistMessages } from "../../i18n/checklist";
-import { isTrafficFailing } from "../../i18n/health";
 import { text } from "../../i18n/text";
+import { isTrafficFailing } from "../../shared/contracts/traffic";
 import { reasonText } from "../../i18n/why";
 import type { ChecklistView, MissingStart } from "../../scene/model/checklist";
 import { Button, ignoreDoubleClick } from "../components/button";

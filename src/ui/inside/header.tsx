@@ -5,15 +5,15 @@ import { targetWorkload, scaleDownAction, scaleUpAction } from "../actions/pod-a
 import { contextOf, isEnabled, perform } from "../actions/registry";
 import type { Action } from "../actions/types";
 import { Button } from "../components/button";
-import { healthFacts } from "../../i18n/health";
 import { insideMessages } from "../../i18n/inside";
+import { statusOf, statusText } from "../../i18n/problems";
 import { withShortNames } from "../../i18n/short-names";
 import { text } from "../../i18n/text";
 import { listsOf, sceneOf, useCluster } from "../store/cluster-store";
 import { openController, useController } from "../store/controller";
 import { backFromInside, lookInside, useInside } from "../store/inside";
 import { useViewState } from "../store/view";
-import { useVisibleHealth } from "../store/pod-visibility";
+import { useProblems } from "../store/problems";
 
 /** Longer rows show only the machines around the current one. */
 const MAX_MAP_CELLS = 7;
@@ -62,16 +62,13 @@ function MapRow({
 
 /** Shows the cluster's most severe health problem. */
 function HealthWarning(): ReactNode {
-  const health = useVisibleHealth();
-  const traffic = useCluster((state) => sceneOf(state)?.traffic);
-  const facts = health && traffic ? healthFacts({ health, traffic }, true) : [];
-  const worst = facts.find(({ tone }) => tone === "bad") ?? facts.find(({ tone }) => tone === "warn");
+  const status = statusOf(useProblems() ?? []);
   return (
     <p className="trouble">
-      {worst && (
+      {status.tone !== "good" && (
         <>
-          <i className={`dot ${worst.tone}`} />
-          <span>{worst.words}</span>
+          <i className={`dot ${status.tone}`} />
+          <span>{statusText(status)}</span>
         </>
       )}
     </p>

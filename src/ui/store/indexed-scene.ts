@@ -134,6 +134,8 @@ export function applyDelta({ scene, lists }: IndexedScene, delta: SceneDelta): v
   if (delta.health) scene.health = delta.health;
   if (delta.traffic) scene.traffic = delta.traffic;
   if (delta.cloud) scene.cloud = delta.cloud;
+  if (delta.problems) scene.problems = delta.problems;
+  if (delta.reportedProblems) scene.reportedProblems = delta.reportedProblems;
   if (delta.checklist) scene.checklist = delta.checklist;
   if (delta.captions && delta.captions.length > 0) {
     scene.captions = [...scene.captions, ...delta.captions].slice(-MAX_CAPTIONS);

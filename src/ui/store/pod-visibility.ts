@@ -1,6 +1,5 @@
-/** Decides which system pods are drawn and counted. */
+/** Decides which system pods are drawn. */
 import { useShallow } from "zustand/react/shallow";
-import type { HealthView } from "../../scene/model/health";
 import { isInSystemNamespace } from "../../shared/kubernetes/system-namespace";
 import type { PodView, Scene } from "../../worker/protocol/protocol";
 import { listsOf, sceneOf, useCluster } from "./cluster-store";
@@ -47,25 +46,5 @@ export function useVisiblePods(host: string): readonly PodView[] {
     useShallow((state) =>
       (listsOf(state).podsOf[host] ?? []).filter((pod) => isPodVisible(pod, sceneOf(state), visibility)),
     ),
-  );
-}
-
-/** Cluster health whose pod counts omit system workloads without a visible pod. */
-export function useVisibleHealth(): HealthView | undefined {
-  const visibility = useVisibility();
-  return useCluster(
-    useShallow((state) => {
-      const scene = sceneOf(state);
-      if (!scene || visibility.showsAll) return scene?.health;
-      const health = { ...scene.health };
-      for (const workload of Object.values(scene.workloads)) {
-        if (!workload.system || isSystemWorkloadShown(workload, [], visibility.truth)) continue;
-        if (workload.pods.some((uid) => scene.pods[uid] && isPodVisible(scene.pods[uid], scene, visibility)))
-          continue;
-        health.podsWanted -= workload.want;
-        health.podsReady -= Math.min(workload.want, workload.believedReady);
-      }
-      return health;
-    }),
   );
 }

@@ -2,7 +2,7 @@
 import { clsx } from "clsx";
 import { memo } from "react";
 import type { ReactNode } from "react";
-import { isTrafficFailing } from "../../../i18n/health";
+import { isTrafficFailing } from "../../../shared/contracts/traffic";
 import { text } from "../../../i18n/text";
 import { detailText } from "../../../i18n/views";
 import { useBuildProgress } from "../../store/build-progress";

@@ -8,7 +8,7 @@ import { Button } from "../../components/button";
 import { Cross } from "../../components/glyphs";
 import { sideScale, useWindowSize } from "../../hooks/use-media";
 import { branchName } from "../../../i18n/branch-name";
-import { healthFacts } from "../../../i18n/health";
+import { statusOf, statusText } from "../../../i18n/problems";
 import { formatCaption } from "../../../i18n/captions";
 import { clockText, text } from "../../../i18n/text";
 import { ClusterStoreContext, sceneOf, useCluster } from "../../store/cluster-store";
@@ -20,7 +20,7 @@ import "./compare.css";
 import { differences } from "./differences";
 import { entityHandlers } from "../selection/entity";
 import { PhoneMachines } from "../phone-stage";
-import { useVisibleHealth } from "../../store/pod-visibility";
+import { useProblems } from "../../store/problems";
 
 const SYNC_INTERVAL_MS = 200;
 
@@ -46,8 +46,7 @@ function useBranchStore(branch: number): StoreApi<ClusterState> {
 /** The `other` half is inert, because actions apply only to the current branch. */
 function Half({ branch, other }: { readonly branch: number; readonly other?: boolean }): ReactNode {
   const view = useCluster(({ branches }) => branches.branches.find(({ id }) => id === branch));
-  const health = useVisibleHealth();
-  const traffic = useCluster((state) => sceneOf(state)?.traffic);
+  const status = statusOf(useProblems() ?? []);
   const time = useCluster((state) => sceneOf(state)?.time ?? 0);
   const opened = useCluster((state) => sceneOf(state)?.openedAt ?? 0);
   const caption = useCluster((state) =>
@@ -57,8 +56,7 @@ function Half({ branch, other }: { readonly branch: number; readonly other?: boo
   const name = branchName(view);
   // The other branch stays on its last frame after its end.
   const ended = other === true && view.to <= time;
-  const facts = health && traffic ? healthFacts({ health, traffic }, true) : [];
-  const problems = facts.filter(({ tone }) => tone !== "good").map(({ words }) => words);
+  const problems = status.tone === "good" ? [] : [statusText(status)];
   const state = [...(ended ? [text.compare.ended(clockText(view.to - opened))] : []), ...problems].join(
     " · ",
   );

@@ -1,0 +1,44 @@
+/** The header's status, and its list of problems. */
+import { expect } from "@playwright/test";
+import { faults } from "./fixtures/faults";
+import { chooseFromMenu } from "./fixtures/menu";
+import { onHost, open, runFor } from "./fixtures/page";
+import { test } from "./fixtures/tab";
+
+test("the status lists problems, and each selects its subject", async ({ page }) => {
+  await open(page);
+  await onHost(page, "worker-2", /Power off/);
+  await runFor(page, 5);
+  const status = page.locator("[data-menu=problems]");
+  await expect(status).toContainText(/worker-2 is down, not yet detected.*more/);
+  await status.focus();
+  await page.keyboard.press("Enter");
+  await expect(page.locator("[data-problem=pods]").first()).toContainText("is down, but reported Ready");
+  expect(await faults(page, "[role=menu]")).toEqual([]);
+  await page.locator("[data-problem=node-down]").click();
+  await expect(page.locator("[data-inspector]")).toContainText("worker-2");
+});
+
+test("without the actual state, the status uses only what the API reports", async ({ page }) => {
+  await open(page);
+  await chooseFromMenu(page, "view", "Show the truth");
+  await page.keyboard.press("Escape");
+  await onHost(page, "worker-2", /Power off/);
+  await runFor(page, 5);
+  await expect(page.locator(".health")).toHaveText("Healthy");
+  await runFor(page, 60);
+  await expect(page.locator(".health")).toContainText("worker-2 is NotReady");
+});
+
+test("the status keeps the keyboard's focus when the last problem ends", async ({ page }) => {
+  await open(page);
+  await page.evaluate(() => window.kubarium.run({ type: "cloud-outage", on: true }));
+  const status = page.locator("[data-menu=problems]");
+  await page.keyboard.press("Tab");
+  await status.focus();
+  await page.evaluate(() => window.kubarium.run({ type: "cloud-outage", on: false }));
+  await expect(status).toHaveText("Healthy");
+  await expect(status).toBeFocused();
+  await page.keyboard.press("Tab");
+  await expect(status).toHaveCount(0);
+});

@@ -1,0 +1,96 @@
+import type { HostFault } from "./hosts";
+
+/** `progress` is a difference from the desired state that ends by itself, such as a rollout. */
+export type Severity = "error" | "warning" | "progress";
+
+export type PodProblemCause =
+  | "crash"
+  | "image"
+  | "start"
+  | "failed"
+  | "unschedulable"
+  | "pending"
+  | "not-ready"
+  | "terminating"
+  /** The pod is reported as Ready, but does not run or respond. */
+  | "undetected"
+  /** The pod runs, but its object was deleted. */
+  | "orphan";
+
+export type NodeCondition = "MemoryPressure" | "DiskPressure" | "PIDPressure" | "NetworkUnavailable";
+
+export type ActiveFault = Exclude<HostFault, "process-frozen"> | "slow-disk" | "cloud-outage";
+
+type Named = Readonly<{ name: string }>;
+type OnHost = Readonly<{ host: string }>;
+type Members = Readonly<{ up: number; total: number }>;
+
+/** The values of each kind of problem. */
+export interface ProblemValues {
+  "no-quorum": Members;
+  "no-api": object;
+  /** The API rejects writes, because etcd is over its quota. */
+  "no-space": object;
+  electing: object;
+  "slow-writes": Readonly<{ micros: number }>;
+  "etcd-members": Members;
+  /** The component's leader election Lease has expired. */
+  "no-leader": Named;
+  /** `target` is a machine, a zone or "". */
+  fault: Readonly<{ fault: ActiveFault; target: string }>;
+  /** `detected` is false while the Node is still reported as Ready. */
+  "node-down": OnHost & Readonly<{ detected: boolean }>;
+  "node-not-ready": OnHost;
+  "node-not-registered": OnHost;
+  "node-condition": OnHost & Readonly<{ condition: NodeCondition }>;
+  "node-starting": OnHost;
+  /** `others` is the number of hosts that it cannot reach, and `other` the first of them. */
+  "link-cut": OnHost & Readonly<{ other: string; others: number }>;
+  "component-down": OnHost & Named;
+  "component-frozen": OnHost & Named;
+  "component-starting": OnHost & Named;
+  requests: Readonly<{ policies: readonly string[] }>;
+  /** `name` is the workload's, or a bare pod's own. `rollout` is true for pods of a revision that is rolling out. */
+  pods: Named & Readonly<{ cause: PodProblemCause; count: number; bare: boolean; rollout: boolean }>;
+  "create-failed": Named;
+  "rollout-deadline": Named;
+  "rollout-paused": Named;
+  "job-failed": Named;
+  updating: Named & Readonly<{ ready: number; want: number; rollout: boolean }>;
+  /** A pod without a workload in the scene that starts or terminates. */
+  "pod-changing": Named & Readonly<{ terminating: boolean }>;
+  "no-pods-selected": Named;
+  "no-address": Named;
+  "volume-lost": Named;
+}
+
+export type ProblemKey = keyof ProblemValues;
+
+/** The entity that a problem concerns, by its id in the scene. */
+export interface ProblemSubject {
+  readonly kind: "host" | "process" | "pod" | "workload" | "service" | "volume";
+  readonly id: string;
+}
+
+/** An active fault, or a difference between the desired and the actual state. */
+export type Problem<Key extends ProblemKey = ProblemKey> = {
+  [K in Key]: {
+    readonly key: K;
+    readonly values: ProblemValues[K];
+    readonly severity: Severity;
+    readonly subject: ProblemSubject;
+    /** Kubernetes' own message. */
+    readonly message?: string;
+    /** True if the subject belongs to `kube-system`. */
+    readonly system?: true;
+    /** The number of further problems of this kind that the list omits. */
+    readonly omitted?: number;
+  };
+}[Key];
+
+/** Both lists are ordered worst first, and are empty in a healthy cluster. */
+export interface ProblemLists {
+  readonly problems: readonly Problem[];
+  /** The problems that a client of the API can see, without knowledge of the machines. */
+  readonly reportedProblems: readonly Problem[];
+}

@@ -1,0 +1,76 @@
+/** Problems of etcd, the API and leader election. */
+import { memberOf } from "../../sim/cluster/components/member-of";
+import { SECOND } from "../../sim/kernel/time";
+import type { ProcessView } from "../model/hosts";
+import type { ProblemSubject } from "../model/problems";
+import { renewedAt } from "../true-time";
+import { isStarting } from "../why/components";
+import type { ProblemCollector, ProblemInput } from "./input";
+
+const ELECTED_COMPONENTS = ["kube-controller-manager", "kube-scheduler", "cloud-controller-manager"];
+
+/** Selects an instance of a control plane component, preferring one that does not run. */
+function instanceOf({ hosts, cluster }: ProblemInput, name: string): ProblemSubject {
+  const instances = cluster.machines.masters.flatMap(
+    (master): readonly ProcessView[] =>
+      hosts.get(master.name)?.processes.filter((process) => process.name === name) ?? [],
+  );
+  const instance = instances.find(({ alive, frozen }) => !alive || frozen) ?? instances[0];
+  return { kind: "process", id: instance?.id ?? "" };
+}
+
+export function addControlPlaneProblems(input: ProblemInput, found: ProblemCollector): void {
+  const { writes, writeTime, etcdUp: up, etcdTotal: total } = input.health;
+  const etcd = instanceOf(input, "etcd");
+  const error = { values: {}, severity: "error" } as const;
+  const warning = { severity: "warning", subject: etcd } as const;
+  const noApi = { ...error, key: "no-api", subject: instanceOf(input, "kube-apiserver") } as const;
+  if (writes === "no-quorum" || writes === "no-api") found.reported.push(noApi);
+  if (writes === "no-quorum") {
+    if (!addStarting(input, found, "etcd", Math.floor(total / 2) + 1 - up))
+      found.actual.push({ ...error, key: "no-quorum", values: { up, total }, subject: etcd });
+    return;
+  }
+  if (writes === "no-api" && !addStarting(input, found, "kube-apiserver", 1)) found.actual.push(noApi);
+  // The other list has the fault itself.
+  if (writes === "no-space") found.reported.push({ ...error, key: "no-space", subject: etcd });
+  if (writes === "electing") found.actual.push({ ...warning, key: "electing", values: {} });
+  if (up < total) found.actual.push({ ...warning, key: "etcd-members", values: { up, total } });
+  if (writeTime) found.actual.push({ ...warning, key: "slow-writes", values: { micros: writeTime } });
+  // While writes fail, every Lease expires.
+  if (writes !== "ok") return;
+  for (const name of ELECTED_COMPONENTS)
+    if (isLeaseExpired(input, name))
+      found.add({ ...error, key: "no-leader", values: { name }, subject: instanceOf(input, name) });
+}
+
+/** Reports progress and returns true if the user has just started at least `needed` instances that do not serve yet. */
+function addStarting(
+  { cluster }: ProblemInput,
+  found: ProblemCollector,
+  name: string,
+  needed: number,
+): boolean {
+  const starting = cluster.machines.masters.filter(
+    (master) =>
+      isStarting({ cluster, time: cluster.kernel.now }, master, name) &&
+      !(name === "etcd" && memberOf(master)),
+  );
+  if (starting.length < needed) return false;
+  // `machines.ts` reports an instance that has no process yet.
+  for (const { name: host } of starting.filter(({ processes }) => processes.has(name))) {
+    const subject: ProblemSubject = { kind: "process", id: `${host}/${name}` };
+    found.actual.push({ key: "component-starting", values: { host, name }, severity: "progress", subject });
+  }
+  return true;
+}
+
+function isLeaseExpired({ cluster: { recorded, machines, kernel } }: ProblemInput, name: string): boolean {
+  const lease = recorded.leases.get(`kube-system/${name}`);
+  if (lease === undefined) return false;
+  const { holderIdentity = "", leaseDurationSeconds = 0 } = lease.spec;
+  const holder = machines.masters.find((master) => holderIdentity.startsWith(`${master.name}_`));
+  // A Lease from a dump names a holder that is not simulated.
+  if (holder === undefined) return holderIdentity === "";
+  return kernel.now > renewedAt(lease, holder) + leaseDurationSeconds * SECOND;
+}

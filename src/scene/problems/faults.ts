@@ -1,0 +1,63 @@
+/** Active faults. The API reports none of them, only their effects. */
+import { FAULT_TARGETS } from "../../shared/contracts/faults";
+import { afterFirst, firstPart } from "../../shared/text/path";
+import type { ActiveFault, ProblemSubject, Severity } from "../model/problems";
+import type { ProblemCollector, ProblemInput } from "./input";
+
+/** An error stops machines or writes at once; the effects of a warning depend on the cluster. */
+const SEVERITIES: Readonly<Record<ActiveFault, Severity>> = {
+  "machine-frozen": "error",
+  shutdown: "error",
+  "etcd-full": "error",
+  "certificate-expired": "error",
+  "zone-outage": "error",
+  "disk-full": "warning",
+  "clock-skew": "warning",
+  "registry-outage": "warning",
+  "cloud-outage": "warning",
+  "slow-disk": "warning",
+  "slow-link": "warning",
+  "lossy-link": "warning",
+};
+
+export function addFaultProblems(input: ProblemInput, { actual }: ProblemCollector): void {
+  const { hosts, health, cloud } = input;
+  const add = (fault: ActiveFault, target: string, id = target): void => {
+    const subject: ProblemSubject = { kind: "host", id };
+    actual.push({ key: "fault", values: { fault, target }, severity: SEVERITIES[fault], subject });
+  };
+  for (const { fault, target } of health.faults ?? []) {
+    if (fault === "process-frozen") {
+      const values = { host: firstPart(target), name: afterFirst(target) };
+      const isDrawn = hosts.get(values.host)?.processes.some(({ id }) => id === target);
+      // `machines.ts` reports the components.
+      if (isDrawn) continue;
+      const subject: ProblemSubject = { kind: "host", id: values.host };
+      actual.push({ key: "component-frozen", values, severity: "warning", subject });
+    } else if (FAULT_TARGETS[fault] === "zone")
+      add(fault, target, [...hosts.values()].find(({ zone }) => zone === target)?.id);
+    // The stage draws no registry. The inspector explains its outage at the cloud, and at the workstation without one.
+    else add(fault, target, target || (cloud.present ? "cloud" : "workstation"));
+  }
+  if (cloud.present && !cloud.up) add("cloud-outage", "", "cloud");
+  for (const { id, faults, diskSlowdown } of hosts.values()) {
+    if (diskSlowdown !== undefined) add("slow-disk", id);
+    for (const fault of faults ?? []) if (fault === "slow-link" || fault === "lossy-link") add(fault, id);
+  }
+  addCuts(input, actual);
+}
+
+/** Attributes each cut link to the end that has more of them, so that an isolated machine is one problem. */
+function addCuts({ links }: ProblemInput, actual: ProblemCollector["actual"]): void {
+  const cuts = [...links.values()].filter(({ cutAB, cutBA }) => cutAB || cutBA);
+  const peers = new Map<string, string[]>();
+  const peersOf = (host: string): string[] => peers.get(host) ?? peers.set(host, []).get(host) ?? [];
+  for (const { a, b } of cuts) {
+    peersOf(a).push(b);
+    peersOf(b).push(a);
+  }
+  for (const host of new Set(cuts.map(({ a, b }) => (peersOf(a).length > peersOf(b).length ? a : b)))) {
+    const values = { host, other: peersOf(host)[0] ?? "", others: peersOf(host).length };
+    actual.push({ key: "link-cut", values, severity: "error", subject: { kind: "host", id: host } });
+  }
+}

@@ -1,0 +1,81 @@
+/** Classifies a pod by its object in the API. */
+import { parseTime } from "../../sim/api/notation/time";
+import { podCondition } from "../../sim/api/objects/meta";
+import type { ContainerStatus, Pod } from "../../sim/api/types";
+import type { Cluster } from "../../sim/cluster/cluster";
+import { MINUTE, SECOND, type Micros } from "../../sim/kernel/time";
+import type { PodView } from "../model/pods";
+import type { PodProblemCause } from "../model/problems";
+import { graceEndsAt } from "../true-time";
+import { allContainerStatuses, isCrashLooping } from "../views/crash-loop";
+import { START_TIMEOUT } from "./input";
+
+/** `settled` needs no further change, and `changing` is expected to settle by itself. */
+export type PodState = PodProblemCause | "settled" | "changing";
+
+/** The time after the grace period in which the kubelet removes a pod, or a restarted container proves itself. */
+const MARGIN = 10 * SECOND;
+/** From the second restart on, runs up to this length count as a loop. It covers the default liveness probe. */
+const MAX_LOOP_RUN = 2 * MINUTE;
+
+export function reportedStateOf(cluster: Cluster, view: PodView): PodState {
+  if (view.look === "succeeded" || (view.look === "ready" && view.restarts === 0)) return "settled";
+  const pod = cluster.recorded.pods.get(`${view.namespace}/${view.name}`);
+  if (pod === undefined) return "settled";
+  const { now, network } = cluster.kernel;
+  if (view.look === "terminating")
+    return now > graceEndsAt(cluster, pod) + MARGIN ? "terminating" : "changing";
+  const statuses = allContainerStatuses(pod);
+  if (view.look === "crash") {
+    if (view.phase === "Failed") return "failed";
+    if (view.word === "no-image") return "image";
+    const exited = statuses.filter(
+      (status) =>
+        isCrashLooping(pod, status) ||
+        (status.state?.terminated !== undefined &&
+          // An init container that succeeded has not crashed.
+          (status.state.terminated.exitCode !== 0 || !pod.status.initContainerStatuses?.includes(status))),
+    );
+    if (exited.length === 0) return "start";
+    // `Unknown` is the reason of a container that ended with its machine.
+    return exited.some(({ state }) => state?.terminated?.reason === "Unknown") ? "not-ready" : "crash";
+  }
+  // The kubelet writes a container's times with its machine's clock.
+  const nodeTime = network.hosts.get(view.node)?.clock.at(now) ?? now;
+  if (statuses.some((status) => isBetweenCrashes(status, nodeTime))) return "crash";
+  if (view.look === "ready") return "settled";
+  if (podCondition(pod, "PodScheduled")?.reason === "Unschedulable") return "unschedulable";
+  const isOverdue = now > parseTime(pod.metadata.creationTimestamp) + START_TIMEOUT + probeDelayOf(pod);
+  if (view.phase === "Pending") return isOverdue ? "pending" : "changing";
+  return isOverdue || hasLostReadiness(pod) ? "not-ready" : "changing";
+}
+
+/** A container in a crash loop is Running for a moment after each back-off, until it has outlived its last run. */
+function isBetweenCrashes({ state, lastState, restartCount }: ContainerStatus, now: Micros): boolean {
+  const { startedAt, finishedAt, reason } = lastState?.terminated ?? {};
+  const runningSince = state?.running?.startedAt;
+  if (!runningSince || !startedAt || !finishedAt || reason === "Unknown") return false;
+  const lastRun = parseTime(finishedAt) - parseTime(startedAt);
+  return (
+    lastRun <= (restartCount > 1 ? MAX_LOOP_RUN : MARGIN) && now < parseTime(runningSince) + lastRun + MARGIN
+  );
+}
+
+/** The longest time for which the pod's own probes expect it to be unready. */
+function probeDelayOf({ spec }: Pod): Micros {
+  const delays = spec.containers.map(
+    ({ readinessProbe, startupProbe: startup }) =>
+      (readinessProbe?.initialDelaySeconds ?? 0) +
+      (startup?.initialDelaySeconds ?? 0) +
+      (startup?.failureThreshold ?? 0) * (startup?.periodSeconds ?? 0),
+  );
+  return Math.max(...delays) * SECOND;
+}
+
+/** True if the pod became unready after its containers started, and so was ready before. */
+function hasLostReadiness(pod: Pod): boolean {
+  const since = podCondition(pod, "Ready")?.lastTransitionTime ?? "";
+  return (pod.status.containerStatuses ?? []).every(
+    ({ state }) => (state?.running?.startedAt ?? since) < since,
+  );
+}

@@ -1,0 +1,86 @@
+/** Derives the cluster's status: every active fault, and every difference from the desired state. */
+import type { Problem, ProblemKey, ProblemLists, Severity } from "../model/problems";
+import { addControlPlaneProblems } from "./control-plane";
+import { addFaultProblems } from "./faults";
+import { ProblemCollector, type ProblemInput } from "./input";
+import { addMachineProblems } from "./machines";
+import { addServiceProblems } from "./services";
+import { addWorkloadProblems } from "./workloads";
+
+/** Bounds the lists, which are sent to the page whenever they change. */
+const MAX_PER_KIND = 12;
+
+const SEVERITY_RANK: Readonly<Record<Severity, number>> = { error: 0, warning: 1, progress: 2 };
+
+/** The order within a severity: a wide impact before a narrow one, and a cause before its symptom. */
+const KEY_RANK: Readonly<Record<ProblemKey, number>> = {
+  "no-quorum": 0,
+  "no-api": 0,
+  "no-space": 0,
+  fault: 1,
+  "node-down": 2,
+  "link-cut": 3,
+  "component-frozen": 4,
+  "component-down": 4,
+  "no-leader": 5,
+  "node-not-ready": 5,
+  requests: 6,
+  "node-not-registered": 7,
+  "node-condition": 7,
+  "volume-lost": 8,
+  "create-failed": 8,
+  "job-failed": 8,
+  pods: 9,
+  "rollout-deadline": 10,
+  "rollout-paused": 10,
+  "no-pods-selected": 10,
+  "no-address": 10,
+  electing: 11,
+  "slow-writes": 11,
+  "etcd-members": 11,
+  "node-starting": 12,
+  "component-starting": 12,
+  updating: 13,
+  "pod-changing": 13,
+};
+
+export function problemsOf(input: ProblemInput): ProblemLists {
+  const found = new ProblemCollector();
+  addControlPlaneProblems(input, found);
+  addFaultProblems(input, found);
+  addMachineProblems(input, found);
+  addWorkloadProblems(input, found);
+  addServiceProblems(input, found);
+  return { problems: worstFirst(found.actual), reportedProblems: worstFirst(found.reported) };
+}
+
+const compareProblems = (a: Problem, b: Problem): number =>
+  SEVERITY_RANK[a.severity] - SEVERITY_RANK[b.severity] ||
+  Number(a.system ?? false) - Number(b.system ?? false) ||
+  KEY_RANK[a.key] - KEY_RANK[b.key];
+
+/** Problems of one kind differ only in their subject. */
+function kindOf(problem: Problem): string {
+  const kind = `${problem.severity}/${problem.key}`;
+  if (problem.key === "node-down") return `${kind}/${problem.values.detected}`;
+  if (problem.key === "fault") return `${kind}/${problem.values.fault}`;
+  return problem.key === "pods" ? `${kind}/${problem.values.cause}` : kind;
+}
+
+/** Sorts the problems. The last one that is kept of a kind counts those after it. */
+function worstFirst(problems: readonly Problem[]): readonly Problem[] {
+  const kept: Problem[] = [];
+  const kinds = new Map<string, { count: number; last: number }>();
+  for (const problem of problems.toSorted(compareProblems)) {
+    const name = kindOf(problem);
+    const kind = kinds.get(name) ?? { count: 0, last: 0 };
+    kinds.set(name, kind);
+    if (++kind.count <= MAX_PER_KIND) kind.last = kept.push(problem) - 1;
+  }
+  for (const { count, last } of kinds.values()) {
+    const problem = kept[last];
+    if (problem && count > MAX_PER_KIND)
+      kept[last] = { ...problem, omitted: (problem.omitted ?? 0) + count - MAX_PER_KIND };
+  }
+  return kept;
+}

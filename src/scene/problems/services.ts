@@ -1,0 +1,71 @@
+/** Problems of users' requests, Services and volumes. */
+import { parseTime } from "../../sim/api/notation/time";
+import { compileLabelMap } from "../../sim/api/requests/selector";
+import type { Service } from "../../sim/api/types";
+import type { Recorded } from "../../sim/cluster/recorded";
+import { isTrafficFailing } from "../../shared/contracts/traffic";
+import { afterFirst } from "../../shared/text/path";
+import { detailsOf, START_TIMEOUT, type ProblemCollector, type ProblemInput } from "./input";
+
+export function addServiceProblems(input: ProblemInput, found: ProblemCollector): void {
+  const { cluster, traffic, services, volumes } = input;
+  if (isTrafficFailing(traffic))
+    found.actual.push({
+      key: "requests",
+      values: { policies: traffic.shutOutBy.map(afterFirst) },
+      severity: "error",
+      subject: { kind: "host", id: "users" },
+      ...(traffic.lastError !== "" && { message: traffic.lastError }),
+    });
+  for (const view of services.values()) {
+    const service = cluster.recorded.services.get(view.id);
+    if (service === undefined) continue;
+    const problem = { values: { name: view.name }, subject: { kind: "service", id: view.id } } as const;
+    const isNew = cluster.kernel.now < parseTime(service.metadata.creationTimestamp) + START_TIMEOUT;
+    if (view.readyEndpoints === 0 && selectsNothing(cluster.recorded, service))
+      found.add({
+        ...problem,
+        key: "no-pods-selected",
+        severity: "warning",
+        ...detailsOf(view, view.selector),
+      });
+    // Without a cloud provider, an external IP is not expected, and the Service works through its node port.
+    if (input.cloud.present && view.external.includes("pending"))
+      found.add({
+        ...problem,
+        key: "no-address",
+        severity: isNew ? "progress" : "warning",
+        ...detailsOf(view),
+      });
+  }
+  for (const volume of volumes.values()) {
+    if (volume.state !== "lost") continue;
+    const subject = { kind: "volume", id: volume.id } as const;
+    const details = detailsOf(volume, volume.why);
+    found.add({ key: "volume-lost", values: { name: volume.name }, severity: "error", subject, ...details });
+  }
+}
+
+/** Stored objects are replaced on each change, so a result holds for its revision. */
+const results = new WeakMap<Service, { readonly revision: number; readonly isEmpty: boolean }>();
+
+/** True if the selector matches neither a pod nor the template of a workload, which may be scaled to zero. */
+function selectsNothing(recorded: Recorded, service: Service): boolean {
+  const { selector: labels = {}, type } = service.spec;
+  if (type === "ExternalName" || Object.keys(labels).length === 0) return false;
+  const known = results.get(service);
+  if (known?.revision === recorded.revision) return known.isEmpty;
+  const { namespace } = service.metadata;
+  const selector = compileLabelMap(labels);
+  const { deployments, statefulSets, daemonSets, pods } = recorded;
+  const isEmpty =
+    ![...deployments.values(), ...statefulSets.values(), ...daemonSets.values()].some(
+      ({ metadata, spec }) =>
+        metadata.namespace === namespace && selector.matches(spec.template.metadata?.labels),
+    ) &&
+    ![...pods.values()].some(
+      ({ metadata }) => metadata.namespace === namespace && selector.matches(metadata.labels),
+    );
+  results.set(service, { revision: recorded.revision, isEmpty });
+  return isEmpty;
+}
