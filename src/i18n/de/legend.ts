@@ -1,7 +1,9 @@
 /** German messages for the stage legend. */
 import type { LegendMessages } from "../en/legend";
+import { about } from "./about";
 
 export const legend: LegendMessages = {
+  about,
   title: "Legende",
   close: "Schließen",
   groups: {
@@ -36,6 +38,8 @@ export const legend: LegendMessages = {
     log: "Einträge im Log von etcd. Gefüllt: von der Mehrheit bestätigt. Gestrichelt: noch nicht.",
     lease:
       "Die Lease des Nodes, die sein kubelet erneuert. Gold: Sie ist überfällig, oder Pods werden bald geräumt.",
+    rules:
+      "Die Netzwerkregeln des Nodes. Anfragen an einen Service durchlaufen sie; kube-proxy schreibt sie nur.",
     fold: "Öffnet kubelet, kube-proxy und containerd eines Masters. Am Handy: Tippe auf die Maschine.",
     uninitialized: "Für Pods gesperrt, bis der Cloud-Controller den Node eingerichtet hat",
     cordon: "Gesperrt (Cordon) für neue Pods",

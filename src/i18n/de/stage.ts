@@ -40,6 +40,8 @@ export const stage: Pick<Translations["text"], "volume" | "stage" | "pocket" | "
       containerd: "containerd",
     },
     nodeParts: (host) => `kubelet, kube-proxy und containerd von ${host}`,
+    rules: "Regeln",
+    rulesOf: (host) => `Netzwerkregeln von ${host}`,
     cloudController: "Cloud-Controller",
     noAddress: "ohne Adresse",
     diskFull: "Platte voll",

@@ -1,5 +1,8 @@
 /** English messages for the stage legend. */
+import { about } from "./about";
+
 export const legend = {
+  about,
   title: "Legend",
   close: "Close",
   groups: {
@@ -33,6 +36,7 @@ export const legend = {
     stopped: "This part has stopped",
     log: "Entries in etcd's log. Filled: a majority has confirmed it. Dashed: not yet.",
     lease: "The node's lease, which its kubelet renews. Gold: it is late, or pods will be evicted.",
+    rules: "The node's network rules. Requests to a Service pass them; kube-proxy only writes them.",
     fold: "Opens a master's kubelet, kube-proxy and containerd. On a phone, tap the machine.",
     uninitialized: "Closed to pods until the cloud controller manager has set it up",
     cordon: "Cordoned: closed to new pods",

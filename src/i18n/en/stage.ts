@@ -33,6 +33,8 @@ export const stage = {
       containerd: "containerd",
     },
     nodeParts: (host: string) => `kubelet, kube-proxy and containerd of ${host}`,
+    rules: "rules",
+    rulesOf: (host: string) => `Network rules of ${host}`,
     cloudController: "cloud controller",
     noAddress: "no address yet",
     diskFull: "disk full",

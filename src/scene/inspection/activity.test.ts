@@ -54,3 +54,16 @@ it("attributes each step of a new pod to the right component", () => {
   cluster.kernel.network.hosts.get("worker-1")?.powerOff();
   expect(of("worker-1", "kubelet")?.state).toMatchObject([{ key: "no-power" }]);
 });
+
+it("reports a node's rules while kube-proxy runs, after it stops, and after a power cut", () => {
+  const world = new ClusterHarness({ masters: 1, workers: 1 });
+  const rules = () =>
+    inspect(world.cluster, { kind: "process", host: "worker-1", process: "kube-proxy" }).rules;
+  const services = ["default/kubernetes", "default/web", "kube-system/kube-dns"];
+  expect(rules()).toEqual({ services, isUpdated: true });
+  world.do({ type: "stop-component", host: "worker-1", component: "kube-proxy" });
+  world.run(40 * SECOND);
+  expect(rules()).toEqual({ services, isUpdated: false });
+  world.do({ type: "power-off", host: "worker-1" });
+  expect(rules()).toEqual({ services: [], isUpdated: false });
+});

@@ -89,6 +89,14 @@ export type Relation = readonly [
   value: string,
 ];
 
+/** The rules for Services in a node's kernel. */
+export interface NodeRules {
+  /** The Services that have rules, as `namespace/name`. */
+  readonly services: readonly string[];
+  /** False while no kube-proxy runs, or while it is frozen. */
+  readonly isUpdated: boolean;
+}
+
 /** The result of `inspect`. */
 export interface Inspection {
   readonly title: string;
@@ -117,6 +125,8 @@ export interface Inspection {
   readonly relations?: readonly Relation[];
   /** A plain-language explanation of the object. */
   readonly says?: readonly Reason[];
+  /** Only for kube-proxy, and only for the present. */
+  readonly rules?: NodeRules;
   /** The control loops of a controller process. */
   readonly loops?: readonly LoopView[];
 }

@@ -6,10 +6,12 @@ import type { ApiObject, NetworkPolicy, PersistentVolumeClaim, Pod, Service } fr
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { Micros } from "../../sim/kernel/time";
 import { controllerOf } from "../../sim/api/objects/meta";
+import { RuleTable } from "../../sim/node/kube-proxy/rule-table";
+import { compareText } from "../../shared/text/compare";
 import { activityOf } from "./activity";
 import { lastRecordOf } from "./archive";
 import { eventsOf, timeOf } from "./events";
-import type { Inspection, InspectTarget, Relation, Row } from "./inspect-types";
+import type { Inspection, InspectTarget, NodeRules, Relation, Row } from "./inspect-types";
 import { lazyPolicyNarration } from "../narration/lazy-policy-narration";
 import { loopsOf } from "../narration/loops";
 import { storedAt } from "../objects/stored";
@@ -225,11 +227,22 @@ function inspectProcess(source: Source, hostName: string, name: string): Inspect
     title: name,
     host: hostName,
     loops: loopsOf(shown),
+    ...(name === "kube-proxy" && { rules: rulesOf(source, hostName) }),
     summary: [
       ["state", process === undefined ? "" : formatTime(process.startedAt)],
       ...(process ? [["pid", String(process.pid)] as const] : []),
       ...facts,
     ],
+  };
+}
+
+function rulesOf({ cluster }: Source, hostName: string): NodeRules {
+  const host = cluster.kernel.network.hosts.get(hostName);
+  const table = host && RuleTable.of(host);
+  const writer = table?.writer;
+  return {
+    services: [...(table?.services ?? [])].toSorted(compareText),
+    isUpdated: writer?.alive === true && !writer.frozen,
   };
 }
 

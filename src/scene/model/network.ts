@@ -62,7 +62,7 @@ export interface MessageView {
   /** Process ids `host/name`; outside: `users/users`, `workstation/kubectl`, `cloud/cloud`. */
   readonly from: string;
   readonly to: string;
-  /** Hosts it passes on the way, e.g. `load-balancer`. */
+  /** Hosts it passes on the way, e.g. `load-balancer`, and the node whose rules translated its address. */
   readonly via: readonly string[];
   readonly sent: number;
   readonly received: number;

@@ -56,6 +56,10 @@ export interface WorkloadView {
   /** A system workload on which no other workload depends. */
   readonly unused?: true;
   readonly given?: WorkloadSettings;
+  /** A Job's `status.succeeded`. */
+  readonly succeeded?: number;
+  /** A Job's `spec.completions`. Without it, one pod that succeeds completes the Job. */
+  readonly completions?: number;
 }
 
 /** A claim and its volume, drawn at the last pod's position until another pod uses it. */

@@ -3,6 +3,7 @@ import { PORTS } from "../../sim/api/ports";
 import { idle, serving, createTestNetwork as hosts } from "../../sim/kernel/test-network";
 import { SECOND } from "../../sim/kernel/time";
 import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import { KubectlStation } from "../../sim/testing/kubectl";
 import { messageView } from "./message-view";
 
 it("classifies only user requests and their responses as traffic", () => {
@@ -19,6 +20,29 @@ it("classifies only user requests and their responses as traffic", () => {
   }
   expect([...ends.traffic]).toEqual([true]);
   expect([...ends.call]).toEqual([false]);
+});
+
+it("lists the node whose rules translate a Service address, and none for a pod's address", () => {
+  const world = new ClusterHarness({ masters: 1, workers: 1, traffic: 2 });
+  const station = new KubectlStation(world);
+  station.run("run client --image=busybox -- sleep 3600");
+  world.run(20 * SECOND);
+  const { kernel, recorded } = world.cluster;
+  const viaOf = (act: () => unknown, client: string): string[] => {
+    const seen = kernel.trace.messageCount;
+    act();
+    const views = kernel.trace.messagesSince(seen).flatMap((message) => messageView(message) ?? []);
+    const own = views.filter(
+      ({ from, to }) => `${from} ${to}`.includes(client) && `${from} ${to}`.includes("/web-"),
+    );
+    return [...new Set(own.map(({ via }) => via.filter((host) => host !== "cloud").join()))];
+  };
+  const get = (address: string) => () => station.run(`exec client -- wget -qO- ${address}`);
+  recorded.refresh();
+  const pod = [...recorded.pods.values()].find(({ metadata }) => metadata.name.startsWith("web-"));
+  expect(viaOf(() => world.run(2 * SECOND), "users/")).toEqual(["worker-1"]);
+  expect(viaOf(get("web"), "/client/")).toEqual(["worker-1"]);
+  expect(viaOf(get(`${pod?.status.podIP}:8080`), "/client/")).toEqual([""]);
 });
 
 it.each([

@@ -1,3 +1,4 @@
+import { NODE_RULES } from "../../shared/contracts/stage-symbols";
 import { afterFirst, baseName } from "../../shared/text/path";
 import { PORTS } from "../../sim/api/ports";
 import type { ApiRequest, ApiResponse, WatchEvent } from "../../sim/api/requests/http";
@@ -27,12 +28,21 @@ export function messageView(m: Message): MessageView | undefined {
   return viewOf(m, m.to === undefined ? peerOf(m) : endpoint(m.to), styleOf(m));
 }
 
+/** The node whose rules replaced the address that a client dialled: the first node on the connection's route. */
+function translatingNode({ exchange }: Message): string | undefined {
+  const { ip = "", server, route = [] } = exchange?.connection ?? {};
+  if (!server || server.ip === ip || ip.startsWith("127.")) return undefined;
+  return route.find(({ packetRules }) => packetRules !== undefined)?.name;
+}
+
 function viewOf(m: Message, to: string, { shape, code, label, subject }: MessageStyle): MessageView {
   const via: string[] = [];
   for (let i = 1; i < m.route.length - 1; i++) {
     const name = m.route[i]?.name ?? "";
     if (name !== m.from.host.name && name !== via.at(-1)) via.push(name);
   }
+  const node = shape === "traffic" || shape === "call" ? translatingNode(m) : undefined;
+  if (node !== undefined && !via.includes(node)) via.push(node);
   const { id, cause, sent, dropped, quiet } = m;
   const received = Math.max(m.received, sent);
   return {
@@ -57,7 +67,7 @@ function stoppedView(m: Message): MessageView {
   const { way, policies } = m.payload as Stopped;
   const by = policies.map(afterFirst);
   const at = way === "Egress" ? "sender" : "receiver";
-  const to = at === "sender" || m.to === undefined ? `${m.route.at(-1)?.name}/kube-proxy` : endpoint(m.to);
+  const to = at === "sender" || m.to === undefined ? `${m.route.at(-1)?.name}/${NODE_RULES}` : endpoint(m.to);
   const look = {
     shape: isUserTraffic(m) ? "traffic" : "call",
     code: 0,

@@ -99,7 +99,11 @@ export function daemonSetView({ metadata, spec, status }: DaemonSet, pods: reado
 /** The row of a Job. A finished Job desires no pods. */
 export function jobView({ metadata, spec, status }: Job, pods: readonly PodView[]): WorkloadView {
   const want = status.active ?? 0;
-  return plainView({ kind: "Job", metadata, want, ready: status.ready ?? 0, template: spec.template }, pods);
+  return {
+    ...plainView({ kind: "Job", metadata, want, ready: status.ready ?? 0, template: spec.template }, pods),
+    succeeded: status.succeeded ?? 0,
+    ...(spec.completions !== undefined && { completions: spec.completions }),
+  };
 }
 
 const imagesOf = (template: PodTemplateSpec | undefined): readonly string[] =>

@@ -52,7 +52,7 @@ export function whyHost(source: Source, host: string): Why {
 function reasonsOf(source: Source, host: string, kind: string | undefined): readonly Reason[] {
   switch (kind) {
     case "workstation":
-      return [...controlPlaneProblems(source), lastResponse(source)];
+      return [...controlPlaneProblems(source), ...lastResponse(source)];
     case "worker":
       return [
         ...(source.get(`nodes/${host}`) ? [] : controlPlaneProblems(source)),
@@ -89,20 +89,21 @@ function nodeReasons(source: Source, host: string): readonly Reason[] {
   ];
 }
 
-/** The result of the latest external API request. */
-function lastResponse({ cluster, time }: Source): Reason {
+/** The result of the latest external API request, if there was one. */
+function lastResponse({ cluster, time }: Source): Reason[] {
   const fact = cluster.kernel.trace.factsAfter(0).findLast(({ kind, at }) => kind === "answer" && at <= time);
+  if (!fact) return [];
   const {
     status = 200,
     error = "",
     message = "",
-  } = (fact?.data ?? {}) as {
+  } = fact.data as {
     readonly status?: number;
     readonly error?: string;
     readonly message?: string;
   };
-  if (status === 0) return because("no-answer", { error });
-  return status < 400 ? because("answered", {}) : because("refused", { status, message });
+  if (status === 0) return [because("no-answer", { error })];
+  return [status < 400 ? because("answered", {}) : because("refused", { status, message })];
 }
 
 function users(source: Source): Reason[] {

@@ -8,7 +8,7 @@ import {
 import type { CaptionView } from "../../worker/protocol/protocol";
 import { text } from "../../i18n/text";
 import { currentScene, useCluster } from "../store/cluster-store";
-import type { Entity } from "../store/entity-mark";
+import { rulesWriterOf, type Entity } from "../store/entity-mark";
 import { lookInside, showTourStop } from "../store/inside";
 import { returnToPresent } from "../store/time-navigation";
 import { useUi } from "../store/ui-store";
@@ -20,7 +20,8 @@ export function placeOfEntity(entity: Entity | null): InsidePlace | null {
   if (pod?.containers.some(({ image }) => isControllerImage(image)))
     return { component: USER_CONTROLLER, detail: `${pod.namespace}/${pod.name}` };
   // The id of a process is its path.
-  return entity?.kind === "process" ? placeOfPath(entity.id) : null;
+  const process = entity && (rulesWriterOf(entity) ?? entity);
+  return process?.kind === "process" ? placeOfPath(process.id) : null;
 }
 
 /** Closes everything that would cover or replace the view. */

@@ -1,4 +1,4 @@
-import { baseName } from "../../shared/text/path";
+import { afterFirst, baseName } from "../../shared/text/path";
 import { text } from "../../i18n/text";
 import { currentScene } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
@@ -21,6 +21,8 @@ export function nameOf(entity: Entity): string {
       return baseName(entity.id);
     case "link":
       return entity.id.replace("|", " — ").replace("*", text.inspector.everyone);
+    case "symbol":
+      return afterFirst(entity.id);
     case "host":
     case "process":
       return entity.id;

@@ -149,13 +149,16 @@ const deletePodAction: Action = {
   },
 };
 
+const isInspectable = ({ entity }: ActionContext): boolean =>
+  entity !== null && entity.kind !== "link" && entity.kind !== "symbol";
+
 const inspectAction: Action = {
   id: "inspect",
   group: "selected",
   keys: ["I"],
   label: () => text.menu.inspect,
   kubectl: ({ scene, entity }) => describeCommand(scene, entity),
-  shown: ({ entity }) => entity !== null && entity.kind !== "link",
+  shown: isInspectable,
   perform: ({ entity }) => inspect(entity, "summary"),
 };
 
@@ -164,7 +167,7 @@ const whyAction: Action = {
   group: "selected",
   keys: ["W"],
   label: () => text.menu.why,
-  shown: ({ entity }) => entity !== null && entity.kind !== "link",
+  shown: isInspectable,
   perform: ({ entity }) => inspect(entity, "why"),
 };
 

@@ -44,6 +44,7 @@ const PARTS: Readonly<Record<string, string>> = {
   "cloud-controller-manager": "M4.5 13a3 3 0 0 1 0-6 3.7 3.7 0 0 1 7 0 3 3 0 0 1 0 6z",
   kubelet: "M1 8h3l2.5-5 3 10L12 8h3",
   "kube-proxy": "M2 8h5l3-4h4M7 8l3 4h4",
+  rules: "M2 3.5h12M2 8h12M2 12.5h12",
   containerd: "M2 4h12v8H2zM6 4v8M10 4v8",
 };
 

@@ -23,6 +23,8 @@ const TERMS: Readonly<Record<string, readonly Word[]>> = {
   Deployment: ["deployment", "replicaSet", "rollingUpdate"],
   StatefulSet: ["statefulSet", "claim"],
   DaemonSet: ["daemonSet", "node"],
+  ReplicaSet: ["replicaSet", "selector"],
+  Pod: ["pod"],
   Job: ["job", "pod"],
   Service: ["service", "selector", "endpoint"],
   Ingress: ["ingress", "service"],
@@ -34,6 +36,13 @@ const TERMS: Readonly<Record<string, readonly Word[]>> = {
   horizontalpodautoscalers: ["autoscaler"],
   poddisruptionbudgets: ["podDisruptionBudget"],
   endpointslices: ["endpoint", "service"],
+  namespaces: ["namespace"],
+  nodes: ["node"],
+  persistentvolumes: ["volume", "claim"],
+  storageclasses: ["storageClass"],
+  resourcequotas: ["resourceQuota"],
+  roles: ["role"],
+  leases: ["lease"],
   policy: ["networkPolicy", "label"],
   volume: ["claim", "volume", "storageClass", "csi"],
 };
@@ -54,7 +63,13 @@ function categoryOf({ kind, id }: Entity, hostKind: string | undefined): string 
   }
 }
 
+export function termsOf(entity: Entity, hostKind: string | undefined): readonly Word[] {
+  const category = categoryOf(entity, hostKind);
+  const own = Object.hasOwn(TERMS, category) ? TERMS[category] : undefined;
+  return own ?? (entity.kind === "workload" ? ["workload"] : []);
+}
+
 export function useEntityTerms(entity: Entity): readonly Word[] {
   const hostKind = useCluster((state) => sceneOf(state)?.hosts[entity.id]?.kind);
-  return TERMS[categoryOf(entity, hostKind)] ?? [];
+  return termsOf(entity, hostKind);
 }

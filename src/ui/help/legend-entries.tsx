@@ -95,6 +95,7 @@ const machines = (signs: LegendMessages["signs"]): Entry[] => [
     </span>,
   ],
   [signs.lease, sign(<path d="M8 2a6 6 0 1 1-6 6" stroke="var(--ready)" strokeWidth="3" />)],
+  [signs.rules, <PartSign key="rules" part="rules" />],
   [signs.fold, sign(<path d="M0 8h16" stroke="var(--mut)" strokeWidth="4" strokeDasharray="4 2" />)],
   [signs.uninitialized, <Ban key="uninitialized" size={16} />],
   [signs.cordon, <Lock key="cordon" size={16} />],

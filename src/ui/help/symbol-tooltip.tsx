@@ -12,6 +12,7 @@ const SYMBOLS: Readonly<Record<string, keyof LegendMessages["signs"]>> = {
   ".proc.dead": "stopped",
   ".log": "log",
   ".lease, .countdown, .timer": "lease",
+  ".node-rules": "rules",
   ".cordoned": "cordon",
   ".ticks": "restarts",
   ".pod .sign": "letter",

@@ -14,7 +14,7 @@ import type { InspectorTab } from "../store/ui-store";
 import type { Inspection } from "../../worker/protocol/protocol";
 import { GlossaryText } from "../glossary/glossary-text";
 import type { Row } from "../../scene/inspection/inspect-types";
-import { About } from "../glossary/about";
+import { About, EntityTitle } from "../glossary/about";
 import { whatIfHandlersOf } from "./what-if-handlers";
 import { CardTerms } from "./card-terms";
 import { ControlLoops } from "./loops";
@@ -148,25 +148,28 @@ export function Inspector({ entity }: { readonly entity: Entity }): ReactNode {
     const kind = entity.kind === "host" ? sceneOf(state)?.hosts[entity.id]?.kind : undefined;
     return kind === "master" || kind === "worker" || kind === "load-balancer";
   });
-  const tabs = isHost ? [...TABS, "network" as const] : TABS;
+  const isSymbol = entity.kind === "symbol";
+  const tabs = isHost ? [...TABS, "network" as const] : TABS.slice(0, isSymbol ? 1 : undefined);
   const shown = tabs.includes(tab) ? tab : "summary";
   return (
     <aside className="inspector" aria-label={text.inspector.title} data-inspector>
       <div className="flex items-center gap-1 py-2 pl-4 pr-2">
         <h2 className="mono mr-auto min-w-0 break-words text-[13.5px] font-semibold">
-          {found ? titleText(found) : entity.id}
+          {isSymbol ? <EntityTitle entity={entity} /> : found ? titleText(found) : entity.id}
         </h2>
-        <Button
-          tone="plain"
-          icon
-          label={text.inspector.actions}
-          onClick={(event) => {
-            const box = event.currentTarget.getBoundingClientRect();
-            openMenu(entity, box.left, box.bottom);
-          }}
-        >
-          <MoreHorizontal size={16} />
-        </Button>
+        {!isSymbol && (
+          <Button
+            tone="plain"
+            icon
+            label={text.inspector.actions}
+            onClick={(event) => {
+              const box = event.currentTarget.getBoundingClientRect();
+              openMenu(entity, box.left, box.bottom);
+            }}
+          >
+            <MoreHorizontal size={16} />
+          </Button>
+        )}
         <Button tone="plain" icon label={text.inspector.close} onClick={close}>
           <Cross />
         </Button>
@@ -190,6 +193,8 @@ export function Inspector({ entity }: { readonly entity: Entity }): ReactNode {
         >
           {shown === "network" ? (
             <NetworkList host={entity.id} />
+          ) : isSymbol ? (
+            <About entity={entity} found={found} />
           ) : found === undefined ? (
             <p className="text-mut">{text.inspector.loading}</p>
           ) : found === null ? (

@@ -5,6 +5,8 @@ import { clearKubectlNotes } from "../store/kubectl-log";
 import { setDock, useUi } from "../store/ui-store";
 
 const MIN_WINDOW_WIDTH = 1000;
+/** Below this width, the lesson, the terminal and the stage share one column. */
+const PHONE_WIDTH = 640;
 
 /** Matches a code block or an inline kubectl command. */
 const COMMAND = /^(?: {4}|\t|```)|`kubectl /m;
@@ -37,12 +39,13 @@ export function clearTerminal(): void {
 
 /**
  * In presenter mode, opens unless an inside view or diagram needs the height. Otherwise opens only if the step's
- * text contains a command.
+ * text contains a command, and on a phone not below an inside view.
  */
 export function openTerminalForDemo(step: Step): void {
   const { moves, inside, view } = step;
   if (!moves.some(({ kind }) => kind === "typed")) return;
   demonstrate({ t: "begin" });
+  if (inside && globalThis.innerWidth < PHONE_WIDTH) return;
   if (useUi.getState().present ? !inside && !view : usesTerminal(step)) openTerminal();
 }
 

@@ -1,9 +1,10 @@
 /** The phone stage: the cluster in one scrolling column, with the actions at the bottom. */
 import { clsx } from "clsx";
 import { memo, useEffect, useMemo, useRef } from "react";
-import type { ReactNode } from "react";
+import type { MouseEvent, ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { useBoard } from "../store/board";
+import { symbolMark } from "../store/entity-mark";
 import { useUi } from "../store/ui-store";
 import { Crown } from "../components/glyphs";
 import { Staggered, useAllMounted } from "../components/staggered";
@@ -11,7 +12,7 @@ import { intoView } from "../hooks/into-view";
 import { text } from "../../i18n/text";
 import { listsOf, sceneOf, useCluster } from "../store/cluster-store";
 import type { HostView } from "../../worker/protocol/protocol";
-import { entityHandlers } from "./selection/entity";
+import { clearSelection, entityHandlers } from "./selection/entity";
 import { keepFocus } from "./cards/empty-slot";
 import { HostTimer } from "./cards/host-timer";
 import { Ledger } from "./panels/ledger";
@@ -196,7 +197,7 @@ function Workers(): ReactNode {
   return (
     <div className="workers">
       <div className="over">
-        <h2>{text.outline.workers}</h2>
+        <h2 data-entity={symbolMark("frame", "workers")}>{text.outline.workers}</h2>
         <WaitingRow />
       </div>
       {workers.slice(0, MAX_LINES).map((id) => (
@@ -213,7 +214,7 @@ function Masters({ actor }: { readonly actor: string }): ReactNode {
   const masters = useCluster((state) => listsOf(state).masters);
   return (
     <div className="masters">
-      <h2>{text.outline.masters}</h2>
+      <h2 data-entity={symbolMark("frame", "masters")}>{text.outline.masters}</h2>
       {masters.map((id) => (
         <Staggered key={id}>
           <Master id={id} actor={actor} />
@@ -288,6 +289,13 @@ export function PhoneMachines(): ReactNode {
   );
 }
 
+/** A tap on the background closes the selection's description. */
+function onStageClick(event: MouseEvent): void {
+  if (event.target instanceof Element && event.target.closest("[data-entity], button, .ledger, .thumb"))
+    entityHandlers.onClick(event);
+  else clearSelection();
+}
+
 interface PhoneStageProps {
   /** The caption, shown above the cluster. */
   readonly told: ReactNode;
@@ -328,6 +336,7 @@ export function PhoneStage({ told, first, children }: PhoneStageProps): ReactNod
   // Mount from the top down, so that incremental rendering does not shift content.
   const hasMasters = useCluster((state) => listsOf(state).masters.length > 0);
   return (
+    // oxlint-disable-next-line jsx-a11y/click-events-have-key-events -- Escape clears the selection too
     <section
       ref={root}
       id="stage"
@@ -336,6 +345,7 @@ export function PhoneStage({ told, first, children }: PhoneStageProps): ReactNod
       aria-label={text.stage.label}
       tabIndex={-1}
       {...entityHandlers}
+      onClick={onStageClick}
     >
       <div className="told">{told}</div>
       <div ref={cluster} className="cluster">

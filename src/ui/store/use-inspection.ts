@@ -1,6 +1,6 @@
 /** Polls the worker for an entity's details while it is inspected and time advances. */
 import { useEffect, useState } from "react";
-import type { Entity } from "./entity-mark";
+import { rulesWriterOf, type Entity } from "./entity-mark";
 import { send } from "./session";
 import { useCluster } from "./cluster-store";
 import { useUi } from "./ui-store";
@@ -25,6 +25,10 @@ export function targetOf(entity: Entity): InspectTarget | undefined {
     case "volume":
     case "object":
       return { kind: entity.kind, id: entity.id };
+    case "symbol": {
+      const writer = rulesWriterOf(entity);
+      return writer && targetOf(writer);
+    }
     case "link":
       return undefined;
   }

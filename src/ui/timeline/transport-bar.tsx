@@ -1,5 +1,5 @@
 /** The bottom bar: play, speed, the track and the dock. Undo and "Follow it" appear after an action. */
-import { ExternalLink, Footprints, Pause, Play, Undo2, X } from "lucide-react";
+import { ExternalLink, Footprints, Pause, Play, SquareTerminal, Undo2, X } from "lucide-react";
 import { useEffect, useRef } from "react";
 import type { ReactNode } from "react";
 import { flushSync } from "react-dom";
@@ -52,8 +52,10 @@ function DockButton(props: {
   readonly tab: DockTab;
   readonly label: string;
   readonly open: boolean;
+  /** Replaces the label on a narrow screen. */
+  readonly icon?: ReactNode;
 }): ReactNode {
-  const { tab, label, open } = props;
+  const { tab, label, open, icon } = props;
   // A click while the terminal is open but unfocused must focus it, or typing would go to the stage.
   const wantsToType = useRef(false);
   return (
@@ -71,7 +73,8 @@ function DockButton(props: {
         wantsToType.current = false;
       }}
     >
-      {label}
+      {icon}
+      {icon ? <span className="max-sm:sr-only">{label}</span> : label}
     </Button>
   );
 }
@@ -109,7 +112,7 @@ export function TransportBar({ children }: { readonly children?: ReactNode }): R
   useUi((state) => state.singleKeys);
   const PlayIcon = playing ? Pause : Play;
   return (
-    <footer className="transport" aria-label={text.transport.label}>
+    <footer className="transport" data-branched={hasBranches || undefined} aria-label={text.transport.label}>
       <RoundButton
         big
         label={labelWithKey(text.transport[playing ? "pause" : "play"], playAction.id)}
@@ -153,7 +156,14 @@ export function TransportBar({ children }: { readonly children?: ReactNode }): R
       ) : (
         <>
           <DockButton tab="story" label={text.transport.story} open={dock === "story"} />
-          <DockButton tab="kubectl" label={text.transport.terminal} open={dock === "kubectl"} />
+          <DockButton
+            tab="kubectl"
+            label={text.transport.terminal}
+            open={dock === "kubectl"}
+            icon={
+              (hasActed || hasBranches) && <SquareTerminal size="1.1em" className="sm:hidden" aria-hidden />
+            }
+          />
           {present && (
             <RoundButton label={labelWithKey(text.help.leave, "leave")} onClick={stopPresenting}>
               <X size="1.2em" />

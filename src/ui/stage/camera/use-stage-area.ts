@@ -19,7 +19,8 @@ export interface StageArea {
 
 /** Bottom margin when the caption has moved into an open dock. */
 const MARGIN = 6;
-const INSPECTOR_WIDTH = 340;
+/** Matches `--inspector` in the style sheets. */
+const INSPECTOR_WIDTH = { normal: 340, present: 500, minWindowForPresent: 900 };
 /** Minimum window width at which the ledger fits beside an open inspector. */
 const WIDE = 1500;
 
@@ -37,7 +38,9 @@ export function useStageArea(alone: boolean): StageArea {
   // The ledger fits beside the inspector or editor only on wide screens.
   const ledger = !alone && ((!inspecting && !editing) || width >= WIDE);
   const below = ledger && upright ? (present ? LEDGER.presentRow : LEDGER.row) * sideScale(width) : 0;
-  const right = (ledger && !upright ? ledgerWidth(width, present) : 0) + (inspecting ? INSPECTOR_WIDTH : 0);
+  const isEnlarged = present && width >= INSPECTOR_WIDTH.minWindowForPresent;
+  const inspector = INSPECTOR_WIDTH[isEnlarged ? "present" : "normal"];
+  const right = (ledger && !upright ? ledgerWidth(width, present) : 0) + (inspecting ? inspector : 0);
   const bottom = below + (docked && !present ? MARGIN : captionHeight(width, present));
   // Use the window size until the browser has laid out the stage.
   const free = { w: (w || width) - right, h: (h || height - BARS_HEIGHT) - bottom };

@@ -2,6 +2,7 @@
 import type { ReactNode } from "react";
 import { PartSign } from "../../components/glyphs";
 import { text } from "../../../i18n/text";
+import { symbolMark } from "../../store/entity-mark";
 import { styleOf } from "../layout/geometry";
 import type { StageLayout } from "../layout/layout";
 import { processDisplayName } from "./process-attributes";
@@ -17,7 +18,9 @@ export function Frames({ layout }: { readonly layout: StageLayout }): ReactNode 
           frame && (
             <div key={row} className="frame" data-frame={row} style={styleOf(frame)}>
               <p>
-                <b>{row === "masters" ? text.stage.controlPlane : text.stage.workers}</b>
+                <button type="button" data-entity={symbolMark("frame", row)}>
+                  <b>{row === "masters" ? text.stage.controlPlane : text.stage.workers}</b>
+                </button>
                 {signs.map((part) => (
                   <span key={part}>
                     <PartSign part={part} /> {processDisplayName(part)}
@@ -30,7 +33,9 @@ export function Frames({ layout }: { readonly layout: StageLayout }): ReactNode 
       })}
       {[...layout.zones].map(([zone, frame]) => (
         <div key={zone} className="zone" data-zone={zone} style={styleOf(frame)}>
-          <span>{text.stage.zone(zone)}</span>
+          <button type="button" data-entity={symbolMark("zone", zone)}>
+            {text.stage.zone(zone)}
+          </button>
         </div>
       ))}
     </>

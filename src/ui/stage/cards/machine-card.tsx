@@ -15,6 +15,7 @@ import { MachinePods, type MachineProps } from "../pods/machine-pods";
 import { ProcessBox } from "./process-box";
 import { isStopped } from "./process-attributes";
 import { Meters } from "./resources";
+import { RulesSymbol } from "./rules-symbol";
 import { useHost, useSelected, useSelectedOf, useTruth } from "../use-scene";
 
 /** Components that the plan does not place. They expand on click, or when narrated, selected or stopped. */
@@ -132,6 +133,7 @@ export const MachineCard = memo(function MachineCard({ id, plan, places }: Machi
         );
       })}
       <MachinePods id={id} plan={plan} places={places} />
+      {plan.rules && <RulesSymbol host={id} rect={plan.rules} />}
       {isWorker && (
         <div className="countdown" style={countdown && styleOf(countdown)}>
           <HostTimer host={host} withLease={isCompact} />

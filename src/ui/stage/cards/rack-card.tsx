@@ -6,6 +6,7 @@ import { useShallow } from "zustand/react/shallow";
 import { text } from "../../../i18n/text";
 import { listsOf, sceneOf, useCluster } from "../../store/cluster-store";
 import type { HostView } from "../../../worker/protocol/protocol";
+import { symbolMark } from "../../store/entity-mark";
 import { entityMark } from "../selection/entity";
 import { DEFAULT_PODS_PER_NODE } from "../pods/pod-forecast";
 import { useSelectedOf, useTruth } from "../use-scene";
@@ -76,7 +77,11 @@ export const RackCard = memo(function RackCard({ from, workers }: RackCardProps)
   );
   const ready = hosts.filter((host) => nodeStatusText(host) === "Ready").length;
   return (
-    <section className="card among rack" aria-label={text.stage.workersRange(from + 1, to)}>
+    <section
+      className="card among rack"
+      data-entity={symbolMark("rack", `${from + 1}-${to}`)}
+      aria-label={text.stage.workersRange(from + 1, to)}
+    >
       <div className="card-head">
         <span className="name">{text.stage.workersRange(from + 1, to)}</span>
         <span className="aside">{text.stage.readyOf(ready, hosts.length)}</span>

@@ -27,6 +27,8 @@ export interface CardPlan extends Size {
   /** The eviction countdown, beside containerd's name. */
   readonly countdown?: Rect;
   readonly pods: Rect;
+  /** The node's network rules, on the lower edge where requests enter. Absent on cards without user pods. */
+  readonly rules?: Rect;
 }
 
 /** Card padding, which wires run through. */
@@ -42,6 +44,13 @@ const MASTER_PARTS_WIDTH = 300;
 const MASTER_NAME_WIDTH = 104;
 /** Fits the unabbreviated name of the cloud controller. */
 export const CLOUD_NAME_WIDTH = 148;
+
+/** Fits the icon of the network rules and their name. */
+export const RULES_NAME_WIDTH = 76;
+
+/** `height`: the symbol reaches 8 px below the card, and must stay clear of the pods above. */
+const rulesOn = ({ w, h }: Size, width: number, height: number): Rect =>
+  rect(w - PAD - width, h + PAD - height, width, height);
 
 type Parts = readonly (readonly [PartName, Rect])[];
 
@@ -108,9 +117,10 @@ export function masterPlan(w: number, detail: Detail, cloud: boolean, forPods: n
   if (forPods === 0)
     return { ...plan, pods: rect(Math.max(PAD, w - 124), -23, Math.min(116, w - 2 * PAD), 28) };
   const below = rect(PAD, end, w - 2 * PAD, forPods);
-  if (w < MIN_CARD_WIDTH.worker || form === "signs") return { ...plan, pods: below };
+  const rules = rulesOn(plan, 24, 16);
+  if (w < MIN_CARD_WIDTH.worker || form === "signs") return { ...plan, rules, pods: below };
   return withRuntime(
-    plan,
+    { ...plan, rules },
     isBeside ? rect(MASTER_PARTS_WIDTH, PAD, w - MASTER_PARTS_WIDTH - PAD, h - 2 * PAD) : below,
   );
 }
@@ -137,7 +147,8 @@ export function workerPlan({ w, h }: Size, detail: Detail, sized: boolean): Card
     ["kubelet", kubelet],
     ["kube-proxy", proxy],
   ]);
-  return withRuntime({ form, w, h, head, parts, ...(resources && { resources }) }, box);
+  const rules = rulesOn({ w, h }, isColumn ? 24 : RULES_NAME_WIDTH, 20);
+  return withRuntime({ form, w, h, head, parts, rules, ...(resources && { resources }) }, box);
 }
 
 /** Compact worker plan: name, component icons if they fit, and pods. */
@@ -149,7 +160,8 @@ export function smallPlan({ w, h }: Size): CardPlan | undefined {
   const top = isBelow ? 48 : isBeside ? 28 : 24;
   const parts = new Map(isBeside || isBelow ? signsIn(NODE_PARTS, signs) : []);
   const head = rect(0, 0, isBeside ? signs.x : w, 24);
-  return { form: "signs", w, h, head, parts, pods: rect(6, top, w - 12, h - top - 4) };
+  const rules = rulesOn({ w, h }, 24, 12);
+  return { form: "signs", w, h, head, parts, rules, pods: rect(6, top, w - 12, h - top - 4) };
 }
 
 /** Plan for a rack, whose pod area holds its machines. */

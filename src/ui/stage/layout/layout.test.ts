@@ -63,6 +63,8 @@ describe.each(Object.entries(SCREENS))("on a %s", (_, screen) => {
             const parts = new Map(plan.parts).set("head", plan.head);
             if (plan.pods.y > 0) parts.set("pods", plan.pods);
             expect(violations(parts, { x: 0, y: 0, ...plan }), `${workers} workers`).toEqual([]);
+            const { rules } = plan;
+            expect([...parts].filter(([, part]) => rules && overlap(rules, part))).toEqual([]);
           }
           expect([...plans.get("master-1")!.parts.keys()].slice(0, 5)).toEqual(MASTER_PARTS);
         }

@@ -63,7 +63,7 @@ const MAX_WORKERS = { card: 20, small: 60 };
 const FEW_WORKERS = 5;
 /** A wider master would only be emptier. */
 const MAX_MASTER_WIDTH = 480;
-const ZONE_LABEL_HEIGHT = 22;
+const ZONE_LABEL_HEIGHT = 28;
 export const WAITING_ROW_HEIGHT = 28;
 const WAITING_BOX = { minWidth: 200, maxWidth: 340, gap: 24, minBand: 600 };
 
@@ -214,4 +214,10 @@ export function stageLayout(requested: LayoutInput): StageLayout {
 export function processRect({ hosts, plans }: StageLayout, host: string, name: string): Rect | undefined {
   const [card, part] = [hosts.get(host), plans.get(host)?.parts.get(name)];
   return card && part && onCard(card, part);
+}
+
+/** The rectangle of a node's network rules, or undefined if they are not drawn. */
+export function rulesRect({ hosts, plans }: StageLayout, host: string): Rect | undefined {
+  const [card, rules] = [hosts.get(host), plans.get(host)?.rules];
+  return card && rules && onCard(card, rules);
 }

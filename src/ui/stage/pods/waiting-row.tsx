@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { POD_DRAG_TYPE } from "../../actions/binding";
 import { text } from "../../../i18n/text";
 import { listsOf, sceneOf, useCluster } from "../../store/cluster-store";
+import { symbolMark } from "../../store/entity-mark";
 import { WAITING_ROW_HEIGHT } from "../layout/layout";
 import { PodCell } from "./pod-cell";
 import { usePodsOf, useSelectedOf, useTruth } from "../use-scene";
@@ -62,7 +63,7 @@ function WaitingPods({
   const rows = isBox ? Math.floor((height - BOX.title) / BOX.row) : 1;
   const shown = Math.min(MAX_SHOWN, Math.max(1, columns) * rows);
   return (
-    <div className="waiting" data-box={isBox || undefined}>
+    <div className="waiting" data-entity={symbolMark("waiting")} data-box={isBox || undefined}>
       <span>{isBox ? text.stage.withoutNode : text.stage.waiting}</span>
       {pods.slice(0, shown).map((pod) => (
         <div

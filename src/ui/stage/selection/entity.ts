@@ -7,13 +7,17 @@ import type { DragEvent, PointerEvent as ReactPointerEvent, KeyboardEvent, Mouse
 export { entityMark } from "../../store/entity-mark";
 import { bindPod, POD_DRAG_TYPE } from "../../actions/binding";
 import { openInside, placeOfEntity } from "../../actions/inside-actions";
+import { actionsFor, contextOf } from "../../actions/registry";
 import { currentScene } from "../../store/cluster-store";
 import { type Entity, entityOfMark } from "../../store/entity-mark";
 import { inspect, openMenu, select, useUi } from "../../store/ui-store";
 
 /** The closest entity element that contains an event's target. */
 export function entityAt(target: EventTarget | null): { entity: Entity; element: Element } | undefined {
-  const element = target instanceof Element ? target.closest("[data-entity]") : null;
+  if (!(target instanceof Element)) return undefined;
+  // A workload's card stands for its name, except for the card's own controls.
+  const card = target.closest("button, input") ? null : target.closest("[data-workload]");
+  const element = card?.querySelector("[data-entity]") ?? target.closest("[data-entity]");
   const entity = entityOfMark(element?.getAttribute("data-entity") ?? "");
   return element && entity ? { entity, element } : undefined;
 }
@@ -23,9 +27,15 @@ let pressTimer: ReturnType<typeof setTimeout> | undefined;
 
 const cancelPress = (): void => clearTimeout(pressTimer);
 
+/** Only selects an entity that has no actions. */
+function showMenu(entity: Entity, x: number, y: number): void {
+  if (actionsFor(contextOf(entity)).length > 0) openMenu(entity, x, y);
+  else select(entity);
+}
+
 function openAt(element: Element, entity: Entity): void {
   const box = element.getBoundingClientRect();
-  openMenu(entity, box.left + Math.min(box.width, 40), box.top + Math.min(box.height, 28));
+  showMenu(entity, box.left + Math.min(box.width, 40), box.top + Math.min(box.height, 28));
 }
 
 /** The machine that a waiting pod is dragged over. */
@@ -52,13 +62,13 @@ export const entityHandlers = {
     const hit = entityAt(event.target);
     const place = placeOfEntity(hit?.entity ?? null);
     if (place) openInside(place);
-    else if (hit && hit.entity.kind !== "link") inspect(hit.entity);
+    else if (hit && hit.entity.kind !== "link" && hit.entity.kind !== "symbol") inspect(hit.entity);
   },
   onContextMenu: (event: MouseEvent): void => {
     const hit = entityAt(event.target);
     if (!hit) return;
     event.preventDefault();
-    openMenu(hit.entity, event.clientX, event.clientY);
+    showMenu(hit.entity, event.clientX, event.clientY);
   },
   onKeyDown: (event: KeyboardEvent): void => {
     if (event.key !== "Enter" && event.key !== "ContextMenu" && !(event.key === "F10" && event.shiftKey))
@@ -84,7 +94,7 @@ export const entityHandlers = {
     if (!hit) return;
     const { clientX, clientY } = event;
     cancelPress();
-    pressTimer = setTimeout(() => openMenu(hit.entity, clientX, clientY), LONG_PRESS_MS);
+    pressTimer = setTimeout(() => showMenu(hit.entity, clientX, clientY), LONG_PRESS_MS);
   },
   onPointerUp: cancelPress,
   onPointerCancel: cancelPress,

@@ -22,23 +22,28 @@ const rectOf = (element: Element): Rect => {
 /** Elements that the bar should not cover, because they may be read or clicked next. */
 const OBSTACLE_SELECTOR =
   "[data-pod], [data-object], [data-process], [data-cut], .card-head > *, .outside, .lb, .health-fact, " +
-  ".caption :is(.said, .more, .invitation)";
+  ".service, .ledger-row, .lesson, .offers, .view-bar, .dock, .caption :is(.said, .more, .invitation, .how)";
 
 /** Radius of a fingertip, in pixels. */
 const TOUCH_RADIUS = 12;
 
-const obstacleAt = (element: Element): Obstacle => ({ ...rectOf(element), worth: 1 });
+/** Machine names, counts and the caption are small, but must stay visible. */
+const obstacleAt = (element: Element): Obstacle => ({
+  ...rectOf(element),
+  worth: element.matches(".name, .ledger-row, .caption *") ? 8 : 1,
+});
 
 /** The anchor's text must stay readable, even if other elements get covered. The rest of a pod may be covered. */
 function labelObstacles(anchor: Element): readonly Obstacle[] {
   // A machine's contents are obstacles already.
   if (anchor.matches("section")) return [];
+  if (anchor.matches(".ledger-row")) return [obstacleAt(anchor)];
   const words = anchor.matches("[data-pod]") ? [...anchor.children] : [anchor];
   return words.map((word) => {
     const range = document.createRange();
     range.selectNodeContents(word);
     const { x, y, width, height } = range.getBoundingClientRect();
-    return { x, y, w: width, h: height, worth: 3 };
+    return { x, y, w: width, h: height, worth: 12 };
   });
 }
 
@@ -55,7 +60,8 @@ function findAnchor(container: Element, { kind, id }: Entity): Element | undefin
   const find = (mark: string): Element | undefined =>
     [...container.querySelectorAll(`[data-entity="${CSS.escape(mark)}"]`)].find(isVisible);
   const machine = kind === "process" ? entityMark("host", id.split("/")[0] ?? "") : undefined;
-  return find(entityMark(kind, id)) ?? (machine === undefined ? undefined : find(machine));
+  const own = find(entityMark(kind, id));
+  return own?.closest(".ledger-row") ?? own ?? (machine === undefined ? undefined : find(machine));
 }
 
 const IDLE_POLL_MS = 250;
@@ -74,12 +80,11 @@ function useAutoDismiss(entity: Entity | null): readonly [boolean, () => void] {
     }, IDLE_POLL_MS);
     return () => clearInterval(timer);
   }, [watches, entity]);
-  // The bar for a process is large, so actions made elsewhere dismiss it too.
+  // Actions made elsewhere dismiss the bar too.
   useEffect(
     () =>
       useCluster.subscribe(({ clock }, before) => {
-        if (entity?.kind === "process" && clock.marks.length > before.clock.marks.length)
-          setDone({ entity, beat });
+        if (entity && clock.marks.length > before.clock.marks.length) setDone({ entity, beat });
       }),
     [entity, beat],
   );
@@ -109,7 +114,8 @@ function AnchoredBar({ entity, onDone }: AnchoredBarProps): ReactNode {
       const { w, h } = rectOf(current);
       let at: BarPosition = { x: bounds.x + 16, y: bounds.y + 16 };
       if (anchor) {
-        const own = rectOf(anchor);
+        // A wire can span the stage, so the bar goes to the point that was pressed.
+        const own = anchor.matches(".wire") ? pointer : rectOf(anchor);
         const others = [...container.querySelectorAll(OBSTACLE_SELECTOR)].filter(
           (one) => one !== anchor && isVisible(one),
         );
@@ -128,7 +134,7 @@ function AnchoredBar({ entity, onDone }: AnchoredBarProps): ReactNode {
     place();
     // The anchor can move between frames.
     const stop = onSlowPaint(place);
-    // A process's description loads later and enlarges the bar.
+    // The description loads later, and may enlarge the bar.
     const observer = new ResizeObserver(place);
     if (bar.current) observer.observe(bar.current);
     return () => {

@@ -1,10 +1,11 @@
 /** Shows the selection and its most common actions, so no right click is needed. */
 import { Ellipsis } from "lucide-react";
+import { useEffect, useState } from "react";
 import type { MouseEvent, ReactNode } from "react";
 import { firstPart } from "../../../shared/text/path";
 import { useDrains } from "../../actions/draining";
 import { nameOf } from "../../actions/names";
-import { contextOf, isEnabled, mainActions, perform } from "../../actions/registry";
+import { actionsFor, contextOf, isEnabled, mainActions, perform } from "../../actions/registry";
 import { Button, ignoreDoubleClick } from "../../components/button";
 import { lazyExtra } from "../../components/lazy-extra";
 import { text } from "../../../i18n/text";
@@ -33,6 +34,7 @@ export function viewOf(state: ClusterState, entity: Entity | null): object | und
     case "volume":
       return scene.volumes[entity.id];
     case "object":
+    case "symbol":
       return entity;
     case "link":
       return scene.links;
@@ -42,21 +44,20 @@ export function viewOf(state: ClusterState, entity: Entity | null): object | und
 /** If this fails to load, only the actions are shown. */
 const About = lazyExtra(async () => (await import("../../glossary/about")).AboutSelected);
 
-/** Architecture components get a description. */
-const isComponent = ({ kind, id }: Entity): boolean =>
-  kind === "process" || kind === "service" || (kind === "host" && (id === "cloud" || id === "load-balancer"));
-
 interface LabelOptions {
   /** Uses the longer, plain-language labels. */
   readonly plain?: boolean;
   /** False omits the name, for entities that already display it. */
   readonly named?: boolean;
+  /** False omits the description. */
+  readonly described?: boolean;
 }
 
 export function Actions({
   entity,
   plain = false,
   named = true,
+  described = true,
 }: LabelOptions & { readonly entity: Entity }): ReactNode {
   useDrains();
   const inspecting = useUi((state) => state.inspecting);
@@ -89,22 +90,47 @@ export function Actions({
             </Button>
           );
         })}
-        <Button icon label={text.selection.more} onClick={more}>
-          <Ellipsis size={14} aria-hidden />
-        </Button>
+        {actionsFor(context).length > 0 && (
+          <Button icon label={text.selection.more} onClick={more}>
+            <Ellipsis size={14} aria-hidden />
+          </Button>
+        )}
       </div>
       {/* Loaded lazily, so it goes last: buttons must not shift under the pointer. */}
-      {isComponent(entity) && !inspecting && <About key={entity.id} entity={entity} />}
+      {described && !inspecting && entity.kind !== "link" && (
+        <div className="description">
+          <About key={entity.id} entity={entity} />
+        </div>
+      )}
     </>
   );
+}
+
+/** True from the user's next action on, until something is selected again. */
+function useHasActedOn(selected: Entity | null): boolean {
+  const [actedOn, setActedOn] = useState<Entity | null>(null);
+  useEffect(
+    () =>
+      useCluster.subscribe(({ clock }, before) => {
+        if (clock.marks.length > before.clock.marks.length) setActedOn(selected);
+      }),
+    [selected],
+  );
+  return selected !== null && actedOn === selected;
 }
 
 export function SelectionBar({ plain = false }: LabelOptions): ReactNode {
   const selected = useUi((state) => state.selected);
   const exists = useCluster((state) => viewOf(state, selected)) !== undefined;
+  // After an action, the cluster needs the description's space.
+  const hasActed = useHasActedOn(selected);
   return (
     <section className="selection" aria-label={text.selection.label}>
-      {selected && exists ? <Actions entity={selected} plain={plain} /> : <p>{text.selection.hint}</p>}
+      {selected && exists ? (
+        <Actions entity={selected} plain={plain} described={!hasActed} />
+      ) : (
+        <p>{text.selection.hint}</p>
+      )}
     </section>
   );
 }

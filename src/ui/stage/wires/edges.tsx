@@ -6,6 +6,7 @@ import type { ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
 import type { PodView } from "../../../worker/protocol/protocol";
 import { currentScene, sceneOf, useCluster } from "../../store/cluster-store";
+import { symbolMark } from "../../store/entity-mark";
 import { svgPath } from "../layout/geometry";
 import type { StageLayout } from "../layout/layout";
 import type { StageGeometry } from "./routes";
@@ -16,6 +17,11 @@ type WireEdge = Edge<{ wire: Wire }, "wire">;
 
 const isDown = (pod: PodView | undefined): boolean =>
   pod?.unresponsive === true || pod?.actual === "none" || pod?.actual === "exited";
+
+function markOf({ kind, source, target, parts }: Wire): string {
+  if (kind === "api") return symbolMark("network", parts?.length ? target : "load-balancer");
+  return kind === "rail" ? symbolMark("rail") : symbolMark("endpoint", kind === "users" ? target : source);
+}
 
 function WirePath({ wire }: { readonly wire: Wire }): ReactNode {
   const { kind, source, target, points, parts, pods } = wire;
@@ -29,8 +35,14 @@ function WirePath({ wire }: { readonly wire: Wire }): ReactNode {
   const [x = 0, y = 0] = points.at(-1) ?? [];
   const isUp = points.at(-2)?.[0] === x;
   return (
-    <g className={clsx("wire", kind, truth && isBroken && "broken")} data-wire={kind} data-to={target}>
+    <g
+      className={clsx("wire", kind, truth && isBroken && "broken")}
+      data-wire={kind}
+      data-to={target}
+      data-entity={markOf(wire)}
+    >
       <path d={svgPath(points)} />
+      <path className="hit-area" d={svgPath(points)} />
       {pods && <path className="tip" d={`M${x} ${y}${isUp ? "l5 8h-10z" : "m3 0l-6 5v-10z"}`} />}
     </g>
   );

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { testStageGeometry } from "../testing/stage-geometry";
-import { bottom, centreX, onCard, crossesRect, type Point } from "../layout/geometry";
+import { bottom, centreX, onCard, crossesRect, expandRect, type Point, type Rect } from "../layout/geometry";
+import { processRect, rulesRect } from "../layout/layout";
 import { slotRect } from "../layout/pod-places";
 import type { RoutePoint } from "./routes";
 import { pointAlongRoute, createRouter } from "./routes";
@@ -21,8 +22,11 @@ const PAIRS: readonly (readonly [string, string, readonly string[]])[] = [
   ["master-1/etcd", "master-2/etcd", []],
   ["master-1/etcd", "master-3/etcd", []],
   ["workstation/kubectl", "master-1/kube-apiserver", ["load-balancer"]],
-  ["users/users", "worker-3/kube-proxy", []],
-  ["worker-3/kube-proxy", "users/users", []],
+  ["users/users", "worker-3/rules", []],
+  ["worker-1/web-1/web", "worker-1/rules", []],
+  ["worker-1/web-1/web", "worker-1/web-2/web", ["worker-1"]],
+  ["worker-1/web-1/web", "worker-5/web-2/web", ["worker-1"]],
+  ["worker-3/kube-proxy", "cloud/lb-default-web", []],
   ["users/users", "worker-5/web-1/web", ["cloud", "worker-2"]],
   ["worker-1/web-1/web", "users/users", ["worker-1", "cloud"]],
   ["cloud/lb-default-web", "worker-1/kube-proxy", []],
@@ -34,7 +38,29 @@ const PAIRS: readonly (readonly [string, string, readonly string[]])[] = [
   ["master-2/cloud-controller-manager", "cloud/cloud", []],
 ];
 
+function pointsOf(from: string, to: string, via: readonly string[]): Point[] {
+  const flat = route(from, to, via)?.points ?? [];
+  return flat.flatMap((x, at): Point[] => (at % 2 === 0 ? [[x, flat[at + 1]!]] : []));
+}
+
 describe("routes", () => {
+  it.each([
+    ["users/users", "worker-5/web-1/web", ["cloud", "worker-2"], ["worker-2"]],
+    ["worker-5/web-1/web", "users/users", ["worker-2", "cloud"], ["worker-2"]],
+    ["users/users", "worker-1/web-1/web", ["cloud", "worker-1"], ["worker-1"]],
+    ["worker-1/web-1/web", "worker-5/web-2/web", ["worker-1"], ["worker-1"]],
+    ["worker-1/web-1/web", "worker-1/web-2/web", ["worker-1"], ["worker-1"]],
+    ["worker-1/web-1/web", "worker-1/rules", [], ["worker-1"]],
+    ["worker-1/web-1/web", "worker-5/web-2/web", [], []],
+  ])("from %s to %s via %j touch the rules of %j, and no kube-proxy", (from, to, via, expected) => {
+    const touched = (boxOf: (host: string) => Rect | undefined): string[] =>
+      layout.workers.filter((host) =>
+        crossesRect(pointsOf(from, to, via), expandRect(boxOf(host)!, 1, 0, 0)),
+      );
+    expect(touched((host) => rulesRect(layout, host))).toEqual(expected);
+    expect(touched((host) => processRect(layout, host, "kube-proxy"))).toEqual([]);
+  });
+
   it.each(PAIRS)("from %s to %s are axis-aligned", (from, to, via) => {
     const way = route(from, to, via);
     expect(way).toBeDefined();
@@ -64,8 +90,7 @@ describe("routes", () => {
   });
 
   it.each(PAIRS)("from %s to %s cross no process box or pod", (from, to, via) => {
-    const flat = route(from, to, via)?.points ?? [];
-    const points = flat.flatMap((x, at): Point[] => (at % 2 === 0 ? [[x, flat[at + 1]!]] : []));
+    const points = pointsOf(from, to, via);
     const crossed = [...layout.plans].flatMap(([id, { parts }]) =>
       [...parts, ...layout.pods.get(id)!].flatMap(([name, box]) =>
         crossesRect(points, onCard(layout.hosts.get(id)!, box)) ? `${id} ${name}` : [],

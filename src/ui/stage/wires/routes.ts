@@ -1,11 +1,11 @@
 /** Message routes. They follow the wires, avoid labels, and are fixed for each pair of processes. */
-import { firstPart } from "../../../shared/text/path";
+import { NODE_RULES } from "../../../shared/contracts/stage-symbols";
 import type { PodView } from "../../../worker/protocol/protocol";
 import { PAD } from "../layout/card-plans";
 import { bottom, centreX, centreY, line, onCard, crossesRect, right } from "../layout/geometry";
 import type { Point, Rect } from "../layout/geometry";
 import { belowPod, cardOf, controlLane, dataLane, gutterX } from "../layout/lanes";
-import { processRect } from "../layout/layout";
+import { processRect, rulesRect } from "../layout/layout";
 import { POD_GAP, slotRect, type StagePlaces } from "../layout/pod-places";
 import type { ServicePlace } from "../layout/service-places";
 
@@ -34,7 +34,7 @@ interface RouteEnd {
   readonly pod?: { readonly below: Point[]; readonly top: number };
 }
 
-/** `process`: `host/name`, or `host/pod/container`. */
+/** `process`: `host/name`, `host/rules`, or `host/pod/container`. */
 function endOf(layout: StageGeometry, podsOn: PodsOn, process: string): RouteEnd | undefined {
   const [machine = "", name = "", container] = process.split("/");
   const host = cardOf(layout, machine);
@@ -46,6 +46,7 @@ function endOf(layout: StageGeometry, podsOn: PodsOn, process: string): RouteEnd
     card,
     parts: [...(plan?.parts.values() ?? [])].map((part) => onCard(card, part)),
   };
+  if (container === undefined && name === NODE_RULES) return { ...end, box: rulesRect(layout, host) };
   if (container === undefined || !plan) return { ...end, box: processRect(layout, host, name) };
   const slot = podsOn(machine).find((pod) => pod.name === name)?.slot;
   const below = belowPod(layout, machine, slot);
@@ -81,9 +82,21 @@ function toControl(layout: StageGeometry, end: RouteEnd): Point[] {
   return [...firstClearPath(end, candidates), ...lane];
 }
 
+/** Requests meet the rules at their icon, clear of the name. */
+const RULES_ICON_X = 12;
+
+const isRules = ({ name, pod }: RouteEnd): boolean => name === NODE_RULES && !pod;
+
+/** Path from a process or the rules to the lower edge of their card. */
+function toLowerEdge(end: RouteEnd): Point[] {
+  const { box, card } = end;
+  if (!box) return [];
+  return isRules(end) ? [[box.x + RULES_ICON_X, bottom(card)]] : toLane(end, box, right(card) - PAD / 2);
+}
+
 /** Path to the user traffic lane. */
 function toData(layout: StageGeometry, end: RouteEnd): Point[] {
-  const { host, card, box, pod } = end;
+  const { host, card, pod } = end;
   const last = layout.shown.find(({ id }) => !layout.shown.some(({ from }) => from === id));
   const row = centreY(layout.services);
   const y = last?.laneY ?? row;
@@ -94,7 +107,7 @@ function toData(layout: StageGeometry, end: RouteEnd): Point[] {
       ...line(start.at(-1) ?? [gutterX(layout), row], row, last ? centreX(last.rect) : gutterX(layout), y),
     ];
   }
-  const inner = pod?.below ?? (box ? toLane(end, box, right(card) - PAD / 2) : []);
+  const inner = pod?.below ?? toLowerEdge(end);
   return [...inner, ...dataLane(layout, card, inner.at(-1)?.[0] ?? centreX(card), y)];
 }
 
@@ -120,26 +133,33 @@ function betweenMembers(a: Rect, b: Rect, isNext: boolean): Point[] {
   return line([right(a), y], y, ...around, b.x);
 }
 
+/** One leg of user traffic. Between a pod and its own node's rules, it follows the card's lower edge. */
+function dataLeg(layout: StageGeometry, a: RouteEnd, b: RouteEnd): Point[] {
+  if (a.host === b.host && [a, b].every((end) => end.pod !== undefined || isRules(end))) {
+    const [from = [], to = []] = [a, b].map((end) => end.pod?.below ?? toLowerEdge(end));
+    return [...from, ...to.toReversed()];
+  }
+  return [...toData(layout, a), ...toData(layout, b).toReversed()];
+}
+
 function pointsBetween(
   layout: StageGeometry,
   a: RouteEnd,
   b: RouteEnd,
-  proxies: readonly RouteEnd[],
+  rules: readonly RouteEnd[],
 ): Point[] | undefined {
-  if (a.host === b.host) return withinHost(a, b);
+  if (a.host === b.host && ![a, ...rules, b].some(isRules)) return withinHost(a, b);
   if (a.name === "etcd" && b.name === "etcd" && a.box && b.box)
     return betweenMembers(a.box, b.box, Math.abs(a.box.x - b.box.x) - a.box.w < 40);
+  // Load balancers send their health checks to kube-proxy itself.
   const isData = (end: RouteEnd): boolean =>
-    end.pod !== undefined || end.name === "kube-proxy" || end.host === "users";
+    end.pod !== undefined || isRules(end) || end.name === "kube-proxy" || end.host === "users";
   const isControl =
     [a, b].some(({ name }) => name === "kube-apiserver" || name === "kubelet") || ![a, b].some(isData);
+  if (isControl && a.host === b.host) return withinHost(a, b);
   if (isControl) return [...toControl(layout, a), ...toControl(layout, b).toReversed()];
-  // The node that received the request forwards it.
-  const passed = proxies.flatMap((proxy) => [
-    ...toData(layout, proxy).toReversed(),
-    ...toData(layout, proxy),
-  ]);
-  return [...toData(layout, a), ...passed, ...toData(layout, b).toReversed()];
+  const stops = [a, ...rules];
+  return stops.flatMap((stop, at) => dataLeg(layout, stop, stops[at + 1] ?? b));
 }
 
 function toRoute(points: readonly number[]): Route {
@@ -165,18 +185,8 @@ export function createRouter(layout: StageGeometry, podsOn: PodsOn): Router {
     const key = `${from}>${via.join(">")}>${to}`;
     if (cache.has(key)) return cache.get(key);
     const [a, b] = [end(from), end(to)];
-    const others = via.filter(
-      (host) => layout.plans.has(host) && host !== firstPart(from) && host !== firstPart(to),
-    );
-    const points =
-      a &&
-      b &&
-      pointsBetween(
-        layout,
-        a,
-        b,
-        others.flatMap((host) => end(`${host}/kube-proxy`) ?? []),
-      );
+    const rules = via.flatMap((host) => (layout.plans.has(host) ? (end(`${host}/${NODE_RULES}`) ?? []) : []));
+    const points = a && b && pointsBetween(layout, a, b, rules);
     const route = points && toRoute(points.flat());
     cache.set(key, route);
     return route;

@@ -1,0 +1,113 @@
+/** Everything on the stage describes itself when clicked, and panels do not cover each other. */
+import { expect } from "@playwright/test";
+import type { Locator, Page } from "@playwright/test";
+import { faults } from "./fixtures/faults";
+import { open, runFor } from "./fixtures/page";
+import { test } from "./fixtures/tab";
+
+const LESSON = "/?lesson=42-masters-and-workers";
+const POD = '[data-pod^="default/web-"]';
+
+async function expectDescription(
+  page: Page,
+  target: string,
+  definition: string,
+  state: string,
+): Promise<void> {
+  await page.locator(target).first().click();
+  await expect(page.locator("[data-definition]"), target).toContainText(definition);
+  await expect(page.locator("[data-current-state]"), target).toContainText(state);
+}
+
+async function overlaps(a: Locator, b: Locator): Promise<boolean> {
+  const [one, other] = [await a.boundingBox(), await b.boundingBox()];
+  if (!one || !other) throw new Error("not drawn");
+  const width = Math.min(one.x + one.width, other.x + other.width) - Math.max(one.x, other.x);
+  return width > 0 && Math.min(one.y + one.height, other.y + other.height) > Math.max(one.y, other.y);
+}
+
+const ON_EVERY_STAGE = [
+  [POD, "The smallest thing", "Status: Running, ready, on worker-1"],
+  ["section[data-host=worker-2] .name", "node", "worker-2 has been ready"],
+  ["section[data-host=master-1] .name", "control plane", "master-1 has been ready"],
+  ["[data-workload] dt", "pods", "3 desired, 3 reported ready"],
+  ["[data-host=users]", "people", "request"],
+  ["[data-host=cloud]", "provider", "Its API is up"],
+  ['[data-entity="symbol:frame/masters"]', "API servers", "3 of 3"],
+] as const;
+
+test.use({ viewport: { width: 1366, height: 768 } });
+
+test("a click describes each part of the stage", async ({ page }) => {
+  await open(page);
+  for (const [target, definition, state] of [
+    ...ON_EVERY_STAGE,
+    ["[data-host=workstation]", "kubectl", "No problem"],
+    ["[data-host=load-balancer]", "One address", "3 of 3"],
+    ['[data-wire="rail"]', "replicate", "3 of 3"],
+    ["[data-rules=worker-1]", "no request passes through kube-proxy", "kube-proxy is running"],
+  ]) {
+    await page.keyboard.press("Escape");
+    await expectDescription(page, target, definition, state);
+  }
+  expect(await faults(page)).toEqual([]);
+
+  await page.locator('[data-process="worker-1/kube-proxy"]').click();
+  await page.locator(".doings").getByRole("button", { name: /^Stop/ }).click();
+  await runFor(page, 40);
+  await page.keyboard.press("Escape");
+  await expectDescription(page, "[data-rules=worker-1]", "kernel", "The rules still apply");
+});
+
+test("a tap describes each part of a phone's stage", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await open(page);
+  for (const [target, definition, state] of ON_EVERY_STAGE)
+    await expectDescription(page, target, definition, state);
+  await page.locator(".pocket .cluster").click({ position: { x: 3, y: 3 } });
+  await expect(page.locator("[data-about]")).toBeHidden();
+});
+
+test("a workload's bar and the inspector leave counts and buttons uncovered", async ({ page }) => {
+  await open(page);
+  await page.locator(".workload-name").click();
+  await expect(page.locator("[data-definition]")).not.toBeEmpty();
+  await expect.poll(() => overlaps(page.locator(".doings-at"), page.locator(".ledger-row"))).toBe(false);
+
+  await page.getByRole("button", { name: "One more web" }).click();
+  await runFor(page, 20);
+  await page.locator(POD).first().dblclick();
+  const how = page.getByRole("button", { name: "How?" });
+  for (const other of ["[data-inspector]", ".offers"])
+    await expect.poll(() => overlaps(how, page.locator(other)), other).toBe(false);
+});
+
+test("a lesson's task shows all counts of a workload", async ({ page }) => {
+  await page.goto(LESSON);
+  await page.getByRole("radio").first().check();
+  await page.getByRole("button", { name: "That is my guess" }).click();
+  await expect(page.locator("[data-count=actual]")).toBeInViewport({ ratio: 1 });
+});
+
+test("on a phone, Show me covers no goal, and a branch leaves the bottom bar on one row", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  await page.goto(`${LESSON}&step=2`);
+  await page.getByRole("radio").first().check();
+  await page.getByRole("button", { name: "That is my guess" }).click();
+  const showMe = page.getByRole("button", { name: "Show me" });
+  expect(await overlaps(showMe, page.locator(".lesson-checks"))).toBe(false);
+  await showMe.click();
+  await page.locator(".lesson-why").waitFor();
+  await expect(page.locator(".dock")).toBeHidden();
+
+  await open(page);
+  for (const name of ["One more web", "One more web", /^Undo/, "One web fewer"]) {
+    await page.getByRole("button", { name }).click();
+    await runFor(page, 5);
+  }
+  await page.locator(".transport[data-branched]").waitFor();
+  await expect(page.getByRole("button", { name: "Terminal" })).toBeVisible();
+  expect((await page.locator(".transport").boundingBox())?.height).toBeLessThan(60);
+});

@@ -1,0 +1,5 @@
+/** Messages for the description of the selected entity. */
+import { about as english, type AboutMessages } from "./en/about";
+import { activeTranslations } from "./text";
+
+export const aboutMessages = (): AboutMessages => activeTranslations?.legend.about ?? english;
