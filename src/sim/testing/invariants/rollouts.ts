@@ -39,11 +39,11 @@ export class Rollouts implements Watcher {
     const more = others.reduce((n, s) => n + this.#seenAvailable(s, at), 0);
     // As upstream, pods being scaled down count until their ReplicaSet's status drops them.
     const left = available + more - (from - to);
-    // Scaling the Deployment itself down is the user's doing.
-    const desired = Number(
-      before.metadata.annotations?.["deployment.kubernetes.io/desired-replicas"] ?? want,
-    );
-    if (left < bound && want >= desired && available + more >= bound) {
+    // Any active ReplicaSet sized for a larger Deployment causes proportional scaling, which ignores availability
+    // (`isScalingEvent` and `scale` in `pkg/controller/deployment/sync.go`). This follows a user's scale-down, and
+    // also a former leader creating a ReplicaSet from its stale cache: leader election does no fencing.
+    const isScalingDown = [before, ...others].some((s) => isSizedForMore(s, want));
+    if (left < bound && !isScalingDown && available + more >= bound) {
       const evidence = `${after.metadata.name} from ${from} to ${to}: ${left} available left, ${bound} promised`;
       this.#report("a rolling update keeps its availability", evidence);
     }
@@ -66,6 +66,11 @@ export class Rollouts implements Watcher {
     const owner = controllerOf(set)?.uid;
     return this.#ledger.all<Deployment>("deployments").find(({ metadata }) => metadata.uid === owner);
   }
+}
+
+function isSizedForMore({ metadata, spec }: ReplicaSet, want: number): boolean {
+  const desired = Number(metadata.annotations?.["deployment.kubernetes.io/desired-replicas"] ?? want);
+  return (spec.replicas ?? 1) > 0 && desired > want;
 }
 
 function unavailableOf(d: Deployment, want: number): number {

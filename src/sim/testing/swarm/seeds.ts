@@ -29,4 +29,5 @@ export const KNOWN_SEEDS: readonly number[] = [
   3524199975,
   935648914,
   2479430078,
+  1706332463,
 ];
