@@ -52,6 +52,8 @@ class AttachDetach implements Controller {
   readonly #attachments: Informer<VolumeAttachment>;
   /** Since when an attachment is not wanted any more, by uid. */
   readonly #unwanted = new Map<string, Micros>();
+  /** Uids of attachments that this controller deleted; the cache can still show them as attached. */
+  readonly #deleted = new Set<string>();
   /** The last event per pod uid and volume, to avoid repeats. */
   readonly #lastEvents = new Map<string, Map<string, string>>();
 
@@ -97,6 +99,7 @@ class AttachDetach implements Controller {
       onUpdate: (_old, attachment) => ofAttachment(attachment),
       onDelete: (attachment) => {
         this.#unwanted.delete(attachment.metadata.uid);
+        this.#deleted.delete(attachment.metadata.uid);
         ofAttachment(attachment);
       },
     });
@@ -144,7 +147,7 @@ class AttachDetach implements Controller {
     const wanted = wantedOn(this.#pods, this.#claims, volume);
     for (const attachment of attachments) {
       const { nodeName } = attachment.spec;
-      const users = isDeleting(attachment) ? undefined : wanted.get(nodeName);
+      const users = this.#isDetaching(attachment) ? undefined : wanted.get(nodeName);
       const error =
         users === undefined
           ? yield* this.#detach(volume, attachment)
@@ -233,14 +236,20 @@ class AttachDetach implements Controller {
 
   *#drop(volume: string, attachment: VolumeAttachment): Task<SyncError> {
     if (isDeleting(attachment)) return undefined;
-    const { name } = attachment.metadata;
+    const { name, uid } = attachment.metadata;
     const { nodeName } = attachment.spec;
     this.engine.decide(volume, "none", ["data", nodeName], ["drop", name]);
     // The kubelet must know before it is gone.
     const error = yield* this.#publish(nodeName, attachment);
     if (error !== undefined) return error;
     const gone = yield* this.#client.delete(volumeAttachments, undefined, name);
+    if (gone.ok && this.#attachments.get(name)?.metadata.uid === uid) this.#deleted.add(uid);
     return gone.ok || isNotFound(gone.error) ? undefined : gone.error;
+  }
+
+  /** A detaching volume must not be reported as attached again: the kubelet would mount it and block the detach. */
+  #isDetaching(attachment: VolumeAttachment): boolean {
+    return isDeleting(attachment) || this.#deleted.has(attachment.metadata.uid);
   }
 
   /** Writes into a node's status what it has; its kubelet waits for that. */
@@ -250,7 +259,7 @@ class AttachDetach implements Controller {
     const volumesAttached: { name: string; devicePath: string }[] = [];
     for (const attachment of attachmentsOn(this.#attachments, nodeName)) {
       const volume = this.#volumes.get(attachment.spec.source.persistentVolumeName ?? "");
-      if (volume === undefined || !attachment.status.attached || isDeleting(attachment)) continue;
+      if (volume === undefined || !attachment.status.attached || this.#isDetaching(attachment)) continue;
       if (attachment.metadata.uid !== without?.metadata.uid)
         volumesAttached.push({ name: uniqueName(volume), devicePath: "" });
     }

@@ -30,4 +30,5 @@ export const KNOWN_SEEDS: readonly number[] = [
   935648914,
   2479430078,
   1706332463,
+  2302606207,
 ];
