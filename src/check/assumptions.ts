@@ -7,7 +7,7 @@ export type AssumptionKind =
   | "stub"
   /** An object that the manifests refer to and do not contain. */
   | "generated-object"
-  /** A volume whose data is on a node's own disk. The check counts working replicas, and does not compare their data. */
+  /** A volume whose data is on a node's own disk. The check counts working replicas, and compares no data. */
   | "node-local-data"
   | "node-label"
   | "cluster-size";

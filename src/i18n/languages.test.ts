@@ -2,6 +2,7 @@ import { afterEach, beforeAll, describe, expect, it } from "vitest";
 import type { UserActionValues } from "../scene/narration/user-actions";
 import type { CaptionMessages } from "../scene/narration/caption-messages";
 import type { Phrases } from "../scene/narration/phrases";
+import type { ProblemValues } from "../scene/model/problems";
 import type { Reasons } from "../scene/why/reasons";
 import { german } from "./de/translations";
 import { classroom } from "./en/classroom";
@@ -265,6 +266,28 @@ const DEED: Values<UserActionValues> = {
   image: "web:2",
 };
 
+const PROBLEM: Values<ProblemValues> = {
+  name: "web",
+  host: "worker-1",
+  target: "worker-1",
+  other: "worker-2",
+  others: 2,
+  policies: ["deny"],
+  up: 1,
+  total: 3,
+  count: 2,
+  ready: 1,
+  want: 3,
+  micros: 2e6,
+  fault: "disk-full",
+  condition: "DiskPressure",
+  cause: "crash",
+  detected: false,
+  bare: false,
+  rollout: false,
+  terminating: true,
+};
+
 const PHRASES: Readonly<Phrases> = {
   data: ["ServiceAccount default"],
   balancer: [3],
@@ -326,11 +349,19 @@ const isBroken = ([, said]: readonly [string, string]): boolean =>
 describe.each(Object.entries(LANGUAGES))("%s", (_, { text, views, phrases, story, why, simulated, desk }) => {
   const { reasons, beginnings, ofPod: _ofPod, ...others } = why;
   const { deeds, ...things } = views;
+  const { problems, ...health } = text.health;
 
   it("has a translation for every message", () => {
     const probed = { ...REASON, message: "probe failed" };
     const said = [
-      ...textsIn(text),
+      ...textsIn({ ...text, health }),
+      ...saidOf<ProblemValues>(problems, PROBLEM, {
+        ...PROBLEM,
+        count: 1,
+        others: 1,
+        bare: true,
+        rollout: true,
+      }),
       ...textsIn(simulated),
       ...textsIn(desk),
       ...textsIn(others),

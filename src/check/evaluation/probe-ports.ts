@@ -44,6 +44,6 @@ export const probePortAssumptions = (
       kind: "stub",
       workload,
       subject: `port ${port}`,
-      message: `Container ${container.name} is assumed to respond to probes on port ${port}, which it does not declare.`,
+      message: `Container ${container.name} is assumed to respond to probes on the undeclared port ${port}.`,
     }));
   });

@@ -8,7 +8,7 @@ import type { Assumption } from "../assumptions";
 
 type Recorded = Cluster["recorded"];
 
-/** Paths that give access to the node itself, such as a runtime's socket, or its logs. They hold no data of the workload. */
+/** Paths of the node itself, such as a runtime's socket or its logs. They hold no data of the workload. */
 const SYSTEM_PATH = /^\/(?:dev|etc|proc|sys|(?:var\/)?run|var\/log|lib\/modules)(?:\/|$)/;
 const SPECIAL_FILES: ReadonlySet<string | undefined> = new Set(["Socket", "CharDevice", "BlockDevice"]);
 

@@ -16,7 +16,7 @@ const WATCH_DELAY_SECONDS = 2;
 const TOUCHES = { count: 4, interval: 400 * MS };
 const MAX_CRASH_POINTS = 10;
 const MAX_REFUSED_WRITES = 16;
-/** Otherwise the events of neighbouring writes would retry a swallowed error by chance. More would grow the back-off. */
+/** Otherwise events of other writes would retry a swallowed error by chance. More would grow the back-off. */
 const REFUSED_RETRIES = 4;
 /** Lets new pods start, so that their events do not retry the next change. */
 const HOLD_BEFORE_REFUSAL: Micros = 10 * SECOND;

@@ -5,8 +5,9 @@ import { MUTANTS } from "./testing/mutants";
 import { resultOf } from "./testing/results";
 
 /** Conditions, optional chains, defaults, filters, list options and writes. */
-const GUARD_OR_WRITE =
-  /\bif \(|&&|\|\||\?\.|\?\?|\.filter\(|\{ (?:owner|labels)\b|\.(?:create|update|patch|patchStatus|delete|bind)\((?!pod\.metadata)/g;
+const GUARD = /\bif \(|&&|\|\||\?\.|\?\?|\.filter\(|\{ (?:owner|labels)\b/;
+const WRITE = /\.(?:create|update|patch|patchStatus|delete|bind)\((?!pod\.metadata)/;
+const GUARD_OR_WRITE = new RegExp(`${GUARD.source}|${WRITE.source}`, "g");
 
 describe.each(EXERCISE_IDS)("mutants of the %s solution", (exercise) => {
   const solution = solutionCode(exercise);

@@ -77,7 +77,8 @@ export const controllerTests: ControllerTestMessages = {
     ],
     "refused-writes": ({ count }) => [
       `${count} von ${plural(count, "Ablehnung", "Ablehnungen")}`,
-      `Der Controller hat das Ziel in ${plural(count, "Lauf", "Läufen")} erreicht. In jedem wurde eine andere Anfrage abgelehnt.`,
+      `Der Controller hat das Ziel in ${plural(count, "Lauf", "Läufen")} ` +
+        `erreicht. In jedem wurde eine andere Anfrage abgelehnt.`,
     ],
   },
   changes: {
@@ -89,9 +90,11 @@ export const controllerTests: ControllerTestMessages = {
     "delete-foreground": ({ object }) =>
       `Der Test hat ${object} im Vordergrund gelöscht. Das Objekt bleibt also, bis seine Pods weg sind.`,
     "stop-runtime": ({ node, object }) =>
-      `Der Test hat containerd auf ${node} eine Weile gestoppt (Ready ist False), den anderen Worker gesperrt und ${object} angelegt.`,
+      `Der Test hat containerd auf ${node} eine Weile gestoppt (Ready ist False), ` +
+      `den anderen Worker gesperrt und ${object} angelegt.`,
     "power-off": ({ node, object }) =>
-      `Der Test hat ${node} ausgeschaltet (Ready ist Unknown) und ${object} angelegt, als die anderen Worker kurz gesperrt waren.`,
+      `Der Test hat ${node} ausgeschaltet (Ready ist Unknown) und ${object} ` +
+      `angelegt, als die anderen Worker kurz gesperrt waren.`,
     "add-worker": ({ node, object }) =>
       `Der Test hat beide Worker gesperrt, ${node} hinzugefügt und ${object} angelegt.`,
     recreate: ({ object }) => `Der Test hat ${object} gelöscht und neu angelegt.`,
@@ -263,7 +266,8 @@ export const controllerTests: ControllerTestMessages = {
   exerciseHints: {
     site: {
       "no-faults":
-        "Lege fehlende Pods mit ownerReferences: [k8s.ownerRef(site)] an, und lösche überzählige. Lege für eine Site mit deletionTimestamp keine an.",
+        "Lege fehlende Pods mit ownerReferences: [k8s.ownerRef(site)] an, und lösche " +
+        "überzählige. Lege für eine Site mit deletionTimestamp keine an.",
       quiet: "Schreibe nicht die Uhrzeit in den Status.",
       "slow-watch":
         'Gib Pods feste Namen wie name + "-" + i. Dann scheitert ein zweites create mit AlreadyExists.',
@@ -275,7 +279,8 @@ export const controllerTests: ControllerTestMessages = {
     },
     scheduler: {
       "no-faults":
-        'Binde nur deine Pods, in jedem Namespace. Liste die Nodes auf, und nimm einen Worker, der nicht gesperrt ist und dessen Ready-Condition "True" ist.',
+        "Binde nur deine Pods, in jedem Namespace. Liste die Nodes auf, und nimm einen " +
+        'Worker, der nicht gesperrt ist und dessen Ready-Condition "True" ist.',
       quiet: "Höre sofort auf, wenn der Pod spec.nodeName hat.",
       "slow-watch": "Ein zweites bind desselben Pods scheitert mit Conflict. Das schadet nicht.",
       crash: "Markiere einen Pod nicht vor dem Binden: spec.nodeName ist die Marke.",
@@ -287,14 +292,16 @@ export const controllerTests: ControllerTestMessages = {
     },
     mirror: {
       "no-faults":
-        'Lege fehlende Kopien ohne das Label an, ändere abweichende, und lösche sie mit ihrer Quelle. Mit "ConfigMap" in watch.reads läuft reconcile auch für die Quelle, wenn sich eine Kopie ändert.',
+        "Lege fehlende Kopien ohne das Label an, ändere abweichende, und lösche sie mit ihrer Quelle. Mit " +
+        '"ConfigMap" in watch.reads läuft reconcile auch für die Quelle, wenn sich eine Kopie ändert.',
       quiet: "Vergleiche erst die Daten, und schreibe keine Uhrzeit in die Kopie.",
       "slow-watch":
         "Fange AlreadyExists und Conflict nicht ab. Der nächste Versuch sieht einen neueren Cache.",
       crash: "Setze den Finalizer vor der ersten Kopie, und entferne ihn erst, wenn die letzte weg ist.",
       down: "Ein Finalizer hält eine gelöschte Quelle fest, bis du ihre Kopien entfernt hast.",
       refused:
-        "Scheitert ein Schreiben, sollte das ganze reconcile scheitern. Das gilt auch für jedes delete und den Finalizer.",
+        "Scheitert ein Schreiben, sollte das ganze reconcile scheitern. Das " +
+        "gilt auch für jedes delete und den Finalizer.",
       recreated: "Sieh dir die Kopien selbst an, statt dir zu merken, was du kopiert hast.",
       "two-copies": "Gib jeder Kopie den Namen ihrer Quelle. NotFound bei delete heißt: schon erledigt.",
     },

@@ -45,8 +45,8 @@ for (const podName of want) {
   scheduler: {
     title: "Exercise 2 of 3: be the scheduler",
     brief: "Pods with the schedulerName “mine” wait for you. Bind each to a worker that can take it.",
-    task: `The tests cordon workers, stop containerd on one, power one off, add one, and create pods in several namespaces.
-They demand:
+    task: `The tests cordon workers, stop containerd on one, power one off, add one, and create pods in several
+namespaces. They demand:
 - Each pod with \`schedulerName: mine\` is bound to a worker and runs there. While no worker fits, the pod waits.
 - That worker is not cordoned, and its condition \`Ready\` is \`"True"\`, not \`"False"\` or \`"Unknown"\`. A node has
   other conditions too.

@@ -114,9 +114,11 @@ export const controllerTests: ControllerTestMessages = {
     "delete-foreground": ({ object }) =>
       `The test deleted ${object} in the foreground, so it stays until its pods are gone.`,
     "stop-runtime": ({ node, object }) =>
-      `The test stopped containerd on ${node} for a while (Ready is False), cordoned the other worker, and created ${object}.`,
+      `The test stopped containerd on ${node} for a while (Ready is False), ` +
+      `cordoned the other worker, and created ${object}.`,
     "power-off": ({ node, object }) =>
-      `The test powered ${node} off (Ready is Unknown), and created ${object} while the other workers were briefly cordoned.`,
+      `The test powered ${node} off (Ready is Unknown), and created ${object} ` +
+      `while the other workers were briefly cordoned.`,
     "add-worker": ({ node, object }) =>
       `The test cordoned both workers, added ${node}, and created ${object}.`,
     recreate: ({ object }) => `The test deleted ${object} and created it again.`,
@@ -278,7 +280,8 @@ export const controllerTests: ControllerTestMessages = {
   exerciseHints: {
     site: {
       "no-faults":
-        "Create missing pods with ownerReferences: [k8s.ownerRef(site)], and delete extra ones. Create none for a Site with a deletionTimestamp.",
+        "Create missing pods with ownerReferences: [k8s.ownerRef(site)], and delete " +
+        "extra ones. Create none for a Site with a deletionTimestamp.",
       quiet: "Do not put the current time in the status.",
       "slow-watch":
         'Give pods fixed names, such as name + "-" + i. Then a second create fails with AlreadyExists.',
@@ -290,7 +293,8 @@ export const controllerTests: ControllerTestMessages = {
     },
     scheduler: {
       "no-faults":
-        'Bind only your own pods, in any namespace. List the nodes, and take a worker that is not cordoned and whose Ready condition is "True".',
+        "Bind only your own pods, in any namespace. List the nodes, and take a worker " +
+        'that is not cordoned and whose Ready condition is "True".',
       quiet: "Return at once if the pod has spec.nodeName.",
       "slow-watch": "A second bind of the same pod fails with Conflict, which does no harm.",
       crash: "Do not mark a pod before you bind it: spec.nodeName is the mark.",
@@ -301,7 +305,8 @@ export const controllerTests: ControllerTestMessages = {
     },
     mirror: {
       "no-faults":
-        'Create missing copies without the label, update those that differ, and delete them with their source. With "ConfigMap" in watch.reads, a changed copy reconciles its source.',
+        "Create missing copies without the label, update those that differ, and delete them with their " +
+        'source. With "ConfigMap" in watch.reads, a changed copy reconciles its source.',
       quiet: "Compare the data first, and do not put the current time on a copy.",
       "slow-watch": "Let AlreadyExists and Conflict throw. The retry sees a newer cache.",
       crash: "Add the finalizer before the first copy, and remove it after the last copy is gone.",

@@ -59,7 +59,12 @@ it("reports a node's rules while kube-proxy runs, after it stops, and after a po
   const world = new ClusterHarness({ masters: 1, workers: 1 });
   const rules = () =>
     inspect(world.cluster, { kind: "process", host: "worker-1", process: "kube-proxy" }).rules;
-  const services = ["default/kubernetes", "default/web", "kube-system/kube-dns"];
+  const services = [
+    "default/kubernetes",
+    "default/web",
+    "kube-system/kube-dns",
+    "kube-system/metrics-server",
+  ];
   expect(rules()).toEqual({ services, isUpdated: true });
   world.do({ type: "stop-component", host: "worker-1", component: "kube-proxy" });
   world.run(40 * SECOND);

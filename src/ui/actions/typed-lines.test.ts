@@ -33,7 +33,10 @@ vi.mock("../store/time-navigation", () => {
   };
   return { goBack: note("back"), nextBeat: note("next"), previousBeat: note("previous") };
 });
-vi.mock("../store/entity-mark", () => ({ focusEntity: () => undefined }));
+vi.mock(import("../store/entity-mark"), async (original) => ({
+  ...(await original()),
+  focusEntity: () => undefined,
+}));
 
 /** Non-destructive commands. Going back keeps the old branch. */
 const HARMLESS = [

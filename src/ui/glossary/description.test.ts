@@ -1,4 +1,5 @@
 import { beforeAll, expect, it } from "vitest";
+import "../../lazy/whole";
 import { glossary } from "../../i18n/en/glossary";
 import { inspect } from "../../scene/inspection/inspect";
 import { SceneBuilder } from "../../scene/scene-builder";

@@ -96,7 +96,8 @@ describe("workloads", () => {
     [container({ readinessProbe: { tcpSocket: { port: 81 } } }), "pod bare is not ready"],
     [container({ livenessProbe: { tcpSocket: { port: 81 } } }), "pod bare is crashing"],
     [
-      `kubectl run bare --image nginx; kubectl patch pod bare -p '{"metadata":{"finalizers":["a.io/b"]}}'; kubectl delete pod bare --wait=false`,
+      `kubectl run bare --image nginx; kubectl patch pod bare -p '{"metadata":{"finalizers":["a.io/b"]}}'; ` +
+        "kubectl delete pod bare --wait=false",
       "pod bare is stuck in Terminating",
     ],
     [

@@ -7,7 +7,7 @@ import type { Change } from "./watcher";
 
 const { cluster } = new ClusterHarness({ masters: 1, workers: 1 });
 
-/** Violations when an available ReplicaSet is scaled to zero beside one of this size and desired-replicas annotation. */
+/** Violations if an available ReplicaSet is scaled to zero beside one of this size and desired-replicas annotation. */
 function violations(replicas: number, desired: number): string[] {
   const found: string[] = [];
   const ledger = new Ledger(cluster);
