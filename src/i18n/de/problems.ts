@@ -71,6 +71,7 @@ export const problems: ProblemMessages = {
         ? `${name}: ${ready} von ${pods(want)} bereit`
         : `${name} aktualisiert seine Pods`,
   "pod-changing": ({ name, terminating }) => `Pod ${name} ${terminating ? "wird beendet" : "startet"}`,
+  "site-pods": ({ name, count, want }) => `Site ${name}: ${pods(count)}, ${want} gewünscht`,
   "no-pods-selected": ({ name }) => `Service ${name} wählt keine Pods aus`,
   "no-address": ({ name }) => `Service ${name} hat keine externe IP`,
   "volume-lost": ({ name }) => `Claim ${name} hat sein Volume verloren`,

@@ -433,7 +433,7 @@ const captionMessages: StoryMessages["tellings"] = {
     "Ihre Pakete werden auf den Nodes der Pods verworfen. Niemand sagt es ihnen: Sie warten, bis sie aufgeben.",
   ],
   "users-let-in": ({ name }) => `${name} ist wieder offen für Nutzer.`,
-  "users-fail": ({ error }) => ["Einige Nutzer bekommen Fehler.", `Der letzte Fehler: ${error}.`],
+  "users-fail": ({ error }) => ["Nutzer bekommen Fehler.", `Der letzte Fehler: ${error}.`],
   "not-let-in": ({ from, to, policies }) => [
     `${from} erreicht ${to} nicht: ${policy(policies)} ihn nicht herein.`,
     "Das Paket wird auf dem Node des Empfängers verworfen. Der Absender erfährt es nicht: Er wartet, bis er aufgibt.",
@@ -448,6 +448,6 @@ const captionMessages: StoryMessages["tellings"] = {
 
 export const story: StoryMessages = {
   tellings: captionMessages,
-  who: /^(?:Du|Dein Controller|Nutzer|Einige Nutzer|Die Lektion|Die Cloud)\b/,
+  who: /^(?:Du|Dein Controller|Nutzer|Die Lektion|Die Cloud)\b/,
   standIn: (old, now) => `${old} gibt es in diesem Cluster nicht; ${now} steht dafür.`,
 };

@@ -157,7 +157,7 @@ const reasons: WhyMessages["reasons"] = {
   "selects-unready": ({ selector, pods }) =>
     `Der Service hat niemanden, dem er Anfragen schicken kann: Von ${pods} Pods mit ${selector} ist keiner bereit.`,
   "selects-nothing": () => "Der Service wählt selbst keine Pods: Seine Endpoints schreiben andere.",
-  "balancer-pending": () => "Die Cloud richtet den Load Balancer noch ein.",
+  "balancer-pending": () => "Bisher geht nur ein Node-Port. Die Cloud richtet den Load Balancer noch ein.",
   "no-address": () => "Die Cloud hat dem Service noch keine Adresse gegeben.",
   serves: ({ selector, ready }) =>
     ready === 1

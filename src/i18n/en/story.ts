@@ -417,7 +417,7 @@ const captionMessages: StoryMessages["tellings"] = {
     "The nodes of the pods drop their packets. Nobody tells the users: they wait until they give up.",
   ],
   "users-let-in": ({ name }) => `${name} is open to users again.`,
-  "users-fail": ({ error }) => ["Some users get errors.", `The last error: ${error}.`],
+  "users-fail": ({ error }) => ["Users get errors.", `The last error: ${error}.`],
   "not-let-in": ({ from, to, policies }) => [
     `${from} does not reach ${to}: ${policy(policies, "does", "do")} not let it in.`,
     "The receiver’s node drops the packet. Nobody tells the sender: it waits until it gives up.",
@@ -432,6 +432,6 @@ const captionMessages: StoryMessages["tellings"] = {
 
 export const story: StoryMessages = {
   tellings: captionMessages,
-  who: /^(?:Your controller|You|Users|Some users|The lesson|The cloud)\b/,
+  who: /^(?:Your controller|You|Users|The lesson|The cloud)\b/,
   standIn: (old, now) => `${old} is not in this cluster; ${now} stands in for it.`,
 };

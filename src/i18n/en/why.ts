@@ -184,7 +184,7 @@ const reasons: WhyMessages["reasons"] = {
       pods === 1 ? `the only pod with ${selector}` : `none of the ${pods} pods with ${selector}`
     } is ${pods === 1 ? "not " : ""}ready.`,
   "selects-nothing": () => "It selects no pods by itself: somebody else writes its endpoints.",
-  "balancer-pending": () => "The cloud is still setting up the load balancer.",
+  "balancer-pending": () => "Only a node port works so far. The cloud is still setting up the load balancer.",
   "no-address": () => "The cloud has not given it an address yet.",
   serves: ({ selector, ready }) =>
     `It sends requests to ${ready} ready ${ready === 1 ? "pod" : "pods"} with ${selector}.`,

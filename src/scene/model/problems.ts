@@ -59,6 +59,7 @@ export interface ProblemValues {
   updating: Named & Readonly<{ ready: number; want: number; rollout: boolean }>;
   /** A pod without a workload in the scene that starts or terminates. */
   "pod-changing": Named & Readonly<{ terminating: boolean }>;
+  "site-pods": Named & Readonly<{ count: number; want: number }>;
   "no-pods-selected": Named;
   "no-address": Named;
   "volume-lost": Named;
@@ -68,7 +69,7 @@ export type ProblemKey = keyof ProblemValues;
 
 /** The entity that a problem concerns, by its id in the scene. */
 export interface ProblemSubject {
-  readonly kind: "host" | "process" | "pod" | "workload" | "service" | "volume";
+  readonly kind: "host" | "process" | "pod" | "workload" | "service" | "volume" | "object";
   readonly id: string;
 }
 

@@ -2,13 +2,22 @@
 import type { Problem, ProblemKey, ProblemLists, Severity } from "../model/problems";
 import { addControlPlaneProblems } from "./control-plane";
 import { addFaultProblems } from "./faults";
-import { ProblemCollector, type ProblemInput } from "./input";
+import { ProblemCollector, START_TIMEOUT, type ProblemInput } from "./input";
 import { addMachineProblems } from "./machines";
 import { addServiceProblems } from "./services";
+import { addSiteProblems } from "./sites";
 import { addWorkloadProblems } from "./workloads";
 
 /** Bounds the lists, which are sent to the page whenever they change. */
 const MAX_PER_KIND = 12;
+
+const RECOVERING: ReadonlySet<ProblemKey> = new Set([
+  "requests",
+  "no-address",
+  "no-leader",
+  "node-condition",
+  "electing",
+]);
 
 const SEVERITY_RANK: Readonly<Record<Severity, number>> = { error: 0, warning: 1, progress: 2 };
 
@@ -31,6 +40,7 @@ const KEY_RANK: Readonly<Record<ProblemKey, number>> = {
   "create-failed": 8,
   "job-failed": 8,
   pods: 9,
+  "site-pods": 10,
   "rollout-deadline": 10,
   "rollout-paused": 10,
   "no-pods-selected": 10,
@@ -50,8 +60,28 @@ export function problemsOf(input: ProblemInput): ProblemLists {
   addFaultProblems(input, found);
   addMachineProblems(input, found);
   addWorkloadProblems(input, found);
+  addSiteProblems(input, found);
   addServiceProblems(input, found);
-  return { problems: worstFirst(found.actual), reportedProblems: worstFirst(found.reported) };
+  const toList = (problems: readonly Problem[]): readonly Problem[] =>
+    worstFirst(isBuildConverging(input) ? problems.map(asProgress) : problems);
+  return { problems: toList(found.actual), reportedProblems: toList(found.reported) };
+}
+
+/** True shortly after a Start in a cluster that began empty, unless the user has done something else since. */
+function isBuildConverging({ cluster: { config, history, kernel } }: ProblemInput): boolean {
+  const last = history.entries.at(-1);
+  return (
+    config.empty === true && last?.command.type === "start-component" && kernel.now < last.at + START_TIMEOUT
+  );
+}
+
+/** Requests and pods that failed for want of a component recover by themselves after its Start. */
+function asProgress(problem: Problem): Problem {
+  const recovers =
+    problem.key === "pods"
+      ? problem.system === true || problem.severity === "warning"
+      : RECOVERING.has(problem.key);
+  return recovers ? { ...problem, severity: "progress" } : problem;
 }
 
 const compareProblems = (a: Problem, b: Problem): number =>

@@ -27,7 +27,7 @@ export function addServiceProblems(input: ProblemInput, found: ProblemCollector)
         ...problem,
         key: "no-pods-selected",
         severity: "warning",
-        ...detailsOf(view, view.selector),
+        ...detailsOf(view, `selector: ${view.selector}`),
       });
     // Without a cloud provider, an external IP is not expected, and the Service works through its node port.
     if (input.cloud.present && view.external.includes("pending"))

@@ -54,6 +54,7 @@ const PREFIXES = {
   persistentVolumes: "/registry/persistentvolumes/",
   podDisruptionBudgets: "/registry/poddisruptionbudgets/",
   horizontalPodAutoscalers: "/registry/horizontalpodautoscalers/",
+  sites: "/registry/kubarium.dev/sites/",
 } as const;
 
 /** The prefix of every key. */
@@ -148,6 +149,7 @@ export class Recorded {
     PREFIXES.horizontalPodAutoscalers,
   );
   readonly podDisruptionBudgets = new RecordedTable<PodDisruptionBudget>(PREFIXES.podDisruptionBudgets);
+  readonly sites = new RecordedTable<ApiObject>(PREFIXES.sites);
   readonly #tables: readonly Pick<RecordedTable<never>, "owns" | "put" | "delete" | "clear">[];
   readonly #network: Network;
   #store: EtcdView | undefined;

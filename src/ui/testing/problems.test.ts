@@ -125,6 +125,33 @@ describe("workloads", () => {
     expect(texts()).toEqual(["Job a has failed"]);
   });
 
+  it("compares a Site's pods with its replicas", () => {
+    const { shell, statusesFor } = start({ workload: "none" });
+    const schema = { openAPIV3Schema: { type: "object", "x-kubernetes-preserve-unknown-fields": true } };
+    const definition = {
+      apiVersion: "apiextensions.k8s.io/v1",
+      kind: "CustomResourceDefinition",
+      metadata: { name: "sites.kubarium.dev" },
+      spec: {
+        group: "kubarium.dev",
+        scope: "Namespaced",
+        names: { kind: "Site", plural: "sites" },
+        versions: [{ name: "v1", served: true, storage: true, schema }],
+      },
+    };
+    const site = {
+      apiVersion: "kubarium.dev/v1",
+      kind: "Site",
+      metadata: { name: "shop" },
+      spec: { replicas: 3 },
+    };
+    for (const manifest of [definition, site])
+      shell(`sleep 2; echo '${JSON.stringify(manifest)}' | kubectl apply -f -`);
+    expect(statusesFor(10)).toEqual(["Updating", "Site shop: 0 pods, 3 wanted"]);
+    shell(`kubectl patch site shop --type merge -p '{"spec":{"replicas":0}}'`);
+    expect(statusesFor(2)).toEqual(["Healthy"]);
+  });
+
   it("adds the exceeded deadline to a stuck rollout", () => {
     const { shell, texts } = start();
     shell(`kubectl patch deploy web -p '{"spec":{"progressDeadlineSeconds":30}}'`);
@@ -203,6 +230,18 @@ describe("machines and components", () => {
       harness.run(SECOND / 4);
       expect(keys()).not.toContain("no-quorum");
     }
+  });
+
+  it("reports only progress from the last Start of a build on", () => {
+    const { harness, scene, statusesFor } = start({ empty: true, traffic: 10 });
+    for (let step = 0; step < 30; step++) {
+      const next = scene().checklist?.missing.find(({ blockedBy }) => !blockedBy);
+      if (next === undefined) break;
+      harness.do({ type: "start-component", host: next.host, component: next.component });
+      if (next.component === "kube-proxy") break;
+      harness.run(10 * SECOND);
+    }
+    expect([...new Set(statusesFor(90))]).toEqual(["Updating", "Healthy"]);
   });
 
   it("bounds the list, and still counts every node", () => {
