@@ -31,4 +31,5 @@ export const KNOWN_SEEDS: readonly number[] = [
   2479430078,
   1706332463,
   2302606207,
+  3180076077,
 ];

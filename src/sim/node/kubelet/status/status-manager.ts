@@ -201,7 +201,7 @@ export class StatusManager {
         rounds?.note(entry.pod, "report", "waiting");
         const result = yield* this.#client.patch<Pod>(pods, namespace, name, options);
         if (!result.ok) rounds?.note(entry.pod, "report", "failed", { reason: result.error.reason });
-        if (!result.ok) return this.#refused(uid, result.error.code, result.error.reason);
+        if (!result.ok) return this.#refused(entry, result.error.code, result.error.reason);
         entry.base = result.value;
         // What it was compared with may have been old: then others' words are still there, and are corrected next.
         if (entry.version === version && this.#differs(uid, result.value, entry)) {
@@ -231,10 +231,10 @@ export class StatusManager {
   }
 
   /** Handles a failed report. False: to be tried again, since the server or the credentials may recover. */
-  #refused(uid: string, code: number, reason: string | undefined): boolean {
+  #refused(entry: Entry, code: number, reason: string | undefined): boolean {
     if (code === 404 || (code === 409 && reason === "Conflict")) {
-      const entry = this.#entries.get(uid);
-      if (entry !== undefined) entry.written = entry.version;
+      // A static pod that started again meanwhile has the same uid, but a new entry that still needs its report.
+      entry.written = entry.version;
       return true;
     }
     return code !== 0 && code < 500 && reason !== TRANSPORT && ![401, 403, 429].includes(code);
