@@ -1,5 +1,6 @@
 /** Active faults. The API reports none of them, only their effects. */
 import { FAULT_TARGETS } from "../../shared/contracts/faults";
+import { compareText } from "../../shared/text/compare";
 import { afterFirst, firstPart } from "../../shared/text/path";
 import type { ActiveFault, ProblemSubject, Severity } from "../model/problems";
 import type { ProblemCollector, ProblemInput } from "./input";
@@ -49,7 +50,10 @@ export function addFaultProblems(input: ProblemInput, { actual }: ProblemCollect
 
 /** Attributes each cut link to the end that has more of them, so that an isolated machine is one problem. */
 function addCuts({ links }: ProblemInput, actual: ProblemCollector["actual"]): void {
-  const cuts = [...links.values()].filter(({ cutAB, cutBA }) => cutAB || cutBA);
+  // Sorted, because the order of the views depends on when each was first seen.
+  const cuts = [...links.values()]
+    .filter(({ cutAB, cutBA }) => cutAB || cutBA)
+    .toSorted((x, y) => compareText(x.a, y.a) || compareText(x.b, y.b));
   const peers = new Map<string, string[]>();
   const peersOf = (host: string): string[] => peers.get(host) ?? peers.set(host, []).get(host) ?? [];
   for (const { a, b } of cuts) {
