@@ -14,7 +14,12 @@ async function expectDescription(
   definition: string,
   state: string,
 ): Promise<void> {
-  await page.locator(target).first().click();
+  const element = page.locator(target).first();
+  // Playwright takes a horizontal line for invisible, because its box has no height.
+  if (target.startsWith("[data-wire")) {
+    const { x, y, width } = await element.evaluate((wire) => wire.getBoundingClientRect());
+    await page.mouse.click(x + width / 2, y);
+  } else await element.click();
   await expect(page.locator("[data-definition]"), target).toContainText(definition);
   await expect(page.locator("[data-current-state]"), target).toContainText(state);
 }

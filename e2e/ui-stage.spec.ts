@@ -65,6 +65,10 @@ test("one menu, by mouse and keyboard, with the kubectl of each entry", async ({
   await page.keyboard.press("Escape");
   await expect(pod).toBeFocused();
 
+  // The selection's description covers neighbouring pods until Escape closes it.
+  await page.keyboard.press("Escape");
+  await expect(page.locator(".doings-at")).toBeHidden();
+
   // Also where the menu of another thing is open.
   const title = page.locator(".menu-title");
   for (const other of [page.locator('[data-pod^="default/web-"]').last(), pod]) {

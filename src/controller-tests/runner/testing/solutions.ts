@@ -62,8 +62,8 @@ export async function reconcile({ name }, k8s) { const source = await k8s.get("C
   const clean = async () => { for (const copy of copies) await k8s.delete(copy); };
   const copy = async () => { for (const n of await k8s.list("Namespace", { labels: { mirror: "true" } })) {
     const namespace = n.metadata.name, old = copies.find((c) => c.metadata.namespace === namespace);
-    if (old) await k8s.update({ ...old, data: source.data });
-    else await k8s.create({ kind: "ConfigMap", metadata: { name, namespace, labels }, data: source.data });
+    if (old) await k8s.update({ ...old, data: source.data }); else if (namespace !== source.metadata.namespace)
+      await k8s.create({ kind: "ConfigMap", metadata: { name, namespace, labels }, data: source.data });
   } };
   if (!source) return clean();
   if (source.metadata.labels?.mirror !== "true") return;
@@ -149,7 +149,7 @@ export const WRONG_SOLUTIONS: readonly (readonly [
     "site",
     "looks only in default",
     "no-faults",
-    /team-a\/shop should own 3 pods/,
+    /created Pod team-a\/shop-0, although the Site had 3/,
     edit(solutionCode("site"), `"Site", name)`, `"Site", name, { namespace: "default" })`),
   ],
   ["site", "has a syntax error", "crash", /line 6: SyntaxError/, site("const = 1;")],
