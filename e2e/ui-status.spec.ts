@@ -42,3 +42,12 @@ test("the status keeps the keyboard's focus when the last problem ends", async (
   await page.keyboard.press("Tab");
   await expect(status).toHaveCount(0);
 });
+
+test("on a phone, a tap on a problem opens its subject", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await open(page);
+  await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-2" }));
+  await page.locator("[data-menu=problems]").click();
+  await page.locator("[data-problem=node-down]").click();
+  await expect(page.locator("[data-inspector]")).toContainText("worker-2");
+});

@@ -291,8 +291,10 @@ export function PhoneMachines(): ReactNode {
 
 /** A tap on the background closes the selection's description. */
 function onStageClick(event: MouseEvent): void {
-  if (event.target instanceof Element && event.target.closest("[data-entity], button, .ledger, .thumb"))
-    entityHandlers.onClick(event);
+  const { target, currentTarget } = event;
+  // React also bubbles clicks from portals, such as menus.
+  if (!(target instanceof Element) || !currentTarget.contains(target)) return;
+  if (target.closest("[data-entity], button, .ledger, .thumb")) entityHandlers.onClick(event);
   else clearSelection();
 }
 
