@@ -7,9 +7,8 @@ import { App, stagePreloaded } from "./ui/app/app";
 import { automation, stageReady } from "./ui/app/automation";
 import { startFirstSession } from "./ui/app/first-session";
 import { registerServiceWorker } from "./ui/app/offline";
-import { joinBridge } from "./ui/store/bridge";
+import { claimClients, joinBridge } from "./ui/store/bridge";
 import { awaitConsole, followsClass } from "./ui/store/classes";
-import { claimClients } from "./ui/store/session";
 import { deferWorkerUntil } from "./ui/store/worker-connection";
 import "./ui/theme/main.css";
 

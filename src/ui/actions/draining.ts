@@ -3,7 +3,7 @@ import { create } from "zustand";
 import { parseDrainError, drainCommandLine } from "../../shared/kubernetes/kubectl-drain";
 import { text } from "../../i18n/text";
 import { noteKubectl } from "../store/kubectl-log";
-import { send } from "../store/session";
+import { send } from "../store/session-transport";
 import { onTerminalEvent } from "../store/terminal-events";
 import { toast } from "../store/ui-store";
 import { attempt } from "./requests";

@@ -14,7 +14,7 @@ import type { FaultMessages } from "../../i18n/en/faults";
 import { faultMessages } from "../../i18n/faults";
 import { viewMessages } from "../../i18n/views";
 import type { MutableScene } from "../store/indexed-scene";
-import { run } from "../store/session";
+import { run } from "../store/session-transport";
 import { attempt } from "./requests";
 import type { Action, ActionContext } from "./types";
 

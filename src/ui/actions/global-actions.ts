@@ -6,7 +6,8 @@ import { EMPTY_CONFIG } from "../store/build-address";
 import { followsClass, useClasses } from "../store/classes";
 import { playbackOf, useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";
-import { send, startSession } from "../store/session";
+import { startSession } from "../store/session-startup";
+import { send } from "../store/session-transport";
 import { goBack, lookAtNextCaption, toggleRecordingPlayback } from "../store/time-navigation";
 import {
   DENSITIES,

@@ -4,7 +4,7 @@ import { SLOW_DISK } from "../../shared/contracts/faults";
 import { drainCommandLine } from "../../shared/kubernetes/kubectl-drain";
 import { firstPart } from "../../shared/text/path";
 import { text } from "../../i18n/text";
-import { run } from "../store/session";
+import { run } from "../store/session-transport";
 import { noteKubectl } from "../store/kubectl-log";
 import { inspect, useUi, type MenuRequest } from "../store/ui-store";
 import { drain, stopDraining, useDrains } from "./draining";

@@ -2,7 +2,7 @@
 import type { Scene } from "../../worker/protocol/protocol";
 import { text } from "../../i18n/text";
 import { noteKubectl } from "../store/kubectl-log";
-import { send } from "../store/session";
+import { send } from "../store/session-transport";
 import { onTerminalEvent } from "../store/terminal-events";
 import { toast } from "../store/ui-store";
 import { attempt } from "./requests";

@@ -2,8 +2,6 @@ import { beforeEach, describe, expect, it, vi } from "vitest";
 import { text } from "../../i18n/text";
 import { initLanguage, chooseLanguage, useLanguage } from "./language";
 
-vi.mock("../store/session", () => ({}));
-
 const page = { lang: "en" };
 let kept: Record<string, string> = {};
 const storage = {

@@ -2,7 +2,7 @@
 import { RewoundError } from "../../worker/client/client";
 import type { WorkerApiResponse, HttpRequestSpec } from "../../worker/protocol/protocol";
 import { text } from "../../i18n/text";
-import { requestApi } from "../store/session";
+import { requestApi } from "../store/session-transport";
 import { toast } from "../store/ui-store";
 
 export const MERGE = { "content-type": "application/merge-patch+json" };

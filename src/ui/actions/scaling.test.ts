@@ -7,7 +7,7 @@ import { MAX_STAGE_REPLICAS, scaleBy, scaleTo, usePendingReplicas, targetReplica
 
 const requested: number[] = [];
 const answers: ((status: number) => void)[] = [];
-vi.mock("../store/session", () => ({
+vi.mock("../store/session-transport", () => ({
   requestApi: ({ body }: HttpRequestSpec) => {
     requested.push((body as { spec: { replicas: number } }).spec.replicas);
     return new Promise((resolve) => {

@@ -2,7 +2,8 @@
 import type { Command, HttpRequestSpec, Scene } from "../../worker/protocol/protocol";
 import { text } from "../../i18n/text";
 import { currentScene, useCluster } from "../store/cluster-store";
-import { run, startSession } from "../store/session";
+import { startSession } from "../store/session-startup";
+import { run } from "../store/session-transport";
 import { requestOrToast, attempt, setImage } from "./requests";
 
 const WEB = { kind: "Deployment", namespace: "default", name: "web" } as const;

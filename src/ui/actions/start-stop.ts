@@ -3,7 +3,7 @@ import { text } from "../../i18n/text";
 import { isComponent } from "../../shared/contracts/components";
 import { canStartAndStop, shellLineOf, type StartStopCommand } from "../../shared/contracts/start-stop";
 import { useCluster } from "../store/cluster-store";
-import { run } from "../store/session";
+import { run } from "../store/session-transport";
 import { attempt } from "./requests";
 import type { Action, ActionContext } from "./types";
 

@@ -14,7 +14,7 @@ import { actionsFor, allActions, contextOf } from "./registry";
 
 /** The commands sent to the cluster. */
 const done: string[] = [];
-vi.mock("../store/session", () => {
+vi.mock("../store/session-transport", () => {
   const note = (what: string): Promise<void> => {
     done.push(what);
     return Promise.resolve();

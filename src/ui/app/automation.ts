@@ -13,7 +13,7 @@ import type {
 import { whenAllMounted } from "../components/staggered";
 import { hasSession } from "../store/address";
 import { currentScene, useCluster } from "../store/cluster-store";
-import { requestApi, run, send } from "../store/session";
+import { requestApi, run, send } from "../store/session-transport";
 import { goBack, lookAtTime } from "../store/time-navigation";
 import { toPublicScene, type PublicScene } from "../../i18n/public-scene";
 import { toPublicBranches, type PublicBranches } from "./public-branches";

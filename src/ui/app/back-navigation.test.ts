@@ -3,7 +3,7 @@ import { setAddress } from "../store/address";
 import { useUi } from "../store/ui-store";
 import { installBackNavigation } from "./back-navigation";
 
-vi.mock("../store/session", () => ({}));
+vi.mock("../store/session-transport", () => ({}));
 
 interface Entry {
   readonly state: unknown;

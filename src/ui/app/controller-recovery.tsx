@@ -8,7 +8,8 @@ import { text } from "../../i18n/text";
 import { SOURCE_FILE } from "../../shared/contracts/controller";
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
-import { knownHistory, recoverSession } from "../store/session";
+import { knownHistory } from "../store/session-history";
+import { recoverSession } from "../store/session-recovery";
 
 export function ControllerRecovery(): ReactNode {
   const entries = knownHistory();

@@ -5,7 +5,7 @@ import { hasTwin } from "../store/bridge";
 import { buildConfigOf, withBuildParams } from "../store/build-address";
 import { followsClass } from "../store/classes";
 import { useCluster, type ClusterState } from "../store/cluster-store";
-import { startDefaultSession } from "../store/session";
+import { startDefaultSession } from "../store/session-startup";
 import { coverStageDuring } from "../store/startup-progress";
 import { useUi } from "../store/ui-store";
 import { stageReady } from "./automation";

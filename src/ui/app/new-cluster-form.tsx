@@ -7,7 +7,7 @@ import { Button } from "../components/button";
 import { text } from "../../i18n/text";
 import { MASTER_COUNTS, MAX_SEED, MAX_WORKERS } from "../store/build-address";
 import { useCluster } from "../store/cluster-store";
-import { startSession } from "../store/session";
+import { startSession } from "../store/session-startup";
 import { closePanel, recentre, select } from "../store/ui-store";
 import { PanelDialog } from "./panel-dialog";
 

@@ -3,7 +3,9 @@ import type { ReactNode } from "react";
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
 import { DEFAULT_CONFIG } from "../store/cluster-store";
-import { hasHistory, recoverSession, startSession } from "../store/session";
+import { knownHistory } from "../store/session-history";
+import { recoverSession } from "../store/session-recovery";
+import { startSession } from "../store/session-startup";
 
 export function RecoveryButtons(props: {
   readonly words: {
@@ -17,7 +19,7 @@ export function RecoveryButtons(props: {
   const go = (work: Promise<void>): void => attempt(title, work);
   return (
     <div className="flex flex-wrap gap-2">
-      {hasHistory() && (
+      {knownHistory().length > 0 && (
         <Button tone="primary" onClick={() => go(recoverSession(true))}>
           {before}
         </Button>

@@ -9,7 +9,7 @@ import { Button } from "../components/button";
 import { useRestoreFocus } from "../hooks/focus";
 import { useCluster } from "../store/cluster-store";
 import { closeSandboxPrompt, type SandboxPrompt } from "../store/code-consent";
-import { send } from "../store/session";
+import { send } from "../store/session-transport";
 import { controllerSources } from "./controller-sources";
 
 const dismiss = (): void => closeSandboxPrompt(false);

@@ -5,7 +5,7 @@ import { Button } from "../components/button";
 import { lazyExtra } from "../components/lazy-extra";
 import { clockText, text } from "../../i18n/text";
 import { useCluster } from "../store/cluster-store";
-import { recoverSession } from "../store/session";
+import { recoverSession } from "../store/session-recovery";
 import { useStartupProgress } from "../store/startup-progress";
 
 const UpcomingMachines = lazyExtra(async () => (await import("./upcoming-machines")).UpcomingMachines);

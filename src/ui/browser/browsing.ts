@@ -1,7 +1,7 @@
 /** The simulated browser's current page and history. */
 import { create } from "zustand";
 import { useCluster } from "../store/cluster-store";
-import { send } from "../store/session";
+import { send } from "../store/session-transport";
 import { onTerminalEvent } from "../store/terminal-events";
 import { curlCommandOf, pageOf, type Page, type SiteSettings, type Visit } from "./visit";
 

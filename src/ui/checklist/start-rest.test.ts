@@ -1,18 +1,14 @@
 import { afterEach, expect, it, vi } from "vitest";
 import type { MissingStart } from "../../scene/model/checklist";
 import { useCluster } from "../store/cluster-store";
-import { run } from "../store/session";
+import { run } from "../store/session-transport";
 import { startRest } from "./start-rest";
 
 const checklist = vi.hoisted((): { missing: MissingStart[] } => ({ missing: [] }));
 vi.mock("../store/displayed-scene", () => ({ currentRecording: () => ({ head: { scene: { checklist } } }) }));
 vi.mock("../store/time-navigation", () => ({ branchAtViewedInstant: vi.fn() }));
 vi.mock("../actions/requests", () => ({ attempt: vi.fn() }));
-vi.mock("../store/session", () => ({
-  knownHistory: () => [],
-  send: vi.fn(),
-  run: vi.fn(() => Promise.resolve()),
-}));
+vi.mock("../store/session-transport", () => ({ send: vi.fn(), run: vi.fn(() => Promise.resolve()) }));
 
 afterEach(() => void vi.useRealTimers());
 

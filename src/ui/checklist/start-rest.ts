@@ -8,7 +8,8 @@ import type { MissingStart } from "../../scene/model/checklist";
 import { attempt } from "../actions/requests";
 import { isHeld, sceneOf, useCluster, type ClusterState } from "../store/cluster-store";
 import { currentRecording } from "../store/displayed-scene";
-import { knownHistory, run, send } from "../store/session";
+import { knownHistory } from "../store/session-history";
+import { run, send } from "../store/session-transport";
 import { branchAtViewedInstant, goBack } from "../store/time-navigation";
 
 const POLL_MS = 100;

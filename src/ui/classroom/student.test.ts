@@ -17,7 +17,6 @@ const LOG: ClassEntry[] = [
   { t: "inside", inside: { place, following: false, told: null } },
 ];
 
-vi.mock("../store/session", () => ({}));
 vi.mock("./reconnect", () => ({ stayConnected: (_: unknown, enter: () => void) => enter() }));
 vi.mock("../../class/open-logs", () => ({
   fetchClassOffer: undefined,

@@ -10,7 +10,7 @@ import { DEFAULT_VIEW } from "../../shared/contracts/views";
 import { useCluster } from "../store/cluster-store";
 import { leaveInside, mirrorInside } from "../store/inside";
 import { followEntry, stopFollowing, useLockstep } from "../store/lockstep";
-import { startSession } from "../store/session";
+import { startSession } from "../store/session-startup";
 import { useTestReports } from "../store/test-report";
 import { dismiss, select, showSystemPods, toast } from "../store/ui-store";
 import { setView, showGap } from "../store/view";

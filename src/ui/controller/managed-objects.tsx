@@ -4,7 +4,7 @@ import { MIRROR_LABELS, SCHEDULER_NAME } from "../../controller-tests/exercises"
 import { editorMessages } from "../../i18n/controller-editor";
 import type { ControllerGoal, ManagedObject, ObjectGroup } from "../../worker/protocol/protocol";
 import type { ExerciseChoice } from "../store/controller";
-import { send } from "../store/session";
+import { send } from "../store/session-transport";
 import { useQuery } from "../store/use-query";
 
 const GOALS: Readonly<Record<ExerciseChoice, ControllerGoal>> = {

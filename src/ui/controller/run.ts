@@ -2,7 +2,7 @@
 import { editorMessages } from "../../i18n/controller-editor";
 import type { ControllerStatus } from "../../worker/protocol/protocol";
 import { allowUserCode } from "../store/code-consent";
-import { send } from "../store/session";
+import { send } from "../store/session-transport";
 import { onTerminalEvent } from "../store/terminal-events";
 import { branchAtViewedInstant } from "../store/time-navigation";
 import { applyScript, type RunObjects } from "./apply-script";

@@ -7,7 +7,7 @@ import type { HttpRequestSpec } from "../../worker/protocol/protocol";
 import { MERGE, requestOrToast } from "../actions/requests";
 import { Button } from "../components/button";
 import { showTests } from "../store/controller";
-import { send } from "../store/session";
+import { send } from "../store/session-transport";
 import { useQuery } from "../store/use-query";
 
 interface StoredSample {

@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import { attempt } from "../actions/requests";
 import { text } from "../../i18n/text";
 import { listsOf, sceneOf, useCluster } from "../store/cluster-store";
-import { run } from "../store/session";
+import { run } from "../store/session-transport";
 import type { LinkView } from "../../worker/protocol/protocol";
 
 type Direction = "both" | "out" | "in";

@@ -6,7 +6,8 @@ import { activateLanguage } from "../../i18n/text";
 import { LessonList } from "./lesson-list";
 import { allLessons, byCourse, matchesSearch, numberOf, buildCatalog } from "./catalog";
 
-vi.mock("../store/session", () => ({ send: () => Promise.resolve(), startSession: () => Promise.resolve() }));
+vi.mock("../store/session-startup", () => ({ startSession: () => Promise.resolve() }));
+vi.mock("../store/session-transport", () => ({ send: () => Promise.resolve() }));
 
 afterEach(async () => {
   await activateLanguage("en");

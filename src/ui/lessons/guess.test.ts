@@ -34,11 +34,8 @@ vi.mock("../../lessons/judge/check-evaluator", async (original) => ({
     forgetFrom(): void {}
   },
 }));
-vi.mock("../store/session", () => ({
-  send: () => Promise.resolve(),
-  startSession: () => Promise.resolve(),
-  knownHistory: () => [],
-}));
+vi.mock("../store/session-startup", () => ({ startSession: () => Promise.resolve() }));
+vi.mock("../store/session-transport", () => ({ send: () => Promise.resolve() }));
 vi.mock("../store/time-navigation", () => ({
   goBack: () => Promise.resolve(),
   goTo: () => Promise.resolve(),

@@ -9,14 +9,13 @@ const worker = vi.hoisted(() => ({ asked: [] as string[], first: [] as (() => vo
 /** Queue of failures to return for the next runs of moves. */
 const mishaps = vi.hoisted((): { kind: "nameless"; name: string }[][] => []);
 
-vi.mock("../store/session", () => ({
+vi.mock("../store/session-startup", () => ({ startSession: () => Promise.resolve() }));
+vi.mock("../store/session-transport", () => ({
   async send({ t }: { readonly t: string }) {
     worker.asked.push(t);
     await Promise.resolve();
     for (const answer of worker.first.splice(0)) answer();
   },
-  startSession: () => Promise.resolve(),
-  knownHistory: () => [],
 }));
 vi.mock("../store/time-navigation", () => ({
   goBack: (how: string) => Promise.resolve(worker.asked.push(how)),

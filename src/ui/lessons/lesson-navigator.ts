@@ -9,7 +9,9 @@ import { usesStartStop } from "../../lessons/judge/unplanned-start-stop";
 import { useCluster } from "../store/cluster-store";
 import { applyDelta, type MutableScene } from "../store/indexed-scene";
 import { isSameCluster, currentRecording } from "../store/displayed-scene";
-import { knownHistory, openSession, send, startSession } from "../store/session";
+import { knownHistory } from "../store/session-history";
+import { openSession, startSession } from "../store/session-startup";
+import { send } from "../store/session-transport";
 import { coverStageDuring, setUpcomingCluster } from "../store/startup-progress";
 import { goBack, goTo } from "../store/time-navigation";
 import {

@@ -1,6 +1,6 @@
 /** Runs commands in the lesson's own shell session, for scripted moves and for checks that call `kubectl`. */
 import { demonstrate } from "../store/demonstration";
-import { send } from "../store/session";
+import { send } from "../store/session-transport";
 import { onTerminalEvent } from "../store/terminal-events";
 
 export const LESSON_SESSION = "lesson";

@@ -6,7 +6,7 @@ import { addName, holds, valueOf, withNames, type Names } from "../../lessons/ju
 import type { Command } from "../../worker/protocol/protocol";
 import { currentScene, useCluster } from "../store/cluster-store";
 import { fromSnapshot, type MutableScene } from "../store/indexed-scene";
-import { send } from "../store/session";
+import { send } from "../store/session-transport";
 import { cachedOutputOf, typeLine } from "./lesson-shell";
 
 export const SECOND = 1_000_000;

@@ -4,7 +4,8 @@ import { lessonAfter } from "./player";
 import { usePlayer } from "./player-state";
 import { ALL_LESSONS, allLessons, lessonsOf, positionInCourse } from "./catalog";
 
-vi.mock("../store/session", () => ({ send: () => Promise.resolve(), startSession: () => Promise.resolve() }));
+vi.mock("../store/session-startup", () => ({ startSession: () => Promise.resolve() }));
+vi.mock("../store/session-transport", () => ({ send: () => Promise.resolve() }));
 
 it.each([ALL_LESSONS, "a day"])("follows the order of the selected course: %s", (course) => {
   const list = lessonsOf(course);

@@ -6,17 +6,16 @@ import type { ClockView } from "../../worker/protocol/protocol";
 import { runLessonAction } from "../store/board";
 import { useCluster } from "../store/cluster-store";
 import { forgetRecordings, onFrame, onSnapshot } from "../store/displayed-scene";
-import { startSession } from "../store/session";
+import { startSession } from "../store/session-startup";
 import { select, useUi } from "../store/ui-store";
 import { changeLesson, openLesson, predict } from "./player";
 import { currentStepOf, usePlayer } from "./player-state";
 import { Work } from "./work";
 
-vi.mock("../store/session", () => ({
-  send: () => Promise.resolve(),
+vi.mock("../store/session-startup", () => ({
   startSession: vi.fn<() => Promise<void>>(() => Promise.resolve()),
-  knownHistory: () => [],
 }));
+vi.mock("../store/session-transport", () => ({ send: () => Promise.resolve() }));
 vi.stubGlobal("requestAnimationFrame", () => 0);
 
 const FILE = [

@@ -12,7 +12,7 @@ import { useCluster } from "../store/cluster-store";
 import type { MutableScene } from "../store/indexed-scene";
 import { leaveInside, lookInside } from "../store/inside";
 import { currentRecording, onSceneRecorded } from "../store/displayed-scene";
-import { send } from "../store/session";
+import { send } from "../store/session-transport";
 import { onNextBeatRequested, switchToBranch } from "../store/time-navigation";
 import { closePanel, select, setPanelOpen, toast, useUi } from "../store/ui-store";
 import { lessonMessages } from "./messages";

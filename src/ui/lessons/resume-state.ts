@@ -1,6 +1,6 @@
 /** Saves the lesson state in sessionStorage, so that a reload resumes it. */
 import { useCluster } from "../store/cluster-store";
-import { send } from "../store/session";
+import { send } from "../store/session-transport";
 import type { SavedStep } from "./player-reducer";
 import { usePlayer } from "./player-state";
 import type { Milestone } from "./lesson-navigator";

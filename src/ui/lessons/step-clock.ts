@@ -2,7 +2,7 @@
 import type { Lesson, Step } from "../../lessons/format/lesson";
 import type { PageRequest } from "../../worker/protocol/protocol";
 import { useCluster } from "../store/cluster-store";
-import { send } from "../store/session";
+import { send } from "../store/session-transport";
 import { SECOND } from "./moves";
 
 /** The response to the command that met a goal may still be in flight. */

@@ -13,7 +13,7 @@ import { findUnplannedStartStop } from "../../lessons/judge/unplanned-start-stop
 import type { MarkView } from "../../worker/protocol/protocol";
 import { useCluster } from "../store/cluster-store";
 import type { MutableScene } from "../store/indexed-scene";
-import { knownHistory } from "../store/session";
+import { knownHistory } from "../store/session-history";
 import { cachedOutputOf, clearOutputCache, lastLearnerOutput, LESSON_SESSION } from "./lesson-shell";
 import { isAction, SECOND } from "./moves";
 

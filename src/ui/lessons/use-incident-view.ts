@@ -2,7 +2,7 @@
 import { useEffect, useLayoutEffect } from "react";
 import type { Pace } from "../../worker/protocol/protocol";
 import { useCluster } from "../store/cluster-store";
-import { send } from "../store/session";
+import { send } from "../store/session-transport";
 import { setGapStart, useUi } from "../store/ui-store";
 import { showGap } from "../store/view";
 

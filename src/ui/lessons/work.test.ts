@@ -11,11 +11,8 @@ import { allLessons } from "./catalog";
 import { formatConditionProgress } from "./value";
 import { Work } from "./work";
 
-vi.mock("../store/session", () => ({
-  send: () => Promise.resolve(),
-  startSession: () => Promise.resolve(),
-  knownHistory: () => [],
-}));
+vi.mock("../store/session-startup", () => ({ startSession: () => Promise.resolve() }));
+vi.mock("../store/session-transport", () => ({ send: () => Promise.resolve() }));
 
 const web = {
   namespace: "default",

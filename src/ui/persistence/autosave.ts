@@ -10,7 +10,7 @@ import { spanText } from "../../i18n/text";
 import { userActionText } from "../../i18n/views";
 import { currentScene, useCluster } from "../store/cluster-store";
 import { sandboxHandler } from "../store/code-consent";
-import { beforeLeaving, openSession } from "../store/session";
+import { beforeLeaving, openSession } from "../store/session-startup";
 import { embedded, toast } from "../store/ui-store";
 import { sendToWorker } from "../store/worker-connection";
 import { hadCleanExit, setCleanExit } from "./clean-exits";

@@ -2,7 +2,7 @@
 import { trimEnd } from "../../shared/text/trim";
 import { persistenceMessages } from "../../i18n/persistence";
 import { requireCodeConsent } from "../store/code-consent";
-import { run } from "../store/session";
+import { run } from "../store/session-transport";
 import { enterLines } from "../store/typing";
 import { setDock, toast } from "../store/ui-store";
 import type { PackedFolder } from "./repository";

@@ -2,7 +2,7 @@
 import { persistenceMessages } from "../../i18n/persistence";
 import { useClasses } from "../store/classes";
 import { PASSWORD_MARK } from "../store/password-mark";
-import { openSession } from "../store/session";
+import { openSession } from "../store/session-startup";
 
 /** Browser visits saved by older builds lack the password mark, so match logins and field names. */
 const BROWSER_CREDENTIALS = /"session":"browser".*(?: -u |\/\/[^/ ]*:[^/ ]*@|(?:pass|pw|token)\w{0,9}=)/i;

@@ -5,7 +5,7 @@ import { captionToString } from "../../i18n/captions";
 import { clockText } from "../../i18n/units";
 import { currentScene, useCluster } from "../store/cluster-store";
 import { lookInside, useInside } from "../store/inside";
-import { openSession } from "../store/session";
+import { openSession } from "../store/session-startup";
 import { lookAtTime } from "../store/time-navigation";
 import { useUi } from "../store/ui-store";
 import { setView, showGap, useViewState } from "../store/view";

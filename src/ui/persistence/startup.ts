@@ -2,7 +2,7 @@
 import { persistenceMessages } from "../../i18n/persistence";
 import { hasSession, setAddress } from "../store/address";
 import { takeTwin } from "../store/bridge";
-import { openSession } from "../store/session";
+import { openSession } from "../store/session-startup";
 import { setUpcomingCluster } from "../store/startup-progress";
 import { hasLesson, openPanel, toast } from "../store/ui-store";
 import { listenForDrops } from "./files";

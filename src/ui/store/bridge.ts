@@ -97,3 +97,8 @@ export async function joinBridge(): Promise<void> {
   if (offer === undefined) useCluster.setState({ bridge: { status: "locked" } });
   else await sendToWorker({ t: "bridge", origin: location.origin, offer }).catch(() => undefined);
 }
+
+/** Makes the bridge route client requests to this tab. */
+export function claimClients(): void {
+  if (offersBridge()) void sendToWorker({ t: "focus" }).catch(() => undefined);
+}

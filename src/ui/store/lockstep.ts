@@ -9,7 +9,8 @@ import {
   type LeaderPosition,
 } from "../../worker/protocol/protocol";
 import { sceneOf, useCluster, type ClusterState } from "./cluster-store";
-import { followSession, knownHistory, onHistoryChanged } from "./session";
+import { knownHistory, onHistoryChanged } from "./session-history";
+import { followSession } from "./session-startup";
 import { returnToPresent, lookAt } from "./time-navigation";
 import { currentPodPlaces } from "./displayed-scene";
 import { sendToWorker as ask } from "./worker-connection";

@@ -19,7 +19,8 @@ import {
 import { useBoard } from "./board";
 import { currentScene, useCluster } from "./cluster-store";
 import { sandboxHandler } from "./code-consent";
-import { knownHistory, send } from "./session";
+import { knownHistory } from "./session-history";
+import { send } from "./session-transport";
 import { enterScenarioBranch } from "./time-navigation";
 import { closePanel, openPanel, select, useUi } from "./ui-store";
 

@@ -1,7 +1,7 @@
 /** Polls the worker for an entity's details while it is inspected and time advances. */
 import { useEffect, useState } from "react";
 import { rulesWriterOf, type Entity } from "./entity-mark";
-import { send } from "./session";
+import { send } from "./session-transport";
 import { useCluster } from "./cluster-store";
 import { useUi } from "./ui-store";
 import type { Inspection, InspectTarget } from "../../worker/protocol/protocol";

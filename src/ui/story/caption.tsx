@@ -17,7 +17,7 @@ import { useBoard } from "../store/board";
 import { useBuildProgress } from "../store/build-progress";
 import { isHeld, listsOf, sceneOf, useCluster } from "../store/cluster-store";
 import { useInside } from "../store/inside";
-import { run } from "../store/session";
+import { run } from "../store/session-transport";
 import { holdBeat } from "../store/time-navigation";
 import type { CaptionView } from "../../worker/protocol/protocol";
 import { CourseOffer } from "./course-offer";

@@ -8,7 +8,7 @@ import { useBoard } from "../store/board";
 import { followsClass } from "../store/classes";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";
-import { run } from "../store/session";
+import { run } from "../store/session-transport";
 import { useUi } from "../store/ui-store";
 import { CourseOffer, useCanOfferCourse } from "./course-offer";
 

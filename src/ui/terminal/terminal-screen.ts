@@ -8,7 +8,7 @@ import { onLines, onWritten, takeTyped } from "../store/typing";
 import { onDemonstration } from "../store/demonstration";
 import { focusEntity } from "../store/entity-mark";
 import { onKubectlNotes } from "../store/kubectl-log";
-import { send } from "../store/session";
+import { send } from "../store/session-transport";
 import { onTerminalEvent } from "../store/terminal-events";
 import { browse, highlight, select, setDock, useUi } from "../store/ui-store";
 import { trackOutputHeight } from "./output-height";

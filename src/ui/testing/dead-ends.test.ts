@@ -7,7 +7,8 @@ import { allLessons } from "../lessons/catalog";
 import { DEFAULT_CONFIG, useCluster } from "../store/cluster-store";
 import { onDemonstration } from "../store/demonstration";
 import { openWhatIf } from "../store/scenarios";
-import { openSession, run, send, startSession } from "../store/session";
+import { openSession, startSession } from "../store/session-startup";
+import { run, send } from "../store/session-transport";
 import { useUi } from "../store/ui-store";
 
 vi.mock("../store/worker-connection", () => import("./same-thread"));

@@ -19,7 +19,9 @@ import { reasonText } from "../../i18n/why";
 import { podStatusLabel } from "../stage/pods/pod-cell";
 
 const sent = vi.hoisted((): Command[] => []);
-vi.mock("../store/session", () => ({ run: (command: Command) => Promise.resolve(sent.push(command)) }));
+vi.mock("../store/session-transport", () => ({
+  run: (command: Command) => Promise.resolve(sent.push(command)),
+}));
 
 class FaultHarness {
   readonly world: ClusterHarness;

@@ -8,7 +8,8 @@ import { usePlayer } from "../lessons/player-state";
 import { useCluster } from "../store/cluster-store";
 import { onDemonstration } from "../store/demonstration";
 import { currentRecording } from "../store/displayed-scene";
-import { beforeLeaving, run, send, startSession } from "../store/session";
+import { beforeLeaving, startSession } from "../store/session-startup";
+import { run, send } from "../store/session-transport";
 import { nextBeat } from "../store/time-navigation";
 import { passWallTime } from "./same-thread";
 

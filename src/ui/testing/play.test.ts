@@ -10,7 +10,8 @@ import { giveUp, openLesson, predict, showMe, restoreLearnerBranch, toStep } fro
 import { usePlayer } from "../lessons/player-state";
 import { allLessons, parseCustomLesson, type CatalogLesson } from "../lessons/catalog";
 import { currentScene, useCluster } from "../store/cluster-store";
-import { send, startSession } from "../store/session";
+import { startSession } from "../store/session-startup";
+import { send } from "../store/session-transport";
 import { clusterNow } from "./same-thread";
 
 vi.mock("../store/worker-connection", () => import("./same-thread"));

@@ -4,7 +4,8 @@ import { openLesson, predict, startSavingResumeState, reopenLesson, toStep } fro
 import { usePlayer } from "../lessons/player-state";
 import { allLessons } from "../lessons/catalog";
 import { useCluster } from "../store/cluster-store";
-import { run, send, startSession } from "../store/session";
+import { startSession } from "../store/session-startup";
+import { run, send } from "../store/session-transport";
 
 vi.mock("../store/worker-connection", () => import("./same-thread"));
 vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));

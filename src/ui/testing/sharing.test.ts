@@ -5,7 +5,8 @@ import type { Visit } from "../browser/visit";
 import { findSensitiveContent, openWithConsent } from "../persistence/sensitive-content";
 import { useClasses } from "../store/classes";
 import { DEFAULT_CONFIG, useCluster } from "../store/cluster-store";
-import { send, startSession } from "../store/session";
+import { startSession } from "../store/session-startup";
+import { send } from "../store/session-transport";
 
 vi.mock("../store/worker-connection", () => import("./same-thread"));
 vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));

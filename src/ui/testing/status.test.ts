@@ -15,10 +15,10 @@ import { faults as FAULT_MESSAGES, type FaultMessages } from "../../i18n/en/faul
 let harness: ClusterHarness;
 let builder: SceneBuilder;
 
-vi.mock("../store/session", () => ({
+vi.mock("../store/session-startup", () => ({ startSession: async () => {} }));
+vi.mock("../store/session-transport", () => ({
   run: async (command: Command) => harness.do(command),
   requestApi: async (request: HttpRequestSpec) => harness.request(request),
-  startSession: async () => {},
 }));
 vi.mock("../store/cluster-store", () => ({
   currentScene: () => scene(),

@@ -10,7 +10,7 @@ import {
   useScenarios,
   openWhatIf,
 } from "../store/scenarios";
-import { startSession } from "../store/session";
+import { startSession } from "../store/session-startup";
 import { rowsOf } from "../scenarios/row-order";
 
 vi.mock("../store/worker-connection", () => import("./same-thread"));

@@ -10,7 +10,8 @@ import { suspendSession } from "../../persistence/autosave";
 import { useCluster } from "../../store/cluster-store";
 import { showTests, useController } from "../../store/controller";
 import { lookInside, useInside } from "../../store/inside";
-import { openSession, send } from "../../store/session";
+import { openSession } from "../../store/session-startup";
+import { send } from "../../store/session-transport";
 import { useTests } from "./store";
 
 interface ShownRun {

@@ -4,7 +4,7 @@ import { attempt } from "../../actions/requests";
 import { insideMessages } from "../../../i18n/inside";
 import { useCluster } from "../../store/cluster-store";
 import { lookInside } from "../../store/inside";
-import { send } from "../../store/session";
+import { send } from "../../store/session-transport";
 
 /** Any API server may get the request, so the view follows it. */
 function sendSample(chosen: string): void {

@@ -8,7 +8,7 @@ import { Button } from "../../components/button";
 import { insideMessages } from "../../../i18n/inside";
 import { text } from "../../../i18n/text";
 import { lookInside } from "../../store/inside";
-import { run, send } from "../../store/session";
+import { run, send } from "../../store/session-transport";
 
 const WELL_KNOWN: ReadonlyMap<string, string> = new Map([
   ["node-lifecycle-controller", "Node"],

@@ -6,7 +6,7 @@ import { attempt } from "../../actions/requests";
 import { Button } from "../../components/button";
 import { insideMessages } from "../../../i18n/inside";
 import { lookInside } from "../../store/inside";
-import { run, send } from "../../store/session";
+import { run, send } from "../../store/session-transport";
 import { sendToWorker } from "../../store/worker-connection";
 
 export interface ProxyProps {

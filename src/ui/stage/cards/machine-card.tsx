@@ -6,7 +6,7 @@ import { attempt } from "../../actions/requests";
 import { PowerSign } from "../../components/glyphs";
 import { text } from "../../../i18n/text";
 import { listsOf, sceneOf, useCluster } from "../../store/cluster-store";
-import { run } from "../../store/session";
+import { run } from "../../store/session-transport";
 import { useUi } from "../../store/ui-store";
 import { HostCard, HostName, HostSigns, HostSize, isRunning, NodeStatusLabel } from "./host-card";
 import { HostTimer, KubeletLease } from "./host-timer";

@@ -1,7 +1,7 @@
 /** Cutting and healing wires with the pointer. */
 import { attempt } from "../../actions/requests";
 import { text } from "../../../i18n/text";
-import { run } from "../../store/session";
+import { run } from "../../store/session-transport";
 
 /** Reconnects two hosts. "*" means all hosts. */
 export const heal = (a: string, b: string): void => attempt(text.menu.heal, run({ type: "heal", a, b }));

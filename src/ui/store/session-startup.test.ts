@@ -2,7 +2,8 @@ import { beforeEach, expect, it, vi } from "vitest";
 import type { ClientHandlers } from "../../worker/client/client";
 import type { PageRequest } from "../../worker/protocol/protocol";
 import { DEFAULT_CONFIG, useCluster } from "./cluster-store";
-import { recoverSession, startSession } from "./session";
+import { recoverSession } from "./session-recovery";
+import { startSession } from "./session-startup";
 
 const sent: PageRequest[] = [];
 let worker: ClientHandlers;

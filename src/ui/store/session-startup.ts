@@ -1,69 +1,19 @@
-/** Manages the session and its worker: starts it, mirrors its history and sends it requests. */
-import type { BranchesUpdate, Fatal, HistoryUpdate, ReplyTo, Snapshot } from "../../worker/client/client";
-import type {
-  WorkerApiResponse,
-  BranchRecord,
-  BridgeState,
-  ClusterConfig,
-  Command,
-  HistoryEntry,
-  HttpRequestSpec,
-  LeaderState,
-  PageRequest,
-} from "../../worker/protocol/protocol";
-import { actionLock, waitForUnlock } from "./action-lock";
-import { joinBridge, offersBridge } from "./bridge";
+/** Starts a session, or opens a saved one, and connects its worker to the stores. */
+import type { Fatal, Snapshot } from "../../worker/client/client";
+import type { BridgeState, ClusterConfig, LeaderState, PageRequest } from "../../worker/protocol/protocol";
+import { joinBridge } from "./bridge";
 import { DEFAULT_CONFIG, useCluster } from "./cluster-store";
 import { requireCodeConsent, sandboxHandler } from "./code-consent";
 import { resetLookahead, setLookahead } from "./lookahead";
 import { leaveInside } from "./inside";
 import { forgetRecordings, onBranches, onRecordedFrames, onFrame, onSnapshot } from "./displayed-scene";
-import {
-  dequeueActions,
-  flushDeferredActions,
-  setUpcomingCluster,
-  trackQueuedAction,
-  useStartupProgress,
-} from "./startup-progress";
+import { forgetHistory, mirrorBranches, mirrorHistory } from "./session-history";
+import { dequeueActions, flushDeferredActions, setUpcomingCluster } from "./startup-progress";
 import { emitTerminalEvents } from "./terminal-events";
-import { returnToPresent, resetPlayback, branchAtViewedInstant } from "./time-navigation";
+import { resetPlayback } from "./time-navigation";
 import { useUi } from "./ui-store";
 import { setView } from "./view";
 import { connectWorker, markDisconnected, sendToWorker } from "./worker-connection";
-
-/**
- * Mirror of the history, for recovery from a crashed or unresponsive worker. Only the current branch's entries grow.
- */
-let known: HistoryEntry[] = [];
-let branch = 0;
-const otherBranches = new Map<number, Pick<BranchRecord, "entries" | "engine" | "checkpoints">>();
-
-/** The current branch's history, as mirrored on the page. */
-export const knownHistory = (): readonly HistoryEntry[] => known;
-
-/** Called on each history change with the number of entries that are still valid. */
-let historyListener: (kept: number) => void = () => undefined;
-export const onHistoryChanged = (tell: (kept: number) => void): void => {
-  historyListener = tell;
-};
-
-function onHistory({ branch: to, kept, entries }: HistoryUpdate): void {
-  if (to !== branch) {
-    otherBranches.set(branch, { entries: [...known] });
-    otherBranches.delete(to);
-    branch = to;
-  }
-  known.splice(kept, Infinity, ...entries);
-  dequeueActions(entries.length);
-  historyListener(kept);
-}
-
-function onBranchNews({ branches, records = [] }: BranchesUpdate): void {
-  for (const record of records) otherBranches.set(record.id, record);
-  const existing = new Set(branches.branches.map(({ id }) => id));
-  for (const id of otherBranches.keys()) if (!existing.has(id)) otherBranches.delete(id);
-  onBranches(branches);
-}
 
 function onSilent(silent: boolean): void {
   useCluster.setState({ silent });
@@ -174,15 +124,22 @@ async function startAnew(first: Extract<PageRequest, { t: "init" | "follow" }>):
   requireCodeConsent(first.t === "follow" ? false : undefined);
   forgetRecordings();
   resetForSession(0);
-  known = [];
-  otherBranches.clear();
+  forgetHistory();
   await restartWorker(first);
 }
 
 /** Configuration of the cluster being started; the store still has the displayed one's. */
 let pendingConfig: ClusterConfig | null = null;
 
-function restartWorker(first: Extract<PageRequest, { t: "init" | "recover" | "follow" }>): Promise<unknown> {
+/** The inputs, besides the history, from which another worker rebuilds this session. */
+export function sessionSource(): { config: ClusterConfig; spare: boolean; twin?: string } {
+  const config = pendingConfig ?? useCluster.getState().config;
+  return { config, spare: allowsStandby(), ...(twin && twin.hash === config.twin && { twin: twin.text }) };
+}
+
+export function restartWorker(
+  first: Extract<PageRequest, { t: "init" | "recover" | "follow" }>,
+): Promise<unknown> {
   const config = first.t === "follow" ? first.lead.config : first.config;
   // Deferred actions belong to the old cluster.
   flushDeferredActions();
@@ -193,8 +150,14 @@ function restartWorker(first: Extract<PageRequest, { t: "init" | "recover" | "fo
     snapshot: onWorkerSnapshot,
     frame: onFrame,
     terminal: emitTerminalEvents,
-    history: onHistory,
-    branches: onBranchNews,
+    history(update) {
+      dequeueActions(update.entries.length);
+      mirrorHistory(update);
+    },
+    branches(update) {
+      mirrorBranches(update);
+      onBranches(update.branches);
+    },
     film: onRecordedFrames,
     silent: onSilent,
     reached: (reached) => useCluster.setState({ reached }),
@@ -218,63 +181,3 @@ function restartWorker(first: Extract<PageRequest, { t: "init" | "recover" | "fo
   if (first.t !== "follow") void joinBridge();
   return sendToWorker(first);
 }
-
-export const hasHistory = (): boolean => known.length > 0;
-
-/**
- * Replays the history in a fresh worker after a crash or hang, and leaves the cluster paused. `withoutLast` omits
- * the last action, which may have been the cause.
- * @param entries the part of the current branch to replay
- */
-export async function recoverSession(
-  withoutLast: boolean,
-  entries: readonly HistoryEntry[] = known,
-): Promise<void> {
-  const { config: currentConfig, branches: view } = useCluster.getState();
-  const config = pendingConfig ?? currentConfig;
-  const branches = view.branches.map(({ id, name, to }): BranchRecord => {
-    const record = id === branch ? { entries } : (otherBranches.get(id) ?? { entries: [] });
-    return { id, name, time: to, ...record };
-  });
-  // The first worker may have failed before it reported a branch.
-  if (branches.length === 0) branches.push({ id: branch, name: "", time: 0, entries: [] });
-  await restartWorker({
-    ...{ t: "recover", config, branch, branches, withoutLast, spare: allowsStandby() },
-    ...(twin?.hash === config.twin && twin !== undefined && { twin: twin.text }),
-  });
-}
-
-/** Makes the bridge route client requests to this tab. */
-export function claimClients(): void {
-  if (offersBridge()) void sendToWorker({ t: "focus" }).catch(() => undefined);
-}
-
-const PLAYBACK_REQUESTS: ReadonlySet<PageRequest["t"]> = new Set(["pause", "pace", "step", "run-until"]);
-
-/**
- * Sends a request to the worker. Mutations apply at the instant that the stage shows. Those of the user wait for a
- * lesson's setup.
- */
-export function send<R extends PageRequest>(
-  request: R,
-  origin: "user" | "lesson" = "user",
-): Promise<ReplyTo<R>> {
-  const { t } = request;
-  const isMutation = t === "command" || t === "request" || t === "shell";
-  if (actionLock() && isMutation && origin === "user") return waitForUnlock().then(() => send(request));
-  const isOrdered = isMutation || PLAYBACK_REQUESTS.has(t);
-  if (isOrdered) flushDeferredActions();
-  if (isMutation) branchAtViewedInstant();
-  if (t === "run-until" || t === "step") returnToPresent();
-  const reply = sendToWorker(request);
-  const mustWait = useCluster.getState().precomputed || useStartupProgress.getState().queued.length > 0;
-  if (mustWait && isOrdered) trackQueuedAction(reply);
-  return reply;
-}
-
-/** Applies a command to the cluster. */
-export const run = (command: Command): Promise<unknown> => send({ t: "command", command });
-
-/** Sends an API request from the workstation. Resolves when the response arrives in simulated time. */
-export const requestApi = (request: HttpRequestSpec): Promise<WorkerApiResponse> =>
-  send({ t: "request", request });
