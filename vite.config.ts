@@ -35,6 +35,7 @@ const SIMULATION = testsIn(
   "worker",
   "server",
   "cli",
+  "cli-support",
   "conformance",
   "check",
   "library",

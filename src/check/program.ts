@@ -8,7 +8,7 @@ import type { History } from "../sim/cluster/commands";
 import { sessionOf, writeSession } from "../sim/cluster/history/saved-session";
 import { SECOND } from "../sim/kernel/time";
 import { faultText } from "../i18n/twin-faults";
-import { printableJson, printableLines } from "../cli/printable";
+import { printableJson, printableLines } from "../cli-support/printable";
 import { annotatedMinimums, minimumOf, unknownNames, defaultMinimum } from "./input/min-replicas";
 import { baselineOf, readBaseline, unmatchedIn } from "./input/baseline";
 import { coveredEntries } from "./evaluation/coverage";

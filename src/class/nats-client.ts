@@ -6,7 +6,7 @@ import { jetstream, jetstreamManager, type ConsumerMessages, type JetStreamClien
 import { headers, wsconnect, type NatsConnection, type Subscription } from "@nats-io/nats-core";
 import { COMPACTION_KEYS, type ClassEntry, type StudentEntry } from "./entry";
 import { AppendRefusedError } from "./memory-log";
-import type { NatsOffer } from "./offer";
+import type { NatsOffer } from "../shared/contracts/class-offer";
 import { parseStudentEntry } from "./student-entry";
 
 const RETRY_MS = 1000;

@@ -7,7 +7,7 @@ import type { ClassEntry, StudentEntry } from "./entry";
 import { AppendRefusedError } from "./memory-log";
 import type { ClassLogs, Log } from "./log";
 import type { NatsClient } from "./nats-client";
-import type { NatsOffer } from "./offer";
+import type { NatsOffer } from "../shared/contracts/class-offer";
 import { ServerLogs } from "./server-logs";
 import { NATS_PATH } from "./wire";
 

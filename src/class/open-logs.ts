@@ -1,7 +1,7 @@
 /** Selects and opens the transport for a page's class logs. */
 import type { ClassLogs } from "./log";
 import { NatsLogs } from "./nats-logs";
-import { CLASS_KEY_HEADER, CLASS_PATH, type ClassOffer } from "./offer";
+import { CLASS_KEY_HEADER, CLASS_PATH, type ClassOffer } from "../shared/contracts/class-offer";
 import { ServerLogs } from "./server-logs";
 import { openTabLogs } from "./tab-logs";
 

@@ -1,6 +1,6 @@
 /** The protocol between a page and the class server's logs: JSON messages over one WebSocket. */
 import type { LogName } from "./entry";
-import { CLASS_PATH } from "./offer";
+import { CLASS_PATH } from "../shared/contracts/class-offer";
 
 export const LOG_PATH = `${CLASS_PATH}/log`;
 /** Proxies to the class's NATS server, if any. */

@@ -4,7 +4,7 @@ import { createInterface } from "node:readline";
 import { hashAt } from "./hash-at";
 import { stopOnSignal } from "./main";
 import { parseOptions, usage } from "./options";
-import { printableLines } from "./printable";
+import { printableLines } from "../cli-support/printable";
 import { buildHelp, runBuildLine } from "../server/build-prompt";
 import { serve } from "../server/serve";
 import { ControllerTimeout } from "../shared/controller-timeout";

@@ -2,7 +2,7 @@
 import { availableParallelism } from "node:os";
 import process from "node:process";
 import { parseArgs } from "node:util";
-import { printableJson } from "../../cli/printable";
+import { printableJson } from "../../cli-support/printable";
 import { EXERCISE_IDS } from "../../controller-tests/exercises";
 import { TEST_IDS } from "../../controller-tests/results";
 import { UserError } from "../../shared/user-error";

@@ -1,6 +1,6 @@
 /** Formats the results of `kubarium test-controller`. Messages and file names may hold a student's text. */
 import { isDeepStrictEqual } from "node:util";
-import { printable } from "../../cli/printable";
+import { printable } from "../../cli-support/printable";
 import { TEST_IDS } from "../../controller-tests/results";
 import { testResultMessages } from "../../i18n/test-results";
 import type { FileReport, TestReport } from "./test-files";

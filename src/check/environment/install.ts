@@ -1,6 +1,6 @@
 /** Prepares the scenarios: builds a cluster, generates missing objects and deploys the manifests. */
 import { ok, type Result } from "../../shared/result";
-import { fromFiles } from "../../cli/twin/sources";
+import { fromFiles } from "../../cli-support/twin-sources";
 import { adaptManifest, isSkippedHook, needsIpv6 } from "./adapt-manifests";
 import { stubAssumptions } from "./stubs";
 import { clusterFor, unchangedCluster, type GeneratedCluster } from "./generated-cluster";

@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { UserError } from "../../shared/user-error";
 import { compareText } from "../../shared/text/compare";
 import { isRecord } from "../../shared/data/record";
-import { printableJson } from "../../cli/printable";
+import { printableJson } from "../../cli-support/printable";
 import {
   FINDING_KINDS,
   SCENARIO_KINDS,

@@ -12,7 +12,7 @@ import { findByName, findKind } from "../../sim/api/registry";
 import { itemsOf, valuesIn } from "../../sim/api/text/manifest";
 import type { Fields } from "../../twin/reading/objects";
 import { textOf } from "../../twin/reading/text";
-import { filesAt } from "../../cli/twin/files";
+import { filesAt } from "../../cli-support/dump-files";
 
 const STANDARD_INPUT: ReadonlySet<string> = new Set(["-", "/dev/stdin", "/dev/fd/0"]);
 

@@ -2,7 +2,7 @@
 import { UserError } from "../../shared/user-error";
 import { at, isRecord } from "../../shared/data/record";
 import type { Fields } from "../../twin/reading/objects";
-import { numberIn } from "../../cli/options";
+import { numberIn } from "../../cli-support/cluster-flags";
 import { idOf } from "./manifests";
 
 export const AT_LEAST_ANNOTATION = "kubarium/at-least";

@@ -2,7 +2,7 @@ import { parseArgs } from "node:util";
 import { isUserError } from "../../shared/user-error";
 import { err, ok, type Result } from "../../shared/result";
 import type { ClusterConfig } from "../../sim/cluster/commands";
-import { CLUSTER_FLAGS, CLUSTER_USAGE, clusterConfigFromFlags } from "../../cli/options";
+import { CLUSTER_FLAGS, CLUSTER_USAGE, clusterConfigFromFlags } from "../../cli-support/cluster-flags";
 import { parseExternal, type ExternalObject } from "./external";
 import { AT_LEAST_ANNOTATION, parseMinimums, type Minimums } from "./min-replicas";
 import { argumentsIn, SETTINGS_FILE } from "./settings";

@@ -1,5 +1,5 @@
 /** The report as JUnit XML: one test case for the startup, and one for each scenario. */
-import { printable } from "../../cli/printable";
+import { printable } from "../../cli-support/printable";
 import { escapeMarkup } from "../../shared/text/markup";
 import type { Report } from "./report";
 import { titleOf } from "./sections";

@@ -1,6 +1,6 @@
 /** A report as GitHub's Markdown, for the summary of a job. */
 import { Buffer } from "node:buffer";
-import { printable } from "../../cli/printable";
+import { printable } from "../../cli-support/printable";
 import type { Report } from "./report";
 import { acceptedLines, assumptionLines, notTriedLines, failingWorkloads, setupLines } from "./sections";
 import { sessionFileNotes, verdictText } from "./verdict";

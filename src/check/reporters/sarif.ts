@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { groupBy } from "../../shared/data/group-by";
-import { printable, printableJson } from "../../cli/printable";
+import { printable, printableJson } from "../../cli-support/printable";
 import { fails, FINDING_KINDS, SCENARIO_KINDS, keyOf, type WorkloadFinding } from "../evaluation/findings";
 import type { Report } from "./report";
 import { findingLine, fullTitleOf } from "./sections";

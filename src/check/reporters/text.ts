@@ -1,5 +1,5 @@
 /** The report as plain text, for a terminal or a log. */
-import { printable } from "../../cli/printable";
+import { printable } from "../../cli-support/printable";
 import type { Report } from "./report";
 import { acceptedLines, assumptionLines, failingWorkloads, notTriedLines, setupLines } from "./sections";
 import { sessionFileNotes, verdictText } from "./verdict";

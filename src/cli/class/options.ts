@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { isIP } from "node:net";
 import { parseArgs } from "node:util";
 import { err, ok, type Result } from "../../shared/result";
-import { numberIn } from "../options";
+import { numberIn } from "../../cli-support/cluster-flags";
 import type { NatsUser } from "../../server/class/nats-check";
 import type { ClassNats } from "../../server/class/serve";
 

@@ -4,9 +4,9 @@ import { parseArgs } from "node:util";
 import { err, ok, type Result } from "../../shared/result";
 import { DUMP_COMMAND, type Twin } from "../../shared/contracts/twin";
 import { anonymizeTwin } from "../../twin/anonymize";
-import { printable, printableLines } from "../printable";
+import { printable, printableLines } from "../../cli-support/printable";
 import { selfCheck } from "../../check/program";
-import { fromContext, fromFiles } from "./sources";
+import { fromContext, fromFiles } from "../../cli-support/twin-sources";
 
 const usage = (command: string): string => `usage: ${command} FILE|FOLDER… [options]
        ${command} --context NAME [options]

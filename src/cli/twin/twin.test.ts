@@ -7,10 +7,10 @@ import { syntheticClusterDump } from "../../twin/synthetic-dump";
 import { readDump } from "../../twin/reading/read-dump";
 import { OneTime } from "../../server/bridge/one-time";
 import { configOfTwin } from "./config";
-import { listCluster } from "./kubectl";
-import { filesAt } from "./files";
+import { listCluster } from "../../cli-support/list-cluster";
+import { filesAt } from "../../cli-support/dump-files";
 import { parseTwinOptions } from "./program";
-import { fromFiles } from "./sources";
+import { fromFiles } from "../../cli-support/twin-sources";
 
 let dir: string;
 const inDir = (...parts: string[]): string => path.join(dir, ...parts);

@@ -1,4 +1,4 @@
-import { CLASS_PATH } from "../../class/offer";
+import { CLASS_PATH } from "../../shared/contracts/class-offer";
 import { forbidden } from "../../sim/api/requests/status";
 import { ApiListener } from "../api-listener";
 import { ownHosts, constantTimeEqual, secret } from "../guard";

@@ -9,7 +9,7 @@ import { WebSocket } from "ws";
 import type { ClassEntry, StudentEntry } from "../../class/entry";
 import { AppendRefusedError } from "../../class/memory-log";
 import type { Log } from "../../class/log";
-import { CLASS_KEY_HEADER, type ClassOffer } from "../../class/offer";
+import { CLASS_KEY_HEADER, type ClassOffer } from "../../shared/contracts/class-offer";
 import { ServerLogs } from "../../class/server-logs";
 import { LOG_PATH, LOG_PROTOCOL, type ToPage, type ToServer } from "../../class/wire";
 import type { BridgeOffer } from "../../worker/protocol/bridge";

@@ -2,7 +2,7 @@
 import type { IncomingMessage } from "node:http";
 import type { Duplex } from "node:stream";
 import { WebSocketServer, type WebSocket } from "ws";
-import type { Role } from "../../class/offer";
+import type { Role } from "../../shared/contracts/class-offer";
 import { LOG_HEARTBEAT_MS } from "../../class/wire";
 import { ConnectionLimiter } from "./limits";
 import { Member } from "./member";

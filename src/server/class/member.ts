@@ -2,7 +2,7 @@
 import type { WebSocket } from "ws";
 import { COMPACTION_KEYS, type LogName } from "../../class/entry";
 import type { CompactionKeyOf } from "../../class/memory-log";
-import type { Role } from "../../class/offer";
+import type { Role } from "../../shared/contracts/class-offer";
 import { parseStudentEntry } from "../../class/student-entry";
 import type { ToPage, ToServer } from "../../class/wire";
 import { RateLimiter } from "./limits";

@@ -2,7 +2,7 @@
 import type { IncomingMessage } from "node:http";
 import { isIPv6 } from "node:net";
 import type { Duplex } from "node:stream";
-import type { ClassOffer, Role } from "../../class/offer";
+import type { ClassOffer, Role } from "../../shared/contracts/class-offer";
 import { LOG_PATH, LOG_PROTOCOL, NATS_PATH } from "../../class/wire";
 import { forbidden, serviceUnavailable } from "../../sim/api/requests/status";
 import type { Status } from "../../sim/api/types";

@@ -1,5 +1,10 @@
 /** The HTTP routes exposed to a class: the page's files and the client's role. */
-import { CLASS_KEY_HEADER, CLASS_META, CLASS_PATH, type ClassOffer } from "../../class/offer";
+import {
+  CLASS_KEY_HEADER,
+  CLASS_META,
+  CLASS_PATH,
+  type ClassOffer,
+} from "../../shared/contracts/class-offer";
 import { targetOf } from "../handler";
 import { PAGE_HEADERS, pageFiles } from "../page-files";
 import type { AllowedHosts } from "./allowed-hosts";

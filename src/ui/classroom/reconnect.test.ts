@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { MemoryLog } from "../../class/memory-log";
 import type { ClassLogs } from "../../class/log";
-import type { ClassOffer } from "../../class/offer";
+import type { ClassOffer } from "../../shared/contracts/class-offer";
 import { stayConnected } from "./reconnect";
 
 it("opens new logs if the server has another class after a reconnect", async () => {

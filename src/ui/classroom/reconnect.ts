@@ -1,6 +1,6 @@
 /** Keeps a device in its server's class, also when the server restarts with a new class. */
 import type { ClassLogs } from "../../class/log";
-import type { ClassOffer } from "../../class/offer";
+import type { ClassOffer } from "../../shared/contracts/class-offer";
 
 const RETRY_MS = 3000;
 

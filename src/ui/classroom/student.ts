@@ -4,7 +4,7 @@ import type { Board } from "../../class/board";
 import { COMPACTION_KEYS, type ClassEntry, type ClusterEntry, type StudentEntry } from "../../class/entry";
 import { MemoryLog } from "../../class/memory-log";
 import type { ClassLogs } from "../../class/log";
-import type { ClassOffer } from "../../class/offer";
+import type { ClassOffer } from "../../shared/contracts/class-offer";
 import { fetchClassOffer, openLogs } from "../../class/open-logs";
 import { DEFAULT_VIEW } from "../../shared/contracts/views";
 import { useCluster } from "../store/cluster-store";

@@ -1,7 +1,7 @@
 /** Tracks whether a class or teacher's console is attached. Their code is loaded only if so. */
 import { create } from "zustand";
 import { onConsole } from "../../class/window-discovery";
-import { CLASS_META, type ClassOffer } from "../../class/offer";
+import { CLASS_META, type ClassOffer } from "../../shared/contracts/class-offer";
 
 export interface Classes {
   /** The class that other devices can join; null: there is none. */

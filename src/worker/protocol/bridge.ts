@@ -3,7 +3,7 @@
  * tab are JSON. Messages from the tab are a JSON header line followed by the payload, so long lists can be forwarded
  * without parsing.
  */
-import type { ClassOffer } from "../../class/offer";
+import type { ClassOffer } from "../../shared/contracts/class-offer";
 import type { Command, HttpRequestSpec } from "../../sim/cluster/commands";
 
 /** Path of the bridge on the page's server. */

@@ -1,8 +1,8 @@
 /** Lists a dump's files on the local disk. Their contents are read lazily. */
 import { readdirSync, readFileSync, statSync, type Dirent } from "node:fs";
 import path from "node:path";
-import { compareText } from "../../shared/text/compare";
-import type { DumpFile } from "../../twin/reading/read-dump";
+import { compareText } from "../shared/text/compare";
+import type { DumpFile } from "../twin/reading/read-dump";
 
 /** @throws if a path does not exist */
 export function filesAt(paths: readonly string[]): readonly DumpFile[] {

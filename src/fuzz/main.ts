@@ -7,8 +7,8 @@ import process from "node:process";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { isMainThread, Worker } from "node:worker_threads";
-import "../../../lazy/whole";
-import { serve, type FuzzMessage, type FuzzJob } from "./worker";
+import "../lazy/whole";
+import { serve, type FuzzMessage, type FuzzJob } from "../sim/testing/fuzz/worker";
 
 const FOLDER = "reports/fuzz";
 const USAGE = `usage: npm run fuzz -- [--minutes N] [--threads N] [--seed N]

@@ -1,8 +1,8 @@
 /** Reads a real cluster with the user's kubectl, which handles their certificates, tokens, plugins and proxies. */
 import { spawn } from "node:child_process";
 import process from "node:process";
-import { err, ok, type Result } from "../../shared/result";
-import { DUMP_COMMAND, DUMP_REQUEST } from "../../shared/contracts/twin";
+import { err, ok, type Result } from "../shared/result";
+import { DUMP_COMMAND, DUMP_REQUEST } from "../shared/contracts/twin";
 
 export interface ClusterListing {
   readonly json: Uint8Array;

@@ -1,14 +1,14 @@
 /** Builds a twin from files, or from a cluster read with the user's kubectl. */
 import path from "node:path";
-import { UserError } from "../../shared/user-error";
-import { nameOfTwin, type Guess, type Twin } from "../../shared/contracts/twin";
-import "../../lazy/whole";
-import { classifyInput } from "../../twin/classify-input";
-import { formatReadProblem } from "../../twin/reading/problem";
-import { readDump, type DumpFile } from "../../twin/reading/read-dump";
-import { twinOf } from "../../twin/read-twin";
-import { filesAt } from "./files";
-import { listCluster } from "./kubectl";
+import { UserError } from "../shared/user-error";
+import { nameOfTwin, type Guess, type Twin } from "../shared/contracts/twin";
+import "../lazy/whole";
+import { classifyInput } from "../twin/classify-input";
+import { formatReadProblem } from "../twin/reading/problem";
+import { readDump, type DumpFile } from "../twin/reading/read-dump";
+import { twinOf } from "../twin/read-twin";
+import { filesAt } from "./dump-files";
+import { listCluster } from "./list-cluster";
 
 /** @throws a user-facing error if the files contain no cluster */
 export async function fromFiles(paths: readonly string[]): Promise<Twin> {
