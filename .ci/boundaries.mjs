@@ -1,23 +1,25 @@
 #!/usr/bin/env node
 // @ts-check
 /**
- * Checks imports against boundaries.json, and rejects import cycles.
+ * Checks imports against boundaries.json, and rejects import cycles between files and between the folders of src.
  *
  * A zone is a folder or a file. A file belongs to the zone with the longest matching path; `*` matches one segment,
  * so each folder under src/ui is its own zone. A zone may import itself, the zones in `may`, those in `types` (with
- * `import type` only), and its `packages`. Type-only cycles are allowed. `needsIn` names a file in the zone whose
- * `needs` lists sibling folders that it may also import. The `never` rules apply to zones and tests alike.
+ * `import type` only), and its `packages`. `needsIn` names a file in the zone whose `needs` lists sibling folders
+ * that it may also import. The `never` rules apply to zones and tests alike.
+ *
+ * Files of one top-level folder may form a type-only cycle; the folders themselves may not.
  */
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
 import { fileURLToPath } from "node:url";
-import { parseSync } from "vite";
+import { parseSync, Visitor } from "vite";
 import { parse } from "yaml";
 
 /**
  * @typedef {{ path: string, may: string[], types?: string[], packages?: string[], needsIn?: string }} Zone
- * @typedef {{ why: string, from: string[], except?: string[], to: string[] }} Never
+ * @typedef {{ why: string, from: string[], to: string[] }} Never
  * @typedef {{ may: string[], packages: string[] }} Tests
  * @typedef {{ zones: Zone[], never?: Never[], tests: Tests, onlyTestsImport: string[] }} Table
  * @typedef {{ from: string, specifier: string, typeOnly: boolean }} Import
@@ -35,7 +37,8 @@ const isUnder = (file, prefix) =>
  * @param {string} file @param {string} source @returns {Import[]}
  */
 export function importsOf(file, source) {
-  const { module } = parseSync(file, source);
+  const parsed = parseSync(file, source);
+  const { module } = parsed;
   /** @type {Import[]} */
   const found = [];
   for (const { moduleRequest, entries } of module.staticImports) {
@@ -50,6 +53,12 @@ export function importsOf(file, source) {
   for (const { moduleRequest } of module.dynamicImports) {
     const text = source.slice(moduleRequest.start, moduleRequest.end);
     if (/^["'`]/.test(text)) found.push({ from: file, specifier: text.slice(1, -1), typeOnly: false });
+  }
+  // The module record omits `import("./x").Type`. Reading the syntax tree is slow, so it is done only if needed.
+  if (source.split("import(").length - 1 > module.dynamicImports.length) {
+    new Visitor({
+      TSImportType: (node) => found.push({ from: file, specifier: node.source.value, typeOnly: true }),
+    }).visit(parsed.program);
   }
   return found;
 }
@@ -99,10 +108,7 @@ export function violation(table, edge, target) {
     return `${edge.from}: package "${name}" is not for ${root}`;
   }
   const rule = table.never?.find(
-    ({ from, except = [], to }) =>
-      !except.some((p) => isUnder(edge.from, p)) &&
-      from.some((p) => isUnder(edge.from, p)) &&
-      to.some((p) => isUnder(target, p)),
+    ({ from, to }) => from.some((p) => isUnder(edge.from, p)) && to.some((p) => isUnder(target, p)),
   );
   if (rule) return `${edge.from} must not import ${target}: ${rule.why}`;
   const inHarness = isTest || table.onlyTestsImport.some((p) => isUnder(edge.from, p));
@@ -144,6 +150,33 @@ export function cycles(graph) {
   return found;
 }
 
+/**
+ * Finds cycles between the top-level folders of src, and names one import for each step. Test files are left out:
+ * nothing imports them, so they add no dependency to their folder.
+ * @param {readonly (readonly [from: string, target: string])[]} imports @returns {string[]}
+ */
+export function folderCycles(imports) {
+  /** @type {Map<string, string[]>} */
+  const graph = new Map();
+  /** @type {Map<string, string>} */
+  const examples = new Map();
+  for (const [from, target] of imports) {
+    const [source, other] = [topFolderOf(from), topFolderOf(target)];
+    if (!source || !other || source === other || TEST.test(from) || examples.has(`${source} ${other}`))
+      continue;
+    examples.set(`${source} ${other}`, `${from} imports ${target}`);
+    graph.set(source, [...(graph.get(source) ?? []), other]);
+  }
+  return cycles(graph).map((cycle) => {
+    const folders = cycle.split(" > ");
+    const steps = folders.slice(1).map((folder, i) => examples.get(`${folders[i]} ${folder}`));
+    return `folder cycle: ${cycle} (${steps.join("; ")})`;
+  });
+}
+
+/** @param {string} file @returns {string | undefined} */
+const topFolderOf = (file) => /^src\/[^/]+/.exec(file)?.[0];
+
 /** @param {string} from @param {string} specifier @returns {string | undefined} */
 function resolve(from, specifier) {
   const base = path.posix.join(path.posix.dirname(from), specifier.replace(/\?.*$/, ""));
@@ -166,6 +199,8 @@ export function check(table) {
   const problems = [];
   /** @type {Map<string, string[]>} */
   const graph = new Map();
+  /** @type {[from: string, target: string][]} */
+  const imports = [];
   for (const file of [...filesUnder("src"), ...filesUnder("e2e")]) {
     /** @type {string[]} */
     const values = [];
@@ -179,10 +214,11 @@ export function check(table) {
       }
       const problem = violation(table, edge, target);
       if (problem) problems.push(problem);
+      if (target) imports.push([file, target]);
       if (target && !edge.typeOnly) values.push(target);
     }
   }
-  return [...problems, ...cycles(graph).map((cycle) => `circle: ${cycle}`)];
+  return [...problems, ...cycles(graph).map((cycle) => `file cycle: ${cycle}`), ...folderCycles(imports)];
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {

@@ -1,6 +1,9 @@
-import { readFileSync } from "node:fs";
-import { describe, expect, it } from "vitest";
-import { cycles, importsOf, violation, zoneOf } from "./boundaries.mjs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import process from "node:process";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { check, cycles, importsOf, violation, zoneOf } from "./boundaries.mjs";
 
 const table = {
   zones: [
@@ -27,6 +30,8 @@ describe("importsOf", () => {
     [`export { a } from "./x";`, "./x", false],
     [`export type { A } from "./x";`, "./x", true],
     [`const x = await import("./x");`, "./x", false],
+    [`type A = import("./x").A;`, "./x", true],
+    [`let x: typeof import("./x");`, "./x", true],
   ])("%s", (source, specifier, typeOnly) => {
     expect(importsOf("a.ts", source)).toEqual([{ from: "a.ts", specifier, typeOnly }]);
   });
@@ -123,5 +128,49 @@ describe("cycles", () => {
         ]),
       ),
     ).toEqual([]);
+  });
+});
+
+describe("cycles between top-level folders", () => {
+  /** Checks a source tree in which the zones permit every import. */
+  function problemsIn(files: Readonly<Record<string, string>>): string[] {
+    const before = process.cwd();
+    const root = mkdtempSync(path.join(tmpdir(), "boundaries-"));
+    onTestFinished(() => {
+      process.chdir(before);
+      rmSync(root, { recursive: true });
+    });
+    process.chdir(root);
+    const leaves = { "a/leaf.ts": "", "b/leaf.ts": "", "c/leaf.ts": "" };
+    for (const [file, source] of Object.entries({ ...leaves, ...files })) {
+      mkdirSync(path.dirname(`src/${file}`), { recursive: true });
+      writeFileSync(`src/${file}`, source);
+    }
+    return check({ ...table, zones: [{ path: "src/*", may: ["src"] }] });
+  }
+  const aImportsB = { "a/main.ts": `import "../b/leaf";` };
+
+  it.each([
+    `import { a } from "../a/leaf";`,
+    `import type { A } from "../a/leaf";`,
+    `export type { A } from "../a/leaf";`,
+    `export * from "../a/leaf";`,
+    `await import("../a/leaf");`,
+    `type A = import("../a/leaf").A;`,
+  ])("rejects one that is closed by %s", (source) => {
+    expect(problemsIn({ ...aImportsB, "b/main.ts": source })).toEqual([
+      "folder cycle: src/a > src/b > src/a (src/a/main.ts imports src/b/leaf.ts; src/b/main.ts imports src/a/leaf.ts)",
+    ]);
+  });
+
+  it("rejects one through three folders and a test helper", () => {
+    const others = { "b/main.ts": `import "../c/leaf";`, "c/testing/helper.ts": `import "../../a/leaf";` };
+    expect(problemsIn({ ...aImportsB, ...others })).toEqual([
+      expect.stringContaining("src/a > src/b > src/c > src/a"),
+    ]);
+  });
+
+  it("accepts imports in one direction, and a test file that imports against it", () => {
+    expect(problemsIn({ ...aImportsB, "b/main.test.ts": `import "../a/leaf";` })).toEqual([]);
   });
 });
