@@ -10,24 +10,31 @@ import { startSession } from "../store/session-startup";
 import { send } from "../store/session-transport";
 import { goBack, lookAtNextCaption, toggleRecordingPlayback } from "../store/time-navigation";
 import {
-  DENSITIES,
   browse,
-  openPanel,
-  recentre,
+  closeTopLayer,
+  getDockTab,
+  isLayerOpen,
+  openLayer,
   select,
+  setLayerOpen,
+  toggleLayer,
+  useNavigation,
+} from "../store/navigation";
+import { viewOf, type DockTab } from "../store/navigation/layers";
+import {
+  DENSITIES,
+  recentre,
   setDensity,
   setSingleKeys,
   setTheme,
   toast,
-  toggleSystemPods,
+  toggleUi,
   useUi,
 } from "../store/ui-store";
-import type { DockTab } from "../store/ui-store";
 import { followItAction } from "./inside-actions";
-import { closeInnermost } from "./layers";
 import { attempt } from "./requests";
+import { setDock } from "../store/navigation";
 import type { Action } from "./types";
-import { viewActions } from "./view-actions";
 import { whatIfAction } from "./what-if";
 import { writeController } from "./write-controller";
 
@@ -52,12 +59,7 @@ function step(kind: StepKind): void {
   else attempt(text.transport.step, send({ t: "step", kind }).then(notifyIdle));
 }
 
-const toggle = (
-  key: "present" | "truth" | "legend" | "help" | "list" | "cutting" | "palette" | "learning",
-): void => useUi.setState((state) => ({ [key]: !state[key] }));
-
-const toggleDock = (tab: DockTab): void =>
-  useUi.setState((state) => ({ dock: state.dock === tab ? null : tab }));
+const toggleDock = (tab: DockTab): void => setDock(getDockTab() === tab ? null : tab);
 
 /** Opens the presenter console. It controls this stage even if another stage detects it first. */
 function openConsole(): void {
@@ -78,7 +80,7 @@ export const undoAction: Action = {
   id: "undo",
   group: "time",
   keys: ["Z", "←"],
-  label: () => (useUi.getState().stageHidden ? text.transport.undo : undoLabel(useCluster.getState())),
+  label: () => (isLayerOpen("terminal") ? text.transport.undo : undoLabel(useCluster.getState())),
   enabled: () => {
     const { clock, rewinding } = useCluster.getState();
     return clock.marks.length > rewinding;
@@ -148,9 +150,9 @@ export const terminalAction: Action = {
   main: () => text.transport.terminal,
 };
 
-export const closeAction: Action = view("close", "Esc", () => text.inspector.close, closeInnermost);
+export const closeAction: Action = view("close", "Esc", () => text.inspector.close, closeTopLayer);
 
-export const globalActions: readonly Action[] = [
+const timeActions = [
   playAction,
   stepAction,
   nextAction,
@@ -158,14 +160,20 @@ export const globalActions: readonly Action[] = [
   undoAction,
   restartAction,
   whatIfAction,
-  followItAction,
-  ...viewActions,
-  { id: "system-pods", group: "view", label: () => text.top.systemPods, perform: toggleSystemPods },
+];
+
+const pageActions: readonly Action[] = [
+  {
+    id: "system-pods",
+    group: "view",
+    label: () => text.top.systemPods,
+    perform: () => toggleUi("systemPods"),
+  },
   {
     id: "new-cluster",
     group: "cluster",
     label: () => `${text.scenario.title}…`,
-    perform: () => openPanel("newCluster"),
+    perform: () => openLayer({ name: "new-cluster" }),
   },
   {
     id: "build-cluster",
@@ -181,19 +189,19 @@ export const globalActions: readonly Action[] = [
     "truth",
     "H",
     () => text.top.truth,
-    () => toggle("truth"),
+    () => toggleUi("truth"),
   ),
   view(
     "legend",
     "L",
     () => text.top.legend,
-    () => toggle("legend"),
+    () => toggleLayer({ name: "legend" }),
   ),
   view(
     "list",
     "V",
     () => text.top.list,
-    () => toggle("list"),
+    () => setLayerOpen({ name: "list" }, viewOf(useNavigation.getState()).name !== "list"),
   ),
   view(
     "story",
@@ -214,13 +222,13 @@ export const globalActions: readonly Action[] = [
     "cutting",
     "C",
     () => text.top.cut,
-    () => toggle("cutting"),
+    () => toggleLayer({ name: "cutting" }),
   ),
   view(
     "present",
     "P",
     () => text.top.present,
-    () => toggle("present"),
+    () => toggleUi("present"),
   ),
   view("console", "N", () => text.top.console, openConsole),
   view("centre", "0", () => text.stage.centre, recentre),
@@ -228,13 +236,13 @@ export const globalActions: readonly Action[] = [
     "help",
     "?",
     () => text.top.help,
-    () => toggle("help"),
+    () => toggleLayer({ name: "help" }),
   ),
   view(
     "palette",
     "Ctrl+K",
     () => text.top.search,
-    () => toggle("palette"),
+    () => toggleLayer({ name: "palette" }),
   ),
   view(
     "theme",
@@ -253,20 +261,20 @@ export const globalActions: readonly Action[] = [
     group: "view",
     label: () => text.top.lessons,
     enabled: () => !followsClass(),
-    perform: () => toggle("learning"),
+    perform: () => toggleLayer({ name: "lesson" }),
   },
   { id: "controller", group: "view", label: () => text.top.controller, perform: () => writeController() },
   {
     id: "share",
     group: "view",
     label: () => text.keep.title,
-    perform: () => openPanel("sharing"),
+    perform: () => openLayer({ name: "share" }),
   },
   {
     id: "connect",
     group: "view",
     label: () => text.connect.title,
-    perform: () => openPanel("connect"),
+    perform: () => openLayer({ name: "connect" }),
   },
   ...DENSITIES.map((density): Action => ({
     id: `density-${density}`,
@@ -277,8 +285,20 @@ export const globalActions: readonly Action[] = [
   closeAction,
 ];
 
+const viewActions: Action[] = [];
+
+/** Adds the action that opens a view of `app/views.tsx`. */
+export const registerViewAction = (action: Action): void => void viewActions.push(action);
+
+export const globalActions = (): readonly Action[] => [
+  ...timeActions,
+  followItAction,
+  ...viewActions,
+  ...pageActions,
+];
+
 export function globalAction(id: string): Action {
-  const action = globalActions.find((candidate) => candidate.id === id);
+  const action = globalActions().find((candidate) => candidate.id === id);
   if (!action) throw new Error(`Unknown action: ${id}`);
   return action;
 }

@@ -6,7 +6,8 @@ import { firstPart } from "../../shared/text/path";
 import { text } from "../../i18n/text";
 import { run } from "../store/session-transport";
 import { noteKubectl } from "../store/kubectl-log";
-import { inspect, useUi, type MenuRequest } from "../store/ui-store";
+import { getLayer, inspect, openLayer } from "../store/navigation";
+import type { LayerOf } from "../store/navigation/layers";
 import { drain, stopDraining, useDrains } from "./draining";
 import { requestOrToast, attempt, cordonRequest } from "./requests";
 import type { Action, ActionContext } from "./types";
@@ -91,18 +92,18 @@ export const powerAction: Action = {
 };
 
 /** Custom items for menus that do not show their entity's default actions. */
-export const menuRows = new WeakMap<MenuRequest, readonly Action[]>();
+export const menuRows = new WeakMap<LayerOf<"menu">, readonly Action[]>();
 
 /** Opens the fault menu in place of the open menu, or at its button. */
 async function openBreakMenu(context: ActionContext): Promise<void> {
   const { entity } = context;
   const button = document.querySelector("[data-main=break]")?.getBoundingClientRect();
-  const { x, y } = useUi.getState().menu ?? { x: button?.left ?? 0, y: button?.bottom ?? 0 };
+  const { x, y } = getLayer("menu") ?? { x: button?.left ?? 0, y: button?.bottom ?? 0 };
   const { faultActions } = await import("./fault-actions");
   if (!entity) return;
-  const menu = { entity, x, y };
+  const menu = { name: "menu", entity, x, y } as const;
   menuRows.set(menu, faultActions(context));
-  useUi.setState({ menu });
+  openLayer(menu);
 }
 
 const breakAction: Action = {

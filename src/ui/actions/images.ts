@@ -1,6 +1,6 @@
 /** Suggested images for "set image". Each demonstrates a different rollout outcome. */
 import { text } from "../../i18n/text";
-import type { Choice } from "./prompt";
+import type { PromptChoice } from "../store/navigation/layers";
 
 const DEMO_IMAGE_PREFIX = "kubarium/";
 
@@ -13,7 +13,7 @@ function nextVersion(image: string): string | undefined {
 }
 
 /** `earlier`: the workload's previous images, for reverting a bad update. */
-export function imageChoices(current: string, earlier: readonly string[] = []): readonly Choice[] {
+export function imageChoices(current: string, earlier: readonly string[] = []): readonly PromptChoice[] {
   const next = current.startsWith(`${DEMO_IMAGE_PREFIX}nothing`) ? undefined : nextVersion(current);
   const before = [...new Set(earlier)].filter((image) => image !== "" && image !== current);
   return [

@@ -9,10 +9,9 @@ import type { CaptionView } from "../../worker/protocol/protocol";
 import { text } from "../../i18n/text";
 import { currentScene, useCluster } from "../store/cluster-store";
 import { rulesWriterOf, type Entity } from "../store/entity-mark";
-import { lookInside, showTourStop } from "../store/inside";
+import { insideLayer } from "../store/inside";
+import { openLayer, updateDiagram } from "../store/navigation";
 import { returnToPresent } from "../store/time-navigation";
-import { useUi } from "../store/ui-store";
-import { setView } from "../store/view";
 import type { Action } from "./types";
 
 export function placeOfEntity(entity: Entity | null): InsidePlace | null {
@@ -24,23 +23,11 @@ export function placeOfEntity(entity: Entity | null): InsidePlace | null {
   return process?.kind === "process" ? placeOfPath(process.id) : null;
 }
 
-/** Closes everything that would cover or replace the view. */
-const closeOverlays = (): void =>
-  useUi.setState({
-    selected: null,
-    inspecting: false,
-    legend: false,
-    cutting: false,
-    wondering: false,
-    comparing: null,
-  });
-
 export function openInside(place: InsidePlace): void {
   const card = document.querySelector(
     `[data-entity="${CSS.escape(`process:${place.host}/${place.component}`)}"]`,
   );
-  closeOverlays();
-  lookInside(place, card?.getBoundingClientRect());
+  openLayer(insideLayer(place, card?.getBoundingClientRect()));
 }
 
 /** Guesses which component's round caused a caption. The worker corrects this if it still has the round. */
@@ -86,8 +73,7 @@ export const followItAction: Action = {
   enabled: () => useCluster.getState().clock.marks.length > 0,
   perform: () => {
     if (useCluster.getState().looking) returnToPresent();
-    closeOverlays();
-    setView({ view: "machines" });
-    showTourStop(0);
+    updateDiagram({ view: "machines" });
+    openLayer({ name: "tour", stop: 0 });
   },
 };

@@ -1,27 +1,23 @@
 import { beforeEach, describe, expect, it } from "vitest";
+import { isLayerOpen, openLayer, useNavigation } from "../store/navigation";
+import { INITIAL_NAVIGATION } from "../store/navigation/reducer";
 import { useUi } from "../store/ui-store";
 import type { MutableScene } from "../store/indexed-scene";
 import { generalKeys, keyOf, actionForKey, presentingKeys, pressKey, menuActionForKey } from "./keys";
 import { press, pressOf } from "./key-presses";
 import { actionsFor, allActions, isEnabled } from "./registry";
 
-beforeEach(() =>
-  useUi.setState({
-    present: false,
-    truth: true,
-    legend: false,
-    palette: false,
-    help: false,
-    ownsCamera: true,
-  }),
-);
+beforeEach(() => {
+  useUi.setState({ present: false, truth: true, ownsCamera: true });
+  useNavigation.setState(INITIAL_NAVIGATION);
+});
 
 describe("keys", () => {
   it.each([
     ["h", () => !useUi.getState().truth],
     ["H", () => !useUi.getState().truth],
-    ["l", () => useUi.getState().legend],
-    ["?", () => useUi.getState().help],
+    ["l", () => isLayerOpen("legend")],
+    ["?", () => isLayerOpen("help")],
     ["0", () => !useUi.getState().ownsCamera],
   ] as const)("%s does what help says", (key, done) => {
     expect(pressKey(press(key))).toBe(true);
@@ -30,21 +26,21 @@ describe("keys", () => {
 
   it("opens the palette with Ctrl or Cmd", () => {
     expect(pressKey(press("k", { ctrlKey: true }))).toBe(true);
-    expect(useUi.getState().palette).toBe(true);
+    expect(isLayerOpen("palette")).toBe(true);
     expect(pressKey(press("K", { metaKey: true, shiftKey: true }))).toBe(true);
-    expect(useUi.getState().palette).toBe(false);
+    expect(isLayerOpen("palette")).toBe(false);
   });
 
   it("are ignored by the stage while the palette loads", () => {
-    useUi.setState({ palette: true });
+    openLayer({ name: "palette" });
     pressKey(press("l"));
-    expect(useUi.getState().legend).toBe(false);
+    expect(isLayerOpen("legend")).toBe(false);
   });
 
   it("leaves the browser's own keys alone", () => {
     expect(pressKey(press("l", { ctrlKey: true }))).toBe(false);
     expect(pressKey(press("j"))).toBe(false);
-    expect(useUi.getState().legend).toBe(false);
+    expect(isLayerOpen("legend")).toBe(false);
   });
 });
 
@@ -99,21 +95,24 @@ describe("help", () => {
 
 describe("Escape", () => {
   it("closes one layer per press, ends the presentation last, and keeps the lesson", () => {
-    const layers = ["legend", "inspecting", "cutting", "selected", "dock", "present"] as const;
-    const selected = { kind: "process", id: "worker-1/kubelet" } as const;
-    useUi.setState({ legend: true, inspecting: true, cutting: true, selected, dock: "story" });
-    useUi.setState({ present: true, learning: true });
-    for (let closed = 1; closed <= layers.length + 1; closed++) {
+    openLayer({ name: "lesson" });
+    openLayer({ name: "cutting" });
+    openLayer({ name: "dock", tab: "story" });
+    openLayer({ name: "legend" });
+    useUi.setState({ present: true });
+    for (const layer of ["legend", "cutting", "dock"] as const) {
+      expect(isLayerOpen(layer)).toBe(true);
       expect(pressKey(press("Escape"))).toBe(true);
-      expect(layers.filter((layer) => useUi.getState()[layer])).toEqual(layers.slice(closed));
+      expect([isLayerOpen(layer), useUi.getState().present]).toEqual([false, true]);
     }
-    expect(useUi.getState().learning).toBe(true);
+    pressKey(press("Escape"));
+    expect([isLayerOpen("lesson"), useUi.getState().present]).toEqual([true, false]);
   });
 });
 
 describe("registry", () => {
   it("has unique action ids", () => {
-    const ids = allActions.map(({ id }) => id);
+    const ids = allActions().map(({ id }) => id);
     expect(new Set(ids).size).toBe(ids.length);
   });
 });

@@ -5,8 +5,9 @@
 import { text } from "../../i18n/text";
 import { keyText } from "../../i18n/views";
 import { listsOf, useCluster } from "../store/cluster-store";
-import { hasSteps, useInside } from "../store/inside";
-import { select, useUi } from "../store/ui-store";
+import { hasSteps } from "../store/inside";
+import { getLayer, isLayerOpen, select } from "../store/navigation";
+import { useUi } from "../store/ui-store";
 import { focusEntity } from "../store/entity-mark";
 import { performByKey } from "./confirmation";
 import { globalActions, terminalAction } from "./global-actions";
@@ -34,9 +35,6 @@ const KEY_ALIASES: Readonly<Record<string, string | undefined>> = {
 
 const nameOf = (key: string): string => KEY_ALIASES[key] ?? (key.length === 1 ? key.toUpperCase() : key);
 
-/** + and − also work without a selection. */
-const anywhere: readonly Action[] = [...globalActions, scaleUpAction, scaleDownAction];
-
 const withKey = (actions: readonly Action[], key: string): Action | undefined =>
   actions.find(({ keys }) => keys?.includes(key));
 
@@ -51,8 +49,9 @@ const TYPING_KEY = /^(?:.|Enter|Backspace|Delete|Home|End|Arrow\w+|Dead|Process)
 
 /** True if the press goes to the open terminal although something else has focus. */
 export function isForTerminal({ key, ctrlKey, metaKey, altKey }: KeyPress): boolean {
-  const { dock, present, demonstrating } = useUi.getState();
-  if (dock !== "kubectl" || terminalAction.keys?.includes(key)) return false;
+  const { present } = useUi.getState();
+  const { tab, demonstrating } = getLayer("dock") ?? {};
+  if (tab !== "kubectl" || terminalAction.keys?.includes(key)) return false;
   if (demonstrating && (key === " " || (present && withKey(presentActions, nameOf(key))))) return false;
   // AltGr sets both Ctrl and Alt, and types characters. Ctrl+C and Ctrl+V also go to the terminal.
   const command = metaKey || ctrlKey !== altKey;
@@ -73,7 +72,9 @@ export function menuActionForKey(
 
 /** Runs the shortcut of an item, marked with `data-action`, in an open bar menu. @returns whether there is one */
 export function performMenuShortcut(press: KeyPress & { readonly currentTarget: Element }): boolean {
-  const listed = globalActions.filter(({ id }) => press.currentTarget.querySelector(`[data-action="${id}"]`));
+  const listed = globalActions().filter(({ id }) =>
+    press.currentTarget.querySelector(`[data-action="${id}"]`),
+  );
   // Home and the arrow keys navigate the menu.
   const action = press.key.length === 1 ? menuActionForKey(press, listed, contextOf()) : undefined;
   if (action) perform(action);
@@ -83,12 +84,14 @@ export function performMenuShortcut(press: KeyPress & { readonly currentTarget: 
 /** The action that a key press triggers in the current state. */
 export function actionForKey(press: KeyPress): Action | undefined {
   const key = nameOf(press.key);
-  if (press.ctrlKey || press.metaKey) return withKey(globalActions, `Ctrl+${key}`);
+  if (press.ctrlKey || press.metaKey) return withKey(globalActions(), `Ctrl+${key}`);
   if (press.altKey || isShortcutDisabled(key)) return undefined;
   const first = press.shiftKey
-    ? withKey(globalActions, `Shift+${key}`)
-    : (hasSteps() && withKey(useInside.getState().place ? insideKeyActions : stepKeyActions, key)) ||
+    ? withKey(globalActions(), `Shift+${key}`)
+    : (hasSteps() && withKey(isLayerOpen("inside") ? insideKeyActions : stepKeyActions, key)) ||
       (useUi.getState().present && withKey(presentActions, key));
+  // + and − also work without a selection.
+  const anywhere = [...globalActions(), scaleUpAction, scaleDownAction];
   return first || (withKey(anywhere, key) ?? withKey(actionsFor(contextOf()), key));
 }
 
@@ -105,7 +108,7 @@ function selectNode(position: number): void {
 export function pressKey(press: KeyPress): boolean {
   const { key, ctrlKey, metaKey, altKey } = press;
   // Swallow text typed for the palette while it loads.
-  if (useUi.getState().palette && key.length === 1 && !ctrlKey && !metaKey) return true;
+  if (isLayerOpen("palette") && key.length === 1 && !ctrlKey && !metaKey) return true;
   if (isForTerminal(press)) return false;
   if (/^[1-9]$/.test(key) && !ctrlKey && !metaKey && !altKey && !isShortcutDisabled(key)) {
     selectNode(Number(key) - 1);
@@ -136,14 +139,14 @@ const rowsOf = (
 function keysWhilePresenting(key: string): readonly string[] {
   if (!withKey(presentActions, key)) return [key];
   const shifted = `Shift+${key}`;
-  return /^[A-Z←→]$/.test(key) && !withKey(globalActions, shifted) ? [shifted] : [];
+  return /^[A-Z←→]$/.test(key) && !withKey(globalActions(), shifted) ? [shifted] : [];
 }
 
 export const presentingKeys = (): readonly KeyRow[] => rowsOf(presentActions);
 
 /** Help rows for the general shortcuts. While presenting, overridden keys are shifted or omitted. */
 export const generalKeys = (presenting: boolean): readonly KeyRow[] => [
-  ...rowsOf(allActions, presenting ? keysWhilePresenting : undefined),
+  ...rowsOf(allActions(), presenting ? keysWhilePresenting : undefined),
   ...(isShortcutDisabled("1–9") ? [] : [{ id: "select-node", keys: ["1–9"], label: text.help.selectNode }]),
 ];
 
@@ -153,7 +156,7 @@ export const keyOf = ({ keys = [] }: Action): string =>
 
 /** Appends an action's shortcut to a button label. */
 export function labelWithKey(label: string, id: string): string {
-  const key = [...globalActions, ...presentActions]
+  const key = [...globalActions(), ...presentActions]
     .filter((action) => action.id === id)
     .map(keyOf)
     .join("");

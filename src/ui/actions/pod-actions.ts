@@ -3,7 +3,7 @@ import type { PodView, WorkloadView } from "../../worker/protocol/protocol";
 import { text } from "../../i18n/text";
 import { noteKubectl } from "../store/kubectl-log";
 import { run } from "../store/session-transport";
-import { inspect } from "../store/ui-store";
+import { inspect } from "../store/navigation";
 import { bindAction } from "./binding";
 import { imageChoices } from "./images";
 import { lookInsideAction } from "./inside-actions";

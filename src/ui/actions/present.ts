@@ -1,11 +1,11 @@
 /** Shortcuts of presenter mode, including the keys of presentation clickers. */
 import { text } from "../../i18n/text";
 import { runLessonAction } from "../store/board";
-import { stepInside, useInside } from "../store/inside";
+import { stepInside } from "../store/inside";
+import { closeTopLayer, isLayerOpen } from "../store/navigation";
+import { setSpotlight, stopPresenting, toggleUi, useUi } from "../store/ui-store";
 import { nextBeat, previousBeat } from "../store/time-navigation";
-import { setSpotlight, stopPresenting, useUi } from "../store/ui-store";
 import { closeAction, togglePlay } from "./global-actions";
-import { closeInnermost } from "./layers";
 import type { Action } from "./types";
 
 const presenting = (
@@ -20,7 +20,7 @@ const leaveAction = presenting(
   ["Esc"],
   () => text.help.leave,
   () => {
-    if (!closeInnermost()) stopPresenting();
+    if (!closeTopLayer()) stopPresenting();
   },
 );
 
@@ -36,7 +36,7 @@ const nextAction = presenting(
 
 /** Goes to the previous station or row, or on the stage to the previous caption. */
 export function stepBack(): void {
-  if (!stepInside(-1) && !useInside.getState().place) previousBeat();
+  if (!stepInside(-1) && !isLayerOpen("inside")) previousBeat();
 }
 
 const previousAction = presenting("previous-beat", ["←", "PageUp"], () => text.help.previousBeat, stepBack);
@@ -56,7 +56,7 @@ export const presentActions: readonly Action[] = [
     "blackout",
     ["B"],
     () => text.help.dark,
-    () => useUi.setState(({ blackout }) => ({ blackout: !blackout })),
+    () => toggleUi("blackout"),
   ),
   // Active while the key is held. The overlay handles keyup.
   presenting(

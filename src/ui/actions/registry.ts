@@ -2,7 +2,7 @@
 import { actionLock } from "../store/action-lock";
 import { currentLists, currentScene } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
-import { useUi } from "../store/ui-store";
+import { isLayerOpen, useNavigation } from "../store/navigation";
 import { globalActions, terminalAction } from "./global-actions";
 import { addWorkerAction, hostActions } from "./host-actions";
 import { lookInsidePartsAction } from "./inside-actions";
@@ -26,10 +26,10 @@ const entityActions: readonly Action[] = [
 /** Actions that the palette offers regardless of the selection. */
 const alwaysOffered: readonly Action[] = [addWorkerAction, installIngressAction, whatIfRestartAction];
 
-export const allActions: readonly Action[] = [...globalActions, ...entityActions];
+export const allActions = (): readonly Action[] => [...globalActions(), ...entityActions];
 
 /** The current action context. `entity` defaults to the selection. */
-export const contextOf = (entity: Entity | null = useUi.getState().selected): ActionContext => ({
+export const contextOf = (entity: Entity | null = useNavigation.getState().selected): ActionContext => ({
   scene: currentScene(),
   entity,
 });
@@ -82,7 +82,7 @@ const MAX_MACHINES_WITH_COMPONENTS = 12;
 
 function startStopEntries(selected: ActionContext): readonly PaletteEntry[] {
   // These entries would reveal which component an incident has stopped.
-  if (useUi.getState().stageHidden) return [];
+  if (isLayerOpen("terminal")) return [];
   const { masters, workers } = currentLists();
   const contexts = [...masters, ...workers]
     .slice(0, MAX_MACHINES_WITH_COMPONENTS)
@@ -103,7 +103,9 @@ export function paletteEntries(context: ActionContext): readonly PaletteEntry[] 
     (action) => ![...alwaysOffered, terminalAction].includes(action) && !action.children && !action.of,
   );
   return [
-    ...globalActions.filter(({ id }) => id !== "palette").map((action) => offer(action, context)),
+    ...globalActions()
+      .filter(({ id }) => id !== "palette")
+      .map((action) => offer(action, context)),
     ...alwaysOffered.map((action) => offer(action, context)),
     ...own.map((action) => offer(action, context)),
     ...byName(),

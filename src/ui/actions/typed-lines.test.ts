@@ -4,8 +4,9 @@ import type { Scene } from "../../worker/protocol/protocol";
 import { useCluster } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
 import { fromSnapshot } from "../store/indexed-scene";
+import { closeLayer, getLayer, select, setDock, useNavigation } from "../store/navigation";
+import { INITIAL_NAVIGATION } from "../store/navigation/reducer";
 import { useUi } from "../store/ui-store";
-import { resolveConfirmation, useConfirmation } from "./confirmation";
 import { terminalAction } from "./global-actions";
 import { pressKey } from "./keys";
 import { pressOf } from "./key-presses";
@@ -91,13 +92,13 @@ const ENTITIES: readonly (Entity | null)[] = [
   { kind: "link", id: "worker-3|*" },
 ];
 
-const KEYS = [...new Set([...allActions, ...presentActions].flatMap(({ keys = [] }) => keys)), "1", "9"];
+const KEYS = [...new Set([...allActions(), ...presentActions].flatMap(({ keys = [] }) => keys)), "1", "9"];
 
 beforeEach(() => {
   done.length = 0;
-  useConfirmation.setState({ asked: null });
+  useNavigation.setState(INITIAL_NAVIGATION);
   useCluster.setState({ status: "running", folded: fromSnapshot(SCENE) });
-  useUi.setState({ dock: null, present: false, selected: null, palette: false, singleKeys: true });
+  useUi.setState({ present: false, singleKeys: true });
   vi.stubGlobal("window", { open: () => null });
   vi.stubGlobal("document", { documentElement: { lang: "en", dataset: {} }, querySelector: () => null });
 });
@@ -107,7 +108,8 @@ describe.each(ENTITIES.map((entity) => [entity?.id ?? "nothing", entity] as cons
   (_, entity) => {
     it("no key is destructive without confirmation", () => {
       for (const key of KEYS) {
-        useUi.setState({ selected: entity, present: false, palette: false, dock: null });
+        useUi.setState({ present: false });
+        useNavigation.setState({ ...INITIAL_NAVIGATION, selected: entity });
         done.length = 0;
         pressKey(pressOf(key));
         expect(HARMLESS, `${key} does ${done.join()}`).toEqual(expect.arrayContaining(done));
@@ -125,22 +127,22 @@ it.each([
   ["K", "worker-1", "power-off"],
   ["X", "worker-1", "cut"],
 ])("%s acts on %s only after confirmation", (key, id, command) => {
-  useUi.setState({ selected: { kind: "host", id } });
+  select({ kind: "host", id });
   pressKey(pressOf(key));
-  expect(useConfirmation.getState().asked?.name).toBe(id);
-  resolveConfirmation(false);
+  expect(getLayer("confirmation")?.subject).toBe(id);
+  closeLayer("confirmation");
   expect(done).toEqual([]);
   pressKey(pressOf(key));
-  resolveConfirmation(true);
+  getLayer("confirmation")!.confirm();
   expect(done).toEqual([command]);
 });
 
 it("does nothing if the change happened before it was confirmed", () => {
-  useUi.setState({ selected: { kind: "host", id: "worker-1" } });
+  select({ kind: "host", id: "worker-1" });
   pressKey(pressOf("K"));
   const hosts = { ...SCENE.hosts, "worker-1": SCENE.hosts["worker-2"] } as Scene["hosts"];
   useCluster.setState({ folded: fromSnapshot({ ...SCENE, hosts }) });
-  resolveConfirmation(true);
+  getLayer("confirmation")!.confirm();
   expect(done).toEqual([]);
 });
 
@@ -149,18 +151,21 @@ describe.each([false, true])("while the terminal is open, presenting: %s", (pres
   const LEFT = new Set(["Ctrl+K", "Esc", "PageDown", "PageUp", ...(terminalAction.keys ?? [])]);
 
   it.each(KEYS.filter((key) => !LEFT.has(key)))("%s has no effect on the stage", (key) => {
-    useUi.setState({ dock: "kubectl", present, selected: { kind: "host", id: "worker-1" } });
-    const before = useUi.getState();
+    useUi.setState({ present });
+    setDock("kubectl");
+    select({ kind: "host", id: "worker-1" });
+    const before = [useUi.getState(), useNavigation.getState()];
     expect(pressKey(pressOf(key))).toBe(false);
-    expect(useUi.getState()).toBe(before);
-    expect([done, useConfirmation.getState().asked]).toEqual([[], null]);
+    expect([useUi.getState(), useNavigation.getState()]).toEqual(before);
+    expect(done).toEqual([]);
   });
 });
 
 it("disabling single-character shortcuts keeps the others", () => {
-  useUi.setState({ singleKeys: false, selected: { kind: "host", id: "worker-1" } });
+  useUi.setState({ singleKeys: false });
+  select({ kind: "host", id: "worker-1" });
   const handled = KEYS.filter((key) => {
-    useUi.setState({ palette: false });
+    closeLayer("palette");
     return pressKey(pressOf(key));
   });
   expect(handled.toSorted()).toEqual(["Ctrl+K", "Esc", "Home", "Shift+→", "Space", "←", "→"]);

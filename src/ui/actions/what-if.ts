@@ -5,7 +5,7 @@ import { ROLLOUT_KINDS } from "../../shared/kubernetes/kubectl-rollout";
 import { text } from "../../i18n/text";
 import { followsClass } from "../store/classes";
 import type { BreakQuestion } from "../store/scenarios";
-import { useUi } from "../store/ui-store";
+import { closeLayer, isLayerOpen } from "../store/navigation";
 import { hostOf } from "./host-actions";
 import { attempt } from "./requests";
 import type { Action, ActionContext } from "./types";
@@ -32,19 +32,13 @@ export const runBreakScenarios = (
     load().then(({ openBreakQuestion }) => (isWanted() ? openBreakQuestion(breaking, scenarios) : undefined)),
   );
 
-export const closeWhatIf = (): void =>
-  attempt(
-    text.top.whatIf,
-    load().then((scenarioStore) => scenarioStore.closeWhatIf()),
-  );
-
 export const whatIfAction: Action = {
   id: "what-if",
   group: "time",
   keys: ["Q"],
   label: () => text.top.whatIf,
   enabled: () => !followsClass(),
-  perform: () => (useUi.getState().wondering ? closeWhatIf() : openWhatIf("lose worker")),
+  perform: () => (isLayerOpen("what-if") ? closeLayer("what-if") : openWhatIf("lose worker")),
 };
 
 /** Kinds that have replica count scenarios. */

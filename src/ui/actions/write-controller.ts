@@ -1,12 +1,12 @@
 import { USER_CONTROLLER } from "../../shared/contracts/components";
-import { openController, type ExerciseChoice } from "../store/controller";
-import { useUi } from "../store/ui-store";
+import { openController } from "../store/controller";
+import { closeLayer } from "../store/navigation";
+import type { ExerciseChoice } from "../store/navigation/layers";
 import { openInside } from "./inside-actions";
-import { closeLessonPanel } from "./layers";
 
 /** Opens the controller editor and its inside view in place of any lesson, and keeps the cluster. */
 export function writeController(exercise?: ExerciseChoice): void {
-  if (useUi.getState().learning) closeLessonPanel();
+  closeLayer("lesson");
   openController(exercise);
   openInside({ component: USER_CONTROLLER });
 }

@@ -4,11 +4,14 @@
  */
 import { useEffect, useRef } from "react";
 import type { ReactNode } from "react";
-import { resolveConfirmation, useConfirmation } from "../actions/confirmation";
 import { Button } from "../components/button";
 import { useRestoreFocus } from "../hooks/focus";
 import { text } from "../../i18n/text";
 import { keyText } from "../../i18n/views";
+import { closeLayer, getLayer } from "../store/navigation";
+import type { LayerOf } from "../store/navigation/layers";
+
+const cancel = (): void => closeLayer("confirmation");
 
 /** Tab cycles the buttons until a character is typed. After that, Tab is assumed to be shell completion. */
 function keyHandler(panel: HTMLElement | null): (event: KeyboardEvent) => void {
@@ -22,22 +25,22 @@ function keyHandler(panel: HTMLElement | null): (event: KeyboardEvent) => void {
     // Let the browser handle its own shortcuts, and activate a focused button.
     if (command ? key !== "Enter" : at >= 0 && (key === "Enter" || key === " ")) return;
     event.preventDefault();
-    if (key === "Escape") resolveConfirmation(false);
-    if (key === "Enter" && command) resolveConfirmation(true);
+    if (key === "Escape") cancel();
+    if (key === "Enter" && command) getLayer("confirmation")?.confirm();
     if (key.length === 1 && !event.repeat) isTyping = true;
     if (isTyping) panel?.focus();
     else if (key === "Tab") buttons.at(shiftKey ? Math.max(at, 0) - 1 : (at + 1) % buttons.length)?.focus();
   };
 }
 
-function ConfirmDialog({ label, name }: { readonly label: string; readonly name: string }): ReactNode {
+export function ConfirmShortcut({ label, subject: name, confirm }: LayerOf<"confirmation">): ReactNode {
   const panel = useRef<HTMLDivElement>(null);
   useRestoreFocus();
   useEffect(() => {
     panel.current?.focus();
     const onKey = keyHandler(panel.current);
     const onOutsidePress = ({ target }: Event): void => {
-      if (target instanceof Node && !panel.current?.contains(target)) resolveConfirmation(false);
+      if (target instanceof Node && !panel.current?.contains(target)) cancel();
     };
     window.addEventListener("keydown", onKey, { capture: true });
     window.addEventListener("pointerdown", onOutsidePress, { capture: true });
@@ -62,18 +65,13 @@ function ConfirmDialog({ label, name }: { readonly label: string; readonly name:
         {text.ask.typed}
       </p>
       <div className="flex justify-end gap-2">
-        <Button onClick={() => resolveConfirmation(false)}>
+        <Button onClick={cancel}>
           {text.ask.cancel} <kbd>{keyText("Esc")}</kbd>
         </Button>
-        <Button tone="primary" onClick={() => resolveConfirmation(true)}>
+        <Button tone="primary" onClick={confirm}>
           {label} <kbd>{keyText("Ctrl+Enter")}</kbd>
         </Button>
       </div>
     </div>
   );
-}
-
-export function ConfirmShortcut(): ReactNode {
-  const pending = useConfirmation((state) => state.asked);
-  return pending && <ConfirmDialog label={pending.action.label(pending.context)} name={pending.name} />;
 }

@@ -7,7 +7,7 @@ import { Button } from "../components/button";
 import { copyText } from "../components/copy-text";
 import { text } from "../../i18n/text";
 import { useCluster } from "../store/cluster-store";
-import { closePanel } from "../store/ui-store";
+import { closeLayer } from "../store/navigation";
 import { PanelDialog } from "./panel-dialog";
 
 /** How long the "copied" confirmation is shown. */
@@ -71,7 +71,7 @@ function Connection({ bridge }: { readonly bridge: BridgeState }): ReactNode {
 export function ConnectDialog(): ReactNode {
   const bridge = useCluster((state) => state.bridge);
   return (
-    <PanelDialog title={text.connect.title} onClose={() => closePanel("connect")}>
+    <PanelDialog title={text.connect.title} onClose={() => closeLayer("connect")}>
       <Connection bridge={bridge} />
     </PanelDialog>
   );

@@ -3,14 +3,14 @@ import type { ReactNode } from "react";
 import { text } from "../../i18n/text";
 import { Button } from "../components/button";
 import { useCluster } from "../store/cluster-store";
-import { openPanel } from "../store/ui-store";
+import { openLayer } from "../store/navigation";
 
 /** Shown if the server has a bridge but the page lacks its key, so clients cannot reach this tab. */
 export function ConnectMark(): ReactNode {
   const isLocked = useCluster(({ bridge }) => bridge.status === "locked");
   if (!isLocked) return null;
   return (
-    <Button label={text.connect.shutOut} data-marked onClick={() => openPanel("connect")}>
+    <Button label={text.connect.shutOut} data-marked onClick={() => openLayer({ name: "connect" })}>
       <Plug size="1.1em" aria-hidden />
       <span className="max-lg:hidden">{text.transport.kubectl}</span>
     </Button>

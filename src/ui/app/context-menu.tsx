@@ -8,8 +8,8 @@ import { keyOf, menuActionForKey } from "../actions/keys";
 import { nameOf } from "../actions/names";
 import { actionsFor, contextOf, isEnabled, perform } from "../actions/registry";
 import type { Action, ActionContext } from "../actions/types";
-import type { MenuRequest } from "../store/ui-store";
-import { closeMenu, useUi } from "../store/ui-store";
+import { closeLayer, isLayerOpen, useLayer } from "../store/navigation";
+import type { LayerOf } from "../store/navigation/layers";
 import { focusEntity } from "../store/entity-mark";
 
 function KubectlLine({ action, context }: RowProps): ReactNode {
@@ -60,9 +60,9 @@ function Row({ action, context }: RowProps): ReactNode {
   );
 }
 
-const close = (): void => closeMenu();
+const close = (): void => closeLayer("menu");
 
-function Opened({ menu }: { readonly menu: MenuRequest }): ReactNode {
+function Opened({ menu }: { readonly menu: LayerOf<"menu"> }): ReactNode {
   const { entity, x, y } = menu;
   const own = menuRows.get(menu);
   const context = contextOf(entity);
@@ -94,7 +94,7 @@ function Opened({ menu }: { readonly menu: MenuRequest }): ReactNode {
             event.preventDefault();
             // Do not take focus from something opened meanwhile: another menu would close.
             const isFree = document.activeElement === document.body;
-            if (isFree && useUi.getState().menu === null) focusEntity(entity);
+            if (isFree && !isLayerOpen("menu")) focusEntity(entity);
           }}
         >
           <div className="menu-title mono">{nameOf(entity)}</div>
@@ -112,9 +112,9 @@ function Opened({ menu }: { readonly menu: MenuRequest }): ReactNode {
 
 /** The root is always mounted, so that it detects opening by keyboard and focuses the first item. */
 export function ContextMenu(): ReactNode {
-  const menu = useUi((state) => state.menu);
+  const menu = useLayer("menu");
   return (
-    <DropdownMenu.Root open={menu !== null} modal={false} onOpenChange={(open) => !open && close()}>
+    <DropdownMenu.Root open={menu !== undefined} modal={false} onOpenChange={(open) => !open && close()}>
       {menu && <Opened key={`${menu.x} ${menu.y} ${menuRows.has(menu)}`} menu={menu} />}
     </DropdownMenu.Root>
   );

@@ -8,8 +8,9 @@ import { LazyBoundary } from "../components/lazy-boundary";
 import { text } from "../../i18n/text";
 import { useCluster } from "../store/cluster-store";
 import { bufferTyped } from "../store/typing";
-import { browse, setDock, useUi } from "../store/ui-store";
-import type { DockTab } from "../store/ui-store";
+import { browse, getLayer, isLayerOpen, setDock, useDockTab, useIsOpen } from "../store/navigation";
+import type { DockTab } from "../store/navigation/layers";
+import { useUi } from "../store/ui-store";
 import { Caption } from "../story/caption";
 import { DockHandle, RESERVED_STAGE_HEIGHT, setDockHeight } from "./dock-handle";
 import { onPartError } from "./part-error";
@@ -33,7 +34,7 @@ function onTabKey(event: KeyboardEvent, dock: DockTab): void {
     event.preventDefault();
     setDock(null);
   }
-  if (step === 0 || useUi.getState().stageHidden) return;
+  if (step === 0 || isLayerOpen("terminal")) return;
   event.preventDefault();
   const at = TABS.indexOf(dock);
   const next = TABS[(at + step + TABS.length) % TABS.length];
@@ -79,7 +80,7 @@ function Tabs({ dock }: { readonly dock: DockTab }): ReactNode {
 function EarlyTyping(): ReactNode {
   const field = useRef<HTMLTextAreaElement>(null);
   useLayoutEffect(() => {
-    if (!useUi.getState().demonstrating) field.current?.focus();
+    if (!getLayer("dock")?.demonstrating) field.current?.focus();
   }, []);
   return (
     <p className="px-4 py-2 text-mut">
@@ -108,7 +109,8 @@ const CHROME_HEIGHT = 44;
 
 /** The user's chosen height; else, when presenting, the height of the terminal's output; else the default. */
 function useHeight(): CSSProperties | undefined {
-  const height = useUi(({ dockHeight, answerHeight, present, dock, editing }) => {
+  const dock = useDockTab();
+  const height = useUi(({ dockHeight, answerHeight, present, editing }) => {
     if (dockHeight !== null) return dockHeight;
     const fits = present && dock === "kubectl" && !editing && answerHeight !== null;
     return fits ? answerHeight + CHROME_HEIGHT : null;
@@ -136,8 +138,8 @@ function SizeButtons(): ReactNode {
 }
 
 export function Dock({ captioned }: { readonly captioned: boolean }): ReactNode {
-  const isAlone = useUi((state) => state.stageHidden);
-  const dock = useUi((state) => state.dock);
+  const isAlone = useIsOpen("terminal");
+  const dock = useDockTab();
   const around = useRef<HTMLElement>(null);
   const editing = useUi((state) => state.editing);
   const style = useHeight();

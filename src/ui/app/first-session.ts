@@ -1,13 +1,13 @@
 /** Starts the page's first cluster, and chooses the picture that is shown until it runs. */
 import type { Snapshot } from "../../worker/client/client";
 import { hasSession, setAddress } from "../store/address";
+import { isLayerOpen } from "../store/navigation";
 import { hasTwin } from "../store/bridge";
 import { buildConfigOf, withBuildParams } from "../store/build-address";
 import { followsClass } from "../store/classes";
 import { useCluster, type ClusterState } from "../store/cluster-store";
 import { startDefaultSession } from "../store/session-startup";
 import { coverStageDuring } from "../store/startup-progress";
-import { useUi } from "../store/ui-store";
 import { stageReady } from "./automation";
 
 /** Reads the snapshot that `.config/opening-scene.mjs` embeds. */
@@ -30,14 +30,14 @@ function syncBuildAddress({ config }: ClusterState, before: ClusterState): void 
   if (!config.empty && !address.searchParams.has("build")) return;
   address.search = withBuildParams(
     address.search,
-    useUi.getState().learning || followsClass() ? undefined : config,
+    isLayerOpen("lesson") || followsClass() ? undefined : config,
   );
   setAddress(address);
 }
 
 export function startFirstSession(): void {
   const isLinked = hasSession(location.hash) || hasTwin();
-  const isDefault = !isLinked && !useUi.getState().learning;
+  const isDefault = !isLinked && !isLayerOpen("lesson");
   const empty = isDefault ? buildConfigOf(location.search) : undefined;
   // A startup failure reaches the store as `fatal`, which the page displays.
   startDefaultSession(isDefault && !empty ? embeddedSnapshot() : undefined, empty).catch(() => undefined);

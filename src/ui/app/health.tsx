@@ -11,6 +11,7 @@ import { useStateAbove } from "../stage/camera/use-state-above";
 import { useBuildProgress } from "../store/build-progress";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import { useProblems } from "../store/problems";
+import { useIsOpen } from "../store/navigation";
 import { useUi } from "../store/ui-store";
 import { ProblemItems } from "./problem-items";
 
@@ -64,7 +65,7 @@ export function Health(): ReactNode {
   const all = useProblems();
   const truth = useUi((state) => state.truth);
   // An incident hides its cause.
-  const isHidden = useUi((state) => state.stageHidden);
+  const isHidden = useIsOpen("terminal");
   const progress = useBuildProgress();
   // The menu outlives the last problem while the keyboard's focus is in it.
   const [hasFocus, setHasFocus] = useState(false);

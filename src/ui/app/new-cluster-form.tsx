@@ -8,7 +8,8 @@ import { text } from "../../i18n/text";
 import { MASTER_COUNTS, MAX_SEED, MAX_WORKERS } from "../store/build-address";
 import { useCluster } from "../store/cluster-store";
 import { startSession } from "../store/session-startup";
-import { closePanel, recentre, select } from "../store/ui-store";
+import { closeLayer, select } from "../store/navigation";
+import { recentre } from "../store/ui-store";
 import { PanelDialog } from "./panel-dialog";
 
 function Segments(props: {
@@ -101,7 +102,7 @@ async function withMachines(base: ClusterConfig, lines: string): Promise<Cluster
   };
 }
 
-const close = (): void => closePanel("newCluster");
+const close = (): void => closeLayer("new-cluster");
 
 function NewClusterForm(): ReactNode {
   const config = useCluster((state) => state.config);

@@ -5,7 +5,7 @@ import { groupText, problemText, TONES } from "../../i18n/problems";
 import { text } from "../../i18n/text";
 import type { Problem } from "../../scene/model/problems";
 import { MenuItem } from "../components/menu";
-import { inspect } from "../store/ui-store";
+import { inspect } from "../store/navigation";
 
 const idOf = ({ key, subject, values }: Problem): string =>
   [key, subject.id, "fault" in values ? values.fault : "condition" in values && values.condition].join("/");

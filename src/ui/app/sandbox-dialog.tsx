@@ -8,9 +8,10 @@ import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
 import { useRestoreFocus } from "../hooks/focus";
 import { useCluster } from "../store/cluster-store";
-import { closeSandboxPrompt, type SandboxPrompt } from "../store/code-consent";
+import { closeSandboxPrompt } from "../store/code-consent";
 import { send } from "../store/session-transport";
 import { controllerSources } from "./controller-sources";
+import type { SandboxPrompt } from "../store/navigation/layers";
 
 const dismiss = (): void => closeSandboxPrompt(false);
 

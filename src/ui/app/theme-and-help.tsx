@@ -4,7 +4,8 @@ import type { ReactNode } from "react";
 import { labelWithKey } from "../actions/keys";
 import { Button } from "../components/button";
 import { text } from "../../i18n/text";
-import { openPanel, setTheme, useUi } from "../store/ui-store";
+import { openLayer } from "../store/navigation";
+import { setTheme, useUi } from "../store/ui-store";
 
 export function ThemeAndHelp(): ReactNode {
   const isDark = useUi(({ theme }) => theme === "dark");
@@ -17,7 +18,7 @@ export function ThemeAndHelp(): ReactNode {
       >
         {isDark ? <Sun size={15} /> : <Moon size={15} />}
       </Button>
-      <Button icon label={labelWithKey(text.top.help, "help")} onClick={() => openPanel("help")}>
+      <Button icon label={labelWithKey(text.top.help, "help")} onClick={() => openLayer({ name: "help" })}>
         <CircleHelp size={15} />
       </Button>
     </>

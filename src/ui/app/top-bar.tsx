@@ -12,6 +12,7 @@ import { text } from "../../i18n/text";
 import { LazyBoundary } from "../components/lazy-boundary";
 import { useMedia } from "../hooks/use-media";
 import { useCluster } from "../store/cluster-store";
+import { useIsOpen } from "../store/navigation";
 import { useUi } from "../store/ui-store";
 import { ConnectMark } from "./connect-mark";
 import { HealthInBar } from "./health";
@@ -40,7 +41,7 @@ interface TopBarProps {
 }
 
 export function TopBar({ forcedList, small }: TopBarProps): ReactNode {
-  const list = useUi((state) => state.list);
+  const list = useIsOpen("list");
   // Subscribe, since the tooltips include shortcuts.
   useUi((state) => state.singleKeys);
   const isTwin = useCluster((state) => state.twin !== null);

@@ -11,10 +11,12 @@ import { SITUATION_IDS, beginSituation } from "../actions/situations";
 import { LazyBoundary } from "../components/lazy-boundary";
 import { Choice, MenuItem, MenuLoading } from "../components/menu";
 import { listsOf, useCluster } from "../store/cluster-store";
-import { DENSITIES, recentre, select, setDensity, useUi } from "../store/ui-store";
+import { select, useDockTab, useIsOpen, useViewName } from "../store/navigation";
+import { isDiagram } from "../store/navigation/layers";
+import { DENSITIES, recentre, setDensity, useUi } from "../store/ui-store";
 import { startCourse } from "../story/course-offer";
 import { onPartError } from "./part-error";
-import { ExportItems } from "./view-bar";
+import { ExportItems } from "./export-menu";
 
 const CourseItems = lazy(() => import("../lessons/course-items").then((m) => ({ default: m.CourseItems })));
 
@@ -55,7 +57,7 @@ function toggle(id: string, checked: boolean, label?: string): ReactNode {
 }
 
 function LearnItems(): ReactNode {
-  const learning = useUi((state) => state.learning);
+  const learning = useIsOpen("lesson");
   return (
     <>
       {!learning && (
@@ -76,7 +78,7 @@ function LearnItems(): ReactNode {
 }
 
 function ClusterItems({ compact, small }: Layout): ReactNode {
-  const cutting = useUi((state) => state.cutting);
+  const cutting = useIsOpen("cutting");
   const size = useCluster((state) => {
     const { masters, workers } = listsOf(state);
     // During boot, only the configured counts are known.
@@ -115,15 +117,18 @@ function ClusterItems({ compact, small }: Layout): ReactNode {
 }
 
 function ViewItems({ compact, small, forcedList }: Layout): ReactNode {
-  const { systemPods, truth, legend, list, dock, density, theme, stageHidden } = useUi();
+  const { systemPods, truth, density, theme } = useUi();
+  const legend = useIsOpen("legend");
+  const view = useViewName();
+  const dock = useDockTab();
   return (
     <>
       {toggle("system-pods", systemPods)}
       {toggle("truth", truth)}
       {toggle("legend", legend)}
-      {!forcedList && toggle("list", list)}
-      {!stageHidden && toggle("story", dock === "story")}
-      {!stageHidden && toggle("gap", dock === "gap", text.transport.gap)}
+      {!forcedList && toggle("list", view === "list")}
+      {view !== "terminal" && toggle("story", dock === "story")}
+      {view !== "terminal" && toggle("gap", dock === "gap", text.transport.gap)}
       {toggle("theme", theme === "dark", text.top.toDark)}
       {compact && !small && item("present", { hint: text.top.presentHint })}
       {compact && item("palette")}
@@ -143,7 +148,8 @@ function ViewItems({ compact, small, forcedList }: Layout): ReactNode {
 }
 
 function ShareItems({ small, forcedList }: Layout): ReactNode {
-  const hasPicture = useUi((ui) => !ui.list && !ui.stageHidden && !ui.wondering && ui.comparing === null);
+  const view = useViewName();
+  const hasPicture = view === "inside" || isDiagram(view);
   return (
     <>
       {item("share", { hint: text.top.shareHint })}

@@ -7,13 +7,13 @@ import { Button } from "../components/button";
 import { useRestoreFocus } from "../hooks/focus";
 import { browserMessages as words } from "../../i18n/browser";
 import { useClasses } from "../store/classes";
-import { closeBrowser, useUi } from "../store/ui-store";
+import { closeLayer, getLayer, useLayer } from "../store/navigation";
 import { navigateTo, goBack, retryWith, useBrowsing } from "./browsing";
 import { SanitizedPage } from "./sanitized-page";
 import { hostsLine, StartPage } from "./start-page";
 import { promptsForPassword, typedAddress, type Page, type Visit } from "./visit";
 
-const close = (): void => closeBrowser();
+const close = (): void => closeLayer("browser");
 const visit = (to: Visit): void => void navigateTo(to);
 
 function open(typed: string): void {
@@ -110,7 +110,7 @@ function AddressBar({ url }: { readonly url: string }): ReactNode {
   const field = useRef<HTMLInputElement>(null);
   const [typed, setTyped] = useState<{ readonly at: string; readonly text: string } | null>(null);
   useEffect(() => {
-    if (useUi.getState().browser?.url === "") field.current?.focus();
+    if (getLayer("browser")?.url === "") field.current?.focus();
   }, []);
   const enter = (event: SyntheticEvent<HTMLFormElement>): void => {
     const address = readForm(event)("address");
@@ -149,11 +149,11 @@ let lastRequest: unknown;
 
 export function BrowserPanel(): ReactNode {
   useRestoreFocus();
-  const request = useUi((state) => state.browser);
+  const request = useLayer("browser");
   const page = useBrowsing((state) => state.page);
   const loading = useBrowsing((state) => state.loading);
   useEffect(() => {
-    if (request !== null && request !== lastRequest && request.url !== "") open(request.url);
+    if (request && request !== lastRequest && request.url !== "") open(request.url);
     lastRequest = request;
   }, [request]);
   const view = useRef<HTMLDivElement>(null);

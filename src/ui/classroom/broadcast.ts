@@ -1,13 +1,16 @@
 /** The stage's outgoing log: all that a late joiner needs, kept so that it can be republished. */
+import { shallow } from "zustand/shallow";
+import { isInsideOpen } from "../store/inside";
+import { useNavigation } from "../store/navigation";
+import { dockTabOf, type NavigationState } from "../store/navigation/layers";
+import { insideStateOf } from "../store/navigation/serialize";
+import { useUi } from "../store/ui-store";
 import { COMPACTION_KEYS, type ClassEntry } from "../../class/entry";
 import { MemoryLog } from "../../class/memory-log";
 import { splitClassEntry } from "../../class/split-entry";
 import { useBoard } from "../store/board";
-import { isInsideOpen, useInside } from "../store/inside";
 import { startLeading } from "../store/lockstep";
 import { useTestReports } from "../store/test-report";
-import { useUi, type UiState } from "../store/ui-store";
-import { useViewState } from "../store/view";
 
 export const broadcastLog = new MemoryLog<ClassEntry>(COMPACTION_KEYS.class);
 
@@ -23,19 +26,17 @@ function broadcastTally(): void {
   if (question !== undefined && tally !== null) broadcast({ t: "tally", question, counts: tally });
 }
 
-function broadcastInside(): void {
-  const { place, following, stop, showsDetails, told: station } = useInside.getState();
-  broadcast({ t: "inside", inside: { place, following, stop, showsDetails, told: station } });
-}
+const broadcastInside = (): void =>
+  broadcast({ t: "inside", inside: insideStateOf(useNavigation.getState()) });
 
 const broadcastTests = (): void => broadcast({ t: "tests", report: useTestReports.getState().own });
 
-const showsGap = ({ dock }: UiState = useUi.getState()): boolean => dock === "gap";
+const showsGap = (state: NavigationState = useNavigation.getState()): boolean => dockTabOf(state) === "gap";
 
 const broadcastView = (): void =>
   broadcast({
     t: "view",
-    view: useViewState.getState(),
+    view: useNavigation.getState().diagram,
     gap: showsGap(),
     systemPods: useUi.getState().systemPods,
   });
@@ -58,14 +59,14 @@ export function startBroadcasting(): void {
     broadcastTally();
     if (useTestReports.getState().own) broadcastTests();
     if (isInsideOpen()) broadcastInside();
-    if (useViewState.getState().view !== "machines" || showsGap() || useUi.getState().systemPods)
+    if (useNavigation.getState().diagram.view !== "machines" || showsGap() || useUi.getState().systemPods)
       broadcastView();
   });
-  useViewState.subscribe(broadcastView);
-  useUi.subscribe((now, before) => {
-    if (showsGap(now) !== showsGap(before) || now.systemPods !== before.systemPods) broadcastView();
+  useUi.subscribe((now, before) => now.systemPods !== before.systemPods && broadcastView());
+  useNavigation.subscribe((now, before) => {
+    if (now.diagram !== before.diagram || showsGap(now) !== showsGap(before)) broadcastView();
+    if (!shallow(insideStateOf(now), insideStateOf(before))) broadcastInside();
   });
-  useInside.subscribe(broadcastInside);
   useTestReports.subscribe((now, before) => now.own !== before.own && broadcastTests());
   useBoard.subscribe((now, before) => {
     if (now.board !== before.board) broadcast({ t: "board", board: now.board });

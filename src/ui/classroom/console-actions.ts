@@ -6,8 +6,8 @@ import { perform } from "../actions/registry";
 import { runLessonAction } from "../store/board";
 import { playbackOf, useCluster } from "../store/cluster-store";
 import { stepInside } from "../store/inside";
+import { toggleRemoteBlackout } from "../store/ui-store";
 import { nextBeat } from "../store/time-navigation";
-import { useUi } from "../store/ui-store";
 import { bringBack, invite, showAnswers, useTeaching } from "./teaching";
 
 /** Idempotent, unlike the toggle. */
@@ -23,9 +23,7 @@ const HANDLERS: Readonly<Record<StageAction, () => void>> = {
   "next-beat": () => stepInside(1) || nextBeat(),
   "previous-beat": stepBack,
   undo: () => perform(undoAction),
-  // Blackout needs presenter mode, which has the keys to end it.
-  blackout: () =>
-    useUi.setState(({ present, blackout }) => ({ present: true, blackout: !(present && blackout) })),
+  blackout: toggleRemoteBlackout,
   invite: () => invite(!useTeaching.getState().inviting),
   "show-answers": showAnswers,
   "bring-back": bringBack,

@@ -2,9 +2,8 @@ import { afterEach, expect, it, vi } from "vitest";
 import { LOG_FORMAT, type ClassEntry } from "../../class/entry";
 import { DEFAULT_VIEW, type ViewState } from "../../shared/contracts/views";
 import { DEFAULT_CONFIG, useCluster } from "../store/cluster-store";
-import { leaveInside, useInside } from "../store/inside";
+import { getLayer, resetNavigation, useNavigation } from "../store/navigation";
 import { useTestReports } from "../store/test-report";
-import { setView, useViewState } from "../store/view";
 import { joinClass, useStudent } from "./student";
 
 const view: ViewState = { ...DEFAULT_VIEW, view: "sequence", namespace: "shop", root: 4, row: 2 };
@@ -30,8 +29,7 @@ vi.mock("../../class/open-logs", () => ({
 afterEach(() => void vi.useRealTimers().unstubAllGlobals());
 
 function anotherSession(): void {
-  leaveInside();
-  setView({ namespace: null, root: null, row: null });
+  resetNavigation();
   useCluster.setState(({ session }) => ({ session: session + 1 }));
 }
 
@@ -39,10 +37,10 @@ it("restores the teacher's view when the cluster starts after the view was recei
   vi.useFakeTimers().stubGlobal("document", new EventTarget());
   await joinClass();
   anotherSession();
-  expect([useViewState.getState(), useInside.getState().place]).toEqual([view, place]);
+  expect([useNavigation.getState().diagram, getLayer("inside")?.place]).toEqual([view, place]);
   useStudent.setState({ alone: true });
   anotherSession();
-  expect([useViewState.getState().root, useInside.getState().place]).toEqual([null, null]);
+  expect([useNavigation.getState().diagram.root, getLayer("inside")?.place]).toEqual([null, undefined]);
 });
 
 it("shows the teacher's tests, and drops them when a cluster begins without any", async () => {

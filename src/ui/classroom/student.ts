@@ -8,12 +8,12 @@ import type { ClassOffer } from "../../shared/contracts/class-offer";
 import { fetchClassOffer, openLogs } from "../../class/open-logs";
 import { DEFAULT_VIEW } from "../../shared/contracts/views";
 import { useCluster } from "../store/cluster-store";
-import { leaveInside, mirrorInside } from "../store/inside";
+import { leaveInside } from "../store/inside";
+import { navigate, select, showGap, updateDiagram } from "../store/navigation";
+import { dismiss, showSystemPods, toast } from "../store/ui-store";
 import { followEntry, stopFollowing, useLockstep } from "../store/lockstep";
 import { startSession } from "../store/session-startup";
 import { useTestReports } from "../store/test-report";
-import { dismiss, select, showSystemPods, toast } from "../store/ui-store";
-import { setView, showGap } from "../store/view";
 import { saveStudentValue, loadStudentValue } from "./student-storage";
 import { CoalescingWriter } from "./coalescing-writer";
 import { stayConnected } from "./reconnect";
@@ -73,14 +73,14 @@ const isOfCluster = (entry: ClassEntry): entry is ClusterEntry =>
 function followStage(entry: ClassEntry): void {
   if (entry.t === "begin") leaveInside();
   if (entry.t === "begin" || entry.t === "view") {
-    setView(entry.t === "view" ? entry.view : DEFAULT_VIEW);
+    updateDiagram(entry.t === "view" ? entry.view : DEFAULT_VIEW);
     showGap(entry.t === "view" && entry.gap);
     // The rows of Sequence, which are mirrored by index, depend on this.
     showSystemPods(entry.t === "view" && entry.systemPods === true);
   }
   if (entry.t === "begin" || entry.t === "tests")
     useTestReports.setState({ teacher: entry.t === "tests" ? entry.report : null });
-  if (entry.t === "inside") mirrorInside(entry.inside);
+  if (entry.t === "inside") navigate({ type: "mirror-inside", inside: entry.inside });
   else if (isOfCluster(entry)) followEntry(entry);
 }
 

@@ -5,7 +5,7 @@ import { SOURCE_FILE, type ControllerProblem } from "../../shared/contracts/cont
 import { Button } from "../components/button";
 import { useRestoreFocus } from "../hooks/focus";
 import { useCluster } from "../store/cluster-store";
-import { useController } from "../store/controller";
+import { useController, useExercise } from "../store/controller";
 import { useQuery } from "../store/use-query";
 import { addDraftListeners, useDrafts } from "./drafts";
 import { Header, replaceWithNotice } from "./header";
@@ -31,7 +31,7 @@ export const PaneTestResults = (): ReactNode => <TestResults source={useSource()
 
 function ReadOnlyNote(): ReactNode {
   const { readOnly, takeCode, backToMine } = editorMessages();
-  const exercise = useController((state) => state.exercise);
+  const exercise = useExercise();
   const file = usePane((state) => state.file);
   if (file.text === undefined) return null;
   return (
@@ -45,7 +45,8 @@ function ReadOnlyNote(): ReactNode {
 
 export function ControllerPane(): ReactNode {
   const messages = editorMessages();
-  const { exercise, marked } = useController();
+  const exercise = useExercise();
+  const marked = useController((state) => state.marked);
   const { file, collapsed, failure } = usePane();
   const isYaml = file.type === "samples";
   const id = isYaml ? "samples" : exercise;

@@ -1,6 +1,6 @@
 /** The user's texts, saved in this browser after each change. */
 import { create } from "zustand";
-import { EXERCISE_CHOICES, type ExerciseChoice } from "../store/controller";
+import { EXERCISE_CHOICES, type ExerciseChoice } from "../store/navigation/layers";
 
 /** The code of an exercise, or the sample manifests of "own". */
 export type DraftId = ExerciseChoice | "samples";

@@ -7,7 +7,9 @@ import { Button } from "../components/button";
 import { download } from "../components/download";
 import { Choice, MenuButton, MenuItem } from "../components/menu";
 import { useCluster } from "../store/cluster-store";
-import { EXERCISE_CHOICES, closeController, openController, useController } from "../store/controller";
+import { openController, useController, useExercise } from "../store/controller";
+import { closeLayer, useIsOpen } from "../store/navigation";
+import { EXERCISE_CHOICES } from "../store/navigation/layers";
 import { toast } from "../store/ui-store";
 import { useDrafts, type DraftId } from "./drafts";
 import { collapsePane, replaceText, runCode, starterOf, testCode, usePane } from "./pane-store";
@@ -26,7 +28,8 @@ export function replaceWithNotice(id: DraftId, content: string): void {
 
 function FileItems({ id, name, content }: Props): ReactNode {
   const messages = editorMessages();
-  const { exercise, passed } = useController();
+  const exercise = useExercise();
+  const passed = useController((state) => state.passed);
   const backups = useDrafts((drafts) => drafts[id]?.backups);
   const options = EXERCISE_CHOICES.map((value) => ({
     value,
@@ -51,7 +54,7 @@ function FileItems({ id, name, content }: Props): ReactNode {
 export function Header(props: Props): ReactNode {
   const messages = editorMessages();
   const { starting, collapsed } = usePane();
-  const showsTests = useController((state) => state.showsTests);
+  const showsTests = useIsOpen("tests");
   const hasCluster = useCluster(({ status }) => status === "running");
   const trigger = (
     <Button tone="plain" className="controller-file" title={messages.menu}>
@@ -80,7 +83,7 @@ export function Header(props: Props): ReactNode {
       <Button className="controller-toggle" onClick={() => collapsePane(!collapsed)}>
         {collapsed ? messages.showCode : messages.hideCode}
       </Button>
-      <Button tone="plain" label={messages.close} onClick={closeController}>
+      <Button tone="plain" label={messages.close} onClick={() => closeLayer("controller")}>
         <X size="1.1em" />
       </Button>
     </header>

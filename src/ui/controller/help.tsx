@@ -9,7 +9,8 @@ import { text } from "../../i18n/text";
 import { Button } from "../components/button";
 import { Markdown } from "../components/markdown";
 import { useRestoreFocus } from "../hooks/focus";
-import { useController, type ExerciseChoice } from "../store/controller";
+import { useIsOpen } from "../store/navigation";
+import type { ExerciseChoice } from "../store/navigation/layers";
 import { METHODS, WATCH_FIELDS } from "./api-reference";
 import { openFile, revealHint, showHelp, solutionOf, usePane, type HelpTopic } from "./pane-store";
 import { useShownResult } from "./tests/show-run";
@@ -84,7 +85,7 @@ export function ExerciseHelp({ exercise }: { readonly exercise: ExerciseChoice }
   const { exercises, topics, showSolution, editSamples } = editorMessages();
   const { help, file } = usePane();
   const result = useShownResult();
-  const showsTests = useController((state) => state.showsTests);
+  const showsTests = useIsOpen("tests");
   const { title, brief } =
     result && !showsTests ? { title: testTitle(result.id), brief: testMessage(result) } : exercises[exercise];
   const solution = solutionOf(exercise);

@@ -3,7 +3,7 @@ import { useCallback, type ReactNode } from "react";
 import { MIRROR_LABELS, SCHEDULER_NAME } from "../../controller-tests/exercises";
 import { editorMessages } from "../../i18n/controller-editor";
 import type { ControllerGoal, ManagedObject, ObjectGroup } from "../../worker/protocol/protocol";
-import type { ExerciseChoice } from "../store/controller";
+import type { ExerciseChoice } from "../store/navigation/layers";
 import { send } from "../store/session-transport";
 import { useQuery } from "../store/use-query";
 

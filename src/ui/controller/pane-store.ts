@@ -8,13 +8,8 @@ import { MAX_SOURCE_BYTES } from "../../shared/contracts/controller";
 import { RewoundError } from "../../worker/client/client";
 import { openInside } from "../actions/inside-actions";
 import { useLanguage } from "../actions/language";
-import {
-  EXERCISE_CHOICES,
-  markPassed,
-  showTests,
-  useController,
-  type ExerciseChoice,
-} from "../store/controller";
+import { currentExercise, markPassed, onExerciseLeft, showTests, useExercise } from "../store/controller";
+import { EXERCISE_CHOICES, type ExerciseChoice } from "../store/navigation/layers";
 import { replaceDraft, saveDraft, useDrafts, type DraftId } from "./drafts";
 import { OWN_CODE, OWN_SAMPLES, parseSamples } from "./own";
 import { runController } from "./run";
@@ -44,9 +39,7 @@ const INITIAL = { file: { type: "code" }, help: null, hintCount: 1, collapsed: f
 export const usePane = create<PaneState>()(() => ({ ...INITIAL, starting: false }));
 const { setState: set, getState: get } = usePane;
 
-useController.subscribe(({ open, exercise }, before) => {
-  if (!open || exercise !== before.exercise) set(INITIAL);
-});
+onExerciseLeft(() => set(INITIAL));
 
 export const openFile = (file: OpenFile): void => set({ file, collapsed: false });
 export const showHelp = (help: HelpTopic | null): void => set({ help });
@@ -65,7 +58,7 @@ const draftText = (id: DraftId): string => useDrafts.getState()[id]?.text ?? sta
 
 /** Returns the code that Run and the tests use. */
 export function useSource(): string {
-  const exercise = useController((state) => state.exercise);
+  const exercise = useExercise();
   const draft = useDrafts((drafts) => drafts[exercise]?.text);
   return usePane(({ file }) => file.text) ?? draft ?? starterOf(exercise);
 }
@@ -75,7 +68,7 @@ let lastStarted: string | undefined;
 
 /** Opens running code that came from elsewhere, such as a link or a class, unless the user has a draft. */
 export function openSharedCode(source: string): void {
-  const { exercise } = useController.getState();
+  const exercise = currentExercise();
   const { type } = get().file;
   if (useDrafts.getState()[exercise] || type === "solution" || type === "samples") return;
   const isOwn =
@@ -106,7 +99,7 @@ async function start(
   work: (source: string, exercise: ExerciseChoice) => Promise<void> | void,
 ): Promise<void> {
   if (get().starting) return;
-  const { exercise } = useController.getState();
+  const exercise = currentExercise();
   const source = get().file.text ?? draftText(exercise);
   lastStarted = source;
   set({ starting: true, failure: "", help: null });

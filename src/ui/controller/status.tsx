@@ -8,7 +8,7 @@ import { CONTROLLER_NAME } from "../../shared/kubernetes/controller-manifests";
 import type { ControllerStatus } from "../../worker/protocol/protocol";
 import { requestOrToast, scaleRequest } from "../actions/requests";
 import { Button } from "../components/button";
-import { useController } from "../store/controller";
+import { useExercise } from "../store/controller";
 import { ManagedObjects } from "./managed-objects";
 import { openFile, showInside, usePane, useSource } from "./pane-store";
 import { SampleControls } from "./sample-controls";
@@ -41,7 +41,7 @@ function Output({ lines }: { readonly lines: ControllerStatus["output"] }): Reac
 
 export function Status({ status }: { readonly status: ControllerStatus | undefined }): ReactNode {
   const messages = editorMessages();
-  const exercise = useController((state) => state.exercise);
+  const exercise = useExercise();
   const starting = usePane((state) => state.starting);
   const source = useSource();
   if (!status || (status.state === "absent" && !starting)) return null;

@@ -2,7 +2,7 @@
 import { useCallback, useRef } from "react";
 import type { GapView } from "../../scene/gap/types";
 import { sceneOf, useCluster } from "../store/cluster-store";
-import { useUi } from "../store/ui-store";
+import { useNavigation } from "../store/navigation";
 import { useQuery } from "../store/use-query";
 import { sendToWorker } from "../store/worker-connection";
 import { faultedHosts } from "./marks";
@@ -19,7 +19,7 @@ export interface GapOptions {
 
 /** A selected Service resolves to its first backend pod. */
 function useSelectedId(): string | undefined {
-  const selected = useUi((state) => state.selected);
+  const selected = useNavigation((state) => state.selected);
   return useCluster((state) => {
     if (selected?.kind === "service") return sceneOf(state)?.services[selected.id]?.pods?.[0];
     if (selected?.kind === "pod") return sceneOf(state)?.pods[selected.id]?.workload ?? selected.id;

@@ -7,7 +7,7 @@ import { contextOf, isEnabled, paletteEntries, perform } from "../actions/regist
 import { text } from "../../i18n/text";
 import { currentScene, listsOf, useCluster } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
-import { closePanel, inspect, setPanelOpen } from "../store/ui-store";
+import { closeLayer, inspect, setLayerOpen } from "../store/navigation";
 import { useDictionary } from "../glossary/dictionary";
 import { usePresentScale } from "./present-scale";
 import { openGlossaryTerm } from "./help-store";
@@ -55,7 +55,7 @@ export function matchScore(row: string, typed: string): number {
   return low.startsWith(wanted) ? 1 : 0.5;
 }
 
-const close = (): void => closePanel("palette");
+const close = (): void => closeLayer("palette");
 
 /** There are many faults, so they appear only with a query. "Break" matches all of them. */
 function FaultItems(): ReactNode {
@@ -102,7 +102,7 @@ export function CommandPalette({ children }: { readonly children?: ReactNode }):
   return (
     <Command.Dialog
       open
-      onOpenChange={(palette) => setPanelOpen("palette", palette)}
+      onOpenChange={(palette) => setLayerOpen({ name: "palette" }, palette)}
       label={text.palette.label}
       className="w-[560px] max-w-full"
       style={{ zoom }}

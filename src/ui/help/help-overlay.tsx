@@ -10,7 +10,8 @@ import type { Language } from "../../i18n/text";
 import { keyText } from "../../i18n/views";
 import { useRestoreFocus } from "../hooks/focus";
 import { simulated as inEnglish } from "../../i18n/en/simulated";
-import { closePanel, setSingleKeys, useUi } from "../store/ui-store";
+import { closeLayer } from "../store/navigation";
+import { setSingleKeys, useUi } from "../store/ui-store";
 import { usePresentScale } from "./present-scale";
 import { Simulated } from "./simulated";
 import { resetHelpStore, setHelpTab, useHelpStore, type HelpTab } from "./help-store";
@@ -106,7 +107,7 @@ function LanguageChoice(): ReactNode {
 }
 
 function close(): void {
-  closePanel("help");
+  closeLayer("help");
   resetHelpStore();
 }
 

@@ -1,6 +1,6 @@
 /** Help's active tab and glossary query. Kept outside the dialog, which remounts on a language change. */
 import { create } from "zustand";
-import { openPanel } from "../store/ui-store";
+import { openLayer } from "../store/navigation";
 
 export type HelpTab = "tries" | "keys" | "words" | "simulated";
 
@@ -14,7 +14,7 @@ export const resetHelpStore = (): void => useHelpStore.setState({ tab: null, wor
 
 export function openGlossaryTerm(word: string): void {
   useHelpStore.setState({ tab: "words", word });
-  openPanel("help");
+  openLayer({ name: "help" });
 }
 
 export const setHelpTab = (tab: HelpTab): void => useHelpStore.setState({ tab });

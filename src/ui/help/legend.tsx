@@ -5,7 +5,7 @@ import { Button } from "../components/button";
 import { Cross } from "../components/glyphs";
 import { legend as english } from "../../i18n/en/legend";
 import { activeTranslations } from "../../i18n/text";
-import { closePanel } from "../store/ui-store";
+import { closeLayer } from "../store/navigation";
 import { usePresentScale } from "./present-scale";
 import { legendGroups } from "./legend-entries";
 
@@ -22,7 +22,7 @@ export function Legend(): ReactNode {
         <h2 id="legend-title" className="text-[13.5px] font-semibold">
           {words.title}
         </h2>
-        <Button tone="plain" icon className="small" label={words.close} onClick={() => closePanel("legend")}>
+        <Button tone="plain" icon className="small" label={words.close} onClick={() => closeLayer("legend")}>
           <Cross />
         </Button>
       </div>

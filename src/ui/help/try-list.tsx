@@ -10,7 +10,7 @@ import { tries as inEnglish, type TryId } from "../../i18n/en/tries";
 import { activeTranslations, text } from "../../i18n/text";
 import { currentScene, useCluster } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
-import { openPanel, select, setDock } from "../store/ui-store";
+import { openLayer, select, setDock } from "../store/navigation";
 
 /** Call at render time, because the language can change. */
 export const tryMessages = (): typeof inEnglish => activeTranslations?.tries ?? inEnglish;
@@ -75,7 +75,7 @@ function availableButtons(): readonly (readonly [TryId, readonly TryButton[]])[]
         : [],
     ],
     ["terminal", [{ label: words.terminal, perform: () => setDock("kubectl") }]],
-    ["client", [{ label: words.connect, perform: () => openPanel("connect") }]],
+    ["client", [{ label: words.connect, perform: () => openLayer({ name: "connect" }) }]],
     ["controller", [{ label: text.top.controller, perform: writeController }]],
   ];
 }

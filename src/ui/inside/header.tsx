@@ -10,9 +10,9 @@ import { statusOf, statusText } from "../../i18n/problems";
 import { withShortNames } from "../../i18n/short-names";
 import { text } from "../../i18n/text";
 import { listsOf, sceneOf, useCluster } from "../store/cluster-store";
-import { openController, useController } from "../store/controller";
-import { backFromInside, lookInside, useInside } from "../store/inside";
-import { useViewState } from "../store/view";
+import { openController } from "../store/controller";
+import { lookInside } from "../store/inside";
+import { closeLayer, useIsOpen, useNavigation } from "../store/navigation";
 import { useProblems } from "../store/problems";
 
 /** Longer rows show only the machines around the current one. */
@@ -110,12 +110,12 @@ export function Header({
   const host = useCluster(({ config }) => withShortNames(config)(view.host));
   const { frame, tour, custom } = insideMessages();
   const isCustom = view.picture.kind === "custom";
-  const isEditorOpen = useController(({ open }) => open);
-  const stageView = useViewState((state) => state.view);
-  const back = useInside(({ following }) => following) ? tour.back : text.top.views[stageView];
+  const isEditorOpen = useIsOpen("controller");
+  const stageView = useNavigation(({ diagram }) => diagram.view);
+  const back = useIsOpen("tour") ? tour.back : text.top.views[stageView];
   return (
     <div className="where">
-      <Button aria-label={back} onClick={backFromInside}>
+      <Button aria-label={back} onClick={() => closeLayer("inside")}>
         ‹ <span>{back}</span>
       </Button>
       <h2>

@@ -9,10 +9,11 @@ import { Button } from "../components/button";
 import { insideMessages } from "../../i18n/inside";
 import type { CaptionText } from "../../i18n/captions";
 import { sceneOf, useCluster } from "../store/cluster-store";
-import { leaveInside, lookInside, toggleDetails, useInside } from "../store/inside";
+import { leaveInside, lookInside, toggleDetails } from "../store/inside";
+import { getLayer, useIsOpen, useLayer } from "../store/navigation";
+import { useUi } from "../store/ui-store";
 import { lookAtTime, branchAtViewedInstant } from "../store/time-navigation";
 import { useBoard } from "../store/board";
-import { useUi } from "../store/ui-store";
 import type { Station } from "./drawing";
 import "./inside.css";
 import { InsideCaptionBar } from "./caption-bar";
@@ -22,7 +23,7 @@ import { Header } from "./header";
 import { showRound } from "./lists";
 import { StationContext } from "./station";
 import { StopCounter } from "./stop-counter";
-import { usePlaceInUrl, useOpenAnimation, useMutedStory } from "./use-opening";
+import { useOpenAnimation, useMutedStory } from "./use-opening";
 import { useInsideView, type InsideResponse } from "./use-view";
 import { useHistoryEvents } from "./use-history-events";
 import { useWalk } from "./use-walk";
@@ -74,8 +75,9 @@ function replayToPlace({ behind }: InsidePlace): void {
 
 /** In lessons and while presenting, lists and YAML are hidden behind a button. */
 function useDetails({ picture }: InsideView): readonly [details: "shown" | "hidden", button: ReactNode] {
-  const isShown = useInside(({ showsDetails = false }) => showsDetails);
-  const isTeaching = useUi(({ present, learning }) => present || learning);
+  const isShown = useLayer("inside")?.showsDetails ?? false;
+  const inLesson = useIsOpen("lesson");
+  const isTeaching = useUi((state) => state.present) || inLesson;
   const hasBoard = useBoard(({ board }) => board !== null);
   if ((!isTeaching && !hasBoard) || picture.kind === "custom") return ["shown", null];
   const button = (
@@ -120,7 +122,7 @@ function ComponentView({
   const { view, place } = answer;
   const { component, host, loop, leader, isForgotten } = view;
   const { frame } = insideMessages();
-  const following = useInside((state) => state.following);
+  const following = useIsOpen("tour");
   const condition = useCondition(view);
   const { stations, idle, warning, picture } = useMemo(() => draw(view), [view]);
   const problem = conditionCaption(view, condition);
@@ -131,7 +133,7 @@ function ComponentView({
   const shown = useMemo(() => ({ stations, current }), [stations, current]);
   const round = view.round?.id;
   useEffect(() => {
-    if (place.behind && round !== undefined && place === useInside.getState().place)
+    if (place.behind && round !== undefined && place === getLayer("inside")?.place)
       lookInside({ component, host, loop, round });
   }, [place, component, host, loop, round]);
   const pictureRef = useStationInView((current ?? steps.at(-1))?.id);
@@ -194,7 +196,6 @@ export function Inside({
   const { frame } = insideMessages();
   useHistoryEvents();
   useOpenAnimation(section);
-  usePlaceInUrl(place);
   useMutedStory(place);
   return (
     <section ref={section} id="stage" className="inside" aria-label={frame.label} tabIndex={-1}>

@@ -5,7 +5,8 @@ import { Button } from "../components/button";
 import { insideMessages } from "../../i18n/inside";
 import { clockText } from "../../i18n/text";
 import { currentScene } from "../store/cluster-store";
-import { lookInside, useInside } from "../store/inside";
+import { lookInside } from "../store/inside";
+import { getLayer } from "../store/navigation";
 import "./lists.css";
 
 /** Formats a time like the clock below the stage. */
@@ -16,7 +17,7 @@ export function timeText(at: number): string {
 
 /** Shows a round of the open component, by default that of the last action. */
 export const showRound = ({ component, host, loop }: InsideView, round?: number): void =>
-  lookInside({ component, host, loop, round, detail: useInside.getState().place?.detail });
+  lookInside({ component, host, loop, round, detail: getLayer("inside")?.place?.detail });
 
 /** The first items of a list, and how many more there are. */
 export function TruncatedList({

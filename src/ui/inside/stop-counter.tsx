@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import { create } from "zustand";
 import { insideMessages } from "../../i18n/inside";
 import type { TrailState } from "../../scene/inside/types";
-import { useInside } from "../store/inside";
+import { useLayer } from "../store/navigation";
 
 interface TourLength {
   /** 0 while there is no tour. */
@@ -25,7 +25,7 @@ export function useStopCount(count: number, state: TrailState): void {
 
 export function StopCounter(): ReactNode {
   const { count, state } = useTourLength();
-  const index = useInside(({ stop = 0 }) => stop);
+  const index = useLayer("tour")?.stop ?? 0;
   if (count === 0) return null;
   const hasMore = state !== "over";
   const number = Math.min(index + 1, count);

@@ -1,6 +1,6 @@
 import { useEffect } from "react";
 import { useCluster } from "../store/cluster-store";
-import { reportHistoryChange } from "../store/inside";
+import { navigate } from "../store/navigation";
 
 /** Reports user actions and branch changes to the inside view's reducer. A follower mirrors its leader instead. */
 export function useHistoryEvents(): void {
@@ -8,8 +8,8 @@ export function useHistoryEvents(): void {
     () =>
       useCluster.subscribe(({ epoch, clock }, before) => {
         if (clock.led) return;
-        if (epoch !== before.epoch) reportHistoryChange("branch-change");
-        else if (clock.marks.length !== before.clock.marks.length) reportHistoryChange("user-action");
+        if (epoch !== before.epoch) navigate({ type: "branch-change" });
+        else if (clock.marks.length !== before.clock.marks.length) navigate({ type: "user-action" });
       }),
     [],
   );

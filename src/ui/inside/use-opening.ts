@@ -1,10 +1,9 @@
-/** Effects of an open inside view: animate its card, put it in the URL, and mute the story. */
+/** Effects of an open inside view: animate its card and mute the story. */
 import { useEffect, useLayoutEffect, type RefObject } from "react";
-import { pathOfPlace, USER_CONTROLLER, type InsidePlace } from "../../shared/contracts/components";
-import { setQueryParam } from "../store/address";
+import { USER_CONTROLLER, type InsidePlace } from "../../shared/contracts/components";
+import { getLayer } from "../store/navigation";
 import { isHeld, sceneOf, useCluster } from "../store/cluster-store";
 import { focusEntity } from "../store/entity-mark";
-import { useInside } from "../store/inside";
 import { holdBeat } from "../store/time-navigation";
 
 const TIMING = { duration: 260, easing: "ease-out" };
@@ -33,7 +32,7 @@ const isFocusLost = (): boolean => document.activeElement === document.body;
 export function useOpenAnimation(section: RefObject<HTMLElement | null>): void {
   useLayoutEffect(() => {
     const { current } = section;
-    const { origin, place } = useInside.getState();
+    const { origin, place } = getLayer("inside") ?? {};
     morph(origin, current?.getBoundingClientRect());
     if (isFocusLost()) current?.focus();
     return () => {
@@ -44,12 +43,6 @@ export function useOpenAnimation(section: RefObject<HTMLElement | null>): void {
       }, TIMING.duration);
     };
   }, [section]);
-}
-
-export function usePlaceInUrl(place: InsidePlace): void {
-  const path = pathOfPlace(place);
-  useEffect(() => setQueryParam("inside", path), [path]);
-  useEffect(() => () => setQueryParam("inside", null), []);
 }
 
 /** Long enough for the view to find the round of that instant and hold the clock for it. */

@@ -3,7 +3,8 @@ import { useEffect } from "react";
 import { readingTime } from "../components/reading-time";
 import { useBoard } from "../store/board";
 import { useCluster } from "../store/cluster-store";
-import { backFromInside, registerStepper, showStation, useInside } from "../store/inside";
+import { registerStepper, showStation } from "../store/inside";
+import { closeLayer, useIsOpen, useLayer } from "../store/navigation";
 import { sendToWorker } from "../store/worker-connection";
 import type { Station } from "./drawing";
 import type { InsideResponse } from "./use-view";
@@ -24,7 +25,8 @@ export function useWalk(
   stations: readonly Station[],
   isHealthy: boolean,
 ): Walk {
-  const { place, following, told } = useInside();
+  const { place = null, station: told = null } = useLayer("inside") ?? {};
+  const following = useIsOpen("tour");
   const isLed = useCluster(({ clock }) => clock.led !== undefined);
   const plays = useCluster(({ clock, looking }) => clock.playing && looking === null);
   const isDirected = useCluster(({ clock }) => clock.pace.mode === "director");
@@ -63,7 +65,7 @@ export function useWalk(
       if (next !== walk) showStation(round, next.index);
       if (next !== walk && next.status !== "finished") return true;
       // Past either end, return to the tour or leave the key to other handlers.
-      if (following) backFromInside();
+      if (following) closeLayer("inside");
       return following;
     }),
   );

@@ -7,10 +7,11 @@ import { Cross } from "../components/glyphs";
 import { clockText, text } from "../../i18n/text";
 import { reasonText, whyMessages } from "../../i18n/why";
 import { rowText, titleText } from "../../i18n/views";
+import { inspect } from "../store/navigation";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
-import { closePanel, openMenu, setInspectorTab, useUi } from "../store/ui-store";
-import type { InspectorTab } from "../store/ui-store";
+import { closeLayer, openMenu, useLayer } from "../store/navigation";
+import type { InspectorTab } from "../store/navigation/layers";
 import type { Inspection } from "../../worker/protocol/protocol";
 import { GlossaryText } from "../glossary/glossary-text";
 import type { Row } from "../../scene/inspection/inspect-types";
@@ -138,11 +139,11 @@ function panelOf(tab: InspectorTab, entity: Entity, found: Inspection, opened: n
 
 const TABS: readonly InspectorTab[] = ["summary", "yaml", "events", "conditions", "why"];
 
-const close = (): void => closePanel("inspecting");
+const close = (): void => closeLayer("inspector");
 
 export function Inspector({ entity }: { readonly entity: Entity }): ReactNode {
   const found = useInspection(entity);
-  const tab = useUi((state) => state.tab);
+  const tab = useLayer("inspector")?.tab ?? "summary";
   const opened = useCluster((state) => sceneOf(state)?.openedAt ?? 0);
   const isHost = useCluster((state) => {
     const kind = entity.kind === "host" ? sceneOf(state)?.hosts[entity.id]?.kind : undefined;
@@ -177,7 +178,7 @@ export function Inspector({ entity }: { readonly entity: Entity }): ReactNode {
       <Tabs.Root
         className="flex min-h-0 flex-1 flex-col"
         value={shown}
-        onValueChange={(next) => setInspectorTab(next as InspectorTab)}
+        onValueChange={(next) => inspect(entity, next as InspectorTab)}
       >
         <Tabs.List className="tabs" aria-label={text.inspector.title}>
           {tabs.map((name) => (

@@ -14,7 +14,8 @@ import {
 } from "../../i18n/why";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import { lookAtCaption } from "../store/time-navigation";
-import { clearExplanation, inspect, setExplanation, setExplanationTime, useUi } from "../store/ui-store";
+import { inspect } from "../store/navigation";
+import { clearExplanation, setExplanation, setExplanationTime, useUi } from "../store/ui-store";
 import type { Inspection, Verdict, Why } from "../../worker/protocol/protocol";
 import { GlossaryText } from "../glossary/glossary-text";
 import { causalChainOf } from "./chain";

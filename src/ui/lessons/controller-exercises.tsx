@@ -3,7 +3,8 @@ import { Check } from "lucide-react";
 import type { ReactNode } from "react";
 import { editorMessages } from "../../i18n/controller-editor";
 import { writeController } from "../actions/write-controller";
-import { EXERCISE_CHOICES, useController } from "../store/controller";
+import { useController } from "../store/controller";
+import { EXERCISE_CHOICES } from "../store/navigation/layers";
 
 /** The course that the exercises continue. */
 export const CONTROLLER_COURSE = "Extend Kubernetes";

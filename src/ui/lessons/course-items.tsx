@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { text } from "../../i18n/text";
 import { own } from "../../shared/data/own";
 import { MenuItem } from "../components/menu";
-import { openPanel } from "../store/ui-store";
+import { openLayer } from "../store/navigation";
 import { ALL_LESSONS, courses, lessonsOf } from "./catalog";
 import { lessonMessages } from "./messages";
 import { showLessonList } from "./player";
@@ -12,7 +12,7 @@ import { selectCourse } from "./player-state";
 function showCourse(course: string): void {
   showLessonList();
   selectCourse(course);
-  openPanel("learning");
+  openLayer({ name: "lesson" });
 }
 
 export function CourseItems(): ReactNode {

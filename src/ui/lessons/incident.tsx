@@ -8,7 +8,7 @@ import { Button } from "../components/button";
 import { revealAndKeepInView } from "../hooks/into-view";
 import { clockText } from "../../i18n/text";
 import { useCluster } from "../store/cluster-store";
-import { useUi } from "../store/ui-store";
+import { useIsOpen } from "../store/navigation";
 import { Debrief } from "./debrief";
 import { Notes } from "./notes";
 import { OffTrackNotice, StepNavigation } from "./lesson-step";
@@ -57,7 +57,7 @@ function TimeControls({ step: { wait }, state: { hurry, showing } }: Props): Rea
 }
 
 function Help({ step, state }: Props): ReactNode {
-  const stageHidden = useUi((ui) => ui.stageHidden);
+  const stageHidden = useIsOpen("terminal");
   const [hintsShown, setHintsShown] = useState(0);
   const hints = hintsIn(step.hint);
   const { incident, showing } = lessonMessages();

@@ -5,13 +5,14 @@ import { Button } from "../components/button";
 import { isTyping, useRestoreFocus } from "../hooks/focus";
 import { scrollColumnToTop } from "../hooks/into-view";
 import { useCluster } from "../store/cluster-store";
+import { closeLayer, useIsOpen } from "../store/navigation";
 import { useUi } from "../store/ui-store";
 import { watchLessonSources } from "./lesson-sources";
 import { AuthorTools, LessonErrors } from "./author";
 import { Incident } from "./incident";
 import { LessonList } from "./lesson-list";
 import { LessonStep, StepProgress } from "./lesson-step";
-import { showLessonList, closeLessons } from "./player";
+import { showLessonList } from "./player";
 import { usePlayer } from "./player-state";
 import { usePreparedLesson } from "./use-prepared-lesson";
 import { Recap } from "./recap";
@@ -66,7 +67,7 @@ export function LessonPanel(): ReactNode {
   }, [isPreparing]);
   const present = useUi((ui) => ui.present);
   // The author tools would reveal an incident's cause.
-  const stageHidden = useUi((ui) => ui.stageHidden);
+  const stageHidden = useIsOpen("terminal");
   const { title, close, back, minutes, untranslated } = lessonMessages();
   return (
     <aside
@@ -89,7 +90,7 @@ export function LessonPanel(): ReactNode {
               .filter(Boolean)
               .join(" · ")}
         </small>
-        <Button icon tone="plain" label={close} onClick={closeLessons}>
+        <Button icon tone="plain" label={close} onClick={() => closeLayer("lesson")}>
           <X size={15} />
         </Button>
       </header>

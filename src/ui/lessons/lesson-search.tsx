@@ -2,7 +2,7 @@
 import { Command } from "cmdk";
 import type { ReactNode } from "react";
 import { attempt } from "../actions/requests";
-import { closePanel, openPanel } from "../store/ui-store";
+import { closeLayer, openLayer } from "../store/navigation";
 import { openLesson } from "./player";
 import { allLessons, searchText } from "./catalog";
 import { lessonMessages } from "./messages";
@@ -16,8 +16,8 @@ export function LessonSearch(): ReactNode {
         value={`${searchText(shelved)} ${lessonMessages().title}`}
         className="menu-item"
         onSelect={() => {
-          closePanel("palette");
-          openPanel("learning");
+          closeLayer("palette");
+          openLayer({ name: "lesson" });
           attempt(lesson.title, openLesson(shelved));
         }}
       >

@@ -1,8 +1,8 @@
 /** Opens lessons from the URL, from dropped files and from saved progress. */
 import { attempt } from "../actions/requests";
-import { setAddress } from "../store/address";
+import { hasLesson, setAddress } from "../store/address";
+import { setPendingLesson, toast, useUi } from "../store/ui-store";
 import { setLessonFromFile } from "../store/code-consent";
-import { hasLesson, toast, useUi } from "../store/ui-store";
 import { lessonFromUrl, defaultCourseOf, syncLessonToUrl } from "./lesson-url";
 import { parseLessonLink } from "./links";
 import { changeLesson, openLesson, startSavingResumeState, reopenLesson } from "./player";
@@ -62,7 +62,7 @@ export function watchLessonSources(): () => void {
   const file = (): void => {
     const { lesson } = useUi.getState();
     if (lesson === null) return;
-    useUi.setState({ lesson: null });
+    setPendingLesson(null);
     openLessonFile(lesson.name, lesson.content);
   };
   const requested = lessonFromUrl();

@@ -7,7 +7,7 @@ import { runLessonAction } from "../store/board";
 import { useCluster } from "../store/cluster-store";
 import { forgetRecordings, onFrame, onSnapshot } from "../store/displayed-scene";
 import { startSession } from "../store/session-startup";
-import { select, useUi } from "../store/ui-store";
+import { closeLayer, openLayer, select, useNavigation } from "../store/navigation";
 import { changeLesson, openLesson, predict } from "./player";
 import { currentStepOf, usePlayer } from "./player-state";
 import { Work } from "./work";
@@ -96,7 +96,7 @@ it("keeps the chosen answer when the author reorders the answers", async () => {
 });
 
 it("a clicker skips the question, then advances the captions", async () => {
-  useUi.setState({ learning: true });
+  openLayer({ name: "lesson" });
   await openLesson({ id: "t", lesson });
   expect(usePlayer.getState().phase).toBe("predict");
   expect(runLessonAction("click")).toBe(true);
@@ -105,7 +105,7 @@ it("a clicker skips the question, then advances the captions", async () => {
   expect(runLessonAction("click"), "somebody has begun: what is told comes next").toBe(false);
   usePlayer.setState({ phase: "why", acted: true });
   expect(runLessonAction("click")).toBe(true);
-  useUi.setState({ learning: false });
+  closeLayer("lesson");
   expect(runLessonAction("click"), "the lesson is put away").toBe(false);
 });
 
@@ -113,7 +113,7 @@ it("a clicker fast-forwards once the action has been narrated", async () => {
   const reading = readLesson(`${FILE}\n\`\`\`wait\n1 min\n\`\`\``);
   if (!reading.ok) throw new Error(JSON.stringify(reading.problems));
   vi.useFakeTimers();
-  useUi.setState({ learning: true });
+  openLayer({ name: "lesson" });
   await openLesson({ id: "t", lesson: reading.lesson });
   predict(0);
   usePlayer.setState({ acted: true });
@@ -127,7 +127,7 @@ it("a clicker fast-forwards once the action has been narrated", async () => {
   expect(usePlayer.getState().hurry).toMatchObject({ from: 5, until: 5 + 60e6 });
   expect(runLessonAction("click"), "it passes already").toBe(false);
   vi.useRealTimers();
-  useUi.setState({ learning: false });
+  closeLayer("lesson");
 });
 
 it("shows the explanation when the goal is met without an action", async () => {
@@ -144,7 +144,7 @@ it("shows the explanation when the goal is met without an action", async () => {
   show(6, 4, 0);
   expect(usePlayer.getState()).toMatchObject({ acted: false, phase: "why" });
   // A click at this moment was aimed at the previous caption.
-  useUi.setState({ learning: true });
+  openLayer({ name: "lesson" });
   expect(runLessonAction("click")).toBe(true);
   await Promise.resolve();
   expect(usePlayer.getState().step).toBe(0);
@@ -152,7 +152,7 @@ it("shows the explanation when the goal is met without an action", async () => {
   expect(runLessonAction("click")).toBe(true);
   await vi.waitFor(() => expect(usePlayer.getState().step).toBe(1));
   vi.useRealTimers();
-  useUi.setState({ learning: false });
+  closeLayer("lesson");
 });
 
 it("begins the next lesson in a new session, with nothing selected", async () => {
@@ -162,5 +162,5 @@ it("begins the next lesson in a new session, with nothing selected", async () =>
   vi.mocked(startSession).mockClear();
   await openLesson({ id: "next", lesson });
   expect(startSession).toHaveBeenCalledOnce();
-  expect(useUi.getState().selected).toBeNull();
+  expect(useNavigation.getState().selected).toBeNull();
 });

@@ -11,10 +11,11 @@ import { registerLessonActions } from "../store/board";
 import { useCluster } from "../store/cluster-store";
 import type { MutableScene } from "../store/indexed-scene";
 import { leaveInside, lookInside } from "../store/inside";
+import { isLayerOpen, navigate, onLayerClosed, select, setLayerOpen } from "../store/navigation";
+import { toast } from "../store/ui-store";
 import { currentRecording, onSceneRecorded } from "../store/displayed-scene";
 import { send } from "../store/session-transport";
 import { onNextBeatRequested, switchToBranch } from "../store/time-navigation";
-import { closePanel, select, setPanelOpen, toast, useUi } from "../store/ui-store";
 import { lessonMessages } from "./messages";
 import { isQuiet } from "./narration";
 import { isCheckingGoals } from "./player-reducer";
@@ -87,11 +88,10 @@ function lockDuring(setup: Promise<void>): Promise<void> {
   return setup;
 }
 
-export function closeLessons(): void {
+onLayerClosed("lesson", () => {
   showLessonList();
   lastPlayed = undefined;
-  closePanel("learning");
-}
+});
 
 export async function openLesson(entry: CatalogLesson, step = 0): Promise<void> {
   releaseLesson();
@@ -169,8 +169,8 @@ export async function toStep(at: number): Promise<void> {
   if (nav === undefined || step === undefined) return;
   const ownGeneration = ++generation;
   const isNewLesson = get().asked === "";
-  if (at === get().step && !isNewLesson) setPanelOpen("list", wasList);
-  else wasList = useUi.getState().list;
+  if (at === get().step && !isNewLesson) setLayerOpen({ name: "list" }, wasList);
+  else wasList = isLayerOpen("list");
   endFastForward();
   clearStage();
   leaveInside();
@@ -222,7 +222,7 @@ export function predict(answer: number | null): void {
 }
 
 /** Closes "What if", which covers the stage. */
-const clearStage = (): void => closePanel("wondering");
+const clearStage = (): void => void navigate({ type: "clear-stage" });
 
 /** Shows the stage and resumes playback. */
 export async function resumeWork(): Promise<void> {
@@ -360,7 +360,7 @@ let explainedAt = -Infinity;
  */
 function click(): boolean {
   const { playing, phase, acted, ready, showing } = get();
-  if (playing === null || !useUi.getState().learning || isCaptionShown(useCluster.getState())) return false;
+  if (playing === null || !isLayerOpen("lesson") || isCaptionShown(useCluster.getState())) return false;
   if (phase === "why" && performance.now() - explainedAt < CLICK_GUARD_MS) return true;
   if (phase !== "work") attempt("", advance());
   else if (!ready) return true;
@@ -384,7 +384,6 @@ onNextBeatRequested(() => {
 
 registerLessonActions({
   click,
-  close: closeLessons,
   "next-step": () => attempt("", advance()),
   "show-me": () => attempt("", showMe()),
 });

@@ -2,7 +2,8 @@
 import type { Step } from "../../lessons/format/lesson";
 import { demonstrate } from "../store/demonstration";
 import { clearKubectlNotes } from "../store/kubectl-log";
-import { setDock, useUi } from "../store/ui-store";
+import { getDockTab, getLayer, isLayerOpen, openLayer, setDock } from "../store/navigation";
+import { useUi } from "../store/ui-store";
 
 const MIN_WINDOW_WIDTH = 1000;
 /** Below this width, the lesson, the terminal and the stage share one column. */
@@ -16,20 +17,21 @@ const usesTerminal = ({ see, task, hint }: Step): boolean =>
 
 /** Opens the terminal without moving the focus. */
 function openTerminal(): void {
-  if (useUi.getState().dock !== "kubectl") useUi.setState({ dock: "kubectl", demonstrating: true });
+  if (getDockTab() !== "kubectl") openLayer({ name: "dock", tab: "kubectl", demonstrating: true });
 }
 
 /** On a projector or a narrow screen, the stage keeps its space until a command is typed. */
 export function openTerminalForTask(step: Step | undefined): void {
-  const { present, dock } = useUi.getState();
-  if (step === undefined || present || dock !== null || !(globalThis.innerWidth >= MIN_WINDOW_WIDTH)) return;
+  const { present } = useUi.getState();
+  if (step === undefined || present || isLayerOpen("dock") || !(globalThis.innerWidth >= MIN_WINDOW_WIDTH))
+    return;
   if (COMMAND.test(step.task) || (step.question === undefined && COMMAND.test(step.see))) openTerminal();
 }
 
 /** Closes the terminal, unless the learner has used it and the `next` step needs it too. */
 export function closeUnusedTerminal(next: Step | undefined): void {
   if (next !== undefined && usesTerminal(next)) closeDemoTerminal();
-  else if (useUi.getState().dock === "kubectl") setDock(null);
+  else if (getDockTab() === "kubectl") setDock(null);
 }
 
 export function clearTerminal(): void {
@@ -50,9 +52,5 @@ export function openTerminalForDemo(step: Step): void {
 }
 
 export function closeDemoTerminal(): void {
-  if (useUi.getState().demonstrating) setDock(null);
+  if (getLayer("dock")?.demonstrating) setDock(null);
 }
-
-useUi.subscribe(({ dock, demonstrating }) => {
-  if (demonstrating && dock !== "kubectl") useUi.setState({ demonstrating: false });
-});

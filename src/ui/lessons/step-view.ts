@@ -1,15 +1,15 @@
 /** Applies a step's view. The default is the machines view. */
 import type { Step } from "../../lessons/format/lesson";
 import { DEFAULT_VIEW } from "../../shared/contracts/views";
-import { useUi } from "../store/ui-store";
-import { setView, showGap } from "../store/view";
+import { showGap, updateDiagram, useNavigation } from "../store/navigation";
+import { hasLayer } from "../store/navigation/layers";
 
 /** Skip the first reset, because the URL that opens a lesson may also name a view. */
-let isOpening = useUi.getInitialState().learning;
+let isOpening = hasLayer(useNavigation.getInitialState(), "lesson");
 
 export function resetView(): void {
   if (!isOpening) {
-    setView(DEFAULT_VIEW);
+    updateDiagram(DEFAULT_VIEW);
     showGap(false);
   }
   isOpening = false;
@@ -17,5 +17,5 @@ export function resetView(): void {
 
 export function showViewOf({ view }: Step): void {
   if (view === "gap") showGap(true);
-  else if (view) setView(view);
+  else if (view) updateDiagram(view);
 }

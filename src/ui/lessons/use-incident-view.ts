@@ -1,33 +1,30 @@
 /** Hooks that configure the page for an incident and its debrief. Each undoes its changes on unmount. */
 import { useEffect, useLayoutEffect } from "react";
 import type { Pace } from "../../worker/protocol/protocol";
+import { setDock } from "../store/navigation";
 import { useCluster } from "../store/cluster-store";
 import { send } from "../store/session-transport";
-import { setGapStart, useUi } from "../store/ui-store";
-import { showGap } from "../store/view";
+import { closeLayer, openLayer, setLayerOpen, showGap, useNavigation } from "../store/navigation";
+import { hasLayer } from "../store/navigation/layers";
+import { setGapStart } from "../store/ui-store";
 
-export const hideStage = (stageHidden: boolean): void => useUi.setState({ stageHidden, dock: "kubectl" });
-
-/** These render in the stage area, so opening one reveals the stage. */
-const STAGE_PANELS = ["wondering", "list", "legend", "inspecting", "cutting"] as const;
+export function hideStage(isHidden: boolean): void {
+  setDock("kubectl");
+  setLayerOpen({ name: "terminal" }, isHidden);
+}
 
 /** Hides the stage before the setup can be seen, and opens the terminal once the cluster is ready. */
 export function useHiddenStage(isReady: boolean): void {
-  const lacksTerminal = useUi((ui) => isReady && ui.stageHidden && ui.dock === null);
+  const lacksTerminal = useNavigation(
+    (state) => isReady && hasLayer(state, "terminal") && !hasLayer(state, "dock"),
+  );
   useLayoutEffect(() => {
     if (lacksTerminal) hideStage(true);
   }, [lacksTerminal]);
   useLayoutEffect(() => {
-    useUi.setState({ stageHidden: true, dock: null });
-    const unsubscribe = useUi.subscribe((ui, before) => {
-      const needsStage =
-        STAGE_PANELS.some((key) => ui[key] && !before[key]) || ui.dock === "story" || ui.dock === "gap";
-      if (ui.stageHidden && needsStage) useUi.setState({ stageHidden: false });
-    });
-    return () => {
-      unsubscribe();
-      useUi.setState({ stageHidden: false, dock: null });
-    };
+    setDock(null);
+    openLayer({ name: "terminal" });
+    return () => closeLayer("terminal", "dock");
   }, []);
 }
 

@@ -9,6 +9,7 @@ import { Button } from "../components/button";
 import { revealAndKeepInView, keepInView, scrollColumnToTop } from "../hooks/into-view";
 import { isHeld, useCluster } from "../store/cluster-store";
 import { onSlowPaint } from "../store/ticker";
+import { useIsOpen } from "../store/navigation";
 import { useUi } from "../store/ui-store";
 import { showFaultPollResults } from "./fault-poll";
 import { SECOND } from "./moves";
@@ -111,7 +112,7 @@ function WhatIfButton({ knob, workload }: KnobQuestion): ReactNode {
 
 /** Reopens the results of the fault poll. */
 function PollResultsButton({ step: { question } }: { readonly step: Step }): ReactNode {
-  const shown = useUi((ui) => ui.wondering);
+  const shown = useIsOpen("what-if");
   if (question === undefined || !isBreakQuestion(question)) return null;
   return (
     <div className="lesson-hurry">

@@ -8,7 +8,8 @@ import { text } from "../../i18n/text";
 import { viewMessages } from "../../i18n/views";
 import { currentLists, currentScene, listsOf, sceneOf, useCluster } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
-import { openMenu, select, useUi } from "../store/ui-store";
+import { openMenu, select } from "../store/navigation";
+import { useUi } from "../store/ui-store";
 import type { PodView, ProcessView } from "../../worker/protocol/protocol";
 import { isPodVisible, useVisibility } from "../store/pod-visibility";
 

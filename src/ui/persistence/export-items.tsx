@@ -6,14 +6,17 @@ import { copyText } from "../components/copy-text";
 import { download, fileName } from "../components/download";
 import { exportMessages } from "../../i18n/exporting";
 import { useCluster } from "../store/cluster-store";
-import { useInside } from "../store/inside";
+import { useMermaid } from "../store/mermaid-export";
+import { getLayer, useNavigation } from "../store/navigation";
 import { toast } from "../store/ui-store";
-import { useMermaid, useViewState } from "../store/view";
 import { makeHandout } from "./handout";
 import { screenshotOfView } from "./screenshot";
 
 const nameOf = (extension: string): string =>
-  fileName(`kubarium ${useInside.getState().place?.component ?? useViewState.getState().view}`, extension);
+  fileName(
+    `kubarium ${getLayer("inside")?.place?.component ?? useNavigation.getState().diagram.view}`,
+    extension,
+  );
 
 const notifyCopied = (): void => void toast("info", exportMessages().copied, "");
 

@@ -1,6 +1,7 @@
 /** Entry point for dropped or picked files. Detects each file's type from its content. */
 import { persistenceMessages } from "../../i18n/persistence";
-import { toast, useUi } from "../store/ui-store";
+import { openLayer } from "../store/navigation";
+import { setPendingLesson, toast } from "../store/ui-store";
 import { decode } from "./decode";
 import { openWithConsent } from "./sensitive-content";
 import { uploadFiles, uploadFolders, isManifest, type TextFile } from "./manifests";
@@ -59,7 +60,8 @@ async function open(chosen: readonly PickedFile[]): Promise<void> {
   for (const { file } of chosen) texts.push(await read(file));
   const lesson = texts.find(isLesson);
   if (lesson !== undefined) {
-    useUi.setState({ learning: true, lesson });
+    setPendingLesson(lesson);
+    openLayer({ name: "lesson" });
     return;
   }
   const session = texts.find(isSession);

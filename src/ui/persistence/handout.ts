@@ -8,10 +8,10 @@ import { text } from "../../i18n/text";
 import { clockText } from "../../i18n/units";
 import { userActionText } from "../../i18n/views";
 import { isLoopbackUrl } from "../store/address";
+import { applyTheme, dismiss, toast, useUi } from "../store/ui-store";
 import { useCluster } from "../store/cluster-store";
 import { currentRecording } from "../store/displayed-scene";
 import { returnToPresent, lookAt, lookAtBeat } from "../store/time-navigation";
-import { dismiss, toast, useUi, type Theme } from "../store/ui-store";
 import { sendToWorker } from "../store/worker-connection";
 import { handoutPage, type HandoutStep } from "./handout-page";
 import { findSensitiveContent } from "./sensitive-content";
@@ -25,12 +25,6 @@ const MAX_BEATS = 24;
 const SETTLE_MS = 700;
 
 let isBusy = false;
-
-/** Applies a theme without persisting it. */
-function applyTheme(theme: Theme): void {
-  document.documentElement.dataset["theme"] = theme;
-  useUi.setState({ theme });
-}
 
 async function stepOf(beat: CaptionView, since: number): Promise<HandoutStep> {
   lookAtBeat(beat);

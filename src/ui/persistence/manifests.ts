@@ -4,7 +4,8 @@ import { persistenceMessages } from "../../i18n/persistence";
 import { requireCodeConsent } from "../store/code-consent";
 import { run } from "../store/session-transport";
 import { enterLines } from "../store/typing";
-import { setDock, toast } from "../store/ui-store";
+import { setDock } from "../store/navigation";
+import { toast } from "../store/ui-store";
 import type { PackedFolder } from "./repository";
 
 export const MAX_WORKSTATION_FILE_CHARS = 4_000_000;

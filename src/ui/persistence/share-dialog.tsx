@@ -13,10 +13,10 @@ import { persistenceMessages } from "../../i18n/persistence";
 import { text } from "../../i18n/text";
 import { twinMessages } from "../../i18n/twin";
 import { isLoopbackUrl } from "../store/address";
+import { closeLayer, setLayerOpen } from "../store/navigation";
 import { followsClass } from "../store/classes";
 import { playbackOf, useCluster } from "../store/cluster-store";
 import { toggleRecordingPlayback } from "../store/time-navigation";
-import { closePanel, setPanelOpen } from "../store/ui-store";
 import { sendToWorker } from "../store/worker-connection";
 import { openFiles } from "./files";
 import { findSensitiveContent, type SensitiveContent } from "./sensitive-content";
@@ -33,7 +33,7 @@ import { screenshotOfStage } from "./screenshot";
 import { currentSessionLink, transcript } from "./share";
 import type { StoredSessionInfo } from "./storage";
 
-const close = (): void => closePanel("sharing");
+const close = (): void => closeLayer("share");
 
 function Warning({ inside }: { readonly inside: readonly SensitiveContent[] }): ReactNode {
   if (inside.length === 0) return null;
@@ -255,7 +255,7 @@ export function ShareDialog(): ReactNode {
   useLayoutEffect(pausePlayback, []);
   useEffect(() => void autosaveNow(), []);
   return (
-    <Dialog.Root open onOpenChange={(open) => setPanelOpen("sharing", open)}>
+    <Dialog.Root open onOpenChange={(open) => setLayerOpen({ name: "share" }, open)}>
       <Dialog.Portal>
         <Dialog.Overlay className="fixed inset-0 z-50 bg-bg/60" />
         <Dialog.Content className="panel keep-dialog" aria-describedby={undefined}>

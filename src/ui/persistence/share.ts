@@ -1,23 +1,23 @@
 /** Shares a session as a link or a transcript, and opens shared sessions. */
 import { addressWith, hasSession } from "../store/address";
+import { lookInside } from "../store/inside";
+import { getDockTab, getLayer, select, showGap, updateDiagram, useNavigation } from "../store/navigation";
+import { recentre, takeCamera, useUi } from "../store/ui-store";
 import { text } from "../../i18n/text";
 import { captionToString } from "../../i18n/captions";
 import { clockText } from "../../i18n/units";
 import { currentScene, useCluster } from "../store/cluster-store";
-import { lookInside, useInside } from "../store/inside";
 import { openSession } from "../store/session-startup";
 import { lookAtTime } from "../store/time-navigation";
-import { useUi } from "../store/ui-store";
-import { setView, showGap, useViewState } from "../store/view";
 import { sendToWorker } from "../store/worker-connection";
 import { fragmentOf, readLink } from "./link";
 
 /** A URL that opens this session with the current view. */
 export async function currentSessionLink(): Promise<string> {
   const { looking } = useCluster.getState();
-  const { selected, camera, dock } = useUi.getState();
-  const inside = useInside.getState().place ?? undefined;
-  const shown = { inside, diagram: useViewState.getState(), gap: dock === "gap" };
+  const { camera } = useUi.getState();
+  const { selected, diagram } = useNavigation.getState();
+  const shown = { inside: getLayer("inside")?.place, diagram, gap: getDockTab() === "gap" };
   const saved = await sendToWorker({ t: "save", brief: true });
   return addressWith(await fragmentOf(saved, { at: looking?.time, selected, camera, ...shown }));
 }
@@ -26,10 +26,12 @@ export async function currentSessionLink(): Promise<string> {
 export async function openLink(link: string, open: typeof openSession): Promise<void> {
   const { text: saved, view } = await readLink(link);
   await open(saved);
-  useUi.setState({ selected: view.selected, camera: view.camera, ownsCamera: view.camera !== null });
+  select(view.selected);
+  if (view.camera) takeCamera(view.camera);
+  else recentre();
   if (view.at !== undefined) lookAtTime(view.at);
   if (view.inside) lookInside(view.inside);
-  if (view.diagram) setView(view.diagram);
+  if (view.diagram) updateDiagram(view.diagram);
   if (view.gap) showGap(true);
 }
 

@@ -1,10 +1,11 @@
 /** Opens the page's link and starts autosave. */
 import { persistenceMessages } from "../../i18n/persistence";
-import { hasSession, setAddress } from "../store/address";
+import { hasLesson, hasSession, setAddress } from "../store/address";
+import { openLayer } from "../store/navigation";
+import { toast } from "../store/ui-store";
 import { takeTwin } from "../store/bridge";
 import { openSession } from "../store/session-startup";
 import { setUpcomingCluster } from "../store/startup-progress";
-import { hasLesson, openPanel, toast } from "../store/ui-store";
 import { listenForDrops } from "./files";
 import { openWithConsent } from "./sensitive-content";
 import { startAutosave } from "./autosave";
@@ -14,7 +15,7 @@ import { openLink } from "./share";
 /** Opens the session in the URL, if any, then clears the fragment. */
 async function openFromUrl(): Promise<boolean> {
   const { hash } = location;
-  if (hasLesson(hash)) openPanel("learning");
+  if (hasLesson(hash)) openLayer({ name: "lesson" });
   try {
     const twin = await takeTwin();
     if (twin !== undefined) {

@@ -6,16 +6,11 @@ import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
 import { findingText, scenarioMessages, scenarioLabel } from "../../i18n/scenarios";
 import { useBoard } from "../store/board";
-import {
-  chosenScenarios,
-  closeWhatIf,
-  enterScenario,
-  runAllScenarios,
-  useScenarios,
-} from "../store/scenarios";
+import { chosenScenarios, enterScenario, runAllScenarios, useScenarios } from "../store/scenarios";
 import { Legend } from "./legend";
 import { Status } from "./status";
 import { GrowingStrip, Strip } from "./strip";
+import { closeLayer } from "../store/navigation";
 import "./scenarios.css";
 import "./vote-results.css";
 
@@ -80,7 +75,7 @@ export function VoteResults(): ReactNode {
         {rest > 0 && !busy && (
           <Button onClick={() => attempt(words.title, runAllScenarios())}>{words.rest(rest)}</Button>
         )}
-        <Button icon label={words.close} onClick={closeWhatIf}>
+        <Button icon label={words.close} onClick={() => closeLayer("what-if")}>
           <X size={18} />
         </Button>
       </header>

@@ -18,7 +18,6 @@ import { clockText, exactSpanText, spanText } from "../../i18n/text";
 import { faultText } from "../../i18n/twin-faults";
 import { currentScene } from "../store/cluster-store";
 import {
-  closeWhatIf,
   enterScenario,
   isKnob,
   runAllScenarios,
@@ -37,6 +36,7 @@ import { Status } from "./status";
 import { GrowingStrip, Strip } from "./strip";
 import { VoteResults } from "./vote-results";
 import { useReorderAnimation } from "./use-reorder-animation";
+import { closeLayer } from "../store/navigation";
 import "./scenarios.css";
 
 /** Progress, with buttons to stop or to run more scenarios. */
@@ -162,7 +162,7 @@ export function WhatIf(): ReactNode {
               {words.forCi}
             </Button>
           )}
-          <Button icon label={words.close} onClick={closeWhatIf}>
+          <Button icon label={words.close} onClick={() => closeLayer("what-if")}>
             <X size={18} />
           </Button>
         </span>

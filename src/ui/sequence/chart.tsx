@@ -5,8 +5,7 @@ import type { SequenceView } from "../../scene/sequence/types";
 import { styleVars } from "../components/style-vars";
 import { sequenceMessages } from "../../i18n/sequence";
 import { sceneOf, useCluster } from "../store/cluster-store";
-import { useUi } from "../store/ui-store";
-import { setView } from "../store/view";
+import { updateDiagram, useNavigation } from "../store/navigation";
 import { LaneHeaders } from "./heads";
 import { HEADER_HEIGHT, layoutOf, topOfRow, type Layout, type Section } from "./layout";
 import { Legend } from "./legend";
@@ -65,7 +64,7 @@ function move(event: KeyboardEvent, current: number | undefined, rows: number): 
   if (by === undefined) return;
   event.preventDefault();
   event.stopPropagation();
-  setView({ row: Math.max(0, Math.min(rows - 1, (current ?? -1) + by)) });
+  updateDiagram({ row: Math.max(0, Math.min(rows - 1, (current ?? -1) + by)) });
 }
 
 /** The visible rows, plus the current one because it may have focus. */
@@ -135,7 +134,7 @@ export function Chart({ view, current, onOpen }: ChartProps): ReactNode {
           .map((section) => ({ section, shown: renderedRows(section, layout, [top, top + height], current) }))
           .filter(({ shown }) => shown.length > 0);
   const beat = useCluster((state) => sceneOf(state)?.beat?.id ?? 0);
-  const selected = useUi((state) => state.selected?.id ?? "");
+  const selected = useNavigation((state) => state.selected?.id ?? "");
   const lit = current ?? rows.findIndex(({ sentences }) => sentences.includes(beat));
   const litRow = rows[lit];
   const stateOf = (at: number): RowState => {

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { Lane, Row } from "../../scene/sequence/types";
-import { useViewState } from "../store/view";
+import { useNavigation } from "../store/navigation";
 import { layoutOf } from "./layout";
 import { toMermaid } from "./mermaid";
 import { stepRow } from "./use-walk";
@@ -66,7 +66,7 @@ it.each([24, 58, 300])("gives each row its lanes within a width of %i em", (widt
 
 it("passes the key on when stepping past the first or last row", () => {
   const walk = ([-1, 1, 1, 1, 1, -1, -1, -1, -1] as const).map((by) =>
-    stepRow(by, 2) ? useViewState.getState().row : "passes",
+    stepRow(by, 2) ? useNavigation.getState().diagram.row : "passes",
   );
   expect(walk).toEqual(["passes", 0, 1, "passes", "passes", 1, 0, null, "passes"]);
 });

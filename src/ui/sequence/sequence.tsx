@@ -3,7 +3,9 @@ import { useCallback, useEffect, useState } from "react";
 import type { ReactNode } from "react";
 import { Loading } from "../components/loading";
 import type { Detail, SequenceView } from "../../scene/sequence/types";
-import { isStageCovered } from "../actions/layers";
+import { offerMermaid } from "../store/mermaid-export";
+import { updateDiagram, useNavigation } from "../store/navigation";
+import { layersClosedBy } from "../store/navigation/layers";
 import { Button } from "../components/button";
 import { styleVars } from "../components/style-vars";
 import { sequenceMessages } from "../../i18n/sequence";
@@ -11,7 +13,6 @@ import type { CaptionText } from "../../i18n/captions";
 import { useCluster } from "../store/cluster-store";
 import { currentRecording } from "../store/displayed-scene";
 import { lookAt } from "../store/time-navigation";
-import { setView, useMermaid, useViewState } from "../store/view";
 import { Chart } from "./chart";
 import { toMermaid } from "./mermaid";
 import { Tools } from "./tools";
@@ -93,7 +94,13 @@ function useEscape(leave: (() => void) | undefined): void {
     if (!leave) return;
     const onKey = (event: KeyboardEvent): void => {
       const isOurs = event.target instanceof Element && event.target.matches("body, main, #stage, #stage *");
-      if (event.key !== "Escape" || event.defaultPrevented || !isOurs || isStageCovered()) return;
+      if (
+        event.key !== "Escape" ||
+        event.defaultPrevented ||
+        !isOurs ||
+        layersClosedBy(useNavigation.getState(), "escape").some(({ name }) => name !== "dock")
+      )
+        return;
       event.preventDefault();
       leave();
     };
@@ -103,24 +110,24 @@ function useEscape(leave: (() => void) | undefined): void {
 }
 
 export function Sequence(): ReactNode {
-  const row = useViewState((state) => state.row);
+  const row = useNavigation(({ diagram }) => diagram.row);
   const [isOpen, setOpen] = useState(false);
   if (isOpen && row === null) setOpen(false);
   const { view, replay } = useSequence(isOpen ? row : null);
   const currentRow = view?.rows[row ?? -1];
   const caption = view && currentRow && rowCaptionOf(currentRow, view);
   useWalk(view);
-  useEscape(currentRow && (() => (isOpen ? setOpen(false) : setView({ row: view?.rows.length ?? null }))));
+  useEscape(
+    currentRow && (() => (isOpen ? setOpen(false) : updateDiagram({ row: view?.rows.length ?? null }))),
+  );
   useEffect(() => {
-    if (!view || view.rows.length === 0) return;
-    useMermaid.setState({ toMermaid: () => toMermaid(view) });
-    return () => useMermaid.setState({ toMermaid: null });
+    return view && view.rows.length > 0 ? offerMermaid(() => toMermaid(view)) : undefined;
   }, [view]);
   const onOpen = useCallback(
     (index: number): void => {
       const { at = 0, from } = view?.rows[index] ?? {};
       // Pin the root, because a different action may be the latest at that instant.
-      setView({ root: view?.root?.id ?? null, row: index });
+      updateDiagram({ root: view?.root?.id ?? null, row: index });
       setOpen(from !== "");
       const instant = currentRecording()?.after(at);
       if (instant) lookAt(instant);

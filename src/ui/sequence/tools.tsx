@@ -5,11 +5,11 @@ import { DEPTHS } from "../../shared/contracts/views";
 import { Button } from "../components/button";
 import { Choice, MenuButton } from "../components/menu";
 import { sequenceMessages } from "../../i18n/sequence";
-import { setView, useViewState } from "../store/view";
+import { updateDiagram, useNavigation } from "../store/navigation";
 import { rootText } from "./labels";
 
 export function Tools({ view }: { readonly view: SequenceView | undefined }): ReactNode {
-  const { depth, root } = useViewState();
+  const { depth, root } = useNavigation((state) => state.diagram);
   const words = sequenceMessages();
   const options = (view?.roots ?? []).map((one) => ({
     value: String(one.id),
@@ -24,7 +24,7 @@ export function Tools({ view }: { readonly view: SequenceView | undefined }): Re
             data-depth={one}
             aria-pressed={one === depth}
             title={one === "messages" ? words.quiet : undefined}
-            onClick={() => setView({ depth: one, row: null })}
+            onClick={() => updateDiagram({ depth: one, row: null })}
           >
             {words.depths[one]}
           </Button>
@@ -46,7 +46,7 @@ export function Tools({ view }: { readonly view: SequenceView | undefined }): Re
           <Choice
             value={String(root ?? "last")}
             options={[{ value: "last", label: words.lastAction }, ...options.reverse()]}
-            onChoose={(id) => setView({ root: id === "last" ? null : Number(id), row: null })}
+            onChoose={(id) => updateDiagram({ root: id === "last" ? null : Number(id), row: null })}
           />
         </MenuButton>
       )}

@@ -3,7 +3,7 @@ import { useMemo, useState } from "react";
 import type { SequenceQuery, SequenceView } from "../../scene/sequence/types";
 import { useCluster } from "../store/cluster-store";
 import { useQuery } from "../store/use-query";
-import { useViewState } from "../store/view";
+import { useNavigation } from "../store/navigation";
 import { sendToWorker } from "../store/worker-connection";
 import { useShowsSystemPods } from "../store/system-pods";
 
@@ -31,8 +31,8 @@ function createFetcher(
 
 /** @param open the row whose request and response to fetch */
 export function useSequence(open: number | null): SequenceResult {
-  const depth = useViewState((state) => state.depth);
-  const root = useViewState((state) => state.root);
+  const depth = useNavigation(({ diagram }) => diagram.depth);
+  const root = useNavigation(({ diagram }) => diagram.root);
   const systemPods = useShowsSystemPods();
   // Each query advances a replay by one slice. 0 means no replay.
   const [slice, setSlice] = useState(0);

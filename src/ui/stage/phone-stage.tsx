@@ -5,7 +5,7 @@ import type { MouseEvent, ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { useBoard } from "../store/board";
 import { symbolMark } from "../store/entity-mark";
-import { useUi } from "../store/ui-store";
+import { useNavigation } from "../store/navigation";
 import { Crown } from "../components/glyphs";
 import { Staggered, useAllMounted } from "../components/staggered";
 import { intoView } from "../hooks/into-view";
@@ -125,7 +125,7 @@ function useParts(host: HostView | undefined): Record<"opened" | "inCard", HostV
   const truth = useTruth();
   const parts =
     host && (isRunning(host) || !truth) ? host.processes.filter(({ name }) => name !== "etcd") : [];
-  const isOpen = useUi(
+  const isOpen = useNavigation(
     ({ selected }) => selected?.id === host?.id || parts.some(({ id }) => id === selected?.id),
   );
   // In a cluster that is being built, components keep the places of their slots.

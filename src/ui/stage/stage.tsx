@@ -4,7 +4,8 @@ import { useEffect, useMemo, useRef } from "react";
 import type { ReactNode, RefObject } from "react";
 import { text } from "../../i18n/text";
 import { useCluster } from "../store/cluster-store";
-import { isNarrowed, useUi } from "../store/ui-store";
+import { useIsOpen } from "../store/navigation";
+import { useIsNarrowed, useUi } from "../store/ui-store";
 import { BeatPath } from "./wires/beat-path";
 import { CutLayer } from "./wires/cut-layer";
 import { CutSigns } from "./wires/cut-signs";
@@ -41,7 +42,7 @@ function Graph({ around, alone }: GraphProps): ReactNode {
   const { row, isShown } = useRow();
   const epoch = useCluster((state) => state.epoch);
   const colours = useUi(({ theme, present }) => `${theme} ${present}`);
-  const cutting = useUi((state) => state.cutting);
+  const cutting = useIsOpen("cutting");
   const band = useStore((state) => bandOf(state.transform[2]));
   useEffect(() => {
     around.current?.setAttribute("data-band", band);
@@ -98,8 +99,8 @@ interface StageProps {
 export function Stage({ children, alone = false }: StageProps): ReactNode {
   const around = useRef<HTMLElement>(null);
   useHoverHighlight();
-  const inspecting = useUi((state) => state.inspecting);
-  const editing = useUi(isNarrowed);
+  const inspecting = useIsOpen("inspector");
+  const editing = useIsNarrowed();
   return (
     <section
       ref={around}

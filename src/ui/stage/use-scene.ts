@@ -2,6 +2,7 @@
 import { currentLists, useCluster, listsOf, sceneOf } from "../store/cluster-store";
 import type { HostView, PodView } from "../../worker/protocol/protocol";
 import type { EntityKind } from "../store/entity-mark";
+import { useNavigation } from "../store/navigation";
 import { useUi } from "../store/ui-store";
 
 const NO_PODS: readonly PodView[] = [];
@@ -15,10 +16,10 @@ export const usePodsOf = (host: string): readonly PodView[] =>
 export const podsOn = (host: string): readonly PodView[] => currentLists().podsOf[host] ?? NO_PODS;
 
 export const useSelected = (kind: EntityKind, id: string): boolean =>
-  useUi((state) => state.selected?.kind === kind && state.selected.id === id);
+  useNavigation((state) => state.selected?.kind === kind && state.selected.id === id);
 
 /** The id of the selected thing when it is of this kind, else "". */
 export const useSelectedOf = (kind: EntityKind): string =>
-  useUi((state) => (state.selected?.kind === kind ? state.selected.id : ""));
+  useNavigation((state) => (state.selected?.kind === kind ? state.selected.id : ""));
 
 export const useTruth = (): boolean => useUi((state) => state.truth);

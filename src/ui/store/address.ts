@@ -8,6 +8,9 @@ export const FIRST_LESSON = "42-masters-and-workers";
 /** True if a URL or fragment contains a session. */
 export const hasSession = (link: string): boolean => /^[^\s{]*#(?:[^\s]*&)?s=/.test(link);
 
+/** True if a URL fragment contains a lesson or learning progress. */
+export const hasLesson = (hash: string): boolean => /[#&](?:lesson|done)=/.test(hash);
+
 /** The current URL with this fragment, and without the lesson and view parameters. */
 export function addressWith(fragment: string): string {
   const address = new URL(location.href);

@@ -8,7 +8,6 @@ it("forwards console actions to the lesson once it has registered handlers", () 
     "next-step": () => done.push("next"),
     "show-me": () => done.push("shown"),
     click: () => false,
-    close: () => done.push("closed"),
   });
   expect(runLessonAction("next-step")).toBe(true);
   runLessonAction("show-me");

@@ -28,8 +28,8 @@ export const useBoard = create<BoardState>()(() => ({
   devices: 0,
 }));
 
-/** Actions that the teacher's console can trigger. `click` advances to whatever is next; `close` ends the lesson. */
-type LessonAction = Extract<ConsoleAction, "next-step" | "show-me"> | "click" | "close";
+/** Actions that the teacher's console can trigger. `click` advances to whatever is next. */
+type LessonAction = Extract<ConsoleAction, "next-step" | "show-me"> | "click";
 
 /** A handler returns false to leave the action to other handlers. */
 type LessonActionHandlers = Readonly<Record<LessonAction, () => unknown>>;

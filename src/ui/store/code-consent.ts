@@ -1,13 +1,7 @@
 /** Decides whether a controller's code may run, and asks the user if it may have come from a link or a file. */
-import { create } from "zustand";
 import type { SandboxHandler } from "../../worker/client/sandbox-handler";
 import type { Consent } from "../../worker/protocol/sandbox";
-
-export type SandboxPrompt =
-  /** `session` is the serialized session that brought the code, if one did. */
-  { readonly source: string; readonly session: string | undefined } | { readonly loadError: string };
-
-export const useSandboxPrompt = create<{ readonly prompt: SandboxPrompt | null }>()(() => ({ prompt: null }));
+import { closeLayer, onLayerClosed, openLayer } from "./navigation";
 
 /** The session has content from a link or a file, and the user has not agreed to run its code. */
 let needsConsent = false;
@@ -26,9 +20,12 @@ export function allowUserCode(source: string): void {
 
 export function closeSandboxPrompt(agreed: boolean): void {
   if (agreed) needsConsent = lessonNeedsConsent = false;
-  useSandboxPrompt.setState({ prompt: null });
   for (const respond of waiting.splice(0)) respond(agreed ? "all" : "none");
+  closeLayer("sandbox");
 }
+
+// The worker must not wait for a dialog that is gone.
+onLayerClosed("sandbox", () => closeSandboxPrompt(false));
 
 /** Call before content enters the worker. Declines an open question, whose answer must not cover that content. */
 export function requireCodeConsent(required: boolean = lessonNeedsConsent, session?: string): void {
@@ -47,8 +44,8 @@ export const sandboxHandler: SandboxHandler = {
   needsConsent: () => needsConsent,
   requestConsent(source) {
     if (!needsConsent || ownSources.has(source)) return Promise.resolve("source");
-    useSandboxPrompt.setState({ prompt: { source, session: openedSession } });
+    openLayer({ name: "sandbox", prompt: { source, session: openedSession } });
     return new Promise((resolve) => void waiting.push(resolve));
   },
-  onLoadError: (loadError) => useSandboxPrompt.setState({ prompt: { loadError } }),
+  onLoadError: (loadError) => openLayer({ name: "sandbox", prompt: { loadError } }),
 };

@@ -1,11 +1,8 @@
 /** State of the pane in which the user writes a controller. The code itself is in `ui/controller/drafts.ts`. */
 import { create } from "zustand";
-import { setQueryParam } from "./address";
 import { loadPreference, savePreference } from "./preferences";
-
-/** The exercises in order, then a controller without a task. */
-export const EXERCISE_CHOICES = ["site", "scheduler", "mirror", "own"] as const;
-export type ExerciseChoice = (typeof EXERCISE_CHOICES)[number];
+import { getLayer, openLayer, setLayerOpen, useNavigation } from "./navigation";
+import { EXERCISE_CHOICES, findLayer, type ExerciseChoice, type NavigationState } from "./navigation/layers";
 
 /** The editor marks `line` only while its text equals `source`. */
 interface MarkedLine {
@@ -14,39 +11,42 @@ interface MarkedLine {
 }
 
 interface ControllerState {
-  readonly open: boolean;
-  readonly exercise: ExerciseChoice;
+  /** The exercise that the pane opens with by default. */
+  readonly lastExercise: ExerciseChoice;
   readonly marked: MarkedLine | null;
-  /** The test results are shown in place of the stage. */
-  readonly showsTests: boolean;
   /** The exercises that have passed all tests in this browser. */
   readonly passed: readonly ExerciseChoice[];
 }
 
-const requested = new URLSearchParams(globalThis.location?.search).get("controller");
-
 export const useController = create<ControllerState>()(() => ({
-  open: requested !== null,
-  exercise: EXERCISE_CHOICES.find((id) => id === requested) ?? "site",
+  lastExercise: getLayer("controller")?.exercise ?? "site",
   marked: null,
-  showsTests: false,
   passed: EXERCISE_CHOICES.filter((id) => loadPreference(`passed.${id}`)),
 }));
 
 const set = useController.setState;
 
-export function openController(exercise: ExerciseChoice = useController.getState().exercise): void {
-  set({ open: true, exercise, showsTests: false });
-  setQueryParam("controller", exercise);
-}
+const openExerciseOf = (state: NavigationState): ExerciseChoice | undefined =>
+  findLayer(state, "controller")?.exercise;
 
-export function closeController(): void {
-  set({ open: false, showsTests: false });
-  setQueryParam("controller", null);
+export const currentExercise = (): ExerciseChoice =>
+  getLayer("controller")?.exercise ?? useController.getState().lastExercise;
+export const useExercise = (): ExerciseChoice => useNavigation(currentExercise);
+
+/** Runs `handle` when the pane closes or changes to another exercise. */
+export const onExerciseLeft = (handle: () => void): void =>
+  void useNavigation.subscribe((now, before) => {
+    if (openExerciseOf(before) !== undefined && openExerciseOf(now) !== openExerciseOf(before)) handle();
+  });
+
+export function openController(exercise: ExerciseChoice = currentExercise()): void {
+  set({ lastExercise: exercise });
+  showTests(false);
+  openLayer({ name: "controller", exercise });
 }
 
 export const markLine = (marked: MarkedLine | null): void => set({ marked });
-export const showTests = (showsTests: boolean): void => set({ showsTests });
+export const showTests = (isShown: boolean): void => setLayerOpen({ name: "tests" }, isShown);
 
 export function markPassed(exercise: ExerciseChoice): void {
   savePreference(`passed.${exercise}`, "1");

@@ -22,6 +22,7 @@ import type { Instant } from "./recording";
 import { displayClock, requestPaint, requestSlowPaint } from "./ticker";
 import { useBoard } from "./board";
 import { narratesSystemPods } from "./system-pods";
+import { useNavigation } from "./navigation";
 import { useUi } from "./ui-store";
 import { sendToWorker } from "./worker-connection";
 
@@ -65,6 +66,7 @@ function syncSystemPods(): void {
   sendToWorker({ t: "system-pods", on: includesSystemPods }).catch(() => undefined);
 }
 useUi.subscribe(syncSystemPods);
+useNavigation.subscribe(syncSystemPods);
 useBoard.subscribe(syncSystemPods);
 
 export const isRecorded = (of: number): boolean => recordings.has(of);

@@ -4,7 +4,7 @@ import { nameOfTwin } from "../../shared/contracts/twin";
 import { readDumpInWorker } from "../../worker/client/dump-reader";
 import type { ChosenFile } from "../../worker/protocol/dump-reader";
 import { openSession } from "./session-startup";
-import { useUi } from "./ui-store";
+import { closeLayer, onLayerClosed, openLayer } from "./navigation";
 
 /** An import that is running or awaiting confirmation. */
 interface DumpImport {
@@ -19,6 +19,8 @@ interface DumpImport {
 
 export const useDumpImport = create<{ readonly reading: DumpImport | null }>(() => ({ reading: null }));
 
+onLayerClosed("import", () => useDumpImport.getState().reading?.stop());
+
 /** @returns true if the files need no further handling: they were a dump, or the user cancelled */
 export async function openDump(files: readonly ChosenFile[]): Promise<boolean> {
   const name = nameOfTwin(files.map(({ path }) => path.split("/", 1)[0] ?? ""));
@@ -31,7 +33,7 @@ export async function openDump(files: readonly ChosenFile[]): Promise<boolean> {
       answer(false);
     };
     useDumpImport.setState({ reading: { name, done: 0, of: files.length, asks: false, answer, stop } });
-    useUi.setState({ reading: true });
+    openLayer({ name: "import" });
   });
   const { outcome, stop } = readDumpInWorker({ name, files }, (done, of) => set({ done, of }));
   try {
@@ -49,6 +51,6 @@ export async function openDump(files: readonly ChosenFile[]): Promise<boolean> {
   } finally {
     stop();
     useDumpImport.setState({ reading: null });
-    useUi.setState({ reading: false });
+    closeLayer("import");
   }
 }

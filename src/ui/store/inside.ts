@@ -1,51 +1,47 @@
-/** State of the inside view: the open component, the position in its round, and the tour's stop. */
-import { create } from "zustand";
-import { placeOfPath, type InsidePlace, type InsideState } from "../../shared/contracts/components";
-import { CLOSED, modeOf, reduceInside, type InsideEvent } from "./inside-reducer";
+/** Navigation actions of the inside view and the tour, and the step keys that both share. */
+import type { InsidePlace } from "../../shared/contracts/components";
+import { closeLayer, getLayer, isLayerOpen, navigate } from "./navigation";
+import type { LayerOf } from "./navigation/layers";
 
-interface Opening {
-  /** Bounds of the card that was opened. */
-  readonly origin?: DOMRect | undefined;
+/** The details stay shown from one component to the next. */
+export function insideLayer(place: InsidePlace, origin?: DOMRect): LayerOf<"inside"> {
+  return {
+    name: "inside",
+    place,
+    origin,
+    station: null,
+    showsDetails: getLayer("inside")?.showsDetails ?? false,
+  };
 }
 
-const initialPath = new URLSearchParams(typeof location === "undefined" ? "" : location.search).get("inside");
-
-export const useInside = create<InsideState & Opening>()(() => ({
-  ...CLOSED,
-  place: placeOfPath(initialPath ?? ""),
-}));
-
-const dispatch = (event: InsideEvent, opening?: Opening): void =>
-  useInside.setState((state) => ({ ...reduceInside(state, event), ...opening }));
-
-export const lookInside = (place: InsidePlace, origin?: DOMRect): void =>
-  dispatch({ type: "open", place }, { origin });
-
-/** Adopts the state of a class's leader. */
-export const mirrorInside = (state: InsideState): void =>
-  useInside.setState({ ...CLOSED, ...state, origin: undefined });
+/** Sets the inside view's component, and leaves the selection and other layers as they are. */
+export const lookInside = (place: InsidePlace): void =>
+  void navigate({ type: "put", layer: insideLayer(place) });
 
 /** Closes both the inside view and the tour. */
-export const leaveInside = (): void => mirrorInside(CLOSED);
+export const leaveInside = (): void => closeLayer("inside", "tour");
 
-/** Closes one level: an inside view that was opened during a tour returns to it. */
-export const backFromInside = (): void => dispatch({ type: "back" });
+export function showTourStop(stop: number): void {
+  closeLayer("inside");
+  navigate({ type: "put", layer: { name: "tour", stop } });
+}
 
-/** Also starts the tour. */
-export const showTourStop = (stop: number): void => dispatch({ type: "stop", stop });
+const updateInside = (changes: Partial<LayerOf<"inside">>): void =>
+  void navigate({ type: "update-inside", changes });
 
 export const showStation = (round: number, station: number): void =>
-  dispatch({ type: "station", round, station });
+  updateInside({ station: { round, station } });
 
 /** Selects a detail of the diagram without leaving the station. */
-export const chooseDetail = (detail: string): void => dispatch({ type: "detail", detail });
+export function chooseDetail(detail: string): void {
+  const place = getLayer("inside")?.place;
+  if (place) updateInside({ place: { ...place, detail } });
+}
 
-export const toggleDetails = (): void => dispatch({ type: "toggle-details" });
-
-export const reportHistoryChange = (type: "user-action" | "branch-change"): void => dispatch({ type });
+export const toggleDetails = (): void => updateInside({ showsDetails: !getLayer("inside")?.showsDetails });
 
 /** True if an inside view or the tour is open. */
-export const isInsideOpen = (): boolean => modeOf(useInside.getState()) !== "closed";
+export const isInsideOpen = (): boolean => isLayerOpen("inside") || isLayerOpen("tour");
 
 type Stepper = (by: 1 | -1) => boolean;
 let stepper: Stepper | undefined;

@@ -4,6 +4,7 @@ import { isInSystemNamespace } from "../../shared/kubernetes/system-namespace";
 import type { PodView, Scene } from "../../worker/protocol/protocol";
 import { listsOf, sceneOf, useCluster } from "./cluster-store";
 import { useShowsSystemPods } from "./system-pods";
+import { useNavigation } from "./navigation";
 import { useUi } from "./ui-store";
 import { needsAttention } from "./ledger-attention";
 
@@ -14,7 +15,7 @@ interface Visibility {
 }
 
 export function useVisibility(): Visibility {
-  const selected = useUi((state) => state.selected?.id ?? "");
+  const selected = useNavigation((state) => state.selected?.id ?? "");
   return { showsAll: useShowsSystemPods(), selected, truth: useUi((state) => state.truth) };
 }
 

@@ -22,7 +22,7 @@ import { sandboxHandler } from "./code-consent";
 import { knownHistory } from "./session-history";
 import { send } from "./session-transport";
 import { enterScenarioBranch } from "./time-navigation";
-import { closePanel, openPanel, select, useUi } from "./ui-store";
+import { closeLayer, onLayerClosed, openLayer, select } from "./navigation";
 
 /** Scenarios to run unless the user requests all. */
 const INITIAL_BATCH_SIZE = 24;
@@ -144,7 +144,7 @@ async function startWhatIf(what: Partial<WhatIfState>): Promise<void> {
     wanted: first.length,
     ...what,
   });
-  openPanel("wondering");
+  openLayer({ name: "what-if" });
   try {
     await send({ t: "pause" });
     const text = await send({ t: "save", brief: true });
@@ -180,7 +180,7 @@ export async function openBreakQuestion(
   )
     return startWhatIf({ breaking, variations });
   useScenarios.setState(lastBreakResults.found);
-  openPanel("wondering");
+  openLayer({ name: "what-if" });
   await send({ t: "pause" });
   await runChosen();
 }
@@ -278,12 +278,7 @@ export function stopScenarios(): void {
   useScenarios.setState(IDLE);
 }
 
-/** Returns to the stage, and resumes playback if `shouldResume` is set. */
-export function closeWhatIf(): void {
-  const goesOn = shouldResume;
-  closePanel("wondering");
-  if (goesOn) void send({ t: "play" }).catch(() => undefined);
-}
+const closeWhatIf = (): void => closeLayer("what-if");
 
 // Close on a user action, so its effect is visible. Ignore external clients, which may write constantly.
 useCluster.subscribe(({ clock: { marks } }, before) => {
@@ -293,9 +288,10 @@ useCluster.subscribe(({ clock: { marks } }, before) => {
   if (acted) queueMicrotask(closeWhatIf);
 });
 
-// Clean up on any close, including when the session is replaced.
-useUi.subscribe(({ wondering }, before) => {
-  if (wondering || !before.wondering) return;
+onLayerClosed("what-if", (cause) => {
+  // A lesson and a new session control playback themselves.
+  if (shouldResume && cause !== "clear-stage" && cause !== "reset")
+    void send({ t: "play" }).catch(() => undefined);
   generation++;
   shouldResume = false;
   currentRun?.stop();

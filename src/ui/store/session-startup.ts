@@ -5,14 +5,12 @@ import { joinBridge } from "./bridge";
 import { DEFAULT_CONFIG, useCluster } from "./cluster-store";
 import { requireCodeConsent, sandboxHandler } from "./code-consent";
 import { resetLookahead, setLookahead } from "./lookahead";
-import { leaveInside } from "./inside";
+import { resetNavigation } from "./navigation";
 import { forgetRecordings, onBranches, onRecordedFrames, onFrame, onSnapshot } from "./displayed-scene";
 import { forgetHistory, mirrorBranches, mirrorHistory } from "./session-history";
 import { dequeueActions, flushDeferredActions, setUpcomingCluster } from "./startup-progress";
 import { emitTerminalEvents } from "./terminal-events";
 import { resetPlayback } from "./time-navigation";
-import { useUi } from "./ui-store";
-import { setView } from "./view";
 import { connectWorker, markDisconnected, sendToWorker } from "./worker-connection";
 
 function onSilent(silent: boolean): void {
@@ -36,12 +34,8 @@ export const beforeLeaving = (work: () => Promise<unknown>): void => {
 
 function resetForSession(given: number): void {
   // Keep the view for the first session, since the URL may have selected it.
-  if (useCluster.getState().session > 0) {
-    leaveInside();
-    setView({ namespace: null, workload: null, root: null, row: null });
-  }
+  if (useCluster.getState().session > 0) resetNavigation();
   useCluster.setState(({ session }) => ({ session: session + 1, given }));
-  useUi.setState({ comparing: null, wondering: false });
 }
 
 /** Source text of a twin session, which a replacement worker needs. */

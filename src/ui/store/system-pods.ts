@@ -2,6 +2,7 @@
 import { isInSystemNamespace } from "../../shared/kubernetes/system-namespace";
 import { useBoard, type BoardState } from "./board";
 import { currentScene } from "./cluster-store";
+import { useNavigation } from "./navigation";
 import { useUi } from "./ui-store";
 
 const isLessonSubject = ({ shown }: BoardState): boolean => shown?.picture === "system";
@@ -14,7 +15,8 @@ export function useShowsSystemPods(): boolean {
 
 /** True if all system pods are shown, or a system pod or workload is selected. */
 export function narratesSystemPods(): boolean {
-  const { systemPods, selected } = useUi.getState();
+  const { systemPods } = useUi.getState();
+  const { selected } = useNavigation.getState();
   const scene = currentScene();
   const view = selected && (scene?.pods[selected.id] ?? scene?.workloads[selected.id]);
   return systemPods || isLessonSubject(useBoard.getState()) || (view ? isInSystemNamespace(view) : false);

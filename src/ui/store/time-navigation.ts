@@ -15,7 +15,7 @@ import {
   showPresent,
 } from "./displayed-scene";
 import type { Instant } from "./recording";
-import { useUi } from "./ui-store";
+import { openLayer } from "./navigation";
 import { sendToWorker } from "./worker-connection";
 
 const FRAME_MS = 16;
@@ -294,7 +294,7 @@ export async function switchToBranch(branch: number): Promise<void> {
 /** Shows another branch beside the current one. */
 export async function compareWith(branch: number): Promise<void> {
   if (!isRecorded(branch)) await sendToWorker({ t: "film", branch });
-  useUi.setState({ comparing: branch, list: false });
+  openLayer({ name: "compare", branch });
 }
 
 /** The worker sends the snapshot before the response. */

@@ -1,5 +1,5 @@
 /** Terminal input from elsewhere on the page, buffered until the terminal has loaded. */
-import { setDock } from "./ui-store";
+import { setDock } from "./navigation";
 
 let typed = "";
 let lines: readonly string[] = [];

@@ -3,6 +3,7 @@ import { useEffect, useState } from "react";
 import { rulesWriterOf, type Entity } from "./entity-mark";
 import { send } from "./session-transport";
 import { useCluster } from "./cluster-store";
+import { getLayer } from "./navigation";
 import { useUi } from "./ui-store";
 import type { Inspection, InspectTarget } from "../../worker/protocol/protocol";
 
@@ -36,8 +37,8 @@ export function targetOf(entity: Entity): InspectTarget | undefined {
 
 /** True while the user follows an explanation into the past, when it must not be refreshed. */
 function isFollowed(time: number | undefined): boolean {
-  const { explainedAt, tab } = useUi.getState();
-  return tab === "why" && time !== undefined && time === explainedAt;
+  const { explainedAt } = useUi.getState();
+  return getLayer("inspector")?.tab === "why" && time !== undefined && time === explainedAt;
 }
 
 /** Returns undefined while loading, and null if the entity is gone. */

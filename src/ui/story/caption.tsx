@@ -16,7 +16,7 @@ import type { CaptionText } from "../../i18n/captions";
 import { useBoard } from "../store/board";
 import { useBuildProgress } from "../store/build-progress";
 import { isHeld, listsOf, sceneOf, useCluster } from "../store/cluster-store";
-import { useInside } from "../store/inside";
+import { useIsOpen } from "../store/navigation";
 import { run } from "../store/session-transport";
 import { holdBeat } from "../store/time-navigation";
 import type { CaptionView } from "../../worker/protocol/protocol";
@@ -219,7 +219,7 @@ export function Caption(): ReactNode {
   const beat = isAsked ? asked.beat : now;
   const spoken = beat && captionTextOf(beat);
   // The tour narrates in this space.
-  if (useInside((state) => state.following)) return <div className="caption" />;
+  if (useIsOpen("tour")) return <div className="caption" />;
   return (
     <LazyMotion features={loadFeatures} strict>
       <MotionConfig reducedMotion="user">

@@ -3,20 +3,21 @@ import type { ReactNode } from "react";
 import { Button } from "../components/button";
 import { text } from "../../i18n/text";
 import { FIRST_LESSON, setAddress } from "../store/address";
-import { useController } from "../store/controller";
-import { embedded, openPanel, useUi } from "../store/ui-store";
+import { openLayer, useNavigation } from "../store/navigation";
+import { sidePanelOf } from "../store/navigation/layers";
+import { embedded, useUi } from "../store/ui-store";
 
 /** The lesson panel reads the URL when it opens. */
 export function startCourse(): void {
   const address = new URL(location.href);
   address.searchParams.set("lesson", FIRST_LESSON);
   setAddress(address);
-  openPanel("learning");
+  openLayer({ name: "lesson" });
 }
 
 export function useCanOfferCourse(): boolean {
-  const isWriting = useController((state) => state.open);
-  return useUi(({ present, learning }) => !present && !learning && !embedded) && !isWriting;
+  const hasSidePanel = useNavigation(sidePanelOf) !== undefined;
+  return !useUi((state) => state.present) && !embedded && !hasSidePanel;
 }
 
 export function CourseOffer({ tone }: { readonly tone: "normal" | "primary" }): ReactNode {

@@ -9,6 +9,7 @@ import { followsClass } from "../store/classes";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";
 import { run } from "../store/session-transport";
+import { useDockTab } from "../store/navigation";
 import { useUi } from "../store/ui-store";
 import { CourseOffer, useCanOfferCourse } from "./course-offer";
 
@@ -77,7 +78,8 @@ const isAfterFirstActions = ({ clock, twin, looking, config }: ClusterState): bo
 export function Offers(): ReactNode {
   const offers = offersIn(useCluster(situationKey));
   // In presentation mode, the gap chart is shown with its caption only.
-  const isCharted = useUi(({ present, dock }) => present && dock === "gap");
+  const dock = useDockTab();
+  const isCharted = useUi((state) => state.present) && dock === "gap";
   // In a lesson, the learner must find the repair.
   const isInLesson = useBoard((state) => state.board !== null);
   const showsRepair = useCluster(canRepair) && !isInLesson;

@@ -2,10 +2,10 @@
 import type { ReactNode } from "react";
 import { Button } from "../components/button";
 import { text } from "../../i18n/text";
-import { setDock, useUi } from "../store/ui-store";
+import { setDock, useDockTab } from "../store/navigation";
 
 export function ShowGap(): ReactNode {
-  const isOpen = useUi((state) => state.dock === "gap");
+  const isOpen = useDockTab() === "gap";
   return (
     <Button
       className="how to-gap"

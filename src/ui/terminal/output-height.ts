@@ -1,6 +1,6 @@
 /** In presentation mode, sizes the terminal to its last output, leaving the rest of the page to the cluster. */
 import type { Terminal } from "@xterm/xterm";
-import { useUi } from "../store/ui-store";
+import { setOutputHeight, useUi } from "../store/ui-store";
 
 /** The minimum fits a command that wraps; output above the maximum scrolls. */
 const MIN_ROWS = 4;
@@ -23,7 +23,7 @@ export function trackOutputHeight(terminal: Terminal): (isDemonstrated?: boolean
     // The command, its output and the next prompt.
     const rows = baseY + cursorY - Math.max(0, begun.line) + 1;
     const answerHeight = rowHeight * Math.max(MIN_ROWS, Math.min(maxRows, rows));
-    if (answerHeight !== useUi.getState().answerHeight) useUi.setState({ answerHeight });
+    if (answerHeight !== useUi.getState().answerHeight) setOutputHeight(answerHeight);
   };
   terminal.onWriteParsed(() => (timer ??= setTimeout(measure, MEASURE_DELAY_MS)));
   return (isDemonstrated = false) => {

@@ -8,6 +8,7 @@ import { useMedia, useWindowSize } from "../hooks/use-media";
 import { text } from "../../i18n/text";
 import { togglePlay } from "../actions/global-actions";
 import { useCluster } from "../store/cluster-store";
+import { getLayer } from "../store/navigation";
 import { setEditing, useUi } from "../store/ui-store";
 import { restoreDraft, dropEditor, discardDraft, useEditing } from "./editing";
 import { terminalScreen } from "./terminal-screen";
@@ -81,7 +82,7 @@ export function TerminalPanel({
   useEffect(() => screen.setReader(reader), [screen, reader]);
   // Focus the terminal when it opens and when the editor closes.
   useLayoutEffect(() => {
-    if (shown && editing === null && !useUi.getState().demonstrating) screen.focus();
+    if (shown && editing === null && !getLayer("dock")?.demonstrating) screen.focus();
   }, [screen, shown, editing]);
   useEffect(() => {
     if (!running) dropEditor();

@@ -10,7 +10,8 @@ import { focusEntity } from "../store/entity-mark";
 import { onKubectlNotes } from "../store/kubectl-log";
 import { send } from "../store/session-transport";
 import { onTerminalEvent } from "../store/terminal-events";
-import { browse, highlight, select, setDock, useUi } from "../store/ui-store";
+import { browse, select, setDock, stopDemonstrating, useNavigation } from "../store/navigation";
+import { highlight, useUi } from "../store/ui-store";
 import { trackOutputHeight } from "./output-height";
 import { Console } from "./console";
 import { openEditor } from "./editing";
@@ -216,7 +217,7 @@ function createTerminalScreen(): TerminalScreen {
   const console = newConsole(terminal, beginOutput, () => listeners.forEach((listener) => listener()));
   const home = document.createElement("div");
   home.className = "terminal-home";
-  home.addEventListener("focusin", () => useUi.setState({ demonstrating: false }));
+  home.addEventListener("focusin", () => stopDemonstrating());
 
   terminal.onData((data) => console.type(data));
   // Resizing rewraps all lines, including the prompt.
@@ -292,7 +293,7 @@ function edit({ id, name, text }: Extract<TerminalEvent, { t: "edit" }>, console
 /** Blurs explicitly instead of waiting for the browser, so the next key reaches the stage. */
 function closeTerminal(terminal: Terminal): void {
   terminal.blur();
-  const { selected } = useUi.getState();
+  const { selected } = useNavigation.getState();
   if (selected) focusEntity(selected);
   setDock(null);
 }

@@ -9,6 +9,8 @@ import { onDemonstration } from "../store/demonstration";
 import { openWhatIf } from "../store/scenarios";
 import { openSession, startSession } from "../store/session-startup";
 import { run, send } from "../store/session-transport";
+import { getDockTab, isLayerOpen, useNavigation } from "../store/navigation";
+import { INITIAL_NAVIGATION } from "../store/navigation/reducer";
 import { useUi } from "../store/ui-store";
 
 vi.mock("../store/worker-connection", () => import("./same-thread"));
@@ -21,6 +23,7 @@ const type = (line: string): Promise<unknown> => send({ t: "shell", session: "1"
 
 beforeEach(async () => {
   useUi.setState(useUi.getInitialState());
+  useNavigation.setState(INITIAL_NAVIGATION);
   await startSession({ ...DEFAULT_CONFIG, masters: 1 });
 });
 
@@ -44,10 +47,10 @@ it.each([
 ])("closes What if and resumes after %s, but not after a read-only command", async (_, act) => {
   await openWhatIf("replicas");
   await type("kubectl get pods");
-  expect(useUi.getState().wondering).toBe(true);
+  expect(isLayerOpen("what-if")).toBe(true);
   await act();
   await vi.waitFor(() => expect(useCluster.getState().clock.playing).toBe(true));
-  expect(useUi.getState().wondering).toBe(false);
+  expect(isLayerOpen("what-if")).toBe(false);
 });
 
 it("flags a session from another build whose divergence cannot be checked", async () => {
@@ -68,9 +71,9 @@ it("shows a lesson's commands and their output, but not its setup and checks", a
   await openLesson(allLessons().find(({ id }) => id.startsWith("33-"))!);
   predict(0);
   await showMe();
-  expect(useUi.getState().dock).toBe("kubectl");
+  expect(getDockTab()).toBe("kubectl");
   expect(screen).toMatch(/^kubectl get pods --kubeconfig=anna.conf.*Unauthorized.*approved/s);
   expect(screen).not.toContain("whoami");
   await toStep(1);
-  expect(useUi.getState().dock).toBeNull();
+  expect(getDockTab()).toBeNull();
 });

@@ -10,7 +10,7 @@ import { sceneOf, useCluster } from "../store/cluster-store";
 import { currentRecording } from "../store/displayed-scene";
 import { onSlowPaint } from "../store/ticker";
 import { lookAt, lookAtTime, switchToBranch } from "../store/time-navigation";
-import { useUi } from "../store/ui-store";
+import { useIsOpen } from "../store/navigation";
 import { attempt } from "../actions/requests";
 import type { BranchView, MarkView } from "../../worker/protocol/protocol";
 import { branchName } from "../../i18n/branch-name";
@@ -83,7 +83,7 @@ function Branch({
   const to = Math.max(from + 0.4, percent(scale, branch.to));
   const name = branchName(branch);
   // Branches cannot be switched during a comparison.
-  const comparing = useUi((state) => state.comparing !== null);
+  const comparing = useIsOpen("compare");
   return (
     <button
       type="button"

@@ -13,8 +13,9 @@ import { userActionText } from "../../i18n/views";
 import { clockText, text } from "../../i18n/text";
 import { playbackOf, sceneOf, useCluster } from "../store/cluster-store";
 import { onSlowPaint } from "../store/ticker";
-import { embedded, setDock, stopPresenting, useUi } from "../store/ui-store";
-import type { DockTab } from "../store/ui-store";
+import { setDock, useDockTab } from "../store/navigation";
+import type { DockTab } from "../store/navigation/layers";
+import { embedded, stopPresenting, useUi } from "../store/ui-store";
 import { PaceMenu } from "./pace-menu";
 import { Track } from "./track";
 
@@ -106,7 +107,7 @@ export function TransportBar({ children }: { readonly children?: ReactNode }): R
   const playing = useCluster((state) => playbackOf(state).playing);
   const hasBranches = useCluster((state) => state.branches.branches.length > 1);
   const hasActed = useCluster((state) => state.clock.done > 0);
-  const dock = useUi((state) => state.dock);
+  const dock = useDockTab();
   const present = useUi((state) => state.present);
   // Subscribe, since the button labels include their shortcuts.
   useUi((state) => state.singleKeys);

@@ -2,7 +2,8 @@
 import type { TestResult } from "../../../controller-tests/results";
 import type { TestProgress } from "../../../worker/protocol/controller-test";
 import { useCluster } from "../../store/cluster-store";
-import { useController } from "../../store/controller";
+import { isLayerOpen, useNavigation } from "../../store/navigation";
+import { hasLayer } from "../../store/navigation/layers";
 import { useTestReports } from "../../store/test-report";
 import { shownRun, useLastRun } from "./show-run";
 import { useTests, type TestsState } from "./store";
@@ -24,7 +25,7 @@ const withoutHistory = (result: TestResult): TestResult => ({
 function updateReport(): void {
   const tests = useTests.getState();
   const run = shownRun();
-  if (useController.getState().showsTests && tests.subject) {
+  if (isLayerOpen("tests") && tests.subject) {
     const progress = progressOf(tests);
     const results = progress.results.map(withoutHistory);
     useTestReports.setState({ own: { shows: "results", progress: { ...progress, results } } });
@@ -33,5 +34,7 @@ function updateReport(): void {
 
 useTests.subscribe(updateReport);
 useLastRun.subscribe(updateReport);
-useController.subscribe((now, before) => now.showsTests !== before.showsTests && updateReport());
+useNavigation.subscribe(
+  (now, before) => hasLayer(now, "tests") !== hasLayer(before, "tests") && updateReport(),
+);
 useCluster.subscribe((now, before) => now.session !== before.session && updateReport());

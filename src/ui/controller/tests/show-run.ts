@@ -8,8 +8,9 @@ import { openInside } from "../../actions/inside-actions";
 import { attempt } from "../../actions/requests";
 import { suspendSession } from "../../persistence/autosave";
 import { useCluster } from "../../store/cluster-store";
-import { showTests, useController } from "../../store/controller";
-import { lookInside, useInside } from "../../store/inside";
+import { onExerciseLeft, showTests } from "../../store/controller";
+import { lookInside } from "../../store/inside";
+import { getLayer } from "../../store/navigation";
 import { openSession } from "../../store/session-startup";
 import { send } from "../../store/session-transport";
 import { useTests } from "./store";
@@ -40,7 +41,7 @@ const inTurn = (work: () => Promise<void>): Promise<void> => (lastSwitch = lastS
 
 async function suspendOwnCluster(): Promise<ShownRun["restore"]> {
   const { playing } = useCluster.getState().clock;
-  const { place } = useInside.getState();
+  const place = getLayer("inside")?.place;
   const reopen = await suspendSession();
   return async () => {
     await reopen();
@@ -68,9 +69,7 @@ export function leaveTests(): void {
   attempt(testResultMessages().toCluster, returnToOwnCluster());
 }
 
-useController.subscribe(({ open, exercise }, before) => {
-  if (before.open && (!open || exercise !== before.exercise)) leaveTests();
-});
+onExerciseLeft(leaveTests);
 
 // Otherwise the editor would show the old run's pod status beside the new results.
 useTests.subscribe(({ subject }, before) => {

@@ -9,7 +9,7 @@ import type {
   TestProgress,
   TestRunError,
 } from "../../../worker/protocol/controller-test";
-import { showTests, useController } from "../../store/controller";
+import { onExerciseLeft, showTests } from "../../store/controller";
 import { useDrafts } from "../drafts";
 
 /** Work inside JavaScript's built-ins escapes the sandbox's budget, so only the wall clock can end it. */
@@ -82,8 +82,7 @@ export function runTests(subject: TestSubject, onPassed?: () => void): void {
   );
 }
 
-useController.subscribe(({ open, exercise }, before) => {
-  if (open === before.open && exercise === before.exercise) return;
+onExerciseLeft(() => {
   batch?.stop();
   useTests.setState(INITIAL_STATE);
 });

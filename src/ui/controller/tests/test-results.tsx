@@ -4,7 +4,8 @@ import { TEST_IDS, type TestId, type TestResult } from "../../../controller-test
 import { testResultMessages } from "../../../i18n/test-results";
 import { attempt } from "../../actions/requests";
 import { Button } from "../../components/button";
-import { EXERCISE_CHOICES, markLine, openController, useController } from "../../store/controller";
+import { markLine, openController, useExercise } from "../../store/controller";
+import { EXERCISE_CHOICES } from "../../store/navigation/layers";
 import { useDrafts } from "../drafts";
 import { progressOf } from "./report";
 import { ResultList, selectedResult } from "./result-list";
@@ -12,7 +13,7 @@ import { leaveTests, showRun } from "./show-run";
 import { countPassed, expandTest, stopTests, useTests } from "./store";
 
 function NextExercise(): ReactNode {
-  const next = useController(({ exercise }) => EXERCISE_CHOICES[EXERCISE_CHOICES.indexOf(exercise) + 1]);
+  const next = EXERCISE_CHOICES[EXERCISE_CHOICES.indexOf(useExercise()) + 1];
   const messages = testResultMessages();
   return (
     <div className="test-note test-actions" data-state="passed">

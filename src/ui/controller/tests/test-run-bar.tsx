@@ -2,14 +2,15 @@ import type { ReactNode } from "react";
 import { testSummary, testTitle } from "../../../i18n/controller-tests";
 import { testResultMessages } from "../../../i18n/test-results";
 import { Button } from "../../components/button";
-import { showTests, useController } from "../../store/controller";
+import { showTests } from "../../store/controller";
+import { useIsOpen } from "../../store/navigation";
 import { leaveTests, useShownResult } from "./show-run";
 import "./tests.css";
 
 /** Marks the stage as a test's run, and leads back from it. */
 export function TestRunBar(): ReactNode {
   const result = useShownResult();
-  const showsTests = useController((state) => state.showsTests);
+  const showsTests = useIsOpen("tests");
   const messages = testResultMessages();
   if (result === undefined || showsTests) return null;
   return (

@@ -4,7 +4,8 @@ import { insideMessages } from "../../../i18n/inside";
 import type { CustomPicture } from "../../../scene/inside/custom-types";
 import type { InsideView } from "../../../scene/inside/types";
 import { markLine } from "../../store/controller";
-import { showStation, useInside } from "../../store/inside";
+import { showStation } from "../../store/inside";
+import { useLayer } from "../../store/navigation";
 import { Heading, StationContext, useStation } from "../station";
 import type { CallStation } from "./stations";
 
@@ -39,7 +40,8 @@ export function CallsBox({ view, calls }: CallsProps): ReactNode {
     return () => markLine(null);
   }, [line, source]);
 
-  const needsFocus = useInside(({ place, told }) => place?.call !== undefined && told?.round !== round);
+  const inside = useLayer("inside");
+  const needsFocus = inside?.place.call !== undefined && inside.station?.round !== round;
   useEffect(() => {
     if (needsFocus && focus !== undefined) showStation(round, offset + focus);
   }, [needsFocus, round, offset, focus]);

@@ -3,7 +3,8 @@ import type { MouseEvent, ReactNode } from "react";
 import type { KeysView } from "../../../scene/inside/etcd-types";
 import { Button } from "../../components/button";
 import { insideMessages } from "../../../i18n/inside";
-import { chooseDetail, useInside } from "../../store/inside";
+import { chooseDetail } from "../../store/inside";
+import { useLayer } from "../../store/navigation";
 import { TruncatedList } from "../lists";
 import { Heading, useStation } from "../station";
 
@@ -69,7 +70,7 @@ function Folder({ folder, children, childCount, value }: KeysView): ReactNode {
 
 export function Keys({ keys }: { readonly keys: KeysView | undefined }): ReactNode {
   const words = insideMessages().etcd;
-  const isBrowsed = useInside(({ place }) => (place?.detail ?? "") !== "");
+  const isBrowsed = Boolean(useLayer("inside")?.place.detail);
   const { isReached } = useStation("apply");
   return (
     <div className="box etcd-keys" data-browsed={isBrowsed}>

@@ -10,10 +10,10 @@ import { InsideCaptionBar } from "../caption-bar";
 import { StopCounter, useStopCount } from "../stop-counter";
 import { useHistoryEvents } from "../use-history-events";
 import { useCluster } from "../../store/cluster-store";
-import { leaveInside, registerStepper, showTourStop, useInside } from "../../store/inside";
-import { setExplanation, toast, useUi } from "../../store/ui-store";
+import { leaveInside, registerStepper, showTourStop } from "../../store/inside";
+import { useIsOpen, useLayer } from "../../store/navigation";
+import { setExplanation, toast } from "../../store/ui-store";
 import { useQuery } from "../../store/use-query";
-import { useViewState } from "../../store/view";
 import { sendToWorker } from "../../store/worker-connection";
 import { Card } from "./card";
 import { stopsOf, type Stop } from "./stops";
@@ -42,7 +42,7 @@ interface MapTourProps {
 
 function MapTour({ action, stops, trailState }: MapTourProps): ReactNode {
   const { tour } = insideMessages();
-  const index = useInside(({ stop = 0 }) => Math.min(stop, stops.length));
+  const index = Math.min(useLayer("tour")?.stop ?? 0, stops.length);
   const stop = stops[index];
   const hasMore = trailState !== "over";
   const lastIndex = hasMore ? stops.length : stops.length - 1;
@@ -94,18 +94,17 @@ function DetailClock(): ReactNode {
 export function Tour(): ReactNode {
   const view = useQuery(queryTrail);
   const action = useCluster(({ clock }) => clock.marks.at(-1));
-  const isInside = useInside(({ place }) => place !== null);
-  const isCovered = useUi(({ wondering, comparing }) => wondering || comparing !== null);
-  const hasMap = useViewState((state) => state.view === "machines") && !isCovered;
+  const isInside = useIsOpen("inside");
   const trail = view instanceof Error ? undefined : view;
   const stops = useMemo(() => (action && trail ? stopsOf(action, trail) : []), [action, trail]);
   useStopCount(stops.length, trail?.trailState ?? "open");
   useHistoryEvents();
   useRestoredClock();
   useEffect(() => {
-    if (view instanceof Error) toast("info", view.message, "");
-    if (view instanceof Error || !hasMap) leaveInside();
-  }, [view, hasMap]);
+    if (!(view instanceof Error)) return;
+    toast("info", view.message, "");
+    leaveInside();
+  }, [view]);
   if (isInside) return <DetailClock />;
   if (!trail) return <Loading floating />;
   return action && <MapTour action={action} stops={stops} trailState={trail.trailState} />;

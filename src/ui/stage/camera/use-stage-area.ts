@@ -1,7 +1,8 @@
 /** Computes the area of the stage that overlays leave free for the cluster. */
 import { useStore } from "@xyflow/react";
 import { sideScale, useWindowSize } from "../../hooks/use-media";
-import { isNarrowed, useUi } from "../../store/ui-store";
+import { useDockTab, useIsOpen } from "../../store/navigation";
+import { useIsNarrowed, useUi } from "../../store/ui-store";
 import { BARS_HEIGHT, captionHeight, isPortrait, LEDGER, ledgerWidth } from "./insets";
 
 /** In screen pixels. */
@@ -28,9 +29,9 @@ const WIDE = 1500;
 export function useStageArea(alone: boolean): StageArea {
   const w = useStore((state) => state.width);
   const h = useStore((state) => state.height);
-  const inspecting = useUi((state) => state.inspecting);
-  const editing = useUi(isNarrowed);
-  const docked = useUi((state) => state.dock !== null);
+  const inspecting = useIsOpen("inspector");
+  const editing = useIsNarrowed();
+  const docked = useDockTab() !== null;
   const present = useUi((state) => state.present);
   const size = useWindowSize();
   const [width = 0, height = 0] = size;

@@ -7,7 +7,7 @@ import { PowerSign } from "../../components/glyphs";
 import { text } from "../../../i18n/text";
 import { listsOf, sceneOf, useCluster } from "../../store/cluster-store";
 import { run } from "../../store/session-transport";
-import { useUi } from "../../store/ui-store";
+import { useNavigation } from "../../store/navigation";
 import { HostCard, HostName, HostSigns, HostSize, isRunning, NodeStatusLabel } from "./host-card";
 import { HostTimer, KubeletLease } from "./host-timer";
 import { styleOf } from "../layout/geometry";
@@ -27,7 +27,7 @@ function FoldedParts({
   readonly parts: readonly ProcessView[];
 }): ReactNode {
   // Collapse when the selection or the session changes.
-  const now = `${useCluster((state) => state.session)} ${useUi((state) => state.selected?.id ?? "")}`;
+  const now = `${useCluster((state) => state.session)} ${useNavigation((state) => state.selected?.id ?? "")}`;
   const [expandedAt, setExpandedAt] = useState("");
   if (expandedAt !== "" && expandedAt !== now) setExpandedAt("");
   const isExpanded = expandedAt === now;

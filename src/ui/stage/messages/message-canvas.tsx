@@ -8,6 +8,7 @@ import type { ReactNode, RefObject } from "react";
 import { useReducedMotion } from "../../hooks/use-media";
 import { onMessages } from "../../store/messages";
 import { onPaint, requestPaint } from "../../store/ticker";
+import { useNavigation } from "../../store/navigation";
 import { useUi } from "../../store/ui-store";
 import type { StageGeometry } from "../wires/routes";
 import { ScenePainter } from "./scene-painter";
@@ -59,9 +60,8 @@ export function MessageCanvas({ layout, stage }: MessageCanvasProps): ReactNode 
         last = state.transform;
         requestPaint();
       }),
-      useUi.subscribe((state, before) => {
-        if (state.density !== before.density || state.selected !== before.selected) requestPaint();
-      }),
+      useUi.subscribe((state, before) => state.density !== before.density && requestPaint()),
+      useNavigation.subscribe((state, before) => state.selected !== before.selected && requestPaint()),
     ];
     return () => {
       observer.disconnect();

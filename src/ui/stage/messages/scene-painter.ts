@@ -3,6 +3,7 @@ import type { MessageShape, MessageView } from "../../../worker/protocol/protoco
 import { currentScene, playbackOf, useCluster } from "../../store/cluster-store";
 import { forgetArrived, bufferedMessages } from "../../store/messages";
 import { displayClock } from "../../store/ticker";
+import { useNavigation } from "../../store/navigation";
 import { useUi } from "../../store/ui-store";
 import type { CanvasPalette } from "./draw";
 import { colourOf, drawCross, drawHead, drawLabel, drawNoEntry, drawShape, canvasPaletteOf } from "./draw";
@@ -78,7 +79,7 @@ type Context = CanvasRenderingContext2D;
 
 /** The selection, in the form that messages use for their subject. */
 function followedSubject(): string {
-  const { selected } = useUi.getState();
+  const { selected } = useNavigation.getState();
   if (!selected) return "";
   const pod = selected.kind === "pod" ? currentScene()?.pods[selected.id] : undefined;
   return pod ? `pods/${pod.namespace}/${pod.name}` : selected.id;

@@ -8,7 +8,7 @@ import type { ReactNode } from "react";
 import type { Card, ObjectNode } from "../../../scene/objects/types";
 import { own } from "../../../shared/data/own";
 import { entityMark } from "../../store/entity-mark";
-import { inspect, useUi } from "../../store/ui-store";
+import { inspect, useNavigation } from "../../store/navigation";
 import { aroundCount, cardText, headOf, linesOf } from "./card-text";
 import { ObjectName } from "./object-name";
 import { PodButton, Squares } from "./pods";
@@ -52,7 +52,7 @@ function Lines({ card, before }: Pick<CardNode["data"], "card" | "before">): Rea
 }
 
 function ObjectCard({ card, lit, before, describedBy }: CardProps): ReactNode {
-  const isSelected = useUi(
+  const isSelected = useNavigation(
     ({ selected }) => selected !== null && entityMark(selected.kind, selected.id) === card.mark,
   );
   const label = cardText(card).join(", ");

@@ -7,7 +7,8 @@ import { lazyActions } from "../../actions/registry";
 import { objectsMessages } from "../../../i18n/objects";
 import { UsersSummary } from "../cards/outside-card";
 import { SelectionBar } from "../selection/selection-bar";
-import { setView, useMermaid } from "../../store/view";
+import { offerMermaid } from "../../store/mermaid-export";
+import { updateDiagram } from "../../store/navigation";
 import { Graph } from "./graph";
 import { objectsMermaid } from "./mermaid";
 import { objectActions } from "./object-actions";
@@ -25,7 +26,7 @@ function Tools({ view }: { readonly view: ObjectsView }): ReactNode {
         {words.namespace}
         <select
           value={namespace}
-          onChange={({ target }) => setView({ namespace: target.value, workload: null })}
+          onChange={({ target }) => updateDiagram({ namespace: target.value, workload: null })}
         >
           {[...new Set([...namespaces, namespace])].map((name) => (
             <option key={name}>{name}</option>
@@ -51,10 +52,10 @@ function useRegisterActions(view: ObjectsView | undefined): void {
     if (!view || view.cards.length === 0) return;
     const actions = objectActions(view);
     for (const action of actions) lazyActions.add(action);
-    useMermaid.setState({ toMermaid: () => objectsMermaid(view) });
+    const withdraw = offerMermaid(() => objectsMermaid(view));
     return () => {
       for (const action of actions) lazyActions.delete(action);
-      useMermaid.setState({ toMermaid: null });
+      withdraw();
     };
   }, [view]);
 }

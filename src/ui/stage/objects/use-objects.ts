@@ -4,15 +4,14 @@ import type { ObjectsView } from "../../../scene/objects/types";
 import type { CaptionView } from "../../../scene/model/captions";
 import { currentScene, useCluster } from "../../store/cluster-store";
 import { entityMark } from "../../store/entity-mark";
-import { useUi } from "../../store/ui-store";
+import { useNavigation } from "../../store/navigation";
 import { useQuery } from "../../store/use-query";
-import { useViewState } from "../../store/view";
 import { sendToWorker } from "../../store/worker-connection";
 
 export function useObjects(captions: readonly CaptionView[]): ObjectsView | Error | undefined {
-  const namespace = useViewState((state) => state.namespace);
-  const workload = useViewState((state) => state.workload);
-  const selected = useUi((state) =>
+  const namespace = useNavigation(({ diagram }) => diagram.namespace);
+  const workload = useNavigation(({ diagram }) => diagram.workload);
+  const selected = useNavigation((state) =>
     state.selected ? entityMark(state.selected.kind, state.selected.id) : "",
   );
   const last = useRef<{ readonly view: ObjectsView; readonly epoch: number }>(undefined);

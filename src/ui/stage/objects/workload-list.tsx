@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import type { WorkloadRow } from "../../../scene/objects/types";
 import { objectsMessages } from "../../../i18n/objects";
 import { useBatches } from "../cards/use-batches";
-import { setView } from "../../store/view";
+import { updateDiagram } from "../../store/navigation";
 import { ObjectName } from "./object-name";
 
 export function WorkloadList({ rows }: { readonly rows: readonly WorkloadRow[] }): ReactNode {
@@ -36,6 +36,6 @@ export function WorkloadList({ rows }: { readonly rows: readonly WorkloadRow[] }
 
 /** The pressed button unmounts, so move focus to the stage. */
 export function openWorkload(workload: string | null): void {
-  setView({ workload });
+  updateDiagram({ workload });
   document.getElementById("stage")?.focus();
 }

@@ -15,7 +15,7 @@ import { ClusterStoreContext, sceneOf, useCluster } from "../../store/cluster-st
 import type { ClusterState } from "../../store/cluster-store";
 import { recordedSceneAt } from "../../store/displayed-scene";
 import { switchToBranch } from "../../store/time-navigation";
-import { setDock, stopComparing } from "../../store/ui-store";
+import { closeLayer, setDock } from "../../store/navigation";
 import "./compare.css";
 import { differences } from "./differences";
 import { entityHandlers } from "../selection/entity";
@@ -75,7 +75,7 @@ function Half({ branch, other }: { readonly branch: number; readonly other?: boo
         {other && (
           <Button
             onClick={() => {
-              stopComparing();
+              closeLayer("compare");
               attempt(text.branches.switchTo(name), switchToBranch(branch));
             }}
           >
@@ -120,9 +120,16 @@ export function Compare({ branch }: { readonly branch: number }): ReactNode {
   const current = useCluster(({ branches }) => branches.current);
   const other = useBranchStore(branch);
   const [width = 0] = useWindowSize();
+  // Undo, or a switch of branches, can leave nothing to compare.
+  const isObsolete =
+    useCluster(({ branches }) => !branches.branches.some(({ id }) => id === branch)) || branch === current;
+  useEffect(() => {
+    if (isObsolete) closeLayer("compare");
+  }, [isObsolete]);
+  if (isObsolete) return null;
   return (
     <div className="compare" style={{ zoom: sideScale(width) }} data-compare>
-      <Button icon className="close" label={text.compare.close} onClick={() => stopComparing()}>
+      <Button icon className="close" label={text.compare.close} onClick={() => closeLayer("compare")}>
         <Cross />
       </Button>
       <Half branch={current} />

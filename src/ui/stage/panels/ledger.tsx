@@ -17,7 +17,7 @@ import { text } from "../../../i18n/text";
 import { rolloutBlockerText } from "../../../i18n/views";
 import { useInViewport } from "../../hooks/use-in-viewport";
 import { listsOf, sceneOf, useCluster } from "../../store/cluster-store";
-import { inspect, useUi } from "../../store/ui-store";
+import { inspect, useNavigation } from "../../store/navigation";
 import type { PodView, ReplicaSetView, WorkloadView } from "../../../worker/protocol/protocol";
 import { entityMark } from "../selection/entity";
 import { isSteady } from "../../store/ledger-attention";
@@ -327,7 +327,7 @@ function ByNamespace({ ids }: { readonly ids: readonly string[] }): ReactNode {
 /** Lists system workloads only if they are narrated, selected or down, or the View menu shows them. */
 function SystemRows({ ids, brief = false }: Brief & { readonly ids: readonly string[] }): ReactNode {
   const truth = useTruth();
-  const selected = useUi((state) => state.selected?.id ?? "");
+  const selected = useNavigation((state) => state.selected?.id ?? "");
   const showsAll = useShowsSystemPods();
   const open = useCluster(
     useShallow((state) => {

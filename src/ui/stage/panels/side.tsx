@@ -1,6 +1,7 @@
 /** Places the ledger beside the cluster, or below a lesson so that the cluster gets the full width. */
 import type { ReactNode } from "react";
 import { sideScale, useWindowSize } from "../../hooks/use-media";
+import { useIsOpen } from "../../store/navigation";
 import { useUi } from "../../store/ui-store";
 import { entityHandlers } from "../selection/entity";
 import { captionHeight, isPortrait } from "../camera/insets";
@@ -10,7 +11,7 @@ export function Side(): ReactNode {
   const size = useWindowSize();
   const [width = 0] = size;
   const present = useUi((state) => state.present);
-  const hasCaption = useUi((state) => present || state.dock === null);
+  const hasCaption = !useIsOpen("dock") || present;
   const zoom = sideScale(width);
   if (!isPortrait(size)) {
     return (

@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import type { PodView } from "../../../worker/protocol/protocol";
 import { Cross } from "../../components/glyphs";
 import { currentScene } from "../../store/cluster-store";
-import { useUi } from "../../store/ui-store";
+import { useNavigation } from "../../store/navigation";
 import { PodCell } from "./pod-cell";
 import type { PodLevel } from "../layout/pod-places";
 import { usePodsOf, useTruth } from "../use-scene";
@@ -64,7 +64,7 @@ interface PodGridProps {
 export function PodGrid({ host, level, slots }: PodGridProps): ReactNode {
   const pods = usePodsOf(host);
   const truth = useTruth();
-  const selected = useUi((state) => state.selected?.id ?? "");
+  const selected = useNavigation((state) => state.selected?.id ?? "");
   const visible = useVisiblePods(host);
   const { born, left } = usePodChanges(pods);
 

@@ -1,11 +1,11 @@
 import { useEffect } from "react";
-import { useViewState } from "../../store/view";
+import { useNavigation } from "../../store/navigation";
 
 /** Records pod positions just before the view changes, and animates the pods from there. */
 export function usePodFlight(): void {
   useEffect(
     () =>
-      useViewState.subscribe(({ view }, before) => {
+      useNavigation.subscribe(({ diagram: { view } }, { diagram: before }) => {
         if (view === before.view || view === "sequence" || matchMedia("(prefers-reduced-motion)").matches)
           return;
         const pods = [

@@ -10,7 +10,7 @@ import { openInside, placeOfEntity } from "../../actions/inside-actions";
 import { actionsFor, contextOf } from "../../actions/registry";
 import { currentScene } from "../../store/cluster-store";
 import { type Entity, entityOfMark } from "../../store/entity-mark";
-import { inspect, openMenu, select, useUi } from "../../store/ui-store";
+import { inspect, isLayerOpen, openMenu, select } from "../../store/navigation";
 
 /** The closest entity element that contains an event's target. */
 export function entityAt(target: EventTarget | null): { entity: Entity; element: Element } | undefined {
@@ -108,5 +108,5 @@ export const isEntityFocused = (): boolean => document.activeElement?.hasAttribu
 
 /** Handles a click on the background. */
 export const clearSelection = (): void => {
-  if (!useUi.getState().cutting) select(null);
+  if (!isLayerOpen("cutting")) select(null);
 };

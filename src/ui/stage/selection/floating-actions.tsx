@@ -5,8 +5,7 @@ import { text } from "../../../i18n/text";
 import type { Entity } from "../../store/entity-mark";
 import { onSlowPaint, requestSlowPaint } from "../../store/ticker";
 import { sceneOf, useCluster } from "../../store/cluster-store";
-import { useUi } from "../../store/ui-store";
-import { useViewState } from "../../store/view";
+import { useIsOpen, useNavigation } from "../../store/navigation";
 import { placeBar, type BarPosition, type Obstacle } from "./bar-placement";
 import { isUserInteracting, lastPress } from "../camera/user-activity";
 import { entityMark } from "./entity";
@@ -108,7 +107,8 @@ function AnchoredBar({ entity, onDone }: AnchoredBarProps): ReactNode {
       if (!current || !container) return;
       const anchor = findAnchor(container, entity);
       // Hide the bar if the entity is not drawn: other views omit many, and the machines view omits most objects.
-      const isAway = !anchor && (entity.kind === "object" || useViewState.getState().view !== "machines");
+      const isAway =
+        !anchor && (entity.kind === "object" || useNavigation.getState().diagram.view !== "machines");
       current.style.visibility = isAway ? "hidden" : "";
       const bounds = rectOf(container);
       const { w, h } = rectOf(current);
@@ -155,8 +155,8 @@ function AnchoredBar({ entity, onDone }: AnchoredBarProps): ReactNode {
 
 export function FloatingActions(): ReactNode {
   usePodFlight();
-  const selected = useUi((state) => state.selected);
-  const cutting = useUi((state) => state.cutting);
+  const selected = useNavigation((state) => state.selected);
+  const cutting = useIsOpen("cutting");
   const there = useCluster((state) => viewOf(state, selected)) !== undefined;
   const [isDismissed, onDone] = useAutoDismiss(selected);
   return selected && there && !cutting && !isDismissed ? (

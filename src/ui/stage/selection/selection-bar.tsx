@@ -12,7 +12,7 @@ import { text } from "../../../i18n/text";
 import { sceneOf, useCluster } from "../../store/cluster-store";
 import type { ClusterState } from "../../store/cluster-store";
 import type { Entity } from "../../store/entity-mark";
-import { openMenu, useUi } from "../../store/ui-store";
+import { openMenu, useIsOpen, useNavigation } from "../../store/navigation";
 
 /** The view that the action labels depend on; undefined if the entity is gone. */
 export function viewOf(state: ClusterState, entity: Entity | null): object | undefined {
@@ -60,7 +60,7 @@ export function Actions({
   described = true,
 }: LabelOptions & { readonly entity: Entity }): ReactNode {
   useDrains();
-  const inspecting = useUi((state) => state.inspecting);
+  const inspecting = useIsOpen("inspector");
   const context = contextOf(entity);
   const name = nameOf(entity);
   const more = ({ currentTarget }: MouseEvent): void => {
@@ -120,7 +120,7 @@ function useHasActedOn(selected: Entity | null): boolean {
 }
 
 export function SelectionBar({ plain = false }: LabelOptions): ReactNode {
-  const selected = useUi((state) => state.selected);
+  const selected = useNavigation((state) => state.selected);
   const exists = useCluster((state) => viewOf(state, selected)) !== undefined;
   // After an action, the cluster needs the description's space.
   const hasActed = useHasActedOn(selected);

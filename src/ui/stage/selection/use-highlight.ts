@@ -4,6 +4,7 @@ import type { RefObject } from "react";
 import { useAllMounted } from "../../components/staggered";
 import { sceneOf, useCluster } from "../../store/cluster-store";
 import type { ClusterState } from "../../store/cluster-store";
+import { useNavigation } from "../../store/navigation";
 import { useUi } from "../../store/ui-store";
 import type { CaptionView } from "../../../worker/protocol/protocol";
 import { entityMark } from "./entity";
@@ -58,7 +59,7 @@ function applyHighlight(stage: HTMLElement, drawn: readonly Element[]): () => vo
 
 /** The pods that the selected NetworkPolicy applies to. */
 function usePolicyMarks(): string {
-  const selected = useUi((state) => state.selected);
+  const selected = useNavigation((state) => state.selected);
   return useCluster((state) => {
     const policy = selected?.kind === "policy" ? sceneOf(state)?.policies[selected.id] : undefined;
     return (policy?.pods ?? []).map((uid) => entityMark("pod", uid)).join(" ");
@@ -87,7 +88,7 @@ export function useApplyHighlight(
     const { current } = stage;
     if (!current || !isAllThere || nodes?.length === 0 || (!highlight && selectedPods === "")) return;
     const marks = highlight ? marksOf(highlight.captions) : new Set(selectedPods.split(" "));
-    const { selected } = useUi.getState();
+    const { selected } = useNavigation.getState();
     if (selected && highlight && highlight.first !== undefined)
       marks.add(entityMark(selected.kind, selected.id));
     const drawn = elementsFor(current, marks);

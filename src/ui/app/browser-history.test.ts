@@ -1,9 +1,8 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { setAddress } from "../store/address";
-import { useUi } from "../store/ui-store";
-import { installBackNavigation } from "./back-navigation";
-
-vi.mock("../store/session-transport", () => ({}));
+import { closeLayer, getDockTab, isLayerOpen, openLayer, setDock, useNavigation } from "../store/navigation";
+import { INITIAL_NAVIGATION } from "../store/navigation/reducer";
+import { installBackNavigation } from "./browser-history";
 
 interface Entry {
   readonly state: unknown;
@@ -68,13 +67,10 @@ class Browser {
 
 let browser: Browser;
 let end: () => void;
-const open = (): object => {
-  const { help, dock } = useUi.getState();
-  return { help, dock, at: browser.at };
-};
+const open = () => ({ help: isLayerOpen("help"), dock: getDockTab(), at: browser.at });
 
 beforeEach(() => {
-  useUi.setState(useUi.getInitialState());
+  useNavigation.setState(INITIAL_NAVIGATION);
   browser = new Browser();
   browser.open();
   end = installBackNavigation();
@@ -85,8 +81,8 @@ afterEach(() => {
 });
 
 it("closes one layer per Back, then leaves the page", () => {
-  useUi.setState({ dock: "kubectl" });
-  useUi.setState({ help: true });
+  setDock("kubectl");
+  openLayer({ name: "help" });
   expect(open()).toEqual({ help: true, dock: "kubectl", at: 2 });
   browser.go(-1);
   expect(open()).toEqual({ help: false, dock: "kubectl", at: 1 });
@@ -95,17 +91,18 @@ it("closes one layer per Back, then leaves the page", () => {
 });
 
 it("removes the history entry of a layer closed by its button, and Forward opens nothing", () => {
-  useUi.setState({ dock: "kubectl", help: true });
-  useUi.setState({ help: false });
+  setDock("kubectl");
+  openLayer({ name: "help" });
+  closeLayer("help");
   expect(browser.at).toBe(1);
-  useUi.setState({ dock: null });
+  setDock(null);
   expect(browser.at).toBe(0);
   browser.go(1);
   expect(open()).toEqual({ help: false, dock: null, at: 0 });
 });
 
 it("preserves the URL", () => {
-  useUi.setState({ help: true });
+  openLayer({ name: "help" });
   setAddress("http://here/?lesson=1");
   browser.go(-1);
   expect(browser.now.href).toBe("http://here/?lesson=1");
@@ -113,18 +110,18 @@ it("preserves the URL", () => {
 
 it("adds no history entry before user activation", () => {
   browser.userActivation.hasBeenActive = false;
-  useUi.setState({ help: true });
+  openLayer({ name: "help" });
   expect(browser.at).toBe(0);
   browser.touch();
   expect(browser.at).toBe(1);
 });
 
 it("keeps working after a session hash appeared in the URL", () => {
-  useUi.setState({ help: true });
+  openLayer({ name: "help" });
   browser.hash = "#s=1";
-  useUi.setState({ help: false });
+  closeLayer("help");
   browser.hash = "";
-  useUi.setState({ dock: "kubectl" });
+  setDock("kubectl");
   browser.go(-1);
   expect(open()).toEqual({ help: false, dock: null, at: 0 });
 });
@@ -133,6 +130,6 @@ it("leaves an embedding page's history alone", () => {
   end();
   browser.open(true);
   end = installBackNavigation();
-  useUi.setState({ help: true });
+  openLayer({ name: "help" });
   expect(browser.entries).toHaveLength(1);
 });

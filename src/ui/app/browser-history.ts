@@ -1,22 +1,12 @@
 /**
- * Makes the Back button or gesture close open layers before it leaves the page. Each open layer has one history
- * entry, which is removed if the layer closes another way.
+ * Writes the navigation state to the address, and makes Back close open layers before it leaves the page. Each open
+ * layer has one history entry, which is removed if the layer closes another way.
  */
-import { resolveConfirmation, useConfirmation } from "../actions/confirmation";
-import { usePrompt } from "../actions/prompt";
-import { BACK_LAYERS, isOpenNow, type Layer } from "../actions/layers";
-import { restoreAddress } from "../store/address";
-import { useController } from "../store/controller";
-import { useInside } from "../store/inside";
-import { embedded, useUi } from "../store/ui-store";
-
-const CONFIRMATION: Layer = {
-  isOpen: () => useConfirmation.getState().asked !== null,
-  close: () => resolveConfirmation(false),
-};
-
-/** Topmost first. */
-const openLayers = (): readonly Layer[] => [CONFIRMATION, ...BACK_LAYERS].filter(isOpenNow);
+import { restoreAddress, setQueryParam } from "../store/address";
+import { navigate, useNavigation } from "../store/navigation";
+import { layersClosedBy } from "../store/navigation/layers";
+import { queryOf } from "../store/navigation/serialize";
+import { embedded } from "../store/ui-store";
 
 /** The `history.state` key for an entry's number of open layers. */
 const DEPTH_KEY = "kubariumOpen";
@@ -31,7 +21,7 @@ let isNavigating = false;
 
 /** Keeps exactly one extra history entry per open layer. */
 function syncHistory(): void {
-  const count = openLayers().length;
+  const count = layersClosedBy(useNavigation.getState(), "back").length;
   const more = count - depth();
   if (isNavigating || more === 0) return;
   if (more < 0) {
@@ -50,10 +40,9 @@ function onPopState(): void {
   isNavigating = false;
   if (location.hash !== "") return;
   restoreAddress();
-  const closing = isOurs ? [] : openLayers().slice(0, Math.max(0, openLayers().length - depth()));
   // Close all layers before syncing the history.
   isNavigating = true;
-  for (const { close } of closing) close();
+  if (!isOurs) navigate({ type: "back", depth: depth() });
   isNavigating = false;
   syncHistory();
 }
@@ -61,18 +50,26 @@ function onPopState(): void {
 /** A frame shares the history of its embedding page. */
 const isFramed = (): boolean => embedded || window.parent !== window;
 
+function syncAddress(): void {
+  for (const [name, value] of Object.entries(queryOf(useNavigation.getState()))) setQueryParam(name, value);
+}
+
+/** @returns a cleanup function */
+export function installAddressSync(): () => void {
+  syncAddress();
+  return useNavigation.subscribe(syncAddress);
+}
+
 /** @returns a cleanup function */
 export function installBackNavigation(): () => void {
   if (isFramed()) return () => undefined;
-  const stops = [useUi, useConfirmation, usePrompt, useInside, useController].map((store) =>
-    store.subscribe(syncHistory),
-  );
+  const unsubscribe = useNavigation.subscribe(syncHistory);
   const touched = ["click", "keyup"] as const;
   for (const event of touched) window.addEventListener(event, syncHistory);
   window.addEventListener("popstate", onPopState);
   syncHistory();
   return () => {
-    for (const stop of stops) stop();
+    unsubscribe();
     for (const event of touched) window.removeEventListener(event, syncHistory);
     window.removeEventListener("popstate", onPopState);
   };

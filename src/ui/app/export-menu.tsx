@@ -1,0 +1,24 @@
+import { Download } from "lucide-react";
+import type { ReactNode } from "react";
+import { text } from "../../i18n/text";
+import { Button } from "../components/button";
+import { lazyComponent } from "../components/lazy-component";
+import { MenuButton, MenuLoading } from "../components/menu";
+import { part } from "./lazy-parts";
+
+export const ExportItems = lazyComponent(() =>
+  import("../persistence/export-items").then((m) => m.ExportItems),
+);
+
+export function ExportMenu(): ReactNode {
+  const trigger = (
+    <Button icon className="export" label={text.top.export}>
+      <Download size="1.1em" />
+    </Button>
+  );
+  return (
+    <MenuButton trigger={trigger} align="end">
+      {part(<ExportItems />, <MenuLoading />)}
+    </MenuButton>
+  );
+}

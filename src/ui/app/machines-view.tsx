@@ -1,0 +1,64 @@
+/** The Machines view: the stage, or its variant for phones, with the caption and the status. */
+import type { ReactNode } from "react";
+import { lazyComponent } from "../components/lazy-component";
+import { useStateAbove } from "../stage/camera/use-state-above";
+import { PhoneStage } from "../stage/phone-stage";
+import { useCluster } from "../store/cluster-store";
+import { useIsOpen } from "../store/navigation";
+import { embedded, useUi } from "../store/ui-store";
+import { Caption } from "../story/caption";
+import { Offers } from "../story/offers";
+import { Health } from "./health";
+import { part } from "./lazy-parts";
+
+/** A phone in either orientation. */
+export const SMALL = "(width < 640px), (height < 480px) and (width < 1000px)";
+
+/** Phones have their own stage, so the large one is preloaded only on larger screens. */
+const loadStage = () => import("../stage/stage");
+export const stagePreloaded: Promise<unknown> =
+  typeof matchMedia === "function" && !matchMedia(SMALL).matches
+    ? loadStage().catch(() => undefined)
+    : Promise.resolve();
+const Stage = lazyComponent(() => loadStage().then((m) => m.Stage));
+const TwinRow = lazyComponent(() => import("./twin-mark").then((m) => m.TwinRow));
+
+export interface ViewProps {
+  /** Phone layout. */
+  readonly small: boolean;
+  /** True if a lesson, the checklist or the controller editor is shown beside the view. */
+  readonly hasSidePanel: boolean;
+}
+
+export function MachinesView({ small, hasSidePanel }: ViewProps): ReactNode {
+  const docked = useIsOpen("dock");
+  const present = useUi((state) => state.present);
+  const stated = useStateAbove();
+  const running = useCluster((state) => state.status === "running");
+  const isTwin = useCluster((state) => state.twin !== null);
+  if (!small) {
+    return (
+      <Stage alone={hasSidePanel}>
+        {stated && running && (
+          <div className="state-line">
+            <Health />
+          </div>
+        )}
+        {running && (present || !docked) && <Caption />}
+        {running && (present || !docked) && <Offers />}
+      </Stage>
+    );
+  }
+  const captions = (
+    <>
+      {/* Reserve the caption's space to avoid a layout shift. */}
+      {running ? <Caption /> : <div className="caption" />}
+      <Health />
+    </>
+  );
+  return (
+    <PhoneStage told={captions} first={isTwin && !embedded && part(<TwinRow />)}>
+      {running && <Offers />}
+    </PhoneStage>
+  );
+}

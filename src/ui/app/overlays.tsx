@@ -1,0 +1,32 @@
+/** Renders the dialogs of the navigation stack, in its order. */
+import { Fragment, type ComponentType, type ReactNode } from "react";
+import { lazyComponent } from "../components/lazy-component";
+import { useNavigation } from "../store/navigation";
+import type { LayerName, LayerOf } from "../store/navigation/layers";
+import { ConfirmShortcut } from "./confirm-shortcut";
+import { overlay, part } from "./lazy-parts";
+import { PromptField } from "./prompt-field";
+
+const CommandPalette = lazyComponent(() => import("../help/command-palette").then((m) => m.CommandPalette));
+const LessonSearch = lazyComponent(() => import("../lessons/lesson-search").then((m) => m.LessonSearch));
+
+/** Each dialog receives its layer as props. */
+const DIALOGS: { readonly [Name in LayerName]?: ComponentType<LayerOf<Name>> } = {
+  help: lazyComponent(() => import("../help/help-overlay").then((m) => m.HelpOverlay)),
+  palette: () => <CommandPalette>{part(<LessonSearch />)}</CommandPalette>,
+  share: lazyComponent(() => import("../persistence/share-dialog").then((m) => m.ShareDialog)),
+  connect: lazyComponent(() => import("./connect-dialog").then((m) => m.ConnectDialog)),
+  "new-cluster": lazyComponent(() => import("./new-cluster-form").then((m) => m.NewClusterDialog)),
+  import: lazyComponent(() => import("../persistence/import-progress").then((m) => m.DumpImportProgress)),
+  sandbox: lazyComponent(() => import("./sandbox-dialog").then((m) => m.SandboxDialog)),
+  prompt: (layer) => <PromptField key={layer.title} {...layer} />,
+  confirmation: ConfirmShortcut,
+};
+
+function renderDialog<Name extends LayerName>(name: Name, layer: LayerOf<Name>): ReactNode {
+  const Dialog: ComponentType<LayerOf<Name>> | undefined = DIALOGS[name];
+  return Dialog && <Fragment key={name}>{overlay(<Dialog {...layer} />)}</Fragment>;
+}
+
+export const Overlays = (): ReactNode =>
+  useNavigation((state) => state.layers).map((layer) => renderDialog(layer.name, layer));
