@@ -1,6 +1,6 @@
 /** The simulated browser's current page and history. */
 import { create } from "zustand";
-import { useCluster } from "../store/cluster-store";
+import { onSessionReset } from "../store/session-reset";
 import { send } from "../store/session-transport";
 import { onTerminalEvent } from "../store/terminal-events";
 import { curlCommandOf, pageOf, type Page, type SiteSettings, type Visit } from "./visit";
@@ -25,9 +25,7 @@ export const useBrowsing = create<Browsing>()(() => BLANK);
 const { getState: get, setState: set } = useBrowsing;
 
 // A fetched page stays when time is rewound. A new session resets the browser.
-useCluster.subscribe((state, was) => {
-  if (state.session !== was.session) set(BLANK);
-});
+onSessionReset(() => set(BLANK));
 
 function historyWithCurrent(): readonly string[] {
   const { page, before } = get();

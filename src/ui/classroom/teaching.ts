@@ -1,7 +1,7 @@
 /** The teacher's state and actions for a class. */
 import { create } from "zustand";
 import type { TeacherConsoleState } from "../../class/entry";
-import { useBoard } from "../store/board";
+import { countAttendance, hideVotes, revealVotes, useBoard } from "../store/board";
 import { useClasses } from "../store/classes";
 import { useUi } from "../store/ui-store";
 import { Attendance, type AttendanceCount } from "./attendance";
@@ -42,9 +42,7 @@ function count(): void {
   const now = attendance.count(performance.now());
   if (isSame(now, useTeaching.getState())) return;
   useTeaching.setState(now);
-  useBoard.setState({ devices: now.follow + now.alone });
-  // Late answers are counted too.
-  if (useBoard.getState().tally !== null) useBoard.setState({ tally: now.counts });
+  countAttendance(now.follow + now.alone, now.counts);
 }
 
 function syncQuestion(): void {
@@ -60,7 +58,7 @@ export function beginCounting(): void {
     if (goals?.at !== before.board?.goals?.at)
       attendance.setGoals(goals?.at ?? "", goals?.checks.length ?? 0);
     if (board?.question?.id !== before.board?.question?.id) {
-      useBoard.setState({ tally: null });
+      hideVotes();
       syncQuestion();
       // The next phase shows what the students chose to break.
     } else if (board?.question?.breaks && board.phase !== before.board?.phase) showAnswers();
@@ -70,7 +68,7 @@ export function beginCounting(): void {
 
 /** Shows the vote counts on the stage and on all devices. */
 export function showAnswers(): void {
-  if (useBoard.getState().board?.question) useBoard.setState({ tally: useTeaching.getState().counts });
+  if (useBoard.getState().board?.question) revealVotes(useTeaching.getState().counts);
 }
 
 export const bringBack = recallStudents;

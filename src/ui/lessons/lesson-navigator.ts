@@ -6,9 +6,9 @@
 import type { Lesson, Step } from "../../lessons/format/lesson";
 import type { Names } from "../../lessons/judge/check-evaluator";
 import { usesStartStop } from "../../lessons/judge/unplanned-start-stop";
-import { useCluster } from "../store/cluster-store";
+import { isSameCluster, useCluster } from "../store/cluster-store";
 import { applyDelta, type MutableScene } from "../store/indexed-scene";
-import { isSameCluster, currentRecording } from "../store/displayed-scene";
+import { currentRecording } from "../store/displayed-scene";
 import { knownHistory } from "../store/session-history";
 import { openSession, startSession } from "../store/session-startup";
 import { send } from "../store/session-transport";

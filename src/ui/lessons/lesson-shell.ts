@@ -1,5 +1,6 @@
 /** Runs commands in the lesson's own shell session, for scripted moves and for checks that call `kubectl`. */
 import { demonstrate } from "../store/demonstration";
+import { onSessionReset } from "../store/session-reset";
 import { send } from "../store/session-transport";
 import { onTerminalEvent } from "../store/terminal-events";
 
@@ -62,6 +63,7 @@ export function clearOutputCache(): void {
   outputCache.clear();
   learnerOutput = "";
 }
+onSessionReset(clearOutputCache);
 
 /** Returns a command's cached output, and reruns it in the background if that is stale. */
 export function cachedOutputOf(line: string, time: number): string | undefined {

@@ -2,10 +2,8 @@
 import type { Board, Goals } from "../../class/board";
 import { isBreakQuestion, type Step } from "../../lessons/format/lesson";
 import { withNames } from "../../lessons/judge/check-evaluator";
-import { useBoard, type BoardState } from "../store/board";
+import { publishLessonContent, type LessonContent } from "../store/board";
 import { currentStepOf, usePlayer, type PlayerState } from "./player-state";
-
-type BoardUpdate = Pick<BoardState, "board" | "say" | "right" | "shown">;
 
 const goalsOf = (
   { checks, moves }: Step,
@@ -18,7 +16,7 @@ const goalsOf = (
   waits: moves.length === 0,
 });
 
-function boardUpdateOf(state: PlayerState): BoardUpdate {
+function boardUpdateOf(state: PlayerState): LessonContent {
   const { playing, phase, names, asked, ready } = state;
   const step = currentStepOf(state);
   if (playing === null || step === undefined) return { board: null, say: "", right: null, shown: null };
@@ -59,6 +57,6 @@ usePlayer.subscribe((state) => {
   const now = boardUpdateOf(state);
   const text = JSON.stringify(now);
   // Most player state changes do not affect the board.
-  if (text !== last) useBoard.setState(now);
+  if (text !== last) publishLessonContent(now);
   last = text;
 });

@@ -28,6 +28,17 @@ export const useBoard = create<BoardState>()(() => ({
   devices: 0,
 }));
 
+export type LessonContent = Pick<BoardState, "board" | "say" | "right" | "shown">;
+
+export const publishLessonContent = ({ board, say, right, shown }: LessonContent): void =>
+  useBoard.setState({ board, say, right, shown });
+export const revealVotes = (tally: readonly number[]): void => useBoard.setState({ tally });
+export const hideVotes = (): void => useBoard.setState({ tally: null });
+
+/** Late votes update a revealed tally. */
+export const countAttendance = (devices: number, votes: readonly number[]): void =>
+  useBoard.setState(({ tally }) => ({ devices, tally: tally && votes }));
+
 /** Actions that the teacher's console can trigger. `click` advances to whatever is next. */
 type LessonAction = Extract<ConsoleAction, "next-step" | "show-me"> | "click";
 

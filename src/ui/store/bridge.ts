@@ -13,7 +13,7 @@ import {
 } from "../../worker/protocol/bridge";
 import { setAddress } from "./address";
 import { useClasses } from "./classes";
-import { useCluster } from "./cluster-store";
+import { bridgeChanged } from "./cluster-store";
 import { sendToWorker } from "./worker-connection";
 
 const OFFER_STORAGE_KEY = "kubarium.bridge";
@@ -94,7 +94,7 @@ export async function joinBridge(): Promise<void> {
     else localStorage.setItem(OFFER_STORAGE_KEY, JSON.stringify(fresh));
   } catch {}
   useClasses.setState({ offer: offer?.class ?? null });
-  if (offer === undefined) useCluster.setState({ bridge: { status: "locked" } });
+  if (offer === undefined) bridgeChanged({ status: "locked" });
   else await sendToWorker({ t: "bridge", origin: location.origin, offer }).catch(() => undefined);
 }
 

@@ -3,7 +3,7 @@ import { createContext, useContext } from "react";
 import { createStore, useStore } from "zustand";
 import type { StoreApi } from "zustand";
 import { DEFAULT_CLUSTER } from "../../sim/cluster/default-cluster";
-import type { Fatal } from "../../worker/client/client";
+import type { Fatal, Snapshot } from "../../worker/client/client";
 import type {
   BranchesView,
   BridgeState,
@@ -29,6 +29,8 @@ export interface ClusterState {
   readonly status: "starting" | "running" | "broken";
   /** The stage shows the scene that the build computed, and the worker has not sent its own yet. */
   readonly precomputed: boolean;
+  /** The latest start rebuilt the same session after a failure. */
+  readonly recovered: boolean;
   /** During startup: the time up to which the history has been replayed. */
   readonly reached: number;
   readonly config: ClusterConfig;
@@ -73,16 +75,19 @@ const STOPPED: ClockView = {
   marks: [],
 };
 
+const NO_BRANCHES: BranchesView = { current: 0, branches: [], done: 0, last: null };
+
 export const DEFAULT_CONFIG: ClusterConfig = DEFAULT_CLUSTER;
 
 const mainStore = createStore<ClusterState>()(() => ({
   status: "starting",
   precomputed: false,
+  recovered: false,
   reached: 0,
   config: DEFAULT_CONFIG,
   rewinding: 0,
   looking: null,
-  branches: { current: 0, branches: [], done: 0, last: null },
+  branches: NO_BRANCHES,
   story: [],
   session: 0,
   given: 0,
@@ -128,3 +133,92 @@ export const playbackOf = ({ clock, looking }: ClusterState): Pick<ClockView, "p
 
 /** The scene right now, outside of React; null before the first. */
 export const currentScene = (): MutableScene | null => sceneOf(useCluster.getState());
+
+export const isSameCluster = (a: ClusterConfig, b: ClusterConfig): boolean =>
+  (Object.keys({ ...a, ...b }) as (keyof ClusterConfig)[]).every(
+    (key) => a[key] === b[key] || JSON.stringify(a[key]) === JSON.stringify(b[key]),
+  );
+
+const { setState: set, getState: get } = mainStore;
+
+// The session and its worker.
+
+export const sessionStarted = (): void =>
+  set({ session: get().session + 1, given: 0, branches: NO_BRANCHES });
+export const sessionOpened = (): void => set({ session: get().session + 1, given: get().clock.done });
+
+/** Blocks actions on the old cluster. @returns a function to call if the session cannot be opened */
+export function openingBegan(): () => void {
+  const { status } = get();
+  set({ status: "starting", recovered: false });
+  return () => set({ status: get().fatal ? "broken" : status });
+}
+
+export function workerStarted(config: ClusterConfig, recovered: boolean): void {
+  set({
+    status: "starting",
+    recovered,
+    precomputed: false,
+    // Keep the displayed layout until the new cluster arrives.
+    config: get().folded ? get().config : config,
+    fatal: null,
+    silent: false,
+    reached: 0,
+    looking: null,
+    rewinding: 0,
+  });
+}
+
+export const workerFailed = (fatal: Fatal): void => set({ status: "broken", fatal });
+export const silenceChanged = (silent: boolean): void => set({ silent });
+export const replayReached = (reached: number): void => set({ reached });
+export const bridgeChanged = (bridge: BridgeState): void => set({ bridge });
+export const branchesChanged = (branches: BranchesView): void => set({ branches });
+export const precomputedSceneShown = (precomputed: boolean): void => set({ precomputed });
+
+// The scene on the stage.
+
+export function snapshotShown(snapshot: Snapshot, folded: IndexedScene, story: ClusterState["story"]): void {
+  const { clock, config, differsFrom = null, mayDiffer = false, twin = null } = snapshot;
+  set((state) => ({
+    ...{ folded, story, clock, differsFrom, mayDiffer, twin },
+    status: "running",
+    looking: null,
+    epoch: state.epoch + 1,
+    frame: state.frame + 1,
+    // Preserve the identity of an unchanged configuration.
+    config: isSameCluster(state.config, config) ? state.config : config,
+    fatal: null,
+  }));
+}
+
+export const snapshotSkipped = (clock: ClockView): void =>
+  set({ clock: { ...clock, playing: get().clock.playing } });
+
+/** @param shown omitted if the stage keeps its scene */
+export function frameReceived(clock: ClockView, story: ClusterState["story"], shown?: IndexedScene): void {
+  const { marks } = get().clock;
+  // Preserve the identity of unchanged marks, so that the track re-renders only for a new one.
+  const isSame = marks.length === clock.marks.length && marks.at(-1)?.at === clock.marks.at(-1)?.at;
+  set({
+    clock: isSame ? { ...clock, marks } : clock,
+    story,
+    ...(shown && { folded: shown, frame: get().frame + 1 }),
+  });
+}
+
+export const instantShown = (folded: IndexedScene, looking: PastView | null): void =>
+  set({ folded, looking, frame: get().frame + 1 });
+export const sceneFrozen = (folded: IndexedScene): void => set({ folded });
+export const storyFiltered = (story: ClusterState["story"]): void => set({ story });
+
+// Navigation through time.
+
+/** Shows a play state before the worker confirms it. */
+export const playbackRequested = (playing: boolean): void => set({ clock: { ...get().clock, playing } });
+export const pastPlaybackToggled = (looking: PastView): void =>
+  set({ looking: { ...looking, playing: !looking.playing, speed: 0 } });
+export const pastBranched = (): void => set({ looking: null });
+export const beatStepped = (): void => set({ turned: get().turned + 1 });
+export const seekBegan = (): void => set({ rewinding: get().rewinding + 1 });
+export const seekEnded = (): void => set({ rewinding: Math.max(0, get().rewinding - 1) });

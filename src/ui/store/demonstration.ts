@@ -16,6 +16,8 @@ export function demonstrate(event: DemonstrationEvent): void {
   else buffered.push(event);
 }
 
+export const clearDemonstration = (): void => void buffered.splice(0);
+
 /** Registers the terminal and flushes the buffer. */
 export function onDemonstration(show: (event: DemonstrationEvent) => void): void {
   listener = show;

@@ -3,16 +3,19 @@
  * be shown without moving the cluster.
  */
 import type { RecordingChunk, Frame, Snapshot } from "../../worker/client/client";
-import type {
-  BranchesView,
-  CaptionView,
-  ClockView,
-  ClusterConfig,
-  Moment,
-  Places,
-  Scene,
-} from "../../worker/protocol/protocol";
-import { isHeld, listsOf, useCluster } from "./cluster-store";
+import type { BranchesView, CaptionView, Moment, Places, Scene } from "../../worker/protocol/protocol";
+import {
+  branchesChanged,
+  frameReceived,
+  instantShown,
+  isHeld,
+  listsOf,
+  sceneFrozen,
+  snapshotShown,
+  snapshotSkipped,
+  storyFiltered,
+  useCluster,
+} from "./cluster-store";
 import type { PastView } from "./cluster-store";
 import type { IndexedScene, MutableScene } from "./indexed-scene";
 import { applyDelta, fromSnapshot, reuseEqualLists } from "./indexed-scene";
@@ -62,7 +65,7 @@ function syncSystemPods(): void {
   const recording = currentRecording();
   if (!recording || includesSystemPods === narratesSystemPods()) return;
   includesSystemPods = !includesSystemPods;
-  useCluster.setState({ story: storyOf(recording) });
+  storyFiltered(storyOf(recording));
   sendToWorker({ t: "system-pods", on: includesSystemPods }).catch(() => undefined);
 }
 useUi.subscribe(syncSystemPods);
@@ -80,14 +83,9 @@ export function forgetRecordings(): void {
   recordings.clear();
 }
 
-export const isSameCluster = (a: ClusterConfig, b: ClusterConfig): boolean =>
-  (Object.keys({ ...a, ...b }) as (keyof ClusterConfig)[]).every(
-    (key) => a[key] === b[key] || JSON.stringify(a[key]) === JSON.stringify(b[key]),
-  );
-
 /** Records and shows a full scene from the worker. */
 export function onSnapshot(snapshot: Snapshot): void {
-  const { scene, clock, config, branch: to, parent, differsFrom = null, twin = null } = snapshot;
+  const { scene, clock, branch: to, parent } = snapshot;
   const { time } = scene;
   const { done } = clock;
   // The opening has no past; a recording may begin with the actions taken at that instant.
@@ -100,37 +98,13 @@ export function onSnapshot(snapshot: Snapshot): void {
   // The worker starts each snapshot with system pods left out.
   includesSystemPods = false;
   // Another seek is pending, and the stage already shows its target.
-  if (useCluster.getState().rewinding > 1) {
-    useCluster.setState(({ clock: { playing } }) => ({ clock: { ...clock, playing } }));
-    return;
-  }
+  if (useCluster.getState().rewinding > 1) return snapshotSkipped(clock);
   reuseEqualLists(recording.head, listsOf(useCluster.getState()));
   clearMessages();
   displayClock.reset(clock, performance.now());
-  useCluster.setState((state) => ({
-    status: "running",
-    looking: null,
-    epoch: state.epoch + 1,
-    frame: state.frame + 1,
-    folded: recording.head,
-    story: storyOf(recording),
-    clock,
-    differsFrom,
-    mayDiffer: snapshot.mayDiffer === true,
-    twin,
-    // Preserve the identity of an unchanged configuration.
-    config: isSameCluster(state.config, config) ? state.config : config,
-    fatal: null,
-  }));
+  snapshotShown(snapshot, recording.head, storyOf(recording));
   syncSystemPods();
   requestPaint();
-}
-
-/** Preserves the identity of unchanged marks, so the track re-renders only for a new one. */
-function keepMarks(before: ClockView, clock: ClockView): ClockView {
-  const { marks } = before;
-  const same = marks.length === clock.marks.length && marks.at(-1)?.at === clock.marks.at(-1)?.at;
-  return same ? { ...clock, marks } : clock;
 }
 
 /** Detaches the stage from the recording's head, which each frame changes in place. */
@@ -138,7 +112,7 @@ function freezeStage({ head }: Recording): void {
   if (useCluster.getState().folded !== head) return;
   const folded = fromSnapshot(head.scene);
   reuseEqualLists(folded, head.lists);
-  useCluster.setState({ folded });
+  sceneFrozen(folded);
 }
 
 export function onFrame({ delta, clock, messages, passed }: Frame): void {
@@ -147,21 +121,17 @@ export function onFrame({ delta, clock, messages, passed }: Frame): void {
   if (clock.aheadOfBeat) freezeStage(recording);
   for (const moment of passed ?? []) record(recording, moment);
   record(recording, { done: clock.done, delta, messages });
-  const { folded, frame, clock: before, rewinding, looking } = useCluster.getState();
+  const { folded, rewinding, looking } = useCluster.getState();
   // A seek is pending, so this frame is stale.
   if (rewinding > 0) return;
-  const known = { clock: keepMarks(before, clock), story: storyOf(recording) };
   const held = isHeld({ clock, looking: null });
-  if (looking || clock.aheadOfBeat || (held && !delta.beat)) {
-    useCluster.setState(known);
-    return;
-  }
+  if (looking || clock.aheadOfBeat || (held && !delta.beat)) return frameReceived(clock, storyOf(recording));
   const shown = held && delta.beat ? sceneAtBeat(recording, delta.beat) : recording.head;
   if (shown !== folded) reuseEqualLists(shown, listsOf(useCluster.getState()));
   if (held && delta.beat) displayClock.lead(delta.beat.at, performance.now());
   else displayClock.frame(clock, performance.now());
   addMessages(messages);
-  useCluster.setState({ ...known, folded: shown, frame: frame + 1 });
+  frameReceived(clock, storyOf(recording), shown);
   if (messages.length > 0 || !clock.playing) requestPaint();
   else requestSlowPaint();
 }
@@ -189,7 +159,7 @@ export function onRecordedFrames({ branch: of, scene, moments }: RecordingChunk)
 export function onBranches(branches: BranchesView): void {
   const known = new Set(branches.branches.map(({ id }) => id));
   for (const id of recordings.keys()) if (!known.has(id)) recordings.delete(id);
-  useCluster.setState({ branches });
+  branchesChanged(branches);
 }
 
 /** Shows a recorded instant instead of the present. */
@@ -202,7 +172,7 @@ export function showInstant(instant: Instant, looking: PastView | null, beat?: C
   clearMessages();
   displayClock.reset(instant, performance.now());
   addMessages(messages);
-  useCluster.setState(({ frame }) => ({ folded, looking, frame: frame + 1 }));
+  instantShown(folded, looking);
   requestPaint();
 }
 
@@ -211,7 +181,7 @@ export function showPresent(): void {
   if (!recording) return;
   clearMessages();
   displayClock.reset(useCluster.getState().clock, performance.now());
-  useCluster.setState(({ frame }) => ({ folded: recording.head, looking: null, frame: frame + 1 }));
+  instantShown(recording.head, null);
   requestPaint();
 }
 
@@ -226,7 +196,7 @@ export function applyRecordedMoments(
     addMessages(messages);
   }
   displayClock.frame(looking, performance.now());
-  useCluster.setState(({ frame }) => ({ looking, frame: frame + 1 }));
+  instantShown(folded, looking);
   requestPaint();
 }
 

@@ -21,6 +21,7 @@ import { currentScene, useCluster } from "./cluster-store";
 import { sandboxHandler } from "./code-consent";
 import { knownHistory } from "./session-history";
 import { send } from "./session-transport";
+import { onSessionReset } from "./session-reset";
 import { enterScenarioBranch } from "./time-navigation";
 import { closeLayer, onLayerClosed, openLayer, select } from "./navigation";
 
@@ -164,22 +165,19 @@ async function startWhatIf(what: Partial<WhatIfState>): Promise<void> {
 }
 
 /** Cached so that the last question's results can be reopened. */
-let lastBreakResults: { readonly session: number; readonly found: WhatIfState } | undefined;
+let lastBreakResults: WhatIfState | undefined;
+onSessionReset(() => (lastBreakResults = undefined));
 
 /** Shows the result of each answer to a lesson's question about what to break. */
 export async function openBreakQuestion(
   breaking: BreakQuestion,
   variations: readonly Scenario[],
 ): Promise<void> {
-  const { session } = useCluster.getState();
   // The lesson was only waiting for the answer, so resume afterwards.
   shouldResume = true;
-  if (
-    lastBreakResults?.session !== session ||
-    lastBreakResults.found.breaking?.question !== breaking.question
-  )
+  if (lastBreakResults?.breaking?.question !== breaking.question)
     return startWhatIf({ breaking, variations });
-  useScenarios.setState(lastBreakResults.found);
+  useScenarios.setState(lastBreakResults);
   openLayer({ name: "what-if" });
   await send({ t: "pause" });
   await runChosen();
@@ -297,8 +295,7 @@ onLayerClosed("what-if", (cause) => {
   currentRun?.stop();
   currentRun = undefined;
   const found = useScenarios.getState();
-  if (found.breaking !== null && found.past !== null)
-    lastBreakResults = { session: useCluster.getState().session, found: { ...found, ...IDLE } };
+  if (found.breaking !== null && found.past !== null) lastBreakResults = { ...found, ...IDLE };
   useScenarios.setState(INITIAL_STATE);
 });
 

@@ -50,3 +50,11 @@ it("recovers with the new configuration if the worker fails during startup", asy
   await recoverSession(false);
   expect(sent.at(-1)).toMatchObject({ t: "recover", config: LARGE });
 });
+
+it("recovers without the previous session's branches if the worker fails during startup", async () => {
+  const branches = [1, 2].map((id) => ({ id, name: "old", to: 90e6 }));
+  worker.branches({ t: "branches", branches: { current: 1, branches } } as never);
+  await startSession(LARGE);
+  await recoverSession(false);
+  expect(sent.at(-1)).toMatchObject({ t: "recover", branches: [{ name: "", time: 0, entries: [] }] });
+});

@@ -1,42 +1,31 @@
 /** Starts a session, or opens a saved one, and connects its worker to the stores. */
-import type { Fatal, Snapshot } from "../../worker/client/client";
-import type { BridgeState, ClusterConfig, LeaderState, PageRequest } from "../../worker/protocol/protocol";
+import type { Snapshot } from "../../worker/client/client";
+import type { ClusterConfig, LeaderState, PageRequest } from "../../worker/protocol/protocol";
 import { joinBridge } from "./bridge";
-import { DEFAULT_CONFIG, useCluster } from "./cluster-store";
+import {
+  bridgeChanged,
+  DEFAULT_CONFIG,
+  openingBegan,
+  precomputedSceneShown,
+  replayReached,
+  silenceChanged,
+  useCluster,
+  workerFailed,
+} from "./cluster-store";
 import { requireCodeConsent, sandboxHandler } from "./code-consent";
-import { resetLookahead, setLookahead } from "./lookahead";
-import { resetNavigation } from "./navigation";
-import { forgetRecordings, onBranches, onRecordedFrames, onFrame, onSnapshot } from "./displayed-scene";
-import { forgetHistory, mirrorBranches, mirrorHistory } from "./session-history";
+import { setLookahead } from "./lookahead";
+import { onBranches, onRecordedFrames, onFrame, onSnapshot } from "./displayed-scene";
+import { mirrorBranches, mirrorHistory } from "./session-history";
+import { resetSession, resetWorkerState } from "./session-reset";
 import { dequeueActions, flushDeferredActions, setUpcomingCluster } from "./startup-progress";
 import { emitTerminalEvents } from "./terminal-events";
-import { resetPlayback } from "./time-navigation";
 import { connectWorker, markDisconnected, sendToWorker } from "./worker-connection";
-
-function onSilent(silent: boolean): void {
-  useCluster.setState({ silent });
-}
-
-function onFatal(fatal: Fatal): void {
-  markDisconnected();
-  useCluster.setState({ status: "broken", fatal });
-}
-
-function onBridge(bridge: BridgeState): void {
-  useCluster.setState({ bridge });
-}
 
 /** Hook for saving the session before it is replaced. */
 let leave: () => Promise<unknown> = () => Promise.resolve();
 export const beforeLeaving = (work: () => Promise<unknown>): void => {
   leave = work;
 };
-
-function resetForSession(given: number): void {
-  // Keep the view for the first session, since the URL may have selected it.
-  if (useCluster.getState().session > 0) resetNavigation();
-  useCluster.setState(({ session }) => ({ session: session + 1, given }));
-}
 
 /** Source text of a twin session, which a replacement worker needs. */
 let twin: { readonly hash: string; readonly text: string } | undefined;
@@ -50,21 +39,18 @@ export async function openSession(text: string, origin: "own" | "external" = "ex
   const neededConsent = sandboxHandler.needsConsent();
   requireCodeConsent(origin === "external", text);
   flushDeferredActions();
-  const { status } = useCluster.getState();
   setUpcomingCluster(text);
-  // Block actions on the old cluster until the new one is ready.
-  useCluster.setState({ status: "starting" });
+  const cancelOpening = openingBegan();
   try {
     await sendToWorker({ t: "open", text });
   } catch (error) {
     if (neededConsent) requireCodeConsent(true);
-    useCluster.setState(({ fatal }) => ({ status: fatal ? "broken" : status }));
+    cancelOpening();
     throw error;
   }
-  resetPlayback();
   const hash = useCluster.getState().config.twin;
   twin = hash === undefined ? undefined : { hash, text };
-  resetForSession(useCluster.getState().clock.done);
+  resetSession("opened");
 }
 
 /** Phones lack the resources for a standby cluster. */
@@ -88,12 +74,12 @@ export async function startDefaultSession(
   opening: Snapshot | undefined,
   config: ClusterConfig = DEFAULT_CONFIG,
 ): Promise<void> {
-  resetForSession(0);
+  resetSession("started");
   const booted = restartWorker({ t: "init", config, spare: allowsStandby() });
   if (config === DEFAULT_CONFIG) setUpcomingCluster(null);
   if (opening) {
     precomputedScene = fingerprintOf(opening);
-    useCluster.setState({ precomputed: true });
+    precomputedSceneShown(true);
     onSnapshot(opening);
   }
   // Queue `play` now, so that it cannot override a pause that the user requests during the boot.
@@ -106,7 +92,7 @@ function onWorkerSnapshot(snapshot: Snapshot): void {
   // An identical scene stays in place, so that the handover redraws nothing.
   if (!precomputed || fingerprintOf(snapshot) !== precomputedScene) onSnapshot(snapshot);
   flushDeferredActions();
-  if (precomputed) useCluster.setState({ precomputed: false });
+  if (precomputed) precomputedSceneShown(false);
 }
 
 /** Like `startSession`, for a cluster that follows a leader. */
@@ -116,9 +102,7 @@ export const followSession = (lead: LeaderState): Promise<void> =>
 async function startAnew(first: Extract<PageRequest, { t: "init" | "follow" }>): Promise<void> {
   await leave();
   requireCodeConsent(first.t === "follow" ? false : undefined);
-  forgetRecordings();
-  resetForSession(0);
-  forgetHistory();
+  resetSession("started");
   await restartWorker(first);
 }
 
@@ -139,7 +123,6 @@ export function restartWorker(
   flushDeferredActions();
   pendingConfig = config;
   setUpcomingCluster(config);
-  resetLookahead();
   connectWorker({
     snapshot: onWorkerSnapshot,
     frame: onFrame,
@@ -153,24 +136,17 @@ export function restartWorker(
       onBranches(update.branches);
     },
     film: onRecordedFrames,
-    silent: onSilent,
-    reached: (reached) => useCluster.setState({ reached }),
+    silent: silenceChanged,
+    reached: replayReached,
     foreseen: setLookahead,
-    fatal: onFatal,
-    bridge: onBridge,
+    fatal(fatal) {
+      markDisconnected();
+      workerFailed(fatal);
+    },
+    bridge: bridgeChanged,
     sandbox: sandboxHandler,
   });
-  useCluster.setState((state) => ({
-    status: "starting",
-    precomputed: false,
-    // Keep the displayed layout until the new cluster arrives.
-    config: state.folded ? state.config : config,
-    fatal: null,
-    silent: false,
-    reached: 0,
-    looking: null,
-    rewinding: 0,
-  }));
+  resetWorkerState(config, first.t === "recover");
   // Real clients connect to the leader's cluster, not to a follower's.
   if (first.t !== "follow") void joinBridge();
   return sendToWorker(first);

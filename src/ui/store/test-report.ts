@@ -11,3 +11,6 @@ interface TestReports {
 }
 
 export const useTestReports = create<TestReports>()(() => ({ own: null, teacher: null }));
+
+export const reportOwnTests = (own: TestReport | null): void => useTestReports.setState({ own });
+export const receiveTeacherTests = (teacher: TestReport | null): void => useTestReports.setState({ teacher });

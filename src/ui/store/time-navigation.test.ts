@@ -3,6 +3,7 @@ import type { Frame, Snapshot } from "../../worker/client/client";
 import type { ClockView, MarkView, PageRequest, PodView, Scene } from "../../worker/protocol/protocol";
 import { useCluster } from "./cluster-store";
 import { forgetRecordings, onFrame, onSnapshot } from "./displayed-scene";
+import { resetSession } from "./session-reset";
 import {
   returnToPresent,
   enterScenarioBranch,
@@ -163,7 +164,7 @@ describe("undo", () => {
 
   it("ignores a scenario entered in another session", async () => {
     await enterScenarioBranch({ done: 1, time: 30 }, 60, []);
-    useCluster.setState(({ session }) => ({ session: session + 1 }));
+    resetSession("opened");
     await goBack("undo");
     expect(sent.map(({ t }) => t)).toEqual(["go", "undo"]);
   });

@@ -5,7 +5,15 @@
 import { Director } from "../../worker/pace/director";
 import type { CaptionView, HistoryEntry, Pace } from "../../worker/protocol/protocol";
 import { actionLock } from "./action-lock";
-import { useCluster } from "./cluster-store";
+import {
+  beatStepped,
+  pastBranched,
+  pastPlaybackToggled,
+  playbackRequested,
+  seekBegan,
+  seekEnded,
+  useCluster,
+} from "./cluster-store";
 import {
   applyRecordedMoments,
   isRecorded,
@@ -55,12 +63,12 @@ export function returnToPresent(): void {
   showPresent();
   if (shouldResume) {
     void sendToWorker({ t: "play" }).catch(() => undefined);
-    useCluster.setState(({ clock }) => ({ clock: { ...clock, playing: true } }));
+    playbackRequested(true);
   }
   shouldResume = false;
 }
 
-/** Call when the session is replaced, so that the new one does not resume by itself. */
+/** Stops playing the recording, and keeps the cluster from resuming by itself. */
 export function resetPlayback(): void {
   stopPlayback();
   shouldResume = false;
@@ -70,11 +78,8 @@ export function resetPlayback(): void {
 export function toggleRecordingPlayback(): void {
   const { looking, folded } = useCluster.getState();
   if (!looking || !folded) return;
-  if (looking.playing) {
-    stopPlayback();
-    useCluster.setState({ looking: { ...looking, playing: false, speed: 0 } });
-    return;
-  }
+  pastPlaybackToggled(looking);
+  if (looking.playing) return stopPlayback();
   director.reset(looking.time);
   shouldResume = true;
   let last = performance.now();
@@ -85,7 +90,6 @@ export function toggleRecordingPlayback(): void {
     last = now;
   };
   playbackTimer = setTimeout(step, FRAME_MS);
-  useCluster.setState({ looking: { ...looking, playing: true } });
 }
 
 /** @returns whether playback continues */
@@ -162,11 +166,9 @@ export function lookAtBeat(beat: CaptionView): void {
   if (recording) lookAt(recording.after(beat.until ?? beat.at), beat);
 }
 
-const countBeatChange = (): void => useCluster.setState(({ turned }) => ({ turned: turned + 1 }));
-
 /** Shows the previous beat, or the beginning if there is none. */
 export function previousBeat(): void {
-  countBeatChange();
+  beatStepped();
   const recording = currentRecording();
   const found = recording?.beatAtOffset(useCluster.getState().folded?.scene.beat ?? null, -1);
   if (found) lookAtBeat(found);
@@ -182,7 +184,7 @@ export function onNextBeatRequested(listener: () => void): () => void {
 
 /** Shows the next recorded beat, or plays on if in the present. */
 export function nextBeat(): void {
-  countBeatChange();
+  beatStepped();
   const { looking, folded, clock } = useCluster.getState();
   const beat = folded?.scene.beat ?? null;
   if (!looking) {
@@ -205,7 +207,7 @@ export function branchAtViewedInstant(): void {
   if (!looking) return;
   const { time, done } = looking;
   stopPlayback();
-  useCluster.setState({ looking: null });
+  pastBranched();
   const plays = shouldResume;
   shouldResume = false;
   const at = { time: Math.floor(time), done };
@@ -215,21 +217,16 @@ export function branchAtViewedInstant(): void {
 }
 
 /** State just after entering a scenario. Until the user acts, undo reverts the whole scenario to `from`, its start. */
-let entered:
-  | { readonly session: number; readonly branch: number; readonly done: number; readonly from: Moment }
-  | undefined;
+let entered: { readonly branch: number; readonly done: number; readonly from: Moment } | undefined;
+
+export const forgetEnteredScenario = (): void => (entered = undefined);
 
 /** Set while a scenario is being entered; an undo or restart waits for it. */
 let entering: Promise<void> | undefined;
 
 function isAsEntered(): boolean {
-  const { session, branches, clock, rewinding } = useCluster.getState();
-  return (
-    rewinding === 0 &&
-    session === entered?.session &&
-    branches.current === entered.branch &&
-    clock.done === entered.done
-  );
+  const { branches, clock, rewinding } = useCluster.getState();
+  return rewinding === 0 && branches.current === entered?.branch && clock.done === entered.done;
 }
 
 /** Rewinds to just before the last action, or to the opening. The stage updates at once; the cluster follows. */
@@ -244,8 +241,7 @@ export async function goBack(how: "undo" | "restart"): Promise<void> {
   const action = clock.marks.at(-1 - rewinding);
   const to = how === "restart" ? recording?.beginning : action && recording?.before(action);
   // A restart leaves the cluster paused, so Space must mean "play" immediately.
-  const playing = how === "undo" && clock.playing;
-  useCluster.setState({ clock: { ...clock, playing } });
+  playbackRequested(how === "undo" && clock.playing);
   if (to) showInstant(to, null);
   await seek({ t: how, places: currentPodPlaces(useCluster.getState().folded) });
 }
@@ -281,8 +277,8 @@ async function enter(from: Moment, time: number, entries: readonly HistoryEntry[
   const branch = useCluster.getState().branches.current;
   const at = { done: 0, time, more: entries };
   await seek({ t: "go", branch, at, film: true, places: currentPodPlaces(useCluster.getState().folded) });
-  const { session, branches, clock } = useCluster.getState();
-  entered = { session, branch: branches.current, done: clock.done, from };
+  const { branches, clock } = useCluster.getState();
+  entered = { branch: branches.current, done: clock.done, from };
 }
 
 /** Continues at the end of another branch. */
@@ -299,17 +295,13 @@ export async function compareWith(branch: number): Promise<void> {
 
 /** The worker sends the snapshot before the response. */
 async function seek(request: Parameters<typeof sendToWorker>[0]): Promise<void> {
-  useCluster.setState(({ rewinding }) => ({ rewinding: rewinding + 1 }));
-  const arrive = (): number => {
-    const rewinding = Math.max(0, useCluster.getState().rewinding - 1);
-    useCluster.setState({ rewinding });
-    return rewinding;
-  };
+  seekBegan();
   try {
     await sendToWorker(request);
-    arrive();
+    seekEnded();
   } catch (error) {
-    if (arrive() === 0) showPresent();
+    seekEnded();
+    if (useCluster.getState().rewinding === 0) showPresent();
     throw error;
   }
 }

@@ -2,7 +2,7 @@ import { beforeEach, expect, it, vi } from "vitest";
 import { startClient, type ClientHandlers } from "../../worker/client/client";
 import { connectWorker, deferWorkerUntil, markDisconnected, sendToWorker } from "./worker-connection";
 
-vi.mock("../../worker/client/client");
+vi.mock("../../worker/client/client", { spy: true });
 
 let events: string[] = [];
 // The connection itself calls no other handler.

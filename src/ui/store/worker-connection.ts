@@ -1,6 +1,6 @@
 /** The connection to the current worker: the page's only channel to the simulation. */
 import type { ClientHandlers, ClusterClient, ReplyTo } from "../../worker/client/client";
-import { startClient } from "../../worker/client/client";
+import { RewoundError, startClient } from "../../worker/client/client";
 import type { PageRequest } from "../../worker/protocol/protocol";
 
 let client: ClusterClient | null = null;
@@ -16,7 +16,7 @@ function deferredClient(condition: Promise<unknown>, handlers: ClientHandlers): 
   let running: ClusterClient | undefined;
   let isClosed = false;
   const started = condition.then(() => {
-    if (isClosed) throw new Error("the worker was ended");
+    if (isClosed) throw new RewoundError("the worker was ended");
     return (running = startClient(handlers));
   });
   started.catch((error: unknown) => isClosed || handlers.fatal({ t: "fatal", error: String(error) }));

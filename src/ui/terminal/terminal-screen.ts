@@ -177,15 +177,13 @@ function newConsole(terminal: Terminal, beginOutput: () => void, changed: () => 
 
 /** Notifies the console when the cluster is rewound or replaced. */
 function watchRewinds(console: Console): void {
-  let { epoch, session } = useCluster.getState();
-  useCluster.subscribe((state) => {
-    if (state.epoch === epoch || state.status !== "running") return;
-    const another = state.session !== session;
-    ({ epoch, session } = state);
+  useCluster.subscribe((state, before) => {
+    if (state.epoch === before.epoch) return;
     highlight(null);
     const opened = sceneOf(state)?.openedAt ?? 0;
-    const { rewound, another: anew } = text.terminal;
-    const word = another ? anew : rewound(clockText(state.clock.time - opened));
+    const { rewound, another } = text.terminal;
+    const isReplaced = before.status === "starting" && !state.recovered;
+    const word = isReplaced ? another : rewound(clockText(state.clock.time - opened));
     void console.handleRewind(word).catch(() => {});
   });
 }

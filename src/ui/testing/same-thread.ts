@@ -57,7 +57,7 @@ export async function passWallTime(ms: number): Promise<void> {
 export const clusterNow = (): Session["cluster"] => session?.cluster;
 
 export function connectWorker(newHandlers: ClientHandlers): void {
-  for (const reject of pending) reject(new Error(WORKER_ENDED));
+  for (const reject of pending) reject(new RewoundError(WORKER_ENDED));
   handlers = newHandlers;
   session = new Session(() => wall, post);
 }
@@ -72,7 +72,7 @@ export async function sendToWorker<R extends PageRequest>(request: R): Promise<R
     throw new Error("no cluster is running");
   // As with a real worker, a request never runs inside the listener of a frame.
   await Promise.resolve();
-  if (target !== session) throw new Error(WORKER_ENDED);
+  if (target !== session) throw new RewoundError(WORKER_ENDED);
   let abort: (error: Error) => void = () => undefined;
   try {
     return await new Promise<ReplyTo<R>>((resolve, reject) => {

@@ -53,7 +53,7 @@ interface ReplyValues {
   readonly stand: PositionResponse;
 }
 
-/** The request was cancelled by a rewind. The user caused that, so it need not be reported. */
+/** A rewind or another session cancelled the request. The user caused that, so it need not be reported. */
 export class RewoundError extends Error {}
 
 export type ReplyTo<R extends PageRequest> = R["t"] extends keyof ReplyValues ? ReplyValues[R["t"]] : unknown;
@@ -90,8 +90,8 @@ export interface ClusterClient {
   readonly close: () => void;
 }
 
-/** Requests that, if valid, move the cluster to another instant. */
-const SEEK_REQUESTS: ReadonlySet<PageRequest["t"]> = new Set(["undo", "restart", "go"]);
+/** Requests that, if valid, move the cluster to another instant or replace it. */
+const SEEK_REQUESTS: ReadonlySet<PageRequest["t"]> = new Set(["undo", "restart", "go", "open"]);
 
 interface PendingRequest {
   readonly t: PageRequest["t"];
@@ -190,19 +190,19 @@ export function startClient(handlers: ClientHandlers): ClusterClient {
   const watchdog = createWatchdog(() => post({ ping: true }), handlers.silent);
   const unsubscribeVisibility = onVisibilityChange(watchdog.looked);
 
-  const close = (reason: string): void => {
+  const close = (error: Error): void => {
     if (closed) return;
     closed = true;
     worker.terminate();
     watchdog.stop();
     unsubscribeVisibility();
-    for (const { reject } of pending.values()) reject(new Error(reason));
+    for (const { reject } of pending.values()) reject(error);
     pending.clear();
   };
 
   const fail = (fatal: Fatal): void => {
     if (closed) return;
-    close(fatal.error);
+    close(new Error(fatal.error));
     handlers.fatal(fatal);
   };
 
@@ -236,6 +236,6 @@ export function startClient(handlers: ClientHandlers): ClusterClient {
         post({ id, request, needsConsent: handlers.sandbox.needsConsent() });
       });
     },
-    close: () => close("the worker was ended"),
+    close: () => close(new RewoundError("the worker was ended")),
   };
 }

@@ -1,11 +1,10 @@
 /** Summarizes this page's tests for a class. */
 import type { TestResult } from "../../../controller-tests/results";
 import type { TestProgress } from "../../../worker/protocol/controller-test";
-import { useCluster } from "../../store/cluster-store";
 import { isLayerOpen, useNavigation } from "../../store/navigation";
 import { hasLayer } from "../../store/navigation/layers";
-import { useTestReports } from "../../store/test-report";
-import { shownRun, useLastRun } from "./show-run";
+import { reportOwnTests } from "../../store/test-report";
+import { useShownRun } from "./show-run";
 import { useTests, type TestsState } from "./store";
 
 export const progressOf = ({ subject, running, finished, expanded, error }: TestsState): TestProgress => ({
@@ -24,17 +23,16 @@ const withoutHistory = (result: TestResult): TestResult => ({
 
 function updateReport(): void {
   const tests = useTests.getState();
-  const run = shownRun();
+  const run = useShownRun.getState();
   if (isLayerOpen("tests") && tests.subject) {
     const progress = progressOf(tests);
     const results = progress.results.map(withoutHistory);
-    useTestReports.setState({ own: { shows: "results", progress: { ...progress, results } } });
-  } else useTestReports.setState({ own: run && { shows: "run", result: withoutHistory(run.result) } });
+    reportOwnTests({ shows: "results", progress: { ...progress, results } });
+  } else reportOwnTests(run && { shows: "run", result: withoutHistory(run.result) });
 }
 
 useTests.subscribe(updateReport);
-useLastRun.subscribe(updateReport);
+useShownRun.subscribe(updateReport);
 useNavigation.subscribe(
   (now, before) => hasLayer(now, "tests") !== hasLayer(before, "tests") && updateReport(),
 );
-useCluster.subscribe((now, before) => now.session !== before.session && updateReport());

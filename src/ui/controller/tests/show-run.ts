@@ -11,29 +11,21 @@ import { useCluster } from "../../store/cluster-store";
 import { onExerciseLeft, showTests } from "../../store/controller";
 import { lookInside } from "../../store/inside";
 import { getLayer } from "../../store/navigation";
+import { onSessionReset } from "../../store/session-reset";
 import { openSession } from "../../store/session-startup";
 import { send } from "../../store/session-transport";
 import { useTests } from "./store";
 
 interface ShownRun {
   readonly result: TestResult;
-  /** The number of the test's session. Any other session ends the visit. */
-  readonly session: number;
   readonly restore: () => Promise<void>;
 }
 
-export const useLastRun = create<{ readonly run: ShownRun | null }>()(() => ({ run: null }));
+/** The test whose run is on the stage. Any other session ends the visit. */
+export const useShownRun = create<ShownRun | null>()(() => null);
+onSessionReset(() => useShownRun.setState(null, true));
 
-export function shownRun(): ShownRun | null {
-  const { run } = useLastRun.getState();
-  return run?.session === useCluster.getState().session ? run : null;
-}
-
-/** The result whose run is on the stage, if any. */
-export function useShownResult(): TestResult | undefined {
-  const { run } = useLastRun();
-  return useCluster(({ session }) => (run?.session === session ? run.result : undefined));
-}
+export const useShownResult = (): TestResult | undefined => useShownRun((run) => run?.result);
 
 /** Switches run in turn, or a second click could save a test's run as the user's cluster. */
 let lastSwitch: Promise<void> = Promise.resolve();
@@ -53,16 +45,16 @@ async function suspendOwnCluster(): Promise<ShownRun["restore"]> {
 export const showRun = ({ result, session }: FinishedTest): Promise<void> =>
   inTurn(async () => {
     showTests(false);
-    const restore = shownRun()?.restore ?? (await suspendOwnCluster());
+    const restore = useShownRun.getState()?.restore ?? (await suspendOwnCluster());
     await openSession(session, "own");
-    useLastRun.setState({ run: { result, restore, session: useCluster.getState().session } });
+    useShownRun.setState({ result, restore }, true);
     const { callAt, time, pod } = result.replay;
     const call = { at: callAt ?? time, line: result.line };
     openInside({ component: USER_CONTROLLER, detail: pod, call });
   });
 
 /** Does nothing unless a test's run is on the stage. */
-export const returnToOwnCluster = (): Promise<void> => inTurn(async () => shownRun()?.restore());
+export const returnToOwnCluster = (): Promise<void> => inTurn(async () => useShownRun.getState()?.restore());
 
 export function leaveTests(): void {
   showTests(false);
