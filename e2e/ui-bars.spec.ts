@@ -23,7 +23,7 @@ for (const [lang, healthy] of Object.entries({ en: "Healthy", de: "Gesund" })) {
     await expect(page.locator(".health-fact")).toHaveText([healthy]);
     const controls = page.locator(CONTROLS);
     expect(await controls.count()).toBeLessThanOrEqual(22);
-    const wordless = controls.and(page.locator(".icon-round.big, .scaler button, [role=slider]"));
+    const wordless = controls.and(page.locator("[data-play], .scaler button, [role=slider]"));
     await expect(wordless).toHaveCount(4);
     const labels = await controls.allInnerTexts();
     expect(labels.filter((label) => !/\p{L}{3}/u.test(label))).toEqual(await wordless.allInnerTexts());
@@ -94,4 +94,41 @@ test("Escape closes a component's card before it ends the presentation", async (
   await expect(page.locator(".top-bar")).toBeHidden();
   await page.keyboard.press("Escape");
   await expect(page.locator(".top-bar")).toBeVisible();
+});
+
+test("the dock's tabs follow the arrow keys, Home and End, but not a clicker's keys", async ({ page }) => {
+  await open(page);
+  const selected = page.getByRole("tab", { selected: true });
+  await page.locator("[data-dock=story]").click();
+  await selected.focus();
+  for (const [key, name] of [
+    ["ArrowLeft", "Desired vs actual"],
+    ["Home", "Timeline"],
+    ["End", "Desired vs actual"],
+    ["PageUp", "Desired vs actual"],
+    ["ArrowRight", "Timeline"],
+  ] as const) {
+    await page.keyboard.press(key);
+    await expect(selected).toHaveText(name);
+    await expect(selected).toBeFocused();
+    await expect(page.getByRole("tabpanel", { name })).toBeVisible();
+  }
+  // The second click opens a terminal that is already loaded.
+  for (const name of ["kubectl", "Timeline", "kubectl"]) {
+    await page.getByRole("tab", { name }).click();
+    if (name === "kubectl") await expect(page.locator(".xterm textarea")).toBeFocused();
+  }
+});
+
+test("an invalid machine list is reported at its field", async ({ page }) => {
+  await open(page);
+  await page.locator("[data-menu=cluster]").click();
+  await page.getByRole("menuitem", { name: /^New cluster/ }).click();
+  const dialog = page.getByRole("dialog");
+  await dialog.locator("summary").click();
+  const field = dialog.getByRole("textbox", { name: "Machines that differ" });
+  await field.fill("- { name: gpu-1, cores: 16 }");
+  await dialog.locator("[type=submit]").click();
+  await expect(field).toHaveAttribute("aria-invalid", "true");
+  await expect(field).toHaveAccessibleDescription(/cores/);
 });

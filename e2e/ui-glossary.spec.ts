@@ -58,7 +58,7 @@ test("Help has things to try, and does them", async ({ page }) => {
   await expect(help.locator("[data-try]")).toHaveCount(8);
   for (const one of await help.locator("[data-try]").all())
     await expect(one.getByRole("button").first()).toBeEnabled();
-  expect(await faults(page, ".help")).toEqual([]);
+  expect(await faults(page, "[data-help]")).toEqual([]);
   const off = help.getByRole("button", { name: /^Power off worker-/ });
   const worker = (await off.textContent())?.replace("Power off ", "");
   await off.click();
@@ -80,7 +80,7 @@ test("all words are in Help, and the palette finds them", async ({ page }) => {
   await help.getByRole("searchbox").fill("");
   await help.getByRole("button", { name: "English" }).click();
   await expect(page.getByRole("dialog", { name: "Help" }).getByRole("term")).toContainText(["quorum"]);
-  expect(await faults(page, ".help")).toEqual([]);
+  expect(await faults(page, "[data-help]")).toEqual([]);
   const [lesson] = await Promise.all([
     page.waitForEvent("popup"),
     page.getByRole("link", { name: "See it in a lesson: taint" }).click(),

@@ -144,11 +144,11 @@ test("below a question an audience goes on seeing what is declared when a machin
 test("an audience sees the first question of each lesson with its button", async ({ page }) => {
   await page.goto("/?present=1&lesson=01-want-three-have-three&course=all");
   await panel(page).getByRole("button", { name: "All lessons" }).first().click();
-  await page.locator(".lesson-list button").last().waitFor();
+  await page.locator("[data-lessons] button").last().waitFor();
   const seen = await page.evaluate(async () => {
     await document.fonts.ready;
     const drawn = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
-    const entries = () => document.querySelectorAll<HTMLElement>(".lesson-list:not([data-exercises]) button");
+    const entries = () => document.querySelectorAll<HTMLElement>("[data-lessons] button");
     const below: string[] = [];
     const count = entries().length;
     for (let at = 0; at < count; at++) {

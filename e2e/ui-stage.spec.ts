@@ -106,7 +106,7 @@ test("a menu heeds the keys that it shows, and asks before harm", async ({ page 
   await expect(await menuItem(page, "view", "Legend")).toBeVisible();
   await page.keyboard.press("l");
   await expect(page.getByRole("menu")).toHaveCount(0);
-  await expect(page.locator(".legend")).toBeVisible();
+  await expect(page.locator("[data-legend]")).toBeVisible();
   await page.getByRole("button", { name: "Present" }).click();
   await expect(page.locator("[data-present]").first()).toBeAttached();
 });
@@ -331,7 +331,7 @@ for (const theme of ["dark", "light"]) {
     await page.keyboard.press("Space");
     expect(await faults(page)).toEqual([]);
     await page.locator("section[data-host=worker-3] .name").dblclick();
-    await page.locator("[data-inspector] .facts").first().waitFor();
+    await page.locator("[data-inspector] [data-facts]").first().waitFor();
     await page.keyboard.press("v");
     await page.locator("#outline").waitFor();
     expect(await faults(page)).toEqual([]);

@@ -183,7 +183,7 @@ test("a twin says which pods did not start, and gives no verdict on them", async
   await expect(page.locator("[data-future]")).toHaveAttribute("data-finding", "no-verdict");
   await expect(page.locator(".futures [data-twin-faults]")).toContainText("shop/db");
   await page.getByRole("button", { name: "For CI" }).click();
-  await expect(page.locator(".ci-line code")).toHaveText([
+  await expect(page.locator("[data-ci-line] code")).toHaveText([
     /^npx .* git\+/,
     /^kubarium try /,
     /^npm run -s try -- /,
@@ -191,6 +191,6 @@ test("a twin says which pods did not start, and gives no verdict on them", async
   // It is the README's command, and then this question.
   const readme = readFileSync(new URL("../README.md", import.meta.url), "utf8").replaceAll(/\s+/g, " ");
   const command = /run: >- (npx .*?) - uses:/.exec(readme)?.[1] ?? "";
-  await expect(page.locator(".ci-line code").first()).toHaveText(`${command} --lose each-master`);
+  await expect(page.locator("[data-ci-line] code").first()).toHaveText(`${command} --lose each-master`);
   expect(await faults(page)).toEqual([]);
 });

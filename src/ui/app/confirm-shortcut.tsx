@@ -4,7 +4,8 @@
  */
 import { useEffect, useRef } from "react";
 import type { ReactNode } from "react";
-import { Button } from "../components/button";
+import { Button, ButtonRow } from "../components/button";
+import { PromptCard } from "../components/card";
 import { useRestoreFocus } from "../hooks/focus";
 import { text } from "../../i18n/text";
 import { keyText } from "../../i18n/views";
@@ -50,13 +51,12 @@ export function ConfirmShortcut({ label, subject: name, confirm }: LayerOf<"conf
     };
   }, []);
   return (
-    <div
+    <PromptCard
       ref={panel}
       tabIndex={-1}
       role="alertdialog"
       aria-label={`${name}: ${label}?`}
       aria-describedby="harm-typed"
-      className="panel fixed left-1/2 top-14 z-50 grid w-[380px] max-w-[94vw] -translate-x-1/2 gap-3 p-4"
     >
       <p className="m-0 font-semibold">
         <span className="mono">{name}</span>: {label}?
@@ -64,14 +64,14 @@ export function ConfirmShortcut({ label, subject: name, confirm }: LayerOf<"conf
       <p id="harm-typed" className="m-0 text-mut">
         {text.ask.typed}
       </p>
-      <div className="flex justify-end gap-2">
+      <ButtonRow>
         <Button onClick={cancel}>
           {text.ask.cancel} <kbd>{keyText("Esc")}</kbd>
         </Button>
         <Button tone="primary" onClick={confirm}>
           {label} <kbd>{keyText("Ctrl+Enter")}</kbd>
         </Button>
-      </div>
-    </div>
+      </ButtonRow>
+    </PromptCard>
   );
 }

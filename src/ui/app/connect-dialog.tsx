@@ -4,11 +4,12 @@ import { useEffect, useState } from "react";
 import type { ReactNode } from "react";
 import type { BridgeState } from "../../worker/protocol/protocol";
 import { Button } from "../components/button";
+import { PanelDialog } from "../components/dialog";
+import { GroupLabel } from "../components/field";
 import { copyText } from "../components/copy-text";
 import { text } from "../../i18n/text";
 import { useCluster } from "../store/cluster-store";
 import { closeLayer } from "../store/navigation";
-import { PanelDialog } from "./panel-dialog";
 
 /** How long the "copied" confirmation is shown. */
 const COPIED_MS = 2000;
@@ -27,7 +28,7 @@ function Line({ name, line }: { readonly name: string; readonly line: string }):
   const copy = (): void => void copyText(line).then(() => setCopied(true));
   return (
     <div className="grid gap-1">
-      <span className="text-[11px] font-semibold text-dim">{name}</span>
+      <GroupLabel as="span">{name}</GroupLabel>
       <div className="flex items-start gap-1.5">
         <code className={LINE}>{line}</code>
         <Button icon label={copied ? text.connect.copied : text.connect.copy(name)} onClick={copy}>

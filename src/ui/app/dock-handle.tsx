@@ -1,4 +1,5 @@
 /** The dock's resize handle, operated by dragging or with the arrow keys. */
+import { clsx } from "clsx";
 import { useEffect, useState } from "react";
 import type { KeyboardEvent, PointerEvent, ReactNode, RefObject } from "react";
 import { text } from "../../i18n/text";
@@ -57,7 +58,11 @@ export function DockHandle({ dock }: { readonly dock: RefObject<HTMLElement | nu
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions, jsx-a11y/no-noninteractive-tabindex
     <div
       role="separator"
-      className="dock-handle"
+      className={clsx(
+        "absolute inset-x-0 -top-[7px] z-4 h-[13px] cursor-ns-resize touch-none",
+        "after:absolute after:inset-x-0 after:top-1 after:mx-auto after:h-1 after:w-11 after:rounded-xs",
+        "after:bg-line2 hover:after:bg-gold focus-visible:after:bg-gold",
+      )}
       aria-orientation="horizontal"
       aria-label={text.dock.height}
       aria-valuemin={MIN_HEIGHT}

@@ -1,14 +1,16 @@
 /** The dock below the stage: the story, kubectl and the gap. The terminal stays as it was when the dock is closed. */
 import { lazy, useLayoutEffect, useRef, useState } from "react";
-import type { CSSProperties, KeyboardEvent, ReactNode } from "react";
+import type { ComponentProps, CSSProperties, KeyboardEvent, MouseEvent, ReactNode } from "react";
 import { ChevronsDown, ChevronsUp, Ear, Globe, X } from "lucide-react";
+import { pressKey } from "../actions/keys";
 import { Loading } from "../components/loading";
+import { InlineTabList, Tab, TabPanel, Tabs } from "../components/tabs";
 import { Button } from "../components/button";
 import { LazyBoundary } from "../components/lazy-boundary";
 import { text } from "../../i18n/text";
 import { useCluster } from "../store/cluster-store";
 import { bufferTyped } from "../store/typing";
-import { browse, getLayer, isLayerOpen, setDock, useDockTab, useIsOpen } from "../store/navigation";
+import { browse, getLayer, setDock, useDockTab, useIsOpen } from "../store/navigation";
 import type { DockTab } from "../store/navigation/layers";
 import { useUi } from "../store/ui-store";
 import { Caption } from "../story/caption";
@@ -26,55 +28,58 @@ const TABS = ["story", "kubectl", "gap"] as const satisfies readonly DockTab[];
 /** The expanded dock's share of the window height. It fits long output and leaves a strip of stage. */
 const TALL_FRACTION = 0.58;
 
-const show = (dock: DockTab): void => setDock(dock);
-
-function onTabKey(event: KeyboardEvent, dock: DockTab): void {
-  const step = event.key === "ArrowRight" ? 1 : event.key === "ArrowLeft" ? -1 : 0;
+function onTabKey(event: KeyboardEvent): void {
   if (event.key === "Escape") {
     event.preventDefault();
     setDock(null);
+  } else if (event.key === "PageUp" || event.key === "PageDown") {
+    // A presenter's clicker sends these keys, so they remain shortcuts and select no tab.
+    event.preventDefault();
+    pressKey(event.nativeEvent);
   }
-  if (step === 0 || isLayerOpen("terminal")) return;
-  event.preventDefault();
-  const at = TABS.indexOf(dock);
-  const next = TABS[(at + step + TABS.length) % TABS.length];
-  if (!next) return;
-  show(next);
-  document.getElementById(`dock-tab-${next}`)?.focus();
 }
 
 /** Includes a hint on where keys go after leaving the terminal by keyboard. */
-function Tabs({ dock }: { readonly dock: DockTab }): ReactNode {
+function DockTabs({ dock }: { readonly dock: DockTab }): ReactNode {
   return (
     <>
-      <div role="tablist" aria-label={text.dock.tabs} className="flex gap-1">
+      <InlineTabList aria-label={text.dock.tabs} className="peer">
         {TABS.map((id) => (
-          <button
+          <Tab
             key={id}
-            type="button"
-            role="tab"
+            value={id}
             id={`dock-tab-${id}`}
-            className="tab"
-            data-state={dock === id ? "active" : "inactive"}
-            aria-selected={dock === id}
+            className="max-[480px]:min-w-min max-[480px]:flex-initial max-[480px]:leading-[1.1]"
             aria-controls={`dock-${id}`}
-            tabIndex={dock === id ? 0 : -1}
-            onClick={() => show(id)}
-            onKeyDown={(event) => onTabKey(event, dock)}
             aria-describedby={id === "kubectl" ? "terminal-left" : undefined}
+            // Radix selects on mouse down, after which the browser would take the focus from the terminal.
+            onMouseDown={(event: MouseEvent) => event.preventDefault()}
+            onClick={() => setDock(id)}
+            onKeyDown={onTabKey}
           >
             {text.transport[id]}
-          </button>
+          </Tab>
         ))}
-      </div>
+      </InlineTabList>
       {dock === "kubectl" && (
-        <span id="terminal-left" className="terminal-left">
+        <span id="terminal-left" className="ml-1.5 hidden flex-none text-gold peer-has-focus-visible:block">
           {text.terminal.left}
         </span>
       )}
     </>
   );
 }
+
+/** Not a tab stop, since its content takes the focus. */
+const DockPanel = (props: ComponentProps<typeof TabPanel>): ReactNode => (
+  <TabPanel
+    id={`dock-${props.value}`}
+    aria-labelledby={`dock-tab-${props.value}`}
+    className="min-h-0 flex-1"
+    tabIndex={undefined}
+    {...props}
+  />
+);
 
 /** Captures typing while the terminal loads, so that it does not reach the stage. */
 function EarlyTyping(): ReactNode {
@@ -101,7 +106,7 @@ function EarlyTyping(): ReactNode {
 /** Shows the caption in the dock's header, to leave more height for the stage. */
 function DockCaption(): ReactNode {
   const running = useCluster((state) => state.status === "running");
-  return <div className="dock-caption">{running && <Caption />}</div>;
+  return <div className="dock-caption min-w-0 flex-1 px-2.5 max-[480px]:px-0">{running && <Caption />}</div>;
 }
 
 /** Header and margins, in pixels. */
@@ -149,63 +154,59 @@ export function Dock({ captioned }: { readonly captioned: boolean }): ReactNode 
   if (dock === "kubectl" && !opened) setOpened(true);
   if (dock === null && !opened) return null;
   return (
-    <section
-      ref={around}
-      className="dock"
-      data-tab={dock}
-      style={style}
-      hidden={dock === null}
-      aria-label={text.dock.label}
-    >
-      {!isAlone && <DockHandle dock={around} />}
-      <header className="dock-head">
-        <Tabs dock={dock ?? "kubectl"} />
-        {captioned && dock !== null ? <DockCaption /> : <span className="ml-auto" />}
-        {dock === "kubectl" && (
-          <Button tone="plain" icon label={text.terminal.browse} disabled={editing} onClick={() => browse()}>
-            <Globe size={14} />
-          </Button>
+    <Tabs asChild value={dock ?? "kubectl"} onValueChange={(tab) => setDock(tab)}>
+      <section
+        ref={around}
+        className="dock"
+        data-tab={dock}
+        style={style}
+        hidden={dock === null}
+        aria-label={text.dock.label}
+      >
+        {!isAlone && <DockHandle dock={around} />}
+        <header className="dock-head flex flex-none items-center gap-1 border-b border-line pr-2.5 pl-[11px] max-[480px]:gap-0 max-[480px]:px-0.5">
+          <DockTabs dock={dock ?? "kubectl"} />
+          {captioned && dock !== null ? <DockCaption /> : <span className="ml-auto" />}
+          {dock === "kubectl" && (
+            <Button
+              tone="plain"
+              icon
+              label={text.terminal.browse}
+              disabled={editing}
+              onClick={() => browse()}
+            >
+              <Globe size={14} />
+            </Button>
+          )}
+          {dock === "kubectl" && (
+            <Button
+              tone="plain"
+              icon
+              label={text.terminal.reader}
+              title={text.terminal.readerHint}
+              aria-pressed={reader}
+              onClick={() => setReader(!reader)}
+            >
+              <Ear size={14} />
+            </Button>
+          )}
+          {!isAlone && <SizeButtons />}
+        </header>
+        {dock !== null && dock !== "kubectl" && (
+          <DockPanel key={dock} value={dock}>
+            <LazyBoundary failed={onPartError} fallback={<Loading />}>
+              {dock === "gap" ? <Gap /> : <StoryList />}
+            </LazyBoundary>
+          </DockPanel>
         )}
-        {dock === "kubectl" && (
-          <Button
-            tone="plain"
-            icon
-            label={text.terminal.reader}
-            title={text.terminal.readerHint}
-            aria-pressed={reader}
-            onClick={() => setReader(!reader)}
-          >
-            <Ear size={14} />
-          </Button>
+        {opened && (
+          <DockPanel value="kubectl" forceMount hidden={dock !== "kubectl"}>
+            <LazyBoundary failed={onPartError} fallback={<EarlyTyping />}>
+              <TerminalPanel shown={dock === "kubectl"} reader={reader} />
+            </LazyBoundary>
+          </DockPanel>
         )}
-        {!isAlone && <SizeButtons />}
-      </header>
-      {dock !== null && dock !== "kubectl" && (
-        <div
-          key={dock}
-          id={`dock-${dock}`}
-          role="tabpanel"
-          aria-labelledby={`dock-tab-${dock}`}
-          className="dock-body"
-        >
-          <LazyBoundary failed={onPartError} fallback={<Loading />}>
-            {dock === "gap" ? <Gap /> : <StoryList />}
-          </LazyBoundary>
-        </div>
-      )}
-      {opened && (
-        <div
-          id="dock-kubectl"
-          role="tabpanel"
-          aria-labelledby="dock-tab-kubectl"
-          className="dock-body"
-          hidden={dock !== "kubectl"}
-        >
-          <LazyBoundary failed={onPartError} fallback={<EarlyTyping />}>
-            <TerminalPanel shown={dock === "kubectl"} reader={reader} />
-          </LazyBoundary>
-        </div>
-      )}
-    </section>
+      </section>
+    </Tabs>
   );
 }

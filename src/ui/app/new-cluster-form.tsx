@@ -4,13 +4,14 @@ import type { FormEvent, ReactNode } from "react";
 import { attempt } from "../actions/requests";
 import type { ClusterConfig } from "../../worker/protocol/protocol";
 import { Button } from "../components/button";
+import { PanelDialog } from "../components/dialog";
+import { Checkbox, Field, GroupLabel, Input, TextArea } from "../components/field";
 import { text } from "../../i18n/text";
 import { MASTER_COUNTS, MAX_SEED, MAX_WORKERS } from "../store/build-address";
 import { useCluster } from "../store/cluster-store";
 import { startSession } from "../store/session-startup";
 import { closeLayer, select } from "../store/navigation";
 import { recentre } from "../store/ui-store";
-import { PanelDialog } from "./panel-dialog";
 
 function Segments(props: {
   readonly legend: string;
@@ -19,11 +20,16 @@ function Segments(props: {
   readonly onChange: (value: string) => void;
 }): ReactNode {
   return (
-    <fieldset className="m-0 border-0 p-0">
-      <legend className="mb-1 text-[11px] font-semibold text-dim">{props.legend}</legend>
+    <fieldset>
+      <GroupLabel as="legend" className="mb-1">
+        {props.legend}
+      </GroupLabel>
       <div className="flex gap-1">
         {props.options.map(({ value, label }) => (
-          <label key={value} className="btn flex-1 has-checked:border-gold has-checked:text-ink">
+          <label
+            key={value}
+            className="btn flex-1 has-checked:border-gold has-checked:text-ink has-focus-visible:outline-2"
+          >
             <input
               type="radio"
               className="sr-only"
@@ -47,10 +53,8 @@ function NumberField(props: {
   readonly onChange: (value: string) => void;
 }): ReactNode {
   return (
-    <label className="grid flex-1 gap-1 text-[11px] font-semibold text-dim">
-      {props.label}
-      <input
-        className="field w-full"
+    <Field label={props.label} className="flex-1">
+      <Input
         type="number"
         min={0}
         max={props.max}
@@ -58,26 +62,27 @@ function NumberField(props: {
         value={props.value}
         onChange={(event) => props.onChange(event.target.value)}
       />
-    </label>
+    </Field>
   );
 }
 
 function MachinesField(props: {
+  readonly error: string;
   readonly value: string;
   readonly onChange: (value: string) => void;
 }): ReactNode {
   return (
-    <details open={props.value !== ""}>
-      <summary className="text-[11px] font-semibold text-dim">{text.scenario.machines}</summary>
-      <textarea
-        className="field mono mt-1 w-full"
-        aria-label={text.scenario.machines}
-        rows={4}
-        spellCheck={false}
-        placeholder="- { name: gpu-1, cpu: 16, memory: 64Gi, zone: north }"
-        value={props.value}
-        onChange={(event) => props.onChange(event.target.value)}
-      />
+    <details open={props.value !== "" || props.error !== ""}>
+      <GroupLabel as="summary">{text.scenario.machines}</GroupLabel>
+      <Field label={<span className="sr-only">{text.scenario.machines}</span>} error={props.error}>
+        <TextArea
+          rows={4}
+          spellCheck={false}
+          placeholder="- { name: gpu-1, cpu: 16, memory: 64Gi, zone: north }"
+          value={props.value}
+          onChange={(event) => props.onChange(event.target.value)}
+        />
+      </Field>
     </details>
   );
 }
@@ -155,16 +160,10 @@ function NewClusterForm(): ReactNode {
         <NumberField label={text.scenario.workers} max={MAX_WORKERS} value={workers} onChange={setWorkers} />
         <NumberField label={text.scenario.seed} max={MAX_SEED} value={seed} onChange={setSeed} />
       </div>
-      <label className="flex items-center gap-2">
-        <input type="checkbox" checked={empty} onChange={(event) => setEmpty(event.target.checked)} />
-        {text.scenario.empty}
-      </label>
-      <MachinesField value={machines} onChange={setMachines} />
-      {errorText !== "" && (
-        <p className="text-[11.5px] whitespace-pre-line text-mut" role="alert">
-          {errorText}
-        </p>
-      )}
+      <Field label={text.scenario.empty} layout="checkbox">
+        <Checkbox checked={empty} onChange={(event) => setEmpty(event.target.checked)} />
+      </Field>
+      <MachinesField value={machines} onChange={setMachines} error={errorText} />
       <Button tone="primary" type="submit">
         {text.scenario.create}
       </Button>

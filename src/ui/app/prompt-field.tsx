@@ -1,7 +1,9 @@
 /** A single-value prompt below the top bar. The cluster keeps running. */
 import { useEffect, useRef } from "react";
-import type { FormEvent, ReactNode } from "react";
-import { Button } from "../components/button";
+import type { FormEvent, KeyboardEvent, ReactNode } from "react";
+import { Button, ButtonRow } from "../components/button";
+import { Field, Input } from "../components/field";
+import { PromptCard } from "../components/card";
 import { text } from "../../i18n/text";
 import { closeLayer } from "../store/navigation";
 import type { LayerOf } from "../store/navigation/layers";
@@ -16,25 +18,23 @@ export function PromptField({ title, value, type, choices, submit }: LayerOf<"pr
     submit(field.current?.value ?? "");
   };
   return (
-    <form
-      className="panel fixed left-1/2 top-14 z-50 grid w-[380px] max-w-[94vw] -translate-x-1/2 gap-3 p-4"
+    <PromptCard
+      as="form"
       onSubmit={onSubmit}
-      onKeyDown={(event) => {
+      onKeyDown={(event: KeyboardEvent) => {
         if (event.key !== "Escape") return;
         event.preventDefault();
         cancel();
       }}
       aria-label={title}
     >
-      <label className="grid gap-2 font-semibold">
-        {title}
-        <input
+      <Field label={title} layout="stacked">
+        <Input
           ref={field}
-          className="field w-full"
           defaultValue={value}
           {...(type === "number" ? { type, min: 0, required: true } : { type })}
         />
-      </label>
+      </Field>
       {choices && choices.length > 0 && (
         <ul className="m-0 grid list-none gap-0.5 p-0">
           {choices.map((choice) => (
@@ -51,12 +51,12 @@ export function PromptField({ title, value, type, choices, submit }: LayerOf<"pr
           ))}
         </ul>
       )}
-      <div className="flex justify-end gap-2">
+      <ButtonRow>
         <Button onClick={cancel}>{text.ask.cancel}</Button>
         <Button tone="primary" type="submit">
           {text.ask.ok}
         </Button>
-      </div>
-    </form>
+      </ButtonRow>
+    </PromptCard>
   );
 }

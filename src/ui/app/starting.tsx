@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
 import { lazyExtra } from "../components/lazy-extra";
+import { FloatingLoading } from "../components/loading";
 import { clockText, text } from "../../i18n/text";
 import { useCluster } from "../store/cluster-store";
 import { recoverSession } from "../store/session-recovery";
@@ -17,9 +18,9 @@ function QueuedActionNote(): ReactNode {
   const isQueued = useStartupProgress(({ queued }) => queued.length > 0);
   return (
     isQueued && (
-      <p className="loading panel" role="alert" data-queued>
+      <FloatingLoading as="p" role="alert" data-queued>
         {text.actionQueued}
-      </p>
+      </FloatingLoading>
     )
   );
 }
@@ -43,7 +44,10 @@ export function Starting(): ReactNode {
         {reached > MAX_BOOT_TIME && <span aria-hidden>{text.catchingUp(clockText(reached))}</span>}
       </p>
       {canCancel && (
-        <Button className="late" onClick={() => attempt(text.starting, recoverSession(false))}>
+        <Button
+          className="absolute right-5 bottom-3.5 animate-[late_0s_4s_both]"
+          onClick={() => attempt(text.starting, recoverSession(false))}
+        >
           {text.keep.stay}
         </Button>
       )}

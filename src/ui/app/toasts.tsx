@@ -1,8 +1,9 @@
 /** Toasts for hints and for the cluster's error messages. */
+import { clsx } from "clsx";
 import { useEffect } from "react";
 import type { ReactNode } from "react";
-import { Button } from "../components/button";
-import { Cross } from "../components/glyphs";
+import { CloseButton } from "../components/button";
+import { FloatingCard } from "../components/card";
 import { sideScale, useWindowSize } from "../hooks/use-media";
 import { text } from "../../i18n/text";
 import { dismiss, useUi } from "../store/ui-store";
@@ -18,13 +19,18 @@ function Note({ toast }: { readonly toast: Toast }): ReactNode {
     return () => clearTimeout(timer);
   }, [id]);
   return (
-    <div className="toast" data-tone={tone} data-toast>
+    <FloatingCard
+      className={clsx(
+        "pointer-events-auto grid max-h-[30vh] grid-cols-[1fr_auto] gap-x-1.5 overflow-auto p-[9px_8px_10px_13px]",
+        "border-l-3 border-l-pull data-[tone=bad]:border-l-(--crash)",
+      )}
+      data-tone={tone}
+      data-toast
+    >
       <b className="self-center font-semibold">{title}</b>
-      <Button tone="plain" icon className="small" label={text.toast.dismiss} onClick={() => dismiss(id)}>
-        <Cross />
-      </Button>
-      {words && <p>{words}</p>}
-    </div>
+      <CloseButton small label={text.toast.dismiss} onClick={() => dismiss(id)} />
+      {words && <p className="col-span-full pr-2 text-[12.5px] wrap-anywhere text-mut">{words}</p>}
+    </FloatingCard>
   );
 }
 

@@ -6,6 +6,7 @@ import { globalAction } from "../actions/global-actions";
 import { labelWithKey, performMenuShortcut } from "../actions/keys";
 import { perform } from "../actions/registry";
 import { Button } from "../components/button";
+import { Bar } from "../components/bar";
 import { Logo } from "../components/glyphs";
 import { MenuButton, MenuLoading } from "../components/menu";
 import { text } from "../../i18n/text";
@@ -62,7 +63,7 @@ export function TopBar({ forcedList, small }: TopBarProps): ReactNode {
     );
   };
   return (
-    <header className="top-bar">
+    <Bar className="top-bar relative z-30 h-[calc(3em+2px)] border-b border-line">
       <h1 className="mr-1 flex items-center gap-2 text-[1.1em] font-[640] max-[380px]:sr-only">
         <Logo />
         <span className={isTwin ? "max-[1500px]:sr-only" : "max-[1200px]:sr-only"}>{text.appName}</span>
@@ -82,6 +83,6 @@ export function TopBar({ forcedList, small }: TopBarProps): ReactNode {
       {!compact && command("present", text.top.present)}
       {!compact && command("palette", text.top.search)}
       {command("help", text.help.title)}
-    </header>
+    </Bar>
   );
 }

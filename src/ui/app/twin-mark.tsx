@@ -5,6 +5,7 @@ import type { ReactNode } from "react";
 import { perform } from "../actions/registry";
 import { whatIfAction } from "../actions/what-if";
 import { Button } from "../components/button";
+import { FloatingCard } from "../components/card";
 import { Staggered } from "../components/staggered";
 import { TwinFaultList } from "../components/twin-fault-list";
 import { text } from "../../i18n/text";
@@ -45,9 +46,10 @@ function Mark({ twin }: { readonly twin: TwinView }): ReactNode {
         </Button>
       </Popover.Trigger>
       <Popover.Portal>
-        <Popover.Content
+        <FloatingCard
+          as={Popover.Content}
           aria-label={messages.guessTitle}
-          className="panel z-50 grid max-h-[70vh] w-[420px] max-w-[94vw] gap-3 overflow-auto p-4"
+          className="z-50 grid max-h-[70vh] w-[420px] max-w-[94vw] gap-3 overflow-auto p-4"
           sideOffset={6}
           collisionPadding={8}
         >
@@ -67,7 +69,7 @@ function Mark({ twin }: { readonly twin: TwinView }): ReactNode {
             </section>
           ))}
           <p className="m-0 font-semibold">{messages.stays}</p>
-        </Popover.Content>
+        </FloatingCard>
       </Popover.Portal>
     </Popover.Root>
   );

@@ -4,6 +4,7 @@ import type { KeyboardEvent, ReactNode, SyntheticEvent } from "react";
 import { ArrowLeft, RotateCw, X } from "lucide-react";
 import "./browser.css";
 import { Button } from "../components/button";
+import { Input } from "../components/field";
 import { useRestoreFocus } from "../hooks/focus";
 import { browserMessages as words } from "../../i18n/browser";
 import { useClasses } from "../store/classes";
@@ -55,9 +56,9 @@ function Login({ url }: { readonly url: string }): ReactNode {
   const { user, password } = words();
   return (
     <form className="browser-bar" onSubmit={logIn}>
-      <input className="field" name="user" aria-label={user} placeholder={user} autoComplete="off" />
-      <input
-        className="field"
+      <Input className="flex-1" name="user" aria-label={user} placeholder={user} autoComplete="off" />
+      <Input
+        className="flex-1"
         name="password"
         type="password"
         aria-label={password}
@@ -125,9 +126,9 @@ function AddressBar({ url }: { readonly url: string }): ReactNode {
       <Button tone="plain" icon label={words().reload} disabled={url === ""} onClick={() => open(url)}>
         <RotateCw size={14} />
       </Button>
-      <input
+      <Input
         ref={field}
-        className="field"
+        className="flex-1"
         name="address"
         aria-label={words().address}
         placeholder="localhost:8080"

@@ -1,5 +1,6 @@
 /** The browser's start page: all URLs that are reachable from outside the cluster. */
 import type { ReactNode } from "react";
+import { Button } from "../components/button";
 import type { ServiceView } from "../../scene/model/network";
 import { browserMessages as words } from "../../i18n/browser";
 import { currentScene, listsOf, sceneOf, useCluster, type ClusterState } from "../store/cluster-store";
@@ -64,9 +65,9 @@ export function StartPage(): ReactNode {
       <ul>
         {rows.map(([id = "", url = ""]) => (
           <li key={`${id} ${url}`}>
-            <button type="button" className="btn" onClick={() => void navigateTo({ url })}>
+            <Button onClick={() => void navigateTo({ url })}>
               {id} <span className="mono text-mut">{url}</span>
-            </button>
+            </Button>
           </li>
         ))}
       </ul>

@@ -1,4 +1,5 @@
 /** The student's top bar: whether this device follows the class, and a button to rejoin. */
+import { clsx } from "clsx";
 import type { ReactNode } from "react";
 import { Button } from "../components/button";
 import { Logo } from "../components/glyphs";
@@ -25,9 +26,9 @@ export function ClassWarning(): ReactNode {
           ? labels.held
           : "";
   return (
-    <div className="class-trouble" role="status">
+    <div role="status">
       {warning !== "" && (
-        <p>
+        <p className="flex items-center justify-center gap-3 border-b border-line bg-[color-mix(in_srgb,var(--gold)_12%,var(--card))] px-3.5 py-1.5 text-[14px]">
           {warning}
           {connected && hasLost && <Button onClick={rejoinClass}>{labels.again}</Button>}
         </p>
@@ -46,12 +47,15 @@ export function ClassBar({ health, buttons }: ClassBarProps): ReactNode {
   const alone = useStudent((state) => state.alone);
   const labels = classroomMessages();
   return (
-    <header className="class-bar">
+    <header className="relative z-30 flex h-11 flex-none items-center gap-2.5 border-b border-line bg-bg2 px-3.5 phone:h-12.5 [&>svg]:flex-none">
       <Logo />
-      <h1 data-alone={alone}>
+      <h1
+        className={clsx("mr-auto text-[15px] font-semibold", alone && "text-gold phone:w-0 phone:truncate")}
+        data-alone={alone}
+      >
         <span role="status">{alone ? labels.alone : labels.following}</span>
       </h1>
-      {health}
+      <div className="contents phone:hidden">{health}</div>
       {alone && (
         <Button className="class-way" onClick={rejoinClass}>
           {labels.back}

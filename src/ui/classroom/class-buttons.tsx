@@ -2,6 +2,7 @@
 import { Unplug, Users } from "lucide-react";
 import type { ReactNode } from "react";
 import { Button } from "../components/button";
+import { styled } from "../components/styled";
 import { useBoard } from "../store/board";
 import { useClasses } from "../store/classes";
 import { useCluster } from "../store/cluster-store";
@@ -13,16 +14,18 @@ import "./classroom.css";
 
 export { beginLeading } from "./class-channels";
 
+const Note = styled("span", "flex flex-none items-center gap-2 text-mut");
+
 /** Offers to take over when another stage leads. */
 function TakeOverNote({ taking }: { readonly taking: boolean }): ReactNode {
   const { elsewhere, lead, leading } = classroomMessages();
   return (
-    <span className="class-elsewhere" role="status">
+    <Note role="status">
       <small>{elsewhere}</small>
       <Button disabled={taking} onClick={leadFromHere}>
         {taking ? leading : lead}
       </Button>
-    </span>
+    </Note>
   );
 }
 
@@ -30,12 +33,12 @@ function TakeOverNote({ taking }: { readonly taking: boolean }): ReactNode {
 function StuckNote({ why }: { readonly why: string }): ReactNode {
   const { stuck, stuckHint, goOn: again } = classroomMessages();
   return (
-    <span className="class-elsewhere" role="alert" title={why}>
+    <Note role="alert" title={why}>
       <small>
         {stuck(why)} {stuckHint}
       </small>
       <Button onClick={retryPublishing}>{again}</Button>
-    </span>
+    </Note>
   );
 }
 
@@ -61,9 +64,9 @@ export function ClassButtons(): ReactNode {
     <>
       {warning}
       {isOwn && (
-        <span className="class-elsewhere" role="status">
+        <Note role="status">
           <small>{unseen}</small>
-        </span>
+        </Note>
       )}
       {mayShow && answered > 0 && <Button onClick={showAnswers}>{show(answered)}</Button>}
       <Button

@@ -17,7 +17,12 @@ function QrCode({ text }: { readonly text: string }): ReactNode {
     return { size, path: path.join("") };
   }, [text]);
   return (
-    <svg className="qr-code" viewBox={`0 0 ${size} ${size}`} shapeRendering="crispEdges" aria-hidden>
+    <svg
+      className="h-full max-w-full rounded-[1.5vh]"
+      viewBox={`0 0 ${size} ${size}`}
+      shapeRendering="crispEdges"
+      aria-hidden
+    >
       <rect width={size} height={size} fill="#fff" />
       <path d={path} fill="#000" />
     </svg>
@@ -35,7 +40,7 @@ export function Invitation({ address }: { readonly address: string }): ReactNode
     <Dialog.Root open onOpenChange={invite}>
       <Dialog.Portal>
         <Dialog.Content
-          className="invitation-sheet"
+          className="fixed inset-0 z-70 grid grid-rows-[auto_minmax(0,1fr)_auto_auto] justify-items-center gap-[2vh] bg-bg px-[4vw] py-[3vh] text-center"
           aria-describedby={undefined}
           onOpenAutoFocus={(event) => {
             // Focus the dialog itself, since no button is the default.
@@ -43,18 +48,24 @@ export function Invitation({ address }: { readonly address: string }): ReactNode
             (event.currentTarget as HTMLElement | null)?.focus();
           }}
         >
-          <Dialog.Title>{join}</Dialog.Title>
+          <Dialog.Title className="text-[clamp(20px,5vh,64px)]/[1.2] font-[640] tracking-[-0.02em]">
+            {join}
+          </Dialog.Title>
           <QrCode text={address} />
-          <p className="invitation-address" style={styleVars({ "--letters": typed.length })}>
+          {/* As large as fits on one line. */}
+          <p
+            className="mono text-[min(13vh,92vw/var(--letters)/0.62)]/[1.1] font-[650] whitespace-nowrap"
+            style={styleVars({ "--letters": typed.length })}
+          >
             {typed}
           </p>
-          <p className="invitation-there">
+          <p className="flex flex-wrap items-center justify-center gap-x-[3vw] text-[clamp(15px,3vh,36px)]">
             <span role="status">{there(follow, alone)}</span>
-            <small>{browser}</small>
+            <span className="text-mut">{browser}</span>
           </p>
           {alone > 0 && <Button onClick={bringBack}>{back}</Button>}
           <Dialog.Close asChild>
-            <Button tone="plain" icon label={close} className="invitation-close">
+            <Button tone="plain" icon label={close} className="absolute top-[2vh] right-[2vh] size-11">
               <Cross size={20} />
             </Button>
           </Dialog.Close>

@@ -13,11 +13,11 @@ interface SheetProps {
 }
 
 const Sheet = ({ title, hint, children }: SheetProps): ReactNode => (
-  <main className="class-waiting">
+  <main className="grid h-full flex-1 place-content-center justify-items-center gap-4.5 p-6 text-center [&>svg]:size-18">
     <Logo />
     <div role="status">
-      <h1>{title}</h1>
-      <p>{hint}</p>
+      <h1 className="mb-2 text-[clamp(22px,3vw,34px)] font-[640] text-balance">{title}</h1>
+      <p className="mx-auto max-w-[34em] text-[16px]/normal text-pretty text-mut">{hint}</p>
     </div>
     {children}
   </main>
@@ -47,14 +47,18 @@ export function CatchingUp(): ReactNode {
   return (
     <Sheet title={catchingUp} hint={catchingUpHint}>
       <div
-        className="class-reached"
+        className="h-2 w-[min(420px,76vw)] overflow-hidden rounded-sm bg-line2"
         role="progressbar"
         aria-label={catchingUp}
         aria-valuenow={share}
         aria-valuemin={0}
         aria-valuemax={100}
       >
-        <i style={{ width: `${share}%` }} />
+        {/* Progress updates once a second. The transition smooths it. */}
+        <i
+          className="block h-full rounded-sm bg-gold transition-[width] duration-1000 ease-linear"
+          style={{ width: `${share}%` }}
+        />
       </div>
     </Sheet>
   );

@@ -17,6 +17,7 @@ import { StagePreview } from "./stage-preview";
 import { Progress } from "./progress";
 import { PastCaptions, UpcomingCaptions } from "./story";
 import { consoleMessages } from "./messages";
+import { Section } from "./section";
 import "./console.css";
 
 function useKeys(): void {
@@ -73,19 +74,17 @@ function SpeakerNotes(): ReactNode {
   const { say: title, phases, untaught } = consoleMessages();
   if (board === null)
     return (
-      <section className="desk-card" aria-labelledby="desk-say">
-        <h2 id="desk-say">{title}</h2>
-        <p className="desk-later">{untaught}</p>
-      </section>
+      <Section title={title}>
+        <p className="text-mut">{untaught}</p>
+      </Section>
     );
   // At the end of a step, the explanation takes precedence.
   const notes = board.why || say || board.task || board.see;
   return (
-    <section className="desk-card desk-say" aria-labelledby="desk-say">
-      <h2 id="desk-say">{title}</h2>
+    <Section title={title} className="desk-say">
       {notes !== "" && <Markdown text={notes} />}
-      <p className="desk-phase">{phases[board.phase]}</p>
-    </section>
+      <p>{phases[board.phase]}</p>
+    </Section>
   );
 }
 
@@ -102,17 +101,21 @@ function SyncWarning(): ReactNode {
   const { otherEngine, keptBack } = useLockstep();
   const isStopped = useStopped();
   const { lost, otherEngine: other, broken: stopped, keptBack: stays, reload } = consoleMessages();
-  if (connected && keptBack)
-    return (
-      <div className="desk-trouble" role="status">
-        {stays}
-      </div>
-    );
-  const warning = !connected ? lost : otherEngine !== null ? other : isStopped ? stopped : "";
+  const warning = !connected
+    ? lost
+    : keptBack
+      ? stays
+      : otherEngine !== null
+        ? other
+        : isStopped
+          ? stopped
+          : "";
   return (
-    <div className="desk-trouble" role="status">
+    <div className="mx-[1em] flex items-center gap-[1em] font-semibold text-gold" role="status">
       {warning}
-      {connected && warning !== "" && <Button onClick={() => location.reload()}>{reload}</Button>}
+      {connected && !keptBack && warning !== "" && (
+        <Button onClick={() => location.reload()}>{reload}</Button>
+      )}
     </div>
   );
 }
@@ -131,8 +134,8 @@ function Waiting(): ReactNode {
   const { title, seeking: seeks, waiting, waitingHint, waitingElsewhere, led, ledHint } = consoleMessages();
   const hint = elsewhere ? ledHint : readKey() === undefined ? waitingHint : waitingElsewhere;
   return (
-    <main className="desk desk-waiting">
-      <h1>{title}</h1>
+    <main className="desk items-center justify-center gap-[0.6em] p-[1em] text-center text-mut">
+      <h1 className="text-[1.5em] font-[640] text-ink">{title}</h1>
       <p role="status">{refused || (seeking ? seeks : elsewhere ? led : waiting)}</p>
       {refused === "" && !seeking && <p>{hint}</p>}
     </main>

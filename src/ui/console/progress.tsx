@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { Markdown } from "../components/markdown";
 import { useConsoleStore } from "./console-store";
 import { consoleMessages } from "./messages";
+import { Section } from "./section";
 
 export function Progress(): ReactNode {
   const goals = useConsoleStore(({ board }) => board?.goals);
@@ -10,8 +11,7 @@ export function Progress(): ReactNode {
   if (goals === undefined || desk === null || desk.alone === 0) return null;
   const { met = [], solved = 0, alone } = desk;
   return (
-    <section className="desk-card desk-answers" aria-labelledby="desk-progress">
-      <h2 id="desk-progress">{consoleMessages().progress(solved, alone)}</h2>
+    <Section title={consoleMessages().progress(solved, alone)} className="desk-answers">
       <ol data-counted>
         {goals.checks.map(({ text }, i) => (
           <li key={text} data-right={met[i] === alone}>
@@ -23,6 +23,6 @@ export function Progress(): ReactNode {
           </li>
         ))}
       </ol>
-    </section>
+    </Section>
   );
 }

@@ -5,6 +5,7 @@ import { Button } from "../components/button";
 import { Markdown } from "../components/markdown";
 import { sendStageCommand, useConsoleStore } from "./console-store";
 import { consoleMessages } from "./messages";
+import { Section } from "./section";
 
 export function QuizResults(): ReactNode {
   const question = useConsoleStore((state) => state.board?.question ?? null);
@@ -16,8 +17,7 @@ export function QuizResults(): ReactNode {
   const missing = all - desk.answered;
   const maxCount = Math.max(1, ...desk.counts);
   return (
-    <section className="desk-card desk-answers" aria-labelledby="desk-question">
-      <h2 id="desk-question">{all > 0 ? `${title} · ${answered(desk.answered, all)}` : title}</h2>
+    <Section title={all > 0 ? `${title} · ${answered(desk.answered, all)}` : title} className="desk-answers">
       <Markdown text={question.text} />
       <ol data-counted={all > 0}>
         {question.answers.map((answer, i) => (
@@ -47,6 +47,6 @@ export function QuizResults(): ReactNode {
           {missing > 0 && <p>{silent(missing)}</p>}
         </footer>
       )}
-    </section>
+    </Section>
   );
 }

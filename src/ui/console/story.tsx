@@ -10,6 +10,7 @@ import { onSlowPaint } from "../store/ticker";
 import type { CaptionView } from "../../worker/protocol/protocol";
 import { useConsoleStore } from "./console-store";
 import { consoleMessages } from "./messages";
+import { Section } from "./section";
 
 const MAX_CAPTIONS = 5;
 const MINUTE = 60_000_000;
@@ -59,8 +60,7 @@ export function UpcomingCaptions(): ReactNode {
   const isEmpty = next.length === 0;
   const quiet = isEmpty && span > MINUTE;
   return (
-    <section className="desk-card desk-next" aria-labelledby="desk-next">
-      <h2 id="desk-next">{title}</h2>
+    <Section title={title} className="desk-next">
       <ol hidden={isEmpty && told === null}>
         {told && (
           <li aria-current="step">
@@ -79,8 +79,8 @@ export function UpcomingCaptions(): ReactNode {
         ))}
       </ol>
       {quiet && <p>{nothing(spanText(span))}</p>}
-      {isEmpty && !quiet && <p className="desk-later">{soon}</p>}
-    </section>
+      {isEmpty && !quiet && <p className="text-mut">{soon}</p>}
+    </Section>
   );
 }
 
@@ -99,8 +99,7 @@ export function PastCaptions(): ReactNode {
   );
   if (hasQuestion || told.length === 0) return null;
   return (
-    <section className="desk-card desk-before" aria-labelledby="desk-before">
-      <h2 id="desk-before">{consoleMessages().before}</h2>
+    <Section title={consoleMessages().before} className="desk-before">
       <ol>
         {told
           .slice(-MAX_CAPTIONS)
@@ -112,6 +111,6 @@ export function PastCaptions(): ReactNode {
             </li>
           ))}
       </ol>
-    </section>
+    </Section>
   );
 }

@@ -1,5 +1,6 @@
 /** The objects that the controller manages, and how they compare with the exercise's goal. */
 import { useCallback, type ReactNode } from "react";
+import { Chip } from "../components/chip";
 import { MIRROR_LABELS, SCHEDULER_NAME } from "../../controller-tests/exercises";
 import { editorMessages } from "../../i18n/controller-editor";
 import type { ControllerGoal, ManagedObject, ObjectGroup } from "../../worker/protocol/protocol";
@@ -18,9 +19,9 @@ function ObjectTag({ object }: { readonly object: ManagedObject }): ReactNode {
   const { name, status, detail, problem } = object;
   const notes = [detail, problem ? editorMessages().result.problems[problem] : status].filter(Boolean);
   return (
-    <li data-object-problem={problem}>
+    <Chip as="li" data-object-problem={problem}>
       <code>{name}</code> {notes.length > 0 && <span>{notes.join(" · ")}</span>}
-    </li>
+    </Chip>
   );
 }
 
@@ -42,7 +43,11 @@ function Group({ group }: { readonly group: ObjectGroup }): ReactNode {
         {objects.map((object) => (
           <ObjectTag key={object.name} object={object} />
         ))}
-        {unlistedObjects > 0 && <li data-unlisted>{messages.more(unlistedObjects)}</li>}
+        {unlistedObjects > 0 && (
+          <li className="px-[0.35em] py-px text-mut" data-unlisted>
+            {messages.more(unlistedObjects)}
+          </li>
+        )}
       </ul>
     </div>
   );

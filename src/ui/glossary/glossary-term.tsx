@@ -1,6 +1,7 @@
 /** A glossary term that opens its definition in a popover. */
 import { Popover } from "radix-ui";
 import { useId, useState, type ReactNode } from "react";
+import { FloatingCard } from "../components/card";
 import type { Glossary, Word } from "../../i18n/en/glossary";
 import { text } from "../../i18n/text";
 import { LessonLink } from "./lesson-link";
@@ -43,8 +44,9 @@ export function GlossaryTermButton({ glossary, word, children, onAsk }: Props): 
         </Popover.Trigger>
       </span>
       <Popover.Portal>
-        <Popover.Content
-          className="panel word-said"
+        <FloatingCard
+          as={Popover.Content}
+          className="word-said"
           aria-labelledby={`${id}name`}
           aria-describedby={`${id}says`}
           align="start"
@@ -58,11 +60,13 @@ export function GlossaryTermButton({ glossary, word, children, onAsk }: Props): 
           // After a mouse click, do not focus the term: Space must still toggle playback.
           onCloseAutoFocus={(event) => byMouse && event.preventDefault()}
         >
-          <b id={`${id}name`}>{name}</b>
+          <b id={`${id}name`} className="font-[640]">
+            {name}
+          </b>
           <p id={`${id}says`}>{definition}</p>
           <LessonLink word={word} name={name} />
           <Popover.Close className="sr-only">{text.help.close}</Popover.Close>
-        </Popover.Content>
+        </FloatingCard>
       </Popover.Portal>
     </Popover.Root>
   );

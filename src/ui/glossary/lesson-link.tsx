@@ -18,6 +18,7 @@ export function LessonLink({ word, name }: Props): ReactNode {
   return (
     <a
       href={`?lesson=${lesson}&lang=${document.documentElement.lang}`}
+      className="text-mut underline underline-offset-[0.2em]"
       target="_blank"
       rel="noreferrer"
       aria-label={`${text.help.wordLesson}: ${name}`}

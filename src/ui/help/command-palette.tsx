@@ -1,6 +1,9 @@
 /** Command palette (Ctrl/Cmd+K): finds entities and actions by name. */
+import { clsx } from "clsx";
 import { Command, useCommandState } from "cmdk";
 import type { ReactNode } from "react";
+import { FLOATING_CARD } from "../components/card";
+import { DIALOG_OVERLAY } from "../components/dialog";
 import { allFaultActions } from "../actions/fault-actions";
 import { keyOf } from "../actions/keys";
 import { contextOf, isEnabled, paletteEntries, perform } from "../actions/registry";
@@ -107,10 +110,16 @@ export function CommandPalette({ children }: { readonly children?: ReactNode }):
       className="w-[560px] max-w-full"
       style={{ zoom }}
       filter={matchScore}
-      overlayClassName="fixed inset-0 z-50 bg-bg/60"
-      contentClassName="panel fixed left-1/2 top-[12vh] z-50 w-max max-w-[94vw] -translate-x-1/2 overflow-hidden"
+      overlayClassName={DIALOG_OVERLAY}
+      contentClassName={clsx(
+        FLOATING_CARD,
+        "fixed left-1/2 top-[12vh] z-50 w-max max-w-[94vw] -translate-x-1/2 overflow-hidden",
+      )}
     >
-      <Command.Input className="palette-input" placeholder={text.palette.placeholder} />
+      <Command.Input
+        className="mono h-11 w-full border-b border-line px-4 text-[14px] font-medium outline-none"
+        placeholder={text.palette.placeholder}
+      />
       <Command.List className="max-h-[50vh] scroll-py-2 overflow-auto p-1.5">
         <Command.Empty className="p-4 text-mut">{text.palette.empty}</Command.Empty>
         {entityItems().map(({ entity, name, note }) => (

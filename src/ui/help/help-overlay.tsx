@@ -1,20 +1,21 @@
 /** The Help dialog: shortcuts from the action registry, the glossary, and the scope of the simulation. */
-import { Dialog, Tabs } from "radix-ui";
+
 import type { ReactNode } from "react";
 import { generalKeys, presentingKeys, type KeyRow } from "../actions/keys";
 import { LANGUAGES, chooseLanguage, useLanguage } from "../actions/language";
 import { Button } from "../components/button";
-import { Cross } from "../components/glyphs";
+import { ModalDialog } from "../components/dialog";
+import { Checkbox, Field } from "../components/field";
+import { Tab, TabList, TabPanel, Tabs } from "../components/tabs";
 import { activeTranslations, text } from "../../i18n/text";
 import type { Language } from "../../i18n/text";
 import { keyText } from "../../i18n/views";
-import { useRestoreFocus } from "../hooks/focus";
 import { simulated as inEnglish } from "../../i18n/en/simulated";
 import { closeLayer } from "../store/navigation";
 import { setSingleKeys, useUi } from "../store/ui-store";
 import { usePresentScale } from "./present-scale";
 import { Simulated } from "./simulated";
-import { resetHelpStore, setHelpTab, useHelpStore, type HelpTab } from "./help-store";
+import { resetHelpStore, setHelpTab, useHelpStore } from "./help-store";
 import { TryList, tryMessages } from "./try-list";
 import { GlossaryList } from "./glossary-list";
 
@@ -37,16 +38,14 @@ function KeyList({ rows }: { readonly rows: readonly KeyRow[] }): ReactNode {
 
 function SingleKeys({ on }: { readonly on: boolean }): ReactNode {
   return (
-    <label className="mb-4 flex items-center gap-2 font-semibold">
-      <input
-        type="checkbox"
-        className="size-4 accent-[var(--gold)]"
-        checked={on}
-        onChange={() => setSingleKeys(!on)}
-      />
-      {text.help.singleKeys}
-      <small className="font-normal text-mut">{text.help.singleKeysHint}</small>
-    </label>
+    <Field
+      label={<b className="font-semibold">{text.help.singleKeys}</b>}
+      hint={text.help.singleKeysHint}
+      layout="checkbox"
+      className="mb-4"
+    >
+      <Checkbox checked={on} onChange={() => setSingleKeys(!on)} />
+    </Field>
   );
 }
 
@@ -78,7 +77,7 @@ function restoreFocus(event: Event): void {
   event.preventDefault();
   document
     .querySelector<HTMLElement>(
-      `.help ${languageChanged ? "[data-language][aria-pressed=true]" : "[data-close]"}`,
+      `[data-help] ${languageChanged ? "[data-language][aria-pressed=true]" : "[data-close]"}`,
     )
     ?.focus();
   languageChanged = false;
@@ -112,61 +111,41 @@ function close(): void {
 }
 
 export function HelpOverlay(): ReactNode {
-  useRestoreFocus();
   const chosenTab = useHelpStore((state) => state.tab);
   const present = useUi((state) => state.present);
   // A presenter most likely wants the shortcuts.
   const tab = chosenTab ?? (present ? "keys" : "tries");
   const zoom = usePresentScale();
   return (
-    <Dialog.Root open onOpenChange={close}>
-      <Dialog.Portal>
-        <Dialog.Overlay className="fixed inset-0 z-50 bg-bg/60" />
-        <Dialog.Content
-          className="panel help"
-          style={{ zoom }}
-          aria-describedby={undefined}
-          onOpenAutoFocus={restoreFocus}
-        >
-          <div className="flex items-start justify-between">
-            <Dialog.Title className="mr-auto text-[20px] font-[560]">{text.help.title}</Dialog.Title>
-            <LanguageChoice />
-            <Dialog.Close asChild>
-              <Button tone="plain" icon label={text.help.close} data-close>
-                <Cross />
-              </Button>
-            </Dialog.Close>
-          </div>
-          <Tabs.Root value={tab} onValueChange={(next) => setHelpTab(next as HelpTab)}>
-            <Tabs.List className="tabs" aria-label={text.help.title}>
-              <Tabs.Trigger value="tries" className="tab">
-                {tryMessages().tab}
-              </Tabs.Trigger>
-              <Tabs.Trigger value="keys" className="tab">
-                {text.help.keys}
-              </Tabs.Trigger>
-              <Tabs.Trigger value="words" className="tab">
-                {text.help.words}
-              </Tabs.Trigger>
-              <Tabs.Trigger value="simulated" className="tab">
-                {(activeTranslations?.simulated ?? inEnglish).tab}
-              </Tabs.Trigger>
-            </Tabs.List>
-            <Tabs.Content value="tries">
-              <TryList close={close} />
-            </Tabs.Content>
-            <Tabs.Content value="keys">
-              <Keys />
-            </Tabs.Content>
-            <Tabs.Content value="words">
-              <GlossaryList />
-            </Tabs.Content>
-            <Tabs.Content value="simulated">
-              <Simulated />
-            </Tabs.Content>
-          </Tabs.Root>
-        </Dialog.Content>
-      </Dialog.Portal>
-    </Dialog.Root>
+    <ModalDialog
+      title={text.help.title}
+      tools={<LanguageChoice />}
+      onClose={close}
+      className="inset-y-0 my-auto h-fit max-h-[86%] w-[620px] p-6"
+      style={{ zoom }}
+      onOpenAutoFocus={restoreFocus}
+      data-help
+    >
+      <Tabs value={tab} onValueChange={setHelpTab}>
+        <TabList aria-label={text.help.title}>
+          <Tab value="tries">{tryMessages().tab}</Tab>
+          <Tab value="keys">{text.help.keys}</Tab>
+          <Tab value="words">{text.help.words}</Tab>
+          <Tab value="simulated">{(activeTranslations?.simulated ?? inEnglish).tab}</Tab>
+        </TabList>
+        <TabPanel value="tries">
+          <TryList close={close} />
+        </TabPanel>
+        <TabPanel value="keys">
+          <Keys />
+        </TabPanel>
+        <TabPanel value="words">
+          <GlossaryList />
+        </TabPanel>
+        <TabPanel value="simulated">
+          <Simulated />
+        </TabPanel>
+      </Tabs>
+    </ModalDialog>
   );
 }

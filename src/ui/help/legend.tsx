@@ -1,8 +1,8 @@
 /** The panel that explains the stage's symbols. */
 import { useEffect, useRef } from "react";
 import type { ReactNode } from "react";
-import { Button } from "../components/button";
-import { Cross } from "../components/glyphs";
+import { CloseButton } from "../components/button";
+import { FloatingCard } from "../components/card";
 import { legend as english } from "../../i18n/en/legend";
 import { activeTranslations } from "../../i18n/text";
 import { closeLayer } from "../store/navigation";
@@ -17,14 +17,20 @@ export function Legend(): ReactNode {
     box.current?.focus();
   }, []);
   return (
-    <section ref={box} className="panel legend" style={{ zoom }} aria-labelledby="legend-title" tabIndex={-1}>
+    <FloatingCard
+      as="section"
+      ref={box}
+      className="absolute top-4 left-4 z-20 max-h-[calc(100%-32px)] w-[420px] max-w-[calc(100vw-32px)] overflow-auto p-4 text-[12.5px]"
+      data-legend
+      style={{ zoom }}
+      aria-labelledby="legend-title"
+      tabIndex={-1}
+    >
       <div className="mb-2 flex items-center justify-between">
         <h2 id="legend-title" className="text-[13.5px] font-semibold">
           {words.title}
         </h2>
-        <Button tone="plain" icon className="small" label={words.close} onClick={() => closeLayer("legend")}>
-          <Cross />
-        </Button>
+        <CloseButton small label={words.close} onClick={() => closeLayer("legend")} />
       </div>
       {legendGroups(words).map(({ title, entries }) => (
         <div key={title}>
@@ -39,6 +45,6 @@ export function Legend(): ReactNode {
           </ul>
         </div>
       ))}
-    </section>
+    </FloatingCard>
   );
 }

@@ -1,10 +1,10 @@
 /** Help tab on the scope of the simulation: an overview, limits by topic, and other products. */
 import { useState, type ReactNode } from "react";
+import { SearchInput } from "../components/field";
 import { useLanguage } from "../actions/language";
 import { simulated as inEnglish } from "../../i18n/en/simulated";
 import { activeTranslations } from "../../i18n/text";
 import { matches, searchProducts } from "./search";
-import "../theme/glossary.css";
 
 const HEADING = "mb-1 mt-4 text-[16px] font-[600]";
 
@@ -34,11 +34,9 @@ export function Simulated(): ReactNode {
   // The container keeps its height, so that the search field does not move while typing.
   return (
     <div className="min-h-[80vh] wrap-anywhere">
-      <input
-        type="search"
-        className="field word-search"
-        aria-label={words.search}
-        placeholder={words.search}
+      <SearchInput
+        className="mt-3.5 mb-1 min-h-8.5"
+        label={words.search}
         value={query}
         onChange={({ target }) => setQuery(target.value)}
       />

@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import type { Backlog } from "../../scene/inside/fault-types";
 import type { InsideView } from "../../scene/inside/types";
 import { styleVars } from "../components/style-vars";
+import { NameChip } from "../components/chip";
 import { insideMessages } from "../../i18n/inside";
 import "./faults.css";
 
@@ -22,9 +23,9 @@ function Frozen({ view, backlog }: { readonly view: InsideView; readonly backlog
         <span>{isMachine && unread === 0 ? words.nothingArrives : words.unread(unread)}</span>
         <i aria-hidden style={styleVars({ "--count": unread })} />
         {kinds.map(({ label, count }) => (
-          <small key={label} className="tag">
+          <NameChip as="small" key={label}>
             {count} × {label}
-          </small>
+          </NameChip>
         ))}
       </p>
     </div>

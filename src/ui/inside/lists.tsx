@@ -1,7 +1,7 @@
 /** List components shared by the inside views. */
 import type { ReactNode } from "react";
 import type { InsideView } from "../../scene/inside/types";
-import { Button } from "../components/button";
+import { Button, SelectButton } from "../components/button";
 import { insideMessages } from "../../i18n/inside";
 import { clockText } from "../../i18n/text";
 import { currentScene } from "../store/cluster-store";
@@ -70,8 +70,7 @@ export function RoundChips({ view, title, rounds, maxChips = 3, children }: Roun
         </Button>
       ))}
       {rounds.length > maxChips && (
-        <select
-          className="btn"
+        <SelectButton
           aria-label={title}
           value=""
           onChange={({ target }) => showRound(view, Number(target.value))}
@@ -84,7 +83,7 @@ export function RoundChips({ view, title, rounds, maxChips = 3, children }: Roun
               {timeText(time)} · {label}
             </option>
           ))}
-        </select>
+        </SelectButton>
       )}
       <span className="ml-auto flex-none">{children}</span>
     </div>

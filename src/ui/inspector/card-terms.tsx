@@ -1,5 +1,6 @@
 /** Lists the glossary terms on an entity's card. The card is itself a button, so they can be looked up only here. */
 import type { ReactNode } from "react";
+import { GroupLabel } from "../components/field";
 import { text } from "../../i18n/text";
 import type { Entity } from "../store/entity-mark";
 import { GlossaryTermButton } from "../glossary/glossary-term";
@@ -12,9 +13,9 @@ export function CardTerms({ entity }: { readonly entity: Entity }): ReactNode {
   if (dictionary === undefined || words.length === 0) return null;
   const { glossary } = dictionary;
   return (
-    <section aria-label={text.help.words} className="card-words">
-      <h3>{text.help.words}</h3>
-      <ul>
+    <section aria-label={text.help.words} className="mt-4.5 border-t border-line pt-2.5">
+      <GroupLabel className="mb-[5px]">{text.help.words}</GroupLabel>
+      <ul className="flex flex-wrap gap-x-3.5 gap-y-1 [&_button]:min-h-6">
         {words.map((word) => (
           <li key={word}>
             <GlossaryTermButton glossary={glossary} word={word}>

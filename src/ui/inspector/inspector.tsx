@@ -1,9 +1,9 @@
 /** The inspector panel: details of one entity, refreshed as time passes. */
-import { Tabs } from "radix-ui";
+
 import { MoreHorizontal } from "lucide-react";
 import type { ReactNode } from "react";
-import { Button } from "../components/button";
-import { Cross } from "../components/glyphs";
+import { Button, CloseButton } from "../components/button";
+import { Tab, TabList, TabPanel, Tabs } from "../components/tabs";
 import { clockText, text } from "../../i18n/text";
 import { reasonText, whyMessages } from "../../i18n/why";
 import { rowText, titleText } from "../../i18n/views";
@@ -22,7 +22,6 @@ import { ControlLoops } from "./loops";
 import { NetworkList } from "./network-list";
 import { useInspection } from "../store/use-inspection";
 import { WhyPanel } from "./why";
-import "./why.css";
 import { YamlView } from "./yaml-view";
 import "./inspector.css";
 
@@ -31,11 +30,11 @@ const RAW_ROWS = new Set<Row[0]>(["own", "pid", "revision", "qos-class", "boots"
 
 function Facts({ rows }: { readonly rows: readonly (readonly [string, string])[] }): ReactNode {
   return (
-    <dl className="facts">
+    <dl className="grid grid-cols-[auto_1fr] gap-x-3 gap-y-1" data-facts>
       {rows.map(([label, value], at) => (
         <div key={`${label} ${at}`} className="contents">
-          <dt>{label}</dt>
-          <dd className="whitespace-pre-line">{value}</dd>
+          <dt className="text-mut">{label}</dt>
+          <dd className="whitespace-pre-line wrap-anywhere">{value}</dd>
         </div>
       ))}
     </dl>
@@ -57,9 +56,9 @@ function Summary({ entity, found }: SummaryProps): ReactNode {
     <>
       <About entity={entity} found={found} />
       {says.length > 0 && (
-        <ul className="says">
+        <ul className="mb-3.5 grid gap-1.5 text-[14px]/[1.4] wrap-anywhere">
           {says.map(reasonText).map((line) => (
-            <li key={line}>
+            <li key={line} className="first:font-semibold">
               <GlossaryText>{line}</GlossaryText>
             </li>
           ))}
@@ -171,27 +170,21 @@ export function Inspector({ entity }: { readonly entity: Entity }): ReactNode {
             <MoreHorizontal size={16} />
           </Button>
         )}
-        <Button tone="plain" icon label={text.inspector.close} onClick={close}>
-          <Cross />
-        </Button>
+        <CloseButton label={text.inspector.close} onClick={close} />
       </div>
-      <Tabs.Root
+      <Tabs
         className="flex min-h-0 flex-1 flex-col"
         value={shown}
-        onValueChange={(next) => inspect(entity, next as InspectorTab)}
+        onValueChange={(next) => inspect(entity, next)}
       >
-        <Tabs.List className="tabs" aria-label={text.inspector.title}>
+        <TabList aria-label={text.inspector.title}>
           {tabs.map((name) => (
-            <Tabs.Trigger key={name} value={name} className="tab">
+            <Tab key={name} value={name}>
               {text.inspector.tabs[name]}
-            </Tabs.Trigger>
+            </Tab>
           ))}
-        </Tabs.List>
-        <Tabs.Content
-          value={shown}
-          className="min-h-0 flex-1 overflow-auto px-4 py-3 text-[12.5px]"
-          tabIndex={0}
-        >
+        </TabList>
+        <TabPanel value={shown} className="min-h-0 flex-1 overflow-auto px-4 py-3 text-[12.5px]">
           {shown === "network" ? (
             <NetworkList host={entity.id} />
           ) : isSymbol ? (
@@ -203,8 +196,8 @@ export function Inspector({ entity }: { readonly entity: Entity }): ReactNode {
           ) : (
             panelOf(shown, entity, found, opened)
           )}
-        </Tabs.Content>
-      </Tabs.Root>
+        </TabPanel>
+      </Tabs>
     </aside>
   );
 }

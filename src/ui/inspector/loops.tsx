@@ -1,5 +1,6 @@
 /** Lists a process's control loops, each with its last comparison, action and queue length. */
 import type { ReactNode } from "react";
+import { GroupLabel } from "../components/field";
 import type { LoopView } from "../../worker/protocol/protocol";
 import { controllerName } from "../../i18n/controllers";
 import { text } from "../../i18n/text";
@@ -21,8 +22,8 @@ export function ControlLoops({
 }): ReactNode {
   return (
     <section aria-label={text.inspector.loops} className="mb-4">
-      <h3 className="mb-2 text-[11px] font-semibold text-dim">{text.inspector.loops}</h3>
-      <ul className="loops">
+      <GroupLabel className="mb-2">{text.inspector.loops}</GroupLabel>
+      <ul className="grid gap-2">
         {sortLoops(loops).map(({ name, queue, last }) => (
           <li key={name} data-loop={name}>
             <div className="flex items-baseline gap-2">

@@ -1,6 +1,7 @@
 /** Checklist of the hosts that a machine can reach. The keyboard alternative for cutting links. */
 import { useState } from "react";
 import type { ReactNode } from "react";
+import { Checkbox, Field, Select } from "../components/field";
 import { attempt } from "../actions/requests";
 import { text } from "../../i18n/text";
 import { listsOf, sceneOf, useCluster } from "../store/cluster-store";
@@ -51,10 +52,16 @@ export function NetworkList({ host }: { readonly host: string }): ReactNode {
     const state = other === "*" ? everyone : cutOf(links, host, other);
     return (
       <li key={other}>
-        <label className="flex min-h-7 items-center gap-2">
-          <input
-            type="checkbox"
-            className="size-4 accent-[var(--gold)]"
+        <Field
+          label={
+            <>
+              <span className="mono mr-2">{label}</span>{" "}
+              {state !== null && <span className="text-bad">{text.inspector.directions[state]}</span>}
+            </>
+          }
+          layout="checkbox"
+        >
+          <Checkbox
             checked={state === null}
             onChange={() =>
               state === null
@@ -62,28 +69,21 @@ export function NetworkList({ host }: { readonly host: string }): ReactNode {
                 : attempt(text.menu.heal, run({ type: "heal", a: host, b: other }))
             }
           />
-          <span className="mono">{label}</span>
-          {state !== null && <span className="text-bad">{text.inspector.directions[state]}</span>}
-        </label>
+        </Field>
       </li>
     );
   };
   return (
     <div className="grid gap-2">
-      <label className="grid gap-1 text-[11px] font-semibold text-dim">
-        {text.inspector.direction}
-        <select
-          className="field"
-          value={direction}
-          onChange={(event) => setDirection(event.target.value as Direction)}
-        >
+      <Field label={text.inspector.direction}>
+        <Select value={direction} onChange={(event) => setDirection(event.target.value as Direction)}>
           {(["both", "out", "in"] as const).map((value) => (
             <option key={value} value={value}>
               {text.inspector.directions[value]}
             </option>
           ))}
-        </select>
-      </label>
+        </Select>
+      </Field>
       <p className="m-0 text-mut">{text.inspector.networkOf(host)}</p>
       <ul className="m-0 list-none p-0">
         {row("*", text.inspector.everyone)}

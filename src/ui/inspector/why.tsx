@@ -1,6 +1,8 @@
 /** The "Why" panel: explains an entity's current state, followed by the causal chain. */
 import { useEffect, useMemo, useState } from "react";
 import type { ReactNode } from "react";
+import { Button } from "../components/button";
+import { GroupLabel } from "../components/field";
 import { afterFirst } from "../../shared/text/path";
 import { clockText, spanText } from "../../i18n/text";
 import { formatCaption } from "../../i18n/captions";
@@ -68,15 +70,19 @@ function Chain({ hops, verdicts, onPoint }: ChainProps): ReactNode {
   const looks = useCluster((state) => state.looking !== null);
   const [followed, setFollowed] = useState(0);
   return (
-    <ol className="chain" aria-label={whyMessages().chain}>
+    <ol className="-mx-2 mt-3.5 wrap-anywhere" aria-label={whyMessages().chain}>
       {hops.map((hop, number) => {
         const { caption, deed } = hop;
         const evidence = evidenceOf(hop, verdicts);
         const actor = deed ? whyMessages().you : actorText(caption);
         return (
-          <li key={caption.id}>
+          <li key={caption.id} className="relative">
+            {number < hops.length - 1 && (
+              <span className="absolute top-7.5 -bottom-1 left-4.5 w-0.5 bg-gold/45" />
+            )}
             <button
               type="button"
+              className="grid w-full grid-cols-[22px_minmax(0,1fr)] gap-x-2.5 rounded-lg px-2 py-1.5 text-left hover:bg-card2 aria-[current]:bg-card2"
               aria-current={looks && caption.id === followed ? "time" : undefined}
               onClick={() => {
                 lookAtHop(hop);
@@ -87,9 +93,14 @@ function Chain({ hops, verdicts, onPoint }: ChainProps): ReactNode {
               onFocus={() => onPoint(hop)}
               onBlur={() => onPoint(null)}
             >
-              <i aria-hidden>{number + 1}</i>
-              <b>{formatCaption(caption).sentence}</b>
-              <span>
+              <b
+                aria-hidden
+                className="z-1 row-span-3 size-5.5 rounded-full bg-gold text-center text-[12px]/5.5 font-bold text-bg"
+              >
+                {number + 1}
+              </b>
+              <b className="text-[13px] font-semibold text-pretty">{formatCaption(caption).sentence}</b>
+              <span className="text-[12px] text-mut">
                 {actor && `${actor} · `}
                 {caption.at < opened ? (
                   whyMessages().built
@@ -97,7 +108,7 @@ function Chain({ hops, verdicts, onPoint }: ChainProps): ReactNode {
                   <span className="mono">{clockText(caption.at - opened)}</span>
                 )}
               </span>
-              {evidence && <small className="mono">{evidence}</small>}
+              {evidence && <small className="mono text-[11px] text-dim">{evidence}</small>}
             </button>
           </li>
         );
@@ -109,7 +120,7 @@ function Chain({ hops, verdicts, onPoint }: ChainProps): ReactNode {
 function Verdicts({ verdicts }: { readonly verdicts: readonly Verdict[] }): ReactNode {
   return (
     <>
-      <h3 className="why-part">{whyMessages().verdicts}</h3>
+      <GroupLabel className="mt-3.5 mb-1.5">{whyMessages().verdicts}</GroupLabel>
       <ul className="m-0 list-none p-0">
         {[...unfitNodesByReason(verdicts)].map(([reason, nodes]) => (
           <li key={reason}>
@@ -134,12 +145,12 @@ export function WhyPanel({ found }: { readonly found: Inspection }): ReactNode {
   useHighlight(hops, pointed, unplaced ? why.verdicts : NO_VERDICTS);
   const [first = "", ...more] = explanationOf(why, hops, truth);
   return (
-    <div className="why">
-      <p className="answer">
+    <div>
+      <p className="mb-1.5 text-[15.5px] font-semibold text-balance wrap-anywhere">
         <GlossaryText>{first}</GlossaryText>
       </p>
       {more.map((line) => (
-        <p key={line} className="more">
+        <p key={line} className="mb-1.5 wrap-anywhere text-mut">
           <GlossaryText>{line}</GlossaryText>
         </p>
       ))}
@@ -158,12 +169,12 @@ export function WhyPanel({ found }: { readonly found: Inspection }): ReactNode {
 function Policies({ ids }: { readonly ids: readonly string[] }): ReactNode {
   if (ids.length === 0) return null;
   return (
-    <p className="policies">
+    <p className="my-2.5 flex flex-wrap items-center gap-1.5 text-mut">
       {whyMessages().policies}{" "}
       {ids.map((id) => (
-        <button key={id} type="button" className="btn mono" onClick={() => inspect({ kind: "policy", id })}>
+        <Button key={id} className="mono" onClick={() => inspect({ kind: "policy", id })}>
           {afterFirst(id)}
-        </button>
+        </Button>
       ))}
     </p>
   );

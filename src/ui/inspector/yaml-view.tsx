@@ -21,8 +21,13 @@ const Line = memo(function Line({ line, ask }: LineProps): ReactNode {
     return (
       <>
         {indent}
-        <span className="key">{key}</span>{" "}
-        <button type="button" className="num" title={text.top.whatIf} onClick={ask}>
+        <span className="text-pull">{key}</span>{" "}
+        <button
+          type="button"
+          className="text-gold underline decoration-dotted underline-offset-3"
+          title={text.top.whatIf}
+          onClick={ask}
+        >
           {rest.trim()}
         </button>
         {"\n"}
@@ -31,8 +36,8 @@ const Line = memo(function Line({ line, ask }: LineProps): ReactNode {
   return (
     <>
       {indent}
-      <span className="key">{key}</span>
-      {SCALAR.test(rest) ? <span className="num">{rest}</span> : rest}
+      <span className="text-pull">{key}</span>
+      {SCALAR.test(rest) ? <span className="text-gold">{rest}</span> : rest}
       {"\n"}
     </>
   );
@@ -64,7 +69,11 @@ export function YamlView({ object, label, asks }: YamlViewProps): ReactNode {
   const handlerOf = (line: string, number: number): (() => void) | undefined =>
     status >= 0 && number > status ? undefined : own(asks, LINE.exec(line)?.[2]?.slice(0, -1) ?? "");
   return (
-    <pre className="yaml" aria-label={label} data-yaml>
+    <pre
+      className="mono text-[12px]/[1.45] font-[450] whitespace-pre-wrap wrap-anywhere"
+      aria-label={label}
+      data-yaml
+    >
       {lines.map((line, number) => (
         <Line key={number} line={line} ask={handlerOf(line, number)} />
       ))}

@@ -1,10 +1,10 @@
 /** Links from the lessons to the exercises of the controller editor. */
-import { Check } from "lucide-react";
 import type { ReactNode } from "react";
 import { editorMessages } from "../../i18n/controller-editor";
 import { writeController } from "../actions/write-controller";
 import { useController } from "../store/controller";
 import { EXERCISE_CHOICES } from "../store/navigation/layers";
+import { LessonCard } from "./lesson-card";
 
 /** The course that the exercises continue. */
 export const CONTROLLER_COURSE = "Extend Kubernetes";
@@ -13,19 +13,16 @@ export function ControllerExercises(): ReactNode {
   const messages = editorMessages();
   const passed = useController((state) => state.passed);
   return (
-    <ol className="lesson-list" data-exercises>
+    <ol className="grid gap-2" data-exercises>
       {EXERCISE_CHOICES.map((id) => (
-        <li key={id}>
-          <button type="button" onClick={() => writeController(id)}>
-            <strong>{messages.exercises[id].title}</strong>
-            <span className="lesson-cures">{messages.exercises[id].brief}</span>
-            {passed.includes(id) && (
-              <span className="lesson-done">
-                <Check size={13} aria-hidden /> {messages.passed}
-              </span>
-            )}
-          </button>
-        </li>
+        <LessonCard
+          key={id}
+          description={messages.exercises[id].brief}
+          done={passed.includes(id) && messages.passed}
+          onOpen={() => writeController(id)}
+        >
+          <strong>{messages.exercises[id].title}</strong>
+        </LessonCard>
       ))}
     </ol>
   );

@@ -1,9 +1,10 @@
 /** The lessons to choose from, by course. */
-import { Check, Link } from "lucide-react";
+import { Link } from "lucide-react";
 import { Fragment, useState, type ReactNode } from "react";
 import { own } from "../../shared/data/own";
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
+import { Field, SearchInput, Select } from "../components/field";
 import { copyText } from "../components/copy-text";
 import { text } from "../../i18n/text";
 import { isLoopbackUrl } from "../store/address";
@@ -26,6 +27,7 @@ import {
   type CatalogLesson,
 } from "./catalog";
 import { CONTROLLER_COURSE, ControllerExercises } from "./controller-exercises";
+import { LessonCard } from "./lesson-card";
 import { lessonMessages } from "./messages";
 
 function Entry({ shelved }: { readonly shelved: CatalogLesson }): ReactNode {
@@ -35,28 +37,27 @@ function Entry({ shelved }: { readonly shelved: CatalogLesson }): ReactNode {
   const place = positionInCourse(id, course);
   const { nth, minutes, done, cures, untranslated } = lessonMessages();
   return (
-    <li>
-      <button type="button" onClick={() => attempt(lesson.title, openLesson(shelved))}>
-        <strong lang={lang}>
-          {numberOf(shelved)}. {lesson.title} <span className="lesson-subject">{lesson.subject}</span>
-        </strong>
-        <small>
-          {[place && nth(place.at, place.all), minutes(lesson.minutes), lang && untranslated]
-            .filter(Boolean)
-            .join(" · ")}
-        </small>
-        {lesson.cures !== "" && (
-          <span className="lesson-cures">
+    <LessonCard
+      description={
+        lesson.cures !== "" && (
+          <>
             {cures} <q lang={lang}>{lesson.cures}</q>
-          </span>
-        )}
-        {isDone && (
-          <span className="lesson-done">
-            <Check size={13} aria-hidden /> {done}
-          </span>
-        )}
-      </button>
-    </li>
+          </>
+        )
+      }
+      done={isDone && done}
+      onOpen={() => attempt(lesson.title, openLesson(shelved))}
+    >
+      <strong lang={lang}>
+        {numberOf(shelved)}. {lesson.title}{" "}
+        <span className="block text-[13px] font-normal">{lesson.subject}</span>
+      </strong>
+      <small>
+        {[place && nth(place.at, place.all), minutes(lesson.minutes), lang && untranslated]
+          .filter(Boolean)
+          .join(" · ")}
+      </small>
+    </LessonCard>
   );
 }
 
@@ -122,34 +123,26 @@ export function LessonList(): ReactNode {
     <>
       <p>{intro}</p>
       <ResumeButton />
-      <label className="lesson-course">
-        {courses}
-        <select className="field" value={course} onChange={(event) => selectCourse(event.target.value)}>
+      <Field label={courses} layout="inline" className="self-start">
+        <Select className="font-sans" value={course} onChange={(event) => selectCourse(event.target.value)}>
           <option value={ALL_LESSONS}>{all}</option>
           {coursesNow().map((name) => (
             <option key={name} value={name}>
               {own(courseNames, name) ?? name}
             </option>
           ))}
-        </select>
-      </label>
+        </Select>
+      </Field>
       {course !== ALL_LESSONS && (
         <PrintPlanButton course={course} name={own(courseNames, course) ?? course} />
       )}
-      <input
-        type="search"
-        className="field lesson-search"
-        aria-label={search}
-        placeholder={search}
-        value={query}
-        onChange={(event) => setQuery(event.target.value)}
-      />
+      <SearchInput label={search} value={query} onChange={(event) => setQuery(event.target.value)} />
       {groups.length === 0 && <p role="status">{noMatch}</p>}
       {groups.map(({ name, of, above }) => (
         <Fragment key={name}>
           {name !== "" && <h3>{own(course === ALL_LESSONS ? courseNames : parts, name) ?? name}</h3>}
           {above.length > 0 && <small>{alsoAbove(above.toSorted((a, b) => a - b).join(", "))}</small>}
-          <ol className="lesson-list">
+          <ol className="grid gap-2" data-lessons>
             {of.map((shelved) => (
               <Entry key={shelved.id} shelved={shelved} />
             ))}

@@ -2,6 +2,7 @@
 import { ArrowLeft, X } from "lucide-react";
 import { useEffect, useLayoutEffect, useRef, type ReactNode, type RefObject } from "react";
 import { Button } from "../components/button";
+import { FloatingCard } from "../components/card";
 import { isTyping, useRestoreFocus } from "../hooks/focus";
 import { scrollColumnToTop } from "../hooks/into-view";
 import { useCluster } from "../store/cluster-store";
@@ -98,9 +99,9 @@ export function LessonPanel(): ReactNode {
         {playing ? playing.lesson.title : recap === null ? title : lessonMessages().recap.title}
       </h2>
       {isPreparing && (
-        <p className="lesson-preparing panel" aria-hidden>
+        <FloatingCard as="p" className="lesson-preparing" aria-hidden>
           {lessonMessages().preparing}
-        </p>
+        </FloatingCard>
       )}
       {playing ? (
         <>

@@ -5,6 +5,7 @@ import { hintsIn } from "../../lessons/format/list";
 import { withNames } from "../../lessons/judge/check-evaluator";
 import { withPlaceholderPreviews } from "../../lessons/judge/placeholder-previews";
 import { Markdown, type TextRenderer } from "../components/markdown";
+import { Button } from "../components/button";
 import { writeAtPrompt } from "../store/typing";
 import { useGlossaryRenderers } from "../glossary/glossary-text";
 import { lessonMessages } from "./messages";
@@ -23,9 +24,9 @@ function precedingText(text: string, state: PlayerState): string | undefined {
 
 /** Button that puts a command at the terminal's prompt. */
 const toTerminal = (line: string): ReactNode => (
-  <button type="button" className="btn to-terminal" onClick={() => writeAtPrompt(line)}>
+  <Button className="to-terminal" onClick={() => writeAtPrompt(line)}>
     {lessonMessages().toTerminal}
-  </button>
+  </Button>
 );
 
 interface LessonTextProps {

@@ -59,10 +59,8 @@ const HostRow = memo(function HostRow({ id }: { readonly id: string }): ReactNod
       <td className="own-line">
         <div className="flex flex-wrap gap-1">
           {host.processes.map((process) => (
-            <button
+            <Button
               key={process.id}
-              type="button"
-              className="btn"
               data-process={process.id}
               data-actual={process.frozen ? "frozen" : process.alive ? "on" : "off"}
               onClick={(event) => openFrom(event, { kind: "process", id: process.id })}
@@ -75,7 +73,7 @@ const HostRow = memo(function HostRow({ id }: { readonly id: string }): ReactNod
               {truth &&
                 !process.alive &&
                 ` (${text.stage[process.stopped ? "notStarted" : inactiveState(process)]})`}
-            </button>
+            </Button>
           ))}
         </div>
       </td>

@@ -1,6 +1,7 @@
 /** Shows the progress of a dump import, or asks whether ambiguous input is a cluster or manifests. */
 import type { ReactNode } from "react";
-import { Button } from "../components/button";
+import { Button, ButtonRow } from "../components/button";
+import { PromptCard } from "../components/card";
 import { twinMessages } from "../../i18n/twin";
 import { useDumpImport } from "../store/dumps";
 
@@ -10,15 +11,11 @@ export function DumpImportProgress(): ReactNode {
   const { name, done, of, asks, answer, stop } = reading;
   const words = twinMessages();
   return (
-    <section
-      className="panel fixed left-1/2 top-14 z-50 grid w-[380px] max-w-[94vw] -translate-x-1/2 gap-3 p-4"
-      role="status"
-      data-reading
-    >
+    <PromptCard as="section" role="status" data-reading>
       <b>{asks ? words.doubt(name) : words.reading(name)}</b>
       {!asks && <progress className="w-full" max={of} value={done} aria-label={words.reading(name)} />}
       <small className="text-mut">{words.stays}</small>
-      <div className="flex justify-end gap-2">
+      <ButtonRow>
         {asks ? (
           <>
             <Button onClick={() => answer(false)}>{words.asManifests}</Button>
@@ -29,7 +26,7 @@ export function DumpImportProgress(): ReactNode {
         ) : (
           <Button onClick={stop}>{words.stop}</Button>
         )}
-      </div>
-    </section>
+      </ButtonRow>
+    </PromptCard>
   );
 }

@@ -1,19 +1,19 @@
 /** Dialog to save or share this session, and to manage the sessions saved in this browser. */
 import { Download, FileText, Image, Trash2 } from "lucide-react";
-import { Dialog } from "radix-ui";
 import { useEffect, useLayoutEffect, useRef, useState } from "react";
 import type { ReactNode } from "react";
 import { attempt } from "../actions/requests";
 import { DUMP_COMMAND } from "../../shared/contracts/twin";
 import { Button } from "../components/button";
+import { ModalDialog } from "../components/dialog";
+import { Field, Input } from "../components/field";
 import { download, fileName } from "../components/download";
 import { copyText } from "../components/copy-text";
-import { Cross } from "../components/glyphs";
 import { persistenceMessages } from "../../i18n/persistence";
 import { text } from "../../i18n/text";
 import { twinMessages } from "../../i18n/twin";
 import { isLoopbackUrl } from "../store/address";
-import { closeLayer, setLayerOpen } from "../store/navigation";
+import { closeLayer } from "../store/navigation";
 import { followsClass } from "../store/classes";
 import { playbackOf, useCluster } from "../store/cluster-store";
 import { toggleRecordingPlayback } from "../store/time-navigation";
@@ -94,26 +94,29 @@ function LinkRow({ link }: { readonly link: string }): ReactNode {
   };
   if (link.length > MAX_LINK_LENGTH) return <p className="m-0">{persistenceMessages().tooLong}</p>;
   return (
-    <label className="grid gap-1 font-semibold">
-      {persistenceMessages().link}
-      {isLoopbackUrl(link) && (
-        <small className="font-normal text-gold">
-          {text.keep.onlyHere} {text.keep.sendFile}
-        </small>
-      )}
-      <span className="flex gap-2">
-        <input
-          ref={field}
-          className="field mono min-w-0 flex-1 font-normal"
-          readOnly
-          value={link}
-          data-link
-        />
-        <Button tone="primary" onClick={() => attempt(persistenceMessages().copy, copy())}>
-          {copied ? persistenceMessages().copied : persistenceMessages().copy}
-        </Button>
-      </span>
-    </label>
+    <div className="flex items-start gap-2">
+      <Field
+        label={persistenceMessages().link}
+        layout="stacked"
+        className="flex-1"
+        hint={
+          isLoopbackUrl(link) && (
+            <span className="text-gold">
+              {text.keep.onlyHere} {text.keep.sendFile}
+            </span>
+          )
+        }
+      >
+        <Input ref={field} readOnly value={link} data-link />
+      </Field>
+      <Button
+        tone="primary"
+        className="mt-[calc(1lh+6px)]"
+        onClick={() => attempt(persistenceMessages().copy, copy())}
+      >
+        {copied ? persistenceMessages().copied : persistenceMessages().copy}
+      </Button>
+    </div>
   );
 }
 
@@ -159,8 +162,8 @@ function Row({ kept, own }: { readonly kept: StoredSessionInfo; readonly own: bo
   return (
     <li className="flex items-center gap-2" data-kept={kept.id}>
       <div className="min-w-0 flex-1">
-        <input
-          className="field w-full"
+        <Input
+          className="w-full"
           aria-label={persistenceMessages().nameOf(displayName)}
           placeholder={persistenceMessages().unnamed}
           defaultValue={name}
@@ -255,23 +258,14 @@ export function ShareDialog(): ReactNode {
   useLayoutEffect(pausePlayback, []);
   useEffect(() => void autosaveNow(), []);
   return (
-    <Dialog.Root open onOpenChange={(open) => setLayerOpen({ name: "share" }, open)}>
-      <Dialog.Portal>
-        <Dialog.Overlay className="fixed inset-0 z-50 bg-bg/60" />
-        <Dialog.Content className="panel keep-dialog" aria-describedby={undefined}>
-          <div className="flex items-center">
-            <Dialog.Title className="m-0 mr-auto text-[16px] font-semibold">{text.keep.title}</Dialog.Title>
-            <Dialog.Close asChild>
-              <Button tone="plain" icon label={text.help.close}>
-                <Cross />
-              </Button>
-            </Dialog.Close>
-          </div>
-          <ThisSession />
-          <Sessions />
-          <ImportClusterHelp />
-        </Dialog.Content>
-      </Dialog.Portal>
-    </Dialog.Root>
+    <ModalDialog
+      title={text.keep.title}
+      onClose={close}
+      className="top-[8vh] grid max-h-[84vh] w-[600px] gap-5 p-5"
+    >
+      <ThisSession />
+      <Sessions />
+      <ImportClusterHelp />
+    </ModalDialog>
   );
 }

@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import type { Question } from "../../scenarios/questions";
 import { attempt } from "../actions/requests";
 import { copyText } from "../components/copy-text";
+import { Card } from "../components/card";
 import { Button } from "../components/button";
 import { scenarioMessages } from "../../i18n/scenarios";
 import { toast } from "../store/ui-store";
@@ -45,10 +46,10 @@ function Line({ hint, line }: { readonly hint: string; readonly line: string }):
     toast("info", words.copied, line);
   };
   return (
-    <div className="ci-line">
-      <p>{hint}</p>
-      <code>{line}</code>
+    <Card className="mt-[1em] flex flex-wrap items-center gap-[0.5em_1em] px-[1em] py-[0.7em]" data-ci-line>
+      <p className="basis-full">{hint}</p>
+      <code className="flex-[1_1_18em] text-[0.9em] wrap-anywhere">{line}</code>
       <Button onClick={() => attempt(words.copy, copy())}>{words.copy}</Button>
-    </div>
+    </Card>
   );
 }

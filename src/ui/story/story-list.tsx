@@ -1,6 +1,8 @@
 /** The causal log: one caption per row, indented under its cause. */
+import { clsx } from "clsx";
 import { useMemo, useState } from "react";
 import type { ReactNode } from "react";
+import { styled } from "../components/styled";
 import { firstPart } from "../../shared/text/path";
 import { intoView } from "../hooks/into-view";
 import { clockText, text } from "../../i18n/text";
@@ -16,6 +18,12 @@ const MAX_ROWS = 120;
 /** Rows shown after the instant being viewed. */
 const ROWS_AHEAD = 40;
 const MAX_DEPTH = 6;
+
+const Row = styled(
+  "button",
+  "story-row grid min-h-6 w-full grid-cols-[62px_1fr] gap-2.5 rounded-[5px] px-1 py-0.5 text-left hover:bg-card2",
+  "aria-[current]:bg-card2 data-[ahead=true]:opacity-45 [&_em]:text-gold [&_em]:not-italic",
+);
 
 /** Indentation depth by caption id. */
 export function causalDepths(captions: readonly CaptionView[]): ReadonlyMap<number, number> {
@@ -73,12 +81,12 @@ export function StoryList(): ReactNode {
       )}
       {rows.length === 0 && story.length === 0 && <p className="text-mut">{text.story.empty}</p>}
       {rows[0]?.id === visible[0]?.id && sinceOpened(story, opened).length < story.length && (
-        <button type="button" className="story-row" aria-expanded={boot} onClick={() => setBoot(!boot)}>
+        <Row type="button" className="text-mut" aria-expanded={boot} onClick={() => setBoot(!boot)}>
           <span aria-hidden className="text-dim">
             {boot ? "▾" : "▸"}
           </span>
           {text.story.built}
-        </button>
+        </Row>
       )}
       <ol className="m-0 list-none p-0">
         {rows.map((caption, row) => (
@@ -88,9 +96,12 @@ export function StoryList(): ReactNode {
             ref={row === place ? intoView : undefined}
             style={{ paddingLeft: `calc(${indents.get(caption.id) ?? 0} * min(18px, 2vw))` }}
           >
-            <button
+            <Row
               type="button"
-              className="story-row"
+              className={clsx(
+                caption.weight === 0 ? "text-mut" : "text-ink",
+                caption.weight === 2 && "font-[560]",
+              )}
               // A click must not take the focus, so that Space still toggles playback.
               onMouseDown={(event) => event.preventDefault()}
               data-weight={caption.weight}
@@ -105,7 +116,7 @@ export function StoryList(): ReactNode {
               <span>
                 <Sentence caption={caption} />
               </span>
-            </button>
+            </Row>
             <HowButton caption={caption} />
           </li>
         ))}

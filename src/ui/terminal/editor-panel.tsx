@@ -42,8 +42,12 @@ export function EditorPanel({
   const right = document.getElementById("editor-place");
   if (right === null) return null;
   return createPortal(
-    <section className="editor" hidden={!shown} aria-label={label}>
-      <header className="editor-head">
+    <section
+      className="editor flex h-full flex-col border-l border-line bg-bg2"
+      hidden={!shown}
+      aria-label={label}
+    >
+      <header className="flex flex-none items-center gap-2.5 border-b border-line p-[4px_12px_6px_16px]">
         <span className="mono truncate">{editing.name}</span>
         {changed && <span className="text-[11.5px] text-gold">{text.editor.changed}</span>}
         <span className="ml-auto" />
@@ -54,9 +58,9 @@ export function EditorPanel({
           {text.dock.closeShort}
         </Button>
       </header>
-      <div ref={place} className="editor-text" />
+      <div ref={place} className="min-h-0 flex-1" />
       {/* Show the keys, since the editor is launched as vi but has other bindings. */}
-      <p className="editor-keys">
+      <p className="border-t border-line px-4 py-[5px] text-[12px] text-mut [@media(hover:none)]:hidden">
         {text.editor.saveKeys} · {text.editor.close}
       </p>
     </section>,

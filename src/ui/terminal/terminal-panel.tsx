@@ -1,9 +1,12 @@
 /** The terminal in the dock. */
+import { clsx } from "clsx";
 import { Suspense, lazy, useEffect, useLayoutEffect, useRef, useSyncExternalStore } from "react";
 import type { ReactNode } from "react";
 import "@xterm/xterm/css/xterm.css";
 import "./terminal.css";
 import { Button } from "../components/button";
+import { styled } from "../components/styled";
+import { FloatingCard } from "../components/card";
 import { useMedia, useWindowSize } from "../hooks/use-media";
 import { text } from "../../i18n/text";
 import { togglePlay } from "../actions/global-actions";
@@ -14,6 +17,15 @@ import { restoreDraft, dropEditor, discardDraft, useEditing } from "./editing";
 import { terminalScreen } from "./terminal-screen";
 
 const EditorPanel = lazy(() => import("./editor-panel").then((m) => ({ default: m.EditorPanel })));
+
+const NOTE = "flex flex-none items-center gap-2.5 py-1 text-[12.5px] text-mut";
+
+/** Overlays the screen so that lines do not shift, and appears only after a delay. */
+const DelayedNote = styled(
+  FloatingCard,
+  NOTE,
+  "absolute right-6.5 bottom-2.5 animate-[late_0s_0.6s_both] pr-1.5 pl-3",
+);
 
 function useRunning(): boolean {
   const { console, onChange } = terminalScreen();
@@ -29,7 +41,7 @@ function UnsavedDraftNote(): ReactNode {
     terminalScreen().enter(lost.line());
   };
   return (
-    <div className="terminal-note" role="status">
+    <div className={clsx(NOTE, "border-t border-line px-4")} role="status">
       {text.editor.unsaved(lost.name)}
       <Button onClick={reopen}>{text.editor.reopen}</Button>
       <Button tone="plain" onClick={discardDraft}>
@@ -46,10 +58,10 @@ function PausedNote(): ReactNode {
   const playing = useCluster((state) => state.clock.playing);
   if (!running || playing || editing) return null;
   return (
-    <div className="terminal-note over" role="status">
+    <DelayedNote role="status">
       {text.terminal.paused}
       <Button onClick={togglePlay}>{text.terminal.play}</Button>
-    </div>
+    </DelayedNote>
   );
 }
 
@@ -89,12 +101,17 @@ export function TerminalPanel({
   }, [running]);
   useEffect(() => setEditing(shown && editing !== null), [shown, editing]);
   return (
-    <div className="terminal">
-      <div ref={place} className="terminal-place" role="group" aria-label={text.terminal.label} />
+    <div className="terminal relative flex h-full min-h-0 flex-col">
+      <div
+        ref={place}
+        className="min-h-0 flex-1 p-1 pt-1.5 pl-4 max-[480px]:pl-2"
+        role="group"
+        aria-label={text.terminal.label}
+      />
       <UnsavedDraftNote />
       <PausedNote />
       {editing && (
-        <Suspense fallback={<p className="terminal-note over">{text.editor.loading}</p>}>
+        <Suspense fallback={<DelayedNote>{text.editor.loading}</DelayedNote>}>
           <EditorPanel editing={editing} shown={shown} />
         </Suspense>
       )}

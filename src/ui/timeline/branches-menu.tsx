@@ -1,4 +1,5 @@
 /** Menu for switching to, comparing, renaming and deleting the session's branches. */
+import { clsx } from "clsx";
 import { Columns2, GitBranch, Pencil, Trash2 } from "lucide-react";
 import { Popover } from "radix-ui";
 import { useState } from "react";
@@ -6,6 +7,7 @@ import type { ReactNode } from "react";
 import { prompt } from "../actions/prompt";
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
+import { FloatingCard } from "../components/card";
 import { clockText, text } from "../../i18n/text";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import { sendToWorker } from "../store/worker-connection";
@@ -34,7 +36,10 @@ function Row(props: {
     <li className="flex items-center gap-1">
       <button
         type="button"
-        className="branch-row"
+        className={clsx(
+          "flex min-h-8 min-w-0 flex-1 items-center justify-between gap-2.5 rounded-[7px] px-2 text-left",
+          current ? "text-gold" : "hover:bg-card2",
+        )}
         aria-current={current}
         disabled={current}
         aria-label={current ? `${name}, ${text.branches.current}` : text.branches.switchTo(name)}
@@ -106,8 +111,9 @@ export function BranchesMenu(): ReactNode {
         </Button>
       </Popover.Trigger>
       <Popover.Portal>
-        <Popover.Content
-          className="panel z-50 w-[460px] max-w-[96vw] p-4"
+        <FloatingCard
+          as={Popover.Content}
+          className="z-50 w-[460px] max-w-[96vw] p-4"
           side="top"
           align="end"
           sideOffset={10}
@@ -127,7 +133,7 @@ export function BranchesMenu(): ReactNode {
             ))}
           </ul>
           <p className="mt-3 text-[11.5px] leading-snug text-dim">{text.branches.hint}</p>
-        </Popover.Content>
+        </FloatingCard>
       </Popover.Portal>
     </Popover.Root>
   );

@@ -2,6 +2,7 @@
  * The timeline of the whole run. Clicking or dragging shows any instant. Marks are user actions, bars are caption
  * counts, and the lines below are other branches.
  */
+import { clsx } from "clsx";
 import { memo, useEffect, useRef } from "react";
 import type { KeyboardEvent, PointerEvent, ReactNode } from "react";
 import { clockText, text } from "../../i18n/text";
@@ -24,6 +25,9 @@ const FIRST_LANE = 9;
 const RAIL = 17.5;
 /** Clicks within this many pixels snap to a mark. */
 const SNAP_DISTANCE = 7;
+
+const LINE = "absolute top-4 left-0 h-[3px] rounded-xs";
+const KNOB = "absolute top-[11px] -ml-[6.5px] size-[13px] rounded-full";
 
 /** Span of the track (µs): doubles as time goes on, so that marks seldom move. */
 export function spanFor(elapsed: number): number {
@@ -62,7 +66,7 @@ const Bars = memo(function Bars({ opened, span }: Scale): ReactNode {
     count === 0 ? null : (
       <i
         key={bar}
-        className="story-mark"
+        className="absolute bottom-[15px] w-[2.4px] bg-dim opacity-70"
         style={{ left: `${(bar / BARS) * 100}%`, height: Math.min(13, 3 + count * 2) }}
       />
     ),
@@ -89,7 +93,10 @@ function Branch({
       type="button"
       tabIndex={-1}
       aria-hidden
-      className="branch"
+      className={clsx(
+        "absolute rounded-bl-[7px] border-b-[2.5px] border-l-[2.5px] border-gold",
+        "after:absolute after:-right-[3px] after:-bottom-[5px] after:size-[7px] after:rounded-full after:bg-gold",
+      )}
       data-branch={branch.id}
       title={text.branches.switchTo(name)}
       style={{
@@ -177,7 +184,8 @@ function Rail({ opened, span }: Scale): ReactNode {
   const now = clockText(end * SECOND);
   return (
     <div
-      className="reach"
+      // Receives the track's pointer events; only the branches are above it.
+      className="absolute inset-0 cursor-pointer touch-none rounded-md"
       role="slider"
       tabIndex={0}
       aria-label={text.transport.track}
@@ -208,6 +216,7 @@ export function Track(): ReactNode {
   const knob = useRef<HTMLDivElement>(null);
   const looking = useCluster((state) => state.looking !== null);
   const end = useCluster((state) => (state.looking ? state.clock.time : 0));
+  const present = `${percent({ opened, span }, end)}%`;
   useEffect(
     () =>
       onSlowPaint((time) => {
@@ -218,21 +227,24 @@ export function Track(): ReactNode {
     [opened, span],
   );
   return (
-    <div className="track" data-looking={looking}>
+    <div className="track relative h-9 min-w-15 flex-1 max-sm:min-w-8" data-looking={looking}>
       <Bars opened={opened} span={span} />
-      <div className="rail" />
-      {looking && <div className="ahead" style={{ width: `${percent({ opened, span }, end)}%` }} />}
-      <div ref={done} className="done" />
+      <div className={clsx(LINE, "right-0 bg-(--track)")} />
+      {looking && <div className={clsx(LINE, "bg-pull")} style={{ width: present }} />}
+      <div ref={done} className={clsx(LINE, "bg-mut")} />
       {marks.map(({ at, deed: action }, number) => (
         <span
           key={`${at} ${number}`}
-          className="mark"
+          className={clsx(
+            "absolute top-1 -ml-3 h-6.5 w-6",
+            "after:absolute after:top-1.5 after:left-[10.5px] after:h-[15px] after:w-[3px] after:rounded-full after:bg-pull",
+          )}
           style={{ left: `${percent({ opened, span }, at)}%` }}
           title={text.transport.mark(userActionText(action), clockText(at - opened))}
         />
       ))}
-      {looking && <div className="end" style={{ left: `${percent({ opened, span }, end)}%` }} />}
-      <div ref={knob} className="knob" />
+      {looking && <div className={clsx(KNOB, "border-3 border-pull bg-bg2")} style={{ left: present }} />}
+      <div ref={knob} className={clsx(KNOB, "bg-ink")} />
       <Rail opened={opened} span={span} />
       <Branches opened={opened} span={span} />
     </div>

@@ -8,6 +8,7 @@ import { followItAction } from "../actions/inside-actions";
 import { labelWithKey } from "../actions/keys";
 import { perform } from "../actions/registry";
 import { Button, RoundButton } from "../components/button";
+import { Bar } from "../components/bar";
 import { lazyExtra } from "../components/lazy-extra";
 import { userActionText } from "../../i18n/views";
 import { clockText, text } from "../../i18n/text";
@@ -36,7 +37,11 @@ function Clock(): ReactNode {
   return (
     <>
       {rewinding && <span className="text-gold max-lg:sr-only">{text.transport.rewinding}</span>}
-      <span ref={shown} className="mono clock" data-clock />
+      <span
+        ref={shown}
+        className="mono min-w-[7ch] text-right max-sm:pointer-events-none max-sm:absolute max-sm:top-6.5 max-sm:right-0 max-sm:text-[12px]"
+        data-clock
+      />
     </>
   );
 }
@@ -91,7 +96,7 @@ function UndoButton(): ReactNode {
   const label = text.transport.undoNamed(action);
   return (
     <Button
-      className="undo"
+      className="undo max-w-[21em] flex-initial"
       aria-label={label}
       title={labelWithKey(tooltip, undoAction.id)}
       onClick={() => perform(undoAction)}
@@ -113,16 +118,23 @@ export function TransportBar({ children }: { readonly children?: ReactNode }): R
   useUi((state) => state.singleKeys);
   const PlayIcon = playing ? Pause : Play;
   return (
-    <footer className="transport" data-branched={hasBranches || undefined} aria-label={text.transport.label}>
+    <Bar
+      as="footer"
+      className="transport min-h-[calc(3em+10px)] border-t border-line max-sm:flex-wrap"
+      data-branched={hasBranches || undefined}
+      aria-label={text.transport.label}
+    >
       <RoundButton
         big
+        data-play
         label={labelWithKey(text.transport[playing ? "pause" : "play"], playAction.id)}
         onClick={() => perform(playAction)}
       >
         <PlayIcon size="1.15em" fill="currentColor" />
       </RoundButton>
       <PaceMenu />
-      <div className="when">
+      {/* A long Undo label is truncated before the track gets short. On a phone, the clock is below the track. */}
+      <div className="relative ml-[0.5em] flex flex-1 items-center gap-[0.6em] max-sm:m-[0_4px_10px_8px] md:basis-[30vw]">
         <Track />
         <Clock />
       </div>
@@ -172,6 +184,6 @@ export function TransportBar({ children }: { readonly children?: ReactNode }): R
           )}
         </>
       )}
-    </footer>
+    </Bar>
   );
 }

@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { SelectButton } from "../../components/button";
 import { SAMPLE_REQUESTS } from "../../../shared/kubernetes/sample-requests";
 import { attempt } from "../../actions/requests";
 import { insideMessages } from "../../../i18n/inside";
@@ -18,8 +19,7 @@ function sendSample(chosen: string): void {
 export function SendRequest(): ReactNode {
   const words = insideMessages().apiserver;
   return (
-    <select
-      className="btn"
+    <SelectButton
       aria-label={words.send}
       value=""
       onChange={({ target }) => {
@@ -36,6 +36,6 @@ export function SendRequest(): ReactNode {
           {words.samples[name]}
         </option>
       ))}
-    </select>
+    </SelectButton>
   );
 }

@@ -1,5 +1,6 @@
 /** Contents of the stations of a controller's round. */
 import type { ReactNode } from "react";
+import { NameChip } from "../../components/chip";
 import type { ControllerPicture, SyncView } from "../../../scene/inside/controller-types";
 import type { AddressDiff } from "../../../shared/contracts/address-diff";
 import { insideMessages } from "../../../i18n/inside";
@@ -89,9 +90,9 @@ export function QueueBox({
   return (
     <>
       {sync?.queue && (
-        <span className="tag" data-lit title={sync.name}>
+        <NameChip data-lit title={sync.name}>
           {sync.name}
-        </span>
+        </NameChip>
       )}
       {sync && (
         <small>

@@ -4,7 +4,7 @@ import type { ControllerPicture } from "../../../scene/inside/controller-types";
 import type { InsideView } from "../../../scene/inside/types";
 import type { HttpRequestSpec } from "../../../worker/protocol/protocol";
 import { requestOrToast, attempt } from "../../actions/requests";
-import { Button } from "../../components/button";
+import { Button, SelectButton } from "../../components/button";
 import { insideMessages } from "../../../i18n/inside";
 import { text } from "../../../i18n/text";
 import { lookInside } from "../../store/inside";
@@ -49,8 +49,7 @@ export function LoopTabs({ view }: { readonly view: InsideView<ControllerPicture
           {loopName(name)}
         </Button>
       ))}
-      <select
-        className="btn"
+      <SelectButton
         aria-label={words.controllers}
         data-chosen={!WELL_KNOWN.has(loop)}
         value={WELL_KNOWN.has(loop) ? "" : loop}
@@ -65,7 +64,7 @@ export function LoopTabs({ view }: { readonly view: InsideView<ControllerPicture
             {isBusy ? " ●" : ""}
           </option>
         ))}
-      </select>
+      </SelectButton>
     </div>
   );
 }

@@ -1,5 +1,6 @@
 /** Inside view of the user's controller: watch, cache, queue, and the calls of its `reconcile`. */
 import { useContext, type ReactNode } from "react";
+import { NameChip } from "../../components/chip";
 import type { CaptionText } from "../../../i18n/captions";
 import { insideMessages } from "../../../i18n/inside";
 import type { ControllerStatus, CustomPicture, ReconcileBrief } from "../../../scene/inside/custom-types";
@@ -52,11 +53,7 @@ function CustomLoop({ view, calls }: CallsProps): ReactNode {
         </StationBox>
         <Arrow to="queue" />
         <StationBox id="queue">
-          {reconcile && (
-            <span className="tag" title={reconcile.key}>
-              {reconcile.key}
-            </span>
-          )}
+          {reconcile && <NameChip title={reconcile.key}>{reconcile.key}</NameChip>}
           {reconcile && reconcile.retries > 0 && <small>{controller.attempt(reconcile.retries + 1)}</small>}
           <QueueState {...view.picture} />
         </StationBox>

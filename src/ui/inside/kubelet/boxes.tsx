@@ -4,6 +4,7 @@ import type { ReactNode } from "react";
 import type { KubeletPicture, PodSyncView, StepId, StepView } from "../../../scene/inside/kubelet-types";
 import type { InsideView } from "../../../scene/inside/types";
 import { styleVars } from "../../components/style-vars";
+import { NameChip } from "../../components/chip";
 import { insideMessages } from "../../../i18n/inside";
 import { formatShortDuration } from "../../../i18n/span";
 import { TruncatedList, showRound } from "../lists";
@@ -39,23 +40,23 @@ export function DesiredPodsBox({ view }: KubeletProps): ReactNode {
   return (
     <StationBox id="should" className="pod-sync">
       {sync && (
-        <span className="tag" data-lit title={sync.name}>
+        <NameChip data-lit title={sync.name}>
           {sync.why === "deleted" || sync.why === "ended" ? <s>{sync.name}</s> : sync.name}
-        </span>
+        </NameChip>
       )}
       <PodList limit={5} pods={wanted}>
         {wanted.map(({ uid, name, isSystem, round }) => (
-          <button
+          <NameChip
+            as="button"
             key={uid}
             type="button"
-            className="tag"
             title={name}
             data-minor={isSystem}
             disabled={round === undefined}
             onClick={() => showRound(view, round)}
           >
             {name}
-          </button>
+          </NameChip>
         ))}
       </PodList>
     </StationBox>
@@ -111,14 +112,11 @@ function Sandbox({ sync: { name, before, after } }: { readonly sync: PodSyncView
       <small>{ip === undefined ? words.noSandbox : `${words.sandbox} ${ip}`}</small>
       {ip !== undefined && (
         <div>
-          <span className="tag" data-minor>
-            pause
-          </span>
+          <NameChip data-minor>pause</NameChip>
           <TruncatedList most={3}>
             {asOf("image", "container", "signal").containers.map(({ name: own, state, pulled, exitCode }) => (
-              <span
+              <NameChip
                 key={own}
-                className="tag"
                 title={own}
                 data-runs={state}
                 style={styleVars({ "--pulled": pulled ?? 0 })}
@@ -126,7 +124,7 @@ function Sandbox({ sync: { name, before, after } }: { readonly sync: PodSyncView
                 {pulled === undefined
                   ? `${own}${state === "exited" ? ` exit ${exitCode}` : ""}`
                   : `↓ ${pulled} % ${own}`}
-              </span>
+              </NameChip>
             ))}
           </TruncatedList>
         </div>
@@ -151,15 +149,10 @@ export function RunningPodsBox({
         limit={Math.max(1, 5 - (sync?.after.containers.length ?? 0) - Number(isRuntimeDown))}
       >
         {running.map(({ uid, name, isSystem, containers }) => (
-          <p
-            key={uid}
-            className="tag"
-            data-minor={isSystem}
-            data-runs={containers > 0 ? "running" : "missing"}
-          >
+          <NameChip as="p" key={uid} data-minor={isSystem} data-runs={containers > 0 ? "running" : "missing"}>
             <code title={name}>{name}</code>
             {containers > 0 ? words.running : words.empty}
-          </p>
+          </NameChip>
         ))}
       </PodList>
     </StationBox>

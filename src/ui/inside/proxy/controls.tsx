@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import type { ProxyPicture } from "../../../scene/inside/proxy-types";
 import type { InsideView } from "../../../scene/inside/types";
 import { attempt } from "../../actions/requests";
-import { Button } from "../../components/button";
+import { Button, SelectButton } from "../../components/button";
 import { insideMessages } from "../../../i18n/inside";
 import { lookInside } from "../../store/inside";
 import { run, send } from "../../store/session-transport";
@@ -22,8 +22,7 @@ export function ServiceChoice({
 }: ProxyProps): ReactNode {
   if (chosen === "") return null;
   return (
-    <select
-      className="btn"
+    <SelectButton
       aria-label="Service"
       value={chosen}
       onChange={({ target }) => lookInside({ component, host, detail: target.value })}
@@ -33,7 +32,7 @@ export function ServiceChoice({
           {key.replace(/^default\//, "")}
         </option>
       ))}
-    </select>
+    </SelectButton>
   );
 }
 

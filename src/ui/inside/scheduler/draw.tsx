@@ -1,6 +1,7 @@
 /** Inside view of the scheduler: its queues, and a table of nodes for the pod being scheduled. */
 import { useContext } from "react";
 import type { ReactNode } from "react";
+import { NameChip } from "../../components/chip";
 import type { AttemptView, QueuesView, SchedulerPicture } from "../../../scene/inside/scheduler-types";
 import type { InsideView } from "../../../scene/inside/types";
 import { insideMessages } from "../../../i18n/inside";
@@ -15,9 +16,9 @@ const Pods = ({ queue }: { readonly queue: QueuesView["active"] | undefined }): 
   queue && (
     <TruncatedList most={queue.count > 2 ? 1 : 2} total={queue.count}>
       {queue.names.map((name, i) => (
-        <span key={i} className="tag" title={name}>
+        <NameChip key={i} title={name}>
           {name}
-        </span>
+        </NameChip>
       ))}
     </TruncatedList>
   );
@@ -29,11 +30,7 @@ function Queues({ picture: { attempt, queues: now } }: { readonly picture: Sched
   const queues = isNarrating ? attempt?.queues : now;
   return (
     <StationBox id="queue" className="queues">
-      {isNarrating && (
-        <span className="tag" data-lit>
-          {attempt?.pod}
-        </span>
-      )}
+      {isNarrating && <NameChip data-lit>{attempt?.pod}</NameChip>}
       <Pods queue={queues?.active} />
       {!isNarrating && queues?.active.count === 0 && <small>{words.empty}</small>}
       {(["backoff", "unschedulable"] as const).map((name) => (
@@ -65,9 +62,9 @@ function Table({ attempt }: { readonly attempt: AttemptView | undefined }): Reac
     <div className="nodes">
       {attempt && (
         <p>
-          <b className="tag" data-lit>
+          <NameChip as="b" data-lit>
             {attempt.pod}
-          </b>{" "}
+          </NameChip>{" "}
           {words.asks(requests.join(", "))}
         </p>
       )}

@@ -90,7 +90,7 @@ function WantField(props: { readonly workload: WorkloadView; readonly wanted: nu
   };
   return (
     <input
-      className="field want-field"
+      className="want-field rounded-[7px] border text-ink projector:border-2"
       style={{ width: `calc(${Math.max(2, shown.length)}ch + 4px)` }}
       inputMode="numeric"
       aria-label={text.ledger.wantField(workload.name)}
@@ -110,7 +110,7 @@ function Scaler({ workload }: { readonly workload: WorkloadView }): ReactNode {
     <span className="scaler">
       <Button
         icon
-        className="small"
+        small
         label={text.ledger.fewer(workload.name)}
         disabled={!canScaleTo(workload, wanted - 1)}
         onClick={() => scaleBy(workload, -1)}
@@ -120,7 +120,7 @@ function Scaler({ workload }: { readonly workload: WorkloadView }): ReactNode {
       <WantField workload={workload} wanted={wanted} />
       <Button
         icon
-        className="small"
+        small
         label={text.ledger.more(workload.name)}
         disabled={!canScaleTo(workload, wanted + 1)}
         onClick={() => scaleBy(workload, 1)}

@@ -1,0 +1,32 @@
+/** Radix tabs with the app's styles. The arrow keys, Home and End select a tab. */
+import { Tabs as Radix } from "radix-ui";
+import type { ComponentProps, ReactNode } from "react";
+import { styled } from "./styled";
+
+interface TabsProps<T extends string> extends Omit<ComponentProps<typeof Radix.Root>, "onValueChange"> {
+  readonly value: T;
+  readonly onValueChange: (value: T) => void;
+}
+
+export function Tabs<T extends string>({ onValueChange, ...rest }: TabsProps<T>): ReactNode {
+  // Radix reports only the values of the tabs.
+  return <Radix.Root {...rest} onValueChange={(value) => onValueChange(value as T)} />;
+}
+
+/** A row of tabs above a line. It scrolls if they do not fit. */
+export const TabList = styled(
+  Radix.List,
+  "flex gap-0.5 overflow-x-auto border-b border-line px-2.5 [scrollbar-width:none]",
+);
+
+/** A row of tabs within a header that has its own line. */
+export const InlineTabList = styled(Radix.List, "flex gap-1");
+
+export const Tab = styled(
+  Radix.Trigger,
+  "min-h-7.5 flex-none border-b-2 border-transparent px-[5px] text-[12px] text-mut -outline-offset-2",
+  "aria-selected:border-gold aria-selected:font-semibold aria-selected:text-ink",
+  "forced-colors:aria-selected:[outline:3px_solid_Highlight] forced-colors:aria-selected:-outline-offset-3",
+);
+
+export const TabPanel = Radix.Content;
