@@ -28,7 +28,9 @@ import {
   setSingleKeys,
   setTheme,
   toast,
-  toggleUi,
+  showSystemPods,
+  togglePresenting,
+  toggleTruth,
   useUi,
 } from "../store/ui-store";
 import { followItAction } from "./inside-actions";
@@ -167,7 +169,7 @@ const pageActions: readonly Action[] = [
     id: "system-pods",
     group: "view",
     label: () => text.top.systemPods,
-    perform: () => toggleUi("systemPods"),
+    perform: () => showSystemPods(!useUi.getState().systemPods),
   },
   {
     id: "new-cluster",
@@ -185,12 +187,7 @@ const pageActions: readonly Action[] = [
       attempt(text.scenario.build, startSession(EMPTY_CONFIG));
     },
   },
-  view(
-    "truth",
-    "H",
-    () => text.top.truth,
-    () => toggleUi("truth"),
-  ),
+  view("truth", "H", () => text.top.truth, toggleTruth),
   view(
     "legend",
     "L",
@@ -224,12 +221,7 @@ const pageActions: readonly Action[] = [
     () => text.top.cut,
     () => toggleLayer({ name: "cutting" }),
   ),
-  view(
-    "present",
-    "P",
-    () => text.top.present,
-    () => toggleUi("present"),
-  ),
+  view("present", "P", () => text.top.present, togglePresenting),
   view("console", "N", () => text.top.console, openConsole),
   view("centre", "0", () => text.stage.centre, recentre),
   view(

@@ -3,7 +3,7 @@ import { text } from "../../i18n/text";
 import { runLessonAction } from "../store/board";
 import { stepInside } from "../store/inside";
 import { closeTopLayer, isLayerOpen } from "../store/navigation";
-import { setSpotlight, stopPresenting, toggleUi, useUi } from "../store/ui-store";
+import { setBlackout, setSpotlight, stopPresenting, useUi } from "../store/ui-store";
 import { nextBeat, previousBeat } from "../store/time-navigation";
 import { closeAction, togglePlay } from "./global-actions";
 import type { Action } from "./types";
@@ -56,7 +56,7 @@ export const presentActions: readonly Action[] = [
     "blackout",
     ["B"],
     () => text.help.dark,
-    () => toggleUi("blackout"),
+    () => setBlackout(!useUi.getState().blackout),
   ),
   // Active while the key is held. The overlay handles keyup.
   presenting(

@@ -109,8 +109,8 @@ export const useUi = create<UiState>()(() => ({
 
 const set = useUi.setState;
 
-export const toggleUi = (key: "truth" | "systemPods" | "present" | "blackout"): void =>
-  set((state) => ({ [key]: !state[key] }));
+export const toggleTruth = (): void => set(({ truth }) => ({ truth: !truth }));
+export const togglePresenting = (): void => set(({ present }) => ({ present: !present }));
 export const showSystemPods = (systemPods: boolean): void => set({ systemPods });
 
 export const setOutputHeight = (answerHeight: number): void => set({ answerHeight });
