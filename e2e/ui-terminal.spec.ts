@@ -158,6 +158,16 @@ test("the stage follows a line, and undo takes it back with what was typed later
   await expect(prompt(page)).toHaveCount(1);
 });
 
+test("the terminal distinguishes an opened session from a rewind", async ({ page }) => {
+  await open(page);
+  await run(page, "kubectl scale deployment web --replicas=4");
+  await expect(row(page, /scaled/)).toHaveCount(1);
+  await page.evaluate(async () => window.kubarium.open(await window.kubarium.save()));
+  await expect(row(page, /──/)).toHaveText([/another cluster/]);
+  await page.getByRole("button", { name: /Undo: / }).click();
+  await expect(row(page, /──/)).toHaveText([/another cluster/, /rewound to/]);
+});
+
 test("a watch goes on until Ctrl+C, and the ledger's button says what it is with kubectl", async ({
   page,
 }) => {
