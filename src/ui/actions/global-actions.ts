@@ -3,7 +3,7 @@ import type { Pace, StepKind } from "../../worker/protocol/protocol";
 import { spanText, text } from "../../i18n/text";
 import { userActionText } from "../../i18n/views";
 import { EMPTY_CONFIG } from "../store/build-address";
-import { followsClass, useClasses } from "../store/classes";
+import { followsClass, ownConsoleOpened } from "../store/classes";
 import { playbackOf, useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";
 import { startSession } from "../store/session-startup";
@@ -67,7 +67,7 @@ const toggleDock = (tab: DockTab): void => setDock(getDockTab() === tab ? null :
 function openConsole(): void {
   const { lang } = document.documentElement;
   const opened = window.open(`?console&lang=${lang}`, "kubarium.console", "popup,width=1280,height=800");
-  if (opened) useClasses.setState({ console: true, ours: true });
+  if (opened) ownConsoleOpened();
 }
 
 /** Names the action that would be undone, and its age. */

@@ -3,7 +3,7 @@ import { lazy, type ReactNode } from "react";
 import { Loading } from "../components/loading";
 import { ClassBar, ClassWarning } from "../classroom/class-bar";
 import { ClassBoard } from "../classroom/class-board";
-import { joinClass, useStudent, type StudentState } from "../classroom/student";
+import { joinClass, reportGoalsMet, useStudent } from "../classroom/student";
 import { TryButton } from "../classroom/try-button";
 import { CatchingUp, PrivateClusterNote, OtherBuild, Waiting } from "../classroom/waiting";
 import { useCluster } from "../store/cluster-store";
@@ -21,8 +21,6 @@ const Goals = lazy(() => import("../lessons/class-goals").then((m) => ({ default
 const loadTests = () => import("../controller/tests/class-tests");
 const TestResults = lazy(() => loadTests().then((m) => ({ default: m.ClassTestResults })));
 const TestRunBar = lazy(() => loadTests().then((m) => ({ default: m.ClassTestRunBar })));
-
-const reportGoalsMet = (met: StudentState["met"]): void => useStudent.setState({ met });
 
 /** Shown only when working alone. Followers see the teacher's progress. */
 function OwnGoals(): ReactNode {

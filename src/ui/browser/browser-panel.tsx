@@ -9,7 +9,7 @@ import { useRestoreFocus } from "../hooks/focus";
 import { browserMessages as words } from "../../i18n/browser";
 import { useClasses } from "../store/classes";
 import { closeLayer, getLayer, useLayer } from "../store/navigation";
-import { navigateTo, goBack, retryWith, useBrowsing } from "./browsing";
+import { navigateTo, goBack, rejectAddress, retryWith, useBrowsing } from "./browsing";
 import { SanitizedPage } from "./sanitized-page";
 import { hostsLine, StartPage } from "./start-page";
 import { promptsForPassword, typedAddress, type Page, type Visit } from "./visit";
@@ -20,11 +20,7 @@ const visit = (to: Visit): void => void navigateTo(to);
 function open(typed: string): void {
   const url = typedAddress(typed);
   if (url !== undefined) visit({ url });
-  else
-    useBrowsing.setState({
-      page: { kind: "failed", url: typed, why: words().noAddress },
-      loading: null,
-    });
+  else rejectAddress(typed, words().noAddress);
 }
 
 /** Keeps key presses in the panel from reaching the stage. */

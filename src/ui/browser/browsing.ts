@@ -61,6 +61,9 @@ export async function navigateTo(
   set({ page, loading: null, before: before.at(-1) === page.url ? before.slice(0, -1) : before });
 }
 
+export const rejectAddress = (url: string, why: string): void =>
+  set({ page: { kind: "failed", url, why }, loading: null });
+
 export function goBack(): void {
   const { before } = get();
   const url = before.at(-1);

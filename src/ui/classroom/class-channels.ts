@@ -7,7 +7,7 @@ import { announceOtherLeader } from "../../class/window-discovery";
 import type { ClassLogs } from "../../class/log";
 import { openLogs } from "../../class/open-logs";
 import { useBoard } from "../store/board";
-import { useClasses } from "../store/classes";
+import { ownConsoleHandled, useClasses } from "../store/classes";
 import { toast, useUi } from "../store/ui-store";
 import { performConsoleAction } from "./console-actions";
 import { beginCounting, currentConsoleState, attendance, useTeaching } from "./teaching";
@@ -135,7 +135,7 @@ function syncChannels(): void {
     channels.get("class")?.leave();
     openChannel("class", () => openLogs(offer));
   }
-  if (ours) useClasses.setState({ ours: false });
+  if (ours) ownConsoleHandled();
   rejectWaitingConsoles();
   if (!console || !mayServeConsole()) return;
   const consoleChannel = channels.get("console");

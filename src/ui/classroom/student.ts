@@ -13,7 +13,7 @@ import { navigate, select, showGap, updateDiagram } from "../store/navigation";
 import { dismiss, showSystemPods, toast } from "../store/ui-store";
 import { followEntry, stopFollowing, useLockstep } from "../store/lockstep";
 import { startSession } from "../store/session-startup";
-import { useTestReports } from "../store/test-report";
+import { receiveTeacherTests } from "../store/test-report";
 import { saveStudentValue, loadStudentValue } from "./student-storage";
 import { CoalescingWriter } from "./coalescing-writer";
 import { stayConnected } from "./reconnect";
@@ -27,7 +27,7 @@ const REPORT_MS = 10_000;
 const SECOND_MS = 1000;
 const QUIET_SECONDS = 5;
 
-export interface StudentState {
+interface StudentState {
   readonly connected: boolean;
   /** There is a cluster to follow. */
   readonly begun: boolean;
@@ -79,7 +79,7 @@ function followStage(entry: ClassEntry): void {
     showSystemPods(entry.t === "view" && entry.systemPods === true);
   }
   if (entry.t === "begin" || entry.t === "tests")
-    useTestReports.setState({ teacher: entry.t === "tests" ? entry.report : null });
+    receiveTeacherTests(entry.t === "tests" ? entry.report : null);
   if (entry.t === "inside") navigate({ type: "mirror-inside", inside: entry.inside });
   else if (isOfCluster(entry)) followEntry(entry);
 }
@@ -158,6 +158,8 @@ export function chooseAnswer(question: string, choice: number): void {
   saveStudentValue("answer", `${question} ${choice}`);
   set({ answer: { question, choice } });
 }
+
+export const reportGoalsMet = (met: StudentState["met"]): void => set({ met });
 
 /** Any action on the cluster detaches from the class. Show a toast, since that may be unintended. */
 function noticeLeaving(): void {

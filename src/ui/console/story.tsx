@@ -5,7 +5,6 @@ import { formatCaption } from "../../i18n/captions";
 import { clockText, spanText } from "../../i18n/text";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";
-import { useLookahead } from "../store/lookahead";
 import { onSlowPaint } from "../store/ticker";
 import type { CaptionView } from "../../worker/protocol/protocol";
 import { useConsoleStore } from "./console-store";
@@ -40,7 +39,7 @@ const isBeatCaption = ({ weight }: CaptionView): boolean => weight === 2;
 
 /** While the stage shows the past, the next captions come from the recorded story. */
 function useUpcomingCaptions(): readonly CaptionView[] {
-  const foreseen = useLookahead((state) => state.beats);
+  const foreseen = useCluster((state) => state.lookahead.beats);
   const from = useCluster((state) => state.looking?.time);
   const story = useCluster((state) => state.story);
   const known =
@@ -52,7 +51,7 @@ export function UpcomingCaptions(): ReactNode {
   const beat = useCluster((state) => sceneOf(state)?.beat ?? null);
   // Rounded to the minute to avoid re-rendering on every frame.
   const minute = useCluster((state) => Math.ceil((sceneOf(state)?.time ?? 0) / MINUTE));
-  const until = useLookahead((state) => state.until);
+  const until = useCluster((state) => state.lookahead.until);
   const next = useUpcomingCaptions().filter(({ id }) => id !== beat?.id);
   const told = beat && formatCaption(beat);
   const { next: title, now, nothing, soon } = consoleMessages();

@@ -12,7 +12,7 @@ import {
   type BridgeOffer,
 } from "../../worker/protocol/bridge";
 import { setAddress } from "./address";
-import { useClasses } from "./classes";
+import { classOffered } from "./classes";
 import { bridgeChanged } from "./cluster-store";
 import { sendToWorker } from "./worker-connection";
 
@@ -93,7 +93,7 @@ export async function joinBridge(): Promise<void> {
     if (fresh === undefined) loadStoredOffer();
     else localStorage.setItem(OFFER_STORAGE_KEY, JSON.stringify(fresh));
   } catch {}
-  useClasses.setState({ offer: offer?.class ?? null });
+  classOffered(offer?.class ?? null);
   if (offer === undefined) bridgeChanged({ status: "locked" });
   else await sendToWorker({ t: "bridge", origin: location.origin, offer }).catch(() => undefined);
 }

@@ -14,6 +14,9 @@ export interface Classes {
 
 export const useClasses = create<Classes>()(() => ({ offer: null, console: false, ours: false }));
 
+export const classOffered = (offer: ClassOffer | null): void => useClasses.setState({ offer });
+export const ownConsoleOpened = (): void => useClasses.setState({ console: true, ours: true });
+export const ownConsoleHandled = (): void => useClasses.setState({ ours: false });
 export const awaitConsole = (): void => onConsole(() => useClasses.setState({ console: true }));
 
 /** True on a student's page, which the class server marks with a meta tag. */

@@ -3,7 +3,7 @@ import { createContext, useContext } from "react";
 import { createStore, useStore } from "zustand";
 import type { StoreApi } from "zustand";
 import { DEFAULT_CLUSTER } from "../../sim/cluster/default-cluster";
-import type { Fatal, Snapshot } from "../../worker/client/client";
+import type { Fatal, LookaheadUpdate, Snapshot } from "../../worker/client/client";
 import type {
   BranchesView,
   BridgeState,
@@ -40,6 +40,8 @@ export interface ClusterState {
   readonly branches: BranchesView;
   /** All captions so far, oldest first. */
   readonly story: readonly CaptionView[];
+  /** The upcoming beats if the user does nothing, and the time up to which they are known. */
+  readonly lookahead: Omit<LookaheadUpdate, "t">;
   /** Incremented whenever the session is replaced. */
   readonly session: number;
   /** Number of history entries that the session was opened with. */
@@ -75,6 +77,7 @@ const STOPPED: ClockView = {
   marks: [],
 };
 
+const NO_LOOKAHEAD = { beats: [], until: 0 };
 const NO_BRANCHES: BranchesView = { current: 0, branches: [], done: 0, last: null };
 
 export const DEFAULT_CONFIG: ClusterConfig = DEFAULT_CLUSTER;
@@ -89,6 +92,7 @@ const mainStore = createStore<ClusterState>()(() => ({
   looking: null,
   branches: NO_BRANCHES,
   story: [],
+  lookahead: NO_LOOKAHEAD,
   session: 0,
   given: 0,
   epoch: 0,
@@ -145,7 +149,8 @@ const { setState: set, getState: get } = mainStore;
 
 export const sessionStarted = (): void =>
   set({ session: get().session + 1, given: 0, branches: NO_BRANCHES });
-export const sessionOpened = (): void => set({ session: get().session + 1, given: get().clock.done });
+export const sessionOpened = (): void =>
+  set({ session: get().session + 1, given: get().clock.done, lookahead: NO_LOOKAHEAD });
 
 /** Blocks actions on the old cluster. @returns a function to call if the session cannot be opened */
 export function openingBegan(): () => void {
@@ -164,6 +169,7 @@ export function workerStarted(config: ClusterConfig, recovered: boolean): void {
     fatal: null,
     silent: false,
     reached: 0,
+    lookahead: NO_LOOKAHEAD,
     looking: null,
     rewinding: 0,
   });
@@ -172,6 +178,7 @@ export function workerStarted(config: ClusterConfig, recovered: boolean): void {
 export const workerFailed = (fatal: Fatal): void => set({ status: "broken", fatal });
 export const silenceChanged = (silent: boolean): void => set({ silent });
 export const replayReached = (reached: number): void => set({ reached });
+export const lookaheadChanged = (lookahead: LookaheadUpdate): void => set({ lookahead });
 export const bridgeChanged = (bridge: BridgeState): void => set({ bridge });
 export const branchesChanged = (branches: BranchesView): void => set({ branches });
 export const precomputedSceneShown = (precomputed: boolean): void => set({ precomputed });

@@ -200,5 +200,5 @@ async function begin(of: LeaderState): Promise<void> {
 /** Detaches from the leader, as any action on the cluster also does. */
 export const stopFollowing = (): Promise<unknown> => ask({ t: "alone" });
 
-/** Starts or stops the cluster that runs ahead for `useLookahead`. */
+/** Starts or stops the cluster that runs ahead to find the upcoming beats. */
 export const enableLookahead = (on: boolean): Promise<unknown> => ask({ t: "foresee", on });

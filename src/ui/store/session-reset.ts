@@ -1,13 +1,11 @@
 /**
- * Clears the page's state when its session or worker is replaced. State that only waits for a response, such as
- * pending replicas or a drain, ends with its request, which the client rejects with `RewoundError`.
+ * Clears the page's state when its session is replaced. State that only waits for a response, such as pending
+ * replicas or a drain, ends with its request, which the client rejects with `RewoundError`.
  */
-import type { ClusterConfig } from "../../worker/protocol/protocol";
-import { sessionOpened, sessionStarted, useCluster, workerStarted } from "./cluster-store";
+import { sessionOpened, sessionStarted, useCluster } from "./cluster-store";
 import { clearDemonstration } from "./demonstration";
 import { forgetRecordings } from "./displayed-scene";
 import { clearKubectlNotes } from "./kubectl-log";
-import { resetLookahead } from "./lookahead";
 import { resetNavigation } from "./navigation";
 import { forgetHistory } from "./session-history";
 import { forgetEnteredScenario, resetPlayback } from "./time-navigation";
@@ -23,7 +21,6 @@ export function resetSession(cause: "started" | "opened"): void {
   if (useCluster.getState().session > 0) resetNavigation();
   resetPlayback();
   forgetEnteredScenario();
-  resetLookahead();
   clearKubectlNotes();
   clearDemonstration();
   for (const reset of featureResets) reset();
@@ -31,10 +28,4 @@ export function resetSession(cause: "started" | "opened"): void {
   forgetRecordings();
   forgetHistory();
   sessionStarted();
-}
-
-/** Clears the previous worker's state. A recovery continues the session, so it clears nothing else. */
-export function resetWorkerState(config: ClusterConfig, isRecovery: boolean): void {
-  resetLookahead();
-  workerStarted(config, isRecovery);
 }

@@ -5,18 +5,19 @@ import { joinBridge } from "./bridge";
 import {
   bridgeChanged,
   DEFAULT_CONFIG,
+  lookaheadChanged,
   openingBegan,
   precomputedSceneShown,
   replayReached,
   silenceChanged,
   useCluster,
   workerFailed,
+  workerStarted,
 } from "./cluster-store";
 import { requireCodeConsent, sandboxHandler } from "./code-consent";
-import { setLookahead } from "./lookahead";
 import { onBranches, onRecordedFrames, onFrame, onSnapshot } from "./displayed-scene";
 import { mirrorBranches, mirrorHistory } from "./session-history";
-import { resetSession, resetWorkerState } from "./session-reset";
+import { resetSession } from "./session-reset";
 import { dequeueActions, flushDeferredActions, setUpcomingCluster } from "./startup-progress";
 import { emitTerminalEvents } from "./terminal-events";
 import { connectWorker, markDisconnected, sendToWorker } from "./worker-connection";
@@ -138,7 +139,7 @@ export function restartWorker(
     film: onRecordedFrames,
     silent: silenceChanged,
     reached: replayReached,
-    foreseen: setLookahead,
+    foreseen: lookaheadChanged,
     fatal(fatal) {
       markDisconnected();
       workerFailed(fatal);
@@ -146,7 +147,7 @@ export function restartWorker(
     bridge: bridgeChanged,
     sandbox: sandboxHandler,
   });
-  resetWorkerState(config, first.t === "recover");
+  workerStarted(config, first.t === "recover");
   // Real clients connect to the leader's cluster, not to a follower's.
   if (first.t !== "follow") void joinBridge();
   return sendToWorker(first);

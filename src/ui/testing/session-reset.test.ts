@@ -7,10 +7,9 @@ import { contextOf } from "../actions/registry";
 import { scaleBy, usePendingReplicas } from "../actions/scaling";
 import { navigateTo, useBrowsing } from "../browser/browsing";
 import { cachedOutputOf } from "../lessons/lesson-shell";
-import { currentScene, DEFAULT_CONFIG, useCluster } from "../store/cluster-store";
+import { currentScene, DEFAULT_CONFIG, lookaheadChanged, useCluster } from "../store/cluster-store";
 import { demonstrate, onDemonstration } from "../store/demonstration";
 import { noteKubectl, onKubectlNotes } from "../store/kubectl-log";
-import { setLookahead, useLookahead } from "../store/lookahead";
 import { isLayerOpen } from "../store/navigation";
 import { openBreakQuestion, useScenarios } from "../store/scenarios";
 import { recoverSession } from "../store/session-recovery";
@@ -58,10 +57,10 @@ it.each([
 describe.each(REPLACEMENTS)("%s", (_, replace) => {
   it("clears the browser and the lookahead", async () => {
     await navigateTo({ url: "http://nowhere.invalid/" });
-    setLookahead({ t: "foreseen", beats: [], until: 1 });
+    lookaheadChanged({ t: "foreseen", beats: [], until: 1 });
     expect(useBrowsing.getState().page).not.toBeNull();
     await replace();
-    expect([useBrowsing.getState().page, useLookahead.getState().until]).toEqual([null, 0]);
+    expect([useBrowsing.getState().page, useCluster.getState().lookahead.until]).toEqual([null, 0]);
   });
 
   it("closes a confirmation, which would apply to the new cluster's machine of that name", async () => {
