@@ -1,9 +1,12 @@
 /** Lists names in a sentence whose length must not grow with the cluster. */
+import { compareText } from "../shared/text/compare";
 
 const MAX_LISTED_NAMES = 3;
 
-/** Puts worker-2 before worker-10. */
-const compareNames = (a: string, b: string): number => a.localeCompare(b, "en", { numeric: true });
+const padNumbers = (name: string): string => name.replaceAll(/\d+/g, (digits) => digits.padStart(20, "0"));
+
+/** Puts worker-2 before worker-10. Avoids `localeCompare`, whose first call blocks the page to load a collator. */
+const compareNames = (a: string, b: string): number => compareText(padNumbers(a), padNumbers(b));
 
 /**
  * @param and the language's conjunction
