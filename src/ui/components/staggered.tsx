@@ -1,6 +1,6 @@
 /** Mounts components one per task, so that slow devices stay responsive while the page opens. */
 import { useEffect, useState } from "react";
-import type { ReactNode } from "react";
+import type { PropsWithChildren, ReactNode } from "react";
 import { flushSync } from "react-dom";
 import { create } from "zustand";
 
@@ -39,21 +39,26 @@ export async function whenAllMounted(): Promise<void> {
   while (isAnyLeft());
 }
 
-interface StaggeredProps {
-  readonly children: ReactNode;
+interface StaggerOptions {
   /** Mount after all others, regardless of position. */
   readonly last?: boolean;
 }
 
-/** Mounts its children after those that come earlier in the page. */
-export function Staggered({ children, last = false }: StaggeredProps): ReactNode {
+/** Turns true in a task of its own, once `isNeeded` is true and earlier mounts are done. */
+export function useStaggered(isNeeded: boolean, { last = false }: StaggerOptions = {}): boolean {
   const [isMounted, setMounted] = useState(false);
   useEffect(() => {
+    if (!isNeeded) return;
     const mount = (): void => setMounted(true);
     const queue = last ? lowPriority : waiting;
     queue.add(mount);
     scheduleNext();
     return () => void queue.delete(mount);
-  }, [last]);
-  return isMounted ? children : null;
+  }, [isNeeded, last]);
+  return isMounted;
+}
+
+/** Mounts its children after those that come earlier in the page. */
+export function Staggered({ children, ...options }: PropsWithChildren<StaggerOptions>): ReactNode {
+  return useStaggered(true, options) ? children : null;
 }

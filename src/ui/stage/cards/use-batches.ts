@@ -1,12 +1,13 @@
 import { useEffect, useMemo, useState } from "react";
+import { useStaggered } from "../../components/staggered";
 
 /** Cards added per frame. Covers a small cluster; 60 at once would block the page. */
 const BATCH_SIZE = 14;
 
-/** Reveals a long list incrementally, one batch per frame. */
+/** Reveals a long list incrementally, one batch per frame. The first does not share a task with its container. */
 export function useBatches<T>(all: readonly T[]): T[] {
   const [shown, setShown] = useState(0);
-  const now = Math.min(all.length, shown + BATCH_SIZE);
+  const now = useStaggered(all.length > 0) ? Math.min(all.length, shown + BATCH_SIZE) : 0;
   useEffect(() => {
     if (now === shown) return;
     let timer: ReturnType<typeof setTimeout> | undefined;

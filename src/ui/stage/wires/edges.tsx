@@ -1,10 +1,11 @@
 /** The wires as edges of React Flow. */
-import type { Edge, EdgeProps } from "@xyflow/react";
+import { useStore, type Edge, type EdgeProps } from "@xyflow/react";
 import { clsx } from "clsx";
 import { memo, useMemo } from "react";
 import type { ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
 import type { PodView } from "../../../worker/protocol/protocol";
+import { useStaggered } from "../../components/staggered";
 import { currentScene, sceneOf, useCluster } from "../../store/cluster-store";
 import { symbolMark } from "../../store/entity-mark";
 import { svgPath } from "../layout/geometry";
@@ -66,15 +67,18 @@ function edgeOf(wire: Wire): WireEdge {
 }
 
 export function useEdges(layout: StageLayout, picture: StageGeometry): WireEdge[] {
+  const hasNodes = useStore((state) => state.nodes.length > 0);
+  const isMounted = useStaggered(hasNodes, { last: true });
   const control = useMemo(() => controlWires(layout).map(edgeOf), [layout]);
   const services = useCluster(
     useShallow((state) => picture.shown.map(({ id }) => sceneOf(state)?.services[id])),
   );
   return useMemo(() => {
+    if (!isMounted) return [];
     const endpointsOf = (id: string): PodView[] =>
       services
         .find((service) => service?.id === id)
         ?.pods?.flatMap((uid) => currentScene()?.pods[uid] ?? []) ?? [];
     return [...control, ...serviceWires(picture, endpointsOf).map(edgeOf)];
-  }, [control, picture, services]);
+  }, [isMounted, control, picture, services]);
 }
