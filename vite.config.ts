@@ -100,8 +100,9 @@ export default defineConfig({
       input: { index: "index.html", "service-worker": "src/ui/app/service-worker.ts" },
       output: {
         // Bundle all startup code in one chunk, since many small ones load serially on a slow connection.
+        // A group includes the static imports of its modules. React DOM is startup code that is imported dynamically.
         codeSplitting: {
-          groups: [{ name: "page", tags: ["$initial"], test: /^(?!.*\/service-worker\.ts$)/ }],
+          groups: [{ name: "page", test: /[\\/](?:index\.html|react-dom[\\/]client\.js)$/ }],
         },
         entryFileNames: ({ name }) => (name === "service-worker" ? "[name].js" : "assets/[name]-[hash].js"),
       },

@@ -59,6 +59,12 @@ test("the worker and the fonts are requested after the stage's code", async ({ p
   await expect.poll(() => deferred().length).toBeGreaterThan(1);
 });
 
+test("the first render needs no script besides the entry chunk", async ({ page }) => {
+  await hold(page, /\/assets\/(?!index-).*\.js$/);
+  await page.goto("/", { waitUntil: "commit" });
+  await expect(page.locator("main").getByRole("progressbar")).toBeVisible();
+});
+
 test("early actions wait visibly, then run in order", async ({ page }) => {
   const release = await hold(page, WORKER);
   await page.goto("/");

@@ -1,12 +1,11 @@
 import { lazy, startTransition, StrictMode } from "react";
 import type { ReactNode } from "react";
-import { createRoot } from "react-dom/client";
 import { assertDefined } from "./shared/assert";
 import { initLanguage, useLanguage } from "./ui/actions/language";
 import { App } from "./ui/app/app";
 import { automation, stageReady } from "./ui/app/automation";
 import { startFirstSession } from "./ui/app/first-session";
-import { stagePreloaded } from "./ui/app/machines-view";
+import { preloadStage } from "./ui/app/machines-view";
 import { registerServiceWorker } from "./ui/app/offline";
 import { claimClients, joinBridge } from "./ui/store/bridge";
 import { awaitConsole, followsClass } from "./ui/store/classes";
@@ -44,12 +43,7 @@ const FollowingPage = lazy(async () => {
   }
 });
 
-const languageLoaded = initLanguage();
-/** The worker and the fonts are fetched only after this, so that the first picture has all the bandwidth. */
-const firstPictureLoaded = Promise.all([languageLoaded, stagePreloaded]);
-void firstPictureLoaded.then(() => document.documentElement.removeAttribute("data-system-fonts"));
-
-function beginStage(): void {
+function beginStage(firstPictureLoaded: Promise<unknown>): void {
   deferWorkerUntil(firstPictureLoaded);
   startFirstSession();
   window.addEventListener("focus", claimClients);
@@ -62,7 +56,6 @@ function beginStage(): void {
   // Cache for offline use after the stage has opened. The page also works if storage is denied.
   void stageReady.then(registerServiceWorker).catch(() => undefined);
 }
-if (!follows) beginStage();
 
 /** Changing the language remounts everything, so lasting state belongs in the stores. */
 function Page(): ReactNode {
@@ -70,14 +63,25 @@ function Page(): ReactNode {
   return follows ? <FollowingPage key={language} /> : <App key={language} />;
 }
 
-const root = createRoot(assertDefined(document.getElementById("root"), "index.html has no #root"));
-// Render in a transition, so that the large first render does not block slow phones.
-void languageLoaded.then(() =>
+async function start(): Promise<void> {
+  const languageLoaded = initLanguage();
+  // The worker and the fonts are fetched only after this, so that the first picture has all the bandwidth.
+  const firstPictureLoaded = Promise.all([languageLoaded, preloadStage()]);
+  void firstPictureLoaded.then(() => document.documentElement.removeAttribute("data-system-fonts"));
+  if (!follows) beginStage(firstPictureLoaded);
+  // React DOM is in this chunk (see vite.config.ts). The dynamic import only moves its evaluation to another task.
+  await new Promise((resolve) => setTimeout(resolve));
+  const [{ createRoot }] = await Promise.all([import("react-dom/client"), languageLoaded]);
+  const root = createRoot(assertDefined(document.getElementById("root"), "index.html has no #root"));
+  // Render in a transition, so that the large first render does not block slow phones.
   startTransition(() =>
     root.render(
       <StrictMode>
         <Page />
       </StrictMode>,
     ),
-  ),
-);
+  );
+}
+
+// With DevTools attached, each request records a stack trace. From top-level code, V8 reparses the bundle for it.
+queueMicrotask(() => void start());

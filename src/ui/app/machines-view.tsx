@@ -16,10 +16,8 @@ export const SMALL = "(width < 640px), (height < 480px) and (width < 1000px)";
 
 /** Phones have their own stage, so the large one is preloaded only on larger screens. */
 const loadStage = () => import("../stage/stage");
-export const stagePreloaded: Promise<unknown> =
-  typeof matchMedia === "function" && !matchMedia(SMALL).matches
-    ? loadStage().catch(() => undefined)
-    : Promise.resolve();
+export const preloadStage = async (): Promise<unknown> =>
+  matchMedia(SMALL).matches || loadStage().catch(() => undefined);
 const Stage = lazyComponent(() => loadStage().then((m) => m.Stage));
 const TwinRow = lazyComponent(() => import("./twin-mark").then((m) => m.TwinRow));
 
