@@ -1,12 +1,16 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { RewoundError, startClient, type ClientHandlers, type ClusterClient } from "./client";
 
-const worker = { postMessage: vi.fn(), terminate: vi.fn(), onerror: vi.fn() };
+const worker = { postMessage: vi.fn(), terminate: vi.fn(), onerror: vi.fn(), onmessage: vi.fn() };
 vi.mock("./start-worker", () => ({ startWorker: () => worker }));
 vi.stubGlobal("document", new EventTarget());
 
-// These tests deliver no message, so no other handler is called.
-const handlers = { fatal: vi.fn(), sandbox: { needsConsent: () => false } } as unknown as ClientHandlers;
+// These tests deliver only replies, so no other handler is called.
+const handlers = {
+  fatal: vi.fn(),
+  silent: vi.fn(),
+  sandbox: { needsConsent: () => false },
+} as unknown as ClientHandlers;
 
 let client: ClusterClient;
 let failure: Promise<unknown>;
@@ -23,9 +27,21 @@ it("cancels pending requests when the page ends the worker", async () => {
   expect(await failure).toBeInstanceOf(RewoundError);
 });
 
+function openWhileResponding(outcome: object): void {
+  client.send({ t: "open", text: "" }).catch(() => undefined);
+  const [request, opening] = worker.postMessage.mock.calls.slice(-2).map(([{ id }]) => id);
+  worker.onmessage({ data: { t: "reply", id: request, ok: true, value: { status: 200 } } });
+  worker.onmessage({ data: { t: "reply", id: opening, ...outcome } });
+}
+
 it("cancels API requests when a session opens, so that no follow-up request reaches it", async () => {
-  client.send({ t: "open", text: "{}" }).catch(() => undefined);
-  expect(await Promise.race([failure, new Promise(setImmediate)])).toBeInstanceOf(RewoundError);
+  openWhileResponding({ ok: true });
+  expect(await failure).toBeInstanceOf(RewoundError);
+});
+
+it("delivers API responses when the session to open is invalid", async () => {
+  openWhileResponding({ ok: false, error: "not a session" });
+  expect(await failure).toEqual({ status: 200 });
 });
 
 it("fails pending requests when the worker crashes", async () => {

@@ -90,8 +90,8 @@ export interface ClusterClient {
   readonly close: () => void;
 }
 
-/** Requests that, if valid, move the cluster to another instant or replace it. */
-const SEEK_REQUESTS: ReadonlySet<PageRequest["t"]> = new Set(["undo", "restart", "go", "open"]);
+/** Requests that, if valid, move the cluster to another instant. */
+const SEEK_REQUESTS: ReadonlySet<PageRequest["t"]> = new Set(["undo", "restart", "go"]);
 
 interface PendingRequest {
   readonly t: PageRequest["t"];
@@ -108,6 +108,21 @@ function rejectApiRequests(pending: Map<number, PendingRequest>): void {
     if (t !== "request") continue;
     pending.delete(id);
     reject(new RewoundError("time goes back to before this was asked"));
+  }
+}
+
+/**
+ * Holds back API responses while a session opens, so that no follow-up request reaches it. If the text is invalid,
+ * they are delivered after all.
+ */
+function holdApiResponses(pending: Map<number, PendingRequest>, opening: Promise<unknown>): void {
+  for (const [id, { t, resolve, reject }] of pending) {
+    if (t !== "request") continue;
+    const settled = opening.then(
+      () => reject(new RewoundError("another session was opened")),
+      () => undefined,
+    );
+    pending.set(id, { t, reject, resolve: (value) => void settled.then(() => resolve(value)) });
   }
 }
 
@@ -226,15 +241,17 @@ export function startClient(handlers: ClientHandlers): ClusterClient {
   };
 
   return {
-    send(request) {
+    send<R extends PageRequest>(request: R) {
       if (closed) return Promise.reject(new Error("the worker is not running"));
       const id = nextId++;
       const { t } = request;
       if (SEEK_REQUESTS.has(t)) rejectApiRequests(pending);
-      return new Promise((resolve, reject) => {
+      const reply = new Promise<ReplyTo<R>>((resolve, reject) => {
         pending.set(id, { t, resolve: resolve as PendingRequest["resolve"], reject });
         post({ id, request, needsConsent: handlers.sandbox.needsConsent() });
       });
+      if (t === "open") holdApiResponses(pending, reply);
+      return reply;
     },
     close: () => close(new RewoundError("the worker was ended")),
   };
