@@ -253,7 +253,7 @@ const pageActions: readonly Action[] = [
     group: "view",
     label: () => text.top.lessons,
     enabled: () => !followsClass(),
-    perform: () => toggleLayer({ name: "lesson" }),
+    perform: () => openLayer({ name: "lesson" }),
   },
   { id: "controller", group: "view", label: () => text.top.controller, perform: () => writeController() },
   {

@@ -61,10 +61,12 @@ export function failureOf(response: WorkerApiResponse): string | undefined {
 
 const reasonOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
-/** Requests cancelled by a rewind are expected to fail, and get no toast. */
-function toastFailure(label: string, error: unknown): void {
-  if (!(error instanceof RewoundError)) toast("bad", text.toast.failed(label), reasonOf(error));
+/** Requests that a rewind or another session cancelled are expected to fail, and get no toast. */
+export function toastError(title: string, error: unknown): void {
+  if (!(error instanceof RewoundError)) toast("bad", title, reasonOf(error));
 }
+
+const toastFailure = (label: string, error: unknown): void => toastError(text.toast.failed(label), error);
 
 /** Sends a request and shows a toast on failure. Resolves to the response, or undefined if there was none. */
 export async function requestOrToast(

@@ -2,7 +2,7 @@ import { useEffect } from "react";
 import { useCluster } from "../store/cluster-store";
 import { navigate } from "../store/navigation";
 
-/** Reports user actions and branch changes to the inside view's reducer. A follower mirrors its leader instead. */
+/** Reports user actions and branch changes to the navigation reducer. A follower mirrors its leader instead. */
 export function useHistoryEvents(): void {
   useEffect(
     () =>

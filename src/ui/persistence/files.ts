@@ -1,7 +1,8 @@
 /** Entry point for dropped or picked files. Detects each file's type from its content. */
 import { persistenceMessages } from "../../i18n/persistence";
+import { toastError } from "../actions/requests";
 import { openLayer } from "../store/navigation";
-import { setPendingLesson, toast } from "../store/ui-store";
+import { setPendingLesson } from "../store/ui-store";
 import { decode } from "./decode";
 import { openWithConsent } from "./sensitive-content";
 import { uploadFiles, uploadFolders, isManifest, type TextFile } from "./manifests";
@@ -74,13 +75,8 @@ export function openFiles(files: Iterable<File>): void {
 
 const cannotOpen =
   (names: string) =>
-  (error: unknown): void => {
-    toast(
-      "bad",
-      persistenceMessages().notOpened(names),
-      error instanceof Error ? error.message : String(error),
-    );
-  };
+  (error: unknown): void =>
+    toastError(persistenceMessages().notOpened(names), error);
 
 /** Limits the file names listed in an error toast. */
 const MAX_NAMES = 3;

@@ -1,8 +1,8 @@
 /** Opens the page's link and starts autosave. */
 import { persistenceMessages } from "../../i18n/persistence";
+import { toastError } from "../actions/requests";
 import { hasLesson, hasSession, setAddress } from "../store/address";
 import { openLayer } from "../store/navigation";
-import { toast } from "../store/ui-store";
 import { takeTwin } from "../store/bridge";
 import { openSession } from "../store/session-startup";
 import { setUpcomingCluster } from "../store/startup-progress";
@@ -23,14 +23,14 @@ async function openFromUrl(): Promise<boolean> {
       return true;
     }
   } catch (error) {
-    toast("bad", persistenceMessages().badLink, error instanceof Error ? error.message : String(error));
+    toastError(persistenceMessages().badLink, error);
   }
   if (!hasSession(hash)) return false;
   try {
     await openLink(hash, openWithConsent);
     return true;
   } catch (error) {
-    toast("bad", persistenceMessages().badLink, error instanceof Error ? error.message : String(error));
+    toastError(persistenceMessages().badLink, error);
     return false;
   } finally {
     // A later reload must not revert to the link's version of the session.

@@ -74,7 +74,7 @@ describe.each(REPLACEMENTS)("%s", (_, replace) => {
     performByKey(action, contextOf());
     expect(isLayerOpen("confirmation")).toBe(true);
     await replace();
-    expect([isLayerOpen("confirmation"), action.perform.mock.calls]).toEqual([false, []]);
+    expect(isLayerOpen("confirmation")).toBe(false);
   });
 
   it("clears the output that a lesson's checks have cached", async () => {

@@ -184,9 +184,10 @@ export const sidePanelOf = (state: NavigationState): SidePanel["name"] | undefin
 
 export const dockTabOf = (state: NavigationState): DockTab | null => findLayer(state, "dock")?.tab ?? null;
 
-/** The layers that a key or button closes, bottom first. The dock stays open while it replaces the stage. */
+/** The layers that a key or button closes, bottom first. Esc keeps the dock while it replaces the stage. */
 export const layersClosedBy = (state: NavigationState, by: "escape" | "back"): readonly Layer[] =>
   state.layers.filter(
     ({ name }) =>
-      (LAYER_RULES[name].closedBy ?? by) === by && !(name === "dock" && hasLayer(state, "terminal")),
+      (LAYER_RULES[name].closedBy ?? by) === by &&
+      !(by === "escape" && name === "dock" && hasLayer(state, "terminal")),
   );
