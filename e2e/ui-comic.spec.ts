@@ -140,8 +140,9 @@ for (const address of ["present=1&lesson=01-want-three-have-three", "lang=de"]) 
         expect(await lies(), `${name} at ${screen.width}`).toEqual([]);
         if (name === "endless") continue;
         // What would be cut off is a line.
-        const [all, seen] = await said.evaluate((p) => [p.scrollHeight, p.clientHeight] as const);
-        expect(all / seen, `${name} at ${screen.width} is whole`).toBeLessThan(1.25);
+        // Polled, because the greeting is replaced when the lesson arrives.
+        const overflow = (): Promise<number> => said.evaluate((p) => p.scrollHeight / p.clientHeight);
+        await expect.poll(overflow, `${name} at ${screen.width} is whole`).toBeLessThan(1.25);
       }
     }
   });

@@ -80,14 +80,20 @@ function StagePanels(): ReactNode {
       <WhenStatus status="running">
         <SymbolTooltip />
       </WhenStatus>
-      {legend && overlay(<Legend />)}
-      {inspected && overlay(<Inspector key={`${inspected.kind}:${inspected.id}`} entity={inspected} />)}
+      {(legend || inspected) && (
+        <div className="panels">
+          {legend && area(<Legend />)}
+          {inspected && area(<Inspector key={`${inspected.kind}:${inspected.id}`} entity={inspected} />)}
+        </div>
+      )}
     </>
   );
 }
 
 /** An embedded frame needs page width for two columns. */
 const FRAMED = "(width < 1000px)";
+/** Here the cards have no column, or an editor may cover the grid, so toasts go below it. */
+const NARROW = "(width < 1000px), (orientation: portrait)";
 /** An ordinary window at 400% zoom. No phone is this small. */
 const ENLARGED = "(width < 340px) and (height < 400px)";
 
@@ -150,6 +156,7 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
   const taught = hasLesson || building;
   // In narrow windows the browser panel covers the stage, and the terminal stays visible.
   const isTight = useMedia(`(width < ${taught || writing ? 1500 : 900}px)`);
+  const isNarrow = useMedia(NARROW);
   const watched = useClasses(({ offer, console }) => offer !== null || console);
   return (
     <div
@@ -173,9 +180,9 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
       <div className="work">
         {writing && overlay(<ControllerPane />)}
         <div className="relative flex min-w-0 flex-1 flex-col">
-          {hasStage && isDiagram(view) && <ViewBar withExport={present || embedded || top !== undefined} />}
           {writing && part(<TestRunBar />)}
-          <main className="relative min-h-0 flex-1">
+          <main className="stage-grid flex-1">
+            {hasStage && isDiagram(view) && <ViewBar withExport={present || embedded || top !== undefined} />}
             {showsResults ? (
               area(results)
             ) : (
@@ -192,8 +199,10 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
             </WhenStatus>
             <UnresponsiveNote />
             {browsing && isTight && overlay(<BrowserPanel />)}
+            {touring && overlay(<Tour />)}
+            {!small && hasStage && !isInside && !touring && view !== "what-if" && <FloatingActions />}
+            {!taught && !isNarrow && <Toasts />}
           </main>
-          {touring && overlay(<Tour />)}
           <Dock captioned={hasStage && !small && !present && !isInside && !touring} />
         </div>
         <div id="editor-place" className="editor-place">
@@ -208,9 +217,8 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
             {!small && hasStage && <SideBelow />}
           </div>
         )}
-        {!small && hasStage && !isInside && <FloatingActions />}
       </div>
-      {!taught && <Toasts />}
+      {!taught && isNarrow && <Toasts />}
       <TransportBar>
         {(present || small) && !embedded && <ConnectMark />}
         {aside ?? (watched && !embedded && part(<ClassButtons />))}

@@ -13,12 +13,16 @@ export function Page(): ReactNode {
     <>
       <Console
         stage={
-          <Stage>
-            <Caption />
-          </Stage>
+          <div className="stage-grid h-full">
+            <Stage>
+              <Caption />
+            </Stage>
+          </div>
         }
       />
-      <Toasts />
+      <div className="fixed right-0 bottom-16 z-50 w-80">
+        <Toasts />
+      </div>
     </>
   );
 }

@@ -21,7 +21,7 @@ function Note({ toast }: { readonly toast: Toast }): ReactNode {
   return (
     <FloatingCard
       className={clsx(
-        "pointer-events-auto grid max-h-[30vh] grid-cols-[1fr_auto] gap-x-1.5 overflow-auto p-[9px_8px_10px_13px]",
+        "grid grid-cols-[1fr_auto] gap-x-1.5 shadow-none! p-[9px_8px_10px_13px]",
         "border-l-3 border-l-pull data-[tone=bad]:border-l-(--crash)",
       )}
       data-tone={tone}

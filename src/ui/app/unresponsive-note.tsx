@@ -2,6 +2,7 @@
 import type { ReactNode } from "react";
 import { text } from "../../i18n/text";
 import { lazyExtra } from "../components/lazy-extra";
+import { FloatingCard } from "../components/card";
 import { useCluster } from "../store/cluster-store";
 import { RecoveryButtons } from "./recovery-buttons";
 
@@ -13,8 +14,8 @@ export function UnresponsiveNote(): ReactNode {
   const silent = useCluster((state) => state.silent);
   if (!silent) return null;
   return (
-    <div
-      className="panel absolute left-1/2 top-4 z-40 grid w-[560px] max-w-[94vw] -translate-x-1/2 gap-3 p-5"
+    <FloatingCard
+      className="z-40 m-2 grid w-[560px] max-w-[94%] gap-3 justify-self-center p-5 [grid-area:notes]"
       role="alert"
       data-silence
     >
@@ -22,6 +23,6 @@ export function UnresponsiveNote(): ReactNode {
       <p className="text-mut">{text.silence.text}</p>
       <ControllerRecovery />
       <RecoveryButtons words={text.silence} />
-    </div>
+    </FloatingCard>
   );
 }

@@ -2,7 +2,6 @@
 import { useEffect, useRef } from "react";
 import type { ReactNode } from "react";
 import { CloseButton } from "../components/button";
-import { FloatingCard } from "../components/card";
 import { legend as english } from "../../i18n/en/legend";
 import { activeTranslations } from "../../i18n/text";
 import { closeLayer } from "../store/navigation";
@@ -17,10 +16,9 @@ export function Legend(): ReactNode {
     box.current?.focus();
   }, []);
   return (
-    <FloatingCard
-      as="section"
+    <section
       ref={box}
-      className="absolute top-4 left-4 z-20 max-h-[calc(100%-32px)] w-[420px] max-w-[calc(100vw-32px)] overflow-auto p-4 text-[12.5px]"
+      className="overflow-auto border-line p-4 not-last:border-b text-[12.5px]"
       data-legend
       style={{ zoom }}
       aria-labelledby="legend-title"
@@ -45,6 +43,6 @@ export function Legend(): ReactNode {
           </ul>
         </div>
       ))}
-    </FloatingCard>
+    </section>
   );
 }

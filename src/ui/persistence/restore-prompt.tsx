@@ -16,7 +16,7 @@ export function RestorePrompt(): ReactNode {
   const present = useUi((state) => state.present);
   if (!offered || begun || hasLesson || present) return null;
   return (
-    <div className="kept-offer" role="status" data-kept-offer>
+    <div className="note" role="status" data-kept-offer>
       <p className="m-0">
         <strong>{persistenceMessages().offer}</strong>
         <small>

@@ -49,13 +49,18 @@ function stageElement(): HTMLElement {
   return stage;
 }
 
+const hide = (selector: string): string => `:is(${selector}){visibility:hidden!important}`;
+
+/** These share the stage's grid, but belong in no picture. */
+const PAGE_CONTROLS = ".view-bar, .toasts, .doings-at";
+
 /** Captures the stage as it is at the time of the call. */
 export const screenshotOfStage = async (): Promise<Blob> =>
-  draw(stageElement(), stageElement().getBoundingClientRect(), "");
+  draw(stageElement(), stageElement().getBoundingClientRect(), hide(PAGE_CONTROLS));
 
 /** Interactive controls, hidden in images for slides. */
 const CONTROLS =
-  ".view-bar, .view-tools, .export, .past-note, .how, .reading, .offers, " +
+  `${PAGE_CONTROLS}, .view-tools, .export, .note, .how, .reading, .offers, ` +
   ":is(.caption, .seq-sentence) .btn, .dock-head > :not(.dock-caption)";
 
 /** Captures the view without toolbars. With `withCaption`, includes the dock if it shows the caption or the chart. */
@@ -67,7 +72,7 @@ export async function screenshotOfView(withCaption: boolean): Promise<Blob> {
   const end = withCaption
     ? (rectOf(".dock:has(#dock-gap)") ?? rectOf(".dock-head:has(.caption)"))?.bottom
     : rectOf(".stage:not(.pocket) > .caption")?.top;
-  const hidden = `:is(${CONTROLS}${withCaption ? "" : ", .caption"}){visibility:hidden!important}`;
+  const hidden = hide(withCaption ? CONTROLS : `${CONTROLS}, .caption`);
   return draw(stage.parentElement ?? stage, new DOMRect(x, y, width, (end ?? bottom) - y), hidden);
 }
 

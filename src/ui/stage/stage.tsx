@@ -28,17 +28,17 @@ const bandOf = (zoom: number): string => (zoom >= 0.8 ? "near" : zoom >= 0.5 ? "
 
 interface GraphProps {
   readonly around: RefObject<HTMLElement | null>;
-  readonly alone: boolean;
 }
 
-function Graph({ around, alone }: GraphProps): ReactNode {
-  const area = useStageArea(alone);
+function Graph({ around }: GraphProps): ReactNode {
+  const view = useRef<HTMLDivElement>(null);
+  const area = useStageArea();
   const layout = useLayout(area);
   const picture = useStageGeometry(layout);
-  const hasMasters = layout.masters.length > 0;
+  const hasMasters = area.isMeasured && layout.masters.length > 0;
   const nodes = useBatches(useMemo(() => (hasMasters ? nodesOf(picture) : []), [hasMasters, picture]));
   const edges = useEdges(layout, picture);
-  const camera = useCamera(layout, area.top);
+  const camera = useCamera(layout);
   const { row, isShown } = useRow();
   const epoch = useCluster((state) => state.epoch);
   const colours = useUi(({ theme, present }) => `${theme} ${present}`);
@@ -48,7 +48,7 @@ function Graph({ around, alone }: GraphProps): ReactNode {
     around.current?.setAttribute("data-band", band);
   }, [band, around]);
   return (
-    <>
+    <div ref={view} className="stage-view">
       <ReactFlow
         className="machines"
         data-detail={layout.detail}
@@ -84,9 +84,9 @@ function Graph({ around, alone }: GraphProps): ReactNode {
           <Volumes layout={picture} />
         </ViewportPortal>
       </ReactFlow>
-      <MessageCanvas key={`${epoch} ${colours}`} layout={picture} stage={around} />
+      <MessageCanvas key={`${epoch} ${colours}`} layout={picture} stage={view} />
       {cutting && <CutLayer layout={layout} />}
-    </>
+    </div>
   );
 }
 
@@ -105,7 +105,7 @@ export function Stage({ children, alone = false }: StageProps): ReactNode {
     <section
       ref={around}
       id="stage"
-      className="stage h-full"
+      className="stage"
       aria-label={text.stage.label}
       tabIndex={-1}
       data-inspecting={inspecting}
@@ -115,7 +115,7 @@ export function Stage({ children, alone = false }: StageProps): ReactNode {
     >
       {children}
       <ReactFlowProvider>
-        <Graph around={around} alone={alone} />
+        <Graph around={around} />
       </ReactFlowProvider>
       {!alone && <Side />}
     </section>

@@ -64,6 +64,9 @@ function canRepair(state: ClusterState): boolean {
   return [scene.health, ...Object.values(scene.hosts)].some((one) => one.faults ?? "diskSlowdown" in one);
 }
 
+/** More buttons do not fit beside the caption. */
+const MAX_OFFERS = 2;
+
 /** After more actions than this, only the Learn menu offers the course. */
 const MAX_ACTIONS_FOR_COURSE_OFFER = 3;
 
@@ -85,7 +88,8 @@ export function Offers(): ReactNode {
   const showsRepair = useCluster(canRepair) && !isInLesson;
   const canOfferCourse = useCanOfferCourse();
   const showsCourse = useCluster(isAfterFirstActions) && canOfferCourse && !isInLesson && !followsClass();
-  if ((offers.length === 0 && !showsRepair && !showsCourse) || isCharted) return null;
+  const count = offers.length + Number(showsRepair);
+  if ((count === 0 && !showsCourse) || isCharted) return null;
   return (
     <div className="offers" role="group" aria-label={text.story.offers}>
       {showsRepair && <RepairOffer />}
@@ -94,7 +98,7 @@ export function Offers(): ReactNode {
           {label}
         </Button>
       ))}
-      {showsCourse && <CourseOffer tone="normal" />}
+      {showsCourse && count < MAX_OFFERS && <CourseOffer tone="normal" />}
     </div>
   );
 }

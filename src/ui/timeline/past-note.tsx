@@ -10,7 +10,7 @@ export function PastNote(): ReactNode {
   const time = useCluster(({ looking }) => (looking ? Math.floor(looking.time / 1e5) * 1e5 : null));
   if (time === null) return null;
   return (
-    <div className="past-note" data-past>
+    <div className="note" data-past>
       <p className="m-0">
         <strong>{text.past.title(clockText(time - opened))}</strong>
         <small>{text.past.hint}</small>

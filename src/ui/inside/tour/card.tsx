@@ -37,24 +37,21 @@ const elementOf = (id: string): Element | undefined =>
   )[0];
 
 function position(card: HTMLElement, line: SVGPathElement, actor: Element | undefined): void {
-  const [strip, band] = [".tour-strip", ".tour .band"].map((one) =>
-    document.querySelector(one)?.getBoundingClientRect(),
-  );
-  if (!strip || !band) return;
-  const area = new DOMRect(strip.x + MARGIN, strip.bottom, strip.width - 2 * MARGIN, band.y - strip.bottom);
+  // The line fills the grid area in which the card floats.
+  const view = line.ownerSVGElement?.getBoundingClientRect();
+  if (!view) return;
+  const area = new DOMRect(view.x + MARGIN, view.y, view.width - 2 * MARGIN, view.height);
   const anchor = actor?.getBoundingClientRect();
-  const avoid = [...document.querySelectorAll(".stage [data-lit], main > aside")].map((one) =>
-    one.getBoundingClientRect(),
-  );
+  const avoid = [...document.querySelectorAll(".stage [data-lit]")].map((one) => one.getBoundingClientRect());
   const box = placeCard(
     card.getBoundingClientRect(),
     area,
     anchor ?? area,
     anchor ? [anchor, ...avoid] : avoid,
   );
-  card.style.left = `${Math.round(box.x - strip.x)}px`;
-  card.style.top = `${Math.round(box.y - strip.y)}px`;
-  const ends = anchor && connector(box, anchor).map(([x, y]) => `${x - strip.x} ${y - strip.y}`);
+  card.style.left = `${Math.round(box.x - view.x)}px`;
+  card.style.top = `${Math.round(box.y - view.y)}px`;
+  const ends = anchor && connector(box, anchor).map(([x, y]) => `${x - view.x} ${y - view.y}`);
   line.setAttribute("d", ends ? `M${ends.join(" ")}` : "");
 }
 

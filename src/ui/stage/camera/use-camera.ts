@@ -10,10 +10,7 @@ const onMove: OnMove = (event) => {
   if (event) takeCamera(null);
 };
 
-export function useCamera(
-  layout: StageLayout,
-  top: number,
-): Readonly<Record<"onMove" | "onMoveEnd", OnMove>> {
+export function useCamera(layout: StageLayout): Readonly<Record<"onMove" | "onMoveEnd", OnMove>> {
   const { setViewport } = useReactFlow();
   const w = useStore((state) => state.width);
   const h = useStore((state) => state.height);
@@ -22,11 +19,11 @@ export function useCamera(
   /** The viewport is already at this position, so it is not applied again. */
   const lastUserCamera = useRef<Camera>(null);
   useEffect(() => {
-    if (!owns) void setViewport({ x: 0, y: top, zoom: layout.zoom });
+    if (!owns) void setViewport({ x: 0, y: 0, zoom: layout.zoom });
     if (!camera || camera === lastUserCamera.current) return;
     const { x, y, zoom } = cameraOnStage(layout, camera);
     void setViewport({ x: w / 2 - x * zoom, y: h / 2 - y * zoom, zoom });
-  }, [owns, camera, layout, top, w, h, setViewport]);
+  }, [owns, camera, layout, w, h, setViewport]);
   const onMoveEnd: OnMove = (event, { x, y, zoom }) => {
     if (!event || !useUi.getState().ownsCamera) return;
     lastUserCamera.current = cameraInLink(layout, { x: (w / 2 - x) / zoom, y: (h / 2 - y) / zoom, zoom });

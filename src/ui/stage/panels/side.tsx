@@ -1,29 +1,17 @@
 /** Places the ledger beside the cluster, or below a lesson so that the cluster gets the full width. */
 import type { ReactNode } from "react";
 import { sideScale, useWindowSize } from "../../hooks/use-media";
-import { useIsOpen } from "../../store/navigation";
 import { useUi } from "../../store/ui-store";
 import { entityHandlers } from "../selection/entity";
-import { captionHeight, isPortrait } from "../camera/insets";
 import { Ledger } from "./ledger";
 
 export function Side(): ReactNode {
-  const size = useWindowSize();
-  const [width = 0] = size;
+  const [width = 0, height = 0] = useWindowSize();
   const present = useUi((state) => state.present);
-  const hasCaption = !useIsOpen("dock") || present;
-  const zoom = sideScale(width);
-  if (!isPortrait(size)) {
-    return (
-      <aside className="side" style={{ zoom }}>
-        <Ledger brief={present} />
-      </aside>
-    );
-  }
-  const bottom = (hasCaption ? captionHeight(width, present) : 0) / zoom;
+  const isRow = height > width;
   return (
-    <aside className="side" data-row style={{ zoom, bottom }}>
-      <Ledger brief />
+    <aside className="side" data-row={isRow || undefined} style={{ zoom: sideScale(width) }}>
+      <Ledger brief={present || isRow} />
     </aside>
   );
 }

@@ -26,6 +26,14 @@ it("stays on screen in a small viewport", () => {
   expect(y + BAR.h).toBeLessThanOrEqual(200);
 });
 
+it("fits between two neighbours instead of covering either", () => {
+  const neighbours = [box(0, 0, 1000, 360), box(0, 360, 290, 240), box(620, 360, 380, 240)];
+  const { x, y } = placeBar(box(400, 300), BAR, AROUND, neighbours);
+  expect(x).toBeGreaterThanOrEqual(290);
+  expect(x + BAR.w).toBeLessThanOrEqual(620);
+  expect(y).toBeGreaterThanOrEqual(360);
+});
+
 it("does not move for a small improvement", () => {
   const [anchor, last] = [box(200, 300), { x: 200, y: 370 }];
   expect(placeBar(anchor, BAR, AROUND, [box(490, 370, 20)], last)).toEqual(last);

@@ -4,6 +4,8 @@ import type { Rect } from "../layout/geometry";
 const GAP = 10;
 /** Distance between candidate positions, in pixels. */
 const STEP = 8;
+/** Number of horizontal positions tried, from left of the anchor to right of it. */
+const COLUMNS = 7;
 /** Cost of one pixel of distance from the anchor, in covered square pixels. */
 const DISTANCE_COST = 12;
 
@@ -51,8 +53,13 @@ export function placeBar(
   });
   // A large anchor, such as a machine, can contain the bar.
   const isLarge = anchor.w > w && anchor.h > 3 * h;
+  // A bar that is not in line with its anchor seems to belong to the neighbour. Its buttons are at the left.
+  const offset = (bar: Rect): number =>
+    Math.max(0, anchor.x - bar.x) +
+    Math.max(0, Math.min(w, anchor.w) - GAP - overlapArea({ ...bar, y: anchor.y, h: 1 }, anchor));
   const away = (bar: Rect): number =>
-    DISTANCE_COST * distance(bar, anchor) + (isLarge ? (w * h - overlapArea(bar, anchor)) / 8 : 0);
+    DISTANCE_COST * (distance(bar, anchor) + 2 * offset(bar)) +
+    (isLarge ? (w * h - overlapArea(bar, anchor)) / 8 : 0);
   const cost = (bar: Rect): number =>
     obstacles.reduce((sum, other) => sum + other.worth * overlapArea(bar, other), away(bar));
   const end = anchor.x + anchor.w - w - GAP;
@@ -63,11 +70,14 @@ export function placeBar(
     at(anchor.x, anchor.y - h - GAP),
     at(anchor.x + GAP, anchor.y + anchor.h - h - GAP),
   ];
-  for (let y = viewport.y + GAP; y <= bottom; y += STEP)
-    for (const x of [anchor.x + GAP, end, anchor.x + anchor.w + GAP, anchor.x - w - GAP])
-      candidates.push(at(x, y));
-  const best = candidates.reduce((one, place) => (cost(place) < cost(one) ? place : one));
+  const [before, after] = [anchor.x - w - GAP, anchor.x + anchor.w + GAP];
+  const between = Array.from({ length: COLUMNS }, (_, i) => before + ((after - before) * i) / (COLUMNS - 1));
+  for (const x of [anchor.x + GAP, end, ...between])
+    for (let y = viewport.y + GAP; y < bottom + STEP; y += STEP) candidates.push(at(x, y));
+  const best = candidates
+    .map((place) => ({ ...place, cost: cost(place) }))
+    .reduce((one, other) => (other.cost < one.cost ? other : one));
   const stays = last && at(last.x, last.y);
-  const { x, y } = stays && cost(stays) <= cost(best) + (w * h) / 4 ? stays : best;
+  const { x, y } = stays && cost(stays) <= best.cost + (w * h) / 4 ? stays : best;
   return { x, y };
 }

@@ -1,9 +1,9 @@
-/** A bar with the selected entity's actions, floating beside it wherever it is rendered. */
+/** A bar with the selected entity's actions, floating as near to it as the view's grid area allows. */
 import { useEffect, useLayoutEffect, useRef, useState } from "react";
 import type { ReactNode } from "react";
 import { text } from "../../../i18n/text";
 import type { Entity } from "../../store/entity-mark";
-import { onSlowPaint, requestSlowPaint } from "../../store/ticker";
+import { onSlowPaint } from "../../store/ticker";
 import { sceneOf, useCluster } from "../../store/cluster-store";
 import { useIsOpen, useNavigation } from "../../store/navigation";
 import { placeBar, type BarPosition, type Obstacle } from "./bar-placement";
@@ -20,23 +20,30 @@ const rectOf = (element: Element): Rect => {
 
 /** Elements that the bar should not cover, because they may be read or clicked next. */
 const OBSTACLE_SELECTOR =
-  "[data-pod], [data-object], [data-process], [data-cut], .card-head > *, .outside, .lb, .health-fact, " +
-  ".service, .ledger-row, .lesson, .offers, .view-bar, .dock, .caption :is(.said, .more, .invitation, .how)";
+  "[data-pod], [data-object], [data-process], [data-cut], .card-head > *, .outside, .lb, " +
+  ".service, [data-rules], .view-tools > *, .seq-sentence, section[data-host]";
 
 /** Radius of a fingertip, in pixels. */
 const TOUCH_RADIUS = 12;
 
-/** Machine names, counts and the caption are small, but must stay visible. */
+/** The relative cost of covering an element. The first match applies, and the default is 1. */
+const COVER_COSTS = [
+  [".view-tools > *, .seq-sentence", 100],
+  [".name", 8],
+  ["[data-pod], [data-object]", 4],
+  // Prefer the background to the empty part of a machine.
+  ["section", 0.1],
+] as const;
+
 const obstacleAt = (element: Element): Obstacle => ({
   ...rectOf(element),
-  worth: element.matches(".name, .ledger-row, .caption *") ? 8 : 1,
+  worth: COVER_COSTS.find(([selector]) => element.matches(selector))?.[1] ?? 1,
 });
 
 /** The anchor's text must stay readable, even if other elements get covered. The rest of a pod may be covered. */
 function labelObstacles(anchor: Element): readonly Obstacle[] {
   // A machine's contents are obstacles already.
   if (anchor.matches("section")) return [];
-  if (anchor.matches(".ledger-row")) return [obstacleAt(anchor)];
   const words = anchor.matches("[data-pod]") ? [...anchor.children] : [anchor];
   return words.map((word) => {
     const range = document.createRange();
@@ -103,14 +110,15 @@ function AnchoredBar({ entity, onDone }: AnchoredBarProps): ReactNode {
     const pointer = pointerObstacle();
     const place = (): void => {
       const { current } = bar;
-      const container = current?.parentElement;
-      if (!current || !container) return;
+      const layer = current?.parentElement;
+      const container = current?.closest(".work");
+      if (!current || !layer || !container) return;
       const anchor = findAnchor(container, entity);
       // Hide the bar if the entity is not drawn: other views omit many, and the machines view omits most objects.
       const isAway =
         !anchor && (entity.kind === "object" || useNavigation.getState().diagram.view !== "machines");
       current.style.visibility = isAway ? "hidden" : "";
-      const bounds = rectOf(container);
+      const bounds = rectOf(layer);
       const { w, h } = rectOf(current);
       let at: BarPosition = { x: bounds.x + 16, y: bounds.y + 16 };
       if (anchor) {
@@ -134,22 +142,20 @@ function AnchoredBar({ entity, onDone }: AnchoredBarProps): ReactNode {
     place();
     // The anchor can move between frames.
     const stop = onSlowPaint(place);
-    // The description loads later, and may enlarge the bar.
+    // The description loads later and may enlarge the bar, and a panel may shrink the view.
     const observer = new ResizeObserver(place);
-    if (bar.current) observer.observe(bar.current);
+    for (const element of [bar.current, bar.current?.parentElement]) if (element) observer.observe(element);
     return () => {
       stop();
       observer.disconnect();
     };
   }, [entity]);
-  useEffect(() => {
-    window.addEventListener("resize", requestSlowPaint);
-    return () => window.removeEventListener("resize", requestSlowPaint);
-  }, []);
   return (
-    <section ref={bar} className="doings-at" aria-label={text.selection.label} onClickCapture={onDone}>
-      <Actions entity={entity} named={false} />
-    </section>
+    <div className="selection-layer">
+      <section ref={bar} className="doings-at" aria-label={text.selection.label} onClickCapture={onDone}>
+        <Actions entity={entity} named={false} />
+      </section>
+    </div>
   );
 }
 
