@@ -1,0 +1,178 @@
+/** No control is clipped or covered, in any view, with any panel. To cover a new view or panel, add a row. */
+import { expect } from "@playwright/test";
+import type { Page } from "@playwright/test";
+import { layoutProblems } from "./fixtures/layout-problems";
+import { open, runFor } from "./fixtures/page";
+import { test } from "./fixtures/tab";
+
+type Step = (page: Page) => Promise<unknown>;
+
+interface Part {
+  /** Matches once the part has loaded. */
+  readonly shows: string;
+  readonly open: Step;
+  /** Default: Escape for a panel, and the key of the Machines view for a view. */
+  readonly close?: Step;
+  /** The views in which a panel is not available. */
+  readonly notIn?: readonly string[];
+}
+
+const press =
+  (...keys: string[]): Step =>
+  async (page) => {
+    for (const key of keys) await page.keyboard.press(key);
+  };
+const click =
+  (selector: string): Step =>
+  (page) =>
+    page.locator(selector).first().click();
+/** Runs an action from the command palette, by its id. */
+const action =
+  (id: string): Step =>
+  async (page) => {
+    await page.keyboard.press("Control+k");
+    await page.getByRole("dialog").getByRole("combobox").fill(id);
+    await page.locator(`[role=option][data-value*=" ${id}"]`).first().click();
+  };
+
+const lookInside: Step = (page) => page.locator('[data-process="master-1/etcd"]').press("Enter");
+async function compare(page: Page): Promise<void> {
+  await page.getByRole("button", { name: /^(Futures|Varianten)/ }).click();
+  await page.getByRole("button", { name: /^Compare|vergleichen$/, disabled: false }).click();
+}
+const lookBack: Step = (page) =>
+  page.evaluate(() => window.kubarium.goTo(window.kubarium.scene().time - 5e6));
+const openBadLink: Step = (page) => page.evaluate(() => (location.hash = "s=1.invalid"));
+
+// prettier-ignore
+const VIEWS: Readonly<Record<string, Part>> = {
+  machines: { shows: "[data-view=machines] [data-host=worker-3]", open: press("m") },
+  objects: { shows: "[data-view=objects] [data-object]", open: press("o") },
+  sequence: { shows: "[data-view=sequence] [data-arrow]", open: press("e") },
+  list: { shows: "#outline", open: press("v") },
+  inside: { shows: ".opened", open: lookInside },
+  compare: { shows: "[data-compare]", open: compare },
+  tour: { shows: ".tour-card", open: press("g"), close: press("Escape") },
+  whatIf: { shows: ".futures", open: press("q") },
+};
+
+// prettier-ignore
+const PANELS: Readonly<Record<string, Part>> = {
+  description: { shows: ".doings", open: press("4"), notIn: ["sequence", "list", "inside", "compare", "tour", "whatIf"] },
+  inspector: { shows: "[data-inspector]", open: press("4", "i"), notIn: ["whatIf"] },
+  legend: { shows: "[data-legend]", open: press("l") },
+  browser: { shows: ".browser", open: action("browser"), close: click(".browser-bar button:last-child") },
+  dock: { shows: ".dock:not([hidden])", open: action("story"), close: click(".dock-head > button:last-child") },
+  toast: { shows: "[data-toast]", open: openBadLink, close: click("[data-toast] button") },
+  past: { shows: "[data-past]", open: lookBack, close: click("[data-past] button"), notIn: ["tour"] },
+};
+
+/** Columns that bring their own cluster, by their address. Each is checked in every view, and with the inspector. */
+const COLUMNS: Readonly<Record<string, string>> = {
+  ".lesson": "lesson=01-want-three-have-three",
+};
+
+const SCREENS = [
+  { width: 1280, height: 720, query: "present=1" },
+  { width: 1366, height: 768, query: "" },
+  { width: 390, height: 844, query: "" },
+] as const;
+
+const RESTORE_PROMPT = "[data-kept-offer]";
+const ALL_PANELS = [
+  ...Object.values(PANELS).map(({ shows }) => shows),
+  ...Object.keys(COLUMNS),
+  RESTORE_PROMPT,
+  ".doings-at, .tour-card, .tour-strip, .band",
+].join();
+
+async function load(page: Page, query: string): Promise<void> {
+  await page.goto(`/?${query}`);
+  await page.evaluate(() => Promise.all([window.kubarium.ready, document.fonts.ready]));
+}
+
+/** Leaves a second branch, a worker that is off, and a caption with its buttons. */
+async function causeFailure(page: Page): Promise<void> {
+  await page.evaluate(async () => {
+    const { kubarium } = window;
+    await kubarium.run({ type: "power-off", host: "worker-3" });
+    await kubarium.runUntil(kubarium.scene().time + 2e6);
+    await kubarium.undo();
+    await kubarium.run({ type: "power-off", host: "worker-2" });
+  });
+  await runFor(page, 60);
+}
+
+/** The time that a layout may take to settle on a busy machine. */
+const SETTLE_MS = 15_000;
+
+async function expectClean(page: Page, state: string): Promise<void> {
+  await expect
+    .configure({ soft: true })
+    .poll(() => layoutProblems(page, ALL_PANELS), { message: state, timeout: SETTLE_MS })
+    .toEqual([]);
+}
+
+async function show(page: Page, part: Part, state: string): Promise<void> {
+  await part.open(page);
+  await expect(page.locator(part.shows).first(), state).toBeAttached();
+  await expect(page.locator("main .loading:visible"), state).toHaveCount(0);
+  await expectClean(page, state);
+}
+
+async function hide(page: Page, { shows, close = press("Escape") }: Part): Promise<void> {
+  await close(page);
+  await expect(page.locator(shows).first()).toBeHidden();
+}
+
+async function checkViews(page: Page, panels: readonly string[], prefix = ""): Promise<void> {
+  for (const [viewName, view] of Object.entries(VIEWS)) {
+    await show(page, view, prefix + viewName);
+    for (const [panelName, panel] of Object.entries(PANELS)) {
+      if (!panels.includes(panelName) || panel.notIn?.includes(viewName)) continue;
+      await show(page, panel, `${prefix}${viewName} with ${panelName}`);
+      await expect(page.locator(view.shows).first(), `${viewName} stays open`).toBeAttached();
+      await hide(page, panel);
+    }
+    await (view.close ?? press("m"))(page);
+  }
+}
+
+for (const { width, height, query } of SCREENS)
+  for (const lang of ["en", "de"])
+    test(`nothing is clipped or covered at ${width}×${height} in ${lang}`, async ({ page }) => {
+      await page.setViewportSize({ width, height });
+      await load(page, `lang=${lang}&${query}`);
+      await expectClean(page, "first screen");
+      await causeFailure(page);
+      await checkViews(page, Object.keys(PANELS));
+
+      await load(page, `lang=${lang}`);
+      await page.locator(RESTORE_PROMPT).waitFor();
+      await expectClean(page, "restore prompt");
+
+      for (const [column, address] of Object.entries(COLUMNS)) {
+        await load(page, `lang=${lang}&${query}&${address}`);
+        await page.locator(column).getByRole("radio").first().check();
+        await expectClean(page, column);
+        await page.locator(`${column} .primary`).first().click();
+        await causeFailure(page);
+        await checkViews(page, ["inspector"], `${column}: `);
+      }
+    });
+
+test("the check reports a covered, a clipped and a truncated control", async ({ page }) => {
+  await open(page);
+  await page.keyboard.press("l");
+  await page.locator("[data-legend]").waitFor();
+  await expectClean(page, "unchanged");
+  for (const [css, problem] of [
+    ["[data-legend] { position: fixed; inset: auto 0 0; height: 200px }", /said .* overlaps .* "Legend/],
+    [".view-bar { translate: 600px }", /"Sequence" is clipped/],
+    [".view-bar .btn { width: 20px !important }", /"Machines" is narrower than its label/],
+  ] as const) {
+    const style = await page.addStyleTag({ content: css });
+    expect((await layoutProblems(page, ALL_PANELS)).join("\n")).toMatch(problem);
+    await style.evaluate((element: Element) => element.remove());
+  }
+});
