@@ -264,7 +264,7 @@ test("another cluster: one master, on-premises", async ({ page }) => {
 });
 
 test("what is told can be read where its animations did not arrive", async ({ page }) => {
-  await page.route(/motion-features/, (route) => route.abort());
+  await page.route(/animated-frame/, (route) => route.abort());
   await open(page);
   await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-2" }));
   await runFor(page, 1);

@@ -1,5 +1,4 @@
 /** Shows the current caption as the largest text on the screen, and announces it to screen readers. */
-import { AnimatePresence, LazyMotion, MotionConfig, m } from "framer-motion";
 import { Fragment, lazy, Suspense, useEffect, useState } from "react";
 import type { CSSProperties, ReactNode } from "react";
 import { attempt, isScalable } from "../actions/requests";
@@ -20,20 +19,32 @@ import { useIsOpen } from "../store/navigation";
 import { run } from "../store/session-transport";
 import { holdBeat } from "../store/time-navigation";
 import type { CaptionView } from "../../worker/protocol/protocol";
+import type { FrameProps } from "./animated-frame";
 import { CourseOffer } from "./course-offer";
 import { HowButton } from "./how-button";
 import { ShowGap } from "./show-gap";
 
-let featuresLoaded = false;
-/** Loads the animation features. If that fails, captions appear without animation. */
-const loadFeatures = () =>
-  import("./motion-features").then(
-    ({ features }) => {
-      featuresLoaded = true;
-      return features;
-    },
-    () => new Promise<never>(() => undefined),
-  );
+const StaticFrame = ({ beat, children }: FrameProps): ReactNode => (
+  <div key={beat?.id ?? 0} className="caption" data-caption={beat?.key ?? ""}>
+    {children}
+  </div>
+);
+
+let bestFrame = StaticFrame;
+
+/** Loads the animation, and switches to it with the next caption, since that remounts the content. */
+function Frame(props: FrameProps): ReactNode {
+  const id = props.beat?.id;
+  const [shown, setShown] = useState({ id, Component: bestFrame });
+  if (shown.id !== id) setShown({ id, Component: bestFrame });
+  useEffect(() => {
+    // If loading fails, captions appear without animation.
+    import("./animated-frame")
+      .then(({ AnimatedFrame }) => (bestFrame = AnimatedFrame))
+      .catch(() => undefined);
+  }, []);
+  return <shown.Component {...props} />;
+}
 
 /** Holds a beat as long as possible while one of its terms is explained. */
 const EXPLANATION_HOLD_MS = 60_000;
@@ -221,29 +232,17 @@ export function Caption(): ReactNode {
   // The tour narrates in this space.
   if (useIsOpen("tour")) return <div className="caption" />;
   return (
-    <LazyMotion features={loadFeatures} strict>
-      <MotionConfig reducedMotion="user">
-        <div aria-live="polite" aria-atomic="true" className="sr-only">
-          {spoken && `${spoken.sentence} ${spoken.more}`}
-        </div>
-        <AnimatePresence mode="wait" initial={false}>
-          <m.div
-            key={beat?.id ?? 0}
-            className="caption"
-            data-caption={beat?.key ?? ""}
-            initial={featuresLoaded && { opacity: 0, y: 6 }}
-            animate={{ opacity: 1, y: 0 }}
-            exit={{ opacity: 0 }}
-            transition={{ duration: 0.16 }}
-          >
-            {beat ? (
-              <Beat beat={beat} asked={isAsked} onAsk={(asks) => setAsked(asks ? { beat, turned } : null)} />
-            ) : (
-              <Welcome />
-            )}
-          </m.div>
-        </AnimatePresence>
-      </MotionConfig>
-    </LazyMotion>
+    <>
+      <div aria-live="polite" aria-atomic="true" className="sr-only">
+        {spoken && `${spoken.sentence} ${spoken.more}`}
+      </div>
+      <Frame beat={beat}>
+        {beat ? (
+          <Beat beat={beat} asked={isAsked} onAsk={(asks) => setAsked(asks ? { beat, turned } : null)} />
+        ) : (
+          <Welcome />
+        )}
+      </Frame>
+    </>
   );
 }
