@@ -1,4 +1,5 @@
 /** The dock below the stage: the story, kubectl and the gap. The terminal stays as it was when the dock is closed. */
+import { clsx } from "clsx";
 import { lazy, useLayoutEffect, useRef, useState } from "react";
 import type { ComponentProps, CSSProperties, KeyboardEvent, MouseEvent, ReactNode } from "react";
 import { ChevronsDown, ChevronsUp, Ear, Globe, X } from "lucide-react";
@@ -164,7 +165,12 @@ export function Dock({ captioned }: { readonly captioned: boolean }): ReactNode 
         aria-label={text.dock.label}
       >
         {!isAlone && <DockHandle dock={around} />}
-        <header className="dock-head flex flex-none items-center gap-1 border-b border-line pr-2.5 pl-[11px] max-[480px]:gap-0 max-[480px]:px-0.5">
+        <header
+          className={clsx(
+            "dock-head flex flex-none items-center gap-1 border-b border-line pr-2.5 pl-[11px]",
+            "max-[480px]:gap-0 max-[480px]:px-0.5",
+          )}
+        >
           <DockTabs dock={dock ?? "kubectl"} />
           {captioned && dock !== null ? <DockCaption /> : <span className="ml-auto" />}
           {dock === "kubectl" && (

@@ -28,7 +28,12 @@ export function ClassWarning(): ReactNode {
   return (
     <div role="status">
       {warning !== "" && (
-        <p className="flex items-center justify-center gap-3 border-b border-line bg-[color-mix(in_srgb,var(--gold)_12%,var(--card))] px-3.5 py-1.5 text-[14px]">
+        <p
+          className={clsx(
+            "flex items-center justify-center gap-3 border-b border-line",
+            "bg-[color-mix(in_srgb,var(--gold)_12%,var(--card))] px-3.5 py-1.5 text-[14px]",
+          )}
+        >
           {warning}
           {connected && hasLost && <Button onClick={rejoinClass}>{labels.again}</Button>}
         </p>
@@ -47,7 +52,12 @@ export function ClassBar({ health, buttons }: ClassBarProps): ReactNode {
   const alone = useStudent((state) => state.alone);
   const labels = classroomMessages();
   return (
-    <header className="relative z-30 flex h-11 flex-none items-center gap-2.5 border-b border-line bg-bg2 px-3.5 phone:h-12.5 [&>svg]:flex-none">
+    <header
+      className={clsx(
+        "relative z-30 flex h-11 flex-none items-center gap-2.5 border-b border-line",
+        "bg-bg2 px-3.5 phone:h-12.5 [&>svg]:flex-none",
+      )}
+    >
       <Logo />
       <h1
         className={clsx("mr-auto text-[15px] font-semibold", alone && "text-gold phone:w-0 phone:truncate")}

@@ -1,4 +1,5 @@
 /** The invitation for the projector: the class's URL in large type and as a QR code. */
+import { clsx } from "clsx";
 import { Dialog } from "radix-ui";
 import { useMemo } from "react";
 import type { ReactNode } from "react";
@@ -40,7 +41,10 @@ export function Invitation({ address }: { readonly address: string }): ReactNode
     <Dialog.Root open onOpenChange={invite}>
       <Dialog.Portal>
         <Dialog.Content
-          className="fixed inset-0 z-70 grid grid-rows-[auto_minmax(0,1fr)_auto_auto] justify-items-center gap-[2vh] bg-bg px-[4vw] py-[3vh] text-center"
+          className={clsx(
+            "fixed inset-0 z-70 grid grid-rows-[auto_minmax(0,1fr)_auto_auto] justify-items-center gap-[2vh]",
+            "bg-bg px-[4vw] py-[3vh] text-center",
+          )}
           aria-describedby={undefined}
           onOpenAutoFocus={(event) => {
             // Focus the dialog itself, since no button is the default.

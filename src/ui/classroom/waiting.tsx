@@ -1,4 +1,5 @@
 /** Screens that a student sees while there is no cluster to follow. */
+import { clsx } from "clsx";
 import type { ReactNode } from "react";
 import { Button } from "../components/button";
 import { Logo } from "../components/glyphs";
@@ -13,7 +14,12 @@ interface SheetProps {
 }
 
 const Sheet = ({ title, hint, children }: SheetProps): ReactNode => (
-  <main className="grid h-full flex-1 place-content-center justify-items-center gap-4.5 p-6 text-center [&>svg]:size-18">
+  <main
+    className={clsx(
+      "grid h-full flex-1 place-content-center",
+      "justify-items-center gap-4.5 p-6 text-center [&>svg]:size-18",
+    )}
+  >
     <Logo />
     <div role="status">
       <h1 className="mb-2 text-[clamp(22px,3vw,34px)] font-[640] text-balance">{title}</h1>

@@ -56,7 +56,10 @@ export function PanelDialog({ title, onClose, children }: DialogProps): ReactNod
       <Dialog.Portal>
         <FloatingCard
           as={Dialog.Content}
-          className="fixed top-[calc(3.6*var(--bar-font))] left-2 z-50 max-h-[80vh] w-[min(400px,100vw-16px)] overflow-auto p-4"
+          className={clsx(
+            "fixed top-[calc(3.6*var(--bar-font))] left-2 z-50",
+            "max-h-[80vh] w-[min(400px,100vw-16px)] overflow-auto p-4",
+          )}
           aria-describedby={undefined}
           // The menu or palette that opened the dialog restores its own focus as it closes.
           onFocusOutside={(event: Event) => event.preventDefault()}

@@ -1,4 +1,5 @@
 /** The "Why" panel: explains an entity's current state, followed by the causal chain. */
+import { clsx } from "clsx";
 import { useEffect, useMemo, useState } from "react";
 import type { ReactNode } from "react";
 import { Button } from "../components/button";
@@ -82,7 +83,10 @@ function Chain({ hops, verdicts, onPoint }: ChainProps): ReactNode {
             )}
             <button
               type="button"
-              className="grid w-full grid-cols-[22px_minmax(0,1fr)] gap-x-2.5 rounded-lg px-2 py-1.5 text-left hover:bg-card2 aria-[current]:bg-card2"
+              className={clsx(
+                "grid w-full grid-cols-[22px_minmax(0,1fr)] gap-x-2.5 rounded-lg px-2 py-1.5 text-left",
+                "hover:bg-card2 aria-[current]:bg-card2",
+              )}
               aria-current={looks && caption.id === followed ? "time" : undefined}
               onClick={() => {
                 lookAtHop(hop);

@@ -237,7 +237,8 @@ export function Track(): ReactNode {
           key={`${at} ${number}`}
           className={clsx(
             "absolute top-1 -ml-3 h-6.5 w-6",
-            "after:absolute after:top-1.5 after:left-[10.5px] after:h-[15px] after:w-[3px] after:rounded-full after:bg-pull",
+            "after:absolute after:top-1.5 after:left-[10.5px] after:h-[15px]",
+            "after:w-[3px] after:rounded-full after:bg-pull",
           )}
           style={{ left: `${percent({ opened, span }, at)}%` }}
           title={text.transport.mark(userActionText(action), clockText(at - opened))}

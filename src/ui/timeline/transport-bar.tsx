@@ -1,4 +1,5 @@
 /** The bottom bar: play, speed, the track and the dock. Undo and "Follow it" appear after an action. */
+import { clsx } from "clsx";
 import { ExternalLink, Footprints, Pause, Play, SquareTerminal, Undo2, X } from "lucide-react";
 import { useEffect, useRef } from "react";
 import type { ReactNode } from "react";
@@ -39,7 +40,10 @@ function Clock(): ReactNode {
       {rewinding && <span className="text-gold max-lg:sr-only">{text.transport.rewinding}</span>}
       <span
         ref={shown}
-        className="mono min-w-[7ch] text-right max-sm:pointer-events-none max-sm:absolute max-sm:top-6.5 max-sm:right-0 max-sm:text-[12px]"
+        className={clsx(
+          "mono min-w-[7ch] text-right",
+          "max-sm:pointer-events-none max-sm:absolute max-sm:top-6.5 max-sm:right-0 max-sm:text-[12px]",
+        )}
         data-clock
       />
     </>
@@ -134,7 +138,12 @@ export function TransportBar({ children }: { readonly children?: ReactNode }): R
       </RoundButton>
       <PaceMenu />
       {/* A long Undo label is truncated before the track gets short. On a phone, the clock is below the track. */}
-      <div className="relative ml-[0.5em] flex flex-1 items-center gap-[0.6em] max-sm:m-[0_4px_10px_8px] md:basis-[30vw]">
+      <div
+        className={clsx(
+          "relative ml-[0.5em] flex flex-1 items-center gap-[0.6em]",
+          "max-sm:m-[0_4px_10px_8px] md:basis-[30vw]",
+        )}
+      >
         <Track />
         <Clock />
       </div>
