@@ -56,9 +56,11 @@ const VIEWS: Readonly<Record<string, Part>> = {
   whatIf: { shows: ".futures", open: press("q") },
 };
 
+const WITHOUT_DESCRIPTION = ["sequence", "list", "inside", "compare", "tour", "whatIf"];
+
 // prettier-ignore
 const PANELS: Readonly<Record<string, Part>> = {
-  description: { shows: ".doings", open: press("4"), notIn: ["sequence", "list", "inside", "compare", "tour", "whatIf"] },
+  description: { shows: ".doings", open: press("4"), notIn: WITHOUT_DESCRIPTION },
   inspector: { shows: "[data-inspector]", open: press("4", "i"), notIn: ["whatIf"] },
   legend: { shows: "[data-legend]", open: press("l") },
   browser: { shows: ".browser", open: action("browser"), close: click(".browser-bar button:last-child") },
