@@ -18,6 +18,8 @@ const rectOf = (element: Element): Rect => {
   return { x, y, w: width, h: height };
 };
 
+const isVisible = (element: Element): boolean => element.checkVisibility({ visibilityProperty: true });
+
 /** Elements that the bar should not cover, because they may be read or clicked next. */
 const OBSTACLE_SELECTOR =
   "[data-pod], [data-object], [data-process], [data-cut], .card-head > *, .outside, .lb, " +
@@ -42,8 +44,11 @@ const obstacleAt = (element: Element): Obstacle => ({
 
 /** The anchor's text must stay readable, even if other elements get covered. The rest of a pod may be covered. */
 function labelObstacles(anchor: Element): readonly Obstacle[] {
-  // A machine's contents are obstacles already.
-  if (anchor.matches("section")) return [];
+  // A machine's components are often clicked next. The runtime's box is mostly empty space.
+  if (anchor.matches("section")) {
+    const components = anchor.querySelectorAll('[data-process]:not([data-process$="/containerd"])');
+    return [...components].filter(isVisible).map((one) => ({ ...rectOf(one), worth: 12 }));
+  }
   const words = anchor.matches("[data-pod]") ? [...anchor.children] : [anchor];
   return words.map((word) => {
     const range = document.createRange();
@@ -58,8 +63,6 @@ function pointerObstacle(): Obstacle {
   const { x, y } = lastPress();
   return { x: x - TOUCH_RADIUS, y: y - TOUCH_RADIUS, w: 2 * TOUCH_RADIUS, h: 2 * TOUCH_RADIUS, worth: 100 };
 }
-
-const isVisible = (element: Element): boolean => element.checkVisibility({ visibilityProperty: true });
 
 /** The entity's visible element. A hidden process falls back to its machine. */
 function findAnchor(container: Element, { kind, id }: Entity): Element | undefined {
