@@ -48,6 +48,8 @@ export interface UiState {
   readonly truth: boolean;
   /** Draws, counts and narrates system pods like any others. */
   readonly systemPods: boolean;
+  /** A form is editing resource requests, so the workers show their capacity. */
+  readonly editsRequests: boolean;
   readonly density: Density;
   /** Start of the gap chart, with later actions as marks; null starts at the last action. */
   readonly gapFrom: number | null;
@@ -88,6 +90,7 @@ const initialTheme = (): Theme =>
 export const useUi = create<UiState>()(() => ({
   truth: true,
   systemPods: false,
+  editsRequests: false,
   density: "important",
   gapFrom: null,
   dockHeight: null,
@@ -117,6 +120,7 @@ export const setOutputHeight = (answerHeight: number): void => set({ answerHeigh
 export const setPendingLesson = (lesson: UiState["lesson"]): void => set({ lesson });
 export const resizeDock = (dockHeight: number | null): void => set({ dockHeight });
 export const setGapStart = (gapFrom: number | null): void => set({ gapFrom });
+export const setEditsRequests = (editsRequests: boolean): void => set({ editsRequests });
 export const setDensity = (density: Density): void => set({ density });
 export const setSpotlight = (spotlight: boolean): void => set({ spotlight });
 export const setBlackout = (blackout: boolean): void => set({ blackout });
