@@ -11,6 +11,8 @@ export interface ServiceView {
   readonly external: readonly string[];
   readonly selector: string;
   readonly readyEndpoints: number;
+  /** Set if the Service has a selector, and no pod has those labels. */
+  readonly matchesNoPod?: true;
   /** Services only: UIDs of the pods that the EndpointSlices list as ready. */
   readonly pods?: readonly string[];
   /** Ingresses and Gateways only: ids of the backend Services. */

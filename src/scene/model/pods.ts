@@ -17,6 +17,9 @@ export type PodWord = PodLook | "believed" | "orphan" | "no-image" | "failed";
 /** The actual state of a pod's containers on its machine, regardless of recorded status. */
 export type ActualPod = "none" | "starting" | "running" | "ready" | "exited";
 
+/** Whether a pod was created from its workload's current template, or from another one. */
+export type PodRevision = "old" | "new";
+
 export interface ContainerView {
   readonly name: string;
   readonly image: string;
@@ -40,6 +43,8 @@ export interface PodView {
   readonly workload: string;
   /** Uid of the direct owner (ReplicaSet …), or "". */
   readonly owner: string;
+  /** Set while its Deployment, StatefulSet or DaemonSet still has a pod of an old revision. */
+  readonly revision?: PodRevision;
   /** Whether the object exists in etcd. False for an orphan that still runs on a host. */
   readonly recorded: boolean;
   /** kubectl's STATUS column: Running, Pending, ContainerCreating, CrashLoopBackOff, Terminating … */

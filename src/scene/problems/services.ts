@@ -22,7 +22,7 @@ export function addServiceProblems(input: ProblemInput, found: ProblemCollector)
     if (service === undefined) continue;
     const problem = { values: { name: view.name }, subject: { kind: "service", id: view.id } } as const;
     const isNew = cluster.kernel.now < parseTime(service.metadata.creationTimestamp) + START_TIMEOUT;
-    if (view.readyEndpoints === 0 && selectsNothing(cluster.recorded, service))
+    if (view.matchesNoPod && !matchesTemplate(cluster.recorded, service))
       found.add({
         ...problem,
         key: "no-pods-selected",
@@ -46,26 +46,11 @@ export function addServiceProblems(input: ProblemInput, found: ProblemCollector)
   }
 }
 
-/** Stored objects are replaced on each change, so a result holds for its revision. */
-const results = new WeakMap<Service, { readonly revision: number; readonly isEmpty: boolean }>();
-
-/** True if the selector matches neither a pod nor the template of a workload, which may be scaled to zero. */
-function selectsNothing(recorded: Recorded, service: Service): boolean {
-  const { selector: labels = {}, type } = service.spec;
-  if (type === "ExternalName" || Object.keys(labels).length === 0) return false;
-  const known = results.get(service);
-  if (known?.revision === recorded.revision) return known.isEmpty;
-  const { namespace } = service.metadata;
-  const selector = compileLabelMap(labels);
-  const { deployments, statefulSets, daemonSets, pods } = recorded;
-  const isEmpty =
-    ![...deployments.values(), ...statefulSets.values(), ...daemonSets.values()].some(
-      ({ metadata, spec }) =>
-        metadata.namespace === namespace && selector.matches(spec.template.metadata?.labels),
-    ) &&
-    ![...pods.values()].some(
-      ({ metadata }) => metadata.namespace === namespace && selector.matches(metadata.labels),
-    );
-  results.set(service, { revision: recorded.revision, isEmpty });
-  return isEmpty;
+/** True if the selector matches the template of a workload, which may be scaled to zero. */
+function matchesTemplate({ deployments, statefulSets, daemonSets }: Recorded, service: Service): boolean {
+  const selector = compileLabelMap(service.spec.selector ?? {});
+  return [...deployments.values(), ...statefulSets.values(), ...daemonSets.values()].some(
+    ({ metadata, spec }) =>
+      metadata.namespace === service.metadata.namespace && selector.matches(spec.template.metadata?.labels),
+  );
 }

@@ -6,12 +6,13 @@ import type { ActualPodState } from "../actual";
 import { allContainerStatuses, isCrashLooping } from "./crash-loop";
 import { isMachinePart } from "./machine-part";
 import { shortPodName } from "../pod-name";
-import type { ActualPod, ContainerView, PodLook, PodView, PodWord } from "../model/pods";
+import type { ActualPod, ContainerView, PodLook, PodRevision, PodView, PodWord } from "../model/pods";
 import type { TimerView } from "../model/timers";
 
 /** A pod's placement on the stage, derived from its owners and host. */
 export interface PodPlace {
   readonly workload: string;
+  readonly revision?: PodRevision | undefined;
   readonly slot: number;
   readonly timers: readonly TimerView[];
   readonly why: string;
@@ -43,6 +44,7 @@ export function podView(pod: Pod, actual: ActualPodState | undefined, place: Pod
     node: pod.spec.nodeName ?? "",
     workload: place.workload,
     owner: pod.metadata.ownerReferences?.find((o) => o.controller)?.uid ?? "",
+    ...(place.revision && { revision: place.revision }),
     recorded: true,
     status,
     phase: pod.status.phase ?? "Pending",

@@ -5,9 +5,10 @@ import type { Cluster } from "../../sim/cluster/cluster";
 import type { KubeletView } from "../../sim/node/kubelet/view";
 import { actualPods, type ActualPods, type ActualPodState } from "../actual";
 import { hostUid, kubeletOf, podTimers } from "./pod-timers";
+import { podRevisions } from "./pod-revisions";
 import { orphanView, podView } from "./pod-view";
 import { Slots, type Places } from "./slots";
-import type { PodView } from "../model/pods";
+import type { PodRevision, PodView } from "../model/pods";
 import type { TimerView } from "../model/timers";
 import { workloadOf } from "./workload-views";
 import { isMachinePart } from "./machine-part";
@@ -30,6 +31,9 @@ export class PodViews {
   #places: Places | undefined;
   #memo = new Map<string, Memo>();
   #orphans = new Map<string, PodView>();
+  #revisions: ReadonlyMap<string, PodRevision> = new Map();
+  /** Identifies the state of etcd from which `#revisions` was computed. */
+  #recordedVersion = "";
 
   constructor(cluster: Cluster, places?: Places) {
     this.#cluster = cluster;
@@ -40,6 +44,9 @@ export class PodViews {
   /** Returns views by pod UID. */
   build(): Map<string, PodView> {
     const { recorded, kernel } = this.#cluster;
+    const version = `${recorded.resetCount} ${recorded.revision}`;
+    if (version !== this.#recordedVersion) this.#revisions = podRevisions(recorded);
+    this.#recordedVersion = version;
     const actual = new Map<string, ActualPods>();
     for (const h of kernel.network.hosts.values()) {
       if (h.kind === "master" || h.kind === "worker") actual.set(h.name, actualPods(h));
@@ -70,12 +77,14 @@ export class PodViews {
     const known = this.#memo.get(pod.metadata.uid);
     const timers = podTimers(this.#cluster, pod, node, kubelet);
     const why = statusMessage(pod) || failingProbe(pod, kubelet);
+    const revision = this.#revisions.get(pod.metadata.uid);
     if (
       known !== undefined &&
       known.pod === pod &&
       known.actual === actual &&
       known.node === node &&
       known.why === why &&
+      known.view.revision === revision &&
       // A ReplicaSet can be orphaned or adopted without any change to its pods.
       (known.view.workload === "" || known.view.workload === workloadOf(this.#cluster.recorded, pod)) &&
       sameTimers(known.timers, timers)
@@ -88,6 +97,7 @@ export class PodViews {
       slot: isPart
         ? -1
         : this.#slots.place(pod.metadata.uid, pod.spec.nodeName ?? "", isInSystemNamespace(pod.metadata)),
+      revision,
       timers,
       why,
     });

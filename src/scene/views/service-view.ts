@@ -1,12 +1,31 @@
+import { compileLabelMap } from "../../sim/api/requests/selector";
 import type { Recorded } from "../../sim/cluster/recorded";
 import type { Service } from "../../sim/api/types";
 import type { ServiceView } from "../model/network";
+
+/** Stored objects are replaced on each change, so a result holds for its revision. */
+const results = new WeakMap<Service, { readonly revision: number; readonly isEmpty: boolean }>();
+
+/** True if the Service has a selector that matches no pod. An ExternalName Service ignores its selector. */
+function matchesNoPod(service: Service, recorded: Recorded): boolean {
+  const { selector: labels = {}, type } = service.spec;
+  if (type === "ExternalName" || Object.keys(labels).length === 0) return false;
+  const known = results.get(service);
+  if (known?.revision === recorded.revision) return known.isEmpty;
+  const selector = compileLabelMap(labels);
+  const isEmpty = ![...recorded.pods.values()].some(
+    ({ metadata }) => metadata.namespace === service.metadata.namespace && selector.matches(metadata.labels),
+  );
+  results.set(service, { revision: recorded.revision, isEmpty });
+  return isEmpty;
+}
 
 /** Builds the view of a recorded Service, with its ready endpoint count. */
 export function serviceView(s: Service, recorded: Recorded): ServiceView {
   const { namespace, name } = s.metadata;
   const ingress = (s.status.loadBalancer?.ingress ?? []).map((i) => i.ip ?? i.hostname ?? "");
   const waiting = s.spec.type === "LoadBalancer" && ingress.length === 0;
+  const readyEndpoints = recorded.readyEndpoints(namespace, name);
   return {
     id: `${namespace}/${name}`,
     namespace,
@@ -17,7 +36,8 @@ export function serviceView(s: Service, recorded: Recorded): ServiceView {
     selector: Object.entries(s.spec.selector ?? {})
       .map(([k, v]) => `${k}=${v}`)
       .join(","),
-    readyEndpoints: recorded.readyEndpoints(namespace, name),
+    readyEndpoints,
+    ...(readyEndpoints === 0 && matchesNoPod(s, recorded) && { matchesNoPod: true }),
     pods: recorded.readyTargets(namespace, name).filter((uid) => uid !== ""),
     ports: (s.spec.ports ?? [])
       .map((p) => `${p.port}${p.nodePort ? `:${p.nodePort}` : ""}/${p.protocol ?? "TCP"}`)

@@ -19,7 +19,10 @@ it("captions an empty Service, user failures and recovery once, and nothing on d
     world.run(10 * SECOND);
   };
   const before = told().length;
+  const web = () => builder.snapshot().services["default/web"];
+  expect(web()?.matchesNoPod).toBeUndefined();
   select("wbe");
+  expect(web()?.matchesNoPod).toBe(true);
   expect(told().slice(before)).toEqual(["service-empty"]);
   const empty = builder.snapshot().captions.findLast(({ key }) => key === "service-empty");
   expect(empty?.compared).toMatchObject({ by: "endpointslice-controller", key: "default/web" });
