@@ -1,8 +1,24 @@
 /** German messages for the health summary and story bar. */
 import type { Translations } from "../text";
+import { plural } from "./plural";
 import { problems } from "./problems";
 
-export const status: Pick<Translations["text"], "health" | "story"> = {
+export const status: Pick<Translations["text"], "services" | "revisions" | "health" | "story"> = {
+  services: {
+    title: "Services",
+    type: "Typ",
+    reaches: "Erreicht",
+    noMatch: "0 Pods passen",
+    noneReady: "0 Pods bereit",
+    endpoints: (count) => plural(count, "Endpunkt", "Endpunkte"),
+    more: (count) => plural(count, "weiterer Service", "weitere Services"),
+  },
+
+  revisions: {
+    short: { old: "alt", new: "neu" },
+    long: { old: "alte Revision", new: "neue Revision" },
+  },
+
   health: {
     building: (started, total) => (started === 0 ? "Leer" : `${started} von ${total} gestartet`),
     healthy: "Gesund",

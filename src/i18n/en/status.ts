@@ -3,6 +3,21 @@ import { plural } from "./plural";
 import { problems } from "./problems";
 
 export const status = {
+  services: {
+    title: "Services",
+    type: "Type",
+    reaches: "Reaches",
+    noMatch: "0 pods match",
+    noneReady: "0 pods ready",
+    endpoints: (count: number) => plural(count, "endpoint"),
+    more: (count: number) => plural(count, "more Service"),
+  },
+
+  revisions: {
+    short: { old: "old", new: "new" },
+    long: { old: "old revision", new: "new revision" },
+  },
+
   health: {
     building: (started: number, total: number): string =>
       started === 0 ? "Empty" : `${started} of ${total} started`,

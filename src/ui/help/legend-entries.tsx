@@ -7,6 +7,7 @@ import type { PodIconName } from "../components/glyphs";
 import type { LegendMessages } from "../../i18n/en/legend";
 import { faultMessages } from "../../i18n/faults";
 import { text } from "../../i18n/text";
+import type { PodRevision } from "../../scene/model/pods";
 import { NO_ENTRY, SHAPE_SIGNS, sign } from "./shape-signs";
 
 const pod = (look: PodIconName, fill: string): ReactNode => (
@@ -19,6 +20,10 @@ const pod = (look: PodIconName, fill: string): ReactNode => (
   >
     <PodStateIcon look={look} size={12} />
   </span>
+);
+
+const revision = (which: PodRevision): ReactNode => (
+  <span className="pod size-6" data-level="square" data-look="ready" data-fill="full" data-revision={which} />
 );
 
 const line = (kind: string): ReactNode => (
@@ -50,6 +55,8 @@ const pods = (signs: LegendMessages["signs"]): Entry[] => [
       W
     </b>,
   ],
+  [signs.oldRevision, revision("old")],
+  [signs.newRevision, revision("new")],
   [
     signs.restarts,
     <span key="restarts" className="pod size-6" data-look="ready">

@@ -5,7 +5,7 @@ import type { ClusterState } from "../store/cluster-store";
 import type { CardPlan } from "./layout/card-plans";
 import { stageLayout, type StageLayout } from "./layout/layout";
 import { placePods, type PodNeeds, type PodPlaces } from "./layout/pod-places";
-import { placeServices, shownServices, type ShownService } from "./layout/service-places";
+import { NO_SERVICES, placeServices, serviceRow, type ServiceRow } from "./layout/service-places";
 import { zonesOf } from "./layout/worker-grid";
 import { podNameLength, podNeeds } from "./pods/pod-needs";
 import type { StageGeometry } from "./wires/routes";
@@ -43,7 +43,7 @@ const AS_BARS: PodPlaces = new Map();
 interface Needs {
   /** By machine. */
   readonly pods: Readonly<Record<string, PodNeeds>>;
-  readonly services: readonly ShownService[];
+  readonly services: ServiceRow;
 }
 
 const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
@@ -57,7 +57,7 @@ function createGeometryBuilder(layout: StageLayout): (needs: Needs) => StageGeom
       (isSame(last?.needs.pods[id], own) ? last?.picture.pods.get(id) : own && placePods(plan, own)) ??
       AS_BARS;
     const pods = new Map([...layout.plans].map(([id, plan]) => [id, placesOn(id, plan)]));
-    last = { needs, picture: { ...layout, pods, shown: placeServices(layout, needs.services) } };
+    last = { needs, picture: { ...layout, pods, ...placeServices(layout, needs.services) } };
     return last.picture;
   };
 }
@@ -86,6 +86,8 @@ export function useStageGeometry(layout: StageLayout): StageGeometry {
             : onWorkers;
       return [id, { ...own, slots, letters, volumes: withVolumes.has(id) }];
     });
-    return make({ pods: Object.fromEntries(pods), services: scene ? shownServices(scene, told) : [] });
+    const services =
+      scene && serviceRow(scene, visibility.selected, scene.beat?.about ?? [], layout.services.w);
+    return make({ pods: Object.fromEntries(pods), services: services ?? NO_SERVICES });
   });
 }

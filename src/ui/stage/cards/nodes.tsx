@@ -7,6 +7,7 @@ import { Staggered } from "../../components/staggered";
 import type { Rect } from "../layout/geometry";
 import { RACK_SIZE } from "../layout/layout";
 import { MachineCard } from "./machine-card";
+import { MoreServices } from "./more-services";
 import { LoadBalancerCard, OutsideCard } from "./outside-card";
 import { RackCard } from "./rack-card";
 import type { StageGeometry } from "../wires/routes";
@@ -36,6 +37,7 @@ export const NODE_TYPES = {
   balancer: asNode(LoadBalancerCard),
   waiting: asNode(WaitingRow),
   service: asNode(ServiceCard),
+  moreServices: asNode(MoreServices),
 };
 
 type NodeType = keyof typeof NODE_TYPES;
@@ -75,6 +77,8 @@ export function nodesOf(layout: StageGeometry): Node[] {
   layout.workers.forEach(addCard);
   add("cloud", "outside");
   add("users", "outside");
-  for (const { id, rect } of layout.shown) add(id, "service", { id }, rect);
+  for (const { id, rect, isCompact } of layout.shown) add(id, "service", { id, isCompact }, rect);
+  const { moreServices } = layout;
+  if (moreServices) add("more services", "moreServices", { ids: moreServices.ids }, moreServices.rect);
   return nodes;
 }

@@ -1,30 +1,39 @@
-/** Card for a Service on the user traffic path, or for the Ingress or Gateway in front of it. */
+/** Card for a Service, or for the Ingress or Gateway in front of it. */
 import { clsx } from "clsx";
 import type { ReactNode } from "react";
-import { text } from "../../../i18n/text";
-import { sceneOf, useCluster } from "../../store/cluster-store";
+import { awaitsAddress, serviceStatusText } from "../../../i18n/service-status";
+import { currentScene, listsOf, sceneOf, useCluster } from "../../store/cluster-store";
+import { serviceLabel } from "../../store/user-services";
 import { entityMark } from "../selection/entity";
 import { useSelected } from "../use-scene";
-import { awaitsAddress } from "../layout/service-places";
 
-export function ServiceCard({ id }: { readonly id: string }): ReactNode {
+export interface ServiceCardProps {
+  readonly id: string;
+  readonly isCompact?: boolean;
+}
+
+export function ServiceCard({ id, isCompact = false }: ServiceCardProps): ReactNode {
   const service = useCluster((state) => sceneOf(state)?.services[id]);
+  // The label depends on the names of the other Services.
+  useCluster((state) => listsOf(state).services);
   const selected = useSelected("service", id);
   if (!service) return null;
-  const { name, type, backends, readyEndpoints, pods = [], external } = service;
+  const { namespace, name, type, backends, readyEndpoints, external } = service;
+  const kind = backends ? type : "Service";
   const isEmpty = backends ? external.length === 0 : readyEndpoints === 0 && type !== "ExternalName";
   const isPending = !isEmpty && awaitsAddress(service);
   return (
     <button
       type="button"
       className={clsx("service", selected && "selected", isEmpty && "empty", isPending && "pending")}
+      title={`${kind} ${namespace}/${name}`}
       data-entity={entityMark("service", id)}
       data-service={id}
+      data-compact={isCompact || undefined}
     >
-      {backends ? type : "Service"} <b className="mono">{name}</b>{" "}
-      {!backends && (isEmpty || pods.length > 0) && (
-        <span>{isPending ? text.stage.noAddress : text.stage.pods(pods.length)}</span>
-      )}
+      <span className={clsx(isCompact && !backends && "sr-only")}>{kind}</span>{" "}
+      <b className="mono">{serviceLabel(currentScene()?.services ?? {}, service)}</b>{" "}
+      {!backends && <span className="service-status">{serviceStatusText(service)}</span>}
     </button>
   );
 }

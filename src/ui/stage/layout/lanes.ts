@@ -15,22 +15,18 @@ export const cardOf = ({ rackOf }: StageLayout, host: string): string => rackOf.
 /** The x coordinate of the gutter between the external hosts and the frames. */
 export const gutterX = ({ rows }: StageLayout): number => rows.workers.x - 16;
 
-/** Route from a card to the load balancer's line. The first segment belongs to this host alone. */
+/** Route from a card to the load balancer. The first segment belongs to this host alone. */
 export function controlLane(layout: StageLayout, host: string): Point[] {
   const card = layout.hosts.get(host);
-  const { lineY, rows } = layout;
+  const { hub, busY, rows } = layout;
   if (!card) return [];
-  if (host === "load-balancer") return [[centreX(card), lineY]];
-  if (host === "workstation")
-    return [
-      [right(card) - 18, lineY],
-      [rows.workers.x - 5, lineY],
-    ];
+  if (host === "load-balancer") return [[card.x, hub[1]]];
+  if (host === "workstation") return [[right(card) - 18, hub[1]], [rows.workers.x - 5, hub[1]], hub];
   if (isOutside(host))
-    return [[right(card) - 14, card.y + 14], ...line([gutterX(layout), card.y + 14], lineY)];
-  if (card.y < lineY) return line([centreX(card), bottom(card)], lineY);
-  const port: Point = [centreX(card), card.y];
-  return card.y === rows.workers.y ? line(port, lineY) : line(port, card.y - 8, rows.workers.x - 5, lineY);
+    return [[right(card) - 14, card.y + 14], ...line([gutterX(layout), card.y + 14], busY.masters, ...hub)];
+  if (card.y < hub[1]) return line([centreX(card), bottom(card)], busY.masters, ...hub);
+  const detour = card.y === rows.workers.y ? [] : [card.y - 8, rows.workers.x - 5];
+  return line([centreX(card), card.y], ...detour, busY.workers, ...hub);
 }
 
 /** The y coordinate of the rail that joins the etcd members. */

@@ -1,12 +1,10 @@
 import { describe, expect, it } from "vitest";
-import type { ServiceView, TrafficView } from "../../../worker/protocol/protocol";
 import { DEFAULT_CONFIG } from "../../store/cluster-store";
 import { machines, PROJECTOR, testStageGeometry } from "../testing/stage-geometry";
 import { cameraInLink, cameraOnStage } from "./camera";
 import { MASTER_PARTS, NODE_PARTS } from "./card-plans";
 import { bottom, centreX, centreY, overlap, right, type Rect } from "./geometry";
 import { hasName, lettersIn, placePods } from "./pod-places";
-import { placeServices, shownServices } from "./service-places";
 import { zonesOf } from "./worker-grid";
 import { masterPlan } from "./card-plans";
 
@@ -141,39 +139,6 @@ it.each(Object.entries(SCREENS))("maps a link's camera to the same machine on a 
   const camera = cameraOnStage(layout, middleOfWorker2);
   expect(camera).toEqual({ x: centreX(card), y: centreY(card), zoom: 604 / card.w });
   expect(cameraInLink(layout, camera)).toEqual({ ...middleOfWorker2, zoom: expect.closeTo(2) });
-});
-
-describe("Service row", () => {
-  const view = (id: string, backends?: string[]) =>
-    [id, { id, name: id, backends } as unknown as ServiceView] as const;
-  const services = Object.fromEntries([view("web"), view("db"), view("shop"), view("in", ["web", "shop"])]);
-  const shown = (site: string, ...wanted: string[]) =>
-    shownServices({ services, traffic: { site, service: "web" } as TrafficView }, wanted);
-
-  it("shows a Service only while it awaits its address", () => {
-    const count = (address: string): number => {
-      const db = { ...services["db"]!, type: "LoadBalancer", external: [address] };
-      return shownServices({ services: { db }, traffic: { site: "" } as TrafficView }, []).length;
-    };
-    expect([count("pending"), count("203.0.113.1")]).toEqual([1, 0]);
-  });
-
-  it.each([
-    ["", "", ["users>web"]],
-    ["", "db", ["users>web", ">db"]],
-    ["a.example", "", ["users>in", "in>web"]],
-    ["a.example", "shop", ["users>in", "in>web", "in>shop"]],
-  ])("with site '%s' and '%s' selected, shows %o", (site, selected, expected) => {
-    expect(shown(site, selected).map(({ from, id }) => `${from}>${id}`)).toEqual(expected);
-    const layout = testStageGeometry();
-    const places = placeServices(layout, shown(site, selected));
-    expect(
-      violations(
-        places.map(({ id, rect }) => [id, rect]),
-        layout.services,
-      ),
-    ).toEqual([]);
-  });
 });
 
 it.each([230, 300, 420])("arranges a master of width %i alike at every height", (w) => {

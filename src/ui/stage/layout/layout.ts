@@ -8,7 +8,18 @@ import {
   workerPlan,
 } from "./card-plans";
 import type { CardPlan, Detail } from "./card-plans";
-import { bottom, expandRect, onCard, rect, right, type Rect, type Size } from "./geometry";
+import {
+  bottom,
+  expandRect,
+  onCard,
+  rect,
+  right,
+  centreX,
+  centreY,
+  type Point,
+  type Rect,
+  type Size,
+} from "./geometry";
 import { COLUMN_GAP, workerGrid, type Zone } from "./worker-grid";
 
 export interface LayoutInput {
@@ -50,8 +61,10 @@ export interface StageLayout {
   readonly rows: Readonly<Record<"masters" | "workers", Rect>>;
   readonly frames: Readonly<Record<"masters" | "workers", Rect | undefined>>;
   readonly zones: ReadonlyMap<string, Rect>;
-  /** The y coordinate of the load balancer's line, shared by all API clients. */
-  readonly lineY: number;
+  /** The centre of the API load balancer, where all control wires meet. */
+  readonly hub: Point;
+  /** The y coordinates of the lines that join each row's wires, above and below the load balancer. */
+  readonly busY: Readonly<Record<"masters" | "workers", number>>;
   readonly waiting: Rect;
   /** The row of Services on the path of user traffic. */
   readonly services: Rect;
@@ -66,6 +79,22 @@ const MAX_MASTER_WIDTH = 480;
 const ZONE_LABEL_HEIGHT = 28;
 export const WAITING_ROW_HEIGHT = 28;
 const WAITING_BOX = { minWidth: 200, maxWidth: 340, gap: 24, minBand: 600 };
+/** The load balancer moves left of the centre to leave this width for the pods without a node. */
+const WAITING_ROW_WIDTH = 480;
+
+/** Heights between the masters and the workers: the masters' wires, the load balancer's lane, the workers' wires. */
+type Crossing = readonly [above: number, lane: number, below: number];
+
+function crossingOf(isFramed: boolean, height: number): Crossing {
+  if (isFramed) return [14, 34, 26];
+  return height < 440 ? [12, 28, 12] : [16, 36, 16];
+}
+
+function balancerRect(band: Rect, top: number, lane: number, detail: Detail): Rect {
+  const [w, h] = [Math.min(band.w - 8, detail === "figures" ? 280 : 172), Math.max(22, lane - 10)];
+  const x = Math.min(centreX(band) - w / 2, right(band) - WAITING_ROW_WIDTH - w);
+  return rect(Math.max(band.x, Math.round(x)), top + (lane - h) / 2, w, h);
+}
 
 function racksOf(zones: readonly Zone[]): Map<string, readonly string[]> {
   const all = zones.flatMap(({ workers }) => workers);
@@ -92,7 +121,12 @@ function waitingRect(band: Rect, masters: Rect, balancer: Rect): Rect {
   const x = right(masters) + WAITING_BOX.gap;
   if (x < right(band)) return { ...masters, x, w: Math.min(WAITING_BOX.maxWidth, right(band) - x) };
   const left = right(balancer) + 6;
-  return rect(left, balancer.y + 1, Math.max(1, right(band) - left), WAITING_ROW_HEIGHT);
+  return rect(
+    left,
+    centreY(balancer) - WAITING_ROW_HEIGHT / 2,
+    Math.max(1, right(band) - left),
+    WAITING_ROW_HEIGHT,
+  );
 }
 
 /** Lays out the masters' row. `below` is the height reserved for wires and Services. */
@@ -129,7 +163,8 @@ function tryLayout(
   const racks = racksOf(workerMode === "rack" ? input.zones : []);
   const zones = workerMode === "rack" ? [{ name: "", workers: [...racks.keys()] }] : input.zones;
   const named = zones.some(({ name }) => name !== "") ? ZONE_LABEL_HEIGHT : 0;
-  const [between, under] = isFramed ? [74, 56 + named] : [52, 42 + named];
+  const [above, lane, below] = crossingOf(isFramed, size.h);
+  const [between, under] = [above + lane + below, (isFramed ? 56 : 42) + named];
   const { plan, row } = placeMasters(input, mastersBand(input, band), detail, between + under);
   const area = { ...band, y: bottom(row) + between, h: size.h - bottom(row) - between - under };
   const planFor = {
@@ -154,13 +189,12 @@ function tryLayout(
   for (const [id, card] of grid.cards)
     for (const [at, worker] of racks.get(id)?.entries() ?? [])
       hosts.set(worker, rackCell(onCard(card, grid.plan.pods), at));
-  const lineY = bottom(row) + (isFramed ? 24 : 19);
+  const balancer = balancerRect(band, bottom(row) + above, lane, detail);
   const services = { ...band, y: size.h - (isTight ? 30 : 36), h: isTight ? 28 : 32 };
   const outside = (y: number, h: number): Rect => rect(2, y, left - 22, h);
   if (input.cloud) hosts.set("cloud", outside(row.y + 6, detail === "figures" ? 120 : 46));
-  hosts.set("workstation", outside(lineY - 14, 46));
+  hosts.set("workstation", outside(centreY(balancer) - 14, 46));
   hosts.set("users", detail === "figures" ? outside(size.h - 66, 66) : outside(size.h - 46, 46));
-  const balancer = rect(left - 4, lineY + 2, detail === "figures" ? 256 : 150, 22);
   hosts.set("load-balancer", balancer);
   return {
     zoom,
@@ -170,7 +204,8 @@ function tryLayout(
     hosts,
     plans,
     racks,
-    lineY,
+    hub: [centreX(balancer), centreY(balancer)],
+    busY: { masters: bottom(row) + above, workers: area.y - below },
     services,
     rackOf: new Map([...racks].flatMap(([rack, workers]) => workers.map((id) => [id, rack]))),
     masters: input.masters,

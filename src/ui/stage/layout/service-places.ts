@@ -1,79 +1,148 @@
-/** Selects and positions the Services shown on the path of user traffic. */
-import type { ServiceView } from "../../../scene/model/network";
-import type { Scene } from "../../../worker/protocol/protocol";
-import { centreY, type Rect } from "./geometry";
+/** Selects and positions the cards in the row of Services. */
+import { awaitsAddress, serviceStatusText } from "../../../i18n/service-status";
+import type { Scene, ServiceView } from "../../../worker/protocol/protocol";
+import { serviceLabel, userServices } from "../../store/user-services";
+import { centreY, right, type Rect } from "./geometry";
 import type { StageLayout } from "./layout";
 
 export interface ShownService {
   readonly id: string;
-  /** Length of the label (kind and name). */
-  readonly letters: number;
   /** Source of its requests: the users, an Ingress or a Gateway. Empty if none is on the stage. */
   readonly from: string;
+  /** The width that its text needs. */
+  readonly width: number;
+  /** Draws lines to its pods. */
+  readonly isWired: boolean;
+}
+
+export interface ServiceRow {
+  readonly cards: readonly ShownService[];
+  /** Ids of the user's other Services, which "+N" lists. */
+  readonly hidden: readonly string[];
+  /** The cards use smaller text and omit the word "Service". */
+  readonly isCompact: boolean;
 }
 
 export interface ServicePlace extends ShownService {
   readonly rect: Rect;
-  /** The y coordinate of its wires to the machines. */
+  readonly isCompact: boolean;
+}
+
+export interface ServicePlaces {
+  readonly shown: readonly ServicePlace[];
+  /** The "+N" button. */
+  readonly moreServices?: { readonly ids: readonly string[]; readonly rect: Rect };
+  /** The y coordinate of the wires and messages between the Services and the machines. */
   readonly laneY: number;
 }
 
-export const awaitsAddress = ({ type, external }: ServiceView): boolean =>
-  type === "LoadBalancer" && external[0] === "pending";
+type ServiceScene = Pick<Scene, "services" | "traffic">;
+
+export const NO_SERVICES: ServiceRow = { cards: [], hidden: [], isCompact: false };
+
+const MAX_SERVICES = 4;
+const GAP = 12;
+const MORE_WIDTH = 52;
+/** A compact card truncates a longer name. */
+const MAX_COMPACT_NAME = 12;
+/** Reserves space for "10 pods", so that scaling does not move the cards. */
+const MIN_STATUS = 7;
+
+function widthOf({ services }: ServiceScene, view: ServiceView, isCompact: boolean): number {
+  const name = serviceLabel(services, view).length;
+  const status = view.backends ? 0 : Math.max(MIN_STATUS, serviceStatusText(view).length) * 8.4;
+  if (!isCompact) return Math.ceil(116 + name * 10.8 + status);
+  return Math.ceil((view.backends ? 96 : 28) + Math.min(MAX_COMPACT_NAME, name) * 9.6 + status);
+}
+
+/** The width of the row without the cards' own. */
+const overheadOf = ({ cards, hidden }: ServiceRow): number =>
+  GAP * (cards.length - 1) + (hidden.length > 0 ? GAP + MORE_WIDTH : 0);
+
+const cardsWidth = ({ cards }: ServiceRow): number => cards.reduce((sum, { width }) => sum + width, 0);
 
 /**
- * The Service that receives user traffic, and one other: the first in `wanted`, or else one that awaits its address.
- * Each follows its Ingress or Gateway.
+ * Maps each card's id to the source of its requests, from left to right. The path of the users comes first, and each
+ * other Service follows its Ingress or Gateway if that is among `frontends`.
  */
-export function shownServices(
-  { services, traffic }: Pick<Scene, "services" | "traffic">,
-  wanted: readonly string[],
-): ShownService[] {
-  const shown = new Map<string, ShownService>();
-  const show = (id: string, from: string): string => {
-    const view = services[id];
-    if (view && !shown.has(id))
-      shown.set(id, {
-        id,
-        from,
-        letters: view.name.length + (view.backends ? 8 : awaitsAddress(view) ? 21 : 15),
-      });
-    return view ? id : from;
+function sourcesOf(
+  { services, traffic }: ServiceScene,
+  chosen: readonly ServiceView[],
+  frontends: readonly ServiceView[],
+): ReadonlyMap<string, string> {
+  const sources = new Map<string, string>();
+  const add = (view: ServiceView | undefined, from: string): string => {
+    if (view && !sources.has(view.id)) sources.set(view.id, from);
+    return view?.id ?? from;
   };
-  const frontendOf = (id: string): string =>
-    Object.values(services).find(({ backends }) => backends?.includes(id))?.id ?? "";
-  const target = traffic.service ?? "";
+  const frontendOf = (id: string, among: readonly ServiceView[]): ServiceView | undefined =>
+    among.find(({ backends }) => backends?.includes(id));
+  const called = traffic.service ?? "";
   // An Ingress without an address carries no traffic.
-  show(target, traffic.site === "" ? "users" : show(frontendOf(target), "users"));
-  const pending = Object.values(services)
-    .filter(awaitsAddress)
-    .map(({ id }) => id)
-    .sort();
-  const other = [...wanted, ...pending].find((id) => services[id] && !shown.has(id)) ?? "";
-  const backends = services[other]?.backends;
-  if (backends) show(backends[0] ?? "", show(other, ""));
-  else show(other, show(frontendOf(other), ""));
-  return [...shown.values()];
+  const entry = traffic.site === "" ? undefined : frontendOf(called, Object.values(services));
+  add(services[called], add(entry, "users"));
+  for (const view of chosen)
+    if (!sources.has(view.id))
+      add(view, add(frontendOf(view.id, entry ? [entry, ...frontends] : frontends), ""));
+  for (const view of frontends) add(view, "");
+  return sources;
 }
 
-const GAP = 22;
+/**
+ * Chooses up to four Services, or fewer if their text would not fit `width`. The one that users call, the selected
+ * one and the first narrated one are always among them. Next in line are those that await an address.
+ */
+export function serviceRow(
+  scene: ServiceScene,
+  selected: string,
+  narrated: readonly string[],
+  width = Infinity,
+): ServiceRow {
+  const { services, traffic } = scene;
+  const all = userServices(services);
+  const serviceOf = (id: string): ServiceView | undefined => services[services[id]?.backends?.[0] ?? id];
+  const focused = [selected, narrated.find((id) => services[id]) ?? ""];
+  const called = services[traffic.service ?? ""];
+  const required = new Set([called, ...focused.map(serviceOf)].flatMap((view) => view ?? []));
+  const byPriority = [...new Set([...required, ...all.filter(awaitsAddress), ...all])];
+  const wired = serviceOf(selected) ?? called;
+  const rowOf = (count: number, isCompact: boolean, hasAllFrontends: boolean): ServiceRow => {
+    const picked = byPriority.slice(0, count);
+    const chosen = [...new Set([...all.filter((view) => picked.includes(view)), ...picked])];
+    const routed = hasAllFrontends ? chosen.map(({ id }) => id) : focused;
+    const frontends = Object.values(services).filter(
+      ({ id, backends }) => backends && (focused.includes(id) || backends.some((to) => routed.includes(to))),
+    );
+    const cards = [...sourcesOf(scene, chosen, frontends)].flatMap(([id, from]): ShownService | [] => {
+      const view = services[id];
+      return view ? { id, from, width: widthOf(scene, view, isCompact), isWired: view === wired } : [];
+    });
+    return { cards, isCompact, hidden: all.filter((view) => !picked.includes(view)).map(({ id }) => id) };
+  };
+  const fits = (row: ServiceRow): boolean => cardsWidth(row) + overheadOf(row) <= width;
+  let row = rowOf(MAX_SERVICES, false, true);
+  if (!fits(row)) row = rowOf(MAX_SERVICES, true, true);
+  for (let count = MAX_SERVICES; !fits(row) && count >= Math.max(1, required.size); count--)
+    row = rowOf(count, true, false);
+  return row;
+}
 
-/** Places Services left to right. A lone Service's wires leave it sideways. */
-export function placeServices(
-  { services: row }: StageLayout,
-  shown: readonly ShownService[],
-): ServicePlace[] {
-  const maxWidth = (row.w + GAP) / Math.max(2, shown.length) - GAP;
-  let { x } = row;
-  let lanes = 0;
-  return shown.map((service) => {
-    const rect = { ...row, x, w: Math.min(maxWidth, 44 + service.letters * 10.4) };
-    x += rect.w + GAP;
-    const isLast = !shown.some(({ from }) => from === service.id);
-    return {
-      ...service,
-      rect,
-      laneY: shown.length === 1 ? centreY(row) : row.y - 4 - (isLast ? 4 * lanes++ : 0),
-    };
+/** Places the cards left to right, narrower if they must be. A lone Service's wires leave it sideways. */
+export function placeServices({ services: area }: StageLayout, row: ServiceRow): ServicePlaces {
+  const { cards, hidden, isCompact } = row;
+  const scale = Math.min(1, (area.w - overheadOf(row)) / cardsWidth(row));
+  let { x } = area;
+  const shown = cards.map((card): ServicePlace => {
+    const rect = { ...area, x, w: Math.floor(card.width * scale) };
+    x = right(rect) + GAP;
+    return { ...card, rect, isCompact };
   });
+  return {
+    shown,
+    ...(hidden.length > 0 && { moreServices: { ids: hidden, rect: { ...area, x, w: MORE_WIDTH } } }),
+    laneY: cards.length + hidden.length > 1 ? area.y - 6 : centreY(area),
+  };
 }
+
+export const shownServices = (scene: ServiceScene, [selected = "", ...narrated]: readonly string[]) =>
+  serviceRow(scene, selected, narrated).cards;

@@ -185,10 +185,13 @@ export class ScenePainter {
     this.#marks.length = 0;
     this.#paintTraces(context, now, size);
     for (const [at, sprite] of sprites.entries()) this.#paintSprite(context, sprite, at, size);
-    // Messages pass behind Service cards.
+    // Messages pass behind the Service cards and the load balancer.
     const [dx, dy, zoom] = this.#options.camera();
-    for (const { rect } of this.#layout.shown)
-      context.clearRect(rect.x * zoom + dx, rect.y * zoom + dy, rect.w * zoom, rect.h * zoom);
+    for (const rect of [
+      this.#layout.hosts.get("load-balancer"),
+      ...this.#layout.shown.map((one) => one.rect),
+    ])
+      if (rect) context.clearRect(rect.x * zoom + dx, rect.y * zoom + dy, rect.w * zoom, rect.h * zoom);
     paintMessageLabels(context, this.#marks, this.#ink, Math.max(1, this.#zoom));
     this.#paintLabels(context, sprites);
     this.#paintDrops(context, now, size);

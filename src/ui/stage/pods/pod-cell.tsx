@@ -64,9 +64,10 @@ export function podStatusLabel(pod: PodView, truth: boolean): string {
 export function podTitle(pod: PodView, truth: boolean): string {
   const word = podStatusLabel(pod, truth);
   const restarts = pod.restarts > 0 ? `, ${text.pod.restarts(pod.restarts)}` : "";
+  const revision = pod.revision ? `, ${text.revisions.long[pod.revision]}` : "";
   const problem = podProblemText(pod);
   const notes = [problem, pod.standsIn ? text.pod.standsIn : ""].filter((note) => note !== "");
-  return [`${pod.namespace}/${pod.name}: ${word}${restarts}`, ...notes].join(". ");
+  return [`${pod.namespace}/${pod.name}: ${word}${restarts}${revision}`, ...notes].join(". ");
 }
 
 export const PodCell = memo(function PodCell(props: PodCellProps): ReactNode {
@@ -100,6 +101,7 @@ export const PodCell = memo(function PodCell(props: PodCellProps): ReactNode {
       data-look={pod.look}
       data-fill={fillOf(pod, truth)}
       data-recorded={pod.recorded}
+      data-revision={pod.revision}
       data-stands-in={pod.standsIn}
       tabIndex={level === "dot" && !abnormal ? -1 : 0}
       title={title}
@@ -115,7 +117,13 @@ export const PodCell = memo(function PodCell(props: PodCellProps): ReactNode {
       {level === "card" && (
         <span className="podword">
           {mark}
-          {word}
+          {pod.revision ? (
+            <span className="with-revision">
+              <span>{word}</span> <b>{text.revisions.short[pod.revision]}</b>
+            </span>
+          ) : (
+            word
+          )}
         </span>
       )}
     </button>

@@ -1,7 +1,7 @@
 /** Stage layout for tests. Defaults to a projector with a lesson open. */
 import { stageLayout, type LayoutInput } from "../layout/layout";
 import { placePods, type PodNeeds } from "../layout/pod-places";
-import { placeServices } from "../layout/service-places";
+import { NO_SERVICES, placeServices } from "../layout/service-places";
 import type { StageGeometry } from "../wires/routes";
 
 export const machines = (kind: string, count: number): string[] =>
@@ -29,6 +29,9 @@ export function testStageGeometry(
   return {
     ...layout,
     pods,
-    shown: placeServices(layout, [{ id: "default/web", letters: 18, from: "users" }]),
+    ...placeServices(layout, {
+      ...NO_SERVICES,
+      cards: [{ id: "default/web", from: "users", width: 208, isWired: true }],
+    }),
   };
 }

@@ -79,8 +79,15 @@ describe("routes", () => {
   });
 
   it("to an API server pass through the load balancer", () => {
-    const way = route("worker-4/kubelet", "master-1/kube-apiserver", ["load-balancer"]);
-    expect(way?.points.filter((_, at) => at % 2 === 1)).toContain(layout.lineY);
+    const way = pointsOf("worker-4/kubelet", "master-1/kube-apiserver", ["load-balancer"]);
+    expect(way).toContainEqual(layout.hub);
+  });
+
+  it.each([
+    ["master-2/cloud-controller-manager", "cloud/cloud"],
+    ["cloud/lb-default-web", "worker-1/kube-proxy"],
+  ])("from %s to %s avoid the load balancer", (from, to) => {
+    expect(crossesRect(pointsOf(from, to, []), layout.hosts.get("load-balancer")!)).toBe(false);
   });
 
   it("to a pod end in its slot", () => {

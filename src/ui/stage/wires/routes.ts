@@ -7,7 +7,7 @@ import type { Point, Rect } from "../layout/geometry";
 import { belowPod, cardOf, controlLane, dataLane, gutterX } from "../layout/lanes";
 import { processRect, rulesRect } from "../layout/layout";
 import { POD_GAP, slotRect, type StagePlaces } from "../layout/pod-places";
-import type { ServicePlace } from "../layout/service-places";
+import type { ServicePlace, ServicePlaces } from "../layout/service-places";
 
 export interface Route {
   /** x0, y0, x1, y1, … on the stage. */
@@ -16,9 +16,7 @@ export interface Route {
 }
 
 /** Positions of everything on the stage. */
-export interface StageGeometry extends StagePlaces {
-  readonly shown: readonly ServicePlace[];
-}
+export type StageGeometry = StagePlaces & ServicePlaces;
 
 export type PodsOn = (host: string) => readonly Pick<PodView, "name" | "slot">[];
 
@@ -68,7 +66,7 @@ function toLane({ pod }: RouteEnd, box: Rect, x: number): Point[] {
   return line([x < centreX(box) ? box.x : right(box), y], y, x);
 }
 
-/** Path to the load balancer's line. */
+/** Path to the load balancer. */
 function toControl(layout: StageGeometry, end: RouteEnd): Point[] {
   const lane = controlLane(layout, end.host);
   const { box, card } = end;
@@ -94,14 +92,26 @@ function toLowerEdge(end: RouteEnd): Point[] {
   return isRules(end) ? [[box.x + RULES_ICON_X, bottom(card)]] : toLane(end, box, right(card) - PAD / 2);
 }
 
+/** The last card on the path of the users' requests. */
+function calledService({ shown }: StageGeometry): ServicePlace | undefined {
+  const entry = shown.find(({ from }) => from === "users");
+  return shown.find(({ from }) => from === entry?.id) ?? entry;
+}
+
+/** Path from an external host to the gutter. Its data traffic does not pass the API load balancer. */
+function outsideStart(layout: StageGeometry, host: string): Point[] {
+  const [port] = controlLane(layout, host);
+  return port ? [port, [gutterX(layout), port[1]]] : [];
+}
+
 /** Path to the user traffic lane. */
 function toData(layout: StageGeometry, end: RouteEnd): Point[] {
   const { host, card, pod } = end;
-  const last = layout.shown.find(({ id }) => !layout.shown.some(({ from }) => from === id));
+  const last = calledService(layout);
   const row = centreY(layout.services);
-  const y = last?.laneY ?? row;
+  const y = layout.laneY;
   if (!layout.plans.has(host)) {
-    const start = host === "users" ? line([right(card), row]) : [...controlLane(layout, host)];
+    const start = host === "users" ? line([right(card), row]) : outsideStart(layout, host);
     return [
       ...start,
       ...line(start.at(-1) ?? [gutterX(layout), row], row, last ? centreX(last.rect) : gutterX(layout), y),
@@ -142,6 +152,17 @@ function dataLeg(layout: StageGeometry, a: RouteEnd, b: RouteEnd): Point[] {
   return [...toData(layout, a), ...toData(layout, b).toReversed()];
 }
 
+/** A control message passes the load balancer, except between the masters and the cloud provider. */
+function controlLeg(layout: StageGeometry, a: RouteEnd, b: RouteEnd): Point[] {
+  const hosts = [a.host, b.host];
+  const isDirect = hosts.includes("cloud") && hosts.some((host) => layout.masters.includes(host));
+  // The last two points lead from the masters' line to the load balancer.
+  const [from = [], to = []] = [a, b].map((end) =>
+    toControl(layout, end).slice(0, isDirect ? -2 : undefined),
+  );
+  return [...from, ...to.toReversed()];
+}
+
 function pointsBetween(
   layout: StageGeometry,
   a: RouteEnd,
@@ -157,7 +178,7 @@ function pointsBetween(
   const isControl =
     [a, b].some(({ name }) => name === "kube-apiserver" || name === "kubelet") || ![a, b].some(isData);
   if (isControl && a.host === b.host) return withinHost(a, b);
-  if (isControl) return [...toControl(layout, a), ...toControl(layout, b).toReversed()];
+  if (isControl) return controlLeg(layout, a, b);
   const stops = [a, ...rules];
   return stops.flatMap((stop, at) => dataLeg(layout, stop, stops[at + 1] ?? b));
 }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { testStageGeometry } from "../testing/stage-geometry";
 import { crosses, partitionedBy, controlWires, serviceWires } from "./wire-paths";
-import { bottom, centreX } from "../layout/geometry";
-import { railY } from "../layout/lanes";
+import { bottom, centreX, centreY } from "../layout/geometry";
+import { controlLane, railY } from "../layout/lanes";
 import { slotRect } from "../layout/pod-places";
 
 const layout = testStageGeometry();
@@ -32,6 +32,33 @@ describe("a stroke across the wires", () => {
     [[0, 0], [10, 10], [0, 10], [10, 0], true],
     [[0, 0], [1, 1], [0, 10], [10, 0], false],
   ] as const)("%# crosses", (a, b, c, d, expected) => expect(crosses(a, b, c, d)).toBe(expected));
+});
+
+it.each([
+  [960, 541, 3],
+  [620, 541, 3],
+  [960, 335, 4],
+  [960, 541, 12],
+])(
+  "in %i×%i, the wires of %i workers meet those of the masters only at the load balancer",
+  (w, h, workers) => {
+    const stage = testStageGeometry({ room: { w, h }, workers });
+    const balancer = stage.hosts.get("load-balancer")!;
+    const heights = (ids: readonly string[]) =>
+      ids.flatMap((id) => {
+        const lane = controlLane(stage, id);
+        expect(lane.at(-1)).toEqual([centreX(balancer), centreY(balancer)]);
+        return lane.slice(0, -1).map(([, y]) => y);
+      });
+    expect(Math.max(...heights(stage.masters))).toBeLessThan(balancer.y);
+    expect(Math.min(...heights(stage.workers))).toBeGreaterThan(bottom(balancer));
+  },
+);
+
+it("draws no lines to the pods of a Service that is not wired", () => {
+  const shown = layout.shown.map((card) => ({ ...card, isWired: false }));
+  const wires = serviceWires({ ...layout, shown }, () => [{ uid: "pod", node: "worker-2", slot: 0 }]);
+  expect(wires.map(({ kind }) => kind)).toEqual(["users"]);
 });
 
 it("gives each wire a unique id", () => {

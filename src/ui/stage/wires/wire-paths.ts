@@ -42,15 +42,13 @@ function rails(layout: StageLayout): Wire[] {
 
 /** The wires of the control plane. */
 export function controlWires(layout: StageLayout): Wire[] {
-  const { masters, workers, hosts, lineY } = layout;
+  const { masters, workers } = layout;
   const shared: Wire[] = [];
-  let end = layout.rows.workers.x;
   const own = ["workstation", "cloud", ...masters, ...workers].flatMap((target): Wire | [] => {
     const [port, next, ...rest] = controlLane(layout, target);
     if (!port || !next) return [];
     const wire = { kind: "api", source: BALANCER, target } as const;
-    if (rest.length > 0) shared.push({ ...wire, id: `to ${target}`, points: [next, ...rest] });
-    else end = Math.max(end, next[0]);
+    shared.push({ ...wire, id: `to ${target}`, points: [next, ...rest] });
     // Start at the API server if the boxes below it leave a gap.
     const [api, below] = ["kube-apiserver", "kube-scheduler"].map((name) =>
       processRect(layout, target, name),
@@ -59,38 +57,30 @@ export function controlWires(layout: StageLayout): Wire[] {
     const parts: Pair[] = layout.racks.has(target) ? [] : [api ? [BALANCER, target] : [target, "*"]];
     return { ...wire, id: `wire ${target}`, points: [isHub ? [port[0], bottom(api)] : port, next], parts };
   });
-  const points: Point[] = [
-    [(hosts.get(BALANCER)?.x ?? 0) - 1, lineY],
-    [end, lineY],
-  ];
-  return [
-    { id: "line", kind: "api", source: "workstation", target: BALANCER, points },
-    ...shared,
-    ...own,
-    ...rails(layout),
-  ];
+  return [...shared, ...own, ...rails(layout)];
 }
 
 type Endpoint = Pick<PodView, "uid" | "node" | "slot">;
 
-/** Wires for user traffic: to each Service, and from there to its endpoints. */
+/** Wires for user traffic: to each Service, and from the wired one to its endpoints. */
 export function serviceWires(
   layout: StageGeometry,
   endpointsOf: (service: string) => readonly Endpoint[],
 ): Wire[] {
   const wires = new Map<string, Wire>();
+  const { laneY } = layout;
   const y = centreY(layout.services);
-  for (const { id: source, from, rect, laneY } of layout.shown) {
+  for (const { id: source, from, rect, isWired } of layout.shown) {
     const before = layout.hosts.get(from) ?? layout.shown.find(({ id }) => id === from)?.rect;
     if (before) {
       // Pass below any card in between.
-      const isNext = rect.x - right(before) < 40;
+      const isNext = Math.abs(rect.x - right(before)) < 40;
       const points = isNext
         ? line([right(before), y], y, rect.x)
         : line([centreX(before), y], bottom(rect) + 3, centreX(rect), y);
       wires.set(source, { id: source, kind: "users", source: from, target: source, points });
     }
-    for (const { uid, node, slot } of endpointsOf(source)) {
+    for (const { uid, node, slot } of isWired ? endpointsOf(source) : []) {
       const target = cardOf(layout, node);
       const card = layout.hosts.get(target);
       const inner = belowPod(layout, node, slot);

@@ -1,0 +1,26 @@
+/** The Services on a phone, one below the other. */
+import type { ReactNode } from "react";
+import { useShallow } from "zustand/react/shallow";
+import { sceneOf, useCluster, type ClusterState } from "../../store/cluster-store";
+import { NO_SERVICES, serviceRow, type ServiceRow } from "../layout/service-places";
+import { useSelectedOf } from "../use-scene";
+import { MoreServices } from "./more-services";
+import { ServiceCard } from "./service-card";
+
+export function PhoneServices(): ReactNode {
+  const selected = useSelectedOf("service");
+  const rowOf = (state: ClusterState): ServiceRow => {
+    const scene = sceneOf(state);
+    return scene ? serviceRow(scene, selected, scene.beat?.about ?? []) : NO_SERVICES;
+  };
+  const shown = useCluster(useShallow((state) => rowOf(state).cards.map(({ id }) => id)));
+  const hidden = useCluster(useShallow((state) => rowOf(state).hidden));
+  return (
+    <>
+      {shown.map((id) => (
+        <ServiceCard key={id} id={id} />
+      ))}
+      {hidden.length > 0 && <MoreServices ids={hidden} />}
+    </>
+  );
+}
