@@ -62,8 +62,6 @@ export const stage: Pick<Translations["text"], "volume" | "stage" | "pocket" | "
     noWayIn: "kein Weg",
     down: "gestoppt",
     noPower: "kein Strom",
-    cpu: "CPU",
-    memory: "Speicher",
     lease: (seconds) => (seconds > 0 ? `Lease ${seconds} s` : "Lease abgelaufen"),
     eviction: (seconds) => (seconds > 0 ? `Räumung in ${seconds} s` : "Räumung jetzt"),
     frozen: "eingefroren",
@@ -89,13 +87,30 @@ export const stage: Pick<Translations["text"], "volume" | "stage" | "pocket" | "
     lost: (share) => `${share} % weg`,
     cutLink: (a, b) => `Das Netzwerk zwischen ${a} und ${b} ist getrennt. Ein Klick verbindet es.`,
     more: (count) => `+${count}`,
-    usage: (what, requested, limit, used) =>
-      `${what}: ${requested} angefordert (Requests), ${limit} Limit, ${used} benutzt`,
     cutHint:
       "Klicke auf eine Leitung, um sie zu trennen, oder ziehe eine Linie über mehrere. Esc beendet das.",
     zoomIn: "Vergrößern",
     zoomOut: "Verkleinern",
     centre: "Alles zeigen",
+  },
+
+  placement: {
+    toggle: "CPU- und Speicher-Requests",
+    cpu: "CPU",
+    memory: "RAM",
+    number: (value) => `${value}`.replace(".", ","),
+    of: (requested, total) => `${requested} von ${total}`,
+    requested: (resource, amounts) => `${resource}: ${amounts} angefordert (Requests).`,
+    usage: (limits, used) => `Limits: ${limits}.${used ? ` Benutzt: ${used}.` : ""}`,
+    requests: (amounts) => `fordert ${amounts} an`,
+    untolerated: (key) => `Taint ${key} nicht toleriert`,
+    rejectedBy: {
+      NodeAffinity: "Selector oder Affinity verfehlt",
+      NodeUnschedulable: "Gesperrt (cordon)",
+      NodePorts: "Host-Port belegt",
+      InterPodAffinity: "Pod-(Anti-)Affinity verfehlt",
+      PodTopologySpread: "Topology Spread verfehlt",
+    },
   },
 
   pocket: {

@@ -55,8 +55,6 @@ export const stage = {
     noWayIn: "no way in",
     down: "stopped",
     noPower: "no power",
-    cpu: "CPU",
-    memory: "memory",
     lease: (seconds: number) => (seconds > 0 ? `lease ${seconds} s` : "lease expired"),
     eviction: (seconds: number) => (seconds > 0 ? `evicted in ${seconds} s` : "evicted now"),
     frozen: "frozen",
@@ -82,12 +80,30 @@ export const stage = {
     lost: (share: number) => `${share} % lost`,
     cutLink: (a: string, b: string) => `The network between ${a} and ${b} is cut. Click to heal.`,
     more: (count: number) => `+${count}`,
-    usage: (what: string, requested: string, limit: string, used: string) =>
-      `${what}: ${requested} requested, ${limit} limit, ${used} used`,
     cutHint: "Click a wire to cut it, or draw a line across several. Esc ends.",
     zoomIn: "Zoom in",
     zoomOut: "Zoom out",
     centre: "Show all",
+  },
+
+  placement: {
+    toggle: "CPU and memory requests",
+    cpu: "CPU",
+    memory: "Memory",
+    number: (value: number) => `${value}`,
+    of: (requested: string, total: string) => `${requested} of ${total}`,
+    requested: (resource: string, amounts: string) => `${resource}: ${amounts} requested.`,
+    usage: (limits: string, used?: string) => `Limits: ${limits}.${used ? ` In use: ${used}.` : ""}`,
+    requests: (amounts: string) => `requests ${amounts}`,
+    untolerated: (key: string) => `Untolerated taint ${key}`,
+    /** By the scheduler's filter plugin. */
+    rejectedBy: {
+      NodeAffinity: "Node selector or affinity not met",
+      NodeUnschedulable: "Cordoned",
+      NodePorts: "Host port in use",
+      InterPodAffinity: "Pod (anti-)affinity not met",
+      PodTopologySpread: "Topology spread not met",
+    },
   },
 
   /** The stage of a phone. */

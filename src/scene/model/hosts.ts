@@ -74,6 +74,13 @@ export interface HostView {
   readonly memoryUsedBytes: number;
 }
 
+/** A taint, or a label if it has no effect. */
+export interface NodeChip {
+  readonly key: string;
+  readonly value: string;
+  readonly effect?: string;
+}
+
 export interface NodeView {
   /** The header word: Ready, NotReady, Unknown (no condition yet). */
   readonly word: "Ready" | "NotReady" | "Unknown";
@@ -83,6 +90,8 @@ export interface NodeView {
   readonly since: number;
   readonly schedulable: boolean;
   readonly taints: readonly string[];
+  /** A worker's taints and labels without the built-in ones; absent if there are none. */
+  readonly chips?: readonly NodeChip[];
   /** Last renewal and duration of the node's Lease in microseconds; both 0 without one. */
   readonly leaseRenewed: number;
   readonly leaseDuration: number;

@@ -8,6 +8,7 @@ import { isStopped } from "../../sim/cluster/start-stop/is-stopped";
 import type { Host } from "../../sim/kernel/host";
 import { SECOND } from "../../sim/kernel/time";
 import { etcdView } from "./etcd-view";
+import { nodeChips } from "./node-chips";
 import { processViews } from "./process-views";
 import { isProcessRunning } from "../narration/cluster-health";
 import { changedAt, renewedAt } from "../true-time";
@@ -143,12 +144,14 @@ function addPod(load: Load, pod: Pod): void {
 function nodeView(cluster: Cluster, host: Host, node: Node, lease: Lease | undefined, load: Load): NodeView {
   const ready = node.status.conditions?.find((c) => c.type === "Ready");
   const allocatable = node.status.allocatable ?? {};
+  const chips = host.kind === "worker" ? nodeChips(node, cluster.machines.zoneOf(host.name)) : [];
   return {
     word: ready === undefined ? "Unknown" : ready.status === "True" ? "Ready" : "NotReady",
     reason: ready?.reason ?? "",
     since: changedAt(cluster, node, ready?.lastTransitionTime),
     schedulable: node.spec.unschedulable !== true,
     taints: (node.spec.taints ?? []).map((t) => `${t.key}${t.value ? `=${t.value}` : ""}:${t.effect}`),
+    ...(chips.length > 0 && { chips }),
     leaseRenewed: lease ? renewedAt(lease, host) : 0,
     leaseDuration: (lease?.spec.leaseDurationSeconds ?? 0) * SECOND,
     cpuAllocatableMilli: milliValue(allocatable["cpu"] ?? "0"),

@@ -3,6 +3,7 @@ import { at } from "../../shared/data/record";
 import { findKind } from "../../sim/api/registry";
 import { conditionHolds, controllerOf, findCondition, isPodReady } from "../../sim/api/objects/meta";
 import { podRequests } from "../../sim/api/objects/pod-requests";
+import { findUntolerated } from "../../sim/api/objects/taints";
 import { milliValue, value } from "../../sim/api/notation/quantity";
 import type { ContainerStatus, Deployment, Node, Pod } from "../../sim/api/types";
 import { SECOND } from "../../sim/kernel/time";
@@ -68,7 +69,7 @@ export function whyPod(source: Source, pod: Pod): Why {
       ...(problems.length === 0 ? stopped.policies : []),
       pod.metadata.uid,
     ],
-    verdicts: verdictsOf(context.decision),
+    verdicts: verdictsOf(context),
     policies: [...new Set([...stopped.policies, ...guards.policies])],
   };
 }
@@ -276,13 +277,24 @@ function decisionOn({ cluster, time }: Source, { metadata }: Pod): Decision | un
   return decision?.uid === metadata.uid ? decision : undefined;
 }
 
-const verdictsOf = (decision: Decision | undefined): readonly Verdict[] =>
-  (decision?.nodes ?? []).map(({ node, failed: plugin, reason, score = 0 }) => ({
-    node,
-    reason: reason ?? plugin ?? "",
-    score,
-    chosen: node === decision?.node,
-  }));
+function verdictsOf({ source, pod, decision }: PodContext): readonly Verdict[] {
+  const untoleratedOn = (name: string): string | undefined => {
+    // The subject names a Node, so the object is one.
+    const node = source.get(`nodes/${name}`) as Node | undefined;
+    return findUntolerated(node?.spec.taints, pod.spec.tolerations, ["NoSchedule", "NoExecute"])?.key;
+  };
+  return (decision?.nodes ?? []).map(({ node, failed: plugin, reason, score = 0 }) => {
+    const taint = plugin === "TaintToleration" ? untoleratedOn(node) : undefined;
+    return {
+      node,
+      reason: reason ?? plugin ?? "",
+      ...(plugin !== undefined && { plugin }),
+      ...(taint !== undefined && { taint }),
+      score,
+      chosen: node === decision?.node,
+    };
+  });
+}
 
 function schedulingReasons(context: PodContext): Reason[] {
   const { source, decision } = context;

@@ -221,6 +221,10 @@ export interface Verdict {
   readonly node: string;
   /** The scheduler's reason for rejecting the node; "" if it is feasible. */
   readonly reason: string;
+  /** The filter plugin that rejected the node. */
+  readonly plugin?: string;
+  /** For TaintToleration, whose reason names no taint: the key of the first that the pod does not tolerate. */
+  readonly taint?: string;
   readonly score: number;
   readonly chosen: boolean;
 }

@@ -33,6 +33,7 @@ import {
   toggleTruth,
   useUi,
 } from "../store/ui-store";
+import { capacityAction } from "./capacity-action";
 import { followItAction } from "./inside-actions";
 import { attempt } from "./requests";
 import { setDock } from "../store/navigation";
@@ -171,6 +172,7 @@ const pageActions: readonly Action[] = [
     label: () => text.top.systemPods,
     perform: () => showSystemPods(!useUi.getState().systemPods),
   },
+  capacityAction,
   {
     id: "new-cluster",
     group: "cluster",

@@ -10,6 +10,7 @@ import { contextOf, perform } from "../actions/registry";
 import { SITUATION_IDS, beginSituation } from "../actions/situations";
 import { LazyBoundary } from "../components/lazy-boundary";
 import { Choice, MenuItem, MenuLoading } from "../components/menu";
+import { useCapacitySetting } from "../store/capacity";
 import { listsOf, useCluster } from "../store/cluster-store";
 import { select, useDockTab, useIsOpen, useViewName } from "../store/navigation";
 import { isDiagram } from "../store/navigation/layers";
@@ -118,12 +119,14 @@ function ClusterItems({ compact, small }: Layout): ReactNode {
 
 function ViewItems({ compact, small, forcedList }: Layout): ReactNode {
   const { systemPods, truth, density, theme } = useUi();
+  const capacity = useCapacitySetting((state) => state.isOn);
   const legend = useIsOpen("legend");
   const view = useViewName();
   const dock = useDockTab();
   return (
     <>
       {toggle("system-pods", systemPods)}
+      {toggle("capacity", capacity)}
       {toggle("truth", truth)}
       {toggle("legend", legend)}
       {!forcedList && toggle("list", view === "list")}

@@ -4,13 +4,16 @@ import { memo } from "react";
 import type { MouseEvent, ReactNode } from "react";
 import { Button } from "../components/button";
 import { FaultSigns } from "../components/fault-signs";
+import { capacityText, chipText, requestsText, RESOURCES, verdictText } from "../../i18n/placement";
 import { text } from "../../i18n/text";
 import { viewMessages } from "../../i18n/views";
+import { isUnschedulable, useShowsCapacity } from "../store/capacity";
 import { currentLists, currentScene, listsOf, sceneOf, useCluster } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
 import { openMenu, select } from "../store/navigation";
 import { useUi } from "../store/ui-store";
-import type { PodView, ProcessView } from "../../worker/protocol/protocol";
+import { useRejection, VerdictLoader } from "../store/verdicts";
+import type { HostView, PodView, ProcessView } from "../../worker/protocol/protocol";
 import { isPodVisible, useVisibility } from "../store/pod-visibility";
 
 /** Per table. */
@@ -35,6 +38,33 @@ function ActionsCell({ entity, name }: { readonly entity: Entity; readonly name:
         <MoreHorizontal size={16} />
       </Button>
     </td>
+  );
+}
+
+/** A worker's requests, taints and labels, and the scheduler's reason for rejecting it. */
+function Placement({ host: { id, node } }: { readonly host: HostView }): ReactNode {
+  const showsCapacity = useShowsCapacity();
+  const verdict = useRejection(id);
+  return (
+    <div className="grid wrap-anywhere">
+      {node &&
+        showsCapacity &&
+        RESOURCES.map((resource) => (
+          <span key={resource} data-capacity={`${id}/${resource}`}>
+            {text.placement.requested(text.placement[resource], capacityText(node, resource))}
+          </span>
+        ))}
+      {node?.chips?.map((chip) => (
+        <span key={chipText(chip)} {...{ [chip.effect ? "data-taint" : "data-label"]: chip.key }}>
+          {chipText(chip)}
+        </span>
+      ))}
+      {verdict && (
+        <b className="text-bad" data-rejection={id}>
+          {verdictText(verdict)}
+        </b>
+      )}
+    </div>
   );
 }
 
@@ -76,6 +106,7 @@ const HostRow = memo(function HostRow({ id }: { readonly id: string }): ReactNod
             </Button>
           ))}
         </div>
+        {host.kind === "worker" && <Placement host={host} />}
       </td>
       <ActionsCell entity={{ kind: "host", id }} name={id} />
     </tr>
@@ -204,6 +235,7 @@ const PodRow = memo(function PodRow({
   readonly truth: boolean;
 }): ReactNode {
   const key = `${pod.namespace}/${pod.name}`;
+  const requests = isUnschedulable(pod) && requestsText(pod);
   return (
     <tr
       hidden={hidden}
@@ -215,7 +247,10 @@ const PodRow = memo(function PodRow({
         {pod.name}
       </th>
       <td>{pod.node || text.outline.none}</td>
-      <td>{pod.recorded ? pod.status : text.pod.words.orphan}</td>
+      <td>
+        {pod.recorded ? pod.status : text.pod.words.orphan}
+        {requests && <div>{text.placement.requests(requests)}</div>}
+      </td>
       {truth && <td>{viewMessages().really[pod.actual]}</td>}
       <ActionsCell entity={{ kind: "pod", id: pod.uid }} name={pod.name} />
     </tr>
@@ -320,6 +355,7 @@ export function Outline(): ReactNode {
       aria-label={text.outline.title}
       tabIndex={-1}
     >
+      <VerdictLoader />
       <WorkloadTable />
       <PolicyTable />
       <HostTable title={text.outline.masters} ids={masters} />

@@ -13,6 +13,10 @@ import { text } from "../../i18n/text";
 import { listsOf, sceneOf, useCluster } from "../store/cluster-store";
 import type { HostView } from "../../worker/protocol/protocol";
 import { clearSelection, entityHandlers } from "./selection/entity";
+import { VerdictLoader } from "../store/verdicts";
+import { Capacity } from "./cards/capacity";
+import { NodeChips } from "./cards/node-chips";
+import { VerdictNote } from "./cards/verdicts";
 import { keepFocus } from "./cards/empty-slot";
 import { HostTimer } from "./cards/host-timer";
 import { Ledger } from "./panels/ledger";
@@ -39,6 +43,8 @@ import { HostCard, HostHead, isRunning } from "./cards/host-card";
 const MAX_CARDS = 12;
 /** Same limit as the list view. More lines would only be scrolled past. */
 const MAX_LINES = 200;
+/** The width of a card on a narrow phone, scaled to the large stage's font. */
+const CHIP_ROW_WIDTH = 380;
 
 /** Pod grids by pod count. Cells share the available width. */
 const GRIDS: readonly { readonly level: PodLevel; readonly columns: number; readonly most: number }[] = [
@@ -184,6 +190,11 @@ const Worker = memo(function Worker({ id, shown, single }: WorkerProps): ReactNo
         {shown && !single ? <PodGrid host={id} {...shown} /> : <PodStack pods={pods} single={single} />}
         {!single && <VolumesOf host={id} />}
         <Parts parts={inCard} />
+        <div className="meters">
+          <Capacity host={host} />
+        </div>
+        {host.node?.chips && <NodeChips chips={host.node.chips} area={CHIP_ROW_WIDTH} />}
+        <VerdictNote host={id} />
       </HostCard>
       <Parts parts={opened} />
     </>
@@ -349,6 +360,7 @@ export function PhoneStage({ told, first, children }: PhoneStageProps): ReactNod
       {...entityHandlers}
       onClick={onStageClick}
     >
+      <VerdictLoader />
       <div className="told">{told}</div>
       <div ref={cluster} className="cluster">
         {hasMasters && (

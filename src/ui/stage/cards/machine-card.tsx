@@ -10,11 +10,13 @@ import { run } from "../../store/session-transport";
 import { useNavigation } from "../../store/navigation";
 import { HostCard, HostName, HostSigns, HostSize, isRunning, NodeStatusLabel } from "./host-card";
 import { HostTimer, KubeletLease } from "./host-timer";
-import { styleOf } from "../layout/geometry";
+import type { CardPlan } from "../layout/card-plans";
+import { bottom, styleOf, type Rect } from "../layout/geometry";
 import { MachinePods, type MachineProps } from "../pods/machine-pods";
 import { ProcessBox } from "./process-box";
 import { isStopped } from "./process-attributes";
-import { Meters } from "./resources";
+import { Capacity } from "./capacity";
+import { NodeChips } from "./node-chips";
 import { RulesSymbol } from "./rules-symbol";
 import { useHost, useSelected, useSelectedOf, useTruth } from "../use-scene";
 
@@ -78,6 +80,31 @@ function FoldedParts({
   );
 }
 
+/** Fits "CPU 3.15 of 4" and "1.1 of 8 Gi" in every language. */
+const FULL_FIGURES_WIDTH = 244;
+
+function CapacityRow(props: {
+  readonly host: HostView;
+  readonly plan: CardPlan;
+  readonly rect: Rect;
+}): ReactNode {
+  const { host, plan, rect } = props;
+  const isShort = rect.w < FULL_FIGURES_WIDTH;
+  const isOnEdge = bottom(rect) > plan.h;
+  return (
+    <div
+      className="meters"
+      style={styleOf(rect)}
+      data-short={isShort || undefined}
+      data-on-edge={isOnEdge || undefined}
+    >
+      <Capacity host={host} isShort={isShort} isDetailed={plan.form === "figures"}>
+        {!isOnEdge && <HostSize host={host} />}
+      </Capacity>
+    </div>
+  );
+}
+
 const DENSITY = { figures: "full", names: "full", small: "medium", signs: "narrow" } as const;
 
 export const MachineCard = memo(function MachineCard({ id, plan, places }: MachineProps): ReactNode {
@@ -85,7 +112,7 @@ export const MachineCard = memo(function MachineCard({ id, plan, places }: Machi
   const truth = useTruth();
   const isNarrated = useCluster((state) => sceneOf(state)?.beat?.about.includes(id) === true);
   if (!host) return null;
-  const { form, parts, head, resources, runtime, countdown } = plan;
+  const { form, parts, head, capacity, runtime, countdown } = plan;
   const isWorker = host.kind === "worker";
   const isCompact = isWorker && form === "signs";
   const hasWord = isWorker && !isCompact && head.w >= 190;
@@ -109,12 +136,6 @@ export const MachineCard = memo(function MachineCard({ id, plan, places }: Machi
         <HostName host={host} />
         {hasWord && <NodeStatusLabel host={host} quiet={false} brief={head.w < 240} />}
       </div>
-      {resources && (
-        <div className="meters" style={styleOf(resources)}>
-          <HostSize host={host} />
-          {form === "figures" && <Meters host={host} />}
-        </div>
-      )}
       {runtime && <div className="runtime" style={styleOf(runtime)} />}
       {[...parts].map(([name, rect]) => {
         const process = host.processes.find((one) => one.name === name);
@@ -133,6 +154,8 @@ export const MachineCard = memo(function MachineCard({ id, plan, places }: Machi
         );
       })}
       <MachinePods id={id} plan={plan} places={places} />
+      {capacity && <CapacityRow host={host} plan={plan} rect={capacity} />}
+      {plan.chips && host.node?.chips && <NodeChips chips={host.node.chips} area={plan.chips} />}
       {plan.rules && <RulesSymbol host={id} rect={plan.rules} />}
       {isWorker && (
         <div className="countdown" style={countdown && styleOf(countdown)}>

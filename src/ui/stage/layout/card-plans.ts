@@ -18,8 +18,12 @@ export interface CardPlan extends Size {
   /** `small`: smaller text. `signs`: icons only, with the legend on the frame. */
   readonly form: "figures" | "names" | "small" | "signs";
   readonly head: Rect;
-  /** Below the head: CPU and memory. */
-  readonly resources?: Rect;
+  /** Reserved for the CPU and memory bars: below the head, or on the lower edge of a low card. */
+  readonly capacity?: Rect;
+  /** Taints and labels; only on workers that have any. */
+  readonly chips?: Rect;
+  /** The top of the scheduler's reason, if the bars take its place on the lower edge. */
+  readonly verdictY?: number;
   /** By process name. Processes without an entry are collapsed. */
   readonly parts: ReadonlyMap<string, Rect>;
   /** containerd's box, which contains the pods. */
@@ -56,7 +60,7 @@ type Parts = readonly (readonly [PartName, Rect])[];
 
 /** Adds containerd's box: its name and the countdown on one line, and the pods below. */
 function withRuntime(plan: Omit<CardPlan, "pods">, box: Rect): CardPlan {
-  const line = box.h > 80 ? 28 : 24;
+  const line = box.h > 80 && !plan.capacity ? 28 : 24;
   const name = rect(box.x, box.y, plan.form === "small" ? 98 : 108, line);
   return {
     ...plan,
@@ -125,30 +129,62 @@ export function masterPlan(w: number, detail: Detail, cloud: boolean, forPods: n
   );
 }
 
-/** Plan for a worker with named components, or undefined if they do not fit. `sized` adds the machine's capacity. */
-export function workerPlan({ w, h }: Size, detail: Detail, sized: boolean): CardPlan | undefined {
-  const isTight = detail === "tight";
-  const form = isTight || w < WIDE ? "small" : detail;
-  const head = rect(0, 0, w, isTight ? 30 : 35);
+const CAPACITY_HEIGHT = 22;
+/** Fits the short form of both figures with their names. */
+const MIN_CAPACITY_WIDTH = 165;
+const CHIP_HEIGHT = 21;
+/** Fits containerd with two rows of named pods. */
+const TWO_ROW_RUNTIME_HEIGHT = 90;
+
+function namedWorkerPlan({ w, h }: Size, detail: Detail, hasCapacityRow: boolean): CardPlan {
+  const form = detail === "tight" || w < WIDE ? "small" : detail;
+  const head = rect(0, 0, w, form === "small" && hasCapacityRow ? 28 : 30);
   const inner = w - 2 * PAD;
-  const resources = form === "figures" || (sized && !isTight) ? rect(PAD, head.h - 3, inner, 24) : undefined;
-  const top = bottom(resources ?? head);
-  const line = form === "small" ? 26 : 32;
+  const row = rect(PAD, head.h - 3, inner, CAPACITY_HEIGHT);
+  const top = hasCapacityRow ? bottom(row) + 2 : head.h;
+  const [line, gap] = form === "small" && hasCapacityRow ? [24, 3] : [26, 4];
   const isColumn = w < TWO_COLUMN_WIDTH.worker;
   const first = isColumn ? inner : (inner - 6) * (w < WIDE ? 0.42 : 0.5);
   const kubelet = rect(PAD, top, first, line);
   const proxy = isColumn
-    ? { ...kubelet, y: top + line + 4 }
+    ? { ...kubelet, y: top + line + gap }
     : rect(right(kubelet) + 6, top, inner - first - 6, line);
-  const box = rect(PAD, bottom(proxy) + 6, inner, h - bottom(proxy) - 13);
-  if (w < MIN_CARD_WIDTH.worker || box.h < (isTight ? MIN_RUNTIME_HEIGHT : MIN_RUNTIME_HEIGHT + 26))
-    return undefined;
+  const box = rect(PAD, bottom(proxy) + gap, inner, h - bottom(proxy) - gap - 7);
   const parts = new Map([
     ["kubelet", kubelet],
     ["kube-proxy", proxy],
   ]);
-  const rules = rulesOn({ w, h }, isColumn ? 24 : RULES_NAME_WIDTH, 20);
-  return withRuntime({ form, w, h, head, parts, rules, ...(resources && { resources }) }, box);
+  const namesRules = !isColumn && (hasCapacityRow || inner - RULES_NAME_WIDTH >= MIN_CAPACITY_WIDTH);
+  const rules = rulesOn({ w, h }, namesRules ? RULES_NAME_WIDTH : 24, 20);
+  const onEdge = { capacity: rect(PAD, h - 11, rules.x - PAD - 4, CAPACITY_HEIGHT), verdictY: top };
+  return withRuntime(
+    { form, w, h, head, parts, rules, ...(hasCapacityRow ? { capacity: row } : onEdge) },
+    box,
+  );
+}
+
+/** Plan for a worker with named components, or undefined if they do not fit. */
+export function workerPlan(size: Size, detail: Detail, _sized?: boolean): CardPlan | undefined {
+  const planWith = (hasCapacityRow: boolean, minRuntimeHeight: number): CardPlan | undefined => {
+    const plan = namedWorkerPlan(size, detail, hasCapacityRow);
+    return size.w >= MIN_CARD_WIDTH.worker && (plan.runtime?.h ?? 0) >= minRuntimeHeight ? plan : undefined;
+  };
+  if (detail !== "tight") return planWith(true, MIN_RUNTIME_HEIGHT + 23);
+  return planWith(true, TWO_ROW_RUNTIME_HEIGHT) ?? planWith(false, MIN_RUNTIME_HEIGHT);
+}
+
+/** Takes a row for chips from the bottom of containerd's box. In a low box, they go beside its name. */
+export function withChipRow(plan: CardPlan): CardPlan {
+  const { runtime, countdown, pods } = plan;
+  if (!runtime || !countdown) return plan;
+  const taken = CHIP_HEIGHT + 8;
+  if (runtime.h - taken < MIN_RUNTIME_HEIGHT) return { ...plan, chips: countdown };
+  return {
+    ...plan,
+    runtime: { ...runtime, h: runtime.h - taken },
+    pods: { ...pods, h: pods.h - taken },
+    chips: rect(runtime.x, bottom(runtime) - taken + 2, runtime.w, CHIP_HEIGHT),
+  };
 }
 
 /** Compact worker plan: name, component icons if they fit, and pods. */

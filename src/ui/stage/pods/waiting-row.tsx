@@ -1,7 +1,9 @@
-import { memo } from "react";
+import { Fragment, memo } from "react";
 import type { ReactNode } from "react";
 import { POD_DRAG_TYPE } from "../../actions/binding";
+import { requestsText } from "../../../i18n/placement";
 import { text } from "../../../i18n/text";
+import { isUnschedulable } from "../../store/capacity";
 import { listsOf, sceneOf, useCluster } from "../../store/cluster-store";
 import { symbolMark } from "../../store/entity-mark";
 import { WAITING_ROW_HEIGHT } from "../layout/layout";
@@ -16,6 +18,8 @@ const MAX_SHOWN = 8;
 const MAX_NAME_LENGTH = 20;
 /** Width of the label plus the overflow count. */
 const LABEL_WIDTH = 190;
+/** Width of a text such as "3 CPU · 64Mi". */
+const REQUESTS_WIDTH = 110;
 const BOX = { padding: 20, title: 38, row: 32 };
 
 export interface WaitingRowProps {
@@ -59,28 +63,42 @@ function WaitingPods({
     Math.max(...pods.slice(0, MAX_SHOWN).map(({ shortName }) => shortName.length)),
   );
   const isBox = height > WAITING_ROW_HEIGHT;
-  const columns = Math.floor((width - (isBox ? BOX.padding : LABEL_WIDTH)) / (11 * letters + 44));
+  const requests = pods.slice(0, MAX_SHOWN).map((pod) => (isUnschedulable(pod) ? requestsText(pod) : ""));
+  // Neighbours with equal requests share one text, which replaces the row's label if space is short.
+  const requestsWidth = REQUESTS_WIDTH * requests.filter((one, at) => one && one !== requests[at + 1]).length;
+  const hasLabel = isBox || requestsWidth === 0 || width >= LABEL_WIDTH + requestsWidth + 11 * letters + 44;
+  const columns = Math.floor(
+    (width - requestsWidth - (isBox ? BOX.padding : LABEL_WIDTH)) / (11 * letters + 44),
+  );
   const rows = isBox ? Math.floor((height - BOX.title) / BOX.row) : 1;
   const shown = Math.min(MAX_SHOWN, Math.max(1, columns) * rows);
   return (
     <div className="waiting" data-entity={symbolMark("waiting")} data-box={isBox || undefined}>
-      <span>{isBox ? text.stage.withoutNode : text.stage.waiting}</span>
-      {pods.slice(0, shown).map((pod) => (
-        <div
-          key={pod.uid}
-          className="nopan flex"
-          draggable
-          onDragStart={({ dataTransfer }) => dataTransfer.setData(POD_DRAG_TYPE, pod.uid)}
-        >
-          <PodCell
-            pod={pod}
-            level="name"
-            truth={truth}
-            selected={pod.uid === selected}
-            born={false}
-            letters={letters + 2}
-          />
-        </div>
+      <span className={hasLabel ? undefined : "sr-only"}>
+        {isBox ? text.stage.withoutNode : text.stage.waiting}
+      </span>
+      {pods.slice(0, shown).map((pod, at) => (
+        <Fragment key={pod.uid}>
+          <div
+            className="nopan flex"
+            draggable
+            onDragStart={({ dataTransfer }) => dataTransfer.setData(POD_DRAG_TYPE, pod.uid)}
+          >
+            <PodCell
+              pod={pod}
+              level="name"
+              truth={truth}
+              selected={pod.uid === selected}
+              born={false}
+              letters={letters + 2}
+            />
+          </div>
+          {requests[at] && (at === shown - 1 || requests[at] !== requests[at + 1]) && (
+            <span className="requests" title={text.placement.requests(requests[at])}>
+              {requests[at]}
+            </span>
+          )}
+        </Fragment>
       ))}
       {pods.length > shown && <b>{text.stage.more(pods.length - shown)}</b>}
       <VolumesOf host="" />

@@ -23,7 +23,8 @@ const isVisible = (element: Element): boolean => element.checkVisibility({ visib
 /** Elements that the bar should not cover, because they may be read or clicked next. */
 const OBSTACLE_SELECTOR =
   "[data-pod], [data-object], [data-process], [data-cut], .card-head > *, .outside, .lb, " +
-  ".service, [data-rules], .view-tools > *, .seq-sentence, section[data-host]";
+  ".service, [data-rules], .view-tools > *, .seq-sentence, section[data-host], " +
+  ".meter, .node-chips, .rejection, .requests";
 
 /** Radius of a fingertip, in pixels. */
 const TOUCH_RADIUS = 12;
@@ -31,7 +32,7 @@ const TOUCH_RADIUS = 12;
 /** The relative cost of covering an element. The first match applies, and the default is 1. */
 const COVER_COSTS = [
   [".view-tools > *, .seq-sentence", 100],
-  [".name", 8],
+  [".name, .rejection, .requests", 8],
   ["[data-pod], [data-object]", 4],
   // Prefer the background to the empty part of a machine.
   ["section", 0.1],
