@@ -48,7 +48,12 @@ export const legend: LegendMessages = {
     off: "Kein Strom. Die Maschine ist gestrichelt.",
     power: "Schaltet sie wieder ein",
     slowDisk: "Eine langsame Platte",
-    meter: "CPU oder Speicher. Füllung: angefordert. Rand: Limit. Strich: benutzt.",
+    meter:
+      "Angeforderte CPU oder angeforderter Speicher, ein Abschnitt je Pod. " +
+      "Auf großen Bildschirmen ist der Rand das Limit und der Strich die Nutzung.",
+    taint: "Ein Taint. Er hält Pods fern, die ihn nicht tolerieren.",
+    label: "Ein Label des Nodes. Pods können Nodes danach auswählen.",
+    rejection: "Der Grund, aus dem der Scheduler den gewählten Pod nicht auf diesen Node legt",
     wire: "Das Netzwerk. Gestrichelt: Hier kommt gerade nichts an.",
     rail: "Zwischen den Mitgliedern von etcd",
     endpoint: "Der Service schickt Anfragen an diesen Pod. Wähle einen Service, um seine Linien zu sehen.",

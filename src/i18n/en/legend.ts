@@ -45,7 +45,12 @@ export const legend = {
     off: "No power. The machine is dashed.",
     power: "Switches it on again",
     slowDisk: "A slow disk",
-    meter: "CPU or memory. Fill: requested. Outline: limit. Stroke: used.",
+    meter:
+      "Requested CPU or memory, with a segment for each pod. " +
+      "On large screens, the outline is the limit and the stroke is the usage.",
+    taint: "A taint. It repels pods that do not tolerate it.",
+    label: "A node label. Pods can select nodes by it.",
+    rejection: "The scheduler's reason for not placing the selected pod on this node",
     wire: "The network. Dashed: it leads nowhere now.",
     rail: "Between the members of etcd",
     endpoint: "The Service sends requests to this pod. Select a Service to see its lines.",

@@ -1,6 +1,6 @@
 /** Every symbol of the stage, with its meaning. */
 import type { ReactNode } from "react";
-import { Ban, HardDrive, Scissors, Turtle } from "lucide-react";
+import { Ban, HardDrive, Scissors, Tag, Turtle } from "lucide-react";
 import { FAULT_SIGNS } from "../components/fault-signs";
 import { Cross, Crown, Disk, Lock, PodStateIcon, PartSign, PowerSign, Unplugged } from "../components/glyphs";
 import type { PodIconName } from "../components/glyphs";
@@ -124,6 +124,31 @@ const machines = (signs: LegendMessages["signs"]): Entry[] => [
       <b className="w-4" />
       <u className="w-10" />
       <i className="left-6" />
+    </span>,
+  ],
+  [
+    signs.taint,
+    <span key="taint" className="node-chips">
+      <span data-legend="taint">
+        <Ban size={13} />
+        gpu
+      </span>
+    </span>,
+  ],
+  [
+    signs.label,
+    <span key="label" className="node-chips">
+      <span>
+        <Tag size={13} />
+        ssd
+      </span>
+    </span>,
+  ],
+  [
+    signs.rejection,
+    <span key="rejection" className="rejection">
+      <Cross />
+      CPU
     </span>,
   ],
 ];

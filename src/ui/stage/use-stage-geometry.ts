@@ -2,6 +2,7 @@
 import { useMemo, useState } from "react";
 import { currentScene, DEFAULT_CONFIG, listsOf, sceneOf, useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";
+import { useChipRows } from "./cards/use-chip-rows";
 import type { CardPlan } from "./layout/card-plans";
 import { stageLayout, type StageLayout } from "./layout/layout";
 import { placePods, type PodNeeds, type PodPlaces } from "./layout/pod-places";
@@ -25,7 +26,7 @@ export function useLayout({ w, h, zoom, figures }: StageArea): StageLayout {
   const cluster = `${session} ${config.seed} ${masters.join()}`;
   if (isUsed && usedIn !== cluster) setUsedIn(cluster);
   const podsOnMasters = isUsed || usedIn === cluster;
-  return useMemo(() => {
+  const layout = useMemo(() => {
     const zones = zonesOf(
       config,
       workers.flatMap((id) => currentScene()?.hosts[id] ?? []),
@@ -34,6 +35,7 @@ export function useLayout({ w, h, zoom, figures }: StageArea): StageLayout {
     const empty = config.empty === true;
     return stageLayout({ room: { w, h }, zoom, figures, masters, zones, cloud, podsOnMasters, sized, empty });
   }, [w, h, zoom, figures, masters, workers, cloud, config, podsOnMasters]);
+  return useChipRows(layout);
 }
 
 /** Above this count, pods are drawn as bars. */

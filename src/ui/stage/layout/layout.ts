@@ -168,7 +168,7 @@ function tryLayout(
   const { plan, row } = placeMasters(input, mastersBand(input, band), detail, between + under);
   const area = { ...band, y: bottom(row) + between, h: size.h - bottom(row) - between - under };
   const planFor = {
-    card: (card: Size) => workerPlan(card, detail, input.sized),
+    card: (card: Size) => workerPlan(card, detail),
     small: smallPlan,
     rack: rackPlan,
   };
