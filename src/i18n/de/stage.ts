@@ -9,7 +9,10 @@ const ROLES: Readonly<Record<string, string>> = {
   learner: "Learner",
 };
 
-export const stage: Pick<Translations["text"], "volume" | "stage" | "pocket" | "pod" | "ledger"> = {
+export const stage: Pick<
+  Translations["text"],
+  "volume" | "stage" | "placement" | "pocket" | "pod" | "ledger"
+> = {
   volume: {
     title: "Volumes",
     size: "Größe",
