@@ -46,13 +46,19 @@ const MORE_WIDTH = 52;
 /** A compact card truncates a longer name. */
 const MAX_COMPACT_NAME = 12;
 /** Reserves space for "10 pods", so that scaling does not move the cards. */
-const MIN_STATUS = 7;
+const MIN_STATUS_WIDTH = 62;
+/** Average character widths. The status of a Service without endpoints is bold. */
+const CHAR_WIDTH = { name: 11, compactName: 10, status: 8, boldStatus: 9.2 };
 
 function widthOf({ services }: ServiceScene, view: ServiceView, isCompact: boolean): number {
   const name = serviceLabel(services, view).length;
-  const status = view.backends ? 0 : Math.max(MIN_STATUS, serviceStatusText(view).length) * 8.4;
-  if (!isCompact) return Math.ceil(116 + name * 10.8 + status);
-  return Math.ceil((view.backends ? 96 : 28) + Math.min(MAX_COMPACT_NAME, name) * 9.6 + status);
+  const perChar = view.readyEndpoints === 0 ? CHAR_WIDTH.boldStatus : CHAR_WIDTH.status;
+  const status = view.backends ? 0 : Math.max(MIN_STATUS_WIDTH, serviceStatusText(view).length * perChar);
+  // The constants cover the border, the padding and the kind.
+  if (!isCompact) return Math.ceil(114 + name * CHAR_WIDTH.name + status);
+  return Math.ceil(
+    (view.backends ? 98 : 28) + Math.min(MAX_COMPACT_NAME, name) * CHAR_WIDTH.compactName + status,
+  );
 }
 
 /** The width of the row without the cards' own. */
