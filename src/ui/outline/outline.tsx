@@ -2,9 +2,11 @@
 import { MoreHorizontal } from "lucide-react";
 import { memo } from "react";
 import type { MouseEvent, ReactNode } from "react";
+import { useShallow } from "zustand/react/shallow";
 import { Button } from "../components/button";
 import { FaultSigns } from "../components/fault-signs";
 import { capacityText, chipText, requestsText, RESOURCES, verdictText } from "../../i18n/placement";
+import { serviceStatusText } from "../../i18n/service-status";
 import { text } from "../../i18n/text";
 import { viewMessages } from "../../i18n/views";
 import { isUnschedulable, useShowsCapacity } from "../store/capacity";
@@ -12,6 +14,7 @@ import { currentLists, currentScene, listsOf, sceneOf, useCluster } from "../sto
 import type { Entity } from "../store/entity-mark";
 import { openMenu, select } from "../store/navigation";
 import { useUi } from "../store/ui-store";
+import { userServices } from "../store/user-services";
 import { useRejection, VerdictLoader } from "../store/verdicts";
 import type { HostView, PodView, ProcessView } from "../../worker/protocol/protocol";
 import { isPodVisible, useVisibility } from "../store/pod-visibility";
@@ -188,6 +191,41 @@ function WorkloadTable(): ReactNode {
   );
 }
 
+/** Omitted if the user has no Services. */
+function ServiceTable(): ReactNode {
+  const services = useCluster(useShallow((state) => userServices(sceneOf(state)?.services ?? {})));
+  if (services.length === 0) return null;
+  return (
+    <table className="outline-table tall">
+      <caption>
+        {text.services.title} ({services.length})
+      </caption>
+      <thead>
+        <tr>
+          <th scope="col">{text.outline.name}</th>
+          <th scope="col">{text.outline.namespace}</th>
+          <th scope="col">{text.services.type}</th>
+          <th scope="col">{text.services.reaches}</th>
+          <th scope="col" className="last">
+            {text.outline.actions}
+          </th>
+        </tr>
+      </thead>
+      <tbody>
+        {services.slice(0, MAX_ROWS).map((service) => (
+          <tr key={service.id} data-service={service.id}>
+            <th scope="row">{service.name}</th>
+            <td>{service.namespace}</td>
+            <td>{service.type}</td>
+            <td>{serviceStatusText(service)}</td>
+            <ActionsCell entity={{ kind: "service", id: service.id }} name={service.name} />
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
 const PolicyRow = memo(function PolicyRow({ id }: { readonly id: string }): ReactNode {
   const policy = useCluster((state) => sceneOf(state)?.policies[id]);
   if (!policy) return null;
@@ -242,6 +280,7 @@ const PodRow = memo(function PodRow({
       data-pod={key}
       data-believed={pod.recorded ? pod.status : ""}
       data-actual={pod.actual}
+      data-revision={pod.revision}
     >
       <th scope="row" className="own-line">
         {pod.name}
@@ -249,6 +288,7 @@ const PodRow = memo(function PodRow({
       <td>{pod.node || text.outline.none}</td>
       <td>
         {pod.recorded ? pod.status : text.pod.words.orphan}
+        {pod.revision && `, ${text.revisions.long[pod.revision]}`}
         {requests && <div>{text.placement.requests(requests)}</div>}
       </td>
       {truth && <td>{viewMessages().really[pod.actual]}</td>}
@@ -357,6 +397,7 @@ export function Outline(): ReactNode {
     >
       <VerdictLoader />
       <WorkloadTable />
+      <ServiceTable />
       <PolicyTable />
       <HostTable title={text.outline.masters} ids={masters} />
       <HostTable title={text.outline.workers} ids={workers} />

@@ -2,7 +2,6 @@
 import { clsx } from "clsx";
 import { memo, useEffect, useMemo, useRef } from "react";
 import type { MouseEvent, ReactNode } from "react";
-import { useShallow } from "zustand/react/shallow";
 import { useBoard } from "../store/board";
 import { symbolMark } from "../store/entity-mark";
 import { useNavigation } from "../store/navigation";
@@ -26,9 +25,8 @@ import { PodGrid } from "./pods/pod-grid";
 import { MASTER_PARTS } from "./layout/card-plans";
 import type { PodLevel } from "./layout/pod-places";
 import { PodStack } from "./pods/pod-stack";
-import { shownServices } from "./layout/service-places";
 import { ProcessBox } from "./cards/process-box";
-import { ServiceCard } from "./cards/service-card";
+import { PhoneServices } from "./cards/phone-services";
 import { useVisiblePods } from "../store/pod-visibility";
 import { SelectionBar } from "./selection/selection-bar";
 import { useApplyHighlight, useHighlight } from "./selection/use-highlight";
@@ -235,17 +233,6 @@ function Masters({ actor }: { readonly actor: string }): ReactNode {
   );
 }
 
-function Services(): ReactNode {
-  const selected = useSelectedOf("service");
-  const ids = useCluster(
-    useShallow((state) => {
-      const scene = sceneOf(state);
-      return scene ? shownServices(scene, [selected, ...(scene.beat?.about ?? [])]).map(({ id }) => id) : [];
-    }),
-  );
-  return ids.map((id) => <ServiceCard key={id} id={id} />);
-}
-
 function Outside(): ReactNode {
   const cloud = useCluster((state) => sceneOf(state)?.cloud.present ?? false);
   return (
@@ -295,7 +282,7 @@ export function PhoneMachines(): ReactNode {
     <div className="cluster">
       <Masters actor="" />
       <Workers />
-      <Services />
+      <PhoneServices />
     </div>
   );
 }
@@ -369,7 +356,7 @@ export function PhoneStage({ told, first, children }: PhoneStageProps): ReactNod
             <Masters actor={actor ?? ""} />
             <Staggered>
               <Workers />
-              <Services />
+              <PhoneServices />
             </Staggered>
             <Staggered>
               <Ledger />

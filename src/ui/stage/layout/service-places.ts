@@ -149,6 +149,3 @@ export function placeServices({ services: area }: StageLayout, row: ServiceRow):
     laneY: cards.length + hidden.length > 1 ? area.y - 6 : centreY(area),
   };
 }
-
-export const shownServices = (scene: ServiceScene, [selected = "", ...narrated]: readonly string[]) =>
-  serviceRow(scene, selected, narrated).cards;
