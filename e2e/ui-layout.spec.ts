@@ -40,6 +40,14 @@ async function compare(page: Page): Promise<void> {
   await page.getByRole("button", { name: /^(Futures|Varianten)/ }).click();
   await page.getByRole("button", { name: /^Compare|vergleichen$/, disabled: false }).click();
 }
+async function editWorker(page: Page): Promise<void> {
+  await press("4", "i")(page);
+  await page.getByRole("tab", { name: /^(Edit|Ändern)$/ }).click();
+}
+async function createDeployment(page: Page): Promise<void> {
+  await action("add")(page);
+  await page.locator("[data-add=Deployment]").click();
+}
 const lookBack: Step = (page) =>
   page.evaluate(() => window.kubarium.goTo(window.kubarium.scene().time - 5e6));
 const openBadLink: Step = (page) => page.evaluate(() => (location.hash = "s=1.invalid"));
@@ -62,6 +70,8 @@ const WITHOUT_DESCRIPTION = ["sequence", "list", "inside", "compare", "tour", "w
 const PANELS: Readonly<Record<string, Part>> = {
   description: { shows: ".doings", open: press("4"), notIn: WITHOUT_DESCRIPTION },
   inspector: { shows: "[data-inspector]", open: press("4", "i"), notIn: ["whatIf"] },
+  edit: { shows: "[data-field=taints]", open: editWorker, notIn: ["whatIf"] },
+  create: { shows: "[data-create=Deployment] form", open: createDeployment, notIn: ["whatIf"] },
   legend: { shows: "[data-legend]", open: press("l") },
   browser: { shows: ".browser", open: action("browser"), close: click(".browser-bar button:last-child") },
   dock: { shows: ".dock:not([hidden])", open: action("story"), close: click(".dock-head > button:last-child") },

@@ -13,6 +13,7 @@ import { scenarios } from "./en/scenarios";
 import { testResults } from "./en/test-results";
 import { checklist } from "./en/checklist";
 import { controllerTests } from "./en/controller-tests";
+import { forms } from "./en/forms";
 import { gap } from "./en/gap";
 import { inside } from "./en/inside/messages";
 import { persistence } from "./en/persistence";
@@ -59,6 +60,7 @@ const LANGUAGES: Readonly<Record<string, Translations>> = {
     sequence,
     faults,
     controllerTests,
+    forms,
     gap,
     testResults,
     checklist,

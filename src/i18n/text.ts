@@ -7,6 +7,7 @@ import type { ExportMessages } from "./en/exporting";
 import type { FaultMessages } from "./en/faults";
 import type { TestResultMessages } from "./en/test-results";
 import type { ChecklistMessages } from "./en/checklist";
+import type { FormMessages } from "./en/forms";
 import type { GapMessages } from "./en/gap";
 import type { ObjectsMessages } from "./en/objects";
 import type { SequenceMessages } from "./en/sequence";
@@ -55,6 +56,7 @@ export interface Translations {
   readonly faults: FaultMessages;
   readonly testResults: TestResultMessages;
   readonly checklist: ChecklistMessages;
+  readonly forms: FormMessages;
   readonly gap: GapMessages;
   readonly controllerTests: ControllerTestMessages;
   readonly exporting: ExportMessages;

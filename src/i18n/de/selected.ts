@@ -23,6 +23,7 @@ export const selected: Pick<Translations["text"], "selection" | "inspector"> = {
     actions: "Aktionen",
     tabs: {
       summary: "Überblick",
+      edit: "Ändern",
       yaml: "YAML",
       events: "Events",
       conditions: "Conditions",

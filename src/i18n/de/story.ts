@@ -114,8 +114,11 @@ const captionMessages: StoryMessages["tellings"] = {
     rate === 1
       ? "Nutzer senden jetzt 1 Anfrage pro Sekunde."
       : `Nutzer senden jetzt ${rate} Anfragen pro Sekunde.`,
-  "you-typed": ({ line, byLesson = false, noMajority }) =>
-    waiting(`${byLesson ? "Die Lektion hat" : "Du hast"} eingegeben: ${line}`, noMajority),
+  "you-typed": ({ line, byLesson = false, byMouse = false, noMajority }) =>
+    waiting(
+      `${byLesson ? "Die Lektion hat" : "Du hast"} ${byMouse ? "ausgeführt" : "eingegeben"}: ${line}`,
+      noMajority,
+    ),
   "you-sent": ({ client, method, path, deed, noMajority }) =>
     waiting(
       deed

@@ -10,6 +10,7 @@ import { faults } from "./faults";
 import { scenarios } from "./scenarios";
 import { controllerTests } from "./controller-tests";
 import { controllerEditor } from "./controller-editor";
+import { forms } from "./forms";
 import { gap } from "./gap";
 import { inside } from "./inside/messages";
 import { lessonFiles } from "./lesson-files";
@@ -44,6 +45,7 @@ export const german: Translations = {
   sequence,
   faults,
   controllerTests,
+  forms,
   gap,
   testResults,
   checklist,

@@ -22,6 +22,7 @@ export const selected = {
     actions: "Actions",
     tabs: {
       summary: "Summary",
+      edit: "Edit",
       yaml: "YAML",
       events: "Events",
       conditions: "Conditions",

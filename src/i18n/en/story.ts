@@ -114,8 +114,8 @@ const captionMessages: StoryMessages["tellings"] = {
       ? `The disk of ${host} is fast again.`
       : `The disk of ${host} is now ${factor} times as slow.`,
   "you-set-traffic": ({ rate }) => `Users now send ${rate} requests a second.`,
-  "you-typed": ({ line, byLesson = false, noMajority }) =>
-    waiting(`${byLesson ? "The lesson" : "You"} typed: ${line}`, noMajority),
+  "you-typed": ({ line, byLesson = false, byMouse = false, noMajority }) =>
+    waiting(`${byLesson ? "The lesson" : "You"} ${byMouse ? "ran" : "typed"}: ${line}`, noMajority),
   "you-sent": ({ client, method, path, deed, noMajority }) =>
     waiting(
       deed ? `You chose: ${formatUserAction(deed, views)}` : `${client || "You"} sent ${method} ${path}`,

@@ -125,6 +125,11 @@ export interface Inspection {
   readonly relations?: readonly Relation[];
   /** A plain-language explanation of the object. */
   readonly says?: readonly Reason[];
+  /** The distinct label sets of the pods that a selector in this object's namespace can match; only for the present. */
+  readonly podLabels?: readonly {
+    readonly labels: Readonly<Record<string, string>>;
+    readonly count: number;
+  }[];
   /** Only for kube-proxy, and only for the present. */
   readonly rules?: NodeRules;
   /** The control loops of a controller process. */

@@ -1,6 +1,8 @@
 import { isStandInProcess } from "../actual";
 import { afterFirst } from "../../shared/text/path";
+import { groupBy } from "../../shared/data/group-by";
 import { isRecord } from "../../shared/data/record";
+import { ROLLOUT_KINDS } from "../../shared/kubernetes/kubectl-rollout";
 import { formatTime } from "../../sim/api/notation/time";
 import type { ApiObject, NetworkPolicy, PersistentVolumeClaim, Pod, Service } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";
@@ -293,7 +295,24 @@ function inspectObject(source: Source, object: ApiObject | undefined, title: str
       source: e.source?.component ?? e.reportingComponent ?? "",
     })),
     why: NOTHING.why,
+    ...(source.standing &&
+      SELECTING_KINDS.has(object.kind) && { podLabels: podLabelsIn(source, meta.namespace) }),
   };
+}
+
+/** The kinds whose forms count the pods that a selector matches. */
+const SELECTING_KINDS: ReadonlySet<unknown> = new Set(["Service", "NetworkPolicy", ...ROLLOUT_KINDS]);
+
+function podLabelsIn(
+  { cluster }: Source,
+  namespace: string | undefined,
+): NonNullable<Inspection["podLabels"]> {
+  const pods = [...cluster.recorded.pods.values()].filter(({ metadata }) => metadata.namespace === namespace);
+  const groups = groupBy(pods, ({ metadata }) => JSON.stringify(metadata.labels));
+  return [...groups.values()].map((group) => ({
+    labels: group[0]?.metadata.labels ?? {},
+    count: group.length,
+  }));
 }
 
 function labels(all: Readonly<Record<string, string>>): string {

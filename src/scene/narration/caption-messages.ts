@@ -74,7 +74,12 @@ export interface CaptionMessages extends StartStopMessages {
   "you-slowed-disk": OfHost & { readonly factor: number };
   "you-set-traffic": { readonly rate: number };
   /** `byLesson`: run automatically in the lesson's own terminal. */
-  "you-typed": { readonly line: string; readonly byLesson?: true; readonly noMajority?: true };
+  "you-typed": {
+    readonly line: string;
+    readonly byLesson?: true;
+    readonly byMouse?: true;
+    readonly noMajority?: true;
+  };
   /** `client`: the client's name, or "" for the page's own requests, which `deed` describes. */
   "you-sent": {
     readonly client: string;

@@ -108,11 +108,20 @@ function commandSentence(c: Command): Sentence | undefined {
 
 /** The terminal session that runs a lesson's scripted commands. */
 const LESSON_SESSION = "lesson";
+/** The sessions that run the lines of forms and menu items. */
+const MOUSE_SESSIONS: ReadonlySet<string> = new Set(["form", "menu"]);
 
 const typedSentence = (line: string, session: string): Sentence =>
-  makeSentence("you-typed", { line, ...(session === LESSON_SESSION && { byLesson: true }) }, 0, [
-    "workstation",
-  ]);
+  makeSentence(
+    "you-typed",
+    {
+      line,
+      ...(session === LESSON_SESSION && { byLesson: true }),
+      ...(MOUSE_SESSIONS.has(session) && { byMouse: true }),
+    },
+    0,
+    ["workstation"],
+  );
 
 function processExit(fact: Fact<"process-exit">): Sentence | undefined {
   const { reason, code, isFault } = fact.data;

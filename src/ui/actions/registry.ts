@@ -8,6 +8,7 @@ import { addWorkerAction, hostActions } from "./host-actions";
 import { lookInsidePartsAction } from "./inside-actions";
 import { installIngressAction } from "./installing";
 import { nameOf } from "./names";
+import { addAction, deleteAction, objectActions } from "./object-actions";
 import { podActions } from "./pod-actions";
 import { startAction, stopAction } from "./start-stop";
 import type { Action, ActionContext } from "./types";
@@ -19,12 +20,19 @@ const entityActions: readonly Action[] = [
   stopAction,
   ...hostActions,
   lookInsidePartsAction,
+  ...objectActions,
   whatIfOfAction,
   whatIfRestartAction,
   installIngressAction,
+  deleteAction,
 ];
 /** Actions that the palette offers regardless of the selection. */
-const alwaysOffered: readonly Action[] = [addWorkerAction, installIngressAction, whatIfRestartAction];
+const alwaysOffered: readonly Action[] = [
+  addAction,
+  addWorkerAction,
+  installIngressAction,
+  whatIfRestartAction,
+];
 
 export const allActions = (): readonly Action[] => [...globalActions(), ...entityActions];
 

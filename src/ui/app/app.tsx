@@ -11,7 +11,7 @@ import { SideBelow } from "../stage/panels/side";
 import { FloatingActions } from "../stage/selection/floating-actions";
 import { useClasses } from "../store/classes";
 import { useCluster, type ClusterState } from "../store/cluster-store";
-import { openLayer, useIsOpen, useNavigation, useViewName } from "../store/navigation";
+import { openLayer, useIsOpen, useLayer, useNavigation, useViewName } from "../store/navigation";
 import { hasLayer, isDiagram, sidePanelOf, viewOf, type View } from "../store/navigation/layers";
 import { embedded, toast, useUi } from "../store/ui-store";
 import { PastNote } from "../timeline/past-note";
@@ -34,6 +34,7 @@ import { ViewBar } from "./view-bar";
 import { CurrentView } from "./views";
 
 const Inspector = lazyComponent(() => import("../inspector/inspector").then((m) => m.Inspector));
+const CreatePanel = lazyComponent(() => import("../inspector/forms/create-panel").then((m) => m.CreatePanel));
 const BrowserPanel = lazyComponent(() => import("../browser/browser-panel").then((m) => m.BrowserPanel));
 const Legend = lazyComponent(() => import("../help/legend").then((m) => m.Legend));
 const Tour = lazyComponent(() => import("../inside/tour/tour").then((m) => m.Tour));
@@ -75,14 +76,16 @@ function useDivergenceToast(): void {
 function StagePanels(): ReactNode {
   const inspected = useNavigation((state) => (hasLayer(state, "inspector") ? state.selected : null));
   const legend = useIsOpen("legend");
+  const create = useLayer("create");
   return (
     <>
       <WhenStatus status="running">
         <SymbolTooltip />
       </WhenStatus>
-      {(legend || inspected) && (
+      {(legend || inspected || create) && (
         <div className="panels">
           {legend && area(<Legend />)}
+          {create && area(<CreatePanel {...create} />)}
           {inspected && area(<Inspector key={`${inspected.kind}:${inspected.id}`} entity={inspected} />)}
         </div>
       )}

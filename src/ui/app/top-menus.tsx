@@ -6,6 +6,7 @@ import { text } from "../../i18n/text";
 import { globalAction } from "../actions/global-actions";
 import { addWorkerAction } from "../actions/host-actions";
 import { keyOf } from "../actions/keys";
+import { addAction } from "../actions/object-actions";
 import { contextOf, perform } from "../actions/registry";
 import { SITUATION_IDS, beginSituation } from "../actions/situations";
 import { LazyBoundary } from "../components/lazy-boundary";
@@ -93,6 +94,7 @@ function ClusterItems({ compact, small }: Layout): ReactNode {
       {item("new-cluster")}
       {item("build-cluster", { hint: text.scenario.buildHint })}
       <MenuItem onSelect={() => perform(addWorkerAction)}>{text.menu.addWorker}</MenuItem>
+      <MenuItem onSelect={() => perform(addAction)}>{text.menu.addObject}</MenuItem>
       {item("restart", { label: text.scenario.reset })}
       {item("connect")}
       {!small && toggle("cutting", cutting)}

@@ -16,13 +16,13 @@ import type { Inspection } from "../../worker/protocol/protocol";
 import { GlossaryText } from "../glossary/glossary-text";
 import type { Row } from "../../scene/inspection/inspect-types";
 import { About, EntityTitle } from "../glossary/about";
-import { whatIfHandlersOf } from "./what-if-handlers";
 import { CardTerms } from "./card-terms";
 import { ControlLoops } from "./loops";
 import { NetworkList } from "./network-list";
 import { useInspection } from "../store/use-inspection";
 import { WhyPanel } from "./why";
-import { YamlView } from "./yaml-view";
+import { EditForm } from "./forms/edit-form";
+import { YamlTab } from "./yaml-tab";
 import "./inspector.css";
 
 /** Rows that mean little to a beginner and are collapsed by default. */
@@ -116,27 +116,20 @@ function panelOf(tab: InspectorTab, entity: Entity, found: Inspection, opened: n
   switch (tab) {
     case "summary":
       return <Summary entity={entity} found={found} />;
-    case "yaml":
-      if (found.object === null) return <p className="text-mut">{text.inspector.noYaml}</p>;
-      return (
-        <YamlView
-          object={found.object}
-          label={`${text.inspector.tabs.yaml}: ${titleText(found)}`}
-          asks={whatIfHandlersOf(entity)}
-        />
-      );
     case "events":
       return <Events found={found} opened={opened} />;
     case "conditions":
       return <Conditions found={found} opened={opened} />;
     case "why":
       return <WhyPanel found={found} />;
+    case "edit":
+    case "yaml":
     case "network":
       return null;
   }
 }
 
-const TABS: readonly InspectorTab[] = ["summary", "yaml", "events", "conditions", "why"];
+const TABS: readonly InspectorTab[] = ["summary", "edit", "yaml", "events", "conditions", "why"];
 
 const close = (): void => closeLayer("inspector");
 
@@ -149,7 +142,11 @@ export function Inspector({ entity }: { readonly entity: Entity }): ReactNode {
     return kind === "master" || kind === "worker" || kind === "load-balancer";
   });
   const isSymbol = entity.kind === "symbol";
-  const tabs = isHost ? [...TABS, "network" as const] : TABS.slice(0, isSymbol ? 1 : undefined);
+  const isObject = useCluster((state) =>
+    entity.kind === "host" ? Boolean(sceneOf(state)?.hosts[entity.id]?.node) : entity.kind !== "process",
+  );
+  const all = isHost ? [...TABS, "network" as const] : TABS.slice(0, isSymbol ? 1 : undefined);
+  const tabs = all.filter((name) => name !== "edit" || isObject);
   const shown = tabs.includes(tab) ? tab : "summary";
   return (
     <aside className="inspector" aria-label={text.inspector.title} data-inspector>
@@ -177,7 +174,7 @@ export function Inspector({ entity }: { readonly entity: Entity }): ReactNode {
         value={shown}
         onValueChange={(next) => inspect(entity, next)}
       >
-        <TabList aria-label={text.inspector.title}>
+        <TabList className="flex-none flex-wrap" aria-label={text.inspector.title}>
           {tabs.map((name) => (
             <Tab key={name} value={name}>
               {text.inspector.tabs[name]}
@@ -191,6 +188,10 @@ export function Inspector({ entity }: { readonly entity: Entity }): ReactNode {
             <About entity={entity} found={found} />
           ) : found === undefined ? (
             <p className="text-mut">{text.inspector.loading}</p>
+          ) : shown === "edit" ? (
+            <EditForm entity={entity} found={found} />
+          ) : shown === "yaml" ? (
+            <YamlTab entity={entity} found={found} />
           ) : found === null ? (
             <p className="text-mut">{text.inspector.gone}</p>
           ) : (

@@ -6,6 +6,8 @@ import { Minus, Plus } from "lucide-react";
 import { useShallow } from "zustand/react/shallow";
 import { compareText } from "../../../shared/text/compare";
 import { baseName } from "../../../shared/text/path";
+import { addAction } from "../../actions/object-actions";
+import { perform } from "../../actions/registry";
 import { changeImage } from "../../actions/pod-actions";
 import { isScalable } from "../../actions/requests";
 import { canScaleTo, scaleBy, scaleTo, usePendingReplicas } from "../../actions/scaling";
@@ -349,7 +351,9 @@ export function Ledger({ brief = false }: Brief): ReactNode {
   const mostStandIn = useCluster((state) => sceneOf(state)?.health.mostStandIn === true);
   const system = useCluster(useShallow((state) => ids.filter((id) => sceneOf(state)?.workloads[id]?.system)));
   const own = ids.filter((id) => !system.includes(id));
-  if (ids.length === 0) return null;
+  // A cluster that is still being built has no API to send to.
+  const isUnbuilt = useCluster((state) => state.status !== "running" || state.config.empty === true);
+  if (ids.length === 0 && isUnbuilt) return null;
   return (
     <section className="ledger" aria-labelledby="ledger-title">
       <h2 id="ledger-title" className="sr-only">
@@ -362,6 +366,9 @@ export function Ledger({ brief = false }: Brief): ReactNode {
           <SystemRows ids={system} brief={brief} />
         </Staggered>
       )}
+      <Button className="add-object" data-action="add" onClick={() => perform(addAction)}>
+        <Plus size="1em" aria-hidden /> {text.menu.add}
+      </Button>
     </section>
   );
 }

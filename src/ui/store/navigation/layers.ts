@@ -3,12 +3,27 @@ import type { InsidePlace, InsideState } from "../../../shared/contracts/compone
 import type { ViewName, ViewState } from "../../../shared/contracts/views";
 import type { Entity } from "../entity-mark";
 
-export type InspectorTab = "summary" | "yaml" | "events" | "conditions" | "why" | "network";
+export type InspectorTab = "summary" | "edit" | "yaml" | "events" | "conditions" | "why" | "network";
 export type DockTab = "story" | "kubectl" | "gap";
 
 /** The exercises in order, then a controller without a task. */
 export const EXERCISE_CHOICES = ["site", "scheduler", "mirror", "own"] as const;
 export type ExerciseChoice = (typeof EXERCISE_CHOICES)[number];
+
+export type CreatableKind =
+  | "Deployment"
+  | "StatefulSet"
+  | "DaemonSet"
+  | "Job"
+  | "CronJob"
+  | "Pod"
+  | "Service"
+  | "Ingress"
+  | "NetworkPolicy"
+  | "HorizontalPodAutoscaler"
+  | "PodDisruptionBudget"
+  | "ConfigMap"
+  | "Secret";
 
 /** A suggested value, with a note on its effect. */
 export interface PromptChoice {
@@ -64,6 +79,8 @@ type Overlay =
   | { readonly name: "dock"; readonly tab: DockTab; readonly demonstrating?: boolean }
   | { readonly name: "tour"; readonly stop: number }
   | { readonly name: "inspector"; readonly tab: InspectorTab }
+  /** Without a `kind`, the panel lists the kinds. `workload` is the id of the one that the object is for. */
+  | { readonly name: "create"; readonly kind?: CreatableKind; readonly workload?: string | undefined }
   /** An empty `url` keeps the last page. */
   | { readonly name: "browser"; readonly url: string }
   | { readonly name: "menu"; readonly entity: Entity; readonly x: number; readonly y: number }
@@ -116,7 +133,7 @@ interface LayerRule {
   readonly perSession?: true;
 }
 
-const STAGE_PANELS = ["inspector", "legend", "cutting"] as const;
+const STAGE_PANELS = ["inspector", "create", "legend", "cutting"] as const;
 
 export const LAYER_RULES: Readonly<Record<LayerName, LayerRule>> = {
   controller: { level: "controller", closedBy: "back" },
@@ -136,7 +153,7 @@ export const LAYER_RULES: Readonly<Record<LayerName, LayerRule>> = {
     level: "branches",
     isView: true,
     perSession: true,
-    excludes: ["compare", "tour", "inspector", "cutting"],
+    excludes: ["compare", "tour", "inspector", "create", "cutting"],
   },
   terminal: {
     level: "terminal",
@@ -150,6 +167,7 @@ export const LAYER_RULES: Readonly<Record<LayerName, LayerRule>> = {
   browser: { level: "panel" },
   legend: { level: "panel" },
   inspector: { level: "panel", requires: ({ selected }) => selected !== null && selected.kind !== "link" },
+  create: { level: "panel", perSession: true, excludes: ["inspector", "legend"] },
   help: { level: "dialog" },
   palette: { level: "dialog" },
   share: { level: "dialog" },

@@ -22,6 +22,7 @@ const LAYERS: Layer[] = [
   ...EXERCISE_CHOICES.map((exercise) => ({ name: "controller", exercise }) as const),
   inside({ component: "etcd" }),
   inside({ component: "kube-controller-manager", host: "master-2", loop: "job-controller", round: 7 }),
+  { name: "create" },
   { name: "tour", stop: 2 },
   { name: "compare", branch: 1 },
   { name: "inspector", tab: "why" },

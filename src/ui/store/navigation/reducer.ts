@@ -61,7 +61,7 @@ function open(state: NavigationState, layer: Layer): NavigationState {
   // These two narrate in the stage's area, so nothing may cover them.
   if (layer.name === "inside" || layer.name === "tour")
     return put(
-      closeViewsAbove(close({ ...state, selected: null }, "legend", "cutting"), levelOf(layer)),
+      closeViewsAbove(close({ ...state, selected: null }, "create", "legend", "cutting"), levelOf(layer)),
       layer,
     );
   return put(LAYER_RULES[layer.name].isView ? closeViewsAbove(state, levelOf(layer)) : state, layer);

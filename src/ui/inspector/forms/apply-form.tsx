@@ -1,0 +1,148 @@
+/** The frame of every form: its inputs, the YAML that changes, the kubectl line, and **Apply**. */
+import { structuredPatch } from "diff";
+import { useEffect, useMemo, useRef, type FormEvent, type ReactNode } from "react";
+import { formMessages } from "../../../i18n/forms";
+import { attempt } from "../../actions/requests";
+import { Button } from "../../components/button";
+import { applyDraft, cancelApply, discardDraft, type Draft } from "./drafts";
+import { toYaml } from "./kubectl-line";
+
+/** Beyond this many changed lines, the whole new text is shown instead of a diff. */
+const MAX_DIFF_LINES = 1000;
+
+/** The changed lines with one line of context, each prefixed with `+`, `-` or a space. */
+function changedLines(before: string, after: string): readonly string[] {
+  const patch = structuredPatch("", "", before, after, "", "", { context: 1, maxEditLength: MAX_DIFF_LINES });
+  const lines =
+    patch?.hunks.flatMap((hunk) => hunk.lines) ??
+    after
+      .trimEnd()
+      .split("\n")
+      .map((line) => `+${line}`);
+  const indent = lines.reduce((least, line) => Math.min(least, line.slice(1).search(/\S|$/)), Infinity);
+  return lines.map((line) => `${line.charAt(0)} ${line.slice(1 + indent)}`);
+}
+
+const BLOCK = "mono overflow-auto rounded-lg px-2 py-1 text-[11.5px]/[1.35]";
+const COLOURS: Readonly<Record<string, string | undefined>> = { "+": "text-good", "-": "text-bad" };
+
+function YamlDiff({ before, after }: Pick<ApplyFormProps, "before" | "after">): ReactNode {
+  const [old, now] = useMemo(
+    () => [before === undefined ? "" : toYaml(before), toYaml(after)],
+    [before, after],
+  );
+  const lines = useMemo(() => changedLines(old, now), [old, now]);
+  return (
+    <pre
+      role="group"
+      aria-label={formMessages().diff}
+      tabIndex={0}
+      className={`${BLOCK} min-h-[4.8em] shrink-[1000] bg-card2`}
+      data-diff
+    >
+      {lines.map((line, at) => (
+        <div key={at} className={COLOURS[line.charAt(0)]}>
+          {line}
+        </div>
+      ))}
+    </pre>
+  );
+}
+
+export interface ApplyFormProps {
+  readonly draftKey: string;
+  readonly draft: Draft;
+  /** Undefined for a new object. */
+  readonly before?: unknown;
+  readonly after: unknown;
+  /** "" if there is nothing to apply. */
+  readonly line: string;
+  /** An error that belongs to no field. */
+  readonly error: string | undefined;
+  readonly onApplied?: (output: string) => void;
+  readonly children: ReactNode;
+}
+
+export function ApplyForm({
+  draftKey,
+  draft,
+  before,
+  after,
+  line,
+  error,
+  onApplied,
+  children,
+}: ApplyFormProps): ReactNode {
+  const words = formMessages();
+  const { isRunning = false, result } = draft;
+  const form = useRef<HTMLFormElement>(null);
+  useEffect(() => {
+    if (result?.isOk === false)
+      form.current?.querySelector("[role=alert]:not(:empty)")?.scrollIntoView({ block: "nearest" });
+  }, [result]);
+  const canApply = line !== "" && !isRunning;
+  const submit = (event: FormEvent): void => {
+    event.preventDefault();
+    if (canApply)
+      void applyDraft(draftKey, line).then((output) => output === undefined || onApplied?.(output));
+  };
+  return (
+    <form ref={form} className="flex max-h-full min-h-0 flex-col gap-2" onSubmit={submit} noValidate>
+      <div className="-mx-1 grid min-h-20 content-start gap-2 overflow-auto px-1 py-0.5">{children}</div>
+      {line !== "" && <YamlDiff before={before} after={after} />}
+      {line !== "" && (
+        <pre
+          role="group"
+          aria-label={words.command}
+          tabIndex={0}
+          className={`${BLOCK} max-h-[4.8em] flex-none whitespace-pre-wrap wrap-anywhere`}
+          data-command
+        >
+          <span aria-hidden className="select-none text-mut">
+            ${" "}
+          </span>
+          {line}
+        </pre>
+      )}
+      <p
+        role="alert"
+        className="max-h-24 flex-none overflow-auto text-[11.5px] whitespace-pre-line text-bad wrap-anywhere empty:hidden"
+      >
+        {error}
+      </p>
+      <div className="flex flex-none items-center gap-2">
+        {/* Not `disabled`, which would drop the keyboard's focus. */}
+        <Button
+          tone="primary"
+          type="submit"
+          data-action="apply"
+          aria-disabled={!canApply}
+          className="flex-none aria-disabled:opacity-45"
+        >
+          {words.apply}
+        </Button>
+        {isRunning ? (
+          <Button
+            className="flex-none"
+            data-action="cancel"
+            onClick={() => attempt(words.cancel, cancelApply())}
+          >
+            {words.cancel}
+          </Button>
+        ) : (
+          <Button
+            className="flex-none"
+            data-action="discard"
+            disabled={Object.keys(draft.values).length === 0}
+            onClick={() => discardDraft(draftKey)}
+          >
+            {words.discard}
+          </Button>
+        )}
+        <p role="status" className="min-w-0 text-[11.5px] text-mut wrap-anywhere" data-result>
+          {isRunning ? words.waiting : result?.isOk ? result.text : result && words.notApplied}
+        </p>
+      </div>
+    </form>
+  );
+}

@@ -1,0 +1,184 @@
+/** The panel of **Add…**: the list of kinds, then the form for the chosen one. */
+import { ArrowLeft } from "lucide-react";
+import { useEffect, useRef, useState, type ReactNode } from "react";
+import { useShallow } from "zustand/shallow";
+import { formMessages } from "../../../i18n/forms";
+import { text } from "../../../i18n/text";
+import type { Inspection } from "../../../worker/protocol/protocol";
+import { Button, CloseButton } from "../../components/button";
+import { Field, GroupLabel, Select } from "../../components/field";
+import { useRestoreFocus } from "../../hooks/focus";
+import { currentScene, listsOf, sceneOf, useCluster } from "../../store/cluster-store";
+import { closeLayer, getLayer, openLayer } from "../../store/navigation";
+import type { CreatableKind, LayerOf } from "../../store/navigation/layers";
+import { toast } from "../../store/ui-store";
+import { useInspection } from "../../store/use-inspection";
+import { createLine } from "./create-command";
+import { CREATE_FORMS } from "./create-forms";
+import { discardDraft, NO_DRAFT, useDrafts } from "./drafts";
+import { applyValues } from "./fields";
+import { FieldsForm } from "./fields-form";
+import { textAt } from "./object-path";
+import "../inspector.css";
+
+const SECTIONS = [
+  ["workloads", ["Deployment", "StatefulSet", "DaemonSet", "Job", "CronJob", "Pod"]],
+  ["networking", ["Service", "Ingress", "NetworkPolicy"]],
+  ["availability", ["HorizontalPodAutoscaler", "PodDisruptionBudget"]],
+  ["configuration", ["ConfigMap", "Secret"]],
+] as const;
+
+function KindList(): ReactNode {
+  const { sections, kinds } = formMessages();
+  return SECTIONS.map(([section, members]) => (
+    <section key={section} className="mb-2 grid">
+      <GroupLabel>{sections[section]}</GroupLabel>
+      {members.map((kind) => (
+        <button
+          key={kind}
+          type="button"
+          className="-mx-2 rounded-lg px-2 py-1 text-left hover:bg-card2"
+          data-add={kind}
+          onClick={() => openLayer({ name: "create", kind })}
+        >
+          <b className="block font-semibold">{kind}</b>
+          <span className="text-[11.5px] text-mut">{kinds[kind]}</span>
+        </button>
+      ))}
+    </section>
+  ));
+}
+
+/** The default name, numbered if a workload of that kind has it already. */
+function freeName(kind: string, name: string): string {
+  const workloads = currentScene()?.workloads ?? {};
+  let free = name;
+  for (let n = 2; Object.hasOwn(workloads, `${kind}/default/${free}`); n++) free = `${name}-${n}`;
+  return free;
+}
+
+interface CreateFormProps {
+  readonly kind: CreatableKind;
+  /** The workload that the object is made for. */
+  readonly found?: Inspection;
+  readonly children?: ReactNode;
+}
+
+function CreateForm({ kind, found, children }: CreateFormProps): ReactNode {
+  const draftKey = `create ${kind} ${textAt(found?.object, "metadata.uid")}`;
+  const draft = useDrafts((drafts) => drafts[draftKey]) ?? NO_DRAFT;
+  const form = CREATE_FORMS[kind];
+  const defaults = form.manifest(found?.object);
+  const fields = form.fields(defaults);
+  const [name] = useState(() => freeName(kind, textAt(defaults, "metadata.name")));
+  const finish = (output: string): void => {
+    discardDraft(draftKey);
+    toast("info", output, "");
+    if (getLayer("create")?.kind === kind) closeLayer("create");
+  };
+  return (
+    <FieldsForm
+      isNew
+      draftKey={draftKey}
+      draft={draft}
+      object={applyValues(defaults, fields, { name })}
+      fields={fields}
+      lineOf={(after) => createLine(after, found?.object)}
+      podLabels={found?.podLabels}
+      onApplied={finish}
+    >
+      {children}
+    </FieldsForm>
+  );
+}
+
+function FormOfWorkload({ id, ...props }: CreateFormProps & { readonly id: string }): ReactNode {
+  const found = useInspection({ kind: "workload", id });
+  if (found?.object) return <CreateForm {...props} found={found} />;
+  return (
+    <>
+      {props.children}
+      <p className="text-mut">{found === undefined ? text.inspector.loading : formMessages().deleted}</p>
+    </>
+  );
+}
+
+/** Asks for the workload, and proposes the last one that has no Service of its name. */
+function WorkloadChoice({
+  kind,
+  workload,
+}: {
+  readonly kind: CreatableKind;
+  readonly workload: string | undefined;
+}): ReactNode {
+  const { workloadKinds = [] } = CREATE_FORMS[kind];
+  const words = formMessages();
+  const ids = useCluster(
+    useShallow((state) =>
+      listsOf(state).workloads.filter((id) => {
+        const view = sceneOf(state)?.workloads[id];
+        return view && workloadKinds.includes(view.kind) && (!view.system || id === workload);
+      }),
+    ),
+  );
+  const isUnexposed = (id: string): boolean =>
+    currentScene()?.services[id.slice(id.indexOf("/") + 1)] === undefined;
+  const [proposed] = useState(() => (kind === "Service" ? ids.findLast(isUnexposed) : undefined) ?? ids[0]);
+  const id = workload ?? proposed ?? ids[0];
+  if (id === undefined) return <p className="text-mut">{words.needsWorkload(kind, workloadKinds)}</p>;
+  return (
+    <FormOfWorkload key={id} id={id} kind={kind}>
+      <Field label={words.workload} layout="inline">
+        <Select
+          className="max-w-52"
+          value={id}
+          data-field="workload"
+          onChange={({ target }) => openLayer({ name: "create", kind, workload: target.value })}
+        >
+          {ids.map((option) => (
+            <option key={option} value={option}>
+              {option.replace("/default/", "/")}
+            </option>
+          ))}
+        </Select>
+      </Field>
+    </FormOfWorkload>
+  );
+}
+
+export function CreatePanel({ kind, workload }: LayerOf<"create">): ReactNode {
+  useRestoreFocus();
+  const words = formMessages();
+  const title = kind ? words.create(kind) : words.add;
+  const heading = useRef<HTMLHeadingElement>(null);
+  // The pressed button is gone, so the keyboard continues from the new title.
+  useEffect(() => void (title && heading.current?.focus()), [title]);
+  return (
+    <aside className="inspector" aria-label={title} data-create={kind ?? ""}>
+      <div className="flex items-center gap-1 border-b border-line p-2">
+        {kind && (
+          <Button tone="plain" icon label={words.back} onClick={() => openLayer({ name: "create" })}>
+            <ArrowLeft size={15} />
+          </Button>
+        )}
+        <h2
+          ref={heading}
+          tabIndex={-1}
+          className="mr-auto min-w-0 pl-2 text-[13.5px] font-semibold outline-none wrap-anywhere"
+        >
+          {title}
+        </h2>
+        <CloseButton label={text.inspector.close} onClick={() => closeLayer("create")} />
+      </div>
+      <div className="min-h-0 flex-1 overflow-auto px-4 py-3 text-[12.5px]">
+        {kind === undefined ? (
+          <KindList />
+        ) : CREATE_FORMS[kind].workloadKinds ? (
+          <WorkloadChoice key={kind} kind={kind} workload={workload} />
+        ) : (
+          <CreateForm key={kind} kind={kind} />
+        )}
+      </div>
+    </aside>
+  );
+}

@@ -1,0 +1,90 @@
+/** Renders a table of fields over an object, and puts each of the API server's messages at its field. */
+import { useEffect, type ReactNode } from "react";
+import { formMessages } from "../../../i18n/forms";
+import { groupBy } from "../../../shared/data/group-by";
+import { setEditsRequests } from "../../store/ui-store";
+import { ApplyForm, type ApplyFormProps } from "./apply-form";
+import { enterValue, type Draft } from "./drafts";
+import { applyValues, type FormField } from "./fields";
+import { FormRow, type FormRowProps } from "./form-row";
+
+/** The lines of kubectl's error, by the id of the field that each names; "" for the rest. */
+export function errorsByField({ result }: Draft, fields: readonly FormField[]): ReadonlyMap<string, string> {
+  const lines = result?.isOk === false ? result.text.split("\n") : [];
+  const grouped = groupBy(lines, (line) => fields.find(({ errors }) => errors.test(line))?.id ?? "");
+  return new Map([...grouped].map(([id, own]) => [id, own.join("\n")]));
+}
+
+interface FieldsFormProps
+  extends
+    Pick<ApplyFormProps, "draftKey" | "draft" | "onApplied">,
+    Pick<FormRowProps, "podLabels" | "onShowYaml"> {
+  /** The stored object, or the default manifest of a new one. */
+  readonly object: unknown;
+  readonly isNew?: boolean;
+  readonly fields: readonly FormField[];
+  readonly lineOf: (after: unknown) => string;
+  /** Inputs above the fields. */
+  readonly children?: ReactNode;
+}
+
+export function FieldsForm({
+  object,
+  isNew = false,
+  fields,
+  lineOf,
+  podLabels,
+  onShowYaml,
+  children,
+  ...frame
+}: FieldsFormProps): ReactNode {
+  const { draftKey, draft } = frame;
+  const after = applyValues(object, fields, draft.values);
+  const errors = errorsByField(draft, fields);
+  const editsRequests = "cpuRequest" in draft.values || "memoryRequest" in draft.values;
+  useEffect(() => {
+    setEditsRequests(editsRequests);
+    return () => setEditsRequests(false);
+  }, [editsRequests]);
+  const row = (field: FormField): ReactNode => (
+    <FormRow
+      key={field.id}
+      field={field}
+      value={draft.values[field.id] ?? field.read(after)}
+      original={field.read(object)}
+      error={errors.get(field.id)}
+      podLabels={podLabels}
+      onChange={(value) => enterValue(draftKey, object, field.id, value)}
+      onShowYaml={onShowYaml}
+    />
+  );
+  return (
+    <ApplyForm
+      {...frame}
+      before={isNew ? undefined : object}
+      after={after}
+      line={lineOf(after)}
+      error={errors.get("")}
+    >
+      {children}
+      {[...groupBy(fields, ({ group }) => group)].map(([group, members]) =>
+        group === undefined ? (
+          members.map(row)
+        ) : (
+          <details
+            key={group}
+            data-group={group}
+            ref={
+              members.some(({ id }) => errors.has(id))
+                ? (details) => details?.setAttribute("open", "")
+                : undefined
+            }
+          >
+            <summary>{formMessages().groups[group]}</summary>
+            <div className="grid gap-2 pt-1 pb-2">{members.map(row)}</div>
+          </details>
+        ),
+      )}
+    </ApplyForm>
+  );
+}

@@ -1,0 +1,106 @@
+/** A table of inputs, for labels, taints, ports and other lists. */
+import { Plus } from "lucide-react";
+import { useRef, type ReactNode } from "react";
+import { flushSync } from "react-dom";
+import { formMessages } from "../../../i18n/forms";
+import { Button, CloseButton } from "../../components/button";
+import { Input, Select, TextArea } from "../../components/field";
+import type { Column, Control, Rows } from "./fields";
+
+interface CellProps {
+  readonly column: Column;
+  readonly label: string;
+  readonly value: string;
+  readonly onChange: (value: string) => void;
+}
+
+function Cell({ column, label, value, onChange }: CellProps): ReactNode {
+  const props = {
+    "aria-label": label,
+    "data-column": column.id,
+    value,
+    onChange: (event: { readonly target: { readonly value: string } }) => onChange(event.target.value),
+  };
+  if (column.options)
+    return (
+      <Select {...props} className="min-w-0">
+        {column.options.map((option) => (
+          <option key={option} value={option}>
+            {option || formMessages().any}
+          </option>
+        ))}
+      </Select>
+    );
+  // A single-line input would drop the line breaks.
+  if (column.isMultiline || value.includes("\n"))
+    return (
+      <TextArea
+        {...props}
+        className="min-w-0"
+        rows={Math.min(6, value.split("\n").length)}
+        spellCheck={false}
+      />
+    );
+  return <Input {...props} spellCheck={false} autoCapitalize="off" />;
+}
+
+interface RowsControlProps {
+  readonly label: string;
+  readonly control: Extract<Control, { type: "rows" }>;
+  readonly rows: Rows;
+  readonly onChange: (rows: Rows) => void;
+}
+
+const widthOf = ({ isNumeric, options }: Column): string => `minmax(0, ${isNumeric ? 2 : options ? 5 : 3}fr)`;
+
+export function RowsControl({ label, control, rows, onChange }: RowsControlProps): ReactNode {
+  const { columns, newRow, max = Infinity } = control;
+  const words = formMessages();
+  const table = useRef<HTMLDivElement>(null);
+  /** Moves the focus, since the pressed button may be gone afterwards. */
+  const changeRows = (next: Rows, focused: string): void => {
+    flushSync(() => onChange(next));
+    [...(table.current?.querySelectorAll<HTMLElement>(focused) ?? [])].at(-1)?.focus();
+  };
+  return (
+    <div
+      ref={table}
+      className="grid items-start gap-1"
+      style={{ gridTemplateColumns: `${columns.map(widthOf).join(" ")} auto` }}
+    >
+      {rows.length > 0 &&
+        columns.map(({ id }) => (
+          <span key={id} aria-hidden className="truncate text-[11px] text-mut">
+            {words.columns[id]}
+          </span>
+        ))}
+      {rows.map((row, at) => (
+        <div key={at} className="col-span-full grid grid-cols-subgrid items-start">
+          {columns.map((column, i) => (
+            <Cell
+              key={column.id}
+              column={column}
+              label={`${label} ${at + 1}: ${words.columns[column.id]}`}
+              value={row[i] ?? ""}
+              onChange={(cell) => onChange(rows.with(at, row.with(i, cell)))}
+            />
+          ))}
+          <CloseButton
+            label={words.removeRow(label, at + 1)}
+            onClick={() => changeRows(rows.toSpliced(at, 1), "[data-add-row]")}
+          />
+        </div>
+      ))}
+      {rows.length < max && (
+        <Button
+          className="col-span-full justify-self-start"
+          aria-label={`${words.addRow}: ${label}`}
+          data-add-row
+          onClick={() => changeRows([...rows, newRow], `[data-column=${columns[0]?.id}]`)}
+        >
+          <Plus size={13} aria-hidden /> {words.addRow}
+        </Button>
+      )}
+    </div>
+  );
+}

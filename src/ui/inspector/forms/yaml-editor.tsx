@@ -1,0 +1,60 @@
+/** Edits an object as YAML, and applies the difference as a patch. */
+import { EditorView } from "@codemirror/view";
+import { useEffect, useMemo, useRef, type ReactNode } from "react";
+import { formMessages } from "../../../i18n/forms";
+import { editorSetup } from "../../components/editor-setup";
+import { yamlSupport } from "../../components/editor-yaml";
+import { ApplyForm } from "./apply-form";
+import { enterValue, useDrafts, type Draft } from "./drafts";
+import { yamlEditLine } from "./edit-command";
+import { DeletedNote } from "./edit-form";
+import { textOf } from "./fields";
+import { parseDraft } from "./yaml-draft";
+
+interface YamlEditorProps {
+  readonly draftKey: string;
+  readonly draft: Draft;
+  readonly isDeleted: boolean;
+}
+
+export function YamlEditor({ draftKey, draft, isDeleted }: YamlEditorProps): ReactNode {
+  const parent = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const element = parent.current;
+    if (element === null) return undefined;
+    const setup = editorSetup({
+      label: formMessages().editYaml,
+      onChange: (text) => enterValue(draftKey, undefined, "yaml", text),
+      keys: {
+        "Mod-s": () => element.closest("form")?.requestSubmit(),
+        // Tab indents, so this is the keyboard's way out.
+        Escape: () => element.closest("form")?.querySelector<HTMLElement>("[type=submit]")?.focus(),
+      },
+    });
+    const view = new EditorView({
+      parent: element,
+      doc: textOf(useDrafts.getState()[draftKey]?.values.yaml),
+      extensions: [setup, yamlSupport()],
+    });
+    view.focus();
+    return () => view.destroy();
+  }, [draftKey]);
+  const text = textOf(draft.values.yaml);
+  const parsed = useMemo(() => parseDraft(text), [text]);
+  const after = "object" in parsed ? parsed.object : draft.base;
+  const error = "error" in parsed ? parsed.error : draft.result?.text;
+  return (
+    <ApplyForm
+      draftKey={draftKey}
+      draft={draft}
+      before={draft.base}
+      after={after}
+      line={yamlEditLine(draft.base, after)}
+      error={error}
+    >
+      {isDeleted && <DeletedNote />}
+      <p className="text-[11.5px] text-mut">{formMessages().yamlKeys}</p>
+      <div ref={parent} className="min-w-0" data-yaml-editor />
+    </ApplyForm>
+  );
+}
