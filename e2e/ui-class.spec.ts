@@ -192,7 +192,8 @@ export function reconcile() {}`);
 
     await page.getByRole("button", { name: "Show me" }).click();
     await expect(student.locator("[data-test-run=no-faults]")).toContainText(explanation);
-    await student.reload();
+    // A view that closes just then steps back in the browser's history, which aborts a reload.
+    await expect(() => student.reload()).toPass();
     await expect(student.locator("[data-test-run=no-faults]")).toContainText("Test: No faults");
     await student.getByRole("button", { name: "Show the code" }).click();
     await expect(student.locator(".cm-content")).toContainText("does nothing");

@@ -51,6 +51,14 @@ const pods = (page: Page, name: string, within = "section[data-host]") =>
   page.locator(`${within} [data-pod^="default/${name}-"]`);
 const service = (page: Page, name: string) => page.locator(`[data-service="default/${name}"]`);
 
+const kubectl = (page: Page, line: string) =>
+  page
+    .evaluate(
+      (typed) => window.kubarium.run({ type: "shell", id: "test", session: "test", line: typed, width: 80 }),
+      line,
+    )
+    .then(() => runFor(page, 5));
+
 async function expectOnMap(target: Locator, text?: string | RegExp) {
   await expect(target).toBeInViewport({ ratio: 0.95 });
   if (text !== undefined) await expect(target).toContainText(text);
@@ -77,9 +85,7 @@ test.describe("while presenting", () => {
 
   test("raises a CPU request until a pod fits nowhere, then adds a worker", async ({ page }) => {
     const user = await lecturer(page);
-    await page.evaluate(() =>
-      window.kubarium.shell("kubectl create deployment api --image=kubarium/web:1.0 --replicas=4"),
-    );
+    await kubectl(page, "kubectl create deployment api --image=kubarium/web:1.0 --replicas=4");
     await user.menu(workload("api"), "Edit");
     await user.type("[data-field=cpuRequest]", "3");
     await expectOnMap(page.locator('[data-capacity="worker-1/cpu"]'));
@@ -227,7 +233,7 @@ test("keeps bad input, with the API server's message or a suggestion at its fiel
   const memory = page.locator("[data-field=memoryRequest]");
   await memory.fill("200MB");
   await page.getByRole("button", { name: "Use 200Mi" }).click();
-  await page.evaluate(() => window.kubarium.shell("kubectl delete deployment web"));
+  await kubectl(page, "kubectl delete deployment web");
   await expect(page.getByText("This object has been deleted.")).toBeVisible();
   await page.locator("[data-action=apply]").click();
   await expect(page.getByRole("alert").filter({ hasText: '"web" not found' })).toBeVisible();

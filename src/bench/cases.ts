@@ -13,7 +13,7 @@ import { busyKernel } from "./kernel";
 import { measureCost, heapMb, type Measurement } from "./measure";
 import { objectsCase } from "./objects";
 import { openingCase } from "./opening";
-import { crowdCase, insideCase, pageCase, timeCase } from "./page";
+import { crowdCase, formsCase, insideCase, pageCase, timeCase } from "./page";
 import { sequenceCase } from "./sequence";
 
 /** A group of related measurements, run in its own process. */
@@ -145,6 +145,7 @@ export const CASES: readonly Case[] = [
   { name: "crowd", run: crowdCase },
   { name: "gap", run: gapCase },
   { name: "inside", run: insideCase },
+  { name: "forms", run: formsCase },
   { name: "sequence", run: sequenceCase },
   { name: "time", run: timeCase },
   { name: "http.creates", run: createsCase },

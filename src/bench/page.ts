@@ -251,3 +251,44 @@ export const insideCase = (): Promise<Measurement[]> =>
       { name: "inside.longest_task_ms", value: longest, unit: "ms" },
     ];
   });
+
+/** Time from a click on `opener` until the frame after `shown` has appeared. */
+const msUntilShown = (page: Page, opener: string, shown: string): Promise<number> =>
+  page.locator(opener).evaluate(async (element: HTMLElement, selector) => {
+    const began = performance.now();
+    element.click();
+    while (!document.querySelector(selector)) await new Promise(requestAnimationFrame);
+    await new Promise(requestAnimationFrame);
+    return performance.now() - began;
+  }, shown);
+
+const FORM_PODS = 1000;
+const FORM_SAMPLES = 5;
+
+/** Opens the forms, once loaded, in a playing cluster of 1,000 pods. */
+export const formsCase = (): Promise<Measurement[]> =>
+  inBrowser(async (page, url) => {
+    await openWithWorkers(page, url, 50);
+    await page.locator(".want-field").fill(String(FORM_PODS));
+    await page.keyboard.press("Enter");
+    await wait(1000);
+    await page.evaluate((span) => kubarium.runUntil(kubarium.scene().time + span), 120 * SECOND);
+    await page.evaluate(() => kubarium.resume());
+    const create: number[] = [];
+    const edit: number[] = [];
+    // The first round loads the code.
+    for (let round = 0; round <= FORM_SAMPLES; round++) {
+      await page.locator("[data-action=add]").click();
+      create.push(await msUntilShown(page, "[data-add=Service]", "[data-field=selector]"));
+      await page.keyboard.press("Escape");
+      await page.locator(".workload-name").first().click();
+      await wait(1000);
+      edit.push(await msUntilShown(page, "[data-main=edit]", "[data-field=image]"));
+      await page.keyboard.press("Escape");
+      await wait(1000);
+    }
+    return [
+      { name: "forms.create_open_ms", value: percentile(create.slice(1)), unit: "ms" },
+      { name: "forms.edit_open_ms", value: percentile(edit.slice(1)), unit: "ms" },
+    ];
+  });
