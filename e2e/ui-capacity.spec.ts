@@ -19,7 +19,7 @@ test("workers show capacity, taints, labels and why a pod does not fit, in every
   const bars = page.locator("[data-capacity]:visible");
   const pod = page.locator('[data-host=worker-1] [data-pod^="default/web-"]');
   await expect(pod).toBeVisible();
-  await expect(page.locator("[data-capacity], [data-taint], [data-label]")).toHaveCount(0);
+  await expect(page.locator("[data-capacity], .node-chips")).toHaveCount(0);
   const place = await pod.boundingBox();
   await chooseFromMenu(page, "view", "CPU and memory requests");
   await expect(bars).toHaveCount(6);

@@ -101,6 +101,7 @@ export const stage: Pick<
     toggle: "CPU- und Speicher-Requests",
     cpu: "CPU",
     memory: "RAM",
+    memoryShort: "RAM",
     number: (value) => `${value}`.replace(".", ","),
     of: (requested, total) => `${requested} von ${total}`,
     requested: (resource, amounts) => `${resource}: ${amounts} angefordert (Requests).`,

@@ -90,6 +90,7 @@ export const stage = {
     toggle: "CPU and memory requests",
     cpu: "CPU",
     memory: "Memory",
+    memoryShort: "RAM",
     number: (value: number) => `${value}`,
     of: (requested: string, total: string) => `${requested} of ${total}`,
     requested: (resource: string, amounts: string) => `${resource}: ${amounts} requested.`,

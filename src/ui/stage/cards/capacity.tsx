@@ -42,7 +42,8 @@ function Meter(props: CapacityProps & { readonly resource: Resource }): ReactNod
   return (
     <div className="meter" data-capacity={`${host.id}/${resource}`} role="img" title={title}>
       <span className="meter-text">
-        <span>{name}</span> <b>{capacityText(node, resource, isShort)}</b>
+        <span>{isShort && !isCpu ? text.placement.memoryShort : name}</span>{" "}
+        <b>{capacityText(node, resource, isShort)}</b>
       </span>
       <span className="bar">
         <b style={{ width: percent(requested, total) }}>

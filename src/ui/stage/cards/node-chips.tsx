@@ -9,6 +9,9 @@ import { styleOf, type Rect } from "../layout/geometry";
 /** Estimated widths in pixels, at the font size of the large stage. */
 const WIDTH = { letter: 8.4, padding: 30, more: 26 };
 
+/** A key of this length is never truncated. */
+const MIN_KEY_LETTERS = 4;
+
 const withoutPrefix = (key: string): string => key.slice(key.indexOf("/") + 1);
 
 /** The number of chips that fit. The first is always shown, truncated if necessary. */
@@ -40,7 +43,9 @@ export function NodeChips({ chips, area }: NodeChipsProps): ReactNode {
         return (
           <span key={`${key}:${effect}`} {...hook} role="img" title={chipText(chip)} hidden={at >= count}>
             <Icon size={13} aria-hidden />
-            <span className="chip-key">{withoutPrefix(key)}</span>
+            <span className={withoutPrefix(key).length > MIN_KEY_LETTERS ? "chip-key" : "shrink-0"}>
+              {withoutPrefix(key)}
+            </span>
             {value && <span className="chip-value">={value}</span>}
             {effect && <span>:{effect}</span>}
           </span>

@@ -31,7 +31,7 @@ export function VerdictNotes({ layout }: { readonly layout: StageLayout }): Reac
       {layout.workers.map((id) => {
         const [card, plan] = [layout.hosts.get(id), layout.plans.get(id)];
         if (!card || !plan) return null;
-        const top = card.y + (plan.verdictY ?? card.h - 14);
+        const top = card.y + (plan.verdictY ?? card.h - 12);
         return <VerdictNote key={id} host={id} style={{ left: card.x + 2, top, width: card.w - 4 }} />;
       })}
     </>

@@ -164,7 +164,7 @@ function namedWorkerPlan({ w, h }: Size, detail: Detail, hasCapacityRow: boolean
 }
 
 /** Plan for a worker with named components, or undefined if they do not fit. */
-export function workerPlan(size: Size, detail: Detail, _sized?: boolean): CardPlan | undefined {
+export function workerPlan(size: Size, detail: Detail): CardPlan | undefined {
   const planWith = (hasCapacityRow: boolean, minRuntimeHeight: number): CardPlan | undefined => {
     const plan = namedWorkerPlan(size, detail, hasCapacityRow);
     return size.w >= MIN_CARD_WIDTH.worker && (plan.runtime?.h ?? 0) >= minRuntimeHeight ? plan : undefined;

@@ -32,7 +32,9 @@ const TOUCH_RADIUS = 12;
 /** The relative cost of covering an element. The first match applies, and the default is 1. */
 const COVER_COSTS = [
   [".view-tools > *, .seq-sentence", 100],
-  [".name, .rejection, .requests", 8],
+  // These explain why a selected pod has no node.
+  [".meter, .rejection, .requests", 30],
+  [".name", 8],
   ["[data-pod], [data-object]", 4],
   // Prefer the background to the empty part of a machine.
   ["section", 0.1],
