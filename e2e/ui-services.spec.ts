@@ -1,0 +1,58 @@
+/** The stage shows what decides routing: every Service, and the revisions of a rollout. */
+import { expect, type Page } from "@playwright/test";
+import { faults } from "./fixtures/faults";
+import { chooseFromMenu } from "./fixtures/menu";
+import { open, runFor } from "./fixtures/page";
+import { test } from "./fixtures/tab";
+
+async function shell(page: Page, ...lines: readonly string[]): Promise<void> {
+  await page.evaluate((line) => {
+    const id = `line-${window.kubarium.scene().time}`;
+    return window.kubarium.run({ type: "shell", id, session: "9", line, width: 80 });
+  }, lines.join("; "));
+  await runFor(page, 40);
+}
+
+test("shows four Services and lists the rest, wires the selected one, and marks revisions", async ({
+  page,
+}) => {
+  await open(page);
+  await shell(
+    page,
+    "kubectl create deployment api --image=nginx:1.27 --replicas=2",
+    ...["api", "broken", "cart"].map((name) => `kubectl create service clusterip ${name} --tcp=80`),
+    "kubectl expose deployment api --name=zoo --port=80",
+  );
+  await page.keyboard.press("p");
+  const service = (name: string) => page.locator(`[data-service="default/${name}"]`);
+  const lines = page.locator("[data-wire=endpoint]");
+  await expect(page.locator("[data-service]")).toHaveText([
+    /web 3 pods/,
+    /api 2 pods/,
+    /broken 0 pods match/,
+    /cart/,
+  ]);
+  await expect(lines).toHaveCount(3);
+  await service("broken").click();
+  await expect(lines).toHaveCount(0);
+
+  await page.getByRole("button", { name: "+1 Services" }).click();
+  await page.getByRole("menuitem", { name: "zoo" }).click();
+  await expect(service("zoo")).toContainText("2 pods");
+  await expect(lines).toHaveCount(2);
+  const isTruncated = (name: Element): boolean => name.scrollWidth > name.clientWidth;
+  for (const name of await page.locator("[data-service] b").all())
+    expect(await name.evaluate(isTruncated)).toBe(false);
+
+  await expect(page.locator("[data-revision]")).toHaveCount(0);
+  await shell(page, "kubectl set image deployment/web '*=no-such-image'");
+  await expect(page.locator("[data-revision=old]")).toHaveCount(3);
+  await expect(page.locator("[data-revision=new]")).toHaveAccessibleName(/new revision/);
+  expect(await faults(page, "#stage")).toEqual([]);
+  await shell(page, "kubectl rollout undo deployment/web");
+  await expect(page.locator("[data-revision]")).toHaveCount(0);
+
+  await page.keyboard.press("p");
+  await chooseFromMenu(page, "view", "List view");
+  await expect(page.locator("#outline [data-service]")).toHaveCount(5);
+});
