@@ -149,6 +149,15 @@ function placeMasters(
   return { plan, row: { ...band, y: top, h: plan.h } };
 }
 
+/** Places the external hosts in their column. The workstation is level with the load balancer. */
+function outsideHosts({ cloud }: LayoutInput, column: Rect, hubY: number, detail: Detail): Map<string, Rect> {
+  const hosts = new Map<string, Rect>();
+  const usersHeight = detail === "figures" ? 66 : 46;
+  if (cloud) hosts.set("cloud", { ...column, y: column.y + 6, h: detail === "figures" ? 120 : 46 });
+  hosts.set("workstation", { ...column, y: hubY - 14, h: 46 });
+  return hosts.set("users", { ...column, y: bottom(column) - usersHeight, h: usersHeight });
+}
+
 function tryLayout(
   input: LayoutInput,
   workerMode: WorkerMode,
@@ -191,10 +200,8 @@ function tryLayout(
       hosts.set(worker, rackCell(onCard(card, grid.plan.pods), at));
   const balancer = balancerRect(band, bottom(row) + above, lane, detail);
   const services = { ...band, y: size.h - (isTight ? 30 : 36), h: isTight ? 28 : 32 };
-  const outside = (y: number, h: number): Rect => rect(2, y, left - 22, h);
-  if (input.cloud) hosts.set("cloud", outside(row.y + 6, detail === "figures" ? 120 : 46));
-  hosts.set("workstation", outside(centreY(balancer) - 14, 46));
-  hosts.set("users", detail === "figures" ? outside(size.h - 66, 66) : outside(size.h - 46, 46));
+  const column = rect(2, row.y, left - 22, size.h - row.y);
+  for (const [id, card] of outsideHosts(input, column, centreY(balancer), detail)) hosts.set(id, card);
   hosts.set("load-balancer", balancer);
   return {
     zoom,
