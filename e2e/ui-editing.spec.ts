@@ -138,7 +138,7 @@ test.describe("while presenting", () => {
     await expect(page.locator("[data-field=selector]")).toContainText("Matches no pods");
     await user.apply(`-p '{"spec":{"selector":{"app":"wev"}}}'`, "service/web patched");
     await runFor(page, 10);
-    await expectOnMap(service(page, "web"), /no pod/);
+    await expectOnMap(service(page, "web"), "0 pods match");
   });
 
   test("creates a DaemonSet, and adds a worker", async ({ page }) => {

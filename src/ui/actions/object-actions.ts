@@ -78,7 +78,7 @@ export const addAction: Action = {
   id: "add",
   group: "cluster",
   label: () => text.menu.addObject,
-  perform: () => openLayer({ name: "create" }),
+  perform: () => openLayer({ name: "create", opener: document.activeElement }),
 };
 
 const editAction: Action = {

@@ -176,7 +176,7 @@ export function Inspector({ entity }: { readonly entity: Entity }): ReactNode {
       >
         <TabList className="flex-none flex-wrap" aria-label={text.inspector.title}>
           {tabs.map((name) => (
-            <Tab key={name} value={name}>
+            <Tab key={name} value={name} autoFocus={name === "edit" && shown === name}>
               {text.inspector.tabs[name]}
             </Tab>
           ))}

@@ -7,7 +7,6 @@ import { text } from "../../../i18n/text";
 import type { Inspection } from "../../../worker/protocol/protocol";
 import { Button, CloseButton } from "../../components/button";
 import { Field, GroupLabel, Select } from "../../components/field";
-import { useRestoreFocus } from "../../hooks/focus";
 import { currentScene, listsOf, sceneOf, useCluster } from "../../store/cluster-store";
 import { closeLayer, getLayer, openLayer } from "../../store/navigation";
 import type { CreatableKind, LayerOf } from "../../store/navigation/layers";
@@ -146,8 +145,14 @@ function WorkloadChoice({
   );
 }
 
-export function CreatePanel({ kind, workload }: LayerOf<"create">): ReactNode {
-  useRestoreFocus();
+export function CreatePanel({ kind, workload, opener }: LayerOf<"create">): ReactNode {
+  // Not `useRestoreFocus`: the workload cards, and with them the opener, are hidden before this panel has loaded.
+  const [first] = useState(opener);
+  useEffect(
+    () => () =>
+      void (first instanceof HTMLElement && document.activeElement === document.body && first.focus()),
+    [first],
+  );
   const words = formMessages();
   const title = kind ? words.create(kind) : words.add;
   const heading = useRef<HTMLHeadingElement>(null);

@@ -80,7 +80,13 @@ type Overlay =
   | { readonly name: "tour"; readonly stop: number }
   | { readonly name: "inspector"; readonly tab: InspectorTab }
   /** Without a `kind`, the panel lists the kinds. `workload` is the id of the one that the object is for. */
-  | { readonly name: "create"; readonly kind?: CreatableKind; readonly workload?: string | undefined }
+  | {
+      readonly name: "create";
+      readonly kind?: CreatableKind;
+      readonly workload?: string | undefined;
+      /** The element that gets the focus back. */
+      readonly opener?: Element | null;
+    }
   /** An empty `url` keeps the last page. */
   | { readonly name: "browser"; readonly url: string }
   | { readonly name: "menu"; readonly entity: Entity; readonly x: number; readonly y: number }
