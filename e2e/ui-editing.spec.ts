@@ -36,11 +36,14 @@ async function lecturer(page: Page, query = "present=1") {
       await click("[data-action=add]");
       await click(`[data-add=${kind}]`);
     },
-    async apply(line: string, output: string) {
+    /** Without `output`, expects the panel to close. */
+    async apply(line: string, output?: string) {
       await expect(page.locator("[data-command]")).toContainText(line);
       await expect(page.locator("[data-action=apply]")).toBeInViewport({ ratio: 1 });
       await click("[data-action=apply]");
-      await expect(page.locator("[data-result], [data-toast]").filter({ hasText: output })).toBeVisible();
+      if (output === undefined) await expect(page.locator("[data-create]")).toHaveCount(0);
+      else
+        await expect(page.locator("[data-result], [data-toast]").filter({ hasText: output })).toBeVisible();
     },
   };
 }
@@ -72,11 +75,11 @@ test.describe("while presenting", () => {
     await user.add("Deployment");
     await expect(page.locator("[data-diff]")).toContainText("+ kind: Deployment");
     expect(await faults(page, "[data-create]")).toEqual([]);
-    await user.apply("kubectl create deployment api --image=kubarium/web:1.0", "deployment.apps/api created");
+    await user.apply("kubectl create deployment api --image=kubarium/web:1.0");
     await runFor(page, 10);
     await user.menu(workload("api"), "Expose");
     await expect(page.locator("[data-field=selector]")).toContainText("Matches 2 pods");
-    await user.apply("kubectl expose deployment/api --port=80 --target-port=8080", "service/api exposed");
+    await user.apply("kubectl expose deployment/api --port=80 --target-port=8080");
     await runFor(page, 5);
     await expect(pods(page, "api")).toHaveCount(2);
     await expectOnMap(service(page, "api"), "2 pods");
@@ -144,7 +147,7 @@ test.describe("while presenting", () => {
   test("creates a DaemonSet, and adds a worker", async ({ page }) => {
     const user = await lecturer(page);
     await user.add("DaemonSet");
-    await user.apply("kubectl create -f -", "daemonset.apps/agent created");
+    await user.apply("kubectl create -f -");
     await user.menu(`${worker(3)} .name`, "Add a worker");
     await runFor(page, 90);
     for (const n of [1, 2, 3, 4]) await expectOnMap(pods(page, "agent", worker(n)));
@@ -207,10 +210,10 @@ test.describe("on a phone", () => {
   test("creates a second app and exposes it", async ({ page }) => {
     const user = await lecturer(page, "");
     await user.add("Deployment");
-    await user.apply("kubectl create deployment api", "deployment.apps/api created");
+    await user.apply("kubectl create deployment api");
     await runFor(page, 10);
     await user.add("Service");
-    await user.apply("kubectl expose deployment/api", "service/api exposed");
+    await user.apply("kubectl expose deployment/api");
     await runFor(page, 5);
     await expect(service(page, "api")).toContainText("2 pods");
   });

@@ -135,5 +135,5 @@ export const forms: FormMessages = {
   discard: "Verwerfen",
   cancel: "Abbrechen",
   waiting: "Warte auf den API-Server…",
-  notApplied: "Der Befehl ist gescheitert. Deine Eingabe bleibt erhalten.",
+  notApplied: "Nicht angewendet",
 };

@@ -133,7 +133,7 @@ export const forms = {
   discard: "Discard",
   cancel: "Cancel",
   waiting: "Waiting for the API server…",
-  notApplied: "The command failed. Your input is kept.",
+  notApplied: "Not applied",
 };
 
 export type FormMessages = typeof forms;

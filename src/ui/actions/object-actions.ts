@@ -85,32 +85,36 @@ const editAction: Action = {
   id: "edit",
   group: "selected",
   label: () => text.menu.edit,
+  main: () => text.menu.edit,
+  isMain: hasRollouts,
   shown: (context) =>
     context.entity?.kind === "object" || context.entity?.kind === "pod" || targetOf(context) !== undefined,
   perform: ({ entity }) => inspect(entity, "edit"),
 };
 
+const undoAction = kubectlAction("rollout undo", {
+  id: "rollout-undo",
+  label: () => text.menu.rolloutUndo,
+  shown: hasRollouts,
+});
+
+/** During a Deployment's rollout, **Roll back** is one of its main actions. */
+function isRolling(context: ActionContext): boolean {
+  const workload = workloadOf(context);
+  return workload !== undefined && workload.rolling && workload.replicaSets.length > 1;
+}
+
 export const objectActions: readonly Action[] = [
-  {
-    ...editAction,
-    main: () => text.menu.edit,
-    of: (label, name) => text.menu.of(label, name),
-    shown: hasRollouts,
-  },
-  { ...editAction, shown: (context) => !hasRollouts(context) && editAction.shown?.(context) === true },
+  editAction,
   createFor("expose", "Service", () => text.menu.expose, ROLLOUT_KINDS),
-  createFor("autoscale", "HorizontalPodAutoscaler", () => text.menu.autoscale, SCALABLE_KINDS),
-  createFor("add-budget", "PodDisruptionBudget", () => text.menu.addBudget, SCALABLE_KINDS),
+  { ...undoAction, main: undoAction.label, isMain: isRolling },
   kubectlAction("rollout restart", {
     id: "rollout-restart",
     label: () => text.menu.rolloutRestart,
     shown: hasRollouts,
   }),
-  kubectlAction("rollout undo", {
-    id: "rollout-undo",
-    label: () => text.menu.rolloutUndo,
-    shown: hasRollouts,
-  }),
+  createFor("autoscale", "HorizontalPodAutoscaler", () => text.menu.autoscale, SCALABLE_KINDS),
+  createFor("add-budget", "PodDisruptionBudget", () => text.menu.addBudget, SCALABLE_KINDS),
 ];
 
 /** `--wait=false`, since a finalizer can hold the object for as long as a pod uses it. */

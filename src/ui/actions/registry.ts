@@ -127,7 +127,7 @@ const FALLBACK_ACTION_COUNT = 2;
 /** The actions shown next to the selection. */
 export function mainActions(context: ActionContext): readonly Action[] {
   const all = actionsFor(context);
-  const main = all.filter((action) => action.main);
+  const main = all.filter((action) => action.main && (action.isMain?.(context) ?? true));
   return main.length > 0 ? main : all.slice(0, FALLBACK_ACTION_COUNT);
 }
 

@@ -22,6 +22,8 @@ export interface Action {
   readonly of?: (label: string, name: string) => string;
   /** Short label next to the selection. Only the two or three most common actions have one. */
   readonly main?: (context: ActionContext) => string;
+  /** Limits `main` to some entities. */
+  readonly isMain?: (context: ActionContext) => boolean;
   /** Replaces `main` where there is space for plainer wording. */
   readonly plain?: (context: ActionContext) => string;
   /** The equivalent kubectl command, if any. */

@@ -174,7 +174,7 @@ export function Inspector({ entity }: { readonly entity: Entity }): ReactNode {
         value={shown}
         onValueChange={(next) => inspect(entity, next)}
       >
-        <TabList className="flex-none flex-wrap" aria-label={text.inspector.title}>
+        <TabList className="flex-none flex-wrap gap-0! px-1.5!" aria-label={text.inspector.title}>
           {tabs.map((name) => (
             <Tab key={name} value={name} autoFocus={name === "edit" && shown === name}>
               {text.inspector.tabs[name]}

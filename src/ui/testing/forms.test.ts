@@ -259,6 +259,20 @@ describe("editing", () => {
     });
   });
 
+  it.each<[Values, string, RegExp]>([
+    [{ cpuRequest: "1", memoryRequest: "512MB" }, "memoryRequest", /quantities must match/],
+    [{ cpuRequest: "0,5", memoryRequest: "64Mi" }, "cpuRequest", /quantities must match/],
+    [{ memoryRequest: "1Gi" }, "memoryRequest", /less than or equal to memory limit/],
+    [{ nodeSelector: [["a b", "c"]] }, "nodeSelector", /Invalid value: "a b"/],
+  ])("with %j shows the error at the field", async (values, id, message) => {
+    const before = await stored(WEB);
+    const fields = editFieldsOf(before);
+    const { output } = await runLine("test", editLine(before, applyValues(before, fields, values)));
+    expect(errorsByField({ values, result: { isOk: false, text: output } }, fields).get(id), output).toMatch(
+      message,
+    );
+  });
+
   it("reports an immutable field, a deleted object and an API server that is down", async () => {
     const base = editablePart(await stored(WEB));
     const parsed = parseDraft(

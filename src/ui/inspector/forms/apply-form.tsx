@@ -10,18 +10,34 @@ import { toYaml } from "./kubectl-line";
 /** Beyond this many changed lines, the whole new text is shown instead of a diff. */
 const MAX_DIFF_LINES = 1000;
 
-/** The changed lines with one line of context, each prefixed with `+`, `-` or a space. */
+const indentOf = (line = ""): number => line.slice(1).search(/\S|$/);
+
+/** The changed lines, each prefixed with `+` or `-`, and a parent key if it directly precedes them. */
 function changedLines(before: string, after: string): readonly string[] {
   const patch = structuredPatch("", "", before, after, "", "", { context: 1, maxEditLength: MAX_DIFF_LINES });
-  const lines =
-    patch?.hunks.flatMap((hunk) => hunk.lines) ??
+  const hunks = patch?.hunks.map((hunk) => hunk.lines) ?? [
     after
       .trimEnd()
       .split("\n")
-      .map((line) => `+${line}`);
-  const indent = lines.reduce((least, line) => Math.min(least, line.slice(1).search(/\S|$/)), Infinity);
+      .map((line) => `+${line}`),
+  ];
+  const lines = hunks.flatMap((hunk) =>
+    hunk.filter((line, at) => !line.startsWith(" ") || indentOf(hunk[at + 1]) > indentOf(line)),
+  );
+  const indent = lines.reduce((least, line) => Math.min(least, indentOf(line)), Infinity);
   return lines.map((line) => `${line.charAt(0)} ${line.slice(1 + indent)}`);
 }
+
+/** Keeps each word of a one-line command whole, so that no line ends inside a flag. */
+const unbroken = (line: string): ReactNode =>
+  line.includes("\n")
+    ? line
+    : line.split(/(?<= )/).map((word, at) => (
+        <span key={at} className={word.length < 40 ? "whitespace-pre" : undefined}>
+          {word}
+          <wbr />
+        </span>
+      ));
 
 const BLOCK = "mono overflow-auto rounded-lg px-2 py-1 text-[11.5px]/[1.35]";
 const COLOURS: Readonly<Record<string, string | undefined>> = { "+": "text-good", "-": "text-bad" };
@@ -37,7 +53,7 @@ function YamlDiff({ before, after }: Pick<ApplyFormProps, "before" | "after">): 
       role="group"
       aria-label={formMessages().diff}
       tabIndex={0}
-      className={`${BLOCK} min-h-[4.8em] shrink-[1000] bg-card2`}
+      className={`${BLOCK} min-h-[5em] shrink-[1000] border border-line2 bg-card2`}
       data-diff
     >
       {lines.map((line, at) => (
@@ -88,20 +104,22 @@ export function ApplyForm({
   };
   return (
     <form ref={form} className="flex max-h-full min-h-0 flex-col gap-2" onSubmit={submit} noValidate>
-      <div className="-mx-1 grid min-h-20 content-start gap-2 overflow-auto px-1 py-0.5">{children}</div>
+      <div className="relative -mx-1 grid min-h-20 content-start gap-2 in-data-present:gap-1 overflow-auto px-1 py-0.5">
+        {children}
+      </div>
       {line !== "" && <YamlDiff before={before} after={after} />}
       {line !== "" && (
         <pre
           role="group"
           aria-label={words.command}
           tabIndex={0}
-          className={`${BLOCK} max-h-[4.8em] flex-none whitespace-pre-wrap wrap-anywhere`}
+          className={`${BLOCK} max-h-[4.5em] flex-none whitespace-pre-wrap wrap-anywhere`}
           data-command
         >
           <span aria-hidden className="select-none text-mut">
             ${" "}
           </span>
-          {line}
+          {unbroken(line)}
         </pre>
       )}
       <p

@@ -48,13 +48,28 @@ function KindList(): ReactNode {
   ));
 }
 
-/** The default name, numbered if a workload of that kind has it already. */
-function freeName(kind: string, name: string): string {
-  const workloads = currentScene()?.workloads ?? {};
+/** The default name, numbered if a workload or Service has it already. */
+function freeName(kind: string, manifest: unknown): string {
+  const { workloads = {}, services = {} } = currentScene() ?? {};
+  const [namespace, name] = [textAt(manifest, "metadata.namespace"), textAt(manifest, "metadata.name")];
+  const isTaken = (text: string): boolean =>
+    kind === "Service"
+      ? Object.hasOwn(services, `${namespace}/${text}`)
+      : Object.hasOwn(workloads, `${kind}/${namespace}/${text}`);
   let free = name;
-  for (let n = 2; Object.hasOwn(workloads, `${kind}/default/${free}`); n++) free = `${name}-${n}`;
+  for (let n = 2; isTaken(free); n++) free = `${name}-${n}`;
   return free;
 }
+
+/** The map shows that one of these was created. Any other kind gets a toast. */
+const DRAWN_KINDS: ReadonlySet<CreatableKind> = new Set([
+  "Deployment",
+  "StatefulSet",
+  "DaemonSet",
+  "Job",
+  "Pod",
+  "Service",
+]);
 
 interface CreateFormProps {
   readonly kind: CreatableKind;
@@ -69,10 +84,10 @@ function CreateForm({ kind, found, children }: CreateFormProps): ReactNode {
   const form = CREATE_FORMS[kind];
   const defaults = form.manifest(found?.object);
   const fields = form.fields(defaults);
-  const [name] = useState(() => freeName(kind, textAt(defaults, "metadata.name")));
+  const [name] = useState(() => freeName(kind, defaults));
   const finish = (output: string): void => {
     discardDraft(draftKey);
-    toast("info", output, "");
+    if (!DRAWN_KINDS.has(kind)) toast("info", output, "");
     if (getLayer("create")?.kind === kind) closeLayer("create");
   };
   return (

@@ -5,13 +5,23 @@ import { groupBy } from "../../../shared/data/group-by";
 import { setEditsRequests } from "../../store/ui-store";
 import { ApplyForm, type ApplyFormProps } from "./apply-form";
 import { enterValue, type Draft } from "./drafts";
-import { applyValues, type FormField } from "./fields";
+import { applyValues, textOf, type FormField } from "./fields";
+import { isQuantity } from "./quantity";
 import { FormRow, type FormRowProps } from "./form-row";
 
 /** The lines of kubectl's error, by the id of the field that each names; "" for the rest. */
-export function errorsByField({ result }: Draft, fields: readonly FormField[]): ReadonlyMap<string, string> {
+export function errorsByField(
+  { result, values }: Draft,
+  fields: readonly FormField[],
+): ReadonlyMap<string, string> {
   const lines = result?.isOk === false ? result.text.split("\n") : [];
-  const grouped = groupBy(lines, (line) => fields.find(({ errors }) => errors.test(line))?.id ?? "");
+  // The error for a malformed quantity names no field.
+  const malformed = fields.find(
+    ({ id, control: { type } }) => (type === "cpu" || type === "memory") && !isQuantity(textOf(values[id])),
+  );
+  const fieldOf = (line: string): FormField | undefined =>
+    fields.find(({ errors }) => errors.test(line)) ?? (/quantit/.test(line) ? malformed : undefined);
+  const grouped = groupBy(lines, (line) => fieldOf(line)?.id ?? "");
   return new Map([...grouped].map(([id, own]) => [id, own.join("\n")]));
 }
 

@@ -20,6 +20,9 @@ export interface FormRowProps {
   readonly onShowYaml?: (() => void) | undefined;
 }
 
+/** A projector has no room for the help, and the lecturer explains the field. */
+const HELP = "in-data-present:sr-only";
+
 const SELECTORS: ReadonlySet<FormField["id"]> = new Set(["selector", "podSelector", "allowedPods"]);
 
 /** Notes on a table's content: a repeated key, or the number of pods that a selector matches. */
@@ -47,7 +50,7 @@ function RowsField(props: FormRowProps): ReactNode {
     <fieldset className="grid min-w-0 gap-1" data-field={field.id} aria-describedby={`${id}help ${id}error`}>
       <legend>{label}</legend>
       <p id={`${id}help`} className="text-[11.5px] text-mut">
-        {value === undefined ? words.unsupported : help}
+        {value === undefined ? words.unsupported : <span className={HELP}>{help}</span>}
       </p>
       {value === undefined || field.control.type !== "rows" ? (
         <Button className="justify-self-start" onClick={onShowYaml}>
@@ -93,7 +96,7 @@ export function FormRow(props: FormRowProps): ReactNode {
       </Button>
     </span>
   ) : (
-    help
+    <span className={HELP}>{help}</span>
   );
   const Control =
     control.type === "select" || control.type === "image" ? TextControl : CONTROLS[control.type];

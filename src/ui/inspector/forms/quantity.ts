@@ -40,6 +40,10 @@ export function suggestQuantity(type: "cpu" | "memory", text: string): Suggestio
   return { reason: amount === digits ? "unit" : "decimal-comma", value: amount + unit };
 }
 
+/** True for an empty text too, which removes the amount. */
+export const isQuantity = (text: string): boolean =>
+  /^(?:[+-]?[\d.]+(?:[numkMGTPE]|[KMGTPE]i|[eE][+-]?\d+)?)?$/.test(text.trim());
+
 /** An amount of CPU in thousandths; 0 if it is not a plain one. */
 export const milliCpuOf = (text: string): number =>
   (text.endsWith("m") ? Number(text.slice(0, -1)) : Number(text) * 1000) || 0;

@@ -5,7 +5,8 @@ import { text } from "../../../i18n/text";
 import type { Entity } from "../../store/entity-mark";
 import { onSlowPaint } from "../../store/ticker";
 import { sceneOf, useCluster } from "../../store/cluster-store";
-import { useIsOpen, useNavigation } from "../../store/navigation";
+import { isLayerOpen, useIsOpen, useNavigation } from "../../store/navigation";
+import { findLayer, hasLayer } from "../../store/navigation/layers";
 import { placeBar, type BarPosition, type Obstacle } from "./bar-placement";
 import { isUserInteracting, lastPress } from "../camera/user-activity";
 import { entityMark } from "./entity";
@@ -121,8 +122,12 @@ function AnchoredBar({ entity, onDone }: AnchoredBarProps): ReactNode {
       if (!current || !layer || !container) return;
       const anchor = findAnchor(container, entity);
       // Hide the bar if the entity is not drawn: other views omit many, and the machines view omits most objects.
+      // The inspector hides the workload cards, and has the same menu.
       const isAway =
-        !anchor && (entity.kind === "object" || useNavigation.getState().diagram.view !== "machines");
+        !anchor &&
+        (entity.kind === "object" ||
+          isLayerOpen("inspector") ||
+          useNavigation.getState().diagram.view !== "machines");
       current.style.visibility = isAway ? "hidden" : "";
       const bounds = rectOf(layer);
       const { w, h } = rectOf(current);
@@ -169,9 +174,13 @@ export function FloatingActions(): ReactNode {
   usePodFlight();
   const selected = useNavigation((state) => state.selected);
   const cutting = useIsOpen("cutting");
+  // Beside a form, the map must stay free to show the result.
+  const isEditing = useNavigation(
+    (state) => hasLayer(state, "create") || findLayer(state, "inspector")?.tab === "edit",
+  );
   const there = useCluster((state) => viewOf(state, selected)) !== undefined;
   const [isDismissed, onDone] = useAutoDismiss(selected);
-  return selected && there && !cutting && !isDismissed ? (
+  return selected && there && !cutting && !isEditing && !isDismissed ? (
     <AnchoredBar entity={selected} onDone={onDone} />
   ) : null;
 }
