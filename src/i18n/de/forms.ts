@@ -118,7 +118,7 @@ export const forms: FormMessages = {
     bytes: (text) => `Ohne Einheit gilt ${text} in Bytes.`,
     cores: (text) => `Ohne Einheit gilt ${text} in ganzen CPUs.`,
   },
-  useValue: (value) => `${value} verwenden`,
+  acceptSuggestion: (value) => `${value} verwenden`,
   unsupported: "Dieses Formular kann den aktuellen Wert nicht darstellen.",
   noForm: (kind) => `Für die Art ${kind} gibt es kein Formular, aber du kannst das YAML bearbeiten.`,
   noObject: "Die API hat kein solches Objekt, also gibt es nichts zu bearbeiten.",

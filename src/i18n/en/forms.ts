@@ -115,7 +115,7 @@ export const forms = {
     bytes: (text: string) => `Without a unit, ${text} is in bytes.`,
     cores: (text: string) => `Without a unit, ${text} is in whole CPUs.`,
   },
-  useValue: (value: string) => `Use ${value}`,
+  acceptSuggestion: (value: string) => `Use ${value}`,
   unsupported: "This form cannot show the current value.",
   noForm: (kind: string) => `There is no form for a ${kind}, but you can edit its YAML.`,
   noObject: "The API has no such object, so there is nothing to edit.",

@@ -59,11 +59,15 @@ export function failureOf(response: WorkerApiResponse): string | undefined {
   return `${message ?? reason ?? "error"} (${response.status})`;
 }
 
-const reasonOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+/** Undefined for a request that a rewind or another session cancelled, which is expected to fail. */
+export function failureText(error: unknown): string | undefined {
+  if (error instanceof RewoundError) return undefined;
+  return error instanceof Error ? error.message : String(error);
+}
 
-/** Requests that a rewind or another session cancelled are expected to fail, and get no toast. */
 export function toastError(title: string, error: unknown): void {
-  if (!(error instanceof RewoundError)) toast("bad", title, reasonOf(error));
+  const reason = failureText(error);
+  if (reason !== undefined) toast("bad", title, reason);
 }
 
 const toastFailure = (label: string, error: unknown): void => toastError(text.toast.failed(label), error);

@@ -131,6 +131,9 @@ function panelOf(tab: InspectorTab, entity: Entity, found: Inspection, opened: n
 
 const TABS: readonly InspectorTab[] = ["summary", "edit", "yaml", "events", "conditions", "why"];
 
+/** **Edit…** may come from a workload card, which the inspector hides, so the keyboard continues at the tab. */
+const focusOnMount = (tab: HTMLElement | null): void => tab?.focus();
+
 const close = (): void => closeLayer("inspector");
 
 export function Inspector({ entity }: { readonly entity: Entity }): ReactNode {
@@ -176,7 +179,7 @@ export function Inspector({ entity }: { readonly entity: Entity }): ReactNode {
       >
         <TabList className="flex-none flex-wrap gap-0! px-1.5!" aria-label={text.inspector.title}>
           {tabs.map((name) => (
-            <Tab key={name} value={name} autoFocus={name === "edit" && shown === name}>
+            <Tab key={name} value={name} ref={name === "edit" && shown === name ? focusOnMount : undefined}>
               {text.inspector.tabs[name]}
             </Tab>
           ))}

@@ -190,6 +190,9 @@ describe("editing", () => {
       spread: "",
       env: [],
     });
+    expect(Object.keys((await get("deployment/web")).spec.template.spec)).not.toContain(
+      "topologySpreadConstraints",
+    );
   });
 
   it("edits each of the other kinds", async () => {

@@ -1,6 +1,6 @@
 /** Input of the forms, which outlives their panel, and the state of the line that one of them runs. */
 import { create } from "zustand";
-import { RewoundError } from "../../../worker/client/client";
+import { failureText } from "../../actions/requests";
 import { without } from "../../actions/without";
 import { interruptLine, runLine } from "../../store/run-line";
 import { onSessionReset } from "../../store/session-reset";
@@ -53,8 +53,8 @@ export async function applyDraft(key: string, line: string): Promise<string | un
     finish(result.isOk ? { values: {}, result } : { base, values, result });
     return result.isOk ? result.text : undefined;
   } catch (error) {
-    const text = error instanceof Error ? error.message : String(error);
-    finish({ base, values, ...(!(error instanceof RewoundError) && { result: { isOk: false, text } }) });
+    const text = failureText(error);
+    finish({ base, values, ...(text !== undefined && { result: { isOk: false, text } }) });
     return undefined;
   }
 }

@@ -92,7 +92,7 @@ export function FormRow(props: FormRowProps): ReactNode {
     <span role="status" className="flex flex-wrap items-center gap-x-2 text-ink">
       {words.suggestions[suggestion.reason](text)}
       <Button data-suggestion onClick={() => onChange(suggestion.value)}>
-        {words.useValue(suggestion.value)}
+        {words.acceptSuggestion(suggestion.value)}
       </Button>
     </span>
   ) : (
