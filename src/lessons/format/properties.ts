@@ -67,7 +67,10 @@ export const PROPERTIES = {
   you: {
     /** HTTP status of the latest request that an API server rejected. */
     refused: "number",
+    /** All command lines, including those that forms and menu items run. */
     typed: "text",
+    /** The same without the lines of forms, for a step that teaches the command itself. */
+    terminal: "text",
     /** Attempts to scale, by button or by `kubectl scale`. */
     scaled: "number",
     /** Single requests sent to a Service. */

@@ -1,4 +1,5 @@
 /** Reads the properties used by lesson conditions from a scene. */
+import { MOUSE_SESSIONS } from "../../shared/contracts/shell-sessions";
 import { own } from "../../shared/data/own";
 import type {
   HistoryEntry,
@@ -181,6 +182,13 @@ function scaleAttempts({ command }: HistoryEntry): number {
   return command.type === "shell" && !command.hidden ? command.line.split(/\sscale\s/).length - 1 : 0;
 }
 
+const shellLines = (entries: readonly HistoryEntry[]): string =>
+  entries
+    .flatMap(({ command }) =>
+      command.type === "shell" && !command.hidden ? command.line.replaceAll(/\s+/g, " ") : [],
+    )
+    .join("\n");
+
 const YOU: Kind<"you", object> = {
   find: one,
   read: {
@@ -188,12 +196,11 @@ const YOU: Kind<"you", object> = {
       const last = scene.captions.findLast(({ key, at }) => key === "refused" && at > begin.time);
       return last?.key === "refused" ? last.values.status : undefined;
     },
-    typed: (_, { entries = [] }) =>
-      entries
-        .flatMap(({ command }) =>
-          command.type === "shell" && !command.hidden ? command.line.replaceAll(/\s+/g, " ") : [],
-        )
-        .join("\n"),
+    typed: (_, { entries = [] }) => shellLines(entries),
+    terminal: (_, { entries = [] }) =>
+      shellLines(
+        entries.filter(({ command }) => command.type === "shell" && !MOUSE_SESSIONS.has(command.session)),
+      ),
     scaled: (_, { entries = [] }) => entries.reduce((sum, entry) => sum + scaleAttempts(entry), 0),
     requests: (_, { entries = [] }) =>
       entries.filter(({ command }) => command.type === "send-request").length,

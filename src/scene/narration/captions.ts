@@ -1,4 +1,5 @@
 /** Converts facts from the trace into captions. */
+import { MOUSE_SESSIONS } from "../../shared/contracts/shell-sessions";
 import { firstPart } from "../../shared/text/path";
 import type { Command, HttpRequestSpec } from "../../sim/cluster/commands";
 import type { Fact } from "../../sim/kernel/trace";
@@ -108,8 +109,6 @@ function commandSentence(c: Command): Sentence | undefined {
 
 /** The terminal session that runs a lesson's scripted commands. */
 const LESSON_SESSION = "lesson";
-/** The sessions that run the lines of forms and menu items. */
-const MOUSE_SESSIONS: ReadonlySet<string> = new Set(["form", "menu"]);
 
 const typedSentence = (line: string, session: string): Sentence =>
   makeSentence(
