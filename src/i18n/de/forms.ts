@@ -27,8 +27,8 @@ export const forms: FormMessages = {
   },
   workload: "Workload",
   container: "Container",
-  needsWorkload: (kind, kinds) =>
-    `Ein ${kind} gehört zu einem Workload. Lege zuerst eines davon an: ${kinds.join(", ")}.`,
+  needsWorkload: (kinds) =>
+    `Dieses Formular braucht einen Workload. Lege zuerst eines davon an: ${kinds.join(", ")}.`,
   groups: {
     limits: "Limits und Probes",
     placement: "Platzierung",
@@ -109,7 +109,7 @@ export const forms: FormMessages = {
   slider: (label) => `${label}, Schieberegler`,
   matches: (count) =>
     count === 0 ? "Passt auf keinen Pod" : count === 1 ? "Passt auf 1 Pod" : `Passt auf ${count} Pods`,
-  noSelector: "Ohne Selector bekommt der Service keine Endpoints",
+  noSelector: "Ohne Selector aktualisiert Kubernetes die Endpoints nicht",
   repeatedKey: (key) => `${key} kommt zweimal vor; nur ein Wert gilt`,
   suggestions: {
     "decimal-comma": (_text) => "Kubernetes verwendet einen Dezimalpunkt.",

@@ -30,8 +30,8 @@ export const forms = {
   },
   workload: "Workload",
   container: "Container",
-  needsWorkload: (kind: string, kinds: readonly string[]) =>
-    `A ${kind} belongs to a workload. First add one of these: ${kinds.join(", ")}.`,
+  needsWorkload: (kinds: readonly string[]) =>
+    `This form needs a workload. First add one of these: ${kinds.join(", ")}.`,
   groups: {
     limits: "Limits and probes",
     placement: "Placement",
@@ -106,7 +106,7 @@ export const forms = {
   slider: (label: string) => `${label}, slider`,
   matches: (count: number) =>
     count === 0 ? "Matches no pods" : count === 1 ? "Matches 1 pod" : `Matches ${count} pods`,
-  noSelector: "Without a selector, the Service gets no endpoints",
+  noSelector: "Without a selector, Kubernetes does not update the endpoints",
   repeatedKey: (key: string) => `${key} appears twice; only one value is used`,
   suggestions: {
     "decimal-comma": (_text: string) => "Kubernetes uses a decimal point.",
@@ -117,7 +117,7 @@ export const forms = {
   },
   acceptSuggestion: (value: string) => `Use ${value}`,
   unsupported: "This form cannot show the current value.",
-  noForm: (kind: string) => `There is no form for a ${kind}, but you can edit its YAML.`,
+  noForm: (kind: string) => `There is no form for the kind ${kind}, but you can edit its YAML.`,
   noObject: "The API has no such object, so there is nothing to edit.",
   deleted: "This object has been deleted.",
   showYaml: "Show the YAML",

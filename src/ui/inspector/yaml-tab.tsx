@@ -22,7 +22,7 @@ export function YamlTab({ entity, found }: EditorProps): ReactNode {
   if (draft?.values.yaml !== undefined)
     return (
       <Suspense fallback={<Loading />}>
-        <YamlEditor draftKey={draftKey} draft={draft} isDeleted={!found?.object} />
+        <YamlEditor draftKey={draftKey} draft={draft} live={found?.object} />
       </Suspense>
     );
   if (!found?.object)

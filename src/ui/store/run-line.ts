@@ -5,28 +5,34 @@ import { onTerminalEvent } from "./terminal-events";
 
 const WIDTH = 200;
 
-/** The id of the running line, by shell session. */
-const running = new Map<string, string>();
+/** The shell sessions in which a line is running. Another line there would interrupt it. */
+const busy = new Set<string>();
 
-/** Interrupts a line that still runs in this session. `output` has both streams. */
+/**
+ * @param name the shell session, numbered if that one is busy
+ * @param onStarted receives the id that input to the line refers to
+ * @returns the exit code, and the text of both streams
+ */
 export async function runLine(
-  session: string,
+  name: string,
   line: string,
+  onStarted?: (id: string) => void,
 ): Promise<{ readonly code: number; readonly output: string }> {
+  let session = name;
+  for (let n = 2; busy.has(session); n++) session = `${name}-${n}`;
+  busy.add(session);
   let output = "";
-  let id: string | undefined;
   const unsubscribe = onTerminalEvent((event) => {
     if (event.session !== session) return;
-    if (event.t === "started") running.set(session, (id ??= event.id));
-    if (event.t === "output" && event.id === id) output += event.text;
+    if (event.t === "started") onStarted?.(event.id);
+    if (event.t === "output") output += event.text;
   });
   noteKubectl(line);
-  const { code } = await send({ t: "shell", session, line, width: WIDTH }).finally(unsubscribe);
-  return { code, output };
-}
-
-/** Like Ctrl+C. */
-export async function interruptLine(session: string): Promise<void> {
-  const id = running.get(session);
-  if (id !== undefined) await send({ t: "shell-input", id, input: { kind: "interrupt" } });
+  try {
+    const { code } = await send({ t: "shell", session, line, width: WIDTH });
+    return { code, output };
+  } finally {
+    unsubscribe();
+    busy.delete(session);
+  }
 }

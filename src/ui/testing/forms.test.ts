@@ -5,6 +5,7 @@ import { CREATE_FORMS } from "../inspector/forms/create-forms";
 import { applyDraft, enterValue, useDrafts } from "../inspector/forms/drafts";
 import { editLine, yamlEditLine } from "../inspector/forms/edit-command";
 import { editFieldsOf } from "../inspector/forms/edit-fields";
+import { objectToEdit } from "../inspector/forms/edit-form";
 import { applyValues, rowsOf, type Values } from "../inspector/forms/fields";
 import { errorsByField } from "../inspector/forms/fields-form";
 import { resourceArg, toYaml } from "../inspector/forms/kubectl-line";
@@ -109,6 +110,7 @@ describe("creating", () => {
     ],
     ["Secret", { name: "c", secretData: [["k", `ü€${HOSTILE}`]] }],
     ["Pod", { name: "d", command: `sh -c 'echo "$(id)" --help'` }],
+    ["Pod", { name: "j", command: "echo it's ok" }],
     ["Job", { name: "e", image: "busybox", command: "sleep 5" }],
     ["Deployment", { name: "f", image: "a,b", port: "" }],
     ["Deployment", { name: "g", image: "nginx:1.28" }],
@@ -274,6 +276,34 @@ describe("editing", () => {
     expect(errorsByField({ values, result: { isOk: false, text: output } }, fields).get(id), output).toMatch(
       message,
     );
+  });
+
+  it("adds a variable after those that it may refer to", async () => {
+    await edit(WEB, { env: [["Z", "1"]] });
+    await edit(WEB, {
+      env: [
+        ["Z", "1", "0"],
+        ["B", "$(Z)"],
+      ],
+    });
+    expect(getAt(await stored(WEB), "spec.template.spec.containers[0].env")).toMatchObject([
+      { name: "Z" },
+      { name: "B" },
+    ]);
+  });
+
+  it("follows the stored object, and reports a conflict instead of undoing another change", async () => {
+    const base = await stored(WEB);
+    await succeed("kubectl set env deployment/web A=1");
+    const live = await stored(WEB);
+    expect(objectToEdit({ base, values: { replicas: "3", nodeSelector: [["a", "b"]] } }, live)).toBe(live);
+    expect(objectToEdit({ base, values: { env: [["B", "2"]] } }, live)).toBe(base);
+    const change = (path: string, value: unknown) =>
+      runLine("test", yamlEditLine(base, setAt(base, path, value), live));
+    expect((await change("spec.template.spec.containers[0].image", "nginx")).output).toMatch(
+      /Conflict.*has been modified/,
+    );
+    expect((await change("spec.replicas", 1)).code).toBe(0);
   });
 
   it("reports an immutable field, a deleted object and an API server that is down", async () => {

@@ -90,7 +90,8 @@ export function ApplyForm({
   children,
 }: ApplyFormProps): ReactNode {
   const words = formMessages();
-  const { isRunning = false, result } = draft;
+  const { result } = draft;
+  const isRunning = draft.running !== undefined;
   const form = useRef<HTMLFormElement>(null);
   useEffect(() => {
     if (result?.isOk === false)
@@ -143,7 +144,7 @@ export function ApplyForm({
           <Button
             className="flex-none"
             data-action="cancel"
-            onClick={() => attempt(words.cancel, cancelApply())}
+            onClick={() => attempt(words.cancel, cancelApply(draftKey))}
           >
             {words.cancel}
           </Button>

@@ -102,6 +102,12 @@ function workloadForm(kind: string, name: string, spec: object): CreateForm {
   };
 }
 
+/** Splits a command as a shell would. If a quote is not closed, all quotes are ordinary characters. */
+const wordsOf = (command: string): readonly string[] =>
+  /["']/.test(command.replaceAll(/"(?:[^"\\]|\\.)*"|'[^']*'/gs, ""))
+    ? command.trim().split(/\s+/)
+    : quotedWords(command);
+
 /** The fields of a Pod, Job or CronJob whose pod spec is at `pod`. */
 function commandFields(pod: string, ...copies: readonly string[]): readonly FormField[] {
   const path = `${pod}.containers[0].command`;
@@ -111,7 +117,7 @@ function commandFields(pod: string, ...copies: readonly string[]): readonly Form
     errors: errorsAt(path),
     read: (object) => shellLine(textsIn(getAt(object, path))),
     write: (object, value) =>
-      setAt(object, path, textOf(value).trim() === "" ? undefined : quotedWords(textOf(value))),
+      setAt(object, path, textOf(value).trim() === "" ? undefined : wordsOf(textOf(value))),
   };
   return [
     nameField(`${pod}.containers[0].name`, ...copies),

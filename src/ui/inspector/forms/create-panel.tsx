@@ -15,6 +15,7 @@ import { useInspection } from "../../store/use-inspection";
 import { createLine } from "./create-command";
 import { CREATE_FORMS } from "./create-forms";
 import { discardDraft, NO_DRAFT, useDrafts } from "./drafts";
+import { DeletedNote } from "./edit-form";
 import { applyValues } from "./fields";
 import { FieldsForm } from "./fields-form";
 import { textAt } from "./object-path";
@@ -79,7 +80,7 @@ interface CreateFormProps {
 }
 
 function CreateForm({ kind, found, children }: CreateFormProps): ReactNode {
-  const draftKey = `create ${kind} ${textAt(found?.object, "metadata.uid")}`;
+  const draftKey = `create ${kind} ${found?.title ?? ""}`;
   const draft = useDrafts((drafts) => drafts[draftKey]) ?? NO_DRAFT;
   const form = CREATE_FORMS[kind];
   const defaults = form.manifest(found?.object);
@@ -108,7 +109,16 @@ function CreateForm({ kind, found, children }: CreateFormProps): ReactNode {
 
 function FormOfWorkload({ id, ...props }: CreateFormProps & { readonly id: string }): ReactNode {
   const found = useInspection({ kind: "workload", id });
-  if (found?.object) return <CreateForm {...props} found={found} />;
+  // The form and its input stay if the workload is deleted.
+  const [last, setLast] = useState<Inspection>();
+  if (found?.object && found !== last) setLast(found);
+  if (last)
+    return (
+      <CreateForm {...props} found={last}>
+        {!found?.object && <DeletedNote />}
+        {props.children}
+      </CreateForm>
+    );
   return (
     <>
       {props.children}
@@ -139,7 +149,7 @@ function WorkloadChoice({
     currentScene()?.services[id.slice(id.indexOf("/") + 1)] === undefined;
   const [proposed] = useState(() => (kind === "Service" ? ids.findLast(isUnexposed) : undefined) ?? ids[0]);
   const id = workload ?? proposed ?? ids[0];
-  if (id === undefined) return <p className="text-mut">{words.needsWorkload(kind, workloadKinds)}</p>;
+  if (id === undefined) return <p className="text-mut">{words.needsWorkload(workloadKinds)}</p>;
   return (
     <FormOfWorkload key={id} id={id} kind={kind}>
       <Field label={words.workload} layout="inline">

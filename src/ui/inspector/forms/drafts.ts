@@ -2,20 +2,22 @@
 import { create } from "zustand";
 import { failureText } from "../../actions/requests";
 import { without } from "../../actions/without";
-import { interruptLine, runLine } from "../../store/run-line";
+import { runLine } from "../../store/run-line";
 import { onSessionReset } from "../../store/session-reset";
+import { send } from "../../store/session-transport";
 import type { Value, Values } from "./fields";
 
 export interface Draft {
-  /** The object as it was at the first input. The line changes only what differs from it. */
+  /** The object that the last input was made on. */
   readonly base?: unknown;
   readonly values: Values;
-  readonly isRunning?: boolean;
+  /** The index of the workload's container that the values apply to. */
+  readonly container?: number | undefined;
+  /** The id of the running line; "" until it starts. */
+  readonly running?: string | undefined;
   /** kubectl's output for the last **Apply**. */
-  readonly result?: { readonly isOk: boolean; readonly text: string };
+  readonly result?: { readonly isOk: boolean; readonly text: string } | undefined;
 }
-
-const SESSION = "form";
 
 export const NO_DRAFT: Draft = { values: {} };
 
@@ -26,37 +28,41 @@ onSessionReset(() => useDrafts.setState({}, true));
 
 const draftOf = (key: string): Draft => useDrafts.getState()[key] ?? NO_DRAFT;
 
-export function enterValue(key: string, object: unknown, id: keyof Values, value: Value): void {
-  const { base = object, values, isRunning } = draftOf(key);
+const updateDraft = (key: string, changes: Partial<Draft>): void =>
+  useDrafts.setState({ [key]: { ...draftOf(key), ...changes } });
+
+export function enterValue(key: string, base: unknown, id: keyof Values, value: Value): void {
   // The two numbers of a budget exclude each other.
   const other =
     id === "minAvailable" ? "budgetMaxUnavailable" : id === "budgetMaxUnavailable" ? "minAvailable" : "";
-  if (!isRunning)
-    useDrafts.setState({
-      [key]: { base, values: { ...without<Value | undefined>(values, other), [id]: value } },
-    });
+  const values = { ...without<Value | undefined>(draftOf(key).values, other), [id]: value };
+  updateDraft(key, { base, values, result: undefined });
 }
 
-export const discardDraft = (key: string): void => useDrafts.setState((drafts) => without(drafts, key), true);
+export const chooseContainer = (key: string, container: number): void => updateDraft(key, { container });
+
+export const discardDraft = (key: string): void =>
+  updateDraft(key, { base: undefined, values: {}, result: undefined });
 
 /** Runs a form's line. A failure keeps the input. @returns kubectl's output if it succeeded */
 export async function applyDraft(key: string, line: string): Promise<string | undefined> {
-  const { base, values } = draftOf(key);
-  const running: Draft = { base, values, isRunning: true };
-  useDrafts.setState({ [key]: running });
-  // A new session has dropped the draft meanwhile.
-  const finish = (draft: Draft): void =>
-    void (draftOf(key) === running && useDrafts.setState({ [key]: draft }));
-  try {
-    const { code, output } = await runLine(SESSION, line);
-    const result = { isOk: code === 0, text: output.trim() };
-    finish(result.isOk ? { values: {}, result } : { base, values, result });
-    return result.isOk ? result.text : undefined;
-  } catch (error) {
-    const text = failureText(error);
-    finish({ base, values, ...(text !== undefined && { result: { isOk: false, text } }) });
-    return undefined;
-  }
+  const { values } = draftOf(key);
+  updateDraft(key, { running: "", result: undefined });
+  const result = await runLine("form", line, (running) => updateDraft(key, { running })).then(
+    ({ code, output }) => ({ isOk: code === 0, text: output.trim() }),
+    (error: unknown) => {
+      const text = failureText(error);
+      return text === undefined ? undefined : { isOk: false, text };
+    },
+  );
+  // Input that was made while the line ran has not been applied.
+  if (result?.isOk && draftOf(key).values === values) discardDraft(key);
+  updateDraft(key, { running: undefined, result });
+  return result?.isOk ? result.text : undefined;
 }
 
-export const cancelApply = (): Promise<unknown> => interruptLine(SESSION);
+/** Like Ctrl+C. */
+export async function cancelApply(key: string): Promise<void> {
+  const id = draftOf(key).running;
+  if (id) await send({ t: "shell-input", id, input: { kind: "interrupt" } });
+}

@@ -3,7 +3,7 @@ import { own } from "../../../shared/data/own";
 import { isRecord, listIn } from "../../../shared/data/record";
 import { ROLLOUT_KINDS } from "../../../shared/kubernetes/kubectl-rollout";
 import { isPlain, kubectlLine, resourceArg } from "./kubectl-line";
-import { getAt, textAt } from "./object-path";
+import { getAt, setAt, textAt } from "./object-path";
 import { isSameJson, patchOf } from "./patch";
 
 type Words = readonly string[];
@@ -79,27 +79,35 @@ function dedicatedCommand(before: unknown, after: unknown, patch: unknown): Word
   return containerCommand(target, patch);
 }
 
-const patchCommand = (object: unknown, patch: unknown, isStrategic: boolean): Words => [
-  "patch",
-  resourceArg(object),
-  ...(isStrategic ? [] : ["--type=merge"]),
-  "-p",
-  JSON.stringify(patch),
-];
+/** True if the patch replaces a list that has changed since `before`. */
+function overwrites(patch: unknown, before: unknown, live: unknown): boolean {
+  if (!isRecord(patch))
+    return [patch, before].some((value) => Array.isArray(value)) && !isSameJson(before, live);
+  const member = (object: unknown, key: string): unknown => (isRecord(object) ? own(object, key) : undefined);
+  return Object.keys(patch).some((key) => overwrites(patch[key], member(before, key), member(live, key)));
+}
 
-/** The line for a form's edit; "" if nothing has changed. */
-export function editLine(before: unknown, after: unknown): string {
+/** If the patch would undo another change, it names the version that it is based on, and the API server reports the conflict. */
+function patchCommand(before: unknown, patch: unknown, isStrategic: boolean, live: unknown): Words {
+  const version = "metadata.resourceVersion";
+  const body =
+    live && overwrites(patch, before, live) ? setAt(patch, version, getAt(before, version)) : patch;
+  return ["patch", resourceArg(before), ...(isStrategic ? [] : ["--type=merge"]), "-p", JSON.stringify(body)];
+}
+
+/** The line for a form's edit; "" if nothing has changed. `live` is the stored object, which may be newer than `before`. */
+export function editLine(before: unknown, after: unknown, live?: unknown): string {
   const isStrategic = ROLLOUT_KINDS.has(textAt(before, "kind"));
   const patch = patchOf(before, after, isStrategic);
   if (patch === undefined) return "";
   return kubectlLine(
     before,
-    dedicatedCommand(before, after, patch) ?? patchCommand(before, patch, isStrategic),
+    dedicatedCommand(before, after, patch) ?? patchCommand(before, patch, isStrategic, live),
   );
 }
 
-/** The line for an edit of the YAML, which may change any list, so each is sent as a whole. */
-export function yamlEditLine(before: unknown, after: unknown): string {
+/** The same for an edit of the YAML, which may change any list, so each is sent as a whole. */
+export function yamlEditLine(before: unknown, after: unknown, live?: unknown): string {
   const patch = patchOf(before, after, false);
-  return patch === undefined ? "" : kubectlLine(before, patchCommand(before, patch, false));
+  return patch === undefined ? "" : kubectlLine(before, patchCommand(before, patch, false, live));
 }

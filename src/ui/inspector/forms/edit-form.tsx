@@ -1,16 +1,17 @@
 /** The inspector's **Edit** tab. */
-import { useState, type ReactNode } from "react";
+import type { ReactNode } from "react";
 import { formMessages } from "../../../i18n/forms";
 import type { Inspection } from "../../../worker/protocol/protocol";
 import { Button } from "../../components/button";
 import { Field, Select } from "../../components/field";
 import { entityMark, type Entity } from "../../store/entity-mark";
 import { inspect } from "../../store/navigation";
-import { NO_DRAFT, useDrafts } from "./drafts";
+import { chooseContainer, NO_DRAFT, useDrafts, type Draft } from "./drafts";
 import { editLine } from "./edit-command";
 import { containerNamesOf, editFieldsOf } from "./edit-fields";
 import { FieldsForm } from "./fields-form";
 import { textAt } from "./object-path";
+import { isSameJson } from "./patch";
 
 export interface EditorProps {
   readonly entity: Entity;
@@ -25,12 +26,21 @@ export const DeletedNote = (): ReactNode => (
   </p>
 );
 
+/** The stored object, unless it is gone or a table with input has changed in it: rows refer to the items of the draft's base. */
+export function objectToEdit({ base, values }: Draft, live: unknown, container = 0): unknown {
+  if (!base || !live) return live ?? base;
+  const tables = editFieldsOf(base, container).filter(({ id }) => typeof values[id] === "object");
+  return tables.every(({ read }) => isSameJson(read(base), read(live))) ? live : base;
+}
+
 export function EditForm({ entity, found }: EditorProps): ReactNode {
   const words = formMessages();
-  const [container, setContainer] = useState(0);
-  const draftKey = `edit ${entityMark(entity.kind, entity.id)} ${container}`;
+  const draftKey = `edit ${entityMark(entity.kind, entity.id)}`;
   const draft = useDrafts((drafts) => drafts[draftKey]) ?? NO_DRAFT;
-  const object = draft.base ?? found?.object;
+  const live = found?.object;
+  const containers = containerNamesOf(live ?? draft.base);
+  const container = Math.max(0, Math.min(draft.container ?? 0, containers.length - 1));
+  const object = objectToEdit(draft, live, container);
   const fields = editFieldsOf(object, container);
   const showYaml = (): void => inspect(entity, "yaml");
   if (!object) return <p className="text-mut">{words.noObject}</p>;
@@ -41,24 +51,24 @@ export function EditForm({ entity, found }: EditorProps): ReactNode {
         <Button onClick={showYaml}>{words.showYaml}</Button>
       </div>
     );
-  const containers = containerNamesOf(object);
   return (
     <FieldsForm
       draftKey={draftKey}
       draft={draft}
       object={object}
       fields={fields}
-      lineOf={(after) => editLine(object, after)}
+      lineOf={(after) => editLine(object, after, live)}
       podLabels={found?.podLabels}
       onShowYaml={showYaml}
     >
-      {!found?.object && <DeletedNote />}
+      {!live && <DeletedNote />}
       {containers.length > 1 && (
         <Field label={words.container} layout="inline">
           <Select
             value={container}
             data-field="container"
-            onChange={({ target }) => setContainer(Number(target.value))}
+            disabled={Object.keys(draft.values).length > 0}
+            onChange={({ target }) => chooseContainer(draftKey, Number(target.value))}
           >
             {containers.map((name, at) => (
               <option key={name} value={at}>

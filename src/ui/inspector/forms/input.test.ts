@@ -1,7 +1,9 @@
 import { expect, it } from "vitest";
 import { applyMergePatch } from "../../../shared/data/merge-patch";
 import { fc } from "../../../sim/testing/property";
+import { CREATE_FORMS } from "./create-forms";
 import { editFieldsOf } from "./edit-fields";
+import { applyValues } from "./fields";
 import { toYaml } from "./kubectl-line";
 import { patchOf } from "./patch";
 import { suggestQuantity } from "./quantity";
@@ -57,6 +59,18 @@ it.each([
   ["#".repeat(100_001), /up to 100000 characters/],
 ])("rejects YAML draft %#", (text, error) => {
   expect(parseDraft(text)).toEqual({ error: expect.stringMatching(error) });
+});
+
+it("reads scalars as kubectl does", () => {
+  expect(parseDraft("a: 0644\nb: yes\nc: 2026-01-02\nd: 1:30")).toEqual({
+    object: { a: 420, b: true, c: "2026-01-02", d: "1:30" },
+  });
+});
+
+it("keeps a quote that is not closed in a command", () => {
+  const { manifest, fields } = CREATE_FORMS.Pod;
+  const pod = applyValues(manifest(undefined), fields(undefined), { command: "echo it's ok" });
+  expect(pod).toMatchObject({ spec: { containers: [{ command: ["echo", "it's", "ok"] }] } });
 });
 
 it("marks the values that a form cannot represent", () => {

@@ -39,7 +39,11 @@ export function patchOf(before: unknown, after: unknown, isStrategic: boolean): 
     const [from, to] = [own(before, name), own(after, name)];
     const key = isStrategic && Array.isArray(from) && Array.isArray(to) ? own(MERGE_KEYS, name) : undefined;
     const patch = key ? mergedListPatch(listIn(from), listIn(to), key) : patchOf(from, to, isStrategic);
-    return patch === undefined ? [] : [[name, patch] as const];
+    if (patch === undefined) return [];
+    // New items would otherwise come first, and a variable can refer only to those before it.
+    const order =
+      key && name === "env" ? listIn(to).map((item) => ({ [key]: textIn(item, key) })) : undefined;
+    return [[name, patch] as const, ...(order ? [[`$setElementOrder/${name}`, order] as const] : [])];
   });
   return entries.length === 0 ? undefined : Object.fromEntries(entries);
 }

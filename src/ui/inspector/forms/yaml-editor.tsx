@@ -14,17 +14,18 @@ import { parseDraft } from "./yaml-draft";
 interface YamlEditorProps {
   readonly draftKey: string;
   readonly draft: Draft;
-  readonly isDeleted: boolean;
+  /** The stored object, if it still exists. */
+  readonly live: unknown;
 }
 
-export function YamlEditor({ draftKey, draft, isDeleted }: YamlEditorProps): ReactNode {
+export function YamlEditor({ draftKey, draft, live }: YamlEditorProps): ReactNode {
   const parent = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const element = parent.current;
     if (element === null) return undefined;
     const setup = editorSetup({
       label: formMessages().editYaml,
-      onChange: (text) => enterValue(draftKey, undefined, "yaml", text),
+      onChange: (text) => enterValue(draftKey, useDrafts.getState()[draftKey]?.base, "yaml", text),
       keys: {
         "Mod-s": () => element.closest("form")?.requestSubmit(),
         // Tab indents, so this is the keyboard's way out.
@@ -42,17 +43,17 @@ export function YamlEditor({ draftKey, draft, isDeleted }: YamlEditorProps): Rea
   const text = textOf(draft.values.yaml);
   const parsed = useMemo(() => parseDraft(text), [text]);
   const after = "object" in parsed ? parsed.object : draft.base;
-  const error = "error" in parsed ? parsed.error : draft.result?.text;
+  const error = "error" in parsed ? parsed.error : draft.result?.isOk ? undefined : draft.result?.text;
   return (
     <ApplyForm
       draftKey={draftKey}
       draft={draft}
       before={draft.base}
       after={after}
-      line={yamlEditLine(draft.base, after)}
+      line={yamlEditLine(draft.base, after, live)}
       error={error}
     >
-      {isDeleted && <DeletedNote />}
+      {!live && <DeletedNote />}
       <p className="text-[11.5px] text-mut">{formMessages().yamlKeys}</p>
       <div ref={parent} className="min-w-0" data-yaml-editor />
     </ApplyForm>
