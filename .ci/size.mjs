@@ -19,7 +19,7 @@ const DESKTOP_STAGE_CHUNK = "stage";
  * Covers everything needed to run a cluster on the stage. The headroom is for behaviour that needs no input: code
  * triggered by a request or shell command belongs in `src/lazy/parts`.
  */
-const WORKER_KIB = 383;
+const WORKER_KIB = 384;
 /** QuickJS, which the worker fetches when a controller starts. */
 const WASM_KIB = 300;
 /** Budgets of the chunks that the worker fetches after the stage opens, by entry module. */

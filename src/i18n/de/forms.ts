@@ -68,7 +68,10 @@ export const forms: FormMessages = {
     rules: ["Regeln", "Jede Regel leitet einen Host und ein Pfadpräfix an einen Service."],
     ingressClass: ["Ingress-Klasse", "Der Ingress wirkt nur, wenn dieser Controller installiert ist."],
     podSelector: ["Geschützte Pods", "Die Policy gilt für Pods mit diesen Labels, sonst für alle."],
-    allowedPods: ["Erlaubte Quell-Pods", "Nur Pods mit diesen Labels dürfen sich verbinden."],
+    allowedPods: [
+      "Erlaubte Quell-Pods",
+      "Nur Pods mit diesen Labels dürfen sich verbinden, ohne Angabe alle.",
+    ],
     allowedPorts: ["Erlaubte Ports", "Die Ports der Pods selbst. Ohne Angabe sind alle erlaubt."],
     minReplicas: ["Replicas mindestens", "Darunter skaliert der Autoscaler nie."],
     maxReplicas: ["Replicas höchstens", "Darüber skaliert der Autoscaler nie."],

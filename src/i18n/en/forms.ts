@@ -65,7 +65,10 @@ export const forms = {
     rules: field("Rules", "Each rule sends a host and a path prefix to a Service."),
     ingressClass: field("Ingress class", "The Ingress works only if this controller is installed."),
     podSelector: field("Protected pods", "The policy applies to pods with these labels, or to all."),
-    allowedPods: field("Allowed source pods", "Only pods with these labels may connect."),
+    allowedPods: field(
+      "Allowed source pods",
+      "Only pods with these labels may connect. Without any, everyone may.",
+    ),
     allowedPorts: field("Allowed ports", "The pods' own ports. Without any, all are allowed."),
     minReplicas: field("Minimum replicas", "The autoscaler never scales below this."),
     maxReplicas: field("Maximum replicas", "The autoscaler never scales above this."),

@@ -1,5 +1,5 @@
 /** Reads the properties used by lesson conditions from a scene. */
-import { MOUSE_SESSIONS } from "../../shared/contracts/shell-sessions";
+import { isMouseSession } from "../../shared/contracts/shell-sessions";
 import { own } from "../../shared/data/own";
 import type {
   HistoryEntry,
@@ -199,7 +199,7 @@ const YOU: Kind<"you", object> = {
     typed: (_, { entries = [] }) => shellLines(entries),
     terminal: (_, { entries = [] }) =>
       shellLines(
-        entries.filter(({ command }) => command.type === "shell" && !MOUSE_SESSIONS.has(command.session)),
+        entries.filter(({ command }) => command.type === "shell" && !isMouseSession(command.session)),
       ),
     scaled: (_, { entries = [] }) => entries.reduce((sum, entry) => sum + scaleAttempts(entry), 0),
     requests: (_, { entries = [] }) =>

@@ -1,5 +1,5 @@
 /** Converts facts from the trace into captions. */
-import { MOUSE_SESSIONS } from "../../shared/contracts/shell-sessions";
+import { isMouseSession } from "../../shared/contracts/shell-sessions";
 import { firstPart } from "../../shared/text/path";
 import type { Command, HttpRequestSpec } from "../../sim/cluster/commands";
 import type { Fact } from "../../sim/kernel/trace";
@@ -116,7 +116,7 @@ const typedSentence = (line: string, session: string): Sentence =>
     {
       line,
       ...(session === LESSON_SESSION && { byLesson: true }),
-      ...(MOUSE_SESSIONS.has(session) && { byMouse: true }),
+      ...(isMouseSession(session) && { byMouse: true }),
     },
     0,
     ["workstation"],

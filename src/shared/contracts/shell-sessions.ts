@@ -1,2 +1,2 @@
-/** The shell sessions that run the lines of forms, and of the menu items that restart, roll back or delete. */
-export const MOUSE_SESSIONS: ReadonlySet<string> = new Set(["form", "menu"]);
+/** True for the shell sessions that run the lines of forms and menu items. They are numbered while several run. */
+export const isMouseSession = (session: string): boolean => /^(?:form|menu)(?:-\d+)?$/.test(session);

@@ -230,6 +230,7 @@ describe("editing", () => {
       allowedPods: [["app", "a"]],
       allowedPorts: [],
     });
+    expect(await edit("networkpolicies/default/allow-web", { allowedPods: [] })).toContain(`"ingress":[{}]`);
     await edit("horizontalpodautoscalers/default/web", { maxReplicas: "5", cpuTarget: "80" });
     await edit("poddisruptionbudgets/default/web", { budgetMaxUnavailable: "0" });
     await edit("configmaps/default/settings", { data: [["a.conf", `${HOSTILE}\n`]] });

@@ -39,6 +39,7 @@ const unbroken = (line: string): ReactNode =>
         </span>
       ));
 
+export const ERROR = "text-[11.5px] whitespace-pre-line text-bad wrap-anywhere empty:hidden";
 const BLOCK = "mono overflow-auto rounded-lg px-2 py-1 text-[11.5px]/[1.35]";
 const COLOURS: Readonly<Record<string, string | undefined>> = { "+": "text-good", "-": "text-bad" };
 
@@ -123,10 +124,7 @@ export function ApplyForm({
           {unbroken(line)}
         </pre>
       )}
-      <p
-        role="alert"
-        className="max-h-24 flex-none overflow-auto text-[11.5px] whitespace-pre-line text-bad wrap-anywhere empty:hidden"
-      >
+      <p role="alert" className={`${ERROR} max-h-24 flex-none overflow-auto`}>
         {error}
       </p>
       <div className="flex flex-none items-center gap-2">

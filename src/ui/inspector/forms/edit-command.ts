@@ -87,7 +87,7 @@ function overwrites(patch: unknown, before: unknown, live: unknown): boolean {
   return Object.keys(patch).some((key) => overwrites(patch[key], member(before, key), member(live, key)));
 }
 
-/** If the patch would undo another change, it names the version that it is based on, and the API server reports the conflict. */
+/** A patch that would undo another change names its base version, so that the API server reports a conflict. */
 function patchCommand(before: unknown, patch: unknown, isStrategic: boolean, live: unknown): Words {
   const version = "metadata.resourceVersion";
   const body =
@@ -95,7 +95,7 @@ function patchCommand(before: unknown, patch: unknown, isStrategic: boolean, liv
   return ["patch", resourceArg(before), ...(isStrategic ? [] : ["--type=merge"]), "-p", JSON.stringify(body)];
 }
 
-/** The line for a form's edit; "" if nothing has changed. `live` is the stored object, which may be newer than `before`. */
+/** The line for a form's edit; "" if nothing has changed. `live` is the stored object, which may be newer. */
 export function editLine(before: unknown, after: unknown, live?: unknown): string {
   const isStrategic = ROLLOUT_KINDS.has(textAt(before, "kind"));
   const patch = patchOf(before, after, isStrategic);

@@ -160,19 +160,34 @@ const hasOnlyLabels = (selector: unknown): boolean =>
   isRecord(selector) && selector["matchExpressions"] === undefined;
 const hasOneRule = (policy: unknown): boolean => listIn(getAt(policy, "spec.ingress")).length === 1;
 
-function allowsOnePodSelector(policy: unknown): boolean {
-  const [peer, ...others] = listIn(getAt(policy, "spec.ingress[0].from"));
-  const isSingle =
-    hasOneRule(policy) && others.length === 0 && getAt(peer, "namespaceSelector") === undefined;
-  return isSingle && hasOnlyLabels(getAt(peer, "podSelector"));
+const FROM = "spec.ingress[0].from";
+
+/** True if the rule allows all sources, or the pods with certain labels. */
+function hasSimpleSource(policy: unknown): boolean {
+  const [peer, ...others] = listIn(getAt(policy, FROM));
+  const hasLabels =
+    hasOnlyLabels(getAt(peer, "podSelector")) && getAt(peer, "podSelector.matchLabels") !== undefined;
+  const isSimple = others.length === 0 && getAt(peer, "namespaceSelector") === undefined && hasLabels;
+  return hasOneRule(policy) && (peer === undefined || isSimple);
 }
+
+const sourceLabelsField = pairsField("allowedPods", `${FROM}[0].podSelector.matchLabels`);
+
+/** Without labels, the rule has no `from`, and allows all sources. */
+const allowedPodsField: FormField = {
+  ...sourceLabelsField,
+  write(policy, value) {
+    const after = sourceLabelsField.write(policy, value);
+    return rowsOf(sourceLabelsField.read(after)).length === 0 ? setAt(policy, FROM, undefined) : after;
+  },
+};
 
 const policyFields: readonly FormField[] = [
   onlyIf(
     (policy) => hasOnlyLabels(getAt(policy, "spec.podSelector")),
     pairsField("podSelector", "spec.podSelector.matchLabels"),
   ),
-  onlyIf(allowsOnePodSelector, pairsField("allowedPods", "spec.ingress[0].from[0].podSelector.matchLabels")),
+  onlyIf(hasSimpleSource, allowedPodsField),
   onlyIf(
     hasOneRule,
     listField("allowedPorts", "spec.ingress[0].ports", {

@@ -26,7 +26,7 @@ export const DeletedNote = (): ReactNode => (
   </p>
 );
 
-/** The stored object, unless it is gone or a table with input has changed in it: rows refer to the items of the draft's base. */
+/** The stored object, unless it is gone or an edited table has changed in it: rows refer to the base's items. */
 export function objectToEdit({ base, values }: Draft, live: unknown, container = 0): unknown {
   if (!base || !live) return live ?? base;
   const tables = editFieldsOf(base, container).filter(({ id }) => typeof values[id] === "object");

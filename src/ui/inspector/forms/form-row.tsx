@@ -4,6 +4,7 @@ import { formMessages } from "../../../i18n/forms";
 import type { Inspection } from "../../../worker/protocol/protocol";
 import { Button } from "../../components/button";
 import { Field, Select } from "../../components/field";
+import { ERROR } from "./apply-form";
 import { rowsOf, textOf, type FormField, type Rows, type Value } from "./fields";
 import { suggestQuantity } from "./quantity";
 import { RowsControl } from "./rows-control";
@@ -64,12 +65,7 @@ function RowsField(props: FormRowProps): ReactNode {
           </p>
         </>
       )}
-      <p
-        id={`${id}error`}
-        role="alert"
-        lang="en"
-        className="text-[11.5px] whitespace-pre-line text-bad wrap-anywhere empty:hidden"
-      >
+      <p id={`${id}error`} role="alert" lang="en" className={ERROR}>
         {error}
       </p>
     </fieldset>
