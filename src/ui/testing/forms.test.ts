@@ -239,11 +239,11 @@ describe("editing", () => {
 
   it("changes only the touched fields of the chosen container, despite changes in the meantime", async () => {
     await succeed(
-      `kubectl patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"side","image":"busybox"}]}}}}'`,
+      `kubectl patch deploy web -p '{"spec":{"template":{"spec":{"containers":[{"name":"b","image":"b"}]}}}}'`,
     );
     const before = await stored(WEB);
     await succeed(
-      "kubectl scale deployment web --replicas=1 && kubectl set image deployment/web side=nginx && kubectl set env deployment/web A=1",
+      "kubectl scale deploy/web --replicas=1; kubectl set image deploy/web b=nginx; kubectl set env deploy/web A=1",
     );
     await succeed(
       editLine(
