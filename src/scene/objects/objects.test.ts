@@ -235,6 +235,16 @@ describe("objects", () => {
     expect(why.reasons[0]).toEqual({ key: "names-missing", values: { kind: "Deployment", name: "old" } });
   });
 
+  it("draws the user's unused ConfigMaps and Secrets, but not the cluster's", () => {
+    const { cards } = viewOf(
+      after("kubectl create configmap settings", "kubectl create secret generic login"),
+    );
+    expect(cards.flatMap(({ role, name }) => (role === "config" ? name : [])).toSorted()).toEqual([
+      "login",
+      "settings",
+    ]);
+  });
+
   it("draws and inspects owners of a custom kind, including ownership cycles", () => {
     const schema = { openAPIV3Schema: { type: "object", "x-kubernetes-preserve-unknown-fields": true } };
     const versions = [{ name: "v1", served: true, storage: true, schema }];

@@ -61,9 +61,12 @@ function visibleGraph(
   const selected = all.find(({ mark }) => mark !== "" && mark === query.selected)?.id ?? "";
   const chosen = open.filter((ids) => ids.has(selected));
   const owned = new Set(graph.edges.flatMap(({ type, to }) => (type === "owns" ? to : [])));
+  const used = new Set(graph.edges.map(({ to }) => to));
   const nodes = all.filter((node) => {
     const isDetail = node.role === "config" && !isDeadEnd(node) && workloads.edgesFrom(node.id).length === 0;
-    return (isDetail && !owned.has(node.id) ? chosen : open).some((ids) => ids.has(node.id));
+    return (isDetail && used.has(node.id) && !owned.has(node.id) ? chosen : open).some((ids) =>
+      ids.has(node.id),
+    );
   });
   const folded = fold(nodes, workloads);
   // Over the limit, claims are dropped first, since each folded pod may have one.

@@ -55,11 +55,13 @@ export class Workloads {
     return node !== undefined && isInTree(node);
   }
 
-  #isRelevant({ id, kind, role, subject }: ObjectNode): boolean {
+  #isRelevant({ id, kind, role, subject, note }: ObjectNode): boolean {
     if (API_SERVICE.test(subject)) return false;
     if (this.#into.has(id) || this.#outOf.has(id)) return true;
+    // A ConfigMap or Secret that nothing uses yet must be within reach of the user who wrote it.
+    if (role === "config") return note === "yours" && kind !== "ServiceAccount";
     const isCustom = /^[^/]*\./.test(subject);
-    return role === "owner" ? isCustom || STANDS_ALONE.test(kind) : role !== "config" && kind !== "Endpoints";
+    return role === "owner" ? isCustom || STANDS_ALONE.test(kind) : kind !== "Endpoints";
   }
 
   #workloadOf(node: ObjectNode): string {
