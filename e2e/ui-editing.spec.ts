@@ -243,6 +243,22 @@ test("keeps bad input, with the API server's message or a suggestion at its fiel
   await expect(memory).toHaveValue("200Mi");
 });
 
+test("creates a ConfigMap, and edits it from the Objects view", async ({ page }) => {
+  const user = await lecturer(page, "");
+  await user.add("ConfigMap");
+  await user.apply(
+    "kubectl create configmap settings --from-literal=COLOUR=blue",
+    "configmap/settings created",
+  );
+  await page.getByRole("button", { name: "Objects" }).click();
+  await user.menu('[data-entity="object:configmaps/default/settings"]', "Edit");
+  await user.type("[data-column=value]", "green");
+  await user.apply(`{"data":{"COLOUR":"green"}}`, "configmap/settings patched");
+  await page.locator(".transport .undo").click();
+  await expect(page.locator("[data-column=value]")).toHaveValue("blue");
+  await expect(page.locator("[data-result]")).toBeEmpty();
+});
+
 test("edits the YAML of an object from the Objects view, restarts it, and deletes it on the map", async ({
   page,
 }) => {

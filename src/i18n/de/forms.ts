@@ -25,6 +25,7 @@ export const forms: FormMessages = {
     ConfigMap: "Speichert Einstellungen als Schlüssel und Werte.",
     Secret: "Speichert Passwörter, Tokens und Schlüssel.",
   },
+  inObjectsView: "Zum Ändern oder Löschen wähle das Objekt in der Ansicht Objekte.",
   workload: "Workload",
   container: "Container",
   needsWorkload: (kinds) =>
@@ -44,7 +45,7 @@ export const forms: FormMessages = {
     port: ["Port", "Der Port, auf dem der Container lauscht."],
     command: ["Befehl", "Optional. Ersetzt den Entrypoint des Images."],
     schedule: ["Zeitplan", "Minute, Stunde, Tag, Monat und Wochentag."],
-    cpuRequest: ["CPU-Request", "Das reserviert der Scheduler für jeden Pod."],
+    cpuRequest: ["CPU-Request", "Das reserviert der Scheduler je Pod. 1000m ist 1 CPU."],
     memoryRequest: ["Speicher-Request", "Wird ebenfalls je Pod reserviert, etwa 128Mi."],
     cpuLimit: ["CPU-Limit", "Mehr CPU darf der Container nicht nutzen."],
     memoryLimit: ["Speicher-Limit", "Ein Container, der mehr nutzt, wird beendet."],

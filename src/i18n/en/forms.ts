@@ -28,6 +28,7 @@ export const forms = {
     ConfigMap: "Stores settings as keys and values.",
     Secret: "Stores passwords, tokens and keys.",
   },
+  inObjectsView: "To change or delete it, select it in the Objects view.",
   workload: "Workload",
   container: "Container",
   needsWorkload: (kinds: readonly string[]) =>
@@ -47,7 +48,7 @@ export const forms = {
     port: field("Port", "The port that the container listens on."),
     command: field("Command", "Optional. Replaces the image's entrypoint."),
     schedule: field("Schedule", "Minute, hour, day, month and day of the week."),
-    cpuRequest: field("CPU request", "The scheduler reserves this for each pod."),
+    cpuRequest: field("CPU request", "The scheduler reserves this for each pod. 1000m is 1 CPU."),
     memoryRequest: field("Memory request", "Also reserved for each pod, such as 128Mi."),
     cpuLimit: field("CPU limit", "The most CPU that the container may use."),
     memoryLimit: field("Memory limit", "A container that uses more is killed."),

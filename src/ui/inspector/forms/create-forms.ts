@@ -22,7 +22,10 @@ function nameField(...copies: readonly string[]): FormField {
   const field = scalarField("name", "metadata.name");
   return {
     ...field,
-    errors: /metadata\.name\b|already exists/,
+    errors:
+      copies.length > 0
+        ? /metadata\.(?:name|labels)\b|spec\.(?:selector|serviceName)\b|\]\.name\b|already exists/
+        : /metadata\.name\b|already exists/,
     write: (object, value) =>
       copies.reduce((result, path) => setAt(result, path, textOf(value).trim()), field.write(object, value)),
   };

@@ -88,7 +88,7 @@ function CreateForm({ kind, found, children }: CreateFormProps): ReactNode {
   const [name] = useState(() => freeName(kind, defaults));
   const finish = (output: string): void => {
     discardDraft(draftKey);
-    if (!DRAWN_KINDS.has(kind)) toast("info", output, "");
+    if (!DRAWN_KINDS.has(kind)) toast("info", output, formMessages().inObjectsView);
     if (getLayer("create")?.kind === kind) closeLayer("create");
   };
   return (

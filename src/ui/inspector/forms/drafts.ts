@@ -2,6 +2,7 @@
 import { create } from "zustand";
 import { failureText } from "../../actions/requests";
 import { without } from "../../actions/without";
+import { useCluster } from "../../store/cluster-store";
 import { runLine } from "../../store/run-line";
 import { onSessionReset } from "../../store/session-reset";
 import { send } from "../../store/session-transport";
@@ -38,6 +39,12 @@ export function enterValue(key: string, base: unknown, id: keyof Values, value: 
   const values = { ...without<Value | undefined>(draftOf(key).values, other), [id]: value };
   updateDraft(key, { base, values, result: undefined });
 }
+
+// After a rewind, the output of a command no longer describes the cluster.
+useCluster.subscribe(({ epoch }, before) => {
+  if (epoch !== before.epoch)
+    for (const key of Object.keys(useDrafts.getState())) updateDraft(key, { result: undefined });
+});
 
 export const chooseContainer = (key: string, container: number): void => updateDraft(key, { container });
 

@@ -22,7 +22,10 @@ export function errorsByField(
   const fieldOf = (line: string): FormField | undefined =>
     fields.find(({ errors }) => errors.test(line)) ?? (/quantit/.test(line) ? malformed : undefined);
   const grouped = groupBy(lines, (line) => fieldOf(line)?.id ?? "");
-  return new Map([...grouped].map(([id, own]) => [id, own.join("\n")]));
+  // An invalid name is reported again for each member that holds it.
+  return new Map(
+    [...grouped].map(([id, own]) => [id, own.slice(0, id === "name" ? 1 : undefined).join("\n")]),
+  );
 }
 
 interface FieldsFormProps
