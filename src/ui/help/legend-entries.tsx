@@ -129,7 +129,7 @@ const machines = (signs: LegendMessages["signs"]): Entry[] => [
   [
     signs.taint,
     <span key="taint" className="node-chips">
-      <span data-legend="taint">
+      <span data-legend-sample="taint">
         <Ban size={13} />
         gpu
       </span>
