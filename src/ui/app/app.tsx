@@ -73,6 +73,8 @@ function useDivergenceToast(): void {
   }, [unsure]);
 }
 
+const PANELS = ["inspector", "create", "legend"] as const;
+
 function StagePanels(): ReactNode {
   const inspected = useNavigation((state) => (hasLayer(state, "inspector") ? state.selected : null));
   const legend = useIsOpen("legend");
@@ -146,6 +148,7 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
   const sidePanel = useNavigation(sidePanelOf);
   const touring = useIsOpen("tour");
   const browsing = useIsOpen("browser");
+  const isPanelOpen = useNavigation((state) => PANELS.some((name) => hasLayer(state, name)));
   const present = useUi((state) => state.present);
   const isInside = view === "inside";
   const writing = sidePanel === "controller";
@@ -184,7 +187,11 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
         {writing && overlay(<ControllerPane />)}
         <div className="relative flex min-w-0 flex-1 flex-col">
           {writing && part(<TestRunBar />)}
-          <main className="stage-grid flex-1">
+          <main
+            className="stage-grid flex-1"
+            data-browsing={(browsing && isTight) || undefined}
+            data-panels={(hasPanels && isPanelOpen) || undefined}
+          >
             {hasStage && isDiagram(view) && <ViewBar withExport={present || embedded || top !== undefined} />}
             {showsResults ? (
               area(results)
