@@ -2,7 +2,6 @@ import { isStandInProcess } from "../actual";
 import { afterFirst } from "../../shared/text/path";
 import { groupBy } from "../../shared/data/group-by";
 import { isRecord } from "../../shared/data/record";
-import { ROLLOUT_KINDS } from "../../shared/kubernetes/kubectl-rollout";
 import { formatTime } from "../../sim/api/notation/time";
 import type { ApiObject, NetworkPolicy, PersistentVolumeClaim, Pod, Service } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";
@@ -62,11 +61,24 @@ const NOTHING: Inspection = {
  * Returns a target's stored and actual state for the inspector; with `at`, only its stored state at that time. Takes
  * no simulated time.
  */
-export function inspect(cluster: Cluster, target: InspectTarget, at?: Micros): Inspection {
+export function inspect(cluster: Cluster, target: InspectTarget, at?: Micros, isBrief = false): Inspection {
   const source = sourceOf(cluster, at);
   if (source === undefined) return { ...NOTHING, why: unexplained("forgotten") };
+  if (isBrief && target.kind === "workload") return storedWorkload(source, target.id);
   const activity = activityOf(source, target);
   return { ...inspectTarget(source, target), ...(activity && { activity }) };
+}
+
+/** The stored object alone, for a form. Explaining a workload with many pods takes far longer. */
+function storedWorkload(source: Source, id: string): Inspection {
+  const [kind = "", namespace = "", name = ""] = id.split("/");
+  const object = source.get(subjectOf(kind, namespace, name)) ?? null;
+  return {
+    ...NOTHING,
+    title: id,
+    object,
+    ...(source.standing && { podLabels: podLabelsIn(source, namespace) }),
+  };
 }
 
 function inspectTarget(source: Source, target: InspectTarget): Inspection {
@@ -301,7 +313,7 @@ function inspectObject(source: Source, object: ApiObject | undefined, title: str
 }
 
 /** The kinds whose forms count the pods that a selector matches. */
-const SELECTING_KINDS: ReadonlySet<unknown> = new Set(["Service", "NetworkPolicy", ...ROLLOUT_KINDS]);
+const SELECTING_KINDS: ReadonlySet<unknown> = new Set(["Service", "NetworkPolicy"]);
 
 function podLabelsIn(
   { cluster }: Source,

@@ -137,8 +137,8 @@ const focusOnMount = (tab: HTMLElement | null): void => tab?.focus();
 const close = (): void => closeLayer("inspector");
 
 export function Inspector({ entity }: { readonly entity: Entity }): ReactNode {
-  const found = useInspection(entity);
   const tab = useLayer("inspector")?.tab ?? "summary";
+  const found = useInspection(entity, tab === "edit" && entity.kind === "workload");
   const opened = useCluster((state) => sceneOf(state)?.openedAt ?? 0);
   const isHost = useCluster((state) => {
     const kind = entity.kind === "host" ? sceneOf(state)?.hosts[entity.id]?.kind : undefined;

@@ -41,9 +41,9 @@ function isFollowed(time: number | undefined): boolean {
   return getLayer("inspector")?.tab === "why" && time !== undefined && time === explainedAt;
 }
 
-/** Returns undefined while loading, and null if the entity is gone. */
-export function useInspection(entity: Entity): Inspection | null | undefined {
-  const [found, setFound] = useState<Inspection | null | undefined>(undefined);
+/** Returns undefined while loading, and null if the entity is gone. `isBrief` asks only for the stored object. */
+export function useInspection(entity: Entity, isBrief = false): Inspection | null | undefined {
+  const [last, setLast] = useState<{ readonly found: Inspection | null; readonly isBrief: boolean }>();
   const { kind, id } = entity;
   useEffect(() => {
     const target = targetOf({ kind, id } as Entity);
@@ -58,10 +58,10 @@ export function useInspection(entity: Entity): Inspection | null | undefined {
       polledFrame = frame;
       try {
         const at = looking === null ? {} : { at: looking.time };
-        const response = await send({ t: "inspect", target, ...at });
-        if (!isCancelled) setFound(response);
+        const response = await send({ t: "inspect", target, ...at, ...(isBrief && { isBrief }) });
+        if (!isCancelled) setLast({ found: response, isBrief });
       } catch {
-        if (!isCancelled) setFound(null);
+        if (!isCancelled) setLast({ found: null, isBrief });
       }
       isPolling = false;
     };
@@ -71,6 +71,6 @@ export function useInspection(entity: Entity): Inspection | null | undefined {
       isCancelled = true;
       clearInterval(timer);
     };
-  }, [kind, id]);
-  return found;
+  }, [kind, id, isBrief]);
+  return last?.isBrief && !isBrief ? undefined : last?.found;
 }

@@ -242,7 +242,7 @@ export class Session {
       this.#terminals.complete(this.#requireCluster(), session, text, width),
     "shell-state": ({ session }) => shellState(this.#requireCluster(), session),
     unfinished: ({ line }) => this.#terminals.unfinished(line),
-    inspect: ({ target, at }) => inspector.get()(this.#requireCluster(), target, at),
+    inspect: ({ target, at, isBrief }) => inspector.get()(this.#requireCluster(), target, at, isBrief),
     objects: ({ query }) => diagrams.get().objectsOf(this.#requireCluster(), query),
     sequence: ({ query }) => diagrams.get().sequenceOf(this.#requireCluster(), query, this.#publisher.marks),
     gap: ({ query }) =>

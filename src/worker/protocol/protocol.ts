@@ -169,7 +169,13 @@ export type PageRequest =
   /** Returns whether the command needs a continuation line. */
   | { readonly t: "unfinished"; readonly line: string }
   /** The recorded object, its events, and why-facts, for the inspector; as of now, or of an earlier time. */
-  | { readonly t: "inspect"; readonly target: InspectTarget; readonly at?: number }
+  | {
+      readonly t: "inspect";
+      readonly target: InspectTarget;
+      readonly at?: number;
+      /** Omits all but the stored object, where the rest is costly. */
+      readonly isBrief?: boolean;
+    }
   | { readonly t: "objects"; readonly query: ObjectsQuery }
   | { readonly t: "sequence"; readonly query: SequenceQuery }
   | { readonly t: "gap"; readonly query: GapQuery }

@@ -108,7 +108,7 @@ function CreateForm({ kind, found, children }: CreateFormProps): ReactNode {
 }
 
 function FormOfWorkload({ id, ...props }: CreateFormProps & { readonly id: string }): ReactNode {
-  const found = useInspection({ kind: "workload", id });
+  const found = useInspection({ kind: "workload", id }, true);
   // The form and its input stay if the workload is deleted.
   const [last, setLast] = useState<Inspection>();
   if (found?.object && found !== last) setLast(found);
