@@ -138,6 +138,7 @@ describe("creating", () => {
     expect(await applyDraft("new", line)).toBeUndefined();
     const draft = useDrafts.getState()["new"]!;
     expect(errorsByField(draft, fields).get(id), draft.result?.text).toMatch(message);
+    expect(errorsByField(draft, fields).get("") ?? "").not.toContain("Invalid value");
     expect(draft.values.name).toBe(values.name);
   });
 });

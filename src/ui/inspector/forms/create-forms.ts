@@ -24,7 +24,7 @@ function nameField(...copies: readonly string[]): FormField {
     ...field,
     errors:
       copies.length > 0
-        ? /metadata\.(?:name|labels)\b|spec\.(?:selector|serviceName)\b|\]\.name\b|already exists/
+        ? /metadata\.name\b|\.labels\b|spec\.(?:selector|serviceName)\b|\]\.name\b|already exists/
         : /metadata\.name\b|already exists/,
     write: (object, value) =>
       copies.reduce((result, path) => setAt(result, path, textOf(value).trim()), field.write(object, value)),
