@@ -119,14 +119,17 @@ function summaryOf(object: ApiObject): Summary | undefined {
   return text === "" ? undefined : { key: "text", text };
 }
 
-function noteOf({ kind, metadata }: ApiObject): ObjectNode["note"] {
+function noteOf(object: ApiObject): ObjectNode["note"] {
+  const { kind, metadata } = object;
   if (metadata.deletionTimestamp !== undefined) return "ending";
   const { namespace } = metadata;
   if (namespace === undefined || isInSystemNamespace({ namespace })) return undefined;
   const writers = (metadata.managedFields ?? []).filter(({ subresource }) => !subresource);
   const isWritten = writers.some(({ manager = "" }) => /^(?:kubectl|helm)/.test(manager));
   if (metadata.ownerReferences?.length) return undefined;
-  return isWritten ? "yours" : kind === "ReplicaSet" ? "orphan" : undefined;
+  // An empty ConfigMap has no field that would name its writer.
+  const isEmpty = kind === "ConfigMap" && writers.length === 0 && !("data" in object);
+  return isWritten || isEmpty ? "yours" : kind === "ReplicaSet" ? "orphan" : undefined;
 }
 
 /** Five characters of the template hash are enough to distinguish ReplicaSets. */
