@@ -1,4 +1,5 @@
 /** Sorts the pods of each workload that is rolling out into those of the old and of the new revision. */
+import { groupBy } from "../../shared/data/group-by";
 import { templateGeneration } from "../../sim/api/kinds/daemon-set";
 import { controllerOf } from "../../sim/api/objects/meta";
 import { sameTemplate } from "../../sim/api/objects/pod-template";
@@ -9,14 +10,11 @@ import type { PodRevision } from "../model/pods";
 const hashOf = ({ metadata }: Pod): string | undefined => metadata.labels?.["controller-revision-hash"];
 
 /** Groups the pods that have not finished by the UID of their controller. */
-function podsByOwner({ pods }: Recorded): ReadonlyMap<string, readonly Pod[]> {
-  const groups = new Map<string, Pod[]>();
-  for (const pod of pods.values()) {
-    const owner = controllerOf(pod)?.uid;
-    if (owner === undefined || pod.status.phase === "Failed" || pod.status.phase === "Succeeded") continue;
-    if (!groups.get(owner)?.push(pod)) groups.set(owner, [pod]);
-  }
-  return groups;
+function podsByOwner({ pods }: Recorded): ReadonlyMap<string | undefined, readonly Pod[]> {
+  const active = [...pods.values()].filter(
+    ({ status: { phase } }) => phase !== "Failed" && phase !== "Succeeded",
+  );
+  return groupBy(active, (pod) => controllerOf(pod)?.uid);
 }
 
 /**
