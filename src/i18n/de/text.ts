@@ -60,7 +60,7 @@ export const text: Translations["text"] = {
     controller: "Einen Controller schreiben",
     lessonCount: (count) => plural(count, "Lektion", "Lektionen"),
     view: "Ansicht",
-    views: { machines: "Maschinen", objects: "Objekte", sequence: "Ablauf" },
+    views: { machines: "Maschinen", objects: "Objekte", traffic: "Traffic", sequence: "Ablauf" },
     export: "Exportieren",
     whatIf: "Was wäre, wenn…",
     guessHere: "Klicke hier auf die Zeit, die du schätzt",

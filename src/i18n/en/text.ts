@@ -59,7 +59,7 @@ export const text = {
     controller: "Write a controller",
     lessonCount: (count: number) => plural(count, "lesson"),
     view: "View",
-    views: { machines: "Machines", objects: "Objects", sequence: "Sequence" },
+    views: { machines: "Machines", objects: "Objects", traffic: "Traffic", sequence: "Sequence" },
     export: "Export",
     search: "Search",
     whatIf: "What if…",
