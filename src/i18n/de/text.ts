@@ -234,6 +234,7 @@ export const text: Translations["text"] = {
 
   menu: {
     lookInside: "Hineinsehen",
+    sendRequest: "Anfrage senden",
     followIt: "Verfolgen",
     followItHint: "Deine letzte Aktion durch die Komponenten verfolgen",
     bind: "Binden an…",

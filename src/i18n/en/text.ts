@@ -232,6 +232,7 @@ export const text = {
 
   menu: {
     lookInside: "Look inside",
+    sendRequest: "Send a request",
     followIt: "Follow it",
     followItHint: "Follow your last action through the components",
     bind: "Bind to…",

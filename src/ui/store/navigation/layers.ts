@@ -77,7 +77,8 @@ type Overlay =
     }
   /** `demonstrating`: a lesson opened the terminal, which then takes neither focus nor clicker keys. */
   | { readonly name: "dock"; readonly tab: DockTab; readonly demonstrating?: boolean }
-  | { readonly name: "tour"; readonly stop: number }
+  /** Follows the request trace with the id `trace`, or else the last action. */
+  | { readonly name: "tour"; readonly stop: number; readonly trace?: number | undefined }
   | { readonly name: "inspector"; readonly tab: InspectorTab }
   /** Without a `kind`, the panel lists the kinds. `workload` is the id of the one that the object is for. */
   | {
