@@ -25,6 +25,7 @@ import { sshServer } from "../../sim/terminal/sshd";
 import { serveSsh } from "../../sim/terminal/programs/ssh-server";
 import { su, sudo, visudo } from "../../sim/terminal/programs/sudo";
 import { attachSession, failSession, runSession } from "../../sim/node/runtime/exec-session";
+import { callUpstream } from "../../sim/node/runtime/programs/upstream";
 import { lazyRuntime } from "../../sim/node/runtime/lazy-runtime";
 import { containerSystem } from "../../sim/node/runtime/programs/shell/container-system";
 import { fetchUrl, parseUrl } from "../../sim/userland/network/http";
@@ -63,5 +64,13 @@ programs.provide({
   ]),
 });
 lines.provide({ ...completion, ...reading });
-lazyRuntime.provide({ attachSession, containerSystem, failSession, fetchUrl, parseUrl, runSession });
+lazyRuntime.provide({
+  attachSession,
+  callUpstream,
+  containerSystem,
+  failSession,
+  fetchUrl,
+  parseUrl,
+  runSession,
+});
 sshServer.provide(serveSsh);

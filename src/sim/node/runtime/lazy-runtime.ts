@@ -3,9 +3,11 @@ import { Lazy } from "../../../shared/lazy";
 import type { fetchUrl, parseUrl } from "../../userland/network/http";
 import type { attachSession, failSession, runSession } from "./exec-session";
 import type { containerSystem } from "./programs/shell/container-system";
+import type { callUpstream } from "./programs/upstream";
 
 export const lazyRuntime = new Lazy<{
   readonly attachSession: typeof attachSession;
+  readonly callUpstream: typeof callUpstream;
   readonly containerSystem: typeof containerSystem;
   readonly failSession: typeof failSession;
   readonly fetchUrl: typeof fetchUrl;

@@ -140,6 +140,26 @@ describe("calls by name", () => {
     expect(s.pod("p").status.phase).toBe(phase);
   });
 
+  it.each([
+    ["http://localhost:8080/healthz", ""],
+    ["tcp://localhost:8080", ""],
+    ["tcp://localhost:81", "HTTP 502"],
+    ["tcp://localhost", "HTTP 502"],
+    ["http://nowhere/", "HTTP 502"],
+    ["http://10.244.9.9/", "HTTP 502"],
+    ["tcp://10.244.9.9:80", "HTTP 502"],
+    ["http://web/", "HTTP 502"],
+  ])("with UPSTREAM=%s, users get the error '%s'", (value, error) => {
+    const s = withDns();
+    s.create("front", { containers: [web({ env: [{ name: "UPSTREAM", value }] })] });
+    s.run(3);
+    s.setEndpoints("10.244.1.2");
+    s.run(5);
+    const { total, ok, lastError } = s.users.recent(SECOND);
+    expect(total).toBeGreaterThan(0);
+    expect([ok, lastError]).toEqual([error === "" ? total : 0, error]);
+  });
+
   it("a page whose back end is gone answers 502", () => {
     const s = withDns();
     s.create("front", { containers: [web({ env: [{ name: "CALLS", value: "http://nowhere/" }] })] });

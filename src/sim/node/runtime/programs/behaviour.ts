@@ -83,7 +83,7 @@ export interface Serving {
 /**
  * What a program does, as data. Teaching images read a few of these from their environment:
  * PORT, STARTUP_SECONDS, RUN_SECONDS, EXIT_CODE, LEAK (bytes a second, a quantity), CPU_MS (a request's CPU
- * time) and CALLS (comma-separated URLs that each request calls in turn).
+ * time), CALLS (comma-separated URLs that each request calls in turn) and UPSTREAM (see `upstream.ts`).
  */
 export interface Behaviour {
   /** From its start until it serves, or until its run counts. */

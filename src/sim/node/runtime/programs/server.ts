@@ -34,6 +34,7 @@ export class RequestServer {
   readonly #serving: Serving;
   readonly #rng: Rng;
   readonly #calls: readonly string[];
+  readonly #upstream: string;
   readonly #logFormat: LogFormat;
   readonly #idleCpu: number;
   #busyUntil: Micros = 0;
@@ -48,7 +49,7 @@ export class RequestServer {
 
   constructor(
     call: Call,
-    behaviour: Pick<Behaviour, "voice" | "cpuMilli" | "standsIn">,
+    behaviour: Pick<Behaviour, "voice" | "cpuMilli" | "standsIn" | "configurable">,
     serving: Serving,
     calls: readonly string[],
   ) {
@@ -57,6 +58,7 @@ export class RequestServer {
     this.#serving = serving;
     this.#rng = call.process.kernel.rng("programs");
     this.#calls = calls;
+    this.#upstream = (behaviour.configurable && call.variables.get("UPSTREAM")?.trim()) || "";
     this.#logFormat = behaviour.voice;
     this.#idleCpu = behaviour.cpuMilli;
     this.standsIn = behaviour.standsIn === true;
@@ -107,7 +109,8 @@ export class RequestServer {
     const pending: Pending = { server: this as RequestServer, exchange, asked, answer, from: now, tries: [] };
     if (
       (answer.asks ?? answer.passes ?? answer.later) !== undefined ||
-      this.#dependencyUrls(asked).length > 0
+      this.#dependencyUrls(asked).length > 0 ||
+      this.#needsUpstream(asked)
     )
       this.#process.spawn("request", this.#respondAsync(pending, wait));
     else this.#process.after(wait, finish, pending);
@@ -132,6 +135,10 @@ export class RequestServer {
   *#respondAsync(pending: Pending, wait: Micros): Task {
     const { asked, answer } = pending;
     yield wait;
+    if (this.#needsUpstream(asked)) {
+      const error = yield* lazyRuntime.get().callUpstream(this.#call, this.#upstream, asked);
+      if (error !== undefined) return this.finish({ ...pending, answer: error });
+    }
     for (const url of [...this.#dependencyUrls(asked), ...(answer.asks ?? [])]) {
       const outcome = yield* this.#callUpstream({ url });
       if (outcome === undefined || (outcome.ok && outcome.status < 400)) continue;
@@ -175,7 +182,11 @@ export class RequestServer {
 
   /** URLs that a teaching image calls for every request except health checks. */
   #dependencyUrls({ path }: ProgramRequest): readonly string[] {
-    return path === "/healthz" || path === "/readyz" || path === "/livez" ? [] : this.#calls;
+    return isHealthCheck(path) ? [] : this.#calls;
+  }
+
+  #needsUpstream({ path }: ProgramRequest): boolean {
+    return this.#upstream !== "" && !isHealthCheck(path);
   }
 
   *#callUpstream(
@@ -248,6 +259,9 @@ export class RequestServer {
     if (!idle) this.#process.after(USAGE_WINDOW + 1, decay, this as RequestServer, true);
   }
 }
+
+const isHealthCheck = (path: string): boolean =>
+  path === "/healthz" || path === "/readyz" || path === "/livez";
 
 /** The gateway status code for a failed backend call. */
 function statusOf(outcome: HttpOutcome | undefined): number {
