@@ -39,6 +39,7 @@ const LAZY_KIB = new Map([
   ["tools", 113],
   ["sites", 91],
   ["twin", 8],
+  ["tracing", 9],
   ["inside", 17],
   ["diagrams", 14],
   ["faults", 4],

@@ -24,6 +24,7 @@ export const CORE_PARTS = [
   "workshop",
   "machines",
   "programs",
+  "tracing",
 ] as const;
 
 /** Parts that a cluster may call at any time once it has received arbitrary input. */

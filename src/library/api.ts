@@ -55,6 +55,8 @@ export interface SimulatedCluster {
   shell(line: string, options?: WaitOptions): Promise<ShellResult>;
   /** Calls the API as cluster admin, advancing time until the response arrives. Rejects streams. */
   request(request: ApiRequest, options?: WaitOptions): Promise<ApiResponse>;
+  /** Sends one request to an application, advances time until it ends (30 s at most), and returns its path. */
+  trace(request: TraceRequest): Promise<RequestTrace>;
   /** Applies a command without advancing time. */
   run(command: Command): Promise<void>;
   advance(seconds: number): Promise<Scene>;
@@ -65,6 +67,52 @@ export interface SimulatedCluster {
   save(): Promise<string>;
   /** Serves the API on 127.0.0.1, and advances time until the server is closed. */
   serve(options?: ServeOptions): Promise<Server>;
+}
+
+export interface TraceRequest {
+  /** `users`, a machine's name, or `NAMESPACE/POD`. */
+  readonly from: string;
+  /** `http://…`, `https://…` or `tcp://HOST:PORT`. */
+  readonly url: string;
+}
+
+/** The stable members of a trace. */
+export interface RequestTrace extends TraceRequest {
+  /** A status below 400, or an open TCP connection. */
+  readonly ok: boolean;
+  readonly status?: number;
+  /** The deepest failure. */
+  readonly cause?:
+    | "name-not-found"
+    | "dns-unreachable"
+    | "no-rule"
+    | "no-endpoints"
+    | "no-local-endpoints"
+    | "no-ingress-rule"
+    | "policy-egress"
+    | "policy-ingress"
+    | "unreachable"
+    | "not-listening"
+    | "loopback-only"
+    | "no-response"
+    | "http-error"
+    | "tls-error";
+  /** The field that most likely causes the failure. */
+  readonly check?: { kind: string; namespace: string; name: string; field: string };
+  readonly hops: readonly TraceHop[];
+}
+
+export interface TraceHop {
+  readonly kind: "dns" | "load-balancer" | "ingress" | "service" | "route" | "policy" | "tunnel" | "pod";
+  readonly host: string;
+  readonly time: number;
+  /** `IP:PORT` after this hop. */
+  readonly source: string;
+  readonly destination: string;
+  /** 0 for the client's own call; one more for a call that a server makes to answer it. */
+  readonly depth: number;
+  /** `NAMESPACE/NAME`. */
+  readonly pod?: string | undefined;
 }
 
 export interface WaitOptions {
@@ -129,6 +177,7 @@ export type Command =
     }
   | { type: "set-traffic"; requestsPerSecond: number }
   | { type: "send-request"; host: string; namespace: string; service: string; port?: number }
+  | { type: "trace-request"; from: string; url: string }
   | { type: "cloud-outage"; on: boolean }
   | { type: "write-file"; path: string; text: string }
   | { type: "remove-file"; path: string };

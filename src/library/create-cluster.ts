@@ -59,6 +59,11 @@ function facadeOf(cluster: Cluster, driver: Driver): api.SimulatedCluster {
         return driver.shell(line, limitOf(options));
       }),
     request: (request, options) => ifUsable(() => driver.request(request, limitOf(options))),
+    trace: (request) =>
+      ifUsable(() => {
+        checkOptions(request, ["from", "url"]);
+        return driver.trace(request);
+      }),
     advance: (seconds) =>
       ifUsable(() => {
         checkTime("seconds", seconds);

@@ -6,7 +6,7 @@ import type { Command } from "../sim/cluster/commands";
 import { commandError } from "../sim/cluster/history/history";
 import type { StreamCall, StreamSink } from "../sim/cluster/machines/workstation";
 import { MS, SECOND, type Micros } from "../sim/kernel/time";
-import type { ApiRequest, ApiResponse, Scene, ShellResult } from "./api";
+import type { ApiRequest, ApiResponse, RequestTrace, Scene, ShellResult, TraceRequest } from "./api";
 import { ClientActivity } from "./client-activity";
 
 const TERMINAL_COLUMNS = 400;
@@ -147,6 +147,11 @@ export class Driver {
       ? "is a stream; use shell() or serve()"
       : `got no response within ${limit / SECOND} virtual seconds`;
     throw new Error(`${request.method} ${request.path} ${reason}`);
+  }
+
+  trace({ from, url }: TraceRequest): RequestTrace {
+    this.run({ type: "trace-request", from, url });
+    return structuredClone(this.#cluster.tracer.finishCommand());
   }
 
   /** Forwards a real client's request. */

@@ -61,7 +61,10 @@ const HEALTH_FACT_KINDS = new Set([
 type Table<T> = Map<string, T>;
 type Entities = Pick<Scene, "hosts" | "pods" | "workloads" | "services" | "policies" | "links" | "volumes">;
 type Section = keyof Entities;
-type Overview = Pick<Scene, "health" | "traffic" | "cloud" | "checklist" | "problems" | "reportedProblems">;
+type Overview = Pick<
+  Scene,
+  "health" | "traffic" | "cloud" | "checklist" | "lastTrace" | "problems" | "reportedProblems"
+>;
 
 /**
  * Builds a cluster's scene and its per-frame deltas without affecting the cluster. Views are memoized on the
@@ -258,7 +261,7 @@ export class SceneBuilder {
     this.#diff("links", byId(links), upsert, remove);
     const before = this.#overview;
     this.#overview = this.#buildOverview();
-    const { health, traffic, cloud, checklist, problems, reportedProblems } = this.#overview;
+    const { health, traffic, cloud, checklist, lastTrace, problems, reportedProblems } = this.#overview;
     this.#updateBeat({ ...this.#tables, health, traffic, cloud }, newest);
     return {
       time: this.#cluster.kernel.now,
@@ -268,6 +271,7 @@ export class SceneBuilder {
       ...(traffic !== before?.traffic && { traffic }),
       ...(cloud !== before?.cloud && { cloud }),
       ...(checklist && checklist !== before?.checklist && { checklist }),
+      ...(lastTrace && lastTrace !== before?.lastTrace && { lastTrace }),
       ...(problems !== before?.problems && { problems }),
       ...(reportedProblems !== before?.reportedProblems && { reportedProblems }),
       ...this.#newCaptions(),
@@ -320,6 +324,7 @@ export class SceneBuilder {
     const checklist = cluster.config.empty && lazyChecklist.get()(cluster, health, hosts, pods);
     const traffic = trafficView(cluster);
     const cloud = cloudView(cluster);
+    const lastTrace = cluster.traces.at(-1);
     const { problems, reportedProblems } = problemsOf({ cluster, ...this.#tables, health, traffic, cloud });
     return {
       health: reuseIfEqual(health, before?.health),
@@ -327,6 +332,7 @@ export class SceneBuilder {
       cloud: reuseIfEqual(cloud, before?.cloud),
       problems: reuseIfEqual(problems, before?.problems),
       reportedProblems: reuseIfEqual(reportedProblems, before?.reportedProblems),
+      ...(lastTrace && { lastTrace }),
       ...(checklist && { checklist: reuseIfEqual(checklist, before?.checklist) }),
     };
   }

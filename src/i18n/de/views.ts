@@ -13,6 +13,7 @@ const actionMessages: Translations["views"]["deeds"] = {
   "bad-link": ({ a, b }) => `schlechte Leitung ${a} – ${other(b)}`,
   "slow-disk": ({ host, factor }) => `Festplatte von ${host} ×${factor}`,
   fault: ({ fault, target, on }) => faultCaptions[fault].mark[on ? 0 : 1].replace("%", target),
+  "trace-request": ({ url }) => `Anfrage an ${url}`,
   "send-request": ({ host, service }) => `Anfrage an ${service} über ${host}`,
   "add-worker": () => "Worker hinzufügen",
   "start-component": ({ host, component }) =>

@@ -19,6 +19,7 @@ const actionMessages: ActionMessages = {
   "bad-link": ({ a, b }) => `bad link ${a} – ${other(b)}`,
   "slow-disk": ({ host, factor }) => `disk of ${host} ×${factor}`,
   fault: ({ fault, target, on }) => faultCaptions[fault].mark[on ? 0 : 1].replace("%", target),
+  "trace-request": ({ url }) => `request to ${url}`,
   "send-request": ({ host, service }) => `request to ${service} through ${host}`,
   "add-worker": () => "add worker",
   "start-component": ({ host, component }) =>

@@ -52,7 +52,10 @@ export function roundsOfAction({ rounds: log, trace, network }: Kernel, age = 0)
   const all = rounds.filter(isSignificantRound);
   const first = all.find(({ cause }) => caused.has(cause));
   const callsApi = first instanceof RequestRound && isOperatorRequest(first);
-  const isFault = type === "shell" ? touchesMachine && !callsApi : type !== "http" && type !== "send-request";
+  const isFault =
+    type === "shell"
+      ? touchesMachine && !callsApi
+      : !["http", "send-request", "trace-request"].includes(type);
   return { rounds: isFault ? all : all.filter(({ cause }) => caused.has(cause)), isFault };
 }
 

@@ -13,6 +13,7 @@ import type { LinkView, PolicyView, ServiceView } from "./network";
 import type { PodView } from "./pods";
 import type { ProblemLists } from "./problems";
 import type { VolumeView, WorkloadView } from "./workloads";
+import type { RequestTrace } from "../../shared/contracts/request-trace";
 
 /** Entities by id. Views are replaced, never mutated: the same reference means unchanged. */
 export interface Scene extends ProblemLists {
@@ -31,6 +32,8 @@ export interface Scene extends ProblemLists {
   readonly cloud: CloudView;
   /** Only in a cluster that started empty. */
   readonly checklist?: ChecklistView;
+  /** The newest traced request that has ended. */
+  readonly lastTrace?: RequestTrace;
   /** Newest last; bounded. */
   readonly captions: readonly CaptionView[];
   /** The beat currently shown. Null before the first action. */
@@ -64,6 +67,7 @@ export interface SceneDelta extends Partial<ProblemLists> {
   readonly traffic?: TrafficView;
   readonly cloud?: CloudView;
   readonly checklist?: ChecklistView;
+  readonly lastTrace?: RequestTrace;
   /** New captions since the last delta. */
   readonly captions?: readonly CaptionView[];
   readonly beat?: CaptionView | null;

@@ -30,6 +30,7 @@ export interface UserActionValues {
   "add-worker": object;
   "remove-worker": OfHost;
   traffic: { readonly rate: number };
+  "trace-request": { readonly url: string };
   "send-request": OfHost & { readonly service: string };
   "cloud-out": object;
   "cloud-back": object;

@@ -45,8 +45,7 @@ export interface RequestTrace extends TraceRequest {
   /** The client's machine. */
   readonly host: string;
   readonly startedAt: number;
-  /** Absent while the request is in flight. Hops may still be replaced until then. */
-  readonly endedAt?: number;
+  readonly endedAt: number;
   /** A status below 400, or an open TCP connection. */
   readonly ok: boolean;
   readonly status?: number;
@@ -125,6 +124,8 @@ export interface LoadBalancerHop extends HopBase {
   readonly chosen?: string | undefined;
   /** Nodes that it tried first, without success. The following hops are those of the last attempt. */
   readonly tried: readonly string[];
+  /** For `not-listening`. With the cause `unreachable`, it has no node to choose. */
+  readonly openPorts?: readonly number[] | undefined;
 }
 
 export interface TraceEndpoint {

@@ -20,6 +20,9 @@ import { Machines } from "./machines/machines";
 import { Recorded } from "./recorded";
 import { missingStarts } from "./start-stop/start-order";
 import type { WorkstationResponse, StreamCall, StreamSink } from "./machines/workstation";
+import type { RequestTrace } from "../../shared/contracts/request-trace";
+import { lazyTracer } from "./tracing/lazy-tracer";
+import type { RequestTracer } from "./tracing/request-tracer";
 
 /** The stage opens after this time even if the cluster has not settled. */
 const BOOT_TIMEOUT = 240 * SECOND;
@@ -58,6 +61,9 @@ export class Cluster {
   readonly #responseListeners = new Map<string, (response: WorkstationResponse) => void>();
   /** External clients' requests, whose responses may stream. */
   readonly calls: ExternalCalls;
+  /** The newest finished request traces, oldest first. */
+  readonly traces: RequestTrace[] = [];
+  #tracer: RequestTracer | undefined;
   readonly #onOpen: ClusterOptions["onOpen"];
   #openedAt: Micros = 0;
   #differsFrom: Micros | undefined;
@@ -69,6 +75,7 @@ export class Cluster {
     this.config = config;
     this.#onOpen = options.onOpen;
     this.kernel = new Kernel({ seed: config.seed, slimFact, ...options });
+    this.kernel.tracer = () => this.tracer;
     this.recorded = new Recorded(this.kernel.network);
     this.machines = new Machines(this.kernel, config, this.recorded);
     this.calls = new ExternalCalls(this.machines.workstation, this.kernel);
@@ -103,6 +110,10 @@ export class Cluster {
    */
   get differsFrom(): Micros | undefined {
     return this.#differsFrom;
+  }
+
+  get tracer(): RequestTracer {
+    return (this.#tracer ??= new (lazyTracer.get())(this));
   }
 
   get history(): History {

@@ -21,6 +21,7 @@ import { changeLinks, withCall, withHost, withMachine, type Plan } from "./plan"
 import { planStartStop } from "./start-stop/plan-start-stop";
 import { sendRequest } from "./traffic/send-request";
 import { planTerminal, terminalError } from "./machines/terminal-commands";
+import type { TraceRequest } from "../../shared/contracts/request-trace";
 
 /** A cluster's initial setup. Together with the commands, it fully determines a run. */
 export interface ClusterConfig {
@@ -117,6 +118,8 @@ type UserAction =
       readonly service: string;
       readonly port?: number;
     }
+  /** Send one request, and record its path in `cluster.traces`. */
+  | ({ readonly type: "trace-request" } & TraceRequest)
   /** Start or end an outage of the cloud provider's API. */
   | { readonly type: "cloud-outage"; readonly on: boolean }
   /** Send an API request from the operator's workstation. `id` correlates the response. */
@@ -270,6 +273,11 @@ export const COMMANDS: { readonly [T in keyof CommandByType]: CommandDefinition<
     strings: ["host", "namespace", "service"],
     validate: ({ port }) => (port === undefined ? undefined : rangeError("port", port, 1, 65_535)),
     plan: (cluster, c) => withHost(cluster, c.host, (h) => sendRequest(h, c)),
+  },
+  "trace-request": {
+    strings: ["from", "url"],
+    subject: (c) => c.from,
+    plan: ({ tracer }, c) => tracer.plan(c),
   },
   "cloud-outage": {
     strings: [],

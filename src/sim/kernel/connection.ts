@@ -12,6 +12,7 @@ import type { Network } from "./network";
 import type { ConnectOptions, Process } from "./process";
 import type { Task } from "./task";
 import { SECOND, type Micros } from "./time";
+import { withSpan, type ConnectionObserver } from "./tracing";
 
 export { Channel } from "./channel";
 export { Exchange, STREAM_END, type CallOptions, type RpcResult, type TransportError } from "./exchange";
@@ -40,6 +41,8 @@ export class Connection {
   server: Process | undefined;
   /** The reason the client rejected the server's certificate. */
   tlsError: string | undefined;
+  /** Set if the connection belongs to a traced request. */
+  readonly observer: ConnectionObserver | undefined;
   readonly #verify: ConnectOptions["verify"];
   readonly #network: Network;
   readonly #kernel: Kernel;
@@ -85,6 +88,7 @@ export class Connection {
     this.#keepalive = options.keepalive ?? 45 * SECOND;
     this.#pings = (options.keepalive ?? options.identity) !== undefined;
     this.#dialTimeout = options.dialTimeout ?? 30 * SECOND;
+    this.observer = this.#kernel.span?.observe(this);
   }
 
   get state(): State {
@@ -136,6 +140,7 @@ export class Connection {
       return exchange;
     }
     this.#track(exchange);
+    this.observer?.onRequest(exchange);
     exchange.arm(options.timeout ?? 60 * SECOND);
     if (this.#state === "open") this.transmit(exchange, "request", request, exchange.quiet);
     else {
@@ -194,6 +199,7 @@ export class Connection {
     const from = toServer ? this.client : (this.server as Process);
     const to = toServer ? this.server : this.client;
     if (!from.alive || from.freezer?.holdOutgoing(this, exchange, kind, payload, quiet)) return;
+    if (kind === "response") this.observer?.onResponse(payload);
     const { route } = lane;
     const port = this.port;
     const seq = lane.nextSeq();
@@ -242,6 +248,7 @@ export class Connection {
     if (this.tlsError !== undefined) return this.#break("closed");
     this.#endDial();
     this.#state = "open";
+    this.observer?.onOpen();
     if (this.server?.frozen) this.pathChanged();
     this.#opened?.resolve(undefined);
     const waiting = this.#waiting;
@@ -357,8 +364,14 @@ export class Connection {
   /** Hands an arrived message to its receiver. */
   read(message: Message): void {
     const exchange = message.exchange as Exchange;
-    if (message.kind === "request") this.#listener?.onRequest?.(exchange);
-    else exchange.deliver(message.kind, message.payload);
+    if (message.kind === "response") this.observer?.onReceive();
+    if (message.kind !== "request") exchange.deliver(message.kind, message.payload);
+    else if (this.observer === undefined) this.#listener?.onRequest?.(exchange);
+    else this.#serveTraced(exchange);
+  }
+
+  #serveTraced(exchange: Exchange): void {
+    withSpan(this.#kernel, this.observer?.serverSpan, () => this.#listener?.onRequest?.(exchange));
   }
 
   #isPassable(route: readonly Host[]): boolean {
@@ -446,6 +459,7 @@ export class Connection {
 
   /** Closes the connection and unregisters it from the network and its processes. */
   #teardown(): void {
+    this.observer?.onClose();
     this.#state = "closed";
     this.#endDial();
     if (this.#watchdog !== undefined) this.#kernel.cancel(this.#watchdog);

@@ -5,6 +5,7 @@ import type { Listener } from "./listener";
 import { Message } from "./message";
 import type { Network } from "./network";
 import { SECOND, type Micros } from "./time";
+import { withSpan, type Address } from "./tracing";
 
 /** Initial SYN retransmission delay. It doubles with each retry. */
 const SYN_RETRY: Micros = 1 * SECOND;
@@ -18,8 +19,6 @@ interface ProxyHop {
   /** The route's length when the connection reached this proxy. */
   readonly depth: number;
 }
-
-type Address = { readonly ip: string; readonly port: number | string };
 
 /** A connection's handshake: routes the SYN through hosts and their rules to a listener, and the reply back. */
 export class Dial {
@@ -79,7 +78,7 @@ export class Dial {
   /** Routes the SYN on from the last host reached. `incoming`: it has just arrived there. */
   #routeSyn(to: Address, incoming: boolean, wait: Micros): void {
     const here = this.route[this.route.length - 1] as Host;
-    const translated = this.#translate(here, to, incoming);
+    const translated = this.#translate(here, to, incoming, wait > SYN_RETRY);
     if (translated === "reject") {
       this.#refuse();
       return;
@@ -89,6 +88,7 @@ export class Dial {
     if (isMasked) this.#connection.seenFrom = here.ip;
     const host = target && this.#network.hostOf(target.ip, here);
     if (target === undefined || host === undefined || this.route.length >= MAX_HOPS) {
+      this.#connection.observer?.onDrop(here, "no-route");
       this.#schedule(wait, () => this.#routeSyn(to, incoming, 2 * wait));
     } else if (incoming && host === here) this.#deliverSyn(host, target, SYN_RETRY);
     else if (!incoming && this.#isFiltered(here, target, false)) {
@@ -101,20 +101,22 @@ export class Dial {
   }
 
   /** Applies a host's address translation, then its own firewall rules. */
-  #translate(here: Host, to: Address, incoming: boolean): Translation | undefined {
+  #translate(here: Host, to: Address, incoming: boolean, isRetry: boolean): Translation | undefined {
     const source = this.#source;
     const translated = this.#network.translate(here, to.ip, to.port, incoming, source);
+    this.#connection.observer?.onTranslate(here, to, incoming, translated, isRetry);
     if (here.firewall === undefined || typeof translated === "string") return translated;
     const { ip, port } = translated ?? to;
     const { protocol } = this.#connection;
-    return (
-      (typeof port === "number" ? here.firewall({ protocol, source, ip, port }, false) : undefined) ??
-      translated
-    );
+    const verdict =
+      typeof port === "number" ? here.firewall({ protocol, source, ip, port }, false) : undefined;
+    if (verdict !== undefined) this.#connection.observer?.onDrop(here, "firewall");
+    return verdict ?? translated;
   }
 
   #hop(here: Host, host: Host, to: Address, wait: Micros): void {
     const leg = [here, host];
+    this.#connection.observer?.onSend(here, host);
     const again = (): void => this.#hop(here, host, to, 2 * wait);
     if (!this.#network.passable(leg)) {
       this.#schedule(wait, again);
@@ -136,7 +138,9 @@ export class Dial {
     const { ip, port } = to;
     if (host.packetFilter === undefined || typeof port === "string") return false;
     const { client, protocol } = this.#connection;
-    const by = host.packetFilter({ protocol, source: this.#source, ip, port }, incoming);
+    const packet = { protocol, source: this.#source, ip, port };
+    const by = host.packetFilter(packet, incoming);
+    this.#connection.observer?.onFilter(host, packet, incoming, by);
     if (by === undefined) return false;
     const { kernel } = this.#network;
     const receiver = this.#network.hostOf(ip, host)?.listener(ip, port)?.process;
@@ -158,6 +162,12 @@ export class Dial {
     // A connection to localhost that was translated to a pod, as for a hostPort, arrives at the pod's IP.
     const destination = to.ip === this.#source ? (this.#loopback ?? to.ip) : to.ip;
     const listener = acceptsAt(found?.ips, destination) ? found : undefined;
+    this.#connection.observer?.onDeliver(
+      host,
+      to,
+      found,
+      (listener?.accept ?? listener?.onRequest) !== undefined,
+    );
     if (listener?.accept !== undefined) {
       this.#proxies.push({ listener, depth: this.route.length });
       const near = this.route.slice(0, this.#proxies[0]?.depth);
@@ -171,12 +181,20 @@ export class Dial {
       this.#found = true;
       this.#connection.accepted(listener, this.route);
       if (listener.onConnect === undefined) this.#sendSynAck(SYN_RETRY);
-      else
-        listener.onConnect(this.#connection, (certificate) => {
-          this.#connection.setCertificate(certificate);
-          if (!this.#stopped) this.#sendSynAck(SYN_RETRY);
-        });
+      else this.#awaitRelay(listener);
     }
+  }
+
+  /** Completes the handshake once a relay has accepted the connection. */
+  #awaitRelay(listener: Listener): void {
+    const connection = this.#connection;
+    const accept = (certificate: unknown): void => {
+      connection.setCertificate(certificate);
+      if (!this.#stopped) this.#sendSynAck(SYN_RETRY);
+    };
+    withSpan(this.#network.kernel, connection.observer?.serverSpan, () =>
+      listener.onConnect?.(connection, accept),
+    );
   }
 
   #redeliverSyn(host: Host, to: Address, wait: Micros): void {
@@ -192,6 +210,7 @@ export class Dial {
     }
     this.#masquerade = undefined;
     const target = listener.accept?.(this.#connection, this.#attempt);
+    this.#connection.observer?.onForward(listener.process, target);
     if (target === undefined) this.#refuse();
     else {
       if (listener.patience !== undefined && this.#attempt < PROXY_RETRIES) {

@@ -145,6 +145,7 @@ export class Exchange {
   send(item: unknown, quiet?: boolean): void {
     if (this.#clientDone) return;
     assert(this.response.settled, "send before the answer");
+    this.#kernel.tracer?.().onInput(this, item);
     this.connection.transmit(this, "input", item, quiet);
   }
 

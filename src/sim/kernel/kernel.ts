@@ -12,6 +12,7 @@ import { EXIT } from "./thread";
 import type { Micros } from "./time";
 import { Trace, type Fact, type FactData, type FactKind } from "./trace";
 import type { ModelGap } from "./model-gap";
+import type { Span, Tracer } from "./tracing";
 
 /** Events between pulses: usually a few milliseconds of work, rarely a second. Must be a power of two. */
 const PULSE_EVENTS = 1024;
@@ -73,6 +74,10 @@ export class Kernel {
   /** Timers that fell due while their process was frozen. */
   readonly overdue = new WeakSet<KernelEvent>();
   observer: KernelObserver | undefined;
+  /** The span of the running code, if it works for a traced request. */
+  span: Span | undefined;
+  /** Returns the request tracer, which may load lazily. */
+  tracer: (() => Tracer) | undefined;
   /** Receives the gaps that processes report. It must not influence the run. */
   onModelGap: ((process: Process, gap: ModelGap) => void) | undefined;
   /**

@@ -160,6 +160,10 @@ export class Process {
     return this.#threads.size;
   }
 
+  get listeners(): readonly Listener[] {
+    return this.#listeners;
+  }
+
   /** Number of its open ports. */
   get listening(): number {
     return this.#listeners.length;

@@ -7,6 +7,7 @@ import type { Process } from "./process";
 import type { Round } from "./round";
 import { TIMED_OUT, TimedWait, type Task } from "./task";
 import type { Micros } from "./time";
+import type { Span } from "./tracing";
 
 /** Thrown by `Process.exit` to unwind the caller. Code that catches it must rethrow it. */
 export const EXIT: unique symbol = Symbol("exit");
@@ -31,6 +32,8 @@ export class Thread<T = unknown> implements Waiter {
   #waitingFor: Future<unknown> | undefined;
   /** The current round, initially inherited from the spawning thread. */
   #round: Round | undefined;
+  /** The current span, inherited likewise. */
+  #span: Span | undefined;
   #dead = false;
   #running = false;
   #cancelled = false;
@@ -42,6 +45,7 @@ export class Thread<T = unknown> implements Waiter {
     this.name = name;
     this.done = new Future<T>(kernel);
     this.#task = task;
+    this.#span = kernel.span;
     const round = kernel.rounds?.current;
     this.#round = round?.process === process ? round : undefined;
   }
@@ -100,18 +104,18 @@ export class Thread<T = unknown> implements Waiter {
       this.#resumeLater(input);
       return;
     }
-    const { rounds } = this.#kernel;
-    if (rounds === undefined) {
-      this.#run(input);
-      return;
-    }
-    const outer = rounds.current;
-    rounds.current = this.#round?.endedAt === undefined ? this.#round : undefined;
+    const kernel = this.#kernel;
+    const { rounds, span } = kernel;
+    const outer = rounds?.current;
+    kernel.span = this.#span;
+    if (rounds !== undefined) rounds.current = this.#round?.endedAt === undefined ? this.#round : undefined;
     try {
       this.#run(input);
     } finally {
-      this.#round = rounds.current;
-      rounds.current = outer;
+      this.#span = kernel.span;
+      kernel.span = span;
+      this.#round = rounds?.current;
+      if (rounds !== undefined) rounds.current = outer;
     }
   }
 

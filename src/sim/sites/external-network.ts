@@ -23,7 +23,9 @@ export function* reachOutside(
   if (!isOutside(ip)) return undefined;
   const { host, ip: source } = process;
   const packet = { protocol, source, ip, port };
-  const isStopped = (host.packetFilter?.(packet, false) ?? host.firewall?.(packet, false)) !== undefined;
+  const filteredBy = host.packetFilter?.(packet, false);
+  const isStopped = (filteredBy ?? host.firewall?.(packet, false)) !== undefined;
+  process.kernel.span?.emit("external", { packet, filteredBy, isBlocked: isStopped });
   if (!isStopped && protocol === "TCP") process.reportGap("address", ip);
   yield isStopped ? timeout : EXTERNAL_LATENCY;
   return !isStopped;

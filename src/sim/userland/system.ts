@@ -18,6 +18,8 @@ export interface System {
   readonly guestKernel?: { readonly release: string; readonly log: readonly string[] } | undefined;
   /** True for a probe, a hook or `kubectl exec`, as opposed to a container's main program. */
   readonly isExec?: boolean;
+  /** True in a container, except for `kubectl exec` and a main program with standard input. */
+  readonly isUnattended?: boolean;
   /** May a container do what only the machine's own root may? */
   readonly isPrivileged?: boolean;
   /** Of a container: the millicores that it can have. */

@@ -13,10 +13,11 @@ import type {
 import { whenAllMounted } from "../components/staggered";
 import { hasSession } from "../store/address";
 import { currentScene, useCluster } from "../store/cluster-store";
-import { requestApi, run, send } from "../store/session-transport";
+import { requestApi, run, send, traceRequest } from "../store/session-transport";
 import { goBack, lookAtTime } from "../store/time-navigation";
 import { toPublicScene, type PublicScene } from "../../i18n/public-scene";
 import { toPublicBranches, type PublicBranches } from "./public-branches";
+import type { RequestTrace, TraceRequest } from "../../shared/contracts/request-trace";
 
 export interface RunUntilOptions {
   /** Timeout in virtual microseconds; default one hour. */
@@ -48,6 +49,8 @@ export interface Kubarium {
    * arrive.
    */
   request(request: HttpRequestSpec): Promise<WorkerApiResponse>;
+  /** Sends one request to an application, advances time until it ends, and returns its path. */
+  trace(request: TraceRequest): Promise<RequestTrace>;
   /** Back to just before the last command. */
   undo(): Promise<unknown>;
   /** Back to the moment when the stage opened. */
@@ -171,6 +174,7 @@ export const automation: Kubarium = {
   // Scripts wait for the next message, however long the cluster is idle.
   step: (kind = "message") => send({ t: "step", kind, patient: true }),
   request: requestApi,
+  trace: (request) => traceRequest(request).then((trace) => waitForFrame(trace.endedAt).then(() => trace)),
   undo: () => goBack("undo"),
   restart: () => goBack("restart"),
   history: () => send({ t: "history" }),

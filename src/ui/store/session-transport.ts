@@ -11,6 +11,7 @@ import { useCluster } from "./cluster-store";
 import { flushDeferredActions, trackQueuedAction, useStartupProgress } from "./startup-progress";
 import { branchAtViewedInstant, returnToPresent } from "./time-navigation";
 import { sendToWorker } from "./worker-connection";
+import type { RequestTrace, TraceRequest } from "../../shared/contracts/request-trace";
 
 const PLAYBACK_REQUESTS: ReadonlySet<PageRequest["t"]> = new Set(["pause", "pace", "step", "run-until"]);
 
@@ -23,7 +24,7 @@ export function send<R extends PageRequest>(
   origin: "user" | "lesson" = "user",
 ): Promise<ReplyTo<R>> {
   const { t } = request;
-  const isMutation = t === "command" || t === "request" || t === "shell";
+  const isMutation = t === "command" || t === "request" || t === "shell" || t === "trace";
   if (actionLock() && isMutation && origin === "user") return waitForUnlock().then(() => send(request));
   const isOrdered = isMutation || PLAYBACK_REQUESTS.has(t);
   if (isOrdered) flushDeferredActions();
@@ -41,3 +42,7 @@ export const run = (command: Command): Promise<unknown> => send({ t: "command", 
 /** Sends an API request from the workstation. Resolves when the response arrives in simulated time. */
 export const requestApi = (request: HttpRequestSpec): Promise<WorkerApiResponse> =>
   send({ t: "request", request });
+
+/** Sends one traced request, and advances time until it ends. */
+export const traceRequest = (request: TraceRequest, origin?: "user" | "lesson"): Promise<RequestTrace> =>
+  send({ t: "trace", request }, origin);

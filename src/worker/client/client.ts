@@ -31,10 +31,13 @@ import { takePreparedWorker } from "./prepared-worker";
 import { respondWithConsent, type SandboxHandler } from "./sandbox-handler";
 import { startWorker } from "./start-worker";
 import { createWatchdog } from "./watchdog";
+import type { RequestTrace } from "../../shared/contracts/request-trace";
 
 /** Response types by request. The page ignores the responses to other requests. */
 interface ReplyValues {
   readonly request: WorkerApiResponse;
+  readonly trace: RequestTrace;
+  readonly traces: readonly RequestTrace[];
   readonly inspect: Inspection | null;
   readonly inside: InsideView | null;
   readonly "controller-status": ControllerStatus;

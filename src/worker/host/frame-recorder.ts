@@ -121,7 +121,11 @@ export class FrameRecorder implements PlaybackObserver {
   #delta(): SceneDelta {
     const delta = this.#builder.delta(!this.directed);
     const { captions, upsert, remove } = delta;
-    if ([captions, upsert.pods, upsert.workloads, upsert.services, remove.pods].some((list) => list?.length))
+    if (
+      [captions, upsert.pods, upsert.workloads, upsert.services, remove.pods, delta.lastTrace?.hops].some(
+        (list) => list?.length,
+      )
+    )
       this.changes++;
     return delta;
   }

@@ -42,6 +42,7 @@ function partsOfRequest(request: PageRequest): Parts {
       return ["diagrams"];
     case "shell":
       return partsOfLine(request.line);
+    case "trace":
     case "shell-input":
     case "complete":
     // Precedes each typed line. Waiting here, as a query, keeps that line from blocking the stage's actions.
@@ -84,6 +85,7 @@ function partsOfRequest(request: PageRequest): Parts {
     case "stand":
     case "alone":
     case "history":
+    case "traces":
     case "save":
     case "name-branch":
     case "drop-branch":
@@ -111,7 +113,7 @@ function partsOfCommand(command: Command): Parts {
   if (command.type === "http") return isEagerApiRequest(command.request) ? [] : SIMULATION_PARTS;
   if (command.type === "shell") return partsOfLine(command.line);
   if (command.type === "fault") return CORE_PARTS;
-  return command.type === "shell-input" || command.type === "http-input" ? SIMULATION_PARTS : [];
+  return ["shell-input", "http-input", "trace-request"].includes(command.type) ? SIMULATION_PARTS : [];
 }
 
 const partsOfLine = (line: string): Parts =>

@@ -233,6 +233,13 @@ export class Session {
     // Commands and queries.
     command: ({ command }) => this.#command(command),
     request: ({ request }, reply) => this.#request(request, reply),
+    trace: ({ request }, reply) => {
+      this.#command({ ...request, type: "trace-request" });
+      const { tracer } = this.#requireCluster();
+      resumable(() => reply(tracer.finishCommand()));
+      return DEFERRED;
+    },
+    traces: () => this.#requireCluster().traces,
     shell: ({ session, line, width }, reply) => {
       this.#terminals.run(this.#requireCluster(), session, line, width, reply);
       return DEFERRED;

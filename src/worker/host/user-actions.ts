@@ -37,6 +37,8 @@ export function userActionOf(command: Command): UserAction {
       return { key: "traffic", values: { rate: command.requestsPerSecond } };
     case "send-request":
       return { key: command.type, values: { host: command.host, service: command.service } };
+    case "trace-request":
+      return { key: command.type, values: { url: truncateLine(command.url) } };
     case "cloud-outage":
       return { key: command.on ? "cloud-out" : "cloud-back", values: {} };
     case "shell":

@@ -26,6 +26,7 @@ import type { MessageView } from "../../scene/model/network";
 import type { Scene, SceneDelta } from "../../scene/model/scene";
 import type { ObjectRef } from "../../sim/userland/io";
 import type { ShellInput } from "../../sim/terminal/terminal";
+import type { TraceRequest } from "../../shared/contracts/request-trace";
 
 export type { ObjectRef, ShellInput };
 
@@ -158,6 +159,10 @@ export type PageRequest =
       readonly t: "request";
       readonly request: Extract<Command, { type: "http" }>["request"];
     }
+  /** Sends a traced request, advances time until it ends, and replies with its trace. */
+  | { readonly t: "trace"; readonly request: TraceRequest }
+  /** Returns the newest traces, oldest first. */
+  | { readonly t: "traces" }
   /** Runs a command in a workstation terminal, and replies when it exits. Output arrives as `terminal` messages. */
   | { readonly t: "shell"; readonly session: string; readonly line: string; readonly width: number }
   /** Sends Ctrl+C, text or the editor's content to a running command. */

@@ -17,7 +17,7 @@ import { subscribe } from "../kit/subscribe";
 import { filterResponseHeaders, filtered, redirection } from "./filters";
 import { bestHost } from "./hosts";
 import { portInside, XDS_PORT } from "./infrastructure";
-import { entryFor, targetOf, type Entry, type PortTable } from "./table";
+import { entryFor, targetOf, type Entry, type PortTable, type Target } from "./table";
 
 const READY_PORT = 19_003;
 const TRIES = 3;
@@ -116,17 +116,32 @@ class Envoy {
     return certificateOf(() => this.#tableOf(port));
   }
 
+  /** Reports the matching rule of a traced request, and its backend once that is chosen. */
+  #trace(entry: Entry | undefined, target?: Target): void {
+    this.#call.process.kernel.span?.emit("ingress", {
+      api: "HTTPRoute",
+      ...(entry && {
+        object: entry.name.split("/").slice(1, 3).join("/"),
+        ruleHost: entry.host === "*" ? "" : entry.host,
+        rulePath: entry.match.path?.value ?? "/",
+      }),
+      ...(target && { ...target.backend, endpointCount: target.addresses?.length ?? 0 }),
+    });
+  }
+
   handle(asked: ProgramRequest): ProgramResponse {
     if (asked.port === READY_PORT)
       return this.#tables === undefined ? plain("PRE_INITIALIZING\n", 503) : plain("LIVE\n");
     const table = this.#tableOf(asked.port);
     const entry = table && entryFor(table, asked);
+    this.#trace(entry);
     if (table === undefined || entry === undefined) return { status: 404, body: "" };
     this.#entries.set(asked, entry);
     const scheme = table.certificates === undefined ? "http" : "https";
     const sent = redirection(entry, asked, scheme);
     if (sent !== undefined) return { status: sent.status, headers: { location: sent.to }, body: "" };
     const target = targetOf(entry, this.#call.process.kernel.rng("gateways"));
+    this.#trace(entry, target);
     if (target?.addresses === undefined) return { status: 500, body: "" };
     const { addresses } = target;
     if (addresses.length === 0) return plain("no healthy upstream", 503);

@@ -8,6 +8,8 @@ import { bestHost } from "./hosts";
 /** Where a part of the requests goes. */
 export interface Target {
   readonly weight: number;
+  /** The Service as `namespace/name` and its port, for traces. */
+  readonly backend?: { readonly service: string; readonly servicePort: number | undefined };
   /** `ip:port`; undefined: what the route names cannot be used. */
   readonly addresses: readonly string[] | undefined;
 }

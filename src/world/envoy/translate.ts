@@ -181,10 +181,11 @@ function targetsOf(
   const targets = backendRefs.map((reference, i): Target => {
     const { kind = "Service", name, port, weight = 1 } = reference;
     const namespace = reference.namespace ?? own;
+    const backend = { service: `${namespace}/${name}`, servicePort: port };
     const bad = (reason: string, message: string): Target => {
       const where = `Failed to process route rule ${rule} backendRef ${i}: `;
       problem ??= no("ResolvedRefs", reason, where + message);
-      return { weight, addresses: undefined };
+      return { weight, backend, addresses: undefined };
     };
     if (kind !== "Service") return bad("InvalidKind", `kind ${kind} is not supported.`);
     const to = { ...reference, kind, namespace };
@@ -200,7 +201,7 @@ function targetsOf(
     const addresses = isThere === true ? endpointsOf(service, String(port), slices) : undefined;
     if (addresses === undefined)
       return bad("PortNotFound", `TCP Port ${port ?? 0} not found on Service ${namespace}/${name}.`);
-    return { weight, addresses };
+    return { weight, backend, addresses };
   });
   return { targets, problem };
 }

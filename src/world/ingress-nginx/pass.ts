@@ -3,9 +3,10 @@ import type { ServerCertificate } from "../kit/api";
 import { SECOND } from "../kit/kernel";
 import type { ProgramResponse, ProgramRequest, Call } from "../kit/runtime";
 import { longHash } from "../kit/shared";
-import { choose, serverFor, type RoutingDecision } from "./routing";
+import { choose, locationFor, serverFor, type RoutingDecision } from "./routing";
 import { upstreamName, type Configuration, type Controller } from "./controller";
 import { AccessControl } from "./access-control";
+import { ANY_HOST, type Backend } from "./servers";
 
 /** `proxy_next_upstream_tries`, `proxy_connect_timeout`. */
 const TRIES = 3;
@@ -49,6 +50,7 @@ export class IngressProxy {
 
   handle(asked: ProgramRequest): ProgramResponse {
     const { configuration } = this.#controller;
+    this.#trace(asked);
     if (configuration === undefined) return this.#look.error(404);
     const scheme = this.#look.secure.includes(asked.port) ? "https" : "http";
     const choice = choose(configuration.servers, asked, scheme, this.#call.process.kernel.rng("canaries"));
@@ -63,6 +65,28 @@ export class IngressProxy {
       case "pass":
         return this.#admit(asked, choice, configuration, scheme);
     }
+  }
+
+  /** Reports the matching rule of a traced request, and its backend once that is chosen. */
+  #trace({ headers, path }: ProgramRequest, backend?: Backend, endpointCount?: number): void {
+    const { span } = this.#call.process.kernel;
+    if (span === undefined) return;
+    const server = serverFor(this.#controller.configuration?.servers ?? [], headers["host"] ?? "");
+    const location = server && locationFor(server, path);
+    const rule = location?.backend !== undefined && location.ingress !== "" ? location : undefined;
+    span.emit("ingress", {
+      api: "Ingress",
+      ...(rule && {
+        object: rule.ingress,
+        ruleHost: server?.host === ANY_HOST ? "" : server?.host,
+        rulePath: rule.path,
+      }),
+      ...(backend && {
+        service: `${backend.namespace}/${backend.service}`,
+        servicePort: Number(backend.port) || backend.port,
+      }),
+      endpointCount,
+    });
   }
 
   #admit(
@@ -100,6 +124,7 @@ export class IngressProxy {
     // A canary that has no pods takes nothing.
     const name = own.length === 0 && instead !== undefined ? upstreamName(instead) : upstreamName(backend);
     const addresses = upstreams.get(name) ?? [];
+    this.#trace(asked, own.length === 0 ? (instead ?? backend) : backend, addresses.length);
     if (addresses.length === 0) return this.#look.error(503);
     const { sticky, cors, backendScheme, readTimeout } = location.rules;
     const cookies = (asked.headers["cookie"] ?? "").split(/;\s*/);

@@ -47,6 +47,12 @@ function rename(
   switch (command.type) {
     case "crash-container":
       return { ...command, pod: resolverFor(command.namespace, false)(command.pod) };
+    case "trace-request": {
+      const [namespace, pod] = command.from.split("/");
+      return pod === undefined
+        ? command
+        : { ...command, from: `${namespace}/${resolverFor(namespace, false)(pod)}` };
+    }
     case "http": {
       const { request } = command;
       const [, namespace] = /\/namespaces\/([^/?]+)\/(?:pods|events)\b/.exec(request.path) ?? [];

@@ -11,6 +11,7 @@ import type { RequestRound } from "./rounds";
 /** What happens to a new connection. */
 export interface Rule {
   readonly service: string;
+  readonly port: ServicePortInfo;
   /** The candidate endpoints. If empty, `none` applies. */
   readonly endpoints: readonly Endpoint[];
   readonly none: "reject" | "drop";
@@ -56,6 +57,8 @@ export class RuleTable {
   /** For rounds alone: who wrote these rules, and the requests that somebody follows to them. */
   writer: Process | undefined;
   readonly traced = new Set<RequestRound>();
+  /** The time of each Service's last change, for traces. */
+  readonly writtenAt = new Map<string, Micros>();
   readonly #host: Host;
   readonly #nodeName: string;
   readonly #rng: Rng;
@@ -119,12 +122,14 @@ export class RuleTable {
     for (const port of ports) this.#add(port);
     if (ports.length === 0) this.#programmed.delete(key);
     else this.#programmed.set(key, ports);
+    if (ports.length === 0) this.writtenAt.delete(key);
+    else this.writtenAt.set(key, this.#host.kernel.now);
     return true;
   }
 
   /** Where a connection to an address goes; undefined: there is no rule for it. */
   translate(dst: { ip: string; port: number }, incoming: boolean, source: string): Translation | undefined {
-    const rule = this.#find(dst, incoming);
+    const rule = this.ruleFor(dst, incoming);
     if (rule === undefined) return undefined;
     if (rule.sources !== undefined && !isAmong(rule.sources, source)) return "drop";
     const endpoint = this.#choose(rule, source);
@@ -142,7 +147,7 @@ export class RuleTable {
     round.target = endpoint?.ip;
   }
 
-  #find(dst: { ip: string; port: number }, incoming: boolean): Rule | undefined {
+  ruleFor(dst: { ip: string; port: number }, incoming: boolean): Rule | undefined {
     if (dst.ip === this.#host.ip) {
       return (incoming ? this.#nodePortsExternal : this.#nodePortsInternal).get(dst.port);
     }
@@ -199,9 +204,9 @@ export class RuleTable {
 
   #rule(port: ServicePortInfo, local: boolean, masquerade: boolean): Rule {
     const { name: service, affinity } = port;
-    if (!local) return { service, endpoints: port.cluster, none: "reject", masquerade, affinity };
+    if (!local) return { service, port, endpoints: port.cluster, none: "reject", masquerade, affinity };
     const endpoints = usable(port.all.filter((e) => e.nodeName === this.#nodeName));
     const none = port.cluster.length === 0 ? "reject" : "drop";
-    return { service, endpoints, none, masquerade, affinity };
+    return { service, port, endpoints, none, masquerade, affinity };
   }
 }

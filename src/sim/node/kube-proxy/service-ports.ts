@@ -20,6 +20,7 @@ export interface ServicePortInfo {
   readonly name: string;
   readonly clusterIps: readonly string[];
   readonly port: number;
+  readonly targetPort: number | string;
   /** By which names and protocols its Service has this port. */
   readonly spoken: readonly Spoken[];
   /** 0: none. */
@@ -52,14 +53,15 @@ const known = new WeakMap<Service, Made[]>();
 export function servicePorts(service: Service, slices: readonly EndpointSlice[]): readonly ServicePortInfo[] {
   const versions = known.get(service) ?? [];
   for (const made of versions) if (sameItems(made.slices, slices)) return made.ports;
-  const ports = make(service, slices);
+  const ports = computeServicePorts(service, slices);
   known.set(service, [{ slices, ports }, ...versions.slice(0, REMEMBERED - 1)]);
   return ports;
 }
 
 const DEFAULT_AFFINITY_SECONDS = 10_800;
 
-function make(service: Service, slices: readonly EndpointSlice[]): ServicePortInfo[] {
+/** Bypasses the cache, whose identities decide whether a kube-proxy rewrites its rules. */
+export function computeServicePorts(service: Service, slices: readonly EndpointSlice[]): ServicePortInfo[] {
   const { spec, metadata, status } = service;
   const clusterIps = (spec.clusterIPs ?? [spec.clusterIP]).filter((ip): ip is string => isIp(ip));
   if (clusterIps.length === 0 || spec.type === "ExternalName") return [];
@@ -79,6 +81,7 @@ function make(service: Service, slices: readonly EndpointSlice[]): ServicePortIn
       name: `${metadata.namespace}/${metadata.name}:${port.name ?? port.port}`,
       clusterIps,
       port: port.port,
+      targetPort: port.targetPort ?? port.port,
       spoken: (spec.ports ?? [])
         .filter((other) => other.port === port.port)
         .map(({ name = "", protocol = "TCP" }) => ({ name, protocol })),

@@ -49,12 +49,15 @@ export function blockingPolicies(
   const isolating: NetworkPolicy[] = [];
   for (const policy of policies) {
     if (!isolates(policy, contact.way, contact.pod)) continue;
-    if (rulesOf(policy, contact.way).some((rule) => allows(policy, rule, contact, labelsOf)))
-      return undefined;
+    if (allowingRule(policy, contact, labelsOf) >= 0) return undefined;
     isolating.push(policy);
   }
   return isolating.length === 0 ? undefined : isolating;
 }
+
+/** The index of the policy's first rule that allows the connection, or -1. */
+export const allowingRule = (policy: NetworkPolicy, contact: Contact, labelsOf: LabelsOf): number =>
+  rulesOf(policy, contact.way).findIndex((rule) => allows(policy, rule, contact, labelsOf));
 
 function allows(
   policy: NetworkPolicy,

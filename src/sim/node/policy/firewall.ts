@@ -2,9 +2,17 @@ import { compareText } from "../../../shared/text/compare";
 import { objectKey } from "../../api/objects/meta";
 import { fitsRule, type Attempt, type PluginPolicy } from "../../api/objects/plugin-policy";
 import type { Namespace, NetworkPolicy, Pod } from "../../api/types";
-import type { Host, Packet } from "../../kernel/host";
-import { isolates, blockingPolicies, type PolicyDirection } from "./evaluate";
+import type { Host, Packet, PacketFilter } from "../../kernel/host";
+import {
+  allowingRule,
+  isolates,
+  blockingPolicies,
+  type Contact,
+  type LabelsOf,
+  type PolicyDirection,
+} from "./evaluate";
 import type { Stopped } from "./stopped";
+import type { PolicyHop } from "../../../shared/contracts/request-trace";
 
 /** What a node's firewall goes by, beside pods elsewhere. */
 export interface Rules {
@@ -27,6 +35,8 @@ function verdictOf(
   return undefined;
 }
 
+const installed = new WeakMap<PacketFilter, Firewall>();
+
 const byKey = <T extends Pod | Namespace>(objects: readonly T[]): ReadonlyMap<string, T> =>
   new Map(objects.map((one) => [objectKey(one), one]));
 
@@ -47,6 +57,11 @@ export class Firewall {
     this.#host = host;
   }
 
+  /** The firewall whose rules are in force on a host. */
+  static of({ packetFilter }: Host): Firewall | undefined {
+    return packetFilter && installed.get(packetFilter);
+  }
+
   /** Puts these rules in the place of all that the host had. */
   write({ policies, pods, namespaces, ofPlugin }: Rules): void {
     this.#ofPlugin = ofPlugin;
@@ -54,6 +69,7 @@ export class Firewall {
     this.#here = byKey(pods);
     this.#namespaces = byKey(namespaces);
     this.#host.packetFilter = (packet, incoming) => this.judge(packet, incoming);
+    installed.set(this.#host.packetFilter, this);
   }
 
   /** A pod changed, came or went. One that has ended has no address any more. */
@@ -66,20 +82,40 @@ export class Firewall {
     if (pod.spec.hostNetwork !== true) this.#anywhere.set(podIP, pod);
   }
 
-  /** Returns why a packet is blocked, or undefined. Traffic between a pod and itself or its node always passes. */
-  judge({ protocol, source, ip, port }: Packet, incoming: boolean): Stopped | undefined {
+  /** Returns why a packet is blocked, or undefined. */
+  judge(packet: Packet, incoming: boolean): Stopped | undefined {
+    const contact = this.#contactOf(packet, incoming);
+    if (contact === undefined) return undefined;
+    const { way, pod, ip: other } = contact;
+    const { protocol, port } = packet;
+    const by = blockingPolicies(this.#policies, contact, this.#labelsOf);
+    const names = this.#withPlugin(pod, way, { ip: other, protocol, port }, by?.map(objectKey));
+    return names && { way, pod: objectKey(pod), other, protocol, port, policies: names.sort(compareText) };
+  }
+
+  /** The policies that apply to a packet, and the rule that allows it; undefined if none applies. */
+  explain(packet: Packet, incoming: boolean): Pick<PolicyHop, "pod" | "policies" | "allowedBy"> | undefined {
+    const contact = this.#contactOf(packet, incoming);
+    if (contact === undefined) return undefined;
+    const pod = objectKey(contact.pod);
+    const verdicts = this.#policies
+      .filter((policy) => isolates(policy, contact.way, contact.pod))
+      .map((policy) => ({ policy: objectKey(policy), rule: allowingRule(policy, contact, this.#labelsOf) }));
+    const ofPlugin = this.#ofPlugin.filter((policy) => policy.way === contact.way && policy.pod === pod);
+    const names = new Set([...verdicts.map(({ policy }) => policy), ...ofPlugin.map(({ name }) => name)]);
+    if (names.size === 0) return undefined;
+    return { pod, policies: [...names].sort(compareText), allowedBy: verdicts.find(({ rule }) => rule >= 0) };
+  }
+
+  readonly #labelsOf: LabelsOf = (name) => this.#namespaces.get(name)?.metadata.labels;
+
+  /** Undefined for traffic that always passes: that of no local pod, or between a pod and itself or its node. */
+  #contactOf({ protocol, source, ip, port }: Packet, incoming: boolean): Contact | undefined {
     const [own, other] = incoming ? [ip, source] : [source, ip];
     const pod = this.#podHere(own);
     if (pod === undefined || other === own || other === this.#host.ip) return undefined;
-    const way: PolicyDirection = incoming ? "Ingress" : "Egress";
     const peer = this.#podHere(other) ?? this.#anywhere.get(other);
-    const by = blockingPolicies(
-      this.#policies,
-      { way, pod, ip: other, peer, protocol, port },
-      (name) => this.#namespaces.get(name)?.metadata.labels,
-    );
-    const names = this.#withPlugin(pod, way, { ip: other, protocol, port }, by?.map(objectKey));
-    return names && { way, pod: objectKey(pod), other, protocol, port, policies: names.sort(compareText) };
+    return { way: incoming ? "Ingress" : "Egress", pod, ip: other, peer, protocol, port };
   }
 
   /**

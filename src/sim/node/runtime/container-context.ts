@@ -17,6 +17,8 @@ export interface ContainerContext {
   readonly ip: string;
   /** Is it seen by the main program, or by what somebody execs? */
   readonly isMain: boolean;
+  /** True for `kubectl exec`, as opposed to a probe or a hook. */
+  readonly isSession?: boolean;
   /** What its main program was started with. */
   readonly commandLine: string;
   /** Its files, as the user sees them whom it runs as. */

@@ -296,7 +296,7 @@ export class ContainerService {
       return;
     }
     yield this.#rng.between(...TIMES.exec);
-    const context = contextOf(this.#process, shim.sandbox, shim);
+    const context = Object.assign(contextOf(this.#process, shim.sandbox, shim), { isSession: true });
     const wrong = obstacle(context, request.command[0] ?? "");
     if (wrong === undefined)
       yield* runSession(this.#process, exchange, process, context, request.command, request);

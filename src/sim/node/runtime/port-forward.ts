@@ -8,6 +8,7 @@ import { STREAM_END, type Connection, type Exchange, type TransportError } from 
 import type { Process } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
 import { shimsOf } from "./shims";
+import { withSpan } from "../../kernel/tracing";
 
 const LOCALHOST = "127.0.0.1";
 
@@ -20,13 +21,14 @@ interface Forwarded {
 /** Forwards connections until the client disconnects. */
 export function* forwardPorts(runtime: Process, exchange: Exchange, sandboxId: string): Task {
   exchange.begin({ ok: true, value: null });
+  const { kernel } = runtime;
   const ports = new PodPorts(runtime, exchange, sandboxId);
   for (;;) {
     const item = yield* exchange.input.receive();
     if (item === STREAM_END) break;
     const { channel, data } = item as StreamInput;
     const frame = channel === CHANNEL.stdin ? readForwardInput(data) : undefined;
-    if (frame !== undefined) ports.handleInput(frame);
+    if (frame !== undefined) withSpan(kernel, kernel.tracer?.().spanOf(item), () => ports.handleInput(frame));
   }
   ports.close();
 }

@@ -35,9 +35,11 @@ type WeightedAction<T extends Command["type"]> = readonly [
   draw: (hand: Hand) => Extract<Command, { type: T }> | undefined,
 ];
 
-/** `faults.ts` draws the command `fault`, and `start-stop.ts` the commands for components. */
+/** `faults.ts` draws the command `fault`, `start-stop.ts` the commands for components, and `requests.ts` traced requests. */
 const ACTIONS: {
-  readonly [T in Exclude<Command["type"], "fault" | `${string}-component`>]: WeightedAction<T>;
+  readonly [
+    T in Exclude<Command["type"], "fault" | "trace-request" | `${string}-component`>
+  ]: WeightedAction<T>;
 } = {
   "power-off": [5, ({ host }) => ({ type: "power-off", host: host.name })],
   "power-on": [

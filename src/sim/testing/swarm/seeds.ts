@@ -17,8 +17,8 @@ export const SEEDS_WITHOUT_STOPS: readonly number[] = [
   3887871075,
 ];
 
-/** Regression seeds, included in every test run. Add a seed after fixing a bug that it found. */
-export const KNOWN_SEEDS: readonly number[] = [
+/** Seeds run without `requests.ts`, for the same reason. */
+export const SEEDS_WITHOUT_TRACES: readonly number[] = [
   ...SEEDS_WITHOUT_STOPS,
   5001,
   5002,
@@ -33,3 +33,6 @@ export const KNOWN_SEEDS: readonly number[] = [
   2302606207,
   3180076077,
 ];
+
+/** Regression seeds, included in every test run. Add a seed after fixing a bug that it found. */
+export const KNOWN_SEEDS: readonly number[] = [...SEEDS_WITHOUT_TRACES, 6001];

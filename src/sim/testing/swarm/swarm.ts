@@ -9,8 +9,9 @@ import { performRandomAction } from "./actions";
 import { injectFault } from "./faults";
 import { healthViolations, unrest } from "./health";
 import { endFaults, repair } from "./repairs";
-import { PLAIN_SEEDS, SEEDS_WITHOUT_STOPS } from "./seeds";
+import { PLAIN_SEEDS, SEEDS_WITHOUT_STOPS, SEEDS_WITHOUT_TRACES } from "./seeds";
 import { startOrStopRandomly } from "./start-stop";
+import { traceRandomRequest } from "./requests";
 
 /** Virtual time of random faults, and the time in which everything must be well again after they ended. */
 const FAULTS = 90 * SECOND;
@@ -60,10 +61,13 @@ export function swarm(seed: number): SwarmRun {
   const faultsPpm = PLAIN_SEEDS.includes(seed) ? 0 : faults.pick([50_000, 150_000, 300_000]);
   const stops = new Rng(seed, "start-stop");
   const stopsPpm = SEEDS_WITHOUT_STOPS.includes(seed) ? 0 : 80_000;
+  const traces = new Rng(seed, "traces");
+  const tracesPpm = SEEDS_WITHOUT_TRACES.includes(seed) ? 0 : 300_000;
   let next = 0;
   return executeRun(config, (cluster) => {
     const { now } = cluster.kernel;
     if (now >= next) {
+      if (traces.chance(tracesPpm)) traceRandomRequest(cluster, traces);
       if (faults.chance(faultsPpm)) injectFault(cluster, faults);
       else if (stops.chance(stopsPpm)) startOrStopRandomly(cluster, stops);
       else performRandomAction(cluster, rng);

@@ -12,10 +12,27 @@ import type { Files } from "../filesystem/files";
 const DNS_TIMEOUT: Micros = 5 * SECOND;
 const DNS_ATTEMPTS = 2;
 
-/** What a system knows of names. */
+declare module "../../kernel/tracing" {
+  /** `name` is the host name that is being resolved. */
+  interface SpanEvents {
+    readonly "lookup-start": { readonly name: string };
+    readonly "query-start": { readonly name: string; readonly query: string; readonly server: string };
+    readonly "query-end": { readonly name: string; readonly code: DnsAnswer["code"] | undefined };
+    readonly "lookup-end": {
+      readonly name: string;
+      readonly addresses: readonly string[];
+      readonly isInHostsFile: boolean;
+      readonly hasTimedOut: boolean;
+    };
+  }
+}
+
+/** A system's configuration for name resolution. */
 export interface Names {
   /** The text of /etc/hosts; undefined: there is none. */
   readonly hosts: () => string | undefined;
+  /** Further records of DNS outside the cluster. */
+  readonly published?: (name: string) => string | undefined;
   /** /etc/resolv.conf. */
   readonly dns: {
     readonly servers: readonly string[];
@@ -61,15 +78,36 @@ export function* resolve(
   if (isAddress(host)) return ok({ name: host, address: host, addresses: [host] });
   const name = host.toLowerCase();
   const listed = inHosts(names.hosts() ?? "", name);
-  if (listed !== undefined) return ok({ name, address: listed, addresses: [listed] });
+  const { span } = process.kernel;
+  span?.emit("lookup-start", { name });
+  const found =
+    listed === undefined
+      ? yield* resolveByDns(process, name, names, end)
+      : ok({ name, address: listed, addresses: [listed] });
+  span?.emit("lookup-end", {
+    name,
+    addresses: found.ok ? found.value.addresses : [],
+    isInHostsFile: listed !== undefined,
+    hasTimedOut: !found.ok && found.error === "no-dns" && names.dns.servers.length > 0,
+  });
+  return found;
+}
+
+function* resolveByDns(
+  process: Process,
+  name: string,
+  names: Names,
+  end: Micros,
+): Task<Result<Resolved, NameFailure>> {
   // Machines have no name server in the cluster: theirs is of the world outside.
-  const outside = names.dns.servers.length === 0 ? outsideAddress(name) : undefined;
+  const outside =
+    names.dns.servers.length === 0 ? (names.published?.(name) ?? outsideAddress(name)) : undefined;
   // And it knows the machines of their network.
   const machine = names.dns.servers.length === 0 ? machineNamed(process, name) : undefined;
   if (machine !== undefined) return ok({ name, address: machine, addresses: [machine] });
   if (outside !== undefined) return ok({ name, address: outside, addresses: [outside] });
   for (const candidate of candidates(name, names.dns)) {
-    const answer = yield* queryNameServers(process, { name: candidate }, names.dns.servers, end);
+    const answer = yield* queryNameServers(process, { name: candidate }, names.dns.servers, end, name);
     if (answer === undefined) return err("no-dns");
     const { addresses } = answer;
     const [address] = addresses;
@@ -100,18 +138,21 @@ function inHosts(text: string, name: string): string | undefined {
   return undefined;
 }
 
-/** Tries each name server in turn. Returns undefined if none responds. */
+/** Tries each name server in turn. Returns undefined if none responds. `name` is the query's, without a search domain. */
 export function* queryNameServers(
   process: Process,
   query: DnsQuery,
   servers: readonly string[],
   end: Micros,
+  name: string = query.name,
 ): Task<DnsAnswer | undefined> {
   for (let attempt = 0; attempt < DNS_ATTEMPTS; attempt++) {
     for (const server of servers) {
       const timeout = Math.min(DNS_TIMEOUT, end - process.now);
       if (timeout <= 0) return undefined;
+      process.kernel.span?.emit("query-start", { name, query: query.name, server });
       const answer = yield* queryNameServer(process, server, query, timeout);
+      process.kernel.span?.emit("query-end", { name, code: answer?.code });
       if (answer !== undefined && answer.code !== "SERVFAIL") return answer;
     }
   }

@@ -24,6 +24,7 @@ import { cookiesFor, withCookie } from "./cookies";
 import { reportToolError } from "./inputs";
 import { options, type Options } from "./options";
 import { TRUSTED } from "./openssl/trust";
+import { traceIfTyped } from "../network/traced";
 
 type CompletedResponse = HttpOutcome & { readonly ok: true };
 
@@ -304,7 +305,7 @@ function* sendRequest(io: ShellIo, given: Options, url: Url, sends: boolean): Ta
     ? "anybody"
     : authority && (io.files.read(resolvePath(io.cwd, authority)) ?? "");
   const connectTimeout = limitOf(given.value("T"));
-  return yield* fetchUrl(
+  const request = fetchUrl(
     io.process,
     { url: to, method, headers, ...(body === undefined ? {} : { body }) },
     {
@@ -321,6 +322,7 @@ function* sendRequest(io: ShellIo, given: Options, url: Url, sends: boolean): Ta
       onPiece: (text) => io.out(text),
     },
   );
+  return yield* traceIfTyped(io, to, request);
 }
 
 const textAt = ({ files, cwd }: ShellIo, name: string | undefined): string =>

@@ -19,6 +19,7 @@ import { requestIn, requestText, responseIn, responseText } from "./http-text";
 import { reportToolError, unsupported } from "./inputs";
 import { options } from "./options";
 import { world } from "../../world";
+import { traceIfTyped } from "../network/traced";
 
 /** Redirections that wget follows. */
 const REDIRECTS = 20;
@@ -76,6 +77,13 @@ function* download(io: ShellIo, given: ReturnType<typeof options>, text: string)
   const { names } = io.place.system;
   const request = { headers, ...(body === undefined ? {} : { method: "POST", body }) };
   const timeout = limitOf(given.value("T")) || DEFAULT_TIMEOUT;
+  function* send(url: Url, authority: string): Task<HttpOutcome> {
+    // wget's timeout does not cover name resolution.
+    const found = yield* resolve(io.process, url.host, names);
+    if (!found.ok) return { ok: false, failure: found.error, address: "", elapsed: 0 };
+    say(`Connecting to ${authority} (${found.value.address}:${url.port})`);
+    return yield* fetchUrl(io.process, { url, ...request }, { names, timeout, trust: "anybody" });
+  }
   let next: string | undefined = text;
   let url: Url | undefined;
   let outcome: HttpOutcome;
@@ -83,13 +91,8 @@ function* download(io: ShellIo, given: ReturnType<typeof options>, text: string)
     const address: string = next;
     url = parseUrl(address);
     if (url === undefined) return reportToolError(io, `bad address '${address}'`);
-    const found = yield* resolve(io.process, url.host, names);
     const { authority = url.host } = /^(?:https?:\/\/)?(?<authority>[^/?#]+)/i.exec(address)?.groups ?? {};
-    if (found.ok) say(`Connecting to ${authority} (${found.value.address}:${url.port})`);
-    // Its time limit does not hold for names: who waited for these in vain does not begin again.
-    outcome = found.ok
-      ? yield* fetchUrl(io.process, { url, ...request }, { names, timeout, trust: "anybody" })
-      : { ok: false, failure: found.error, address: "", elapsed: 0 };
+    outcome = yield* traceIfTyped(io, url, send(url, authority));
     const hint = hintFor(url, names, outcome);
     if (!outcome.ok)
       return reportToolError(

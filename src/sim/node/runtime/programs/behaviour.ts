@@ -3,6 +3,14 @@ import type { Task } from "../../../kernel/task";
 import type { Micros } from "../../../kernel/time";
 import type { Call } from "./call";
 import type { LogFormat } from "./log-lines";
+import type { IngressMatch } from "../../../../shared/contracts/request-trace";
+
+declare module "../../../kernel/tracing" {
+  interface SpanEvents {
+    /** Emitted by an ingress controller or a Gateway's proxy. A later event replaces an earlier one. */
+    readonly ingress: IngressMatch;
+  }
+}
 
 /** What the stop signal does. `drain`: finish the requests at hand, then end. `ignore`: as PID 1 without a handler. */
 export type OnTerm =

@@ -186,6 +186,7 @@ export function containerSystem(process: Process, context: ContainerContext, tty
     hostname: hostnameOf(context),
     address: ip,
     isExec: !context.isMain,
+    isUnattended: !(context.isMain ? context.container.stdin : context.isSession),
     machine: host.ip,
     guestKernel: traitOf("guestKernels", sandbox.runtimeHandler),
     isPrivileged: container.privileged === true,

@@ -1,0 +1,4 @@
+import { lazyTracer } from "../../sim/cluster/tracing/lazy-tracer";
+import { RequestTracer } from "../../sim/cluster/tracing/request-tracer";
+
+lazyTracer.provide(RequestTracer);

@@ -1,0 +1,290 @@
+import { beforeAll, describe, expect, it } from "vitest";
+import { createCluster } from "./create-cluster";
+
+type Cluster = Awaited<ReturnType<typeof createCluster>>;
+
+const CLIENT = "default/client";
+let cluster: Cluster;
+
+async function sh(line: string, seconds = 0): Promise<string> {
+  const { code, stdout, stderr } = await cluster.shell(line);
+  expect([line, code, stderr]).toEqual([line, 0, expect.any(String)]);
+  await cluster.advance(seconds);
+  return stdout.trim();
+}
+
+const get = (object: string, path: string) => sh(`kubectl get ${object} -o jsonpath='{${path}}'`);
+const apply = (object: object, seconds = 3) =>
+  sh(`echo '${JSON.stringify(object)}' | kubectl apply -f -`, seconds);
+const kinds = (trace: any): string => trace.hops.map((hop: any) => hop.kind).join(" ");
+const lastTrace = (): any => (cluster.scene() as any).lastTrace;
+const service = (name: string, spec: object) =>
+  apply({
+    apiVersion: "v1",
+    kind: "Service",
+    metadata: { name },
+    spec: { selector: { run: "api" }, ports: [{ port: 80, targetPort: 8080 }], ...spec },
+  });
+const policy = (spec: object) =>
+  apply({ apiVersion: "networking.k8s.io/v1", kind: "NetworkPolicy", metadata: { name: "rule" }, spec });
+const pod = (name: string, nodeName: string, container: object = {}) =>
+  apply(
+    {
+      apiVersion: "v1",
+      kind: "Pod",
+      metadata: { name, labels: { run: name } },
+      spec: { nodeName, containers: [{ name, image: "kubarium/web:1.0", ...container }] },
+    },
+    15,
+  );
+
+async function expectFailure(url: string, cause: string, hop: object, field?: string, from = CLIENT) {
+  const trace = await cluster.trace({ from, url });
+  expect(trace.hops.at(-1)).toMatchObject({ cause, ...hop });
+  expect([trace.ok, trace.cause, trace.check?.field]).toEqual([false, cause, field]);
+  return trace;
+}
+
+async function start(): Promise<void> {
+  cluster = await createCluster({ masters: 1, traffic: 0 });
+  await pod("client", "worker-1");
+  await pod("api", "worker-2");
+  await service("api", {});
+}
+
+describe("a successful trace", () => {
+  beforeAll(start);
+
+  it("goes from users through the load balancer and a node port to a pod", async () => {
+    const ip = await get("svc web", ".status.loadBalancer.ingress[0].ip");
+    const trace: any = await cluster.trace({ from: "users", url: `http://${ip}/` });
+    expect(kinds(trace)).toMatch(/^load-balancer service (route )?pod$/);
+    const [balancer, rules] = trace.hops;
+    expect(rules).toMatchObject({ host: balancer.chosen, via: "nodePort", targetPort: 8080, stale: false });
+    expect(rules.source.split(":")[0]).toBe(balancer.destination.split(":")[0]);
+    expect(`default/${trace.body}`).toContain(trace.hops.at(-1).pod);
+  });
+
+  it("resolves a Service's name with the pod's search domains", async () => {
+    const trace = await cluster.trace({ from: CLIENT, url: "http://api.default/" });
+    const [clusterIp, podIp] = [
+      await get("svc api", ".spec.clusterIP"),
+      await get("pod api", ".status.podIP"),
+    ];
+    expect(trace).toMatchObject({ ok: true, status: 200 });
+    expect(trace.hops).toMatchObject([
+      {
+        kind: "dns",
+        destination: `${clusterIp}:80`,
+        pod: expect.stringContaining("kube-system/coredns"),
+        queries: [{ code: "NXDOMAIN" }, { name: "api.default.svc.cluster.local", code: "NOERROR" }],
+      },
+      { kind: "service", host: "worker-1", destination: `${podIp}:8080`, sourceRewritten: false },
+      { kind: "route", to: "worker-2", podCidr: await get("node worker-2", ".spec.podCIDR") },
+      { kind: "pod", pod: "default/api", listening: "0.0.0.0:8080" },
+    ]);
+  });
+
+  it("passes no Service rule for a headless Service", async () => {
+    await service("headless", { clusterIP: "None" });
+    const trace = await cluster.trace({ from: CLIENT, url: "tcp://headless:8080" });
+    expect([trace.ok, trace.status, kinds(trace)]).toEqual([true, undefined, "dns route pod"]);
+    expect(trace.hops[0]).toMatchObject({ headless: true, service: "default/headless" });
+  });
+
+  it("marks the port of an unknown image as assumed", async () => {
+    await pod("unknown", "worker-1", { image: "ghcr.io/acme/shop:1", ports: [{ containerPort: 3000 }] });
+    const trace = await cluster.trace({ from: "default/unknown", url: "http://localhost:3000/" });
+    expect(trace.hops.at(-1)).toMatchObject({ assumed: true, destination: "127.0.0.1:3000", status: 200 });
+  });
+
+  it.each(["curl -s", "wget -qO-"])("is recorded for a typed %s", async (program) => {
+    await sh(`kubectl exec client -- ${program} http://api/`);
+    expect(lastTrace()).toMatchObject({ origin: "terminal", from: CLIENT, ok: true });
+    expect(kinds(lastTrace())).toBe("dns service route pod");
+  });
+
+  it("is not recorded for a container's own program or probe", async () => {
+    const { id } = lastTrace();
+    const readinessProbe = { exec: { command: ["curl", "api"] } };
+    await pod("loop", "worker-1", { command: ["sh", "-c", "curl -s api; sleep 999"], readinessProbe });
+    expect(await sh("kubectl logs loop")).toContain("api");
+    expect(lastTrace().id).toBe(id);
+  });
+
+  it("follows port-forward through the API server and the kubelet", async () => {
+    await sh("kubectl port-forward svc/api 8000:80 >/dev/null & sleep 2; curl -s 127.0.0.1:8000");
+    const hops = [
+      { component: "kubectl", host: "workstation" },
+      { component: "kube-apiserver", host: "master-1" },
+      { component: "kubelet", host: "worker-2" },
+      { pod: "default/api", destination: "127.0.0.1:8080" },
+    ];
+    expect(lastTrace()).toMatchObject({ origin: "terminal", status: 200, hops });
+    await sh("nc -z 127.0.0.1 8000", 1);
+    expect(lastTrace()).toMatchObject({ origin: "port-forward", ok: true, hops });
+  });
+
+  it.each([
+    { from: "nobody", url: "http://api/" },
+    { from: "default/missing", url: "http://api/" },
+    ...["", "api", "ftp://api/", "tcp://api", "http://", "http://a b/", "http://api:99999/", 5].map(
+      (url) => ({ from: CLIENT, url }),
+    ),
+  ])("rejects %j, and records nothing", async (request: any) => {
+    const before = await cluster.save();
+    await expect(cluster.trace(request)).rejects.toThrow(/from|url|pod/);
+    expect(await cluster.save()).toBe(before);
+  });
+});
+
+describe("a failed trace", () => {
+  beforeAll(start);
+
+  it("has name-not-found, and names the Service in another namespace", async () => {
+    await expectFailure("http://kube-dns/", "name-not-found", { otherService: "kube-system/kube-dns" });
+    await expectFailure("http://api/", "name-not-found", { resolver: "external" }, undefined, "users");
+  });
+
+  it("has no-rule for a wrong port or node port", async () => {
+    await expectFailure("http://api:8080/", "no-rule", { servicePorts: [80], stale: false }, "spec.ports");
+    await expectFailure("http://10.0.1.1:30001/", "no-rule", { via: "nodePort" }, undefined, "users");
+  });
+
+  it("has no-endpoints, and tells its reasons apart", async () => {
+    await service("sick", { selector: { run: "sick" } });
+    await expectFailure("http://sick/", "no-endpoints", { reason: "no-matching-pod" }, "spec.selector");
+    await pod("sick", "worker-3", { readinessProbe: { tcpSocket: { port: 1 } } });
+    await expectFailure(
+      "http://sick/",
+      "no-endpoints",
+      { reason: "no-ready-pod" },
+      "spec.containers[0].readinessProbe",
+    );
+    await service("named", { ports: [{ port: 80, targetPort: "http" }] });
+    await expectFailure(
+      "http://named/",
+      "no-endpoints",
+      { reason: "port-not-found" },
+      "spec.ports[0].targetPort",
+    );
+  });
+
+  it("has no-local-endpoints under a Local traffic policy", async () => {
+    await service("local", { internalTrafficPolicy: "Local" });
+    const trace = await expectFailure(
+      "http://local/",
+      "no-local-endpoints",
+      { local: true },
+      "spec.internalTrafficPolicy",
+    );
+    expect(kinds(trace)).toBe("dns service");
+  });
+
+  it("has not-listening for a wrong targetPort, after a load balancer's last attempt", async () => {
+    await service("wrong", { type: "LoadBalancer", ports: [{ port: 80, targetPort: 81 }] });
+    await cluster.advance(60);
+    const url = `http://${await get("svc wrong", ".status.loadBalancer.ingress[0].ip")}/`;
+    const trace = await expectFailure(
+      url,
+      "not-listening",
+      { openPorts: [8080] },
+      "spec.ports[0].targetPort",
+      "users",
+    );
+    expect(kinds(trace)).toMatch(/^load-balancer service (route )?pod$/);
+  });
+
+  it("has loopback-only for a program that binds 127.0.0.1", async () => {
+    await pod("cache", "worker-3", { image: "redis", args: ["--bind", "127.0.0.1"] });
+    const url = `tcp://${await get("pod cache", ".status.podIP")}:6379`;
+    await expectFailure(url, "loopback-only", { listening: "127.0.0.1:6379" }, "spec.containers[0].args");
+    await expectFailure(
+      "http://localhost:6379/",
+      "no-response",
+      { reason: "protocol" },
+      undefined,
+      "default/cache",
+    );
+  });
+
+  it("has http-error, tls-error and no-response for a server's own failures", async () => {
+    await pod("nginx", "worker-3", { image: "nginx" });
+    const ip = await get("pod nginx", ".status.podIP");
+    await expectFailure(`http://${ip}/missing`, "http-error", { status: 404 });
+    await expectFailure(`https://${ip}:80/`, "tls-error", { kind: "pod" });
+    await cluster.run({ type: "crash-container", namespace: "default", pod: "nginx", hangs: true });
+    await expectFailure(
+      `http://${ip}/`,
+      "no-response",
+      { reason: "hung" },
+      "spec.containers[0].livenessProbe",
+    );
+  });
+
+  it("has dns-unreachable, policy-egress and policy-ingress, and shows the rule that allows", async () => {
+    const egress = { podSelector: {}, policyTypes: ["Egress"] };
+    await policy(egress);
+    await expectFailure(
+      "http://api/",
+      "dns-unreachable",
+      { failure: { cause: "policy-egress" } },
+      "spec.egress",
+    );
+    await policy({ ...egress, egress: [{ ports: [{ port: 53, protocol: "UDP" }] }] });
+    await expectFailure("http://api/", "policy-egress", { pod: CLIENT }, "spec.egress");
+    await policy({ podSelector: {}, policyTypes: ["Ingress"] });
+    const denied = await expectFailure(
+      "http://api/",
+      "policy-ingress",
+      { policies: ["default/rule"] },
+      "spec.ingress",
+    );
+    expect(kinds(denied)).toBe("dns service route policy");
+    await policy({ podSelector: {}, ingress: [{ ports: [{ port: 1 }] }, { ports: [{ port: 8080 }] }] });
+    const { hops } = await cluster.trace({ from: CLIENT, url: "http://api/" });
+    expect(hops[3]).toMatchObject({ allowed: true, allowedBy: { policy: "default/rule", rule: 1 } });
+    await sh("kubectl delete netpol rule", 3);
+  });
+
+  it("has unreachable for an unused address, and for a cluster IP from outside", async () => {
+    await expectFailure("http://10.9.9.9/", "unreachable", { reason: "no-route" });
+    const url = `http://${await get("svc api", ".spec.clusterIP")}/`;
+    await expectFailure(url, "unreachable", { reason: "cluster-ip" }, undefined, "users");
+  });
+
+  it("names the deepest failure of a chain, and limits the hops of a loop", async () => {
+    await pod("front", "worker-3", { env: [{ name: "UPSTREAM", value: "http://named/" }] });
+    await service("front", { selector: { run: "front" } });
+    const chain = await expectFailure(
+      "http://front/",
+      "no-endpoints",
+      { depth: 1, caller: "default/front" },
+      "spec.ports[0].targetPort",
+    );
+    expect(chain.status).toBe(502);
+    await pod("circle", "worker-3", { env: [{ name: "CALLS", value: "http://circle.default/" }] });
+    await service("circle", { selector: { run: "circle" } });
+    const loop = await cluster.trace({ from: CLIENT, url: "http://circle/" });
+    expect([loop.ok, loop.hops.length]).toEqual([false, 64]);
+    await sh("kubectl delete pod circle --now");
+  });
+
+  it("shows stale rules as they are", async () => {
+    await cluster.run({ type: "stop-component", host: "worker-1", component: "kube-proxy" });
+    await sh("sleep 10; kubectl delete pod api");
+    await pod("api", "worker-3");
+    const trace = await expectFailure("http://api/", "unreachable", { reason: "no-pod", to: "worker-2" });
+    expect(trace.hops[1]).toMatchObject({ stale: true, proxyRunning: false });
+    await service("new", {});
+    await expectFailure("http://new/", "no-rule", { stale: true });
+  });
+
+  it("has unreachable for a cut return path, and for a machine without power", async () => {
+    const url = `http://${await get("pod api", ".status.podIP")}:8080/`;
+    await cluster.run({ type: "cut", a: "worker-3", b: "worker-1", direction: "a-to-b" });
+    await expectFailure(url, "unreachable", { reason: "link-cut", host: "worker-3" });
+    await cluster.run({ type: "power-off", host: "worker-3" });
+    await expectFailure(url, "unreachable", { reason: "powered-off", to: "worker-3" });
+  });
+});
