@@ -17,6 +17,8 @@ export interface ServiceView {
   readonly pods?: readonly string[];
   /** Ingresses and Gateways only: ids of the backend Services. */
   readonly backends?: readonly string[];
+  /** Ingresses and Gateways only: `HOST/PATH` of each rule. The host is empty if any matches. */
+  readonly sites?: readonly string[];
   readonly ports: string;
 }
 

@@ -12,17 +12,26 @@ export function servicesBehind({ spec }: Ingress): readonly string[] {
   return [...new Set(backends.flatMap(({ service }) => service?.name ?? []))];
 }
 
-/** The Services that the routes of a Gateway send requests to, by id. */
-function routedBy({ httpRoutes }: Recorded, namespace: string, gateway: string): readonly string[] {
-  return [...httpRoutes.values()].flatMap(({ metadata, spec }) => {
+/** The Services that the routes of a Gateway send requests to, and the hosts and paths that they match. */
+function routedBy(
+  { httpRoutes }: Recorded,
+  namespace: string,
+  gateway: string,
+): Pick<ServiceView, "backends" | "sites"> {
+  const backends: string[] = [];
+  const sites: string[] = [];
+  for (const { metadata, spec } of httpRoutes.values()) {
     // A user-supplied CRD may not require a spec.
-    const { parentRefs = [], rules = [] } = { ...spec };
+    const { parentRefs = [], rules = [], hostnames = [] } = { ...spec };
     const isOwn = parentRefs.some(
       (to) => to.name === gateway && (to.namespace ?? metadata.namespace) === namespace,
     );
-    const backends = isOwn ? rules.flatMap(({ backendRefs = [] }) => backendRefs) : [];
-    return backends.map((to) => `${to.namespace ?? metadata.namespace}/${to.name}`);
-  });
+    for (const { backendRefs = [], matches } of isOwn ? rules : []) {
+      backends.push(...backendRefs.map((to) => `${to.namespace ?? metadata.namespace}/${to.name}`));
+      sites.push((hostnames[0] ?? "") + (matches?.[0]?.path?.value ?? "/"));
+    }
+  }
+  return { backends, sites };
 }
 
 /** Builds views of Ingresses and Gateways, which are drawn like Services. */
@@ -41,6 +50,9 @@ export function ingressViews(recorded: Recorded): readonly ServiceView[] {
       selector: (ingress.spec.rules ?? []).map(({ host }) => host ?? "*").join(","),
       readyEndpoints: behind.reduce((sum, service) => sum + recorded.readyEndpoints(namespace, service), 0),
       backends: behind.map((service) => `${namespace}/${service}`),
+      sites: (ingress.spec.rules ?? []).flatMap(({ host = "", http }) =>
+        (http?.paths ?? []).map(({ path }) => host + (path || "/")),
+      ),
       ports: (ingress.spec.tls ?? []).length > 0 ? "80,443" : "80",
     });
   }
@@ -57,7 +69,7 @@ export function ingressViews(recorded: Recorded): readonly ServiceView[] {
       external: (status?.addresses ?? []).map(({ value }) => value),
       selector: listeners.map(({ hostname }) => hostname ?? "*").join(","),
       readyEndpoints: 0,
-      backends: routedBy(recorded, namespace, name),
+      ...routedBy(recorded, namespace, name),
       ports: listeners.map(({ port }) => port).join(","),
     });
   }
