@@ -1,3 +1,4 @@
+/* oxlint-disable vitest/expect-expect -- `expectFailure` asserts */
 import { beforeAll, describe, expect, it } from "vitest";
 import { createCluster } from "./create-cluster";
 
@@ -286,5 +287,78 @@ describe("a failed trace", () => {
     await expectFailure(url, "unreachable", { reason: "link-cut", host: "worker-3" });
     await cluster.run({ type: "power-off", host: "worker-3" });
     await expectFailure(url, "unreachable", { reason: "powered-off", to: "worker-3" });
+  });
+});
+
+describe("a trace through a proxy", () => {
+  beforeAll(start);
+
+  it("shows an Ingress's rule, or has no-ingress-rule", async () => {
+    await sh(
+      "kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/main/deploy/static/provider/cloud/deploy.yaml",
+      90,
+    );
+    await service("wrong", { ports: [{ port: 80, targetPort: 81 }] });
+    const rules = ["api", "wrong", "missing"]
+      .map((name) => `--rule=shop.example/${name}=${name}:80`)
+      .join(" ");
+    await sh(`kubectl create ingress shop --class=nginx ${rules}`, 70);
+    const trace = await cluster.trace({ from: "users", url: "http://shop.example/api" });
+    expect(kinds(trace).replaceAll(" route", "")).toBe("dns load-balancer service ingress pod");
+    expect(trace.hops).toContainEqual(
+      expect.objectContaining({
+        object: "default/shop",
+        ruleHost: "shop.example",
+        rulePath: "/api",
+        service: "default/api",
+      }),
+    );
+    await expectFailure("http://shop.example/", "no-ingress-rule", { status: 404 }, "spec.rules", "users");
+    await expectFailure(
+      "http://shop.example/missing",
+      "no-endpoints",
+      { reason: "no-service" },
+      "spec.rules",
+      "users",
+    );
+    await expectFailure(
+      "http://shop.example/wrong",
+      "not-listening",
+      { depth: 1 },
+      "spec.ports[0].targetPort",
+      "users",
+    );
+  });
+
+  it("shows an HTTPRoute's rule", async () => {
+    await sh(
+      "kubectl apply --server-side -f https://github.com/envoyproxy/gateway/releases/download/v1.6.0/install.yaml",
+      60,
+    );
+    const create = (kind: string, spec: object) =>
+      apply({ apiVersion: "gateway.networking.k8s.io/v1", kind, metadata: { name: "edge" }, spec }, 40);
+    await create("GatewayClass", { controllerName: "gateway.envoyproxy.io/gatewayclass-controller" });
+    await create("Gateway", {
+      gatewayClassName: "edge",
+      listeners: [{ name: "http", protocol: "HTTP", port: 80 }],
+    });
+    const rules = [{ matches: [{ path: { value: "/api" } }], backendRefs: [{ name: "api", port: 80 }] }];
+    await create("HTTPRoute", { parentRefs: [{ name: "edge" }], hostnames: ["edge.example"], rules });
+    const { hops } = await cluster.trace({ from: "users", url: "http://edge.example/api" });
+    expect(hops).toContainEqual(
+      expect.objectContaining({ api: "HTTPRoute", object: "default/edge", status: 200 }),
+    );
+    await expectFailure(
+      "http://edge.example/",
+      "no-ingress-rule",
+      { api: "HTTPRoute" },
+      "spec.rules",
+      "users",
+    );
+  });
+
+  it("ends in a proxy that is not instrumented", async () => {
+    await sh("kubectl proxy >/dev/null & sleep 1; curl -s 127.0.0.1:8001/version");
+    expect(lastTrace()).toMatchObject({ ok: true, hops: [{ kind: "pod", opaque: "proxy" }] });
   });
 });

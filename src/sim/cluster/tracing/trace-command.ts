@@ -99,16 +99,17 @@ function publishedAddress(objects: Recorded, name: string): string | undefined {
   const ofIngresses = [...objects.ingresses.values()]
     .filter(({ spec }) => spec.rules?.some(({ host }) => matches(host)))
     .map(({ status }) => status.loadBalancer?.ingress?.[0]?.ip);
-  const parents = [...objects.httpRoutes.values()]
-    .filter(({ spec }) => spec?.hostnames?.some(matches))
-    .flatMap(({ metadata, spec }) =>
-      (spec.parentRefs ?? []).map((ref) => joinKey(ref.namespace ?? metadata.namespace, ref.name)),
-    );
+  const parents = new Set(
+    [...objects.httpRoutes.values()]
+      .filter(({ spec }) => spec?.hostnames?.some(matches))
+      .flatMap(({ metadata, spec }) =>
+        (spec.parentRefs ?? []).map((ref) => joinKey(ref.namespace ?? metadata.namespace, ref.name)),
+      ),
+  );
   const ofGateways = [...objects.gateways.values()]
     .filter(
       (gateway) =>
-        parents.includes(objectKey(gateway)) ||
-        gateway.spec?.listeners?.some(({ hostname }) => matches(hostname)),
+        parents.has(objectKey(gateway)) || gateway.spec?.listeners?.some(({ hostname }) => matches(hostname)),
     )
     .map(({ status }) => status?.addresses?.[0]?.value);
   return [...ofIngresses, ...ofGateways].find((ip) => ip !== undefined);
