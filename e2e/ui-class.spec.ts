@@ -170,6 +170,12 @@ test("a class follows the teacher's tour", async ({ device, page }) => {
     await expect(student.locator("[data-stop]")).toHaveAttribute("data-stop", "2");
     await page.keyboard.press("Escape");
     await expect(student.locator(".tour")).toHaveCount(0);
+
+    await page.locator("[data-host=users]").click();
+    await page.locator("[data-main=send-request]").click();
+    await page.getByRole("button", { name: "2 Service rules" }).click();
+    const facts = "[data-hop=service] dl";
+    await expect(student.locator(facts)).toHaveText((await page.locator(facts).textContent()) ?? "");
   });
 });
 

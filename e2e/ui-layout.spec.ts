@@ -15,6 +15,8 @@ interface Part {
   readonly close?: Step;
   /** The views in which a panel is not available. */
   readonly notIn?: readonly string[];
+  /** Limits the panels of a view that shares its layout with another. */
+  readonly panels?: readonly string[];
 }
 
 const press =
@@ -61,6 +63,7 @@ const VIEWS: Readonly<Record<string, Part>> = {
   inside: { shows: ".opened", open: lookInside },
   compare: { shows: "[data-compare]", open: compare },
   tour: { shows: ".tour-card", open: press("g"), close: press("Escape") },
+  request: { shows: "[data-trace] .tour-card", open: action("send-request"), close: press("Escape"), panels: ["edit"] },
   whatIf: { shows: ".futures", open: press("q") },
 };
 
@@ -141,7 +144,7 @@ async function checkViews(page: Page, panels: readonly string[], prefix = ""): P
   for (const [viewName, view] of Object.entries(VIEWS)) {
     await show(page, view, prefix + viewName);
     for (const [panelName, panel] of Object.entries(PANELS)) {
-      if (!panels.includes(panelName) || panel.notIn?.includes(viewName)) continue;
+      if (!(view.panels ?? panels).includes(panelName) || panel.notIn?.includes(viewName)) continue;
       await show(page, panel, `${prefix}${viewName} with ${panelName}`);
       await expect(page.locator(view.shows).first(), `${viewName} stays open`).toBeAttached();
       await hide(page, panel);

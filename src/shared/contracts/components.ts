@@ -64,6 +64,8 @@ export interface InsideState {
   readonly following: boolean;
   /** Index of the tour's current stop; defaults to 0. */
   readonly stop?: number | undefined;
+  /** The id of the request trace that the tour follows instead of the last action. */
+  readonly trace?: number | undefined;
   /** Whether **Details** is pressed; defaults to false. */
   readonly showsDetails?: boolean | undefined;
   /** The round and station being narrated. Any other round starts at its first station. */

@@ -12,6 +12,7 @@ import { rulesWriterOf, type Entity } from "../store/entity-mark";
 import { insideLayer } from "../store/inside";
 import { openLayer, updateDiagram } from "../store/navigation";
 import { returnToPresent } from "../store/time-navigation";
+import { isOfLastAction, openRequestTour } from "./request-actions";
 import type { Action } from "./types";
 
 export function placeOfEntity(entity: Entity | null): InsidePlace | null {
@@ -70,8 +71,10 @@ export const followItAction: Action = {
   group: "view",
   keys: ["G"],
   label: () => text.menu.followIt,
-  enabled: () => useCluster.getState().clock.marks.length > 0,
+  enabled: () => useCluster.getState().clock.marks.length > 0 || currentScene()?.lastTrace !== undefined,
   perform: () => {
+    const trace = currentScene()?.lastTrace;
+    if (trace && isOfLastAction(trace)) return openRequestTour(trace.id);
     if (useCluster.getState().looking) returnToPresent();
     updateDiagram({ view: "machines" });
     openLayer({ name: "tour", stop: 0 });

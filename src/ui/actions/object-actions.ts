@@ -86,7 +86,7 @@ const editAction: Action = {
   group: "selected",
   label: () => text.menu.edit,
   main: () => text.menu.edit,
-  isMain: hasRollouts,
+  isMain: (context) => hasRollouts(context) || context.entity?.kind === "service",
   shown: (context) =>
     context.entity?.kind === "object" || context.entity?.kind === "pod" || targetOf(context) !== undefined,
   perform: ({ entity }) => inspect(entity, "edit"),

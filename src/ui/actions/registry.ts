@@ -10,12 +10,14 @@ import { installIngressAction } from "./installing";
 import { nameOf } from "./names";
 import { addAction, deleteAction, objectActions } from "./object-actions";
 import { podActions } from "./pod-actions";
+import { sendRequestAction } from "./request-actions";
 import { startAction, stopAction } from "./start-stop";
 import type { Action, ActionContext } from "./types";
 import { whatIfOfAction, whatIfRestartAction } from "./what-if";
 
 const entityActions: readonly Action[] = [
   ...podActions,
+  sendRequestAction,
   startAction,
   stopAction,
   ...hostActions,
@@ -30,6 +32,7 @@ const entityActions: readonly Action[] = [
 const alwaysOffered: readonly Action[] = [
   addAction,
   addWorkerAction,
+  sendRequestAction,
   installIngressAction,
   whatIfRestartAction,
 ];

@@ -19,6 +19,7 @@ const DIALOGS: { readonly [Name in LayerName]?: ComponentType<LayerOf<Name>> } =
   "new-cluster": lazyComponent(() => import("./new-cluster-form").then((m) => m.NewClusterDialog)),
   import: lazyComponent(() => import("../persistence/import-progress").then((m) => m.DumpImportProgress)),
   sandbox: lazyComponent(() => import("./sandbox-dialog").then((m) => m.SandboxDialog)),
+  request: lazyComponent(() => import("../inside/request/request-form").then((m) => m.RequestForm)),
   prompt: (layer) => <PromptField key={layer.title} {...layer} />,
   confirmation: ConfirmShortcut,
 };

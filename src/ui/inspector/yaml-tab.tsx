@@ -1,5 +1,5 @@
 /** The inspector's YAML tab: the live object, or the editor while there is a draft. */
-import { Suspense, type ReactNode } from "react";
+import { Suspense, useEffect, useEffectEvent, type ReactNode } from "react";
 import { formMessages } from "../../i18n/forms";
 import { text } from "../../i18n/text";
 import { titleText } from "../../i18n/views";
@@ -7,6 +7,7 @@ import { Button } from "../components/button";
 import { lazyComponent } from "../components/lazy-component";
 import { Loading } from "../components/loading";
 import { entityMark } from "../store/entity-mark";
+import { useLayer } from "../store/navigation";
 import { enterValue, useDrafts } from "./forms/drafts";
 import type { EditorProps } from "./forms/edit-form";
 import { toYaml } from "./forms/kubectl-line";
@@ -19,18 +20,25 @@ const YamlEditor = lazyComponent(() => import("./forms/yaml-editor").then((m) =>
 export function YamlTab({ entity, found }: EditorProps): ReactNode {
   const draftKey = `yaml ${entityMark(entity.kind, entity.id)}`;
   const draft = useDrafts((drafts) => drafts[draftKey]);
+  const edit = (): void => {
+    const base = editablePart(found?.object);
+    enterValue(draftKey, base, "yaml", toYaml(base));
+  };
+  const field = useLayer("inspector")?.field;
+  const startEditing = useEffectEvent(() => {
+    if (found?.object && draft?.values.yaml === undefined) edit();
+  });
+  useEffect(() => {
+    if (field !== undefined) startEditing();
+  }, [field]);
   if (draft?.values.yaml !== undefined)
     return (
       <Suspense fallback={<Loading />}>
-        <YamlEditor draftKey={draftKey} draft={draft} live={found?.object} />
+        <YamlEditor draftKey={draftKey} draft={draft} live={found?.object} field={field} />
       </Suspense>
     );
   if (!found?.object)
     return <p className="text-mut">{found ? text.inspector.noYaml : text.inspector.gone}</p>;
-  const edit = (): void => {
-    const base = editablePart(found.object);
-    enterValue(draftKey, base, "yaml", toYaml(base));
-  };
   return (
     <>
       <div className="mb-2 flex items-center gap-2">

@@ -1,6 +1,6 @@
 /**
  * Encodes a deflated session in the URL fragment, which browsers never send to a server.
- * `#s=1.DATA&at=TIME&on=KIND:ID&eye=X,Y,ZOOM&inside=HOST/COMPONENT&view=VIEW&workload=KIND/NAME&gap=1`
+ * `#s=1.DATA&at=TIME&on=KIND:ID&eye=X,Y,ZOOM&inside=HOST/COMPONENT&view=VIEW&workload=KIND/NAME&gap=1&trace=ID,STOP`
  */
 import { pathOfPlace, placeOfPath, type InsidePlace } from "../../shared/contracts/components";
 import { pathOfView, viewOfPath, type ViewState } from "../../shared/contracts/views";
@@ -19,6 +19,8 @@ export interface LinkedView {
   /** Undefined for the machines view. */
   readonly diagram?: ViewState | undefined;
   readonly gap?: boolean | undefined;
+  /** The open tour of a request. */
+  readonly tour?: { readonly trace?: number | undefined; readonly stop: number } | undefined;
 }
 
 const VERSION = "1";
@@ -31,7 +33,7 @@ const encodePath = (path: string): string => encodeURIComponent(path).replaceAll
 
 /** Builds the URL fragment for a serialized session and its view. */
 export async function fragmentOf(text: string, view: LinkedView): Promise<string> {
-  const { at, selected, camera, inside, diagram, gap } = view;
+  const { at, selected, camera, inside, diagram, gap, tour } = view;
   const parts = [`s=${VERSION}.${await pack(text)}`];
   if (at !== undefined) parts.push(`at=${Math.round(at)}`);
   if (selected && ENTITY_KINDS[selected.kind].keeps)
@@ -41,6 +43,7 @@ export async function fragmentOf(text: string, view: LinkedView): Promise<string
   if (diagram && diagram.view !== "machines") parts.push(`view=${encodePath(pathOfView(diagram))}`);
   if (diagram?.view === "objects" && diagram.workload) parts.push(`workload=${encodePath(diagram.workload)}`);
   if (gap) parts.push("gap=1");
+  if (tour?.trace !== undefined) parts.push(`trace=${tour.trace},${tour.stop}`);
   return `#${parts.join("&")}`;
 }
 
@@ -53,6 +56,11 @@ function cameraOf(text: string | null): Camera | null {
   const [x, y, zoom] = (text ?? "").split(",").map(Number);
   if (x === undefined || y === undefined || zoom === undefined) return null;
   return [x, y, zoom].every(Number.isFinite) && zoom > 0 ? { x, y, zoom } : null;
+}
+
+function tourOf(text: string | null): LinkedView["tour"] {
+  const match = /^(\d+),(\d+)$/.exec(text ?? "");
+  return match ? { trace: Number(match[1]), stop: Number(match[2]) } : undefined;
 }
 
 /** Parses a link. Rejects with a user-facing message if it is invalid or truncated. */
@@ -71,6 +79,7 @@ export async function readLink(link: string): Promise<{ readonly text: string; r
     camera: cameraOf(values.get("eye")),
     inside: placeOfPath(values.get("inside") ?? "") ?? undefined,
     diagram: diagram && { ...diagram, workload: values.get("workload") ?? null },
+    tour: tourOf(values.get("trace")),
     gap: values.has("gap") || undefined,
   };
   return { text, view: { ...view, at: Number.isFinite(at) ? at : undefined } };

@@ -1,4 +1,5 @@
 /** Shares a session as a link or a transcript, and opens shared sessions. */
+import { openRequestTour } from "../actions/request-actions";
 import { addressWith, hasSession } from "../store/address";
 import { lookInside } from "../store/inside";
 import { getDockTab, getLayer, select, showGap, updateDiagram, useNavigation } from "../store/navigation";
@@ -17,7 +18,12 @@ export async function currentSessionLink(): Promise<string> {
   const { looking } = useCluster.getState();
   const { camera } = useUi.getState();
   const { selected, diagram } = useNavigation.getState();
-  const shown = { inside: getLayer("inside")?.place, diagram, gap: getDockTab() === "gap" };
+  const shown = {
+    inside: getLayer("inside")?.place,
+    diagram,
+    gap: getDockTab() === "gap",
+    tour: getLayer("tour"),
+  };
   const saved = await sendToWorker({ t: "save", brief: true });
   return addressWith(await fragmentOf(saved, { at: looking?.time, selected, camera, ...shown }));
 }
@@ -26,6 +32,7 @@ export async function currentSessionLink(): Promise<string> {
 export async function openLink(link: string, open: typeof openSession): Promise<void> {
   const { text: saved, view } = await readLink(link);
   await open(saved);
+  if (view.tour) openRequestTour(view.tour.trace, view.tour.stop);
   select(view.selected);
   if (view.camera) takeCamera(view.camera);
   else recentre();

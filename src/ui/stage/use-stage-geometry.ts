@@ -11,6 +11,7 @@ import { zonesOf } from "./layout/worker-grid";
 import { podNameLength, podNeeds } from "./pods/pod-needs";
 import type { StageGeometry } from "./wires/routes";
 import { isPodVisible, useVisibility } from "../store/pod-visibility";
+import { useUi } from "../store/ui-store";
 import type { StageArea } from "./camera/use-stage-area";
 import { maxUsedSlots, useSlots } from "./pods/use-slots";
 
@@ -68,10 +69,12 @@ export function useStageGeometry(layout: StageLayout): StageGeometry {
   const make = useMemo(() => createGeometryBuilder(layout), [layout]);
   const onWorkers = useSlots();
   const visibility = useVisibility();
+  const entry = useUi((state) => state.explained?.request?.entry);
   return useCluster((state: ClusterState) => {
     const scene = sceneOf(state);
     const { podsOf, podCount, volumes } = listsOf(state);
-    const told = [visibility.selected, ...(scene?.beat?.about ?? [])];
+    const narrated = visibility.traced ?? scene?.beat?.about ?? [];
+    const told = [visibility.selected, ...narrated];
     const machines = podCount > MAX_DRAWN_PODS ? layout.masters : [...layout.plans.keys()];
     const letters = podNameLength(machines.flatMap((id) => podsOf[id] ?? []));
     const withVolumes = new Set(volumes.map((id) => scene?.volumes[id]?.node));
@@ -88,8 +91,10 @@ export function useStageGeometry(layout: StageLayout): StageGeometry {
             : onWorkers;
       return [id, { ...own, slots, letters, volumes: withVolumes.has(id) }];
     });
-    const services =
-      scene && serviceRow(scene, visibility.selected, scene.beat?.about ?? [], layout.services.w);
+    // The load balancer of a traced request takes the place next to the users.
+    const called =
+      scene && entry ? { ...scene, traffic: { ...scene.traffic, service: entry, site: "" } } : scene;
+    const services = called && serviceRow(called, visibility.selected, narrated, layout.services.w);
     return make({ pods: Object.fromEntries(pods), services: services ?? NO_SERVICES });
   });
 }

@@ -23,7 +23,7 @@ export const leaveInside = (): void => closeLayer("inside", "tour");
 
 export function showTourStop(stop: number): void {
   closeLayer("inside");
-  navigate({ type: "put", layer: { name: "tour", stop } });
+  navigate({ type: "put", layer: { ...getLayer("tour"), name: "tour", stop } });
 }
 
 const updateInside = (changes: Partial<LayerOf<"inside">>): void =>

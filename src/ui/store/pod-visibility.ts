@@ -12,11 +12,14 @@ interface Visibility {
   readonly showsAll: boolean;
   readonly selected: string;
   readonly truth: boolean;
+  /** Ids of the pods and Services on the path of the request that is being followed. */
+  readonly traced?: readonly string[] | undefined;
 }
 
 export function useVisibility(): Visibility {
   const selected = useNavigation((state) => state.selected?.id ?? "");
-  return { showsAll: useShowsSystemPods(), selected, truth: useUi((state) => state.truth) };
+  const traced = useUi((state) => state.explained?.request?.shown);
+  return { showsAll: useShowsSystemPods(), selected, traced, truth: useUi((state) => state.truth) };
 }
 
 /** Like `needsAttention`, except that add-ons without a ready pod are expected while a cluster is being built. */
@@ -25,14 +28,14 @@ export const isSystemWorkloadShown: typeof needsAttention = (workload, highlight
     ? highlighted.includes(workload.id)
     : needsAttention(workload, highlighted, truth);
 
-/** A system pod is visible if it is selected or narrated, if it crashes, or if its workload has no ready pod. */
+/** A system pod is visible if it is selected, narrated or traced, if it crashes, or if its workload has no ready pod. */
 export function isPodVisible(
   pod: PodView,
   scene: Scene | null | undefined,
-  { showsAll, selected, truth }: Visibility,
+  { showsAll, selected, truth, traced = [] }: Visibility,
 ): boolean {
   if (showsAll || !isInSystemNamespace(pod) || (pod.look === "crash" && pod.phase !== "Failed")) return true;
-  const highlighted = [selected, ...(scene?.beat?.about ?? [])];
+  const highlighted = [selected, ...traced, ...(scene?.beat?.about ?? [])];
   const workload = scene?.workloads[pod.workload];
   return (
     highlighted.includes(pod.uid) ||

@@ -29,6 +29,22 @@ export interface Explained {
   readonly first: number;
   /** The scheduler's reason for rejecting each node. */
   readonly verdicts: readonly Verdict[];
+  /** Drawn instead of the chain's path. */
+  readonly request?: RequestPath;
+}
+
+/** The path of a traced request, up to the current stop of its tour. */
+export interface RequestPath {
+  /** Each end is `host/process`, `host/rules` or `host/pod/`. */
+  readonly legs: readonly {
+    readonly from: string;
+    readonly to: string;
+    readonly state: "done" | "current" | "failed" | "next";
+  }[];
+  /** The Service through whose load balancer the request enters the cluster. */
+  readonly entry: string | undefined;
+  /** Ids of the pods and Services that the stage must draw. */
+  readonly shown: readonly string[];
 }
 
 /** Centre and zoom of the viewport, in screen-independent units. */

@@ -7,6 +7,7 @@ import { faults } from "./faults";
 import { frame } from "./frame";
 import { kubelet } from "./kubelet";
 import { proxy } from "./proxy";
+import { request } from "./request";
 import { scheduler } from "./scheduler";
 import { tour } from "./tour";
 
@@ -21,4 +22,5 @@ export const inside: InsideMessages = {
   proxy,
   scheduler,
   tour,
+  request,
 };

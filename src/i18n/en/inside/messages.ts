@@ -6,9 +6,22 @@ import { faults } from "./faults";
 import { frame } from "./frame";
 import { kubelet } from "./kubelet";
 import { proxy } from "./proxy";
+import { request } from "./request";
 import { scheduler } from "./scheduler";
 import { tour } from "./tour";
 
-export const inside = { apiserver, controller, custom, etcd, frame, faults, kubelet, proxy, scheduler, tour };
+export const inside = {
+  apiserver,
+  controller,
+  custom,
+  etcd,
+  frame,
+  faults,
+  kubelet,
+  proxy,
+  scheduler,
+  tour,
+  request,
+};
 
 export type InsideMessages = typeof inside;

@@ -8,16 +8,22 @@ import type { Stop } from "./stops";
 
 interface StripProps {
   readonly title: string;
-  readonly stops: readonly Stop[];
+  readonly stops: readonly Pick<Stop, "name" | "state">[];
   readonly index: number;
   readonly hasMore: boolean;
+  /** Additional buttons. */
+  readonly children?: ReactNode;
 }
 
-export function Strip({ title, stops, index, hasMore }: StripProps): ReactNode {
+export function Strip({ title, stops, index, hasMore, children }: StripProps): ReactNode {
   const { tour } = insideMessages();
   const list = useRef<HTMLOListElement>(null);
   useEffect(() => {
-    list.current?.children[index]?.scrollIntoView({ block: "nearest", inline: "center" });
+    const observer = new ResizeObserver(() =>
+      list.current?.children[index]?.scrollIntoView({ block: "nearest", inline: "center" }),
+    );
+    if (list.current) observer.observe(list.current);
+    return () => observer.disconnect();
   }, [index]);
   const item = (at: number, name: string, label?: string): ReactNode => (
     <li key={at}>
@@ -39,6 +45,7 @@ export function Strip({ title, stops, index, hasMore }: StripProps): ReactNode {
         {stops.map(({ name, state }, at) => item(at, `${at + 1} ${name}${state === "failed" ? " ✕" : ""}`))}
         {hasMore && item(stops.length, "…", tour.pending)}
       </ol>
+      {children}
       <Button label={tour.close} onClick={leaveInside}>
         ✕
       </Button>

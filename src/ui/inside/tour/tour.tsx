@@ -1,17 +1,21 @@
-/** Follow it: a tour of the user's last action, drawn over the map. */
+/** Follow it: a tour of the user's last action or of a request, drawn over the map. */
 import { useEffect, useLayoutEffect, useMemo } from "react";
 import type { ReactNode } from "react";
 import { insideMessages } from "../../../i18n/inside";
 import { userActionText } from "../../../i18n/views";
 import type { InsideView, TrailState } from "../../../scene/inside/types";
+import type { RequestTrace } from "../../../shared/contracts/request-trace";
 import type { MarkView } from "../../../worker/protocol/protocol";
+import { openRequestTour } from "../../actions/request-actions";
 import { Loading } from "../../components/loading";
 import { InsideCaptionBar } from "../caption-bar";
+import { RequestTour } from "../request/request-tour";
 import { StopCounter, useStopCount } from "../stop-counter";
 import { useHistoryEvents } from "../use-history-events";
 import { useCluster } from "../../store/cluster-store";
 import { leaveInside, registerStepper, showTourStop } from "../../store/inside";
 import { useIsOpen, useLayer } from "../../store/navigation";
+import { returnToPresent } from "../../store/time-navigation";
 import { setExplanation, toast } from "../../store/ui-store";
 import { useQuery } from "../../store/use-query";
 import { sendToWorker } from "../../store/worker-connection";
@@ -24,6 +28,9 @@ import { useRestoredClock, useTourClock } from "./use-tour-clock";
 /** Always as of the present, although the map shows the past. */
 const queryTrail = (): Promise<InsideView | null> =>
   sendToWorker({ t: "inside", query: { component: "kube-apiserver", withTrail: true } });
+
+const queryNewestTrace = async (): Promise<RequestTrace | null> =>
+  (await sendToWorker({ t: "traces" })).at(-1) ?? null;
 
 /** Highlights a stop as one numbered hop in the chain of the action's effects. */
 function useStopHighlight(stop: Stop | undefined, index: number): void {
@@ -91,15 +98,25 @@ function DetailClock(): ReactNode {
   return null;
 }
 
-export function Tour(): ReactNode {
+/** Switches to the tour of the request that the action sent, if that ends only during this tour. */
+function useSwitchToRequest(): void {
+  const newest = useQuery(queryNewestTrace);
+  useEffect(() => {
+    const { marks, led } = useCluster.getState().clock;
+    if (led || !newest || newest instanceof Error || newest.startedAt < (marks.at(-1)?.at ?? 0)) return;
+    returnToPresent();
+    openRequestTour(newest.id);
+  }, [newest]);
+}
+
+function ActionTour(): ReactNode {
   const view = useQuery(queryTrail);
   const action = useCluster(({ clock }) => clock.marks.at(-1));
   const isInside = useIsOpen("inside");
   const trail = view instanceof Error ? undefined : view;
   const stops = useMemo(() => (action && trail ? stopsOf(action, trail) : []), [action, trail]);
   useStopCount(stops.length, trail?.trailState ?? "open");
-  useHistoryEvents();
-  useRestoredClock();
+  useSwitchToRequest();
   useEffect(() => {
     if (!(view instanceof Error)) return;
     toast("info", view.message, "");
@@ -108,4 +125,13 @@ export function Tour(): ReactNode {
   if (isInside) return <DetailClock />;
   if (!trail) return <Loading floating />;
   return action && <MapTour action={action} stops={stops} trailState={trail.trailState} />;
+}
+
+export function Tour(): ReactNode {
+  const trace = useLayer("tour")?.trace;
+  // Trace ids are reused across branches.
+  const epoch = useCluster((state) => state.epoch);
+  useHistoryEvents();
+  useRestoredClock();
+  return trace === undefined ? <ActionTour /> : <RequestTour key={epoch} id={trace} />;
 }

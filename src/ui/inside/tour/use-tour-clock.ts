@@ -26,14 +26,14 @@ export function useRestoredClock(): void {
 }
 
 /**
- * @param target a time to show, or the present with the clock running or paused
+ * @param target a time to show, or the present with the clock running or paused; null leaves the clock alone
  * @param nextTime the time of the next stop, whose result must not be visible yet
  */
-export function useTourClock(target: number | "running" | "paused", nextTime = Infinity): void {
+export function useTourClock(target: number | "running" | "paused" | null, nextTime = Infinity): void {
   const isLed = useCluster(({ clock }) => clock.led !== undefined);
   useEffect(() => {
     const recording = currentRecording();
-    if (isLed || !recording) return;
+    if (isLed || !recording || target === null) return;
     if (typeof target === "number") {
       const after = recording.after(target);
       lookAt(after.time < nextTime || nextTime < target ? after : { time: target, done: Infinity });

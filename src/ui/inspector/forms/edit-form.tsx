@@ -12,6 +12,7 @@ import { containerNamesOf, editFieldsOf } from "./edit-fields";
 import { FieldsForm } from "./fields-form";
 import { textAt } from "./object-path";
 import { isSameJson } from "./patch";
+import { useRequestedField } from "./use-requested-field";
 
 export interface EditorProps {
   readonly entity: Entity;
@@ -42,6 +43,7 @@ export function EditForm({ entity, found }: EditorProps): ReactNode {
   const container = Math.max(0, Math.min(draft.container ?? 0, containers.length - 1));
   const object = objectToEdit(draft, live, container);
   const fields = editFieldsOf(object, container);
+  useRequestedField(object, fields);
   const showYaml = (): void => inspect(entity, "yaml");
   if (!object) return <p className="text-mut">{words.noObject}</p>;
   if (fields.length === 0)

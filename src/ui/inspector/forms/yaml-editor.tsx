@@ -1,6 +1,7 @@
 /** Edits an object as YAML, and applies the difference as a patch. */
 import { EditorView } from "@codemirror/view";
 import { useEffect, useMemo, useRef, type ReactNode } from "react";
+import { isNode, parseDocument } from "yaml";
 import { formMessages } from "../../../i18n/forms";
 import { editorSetup } from "../../components/editor-setup";
 import { yamlSupport } from "../../components/editor-yaml";
@@ -9,6 +10,7 @@ import { enterValue, useDrafts, type Draft } from "./drafts";
 import { yamlEditLine } from "./edit-command";
 import { DeletedNote } from "./edit-form";
 import { textOf } from "./fields";
+import { pathOf } from "./object-path";
 import { parseDraft } from "./yaml-draft";
 
 interface YamlEditorProps {
@@ -16,9 +18,18 @@ interface YamlEditorProps {
   readonly draft: Draft;
   /** The stored object, if it still exists. */
   readonly live: unknown;
+  /** The path of the member at which the cursor starts. */
+  readonly field: string | undefined;
 }
 
-export function YamlEditor({ draftKey, draft, live }: YamlEditorProps): ReactNode {
+/** The position of a member in the text, or else that of its nearest parent. */
+function offsetOf(yaml: string, field: string): number {
+  const parsed = parseDocument(yaml);
+  const nodes = pathOf(field).map((_, at, path) => parsed.getIn(path.slice(0, at + 1), true));
+  return nodes.findLast(isNode)?.range?.[0] ?? 0;
+}
+
+export function YamlEditor({ draftKey, draft, live, field }: YamlEditorProps): ReactNode {
   const parent = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const element = parent.current;
@@ -37,9 +48,13 @@ export function YamlEditor({ draftKey, draft, live }: YamlEditorProps): ReactNod
       doc: textOf(useDrafts.getState()[draftKey]?.values.yaml),
       extensions: [setup, yamlSupport()],
     });
+    if (field !== undefined) {
+      const anchor = offsetOf(view.state.doc.toString(), field);
+      view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: "center" }) });
+    }
     view.focus();
     return () => view.destroy();
-  }, [draftKey]);
+  }, [draftKey, field]);
   const text = textOf(draft.values.yaml);
   const parsed = useMemo(() => parseDraft(text), [text]);
   const after = "object" in parsed ? parsed.object : draft.base;

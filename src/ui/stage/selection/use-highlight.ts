@@ -24,13 +24,13 @@ function beatShown(state: ClusterState): CaptionView | null {
 
 const markOf = (element: Element): string => element.getAttribute("data-entity") ?? "";
 
-/** Returns the entities' elements. A process that is not drawn falls back to its machine. */
+/** Returns the entities' elements. A process or rules symbol that is not drawn falls back to its machine. */
 function elementsFor(stage: HTMLElement, marks: ReadonlySet<string>): readonly Element[] {
   const elements = [...stage.querySelectorAll("[data-entity]:not([hidden], [hidden] *)")];
   const drawn = new Set(elements.map(markOf));
   const wanted = new Set(
     [...marks].map((mark) => {
-      const machine = drawn.has(mark) ? undefined : /^process:([^/]+)/.exec(mark)?.[1];
+      const machine = drawn.has(mark) ? undefined : /^(?:process:|symbol:rules\/)([^/]+)/.exec(mark)?.[1];
       return machine === undefined ? mark : entityMark("host", machine);
     }),
   );

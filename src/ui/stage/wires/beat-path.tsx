@@ -3,12 +3,15 @@ import { useStore } from "@xyflow/react";
 import { useMemo } from "react";
 import type { ReactNode, RefObject } from "react";
 import { firstPart } from "../../../shared/text/path";
-import type { Highlighted } from "../../store/ui-store";
+import { lazyExtra } from "../../components/lazy-extra";
+import { useUi, type Highlighted } from "../../store/ui-store";
 import { comparedText, wantHaveText } from "../../../i18n/views";
 import { bottom, right } from "../layout/geometry";
 import type { StageGeometry } from "./routes";
 import { useApplyHighlight, useHighlight } from "../selection/use-highlight";
 import { RADIUS, causalPathOf } from "./causal-path";
+
+const RequestLegs = lazyExtra(async () => (await import("./request-legs")).RequestLegs);
 
 /** Controllers whose comparison is not a count. */
 const NO_COUNT: ReadonlySet<string> = new Set(["taint-eviction-controller-pods"]);
@@ -49,6 +52,8 @@ export function BeatPath(props: {
     useStore((state) => state.nodes),
   );
   const way = useMemo(() => lit && causalPathOf(layout, lit), [layout, lit]);
+  const request = useUi((state) => state.explained?.request);
+  if (request) return <RequestLegs layout={layout} path={request} />;
   const [beat] = lit?.captions ?? [];
   if (!way || !beat || way.hops.length === 0) return null;
   const stop = lit?.first === undefined && beat.key === "refused" ? way.hops.at(-1) : undefined;

@@ -1,7 +1,9 @@
 /** Numbered paths across the stage: through the actors of one decision, or along a chain of causes. */
 import { actorPathsOf } from "../../../shared/contracts/actors";
+import { NODE_RULES } from "../../../shared/contracts/stage-symbols";
 import { firstPart } from "../../../shared/text/path";
 import { currentScene } from "../../store/cluster-store";
+import { symbolMark } from "../../store/entity-mark";
 import type { Highlighted } from "../../store/ui-store";
 import { entityMark } from "../selection/entity";
 import { bottom, centreY, right } from "../layout/geometry";
@@ -78,6 +80,7 @@ export function marksOf(captions: readonly Highlighted[]): Set<string> {
           return [entityMark("workload", id), ...workload.pods.map((uid) => entityMark("pod", uid))];
         if (scene?.services[id]) return entityMark("service", id);
         if (scene?.volumes[id]) return entityMark("volume", id);
+        if (id.endsWith(`/${NODE_RULES}`)) return symbolMark("rules", firstPart(id));
         return entityMark(id.includes("/") ? "process" : "host", id);
       }),
   );

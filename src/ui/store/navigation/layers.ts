@@ -1,5 +1,6 @@
 /** The navigation state, and the rules by which its views, panels and overlays stack. */
 import type { InsidePlace, InsideState } from "../../../shared/contracts/components";
+import type { TraceRequest } from "../../../shared/contracts/request-trace";
 import type { ViewName, ViewState } from "../../../shared/contracts/views";
 import type { Entity } from "../entity-mark";
 
@@ -79,7 +80,10 @@ type Overlay =
   | { readonly name: "dock"; readonly tab: DockTab; readonly demonstrating?: boolean }
   /** Follows the request trace with the id `trace`, or else the last action. */
   | { readonly name: "tour"; readonly stop: number; readonly trace?: number | undefined }
-  | { readonly name: "inspector"; readonly tab: InspectorTab }
+  /** The form for a traced request, with its initial values. */
+  | ({ readonly name: "request" } & TraceRequest)
+  /** `field` is the path of a member to edit, such as `spec.ports[0].targetPort`. */
+  | { readonly name: "inspector"; readonly tab: InspectorTab; readonly field?: string }
   /** Without a `kind`, the panel lists the kinds. `workload` is the id of the one that the object is for. */
   | {
       readonly name: "create";
@@ -183,6 +187,7 @@ export const LAYER_RULES: Readonly<Record<LayerName, LayerRule>> = {
   import: { level: "dialog" },
   sandbox: { level: "dialog" },
   menu: { level: "dialog", perSession: true },
+  request: { level: "dialog", perSession: true },
   prompt: { level: "dialog", perSession: true },
   confirmation: { level: "dialog", perSession: true, excludes: ["prompt"] },
 };

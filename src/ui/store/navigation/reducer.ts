@@ -91,16 +91,16 @@ function releaseRound(state: NavigationState, changes?: Partial<LayerOf<"inside"
 }
 
 function mirrorInside(state: NavigationState, inside: InsideState): NavigationState {
-  const { place, following, told: station, stop = 0, showsDetails = false } = inside;
+  const { place, following, told: station, stop = 0, trace, showsDetails = false } = inside;
   const layers: readonly (Layer | false | null)[] = [
-    following && { name: "tour", stop },
+    following && { name: "tour", stop, trace },
     place && { name: "inside", place, station, showsDetails },
   ];
   return layers.reduce((next, layer) => (layer ? put(next, layer) : next), close(state, "tour", "inside"));
 }
 
 function transition(state: NavigationState, action: NavigationAction): NavigationState {
-  const isTouring = findLayer(state, "tour") !== undefined;
+  const tour = findLayer(state, "tour");
   switch (action.type) {
     case "open":
       return open(
@@ -142,10 +142,11 @@ function transition(state: NavigationState, action: NavigationAction): Navigatio
         layers: state.layers.filter(({ name }) => !LAYER_RULES[name].perSession),
       };
     case "user-action":
-      return releaseRound(isTouring ? put(state, { name: "tour", stop: 0 }) : state);
+      // The tour of a request keeps its stop while the user fixes the cause of a failure.
+      return releaseRound(tour && tour.trace === undefined ? put(state, { name: "tour", stop: 0 }) : state);
     case "branch-change":
       // Round ids are reused across branches.
-      return isTouring ? close(state, "tour", "inside") : releaseRound(state, { station: null });
+      return tour ? close(state, "tour", "inside") : releaseRound(state, { station: null });
   }
 }
 

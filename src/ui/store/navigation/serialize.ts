@@ -33,5 +33,12 @@ export function navigationOfAddress(search: string, hash: string): NavigationSta
 export function insideStateOf(state: NavigationState): InsideState {
   const { place = null, station = null, showsDetails = false } = findLayer(state, "inside") ?? {};
   const tour = findLayer(state, "tour");
-  return { place, following: tour !== undefined, stop: tour?.stop ?? 0, showsDetails, told: station };
+  return {
+    place,
+    following: tour !== undefined,
+    stop: tour?.stop ?? 0,
+    trace: tour?.trace,
+    showsDetails,
+    told: station,
+  };
 }
