@@ -4,6 +4,7 @@ import { SECOND } from "../sim/kernel/time";
 import { bootBenchCluster, config, createDeployment, scaleDeployment, untilReady } from "./drive";
 import { controllerTestsCase } from "./controller-tests";
 import { scenariosCase } from "./scenarios";
+import { trafficMemoryCase, trafficViewCase } from "./traffic";
 import { tryCase } from "./try";
 import { twinCase } from "./twin";
 import { gapCase } from "./gap";
@@ -146,6 +147,8 @@ export const CASES: readonly Case[] = [
   { name: "gap", run: gapCase },
   { name: "inside", run: insideCase },
   { name: "forms", run: formsCase },
+  { name: "traffic.view", run: trafficViewCase },
+  { name: "traffic.memory", run: trafficMemoryCase },
   { name: "sequence", run: sequenceCase },
   { name: "time", run: timeCase },
   { name: "http.creates", run: createsCase },

@@ -25,6 +25,7 @@ import { sequence } from "./en/sequence";
 import { simulated } from "./en/simulated";
 import { story } from "./en/story";
 import { text as english } from "./en/text";
+import { traffic } from "./en/traffic";
 import { tries } from "./en/tries";
 import { browser } from "./en/browser";
 import { controllerEditor } from "./en/controller-editor";
@@ -56,6 +57,7 @@ const LANGUAGES: Readonly<Record<string, Translations>> = {
     lessonFiles: {},
     classroom,
     inside,
+    traffic,
     objects,
     sequence,
     faults,

@@ -9,6 +9,7 @@ import type { TestResultMessages } from "./en/test-results";
 import type { ChecklistMessages } from "./en/checklist";
 import type { FormMessages } from "./en/forms";
 import type { GapMessages } from "./en/gap";
+import type { TrafficMessages } from "./en/traffic";
 import type { ObjectsMessages } from "./en/objects";
 import type { SequenceMessages } from "./en/sequence";
 import { text as english } from "./en/text";
@@ -51,6 +52,7 @@ export interface Translations {
   readonly lessonFiles: Readonly<Record<string, string>>;
   readonly classroom: ClassroomMessages;
   readonly inside: InsideMessages;
+  readonly traffic: TrafficMessages;
   readonly objects: ObjectsMessages;
   readonly sequence: SequenceMessages;
   readonly faults: FaultMessages;

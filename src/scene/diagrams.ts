@@ -2,11 +2,13 @@ import { Lazy } from "../shared/lazy";
 import type { gapOf } from "./gap/gap";
 import type { objectsOf } from "./objects/objects";
 import type { sequenceOf } from "./sequence/sequence";
+import type { trafficOf } from "./traffic/traffic";
 
 interface Diagrams {
   readonly gapOf: typeof gapOf;
   readonly objectsOf: typeof objectsOf;
   readonly sequenceOf: typeof sequenceOf;
+  readonly trafficOf: typeof trafficOf;
 }
 
 export const diagrams = new Lazy<Diagrams>("what makes the diagrams");

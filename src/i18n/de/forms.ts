@@ -10,6 +10,12 @@ export const forms: FormMessages = {
     availability: "Skalierung und Verfügbarkeit",
     configuration: "Konfiguration",
   },
+  sample: {
+    section: "Beispielanwendung",
+    name: "Drei-Schichten-App",
+    help: "web ruft api auf, und api eine Datenbank. Ändert das Deployment web.",
+    added: "Die Ansicht Traffic zeigt die Aufrufe zwischen web, api und db.",
+  },
   kinds: {
     Deployment: "Betreibt austauschbare Replicas einer Anwendung.",
     StatefulSet: "Betreibt Replicas, die ihren Namen behalten.",

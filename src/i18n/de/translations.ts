@@ -23,6 +23,7 @@ import { sequence } from "./sequence";
 import { simulated } from "./simulated";
 import { story } from "./story";
 import { text } from "./text";
+import { traffic } from "./traffic";
 import { tries } from "./tries";
 import { twin } from "./twin";
 import { views } from "./views";
@@ -41,6 +42,7 @@ export const german: Translations = {
   lessonFiles,
   classroom,
   inside,
+  traffic,
   objects,
   sequence,
   faults,

@@ -13,6 +13,12 @@ export const forms = {
     availability: "Scaling and availability",
     configuration: "Configuration",
   },
+  sample: {
+    section: "Sample application",
+    name: "Three-tier app",
+    help: "web calls api, which calls a database. Updates the Deployment web.",
+    added: "Open the Traffic view to see the calls between web, api and db.",
+  },
   kinds: {
     Deployment: "Runs interchangeable replicas of an application.",
     StatefulSet: "Runs replicas that each keep their name.",

@@ -25,6 +25,8 @@ import { sshServer } from "../../sim/terminal/sshd";
 import { serveSsh } from "../../sim/terminal/programs/ssh-server";
 import { su, sudo, visudo } from "../../sim/terminal/programs/sudo";
 import { attachSession, failSession, runSession } from "../../sim/node/runtime/exec-session";
+import { PodCalls } from "../../scene/traffic/pod-calls";
+import { podCallAttribution } from "../../sim/cluster/traffic/call-counter";
 import { callUpstream } from "../../sim/node/runtime/programs/upstream";
 import { lazyRuntime } from "../../sim/node/runtime/lazy-runtime";
 import { containerSystem } from "../../sim/node/runtime/programs/shell/container-system";
@@ -73,4 +75,5 @@ lazyRuntime.provide({
   parseUrl,
   runSession,
 });
+podCallAttribution.provide((recorded) => new PodCalls(recorded));
 sshServer.provide(serveSsh);

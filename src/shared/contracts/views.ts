@@ -1,6 +1,6 @@
 /** The names of a cluster's views, as used in URLs, lessons and classes. */
 
-export const VIEWS = ["machines", "objects", "sequence"] as const;
+export const VIEWS = ["machines", "objects", "traffic", "sequence"] as const;
 export type ViewName = (typeof VIEWS)[number];
 
 /** The detail levels of the Sequence view. */
@@ -10,7 +10,7 @@ export type Depth = (typeof DEPTHS)[number];
 /** The state that two pages must share to show the same view. */
 export interface ViewState {
   readonly view: ViewName;
-  /** The namespace of the Objects view; null follows the selection or the caption. */
+  /** The namespace of the Objects and Traffic views; null follows the selection or the caption. */
   readonly namespace: string | null;
   /** The expanded workload in a namespace that has many. */
   readonly workload: string | null;
@@ -30,7 +30,7 @@ export const DEFAULT_VIEW: ViewState = {
   row: null,
 };
 
-/** Parses `objects`, `objects/NAMESPACE`, `sequence/DEPTH` or `sequence/DEPTH/ROOT`. */
+/** Parses `objects`, `objects/NAMESPACE`, `traffic/NAMESPACE`, `sequence/DEPTH` or `sequence/DEPTH/ROOT`. */
 export function viewOfPath(path: string): ViewState | undefined {
   const [name, detail, root = ""] = path.split("/");
   const view = VIEWS.find((candidate) => candidate === name);
@@ -41,7 +41,7 @@ export function viewOfPath(path: string): ViewState | undefined {
 }
 
 export function pathOfView({ view, namespace, depth, root }: ViewState): string {
-  if (view === "objects" && namespace !== null) return `${view}/${namespace}`;
+  if ((view === "objects" || view === "traffic") && namespace !== null) return `${view}/${namespace}`;
   if (view !== "sequence") return view;
   if (root !== null) return `${view}/${depth}/${root}`;
   return depth === DEFAULT_VIEW.depth ? view : `${view}/${depth}`;

@@ -17,6 +17,7 @@ import { slimFact } from "./facts";
 import { Installer } from "./bootstrap/installer";
 import { replayHistoryEntries, type ReplayLog } from "./history/replay-history";
 import { Machines } from "./machines/machines";
+import { CallCounter } from "./traffic/call-counter";
 import { Recorded } from "./recorded";
 import { missingStarts } from "./start-stop/start-order";
 import type { WorkstationResponse, StreamCall, StreamSink } from "./machines/workstation";
@@ -56,6 +57,7 @@ export class Cluster {
   readonly machines: Machines;
   /** The state stored in etcd, for read models. Components never see it. */
   readonly recorded: Recorded;
+  readonly callCounter: CallCounter;
   readonly #entries: HistoryEntry[] = [];
   readonly #checkpoints = new Checkpoints();
   readonly #responseListeners = new Map<string, (response: WorkstationResponse) => void>();
@@ -77,6 +79,7 @@ export class Cluster {
     this.kernel = new Kernel({ seed: config.seed, slimFact, ...options });
     this.kernel.tracer = () => this.tracer;
     this.recorded = new Recorded(this.kernel.network);
+    this.kernel.callObserver = this.callCounter = new CallCounter(this.recorded);
     this.machines = new Machines(this.kernel, config, this.recorded);
     this.calls = new ExternalCalls(this.machines.workstation, this.kernel);
     if (this.machines.restored === undefined) new Installer(this).begin();
@@ -148,6 +151,7 @@ export class Cluster {
     muteEvents(kernel, false);
     if (this.machines.restored !== undefined) yield* twinSettling.get()(this);
     this.#openedAt = kernel.now;
+    this.callCounter.clearFailures();
     this.#onOpen?.(this);
     this.#checkpoints.offer(kernel, this.recorded);
   }

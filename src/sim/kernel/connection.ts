@@ -52,6 +52,7 @@ export class Connection {
   /** Head of the intrusive list of in-flight exchanges, newest first. */
   #newest: Exchange | undefined;
   #active = 0;
+  #hasCarriedRequest = false;
   #state: State = "idle";
   #dial: Dial | undefined;
   #dialTimer: KernelEvent | undefined;
@@ -383,6 +384,7 @@ export class Connection {
     exchange.older = older;
     if (older !== undefined) older.newer = exchange;
     this.#newest = exchange;
+    this.#hasCarriedRequest = true;
     this.#active++;
   }
 
@@ -446,7 +448,7 @@ export class Connection {
     if (this.#state === "closed") return;
     const exchanges = this.#exchanges();
     this.#opened?.resolve(error);
-    this.#teardown();
+    this.#teardown(error);
     const { quiet } = this.#kernel.context;
     for (const x of exchanges) {
       // A failed heartbeat stays quiet. Any other failure does not.
@@ -458,7 +460,12 @@ export class Connection {
   }
 
   /** Closes the connection and unregisters it from the network and its processes. */
-  #teardown(): void {
+  #teardown(error: TransportError = "closed"): void {
+    if (!this.#hasCarriedRequest) {
+      const result: RpcResult =
+        this.#state === "open" ? { ok: true, value: undefined } : { ok: false, error };
+      this.#kernel.callObserver?.callEnded(this, result);
+    }
     this.observer?.onClose();
     this.#state = "closed";
     this.#endDial();

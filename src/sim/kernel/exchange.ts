@@ -209,6 +209,7 @@ export class Exchange {
   }
 
   #resolveResponse(result: RpcResult): void {
+    this.#kernel.callObserver?.callEnded(this.connection, result, this.request);
     if (this.call !== undefined) {
       this.call.answer = result;
       this.call.answeredAt = this.#kernel.now;

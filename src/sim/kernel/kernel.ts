@@ -1,5 +1,6 @@
 import { assert, AssertionError } from "../../shared/assert";
 import { FNV_PRIME, FNV_START, hex8, mixText } from "../../shared/encoding/hash";
+import type { CallObserver } from "./call-observer";
 import { EventQueue, KernelEvent } from "./event-queue";
 import { FaultLog } from "./fault-log";
 import { Future, type Waiter } from "./future";
@@ -78,6 +79,7 @@ export class Kernel {
   span: Span | undefined;
   /** Returns the request tracer, which may load lazily. */
   tracer: (() => Tracer) | undefined;
+  callObserver: CallObserver | undefined;
   /** Receives the gaps that processes report. It must not influence the run. */
   onModelGap: ((process: Process, gap: ModelGap) => void) | undefined;
   /**

@@ -27,6 +27,11 @@ export const DIAGRAMS: Readonly<Record<ViewName, DiagramDefinition>> = {
     key: "O",
     Component: lazyComponent(() => import("../stage/objects/objects").then((m) => m.Objects)),
   },
+  traffic: {
+    label: () => text.top.views.traffic,
+    key: "R",
+    Component: lazyComponent(() => import("../stage/traffic/traffic").then((m) => m.Traffic)),
+  },
   sequence: {
     label: () => text.top.views.sequence,
     key: "E",

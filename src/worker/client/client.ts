@@ -16,6 +16,7 @@ import type {
   InsideView,
   GapView,
   SequenceView,
+  TrafficView,
   ObjectsView,
   Inspection,
   LineEnd,
@@ -42,6 +43,7 @@ interface ReplyValues {
   readonly inside: InsideView | null;
   readonly "controller-status": ControllerStatus;
   readonly "controller-result": ControllerResult | undefined;
+  readonly traffic: TrafficView;
   readonly objects: ObjectsView | null;
   readonly sequence: SequenceView | null;
   readonly gap: GapView | null;

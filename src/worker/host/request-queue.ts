@@ -10,6 +10,7 @@ const QUERIES: ReadonlySet<RequestType> = new Set([
   "controller-status",
   "controller-result",
   "objects",
+  "traffic",
   "sequence",
   "gap",
   "unfinished",

@@ -38,6 +38,7 @@ function partsOfRequest(request: PageRequest): Parts {
       return ["inside"];
     case "gap":
     case "sequence":
+    case "traffic":
     case "objects":
       return ["diagrams"];
     case "shell":

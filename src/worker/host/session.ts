@@ -251,6 +251,7 @@ export class Session {
     unfinished: ({ line }) => this.#terminals.unfinished(line),
     inspect: ({ target, at, isBrief }) => inspector.get()(this.#requireCluster(), target, at, isBrief),
     objects: ({ query }) => diagrams.get().objectsOf(this.#requireCluster(), query),
+    traffic: ({ query }) => diagrams.get().trafficOf(this.#requireCluster(), query),
     sequence: ({ query }) => diagrams.get().sequenceOf(this.#requireCluster(), query, this.#publisher.marks),
     gap: ({ query }) =>
       diagrams.get().gapOf(this.#requireCluster(), query, this.#navigator.otherGap(query.other)),

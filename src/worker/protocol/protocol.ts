@@ -6,6 +6,7 @@
  * instead of queueing them.
  */
 import type { GapQuery } from "../../scene/gap/types";
+import type { TrafficQuery } from "../../scene/traffic/types";
 import type { ObjectsQuery } from "../../scene/objects/types";
 import type { SequenceQuery } from "../../scene/sequence/types";
 import type { SandboxMessage } from "./sandbox";
@@ -41,6 +42,7 @@ export type * from "../../scene/model/scene";
 export type * from "../../scene/model/timers";
 export type * from "../../scene/model/workloads";
 export type { Places };
+export type { TrafficView } from "../../scene/traffic/types";
 export type { ObjectsView } from "../../scene/objects/types";
 export type { SequenceView } from "../../scene/sequence/types";
 export type { GapView } from "../../scene/gap/types";
@@ -182,6 +184,7 @@ export type PageRequest =
       readonly isBrief?: boolean;
     }
   | { readonly t: "objects"; readonly query: ObjectsQuery }
+  | { readonly t: "traffic"; readonly query: TrafficQuery }
   | { readonly t: "sequence"; readonly query: SequenceQuery }
   | { readonly t: "gap"; readonly query: GapQuery }
   /** Queries a component's internals; null stops watching. */

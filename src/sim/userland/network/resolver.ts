@@ -108,11 +108,17 @@ function* resolveByDns(
   if (outside !== undefined) return ok({ name, address: outside, addresses: [outside] });
   for (const candidate of candidates(name, names.dns)) {
     const answer = yield* queryNameServers(process, { name: candidate }, names.dns.servers, end, name);
-    if (answer === undefined) return err("no-dns");
+    if (answer === undefined) {
+      process.kernel.callObserver?.lookupFailed(process, name, "no-dns");
+      return err("no-dns");
+    }
     const { addresses } = answer;
     const [address] = addresses;
-    if (address !== undefined) return ok({ name: candidate, address, addresses });
+    if (address === undefined) continue;
+    process.kernel.callObserver?.nameResolved(process, name, address);
+    return ok({ name: candidate, address, addresses });
   }
+  process.kernel.callObserver?.lookupFailed(process, name, "unknown-host");
   process.reportGap("host", name);
   return err("unknown-host");
 }

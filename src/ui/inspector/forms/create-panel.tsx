@@ -19,6 +19,7 @@ import { DeletedNote } from "./edit-form";
 import { applyValues } from "./fields";
 import { FieldsForm } from "./fields-form";
 import { textAt } from "./object-path";
+import { SampleApp } from "./sample-app";
 import "../inspector.css";
 
 const SECTIONS = [
@@ -202,7 +203,10 @@ export function CreatePanel({ kind, workload, opener }: LayerOf<"create">): Reac
       </div>
       <div className="min-h-0 flex-1 overflow-auto px-4 py-3 text-[12.5px]">
         {kind === undefined ? (
-          <KindList />
+          <>
+            <KindList />
+            <SampleApp />
+          </>
         ) : CREATE_FORMS[kind].workloadKinds ? (
           <WorkloadChoice key={kind} kind={kind} workload={workload} />
         ) : (

@@ -1,0 +1,102 @@
+/** Sums the call counters into one edge for each caller and target. */
+import type { TraceRequest } from "../../shared/contracts/request-trace";
+import { groupBy } from "../../shared/data/group-by";
+import { at, textIn } from "../../shared/data/record";
+import { compareText } from "../../shared/text/compare";
+import { isPodReady } from "../../sim/api/objects/meta";
+import { HISTORY_SECONDS, type CallSeries } from "../../sim/cluster/traffic/call-counter";
+import type { Catalog } from "./catalog";
+import type { TrafficEdge } from "./types";
+
+export const WINDOW_SECONDS = 10;
+/** The end of the window, which decides whether an edge still fails. */
+const LATEST_SECONDS = 3;
+/** An edge without calls stays this long, so that an outage or a slow client moves no card. */
+const IDLE_SECONDS = 600;
+/** The same for an edge to an unknown name, or one whose object was deleted. */
+const DANGLING_IDLE_SECONDS = 30;
+
+/** The calls in the whole seconds before `end`. The current second is left out, so the past reads as it did live. */
+function countOf(all: readonly CallSeries[], end: number, seconds: number): number {
+  let sum = 0;
+  for (const { counts, firstSecond, lastSecond } of all) {
+    const start = Math.max(end - seconds, firstSecond, lastSecond - HISTORY_SECONDS + 1);
+    for (let second = start; second < end && second <= lastSecond; second++)
+      sum += counts[second % HISTORY_SECONDS] ?? 0;
+  }
+  return sum;
+}
+
+/** Prefers the pod that made the call, because a fault may affect only that one. */
+function senderOf({ ends }: CallSeries, catalog: Catalog): string | undefined {
+  if (ends.pod === undefined) return ends.caller;
+  const running = catalog.pods.get(ends.caller)?.filter(({ status }) => status.phase === "Running") ?? [];
+  const names = (running.some(isPodReady) ? running.filter(isPodReady) : running).map(
+    ({ metadata }) => `${metadata.namespace}/${metadata.name}`,
+  );
+  return names.includes(ends.pod) ? ends.pod : names.sort(compareText)[0];
+}
+
+/** A call that failed early has no request, or not even a port. Those are taken from the edge's other calls. */
+function requestLike(
+  series: CallSeries,
+  others: readonly CallSeries[],
+  catalog: Catalog,
+): TraceRequest | undefined {
+  const from = senderOf(series, catalog);
+  if (from === undefined) return undefined;
+  const port =
+    series.port ||
+    (others.find((other) => other.port > 0)?.port ??
+      catalog.nodes.get(catalog.targetOf(series))?.ports?.[0] ??
+      80);
+  const { request, isTls } =
+    [series, ...others].find((other) => other.port === port && other.request) ?? series;
+  const { target } = series.ends;
+  const siteName = from === "users" ? textIn(at(request, "headers"), "host").replace(/:\d+$/, "") : "";
+  const host = siteName || (target.includes("/") ? series.ip : target);
+  // Other methods and protocols cannot be repeated safely, so only their connection is tested.
+  if (textIn(request, "method") !== "GET") return { from, url: `tcp://${host}:${port}` };
+  const origin = isTls ? `https://${host}:${port}` : `http://${host}${port === 80 ? "" : `:${port}`}`;
+  return { from, url: origin + textIn(request, "path") };
+}
+
+function edgeOf(all: readonly CallSeries[], catalog: Catalog, end: number): TrafficEdge | undefined {
+  const moreFrequent = (a: CallSeries, b: CallSeries, seconds: number): number =>
+    countOf([b], end, seconds) - countOf([a], end, seconds);
+  const ranked = all.toSorted(
+    (a, b) =>
+      moreFrequent(a, b, LATEST_SECONDS) ||
+      moreFrequent(a, b, WINDOW_SECONDS) ||
+      b.firstSecond - a.firstSecond ||
+      compareText(`${a.failure}`, `${b.failure}`),
+  );
+  const failures = ranked.filter((series) => series.failure && countOf([series], end, WINDOW_SECONDS) > 0);
+  const example = failures[0] ?? ranked[0];
+  if (example === undefined) return undefined;
+  const [from, to] = [example.ends.caller, catalog.targetOf(example)];
+  const total = countOf(all, end, WINDOW_SECONDS);
+  const idleLimit = catalog.nodes.has(from) && catalog.nodes.has(to) ? IDLE_SECONDS : DANGLING_IDLE_SECONDS;
+  if (total === 0 && countOf(all, end, idleLimit) === 0) return undefined;
+  const failed = countOf(failures, end, WINDOW_SECONDS);
+  const hasRecovered = countOf(failures, end, LATEST_SECONDS) === 0 && countOf(all, end, LATEST_SECONDS) > 0;
+  // Steady traffic that began within the window is averaged over its own duration.
+  const age = end - Math.min(...all.map(({ firstSecond }) => firstSecond));
+  return {
+    from,
+    to,
+    total,
+    failed,
+    perSecond: total / (total > age ? Math.min(age, WINDOW_SECONDS) : WINDOW_SECONDS),
+    failure: failures[0]?.failure,
+    state: total === 0 ? "idle" : failed === 0 ? "ok" : hasRecovered ? "recovered" : "failing",
+    request: requestLike(example, ranked, catalog),
+  };
+}
+
+export function edgesOf(series: Iterable<CallSeries>, catalog: Catalog, second: number): TrafficEdge[] {
+  const started = [...series].filter(({ firstSecond }) => firstSecond < second);
+  return [...groupBy(started, (one) => `${one.ends.caller} ${catalog.targetOf(one)}`)]
+    .sort(([a], [b]) => compareText(a, b))
+    .flatMap(([, all]) => edgeOf(all, catalog, second) ?? []);
+}
