@@ -61,6 +61,12 @@ function requestLike(
   return { from, url: origin + textIn(request, "path") };
 }
 
+/** How far a failed call came: to the lookup, the connection, the server, or a response. */
+function stageOf({ failure }: CallSeries): number {
+  if (failure === "no-dns") return 0;
+  return typeof failure === "number" ? 3 : failure === "timeout" ? 2 : 1;
+}
+
 function edgeOf(all: readonly CallSeries[], catalog: Catalog, end: number): TrafficEdge | undefined {
   const moreFrequent = (a: CallSeries, b: CallSeries, seconds: number): number =>
     countOf([b], end, seconds) - countOf([a], end, seconds);
@@ -72,6 +78,9 @@ function edgeOf(all: readonly CallSeries[], catalog: Catalog, end: number): Traf
       compareText(`${a.failure}`, `${b.failure}`),
   );
   const failures = ranked.filter((series) => series.failure && countOf([series], end, WINDOW_SECONDS) > 0);
+  // If no call gets through, the one that came furthest shows the fault that none can avoid.
+  if (countOf(failures, end, LATEST_SECONDS) === countOf(all, end, LATEST_SECONDS))
+    failures.sort((a, b) => stageOf(b) - stageOf(a));
   const example = failures[0] ?? ranked[0];
   if (example === undefined) return undefined;
   const [from, to] = [example.ends.caller, catalog.targetOf(example)];

@@ -35,7 +35,7 @@ export interface TrafficEdge {
   readonly total: number;
   readonly failed: number;
   readonly perSecond: number;
-  /** The most frequent failure, preferring the latest seconds. */
+  /** The most frequent recent failure or, if all calls fail, that of the calls that came furthest. */
   readonly failure?: CallFailure | undefined;
   /** `affected`: it fails, and so do the target's own calls. `recovered`: its latest calls all succeeded. */
   readonly state: "idle" | "ok" | "recovered" | "affected" | "failing";
