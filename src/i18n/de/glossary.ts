@@ -46,6 +46,11 @@ export const glossary: Glossary = {
       "Verbindet den Cluster mit der API seiner Cloud. Er bestellt dort Load Balancer und merkt, wenn die Cloud " +
       "eine Maschine nicht mehr hat.",
   },
+  clusterIp: {
+    name: "ClusterIP",
+    as: "ClusterIP|Cluster-IP",
+    says: "Der Standardtyp eines Service. Er gibt dem Service eine virtuelle IP-Adresse, seine Cluster-IP.",
+  },
   commit: {
     name: "Commit",
     says: "Was in etcd geschrieben wird, gilt erst, wenn die Mehrheit der Mitglieder es auf der Festplatte hat.",
@@ -154,6 +159,11 @@ export const glossary: Glossary = {
       "Wo Anfragen von außen hereinkommen. Seine Routen sagen, zu welchen Services sie gehen; ein Controller setzt " +
       "das um.",
   },
+  headless: {
+    name: "Headless Service",
+    as: "Headless Service|headless",
+    says: "Ein Service, dessen clusterIP None ist: Er hat keine virtuelle IP-Adresse. StatefulSets verwenden einen.",
+  },
   heartbeat: {
     name: "Heartbeat",
     as: "Heartbeat|Lebenszeichen",
@@ -233,6 +243,11 @@ export const glossary: Glossary = {
     name: "Node",
     says: "Eine echte oder virtuelle Maschine des Clusters, auf der Pods laufen können. Master und Worker sind Nodes.",
   },
+  nodePort: {
+    name: "NodePort",
+    as: "NodePort|Node-Port",
+    says: "Ein Service-Typ, der auch über einen Port an den Adressen der Nodes erreichbar ist, standardmäßig zwischen 30000 und 32767.",
+  },
   owner: {
     name: "Besitzer",
     says: "Das Objekt, zu dem ein anderes gehört (Owner). Ein Deployment besitzt ReplicaSets, und diese ihre Pods.",
@@ -246,6 +261,10 @@ export const glossary: Glossary = {
   podDisruptionBudget: {
     name: "PodDisruptionBudget",
     says: "Sagt, wie viele Pods verfügbar bleiben müssen, während Nodes geleert werden.",
+  },
+  portForward: {
+    name: "port-forward",
+    says: "Ein kubectl-Befehl, der einen Port deines Rechners mit einer Anwendung im Cluster verbindet, solange er läuft.",
   },
   probe: {
     name: "Probe",
@@ -340,6 +359,10 @@ export const glossary: Glossary = {
   taint: {
     name: "Taint",
     says: "Ein Kennzeichen an einem Node, das Pods fernhält. Nur solche, die es tolerieren, kommen dorthin.",
+  },
+  targetPort: {
+    name: "targetPort",
+    says: "Der Port eines Pods, an den ein Service weiterleitet: eine Zahl oder der Name eines Container-Ports.",
   },
   term: {
     name: "Term",

@@ -37,6 +37,14 @@ export const recap: typeof english = {
       "Daten überleben den Pod nur auf einem dauerhaften Volume.",
       "Replicas, Probes und Budgets helfen gegen verschiedene Ausfälle.",
     ],
+    Networking: [
+      "Clients rufen den port auf. Pods lauschen am targetPort.",
+      "NodePort baut auf ClusterIP auf, LoadBalancer auf NodePort.",
+      "Ein Headless Service liefert Pod-IPs.",
+      "Ein Ingress leitet nach Host und Pfad weiter.",
+      "port-forward umgeht die Regeln des Service.",
+      "Verfolge einen Fehler bis zur letzten Station.",
+    ],
     "Extend Kubernetes": [
       "Eine CustomResourceDefinition fügt eine Art hinzu.",
       "Der API-Server prüft und speichert ihre Objekte nur.",

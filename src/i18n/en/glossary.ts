@@ -54,6 +54,11 @@ export const glossary = {
       "Connects the cluster to the API of its cloud. It orders load balancers there, and notices machines that " +
       "the cloud no longer has.",
   },
+  clusterIp: {
+    name: "ClusterIP",
+    as: "ClusterIP|cluster IP",
+    says: "The default type of a Service. It gives the Service a virtual IP address, its cluster IP.",
+  },
   commit: {
     name: "commit",
     as: "commit|committed",
@@ -150,6 +155,11 @@ export const glossary = {
     name: "Gateway",
     says: "A door for requests from outside. Its routes say which Services they go to. A controller makes it work.",
   },
+  headless: {
+    name: "headless Service",
+    as: "headless Service|headless",
+    says: "A Service whose clusterIP is None, so it has no virtual IP address. StatefulSets use one.",
+  },
   heartbeat: {
     name: "heartbeat",
     says:
@@ -223,6 +233,11 @@ export const glossary = {
     name: "node",
     says: "A machine of the cluster, real or virtual, that can run pods. Masters and workers are nodes.",
   },
+  nodePort: {
+    name: "NodePort",
+    as: "NodePort|node port",
+    says: "A type of Service that is also reachable at a port of the nodes' own addresses, by default between 30000 and 32767.",
+  },
   owner: {
     name: "owner",
     says: "The object that another one belongs to. A Deployment owns its ReplicaSets, and they own their pods.",
@@ -236,6 +251,10 @@ export const glossary = {
   podDisruptionBudget: {
     name: "PodDisruptionBudget",
     says: "Says how many pods must stay available while nodes are drained.",
+  },
+  portForward: {
+    name: "port-forward",
+    says: "A kubectl command that connects a port on your computer to an application in the cluster, for as long as the command runs.",
   },
   probe: {
     name: "probe",
@@ -324,6 +343,10 @@ export const glossary = {
   taint: {
     name: "taint",
     says: "A mark on a node that keeps pods away. Only those that tolerate it are placed there.",
+  },
+  targetPort: {
+    name: "targetPort",
+    says: "The port of a pod to which a Service forwards traffic: a number, or the name of a container port.",
   },
   term: {
     name: "term",

@@ -33,6 +33,10 @@ export const lessons = {
     "services and networking": "Services and networking · 20 %",
     "workloads and scheduling": "Workloads and scheduling · 15 %",
     storage: "Storage · 10 %",
+    services: "Services",
+    dns: "DNS",
+    "external access": "External access",
+    "policies and failures": "Policies and failures",
   } as Readonly<Record<string, string>>,
   minutes: (count: number) => `${count} min`,
   /** Of a course on paper; `time` as 1:05. */

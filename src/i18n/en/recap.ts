@@ -36,6 +36,14 @@ export const recap = {
       "Data outlives a pod only on a persistent volume.",
       "Replicas, probes and budgets each help against different failures.",
     ],
+    Networking: [
+      "Clients call a Service's port. Pods listen on its targetPort.",
+      "NodePort builds on ClusterIP, and LoadBalancer on NodePort.",
+      "A headless Service resolves to pod IPs.",
+      "An Ingress routes by host and path.",
+      "port-forward bypasses the Service's rules.",
+      "Follow a failed request to its last hop.",
+    ],
     "Extend Kubernetes": [
       "A CustomResourceDefinition adds a kind.",
       "The API server only checks and saves its objects.",

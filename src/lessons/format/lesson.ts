@@ -65,7 +65,7 @@ export interface Step {
   /** The stage's initial focus: a row of machines, the inside of a component, or another view. */
   readonly show: HighlightedRow | undefined;
   readonly inside: InsidePlace | undefined;
-  readonly view: ViewState | "gap" | undefined;
+  readonly view: ViewState | "gap" | "request" | undefined;
   /** Applied when the step begins. */
   readonly setup: readonly Move[];
   /** The introduction, shown from the start. */

@@ -8,6 +8,7 @@ import {
   VERY_SLOW_DISK,
   type FaultName,
 } from "../../shared/contracts/faults";
+import { THREE_TIER_MANIFEST, THREE_TIER_PATH } from "../../shared/kubernetes/three-tier";
 import type { Command } from "../../worker/protocol/protocol";
 import { readCondition, readValue, type Condition, type Value } from "./condition";
 import { nearest } from "./nearest";
@@ -27,6 +28,7 @@ export type Move =
 type CommandFactory = (first: string, second: string) => Command;
 
 const HOST = String.raw`([\w{}-]+)`;
+const REQUEST_URL = String.raw`((?:https?|tcp)://\S*)`;
 
 const scale: CommandFactory = (name, replicas) => ({
   type: "http",
@@ -55,6 +57,11 @@ const sendRequest: CommandFactory = (service, host) => ({
   service: service || "web",
   host: host || "worker-1",
 });
+
+const traceRequest: CommandFactory = (from, url) => ({ type: "trace-request", from, url });
+
+const traceFromPod: CommandFactory = (pod, url) =>
+  traceRequest(pod.includes("/") ? pod : `default/${pod}`, url);
 
 /** Patterns that start and end each fault. The process patterns come before the machine patterns. */
 const FAULTS: readonly (readonly [FaultName, on: string, off?: string])[] = [
@@ -113,6 +120,12 @@ const STAGE_ACTIONS: readonly (readonly [string, CommandFactory])[] = [
   [String.raw`scale ${HOST} to (\d+)`, scale],
   [`bind ${HOST} to ${HOST}`, bind],
   [`send one request(?: to ${HOST})?(?: on ${HOST})?`, sendRequest],
+  [`send a request from ${HOST} to ${REQUEST_URL}`, traceRequest],
+  [String.raw`send a request from pod ([\w{}./-]+) to ${REQUEST_URL}`, traceFromPod],
+  [
+    String.raw`write three-tier\.yaml`,
+    () => ({ type: "write-file", path: THREE_TIER_PATH, text: THREE_TIER_MANIFEST }),
+  ],
 ];
 const PATTERNS = STAGE_ACTIONS.map(([pattern, make]) => ({ pattern: new RegExp(`^${pattern}$`), make }));
 

@@ -39,13 +39,31 @@ export const PROPERTIES = {
     /** Whether the machine has a Node object. */
     registered: "yes or no",
     taints: "text",
+    ip: "text",
     schedulable: "yes or no",
     /** Excludes system pods. */
     pods: "number",
   },
   /** One instance, such as `worker-1/kubelet`, or all instances, such as `kube-proxy`. */
   component: { running: "yes or no", role: "text" },
-  service: { endpoints: "number", address: "text" },
+  service: { endpoints: "number", address: "text", type: "text", clusterIP: "text", nodePort: "number" },
+  /** The newest traced request that has ended since the step began. */
+  request: {
+    count: "number",
+    ok: "yes or no",
+    status: "number",
+    cause: "text",
+    from: "text",
+    url: "text",
+    /** The kinds of its hops, such as `dns, service, pod`. */
+    hops: "text",
+    /** The Services on its path. */
+    services: "text",
+    /** The field that the first Service rule matched: `clusterIP`, `nodePort` or `externalIP`. */
+    via: "text",
+    /** The first pod that received it, apart from an ingress controller. */
+    pod: "text",
+  },
   users: { ok: "number", rate: "number" },
   etcd: {
     members: "number",
@@ -112,6 +130,8 @@ export function nearestProperty(name: string, property: string): string {
 export function subjectsOf(kind: string | undefined, name: string): readonly Subject[] {
   if (kind !== undefined) return isSubject(kind) && hasName(kind) ? [kind] : [];
   if (name === "you") return [name, "workload"];
+  // Both have the property `pod`, so a workload of this name takes precedence.
+  if (name === "request") return ["workload", name];
   if (isSubject(name) && !hasName(name)) return [name];
   if (/^(?:master|worker)-\d+$/.test(name)) return ["machine"];
   return name.startsWith("{") ? ["pod", "machine", "workload"] : ["workload"];

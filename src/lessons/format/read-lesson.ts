@@ -116,11 +116,11 @@ function readShowDirective(step: Draft, { text, line }: Part, findings: ProblemC
   if (input === undefined) return text;
   step.show = HIGHLIGHTED_ROWS.find((candidate) => candidate === input);
   step.inside = readInside(input);
-  step.view = input === "gap" ? input : viewOfPath(input);
+  step.view = input === "gap" || input === "request" ? input : viewOfPath(input);
   if ((step.show ?? step.inside ?? step.view) === undefined) {
     const isInside = /^inside\b/i.test(input);
     const takes = (
-      isInside ? [...INSIDE_NAMES.keys()] : [...HIGHLIGHTED_ROWS, ...VIEWS, "gap", "inside …"]
+      isInside ? [...INSIDE_NAMES.keys()] : [...HIGHLIGHTED_ROWS, ...VIEWS, "gap", "request", "inside …"]
     ).join(", ");
     findings.add(line, "wrong-field", { field: isInside ? "show: inside" : "show", takes });
   }

@@ -1,4 +1,5 @@
 /** Reads the properties used by lesson conditions from a scene. */
+import type { RequestTrace } from "../../shared/contracts/request-trace";
 import { isMouseSession } from "../../shared/contracts/shell-sessions";
 import { own } from "../../shared/data/own";
 import type {
@@ -114,6 +115,7 @@ const MACHINE: Kind<"machine", HostView> = {
     status: ({ node }) => node?.word,
     registered: ({ node }) => Boolean(node),
     taints: ({ node }) => node?.taints.join(", "),
+    ip: ({ ip }) => ip,
     schedulable: ({ node }) => node?.schedulable ?? false,
     pods: ({ id }, { scene }) =>
       Object.values(scene.pods).filter((pod) => pod.node === id && !pod.system).length,
@@ -136,6 +138,47 @@ const SERVICE: Kind<"service", ServiceView> = {
   read: {
     endpoints: ({ readyEndpoints }) => readyEndpoints,
     address: ({ external }) => external.join(", "),
+    type: ({ type }) => type,
+    clusterIP: ({ clusterIP }) => clusterIP,
+    // `ports` has the format of kubectl's column: `80:30080/TCP`.
+    nodePort: ({ ports }) => Number(/:(\d+)/.exec(ports)?.[1]) || undefined,
+  },
+};
+
+const requestCount = ({ scene, begin }: ReadContext): number =>
+  Math.max(0, (scene.lastTrace?.id ?? 0) - (begin.lastTrace?.id ?? 0));
+
+/** Checks ignore requests of earlier steps. `before` and moves read a single scene, and see its newest request. */
+const ofTrace =
+  <T>(read: (trace: RequestTrace) => T) =>
+  (_: object, context: ReadContext): T | undefined => {
+    const { scene, begin } = context;
+    return scene.lastTrace && (scene === begin || requestCount(context) > 0)
+      ? read(scene.lastTrace)
+      : undefined;
+  };
+
+const withoutDefaultNamespace = (id: string): string => id.replace(/^default\//, "");
+
+const REQUEST: Kind<"request", object> = {
+  find: one,
+  read: {
+    count: (_, context) => requestCount(context),
+    ok: ofTrace(({ ok }) => ok),
+    status: ofTrace(({ status }) => status),
+    cause: ofTrace(({ cause }) => cause ?? "none"),
+    from: ofTrace(({ from }) => withoutDefaultNamespace(from)),
+    url: ofTrace(({ url }) => url),
+    hops: ofTrace(({ hops }) => hops.map(({ kind }) => kind).join(", ")),
+    services: ofTrace(({ hops }) => {
+      const ids = hops.flatMap((hop) => ("service" in hop ? (hop.service ?? []) : []));
+      return [...new Set(ids)].map(withoutDefaultNamespace).join(", ");
+    }),
+    via: ofTrace(({ hops }) => hops.find((hop) => hop.kind === "service")?.via),
+    pod: ofTrace(({ hops }) => {
+      const pod = hops.find((hop) => hop.kind === "pod")?.pod;
+      return pod && withoutDefaultNamespace(pod);
+    }),
   },
 };
 
@@ -219,6 +262,7 @@ const KINDS: Readonly<Record<Subject, AnyKind>> = {
   machine: MACHINE,
   component: COMPONENT,
   service: SERVICE,
+  request: REQUEST,
   users: USERS,
   etcd: ETCD,
   scheduler: SCHEDULER,

@@ -28,6 +28,9 @@ const ALTERNATIVE_FIXES: Readonly<Record<string, string>> = {
     wait until policy/gate.believed is 1
     $ kubectl create -f gate.yaml && kubectl rollout restart deployment web`,
   56: `$ ssh master-1 'sudo kill $(pidof dd)'\n${SCALE}`,
+  65: "$ kubectl apply -f three-tier.yaml",
+  66: `$ kubectl patch networkpolicy api-egress --type=json -p '[{"op":"add","path":"/spec/egress/-","value":{"to":[{"namespaceSelector":{}}]}}]'`,
+  67: "$ kubectl -n kube-system rollout restart daemonset kube-proxy",
 };
 
 it("has an alternative fix for each incident", () => {
@@ -41,7 +44,9 @@ describe.each(incidents)("$file", ({ file, lesson }) => {
   it("does not reveal its cause at the start", () => {
     const { title, subject, cures } = lesson;
     const shown = [file, title, subject, cures, step.see, step.task, ...step.checks.map(({ text }) => text)];
-    expect(shown.join(" ")).not.toMatch(/budget|disk|runtime|containerd|certificate|webhook|etcd/i);
+    expect(shown.join(" ")).not.toMatch(
+      /budget|disk|runtime|containerd|certificate|webhook|etcd|port\b|dns|policy|proxy/i,
+    );
   });
 
   it.each([{ text: "doing nothing", moves: [] }, ...step.wrongWays])(

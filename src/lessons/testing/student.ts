@@ -93,8 +93,10 @@ export class Student {
         return;
       }
       case "done": {
-        const done = this.#cluster.apply(commandOf(withNames(move.text, this.#names))!);
+        const command = commandOf(withNames(move.text, this.#names))!;
+        const done = this.#cluster.apply(command);
         if (!done.ok) throw new Error(done.error);
+        if (command.type === "trace-request") this.#cluster.tracer.finishCommand();
         return;
       }
       case "wait":

@@ -6,7 +6,7 @@ import { addName, holds, valueOf, withNames, type Names } from "../../lessons/ju
 import type { Command } from "../../worker/protocol/protocol";
 import { currentScene, useCluster } from "../store/cluster-store";
 import { fromSnapshot, type MutableScene } from "../store/indexed-scene";
-import { send } from "../store/session-transport";
+import { send, traceRequest } from "../store/session-transport";
 import { cachedOutputOf, typeLine } from "./lesson-shell";
 
 export const SECOND = 1_000_000;
@@ -112,9 +112,12 @@ export async function runMoves(
   return { names, mishaps };
 }
 
-/** Runs a command and returns its error message, or undefined on success. */
+/** Runs a command and returns its error message, or undefined on success. A traced request runs until it ends. */
 const tryCommand = (command: Command): Promise<string | undefined> =>
-  send({ t: "command", command }, "lesson").then(
+  (command.type === "trace-request"
+    ? traceRequest(command, "lesson")
+    : send({ t: "command", command }, "lesson")
+  ).then(
     () => undefined,
     (error: unknown) => (error instanceof Error ? error.message : String(error)),
   );

@@ -35,7 +35,7 @@ import { currentStepOf, dispatch, selectCourse, usePlayer } from "./player-state
 import { markLessonsDone, saveLessonPosition, useProgress } from "./progress";
 import { LessonNavigator } from "./lesson-navigator";
 import { lessonsOf, positionInCourse, type CatalogLesson } from "./catalog";
-import { resetView, showViewOf } from "./step-view";
+import { resetView, showRequestOf, showViewOf } from "./step-view";
 import type { StepWatch } from "./step-watch";
 
 const { getState: get } = usePlayer;
@@ -209,6 +209,14 @@ function syncPlayback(): void {
   else resumeClock();
 }
 
+/** The tour opens after the pause, because on closing it restores the clock that it found. */
+function pauseAtGoal(): void {
+  const ownGeneration = generation;
+  pauseUntilAction(() => {
+    if (generation === ownGeneration) showRequestOf(currentStepOf(get()));
+  });
+}
+
 function beginWork(): void {
   openTerminalForTask(currentStepOf(get()));
   if (!showFaultPollResults()) syncPlayback();
@@ -265,7 +273,7 @@ async function runSolution(skipsWait: boolean): Promise<void> {
     if (isCurrent()) dispatch({ type: "demo-finished", mishaps: nav.failures });
   }
   if (!isCurrent()) return;
-  if (get().phase === "why") pauseUntilAction();
+  if (get().phase === "why") pauseAtGoal();
   else await send({ t: "play" });
 }
 
@@ -397,7 +405,7 @@ const showableMistake = (
 function onSolved({ id, lesson }: CatalogLesson): void {
   explainedAt = performance.now();
   // A demonstration's remaining commands need the clock, so it pauses when they end.
-  if (!get().showing) pauseUntilAction();
+  if (!get().showing) pauseAtGoal();
   endFastForward();
   if (get().step < lesson.steps.length - 1) return;
   markLessonsDone(id);

@@ -9,11 +9,12 @@ import { SECOND } from "./moves";
 const RESPONSE_TIMEOUT = 2 * SECOND;
 
 /** Errors are ignored: a cluster that is being replaced needs no clock control. */
-const control = (request: PageRequest): void => void send(request).catch(() => undefined);
+const control = (request: PageRequest, onDone?: () => void): void =>
+  void send(request).then(onDone, () => undefined);
 
 /** Pauses until the learner's next action. */
-export const pauseUntilAction = (): void =>
-  control({ t: "pause", untilAction: true, drain: RESPONSE_TIMEOUT });
+export const pauseUntilAction = (onPaused?: () => void): void =>
+  control({ t: "pause", untilAction: true, drain: RESPONSE_TIMEOUT }, onPaused);
 
 export const resumeClock = (): void => control({ t: "play" });
 

@@ -20,6 +20,8 @@ export function formatConditionProgress(condition: Condition, sight: CheckContex
   // Command output is a table or a yes/no, neither of which shows progress.
   if (left.kind === "line" || holds(condition, sight)) return "";
   if (left.kind === "read" && ["typed", "role", "taints"].includes(left.property)) return "";
+  // The tour shows the result of a request.
+  if (left.kind === "read" && left.subjects.includes("request")) return "";
   const value = valueOf(left, sight);
   const isNoneOfOne = value === 0 && right.kind === "plain" && right.value === 1;
   return typeof value === "boolean" || isNoneOfOne ? "" : formatConditionValue(value, left);
