@@ -61,6 +61,7 @@ function examples(now: number): Examples {
     complete: [{ t: "complete", session: "1", text: "l", width: 80 }],
     unfinished: [{ t: "unfinished", line: "ls |" }],
     objects: [{ t: "objects", query: {} }],
+    traffic: [{ t: "traffic", query: {} }],
     sequence: [{ t: "sequence", query: {} }],
     gap: [{ t: "gap", query: {} }],
     "controller-status": [{ t: "controller-status" }],

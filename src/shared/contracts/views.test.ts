@@ -1,10 +1,15 @@
 import { expect, it } from "vitest";
 import { pathOfView, viewOfPath } from "./views";
 
-it.each(["machines", "objects", "objects/shop", "sequence", "sequence/writes", "sequence/decisions/12"])(
-  "round-trips the path %s",
-  (path) => expect(pathOfView(viewOfPath(path)!)).toBe(path),
-);
+it.each([
+  "machines",
+  "objects",
+  "objects/shop",
+  "traffic/shop",
+  "sequence",
+  "sequence/writes",
+  "sequence/decisions/12",
+])("round-trips the path %s", (path) => expect(pathOfView(viewOfPath(path)!)).toBe(path));
 
 it.each(["", "pods", "sequence/all", "constructor"])("rejects the path %j", (path) =>
   expect(viewOfPath(path)).toBeUndefined(),

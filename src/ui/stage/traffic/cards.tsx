@@ -4,19 +4,23 @@ import { useShallow } from "zustand/shallow";
 import { objectsMessages } from "../../../i18n/objects";
 import { trafficMessages } from "../../../i18n/traffic";
 import type { TrafficNode } from "../../../scene/traffic/types";
-import { sceneOf, useCluster } from "../../store/cluster-store";
+import { compareText } from "../../../shared/text/compare";
+import { useCluster } from "../../store/cluster-store";
 import { entityMark } from "../../store/entity-mark";
 import { useNavigation } from "../../store/navigation";
 import { PodCell } from "../pods/pod-cell";
 import { useSelectedOf, useTruth } from "../use-scene";
 import { detailOf } from "./labels";
+import { hasLongServiceName } from "./layout";
 import { isServing, podsOfWorkload } from "./workload-pods";
 
 const POD_ROWS = 3;
 const POD_NAME_CHARS = 13;
 
 function Pods({ workload }: { readonly workload: string }): ReactNode {
-  const pods = useCluster(useShallow((state) => podsOfWorkload(sceneOf(state)?.pods, workload)));
+  const pods = useCluster(useShallow((state) => podsOfWorkload(state, workload))).toSorted((a, b) =>
+    compareText(a.name, b.name),
+  );
   const truth = useTruth();
   const selected = useSelectedOf("pod");
   const shown =
@@ -59,8 +63,9 @@ export function Card({ node, name, isFailing, style }: CardProps): ReactNode {
   const heading = (
     <>
       {publishes.length > 0 && <b>{publishes.join(", ")}</b>}
+      {hasLongServiceName(node) && <span>Service</span>}
       <span>
-        {role === "service" && "Service "}
+        {role === "service" && !hasLongServiceName(node) && "Service "}
         <b>{name}</b>
       </span>
       {detail !== "" && <small>{detail}</small>}

@@ -1,10 +1,9 @@
 /** States whether calls fail, and names the deepest failing call. */
 import type { ReactNode } from "react";
 import { trafficMessages } from "../../../i18n/traffic";
-import type { Scene } from "../../../scene/model/scene";
 import type { TrafficEdge, TrafficView } from "../../../scene/traffic/types";
 import { Button } from "../../components/button";
-import { sceneOf, useCluster } from "../../store/cluster-store";
+import { sceneOf, useCluster, type ClusterState } from "../../store/cluster-store";
 import { followEdge } from "./graph";
 import { nameOf } from "./labels";
 import { podsOfWorkload } from "./workload-pods";
@@ -27,13 +26,13 @@ function headlineOf(view: TrafficView): string {
 }
 
 /** A fact about the target's pods that bears on the failure, or "". */
-function targetStateOf(view: TrafficView, { to, failure }: TrafficEdge, scene: Scene): string {
+function targetStateOf(view: TrafficView, { to, failure }: TrafficEdge, state: ClusterState): string {
   const words = trafficMessages();
   const node = view.nodes.find(({ id }) => id === to);
   if (node === undefined || node.role === "address" || failure === "no-dns") return "";
   const name = nameOf(view, to);
-  const pods = (node.selects ?? [to]).flatMap((id) => podsOfWorkload(scene.pods, id));
-  const stranded = pods.find((pod) => scene.hosts[pod.node]?.powered === false);
+  const pods = (node.selects ?? [to]).flatMap((id) => podsOfWorkload(state, id));
+  const stranded = pods.find((pod) => sceneOf(state)?.hosts[pod.node]?.powered === false);
   if (stranded) return words.nodeOff(stranded.shortName, stranded.node);
   const ready = pods.filter(({ believedReady }) => believedReady).length;
   return pods.length === 0 ? words.hasNoPods(name) : words.readyPods(name, ready, pods.length);
@@ -42,10 +41,7 @@ function targetStateOf(view: TrafficView, { to, failure }: TrafficEdge, scene: S
 export function Headline({ view }: { readonly view: TrafficView }): ReactNode {
   const words = trafficMessages();
   const cause = view.failureChain.at(-1);
-  const detail = useCluster((state) => {
-    const scene = sceneOf(state);
-    return cause && scene ? targetStateOf(view, cause, scene) : "";
-  });
+  const detail = useCluster((state) => (cause ? targetStateOf(view, cause, state) : ""));
   return (
     <div className="traffic-headline" data-failing={cause && true}>
       <output>{headlineOf(view)}</output>

@@ -3,10 +3,10 @@ import type { TrafficEdge, TrafficNode, TrafficView } from "../../../scene/traff
 import { groupBy } from "../../../shared/data/group-by";
 
 const CARD_WIDTH = 10;
-const USERS_WIDTH = 3.6;
+const USERS_WIDTH = 4;
 const HEIGHTS = { users: 3.4, address: 3.4, service: 3.4, workload: 9.6 } as const;
 const LINE_HEIGHT = 1.25;
-const LABEL_WIDTH = 6;
+const LABEL_WIDTH = 6.4;
 /** Each incoming edge has a slot for its label: one line above the arrow, and up to two below. */
 const SLOT_HEIGHT = 4;
 const STACK_GAP = 1.6;
@@ -17,6 +17,10 @@ const STUB = 0.5;
 /** The room for slanted edges, after a column with several callers. */
 const CROSSING_WIDTH = 3;
 const UNCONNECTED_PER_ROW = 4;
+
+/** Such a name does not fit beside the word "Service", and gets its own line. */
+export const hasLongServiceName = ({ role, name }: TrafficNode): boolean =>
+  role === "service" && name.length > 9;
 
 export interface Box {
   readonly x: number;
@@ -122,9 +126,11 @@ export function layOut({ nodes, edges }: Pick<TrafficView, "nodes" | "edges">): 
     let bottom = rowTop;
     for (const [column, stack = []] of row.entries()) {
       let y = rowTop;
-      for (const { id, role, publishes = [] } of stack) {
+      for (const node of stack) {
+        const { id, role, publishes = [] } = node;
+        const extraLines = Number(publishes.length > 0) + Number(hasLongServiceName(node));
         const slots = HEIGHTS.service + ((incoming.get(id)?.length ?? 0) - 1) * SLOT_HEIGHT;
-        const height = Math.max(HEIGHTS[role] + (publishes.length > 0 ? LINE_HEIGHT : 0), slots);
+        const height = Math.max(HEIGHTS[role] + extraLines * LINE_HEIGHT, slots);
         places.set(id, { x: xOf(column), y, width: widthOf(stack), height, column, rowTop });
         bottom = Math.max(bottom, y + height);
         y += height + STACK_GAP;

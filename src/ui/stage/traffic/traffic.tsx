@@ -61,10 +61,10 @@ export function Traffic({ small }: { readonly small: boolean }): ReactNode {
         {view.omitted > 0 && <span>{words.omitted(view.omitted)}</span>}
       </div>
       {view.nodes.length > 0 ? (
-        <>
+        <div className="traffic-body">
           <Headline view={view} />
           <Graph key={view.namespace} view={view} small={small} />
-        </>
+        </div>
       ) : (
         <p className="objects-note">{view.forgotten ? words.forgotten : words.empty}</p>
       )}

@@ -1,24 +1,17 @@
 /** Looks up a workload's pods in the displayed scene. */
 import type { PodView } from "../../../scene/model/pods";
 import { groupBy } from "../../../shared/data/group-by";
-import { compareText } from "../../../shared/text/compare";
+import { sceneOf, type ClusterState } from "../../store/cluster-store";
 
-type Pods = Readonly<Record<string, PodView>>;
-
-const indexes = new WeakMap<Pods, ReadonlyMap<string, readonly PodView[]>>();
+/** Keyed by the state, because the scene's records are updated in place. */
+const indexes = new WeakMap<ClusterState, ReadonlyMap<string, readonly PodView[]>>();
 
 export const isServing = (pod: PodView): boolean =>
   pod.look === "ready" && pod.actual === "ready" && !pod.unresponsive;
 
-/** Sorted by name. */
-export function podsOfWorkload(pods: Pods | undefined, id: string): readonly PodView[] {
-  if (pods === undefined) return [];
+export function podsOfWorkload(state: ClusterState, id: string): readonly PodView[] {
   const index =
-    indexes.get(pods) ??
-    groupBy(
-      Object.values(pods).sort((a, b) => compareText(a.name, b.name)),
-      ({ workload }) => workload,
-    );
-  indexes.set(pods, index);
+    indexes.get(state) ?? groupBy(Object.values(sceneOf(state)?.pods ?? {}), ({ workload }) => workload);
+  indexes.set(state, index);
   return index.get(id) ?? [];
 }

@@ -1,12 +1,13 @@
+/** Tests the Traffic view's read model, which needs the images of Redis and ingress-nginx. */
 import { describe, expect, it } from "vitest";
-import { THREE_TIER_MANIFEST } from "../../shared/kubernetes/three-tier";
-import { Cluster } from "../../sim/cluster/cluster";
-import { MAX_SERIES } from "../../sim/cluster/traffic/call-counter";
-import { SECOND } from "../../sim/kernel/time";
-import { ClusterHarness } from "../../sim/testing/cluster-harness";
-import { Operator } from "../../sim/testing/operator";
-import { trafficOf } from "./traffic";
-import type { TrafficEdge, TrafficView } from "./types";
+import { THREE_TIER_MANIFEST } from "../shared/kubernetes/three-tier";
+import { Cluster } from "../sim/cluster/cluster";
+import { MAX_SERIES } from "../sim/cluster/traffic/call-counter";
+import { SECOND } from "../sim/kernel/time";
+import { ClusterHarness } from "../sim/testing/cluster-harness";
+import { Operator } from "../sim/testing/operator";
+import { trafficOf } from "../scene/traffic/traffic";
+import type { TrafficEdge, TrafficView } from "../scene/traffic/types";
 
 const INGRESS_NGINX =
   "https://raw.githubusercontent.com/kubernetes/ingress-nginx/main/deploy/static/provider/cloud/deploy.yaml";
