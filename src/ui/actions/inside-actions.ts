@@ -10,7 +10,7 @@ import { text } from "../../i18n/text";
 import { currentScene, useCluster } from "../store/cluster-store";
 import { rulesWriterOf, type Entity } from "../store/entity-mark";
 import { insideLayer } from "../store/inside";
-import { openLayer, updateDiagram } from "../store/navigation";
+import { closeLayer, openLayer, updateDiagram } from "../store/navigation";
 import { returnToPresent } from "../store/time-navigation";
 import { isOfLastAction, openRequestTour } from "./request-actions";
 import type { Action } from "./types";
@@ -74,7 +74,11 @@ export const followItAction: Action = {
   enabled: () => useCluster.getState().clock.marks.length > 0 || currentScene()?.lastTrace !== undefined,
   perform: () => {
     const trace = currentScene()?.lastTrace;
-    if (trace && isOfLastAction(trace)) return openRequestTour(trace.id);
+    if (trace && isOfLastAction(trace)) {
+      // The terminal in which the request was typed would take the arrow keys, and the space of the card.
+      closeLayer("dock");
+      return openRequestTour(trace.id);
+    }
     if (useCluster.getState().looking) returnToPresent();
     updateDiagram({ view: "machines" });
     openLayer({ name: "tour", stop: 0 });

@@ -14,6 +14,20 @@ export const request: InsideMessages["request"] = {
     "*Sende die Anfrage erneut*, um deine Änderung zu testen.",
     "Die Karte zeigt noch die frühere Anfrage.",
   ),
+  endsHere: {
+    "no-response": markedCaption(
+      "Die Anfrage kommt bis hierher, bleibt aber *ohne Antwort*.",
+      "Die Verbindung wurde geschlossen, oder der Client hat nicht länger gewartet.",
+    ),
+    "http-error": markedCaption(
+      "Die Anfrage kommt bis hierher und endet mit *einem HTTP-Fehler*.",
+      "Eine spätere Station wurde nicht aufgezeichnet.",
+    ),
+    "tls-error": markedCaption(
+      "Die Anfrage kommt bis hierher, aber *der TLS-Handshake schlägt fehl*.",
+      "Der Port bietet kein HTTPS, oder der Client akzeptiert das Zertifikat nicht.",
+    ),
+  },
   form: {
     users: "Nutzer (außerhalb des Clusters)",
     pods: "Pods",

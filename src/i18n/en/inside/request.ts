@@ -13,6 +13,20 @@ export const request = {
     "*Send the request again* to test your change.",
     "The card still shows the earlier request.",
   ),
+  endsHere: {
+    "no-response": markedCaption(
+      "The request gets this far, but *no response* arrives.",
+      "The connection was closed, or the client stopped waiting.",
+    ),
+    "http-error": markedCaption(
+      "The request gets this far, and ends with *an HTTP error*.",
+      "No later hop was recorded.",
+    ),
+    "tls-error": markedCaption(
+      "The request gets this far, but *the TLS handshake fails*.",
+      "The port does not serve HTTPS, or the client does not accept the certificate.",
+    ),
+  },
   form: {
     users: "users (outside the cluster)",
     pods: "Pods",

@@ -261,7 +261,7 @@ function podText(hop: PodHop, nameOf: NameOf): HopText {
   };
 }
 
-export function hopText(hop: TraceHop, nameOf: NameOf): HopText {
+function textOfKind(hop: TraceHop, nameOf: NameOf): HopText {
   switch (hop.kind) {
     case "dns":
       return dnsText(hop, nameOf);
@@ -288,4 +288,14 @@ export function hopText(hop: TraceHop, nameOf: NameOf): HopText {
       };
     }
   }
+}
+
+export function hopText(hop: TraceHop, nameOf: NameOf): HopText {
+  const { kind, cause } = hop;
+  const own = textOfKind(hop, nameOf);
+  // These causes belong to a server. If none was reached, the last hop has them, whatever its kind.
+  const isOfServer = cause === "no-response" || cause === "http-error" || cause === "tls-error";
+  return isOfServer && kind !== "pod" && kind !== "ingress"
+    ? { ...own, caption: messages().endsHere[cause] }
+    : own;
 }

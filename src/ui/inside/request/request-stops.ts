@@ -68,7 +68,8 @@ export function requestStops(trace: RequestTrace, nameOf: NameOf): readonly Requ
       ...(callsOn && { caption: { ...own.caption, more: words.pod.callsOn } }),
       hop,
       state: hop.cause ? "failed" : "done",
-      before: hop.before,
+      // A failed lookup has the address of the DNS server, which must not look like its answer.
+      before: hop.kind === "dns" && hop.cause ? hop : hop.before,
       after: hop,
       facts: [
         ...own.facts,

@@ -89,7 +89,9 @@ export class TraceMap {
     const ids = hops.map((_, at) => this.placeAt(at).id);
     const client = this.#placeOf(hop?.caller ?? this.#trace.from, this.#trace.host).id;
     const chosen = hop?.kind === "service" ? this.#pods.get(hop.chosen?.pod ?? "")?.uid : undefined;
-    const own = hop ? [ids[index], cardOf(hop), chosen] : ids.filter((_, at) => hops[at]?.kind === "pod");
+    const own = hop
+      ? [ids[index], cardOf(hop), chosen]
+      : ids.filter((_, at) => hops[at]?.kind === "pod" || hops[at]?.kind === "ingress");
     const card = hops
       .slice(0, index + 1)
       .map(cardOf)
