@@ -59,6 +59,7 @@ const VIEWS: Readonly<Record<string, Part>> = {
   machines: { shows: "[data-view=machines] [data-host=worker-3]", open: press("m") },
   objects: { shows: "[data-view=objects] [data-object]", open: press("o") },
   sequence: { shows: "[data-view=sequence] [data-arrow]", open: press("e") },
+  traffic: { shows: "[data-view=traffic] [data-traffic-node^=Service]", open: press("r") },
   list: { shows: "#outline", open: press("v") },
   inside: { shows: ".opened", open: lookInside },
   compare: { shows: "[data-compare]", open: compare },

@@ -72,7 +72,10 @@ test("Follow it tours a typed curl, and a link opens the same stop", async ({ pa
   await open(page);
   await type(page, "curl -s http://203.0.113.10/");
   await page.getByRole("button", { name: "Follow it" }).click();
-  await page.getByRole("button", { name: "2 Service rules" }).click();
+  await page.locator("[data-hop=load-balancer]").waitFor({ state: "attached" });
+  // A clicker works while the terminal has the focus.
+  await page.getByRole("button", { name: /^Terminal/ }).click();
+  await page.locator("#dock-kubectl .xterm textarea").press("PageDown");
   const facts = page.locator("[data-hop=service] dl");
   const before = await facts.textContent();
   const link = await page.evaluate(() => window.kubarium.link());

@@ -7,6 +7,7 @@ import { currentScene, sceneOf, useCluster } from "../store/cluster-store";
 import { onLines, onWritten, takeTyped } from "../store/typing";
 import { onDemonstration } from "../store/demonstration";
 import { focusEntity } from "../store/entity-mark";
+import { isInsideOpen, stepInside } from "../store/inside";
 import { onKubectlNotes } from "../store/kubectl-log";
 import { send } from "../store/session-transport";
 import { onTerminalEvent } from "../store/terminal-events";
@@ -309,6 +310,12 @@ function handlePageKey(event: KeyboardEvent, terminal: Terminal, console: Consol
     event.stopPropagation();
     if (event.key === "Escape" && console.idle) closeTerminal(terminal);
     else document.getElementById("dock-tab-kubectl")?.focus();
+    return false;
+  }
+  // A clicker steps through an open tour, although the terminal keeps the focus.
+  if ((event.key === "PageDown" || event.key === "PageUp") && !event.shiftKey && isInsideOpen()) {
+    event.preventDefault();
+    stepInside(event.key === "PageDown" ? 1 : -1);
     return false;
   }
   // Ctrl+C copies if there is a selection, and interrupts otherwise.

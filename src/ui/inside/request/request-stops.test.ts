@@ -82,7 +82,7 @@ it("draws a connected path at every stop of a loop of calls", () => {
   const trace = send({ from: CLIENT, url: "http://loop/" });
   const stops = stopsOf(trace);
   const map = new TraceMap(trace, scene.pods);
-  expect(stops.length).toBeGreaterThan(9);
+  expect(stops.at(-1)?.hop?.depth).toBeGreaterThan(0);
   for (const index of stops.keys()) {
     const legs = map.explain(index, stops.length).request?.legs.filter(({ state }) => state !== "next") ?? [];
     expect(legs[0]?.from).toMatch(/\/client\/$/);

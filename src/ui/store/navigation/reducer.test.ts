@@ -28,6 +28,7 @@ const LAYERS: Layer[] = [
   { name: "inspector", tab: "why" },
   { name: "browser", url: "" },
   { name: "menu", entity, x: 0, y: 0 },
+  { name: "request", from: "users", url: "" },
   { name: "prompt", title: "", value: "", type: "text", submit: () => {} },
   { name: "confirmation", subject: "", label: "", confirm: () => {} },
   { name: "sandbox", prompt: { loadError: "" } },
