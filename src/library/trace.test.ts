@@ -28,13 +28,13 @@ const service = (name: string, spec: object) =>
   });
 const policy = (spec: object) =>
   apply({ apiVersion: "networking.k8s.io/v1", kind: "NetworkPolicy", metadata: { name: "rule" }, spec });
-const pod = (name: string, nodeName: string, container: object = {}) =>
+const pod = (name: string, nodeName: string, container: object = {}, spec: object = {}) =>
   apply(
     {
       apiVersion: "v1",
       kind: "Pod",
       metadata: { name, labels: { run: name } },
-      spec: { nodeName, containers: [{ name, image: "kubarium/web:1.0", ...container }] },
+      spec: { nodeName, containers: [{ name, image: "kubarium/web:1.0", ...container }], ...spec },
     },
     15,
   );
@@ -271,6 +271,67 @@ describe("a failed trace", () => {
     await sh("kubectl delete pod circle --now");
   });
 
+  it("names the DNS settings of a pod that does not use the cluster's DNS", async () => {
+    await pod("host", "worker-3", {}, { hostNetwork: true });
+    await expectFailure("http://api/", "name-not-found", {}, "spec.dnsPolicy", "default/host");
+    await expectFailure("http://typo/", "name-not-found", {}, undefined, "default/host");
+    await pod("custom", "worker-3", {}, { dnsPolicy: "None", dnsConfig: { nameservers: ["10.9.9.9"] } });
+    await expectFailure("http://api/", "dns-unreachable", {}, "spec.dnsConfig.nameservers", "default/custom");
+  });
+
+  it("names an externalName that does not resolve", async () => {
+    await service("alias", { type: "ExternalName", externalName: "typo.default.svc.cluster.local" });
+    await expectFailure("http://alias/", "name-not-found", { service: "default/alias" }, "spec.externalName");
+  });
+
+  it("does not blame a headless Service with ready pods for an unknown hostname", async () => {
+    await service("peers", { clusterIP: "None" });
+    await expectFailure("http://typo.peers/", "name-not-found", { headless: false });
+  });
+
+  it("names the EndpointSlice of a Service without a selector", async () => {
+    await service("manual", { selector: undefined });
+    const addresses = [await get("pod api", ".status.podIP")];
+    const slice = (ready: boolean) =>
+      apply({
+        apiVersion: "discovery.k8s.io/v1",
+        kind: "EndpointSlice",
+        metadata: { name: "manual", labels: { "kubernetes.io/service-name": "manual" } },
+        addressType: "IPv4",
+        ports: [{ name: "", port: 81 }],
+        endpoints: [{ addresses, conditions: { ready } }],
+      });
+    await slice(true);
+    await expectFailure("http://manual/", "not-listening", {}, "ports");
+    await slice(false);
+    await expectFailure("http://manual/", "no-endpoints", {}, "endpoints");
+  });
+
+  it("does not blame a selector that matches a completed pod", async () => {
+    await pod("done", "worker-3", { image: "busybox", command: ["true"] }, { restartPolicy: "Never" });
+    await service("done", { selector: { run: "done" } });
+    await expectFailure("http://done/", "no-endpoints", { reason: "no-ready-pod" });
+    await sh("kubectl scale deploy web --replicas=0", 2);
+    await expectFailure("http://web/", "no-endpoints", {}, "spec.replicas");
+  });
+
+  it("names an image that cannot be pulled", async () => {
+    await pod("pull", "worker-3", { image: "kubarium/web:typo" });
+    await service("pull", { selector: { run: "pull" } });
+    await expectFailure("http://pull/", "no-endpoints", {}, "spec.containers[0].image");
+  });
+
+  it("names the variable with which a server calls a closed port directly", async () => {
+    await pod("direct", "worker-3", { env: [{ name: "UPSTREAM", value: "tcp://localhost:6379" }] });
+    await service("direct", { selector: { run: "direct" } });
+    await expectFailure("http://direct/", "not-listening", { depth: 1 }, "spec.containers[0].env");
+  });
+
+  it("describes a server that speaks another protocol", async () => {
+    await expectFailure("http://10.0.1.1:22/", "no-response", { reason: "protocol" });
+    await expectFailure("http://kubernetes:443/", "http-error", { status: 400 });
+  });
+
   it("shows stale rules as they are", async () => {
     await cluster.run({ type: "stop-component", host: "worker-1", component: "kube-proxy" });
     await sh("sleep 10; kubectl delete pod api");
@@ -328,6 +389,18 @@ describe("a trace through a proxy", () => {
       "spec.ports[0].targetPort",
       "users",
     );
+  });
+
+  it("names an Ingress's unknown class, and its default backend", async () => {
+    const ip = await get(
+      "-n ingress-nginx svc ingress-nginx-controller",
+      ".status.loadBalancer.ingress[0].ip",
+    );
+    await sh("kubectl create ingress typo --class=ngnix --rule=/=api:80 --rule=typo.example/=api:80", 5);
+    await expectFailure(`http://${ip}/`, "no-ingress-rule", {}, "spec.ingressClassName", "users");
+    await expectFailure("http://typo.example/", "name-not-found", {}, "spec.ingressClassName", "users");
+    await sh("kubectl create ingress fallback --class=nginx --default-backend=missing:80", 10);
+    await expectFailure(`http://${ip}/`, "no-endpoints", {}, "spec.defaultBackend", "users");
   });
 
   it("shows an HTTPRoute's rule", async () => {

@@ -8,13 +8,21 @@ import type {
   ServiceHop,
   TraceHop,
 } from "../../../shared/contracts/request-trace";
-import { controllerOf, joinKey, objectKey, splitKey } from "../../api/objects/meta";
+import { INGRESS_CLASS_ANNOTATION } from "../../api/kinds/ingress";
+import { controllerOf, isPodActive, joinKey, objectKey, splitKey } from "../../api/objects/meta";
 import { compileLabelMap } from "../../api/requests/selector";
-import type { Container, Pod, Service } from "../../api/types";
+import type { Container, ContainerStatus, Ingress, Pod, Service } from "../../api/types";
 import type { Recorded } from "../recorded";
-import { noEndpointsReason, portIndex, selectedPods } from "./service-hop";
+import { noEndpointsReason, hasSelector, portIndex, selectedPods, slicesOf } from "./service-hop";
 
 type Check = FieldToCheck | undefined;
+
+const IMAGE_ERRORS: ReadonlySet<string | undefined> = new Set([
+  "ErrImagePull",
+  "ImagePullBackOff",
+  "ErrImageNeverPull",
+  "InvalidImageName",
+]);
 
 const fieldOf = (kind: string, key: string | undefined, field: string): Check =>
   key === undefined ? undefined : { kind, ...splitKey(key), field };
@@ -23,7 +31,7 @@ const fieldOf = (kind: string, key: string | undefined, field: string): Check =>
 export function fieldToCheck(objects: Recorded, hop: TraceHop, earlier: readonly TraceHop[]): Check {
   switch (hop.kind) {
     case "dns":
-      return hop.failure ? fieldToCheck(objects, hop.failure, []) : checkName(objects, hop);
+      return (hop.failure && fieldToCheck(objects, hop.failure, [])) ?? checkName(objects, hop);
     case "load-balancer":
       return hop.cause === "not-listening" ? fieldOf("Service", hop.service, "spec.ports") : undefined;
     case "service":
@@ -44,11 +52,41 @@ export function fieldToCheck(objects: Recorded, hop: TraceHop, earlier: readonly
   }
 }
 
-function checkName(objects: Recorded, { cause, service, caller, name, depth }: DnsHop): Check {
-  if (cause !== "name-not-found") return undefined;
-  if (service !== undefined) return checkEndpoints(objects, service, noEndpointsReason(objects, service));
-  const hasName = ({ env = [] }: Container): boolean => env.some(({ value }) => value?.includes(name));
-  return depth === 0 ? undefined : containerField(objects, objects.pods.get(caller), hasName, "env");
+function checkName(objects: Recorded, hop: DnsHop): Check {
+  const { cause, service, name } = hop;
+  const client = objects.pods.get(hop.caller);
+  const hasOwnServers = client?.spec.dnsPolicy === "None";
+  const ownServers = hasOwnServers ? podField(objects, client, "spec.dnsConfig.nameservers") : undefined;
+  if (cause !== "name-not-found") return ownServers;
+  if (client && hop.resolver === "external") {
+    const [label = "", namespace = client.metadata.namespace] = name.split(".");
+    if (objects.services.get(joinKey(namespace, label)))
+      return ownServers ?? podField(objects, client, "spec.dnsPolicy");
+  }
+  if (service !== undefined)
+    return hop.headless
+      ? checkEndpoints(objects, service, noEndpointsReason(objects, service))
+      : fieldOf("Service", service, "spec.externalName");
+  return checkCallerEnv(objects, hop, name) ?? checkIngressClass(objects, (host) => host === name);
+}
+
+/** The variable from which a server takes the address that it calls. */
+function checkCallerEnv(objects: Recorded, { caller, depth }: TraceHop, address: string): Check {
+  const hasAddress = ({ env = [] }: Container): boolean => env.some(({ value }) => value?.includes(address));
+  return depth === 0 ? undefined : containerField(objects, objects.pods.get(caller), hasAddress, "env");
+}
+
+/** An Ingress for a host that no controller has accepted, because its class is missing or unknown. */
+function checkIngressClass(objects: Recorded, matches: (host: string | undefined) => boolean): Check {
+  const isIgnored = ({ metadata, spec, status }: Ingress): boolean =>
+    !status.loadBalancer?.ingress?.length &&
+    !objects.ingressClasses.get(
+      spec.ingressClassName ?? metadata.annotations?.[INGRESS_CLASS_ANNOTATION] ?? "",
+    );
+  const ignored = [...objects.ingresses.values()].find(
+    (ingress) => isIgnored(ingress) && ingress.spec.rules?.some(({ host }) => matches(host)),
+  );
+  return fieldOf("Ingress", ignored && objectKey(ignored), "spec.ingressClassName");
 }
 
 function checkService(objects: Recorded, { cause, service, stale, via, reason, port }: ServiceHop): Check {
@@ -65,10 +103,15 @@ function checkIngress(objects: Recorded, hop: IngressHop): Check {
     const backend = objects.services.get(service);
     if (backend && portIndex(backend, servicePort) >= 0)
       return checkEndpoints(objects, service, hop.reason, servicePort);
-    return fieldOf(api, hop.object, "spec.rules");
+    const ingress = api === "Ingress" ? objects.ingresses.get(hop.object ?? "") : undefined;
+    const isDefault =
+      ingress?.spec.defaultBackend?.service?.name === splitKey(service).name && hop.rulePath === "/";
+    return fieldOf(api, hop.object, isDefault ? "spec.defaultBackend" : "spec.rules");
   }
   if (cause !== "no-ingress-rule") return undefined;
   const [host = ""] = hop.requestHost.split(":");
+  const wrongClass = api === "Ingress" && checkIngressClass(objects, (other) => !other || other === host);
+  if (wrongClass) return wrongClass;
   const candidates =
     api === "Ingress"
       ? [...objects.ingresses.values()].map((object) => ({
@@ -94,26 +137,42 @@ function checkEndpoints(
   const service = objects.services.get(key);
   if (service === undefined || reason === "stale") return undefined;
   if (reason === "port-not-found") return targetPortOf(service, port);
-  if (reason === "no-ready-pod") {
-    const [pod] = selectedPods(objects, service);
-    const failsProbe = ({ name, readinessProbe }: Container): boolean =>
-      readinessProbe !== undefined &&
-      pod?.status.containerStatuses?.some(
-        (status) => status.name === name && !status.ready && status.state?.running,
-      ) === true;
-    return containerField(objects, pod, failsProbe, "readinessProbe");
-  }
+  if (reason === "no-selector")
+    return manualEndpointsField(objects, key, "endpoints") ?? fieldOf("Service", key, "spec.selector");
+  const pods = selectedPods(objects, service);
+  const active = pods.find(isPodActive);
+  if (active !== undefined) return checkUnreadyPod(objects, active);
   const selector = compileLabelMap(service.spec.selector);
   const workload = [...objects.deployments.values(), ...objects.statefulSets.values()].find(
     ({ metadata, spec }) =>
-      reason === "no-matching-pod" &&
-      metadata.namespace === service.metadata.namespace &&
-      selector.matches(spec.template.metadata?.labels),
+      metadata.namespace === service.metadata.namespace && selector.matches(spec.template.metadata?.labels),
   );
-  if (workload === undefined) return fieldOf("Service", key, "spec.selector");
-  return workload.spec.replicas === 0
+  if (workload === undefined && pods.length === 0) return fieldOf("Service", key, "spec.selector");
+  return workload?.spec.replicas === 0
     ? fieldOf(workload.kind, objectKey(workload), "spec.replicas")
     : undefined;
+}
+
+function checkUnreadyPod(objects: Recorded, pod: Pod): Check {
+  const statusOf = ({ name }: Container): ContainerStatus | undefined =>
+    pod.status.containerStatuses?.find((status) => status.name === name && !status.ready);
+  const lacksImage = (container: Container): boolean =>
+    IMAGE_ERRORS.has(statusOf(container)?.state?.waiting?.reason);
+  const failsProbe = (container: Container): boolean =>
+    container.readinessProbe !== undefined && statusOf(container)?.state?.running !== undefined;
+  return (
+    containerField(objects, pod, lacksImage, "image") ??
+    containerField(objects, pod, failsProbe, "readinessProbe")
+  );
+}
+
+/** A field of a hand-written EndpointSlice, or of the Endpoints object that it mirrors. */
+function manualEndpointsField(objects: Recorded, service: string, field: string): Check {
+  const [slice] = slicesOf(objects, service);
+  if (slice === undefined) return undefined;
+  return controllerOf(slice)?.kind === "Endpoints"
+    ? fieldOf("Endpoints", service, "subsets")
+    : fieldOf("EndpointSlice", objectKey(slice), field);
 }
 
 function checkPod(objects: Recorded, hop: PodHop, earlier: readonly TraceHop[]): Check {
@@ -131,18 +190,23 @@ function checkPod(objects: Recorded, hop: PodHop, earlier: readonly TraceHop[]):
       (other.kind === "service" && other.source === hop.source) ||
       (other.kind === "ingress" && other.pod === hop.caller),
   );
-  if (sender?.kind !== "ingress" && (sender?.kind !== "service" || sender.stale)) return undefined;
+  if (sender === undefined) {
+    const first = earlier.find(({ source }) => source === hop.source) ?? hop;
+    return hop.openPorts?.length ? checkCallerEnv(objects, hop, first.before.destination) : undefined;
+  }
+  if (sender.kind !== "ingress" && (sender.kind !== "service" || sender.stale)) return undefined;
   // A probe keeps requests away from a pod that does not listen yet.
   if (hop.openPorts?.length === 0)
     return containerField(objects, pod, ({ readinessProbe }) => !readinessProbe, "readinessProbe");
   const service = objects.services.get(sender.service ?? "");
+  if (service && !hasSelector(service)) return manualEndpointsField(objects, objectKey(service), "ports");
   return service && targetPortOf(service, sender.kind === "service" ? sender.port : sender.servicePort);
 }
 
 const targetPortOf = (service: Service, port: number | string | undefined): Check =>
   fieldOf("Service", objectKey(service), `spec.ports[${Math.max(0, portIndex(service, port))}].targetPort`);
 
-/** A field of the first matching container, in the workload that owns the pod. */
+/** A field of the first matching container. */
 function containerField(
   objects: Recorded,
   pod: Pod | undefined,
@@ -150,9 +214,12 @@ function containerField(
   field: string,
 ): Check {
   const index = pod?.spec.containers.findIndex(matches) ?? -1;
-  if (pod === undefined || index < 0) return undefined;
+  return pod && index >= 0 ? podField(objects, pod, `spec.containers[${index}].${field}`) : undefined;
+}
+
+/** A pod's field, in the workload that owns the pod. */
+function podField(objects: Recorded, pod: Pod, path: string): Check {
   const { namespace } = pod.metadata;
-  const path = `spec.containers[${index}].${field}`;
   const parent = controllerOf(pod);
   if (parent === undefined || parent.kind === "Node") return fieldOf("Pod", objectKey(pod), path);
   const replicaSet =

@@ -1,6 +1,7 @@
 import type { DnsHop } from "../../../shared/contracts/request-trace";
 import { objectKey } from "../../api/objects/meta";
 import { PORTS } from "../../api/ports";
+import type { Service } from "../../api/types";
 import type { SpanEvents } from "../../kernel/tracing";
 import { RESOLVER } from "../../sites/sites";
 import type { DnsAnswer } from "../../wire/dns";
@@ -53,7 +54,7 @@ export class LookupRecord implements CallRecord {
       pod: failure === undefined ? server?.pod : undefined,
       addresses,
       failure,
-      ...this.#services(addresses.length === 0 && !hasTimedOut),
+      ...(isExternal ? { headless: false } : this.#services(addresses.length === 0 && !hasTimedOut)),
       ...(addresses.length === 0 && { cause: hasTimedOut ? "dns-unreachable" : "name-not-found" }),
     };
     this.#list.add(this.#span.process.host, details, { ip: this.#server, port: PORTS.dns.port });
@@ -65,15 +66,19 @@ export class LookupRecord implements CallRecord {
   }
 
   #services(isMissing: boolean): Pick<DnsHop, "service" | "headless" | "otherService"> {
-    const { services } = this.#span.trace.objects;
+    const { objects } = this.#span.trace;
+    const { services } = objects;
     const named = (isMissing ? this.#queries : this.#queries.slice(-1)).flatMap((query) => {
       const [, name, namespace] = SERVICE_NAME.exec(query.name) ?? [];
       return services.get(`${namespace}/${name}`) ?? [];
     });
-    const service = named.find(({ spec }) => !isMissing || spec.clusterIP === "None");
+    const mayLackRecord = ({ metadata: { namespace = "", name }, spec }: Service): boolean =>
+      spec.type === "ExternalName" ||
+      (spec.clusterIP === "None" && objects.readyEndpoints(namespace, name) === 0);
+    const service = isMissing ? named.find(mayLackRecord) : named[0];
     if (service) return { service: objectKey(service), headless: service.spec.clusterIP === "None" };
     const [label] = this.#name.split(".");
-    const canSuggest = isMissing && this.#queries.length > 0 && named.length === 0;
+    const canSuggest = isMissing && named.length === 0;
     const other = canSuggest
       ? [...services.values()].find(({ metadata }) => metadata.name === label)
       : undefined;

@@ -4,7 +4,7 @@ import { compareText } from "../../../shared/text/compare";
 import { serviceOfSlice } from "../../api/kinds/endpoint-slice";
 import { isPodReady, isPodActive, joinKey, objectKey, splitKey } from "../../api/objects/meta";
 import { compileLabelMap } from "../../api/requests/selector";
-import type { Pod, Service } from "../../api/types";
+import type { EndpointSlice, Pod, Service } from "../../api/types";
 import type { Host, Translation } from "../../kernel/host";
 import type { Address } from "../../kernel/tracing";
 import type { Endpoint } from "../../node/kube-proxy/endpoints";
@@ -87,11 +87,15 @@ function ruleState(host: Host, service: string | undefined): Omit<HopDetails<Ser
 }
 
 /** The rules that an up-to-date kube-proxy would write. */
-function currentPorts({ services, endpointSlices }: Recorded, key: string): readonly ServicePortInfo[] {
-  const service = services.get(key);
-  const slices = [...endpointSlices.values()].filter((slice) => serviceOfSlice(slice) === key);
-  return service === undefined ? [] : computeServicePorts(service, slices);
+function currentPorts(objects: Recorded, key: string): readonly ServicePortInfo[] {
+  const service = objects.services.get(key);
+  return service === undefined ? [] : computeServicePorts(service, slicesOf(objects, key));
 }
+
+export const slicesOf = ({ endpointSlices }: Recorded, service: string): readonly EndpointSlice[] =>
+  [...endpointSlices.values()].filter((slice) => serviceOfSlice(slice) === service);
+
+export const hasSelector = ({ spec }: Service): boolean => Object.keys(spec.selector ?? {}).length > 0;
 
 function fingerprint({
   port,
@@ -114,10 +118,7 @@ function fingerprint({
 export function selectedPods({ pods }: Recorded, { metadata, spec }: Service): readonly Pod[] {
   const selector = compileLabelMap(spec.selector);
   return [...pods.values()].filter(
-    (pod) =>
-      pod.metadata.namespace === metadata.namespace &&
-      isPodActive(pod) &&
-      selector.matches(pod.metadata.labels),
+    (pod) => pod.metadata.namespace === metadata.namespace && selector.matches(pod.metadata.labels),
   );
 }
 
@@ -130,10 +131,10 @@ export function noEndpointsReason(objects: Recorded, key: string, port?: number 
   if (service === undefined) return "no-service";
   const servicePort = service.spec.ports?.[portIndex(service, port)];
   if (port !== undefined && servicePort === undefined) return "port-not-found";
-  if (Object.keys(service.spec.selector ?? {}).length === 0) return "no-selector";
+  if (!hasSelector(service)) return "no-selector";
   const pods = selectedPods(objects, service);
   if (pods.length === 0) return "no-matching-pod";
-  const ready = pods.filter(isPodReady);
+  const ready = pods.filter((pod) => isPodActive(pod) && isPodReady(pod));
   if (ready.length === 0) return "no-ready-pod";
   const target = servicePort?.targetPort;
   const ports = ready.flatMap(({ spec }) => spec.containers).flatMap((container) => container.ports ?? []);

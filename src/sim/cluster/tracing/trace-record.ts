@@ -61,9 +61,12 @@ export class TraceRecord implements ActiveTrace {
     const { traces, kernel } = this.cluster;
     const { status, body, error } = result;
     const ok = error === undefined && (status ?? 0) < 400;
+    const path = this.span.path();
+    // A forwarded port's client is unknown, and may have given up itself.
+    const isReset = error === "reset" && this.#header.origin !== "port-forward";
     const { hops: all, failure } = ok
-      ? { ...this.span.path(), failure: undefined }
-      : withFailure(this.span.path(), result);
+      ? { ...path, failure: undefined }
+      : withFailure(isReset ? withProtocolError(path) : path, result);
     const hops = limitHops(all, failure);
     const trace = {
       id: (traces.at(-1)?.id ?? 0) + 1,
@@ -88,13 +91,21 @@ export class TraceRecord implements ActiveTrace {
   }
 }
 
+/** A running server that closes the connection without an HTTP response was not slow. */
+function withProtocolError(path: CallPath): CallPath {
+  const hop = path.failure;
+  if (hop?.kind !== "pod" || hop.reason !== "slow" || hop.depth > 0 || hop.opaque) return path;
+  const failure: TraceHop = { ...hop, reason: "protocol" };
+  return { hops: path.hops.map((other) => (other === hop ? failure : other)), failure };
+}
+
 /** Attributes a failure that only the client noticed, such as an untrusted certificate, to the last hop. */
-function withFailure(path: CallPath, { error }: ClientResult): CallPath {
+function withFailure(path: CallPath, { error, status }: ClientResult): CallPath {
   const last = path.hops.at(-1);
   if (path.failure !== undefined || last === undefined) return path;
   const cause: TraceCause =
     error === undefined ? "http-error" : error === "tls" ? "tls-error" : "no-response";
-  const failure = { ...last, cause };
+  const failure = { ...last, cause, ...(last.kind === "pod" && status !== undefined && { status }) };
   return { hops: [...path.hops.slice(0, -1), failure], failure };
 }
 
