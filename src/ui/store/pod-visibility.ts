@@ -28,7 +28,7 @@ export const isSystemWorkloadShown: typeof needsAttention = (workload, highlight
     ? highlighted.includes(workload.id)
     : needsAttention(workload, highlighted, truth);
 
-/** A system pod is visible if it is selected, narrated or traced, if it crashes, or if its workload has no ready pod. */
+/** A system pod is visible if it is selected, narrated, traced or crashing, or if its workload has no ready pod. */
 export function isPodVisible(
   pod: PodView,
   scene: Scene | null | undefined,

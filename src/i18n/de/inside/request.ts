@@ -34,7 +34,7 @@ export const request: InsideMessages["request"] = {
     machines: "Maschinen",
     hint: "Gib eine URL ein oder wähle unten eine. tcp://HOST:PORT öffnet nur eine Verbindung.",
     noSuggestions:
-      "Kein Service oder Ingress hat eine Adresse für diesen Absender. Gib eine URL ein oder wähle einen anderen Absender.",
+      "Kein Service oder Ingress hat eine Adresse für diesen Absender. Wähle einen anderen oder gib eine URL ein.",
     suggestions: "Vorgeschlagene URLs",
     send: "Senden",
   },
@@ -106,7 +106,7 @@ export const request: InsideMessages["request"] = {
       ),
     noNode: markedCaption(
       "Der Load Balancer hat *keinen Node als Ziel*.",
-      "Ein Node muss erreichbar sein und den Health Check bestehen. Bei der Traffic Policy Local braucht er auch einen bereiten Pod.",
+      "Ein Node muss den Health Check bestehen. Bei der Traffic Policy Local braucht er auch einen bereiten Pod.",
     ),
   },
   ingress: {
