@@ -96,11 +96,14 @@ const ARROW_RIGHT = "m-.45 -.3l.45 .3l-.45 .3";
 const ARROW_DOWN = "m-.3 -.45l.3 .45l.3 -.45";
 const ARROW_LEFT = "m.3 -.3l-.3 .3l.3 .3";
 
+/** The height at which an edge nears its target. One that skips a column or leads back runs above its caller's row. */
+const approachY = (from: Place, to: Place): number =>
+  to.column === from.column + 1 ? from.y + from.height / 2 : from.rowTop - ROW_GAP / 2;
+
 function placeEdge(edge: TrafficEdge, from: Place, to: Place, slot: number): PlacedEdge {
   const y = to.y + HEIGHTS.service / 2 + slot * SLOT_HEIGHT;
   const labelX = to.x - LABEL_WIDTH;
-  // An edge that skips a column or leads back runs between the rows.
-  const detour = to.column === from.column + 1 ? "" : `V${to.rowTop - ROW_GAP / 2}H${labelX - STUB}`;
+  const detour = to.column === from.column + 1 ? "" : `V${approachY(from, to)}H${labelX - STUB}`;
   return {
     edge,
     path: `M${from.x + from.width} ${from.y + from.height / 2}h${STUB}${detour}L${labelX - STUB} ${y}H${to.x - 0.1}${ARROW_RIGHT}`,
@@ -163,7 +166,9 @@ export function layOut({ nodes, edges }: Pick<TrafficView, "nodes" | "edges">): 
     const box = places.get(node.id);
     if (box === undefined) return [];
     const sourceOf = ({ from }: TrafficEdge): Place => places.get(from) ?? box;
-    const sorted = (incoming.get(node.id) ?? []).toSorted((a, b) => sourceOf(a).y - sourceOf(b).y);
+    const sorted = (incoming.get(node.id) ?? []).toSorted(
+      (a, b) => approachY(sourceOf(a), box) - approachY(sourceOf(b), box),
+    );
     return { node, box, incoming: sorted.map((edge, slot) => placeEdge(edge, sourceOf(edge), box, slot)) };
   });
   return {
