@@ -24,7 +24,7 @@ export function useHiddenStage(isReady: boolean): void {
   useLayoutEffect(() => {
     setDock(null);
     openLayer({ name: "terminal" });
-    return () => closeLayer("terminal", "dock");
+    return () => closeLayer("terminal", "dock", "tour");
   }, []);
 }
 
