@@ -114,7 +114,7 @@ describe("a successful trace", () => {
   });
 
   it("follows port-forward through the API server and the kubelet", async () => {
-    await sh("kubectl port-forward svc/api 8000:80 >/dev/null & sleep 2; curl -s 127.0.0.1:8000");
+    await sh("kubectl port-forward svc/api 8000:80 >/dev/null & sleep 2; curl -s localhost:8000");
     const hops = [
       { component: "kubectl", host: "workstation" },
       { component: "kube-apiserver", host: "master-1" },
@@ -122,6 +122,7 @@ describe("a successful trace", () => {
       { pod: "default/api", destination: "127.0.0.1:8080" },
     ];
     expect(lastTrace()).toMatchObject({ origin: "terminal", status: 200, hops });
+    expect(lastTrace().hops[3].source).toBe(lastTrace().hops[2].source);
     await sh("nc -z 127.0.0.1 8000", 1);
     expect(lastTrace()).toMatchObject({ origin: "port-forward", ok: true, hops });
   });

@@ -12,6 +12,7 @@ import { INGRESS_CLASS_ANNOTATION } from "../../api/kinds/ingress";
 import { controllerOf, isPodActive, joinKey, objectKey, splitKey } from "../../api/objects/meta";
 import { compileLabelMap } from "../../api/requests/selector";
 import type { Container, ContainerStatus, Ingress, Pod, Service } from "../../api/types";
+import { LOCALHOST } from "../../kernel/bind-address";
 import type { Recorded } from "../recorded";
 import { noEndpointsReason, hasSelector, portIndex, selectedPods, slicesOf } from "./service-hop";
 
@@ -192,7 +193,12 @@ function checkPod(objects: Recorded, hop: PodHop, earlier: readonly TraceHop[]):
   );
   if (sender === undefined) {
     const first = earlier.find(({ source }) => source === hop.source) ?? hop;
-    return hop.openPorts?.length ? checkCallerEnv(objects, hop, first.before.destination) : undefined;
+    const address = first.before.destination;
+    if (!hop.openPorts?.length) return undefined;
+    return (
+      checkCallerEnv(objects, hop, address) ??
+      checkCallerEnv(objects, hop, address.replace(LOCALHOST, "localhost"))
+    );
   }
   if (sender.kind !== "ingress" && (sender.kind !== "service" || sender.stale)) return undefined;
   // A probe keeps requests away from a pod that does not listen yet.

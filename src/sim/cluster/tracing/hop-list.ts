@@ -14,13 +14,13 @@ export const addressText = ({ ip, port }: Address): string => `${ip}:${port}`;
 export class HopList {
   readonly hops: TraceHop[] = [];
   readonly #span: SpanRecord;
-  readonly #clientPort: number;
+  readonly clientPort: number;
   readonly #initial: PacketAddresses;
 
   constructor(span: SpanRecord, sourceIp: string, destination: string) {
     this.#span = span;
-    this.#clientPort = span.trace.nextClientPort();
-    this.#initial = span.incoming ?? { source: `${sourceIp}:${this.#clientPort}`, destination };
+    this.clientPort = span.clientPort ?? span.trace.nextClientPort();
+    this.#initial = span.incoming ?? { source: `${sourceIp}:${this.clientPort}`, destination };
   }
 
   get packet(): PacketAddresses {
@@ -40,7 +40,7 @@ export class HopList {
       ...details,
       host: host.name,
       time: host.kernel.now,
-      source: sourceIp === undefined ? before.source : `${sourceIp}:${this.#clientPort}`,
+      source: sourceIp === undefined ? before.source : `${sourceIp}:${this.clientPort}`,
       destination: destination === undefined ? before.destination : addressText(destination),
       before,
       depth,

@@ -62,7 +62,8 @@ export class LookupRecord implements CallRecord {
 
   path(): CallPath {
     this.onEnd({ addresses: [], isInHostsFile: false, hasTimedOut: true });
-    return { hops: this.#list.hops, failure: this.#list.failure };
+    const { hops, failure } = this.#list;
+    return { hops: this.#name === "localhost" && failure === undefined ? [] : hops, failure };
   }
 
   #services(isMissing: boolean): Pick<DnsHop, "service" | "headless" | "otherService"> {

@@ -30,6 +30,8 @@ export class SpanRecord implements Span {
   ingress: IngressMatch | undefined;
   /** The packet that arrived, for a relay. */
   incoming: PacketAddresses | undefined;
+  /** Set at the end of a tunnel, whose last hop has already shown the port. */
+  clientPort: number | undefined;
   readonly #calls: CallRecord[] = [];
   /** The lookup whose query is about to be sent. */
   #querying: LookupRecord | undefined;

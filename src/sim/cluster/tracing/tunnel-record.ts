@@ -18,6 +18,7 @@ export class TunnelRecord implements CallRecord {
   constructor(parent: SpanRecord, client: Process, port: number) {
     this.span = parent.child(client);
     this.#list = new HopList(parent, LOCALHOST, `${LOCALHOST}:${port}`);
+    this.span.clientPort = this.#list.clientPort;
     this.#port = port;
   }
 
