@@ -1,6 +1,7 @@
 import { Dial } from "./dialing";
 import type { KernelEvent } from "./event-queue";
 import { Exchange, type CallOptions, type RpcResult, type TransportError } from "./exchange";
+import { ExchangeList } from "./exchange-list";
 import { Future } from "./future";
 import type { Host, Protocol } from "./host";
 import type { Kernel } from "./kernel";
@@ -49,9 +50,7 @@ export class Connection {
   readonly #keepalive: Micros;
   readonly #pings: boolean;
   readonly #dialTimeout: Micros;
-  /** Head of the intrusive list of in-flight exchanges, newest first. */
-  #newest: Exchange | undefined;
-  #active = 0;
+  readonly #exchanges = new ExchangeList();
   #hasCarriedRequest = false;
   #state: State = "idle";
   #dial: Dial | undefined;
@@ -117,7 +116,7 @@ export class Connection {
 
   /** The number of exchanges in flight. */
   get active(): number {
-    return this.#active;
+    return this.#exchanges.size;
   }
 
   /** Connects without sending a request. Returns the error, if any. */
@@ -140,7 +139,7 @@ export class Connection {
       exchange.failClient("closed");
       return exchange;
     }
-    this.#track(exchange);
+    this.#exchanges.add(exchange);
     this.observer?.onRequest(exchange);
     exchange.arm(options.timeout ?? 60 * SECOND);
     if (this.#state === "open") this.transmit(exchange, "request", request, exchange.quiet);
@@ -155,7 +154,7 @@ export class Connection {
   /** Closes from the client side. The server's exchanges close after the network delay. */
   close(): void {
     if (this.#state === "closed") return;
-    const exchanges = this.#exchanges();
+    const exchanges = this.#exchanges.toArray();
     if (this.#state === "open" && exchanges.length > 0) {
       const { route } = this.#toServer as Lane;
       const delay = this.#network.passable(route) ? this.#network.delay(route, true) : this.#keepalive;
@@ -177,14 +176,7 @@ export class Connection {
 
   /** Called by an exchange when it has finished. */
   forget(exchange: Exchange): void {
-    const { newer, older } = exchange;
-    if (newer === undefined && this.#newest !== exchange) return;
-    if (newer === undefined) this.#newest = older;
-    else newer.older = older;
-    if (older !== undefined) older.newer = newer;
-    exchange.newer = undefined;
-    exchange.older = undefined;
-    this.#active--;
+    this.#exchanges.delete(exchange);
   }
 
   /** Called by an exchange to send a message. */
@@ -269,8 +261,7 @@ export class Connection {
   }
 
   listenerClosed(listener: Listener): void {
-    if (listener === this.#listener && this.#exchanges().length === 0)
-      this.processGone(listener.process, false);
+    if (listener === this.#listener && this.#exchanges.size === 0) this.processGone(listener.process, false);
   }
 
   /** Called when the client, the server or a proxy ends. */
@@ -379,22 +370,6 @@ export class Connection {
     return !this.#firewalled && !this.#stalled && this.#network.passable(route);
   }
 
-  #track(exchange: Exchange): void {
-    const older = this.#newest;
-    exchange.older = older;
-    if (older !== undefined) older.newer = exchange;
-    this.#newest = exchange;
-    this.#hasCarriedRequest = true;
-    this.#active++;
-  }
-
-  /** The in-flight exchanges, oldest first. */
-  #exchanges(): Exchange[] {
-    const all: Exchange[] = [];
-    for (let x = this.#newest; x !== undefined; x = x.older) all.push(x);
-    return all.reverse();
-  }
-
   #launch(lane: Lane, message: Message, delay: Micros): void {
     const now = this.#kernel.now;
     const arrival = Math.max(now + delay, lane.lastArrival);
@@ -446,7 +421,7 @@ export class Connection {
 
   #break(error: TransportError): void {
     if (this.#state === "closed") return;
-    const exchanges = this.#exchanges();
+    const exchanges = this.#exchanges.toArray();
     this.#opened?.resolve(error);
     this.#teardown(error);
     const { quiet } = this.#kernel.context;
