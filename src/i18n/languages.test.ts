@@ -248,6 +248,7 @@ const OTHER_REASON: Values<Reasons> = {
 };
 
 const DEED: Values<UserActionValues> = {
+  url: "http://web/",
   component: "kubelet",
   fault: "disk-full",
   target: "worker-1",

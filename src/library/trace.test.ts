@@ -93,6 +93,12 @@ describe("a successful trace", () => {
     expect(trace.hops[0]).toMatchObject({ headless: true, service: "default/headless" });
   });
 
+  it("marks a Service port whose protocol the simulated rules ignore", async () => {
+    await service("udp", { ports: [{ port: 80, targetPort: 8080, protocol: "UDP" }] });
+    const { hops } = await cluster.trace({ from: CLIENT, url: "http://udp/" });
+    expect(hops[1]).toMatchObject({ otherProtocol: "UDP" });
+  });
+
   it("marks the port of an unknown image as assumed", async () => {
     await pod("unknown", "worker-1", { image: "ghcr.io/acme/shop:1", ports: [{ containerPort: 3000 }] });
     const trace = await cluster.trace({ from: "default/unknown", url: "http://localhost:3000/" });
@@ -208,6 +214,14 @@ describe("a failed trace", () => {
       undefined,
       "default/cache",
     );
+  });
+
+  it("fails if an HTTP upstream does not speak HTTP", async () => {
+    await pod("redis", "worker-3", { image: "redis" });
+    const value = `http://${await get("pod redis", ".status.podIP")}:6379`;
+    await pod("confused", "worker-3", { env: [{ name: "UPSTREAM", value }] });
+    const trace = await cluster.trace({ from: "default/confused", url: "http://localhost:8080/" });
+    expect(trace).toMatchObject({ ok: false, status: 502 });
   });
 
   it("has http-error, tls-error and no-response for a server's own failures", async () => {
@@ -357,7 +371,8 @@ describe("a trace through a proxy", () => {
 
   it("shows an Ingress's rule, or has no-ingress-rule", async () => {
     await sh(
-      "kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/main/deploy/static/provider/cloud/deploy.yaml",
+      "kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/" +
+        "main/deploy/static/provider/cloud/deploy.yaml",
       90,
     );
     await service("wrong", { ports: [{ port: 80, targetPort: 81 }] });
@@ -433,6 +448,6 @@ describe("a trace through a proxy", () => {
 
   it("ends in a proxy that is not instrumented", async () => {
     await sh("kubectl proxy >/dev/null & sleep 1; curl -s 127.0.0.1:8001/version");
-    expect(lastTrace()).toMatchObject({ ok: true, hops: [{ kind: "pod", opaque: "proxy" }] });
+    expect(lastTrace()).toMatchObject({ ok: true, hops: [{ kind: "pod", endsIn: "proxy" }] });
   });
 });

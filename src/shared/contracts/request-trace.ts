@@ -165,6 +165,8 @@ export interface ServiceHop extends HopBase {
   /** A traffic policy of `Local` applied. */
   readonly local: boolean;
   readonly affinity: boolean;
+  /** The port is not for TCP. The simulated rules ignore protocols; real ones would not have matched. */
+  readonly otherProtocol?: string | undefined;
   /** The time at which kube-proxy last wrote this Service's rules. */
   readonly writtenAt?: number | undefined;
   /** The rules differ from the Service and its EndpointSlices in etcd. */
@@ -180,7 +182,7 @@ export interface RouteHop extends HopBase {
   /** Absent if no machine has the address. */
   readonly to?: string | undefined;
   readonly podCidr?: string | undefined;
-  /** For `unreachable`. `cluster-ip`: a Service's address, which only nodes translate. `no-pod`: no pod on `to` has it. */
+  /** For `unreachable`. `cluster-ip`: only nodes translate the address. `no-pod`: no pod on `to` has it. */
   readonly reason?:
     | "powered-off"
     | "frozen"
@@ -252,7 +254,7 @@ export interface PodHop extends HopBase {
   /** The image is unknown, so its listening port is assumed. */
   readonly assumed?: boolean | undefined;
   /** The trace ends here: in a proxy that is not instrumented, or at a site outside the cluster. */
-  readonly opaque?: "proxy" | "internet" | undefined;
+  readonly endsIn?: "proxy" | "internet" | undefined;
 }
 
 export type TraceHop =

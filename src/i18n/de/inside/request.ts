@@ -142,6 +142,8 @@ export const request: InsideMessages["request"] = {
     stale: (node) => `kube-proxy auf ${node} hat die letzte Änderung nicht übernommen.`,
     proxyDown: (node) =>
       `kube-proxy läuft auf ${node} nicht, also werden die Regeln dort nicht aktualisiert.`,
+    otherProtocol: (protocol) =>
+      `Dieser Port gilt nur für ${protocol}. Ein echter Cluster leitet kein TCP weiter.`,
     writtenAgo: (span) => `vor ${span} geschrieben`,
     sourceRewritten: "für den Rückweg",
     noRule: (node, address, reason) => markedCaption(`${node} hat *keine Regel für ${address}*.`, reason),

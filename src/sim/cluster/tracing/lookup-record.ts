@@ -45,7 +45,7 @@ export class LookupRecord implements CallRecord {
     if (this.#list.hops.length > 0) return;
     const { hops = [], failure } = this.transport?.path() ?? {};
     const server = hops.find((hop) => hop.kind === "pod");
-    const isExternal = this.#queries.length === 0 || server?.opaque === "internet";
+    const isExternal = this.#queries.length === 0 || server?.endsIn === "internet";
     const details: HopDetails<DnsHop> = {
       kind: "dns",
       name: this.#name,

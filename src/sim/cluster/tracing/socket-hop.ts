@@ -30,7 +30,7 @@ export function listenerHop(
     listening: `${ips?.[0] ?? "0.0.0.0"}:${port || to.port}`,
     assumed: isStandIn(process) || undefined,
   } as const;
-  if (isAccepted) return { ...hop, opaque: onConnect && "proxy" };
+  if (isAccepted) return { ...hop, endsIn: onConnect && "proxy" };
   return { ...hop, cause: ips?.every(isLoopback) === true ? "loopback-only" : "not-listening" };
 }
 

@@ -94,7 +94,7 @@ export class SpanRecord implements Span {
     const list = new HopList(this, packet.source, addressText(packet));
     const policy = policyHop(host, packet, false, filteredBy);
     if (policy !== undefined) list.add(host, policy);
-    if (!isBlocked) list.add(host, { kind: "pod", opaque: "internet" });
+    if (!isBlocked) list.add(host, { kind: "pod", endsIn: "internet" });
     else if (!list.failure) list.add(host, { kind: "route", cause: "unreachable", reason: "firewall" });
     this.add({ path: () => ({ hops: list.hops, failure: list.failure }) });
   }

@@ -94,7 +94,7 @@ export class TraceRecord implements ActiveTrace {
 /** A running server that closes the connection without an HTTP response was not slow. */
 function withProtocolError(path: CallPath): CallPath {
   const hop = path.failure;
-  if (hop?.kind !== "pod" || hop.reason !== "slow" || hop.depth > 0 || hop.opaque) return path;
+  if (hop?.kind !== "pod" || hop.reason !== "slow" || hop.depth > 0 || hop.endsIn) return path;
   const failure: TraceHop = { ...hop, reason: "protocol" };
   return { hops: path.hops.map((other) => (other === hop ? failure : other)), failure };
 }

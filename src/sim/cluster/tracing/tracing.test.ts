@@ -157,9 +157,8 @@ it("agrees with curl's result and the servers' logs, for random Services, polici
 
 it("gives the same traces in a replay, and the same hash without tracing", () => {
   harness = new ClusterHarness({ masters: 1, workers: 2, traffic: 5 });
-  shell(
-    "kubectl exec deploy/web -- sh -c 'curl web; wget -T 2 web:81'; kubectl port-forward svc/web 80 & sleep 1; curl 127.0.0.1",
-  );
+  shell("kubectl exec deploy/web -- sh -c 'curl web; wget -T 2 web:81'");
+  shell("kubectl port-forward svc/web 80 & sleep 1; curl 127.0.0.1");
   const { cluster, now } = harness;
   expect(cluster.traces.map(({ ok }) => ok)).toEqual([true, false, true]);
   expect(Cluster.replay(cluster.history, now).traces).toEqual(cluster.traces);

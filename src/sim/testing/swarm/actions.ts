@@ -35,7 +35,7 @@ type WeightedAction<T extends Command["type"]> = readonly [
   draw: (hand: Hand) => Extract<Command, { type: T }> | undefined,
 ];
 
-/** `faults.ts` draws the command `fault`, `start-stop.ts` the commands for components, and `requests.ts` traced requests. */
+/** `faults.ts`, `requests.ts` and `start-stop.ts` draw the excluded commands. */
 const ACTIONS: {
   readonly [
     T in Exclude<Command["type"], "fault" | "trace-request" | `${string}-component`>

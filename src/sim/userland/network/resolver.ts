@@ -144,7 +144,7 @@ function inHosts(text: string, name: string): string | undefined {
   return undefined;
 }
 
-/** Tries each name server in turn. Returns undefined if none responds. `name` is the query's, without a search domain. */
+/** Tries each name server in turn. Returns undefined if none responds. `name` has no search domain. */
 export function* queryNameServers(
   process: Process,
   query: DnsQuery,

@@ -192,6 +192,7 @@ function serviceText(hop: ServiceHop, nameOf: NameOf): HopText {
     facts: [
       ["service", [baseName(hop.service ?? ""), ports.join(", ")].filter(Boolean).join(": ")],
       ["endpoints", hop.cause === "no-rule" ? undefined : choiceOf(candidates, chosen, hop.candidateCount)],
+      ["note", hop.otherProtocol && words.otherProtocol(hop.otherProtocol)],
       ["outdated", age && words.writtenAgo(age)],
     ],
   };
@@ -236,15 +237,15 @@ function podCaption(hop: PodHop, name: string): CaptionText {
     );
   if (cause === "loopback-only") return pod.loopbackOnly(name);
   if (cause === "tls-error") return pod.tlsError(name);
-  if (hop.opaque === "proxy") return pod.proxy(name);
+  if (hop.endsIn === "proxy") return pod.proxy(name);
   if (cause === "http-error") return pod.httpError(name, String(hop.status ?? ""));
   if (cause) return pod.noResponse(name, pod.reasons[hop.reason ?? "slow"]);
-  return hop.opaque ? pod.internet : pod.receives(name, port);
+  return hop.endsIn ? pod.internet : pod.receives(name, port);
 }
 
 function podText(hop: PodHop, nameOf: NameOf): HopText {
   const { pod, none } = messages();
-  const name = hop.opaque === "internet" ? "Internet" : nameOf(hop.pod ?? hop.host);
+  const name = hop.endsIn === "internet" ? "Internet" : nameOf(hop.pod ?? hop.host);
   return {
     name: hop.pod ? "Pod" : name,
     title: hop.pod ? pod.title(name, hop.host) : name,

@@ -39,6 +39,7 @@ function* get(call: Call, url: Url, timeoutMs: number): Task<string | undefined>
   const options = { names: namesOf(call), timeout: timeoutMs * MS };
   const outcome = yield* fetchUrl(call.process, { url, headers }, options);
   if (!outcome.ok) return outcome.failure;
+  if (outcome.status === 0) return "the response is not HTTP";
   return outcome.status < 400 ? undefined : `HTTP ${outcome.status}`;
 }
 
