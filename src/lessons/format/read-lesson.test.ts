@@ -267,7 +267,8 @@ it("parses the show directive and removes it from the text", () => {
         key: "wrong-field",
         values: {
           field: "show",
-          takes: "masters, workers, hands, system, machines, objects, sequence, gap, inside …",
+          takes:
+            "masters, workers, hands, system, machines, objects, traffic, sequence, gap, request, inside …",
         },
       },
     ],
