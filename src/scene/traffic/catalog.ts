@@ -1,6 +1,7 @@
 /** The Services and workloads at one instant, and the lookup of a call's target among them. */
 import { groupBy } from "../../shared/data/group-by";
 import { at, textIn } from "../../shared/data/record";
+import { compareText } from "../../shared/text/compare";
 import { controllerOf } from "../../sim/api/objects/meta";
 import type { ApiObject, Pod, Service } from "../../sim/api/types";
 import type { CallSeries } from "../../sim/cluster/traffic/call-counter";
@@ -133,8 +134,8 @@ export class Catalog {
       name,
       mark: `service:${namespace}/${name}`,
       ports: ports.map(({ port }) => port),
-      selects: selects.sort(),
-      publishes: publishes.sort(),
+      selects: selects.sort(compareText),
+      publishes: publishes.sort(compareText),
     });
   }
 }

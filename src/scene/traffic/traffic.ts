@@ -17,7 +17,7 @@ const EMPTY = { namespaces: [], nodes: [], edges: [], failureChain: [], omitted:
 const isFailing = ({ state }: TrafficEdge): boolean => state === "failing" || state === "affected";
 const byFailures = (a: TrafficEdge, b: TrafficEdge): number => b.failed - a.failed;
 
-/** The target's own failing calls, if they can explain the failure: the target was reached, and was slow or sent a 5xx. */
+/** The target's own failing calls, if they can explain the failure: it was reached, and was slow or sent a 5xx. */
 function causesOf(edge: TrafficEdge, edges: readonly TrafficEdge[], { nodes }: Catalog): TrafficEdge[] {
   if (!isFailing(edge) || !(edge.failure === "timeout" || Number(edge.failure) >= 500)) return [];
   const servers = nodes.get(edge.to)?.selects ?? [edge.to];

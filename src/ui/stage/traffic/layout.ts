@@ -106,7 +106,7 @@ function placeEdge(edge: TrafficEdge, from: Place, to: Place, slot: number): Pla
   const detour = to.column === from.column + 1 ? "" : `V${approachY(from, to)}H${labelX - STUB}`;
   return {
     edge,
-    path: `M${from.x + from.width} ${from.y + from.height / 2}h${STUB}${detour}L${labelX - STUB} ${y}H${to.x - 0.1}${ARROW_RIGHT}`,
+    /** The height at which an edge nears its target. A long or backward edge runs above its caller's row. */
     label: { x: labelX - STUB, y: y - 1.5, width: LABEL_WIDTH + STUB, height: SLOT_HEIGHT },
   };
 }
