@@ -103,10 +103,11 @@ const approachY = (from: Place, to: Place): number =>
 function placeEdge(edge: TrafficEdge, from: Place, to: Place, slot: number): PlacedEdge {
   const y = to.y + HEIGHTS.service / 2 + slot * SLOT_HEIGHT;
   const labelX = to.x - LABEL_WIDTH;
+  const start = `M${from.x + from.width} ${from.y + from.height / 2}h${STUB}`;
   const detour = to.column === from.column + 1 ? "" : `V${approachY(from, to)}H${labelX - STUB}`;
   return {
     edge,
-    /** The height at which an edge nears its target. A long or backward edge runs above its caller's row. */
+    path: `${start}${detour}L${labelX - STUB} ${y}H${to.x - 0.1}${ARROW_RIGHT}`,
     label: { x: labelX - STUB, y: y - 1.5, width: LABEL_WIDTH + STUB, height: SLOT_HEIGHT },
   };
 }
