@@ -19,7 +19,7 @@ const DESKTOP_STAGE_CHUNK = "stage";
  * Covers everything needed to run a cluster on the stage. The headroom is for behaviour that needs no input: code
  * triggered by a request or shell command belongs in `src/lazy/parts`.
  */
-const WORKER_KIB = 384;
+const WORKER_KIB = 385.5;
 /** QuickJS, which the worker fetches when a controller starts. */
 const WASM_KIB = 300;
 /** Budgets of the chunks that the worker fetches after the stage opens, by entry module. */
@@ -28,7 +28,7 @@ const LAZY_KIB = new Map([
   ["machines", 64],
   ["guards", 23],
   ["expressions", 48],
-  ["kinds", 125],
+  ["kinds", 126],
   ["inspector", 11],
   ["requests", 29],
   ["images", 281],
@@ -39,9 +39,9 @@ const LAZY_KIB = new Map([
   ["tools", 113],
   ["sites", 91],
   ["twin", 8],
-  ["tracing", 9],
+  ["tracing", 10],
   ["inside", 17],
-  ["diagrams", 14],
+  ["diagrams", 16],
   ["faults", 4],
   ["checklist", 3],
   ["custom-controller", 13],

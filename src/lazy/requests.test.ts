@@ -62,6 +62,8 @@ function examples(now: number): Examples {
     unfinished: [{ t: "unfinished", line: "ls |" }],
     objects: [{ t: "objects", query: {} }],
     traffic: [{ t: "traffic", query: {} }],
+    trace: [{ t: "trace", request: { from: "users", url: "http://web/" } }],
+    traces: [{ t: "traces" }],
     sequence: [{ t: "sequence", query: {} }],
     gap: [{ t: "gap", query: {} }],
     "controller-status": [{ t: "controller-status" }],
