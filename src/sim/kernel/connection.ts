@@ -140,6 +140,7 @@ export class Connection {
       return exchange;
     }
     this.#exchanges.add(exchange);
+    this.#hasCarriedRequest = true;
     this.observer?.onRequest(exchange);
     exchange.arm(options.timeout ?? 60 * SECOND);
     if (this.#state === "open") this.transmit(exchange, "request", request, exchange.quiet);
