@@ -7,7 +7,7 @@ import { SECOND } from "../sim/kernel/time";
 import { ClusterHarness } from "../sim/testing/cluster-harness";
 import { Operator } from "../sim/testing/operator";
 import { trafficOf } from "../scene/traffic/traffic";
-import type { TrafficEdge, TrafficView } from "../scene/traffic/types";
+import type { TrafficEdge, TrafficGraph } from "../scene/traffic/types";
 
 const INGRESS_NGINX =
   "https://raw.githubusercontent.com/kubernetes/ingress-nginx/main/deploy/static/provider/cloud/deploy.yaml";
@@ -15,7 +15,7 @@ const INGRESS_NGINX =
 const summary = ({ from, to, state, failure }: TrafficEdge): string =>
   [from.split("/").at(-1), to.replace("/default", ""), state, failure].join(" ").trim();
 
-function viewAfter(world: ClusterHarness, seconds: number, ...lines: readonly string[]): TrafficView {
+function viewAfter(world: ClusterHarness, seconds: number, ...lines: readonly string[]): TrafficGraph {
   for (const line of lines) expect(new Operator(world).type(line).code, line).toBe(0);
   world.run(seconds * SECOND);
   return trafficOf(world.cluster, {});
@@ -55,7 +55,7 @@ describe("the three-tier sample", () => {
       "api Service/db failing unknown-host",
     ]);
     expect(late.failureChain.at(-1)?.request?.url).toBe("tcp://db:6379");
-    const counts = ({ edges }: TrafficView): unknown =>
+    const counts = ({ edges }: TrafficGraph): unknown =>
       edges.map((edge) => [summary(edge), edge.total, edge.failed]);
     expect(counts(trafficOf(world.cluster, { at }))).toEqual(counts(early));
     expect(trafficOf(Cluster.replay(world.cluster.history, at), {})).toEqual(early);

@@ -8,7 +8,7 @@ import { SECOND } from "../../sim/kernel/time";
 import { storedAt } from "../objects/stored";
 import { Catalog, LONG_RUNNING_KINDS, nodeOfId } from "./catalog";
 import { edgesOf, WINDOW_SECONDS } from "./edges";
-import type { TrafficEdge, TrafficNode, TrafficQuery, TrafficView } from "./types";
+import type { TrafficEdge, TrafficNode, TrafficQuery, TrafficGraph } from "./types";
 
 const MAX_NODES = 160;
 
@@ -63,7 +63,7 @@ function defaultNamespace(nodes: readonly TrafficNode[]): string {
   return used.includes("default") ? "default" : (used.sort(compareText)[0] ?? "default");
 }
 
-export function trafficOf(cluster: Cluster, query: TrafficQuery): TrafficView {
+export function trafficOf(cluster: Cluster, query: TrafficQuery): TrafficGraph {
   const { now } = cluster.kernel;
   const time = Math.min(query.at ?? now, now);
   const stored =

@@ -43,7 +43,7 @@ export interface TrafficEdge {
   readonly request?: TraceRequest | undefined;
 }
 
-export interface TrafficView {
+export interface TrafficGraph {
   readonly namespace: string;
   readonly namespaces: readonly string[];
   readonly nodes: readonly TrafficNode[];

@@ -1,16 +1,5 @@
 /** The recorded path of one request, as plain data. Objects are named `namespace/name`; times are virtual µs. */
 
-export const HOP_KINDS = [
-  "dns",
-  "load-balancer",
-  "ingress",
-  "service",
-  "route",
-  "policy",
-  "tunnel",
-  "pod",
-] as const;
-
 export const TRACE_CAUSES = [
   "name-not-found",
   "dns-unreachable",

@@ -43,7 +43,7 @@ export const sendRequestAction: Action = {
       import("./default-request").then(({ defaultRequest }) => {
         const { needsInput, ...request } = defaultRequest(context);
         return needsInput
-          ? navigate({ type: "open", layer: { name: "request", ...request }, selected: null })
+          ? void navigate({ type: "open", layer: { name: "request", ...request }, selected: null })
           : sendRequest(request);
       }),
     ),

@@ -16,7 +16,7 @@ import type {
   InsideView,
   GapView,
   SequenceView,
-  TrafficView,
+  TrafficGraph,
   ObjectsView,
   Inspection,
   LineEnd,
@@ -43,7 +43,7 @@ interface ReplyValues {
   readonly inside: InsideView | null;
   readonly "controller-status": ControllerStatus;
   readonly "controller-result": ControllerResult | undefined;
-  readonly traffic: TrafficView;
+  readonly traffic: TrafficGraph;
   readonly objects: ObjectsView | null;
   readonly sequence: SequenceView | null;
   readonly gap: GapView | null;

@@ -42,7 +42,7 @@ export type * from "../../scene/model/scene";
 export type * from "../../scene/model/timers";
 export type * from "../../scene/model/workloads";
 export type { Places };
-export type { TrafficView } from "../../scene/traffic/types";
+export type { TrafficGraph } from "../../scene/traffic/types";
 export type { ObjectsView } from "../../scene/objects/types";
 export type { SequenceView } from "../../scene/sequence/types";
 export type { GapView } from "../../scene/gap/types";

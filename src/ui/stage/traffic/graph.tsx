@@ -1,7 +1,7 @@
 /** Draws the cards and calls. On a phone they form one column, in which each call stands above its target. */
 import { Fragment, useDeferredValue, useMemo, type CSSProperties, type ReactNode } from "react";
 import { trafficMessages } from "../../../i18n/traffic";
-import type { TrafficEdge, TrafficView } from "../../../scene/traffic/types";
+import type { TrafficEdge, TrafficGraph } from "../../../scene/traffic/types";
 import { sendRequest } from "../../actions/request-actions";
 import { toast } from "../../store/ui-store";
 import { Card } from "./cards";
@@ -17,7 +17,7 @@ export function followEdge({ request }: TrafficEdge): void {
 }
 
 interface EdgeLabelProps {
-  readonly view: TrafficView;
+  readonly view: TrafficGraph;
   readonly edge: TrafficEdge;
   readonly style: CSSProperties | undefined;
 }
@@ -43,7 +43,7 @@ function EdgeLabel({ view, edge, style }: EdgeLabelProps): ReactNode {
   );
 }
 
-export function Graph({ view, small }: { readonly view: TrafficView; readonly small: boolean }): ReactNode {
+export function Graph({ view, small }: { readonly view: TrafficGraph; readonly small: boolean }): ReactNode {
   const { width, height, cards, selections } = useMemo(() => layOut(view), [view]);
   const cardLimit = useDeferredValue(Infinity, FIRST_CARDS);
   const styleOf = (box: Box): CSSProperties | undefined =>

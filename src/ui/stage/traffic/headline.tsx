@@ -1,14 +1,14 @@
 /** States whether calls fail, and names the deepest failing call. */
 import type { ReactNode } from "react";
 import { trafficMessages } from "../../../i18n/traffic";
-import type { TrafficEdge, TrafficView } from "../../../scene/traffic/types";
+import type { TrafficEdge, TrafficGraph } from "../../../scene/traffic/types";
 import { Button } from "../../components/button";
 import { sceneOf, useCluster, type ClusterState } from "../../store/cluster-store";
 import { followEdge } from "./graph";
 import { nameOf } from "./labels";
 import { podsOfWorkload } from "./workload-pods";
 
-function headlineOf(view: TrafficView): string {
+function headlineOf(view: TrafficGraph): string {
   const words = trafficMessages();
   const [first, last] = [view.failureChain[0], view.failureChain.at(-1)];
   if (first === undefined || last?.failure === undefined) {
@@ -26,7 +26,7 @@ function headlineOf(view: TrafficView): string {
 }
 
 /** A fact about the target's pods that bears on the failure, or "". */
-function targetStateOf(view: TrafficView, { to, failure }: TrafficEdge, state: ClusterState): string {
+function targetStateOf(view: TrafficGraph, { to, failure }: TrafficEdge, state: ClusterState): string {
   const words = trafficMessages();
   const node = view.nodes.find(({ id }) => id === to);
   if (node === undefined || node.role === "address" || failure === "no-dns") return "";
@@ -38,7 +38,7 @@ function targetStateOf(view: TrafficView, { to, failure }: TrafficEdge, state: C
   return pods.length === 0 ? words.hasNoPods(name) : words.readyPods(name, ready, pods.length);
 }
 
-export function Headline({ view }: { readonly view: TrafficView }): ReactNode {
+export function Headline({ view }: { readonly view: TrafficGraph }): ReactNode {
   const words = trafficMessages();
   const cause = view.failureChain.at(-1);
   const detail = useCluster((state) => (cause ? targetStateOf(view, cause, state) : ""));

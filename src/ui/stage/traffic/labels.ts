@@ -1,9 +1,9 @@
 /** The texts of cards and edges, shared by the view and its Mermaid export. */
 import { trafficMessages } from "../../../i18n/traffic";
-import type { TrafficEdge, TrafficNode, TrafficView } from "../../../scene/traffic/types";
+import type { TrafficEdge, TrafficNode, TrafficGraph } from "../../../scene/traffic/types";
 
 /** Adds the namespace to a name from outside the displayed one. */
-export function nameOf(view: TrafficView, id: string): string {
+export function nameOf(view: TrafficGraph, id: string): string {
   const node = view.nodes.find((candidate) => candidate.id === id);
   if (node === undefined) return id;
   if (node.role === "users") return trafficMessages().users;

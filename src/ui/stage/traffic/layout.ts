@@ -1,5 +1,5 @@
 /** Places the cards in call order. Positions, in em, depend on which edges exist and never on rates or pods. */
-import type { TrafficEdge, TrafficNode, TrafficView } from "../../../scene/traffic/types";
+import type { TrafficEdge, TrafficNode, TrafficGraph } from "../../../scene/traffic/types";
 import { groupBy } from "../../../shared/data/group-by";
 
 const CARD_WIDTH = 10;
@@ -119,7 +119,7 @@ function selectionPath(service: Box, workload: Box): string {
   return `M${service.x + service.width} ${bottom - 1}h.7V${workload.y + 1}h-.6${ARROW_LEFT}`;
 }
 
-export function layOut({ nodes, edges }: Pick<TrafficView, "nodes" | "edges">): TrafficLayout {
+export function layOut({ nodes, edges }: Pick<TrafficGraph, "nodes" | "edges">): TrafficLayout {
   const stacks = stacksOf(nodes);
   const columns = columnsOf(stacks, edges);
   const incoming = groupBy(edges, ({ to }) => to);

@@ -1,5 +1,5 @@
 import { objectsMessages } from "../../../i18n/objects";
-import type { TrafficView } from "../../../scene/traffic/types";
+import type { TrafficGraph } from "../../../scene/traffic/types";
 import { mermaidText, withinLimits } from "../../../shared/text/mermaid";
 import { detailOf, failureLines, nameOf, rateOf } from "./labels";
 
@@ -7,7 +7,7 @@ const label = (...lines: readonly string[]): string =>
   `"${lines.filter(Boolean).map(mermaidText).join("<br/>")}"`;
 
 /** Exports the displayed graph as a Mermaid flowchart. */
-export const trafficMermaid = (view: TrafficView): string =>
+export const trafficMermaid = (view: TrafficGraph): string =>
   withinLimits(view.nodes.length, (count) => {
     const nodes = view.nodes.slice(0, count);
     const omitted = view.omitted + view.nodes.length - count;

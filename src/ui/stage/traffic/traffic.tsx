@@ -1,7 +1,7 @@
 /** The Traffic view: the calls between users, Services and workloads. */
 import { useCallback, useEffect, useRef, type ReactNode } from "react";
 import { objectsMessages } from "../../../i18n/objects";
-import type { TrafficView } from "../../../scene/traffic/types";
+import type { TrafficGraph } from "../../../scene/traffic/types";
 import { Loading } from "../../components/loading";
 import { currentScene } from "../../store/cluster-store";
 import { offerMermaid } from "../../store/mermaid-export";
@@ -16,9 +16,9 @@ import "../objects/objects.css";
 import "./traffic.css";
 
 /** Queries the worker for the displayed instant. An unchanged view keeps its reference. */
-function useTraffic(): TrafficView | Error | undefined {
+function useTraffic(): TrafficGraph | Error | undefined {
   const namespace = useNavigation(({ diagram }) => diagram.namespace);
-  const last = useRef<{ readonly view: TrafficView; readonly json: string }>(undefined);
+  const last = useRef<{ readonly view: TrafficGraph; readonly json: string }>(undefined);
   return useQuery(
     useCallback(
       async (past) => {
