@@ -24,6 +24,8 @@ test("a request from users takes one press per hop, and ends with the response",
   await sendFrom(page, "[data-host=users]");
   const tour = page.locator(".tour");
   await expect(tour).toHaveAttribute("data-hop", "load-balancer");
+  const entry = page.locator("[data-service='default/web']");
+  await expect(entry).toHaveText("Load balancer 203.0.113.10");
   const count = await page.locator(".tour-strip li").count();
   expect(count).toBeLessThanOrEqual(6);
   await page.keyboard.press("PageDown");
@@ -35,6 +37,7 @@ test("a request from users takes one press per hop, and ends with the response",
   await expect(page.locator("[data-hop=response] [data-fact=result]")).toContainText("HTTP 200");
   await page.keyboard.press("PageDown");
   await expect(tour).toHaveCount(0);
+  await expect(entry).toContainText("Service web");
 });
 
 test("a wrong targetPort is found and fixed without the terminal", async ({ page }) => {

@@ -8,6 +8,7 @@ export const status: Pick<Translations["text"], "services" | "revisions" | "heal
     title: "Services",
     type: "Typ",
     reaches: "Erreicht",
+    loadBalancer: "Load Balancer",
     noMatch: "0 Pods passen",
     noneReady: "0 Pods bereit",
     endpoints: (count) => plural(count, "Endpunkt", "Endpunkte"),

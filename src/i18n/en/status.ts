@@ -7,6 +7,7 @@ export const status = {
     title: "Services",
     type: "Type",
     reaches: "Reaches",
+    loadBalancer: "Load balancer",
     noMatch: "0 pods match",
     noneReady: "0 pods ready",
     endpoints: (count: number) => plural(count, "endpoint"),

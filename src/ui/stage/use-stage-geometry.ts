@@ -6,7 +6,7 @@ import { useChipRows } from "./cards/use-chip-rows";
 import type { CardPlan } from "./layout/card-plans";
 import { stageLayout, type StageLayout } from "./layout/layout";
 import { placePods, type PodNeeds, type PodPlaces } from "./layout/pod-places";
-import { NO_SERVICES, placeServices, serviceRow, type ServiceRow } from "./layout/service-places";
+import { NO_SERVICES, placeServices, serviceRow, withEntry, type ServiceRow } from "./layout/service-places";
 import { zonesOf } from "./layout/worker-grid";
 import { podNameLength, podNeeds } from "./pods/pod-needs";
 import type { StageGeometry } from "./wires/routes";
@@ -91,10 +91,8 @@ export function useStageGeometry(layout: StageLayout): StageGeometry {
             : onWorkers;
       return [id, { ...own, slots, letters, volumes: withVolumes.has(id) }];
     });
-    // The load balancer of a traced request takes the place next to the users.
-    const called =
-      scene && entry ? { ...scene, traffic: { ...scene.traffic, service: entry, site: "" } } : scene;
-    const services = called && serviceRow(called, visibility.selected, narrated, layout.services.w);
+    const services =
+      scene && serviceRow(withEntry(scene, entry), visibility.selected, narrated, layout.services.w);
     return make({ pods: Object.fromEntries(pods), services: services ?? NO_SERVICES });
   });
 }

@@ -6,9 +6,10 @@ import { plural } from "../plural";
 export const request: InsideMessages["request"] = {
   sendAgain: "Erneut senden",
   change: "Anfrage ändern",
-  edit: "Ändern",
+  edit: (kind) => `${kind} ändern`,
   none: "keine",
   missing: "Diese Anfrage ist nicht mehr aufgezeichnet.",
+  chosen: (name) => `${name} (gewählt)`,
   omitted: (count) => `Ausgelassene Stationen vor dieser: ${count}`,
   outdated: markedCaption(
     "*Sende die Anfrage erneut*, um deine Änderung zu testen.",
@@ -135,8 +136,7 @@ export const request: InsideMessages["request"] = {
     title: (node) => `Service-Regeln auf ${node}`,
     picks: (node, pod, isLocal, note) =>
       markedCaption(`Die Regeln auf ${node} wählen *${pod}*${isLocal ? " auf demselben Node" : ""}.`, note),
-    random:
-      "kube-proxy hat diese Regeln vorab auf jedem Node geschrieben. Jeder Endpoint hat dieselbe Chance.",
+    random: "kube-proxy schreibt die Regeln vorab auf jeden Node. Die Wahl ist zufällig.",
     affinity: "Mit Session Affinity bekommt derselbe Client immer wieder denselben Pod.",
     local: "Die Traffic Policy ist Local, also kommen nur die Pods dieses Nodes infrage.",
     stale: (node) => `kube-proxy auf ${node} hat die letzte Änderung nicht übernommen.`,

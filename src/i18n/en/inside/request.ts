@@ -5,9 +5,10 @@ import { plural } from "../plural";
 export const request = {
   sendAgain: "Send again",
   change: "Change the request",
-  edit: "Edit",
+  edit: (kind: string) => `Edit ${kind}`,
   none: "none",
   missing: "This request is no longer recorded.",
+  chosen: (name: string) => `${name} (chosen)`,
   omitted: (count: number) => `Hops left out before this one: ${count}`,
   outdated: markedCaption(
     "*Send the request again* to test your change.",
@@ -131,7 +132,7 @@ export const request = {
     title: (node: string) => `Service rules on ${node}`,
     picks: (node: string, pod: string, isLocal: boolean, note: string) =>
       markedCaption(`The rules on ${node} pick *${pod}*${isLocal ? ", on the same node" : ""}.`, note),
-    random: "kube-proxy wrote these rules on every node in advance. Each endpoint has the same chance.",
+    random: "kube-proxy wrote these rules on every node in advance. The choice is random.",
     affinity: "With session affinity, the same client keeps getting the same pod.",
     local: "The traffic policy is Local, so only the pods on this node are candidates.",
     stale: (node: string) => `kube-proxy on ${node} has not applied the latest change.`,
@@ -306,7 +307,7 @@ export const request = {
     ),
     notListening: (name: string, port: string, hint: string) =>
       markedCaption(`*Nothing listens on port ${port}* in ${name}.`, hint),
-    listensOn: (ports: string) => `It listens on ${ports}. The request must arrive at an open port.`,
+    listensOn: (ports: string) => `The pod listens on ${ports}. The request must arrive at an open port.`,
     noOpenPort: "No port is open. The program is still starting, has crashed, or is not a server.",
     loopbackOnly: (name: string) =>
       markedCaption(

@@ -11,15 +11,22 @@ interface AddressProps {
   readonly before: string;
   readonly after: string;
   readonly note: string | undefined;
+  readonly owner: string;
 }
 
-function Address({ label, before, after, note }: AddressProps): ReactNode {
+function Address({ label, before, after, note, owner }: AddressProps): ReactNode {
   const isChanged = before !== after;
   return (
     <>
       <dt>{insideMessages().request.rows[label]}</dt>
       <dd data-address={label} data-changed={isChanged}>
         <code>{before}</code>
+        {!isChanged && owner && (
+          <>
+            {" "}
+            <small>{owner}</small>
+          </>
+        )}
         {isChanged && (
           <>
             {" → "}
@@ -33,19 +40,34 @@ function Address({ label, before, after, note }: AddressProps): ReactNode {
 
 interface HopCardProps {
   readonly stop: RequestStop;
+  readonly owners: ReadonlyMap<string, string>;
   readonly check: FieldToCheck | undefined;
 }
 
 export function HopCard({
   stop: { before, after, fromNote, toNote, facts },
+  owners,
   check,
 }: HopCardProps): ReactNode {
   const { rows } = insideMessages().request;
   const short = withShortNames(useCluster(({ config }) => config));
+  const ownerOf = (address: string): string => short(owners.get(address) ?? "");
   return (
     <dl>
-      <Address label="from" before={before.source} after={after.source} note={fromNote} />
-      <Address label="to" before={before.destination} after={after.destination} note={toNote} />
+      <Address
+        label="from"
+        before={before.source}
+        after={after.source}
+        note={fromNote}
+        owner={ownerOf(after.source)}
+      />
+      <Address
+        label="to"
+        before={before.destination}
+        after={after.destination}
+        note={toNote}
+        owner={ownerOf(after.destination)}
+      />
       {facts.map(
         ([label, value], at) =>
           value && (

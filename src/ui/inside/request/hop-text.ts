@@ -42,9 +42,9 @@ function listOf(items: readonly (string | number)[], total = items.length): stri
   return listed.join(", ") + (total > listed.length ? `, +${total - listed.length}` : "");
 }
 
-/** Lists the chosen item first, with a check mark. */
+/** Lists the chosen item first. */
 const choiceOf = (items: readonly string[], chosen: string | undefined, total?: number): string =>
-  listOf(chosen ? [`✓ ${chosen}`, ...items.filter((item) => item !== chosen)] : items, total) ||
+  listOf(chosen ? [messages().chosen(chosen), ...items.filter((item) => item !== chosen)] : items, total) ||
   messages().none;
 
 function dnsCaption(hop: DnsHop, nameOf: NameOf): CaptionText {
@@ -77,7 +77,9 @@ function dnsCaption(hop: DnsHop, nameOf: NameOf): CaptionText {
 
 function dnsText(hop: DnsHop, nameOf: NameOf): HopText {
   const { dns } = messages();
-  const tried = new Map(hop.queries.map(({ name, code }) => [name, code === "NOERROR" ? "✓" : "✕"]));
+  // NOERROR can come without an address, so only the name that ended the search counts as found.
+  const found = hop.cause ? undefined : hop.queries.at(-1)?.name;
+  const tried = new Map(hop.queries.map(({ name }) => [name, name === found ? "✓" : "✕"]));
   return {
     name: "DNS",
     title: hop.pod ? `DNS: ${nameOf(hop.pod)}` : dns.title,

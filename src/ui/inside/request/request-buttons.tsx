@@ -67,7 +67,7 @@ export function EditButton({ check }: { readonly check: FieldToCheck }): ReactNo
   };
   return (
     <Button data-edit-cause onClick={edit}>
-      {insideMessages().request.edit}
+      {insideMessages().request.edit(check.kind)}
     </Button>
   );
 }

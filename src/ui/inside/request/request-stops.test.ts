@@ -7,7 +7,7 @@ import { ClusterHarness } from "../../../sim/testing/cluster-harness";
 import { KubectlStation } from "../../../sim/testing/kubectl";
 import type { Scene } from "../../../worker/protocol/protocol";
 import { defaultRequest } from "../../actions/default-request";
-import { requestStops, type RequestStop } from "./request-stops";
+import { addressOwners, requestStops, type RequestStop } from "./request-stops";
 import { TraceMap } from "./trace-map";
 
 const CLIENT = "default/client";
@@ -25,6 +25,7 @@ beforeAll(() => {
   station.run("expose deployment web --name=headless --port=8080 --cluster-ip=None");
   station.run("expose deployment web --name=node --port=80 --target-port=8080 --type=NodePort");
   station.run("create service clusterip empty --tcp=80");
+  station.run("create service clusterip unready --clusterip=None");
   station.run("create ingress shop --rule=shop.example/cart=web:80");
   world.run(30 * SECOND);
   scene = new SceneBuilder(world.cluster).snapshot();
@@ -62,7 +63,7 @@ it.each([
   [CLIENT, "http://empty/", "The selector of Service empty matches no pod"],
   [CLIENT, "http://internal:8080/", "has no port 8080. Its ports: 81."],
   [CLIENT, "http://kube-dns/", "Call it as kube-dns.kube-system."],
-  [CLIENT, "http://headless/", "It listens on 8080."],
+  [CLIENT, "http://headless/", "The pod listens on 8080."],
   ["users", "http://web/", "Service names resolve only in pods."],
   ["users", "http://10.96.0.10/", "works only inside the cluster"],
   ["users", "http://203.0.113.10:81/", "Service web has no port 81. Its ports: 80."],
@@ -88,4 +89,19 @@ it("draws a connected path at every stop of a loop of calls", () => {
     expect(legs[0]?.from).toMatch(/\/client\/$/);
     expect(legs.slice(1).map(({ from }) => from)).toEqual(legs.slice(0, -1).map(({ to }) => to));
   }
+});
+
+it("marks a DNS name as found only if it has an address", () => {
+  const namesTried = (url: string): string | undefined =>
+    new Map(stopsOf(send({ from: CLIENT, url }))[0]?.facts).get("tried");
+  expect(namesTried("http://unready/")).toMatch(/^✕[^✓]+$/);
+  expect(namesTried("http://web.default/")).toMatch(/^✕.*✓\sweb.default.svc.cluster.local$/);
+});
+
+it("names the client as a packet's source, or the node that replaced its address", () => {
+  const sourceAtPod = (trace: RequestTrace): string | undefined =>
+    addressOwners(trace, (name) => name).get(trace.hops.at(-1)?.source ?? "");
+  expect(sourceAtPod(send({ from: CLIENT, url: "http://web/" }))).toBe(CLIENT);
+  const external = send(requestTo("default/node"));
+  expect(sourceAtPod(external)).toBe(external.hops[0]?.host);
 });

@@ -12,6 +12,20 @@ export interface RequestStop extends HopText {
   readonly after: PacketAddresses;
 }
 
+/** Maps each `IP:PORT` to the name of its client, node or pod, as far as the trace records it. */
+export function addressOwners({ hops }: RequestTrace, nameOf: NameOf): ReadonlyMap<string, string> {
+  const owners = new Map<string, string>();
+  const callers = new Set<string>();
+  for (const hop of hops) {
+    if (!callers.has(hop.caller)) owners.set(hop.before.source, nameOf(hop.caller));
+    callers.add(hop.caller);
+    if (hop.kind === "service" && hop.source !== hop.before.source) owners.set(hop.source, hop.host);
+    if (hop.kind === "pod" && hop.pod) owners.set(hop.destination, nameOf(hop.pod));
+  }
+  // Every pod and machine has its own loopback addresses.
+  return new Map([...owners].filter(([address]) => !address.startsWith("127.")));
+}
+
 const durationText = (micros: number): string =>
   micros < 1e6 ? `${Math.max(1, Math.round(micros / 1e3))}\u00A0ms` : exactSpanText(micros);
 

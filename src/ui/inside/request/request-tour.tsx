@@ -19,7 +19,7 @@ import { AnchoredCard } from "../tour/anchored-card";
 import { Strip } from "../tour/strip";
 import { HopCard } from "./hop-card";
 import { ChangeButton, EditButton, SendAgainButton } from "./request-buttons";
-import { requestStops } from "./request-stops";
+import { addressOwners, requestStops } from "./request-stops";
 import "./request.css";
 import { TraceMap } from "./trace-map";
 import { useRequestClock, useTrace } from "./use-trace";
@@ -93,7 +93,7 @@ function Stops({ trace, hasActed }: { readonly trace: RequestTrace; readonly has
           {canAct && check && <EditButton check={check} />}
           {canAct && isFailure && <SendAgainButton trace={trace} />}
         </div>
-        <HopCard stop={stop} check={check} />
+        <HopCard stop={stop} owners={addressOwners(trace, map.nameOf)} check={check} />
       </AnchoredCard>
       <InsideCaptionBar
         said={hasActed && index === count - 1 ? words.outdated : stop.caption}

@@ -89,8 +89,10 @@ export class TraceMap {
     const ids = hops.map((_, at) => this.placeAt(at).id);
     const client = this.#placeOf(hop?.caller ?? this.#trace.from, this.#trace.host).id;
     const chosen = hop?.kind === "service" ? this.#pods.get(hop.chosen?.pod ?? "")?.uid : undefined;
+    // The card of this Service stands for its load balancer, so the Service's rules do not highlight it.
+    const entry = hops.find((one) => one.kind === "load-balancer")?.service;
     const own = hop
-      ? [ids[index], cardOf(hop), chosen]
+      ? [ids[index], cardOf(hop) === entry ? undefined : cardOf(hop), chosen]
       : ids.filter((_, at) => hops[at]?.kind === "pod" || hops[at]?.kind === "ingress");
     const card = hops
       .slice(0, index + 1)
@@ -102,7 +104,7 @@ export class TraceMap {
       verdicts: [],
       request: {
         legs: hop ? this.#legsUpTo(hops, index) : this.#responseLegs(),
-        entry: hops.find((one) => one.kind === "load-balancer")?.service,
+        entry,
         shown: [card ?? "", client, ...ids],
       },
     };

@@ -2,16 +2,19 @@
 import type { ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { sceneOf, useCluster, type ClusterState } from "../../store/cluster-store";
-import { NO_SERVICES, serviceRow, type ServiceRow } from "../layout/service-places";
+import { useUi } from "../../store/ui-store";
+import { NO_SERVICES, serviceRow, withEntry, type ServiceRow } from "../layout/service-places";
 import { useSelectedOf } from "../use-scene";
 import { MoreServices } from "./more-services";
 import { ServiceCard } from "./service-card";
 
 export function PhoneServices(): ReactNode {
   const selected = useSelectedOf("service");
+  const request = useUi((state) => state.explained?.request);
   const rowOf = (state: ClusterState): ServiceRow => {
     const scene = sceneOf(state);
-    return scene ? serviceRow(scene, selected, scene.beat?.about ?? []) : NO_SERVICES;
+    const narrated = request?.shown ?? scene?.beat?.about ?? [];
+    return scene ? serviceRow(withEntry(scene, request?.entry), selected, narrated) : NO_SERVICES;
   };
   const shown = useCluster(useShallow((state) => rowOf(state).cards.map(({ id }) => id)));
   const hidden = useCluster(useShallow((state) => rowOf(state).hidden));

@@ -2,7 +2,9 @@
 import { clsx } from "clsx";
 import type { ReactNode } from "react";
 import { awaitsAddress, serviceStatusText } from "../../../i18n/service-status";
+import { text } from "../../../i18n/text";
 import { currentScene, listsOf, sceneOf, useCluster } from "../../store/cluster-store";
+import { useUi } from "../../store/ui-store";
 import { serviceLabel } from "../../store/user-services";
 import { entityMark } from "../selection/entity";
 import { useSelected } from "../use-scene";
@@ -17,6 +19,8 @@ export function ServiceCard({ id, isCompact = false }: ServiceCardProps): ReactN
   // The label depends on the names of the other Services.
   useCluster((state) => listsOf(state).services);
   const selected = useSelected("service", id);
+  // A traced request passes this card as the Service's load balancer. The Service itself is only rules on the nodes.
+  const isEntry = useUi((state) => state.explained?.request?.entry === id);
   if (!service) return null;
   const { namespace, name, type, backends, readyEndpoints, external } = service;
   const kind = backends ? type : "Service";
@@ -25,15 +29,28 @@ export function ServiceCard({ id, isCompact = false }: ServiceCardProps): ReactN
   return (
     <button
       type="button"
-      className={clsx("service", selected && "selected", isEmpty && "empty", isPending && "pending")}
+      className={clsx(
+        "service",
+        selected && "selected",
+        isEmpty && !isEntry && "empty",
+        isPending && "pending",
+      )}
       title={`${kind} ${namespace}/${name}`}
       data-entity={entityMark("service", id)}
       data-service={id}
       data-compact={isCompact || undefined}
     >
-      <span className={clsx(isCompact && !backends && "sr-only")}>{kind}</span>{" "}
-      <b className="mono">{serviceLabel(currentScene()?.services ?? {}, service)}</b>{" "}
-      {!backends && <span className="service-status">{serviceStatusText(service)}</span>}
+      {isEntry ? (
+        <>
+          <span>{text.services.loadBalancer}</span> {!isCompact && <b className="mono">{external[0]}</b>}
+        </>
+      ) : (
+        <>
+          <span className={clsx(isCompact && !backends && "sr-only")}>{kind}</span>{" "}
+          <b className="mono">{serviceLabel(currentScene()?.services ?? {}, service)}</b>{" "}
+          {!backends && <span className="service-status">{serviceStatusText(service)}</span>}
+        </>
+      )}
     </button>
   );
 }

@@ -36,7 +36,16 @@ export interface ServicePlaces {
   readonly laneY: number;
 }
 
-type ServiceScene = Pick<Scene, "services" | "traffic">;
+interface ServiceScene extends Pick<Scene, "services" | "traffic"> {
+  /** The Service whose card stands for its load balancer. */
+  readonly entry?: string;
+}
+
+/** Gives the place next to the users to the load balancer of a traced request. */
+export const withEntry = (scene: ServiceScene, entry: string | undefined): ServiceScene =>
+  entry
+    ? { services: scene.services, traffic: { ...scene.traffic, service: entry, site: "" }, entry }
+    : scene;
 
 export const NO_SERVICES: ServiceRow = { cards: [], hidden: [], isCompact: false };
 
@@ -50,7 +59,8 @@ const MIN_STATUS_WIDTH = 62;
 /** Average character widths. The status of a Service without endpoints is bold. */
 const CHAR_WIDTH = { name: 11, compactName: 10, status: 8, boldStatus: 9.2 };
 
-function widthOf({ services }: ServiceScene, view: ServiceView, isCompact: boolean): number {
+function widthOf({ services, entry }: ServiceScene, view: ServiceView, isCompact: boolean): number {
+  if (view.id === entry) return isCompact ? 136 : 164 + (view.external[0]?.length ?? 0) * CHAR_WIDTH.name;
   const name = serviceLabel(services, view).length;
   const perChar = view.readyEndpoints === 0 ? CHAR_WIDTH.boldStatus : CHAR_WIDTH.status;
   const status = view.backends ? 0 : Math.max(MIN_STATUS_WIDTH, serviceStatusText(view).length * perChar);
@@ -121,7 +131,9 @@ export function serviceRow(
     );
     const cards = [...sourcesOf(scene, chosen, frontends)].flatMap(([id, from]): ShownService | [] => {
       const view = services[id];
-      return view ? { id, from, width: widthOf(scene, view, isCompact), isWired: view === wired } : [];
+      // A load balancer forwards to nodes, so it has no lines to pods.
+      const isWired = view === wired && id !== scene.entry;
+      return view ? { id, from, width: widthOf(scene, view, isCompact), isWired } : [];
     });
     return { cards, isCompact, hidden: all.filter((view) => !picked.includes(view)).map(({ id }) => id) };
   };
