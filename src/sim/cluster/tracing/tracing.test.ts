@@ -168,6 +168,15 @@ it("gives the same traces in a replay, and the same hash without tracing", () =>
   expect([untraced.traces, untraced.hash()]).toEqual([[], cluster.hash()]);
 });
 
+it("traces the first 20 requests of a loop, and the next line again", () => {
+  harness = new ClusterHarness({ masters: 1, workers: 2, traffic: 0 });
+  shell("kubectl exec deploy/web -- sh -c 'for i in $(seq 25); do curl -s web | cat; done'");
+  expect(harness.cluster.traces).toHaveLength(20);
+  shell("for i in $(seq 25); do echo $(curl -s 127.0.0.1); done");
+  shell("curl 127.0.0.1");
+  expect(harness.cluster.traces).toHaveLength(41);
+});
+
 it("ends a trace whose client loses power", () => {
   harness.do({ type: "trace-request", from: "worker-1", url: "tcp://10.9.9.9:80" });
   harness.do({ type: "power-off", host: "worker-1" });

@@ -1,8 +1,15 @@
 /** Traces the requests of command lines that a user typed. */
 import type { Task } from "../../kernel/task";
 import type { ClientResult } from "../../kernel/tracing";
+import type { Group } from "../process/signals";
 import type { ShellIo } from "../shell/shell-io";
 import { urlText, type HttpFailure, type HttpOutcome, type Url } from "./http";
+
+/** Without a limit, a load generator's loop would keep displacing the traces that the user wants to follow. */
+const MAX_TRACES_PER_LINE = 20;
+
+/** Each typed line and each background job has its own process group. */
+const traceCounts = new WeakMap<Group, number>();
 
 const CLIENT_ERRORS: Readonly<Record<HttpFailure, NonNullable<ClientResult["error"]>>> = {
   "unknown-host": "unresolved",
@@ -34,6 +41,9 @@ export function* traceIfTyped(
 ): Task<HttpOutcome> {
   const { kernel } = process;
   if (kernel.tracer === undefined || place.system.isUnattended === true) return yield* request;
+  const count = traceCounts.get(place.group) ?? 0;
+  if (count === MAX_TRACES_PER_LINE) return yield* request;
+  traceCounts.set(place.group, count + 1);
   const trace = kernel.tracer().start(process, urlText(url));
   const outer = kernel.span;
   kernel.span = trace.span;
