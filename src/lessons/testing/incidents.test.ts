@@ -29,7 +29,9 @@ const ALTERNATIVE_FIXES: Readonly<Record<string, string>> = {
     $ kubectl create -f gate.yaml && kubectl rollout restart deployment web`,
   56: `$ ssh master-1 'sudo kill $(pidof dd)'\n${SCALE}`,
   65: "$ kubectl apply -f three-tier.yaml",
-  66: `$ kubectl patch networkpolicy api-egress --type=json -p '[{"op":"add","path":"/spec/egress/-","value":{"to":[{"namespaceSelector":{}}]}}]'`,
+  66:
+    "$ kubectl patch networkpolicy api-egress --type=json -p " +
+    `'[{"op":"add","path":"/spec/egress/-","value":{"to":[{"namespaceSelector":{}}]}}]'`,
   67: "$ kubectl -n kube-system rollout restart daemonset kube-proxy",
 };
 
