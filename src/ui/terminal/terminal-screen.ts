@@ -3,11 +3,12 @@ import { FitAddon } from "@xterm/addon-fit";
 import { Terminal, type IBufferCellPosition, type ILink, type ITheme } from "@xterm/xterm";
 import type { TerminalEvent } from "../../worker/protocol/protocol";
 import { clockText, text } from "../../i18n/text";
+import { pressKey } from "../actions/keys";
 import { currentScene, sceneOf, useCluster } from "../store/cluster-store";
 import { onLines, onWritten, takeTyped } from "../store/typing";
 import { onDemonstration } from "../store/demonstration";
 import { focusEntity } from "../store/entity-mark";
-import { isInsideOpen, stepInside } from "../store/inside";
+import { isInsideOpen } from "../store/inside";
 import { onKubectlNotes } from "../store/kubectl-log";
 import { send } from "../store/session-transport";
 import { onTerminalEvent } from "../store/terminal-events";
@@ -312,10 +313,11 @@ function handlePageKey(event: KeyboardEvent, terminal: Terminal, console: Consol
     else document.getElementById("dock-tab-kubectl")?.focus();
     return false;
   }
-  // A clicker steps through an open tour, although the terminal keeps the focus.
-  if ((event.key === "PageDown" || event.key === "PageUp") && !event.shiftKey && isInsideOpen()) {
+  // A clicker steps through a tour or a presentation, although the terminal keeps the focus.
+  const isClicker = (event.key === "PageDown" || event.key === "PageUp") && !event.shiftKey && !control;
+  if (isClicker && (isInsideOpen() || useUi.getState().present)) {
     event.preventDefault();
-    stepInside(event.key === "PageDown" ? 1 : -1);
+    pressKey(event);
     return false;
   }
   // Ctrl+C copies if there is a selection, and interrupts otherwise.
