@@ -1,4 +1,5 @@
 import { expect } from "@playwright/test";
+import { open, runFor } from "./fixtures/page";
 import { test } from "./fixtures/tab";
 
 test("a clicker sends a lesson's request, steps through its hops, and goes to the next step", async ({
@@ -22,4 +23,30 @@ test("a clicker sends a lesson's request, steps through its hops, and goes to th
     await page.keyboard.press("PageDown");
     await expect(page).toHaveURL(/step=2/, { timeout: 1000 });
   }).toPass();
+});
+
+test("a clicker solves an incident while the terminal has the focus", async ({ page }) => {
+  await page.goto("/?present=1&lesson=65-every-page-shows-an-error");
+  await page.locator(".lesson[data-ready=true]").waitFor();
+  await expect(async () => {
+    await page.getByRole("textbox", { name: "Terminal input" }).press("PageDown");
+    await expect(page.locator(".xterm-rows")).toContainText("service/api patched", { timeout: 3000 });
+  }).toPass();
+});
+
+test("a request to a headless Service dials its targetPort, and Undo ends the tour", async ({ page }) => {
+  await open(page);
+  await page.evaluate(() => {
+    const line = "kubectl expose deployment web --name=peers --cluster-ip=None --port=80 --target-port=8080";
+    return window.kubarium.run({ type: "shell", id: "setup", session: "test", line, width: 80 });
+  });
+  await runFor(page, 5);
+  await page.locator("[data-service='default/peers']").click();
+  await page.locator("[data-main=send-request]").click();
+  await expect(page.locator(".tour")).toHaveAttribute("data-hop", "dns");
+  const lastTrace = () => page.evaluate(() => window.kubarium.scene().lastTrace);
+  await expect.poll(lastTrace).toMatchObject({ ok: true, url: "http://peers:8080/" });
+  await page.evaluate(() => window.kubarium.undo());
+  await expect(page.locator(".tour")).toHaveCount(0);
+  await expect.poll(lastTrace).toBeUndefined();
 });

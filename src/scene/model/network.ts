@@ -20,6 +20,8 @@ export interface ServiceView {
   /** Ingresses and Gateways only: `HOST/PATH` of each rule. The host is empty if any matches. */
   readonly sites?: readonly string[];
   readonly ports: string;
+  /** Headless Services only: the numeric `targetPort` of each port. Clients must dial it, as no rule rewrites it. */
+  readonly targetPorts?: Readonly<Record<string, number>>;
 }
 
 /** A NetworkPolicy and the pods it selects. */

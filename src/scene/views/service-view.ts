@@ -42,5 +42,10 @@ export function serviceView(s: Service, recorded: Recorded): ServiceView {
     ports: (s.spec.ports ?? [])
       .map((p) => `${p.port}${p.nodePort ? `:${p.nodePort}` : ""}/${p.protocol ?? "TCP"}`)
       .join(","),
+    ...(s.spec.clusterIP === "None" && {
+      targetPorts: Object.fromEntries(
+        (s.spec.ports ?? []).map(({ port, targetPort }) => [port, Number(targetPort) || port]),
+      ),
+    }),
   };
 }

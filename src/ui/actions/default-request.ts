@@ -63,7 +63,9 @@ function urlsOf(scene: Scene, target: ServiceView, from: string): readonly UrlSu
         host ? [{ url: urlOf(host, hostPort, port), target, via }] : [];
       const dnsName = firstPart(from) === namespace ? name : `${name}.${namespace}`;
       if (type === "ExternalName" || isHeadless)
-        return isPod ? at(isHeadless ? "headless" : type, dnsName) : [];
+        return isPod
+          ? at(isHeadless ? "headless" : type, dnsName, target.targetPorts?.[port]?.toString())
+          : [];
       if (isPod) return at("ClusterIP", dnsName);
       return [
         ...(scene.hosts[from]?.node ? at("ClusterIP", clusterIP) : []),
