@@ -246,7 +246,7 @@ export const glossary: Glossary = {
   nodePort: {
     name: "NodePort",
     as: "NodePort|Node-Port",
-    says: "Ein Service-Typ, der auch über einen Port an den Adressen der Nodes erreichbar ist, standardmäßig zwischen 30000 und 32767.",
+    says: "Ein Service-Typ, der auch über einen Port jedes Nodes erreichbar ist, standardmäßig 30000 bis 32767.",
   },
   owner: {
     name: "Besitzer",
@@ -264,7 +264,7 @@ export const glossary: Glossary = {
   },
   portForward: {
     name: "port-forward",
-    says: "Ein kubectl-Befehl, der einen Port deines Rechners mit einer Anwendung im Cluster verbindet, solange er läuft.",
+    says: "Ein kubectl-Befehl, der einen Port deines Rechners mit einem Pod verbindet, solange er läuft.",
   },
   probe: {
     name: "Probe",

@@ -236,7 +236,7 @@ export const glossary = {
   nodePort: {
     name: "NodePort",
     as: "NodePort|node port",
-    says: "A type of Service that is also reachable at a port of the nodes' own addresses, by default between 30000 and 32767.",
+    says: "A type of Service that is also reachable at a port of every node, by default between 30000 and 32767.",
   },
   owner: {
     name: "owner",
@@ -254,7 +254,7 @@ export const glossary = {
   },
   portForward: {
     name: "port-forward",
-    says: "A kubectl command that connects a port on your computer to an application in the cluster, for as long as the command runs.",
+    says: "A kubectl command that connects a port on your computer to a pod, for as long as the command runs.",
   },
   probe: {
     name: "probe",
