@@ -307,7 +307,7 @@ export const request = {
     ),
     notListening: (name: string, port: string, hint: string) =>
       markedCaption(`*Nothing listens on port ${port}* in ${name}.`, hint),
-    listensOn: (ports: string) => `The pod listens on ${ports}. The request must arrive at an open port.`,
+    listensOn: (ports: string) => `It listens on ${ports}. The request must arrive at an open port.`,
     noOpenPort: "No port is open. The program is still starting, has crashed, or is not a server.",
     loopbackOnly: (name: string) =>
       markedCaption(

@@ -63,7 +63,7 @@ it.each([
   [CLIENT, "http://empty/", "The selector of Service empty matches no pod"],
   [CLIENT, "http://internal:8080/", "has no port 8080. Its ports: 81."],
   [CLIENT, "http://kube-dns/", "Call it as kube-dns.kube-system."],
-  [CLIENT, "http://headless/", "The pod listens on 8080."],
+  [CLIENT, "http://headless/", "It listens on 8080."],
   ["users", "http://web/", "Service names resolve only in pods."],
   ["users", "http://10.96.0.10/", "works only inside the cluster"],
   ["users", "http://203.0.113.10:81/", "Service web has no port 81. Its ports: 80."],
