@@ -1,0 +1,181 @@
+/** Plain data for a pod's inside view and its timeline. All times are virtual microseconds. */
+import type { Micros } from "../../sim/kernel/time";
+
+export interface PodQuery {
+  readonly namespace: string;
+  readonly name: string;
+  /** Selects one of several pods that had this name. The default is the newest. */
+  readonly uid?: string | undefined;
+  /** An earlier time to describe. The default is the present. */
+  readonly at?: Micros | undefined;
+}
+
+export interface PodIdentity {
+  readonly namespace: string;
+  readonly name: string;
+  readonly uid: string;
+}
+
+export interface Interval {
+  readonly from: Micros;
+  /** Undefined if it still lasts at the view's time. */
+  readonly to: Micros | undefined;
+}
+
+export type ContainerRole = "init" | "sidecar" | "container" | "ephemeral";
+export type ProbeType = "startup" | "readiness" | "liveness";
+
+/** The reason for which the kubelet stops a container. */
+export type StopCause =
+  | "liveness"
+  | "startup"
+  | "deletion"
+  | "eviction"
+  | "post-start"
+  | "spec-changed"
+  /** Any other reason, such as a deadline, a lost sandbox, or a sidecar whose pod has finished. */
+  | "kubelet";
+
+export type ExitCause = StopCause | "completed" | "crash" | "oom" | "start-error" | "power-loss";
+
+export interface ContainerExit {
+  readonly at: Micros;
+  readonly code: number;
+  /** As in a container status: Completed, Error, OOMKilled, StartError or Unknown. */
+  readonly reason: string;
+  readonly cause: ExitCause;
+}
+
+/** The activity of a container on its node. */
+export type ContainerActivity =
+  | { readonly kind: "pull"; readonly failed: boolean }
+  | { readonly kind: "running" }
+  | { readonly kind: "hung" }
+  /** The preStop hook runs. */
+  | { readonly kind: "pre-stop"; readonly cause: StopCause }
+  /** Begins with SIGTERM. SIGKILL follows at `killAt`; `killed` is set once it was sent. */
+  | { readonly kind: "stopping"; readonly cause: StopCause; readonly killAt: Micros; readonly killed: boolean }
+  /** The kubelet retries at its first sync after `until`, which may be some seconds later. */
+  | { readonly kind: "back-off"; readonly of: "restart" | "pull"; readonly until: Micros }
+  /** The container cannot be created, for a reason such as CreateContainerConfigError or ErrImageNeverPull. */
+  | { readonly kind: "blocked"; readonly reason: string };
+
+export type ContainerSpan = Interval & ContainerActivity;
+
+export type ActualState =
+  | ContainerActivity
+  | { readonly kind: "not-started" }
+  | { readonly kind: "exited"; readonly exit: ContainerExit };
+
+/** A container's entry in the pod's status. */
+export interface ReportedState {
+  readonly state: "waiting" | "running" | "terminated";
+  readonly reason: string | undefined;
+  readonly message: string | undefined;
+  readonly exitCode: number | undefined;
+  readonly ready: boolean;
+  readonly restarts: number;
+}
+
+export interface ProbeResult {
+  readonly at: Micros;
+  readonly ok: boolean;
+  /** Equal results in a row, including this one. It can exceed the threshold. */
+  readonly count: number;
+}
+
+export interface ProbeLane {
+  readonly type: ProbeType;
+  readonly period: Micros;
+  readonly failureThreshold: number;
+  readonly successThreshold: number;
+  readonly results: readonly ProbeResult[];
+  /** Failures in a row of the running container. Zero if it does not run. */
+  readonly failures: number;
+  /** Set if results before this time were dropped. */
+  readonly recordsFrom: Micros | undefined;
+}
+
+/** CPU in millicores, memory in bytes. */
+export interface ResourceFigures {
+  /** Undefined if the container does not run, or if the figure is not known for an earlier time. */
+  readonly used: number | undefined;
+  readonly request: number | undefined;
+  readonly limit: number | undefined;
+}
+
+export interface PodContainer {
+  readonly name: string;
+  readonly role: ContainerRole;
+  readonly image: string;
+  readonly actual: ActualState;
+  readonly reported: ReportedState | undefined;
+  /** The API reports a running container that does not run or hangs, or the reverse. */
+  readonly differs: boolean;
+  /** Restarts on the node. */
+  readonly restarts: number;
+  readonly ports: readonly number[];
+  readonly cpu: ResourceFigures;
+  readonly memory: ResourceFigures;
+  /** Usage and ports come from a model of the image, or are assumed for an unknown image. Nothing is measured. */
+  readonly figures: "modelled" | "assumed";
+  /** In order, without overlaps. */
+  readonly spans: readonly ContainerSpan[];
+  readonly exits: readonly ContainerExit[];
+  readonly probes: readonly ProbeLane[];
+}
+
+export interface PodVolume {
+  readonly name: string;
+  /** The field of the volume's source, such as emptyDir, configMap, secret or persistentVolumeClaim. */
+  readonly type: string;
+  /** The name of the ConfigMap, Secret or claim, or the path on the host. */
+  readonly source: string | undefined;
+  /** The service account token that admission adds to each pod. */
+  readonly automatic: boolean;
+  readonly mounts: readonly { readonly container: string; readonly path: string; readonly readOnly: boolean }[];
+}
+
+/** The times at which a Service's EndpointSlices listed the pod as ready. */
+export interface ServiceLane {
+  readonly name: string;
+  readonly spans: readonly Interval[];
+}
+
+export interface PodDeletion {
+  readonly requestedAt: Micros;
+  readonly graceEndsAt: Micros;
+  /** Each finalizer, from the request until its removal. */
+  readonly finalizers: readonly (Interval & { readonly name: string })[];
+}
+
+export interface PodDetail extends PodIdentity {
+  /** The time described. Nothing later is included. */
+  readonly time: Micros;
+  readonly node: string | undefined;
+  readonly ip: string | undefined;
+  readonly hostNetwork: boolean;
+  readonly isStatic: boolean;
+  /** The STATUS column of `kubectl get pods`; the last one if the pod is gone. */
+  readonly status: string;
+  /** The two numbers of the READY column. */
+  readonly ready: number;
+  readonly total: number;
+  readonly restartPolicy: string;
+  readonly owner: { readonly kind: string; readonly name: string } | undefined;
+  /** The scheduler's message while the pod has no node. */
+  readonly unschedulable: string | undefined;
+  /** The start of the timeline. */
+  readonly createdAt: Micros;
+  readonly scheduledAt: Micros | undefined;
+  /** Set if records before this time were dropped. */
+  readonly recordsFrom: Micros | undefined;
+  readonly deletion: PodDeletion | undefined;
+  /** The time at which the object left the API. Its containers may still run. */
+  readonly goneAt: Micros | undefined;
+  readonly replacement: PodIdentity | undefined;
+  /** In the order in which they start. */
+  readonly containers: readonly PodContainer[];
+  readonly volumes: readonly PodVolume[];
+  readonly services: readonly ServiceLane[];
+}
