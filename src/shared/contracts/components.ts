@@ -40,21 +40,33 @@ export interface InsidePlace {
   readonly since?: number | undefined;
   /** The selection within the diagram, such as an etcd key, or a pod of the user's controller. */
   readonly detail?: string | undefined;
+  /** Shows this pod's containers and timeline instead of the kubelet's rounds. */
+  readonly pod?: { readonly namespace: string; readonly name: string } | undefined;
 }
 
+export const placeOfPod = (namespace: string, name: string): InsidePlace => ({
+  component: "kubelet",
+  pod: { namespace, name },
+});
+
 /**
- * Parses a URL path such as `worker-2/kubelet`, `kube-scheduler` or `kube-controller-manager/deployment-controller`.
+ * Parses a URL path such as `worker-2/kubelet`, `kube-scheduler`, `kube-controller-manager/deployment-controller` or
+ * `pod/default/web`.
  */
 export function placeOfPath(path: string): InsidePlace | null {
   const parts = path.split("/");
+  const [, namespace = "default", pod] = /^pod\/(?:([^/]+)\/)?([^/]+)$/.exec(path) ?? [];
+  if (pod) return placeOfPod(namespace, pod);
   if (parts.includes(USER_CONTROLLER)) return { component: USER_CONTROLLER };
   const at = isComponent(parts[1] ?? "") ? 1 : 0;
   const component = parts[at] ?? "";
   return isComponent(component) ? { component, host: parts[at - 1], loop: parts[at + 1] } : null;
 }
 
-export const pathOfPlace = ({ host, component, loop }: InsidePlace): string =>
-  component === USER_CONTROLLER ? component : [host, component, loop].filter(Boolean).join("/");
+export function pathOfPlace({ host, component, loop, pod }: InsidePlace): string {
+  if (pod) return `pod/${pod.namespace}/${pod.name}`;
+  return component === USER_CONTROLLER ? component : [host, component, loop].filter(Boolean).join("/");
+}
 
 /** The state of a page's inside view, which a class mirrors. */
 export interface InsideState {

@@ -1,7 +1,7 @@
 /** Shortcuts of presenter mode, including the keys of presentation clickers. */
 import { text } from "../../i18n/text";
 import { runLessonAction } from "../store/board";
-import { stepInside } from "../store/inside";
+import { isPodOpen, stepInside } from "../store/inside";
 import { closeTopLayer, isLayerOpen } from "../store/navigation";
 import { setBlackout, setSpotlight, stopPresenting, useUi } from "../store/ui-store";
 import { nextBeat, previousBeat } from "../store/time-navigation";
@@ -36,7 +36,7 @@ const nextAction = presenting(
 
 /** Goes to the previous station or row, or on the stage to the previous caption. */
 export function stepBack(): void {
-  if (!stepInside(-1) && !isLayerOpen("inside")) previousBeat();
+  if (!stepInside(-1) && (isPodOpen() || !isLayerOpen("inside"))) previousBeat();
 }
 
 const previousAction = presenting("previous-beat", ["←", "PageUp"], () => text.help.previousBeat, stepBack);

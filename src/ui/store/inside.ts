@@ -1,5 +1,5 @@
 /** Navigation actions of the inside view and the tour, and the step keys that both share. */
-import type { InsidePlace } from "../../shared/contracts/components";
+import { placeOfPod, type InsidePlace } from "../../shared/contracts/components";
 import { closeLayer, getLayer, isLayerOpen, navigate } from "./navigation";
 import type { LayerOf } from "./navigation/layers";
 
@@ -17,6 +17,8 @@ export function insideLayer(place: InsidePlace, origin?: DOMRect): LayerOf<"insi
 /** Sets the inside view's component, and leaves the selection and other layers as they are. */
 export const lookInside = (place: InsidePlace): void =>
   void navigate({ type: "put", layer: insideLayer(place) });
+
+export const openPod = (namespace: string, name: string): void => lookInside(placeOfPod(namespace, name));
 
 /** Closes both the inside view and the tour. */
 export const leaveInside = (): void => closeLayer("inside", "tour");
@@ -43,6 +45,11 @@ export const toggleDetails = (): void => updateInside({ showsDetails: !getLayer(
 /** True if an inside view or the tour is open. */
 export const isInsideOpen = (): boolean => isLayerOpen("inside") || isLayerOpen("tour");
 
+/** A pod's view has no stations, so the step keys work there as on the stage. */
+export const isPodOpen = (): boolean => getLayer("inside")?.place.pod !== undefined;
+
+const hasStations = (): boolean => isInsideOpen() && !isPodOpen();
+
 type Stepper = (by: 1 | -1) => boolean;
 let stepper: Stepper | undefined;
 
@@ -55,9 +62,9 @@ export function registerStepper(handler: Stepper): () => void {
 }
 
 /** True if an open view handles the step keys. */
-export const hasSteps = (): boolean => stepper !== undefined || isInsideOpen();
+export const hasSteps = (): boolean => stepper !== undefined || hasStations();
 
 /** Steps to the next or previous station or row. @returns false if there is none, so the key is unhandled */
 export const stepInside: Stepper = (by) =>
   // A view that is still loading swallows the key.
-  stepper?.(by) ?? isInsideOpen();
+  stepper?.(by) ?? hasStations();
