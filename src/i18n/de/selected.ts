@@ -25,6 +25,7 @@ export const selected: Pick<Translations["text"], "selection" | "inspector"> = {
       summary: "Überblick",
       edit: "Ändern",
       yaml: "YAML",
+      logs: "Logs",
       events: "Events",
       conditions: "Conditions",
       why: "Warum",

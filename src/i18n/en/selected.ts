@@ -24,6 +24,7 @@ export const selected = {
       summary: "Summary",
       edit: "Edit",
       yaml: "YAML",
+      logs: "Logs",
       events: "Events",
       conditions: "Conditions",
       why: "Why",

@@ -3,7 +3,7 @@ import type { Reason, Why } from "../why/reasons";
 
 /** The subject of an inspection. */
 export type InspectTarget =
-  | { readonly kind: "pod"; readonly uid: string }
+  | { readonly kind: "pod"; readonly uid: string; readonly log?: LogRequest }
   | { readonly kind: "host"; readonly host: string }
   | { readonly kind: "process"; readonly host: string; readonly process: string }
   | { readonly kind: "workload"; readonly id: string }
@@ -12,6 +12,48 @@ export type InspectTarget =
   /** An object of any kind, by its trace subject: `configmaps/default/settings`. */
   | { readonly kind: "object"; readonly id: string }
   | { readonly kind: "volume"; readonly id: string };
+
+export interface LogRequest {
+  /** An empty or unknown name selects the container that kubectl defaults to. */
+  readonly container: string;
+  readonly previous: boolean;
+}
+
+export type LogFailure =
+  | "pod-gone"
+  | "unscheduled"
+  | "not-started"
+  | "no-previous"
+  | "removed"
+  | "removed-since"
+  | "api-unavailable"
+  | "node-unavailable";
+
+export interface LogLineView {
+  /** Stays the same while the log grows. */
+  readonly position: number;
+  readonly text: string;
+  /** The number of characters cut from the end of a long line. */
+  readonly omitted: number;
+}
+
+export interface PodLog extends LogRequest {
+  readonly namespace: string;
+  readonly pod: string;
+  readonly node: string;
+  readonly containers: readonly {
+    readonly name: string;
+    readonly role: "init" | "sidecar" | "app" | "ephemeral";
+  }[];
+  readonly lines: readonly LogLineView[];
+  /** True if earlier lines are left out. */
+  readonly isTail?: boolean;
+  readonly failure?: LogFailure;
+  /** The waiting reason of a container that has not started. */
+  readonly waiting?: string;
+  /** The actual causes of the failure, which a client of the API cannot see. */
+  readonly causes?: readonly Reason[];
+}
 
 /** The label key of a summary row. */
 export type RowKey =
@@ -121,6 +163,8 @@ export interface Inspection {
     readonly source: string;
   }[];
   readonly why: Why;
+  /** Only if requested. The inspection then has nothing else but its title. */
+  readonly log?: PodLog;
   readonly activity?: Activity;
   readonly relations?: readonly Relation[];
   /** A plain-language explanation of the object. */

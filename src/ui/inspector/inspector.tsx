@@ -122,6 +122,7 @@ function panelOf(tab: InspectorTab, entity: Entity, found: Inspection, opened: n
       return <Conditions found={found} opened={opened} />;
     case "why":
       return <WhyPanel found={found} />;
+    case "logs":
     case "edit":
     case "yaml":
     case "network":

@@ -6,6 +6,7 @@ import { useCluster } from "./cluster-store";
 import { getLayer } from "./navigation";
 import { useUi } from "./ui-store";
 import type { Inspection, InspectTarget } from "../../worker/protocol/protocol";
+import type { LogRequest } from "../../scene/inspection/inspect-types";
 
 /** At most twice a second. */
 const REFRESH_MS = 500;
@@ -41,12 +42,23 @@ function isFollowed(time: number | undefined): boolean {
   return getLayer("inspector")?.tab === "why" && time !== undefined && time === explainedAt;
 }
 
-/** Returns undefined while loading, and null if the entity is gone. `isBrief` asks only for the stored object. */
-export function useInspection(entity: Entity, isBrief = false): Inspection | null | undefined {
+/**
+ * Returns undefined while loading, and null if the entity is gone. `isBrief` asks only for the stored object, and
+ * `log` only for a pod's log.
+ */
+export function useInspection(
+  entity: Entity,
+  isBrief = false,
+  log?: LogRequest,
+): Inspection | null | undefined {
   const [last, setLast] = useState<{ readonly found: Inspection | null; readonly isBrief: boolean }>();
   const { kind, id } = entity;
+  const { container, previous = false } = log ?? {};
   useEffect(() => {
-    const target = targetOf({ kind, id } as Entity);
+    const target: InspectTarget | undefined =
+      container === undefined
+        ? targetOf({ kind, id } as Entity)
+        : { kind: "pod", uid: id, log: { container, previous } };
     if (!target) return;
     let isCancelled = false;
     let polledFrame = -1;
@@ -71,6 +83,7 @@ export function useInspection(entity: Entity, isBrief = false): Inspection | nul
       isCancelled = true;
       clearInterval(timer);
     };
-  }, [kind, id, isBrief]);
-  return last?.isBrief && !isBrief ? undefined : last?.found;
+  }, [kind, id, isBrief, container, previous]);
+  const isPartial = (last?.isBrief && !isBrief) || (last?.found?.log && !log);
+  return isPartial ? undefined : last?.found;
 }

@@ -4,7 +4,7 @@ import type { TraceRequest } from "../../../shared/contracts/request-trace";
 import type { ViewName, ViewState } from "../../../shared/contracts/views";
 import type { Entity } from "../entity-mark";
 
-export type InspectorTab = "summary" | "edit" | "yaml" | "events" | "conditions" | "why" | "network";
+export type InspectorTab = "summary" | "logs" | "edit" | "yaml" | "events" | "conditions" | "why" | "network";
 export type DockTab = "story" | "kubectl" | "gap";
 
 /** The exercises in order, then a controller without a task. */
@@ -83,7 +83,14 @@ type Overlay =
   /** The form for a traced request, with its initial values. */
   | ({ readonly name: "request" } & TraceRequest)
   /** `field` is the path of a member to edit, such as `spec.ports[0].targetPort`. */
-  | { readonly name: "inspector"; readonly tab: InspectorTab; readonly field?: string }
+  | {
+      readonly name: "inspector";
+      readonly tab: InspectorTab;
+      readonly field?: string;
+      /** The container and run that the Logs tab shows. */
+      readonly container?: string;
+      readonly previous?: boolean;
+    }
   /** Without a `kind`, the panel lists the kinds. `workload` is the id of the one that the object is for. */
   | {
       readonly name: "create";

@@ -78,7 +78,7 @@ export function hasContainer({ spec }: Pod, name: string): boolean {
 }
 
 /** Resolves the id of the container instance to read (validateContainerLogStatus). */
-function instanceOf(
+export function instanceOf(
   status: PodStatus,
   { container, pod }: ContainerTarget,
   previous: boolean,
