@@ -147,6 +147,10 @@ export const glossary: Glossary = {
       "Ein Pod wird von seinem Node entfernt (eviction). Achtet ein Controller auf die Zahl der Pods, entsteht " +
       "anderswo ein neuer.",
   },
+  finalizer: {
+    name: "Finalizer",
+    says: "Ein Eintrag in den Metadaten eines Objekts. Er nennt, was ein Controller beim Löschen aufräumen muss.",
+  },
   follower: {
     name: "Follower",
     says:
@@ -158,6 +162,10 @@ export const glossary: Glossary = {
     says:
       "Wo Anfragen von außen hereinkommen. Seine Routen sagen, zu welchen Services sie gehen; ein Controller setzt " +
       "das um.",
+  },
+  gracePeriod: {
+    name: "Termination Grace Period",
+    says: "Die Frist, in der sich die Container eines Pods selbst beenden können.",
   },
   headless: {
     name: "Headless Service",
@@ -180,6 +188,10 @@ export const glossary: Glossary = {
   ingress: {
     name: "Ingress",
     says: "Regeln, die HTTP-Anfragen von außen zu Services leiten. Ein Ingress-Controller setzt sie um.",
+  },
+  initContainer: {
+    name: "Init-Container",
+    says: "Ein Container, der einen Pod vorbereitet, etwa Dateien lädt, und dann endet.",
   },
   job: {
     name: "Job",
@@ -248,6 +260,10 @@ export const glossary: Glossary = {
     as: "NodePort|Node-Port",
     says: "Ein Service-Typ, der auch über einen Port jedes Nodes erreichbar ist, standardmäßig 30000 bis 32767.",
   },
+  oomKill: {
+    name: "OOM-Kill",
+    says: "Der Linux-Kernel beendet einen Prozess, weil seinem Container oder Node der Speicher ausgeht.",
+  },
   owner: {
     name: "Besitzer",
     says: "Das Objekt, zu dem ein anderes gehört (Owner). Ein Deployment besitzt ReplicaSets, und diese ihre Pods.",
@@ -266,6 +282,10 @@ export const glossary: Glossary = {
     name: "port-forward",
     says: "Ein kubectl-Befehl, der einen Port deines Rechners mit einem Pod verbindet, solange er läuft.",
   },
+  preStop: {
+    name: "preStop-Hook",
+    says: "Ein Befehl, eine Anfrage oder eine Pause, die das Kubelet vor dem Stoppen eines Containers ausführt.",
+  },
   probe: {
     name: "Probe",
     says:
@@ -276,6 +296,10 @@ export const glossary: Glossary = {
     name: "Mehrheit (Quorum)",
     as: "Mehrheit|Quorum",
     says: "Mehr als die Hälfte der Mitglieder von etcd. Ohne so viele kann nichts geschrieben werden.",
+  },
+  registry: {
+    name: "Registry",
+    says: "Ein Server für Images. Entwickler laden sie hoch (Push), Nodes laden sie herunter (Pull).",
   },
   replica: {
     name: "Replica",
@@ -333,6 +357,10 @@ export const glossary: Glossary = {
   serviceAccount: {
     name: "ServiceAccount",
     says: "Wer ein Programm in einem Pod ist, wenn es den API-Server um etwas bittet.",
+  },
+  sidecar: {
+    name: "Sidecar",
+    says: "Ein Container, der die Anwendung im selben Pod unterstützt, etwa ihre Logs weiterleitet.",
   },
   standby: {
     name: "Standby",

@@ -37,6 +37,14 @@ export const recap: typeof english = {
       "Daten überleben den Pod nur auf einem dauerhaften Volume.",
       "Replicas, Probes und Budgets helfen gegen verschiedene Ausfälle.",
     ],
+    Pods: [
+      "Das Kubelet startet Container neu. Controller ersetzen Pods.",
+      "Die Container eines Pods teilen Node und IP.",
+      "Readiness steuert Anfragen, Liveness Neustarts.",
+      "Ein Speicher-Limit beendet, ein CPU-Limit drosselt.",
+      "Secrets sind standardmäßig unverschlüsselt.",
+      "Das Löschen wartet auf Container und Finalizer.",
+    ],
     Networking: [
       "Clients rufen den port auf. Pods lauschen am targetPort.",
       "NodePort baut auf ClusterIP auf, LoadBalancer auf NodePort.",

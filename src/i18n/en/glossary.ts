@@ -147,6 +147,10 @@ export const glossary = {
     as: "eviction|evicted",
     says: "The removal of a pod from its node. If the pod has a controller, that creates another one elsewhere.",
   },
+  finalizer: {
+    name: "finalizer",
+    says: "An entry in an object's metadata. It names cleanup work that a controller must do on deletion.",
+  },
   follower: {
     name: "follower",
     says: "A member of etcd that does not lead. It copies what the leader sends, and votes when the leader is silent.",
@@ -154,6 +158,10 @@ export const glossary = {
   gateway: {
     name: "Gateway",
     says: "A door for requests from outside. Its routes say which Services they go to. A controller makes it work.",
+  },
+  gracePeriod: {
+    name: "termination grace period",
+    says: "The time that a pod's containers get to shut down before they are killed.",
   },
   headless: {
     name: "headless Service",
@@ -173,6 +181,10 @@ export const glossary = {
   ingress: {
     name: "Ingress",
     says: "Rules that lead HTTP requests from outside to Services. An Ingress controller carries them out.",
+  },
+  initContainer: {
+    name: "init container",
+    says: "A container that prepares a pod, for example by downloading files, and then exits.",
   },
   job: {
     name: "Job",
@@ -238,6 +250,10 @@ export const glossary = {
     as: "NodePort|node port",
     says: "A type of Service that is also reachable at a port of every node, by default between 30000 and 32767.",
   },
+  oomKill: {
+    name: "OOM kill",
+    says: "The Linux kernel ends a process because its container or its node is out of memory.",
+  },
   owner: {
     name: "owner",
     says: "The object that another one belongs to. A Deployment owns its ReplicaSets, and they own their pods.",
@@ -256,6 +272,10 @@ export const glossary = {
     name: "port-forward",
     says: "A kubectl command that connects a port on your computer to a pod, for as long as the command runs.",
   },
+  preStop: {
+    name: "preStop hook",
+    says: "A command, request or pause that the kubelet runs before it stops a container.",
+  },
   probe: {
     name: "probe",
     says:
@@ -266,6 +286,10 @@ export const glossary = {
     name: "majority (quorum)",
     as: "majority|quorum",
     says: "More than half of the members of etcd. With fewer, nobody can write anything.",
+  },
+  registry: {
+    name: "registry",
+    says: "A server that stores images. Developers push images to it, and nodes pull them.",
   },
   replica: {
     name: "replica",
@@ -321,6 +345,10 @@ export const glossary = {
   serviceAccount: {
     name: "ServiceAccount",
     says: "The identity of a program in a pod when it asks the API server for something.",
+  },
+  sidecar: {
+    name: "sidecar",
+    says: "A container that supports the application in the same pod, for example by forwarding its logs.",
   },
   standby: {
     name: "standby",

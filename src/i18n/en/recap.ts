@@ -36,6 +36,14 @@ export const recap = {
       "Data outlives a pod only on a persistent volume.",
       "Replicas, probes and budgets each help against different failures.",
     ],
+    Pods: [
+      "The kubelet restarts containers. Controllers replace pods.",
+      "The containers of a pod share a node and an IP.",
+      "Readiness controls traffic. Liveness triggers restarts.",
+      "A memory limit kills. A CPU limit throttles.",
+      "Secrets are not encrypted by default.",
+      "A deletion waits for containers and finalizers.",
+    ],
     Networking: [
       "Clients call a Service's port. Pods listen on its targetPort.",
       "NodePort builds on ClusterIP, and LoadBalancer on NodePort.",

@@ -1,4 +1,4 @@
-/** Parses the component that a step opens, as in `show: inside kubelet on worker-2`. */
+/** Parses the component or pod that a step opens, as in `show: inside kubelet on worker-2`. */
 import { placeOfPath, type InsidePlace } from "../../shared/contracts/components";
 
 const MANAGER = "kube-controller-manager";
@@ -22,10 +22,10 @@ export const INSIDE_NAMES: ReadonlyMap<string, string> = new Map([
   ["kube-proxy", "kube-proxy"],
 ]);
 
-/** The returned host may still be a `{name}` placeholder. */
+/** The returned host and pod may still contain `{name}` placeholders. */
 export function readInside(text: string): InsidePlace | undefined {
   const normalized = text.split(/\s+/).join(" ");
   const [, name = "", host] = /^inside (?:the )?(.+?)(?: on (\S+))?$/i.exec(normalized) ?? [];
-  const place = placeOfPath(INSIDE_NAMES.get(name.toLowerCase()) ?? name);
+  const place = placeOfPath(INSIDE_NAMES.get(name.toLowerCase()) ?? name.replace(/^pod (?=\S+$)/i, "pod/"));
   return place ? { ...place, host: host ?? place.host } : undefined;
 }

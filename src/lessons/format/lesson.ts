@@ -62,7 +62,7 @@ export type HighlightedRow = (typeof HIGHLIGHTED_ROWS)[number];
 /** A step of a lesson: observe, predict, act, watch, explain. Texts are Markdown; "" for none. */
 export interface Step {
   readonly title: string;
-  /** The stage's initial focus: a row of machines, the inside of a component, or another view. */
+  /** The stage's initial focus: a row of machines, the inside of a component or pod, or another view. */
   readonly show: HighlightedRow | undefined;
   readonly inside: InsidePlace | undefined;
   readonly view: ViewState | "gap" | "request" | undefined;

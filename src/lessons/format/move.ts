@@ -28,6 +28,7 @@ export type Move =
 type CommandFactory = (first: string, second: string) => Command;
 
 const HOST = String.raw`([\w{}-]+)`;
+const POD = String.raw`((?:[\w{}-]+/)?[\w{}.-]+)`;
 const REQUEST_URL = String.raw`((?:https?|tcp)://\S*)`;
 
 const scale: CommandFactory = (name, replicas) => ({
@@ -62,6 +63,20 @@ const traceRequest: CommandFactory = (from, url) => ({ type: "trace-request", fr
 
 const traceFromPod: CommandFactory = (pod, url) =>
   traceRequest(pod.includes("/") ? pod : `default/${pod}`, url);
+
+/** Without a container's name, the fault hits all containers of the pod. */
+const containerFault =
+  (hangs: boolean): CommandFactory =>
+  (container, path) => {
+    const [pod = "", namespace = "default"] = path.split("/").toReversed();
+    return {
+      type: "crash-container",
+      namespace,
+      pod,
+      ...(container !== "" && { container }),
+      ...(hangs && { hangs }),
+    };
+  };
 
 /** Patterns that start and end each fault. The process patterns come before the machine patterns. */
 const FAULTS: readonly (readonly [FaultName, on: string, off?: string])[] = [
@@ -101,7 +116,8 @@ const STAGE_ACTIONS: readonly (readonly [string, CommandFactory])[] = [
   ...startStopActions("start"),
   ...startStopActions("stop"),
   [`crash ${HOST} on ${HOST}`, (process, host) => ({ type: "crash-process", host, process })],
-  [`crash ${HOST}`, (pod) => ({ type: "crash-container", namespace: "default", pod })],
+  [`crash (?:container ${HOST} of )?${POD}`, containerFault(false)],
+  [`hang (?:container ${HOST} of )?${POD}`, containerFault(true)],
   [`cut ${HOST} off`, (a) => ({ type: "cut", a, b: "*", direction: "both" })],
   [`cut ${HOST} from ${HOST}`, (a, b) => ({ type: "cut", a, b, direction: "both" })],
   [`heal ${HOST}`, (a) => ({ type: "heal", a, b: "*" })],

@@ -31,6 +31,8 @@ export const PROPERTIES = {
     node: "text",
     address: "text",
     restarts: "number",
+    /** Whether any of its containers has stopped responding. */
+    hung: "yes or no",
   },
   machine: {
     powered: "yes or no",

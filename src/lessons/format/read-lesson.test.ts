@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { COMPONENTS } from "../../shared/contracts/components";
-import { INSIDE_NAMES } from "./inside";
+import { INSIDE_NAMES, readInside } from "./inside";
 import type { Lesson } from "./lesson";
 import { commandOf } from "./move";
 import { readLesson } from "./read-lesson";
@@ -289,6 +289,31 @@ it("parses the show directive and removes it from the text", () => {
   );
   expect(readLesson(step("show: inside kublet"))).toMatchObject({
     problems: [{ values: { field: "show: inside" } }],
+  });
+});
+
+it.each([
+  ["pod shop", { namespace: "default", name: "shop" }],
+  ["the Pod team/{pod}", { namespace: "team", name: "{pod}" }],
+  ["pod/team/etcd", { namespace: "team", name: "etcd" }],
+  ["pod", undefined],
+  ["pod two names", undefined],
+  ["pod a/b/c", undefined],
+])("parses 'show: inside %s' as the pod %j", (text, pod) => {
+  expect(readInside(`inside ${text}`)?.pod).toEqual(pod);
+});
+
+it.each([
+  ["crash shop", {}],
+  ["hang shop", { hangs: true }],
+  ["crash container app of shop", { container: "app" }],
+  ["hang container app of team/shop", { namespace: "team", container: "app", hangs: true }],
+])("parses the move '%s'", (text, fields) => {
+  expect(commandOf(text)).toStrictEqual({
+    type: "crash-container",
+    namespace: "default",
+    pod: "shop",
+    ...fields,
   });
 });
 

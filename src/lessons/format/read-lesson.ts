@@ -120,7 +120,9 @@ function readShowDirective(step: Draft, { text, line }: Part, findings: ProblemC
   if ((step.show ?? step.inside ?? step.view) === undefined) {
     const isInside = /^inside\b/i.test(input);
     const takes = (
-      isInside ? [...INSIDE_NAMES.keys()] : [...HIGHLIGHTED_ROWS, ...VIEWS, "gap", "request", "inside …"]
+      isInside
+        ? [...INSIDE_NAMES.keys(), "pod NAME"]
+        : [...HIGHLIGHTED_ROWS, ...VIEWS, "gap", "request", "inside …"]
     ).join(", ");
     findings.add(line, "wrong-field", { field: isInside ? "show: inside" : "show", takes });
   }

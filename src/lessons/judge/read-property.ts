@@ -104,6 +104,7 @@ const POD: Kind<"pod", PodView> = {
     node: ({ node }) => node,
     address: ({ ip }) => ip,
     restarts: ({ restarts }) => restarts,
+    hung: ({ unresponsive = false }) => unresponsive,
   },
 };
 

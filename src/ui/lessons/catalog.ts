@@ -95,6 +95,7 @@ const FIRST_COURSES = [
   "Build a cluster",
   "45 minutes",
   "a day",
+  "Pods",
   "Networking",
   "Extend Kubernetes",
   "distributed systems",

@@ -10,7 +10,7 @@ import { cancelWaitingActions, lockActionsDuring } from "../store/action-lock";
 import { registerLessonActions } from "../store/board";
 import { useCluster } from "../store/cluster-store";
 import type { MutableScene } from "../store/indexed-scene";
-import { leaveInside, lookInside } from "../store/inside";
+import { leaveInside, lookInside, openPod } from "../store/inside";
 import { isLayerOpen, navigate, onLayerClosed, select, setLayerOpen } from "../store/navigation";
 import { toast } from "../store/ui-store";
 import { currentRecording, onSceneRecorded } from "../store/displayed-scene";
@@ -197,7 +197,9 @@ function openStepView(isAtBeginning: boolean): void {
   const { inside, moves } = step;
   const since = isAtBeginning && moves.length > 0 ? sceneNow().time : undefined;
   showViewOf(step);
-  if (inside) lookInside({ ...inside, host: inside.host && withNames(inside.host, get().names), since });
+  const { names } = get();
+  if (inside?.pod) openPod(withNames(inside.pod.namespace, names), withNames(inside.pod.name, names));
+  else if (inside) lookInside({ ...inside, host: inside.host && withNames(inside.host, names), since });
 }
 
 /** Runs the clock, unless the step is solved or the learner has yet to begin. */
