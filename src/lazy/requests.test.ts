@@ -66,6 +66,7 @@ function examples(now: number): Examples {
     traces: [{ t: "traces" }],
     sequence: [{ t: "sequence", query: {} }],
     gap: [{ t: "gap", query: {} }],
+    pod: [{ t: "pod", query: { namespace: "kube-system", name: "etcd-master-1" } }],
     "controller-status": [{ t: "controller-status" }],
     "controller-result": [{ t: "controller-result", goal: { type: "site" } }],
     inside: [{ t: "inside", query: { component: "kubelet" } }],

@@ -1,5 +1,6 @@
 /** Plain data for a pod's inside view and its timeline. All times are virtual microseconds. */
 import type { Micros } from "../../sim/kernel/time";
+import type { StopCause } from "../../sim/node/runtime/cri/pod-observer";
 
 export interface PodQuery {
   readonly namespace: string;
@@ -25,16 +26,7 @@ export interface Interval {
 export type ContainerRole = "init" | "sidecar" | "container" | "ephemeral";
 export type ProbeType = "startup" | "readiness" | "liveness";
 
-/** The reason for which the kubelet stops a container. */
-export type StopCause =
-  | "liveness"
-  | "startup"
-  | "deletion"
-  | "eviction"
-  | "post-start"
-  | "spec-changed"
-  /** Any other reason, such as a deadline, a lost sandbox, or a sidecar whose pod has finished. */
-  | "kubelet";
+export type { StopCause };
 
 export type ExitCause = StopCause | "completed" | "crash" | "oom" | "start-error" | "power-loss";
 
@@ -54,8 +46,13 @@ export type ContainerActivity =
   /** The preStop hook runs. */
   | { readonly kind: "pre-stop"; readonly cause: StopCause }
   /** Begins with SIGTERM. SIGKILL follows at `killAt`; `killed` is set once it was sent. */
-  | { readonly kind: "stopping"; readonly cause: StopCause; readonly killAt: Micros; readonly killed: boolean }
-  /** The kubelet retries at its first sync after `until`, which may be some seconds later. */
+  | {
+      readonly kind: "stopping";
+      readonly cause: StopCause;
+      readonly killAt: Micros;
+      readonly killed: boolean;
+    }
+  /** `until` is the kubelet's planned retry: its first sync after the nominal delay. */
   | { readonly kind: "back-off"; readonly of: "restart" | "pull"; readonly until: Micros }
   /** The container cannot be created, for a reason such as CreateContainerConfigError or ErrImageNeverPull. */
   | { readonly kind: "blocked"; readonly reason: string };
@@ -133,7 +130,11 @@ export interface PodVolume {
   readonly source: string | undefined;
   /** The service account token that admission adds to each pod. */
   readonly automatic: boolean;
-  readonly mounts: readonly { readonly container: string; readonly path: string; readonly readOnly: boolean }[];
+  readonly mounts: readonly {
+    readonly container: string;
+    readonly path: string;
+    readonly readOnly: boolean;
+  }[];
 }
 
 /** The times at which a Service's EndpointSlices listed the pod as ready. */

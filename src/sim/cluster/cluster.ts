@@ -24,6 +24,7 @@ import type { WorkstationResponse, StreamCall, StreamSink } from "./machines/wor
 import type { RequestTrace } from "../../shared/contracts/request-trace";
 import { lazyTracer } from "./tracing/lazy-tracer";
 import type { RequestTracer } from "./tracing/request-tracer";
+import { PodRecorder } from "./pod-records/pod-recorder";
 
 /** The stage opens after this time even if the cluster has not settled. */
 const BOOT_TIMEOUT = 240 * SECOND;
@@ -58,6 +59,8 @@ export class Cluster {
   /** The state stored in etcd, for read models. Components never see it. */
   readonly recorded: Recorded;
   readonly callCounter: CallCounter;
+  /** Undefined unless rounds are recorded. */
+  readonly podRecorder: PodRecorder | undefined;
   readonly #entries: HistoryEntry[] = [];
   readonly #checkpoints = new Checkpoints();
   readonly #responseListeners = new Map<string, (response: WorkstationResponse) => void>();
@@ -80,6 +83,7 @@ export class Cluster {
     this.kernel.tracer = () => this.tracer;
     this.recorded = new Recorded(this.kernel.network);
     this.kernel.callObserver = this.callCounter = new CallCounter(this.recorded);
+    this.podRecorder = options.rounds ? new PodRecorder(this.kernel, this.recorded) : undefined;
     this.machines = new Machines(this.kernel, config, this.recorded);
     this.calls = new ExternalCalls(this.machines.workstation, this.kernel);
     if (this.machines.restored === undefined) new Installer(this).begin();

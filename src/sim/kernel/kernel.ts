@@ -5,7 +5,7 @@ import { EventQueue, KernelEvent } from "./event-queue";
 import { FaultLog } from "./fault-log";
 import { Future, type Waiter } from "./future";
 import { Network } from "./network";
-import type { Process } from "./process";
+import type { ExitStatus, Process } from "./process";
 import { Rng } from "./rng";
 import { RoundLog } from "./round-log";
 import { Tally } from "./tally";
@@ -59,6 +59,14 @@ export interface KernelObserver {
   flush(): void;
 }
 
+/** Receives facts and process changes as they happen, from power-on. It must not influence the run. */
+export interface KernelRecorder {
+  factAdded(fact: Fact): void;
+  /** Like `KernelObserver.changed`, and also called when CPU or memory usage changes. */
+  processChanged(process: Process): void;
+  processEnded(process: Process, status: ExitStatus): void;
+}
+
 /**
  * One virtual clock, one event queue, one seed. `runUntil` is synchronous: no promise, timer or microtask
  * takes part, so the same seed and the same calls give the same run, to the byte.
@@ -75,6 +83,7 @@ export class Kernel {
   /** Timers that fell due while their process was frozen. */
   readonly overdue = new WeakSet<KernelEvent>();
   observer: KernelObserver | undefined;
+  recorder: KernelRecorder | undefined;
   /** The span of the running code, if it works for a traced request. */
   span: Span | undefined;
   /** Returns the request tracer, which may load lazily. */
@@ -249,6 +258,7 @@ export class Kernel {
     this.rounds?.attributeFact(fact.id, this.rounds.current);
     this.#mixText(kind);
     this.#mixText(subject);
+    this.recorder?.factAdded(fact);
     return fact;
   }
 

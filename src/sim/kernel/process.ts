@@ -84,12 +84,11 @@ export class Process {
   commandLine: (() => string) | undefined;
   /** Go programs print a goroutine trace when they panic, and exit with 2. */
   isGo = true;
-  /** Memory that it uses right now, in bytes. */
-  memoryBytes = 0;
   /** The number of quiet rounds, such as heartbeats. Counted only if rounds are recorded. */
   quietRounds = 0;
   /** Queues the process's work while it is frozen, and until it has caught up. */
   freezer: Freezer | undefined;
+  #memoryBytes = 0;
   #cpuMilli = 0;
   #cpuSince: Micros = 0;
   #cpuTime: Micros = 0;
@@ -126,6 +125,17 @@ export class Process {
     this.#cpuTime = this.cpuTime;
     this.#cpuSince = this.kernel.now;
     this.#cpuMilli = milli;
+    this.kernel.recorder?.processChanged(this);
+  }
+
+  /** Memory that it uses right now, in bytes. */
+  get memoryBytes(): number {
+    return this.#memoryBytes;
+  }
+
+  set memoryBytes(bytes: number) {
+    this.#memoryBytes = bytes;
+    this.kernel.recorder?.processChanged(this);
   }
 
   /** CPU time that it has used since its start. */
@@ -347,6 +357,7 @@ export class Process {
   /** Notifies the kernel's observer. Does not affect the run. */
   changed(): void {
     this.kernel.observer?.changed(this);
+    this.kernel.recorder?.processChanged(this);
   }
 
   /** Reports that it needed something that may exist in reality and has no model. The run stays the same. */
@@ -379,6 +390,7 @@ export class Process {
   #end(status: ExitStatus, silent: boolean): void {
     if (!this.#alive) return;
     this.#alive = false;
+    this.kernel.recorder?.processEnded(this, status);
     this.changed();
     // An exit is never quiet, even during a heartbeat.
     this.kernel.setQuiet(false);

@@ -16,6 +16,7 @@ import type {
   InsideView,
   GapView,
   SequenceView,
+  PodDetail,
   TrafficGraph,
   ObjectsView,
   Inspection,
@@ -41,6 +42,7 @@ interface ReplyValues {
   readonly traces: readonly RequestTrace[];
   readonly inspect: Inspection | null;
   readonly inside: InsideView | null;
+  readonly pod: PodDetail | undefined;
   readonly "controller-status": ControllerStatus;
   readonly "controller-result": ControllerResult | undefined;
   readonly traffic: TrafficGraph;

@@ -7,6 +7,7 @@ type RequestType = PageRequest["t"];
 const QUERIES: ReadonlySet<RequestType> = new Set([
   "inspect",
   "inside",
+  "pod",
   "controller-status",
   "controller-result",
   "objects",

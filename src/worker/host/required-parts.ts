@@ -33,6 +33,7 @@ function partsOfRequest(request: PageRequest): Parts {
     case "inspect":
       return ["inspector"];
     case "inside":
+    case "pod":
     case "controller-status":
     case "controller-result":
       return ["inside"];

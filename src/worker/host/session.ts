@@ -7,7 +7,12 @@ import { twinByHash } from "../../sim/cluster/twin/twins";
 import type { WorkstationResponse } from "../../sim/cluster/machines/workstation";
 import { SECOND } from "../../sim/kernel/time";
 import { reportFault } from "../report-fault";
-import { lazyControllerResult, lazyControllerStatus, lazyLookInside } from "../../scene/inside/lazy-inside";
+import {
+  lazyControllerResult,
+  lazyControllerStatus,
+  lazyLookInside,
+  lazyPodDetail,
+} from "../../scene/inside/lazy-inside";
 import { inspector } from "../../scene/inspection/inspector";
 import { isAction } from "./actions";
 import { HistoryPublisher } from "./history-publisher";
@@ -255,6 +260,7 @@ export class Session {
     sequence: ({ query }) => diagrams.get().sequenceOf(this.#requireCluster(), query, this.#publisher.marks),
     gap: ({ query }) =>
       diagrams.get().gapOf(this.#requireCluster(), query, this.#navigator.otherGap(query.other)),
+    pod: ({ query }) => lazyPodDetail.get()(this.#requireCluster(), query),
     "controller-status": () => lazyControllerStatus.get()(this.#requireCluster()),
     "controller-result": ({ goal, at }) => lazyControllerResult.get()(this.#requireCluster(), goal, at),
     inside: ({ query }) => {

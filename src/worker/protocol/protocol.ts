@@ -6,6 +6,7 @@
  * instead of queueing them.
  */
 import type { GapQuery } from "../../scene/gap/types";
+import type { PodQuery } from "../../scene/pod/types";
 import type { TrafficQuery } from "../../scene/traffic/types";
 import type { ObjectsQuery } from "../../scene/objects/types";
 import type { SequenceQuery } from "../../scene/sequence/types";
@@ -42,6 +43,7 @@ export type * from "../../scene/model/scene";
 export type * from "../../scene/model/timers";
 export type * from "../../scene/model/workloads";
 export type { Places };
+export type { PodDetail } from "../../scene/pod/types";
 export type { TrafficGraph } from "../../scene/traffic/types";
 export type { ObjectsView } from "../../scene/objects/types";
 export type { SequenceView } from "../../scene/sequence/types";
@@ -189,6 +191,7 @@ export type PageRequest =
   | { readonly t: "gap"; readonly query: GapQuery }
   /** Queries a component's internals; null stops watching. */
   | { readonly t: "inside"; readonly query: InsideQuery | null }
+  | { readonly t: "pod"; readonly query: PodQuery }
   | { readonly t: "controller-status" }
   | { readonly t: "controller-result"; readonly goal: ControllerGoal; readonly at?: number | undefined }
   /** Pauses time, as for a beat, while the stations of a round are narrated. */

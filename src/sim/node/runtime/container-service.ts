@@ -36,6 +36,7 @@ import type { Folders } from "../../userland/filesystem/files";
 import type { ContainerRecord, Store } from "./store";
 import { buildScopeOf } from "./image-catalog";
 import { startObservers } from "./start-observer";
+import { podObserverOf } from "./cri/pod-observer";
 
 const CANCELED = { code: "Unknown", message: "context canceled" } as const;
 
@@ -183,6 +184,10 @@ export class ContainerService {
         config,
         missingProgram: held === undefined ? missingEntrypoint(config, files()) : undefined,
       });
+      podObserverOf(this.#process)?.record(status.podUid, config.name, {
+        kind: "start-error",
+        attempt: config.attempt,
+      });
       const message = entrypoint.error;
       const failed = {
         state: "EXITED",
@@ -209,6 +214,11 @@ export class ContainerService {
   *stop(id: string, timeout: Micros): Task<CriResult<"StopContainer">> {
     const shim = shimsOf(this.#process.host).containers.get(id);
     if (shim === undefined || !shim.alive) return ok(null);
+    const killAt = this.#process.now + timeout;
+    podObserverOf(this.#process)?.record(shim.sandbox.config.podUid, shim.config.name, {
+      kind: "sigterm",
+      killAt,
+    });
     if (timeout > 0) {
       shim.terminate();
       const exited = (shim.process as Process).exited;

@@ -19,6 +19,7 @@ import { containerGroup } from "./cri/control-group";
 import { LogFile, logLink, logPath } from "./cri/log-file";
 import type { ContainerConfig, SandboxConfig } from "./cri/types";
 import { containerFiles, type OwnFiles } from "./files/container-files";
+import { podObserverOf } from "./cri/pod-observer";
 
 /** pkg/kubelet/container/runtime.go: MaxContainerTerminationMessageLength and its siblings for logs. */
 const MESSAGE_LENGTH = 4096;
@@ -161,6 +162,12 @@ export class ContainerShim {
       started.group = containerGroup(this.sandbox.config.podUid, this.config.name);
       started.output = (line) => this.log(line);
       started.commandLine = () => titleOf(this.config);
+      podObserverOf(started)?.started(
+        this.sandbox.config.podUid,
+        this.config.name,
+        this.config.attempt,
+        started,
+      );
       return program(started);
     };
     const process = host.start(processName(host, this), main, this.sandbox.ip, tag);

@@ -16,6 +16,7 @@ import { containerRef } from "./container-ref";
 import type { StartError } from "./reason-cache";
 import { pullSecrets } from "./pull-secrets";
 import { podRounds } from "../pod-round";
+import { podObserverOf } from "../../runtime/cri/pod-observer";
 
 /** Who needs an image: a container, or without a name a volume of the pod. */
 export type Needing = Pick<Container, "name" | "image" | "imagePullPolicy">;
@@ -138,6 +139,8 @@ export class ImageManager {
     this.#event(pod, container, "Normal", "Pulling", `Pulling image "${image}"`);
     if (container.name !== "")
       podRounds(this.#process)?.note(pod, "image", "waiting", { container: container.name });
+    const observer = container.name === "" ? undefined : podObserverOf(this.#process);
+    observer?.record(pod.metadata.uid, container.name, { kind: "pull" });
     const done = new Future<Pulled>(this.#process.kernel);
     this.#queue.push({ image, podUid: pod.metadata.uid, logins, done });
     const futures = [done as Future<unknown>, cancel as Future<unknown>];
@@ -152,6 +155,7 @@ export class ImageManager {
         `Successfully pulled image "${image}" in ${formatGoDuration(took, MS)} (${waited} including waiting). ` +
         `Image size: ${result.value.size} bytes.${result.value.note ?? ""}`;
       this.#event(pod, container, "Normal", "Pulled", message);
+      observer?.record(pod.metadata.uid, container.name, { kind: "idle" });
       this.onPulled?.();
       return ok(result.value);
     }

@@ -14,6 +14,7 @@ import { MINIMUM_GRACE } from "../defaults";
 import { runHook } from "../containers/hooks";
 import { isSidecar, specGrace } from "./pod-kind";
 import { podRounds } from "../pod-round";
+import { podObserverOf } from "../../runtime/cri/pod-observer";
 
 /** Ends containers as gently as time allows (`pkg/kubelet/kuberuntime/kuberuntime_container.go` killContainer). */
 export class PodKiller {
@@ -86,9 +87,12 @@ export class PodKiller {
       const hurried = new Future<void>(this.#process.kernel);
       this.#hooks.set(container.id, hurried);
       rounds?.note(pod, "hook", "waiting", of);
+      const observer = podObserverOf(this.#process);
+      observer?.record(container.podUid, container.name, { kind: "pre-stop" });
       const failed = yield* runHook(this.#process, this.#cri, preStop, target, grace, hurried);
       this.#hooks.delete(container.id);
       rounds?.note(pod, "hook", "done", of);
+      if (after.length > 0) observer?.record(container.podUid, container.name, { kind: "pre-stop-ended" });
       if (failed !== undefined) {
         const ref = containerRef(pod, container.name);
         this.#recorder.event(ref, "Warning", "FailedPreStopHook", "PreStopHook failed");

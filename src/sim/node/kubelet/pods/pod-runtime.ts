@@ -42,6 +42,7 @@ import { verifyRunAsNonRoot } from "../containers/run-as";
 import type { ServiceVariables } from "../containers/service-variables";
 import type { LastingVolumes } from "../volumes/lasting-volumes";
 import { podRounds, type PodNote, type SyncStep } from "../pod-round";
+import { podObserverOf, type ContainerEvent } from "../../runtime/cri/pod-observer";
 
 /** What a sync of a pod's containers came to. */
 export interface RuntimeOutcome {
@@ -94,6 +95,7 @@ export class PodRuntime {
     onSandbox: (listed: CriPod) => void,
   ): Task<RuntimeOutcome> {
     const { cri, killer, process, reasons } = this.#parts;
+    podObserverOf(process)?.syncing(pod);
     const restartsAll = conditionHolds(reported.conditions, ALL_RESTARTING);
     const actions = podActions(pod, status, this.#parts.verdicts(pod), restartsAll);
     if (actions.toReset !== undefined) return yield* this.#reset(pod, actions.toReset);
@@ -106,6 +108,8 @@ export class PodRuntime {
     } else {
       if (actions.toKill.length > 0) podRounds(process)?.begin(pod, "kill");
       for (const kill of actions.toKill) {
+        // A failed probe has already recorded itself as the cause.
+        this.#record(pod, kill.name, { kind: "stop-cause", cause: "spec-changed" });
         yield* killer.killContainer(pod, kill.container, kill.message, probeGrace(pod, kill.name));
       }
     }
@@ -132,6 +136,7 @@ export class PodRuntime {
       }
       const { reason, message, syncs } = started.error;
       reasons.set(pod.metadata.uid, container.name, started.error);
+      if (!cancel.settled) this.#record(pod, container.name, waitingEvent(started.error));
       klogS(process, "E", "pod_workers.go:1324", "Error syncing pod, skipping", {
         err: `failed to "StartContainer" for "${container.name}" with ${reason}: ${JSON.stringify(message)}`,
         pod: `${pod.metadata.namespace}/${pod.metadata.name}`,
@@ -295,9 +300,14 @@ export class PodRuntime {
     const failed = yield* runHook(process, cri, postStart, target, 10 * MINUTE, cancel);
     if (failed === undefined || cancel.settled) return ok(null);
     recorder.event(ref, "Warning", "FailedPostStartHook", "PostStartHook failed");
+    this.#record(pod, container.name, { kind: "stop-cause", cause: "post-start" });
     const status = yield* cri.call("ContainerStatus", { containerId: created.value });
     if (status.ok) yield* killer.killContainer(pod, status.value, "FailedPostStartHook", graceOf(pod));
     return err({ reason: "PostStartHookError", message: failed });
+  }
+
+  #record(pod: Pod, container: string, event: ContainerEvent): void {
+    podObserverOf(this.#parts.process)?.record(pod.metadata.uid, container, event);
   }
 
   /** Records the Event of a failed start. */
@@ -367,6 +377,12 @@ export class PodRuntime {
     this.#parts.images.forget(uid);
     this.#parts.reasons.forget(uid);
   }
+}
+
+function waitingEvent({ reason, backoff, syncs }: StartError): ContainerEvent {
+  if (backoff === undefined) return { kind: "blocked", reason };
+  const of = backoff.kind === "crash-loop back-off" ? "restart" : "pull";
+  return { kind: "back-off", of, until: syncs?.at(-1) ?? backoff.end };
 }
 
 /** Of a container that the runtime does not know any more, or not yet. */

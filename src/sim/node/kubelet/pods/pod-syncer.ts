@@ -26,6 +26,7 @@ import type { StatusManager } from "../status/status-manager";
 import { isOver } from "../status/status-patch";
 import type { VolumeManager } from "../volumes/volume-manager";
 import { podRounds } from "../pod-round";
+import { podObserverOf, type StopCause } from "../../runtime/cri/pod-observer";
 
 export interface PodSyncerParts {
   readonly process: Process;
@@ -107,6 +108,7 @@ export class KubeletPodSyncer implements PodSyncer {
   *terminate(worker: PodWorker): Task<boolean> {
     const { cri, killer, pleg, probes, process, statuses } = this.#parts;
     const { uid } = worker;
+    podObserverOf(process)?.terminating(uid, this.#stopCause(worker));
     probes.stopLiveness(uid);
     if (worker.pod !== undefined && pleg.listed) this.report(worker.pod, pleg.get(uid), false);
     // Whatever was being made when the end came is in the runtime's list now.
@@ -183,6 +185,12 @@ export class KubeletPodSyncer implements PodSyncer {
       ready: (container, id) => probes.succeeded(pod, container, "readiness", id),
       started: (container, id) => probes.succeeded(pod, container, "startup", id),
     };
+  }
+
+  #stopCause({ pod }: PodWorker): StopCause {
+    const status = pod && this.#parts.statuses.previous(pod);
+    if (status?.reason === "Evicted") return "eviction";
+    return status && isOver(status) ? "kubelet" : "deletion";
   }
 
   #grace(worker: PodWorker, pod: Pod): Micros {

@@ -14,6 +14,7 @@ import { containerId } from "../status/container-statuses";
 import { isSidecar } from "../pods/pod-kind";
 import { Prober } from "./prober";
 import type { StatusManager } from "../status/status-manager";
+import { podObserverOf } from "../../runtime/cri/pod-observer";
 
 export type ProbeType = "startup" | "liveness" | "readiness";
 
@@ -199,7 +200,7 @@ export class ProbeManager {
   }
 
   *#run(worker: Worker): Task {
-    const period = Math.max(1, worker.probe.periodSeconds ?? 10) * SECOND;
+    const period = periodOf(worker.probe);
     for (;;) {
       if (!this.#hasTarget(worker, period)) {
         yield* worker.wake.wait();
@@ -258,7 +259,7 @@ export class ProbeManager {
   }
 
   *#attempt(worker: Worker): Task {
-    const { pod, probe, id } = worker;
+    const { pod, id } = worker;
     const podIp = this.#statuses.get(pod.metadata.uid)?.podIP ?? "";
     const told = this.#cast?.isReady(pod, worker.container);
     const { success, output } =
@@ -278,12 +279,24 @@ export class ProbeManager {
       if (worker.type === "liveness") worker.result ??= true;
       return;
     }
+    this.#countResult(worker, success);
+  }
+
+  #countResult(worker: Worker, success: boolean): void {
+    const { pod, container, type, probe } = worker;
+    const observer = podObserverOf(this.#process);
     worker.streak = worker.last === success ? worker.streak + 1 : 1;
     worker.last = success;
+    observer?.probed(pod.metadata.uid, container.name, type, {
+      ok: success,
+      count: worker.streak,
+      period: periodOf(probe),
+    });
     const threshold = success ? (probe.successThreshold ?? 1) : (probe.failureThreshold ?? 3);
     if (worker.streak < threshold || worker.result === success) return;
     worker.result = success;
-    if (worker.type !== "readiness" && !success) {
+    if (type !== "readiness" && !success) {
+      observer?.record(pod.metadata.uid, container.name, { kind: "stop-cause", cause: type });
       worker.onHold = true;
       worker.streak = 0;
       worker.prober.close();
@@ -294,6 +307,8 @@ export class ProbeManager {
 }
 
 const CONTAINERD = containerId("");
+
+const periodOf = ({ periodSeconds }: Probe): Micros => Math.max(1, periodSeconds ?? 10) * SECOND;
 
 function reset(worker: Worker, id: string): void {
   worker.id = id;

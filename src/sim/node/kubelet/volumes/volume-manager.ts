@@ -281,7 +281,7 @@ function shown({ pod, unseen }: Held): readonly Volume[] {
 }
 
 /** True for the service account token volume that is added to every pod. */
-function isApiAccess({ name, projected }: Volume): boolean {
+export function isApiAccess({ name, projected }: Volume): boolean {
   return projected !== undefined && name.startsWith("kube-api-access-");
 }
 

@@ -1,0 +1,85 @@
+import type { Container, ContainerStatus, Pod } from "../../sim/api/types";
+import type { PodRecord, PodVersion } from "../../sim/cluster/pod-records/pod-record";
+import { ANY_PORT } from "../../sim/kernel/listener";
+import type { Micros } from "../../sim/kernel/time";
+import { desiredResources } from "../../sim/node/kubelet/containers/container-resources";
+import { isSidecar } from "../../sim/node/kubelet/pods/pod-kind";
+import { ContainerTimeline } from "./container-timeline";
+import { probeLanesOf } from "./probes";
+import type { ContainerRole, PodContainer, ReportedState } from "./types";
+
+type ContainerWithRole = readonly [Container, ContainerRole];
+
+/** Lists a pod's containers in the order in which they start. */
+export function containerSpecsOf({ spec }: Pod): ContainerWithRole[] {
+  return [
+    ...(spec.initContainers ?? []).map((one): ContainerWithRole => [
+      one,
+      isSidecar(one) ? "sidecar" : "init",
+    ]),
+    ...spec.containers.map((one): ContainerWithRole => [one, "container"]),
+    ...(spec.ephemeralContainers ?? []).map((one): ContainerWithRole => [one, "ephemeral"]),
+  ];
+}
+
+export function containersOf(
+  podRecord: PodRecord,
+  { pod, isGone }: PodVersion,
+  time: Micros,
+): PodContainer[] {
+  const { initContainerStatuses = [], containerStatuses = [], ephemeralContainerStatuses = [] } = pod.status;
+  const statuses = [...initContainerStatuses, ...containerStatuses, ...ephemeralContainerStatuses];
+  return containerSpecsOf(pod).map(([container, role]): PodContainer => {
+    const { name, image = "" } = container;
+    const record = podRecord.containers.get(name);
+    const { actual, spans, exits, restarts, run } = new ContainerTimeline(record?.events.until(time) ?? []);
+    const status = statuses.find((one) => one.name === name);
+    const reported = status && !isGone ? reportedStateOf(status) : undefined;
+    const samples = record?.samples.until(time) ?? [];
+    const sample = run && samples.at(-1);
+    const ports = (sample?.ports ?? [])
+      .filter((port) => typeof port === "number")
+      .filter((port) => port !== ANY_PORT);
+    // During a resize, the status has the values in effect.
+    const resources = desiredResources(run && status?.resources ? status : container);
+    return {
+      name,
+      role,
+      image,
+      actual,
+      reported,
+      differs:
+        reported !== undefined &&
+        (run?.isHung === true || (reported.state === "running") !== (run !== undefined)),
+      restarts: restarts ?? status?.restartCount ?? 0,
+      ports: [...new Set(ports)].toSorted((a, b) => a - b),
+      cpu: {
+        used: sample?.cpu,
+        request: resources.cpuRequest || undefined,
+        limit: resources.cpuLimit || undefined,
+      },
+      memory: {
+        used: sample?.memory,
+        request: resources.memoryRequest || undefined,
+        limit: resources.memoryLimit || undefined,
+      },
+      figures: samples.at(-1)?.isStandIn ? "assumed" : "modelled",
+      spans,
+      exits,
+      probes: probeLanesOf(container, record, run?.startedAt, time),
+    };
+  });
+}
+
+function reportedStateOf({ state = {}, ready, restartCount }: ContainerStatus): ReportedState {
+  const { running, terminated, waiting } = state;
+  const { reason, message } = terminated ?? waiting ?? {};
+  return {
+    state: running ? "running" : terminated ? "terminated" : "waiting",
+    reason,
+    message,
+    exitCode: terminated?.exitCode,
+    ready,
+    restarts: restartCount,
+  };
+}

@@ -1,0 +1,116 @@
+/** Builds a pod's inside view from its record, for the present or an earlier time. */
+import { controllerOf } from "../../sim/api/objects/meta";
+import { podSummary } from "../../sim/api/printing/pod";
+import type { Pod } from "../../sim/api/types";
+import type { Cluster } from "../../sim/cluster/cluster";
+import type { PodRecord, PodVersion, Timed } from "../../sim/cluster/pod-records/pod-record";
+import { SECOND, type Micros } from "../../sim/kernel/time";
+import { isMirror, isStatic } from "../../sim/node/kubelet/pods/pod-kind";
+import { containersOf } from "./containers";
+import { replacementOf } from "./replacement";
+import type { Interval, PodDeletion, PodDetail, PodIdentity, PodQuery, ServiceLane } from "./types";
+import { volumesOf } from "./volumes";
+
+/** Returns undefined if no such pod is on record for that time. */
+export function podDetailOf({ kernel, podRecorder }: Cluster, query: PodQuery): PodDetail | undefined {
+  const time = Math.min(query.at ?? Infinity, kernel.now);
+  const records = [...(podRecorder?.records.values() ?? [])].filter(
+    ({ first }) => first.at <= time && first.pod.metadata.namespace === query.namespace,
+  );
+  const record = findRecord(records, query, time);
+  const versions = record?.versions.until(time) ?? [];
+  const version = versions.at(-1);
+  if (record === undefined || version === undefined) return undefined;
+  const { pod, isGone } = version;
+  const { status, ready, total } = podSummary(pod);
+  const owner = controllerOf(pod);
+  const scheduling = pod.status.conditions?.find(({ type }) => type === "PodScheduled");
+  const replacement = replacementOf(record, records, time);
+  return {
+    ...identityOf(pod),
+    time,
+    node: pod.spec.nodeName || undefined,
+    ip: versions.findLast((one) => one.pod.status.podIP)?.pod.status.podIP,
+    hostNetwork: pod.spec.hostNetwork === true,
+    isStatic: isStatic(pod) || isMirror(pod),
+    status,
+    ready,
+    total,
+    restartPolicy: pod.spec.restartPolicy ?? "Always",
+    owner: owner && { kind: owner.kind, name: owner.name },
+    unschedulable: pod.spec.nodeName ? undefined : scheduling?.message,
+    createdAt: record.first.at,
+    scheduledAt: pod.spec.nodeName ? record.scheduledAt : undefined,
+    recordsFrom: recordsFromOf(record),
+    deletion: deletionOf(versions),
+    goneAt: isGone ? version.at : undefined,
+    replacement: replacement && identityOf(replacement.first.pod),
+    containers: containersOf(record, version, time),
+    volumes: volumesOf(pod),
+    services: serviceLanesOf(record, time),
+  };
+}
+
+const identityOf = ({ metadata: { namespace = "", name, uid } }: Pod): PodIdentity => ({
+  namespace,
+  name,
+  uid,
+});
+
+function findRecord(
+  records: readonly PodRecord[],
+  { name, uid }: PodQuery,
+  time: Micros,
+): PodRecord | undefined {
+  const named = records.filter(({ first }) => first.pod.metadata.name === name);
+  if (uid !== undefined)
+    return named.find(({ first, versions }) =>
+      [first, ...versions.entries].some(({ pod }) => pod.metadata.uid === uid),
+    );
+  // An older pod can return, with a restored backup or a reverted static manifest.
+  return named.findLast(({ versions }) => versions.until(time).at(-1)?.isGone === false) ?? named.at(-1);
+}
+
+function recordsFromOf({ versions, endpoints, containers }: PodRecord): Micros | undefined {
+  const logs = [versions, endpoints, ...Array.from(containers.values(), ({ events }) => events)];
+  const times = logs.flatMap(({ truncatedAt }) => truncatedAt ?? []);
+  return times.length === 0 ? undefined : Math.max(...times);
+}
+
+function deletionOf(versions: readonly Timed<PodVersion>[]): PodDeletion | undefined {
+  const lastIntact = versions.findLastIndex(({ pod, isGone }) => !isGone && !pod.metadata.deletionTimestamp);
+  const deleting = versions.slice(lastIntact + 1);
+  const [first] = deleting;
+  if (first === undefined) return undefined;
+  // The kubelet confirms a shutdown with a grace period of zero, which is not the one that the pod was granted.
+  const requests = deleting.filter(
+    (one) => one === first || !["Succeeded", "Failed"].includes(one.pod.status.phase ?? ""),
+  );
+  const ends = requests.map(({ at, pod, isGone }) =>
+    isGone ? at : Math.max(at, first.at + (pod.metadata.deletionGracePeriodSeconds ?? 0) * SECOND),
+  );
+  return {
+    requestedAt: first.at,
+    graceEndsAt: Math.min(...ends),
+    finalizers: (first.pod.metadata.finalizers ?? []).map((name) => ({
+      name,
+      from: first.at,
+      to: deleting.find(({ pod, isGone }) => isGone || !pod.metadata.finalizers?.includes(name))?.at,
+    })),
+  };
+}
+
+function serviceLanesOf({ endpoints }: PodRecord, time: Micros): ServiceLane[] {
+  const entries = endpoints.until(time);
+  const names = new Set(entries.flatMap(({ listings }) => listings.map(({ service }) => service)));
+  return Array.from(names, (name) => {
+    const spans: Interval[] = [];
+    let from: Micros | undefined;
+    for (const { at, listings } of entries) {
+      const isReady = listings.some(({ service, ready }) => ready && service === name);
+      if (!isReady && from !== undefined) spans.push({ from, to: at });
+      from = isReady ? (from ?? at) : undefined;
+    }
+    return { name, spans: from === undefined ? spans : [...spans, { from, to: undefined }] };
+  });
+}

@@ -1,0 +1,32 @@
+import type { Pod, Volume } from "../../sim/api/types";
+import { isApiAccess } from "../../sim/node/kubelet/volumes/volume-manager";
+import { containerSpecsOf } from "./containers";
+import type { PodVolume } from "./types";
+
+export function volumesOf(pod: Pod): PodVolume[] {
+  const containers = containerSpecsOf(pod);
+  return (pod.spec.volumes ?? []).map((volume) => ({
+    name: volume.name,
+    type: Object.keys(volume).find((key) => key !== "name") ?? "emptyDir",
+    source: sourceOf(volume),
+    automatic: isApiAccess(volume),
+    mounts: containers.flatMap(([{ name: container, volumeMounts = [], volumeDevices = [] }]) => [
+      ...volumeMounts
+        .filter(({ name }) => name === volume.name)
+        .map(({ mountPath, readOnly = false }) => ({ container, path: mountPath, readOnly })),
+      ...volumeDevices
+        .filter(({ name }) => name === volume.name)
+        .map(({ devicePath }) => ({ container, path: devicePath, readOnly: false })),
+    ]),
+  }));
+}
+
+function sourceOf({ configMap, secret, persistentVolumeClaim, hostPath, image }: Volume): string | undefined {
+  return (
+    configMap?.name ??
+    secret?.secretName ??
+    persistentVolumeClaim?.claimName ??
+    hostPath?.path ??
+    image?.reference
+  );
+}
