@@ -28,6 +28,9 @@ export const legend: LegendMessages = {
     oldRevision: "Spitze Ecken: während eines Rollouts ein Pod einer alten Revision",
     newRevision: "Eine gefüllte Ecke: während eines Rollouts ein Pod der neuen Revision",
     restarts: "Ein Strich für jeden Neustart, oder ihre Zahl",
+    readyContainers:
+      "Einer von zwei Containern ist bereit, wie in der Spalte READY von kubectl. Sidecars zählen mit.",
+    backoff: "Back-off: die Zeit, bis das Kubelet erneut einen Container startet oder sein Image lädt",
     standIn: "Vertretung für ein Programm, das nicht simuliert ist",
     left: "Hier war eben noch ein Pod",
     bar: "Viele Pods: ein Balken mit einem Teil für jeden Zustand",

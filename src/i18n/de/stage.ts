@@ -149,6 +149,8 @@ export const stage: Pick<
     ghost: "weg, noch in etcd",
     unresponsive: "hängt",
     restarts: (count) => plural(count, "Neustart", "Neustarts"),
+    readyContainers: (ready, total) => `${ready} von ${total} Containern bereit`,
+    backoff: "Im Back-off bis zum nächsten Versuch",
     standsIn: "Das Programm ist nicht simuliert. An seiner Stelle läuft eine Vertretung.",
     mostStandIn: "Die Programme in den Pods sind nur vertreten.",
     orphaned: "Das Objekt ist gelöscht, doch auf der Maschine läuft der Pod noch.",

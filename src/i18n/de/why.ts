@@ -7,6 +7,7 @@ import { nameList } from "../name-list";
 import { bytesText, coresText, spanText } from "../units";
 import { instanceName } from "./start-stop";
 import { plural } from "./plural";
+import { logs } from "./logs";
 
 const span = (seconds: number): string => spanText(seconds * 1e6);
 const retry = (seconds: number): string => (seconds > 0 ? ` Nächster Versuch in ${seconds} s.` : "");
@@ -271,6 +272,7 @@ export const why: WhyMessages = {
     endpoints: "Bereite Endpoints",
   },
   none: "nicht vorhanden",
+  logs,
   rawFields: "Technische Details",
   idle: "nichts zu tun",
   reasons,

@@ -27,6 +27,8 @@ export const legend = {
     oldRevision: "Square corners: during a rollout, a pod of an old revision",
     newRevision: "A filled corner: during a rollout, a pod of the new revision",
     restarts: "One stroke for each restart, or their number",
+    readyContainers: "One of two containers is ready, as in kubectl's READY column. Sidecars count.",
+    backoff: "Back-off: the time until the kubelet tries again to start a container or pull its image",
     standIn: "A stand-in for a program that is not simulated",
     left: "A pod has just left this place",
     bar: "Many pods: one bar, with a part for each state",

@@ -141,6 +141,8 @@ export const stage = {
     ghost: "gone, still in etcd",
     unresponsive: "no answer",
     restarts: (count: number) => plural(count, "restart"),
+    readyContainers: (ready: number, total: number) => `${ready} of ${total} containers ready`,
+    backoff: "In back-off until the next attempt",
     standsIn: "Its program is not simulated. A stand-in runs in its place.",
     mostStandIn: "Programs in pods are stand-ins.",
     orphaned: "Its object is deleted, but it still runs on the machine.",

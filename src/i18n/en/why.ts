@@ -8,6 +8,7 @@ import { bytesText, coresText, spanText } from "../units";
 import { instanceName } from "./start-stop";
 import { plural } from "./plural";
 import { story, type CaptionFormatter } from "./story";
+import { logs } from "./logs";
 
 export interface WhyMessages {
   readonly acts: Readonly<Record<ActKey, (first: string, second: string) => string>>;
@@ -15,6 +16,7 @@ export interface WhyMessages {
   readonly last: (ago: string) => string;
   readonly relations: Readonly<Record<Relation[0], string>>;
   readonly none: string;
+  readonly logs: typeof logs;
   readonly rawFields: string;
   readonly idle: string;
   readonly reasons: { readonly [K in keyof Reasons]: (values: Reasons[K]) => string };
@@ -305,6 +307,7 @@ export const why: WhyMessages = {
     endpoints: "Ready endpoints",
   },
   none: "none",
+  logs,
   rawFields: "Technical details",
   idle: "nothing to do",
   reasons,

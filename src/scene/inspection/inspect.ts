@@ -27,6 +27,7 @@ import { because, type ReasonKey, type Why } from "../why/reasons";
 import { whyService } from "../why/service";
 import { volumeRows, whyVolume } from "../why/volume";
 import { whyWorkload } from "../why/workload";
+import { podLog } from "./pod-log";
 
 interface Conditioned extends ApiObject {
   status?: {
@@ -65,6 +66,10 @@ export function inspect(cluster: Cluster, target: InspectTarget, at?: Micros, is
   const source = sourceOf(cluster, at);
   if (source === undefined) return { ...NOTHING, why: unexplained("forgotten") };
   if (isBrief && target.kind === "workload") return storedWorkload(source, target.id);
+  if (target.kind === "pod" && target.log) {
+    const log = podLog(source, target.uid, target.log);
+    if (log) return { ...NOTHING, title: `${log.namespace}/${log.pod}`, log };
+  }
   const activity = activityOf(source, target);
   return { ...inspectTarget(source, target), ...(activity && { activity }) };
 }

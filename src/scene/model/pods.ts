@@ -61,6 +61,8 @@ export interface PodView {
   /** Stable position in the host's grid. System pods come last; unscheduled pods wait in a row. */
   readonly slot: number;
   readonly containers: readonly ContainerView[];
+  /** kubectl's READY column, which includes sidecars. Set only if it counts several containers. */
+  readonly readyContainers?: { readonly ready: number; readonly total: number };
   readonly timers: readonly TimerView[];
   /** The Kubernetes message that explains why the pod is not running or ready, or "". */
   readonly why: string;

@@ -31,7 +31,7 @@ const FAILURE_REASONS = new Set([
 
 /** Builds the view of a pod from its object in etcd and its actual state on the host. */
 export function podView(pod: Pod, actual: ActualPodState | undefined, place: PodPlace): PodView {
-  const { status } = podSummary(pod);
+  const { status, ready, total } = podSummary(pod);
   const actualState = actualOf(actual, pod);
   const look = lookOf(pod, status, actualState);
   const requests = podRequests(pod);
@@ -56,6 +56,7 @@ export function podView(pod: Pod, actual: ActualPodState | undefined, place: Pod
     ip: pod.status.podIP ?? "",
     slot: place.slot,
     containers: pod.spec.containers.map((c) => containerView(c.name, c.image ?? "", statuses, actual)),
+    ...(total > 1 && { readyContainers: { ready, total } }),
     timers: place.timers,
     why: place.why,
     cpuMilli: requests.cpuMilli,

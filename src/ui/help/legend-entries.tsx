@@ -66,6 +66,13 @@ const pods = (signs: LegendMessages["signs"]): Entry[] => [
       </span>
     </span>,
   ],
+  [signs.readyContainers, <b key="ready">1/2</b>],
+  [
+    signs.backoff,
+    <b key="backoff" className="text-bad">
+      40s
+    </b>,
+  ],
   [signs.standIn, "≈"],
   [signs.left, <Cross key="left" />],
   [

@@ -18,6 +18,7 @@ import type { Row } from "../../scene/inspection/inspect-types";
 import { About, EntityTitle } from "../glossary/about";
 import { CardTerms } from "./card-terms";
 import { ControlLoops } from "./loops";
+import { LogsTab } from "./logs-tab";
 import { NetworkList } from "./network-list";
 import { useInspection } from "../store/use-inspection";
 import { WhyPanel } from "./why";
@@ -130,7 +131,7 @@ function panelOf(tab: InspectorTab, entity: Entity, found: Inspection, opened: n
   }
 }
 
-const TABS: readonly InspectorTab[] = ["summary", "edit", "yaml", "events", "conditions", "why"];
+const TABS: readonly InspectorTab[] = ["summary", "edit", "yaml", "logs", "events", "conditions", "why"];
 
 /** **Edit…** may come from a workload card, which the inspector hides, so the keyboard continues at the tab. */
 const focusOnMount = (tab: HTMLElement | null): void => tab?.focus();
@@ -138,8 +139,10 @@ const focusOnMount = (tab: HTMLElement | null): void => tab?.focus();
 const close = (): void => closeLayer("inspector");
 
 export function Inspector({ entity }: { readonly entity: Entity }): ReactNode {
-  const tab = useLayer("inspector")?.tab ?? "summary";
-  const found = useInspection(entity, tab === "edit" && entity.kind === "workload");
+  const { tab = "summary", container = "", previous = false } = useLayer("inspector") ?? {};
+  const isPod = entity.kind === "pod";
+  const logRequest = isPod && tab === "logs" ? { container, previous } : undefined;
+  const found = useInspection(entity, tab === "edit" && entity.kind === "workload", logRequest);
   const opened = useCluster((state) => sceneOf(state)?.openedAt ?? 0);
   const isHost = useCluster((state) => {
     const kind = entity.kind === "host" ? sceneOf(state)?.hosts[entity.id]?.kind : undefined;
@@ -150,7 +153,7 @@ export function Inspector({ entity }: { readonly entity: Entity }): ReactNode {
     entity.kind === "host" ? Boolean(sceneOf(state)?.hosts[entity.id]?.node) : entity.kind !== "process",
   );
   const all = isHost ? [...TABS, "network" as const] : TABS.slice(0, isSymbol ? 1 : undefined);
-  const tabs = all.filter((name) => name !== "edit" || isObject);
+  const tabs = all.filter((name) => (name !== "edit" || isObject) && (name !== "logs" || isPod));
   const shown = tabs.includes(tab) ? tab : "summary";
   return (
     <aside className="inspector" aria-label={text.inspector.title} data-inspector>
@@ -180,7 +183,12 @@ export function Inspector({ entity }: { readonly entity: Entity }): ReactNode {
       >
         <TabList className="flex-none flex-wrap gap-0! px-1.5!" aria-label={text.inspector.title}>
           {tabs.map((name) => (
-            <Tab key={name} value={name} ref={name === "edit" && shown === name ? focusOnMount : undefined}>
+            <Tab
+              key={name}
+              className={isPod ? "grow px-0.5! text-[11px]!" : undefined}
+              value={name}
+              ref={name === "edit" && shown === name ? focusOnMount : undefined}
+            >
               {text.inspector.tabs[name]}
             </Tab>
           ))}
@@ -192,6 +200,8 @@ export function Inspector({ entity }: { readonly entity: Entity }): ReactNode {
             <About entity={entity} found={found} />
           ) : found === undefined ? (
             <p className="text-mut">{text.inspector.loading}</p>
+          ) : logRequest ? (
+            <LogsTab found={found} request={logRequest} />
           ) : shown === "edit" ? (
             <EditForm entity={entity} found={found} />
           ) : shown === "yaml" ? (

@@ -4,6 +4,7 @@ import { truncatePodName } from "./pod-cell";
 import type { Scene } from "../../../scene/model/scene";
 import { isPodVisible } from "../../store/pod-visibility";
 import { assignWorkloadLetters } from "./workload-letters";
+import { countdownText } from "./backoff";
 
 it.each([
   ["web-x7k2p", 9, "web-x7k2p"],
@@ -14,6 +15,14 @@ it.each([
 ])("truncates %s to %i characters as %s", (name, letters, cut) =>
   expect(truncatePodName(name, letters)).toBe(cut),
 );
+
+it("rounds the time left in a back-off up to whole seconds", () =>
+  expect([-1, 0.2, 99, 305].map((seconds) => countdownText(seconds * 1e6))).toEqual([
+    "0s",
+    "1s",
+    "99s",
+    "5:05",
+  ]));
 
 it("gives each workload a unique letter, and none to a sole workload", () => {
   const signs = (...names: string[]) => {

@@ -1,6 +1,6 @@
 /** One pod in its slot: a card, a square or a dot. */
 import { clsx } from "clsx";
-import { memo } from "react";
+import { memo, useId } from "react";
 import type { CSSProperties, ReactNode } from "react";
 import type { PodView } from "../../../worker/protocol/protocol";
 import { PodStateIcon } from "../../components/glyphs";
@@ -10,6 +10,7 @@ import { entityMark } from "../selection/entity";
 import { fillOf, isAbnormal, isGhost, lookOf } from "./pod-level";
 import type { PodLevel } from "../layout/pod-places";
 import { useWorkloadLetter } from "./workload-letters";
+import { Countdown, nextBackoff } from "./backoff";
 
 interface PodCellProps {
   readonly pod: PodView;
@@ -25,6 +26,8 @@ interface PodCellProps {
 }
 
 const DEFAULT_MAX_CHARS = 10;
+/** The width of "1/2" or "40s", in characters of the name. */
+const FIGURE_CHARS = 4;
 
 /** The random suffix that the API server appends to a generated name. */
 const HASH = /-[bcdfghjklmnpqrstvwxz2456789]{5}$/;
@@ -66,8 +69,11 @@ export function podTitle(pod: PodView, truth: boolean): string {
   const restarts = pod.restarts > 0 ? `, ${text.pod.restarts(pod.restarts)}` : "";
   const revision = pod.revision ? `, ${text.revisions.long[pod.revision]}` : "";
   const problem = podProblemText(pod);
-  const notes = [problem, pod.standsIn ? text.pod.standsIn : ""].filter((note) => note !== "");
-  return [`${pod.namespace}/${pod.name}: ${word}${restarts}${revision}`, ...notes].join(". ");
+  const { readyContainers: count } = pod;
+  const ready = count ? `, ${text.pod.readyContainers(count.ready, count.total)}` : "";
+  const backoff = nextBackoff(pod, truth) ? text.pod.backoff : "";
+  const notes = [problem, backoff, pod.standsIn ? text.pod.standsIn : ""].filter((note) => note !== "");
+  return [`${pod.namespace}/${pod.name}: ${word}${ready}${restarts}${revision}`, ...notes].join(". ");
 }
 
 export const PodCell = memo(function PodCell(props: PodCellProps): ReactNode {
@@ -77,8 +83,22 @@ export const PodCell = memo(function PodCell(props: PodCellProps): ReactNode {
   // Only one icon fits, so a status icon takes priority over the workload's letter.
   const mark =
     look === "ready" && sign !== "" ? <b className="sign">{sign}</b> : <PodStateIcon look={look} />;
-  const isMarked = level === "name" && letters >= Math.min(12, pod.shortName.length + 2);
-  const name = truncatePodName(pod.shortName, isMarked ? letters - 2 : letters);
+  const countdownId = useId();
+  const hasName = level === "card" || level === "name";
+  const backoff = hasName ? nextBackoff(pod, truth) : undefined;
+  const countdown = backoff && <Countdown id={countdownId} end={backoff.end} />;
+  const { readyContainers: count } = pod;
+  const ready = count && !isGhost(pod, truth) && (
+    <b className="pod-figure" data-ready-containers>
+      {count.ready}/{count.total}
+    </b>
+  );
+  // A single line has room for one figure. A full count is not worth shortening the name.
+  const showsReady = look !== "ready" || letters >= pod.shortName.length + FIGURE_CHARS;
+  const figure = level === "name" && (countdown ?? (showsReady && ready));
+  const room = figure ? letters - FIGURE_CHARS : letters;
+  const isMarked = level === "name" && room >= Math.min(12, pod.shortName.length + 2);
+  const name = truncatePodName(pod.shortName, isMarked ? room - 2 : room);
   const word =
     isGhost(pod, truth) && !pod.unresponsive && letters >= text.pod.ghost.length
       ? text.pod.ghost
@@ -106,18 +126,25 @@ export const PodCell = memo(function PodCell(props: PodCellProps): ReactNode {
       tabIndex={level === "dot" && !abnormal ? -1 : 0}
       title={title}
       aria-label={title}
+      aria-describedby={backoff && countdownId}
     >
       {(isMarked || level === "square" || abnormal) && mark}
-      {(level === "card" || level === "name") && (
+      {hasName && (
         <>
           <span className="podname">{name}</span>
+          {figure}
           <RestartTicks count={pod.restarts} />
         </>
       )}
       {level === "card" && (
         <span className="podword">
           {mark}
-          {pod.revision ? (
+          {ready || countdown ? (
+            <span className="with-figures">
+              {ready} {countdown} <span>{word}</span>{" "}
+              {pod.revision && <b>{text.revisions.short[pod.revision]}</b>}
+            </span>
+          ) : pod.revision ? (
             <span className="with-revision">
               <span>{word}</span> <b>{text.revisions.short[pod.revision]}</b>
             </span>
