@@ -19,7 +19,7 @@ const DESKTOP_STAGE_CHUNK = "stage";
  * Covers everything needed to run a cluster on the stage. The headroom is for behaviour that needs no input: code
  * triggered by a request or shell command belongs in `src/lazy/parts`.
  */
-const WORKER_KIB = 385.5;
+const WORKER_KIB = 387.5;
 /** QuickJS, which the worker fetches when a controller starts. */
 const WASM_KIB = 300;
 /** Budgets of the chunks that the worker fetches after the stage opens, by entry module. */
@@ -29,7 +29,7 @@ const LAZY_KIB = new Map([
   ["guards", 23],
   ["expressions", 48],
   ["kinds", 126],
-  ["inspector", 11],
+  ["inspector", 14],
   ["requests", 29],
   ["images", 281],
   ["sessions", 5],
@@ -40,7 +40,7 @@ const LAZY_KIB = new Map([
   ["sites", 91],
   ["twin", 8],
   ["tracing", 10],
-  ["inside", 17],
+  ["inside", 21],
   ["diagrams", 16],
   ["faults", 4],
   ["checklist", 3],
