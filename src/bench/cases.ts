@@ -12,6 +12,7 @@ import { hourCase } from "./hour";
 import { createsCase, loadCase, tableCase } from "./http";
 import { busyKernel } from "./kernel";
 import { measureCost, heapMb, type Measurement } from "./measure";
+import { podCase } from "./pod";
 import { objectsCase } from "./objects";
 import { openingCase } from "./opening";
 import { crowdCase, formsCase, insideCase, pageCase, timeCase } from "./page";
@@ -142,6 +143,7 @@ export const CASES: readonly Case[] = [
   { name: "churn", run: churnCase },
   { name: "page", run: pageCase },
   { name: "opening", run: openingCase },
+  { name: "pod", run: podCase },
   { name: "objects", run: objectsCase },
   { name: "crowd", run: crowdCase },
   { name: "gap", run: gapCase },

@@ -1,5 +1,6 @@
 import { strToU8 } from "fflate";
 import { expect, it } from "vitest";
+import { podDetailOf } from "../scene/pod/pod-detail";
 import { DUMP_REQUEST } from "../shared/contracts/twin";
 import { Cluster } from "../sim/cluster/cluster";
 import { DEFAULT_CLUSTER } from "../sim/cluster/default-cluster";
@@ -82,7 +83,7 @@ async function twinOf(first: Cluster): Promise<Cluster> {
   const twin = await readTwin([{ path: "cluster.json", bytes: () => strToU8(dump) }], "own");
   const session = readSession(JSON.stringify(twin));
   if (!session.ok) throw new Error(session.error);
-  const second = new Cluster(session.value.config);
+  const second = new Cluster(session.value.config, { rounds: true });
   second.boot();
   second.kernel.runUntil(second.kernel.now + 10 * MINUTE);
   return second;
@@ -93,7 +94,17 @@ it("a twin of a simulated cluster has the same pod states ten minutes later", as
   first.boot();
   for (const line of LINES) screenOf(first, line);
   first.kernel.runUntil(first.kernel.now + 3 * MINUTE);
-  expect(statesIn(await twinOf(first))).toEqual(statesIn(first));
+  const twin = await twinOf(first);
+  expect(statesIn(twin)).toEqual(statesIn(first));
+  for (const { metadata, status } of twin.recorded.pods.values()) {
+    const { namespace = "", name } = metadata;
+    const running = podDetailOf(twin, { namespace, name })?.containers.filter(
+      ({ role, actual }) => role === "container" && actual.kind === "running",
+    );
+    expect(running?.length, name).toBe(
+      status.containerStatuses?.filter(({ state }) => state?.running).length ?? 0,
+    );
+  }
 });
 
 it("keeps one pod's image pull failing although another pod has the image", async () => {

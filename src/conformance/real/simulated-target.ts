@@ -1,7 +1,7 @@
 import { setImmediate } from "node:timers";
 import { shellWord } from "../../shared/text/shell-word";
 import { serialized } from "../../sim/api/requests/serialized";
-import { Cluster } from "../../sim/cluster/cluster";
+import { Cluster, type ClusterOptions } from "../../sim/cluster/cluster";
 import type { Command, HttpRequestSpec } from "../../sim/cluster/commands";
 import { ADDRESSES } from "../../sim/cluster/topology";
 import { Workstation, type WorkstationResponse } from "../../sim/cluster/machines/workstation";
@@ -27,15 +27,22 @@ export class SimulatedTarget implements Target {
   #isScheduled = false;
   #commandCount = 0;
 
-  constructor({ workers, etcdQuota, hasGuest = false }: Layout = { workers: 3 }, seed = 1) {
-    this.cluster = new Cluster({
-      seed,
-      masters: hasGuest ? 1 : 3,
-      workers,
-      cloud: !hasGuest,
-      workload: "none",
-      traffic: 0,
-    });
+  constructor(
+    { workers, etcdQuota, hasGuest = false }: Layout = { workers: 3 },
+    seed = 1,
+    options?: ClusterOptions,
+  ) {
+    this.cluster = new Cluster(
+      {
+        seed,
+        masters: hasGuest ? 1 : 3,
+        workers,
+        cloud: !hasGuest,
+        workload: "none",
+        traffic: 0,
+      },
+      options,
+    );
     this.cluster.boot();
     const { kernel } = this.cluster;
     if (etcdQuota !== undefined) this.#setQuota(etcdQuota);

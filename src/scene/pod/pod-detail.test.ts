@@ -6,6 +6,7 @@ import { SECOND } from "../../sim/kernel/time";
 import { ClusterHarness } from "../../sim/testing/cluster-harness";
 import { podDetailOf } from "./pod-detail";
 import type { PodContainer, PodDetail, PodQuery } from "./types";
+import { PageTerminal } from "../../sim/testing/page-terminal";
 
 const PODS = "/api/v1/namespaces/default/pods";
 const APPS = "/apis/apps/v1/namespaces/default";
@@ -233,4 +234,17 @@ it("bounds each log and the number of gone pods, and says where the records begi
   }
   expect(world.pod().recordsFrom).toBeGreaterThan(world.pod().createdAt);
   expect([world.pod({ name: "p0" }), world.pod({ name: "p1" }).name]).toEqual([undefined, "p1"]);
+});
+
+it("follows a deletion in etcd and a restored backup", () => {
+  const world = new World();
+  const type = (line: string): boolean => new PageTerminal(world.cluster, "test").type(line).finish(30);
+  const [name = ""] = world.webPods;
+  type(`source etcd.env; etcdctl snapshot save snap.db; etcdctl del /registry/pods/default/${name}`);
+  world.create({ containers: [WEB] });
+  expect(world.pod({ name }).goneAt).toBeDefined();
+  type("scp snap.db master-1:; ssh master-1 etcdutl snapshot restore snap.db --data-dir /var/lib/etcd-2");
+  type(`ssh master-1 'sed -i "s#path: /var/lib/etcd#&-2#" /etc/kubernetes/manifests/etcd.yaml'`);
+  world.run(60 * SECOND);
+  expect([world.pod({ name }).goneAt, world.pod().goneAt]).toEqual([undefined, expect.any(Number)]);
 });

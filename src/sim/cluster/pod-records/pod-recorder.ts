@@ -2,6 +2,7 @@
 import { isRecord } from "../../../shared/data/record";
 import { deepEqual } from "../../api/deep-equal";
 import { SERVICE_NAME_LABEL } from "../../api/kinds/endpoint-slice";
+import { objectKey } from "../../api/objects/meta";
 import type { EndpointSlice, Pod } from "../../api/types";
 import type { Kernel, KernelRecorder } from "../../kernel/kernel";
 import type { ExitStatus, Process } from "../../kernel/process";
@@ -89,7 +90,11 @@ export class PodRecorder implements KernelRecorder, PodObserver {
     this.#recordForAll(uid, { kind: "stop-cause", cause });
     this.#recordForAll(uid, { kind: "idle" });
     const last = this.records.get(uid)?.versions.last;
-    if (last && isStatic(last.pod) && cause === "deletion") this.#putPod(last.pod, true);
+    if (last === undefined || cause !== "deletion") return;
+    // No fact reports the end of a static pod without a mirror, or of a pod whose key was deleted from etcd.
+    this.#recorded.refresh();
+    if (this.#recorded.pods.get(objectKey(last.pod))?.metadata.uid !== last.pod.metadata.uid)
+      this.#putPod(last.pod, true);
   }
 
   started(uid: string, name: string, attempt: number, process: Process): void {
