@@ -81,7 +81,8 @@ test("a workload's bar and the inspector leave counts and buttons uncovered", as
 
   await page.getByRole("button", { name: "One more web" }).click();
   await runFor(page, 20);
-  await page.locator(POD).first().dblclick();
+  await page.locator(POD).first().click();
+  await page.keyboard.press("i");
   const how = page.getByRole("button", { name: "How?" });
   for (const other of ["[data-inspector]", ".offers"])
     await expect.poll(() => overlaps(how, page.locator(other)), other).toBe(false);

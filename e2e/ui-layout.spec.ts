@@ -38,6 +38,7 @@ const action =
   };
 
 const lookInside: Step = (page) => page.locator('[data-process="master-1/etcd"]').press("Enter");
+const openPod: Step = (page) => page.locator("[data-host=worker-2] [data-pod*=web-]").first().press("Enter");
 async function compare(page: Page): Promise<void> {
   await page.getByRole("button", { name: /^(Futures|Varianten)/ }).click();
   await page.getByRole("button", { name: /^Compare|vergleichen$/, disabled: false }).click();
@@ -62,13 +63,14 @@ const VIEWS: Readonly<Record<string, Part>> = {
   traffic: { shows: "[data-view=traffic] [data-traffic-node^=Service]", open: press("r") },
   list: { shows: "#outline", open: press("v") },
   inside: { shows: ".opened", open: lookInside },
+  pod: { shows: "[data-container]", open: openPod, panels: ["inspector", "dock", "past"] },
   compare: { shows: "[data-compare]", open: compare },
   tour: { shows: ".tour-card", open: press("g"), close: press("Escape") },
   request: { shows: "[data-trace] .tour-card", open: action("send-request"), close: press("Escape"), panels: ["edit"] },
   whatIf: { shows: ".futures", open: press("q") },
 };
 
-const WITHOUT_DESCRIPTION = ["sequence", "list", "inside", "compare", "tour", "whatIf"];
+const WITHOUT_DESCRIPTION = ["sequence", "list", "inside", "pod", "compare", "tour", "whatIf"];
 
 // prettier-ignore
 const PANELS: Readonly<Record<string, Part>> = {

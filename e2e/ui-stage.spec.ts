@@ -60,7 +60,7 @@ test("one menu, by mouse and keyboard, with the kubectl of each entry", async ({
 
   const pod = page.locator('[data-pod="default/web-6d4cf56db6-x7k2p"]');
   await pod.focus();
-  await page.keyboard.press("Enter");
+  await page.keyboard.press("Shift+F10");
   await expect(page.getByRole("menuitem").first()).toBeFocused();
   await page.keyboard.press("Escape");
   await expect(pod).toBeFocused();
@@ -219,7 +219,7 @@ test("a stroke across a wire cuts it", async ({ page }) => {
 
 test("the inspector opens on a double click and closes with Escape", async ({ page }) => {
   await open(page);
-  await page.locator('[data-pod="default/web-6d4cf56db6-x7k2p"]').dblclick();
+  await page.locator(".workload-name").first().dblclick();
   const inspector = page.locator("[data-inspector]");
   await expect(inspector).toContainText("Replicas");
   await inspector.getByRole("tab", { name: "YAML" }).click();

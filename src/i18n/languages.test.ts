@@ -14,6 +14,7 @@ import { testResults } from "./en/test-results";
 import { checklist } from "./en/checklist";
 import { controllerTests } from "./en/controller-tests";
 import { forms } from "./en/forms";
+import { pod } from "./en/pod";
 import { gap } from "./en/gap";
 import { inside } from "./en/inside/messages";
 import { persistence } from "./en/persistence";
@@ -63,6 +64,7 @@ const LANGUAGES: Readonly<Record<string, Translations>> = {
     faults,
     controllerTests,
     forms,
+    pod,
     gap,
     testResults,
     checklist,

@@ -30,6 +30,7 @@ import type { EditorMessages } from "./en/controller-editor";
 import type { TwinMessages } from "./en/twin";
 import type { views } from "./en/views";
 import type { WhyMessages } from "./en/why";
+import type { PodMessages } from "./en/pod";
 
 export * from "./units";
 
@@ -59,6 +60,7 @@ export interface Translations {
   readonly testResults: TestResultMessages;
   readonly checklist: ChecklistMessages;
   readonly forms: FormMessages;
+  readonly pod: PodMessages;
   readonly gap: GapMessages;
   readonly controllerTests: ControllerTestMessages;
   readonly exporting: ExportMessages;

@@ -19,6 +19,7 @@ import { legend } from "./legend";
 import { lessons } from "./lessons";
 import { objects } from "./objects";
 import { phrases } from "./phrases";
+import { pod } from "./pod";
 import { sequence } from "./sequence";
 import { simulated } from "./simulated";
 import { story } from "./story";
@@ -48,6 +49,7 @@ export const german: Translations = {
   faults,
   controllerTests,
   forms,
+  pod,
   gap,
   testResults,
   checklist,

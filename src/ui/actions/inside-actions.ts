@@ -1,7 +1,8 @@
-/** Actions that open a component's inside view. */
+/** Actions that open the inside view of a component or a pod. */
 import {
   isControllerImage,
   placeOfPath,
+  placeOfPod,
   USER_CONTROLLER,
   type InsidePlace,
 } from "../../shared/contracts/components";
@@ -19,16 +20,22 @@ export function placeOfEntity(entity: Entity | null): InsidePlace | null {
   const pod = entity?.kind === "pod" ? currentScene()?.pods[entity.id] : undefined;
   if (pod?.containers.some(({ image }) => isControllerImage(image)))
     return { component: USER_CONTROLLER, detail: `${pod.namespace}/${pod.name}` };
+  if (pod) return placeOfPod(pod.namespace, pod.name);
   // The id of a process is its path.
   const process = entity && (rulesWriterOf(entity) ?? entity);
   return process?.kind === "process" ? placeOfPath(process.id) : null;
 }
 
-export function openInside(place: InsidePlace): void {
-  const card = document.querySelector(
-    `[data-entity="${CSS.escape(`process:${place.host}/${place.component}`)}"]`,
+/** The element of the diagram that opens a place. */
+export const cardOfPlace = ({ pod, host, component }: InsidePlace): HTMLElement | null =>
+  document.querySelector(
+    pod
+      ? `[data-pod="${CSS.escape(`${pod.namespace}/${pod.name}`)}"]`
+      : `[data-entity="${CSS.escape(`process:${host}/${component}`)}"]`,
   );
-  openLayer(insideLayer(place, card?.getBoundingClientRect()));
+
+export function openInside(place: InsidePlace): void {
+  openLayer(insideLayer(place, cardOfPlace(place)?.getBoundingClientRect()));
 }
 
 /** Guesses which component's round caused a caption. The worker corrects this if it still has the round. */

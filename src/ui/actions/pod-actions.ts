@@ -130,7 +130,7 @@ const crashContainerAction: Action = {
   },
 };
 
-const deletePodAction: Action = {
+export const deletePodAction: Action = {
   id: "delete-pod",
   group: "selected",
   main: () => text.selection.delete,
@@ -171,6 +171,18 @@ const whyAction: Action = {
   perform: ({ entity }) => inspect(entity, "why"),
 };
 
+const logsAction: Action = {
+  id: "logs",
+  group: "selected",
+  label: () => text.inspector.tabs.logs,
+  kubectl: (context) => {
+    const pod = podOf(context);
+    return pod ? `kubectl logs ${pod.name}${namespaceFlag(pod.namespace)}` : "";
+  },
+  shown: (context) => podOf(context)?.recorded ?? false,
+  perform: ({ entity }) => inspect(entity, "logs"),
+};
+
 const yamlAction: Action = {
   id: "yaml",
   group: "selected",
@@ -209,6 +221,7 @@ export const podActions: readonly Action[] = [
   bindAction,
   whyAction,
   inspectAction,
+  logsAction,
   yamlAction,
   crashContainerAction,
   deletePodAction,

@@ -50,13 +50,19 @@ for (const name of VIEWS)
 
 const Diagram = lazyComponent(() => import("./diagram").then((m) => m.Diagram));
 const Inside = lazyComponent(() => import("../inside/inside").then((m) => m.Inside));
+const PodInside = lazyComponent(() => import("../inside/pod/pod").then((m) => m.PodInside));
 
 type DetailName = Exclude<View["name"], ViewName>;
 
 /** The views that an action opens in place of the diagram. Each receives its layer as props. */
 const DETAIL_VIEWS: { readonly [Name in DetailName]: ComponentType<LayerOf<Name>> } = {
   list: ListView,
-  inside: ({ place }) => <Inside place={place} tools={<ExportMenu />} />,
+  inside: ({ place }) =>
+    place.pod ? (
+      <PodInside target={place.pod} tools={<ExportMenu />} />
+    ) : (
+      <Inside place={place} tools={<ExportMenu />} />
+    ),
   tests: lazyComponent(() => import("../controller/controller-pane").then((m) => m.PaneTestResults)),
   compare: lazyComponent(() => import("../stage/panels/compare").then((m) => m.Compare)),
   "what-if": lazyComponent(() => import("../scenarios/what-if").then((m) => m.WhatIf)),

@@ -5,6 +5,7 @@ import { getLayer } from "../store/navigation";
 import { isHeld, sceneOf, useCluster } from "../store/cluster-store";
 import { focusEntity } from "../store/entity-mark";
 import { holdBeat } from "../store/time-navigation";
+import { cardOfPlace } from "../actions/inside-actions";
 
 const TIMING = { duration: 260, easing: "ease-out" };
 
@@ -38,8 +39,9 @@ export function useOpenAnimation(section: RefObject<HTMLElement | null>): void {
     return () => {
       morph(current?.getBoundingClientRect(), origin);
       setTimeout(() => {
-        if (origin && isFocusLost())
-          focusEntity({ kind: "process", id: `${place?.host}/${place?.component}` });
+        if (!origin || !isFocusLost()) return;
+        if (place?.pod) cardOfPlace(place)?.focus({ preventScroll: true });
+        else focusEntity({ kind: "process", id: `${place?.host}/${place?.component}` });
       }, TIMING.duration);
     };
   }, [section]);

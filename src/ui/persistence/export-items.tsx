@@ -14,7 +14,7 @@ import { screenshotOfView } from "./screenshot";
 
 const nameOf = (extension: string): string =>
   fileName(
-    `kubarium ${getLayer("inside")?.place?.component ?? useNavigation.getState().diagram.view}`,
+    `kubarium ${getLayer("inside")?.place.pod?.name ?? getLayer("inside")?.place.component ?? useNavigation.getState().diagram.view}`,
     extension,
   );
 

@@ -3,6 +3,7 @@ import { useEffect, useLayoutEffect, useMemo, type ReactNode } from "react";
 import { insideMessages } from "../../../i18n/inside";
 import { withShortNames } from "../../../i18n/short-names";
 import { text } from "../../../i18n/text";
+import { placeOfPath, type InsidePlace } from "../../../shared/contracts/components";
 import type { RequestTrace } from "../../../shared/contracts/request-trace";
 import { baseName } from "../../../shared/text/path";
 import { openInside } from "../../actions/inside-actions";
@@ -56,6 +57,9 @@ function Stops({ trace, hasActed }: { readonly trace: RequestTrace; readonly has
   const isFailure = !trace.ok && index === count - 1;
   const check = isFailure ? trace.check : undefined;
   const { mark, host } = map.placeAt(index);
+  const podPlace = hop?.kind === "pod" && hop.pod ? placeOfPath(`pod/${hop.pod}`) : null;
+  const inside: InsidePlace | null =
+    hop?.kind === "service" && !check ? { component: "kube-proxy", host, detail: hop.service } : podPlace;
   return (
     <div
       className="tour"
@@ -82,11 +86,8 @@ function Stops({ trace, hasActed }: { readonly trace: RequestTrace; readonly has
         staysAtTop
       >
         <div className="hop-buttons">
-          {hop?.kind === "service" && !check && (
-            <Button
-              data-look-inside
-              onClick={() => openInside({ component: "kube-proxy", host, detail: hop.service })}
-            >
+          {inside && (
+            <Button data-look-inside onClick={() => openInside(inside)}>
               {text.menu.lookInside}
             </Button>
           )}

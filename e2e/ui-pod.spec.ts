@@ -1,0 +1,117 @@
+/** The inside view of a pod. */
+import { expect, type Page } from "@playwright/test";
+import { open, runFor } from "./fixtures/page";
+import { test } from "./fixtures/tab";
+
+const HEADLINE = "[data-inside-caption]";
+const WEB_POD = "[data-host=worker-2] [data-pod*=web-]";
+const NGINX = { name: "app", image: "nginx" };
+const FAILING = { image: "busybox", command: ["sh", "-c", "sleep 3; exit 1"] };
+
+async function createPod(page: Page, name: string, spec: object): Promise<void> {
+  await page.evaluate(
+    async (body) => {
+      const { kubarium } = window;
+      const created = kubarium.request({ method: "POST", path: "/api/v1/namespaces/default/pods", body });
+      await kubarium.runUntil(kubarium.scene().time + 1e6);
+      await created;
+    },
+    { metadata: { name }, spec },
+  );
+}
+
+test("waits for an unknown pod, shows a liveness restart, and goes back to a failed probe", async ({
+  page,
+}) => {
+  await page.goto("/?inside=pod/default/shop");
+  const headline = page.locator(HEADLINE);
+  await expect(headline).toContainText("There is no pod shop in the namespace default");
+  await createPod(page, "shop", { containers: [{ ...NGINX, livenessProbe: { httpGet: { port: 80 } } }] });
+  await runFor(page, 30);
+  const card = page.locator("[data-container=app]");
+  await expect(card).toContainText("listens on :80");
+  await card.getByRole("button", { name: "Hang app" }).click();
+  await runFor(page, 1);
+  await expect(card).toContainText("Not responding");
+  await expect(card).toContainText("The API reports: Running");
+  await page.keyboard.press("h");
+  await expect(page.locator("[data-inside-pod]")).not.toContainText("respond");
+  await page.keyboard.press("h");
+  await runFor(page, 80);
+  await expect(card).toContainText("Last exit: Liveness probe failed");
+
+  await page.getByTitle("2 of 3 failed").click();
+  await expect(headline).toContainText("One more failed liveness probe");
+  const timeline = page.getByRole("slider", { name: "Timeline of the pod" });
+  await timeline.press("ArrowLeft");
+  await expect(headline).toContainText("2 more failed liveness probes");
+  await timeline.press("End");
+  await expect(headline).toContainText("running again");
+});
+
+test("names a crash, an OOM kill and a failed init container at the longest back-off", async ({ page }) => {
+  await open(page);
+  const stress = {
+    name: "app",
+    image: "polinux/stress",
+    command: ["stress", "--vm", "1", "--vm-bytes", "250M"],
+    resources: { limits: { memory: "64Mi" } },
+  };
+  const cases = [
+    ["crash", { containers: [{ name: "app", ...FAILING }] }, "app crashed", "Crashed (1)"],
+    ["oom", { containers: [stress] }, "ran out of memory", "OOMKilled (137)"],
+    [
+      "init",
+      { initContainers: [{ name: "setup", ...FAILING }], containers: [NGINX] },
+      "setup failed",
+      "Init failed (1)",
+    ],
+  ] as const;
+  for (const [name, spec] of cases) await createPod(page, name, spec);
+  await runFor(page, 600);
+  for (const [name, , headline, exit] of cases) {
+    const chip = page.locator(`[data-pod="default/${name}"]`);
+    await chip.press("Enter");
+    await expect(page.locator(HEADLINE)).toContainText(headline);
+    await expect(page.locator("[data-lane$='/exits']")).toContainText(exit);
+    await page.keyboard.press("Escape");
+    await expect(chip).toBeFocused();
+  }
+});
+
+test("keeps a deleted pod, offers its replacement, and closes with Back", async ({ page }) => {
+  await open(page);
+  await page.locator(WEB_POD).dblclick();
+  await expect(page).toHaveURL(/inside=pod/);
+  await page.locator("[data-action=delete-pod]").click();
+  await runFor(page, 200);
+  await expect(page.locator(HEADLINE)).toContainText("This pod has been deleted");
+  await expect(page.locator("[data-span=grace]")).toBeVisible();
+  await page.locator("[data-action=open-replacement]").click();
+  await expect(page.locator("[data-pod-status]")).toHaveText("Running · 1/1 ready");
+  await page.goBack();
+  await expect(page.locator("section[data-host=worker-2]")).toBeVisible();
+});
+
+test("opens from Objects, Traffic and a request's tour, and returns there", async ({ page }) => {
+  await open(page);
+  const card = page.locator("[data-container]");
+  for (const [key, view] of [
+    ["o", "objects"],
+    ["r", "traffic"],
+  ] as const) {
+    await page.keyboard.press(key);
+    await page.locator(`[data-view=${view}] [data-entity^="pod:"]`).first().dblclick();
+    await expect(card).toContainText("Running");
+    await page.keyboard.press("Escape");
+    await expect(page.locator(`[data-view=${view}] [data-entity^="pod:"]`).first()).toBeVisible();
+  }
+  await page.keyboard.press("Control+k");
+  await page.getByRole("dialog").getByRole("combobox").fill("send-request");
+  await page.keyboard.press("Enter");
+  await page.locator(".tour-strip").getByRole("button", { name: /Pod$/ }).click();
+  await page.locator("[data-hop=pod] [data-look-inside]").click();
+  await expect(card).toContainText("Running");
+  await page.keyboard.press("Escape");
+  await expect(page.locator("[data-hop=pod] .tour-card")).toBeVisible();
+});

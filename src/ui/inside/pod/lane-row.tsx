@@ -1,0 +1,113 @@
+/** One row of a pod's timeline. Labels are shortened or omitted where they would overlap. */
+import type { ReactNode } from "react";
+import type { Label } from "./labels";
+import type { Lane, Mark } from "./lanes";
+import type { TimeRange } from "./time-range";
+
+export interface Scale extends TimeRange {
+  readonly now: number;
+  /** The width of a row's track in em. */
+  readonly width: number;
+}
+
+const fractionOf = ({ from, to }: Scale, time: number): number =>
+  Math.max(0, Math.min(1, (time - from) / (to - from)));
+export const percentOf = (scale: Scale, time: number): string => `${fractionOf(scale, time) * 100}%`;
+const offsetOf = (scale: Scale, time: number): number => fractionOf(scale, time) * scale.width;
+
+/** An estimate in em, with padding. */
+const widthOf = (text: string): number => text.length * 0.53 + 0.7;
+
+const fittingText = ({ text, short = "" }: Label, space: number): string | undefined =>
+  [text, short].find((one) => widthOf(one) <= space);
+
+interface MarksProps {
+  readonly marks: readonly Mark[];
+  readonly scale: Scale;
+}
+
+/** The newest exit always has its label, on the side that has space. */
+function Exits({ marks, scale }: MarksProps): ReactNode {
+  const placed: ReactNode[] = [];
+  let freeUntil = scale.width;
+  for (const { at, text, tone } of marks.toReversed()) {
+    const [x, width] = [offsetOf(scale, at), widthOf(text)];
+    if (x > freeUntil) continue;
+    const fitsAfter = x + width <= freeUntil;
+    const isNewest = placed.length === 0;
+    const isBefore = isNewest && !fitsAfter && x > scale.width / 2;
+    freeUntil = isBefore ? x - width : x;
+    placed.push(
+      <span
+        key={at}
+        className="lane-exit"
+        data-tone={tone}
+        data-before={isBefore}
+        data-at={at}
+        title={text}
+        style={{ left: percentOf(scale, at) }}
+      >
+        {(fitsAfter || isNewest) && text}
+      </span>,
+    );
+  }
+  return placed;
+}
+
+/** Results that are too close for a symbol become strokes: short if passed, and tall if failed. */
+function ProbeResults({ marks, scale }: MarksProps): ReactNode {
+  return marks.map(({ at, text, short = "", tone }, index) => {
+    const gap = Math.min(at - (marks[index - 1]?.at ?? -Infinity), (marks[index + 1]?.at ?? Infinity) - at);
+    const space = (gap / (scale.to - scale.from)) * scale.width;
+    return (
+      <span
+        key={index}
+        className="lane-probe"
+        data-tone={tone}
+        data-at={at}
+        title={text}
+        style={{ left: percentOf(scale, at) }}
+      >
+        {[short, short.slice(0, 1)].find((one) => one.length * 0.7 <= space)}
+      </span>
+    );
+  });
+}
+
+export function LaneRow({ lane, scale }: { readonly lane: Lane; readonly scale: Scale }): ReactNode {
+  const { id, kind, name, bars, note } = lane;
+  const marks = lane.marks.filter(({ at }) => at >= scale.from);
+  if (kind === "exits" && marks.length === 0) return null;
+  const Marks = kind === "exits" ? Exits : ProbeResults;
+  return (
+    <div className="pod-lane" data-lane={id} data-kind={kind}>
+      <span className="lane-name" title={name}>
+        {name}
+      </span>
+      <div className="lane-track">
+        {bars.map((bar, index) => {
+          const { from, to = scale.now } = bar;
+          const share = fractionOf(scale, to) - fractionOf(scale, from);
+          return (
+            to >= scale.from && (
+              <span
+                key={index}
+                className="lane-bar"
+                data-span={bar.kind}
+                data-tone={bar.tone}
+                title={bar.text}
+                style={{ left: percentOf(scale, from), width: `${share * 100}%` }}
+              >
+                {fittingText(bar, share * scale.width)}
+              </span>
+            )
+          );
+        })}
+        <Marks marks={marks} scale={scale} />
+      </div>
+      <span className="lane-note" data-tone={note?.tone} title={note?.text}>
+        {note?.text}
+      </span>
+    </div>
+  );
+}
