@@ -12,9 +12,8 @@ async function createPod(page: Page, name: string, spec: object): Promise<void> 
   await page.evaluate(
     async (body) => {
       const { kubarium } = window;
-      const created = kubarium.request({ method: "POST", path: "/api/v1/namespaces/default/pods", body });
-      await kubarium.runUntil(kubarium.scene().time + 1e6);
-      await created;
+      await kubarium.resume();
+      await kubarium.request({ method: "POST", path: "/api/v1/namespaces/default/pods", body });
     },
     { metadata: { name }, spec },
   );

@@ -68,7 +68,7 @@ export const pod: PodMessages = {
   request: (amount) => `Request ${amount}`,
   limit: (amount) => `Limit ${amount}`,
   noLimit: "kein Limit",
-  modelled: "Der Verbrauch ist modelliert.",
+  modelled: "Verbrauch modelliert.",
   assumed: "Unbekanntes Image: Verbrauch und Ports sind angenommen.",
   notMounted: "nicht eingehängt",
   readOnly: "nur lesbar",

@@ -64,7 +64,7 @@ export const pod = {
   request: (amount: string) => `request ${amount}`,
   limit: (amount: string) => `limit ${amount}`,
   noLimit: "no limit",
-  modelled: "Usage is modelled, not measured.",
+  modelled: "Usage is modelled.",
   assumed: "Unknown image: usage and ports are assumed.",
   notMounted: "not mounted",
   readOnly: "read-only",

@@ -1,8 +1,9 @@
 /** Draws a pod: its address, its containers in the order in which they start, and the volumes that they mount. */
 import type { ReactNode } from "react";
 import { podMessages } from "../../../i18n/pod";
-import type { PodDetail, PodVolume } from "../../../scene/pod/types";
+import type { PodContainer, PodDetail, PodVolume } from "../../../scene/pod/types";
 import { Button } from "../../components/button";
+import { styleVars } from "../../components/style-vars";
 import { toggleDetails } from "../../store/inside";
 import { useLayer } from "../../store/navigation";
 import { ContainerCard } from "./container-card";
@@ -16,7 +17,18 @@ const SOURCE_KINDS: Readonly<Record<string, string>> = {
   persistentVolumeClaim: "PVC",
 };
 
-const centreOf = (index: number, count: number): number => (100 * (index + 0.5)) / count;
+/** The relative width of a card. The application's containers have the most to show. */
+const weightOf = ({ role }: PodContainer): number => (role === "container" ? 1.6 : 1);
+
+/** The centre of a container's card, in percent of the row. */
+function centreOf(containers: readonly PodContainer[], name: string): number {
+  let [total, centre] = [0, 0];
+  for (const container of containers) {
+    if (container.name === name) centre = total + weightOf(container) / 2;
+    total += weightOf(container);
+  }
+  return (100 * centre) / total;
+}
 
 function Volumes({
   pod: { containers },
@@ -28,11 +40,9 @@ function Volumes({
   const { notMounted, readOnly } = podMessages();
   const lines = volumes.flatMap(({ mounts }, index) =>
     mounts.map(({ container }) => {
-      const from = centreOf(
-        containers.findIndex(({ name }) => name === container),
-        containers.length,
-      );
-      return `M${from} 0L${centreOf(index, volumes.length)} 10`;
+      const from = centreOf(containers, container);
+      const to = (100 * (index + 0.5)) / volumes.length;
+      return `M${from} 0C${from} 8 ${to} 2 ${to} 10`;
     }),
   );
   return (
@@ -92,7 +102,10 @@ export function Drawing({ pod, showsActual, current }: DrawingProps): ReactNode 
           {buttons.details}
         </Button>
       </div>
-      <ol className="pod-containers">
+      <ol
+        className="pod-containers"
+        style={styleVars({ "--cards": containers.map((one) => `minmax(0, ${weightOf(one)}fr)`).join(" ") })}
+      >
         {containers.map((container) => (
           <ContainerCard
             key={container.name}

@@ -67,7 +67,11 @@ const failed: Rule = (container, { time, restartPolicy }) => {
   const { headline, detail } = podMessages();
   const { name, role, actual, reported, exits, differs } = container;
   const exit = exits.at(-1);
-  if (actual.kind === "blocked") return compose(headline.blocked(name), reported?.message ?? actual.reason);
+  if (actual.kind === "blocked")
+    return compose(
+      headline[actual.reason === "ErrImagePull" ? "pullFailed" : "blocked"](name),
+      reported?.message ?? actual.reason,
+    );
   if (actual.kind === "pull" && actual.failed) return compose(headline.pullFailed(name), detail.retry);
   if (actual.kind === "back-off") {
     const retry = retryText(actual.until, time);

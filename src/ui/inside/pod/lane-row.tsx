@@ -82,7 +82,7 @@ export function LaneRow({ lane, scale }: { readonly lane: Lane; readonly scale: 
   return (
     <div className="pod-lane" data-lane={id} data-kind={kind}>
       <span className="lane-name" title={name}>
-        {name}
+        <bdi>{name}</bdi>
       </span>
       <div className="lane-track">
         {bars.map((bar, index) => {

@@ -13,15 +13,17 @@ const DEFAULT_LENGTH = 120 * SECOND;
 /** Longer than the maximum back-off, so that a crash loop always shows its last run. */
 const MAX_EXIT_AGE = 420 * SECOND;
 const BEFORE_EXIT = 75 * SECOND;
-const BEFORE_DELETION = 10 * SECOND;
+const BEFORE_DELETION = 5 * SECOND;
 
 export function rangeOf(
   { createdAt, time, deletion, goneAt }: PodDetail,
   lanes: readonly Lane[],
   showsAll: boolean,
 ): TimeRange {
-  const ends = lanes.flatMap(({ bars }) => bars.map(({ to }) => to ?? time));
-  // A finished pod's records must not scroll out of view.
+  const ends = lanes.flatMap(({ bars }) =>
+    bars.map(({ kind, from, to }) => to ?? (kind === "finalizer" && !showsAll ? from : time)),
+  );
+  // A finished pod's records must not scroll out of view, nor shrink while a finalizer holds it.
   const end = ends.length > 0 ? Math.min(time, Math.max(goneAt ?? 0, ...ends) + 2 * SECOND) : time;
   const exits = lanes
     .flatMap(({ kind, marks }) => (kind === "exits" ? marks.slice(-1) : []))
