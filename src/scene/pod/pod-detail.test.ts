@@ -216,6 +216,12 @@ it("describes a pod without a node, and a static pod before and after it has a m
   ]);
 });
 
+it("reports why the kubelet rejected a pod", () => {
+  const world = new World();
+  world.create({ nodeName: "worker-1", containers: [{ ...WEB, resources: { requests: { cpu: "999" } } }] });
+  expect(world.pod()).toMatchObject({ status: "OutOfcpu", failure: expect.stringContaining("cpu") });
+});
+
 it("bounds each log and the number of gone pods, and says where the records begin", () => {
   const world = new World();
   const probe = (port: number): object => ({ tcpSocket: { port }, periodSeconds: 1, initialDelaySeconds: 5 });

@@ -39,6 +39,7 @@ export function podDetailOf({ kernel, podRecorder }: Cluster, query: PodQuery): 
     restartPolicy: pod.spec.restartPolicy ?? "Always",
     owner: owner && { kind: owner.kind, name: owner.name },
     unschedulable: pod.spec.nodeName ? undefined : scheduling?.message,
+    failure: pod.status.phase === "Failed" ? (pod.status.message ?? "") : undefined,
     createdAt: record.first.at,
     scheduledAt: pod.spec.nodeName ? record.scheduledAt : undefined,
     recordsFrom: recordsFromOf(record),

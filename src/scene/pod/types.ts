@@ -166,6 +166,8 @@ export interface PodDetail extends PodIdentity {
   readonly owner: { readonly kind: string; readonly name: string } | undefined;
   /** The scheduler's message while the pod has no node. */
   readonly unschedulable: string | undefined;
+  /** The status message of a pod in phase Failed, such as one that its kubelet rejected. May be empty. */
+  readonly failure?: string | undefined;
   /** The start of the timeline. */
   readonly createdAt: Micros;
   readonly scheduledAt: Micros | undefined;
