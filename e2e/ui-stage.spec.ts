@@ -123,7 +123,7 @@ test("offers what is mostly done beside what is selected", async ({ page }) => {
   expect(await sent(page)).toContainEqual({ t: "command", command: { type: "power-off", host: "worker-3" } });
 
   await page.locator('[data-pod="default/web-6d4cf56db6-x7k2p"]').click();
-  await expect(bar.getByRole("button")).toHaveText(["Crash", "Delete", "Send a request", ""]);
+  await expect(bar.getByRole("button")).toHaveText(["Look inside", "Crash", "Delete", "Send a request", ""]);
   await bar.getByRole("button", { name: "More" }).click();
   await expect(page.getByRole("menuitem", { name: /YAML/ })).toBeVisible();
 });
