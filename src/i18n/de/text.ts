@@ -211,7 +211,7 @@ export const text: Translations["text"] = {
     language: "Sprache",
     intro:
       "Alles hier lässt sich rückgängig machen. " +
-      "Rechtsklick, langes Drücken oder Enter öffnet zu allem ein Menü.",
+      "Rechtsklick, langes Drücken oder Umschalt+F10 öffnet zu allem ein Menü.",
     typing:
       "Solange das Terminal offen ist, geht alles, was du tippst, hinein, wohin du auch geklickt hast. " +
       "Esc schließt es. Tasten, die Schaden anrichten, fragen zuerst.",

@@ -209,7 +209,7 @@ export const text = {
     spotlight: "Hold: spotlight round the pointer",
     leave: "End the presentation",
     language: "Language",
-    intro: "Everything here can be undone. Right click, long press or Enter on anything opens its menu.",
+    intro: "Everything here can be undone. Right click, long press or Shift+F10 on anything opens its menu.",
     typing:
       "While the terminal is open, what you type goes into it, wherever you clicked. Esc closes it. " +
       "Keys that do harm ask first.",

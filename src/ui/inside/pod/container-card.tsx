@@ -125,19 +125,21 @@ export function ContainerCard({ pod, container, showsActual, isCurrent }: Contai
             <b>{words.listens(ports.map((port) => `:${port}`).join(" "))}</b>
           )}
         </small>
-        {hasButtons &&
-          (["crash", "hang"] as const).map((fault) => (
-            <Button
-              key={fault}
-              data-action={`${fault}-container`}
-              aria-label={`${words.buttons[fault]} ${name}`}
-              title={words.hints[fault]}
-              disabled={!isRunning || (fault === "hang" && showsActual && actual.kind === "hung")}
-              onClick={ignoreDoubleClick(() => injectFault(pod, name, fault))}
-            >
-              {words.buttons[fault]}
-            </Button>
-          ))}
+        <div className="pod-buttons">
+          {hasButtons &&
+            (["crash", "hang"] as const).map((fault) => (
+              <Button
+                key={fault}
+                data-action={`${fault}-container`}
+                aria-label={`${words.buttons[fault]} ${name}`}
+                title={words.hints[fault]}
+                disabled={!isRunning || (fault === "hang" && showsActual && actual.kind === "hung")}
+                onClick={ignoreDoubleClick(() => injectFault(pod, name, fault))}
+              >
+                {words.buttons[fault]}
+              </Button>
+            ))}
+        </div>
       </div>
     </li>
   );

@@ -121,6 +121,7 @@ const starting: Rule = ({ name, role, actual, image }) => {
 const waiting: Rule = (container, pod) => {
   const { headline, detail } = podMessages();
   const { name, actual } = container;
+  if (pod.failure !== undefined) return compose(headline.reported(pod.status), pod.failure);
   if (actual.kind === "not-started") return compose(headline.waiting(name), !pod.ip && detail.waiting);
   return actual.kind === "running" && isUnready(container)
     ? compose(headline.unready(name), endpointText(pod))

@@ -18,7 +18,7 @@ function podQuery(target: PodQuery): (at: number | undefined) => Promise<PodResp
   let uid: string | undefined;
   return async (at) => {
     const viewed = (uid === undefined ? undefined : await find({ uid, at })) ?? (await find({ at }));
-    uid = viewed?.owner ? viewed.uid : undefined;
+    if (at === undefined || uid === undefined) uid = viewed?.owner ? viewed.uid : undefined;
     return { viewed, present: at === undefined ? viewed : await find({ uid: viewed?.uid }) };
   };
 }
