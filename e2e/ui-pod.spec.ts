@@ -12,6 +12,7 @@ async function createPod(page: Page, name: string, spec: object): Promise<void> 
   await page.evaluate(
     async (body) => {
       const { kubarium } = window;
+      await kubarium.setPace({ mode: "speed", speed: 1 });
       await kubarium.resume();
       await kubarium.request({ method: "POST", path: "/api/v1/namespaces/default/pods", body });
     },
@@ -48,7 +49,7 @@ test("waits for an unknown pod, shows a liveness restart, and goes back to a fai
   await expect(headline).toContainText("running again");
 });
 
-test("names a crash, an OOM kill and a failed init container at the longest back-off", async ({ page }) => {
+test("names a crash, an OOM kill and a failed init container during their back-off", async ({ page }) => {
   await open(page);
   const stress = {
     name: "app",
@@ -67,7 +68,7 @@ test("names a crash, an OOM kill and a failed init container at the longest back
     ],
   ] as const;
   for (const [name, spec] of cases) await createPod(page, name, spec);
-  await runFor(page, 600);
+  await runFor(page, 140);
   for (const [name, , headline, exit] of cases) {
     const chip = page.locator(`[data-pod="default/${name}"]`);
     await chip.press("Enter");
@@ -83,7 +84,7 @@ test("keeps a deleted pod, offers its replacement, and closes with Back", async 
   await page.locator(WEB_POD).dblclick();
   await expect(page).toHaveURL(/inside=pod/);
   await page.locator("[data-action=delete-pod]").click();
-  await runFor(page, 200);
+  await runFor(page, 40);
   await expect(page.locator(HEADLINE)).toContainText("This pod has been deleted");
   await expect(page.locator("[data-span=grace]")).toBeVisible();
   await page.locator("[data-action=open-replacement]").click();

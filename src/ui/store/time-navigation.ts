@@ -147,6 +147,14 @@ export function lookAtTime(time: number): void {
   else lookAt({ time: Math.max(time, recording.beginning.time), done: Infinity });
 }
 
+/** Like `lookAtTime`, but does not round down to a recorded frame. For views that query the worker by time. */
+export function lookAtExactTime(time: number): void {
+  lookAtTime(time);
+  const { looking, folded, rewinding } = useCluster.getState();
+  if (looking && folded && looking.time < time && rewinding === 0 && !actionLock())
+    applyRecordedMoments(folded, [], { ...looking, time });
+}
+
 /** Shows the instant at which a caption's effect is visible. */
 export function lookAtCaption(caption: Pick<CaptionView, "id" | "at">): void {
   const recording = currentRecording();

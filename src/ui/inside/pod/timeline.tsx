@@ -13,7 +13,7 @@ import { exactSpanText } from "../../../i18n/units";
 import type { PodDetail } from "../../../scene/pod/types";
 import { Button } from "../../components/button";
 import { useCluster } from "../../store/cluster-store";
-import { lookAtTime } from "../../store/time-navigation";
+import { lookAtExactTime } from "../../store/time-navigation";
 import { LaneRow, percentOf, type Scale } from "./lane-row";
 import type { Lane } from "./lanes";
 import { rangeOf, ticksOf } from "./time-range";
@@ -69,7 +69,7 @@ export function Timeline({
     const box = axis.current?.getBoundingClientRect();
     if (!box || !(target instanceof HTMLElement) || !target.closest(".lane-track")) return;
     const pointed = scale.from + ((clientX - box.left) / box.width) * (scale.to - scale.from);
-    lookAtTime(Math.ceil(Number(target.dataset["at"] ?? pointed)));
+    lookAtExactTime(Math.ceil(Number(target.dataset["at"] ?? pointed)));
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     const targets: Readonly<Record<string, number>> = {
@@ -82,7 +82,7 @@ export function Timeline({
     if (target === undefined || event.altKey || event.metaKey) return;
     event.preventDefault();
     event.stopPropagation();
-    lookAtTime(target);
+    lookAtExactTime(target);
   };
 
   return (
