@@ -97,7 +97,7 @@ it("a twin of a simulated cluster has the same pod states ten minutes later", as
   const twin = await twinOf(first);
   expect(statesIn(twin)).toEqual(statesIn(first));
   for (const { metadata, status } of twin.recorded.pods.values()) {
-    const { namespace = "", name } = metadata;
+    const { namespace, name } = metadata;
     const running = podDetailOf(twin, { namespace, name })?.containers.filter(
       ({ role, actual }) => role === "container" && actual.kind === "running",
     );

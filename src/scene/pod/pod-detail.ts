@@ -52,7 +52,7 @@ export function podDetailOf({ kernel, podRecorder }: Cluster, query: PodQuery): 
   };
 }
 
-const identityOf = ({ metadata: { namespace = "", name, uid } }: Pod): PodIdentity => ({
+const identityOf = ({ metadata: { namespace, name, uid } }: Pod): PodIdentity => ({
   namespace,
   name,
   uid,

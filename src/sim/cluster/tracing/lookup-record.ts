@@ -73,7 +73,7 @@ export class LookupRecord implements CallRecord {
       const [, name, namespace] = SERVICE_NAME.exec(query.name) ?? [];
       return services.get(`${namespace}/${name}`) ?? [];
     });
-    const mayLackRecord = ({ metadata: { namespace = "", name }, spec }: Service): boolean =>
+    const mayLackRecord = ({ metadata: { namespace, name }, spec }: Service): boolean =>
       spec.type === "ExternalName" ||
       (spec.clusterIP === "None" && objects.readyEndpoints(namespace, name) === 0);
     const service = isMissing ? named.find(mayLackRecord) : named[0];
