@@ -25,6 +25,7 @@ import type { RequestTrace } from "../../shared/contracts/request-trace";
 import { lazyTracer } from "./tracing/lazy-tracer";
 import type { RequestTracer } from "./tracing/request-tracer";
 import { PodRecorder } from "./pod-records/pod-recorder";
+import type { MasterProcedure } from "../../shared/contracts/masters";
 
 /** The stage opens after this time even if the cluster has not settled. */
 const BOOT_TIMEOUT = 240 * SECOND;
@@ -68,6 +69,8 @@ export class Cluster {
   readonly calls: ExternalCalls;
   /** The newest finished request traces, oldest first. */
   readonly traces: RequestTrace[] = [];
+  /** The running and queued additions and removals of masters. An entry is replaced when it changes. */
+  readonly masterProcedures: MasterProcedure[] = [];
   #tracer: RequestTracer | undefined;
   readonly #onOpen: ClusterOptions["onOpen"];
   #openedAt: Micros = 0;

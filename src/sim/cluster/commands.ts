@@ -22,12 +22,14 @@ import { planStartStop } from "./start-stop/plan-start-stop";
 import { sendRequest } from "./traffic/send-request";
 import { planTerminal, terminalError } from "./machines/terminal-commands";
 import type { TraceRequest } from "../../shared/contracts/request-trace";
+import type { MasterCommand } from "../../shared/contracts/masters";
+import { masterPlanner } from "./masters/planner";
 
 /** A cluster's initial setup. Together with the commands, it fully determines a run. */
 export interface ClusterConfig {
   /** Seed of every random stream; an unsigned 32-bit integer. */
   readonly seed: number;
-  /** Number of masters: 1, 3, 5 or 7. */
+  /** Number of masters the cluster starts with: 1, 3, 5 or 7. */
   readonly masters: number;
   /** Number of workers the cluster starts with: 0 to 5000. */
   readonly workers: number;
@@ -99,6 +101,7 @@ type UserAction =
   /** Multiply the time that an fsync takes on a host; 1 restores it. */
   | { readonly type: "slow-disk"; readonly host: string; readonly factor: number }
   | FaultCommand
+  | MasterCommand
   | StartStopCommand<"start-component">
   | StartStopCommand<"stop-component">
   /** Add a worker, named with the next free `worker-N`. */
@@ -259,6 +262,8 @@ export const COMMANDS: { readonly [T in keyof CommandByType]: CommandDefinition<
         h.kind === "worker" ? ok(() => cluster.machines.removeWorker(h)) : err(`${h.name} is no worker`),
       ),
   },
+  "add-master": { strings: [], plan: (cluster, c) => masterPlanner.get()(cluster, c) },
+  "remove-master": { ...HOST, plan: (cluster, c) => masterPlanner.get()(cluster, c) },
   "set-traffic": {
     strings: [],
     validate: (c) => rangeError("requestsPerSecond", c.requestsPerSecond, 0, 1000),

@@ -3,6 +3,7 @@ import type { Fact } from "../kernel/trace";
 import type { Decision } from "../scheduler/decision";
 import type { CallOutcome } from "./traffic/external-calls";
 import type { Command } from "./commands";
+import type { MasterProcedureFact, MasterStepFact } from "../../shared/contracts/masters";
 
 declare module "../kernel/trace" {
   interface FactData {
@@ -10,6 +11,8 @@ declare module "../kernel/trace" {
     readonly answer: CallOutcome;
     readonly command: Command;
     readonly "remove-worker": object;
+    readonly "master-step": MasterStepFact;
+    readonly "master-procedure": MasterProcedureFact;
     /** The result of applying or deleting kube-proxy's DaemonSet. `status` is 0 if no API server responded. */
     readonly "kube-proxy-changed": {
       readonly starts: boolean;
