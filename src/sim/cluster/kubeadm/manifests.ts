@@ -1,0 +1,41 @@
+/** Generates a master's static pods from a ClusterConfiguration, such as the one in `kubeadm-config`. */
+import type { Pod } from "kubernetes-types/core/v1";
+import { at, textIn } from "../../../shared/data/record";
+import { KUBERNETES_VERSION } from "../../api/version";
+import type { Host } from "../../kernel/host";
+import { masterManifests, type Manifests, type MasterPlan } from "../bootstrap/manifests";
+import { defaultClusterNetwork } from "../topology";
+import { withExtras } from "./extras";
+
+/** The cloud-controller-manager and etcd are versioned separately. */
+function withVersion(pod: Pod, version: string): Pod {
+  if (pod.spec === undefined || pod.metadata?.name?.startsWith("kube-") !== true) return pod;
+  const containers = pod.spec.containers.map((container) => ({
+    ...container,
+    image: (container.image ?? "").replace(/[^:]+$/, () => version),
+  }));
+  return { ...pod, spec: { ...pod.spec, containers } };
+}
+
+const JOINING = { etcd: { local: { extraArgs: { "initial-cluster-state": "existing" } } } };
+
+/** `members` lists the etcd cluster that the machine joins, itself included. Without it, etcd lists only itself. */
+export function manifestsFor(host: Host, configuration: unknown, members?: MasterPlan["masters"]): Manifests {
+  const defaults = defaultClusterNetwork(0);
+  const networking = at(configuration, "networking");
+  const version = textIn(configuration, "kubernetesVersion") || KUBERNETES_VERSION;
+  const pods = masterManifests({
+    name: host.name,
+    ip: host.ip,
+    cloud: host.kernel.network.hosts.get("cloud")?.units.includes("cloud") === true,
+    network: {
+      ...defaults,
+      pods: textIn(networking, "podSubnet") || defaults.pods,
+      services: textIn(networking, "serviceSubnet") || defaults.services,
+    },
+    masters: members ?? [host],
+  });
+  const configure = (pod: Pod): Pod =>
+    withExtras(withExtras(withVersion(pod, version), members && JOINING), configuration);
+  return new Map([...pods].map(([file, pod]) => [file, configure(pod)]));
+}
