@@ -282,6 +282,15 @@ for (const [width, height, theme] of [
   });
 }
 
+test("a narrow phone shows all of a pod's buttons", async ({ page }) => {
+  await page.setViewportSize({ width: 320, height: 640 });
+  await open(page);
+  await page.locator('[data-pod="default/web-6d4cf56db6-x7k2p"]').click();
+  const buttons = page.locator(".selection .doings").getByRole("button");
+  await expect(buttons).toHaveCount(5);
+  for (const button of await buttons.all()) await expect(button).toBeInViewport({ ratio: 0.99 });
+});
+
 test("a phone hides system pods until View shows them, and shows the Service", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto("/");
