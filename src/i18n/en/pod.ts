@@ -122,7 +122,8 @@ export const pod = {
     stopping: (name: string) => `${name} has received SIGTERM.`,
     hung: (name: string) => `${name} is running, but does not respond.`,
     liveness: (name: string, left: number) =>
-      `${left === 1 ? "One more failed liveness probe" : `${left} more failed liveness probes`}, and the kubelet kills ${name}.`,
+      `${left === 1 ? "One more failed liveness probe" : `${left} more failed liveness probes`}, ` +
+      `and the kubelet kills ${name}.`,
     startup: (name: string) => `${name} has not passed its startup probe yet.`,
     readiness: (name: string) => `${name} is failing its readiness probe.`,
     unready: (name: string) => `${name} is running, but is not ready.`,

@@ -12,11 +12,12 @@ import { toast } from "../store/ui-store";
 import { makeHandout } from "./handout";
 import { screenshotOfView } from "./screenshot";
 
-const nameOf = (extension: string): string =>
-  fileName(
-    `kubarium ${getLayer("inside")?.place.pod?.name ?? getLayer("inside")?.place.component ?? useNavigation.getState().diagram.view}`,
-    extension,
-  );
+function subjectOfView(): string {
+  const place = getLayer("inside")?.place;
+  return place?.pod?.name ?? place?.component ?? useNavigation.getState().diagram.view;
+}
+
+const nameOf = (extension: string): string => fileName(`kubarium ${subjectOfView()}`, extension);
 
 const notifyCopied = (): void => void toast("info", exportMessages().copied, "");
 
