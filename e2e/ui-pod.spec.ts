@@ -34,14 +34,17 @@ test("waits for an unknown pod, shows a liveness restart, and goes back to a fai
   await runFor(page, 1);
   await expect(card).toContainText("Not responding");
   await expect(card).toContainText("The API reports: Running");
+  await expect(page.locator("[data-pod-status]")).toHaveText("API: Running · 1/1 ready");
   await page.keyboard.press("h");
   await expect(page.locator("[data-inside-pod]")).not.toContainText("respond");
   await page.keyboard.press("h");
   await runFor(page, 80);
-  await expect(card).toContainText("Last exit: Liveness probe failed");
+  await expect(card).toContainText("Last exit: Liveness probe failed (code 137)");
+  await expect(page.locator(".lane-legend")).toContainText("Pulling the image");
 
   await page.getByTitle("2 of 3 failed").click();
   await expect(headline).toContainText("One more failed liveness probe");
+  await expect(page.locator("[data-lane='app/liveness'] .lane-note")).toHaveText("2 of 3 failed");
   const timeline = page.getByRole("slider", { name: "Timeline of the pod" });
   await timeline.press("ArrowLeft");
   await expect(headline).toContainText("2 more failed liveness probes");

@@ -10,6 +10,7 @@ import { Button, ignoreDoubleClick } from "../../components/button";
 import { sceneOf, useCluster } from "../../store/cluster-store";
 import type { Entity } from "../../store/entity-mark";
 import { closeLayer, inspect, navigate, useNavigation } from "../../store/navigation";
+import { useUi } from "../../store/ui-store";
 import { useCanAct } from "./use-pod";
 
 function PodButtons({
@@ -66,6 +67,8 @@ export function Header({ name, pod, container, children }: HeaderProps): ReactNo
   const shortName = useCluster((state) => sceneOf(state)?.pods[pod?.uid ?? ""]?.shortName);
   const exists = pod !== undefined && pod.goneAt === undefined;
   const isReady = exists && pod.ready === pod.total && !pod.deletion;
+  const showsActual = useUi(({ truth }) => truth);
+  const isStale = isReady && showsActual && pod.containers.some(({ differs }) => differs);
   return (
     <div className="where">
       <Button aria-label={back} onClick={() => closeLayer("inside")}>
@@ -74,7 +77,8 @@ export function Header({ name, pod, container, children }: HeaderProps): ReactNo
       <h2 title={name}>
         {node && <span>{node} ›</span>} {shortName ?? name}
       </h2>
-      <strong data-pod-status data-tone={isReady ? "good" : "warning"}>
+      <strong data-pod-status data-tone={isReady && !isStale ? "good" : "warning"}>
+        {isStale && "API: "}
         {exists ? `${pod.status} · ${words.ready(pod.ready, pod.total)}` : pod && words.deleted}
       </strong>
       <div className="pod-buttons">

@@ -1,7 +1,7 @@
 /** One row of a pod's timeline. Labels are shortened or omitted where they would overlap. */
 import type { ReactNode } from "react";
 import type { Label } from "./labels";
-import type { Lane, Mark } from "./lanes";
+import type { Bar, Lane, Mark } from "./lanes";
 import type { TimeRange } from "./time-range";
 
 export interface Scale extends TimeRange {
@@ -21,21 +21,47 @@ const widthOf = (text: string): number => text.length * 0.53 + 0.7;
 const fittingText = ({ text, short = "" }: Label, space: number): string | undefined =>
   [text, short].find((one) => widthOf(one) <= space);
 
+const shareOf = (scale: Scale, { from, to = scale.now }: Bar): number =>
+  fractionOf(scale, to) - fractionOf(scale, from);
+
+/** Names the containers' bars that are too short for a label. */
+export function Legend({
+  lanes,
+  scale,
+}: {
+  readonly lanes: readonly Lane[];
+  readonly scale: Scale;
+}): ReactNode {
+  const unlabelled = lanes
+    .flatMap(({ kind, bars }) => (kind === "container" ? bars : []))
+    .filter((bar) => shareOf(scale, bar) > 0 && !fittingText(bar, shareOf(scale, bar) * scale.width));
+  return (
+    <div className="lane-legend" aria-hidden>
+      {Array.from(new Map(unlabelled.map((bar) => [bar.text, bar])).values(), ({ kind, text, tone }) => (
+        <small key={text}>
+          <i className="lane-bar" data-span={kind} data-tone={tone} /> {text}
+        </small>
+      ))}
+    </div>
+  );
+}
+
 interface MarksProps {
   readonly marks: readonly Mark[];
   readonly scale: Scale;
 }
 
-/** The newest exit always has its label, on the side that has space. */
+/** A label goes on the side that has space. The newest exit always has one, even if it hides older exits. */
 function Exits({ marks, scale }: MarksProps): ReactNode {
   const placed: ReactNode[] = [];
   let freeUntil = scale.width;
-  for (const { at, text, tone } of marks.toReversed()) {
+  for (const [index, { at, text, tone }] of [...marks.entries()].toReversed()) {
     const [x, width] = [offsetOf(scale, at), widthOf(text)];
     if (x > freeUntil) continue;
     const fitsAfter = x + width <= freeUntil;
     const isNewest = placed.length === 0;
-    const isBefore = isNewest && !fitsAfter && x > scale.width / 2;
+    const fitsBefore = x - width >= offsetOf(scale, marks[index - 1]?.at ?? scale.from);
+    const isBefore = !fitsAfter && (fitsBefore || (isNewest && x > scale.width / 2));
     freeUntil = isBefore ? x - width : x;
     placed.push(
       <span
@@ -47,7 +73,7 @@ function Exits({ marks, scale }: MarksProps): ReactNode {
         title={text}
         style={{ left: percentOf(scale, at) }}
       >
-        {(fitsAfter || isNewest) && text}
+        {(fitsAfter || isBefore || isNewest) && text}
       </span>,
     );
   }
@@ -87,7 +113,7 @@ export function LaneRow({ lane, scale }: { readonly lane: Lane; readonly scale: 
       <div className="lane-track">
         {bars.map((bar, index) => {
           const { from, to = scale.now } = bar;
-          const share = fractionOf(scale, to) - fractionOf(scale, from);
+          const share = shareOf(scale, bar);
           return (
             to >= scale.from && (
               <span

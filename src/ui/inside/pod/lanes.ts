@@ -13,7 +13,7 @@ export interface Lane {
   readonly name: string;
   readonly bars: readonly Bar[];
   readonly marks: readonly Mark[];
-  /** The present state, shown after the end of the row. */
+  /** The state at the time being viewed, shown after the end of the row. */
   readonly note?: Label | undefined;
 }
 
@@ -168,3 +168,7 @@ export function lanesOf(pod: PodDetail, showsActual: boolean): readonly Lane[] {
     ...deletionLanes(pod),
   ];
 }
+
+/** In the past, the rows still reach the present, but their notes must agree with the drawing. */
+export const withNotesOf = (viewed: readonly Lane[], present: readonly Lane[]): readonly Lane[] =>
+  present.map((lane) => ({ ...lane, note: viewed.find(({ id }) => id === lane.id)?.note }));

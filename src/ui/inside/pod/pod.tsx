@@ -13,7 +13,7 @@ import { useOpenAnimation } from "../use-opening";
 import { Drawing } from "./drawing";
 import { Header } from "./header";
 import { headlineOf, type Headline } from "./headline";
-import { lanesOf } from "./lanes";
+import { lanesOf, withNotesOf } from "./lanes";
 import "./pod.css";
 import { Timeline } from "./timeline";
 import "./timeline.css";
@@ -48,7 +48,9 @@ function PodContent({
       ? { sentence: response.message, more: "" }
       : { sentence: words.unknown(name, namespace), more: words.unknownHint };
   const { sentence, more, container } = viewed ? headlineOf(viewed, showsActual) : missing;
-  const lanes = present ? lanesOf(present, showsActual) : [];
+  const viewedLanes = viewed ? lanesOf(viewed, showsActual) : [];
+  const lanes =
+    present && present !== viewed ? withNotesOf(viewedLanes, lanesOf(present, showsActual)) : viewedLanes;
   const replacement = viewed?.replacement;
   const pictureRef = useContainerInView(container);
 

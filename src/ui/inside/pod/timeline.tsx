@@ -14,7 +14,7 @@ import type { PodDetail } from "../../../scene/pod/types";
 import { Button } from "../../components/button";
 import { useCluster } from "../../store/cluster-store";
 import { lookAtExactTime } from "../../store/time-navigation";
-import { LaneRow, percentOf, type Scale } from "./lane-row";
+import { LaneRow, Legend, percentOf, type Scale } from "./lane-row";
 import type { Lane } from "./lanes";
 import { rangeOf, ticksOf } from "./time-range";
 
@@ -131,6 +131,7 @@ export function Timeline({
           </div>
         )}
       </div>
+      <Legend lanes={lanes} scale={scale} />
     </div>
   );
 }
