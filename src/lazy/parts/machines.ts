@@ -42,6 +42,8 @@ import { diskMonitor } from "../../sim/node/kubelet/machine/control";
 import { monitorDisk } from "../../sim/node/kubelet/machine/disk-eviction";
 import { diskUsageOf } from "../../sim/node/runtime/disk-usage";
 import { diskSpaceOf } from "../../sim/kernel/disk-space";
+import { manifestsFor } from "../../sim/cluster/kubeadm/manifests";
+import { manifestGenerator } from "../../sim/terminal/programs/kubeadm/upgrade-pods";
 
 diskSpaceOf.provide(diskUsageOf);
 diskMonitor.provide(monitorDisk);
@@ -78,3 +80,4 @@ manifestAt.provide(fetchManifest);
 settingsChecker.provide({ isFlag, checkCommandLine });
 componentHelp.provide(helpOf);
 tuningParser.provide(parseTuning);
+manifestGenerator.provide(manifestsFor);

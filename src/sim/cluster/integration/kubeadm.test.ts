@@ -116,8 +116,11 @@ describe("kubeadm", () => {
     expect(onMaster(`kubeadm upgrade apply ${NEXT} --dry-run ${flags}`).screen).toContain(
       `[dryrun] Would upgrade kube-apiserver: ${KUBERNETES_VERSION} to ${NEXT}\n`,
     );
-    // A node upgrades to the cluster's version, which has not changed yet.
-    expect(onMaster(`kubeadm upgrade node --dry-run ${flags}`)).toMatchObject({ code: 0, screen: "" });
+    // A node upgrades to the cluster's version, which has not changed yet. It only drops the flag added above.
+    expect(onMaster(`kubeadm upgrade node --dry-run ${flags}`)).toMatchObject({
+      code: 0,
+      screen: `[dryrun] Would upgrade kube-apiserver: ${KUBERNETES_VERSION} to ${KUBERNETES_VERSION}\n`,
+    });
     expect(onMaster("kubeadm upgrade plan").screen).toMatch(
       new RegExp(`\nkube-apiserver +master-1 +${KUBERNETES_VERSION} +${NEXT}\n`),
     );

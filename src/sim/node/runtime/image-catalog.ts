@@ -184,7 +184,7 @@ export function textsOf(image: Image | undefined): Readonly<Record<string, strin
 /** By repository; the programs of components are supplied by the cluster's composition. */
 const IMAGES: Readonly<Record<string, Image>> = {
   "registry.k8s.io/pause": component(1, {
-    pause: { ...DEFAULT_BEHAVIOR, memoryBytes: MIB / 2, cpuMilli: 0 },
+    pause: { ...DEFAULT_BEHAVIOR, memoryBytes: MIB / 2, cpuMilli: 0, versionText: "pause.c" },
   }),
   "registry.k8s.io/etcd": { ...componentWithCli("etcd", 22), tools: "etcd" },
   "registry.k8s.io/kube-apiserver": componentWithCli("kube-apiserver", 27),

@@ -104,6 +104,8 @@ export interface Behaviour {
   readonly serving?: Serving;
   /** It ends by itself. */
   readonly ends?: { readonly after: Micros; readonly code: number };
+  /** With the argument `-v`, it prints this and exits. */
+  readonly versionText?: string;
   readonly onTerm: OnTerm;
   readonly voice: LogFormat;
   /** Does its environment change it? */

@@ -18,6 +18,10 @@ const TERM_MOMENT = 10 * MS;
 export function* behave(declared: Behaviour, call: Call): Task<number> {
   const { process, context } = call;
   const say = (lines: readonly string[] = []): void => lines.forEach((line) => call.out(`${line}\n`));
+  if (declared.versionText !== undefined && call.words.includes("-v")) {
+    say([declared.versionText]);
+    return 0;
+  }
   const behaviour = configure(declared, call.variables);
   const { voice, serving } = behaviour;
   process.cpuMilli = shareOf(context, behaviour.cpuMilli);

@@ -11,7 +11,7 @@ import { keyText, newKey } from "../../../api/pki/keys";
 import { requestText } from "../../../api/pki/request";
 import { readCertificate } from "../../../api/pki/read-certificate";
 import type { Task } from "../../../kernel/task";
-import { SECOND } from "../../../kernel/time";
+import { SECOND, type Micros } from "../../../kernel/time";
 import { durationOrProblem } from "../../../kubectl/cli/duration";
 import type { ShellIo } from "../../../userland/shell/shell-io";
 import { notSimulated } from "../../../userland/tools/inputs";
@@ -114,6 +114,36 @@ export function* checkExpiration(io: ShellIo): Task<number> {
   return 0;
 }
 
+/** @returns false if the machine has no such certificate */
+export function renewCertificate(io: ShellIo, name: string, period: Micros = YEAR * SECOND): boolean {
+  const path = located(io, FILES[name]?.[0] ?? "");
+  const old = read(io, path);
+  if (old === undefined) return false;
+  const by = signerOf(old);
+  const signer = by === "ca" ? KUBERNETES : by === "etcd-ca" ? ETCD : makeAuthority(by);
+  const usages = old.usages.filter((usage) => usage.endsWith(" auth"));
+  const { certificate, key } = issue(
+    signer,
+    old.subject,
+    usages,
+    old.names,
+    nowOf(io),
+    Math.floor(period / SECOND),
+  );
+  if (isConf(path))
+    io.files.write(
+      path,
+      (io.files.read(path) ?? "")
+        .replace(IN_CONF, `client-certificate-data: ${encodeBase64(certificate)}`)
+        .replace(/client-key-data: \S+/, `client-key-data: ${encodeBase64(key)}`),
+    );
+  else {
+    io.files.write(path, certificate);
+    io.files.write(path.replace(/crt$/, "key"), key);
+  }
+  return true;
+}
+
 export function* renew(io: ShellIo): Task<number> {
   const given = tryGoFlags(io.args, `cert-dir= config= kubeconfig= ${KLOG_FLAGS}`);
   if (given.problem !== undefined) return io.complain(given.problem);
@@ -129,32 +159,8 @@ export function* renew(io: ShellIo): Task<number> {
   const chosen = Object.entries(FILES).filter(([name]) => wanted === "all" || wanted === name);
   if (chosen.length === 0)
     return io.complain(`Here: kubeadm certs renew all, ${Object.keys(FILES).join(", ")}`);
-  for (const [name, [usual, about]] of chosen) {
-    const path = located(io, usual);
-    const old = read(io, path);
-    if (old === undefined) return io.complain(`MISSING! certificate for ${name}`);
-    const by = signerOf(old);
-    const signer = by === "ca" ? KUBERNETES : by === "etcd-ca" ? ETCD : makeAuthority(by);
-    const usages = old.usages.filter((usage) => usage.endsWith(" auth"));
-    const { certificate, key } = issue(
-      signer,
-      old.subject,
-      usages,
-      old.names,
-      nowOf(io),
-      Math.floor(period / SECOND),
-    );
-    if (isConf(path))
-      io.files.write(
-        path,
-        (io.files.read(path) ?? "")
-          .replace(IN_CONF, `client-certificate-data: ${encodeBase64(certificate)}`)
-          .replace(/client-key-data: \S+/, `client-key-data: ${encodeBase64(key)}`),
-      );
-    else {
-      io.files.write(path, certificate);
-      io.files.write(path.replace(/crt$/, "key"), key);
-    }
+  for (const [name, [, about]] of chosen) {
+    if (!renewCertificate(io, name, period)) return io.complain(`MISSING! certificate for ${name}`);
     io.out(`certificate ${about} renewed\n`);
   }
   io.out(

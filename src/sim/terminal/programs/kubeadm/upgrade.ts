@@ -1,15 +1,17 @@
-/** `kubeadm upgrade`: updates the images of a machine's static pods one at a time. */
+/** `kubeadm upgrade`: `plan`, `apply`, `diff` and `node`. */
 import { goFlags, KLOG_FLAGS, tryGoFlags } from "../../../../shared/programs/go-flags";
 import { minorOf, versionOf } from "../../../api/version";
 import type { Task } from "../../../kernel/task";
-import { MINUTE, SECOND } from "../../../kernel/time";
 import type { ShellIo } from "../../../userland/shell/shell-io";
 import { compareVersions, releasesOf } from "../../../userland/tools/kube-packages";
+import { isRecord, textIn } from "../../../../shared/data/record";
+import { err, ok, type Result } from "../../../../shared/result";
+import { readYaml } from "../../../api/text/yaml";
+import { checkHealth, checkVersions, listNodes } from "./upgrade-checks";
+import { CONTROL_PLANE, manifestPath, newManifest, tagIn, upgradeStaticPods } from "./upgrade-pods";
 
 export const MANIFESTS = "/etc/kubernetes/manifests";
 const KUBELET_CONF = "/etc/kubernetes/kubelet.conf";
-/** Longest that a pod may take to come back. */
-const UPGRADE_TIMEOUT = 5 * MINUTE;
 
 interface Part {
   readonly name: string;
@@ -25,9 +27,6 @@ function partsOf({ files }: ShellIo): readonly Part[] {
   });
 }
 
-const tagIn = (text: string | undefined, image: string): string | undefined =>
-  new RegExp(`k8s\\.io/\\S*${image}:(\\S+)`).exec(text ?? "")?.[1];
-
 const row = (...cells: readonly string[]): string =>
   cells
     .map((cell, i) => cell.padEnd(i === 0 ? 25 : 11))
@@ -41,14 +40,14 @@ export function* planUpgrade(io: ShellIo): Task<number> {
   const own = versionOf(io.process);
   const asked = io.args.find((arg) => /^v?1\.\d+\.\d+$/.test(arg));
   const target = asked?.replace(/^v?/, "v") ?? releasesOf(minorOf(own))[0] ?? own;
-  const nodes = yield* io.output(
-    `kubectl get nodes -o jsonpath='{range .items[*]}{.metadata.name} {.status.nodeInfo.kubeletVersion}{"\\n"}{end}'`,
-  );
-  if (nodes === "") return 1;
+  const nodes = yield* listNodes(io);
+  if (nodes === undefined) return 1;
+  io.out("[preflight] Running pre-flight checks.\n");
+  const error = yield* checkHealth(io, nodes, tryGoFlags(io.args, FLAGS));
+  if (error !== undefined) return io.complain(`[upgrade/health] FATAL: ${error}`);
   const series = minorOf(current);
   io.out(
-    "[preflight] Running pre-flight checks.\n[upgrade] Running cluster health checks\n" +
-      "[upgrade] Fetching available versions to upgrade to\n" +
+    "[upgrade] Fetching available versions to upgrade to\n" +
       `[upgrade/versions] Cluster version: ${current.slice(1)}\n[upgrade/versions] kubeadm version: ${own}\n` +
       `[upgrade/versions] Target version: ${target}\n` +
       `[upgrade/versions] Latest version in the v${series} series: ${releasesOf(series)[0] ?? current}\n`,
@@ -62,7 +61,8 @@ export function* planUpgrade(io: ShellIo): Task<number> {
       "'kubeadm upgrade apply':\n",
   );
   io.out(`${row("COMPONENT", "NODE", "CURRENT", "TARGET")}\n`);
-  for (const line of nodes.trim().split("\n")) io.out(`${row("kubelet", ...line.split(" "), target)}\n`);
+  for (const { metadata, status } of nodes)
+    io.out(`${row("kubelet", metadata.name, status.nodeInfo?.kubeletVersion ?? "", target)}\n`);
   const kind =
     minorOf(target) === minorOf(current) ? `version in the v${minorOf(current)} series` : "stable version";
   io.out(`\nUpgrade to the latest ${kind}:\n\n${row("COMPONENT", "NODE", "CURRENT", "TARGET")}\n`);
@@ -84,72 +84,105 @@ export function* planUpgrade(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** What both commands take: of these, only a dry run makes a difference here. */
 const FLAGS = `yes,y force,f dry-run etcd-upgrade certificate-renewal ignore-preflight-errors= config= kubeconfig=
   patches= skip-phases= v,v=`;
 
 export function* applyUpgrade(io: ShellIo): Task<number> {
-  const given = tryGoFlags(io.args, FLAGS);
-  const [wanted = ""] = given.rest;
-  if (given.problem !== undefined || wanted === "") return io.complain(given.problem ?? "missing version");
+  const flags = tryGoFlags(io.args, FLAGS);
+  const [wanted = ""] = flags.rest;
+  if (flags.problem !== undefined || wanted === "") return io.complain(flags.problem ?? "missing version");
   const target = `v${wanted.replace(/^v/, "")}`;
-  const own = versionOf(io.process);
   if (!/^v\d+\.\d+\.\d+$/.test(target)) return io.complain(`version ${JSON.stringify(wanted)} is not one`);
-  if (compareVersions(own, target) < 0)
-    return io.complain(
-      `Specified version to upgrade to ${JSON.stringify(target)} is higher than the kubeadm version ` +
-        `${JSON.stringify(own)}. Upgrade kubeadm first using the tool you used to install kubeadm`,
-    );
-  if (minorOf(own) !== minorOf(target))
-    return io.complain(
-      `Kubeadm version ${own} can only be used to upgrade to Kubernetes version ${minorOf(own).replace("v", "")}`,
-    );
   const current = partsOf(io).find(({ name }) => name === "kube-apiserver")?.version;
   if (current === undefined) return io.complain(`couldn't find a control plane on this machine`);
-  const ahead = Number(target.split(".")[1]) - Number(current.split(".")[1]);
-  if (Math.abs(ahead) > 1)
-    return io.complain(
-      `Specified version to upgrade to ${JSON.stringify(target)} is too ${ahead > 0 ? "high" : "low"}; ` +
-        `kubeadm can ${ahead > 0 ? "upgrade" : "downgrade"} only 1 minor version at a time`,
-    );
-  const isDry = given.has("dry-run");
-  if (!isDry && !given.has("yes") && !given.has("force")) {
+  const configuration = yield* readClusterConfiguration(io);
+  if (!configuration.ok) return io.complain(configuration.error);
+  const nodes = yield* listNodes(io);
+  if (nodes === undefined) return 1;
+  const versions = { current, target, kubeadm: versionOf(io.process) };
+  const refusal =
+    (yield* checkHealth(io, nodes, flags)) ?? checkVersions(io, versions, nodes, flags.has("force"));
+  if (refusal !== undefined) return io.complain(`error execution phase preflight: ${refusal}`);
+  const isDry = flags.has("dry-run");
+  if (!isDry && !flags.has("yes") && !flags.has("force")) {
     io.out("[upgrade] Are you sure you want to proceed? [y/N]: ");
     if (!/^y/i.test((yield* io.input.line()) ?? ""))
       return io.complain("won't proceed without the answer Y or y");
   }
-  const code = yield* upgrade(io, target, isDry);
-  if (code === 0 && isDry) io.out("[upgrade/successful] Finished dryrunning successfully!\n");
-  else if (code === 0) {
-    // A cluster that was made otherwise has none.
-    yield* io.runLine(
-      `kubectl get configmap kubeadm-config -n kube-system -o yaml 2> /dev/null | ` +
-        `sed 's/kubernetesVersion: .*/kubernetesVersion: ${target}/' | kubectl replace -f - > /dev/null 2>&1`,
-    );
-    yield* io.runLine(
-      `kubectl set image -n kube-system daemonset/kube-proxy kube-proxy=registry.k8s.io/kube-proxy:${target} ` +
-        "> /dev/null 2>&1",
-    );
-    for (const addon of ["CoreDNS", "kube-proxy"]) io.out(`[addons] Applied essential addon: ${addon}\n`);
-    io.out(
-      `\n[upgrade] SUCCESS! A control plane node of your cluster was upgraded to ${JSON.stringify(target)}.\n\n` +
-        "[upgrade] Now please proceed with upgrading the rest of the nodes by following the right order.\n",
-    );
+  const error = yield* upgradeStaticPods(io, { target, configuration: configuration.value, flags });
+  if (error !== undefined) return io.complain(`error execution phase control-plane: ${error}`);
+  if (isDry) {
+    io.out("[upgrade/successful] Finished dryrunning successfully!\n");
+    return 0;
   }
-  return code;
+  if (configuration.value !== undefined) {
+    const code = yield* io.runLine(
+      `kubectl get configmap kubeadm-config -n kube-system -o yaml | ` +
+        `sed 's/kubernetesVersion: v[0-9.]*/kubernetesVersion: ${target}/' | kubectl replace -f - > /dev/null`,
+    );
+    if (code !== 0) return code;
+  }
+  yield* fetchConfiguration(io);
+  if ((yield* upgradeAddons(io, target)) !== 0) return 1;
+  io.out(
+    `\n[upgrade] SUCCESS! A control plane node of your cluster was upgraded to ${JSON.stringify(target)}.\n\n` +
+      "[upgrade] Now please proceed with upgrading the rest of the nodes by following the right order.\n",
+  );
+  return 0;
 }
 
-/** What an upgrade would change in the manifests. */
+/** kube-proxy must not be newer than any API server, so the add-ons wait for the last master. */
+function* upgradeAddons(io: ShellIo, target: string): Task<number> {
+  const servers = yield* io.output(
+    "kubectl get pods -n kube-system -l component=kube-apiserver " +
+      `-o jsonpath='{range .items[*]}{.spec.nodeName} {.spec.containers[0].image}{"\\n"}{end}'`,
+  );
+  if (servers === "")
+    return io.complain("failed to determine whether all the control plane instances have been upgraded");
+  const behind = servers
+    .trim()
+    .split("\n")
+    .flatMap((line) => (line.endsWith(`:${target}`) ? [] : line.split(" ", 1)));
+  if (behind.length > 0) {
+    const reason = `control plane instances [${behind.join(" ")}] have not been upgraded`;
+    io.out(`[upgrade/addon] Skipping upgrade of addons because ${reason}\n`);
+    return 0;
+  }
+  // A cluster may run without kube-proxy.
+  yield* io.runLine(
+    `kubectl set image -n kube-system daemonset/kube-proxy kube-proxy=registry.k8s.io/kube-proxy:${target} ` +
+      "> /dev/null 2>&1",
+  );
+  for (const addon of ["CoreDNS", "kube-proxy"]) io.out(`[addons] Applied essential addon: ${addon}\n`);
+  return 0;
+}
+
+/** Prints the changes that an upgrade would make to the manifests. */
 export function* diffUpgrade(io: ShellIo): Task<number> {
-  const target = (
-    goFlags(io.args, `${FLAGS} context-lines,c= rootfs= ${KLOG_FLAGS}`).rest[0] ?? versionOf(io.process)
-  ).replace(/^v?/, "v");
-  for (const { name, version } of partsOf(io)) {
-    const path = `${MANIFESTS}/${name}.yaml`;
-    const stdin = (io.files.read(path) ?? "").replace(`${name}:${version}`, `${name}:${target}`);
-    yield* io.run(["diff", "-u", path, "-"], { stdin });
+  const flags = goFlags(io.args, `${FLAGS} context-lines,c= rootfs= ${KLOG_FLAGS}`);
+  const target = (flags.rest[0] ?? versionOf(io.process)).replace(/^v?/, "v");
+  const configuration = yield* readClusterConfiguration(io);
+  if (!configuration.ok) return io.complain(configuration.error);
+  for (const name of CONTROL_PLANE.filter((component) => io.files.isFile(manifestPath(component)))) {
+    const stdin = newManifest(io, name, { target, configuration: configuration.value, flags });
+    yield* io.run(["diff", "-u", manifestPath(name), "-"], { stdin });
   }
   return 0;
+}
+
+/** The value is undefined in a cluster that kubeadm did not create. */
+function* readClusterConfiguration(io: ShellIo): Task<Result<object | undefined, string>> {
+  const text = yield* keptFor(io, "kubeadm-config", "ClusterConfiguration");
+  if (text === "") {
+    const code = yield* io.runLine(
+      `kubectl --kubeconfig ${KUBELET_CONF} get node ${io.place.system.hostname} > /dev/null`,
+    );
+    return code === 0 ? ok(undefined) : err("unable to fetch the kubeadm-config ConfigMap");
+  }
+  const parsed = readYaml(text);
+  return parsed.ok && isRecord(parsed.value)
+    ? ok(parsed.value)
+    : err("failed to decode cluster configuration data");
 }
 
 /** A configuration that the cluster keeps for all its nodes. A cluster that was made otherwise has none. */
@@ -169,47 +202,26 @@ function* fetchConfiguration(io: ShellIo): Task {
 
 /** Other masters and workers follow. */
 export function* upgradeNode(io: ShellIo): Task<number> {
-  const given = tryGoFlags(io.args, FLAGS);
-  if (given.problem !== undefined) return io.complain(given.problem);
+  const flags = tryGoFlags(io.args, FLAGS);
+  if (flags.problem !== undefined) return io.complain(flags.problem);
   if (!io.files.isFile(KUBELET_CONF))
     return io.complain(
       `couldn't create a Kubernetes client from file "${KUBELET_CONF}": failed to load admin kubeconfig: ` +
         `open ${KUBELET_CONF}: no such file or directory`,
     );
-  const isDry = given.has("dry-run");
-  const phase = given.rest[1];
-  const isOwn = phase === undefined || phase === "control-plane";
-  const configuration = yield* keptFor(io, "kubeadm-config", "ClusterConfiguration");
-  const target = /^kubernetesVersion: (v\S+)/m.exec(configuration)?.[1] ?? versionOf(io.process);
-  const code = isOwn ? yield* upgrade(io, target, isDry) : 0;
-  if (code === 0 && !isDry && (phase === undefined || phase === "kubelet-config"))
-    yield* fetchConfiguration(io);
-  if (code === 0 && !isDry) io.out("[upgrade] The configuration for this node was successfully upgraded!\n");
-  return code;
-}
-
-function* upgrade(io: ShellIo, target: string, isDry: boolean): Task<number> {
-  const { hostname } = io.place.system;
-  for (const { name, version } of partsOf(io)) {
-    if (version === target) continue;
-    if (isDry) {
-      io.out(`[dryrun] Would upgrade ${name}: ${version} to ${target}\n`);
-      continue;
-    }
-    io.out(`[upgrade/staticpods] Upgrading ${name}: ${version} to ${target}\n`);
-    const path = `${MANIFESTS}/${name}.yaml`;
-    io.files.write(path, (io.files.read(path) ?? "").replace(`${name}:${version}`, `${name}:${target}`));
-    const end = io.process.now + UPGRADE_TIMEOUT;
-    // Workers have no credentials to poll the pod. Their kubelet restarts it regardless.
-    while (io.files.isFile("/etc/kubernetes/admin.conf")) {
-      const state = yield* io.output(
-        `kubectl get pod -n kube-system ${name}-${hostname} 2> /dev/null ` +
-          `-o jsonpath='{.spec.containers[0].image} {.status.containerStatuses[0].ready}'`,
-      );
-      if (state.endsWith(`:${target} true`)) break;
-      if (io.process.now > end) return io.complain(`timed out waiting for ${name}: look at its log`);
-      yield 2 * SECOND;
-    }
+  const configuration = yield* readClusterConfiguration(io);
+  if (!configuration.ok) return io.complain(configuration.error);
+  const target = textIn(configuration.value, "kubernetesVersion") || versionOf(io.process);
+  if (!/^v\d+\.\d+\.\d+$/.test(target)) return io.complain(`couldn't parse Kubernetes version "${target}"`);
+  const runs = (phase: string): boolean => (flags.rest[1] ?? phase) === phase;
+  const isMaster = io.files.isFile(manifestPath("kube-apiserver"));
+  if (isMaster && runs("control-plane")) {
+    const error = yield* upgradeStaticPods(io, { target, configuration: configuration.value, flags });
+    if (error !== undefined) return io.complain(`error execution phase control-plane: ${error}`);
   }
+  if (flags.has("dry-run")) return 0;
+  if (runs("kubelet-config")) yield* fetchConfiguration(io);
+  if (isMaster && runs("addon") && (yield* upgradeAddons(io, target)) !== 0) return 1;
+  io.out("[upgrade] The configuration for this node was successfully upgraded!\n");
   return 0;
 }
