@@ -100,11 +100,11 @@ export function writeLazyCredentials(
 
 let frontProxyCa: Authority | undefined;
 
-/** Returns a kubeconfig with the API address and a client certificate for `user`. */
-export function kubeconfig(user = "kubernetes-admin", api: string = API): string {
+/** Returns a kubeconfig with the API address and a client certificate for `user`, issued at Unix time `since`. */
+export function kubeconfig(user = "kubernetes-admin", api: string = API, since?: number): string {
   const data = (text: string): string => encodeBase64(text);
   const groups = user.startsWith("system:") ? [] : ([["O", "system:masters"]] as const);
-  const admin = issue(KUBERNETES, [...groups, ["CN", user]]);
+  const admin = issue(KUBERNETES, [...groups, ["CN", user]], undefined, undefined, since);
   return `apiVersion: v1
 clusters:
 - cluster:

@@ -14,14 +14,14 @@ import { ADDRESSES, API, type ClusterNetwork } from "../topology";
 const RBAC = "rbac.authorization.k8s.io";
 
 /** Models cmd/kubeadm/app/apis/kubeadm/v1beta4. */
-const clusterConfiguration = ({ pods, services }: ClusterNetwork, api: string): object => ({
+export const clusterConfiguration = ({ pods, services }: ClusterNetwork, api?: string): object => ({
   apiServer: {},
   apiVersion: "kubeadm.k8s.io/v1beta4",
   caCertificateValidityPeriod: "87600h0m0s",
   certificateValidityPeriod: "8760h0m0s",
   certificatesDir: PKI,
   clusterName: "kubernetes",
-  controlPlaneEndpoint: api,
+  ...(api !== undefined && { controlPlaneEndpoint: api }),
   controllerManager: {},
   dns: {},
   encryptionAlgorithm: "RSA-2048",
@@ -93,9 +93,10 @@ const NODES = group("system:nodes");
 /** A joining machine has no credentials yet. */
 const ANONYMOUS: Subject = { apiGroup: RBAC, kind: "User", name: "system:anonymous" };
 
-/** Returns a Role and RoleBinding that let `subjects` read one ConfigMap. */
-export function grantConfigMapRead(
-  configMapName: string,
+/** Returns a Role and RoleBinding that let `subjects` read one object. */
+export function grantRead(
+  resource: string,
+  objectName: string,
   namespace: string,
   name: string,
   ...subjects: readonly Subject[]
@@ -107,7 +108,7 @@ export function grantConfigMapRead(
       apiVersion,
       kind: "Role",
       metadata,
-      rules: [{ apiGroups: [""], resourceNames: [configMapName], resources: ["configmaps"], verbs: ["get"] }],
+      rules: [{ apiGroups: [""], resourceNames: [objectName], resources: [resource], verbs: ["get"] }],
     }),
     post(`apis/${apiVersion}`, namespace, "rolebindings", {
       apiVersion,
@@ -129,8 +130,21 @@ export function kubeadmConfig(network: ClusterNetwork, api: string = API): reado
     configMap(system, "kubeadm-config", { ClusterConfiguration: clusterConfiguration(network, api) }),
     configMap(system, "kubelet-config", { kubelet }),
     configMap("kube-public", "cluster-info", { kubeconfig: clusterInfo(api) }),
-    ...grantConfigMapRead("cluster-info", "kube-public", "kubeadm:bootstrap-signer-clusterinfo", ANONYMOUS),
-    ...grantConfigMapRead("kubeadm-config", system, "kubeadm:nodes-kubeadm-config", BOOTSTRAPPERS, NODES),
-    ...grantConfigMapRead("kubelet-config", system, "kubeadm:kubelet-config", NODES, BOOTSTRAPPERS),
+    ...grantRead(
+      "configmaps",
+      "cluster-info",
+      "kube-public",
+      "kubeadm:bootstrap-signer-clusterinfo",
+      ANONYMOUS,
+    ),
+    ...grantRead(
+      "configmaps",
+      "kubeadm-config",
+      system,
+      "kubeadm:nodes-kubeadm-config",
+      BOOTSTRAPPERS,
+      NODES,
+    ),
+    ...grantRead("configmaps", "kubelet-config", system, "kubeadm:kubelet-config", NODES, BOOTSTRAPPERS),
   ];
 }

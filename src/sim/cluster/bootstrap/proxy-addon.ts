@@ -4,7 +4,7 @@ import type { KubeProxyOptions } from "../../node/kube-proxy/kube-proxy";
 import type { ContainerContext } from "../../node/runtime/container-context";
 import type { HttpRequestSpec } from "../commands";
 import { COMPONENT_IMAGES } from "./images";
-import { configMap, grantConfigMapRead, BOOTSTRAPPERS, post } from "./kubeadm-config";
+import { configMap, grantRead, BOOTSTRAPPERS, post } from "./kubeadm-config";
 import { API, type ClusterNetwork } from "../topology";
 
 const NAME = "kube-proxy";
@@ -54,7 +54,7 @@ export function kubeProxy(network: ClusterNetwork, api: string = API): readonly 
       }),
       path: `/apis/${RBAC}/v1/clusterrolebindings`,
     },
-    ...grantConfigMapRead(NAME, NAMESPACE, NAME, BOOTSTRAPPERS),
+    ...grantRead("configmaps", NAME, NAMESPACE, NAME, BOOTSTRAPPERS),
     configMap(
       NAMESPACE,
       NAME,

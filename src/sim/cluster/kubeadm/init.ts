@@ -24,32 +24,36 @@ import {
   writeLazyCredentials,
 } from "../bootstrap/certificates";
 import type { HttpRequestSpec } from "../commands";
-import { kubeadmConfig, post } from "../bootstrap/kubeadm-config";
+import { clusterConfiguration, kubeadmConfig, post } from "../bootstrap/kubeadm-config";
 import { MANIFEST_DIRECTORY } from "../../../shared/contracts/start-stop";
-import { DATA_DIRECTORY, masterManifests } from "../bootstrap/manifests";
 import { kubeProxy } from "../bootstrap/proxy-addon";
 import { ADDRESSES, defaultClusterNetwork, type ClusterNetwork } from "../topology";
-import { withExtras } from "./extras";
+import { manifestsFor, writeManifests } from "./manifests";
 import {
   COMMON_FLAGS,
   fail,
   isPort,
-  NO_MORE_MASTERS,
+  CONTROL_PLANE_CHECKS,
+  isSkipped,
+  markedMessage,
   preflight,
   logPhase,
   send,
   startKubelet,
   retryUntilOk,
 } from "./phases";
+import { uploadCerts } from "./shared-certs";
+import { certificateKeyProblem } from "../../terminal/programs/kubeadm/certificate-key";
 
 const FLAGS = `pod-network-cidr= service-cidr= apiserver-advertise-address= apiserver-cert-extra-sans=
   control-plane-endpoint= kubernetes-version= skip-phases= upload-certs node-name= dry-run config= token=
-  ${COMMON_FLAGS}`;
+  certificate-key= skip-certificate-key-print kubeconfig= ${COMMON_FLAGS}`;
 
 /** Flags that also have a field in the `--config` file, in the order in which kubeadm reports them. */
 const CONFIG_FILE_FLAGS = [
   "apiserver-advertise-address",
   "apiserver-cert-extra-sans",
+  "certificate-key",
   "control-plane-endpoint",
   "kubernetes-version",
   "pod-network-cidr",
@@ -57,8 +61,13 @@ const CONFIG_FILE_FLAGS = [
   "token",
 ] as const;
 
-const CONTROL_PLANE_PORTS = [6443, 10_259, 10_257, 10_250, 2379, 2380];
-const STATIC_PODS = ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "etcd"];
+/** The sections of a `--config` file that are stored in `kubeadm-config` as given. */
+const COMPONENT_SECTIONS: ReadonlySet<string> = new Set([
+  "apiServer",
+  "controllerManager",
+  "scheduler",
+  "etcd",
+]);
 
 interface Plan {
   readonly network: ClusterNetwork;
@@ -66,6 +75,10 @@ interface Plan {
   readonly api: string;
   /** The KubeletConfiguration for all nodes, as YAML. */
   readonly kubelet: string;
+  /** The ClusterConfiguration. */
+  readonly configuration: object;
+  /** More masters can join only if the endpoint was configured. */
+  readonly hasStableEndpoint: boolean;
 }
 
 /** Validates the subnets like `cmd/kubeadm/app/apis/kubeadm/validation`, and also against Kubarium's limits. */
@@ -112,7 +125,10 @@ function* planOf(io: ShellIo, flags: GoFlags): Task<Result<Plan, string>> {
     setting("service-cidr", "serviceSubnet"),
   ];
   const token = flags.value("token");
-  const error = rangeProblem(pods, services) ?? (token === undefined ? undefined : tokenProblem(token));
+  const error =
+    rangeProblem(pods, services) ??
+    certificateKeyProblem(setting("certificate-key", "certificateKey"), "certificateKey") ??
+    (token === undefined ? undefined : tokenProblem(token));
   if (error !== undefined) return err(error);
   if (host.kind !== "master") return err("in Kubarium only masters run a control plane");
   if ((flags.value("node-name") ?? host.name) !== host.name)
@@ -122,9 +138,8 @@ function* planOf(io: ShellIo, flags: GoFlags): Task<Result<Plan, string>> {
   const version = (setting("kubernetes-version", "kubernetesVersion") ?? "stable").replace(/^(?=\d)/, "v");
   if (version.startsWith("v") && minorOf(version) !== minorOf(KUBERNETES_VERSION))
     return err(`Kubarium has the control plane of ${KUBERNETES_VERSION}, not of ${version}`);
-  const [name = "", port = ADDRESSES.apiPort] = (
-    setting("control-plane-endpoint", "controlPlaneEndpoint") ?? host.ip
-  ).split(":");
+  const stableEndpoint = setting("control-plane-endpoint", "controlPlaneEndpoint");
+  const [name = "", port = ADDRESSES.apiPort] = (stableEndpoint ?? host.ip).split(":");
   if (!isPort(String(port))) return err(`invalid port number ${port} in the control plane's endpoint`);
   const endpoint = yield* resolve(io.process, name, io.place.system.names);
   if (!endpoint.ok) return err(`dial tcp: lookup ${name}: no such host`);
@@ -132,28 +147,14 @@ function* planOf(io: ShellIo, flags: GoFlags): Task<Result<Plan, string>> {
     ...configurationOf({ apiServer: { ip: host.ip, port: ADDRESSES.apiPort }, clusterDns: defaults.dns }),
     ...readKubeadmConfig(io, "KubeletConfiguration"),
   });
-  return ok({ network: { ...defaults, pods, services }, api: `${endpoint.value.address}:${port}`, kubelet });
-}
-
-function writeManifests(io: ShellIo, network: ClusterNetwork, isWanted: (file: string) => boolean): void {
-  const { host } = io.process;
-  const cloud = host.kernel.network.hosts.get("cloud")?.units.includes("cloud") === true;
-  const configuration = readKubeadmConfig(io);
-  logPhase(io, "control-plane", `Using manifest folder "${MANIFEST_DIRECTORY}"`);
-  for (const [file, pod] of masterManifests({
-    name: host.name,
-    ip: host.ip,
-    cloud,
-    network,
-    masters: [host],
-  })) {
-    if (!isWanted(file)) continue;
-    io.files.write(
-      `${MANIFEST_DIRECTORY}/${file}`,
-      programs.get().yaml.write(withExtras(pod, configuration)),
-    );
-    logPhase(io, "control-plane", `Creating static Pod manifest for "${pod.metadata?.name}"`);
-  }
+  const network = { ...defaults, pods, services };
+  const api = `${endpoint.value.address}:${port}`;
+  const sections = Object.entries(readKubeadmConfig(io) ?? {}).filter(([key]) => COMPONENT_SECTIONS.has(key));
+  const configuration = {
+    ...clusterConfiguration(network, stableEndpoint && api),
+    ...Object.fromEntries(sections),
+  };
+  return ok({ network, api, kubelet, configuration, hasStableEndpoint: stableEndpoint !== undefined });
 }
 
 /** Writes the named kubeconfig, or `all`, keeping existing files. */
@@ -172,7 +173,7 @@ function writeKubeconfigs(io: ShellIo, { api }: Plan, wanted: string): void {
 }
 
 /** Writes certificates, kubeconfigs and static pods, and starts the kubelet. */
-function writeFiles(io: ShellIo, { network, api, kubelet }: Plan): void {
+function writeFiles(io: ShellIo, { network, api, kubelet, configuration }: Plan): void {
   const { host } = io.process;
   logPhase(io, "certs", `Using certificateDir folder "${PKI}"`);
   const write = (path: string, text: string): void => {
@@ -186,14 +187,14 @@ function writeFiles(io: ShellIo, { network, api, kubelet }: Plan): void {
   writeEtcdClient(write);
   writeLazyCredentials((path, content) => write(path, content.asText()), host);
   write(ADMIN_CONF, kubeconfig(undefined, api));
-  writeManifests(io, network, () => true);
+  writeManifests(io, manifestsFor(host, configuration), () => true);
   startKubelet(io, kubelet, `${host.ip}:${ADDRESSES.apiPort}`);
 }
 
 /** The phases that call the new API server, each as its name, completion message and requests. */
 const phasesOf = (
   name: string,
-  { network, api, kubelet }: Plan,
+  { network, api, kubelet, configuration }: Plan,
 ): readonly (readonly [string, string, readonly HttpRequestSpec[]])[] => [
   [
     "wait-control-plane",
@@ -204,7 +205,11 @@ const phasesOf = (
     "upload-config",
     '[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace',
     [
-      // Created first, so that it takes precedence over the default one.
+      // Created first, so that they take precedence over the default ones.
+      post("api/v1", "kube-system", "configmaps", {
+        metadata: { name: "kubeadm-config" },
+        data: { ClusterConfiguration: programs.get().yaml.write(configuration) },
+      }),
       post("api/v1", "kube-system", "configmaps", {
         metadata: { name: "kubelet-config" },
         data: { kubelet },
@@ -213,17 +218,21 @@ const phasesOf = (
       ...policyAgentAccess(),
     ],
   ],
-  [
-    "mark-control-plane",
-    `[mark-control-plane] Marking the node ${name} as control-plane by adding the labels: ` +
-      "[node-role.kubernetes.io/control-plane node.kubernetes.io/exclude-from-external-load-balancers]",
-    [markControlPlane(name)],
-  ],
+  ["mark-control-plane", markedMessage(name), [markControlPlane(name)]],
   ["addon/coredns", "[addons] Applied essential addon: CoreDNS", dns()],
   ["addon/kube-proxy", "[addons] Applied essential addon: kube-proxy", kubeProxy(network, api)],
 ];
 
-const successMessage = (join: string): string => `
+function controlPlaneHint(join: string, key: string | undefined): string {
+  const how =
+    key === undefined
+      ? "by copying certificate authorities\nand service account keys on each node and then running the following"
+      : "running the following command on each";
+  const flags = `--control-plane${key === undefined ? "" : ` --certificate-key ${key}`}`;
+  return `You can now join any number of control-plane nodes ${how} as root:\n\n  ${join} \\\n\t${flags}\n\n`;
+}
+
+const successMessage = (join: string, hint: string): string => `
 Your Kubernetes control-plane has initialized successfully!
 
 To start using your cluster, you need to run the following as a regular user:
@@ -238,9 +247,9 @@ Alternatively, if you are the root user, you can run:
 
 You should now deploy a pod network to the cluster.
 
-Then you can join any number of worker nodes by running the following on each as root:
+${hint}Then you can join any number of worker nodes by running the following on each as root:
 
-${join.trim().replace(" --discovery", " \\\n\t--discovery")}
+${join}
 `;
 
 /** `kubeadm config validate --config FILE`. Checks only the fields that `init` reads. */
@@ -275,20 +284,25 @@ const SUBPHASES: ReadonlyMap<string, readonly string[]> = new Map([
   ["kubeconfig", ["all", "admin", "super-admin", "kubelet", "controller-manager", "scheduler"]],
   ["control-plane", ["all", "apiserver", "controller-manager", "scheduler"]],
   ["etcd", ["local"]],
+  ["upload-certs", ["all"]],
   ["mark-control-plane", ["all"]],
   ["addon", ["all", "coredns", "kube-proxy"]],
 ]);
 
 /** Runs one phase, such as `kubeadm init phase control-plane scheduler`, to recreate lost files or objects. */
-function* initPhase(io: ShellIo, plan: Plan, args: readonly string[]): Task<number> {
-  const [word, phase = "", part = "all"] = args;
-  if (phase === "upload-certs") return fail(io, NO_MORE_MASTERS);
+function* initPhase(io: ShellIo, plan: Plan, flags: GoFlags): Task<number> {
+  const [word, phase = "", part = "all"] = flags.rest;
   if (word !== "phase" || SUBPHASES.get(phase)?.includes(part) !== true)
     return fail(io, `of its phases, init has these here: certs, ${[...SUBPHASES.keys()].join(", ")}`);
+  if (phase === "upload-certs") {
+    const key = yield* uploadCerts(io, flags);
+    return key.ok ? 0 : fail(io, key.error, phase);
+  }
+  const manifests = manifestsFor(io.process.host, plan.configuration);
   if (phase === "kubeconfig") writeKubeconfigs(io, plan, part);
-  else if (phase === "etcd") writeManifests(io, plan.network, (file) => file === "etcd.yaml");
+  else if (phase === "etcd") writeManifests(io, manifests, (file) => file === "etcd.yaml");
   else if (phase === "control-plane")
-    writeManifests(io, plan.network, (file) => file.startsWith(part === "all" ? "kube-" : `kube-${part}`));
+    writeManifests(io, manifests, (file) => file.startsWith(part === "all" ? "kube-" : `kube-${part}`));
   else
     return yield* runApiPhases(io, plan, (item) =>
       item.startsWith(part === "all" ? phase : `${phase}/${part}`),
@@ -300,19 +314,13 @@ export function* init(io: ShellIo): Task<number> {
   const flags = tryGoFlags(io.args, FLAGS);
   const plan = flags.problem === undefined ? yield* planOf(io, flags) : err(flags.problem);
   if (!plan.ok) return fail(io, plan.error);
-  if (flags.rest.length > 0) return yield* initPhase(io, plan.value, flags.rest);
+  if (flags.rest.length > 0) return yield* initPhase(io, plan.value, flags);
   const { host } = io.process;
   logPhase(io, "init", `Using Kubernetes version: ${KUBERNETES_VERSION}`);
-  const files = STATIC_PODS.map((name) => `${MANIFEST_DIRECTORY}/${name}.yaml`);
-  const wanted = {
-    ports: CONTROL_PLANE_PORTS,
-    files,
-    folders: [DATA_DIRECTORY],
-    ignored: flags.all("ignore-preflight-errors"),
-  };
+  const wanted = { ...CONTROL_PLANE_CHECKS, ignored: flags.all("ignore-preflight-errors") };
   if (!(yield* preflight(io, wanted))) return 1;
   if (flags.has("dry-run")) {
-    for (const path of [ADMIN_CONF, ...files]) logPhase(io, "dryrun", `Would write file "${path}"`);
+    for (const path of [ADMIN_CONF, ...wanted.files]) logPhase(io, "dryrun", `Would write file "${path}"`);
     return 0;
   }
   writeFiles(io, plan.value);
@@ -322,17 +330,15 @@ export function* init(io: ShellIo): Task<number> {
     "wait-control-plane",
     `Waiting for the kubelet to boot up the control plane as static Pods from directory "${MANIFEST_DIRECTORY}"`,
   );
-  const skipped = flags.all("skip-phases").flatMap((list) => list.split(","));
-  const code = yield* runApiPhases(
-    io,
-    plan.value,
-    (phase) => !skipped.some((item) => `${phase}/`.startsWith(`${item}/`)),
-  );
+  const code = yield* runApiPhases(io, plan.value, (phase) => !isSkipped(flags, phase));
   if (code !== 0) return code;
+  const key = isSkipped(flags, "upload-certs") ? ok(undefined) : yield* uploadCerts(io, flags);
+  if (!key.ok) return fail(io, key.error, "upload-certs");
   const join = yield* io.output(`kubeadm token create ${flags.value("token") ?? ""} --print-join-command`);
   if (join === "") return fail(io, "error updating or creating token", "bootstrap-token");
   logPhase(io, "bootstrap-token", `Using token: ${/--token (\S+)/.exec(join)?.[1]}`);
-  io.out(successMessage(join));
+  const command = join.trim().replace(" --discovery", " \\\n\t--discovery");
+  io.out(successMessage(command, plan.value.hasStableEndpoint ? controlPlaneHint(command, key.value) : ""));
   const others = [...host.kernel.network.hosts.values()].filter(
     (item) => item !== host && item.kind === "master" && item.isTaken(item.ip, ADDRESSES.apiPort),
   );

@@ -1,4 +1,4 @@
-/** `kubeadm join`: discovers and verifies a cluster, then adds a blank machine to it as a worker. */
+/** `kubeadm join`: discovers and verifies a cluster, then adds a blank machine to it as a worker or master. */
 import { sha256 } from "../../../shared/encoding/digests";
 import { tryGoFlags, type GoFlags } from "../../../shared/programs/go-flags";
 import { err, ok, type Result } from "../../../shared/result";
@@ -22,22 +22,33 @@ import {
   COMMON_FLAGS,
   fail,
   isPort,
-  NO_MORE_MASTERS,
+  isSkipped,
   PHASE_TIMEOUT,
   preflight,
   logPhase,
   startKubelet,
   retryUntilOk,
 } from "./phases";
+import { certificateKeyProblem } from "../../terminal/programs/kubeadm/certificate-key";
+import { READING_CONFIGURATION } from "./admin-client";
+import { joinControlPlane, type KubeletPhases } from "./join-control-plane";
 
 const CA_FILE = `${PKI}/ca.crt`;
 const DISCOVERY_TIMEOUT = 5 * MINUTE;
 
 const FLAGS = `token,discovery-token= discovery-token-ca-cert-hash= discovery-token-unsafe-skip-ca-verification
-  control-plane certificate-key= apiserver-advertise-address= node-name= ${COMMON_FLAGS}`;
+  control-plane certificate-key= apiserver-advertise-address= node-name= skip-phases= ${COMMON_FLAGS}`;
 
 function usageError({ process: { host } }: ShellIo, flags: GoFlags): string | undefined {
-  if (flags.has("control-plane") || host.kind === "master") return NO_MORE_MASTERS;
+  if (flags.rest[0] === "phase") return "in Kubarium join cannot run a single phase: use --skip-phases";
+  if (flags.has("control-plane") !== (host.kind === "master"))
+    return `in Kubarium masters join with --control-plane and workers without it: ${host.name} is a ${host.kind}`;
+  if (flags.has("control-plane")) {
+    if (![undefined, "0.0.0.0", host.ip].includes(flags.value("apiserver-advertise-address")))
+      return `the API server's address must be that of this machine: ${host.ip}`;
+    const problem = certificateKeyProblem(flags.value("certificate-key"), "controlPlane.certificateKey");
+    if (problem !== undefined) return problem;
+  }
   const token = flags.value("token");
   if (flags.rest.length === 0 || token === undefined)
     return 'discovery: Invalid value: "": bootstrapToken or file must be set';
@@ -83,12 +94,63 @@ function* discover(
   return ok({ authority, api: /server: https:\/\/(\S+)/.exec(kubeconfig)?.[1] ?? "" });
 }
 
+interface KubeletSetup {
+  readonly bootstrapClient: RestClient;
+  readonly asNode: RestClient;
+  readonly authority: string;
+  readonly api: string;
+  readonly configuration: string;
+}
+
+function kubeletPhases(io: ShellIo, setup: KubeletSetup): KubeletPhases {
+  const { process } = io;
+  const { name } = process.host;
+  let hasTimedOut = false;
+  return {
+    *start() {
+      const before = yield* setup.asNode.get(nodes, undefined, name);
+      if (before.ok && conditionStatus(before.value.status.conditions, "Ready") === "True")
+        return (
+          `a Node with name "${name}" and status "Ready" already exists in the cluster. You must delete the ` +
+          "existing Node or change the name of this new joining Node"
+        );
+      io.files.write(CA_FILE, setup.authority);
+      // Upstream, the kubelet requests the certificate, with the same token, so a timeout fails the later phase.
+      const request = process.spawn("bootstrap", requestCertificate(setup.bootstrapClient, name, "client"));
+      const pair = yield* within(request.done, PHASE_TIMEOUT);
+      request.cancel();
+      if (pair === TIMED_OUT) hasTimedOut = true;
+      else {
+        startKubelet(io, setup.configuration, setup.api, pair);
+        yield* process.host.disk.fsync();
+      }
+      return undefined;
+    },
+    *waitForBootstrap() {
+      if (hasTimedOut) return "timed out waiting for the condition";
+      logPhase(io, "kubelet-start", "Waiting for the kubelet to perform the TLS Bootstrap");
+      return yield* retryUntilOk(io, function* isKnown() {
+        const node = yield* setup.asNode.get(nodes, undefined, name);
+        return node.ok ? undefined : node.error.message;
+      });
+    },
+  };
+}
+
 export function* join(io: ShellIo): Task<number> {
   const flags = tryGoFlags(io.args, FLAGS);
   const problem = flags.problem ?? usageError(io, flags);
   if (problem !== undefined) return fail(io, problem);
-  const wanted = { ports: [PORTS.kubelet.port], files: [KUBECONFIG, CA_FILE], folders: [] };
-  if (!(yield* preflight(io, { ...wanted, ignored: flags.all("ignore-preflight-errors") }))) return 1;
+  const isMaster = flags.has("control-plane");
+  // An administrator may have copied the CA to a master.
+  const files = isMaster ? [KUBECONFIG] : [KUBECONFIG, CA_FILE];
+  const checks = {
+    ports: [PORTS.kubelet.port],
+    files,
+    folders: [],
+    ignored: flags.all("ignore-preflight-errors"),
+  };
+  if (!isSkipped(flags, "preflight") && !(yield* preflight(io, checks))) return 1;
   const { process } = io;
   const { name } = process.host;
   const [server = "", port] = (flags.rest[0] ?? "").split(":");
@@ -105,38 +167,27 @@ export function* join(io: ShellIo): Task<number> {
   const found = yield* discover(io, client({}), flags);
   if (!found.ok)
     return fail(io, `couldn't validate the identity of the API Server: ${found.error}`, "preflight");
-  logPhase(
-    io,
-    "preflight",
-    'Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...',
-  );
+  logPhase(io, "preflight", READING_CONFIGURATION);
   const bootstrapClient = client({ token: () => flags.value("token") });
   const settings = yield* bootstrapClient.get(configMaps, "kube-system", "kubelet-config");
   if (!settings.ok)
     return fail(io, `failed to get component configs: ${settings.error.message}`, "preflight");
   const asNode = client({ identity: { commonName: `system:node:${name}`, organizations: ["system:nodes"] } });
-  const before = yield* asNode.get(nodes, undefined, name);
-  if (before.ok && conditionStatus(before.value.status.conditions, "Ready") === "True")
-    return fail(
-      io,
-      `a Node with name "${name}" and status "Ready" already exists in the cluster. You must delete the ` +
-        "existing Node or change the name of this new joining Node",
-      "kubelet-start",
-    );
-  io.files.write(CA_FILE, found.value.authority);
-  // Upstream, the kubelet requests the certificate, with the same token.
-  const certificateRequest = process.spawn("bootstrap", requestCertificate(bootstrapClient, name, "client"));
-  const pair = yield* within(certificateRequest.done, PHASE_TIMEOUT);
-  certificateRequest.cancel();
-  if (pair === TIMED_OUT) return fail(io, "timed out waiting for the condition", "kubelet-wait-bootstrap");
-  startKubelet(io, settings.value.data?.["kubelet"] ?? "", found.value.api, pair);
-  yield* process.host.disk.fsync();
-  logPhase(io, "kubelet-start", "Waiting for the kubelet to perform the TLS Bootstrap");
-  const error = yield* retryUntilOk(io, function* isKnown() {
-    const node = yield* asNode.get(nodes, undefined, name);
-    return node.ok ? undefined : node.error.message;
+  const kubelet = kubeletPhases(io, {
+    bootstrapClient,
+    asNode,
+    authority: found.value.authority,
+    api: isMaster ? `${process.host.ip}:${PORTS.apiServer.port}` : found.value.api,
+    configuration: settings.value.data?.["kubelet"] ?? "",
   });
-  if (error !== undefined) return fail(io, error, "kubelet-wait-bootstrap");
+  if (isMaster) return yield* joinControlPlane(io, flags, bootstrapClient, kubelet);
+  for (const [phase, run] of [
+    ["kubelet-start", kubelet.start],
+    ["kubelet-wait-bootstrap", kubelet.waitForBootstrap],
+  ] as const) {
+    const error = isSkipped(flags, phase) ? undefined : yield* run();
+    if (error !== undefined) return fail(io, error, phase);
+  }
   io.out(
     "\nThis node has joined the cluster:\n" +
       "* Certificate signing request was sent to apiserver and a response was received.\n" +

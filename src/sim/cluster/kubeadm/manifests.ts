@@ -6,6 +6,10 @@ import type { Host } from "../../kernel/host";
 import { masterManifests, type Manifests, type MasterPlan } from "../bootstrap/manifests";
 import { defaultClusterNetwork } from "../topology";
 import { withExtras } from "./extras";
+import { MANIFEST_DIRECTORY } from "../../../shared/contracts/start-stop";
+import { programs } from "../../userland/programs";
+import type { ShellIo } from "../../userland/shell/shell-io";
+import { logPhase } from "./phases";
 
 /** The cloud-controller-manager and etcd are versioned separately. */
 function withVersion(pod: Pod, version: string): Pod {
@@ -38,4 +42,18 @@ export function manifestsFor(host: Host, configuration: unknown, members?: Maste
   const configure = (pod: Pod): Pod =>
     withExtras(withExtras(withVersion(pod, version), members && JOINING), configuration);
   return new Map([...pods].map(([file, pod]) => [file, configure(pod)]));
+}
+
+export function writeManifests(
+  io: ShellIo,
+  manifests: Manifests,
+  isWanted: (file: string) => boolean,
+  phase: "control-plane" | "etcd" = "control-plane",
+): void {
+  if (phase === "control-plane") logPhase(io, phase, `Using manifest folder "${MANIFEST_DIRECTORY}"`);
+  for (const [file, pod] of manifests) {
+    if (!isWanted(file)) continue;
+    io.files.write(`${MANIFEST_DIRECTORY}/${file}`, programs.get().yaml.write(pod));
+    logPhase(io, phase, `Creating static Pod manifest for "${pod.metadata?.name}"`);
+  }
 }

@@ -1,6 +1,6 @@
 /** Code shared by `kubeadm init`, `join` and `reset` (cmd/kubeadm/app/cmd/phases). */
 import type { Status } from "../../api/types";
-import type { RestClient } from "../../client/rest-client";
+import type { RequestOptions, RestClient } from "../../client/rest-client";
 import type { Task } from "../../kernel/task";
 import { MINUTE, SECOND, type Micros } from "../../kernel/time";
 import { CONFIG_FILE } from "../../node/kubelet/configuration";
@@ -10,14 +10,33 @@ import { MACHINE_FILES, machineFile } from "../../terminal/files";
 import type { ShellIo } from "../../userland/shell/shell-io";
 import type { HttpRequestSpec } from "../commands";
 import { kubeletPair } from "../machines/node-disk";
+import { MANIFEST_DIRECTORY } from "../../../shared/contracts/start-stop";
+import type { GoFlags } from "../../../shared/programs/go-flags";
+import type { Result } from "../../../shared/result";
+import { DATA_DIRECTORY } from "../bootstrap/manifests";
 
 const FLAGS_FILE = "/var/lib/kubelet/kubeadm-flags.env";
 const IP_FORWARD_FILE = "/proc/sys/net/ipv4/ip_forward";
 export const PHASE_TIMEOUT = 4 * MINUTE;
 
-export const NO_MORE_MASTERS =
-  "in Kubarium workers join, and masters do not: a cluster keeps the number of masters that it begins with. " +
-  "For high availability start a new cluster with 3, 5 or 7 of them";
+export const CONTROL_PLANE_CHECKS = {
+  ports: [6443, 10_259, 10_257, 10_250, 2379, 2380],
+  files: ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "etcd"].map(
+    (name) => `${MANIFEST_DIRECTORY}/${name}.yaml`,
+  ),
+  folders: [DATA_DIRECTORY],
+};
+
+export const markedMessage = (name: string): string =>
+  `[mark-control-plane] Marking the node ${name} as control-plane by adding the labels: ` +
+  "[node-role.kubernetes.io/control-plane node.kubernetes.io/exclude-from-external-load-balancers]";
+
+/** True if `--skip-phases` names the phase or its parent. */
+export const isSkipped = (flags: GoFlags, phase: string): boolean =>
+  flags
+    .all("skip-phases")
+    .flatMap((list) => list.split(","))
+    .some((item) => `${phase}/`.startsWith(`${item}/`));
 
 export const COMMON_FLAGS = "ignore-preflight-errors= cri-socket= v,v=";
 
@@ -43,9 +62,13 @@ interface PreflightChecks {
 }
 
 /** Runs the preflight checks, prints their failures, and returns whether to continue. */
-export function* preflight(io: ShellIo, { ports, files, folders, ignored }: PreflightChecks): Task<boolean> {
+export function* preflight(
+  io: ShellIo,
+  { ports, files, folders, ignored }: PreflightChecks,
+  titleSuffix = "",
+): Task<boolean> {
   const { host } = io.process;
-  logPhase(io, "preflight", "Running pre-flight checks");
+  logPhase(io, "preflight", `Running pre-flight checks${titleSuffix}`);
   const named = (check: string, path: string): string => `${check}-${path.replaceAll("/", "-")}`;
   const leftovers = [
     ...ports
@@ -113,9 +136,28 @@ export function* retryUntilOk(
   }
 }
 
+/** Like `retryUntilOk`, for an attempt that returns a value. */
+export function* poll<T, E>(
+  { process }: ShellIo,
+  attempt: () => Task<Result<T, E>>,
+  timeout: Micros,
+  interval: Micros = SECOND,
+): Task<Result<T, E>> {
+  const end = process.now + timeout;
+  for (;;) {
+    const result = yield* attempt();
+    if (result.ok || process.now >= end) return result;
+    yield interval;
+  }
+}
+
 /** Sends a request, and returns its error, if any. 409 (already exists) counts as success. */
-export function* send(client: RestClient, spec: HttpRequestSpec): Task<string | undefined> {
-  const response = yield* client.raw({ query: {}, headers: {}, body: undefined, ...spec });
+export function* send(
+  client: RestClient,
+  spec: HttpRequestSpec,
+  options?: RequestOptions,
+): Task<string | undefined> {
+  const response = yield* client.raw({ query: {}, headers: {}, body: undefined, ...spec }, options);
   if (!response.ok) return response.error.message;
   const { status, body } = response.value;
   // An error's body is a Status, except for health checks.

@@ -1,12 +1,18 @@
-/** `kubeadm reset`: removes a machine's local cluster state, without notifying the cluster. */
+/** `kubeadm reset`: removes a machine's etcd member and local cluster state. Its Node object stays. */
 import { tryGoFlags } from "../../../shared/programs/go-flags";
 import type { Task } from "../../kernel/task";
 import { CriClient } from "../../node/runtime/cri/client";
 import type { ShellIo } from "../../userland/shell/shell-io";
-import { PKI } from "../bootstrap/certificates";
+import { ADMIN_CONF, PKI } from "../bootstrap/certificates";
 import { MANIFEST_DIRECTORY } from "../../../shared/contracts/start-stop";
 import { DATA_DIRECTORY } from "../bootstrap/manifests";
-import { COMMON_FLAGS, fail, logPhase } from "./phases";
+import { COMMON_FLAGS, fail, isSkipped, logPhase, retryUntilOk } from "./phases";
+import { nodes } from "../../api/kinds/node";
+import type { RestClient } from "../../client/rest-client";
+import { adminClient, API_CALL, fetchConfiguration, READING_CONFIGURATION } from "./admin-client";
+import { StackedEtcd } from "./stacked-etcd";
+
+const PHASES: readonly string[] = ["preflight", "remove-etcd-member", "cleanup-node"];
 
 const KUBECONFIGS = "admin super-admin kubelet bootstrap-kubelet controller-manager scheduler"
   .split(" ")
@@ -22,11 +28,54 @@ function* removePods(io: ShellIo): Task {
   }
 }
 
+/** Returns a client if the cluster's configuration and this machine's Node can be read. Otherwise only warns. */
+function* connect(io: ShellIo, kubeconfig: string | undefined): Task<RestClient | undefined> {
+  if (kubeconfig === undefined && !io.files.isFile(ADMIN_CONF)) return undefined;
+  logPhase(io, "reset", READING_CONFIGURATION);
+  const client = yield* adminClient(io, kubeconfig);
+  function* read(api: RestClient): Task<string | undefined> {
+    const configuration = yield* fetchConfiguration(api);
+    if (!configuration.ok) return configuration.error;
+    const node = yield* api.get(nodes, undefined, io.process.host.name, API_CALL);
+    return node.ok
+      ? undefined
+      : `failed to get node registration: failed to get corresponding node: ${node.error.message}`;
+  }
+  const error = client.ok
+    ? yield* retryUntilOk(io, () => read(client.value), API_CALL.timeout)
+    : client.error;
+  if (client.ok && error === undefined) return client.value;
+  io.err(`[reset] Unable to fetch the kubeadm-config ConfigMap from cluster: ${error}\n`);
+  return undefined;
+}
+
+/** As upstream, a failure is only a warning, and the data is deleted all the same. */
+function* removeMember(io: ShellIo, api: RestClient | undefined): Task {
+  if (api === undefined)
+    return io.err("[reset] No kubeadm config, using etcd pod spec to get data directory\n");
+  const etcd = yield* StackedEtcd.connect(io, api);
+  const removed = etcd.ok ? yield* etcd.value.remove() : etcd;
+  if (removed.ok) return;
+  const advice = "please manually remove this etcd member using etcdctl";
+  io.err(`[reset] Failed to remove etcd member: ${removed.error}, ${advice}\n`);
+}
+
+function empty(io: ShellIo, folder: string): void {
+  io.files.rmdir(folder);
+  io.files.mkdir(folder);
+}
+
 export function* reset(io: ShellIo): Task<number> {
-  const flags = tryGoFlags(io.args, `force,f cleanup-tmp-dir ${COMMON_FLAGS}`);
+  const flags = tryGoFlags(io.args, `force,f cleanup-tmp-dir kubeconfig= skip-phases= ${COMMON_FLAGS}`);
   if (flags.problem !== undefined) return fail(io, flags.problem);
-  if (flags.rest.length > 0) return fail(io, "reset has no phases here: it does all of them");
-  if (!flags.has("force")) {
+  const [word, only = ""] = flags.rest;
+  if (word !== undefined && (word !== "phase" || !PHASES.includes(only) || flags.rest.length > 2))
+    return fail(io, `usage: kubeadm reset [phase ${PHASES.join("|")}]`);
+  const runs = (phase: string): boolean => (word === undefined ? !isSkipped(flags, phase) : phase === only);
+  const { host } = io.process;
+  const leavesEtcd = host.kind === "master" && runs("remove-etcd-member");
+  const api = leavesEtcd ? yield* connect(io, flags.value("kubeconfig")) : undefined;
+  if (runs("preflight") && !flags.has("force")) {
     io.err(
       "[reset] WARNING: Changes made to this host by 'kubeadm init' or 'kubeadm join' will be reverted.\n",
     );
@@ -34,26 +83,31 @@ export function* reset(io: ShellIo): Task<number> {
     if (!/^y(?:es)?$/i.test(((yield* io.input.line()) ?? "").trim()))
       return fail(io, "won't proceed; the user didn't answer (Y|y) in order to continue", "preflight");
   }
-  const { host } = io.process;
-  logPhase(io, "preflight", "Running pre-flight checks");
-  logPhase(
-    io,
-    "reset",
-    "Stopping the kubelet service",
-    'Unmounting mounted directories in "/var/lib/kubelet"',
-  );
-  host.stopUnit("kubelet");
-  yield* removePods(io);
-  const empty = (folder: string): void => {
-    io.files.rmdir(folder);
-    io.files.mkdir(folder);
-  };
-  if (io.files.isFolder(DATA_DIRECTORY)) {
-    empty(DATA_DIRECTORY);
+  if (runs("preflight")) logPhase(io, "preflight", "Running pre-flight checks");
+  if (leavesEtcd) yield* removeMember(io, api);
+  if (runs("cleanup-node")) {
+    logPhase(
+      io,
+      "reset",
+      "Stopping the kubelet service",
+      'Unmounting mounted directories in "/var/lib/kubelet"',
+    );
+    host.stopUnit("kubelet");
+    yield* removePods(io);
+  }
+  // After the pods have stopped, so that etcd cannot write there again.
+  if (runs("remove-etcd-member") && io.files.isFolder(DATA_DIRECTORY)) {
+    empty(io, DATA_DIRECTORY);
     logPhase(io, "reset", `Deleted contents of the etcd data directory: ${DATA_DIRECTORY}`);
   }
+  if (runs("cleanup-node")) removeFiles(io);
+  yield* host.disk.fsync();
+  return 0;
+}
+
+function removeFiles(io: ShellIo): void {
   const folders = [MANIFEST_DIRECTORY, "/var/lib/kubelet", PKI];
-  for (const folder of folders) empty(folder);
+  for (const folder of folders) empty(io, folder);
   for (const path of KUBECONFIGS) io.files.remove(path);
   logPhase(
     io,
@@ -65,6 +119,4 @@ export function* reset(io: ShellIo): Task<number> {
     "\nThe reset process does not perform cleanup of CNI plugin configuration,\n" +
       "network filtering rules and kubeconfig files.\n",
   );
-  yield* host.disk.fsync();
-  return 0;
 }

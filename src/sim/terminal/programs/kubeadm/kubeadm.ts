@@ -12,6 +12,7 @@ import { formatTime, parseTime } from "../../../api/notation/time";
 import type { ShellIo, ShellProgram } from "../../../userland/shell/shell-io";
 import { notSimulated } from "../../../userland/tools/inputs";
 import { checkExpiration, generateRequests, PKI, renew, userConfig } from "./certs";
+import { newCertificateKey } from "./certificate-key";
 import { makeCertificates } from "./init-certs";
 import { images, printInitDefaults, printJoinDefaults } from "./config";
 import { applyUpgrade, diffUpgrade, planUpgrade, upgradeNode } from "./upgrade";
@@ -44,6 +45,10 @@ const COMMANDS: Readonly<Record<string, ShellProgram>> = {
     io.out(`${newToken(io)}\n`);
     return 0;
   },
+  "certs certificate-key": checked(function* printKey(io) {
+    io.out(`${newCertificateKey(io)}\n`);
+    return 0;
+  }),
   "certs check-expiration": checked(checkExpiration),
   "certs renew": renew,
   "certs generate-csr": generateRequests,
@@ -131,7 +136,7 @@ function* version(io: ShellIo): Task<number> {
 
 const LETTERS = "abcdefghijklmnopqrstuvwxyz0123456789";
 
-function newToken({ process }: ShellIo): string {
+export function newToken({ process }: ShellIo): string {
   const rng = process.kernel.rng("tokens");
   const word = (length: number): string =>
     Array.from({ length }, () => LETTERS[rng.below(LETTERS.length)]).join("");
@@ -140,8 +145,11 @@ function newToken({ process }: ShellIo): string {
 
 /** Stores the token as a Secret, like upstream. `--print-join-command` prints the command for a new machine. */
 function* createToken(io: ShellIo): Task<number> {
-  const given = tryGoFlags(io.args, "print-join-command ttl= description= dry-run");
+  const given = tryGoFlags(io.args, "print-join-command certificate-key= ttl= description= dry-run");
   if (given.problem !== undefined) return io.complain(given.problem);
+  const key = given.value("certificate-key");
+  if (key && !given.has("print-join-command"))
+    return io.complain("cannot use --certificate-key without --print-join-command");
   const token = given.rest[0] ?? newToken(io);
   const [id = "", secret = ""] = token.split(".");
   const wrong = tokenProblem(token);
@@ -180,7 +188,10 @@ function* createToken(io: ShellIo): Task<number> {
     const authority = readCertificate(io.files.read(`${PKI}/ca.crt`) ?? "");
     if (authority === undefined) return io.complain(`open ${PKI}/ca.crt: no such file or directory`);
     const hash = sha256(authority.publicKey);
-    io.out(`kubeadm join ${server} --token ${token} --discovery-token-ca-cert-hash sha256:${hash} \n`);
+    const master = key ? `--control-plane --certificate-key ${key}` : "";
+    io.out(
+      `kubeadm join ${server} --token ${token} --discovery-token-ca-cert-hash sha256:${hash} ${master}\n`,
+    );
   }
   return 0;
 }
@@ -200,8 +211,17 @@ const UNITS = { d: 24 * 60 * MINUTE, h: 60 * MINUTE, m: MINUTE };
 /** Column widths by heading. */
 const COLUMNS = { TOKEN: 23, TTL: 9, EXPIRES: 20, USAGES: 22, DESCRIPTION: 11, "EXTRA GROUPS": 0 } as const;
 
+const USAGES = ["authentication", "signing"];
+
 function* listTokens(io: ShellIo): Task<number> {
-  const fields = ["token-id", "token-secret", "expiration", "description", "auth-extra-groups"];
+  const fields = [
+    "token-id",
+    "token-secret",
+    "expiration",
+    "description",
+    "auth-extra-groups",
+    ...USAGES.map((usage) => `usage-bootstrap-${usage}`),
+  ];
   const row = fields.map((name) => `{{with index .data "${name}"}}{{. | base64decode}}{{end}}`).join("|");
   const found = yield* io.output(`${TOKENS} -o go-template='{{range .items}}${row}{{"\\n"}}{{end}}'`);
   const rows = found.split("\n").filter((line) => line !== "");
@@ -210,13 +230,13 @@ function* listTokens(io: ShellIo): Task<number> {
     io.out(`${cells.map((cell, i) => cell.padEnd(widths[i] ?? 0)).join("   ")}\n`);
   if (rows.length > 0) print(...Object.keys(COLUMNS));
   for (const row of rows) {
-    const [id, secret, end = "", about = "", groups = ""] = row.split("|");
+    const [id, secret, end = "", about = "", groups = "", ...allowed] = row.split("|");
     const left = end === "" ? "<forever>" : inOneUnit(parseTime(end) - io.process.wallTime);
     print(
       `${id}.${secret}`,
       left,
       end || "<never>",
-      "authentication,signing",
+      USAGES.filter((_, i) => allowed[i] === "true").join(",") || "<none>",
       about || "<none>",
       groups || "<none>",
     );
