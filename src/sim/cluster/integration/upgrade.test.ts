@@ -14,7 +14,8 @@ function setUp(masters: number) {
   const configure = (component: string, name: string, value: string) =>
     operator.type(
       "kubectl get cm kubeadm-config -n kube-system -o yaml | " +
-        `sed 's/ ${component}: .*/ ${component}: {extraArgs: [{name: ${name}, value: "${value}"}]}/' | kubectl replace -f -`,
+        `sed 's/ ${component}: .*/ ${component}: {extraArgs: [{name: ${name}, value: "${value}"}]}/'` +
+        " | kubectl replace -f -",
     );
   on("master-1", INSTALL);
   return { world, operator, on, configure };

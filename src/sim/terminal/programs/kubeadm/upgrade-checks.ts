@@ -127,7 +127,10 @@ export function checkVersions(
     `\n\n${errors.map((error) => `\t- ${error}\n`).join("")}`;
   const invalid = "the version argument is invalid due to these";
   if (fatal.length > 0)
-    return `${invalid} fatal errors:${list(fatal)}\nPlease fix the misalignments highlighted above and try upgrading again`;
+    return (
+      `${invalid} fatal errors:${list(fatal)}\n` +
+      "Please fix the misalignments highlighted above and try upgrading again"
+    );
   if (forcible.length === 0) return undefined;
   if (!isForced) return `${invalid} errors:${list(forcible)}\nCan be bypassed if you pass the --force flag`;
   const found = `Found ${forcible.length} potential version compatibility errors`;
