@@ -30,6 +30,18 @@ function morph(from: DOMRect | undefined, to: DOMRect | undefined): void {
 /** True if the focused element was removed. Focus that is elsewhere must not be taken. */
 const isFocusLost = (): boolean => document.activeElement === document.body;
 
+const MAX_FOCUS_ATTEMPTS = 8;
+
+/** Focuses the card that was opened. Retries, because the diagram is drawn over several frames. */
+function restoreFocus(place: InsidePlace, attempt = 1): void {
+  setTimeout(() => {
+    if (!isFocusLost()) return;
+    if (place.pod) cardOfPlace(place)?.focus({ preventScroll: true });
+    else focusEntity({ kind: "process", id: `${place.host}/${place.component}` });
+    if (isFocusLost() && attempt < MAX_FOCUS_ATTEMPTS) restoreFocus(place, attempt + 1);
+  }, TIMING.duration);
+}
+
 export function useOpenAnimation(section: RefObject<HTMLElement | null>): void {
   useLayoutEffect(() => {
     const { current } = section;
@@ -38,11 +50,7 @@ export function useOpenAnimation(section: RefObject<HTMLElement | null>): void {
     if (isFocusLost()) current?.focus();
     return () => {
       morph(current?.getBoundingClientRect(), origin);
-      setTimeout(() => {
-        if (!origin || !isFocusLost()) return;
-        if (place?.pod) cardOfPlace(place)?.focus({ preventScroll: true });
-        else focusEntity({ kind: "process", id: `${place?.host}/${place?.component}` });
-      }, TIMING.duration);
+      if (origin && place) restoreFocus(place);
     };
   }, [section]);
 }
