@@ -222,6 +222,15 @@ it("reports why the kubelet rejected a pod", () => {
   expect(world.pod()).toMatchObject({ status: "OutOfcpu", failure: expect.stringContaining("cpu") });
 });
 
+it("reports a volume that cannot be mounted", () => {
+  const world = new World();
+  world.create({
+    containers: [{ ...WEB, volumeMounts: [{ name: "key", mountPath: "/key" }] }],
+    volumes: [{ name: "key", secret: { secretName: "missing" } }],
+  });
+  expect(world.pod()).toMatchObject({ setupError: expect.stringContaining('secret "missing" not found') });
+});
+
 it("bounds each log and the number of gone pods, and says where the records begin", () => {
   const world = new World();
   const probe = (port: number): object => ({ tcpSocket: { port }, periodSeconds: 1, initialDelaySeconds: 5 });

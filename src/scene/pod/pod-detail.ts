@@ -10,9 +10,20 @@ import { containersOf } from "./containers";
 import { replacementOf } from "./replacement";
 import type { Interval, PodDeletion, PodDetail, PodIdentity, PodQuery, ServiceLane } from "./types";
 import { volumesOf } from "./volumes";
+import { parseTime } from "../../sim/api/notation/time";
+import type { Recorded } from "../../sim/cluster/recorded";
+
+const SETUP_FAILURES: ReadonlySet<unknown> = new Set([
+  "FailedMount",
+  "FailedAttachVolume",
+  "FailedCreatePodSandBox",
+]);
 
 /** Returns undefined if no such pod is on record for that time. */
-export function podDetailOf({ kernel, podRecorder }: Cluster, query: PodQuery): PodDetail | undefined {
+export function podDetailOf(
+  { kernel, podRecorder, recorded }: Cluster,
+  query: PodQuery,
+): PodDetail | undefined {
   const time = Math.min(query.at ?? Infinity, kernel.now);
   const records = [...(podRecorder?.records.values() ?? [])].filter(
     ({ first }) => first.at <= time && first.pod.metadata.namespace === query.namespace,
@@ -40,6 +51,7 @@ export function podDetailOf({ kernel, podRecorder }: Cluster, query: PodQuery): 
     owner: owner && { kind: owner.kind, name: owner.name },
     unschedulable: pod.spec.nodeName ? undefined : scheduling?.message,
     failure: pod.status.phase === "Failed" ? (pod.status.message ?? "") : undefined,
+    setupError: pod.status.podIP ? undefined : setupErrorOf(recorded, pod, time),
     createdAt: record.first.at,
     scheduledAt: pod.spec.nodeName ? record.scheduledAt : undefined,
     recordsFrom: recordsFromOf(record),
@@ -57,6 +69,16 @@ const identityOf = ({ metadata: { namespace, name, uid } }: Pod): PodIdentity =>
   name,
   uid,
 });
+
+function setupErrorOf(recorded: Recorded, { metadata: { uid } }: Pod, time: Micros): string | undefined {
+  recorded.refresh();
+  return [...recorded.events.values()].findLast(
+    ({ involvedObject, reason, metadata }) =>
+      involvedObject.uid === uid &&
+      SETUP_FAILURES.has(reason) &&
+      parseTime(metadata.creationTimestamp) <= time,
+  )?.message;
+}
 
 function findRecord(
   records: readonly PodRecord[],

@@ -168,6 +168,8 @@ export interface PodDetail extends PodIdentity {
   readonly unschedulable: string | undefined;
   /** The status message of a pod in phase Failed, such as one that its kubelet rejected. May be empty. */
   readonly failure?: string | undefined;
+  /** The Event's message, while a volume or the network keeps the pod from starting. */
+  readonly setupError?: string | undefined;
   /** The start of the timeline. */
   readonly createdAt: Micros;
   readonly scheduledAt: Micros | undefined;

@@ -75,7 +75,9 @@ const failed: Rule = (container, { time, restartPolicy }) => {
   if (actual.kind === "pull" && actual.failed) return compose(headline.pullFailed(name), detail.retry);
   if (actual.kind === "back-off") {
     const retry = retryText(actual.until, time);
-    return actual.of === "pull"
+    // A restart's back-off can follow a failed pull, which is then the newer failure.
+    const attempt = container.spans.findLast(({ kind }) => kind === "pull" || kind === "running");
+    return actual.of === "pull" || (attempt?.kind === "pull" && attempt.failed)
       ? compose(headline.pullFailed(name), retry)
       : exit && exitHeadline(container, exit, retry);
   }
@@ -122,7 +124,8 @@ const waiting: Rule = (container, pod) => {
   const { headline, detail } = podMessages();
   const { name, actual } = container;
   if (pod.failure !== undefined) return compose(headline.reported(pod.status), pod.failure);
-  if (actual.kind === "not-started") return compose(headline.waiting(name), !pod.ip && detail.waiting);
+  if (actual.kind === "not-started")
+    return compose(headline.waiting(name), pod.setupError ?? (!pod.ip && detail.waiting));
   return actual.kind === "running" && isUnready(container)
     ? compose(headline.unready(name), endpointText(pod))
     : undefined;
