@@ -28,7 +28,8 @@ const FLAGS = {
   "kube-scheduler": `${BIND_ADDRESS} ${LEADER_ELECTION}`,
   "cloud-controller-manager": LEADER_ELECTION,
   etcd: `cert-file client-cert-auth=true|false data-dir force-new-cluster initial-cluster
-    initial-cluster-state=new|existing initial-cluster-token name quota-backend-bytes`,
+    initial-cluster-state=new|existing initial-cluster-token max-learners name quota-backend-bytes
+    strict-reconfig-check=true|false`,
   kubelet: `allowed-unsafe-sysctls cluster-dns cluster-domain config config-dir container-runtime-endpoint
     cpu-manager-policy eviction-hard feature-gates image-credential-provider-bin-dir
     image-credential-provider-config kube-reserved kubeconfig manifest-url max-pods memory-manager-policy

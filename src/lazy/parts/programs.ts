@@ -31,6 +31,9 @@ import { callUpstream } from "../../sim/node/runtime/programs/upstream";
 import { lazyRuntime } from "../../sim/node/runtime/lazy-runtime";
 import { containerSystem } from "../../sim/node/runtime/programs/shell/container-system";
 import { fetchUrl, parseUrl } from "../../sim/userland/network/http";
+import { joiningEtcd } from "../../sim/etcd/join";
+import { lazyMembership } from "../../sim/etcd/lazy-membership";
+import { handleMemberRequest, validateChange } from "../../sim/etcd/reconfiguration";
 
 /** Programs that any machine or container may have. */
 const anywhere: ReadonlyMap<string, ShellProgram> = new Map<string, ShellProgram>([
@@ -77,3 +80,4 @@ lazyRuntime.provide({
 });
 podCallAttribution.provide((recorded) => new PodCalls(recorded));
 sshServer.provide(serveSsh);
+lazyMembership.provide({ joiningEtcd, handleMemberRequest, validateChange });

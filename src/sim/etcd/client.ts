@@ -243,6 +243,7 @@ export class EtcdClient {
     return yield* this.#call<MembersResponse>({ method: "memberList", serializable }, options);
   }
 
+  /** The server assigns the id, and the member later publishes its name; only `ip` and `learner` are used. */
   *memberAdd(member: MemberInfo, options: EtcdCallOptions = {}): Reply<MembersResponse> {
     return yield* this.#call<MembersResponse>({ method: "memberAdd", member }, options);
   }

@@ -34,18 +34,8 @@ export const ERR_LEASE_NOT_FOUND: EtcdError = {
   code: "NotFound",
   message: "etcdserver: requested lease not found",
 };
-export const ERR_MEMBER_NOT_FOUND: EtcdError = { code: "NotFound", message: "etcdserver: member not found" };
-export const ERR_MEMBER_EXISTS: EtcdError = {
+export const ERR_LEARNER: EtcdError = {
   code: "FailedPrecondition",
-  message: "etcdserver: member ID already exist",
-};
-export const ERR_LEARNER_NOT_READY: EtcdError = {
-  code: "FailedPrecondition",
-  message: "etcdserver: can only promote a learner member which is in sync with leader",
-};
-export const ERR_NOT_LEADER: EtcdError = { code: "FailedPrecondition", message: "etcdserver: not leader" };
-export const ERR_BAD_TRANSFEREE: EtcdError = {
-  code: "FailedPrecondition",
-  message: "etcdserver: bad leader transferee",
+  message: "etcdserver: rpc not supported for learner",
 };
 export const ERR_STOPPED: EtcdError = { code: "Unavailable", message: "etcdserver: server stopped" };

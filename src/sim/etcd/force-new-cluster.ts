@@ -1,12 +1,10 @@
 /** `--force-new-cluster`. Models etcd: server/etcdserver/bootstrap.go, server/storage/util.go. */
-import { PORTS } from "../api/ports";
 import type { Restored } from "../raft/config";
 import { changeMembership, NO_MEMBERS } from "../raft/membership";
-import type { ConfChange, Entry, Message } from "../raft/types";
-import type { EtcdMember } from "./member";
+import type { ConfChange, Entry } from "../raft/types";
 import type { MemberInfo } from "./records";
 import { founder } from "./state-machine";
-import type { Wal, WalIdentity } from "./wal";
+import type { Wal } from "./wal";
 
 /** Drops the uncommitted end of the log, and commits entries that leave its owner as the only member. */
 export function forceNewCluster(wal: Wal, name: string, ip: string): Restored {
@@ -38,27 +36,6 @@ export function forceNewCluster(wal: Wal, name: string, ip: string): Restored {
     cause: 0,
     quiet: true,
   }));
-  wal.expel(others, { term, vote: hardState?.vote ?? 0, commit: commit + added.length }, added);
+  wal.expel({ term, vote: hardState?.vote ?? 0, commit: commit + added.length }, added);
   return wal.recover();
-}
-
-/** A message of an expelled member returns to it as `forbidden`. Models etcd: rafthttp/util.go (status 403). */
-type PeerMessage = Message & { readonly forbidden?: true };
-
-/** True if the sender or the receiver was removed by force; Raft must not see such a message. */
-export function handleExpulsion(
-  member: EtcdMember,
-  { expelled, cluster }: WalIdentity,
-  m: PeerMessage,
-): boolean {
-  if (m.forbidden) {
-    member.log.expelled();
-    member.removed.resolve();
-    return true;
-  }
-  if (!expelled?.includes(m.from) || m.group !== cluster) return false;
-  const sender = member.memberById(m.from);
-  const response: PeerMessage = { ...m, from: member.id, to: m.from, forbidden: true };
-  if (sender !== undefined) member.process.send(sender.ip, PORTS.etcdPeers.port, response, true);
-  return true;
 }

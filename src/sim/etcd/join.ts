@@ -1,24 +1,26 @@
 /** A member that joins learns all ids from a peer. Models etcd: etcdserver/cluster_util.go. */
 import type { Program } from "../kernel/process";
-import { EtcdClient } from "./client";
-import { MEMBER_CERTIFICATE } from "./client/identity";
-import { DATA_DIR, type EtcdOptions } from "./options";
+import { discoveryFailure, firstPeer, hasData } from "./bootstrap";
+import type { EtcdOptions } from "./options";
 import { etcd } from "./server";
-import { dataFiles } from "./wal";
 
-/** Keeps the ids of `options` if the member has data already, or no peer lists it. */
+/** `--initial-cluster-state=existing`. Without data, `--initial-cluster` must list exactly the current members. */
 export function joiningEtcd(options: EtcdOptions): Program {
-  return function* join(process) {
-    const hasData = process.host.disk.log(dataFiles(options.dataDir ?? DATA_DIR).wal)?.records.length;
-    const peers = hasData ? [] : options.members.filter(({ id }) => id !== options.id);
-    for (const peer of peers) {
-      const client = new EtcdClient(process, peer.ip, { identity: MEMBER_CERTIFICATE });
-      // The cluster may have no quorum until this member runs.
-      const list = yield* client.memberList({}, true);
-      const members = list.ok ? list.value.members : [];
-      const self = members.find(({ ip }) => ip === process.ip);
-      if (self !== undefined) return yield* etcd({ ...options, id: self.id, members })(process);
-    }
-    return yield* etcd(options)(process);
+  return (process) => {
+    if (hasData(process, options)) return etcd(options)(process);
+    const members = firstPeer(process, options)?.state.memberList();
+    if (members === undefined)
+      return discoveryFailure(
+        "cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs",
+      )(process);
+    const invalid = (reason: string): Program => {
+      const listed = members.map(({ id, ip }) => `&{ID:${id.toString(16)} PeerURLs:[https://${ip}:2380]}`);
+      return discoveryFailure(`error validating peerURLs {Members:[${listed.join(" ")}]}: ${reason}`);
+    };
+    if (members.length !== options.members.length) return invalid("member count is unequal")(process);
+    const self = members.find(({ ip }) => ip === process.ip);
+    if (self === undefined || !members.every(({ ip }) => options.members.some((listed) => listed.ip === ip)))
+      return invalid("PeerURLs: no match found for existing member")(process);
+    return etcd({ ...options, id: self.id, members })(process);
   };
 }

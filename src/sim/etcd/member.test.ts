@@ -365,6 +365,7 @@ describe("members", () => {
     const leader = group.elect();
     for (let i = 0; i < 10; i++) group.put(1, `/k${i}`, i);
     const client = group.connect(leader);
+    group.run(6 * SECOND);
     const info = { ...memberInfo(4), learner: true };
     expect(group.do(client.memberAdd(info))).toMatchObject({ ok: true });
     group.addHost(info, [...group.infos, info], "existing");

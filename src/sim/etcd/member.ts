@@ -15,7 +15,7 @@ import { noteSpace } from "./alarms";
 import { Backend } from "./backend";
 import { ERR_DEADLINE, ERR_NO_LEADER } from "./client/wire";
 import { ERR_STOPPED, ERR_TIMEOUT, ERR_TIMEOUT_LEADER_FAILED } from "./errors";
-import { forceNewCluster, handleExpulsion } from "./force-new-cluster";
+import { forceNewCluster } from "./force-new-cluster";
 import { EXPIRY_CHECK } from "./lessor";
 import { CATCH_UP_ENTRIES, DATA_DIR, ELECTION_TICKS, ELECTION_TIMEOUT, NO_LEADER_TICKS } from "./options";
 import { REQUEST_TIMEOUT, SNAPSHOT_COUNT, TICK, type EtcdOptions } from "./options";
@@ -23,7 +23,7 @@ import { MemberLog, panicked } from "./member-log";
 import { Proposals } from "./proposals";
 import { ReadBarrier } from "./read-barrier";
 import type { Exchange } from "../kernel/connection";
-import type { EtcdError, MemberInfo } from "./records";
+import type { EtcdError, EtcdReply, MemberInfo } from "./records";
 import {
   founder,
   StateMachine,
@@ -35,6 +35,8 @@ import type { StateImage } from "./state-machine";
 import { Wal } from "./wal";
 import { WatchHub } from "./watch-hub";
 import { EntryRound, entryRound, noteAppended, noteStored } from "./entry-round";
+import { lazyMembership } from "./lazy-membership";
+import { Peers } from "./peers";
 
 /** Somebody took the data folder away: a log that is open can still be written, a new file can not. */
 const DATA_GONE = "failed to save Raft snapshot: open snap: no such file or directory";
@@ -58,6 +60,7 @@ export class EtcdMember {
   /** Settles when this member learns that it was removed. */
   readonly removed: Future<void>;
   readonly log: MemberLog;
+  readonly peers: Peers;
   readonly #kernel: Kernel;
   readonly #wal: Wal;
   readonly #snapshotCount: number;
@@ -97,6 +100,7 @@ export class EtcdMember {
       cluster: options.initialState === "new" ? (options.cluster ?? 0) : 0,
     });
     this.id = this.#wal.owner.member;
+    this.peers = new Peers(this);
     this.backend = new Backend(this.state.store, this.#wal.file, options.quotaBytes);
     this.#snapshotCount = options.snapshotCount ?? SNAPSHOT_COUNT;
     const fresh = !this.#wal.exists;
@@ -126,7 +130,9 @@ export class EtcdMember {
   *start(): Task {
     // After a mere crash of the process the disk's cache holds what no fsync has confirmed; we must not vouch for it.
     yield* this.#wal.sync();
-    this.process.listenDatagrams(PORTS.etcdPeers.port, (m) => this.#received(m as Message));
+    this.process.listenDatagrams(PORTS.etcdPeers.port, (m, { from }) =>
+      this.#received(m as Message, from.ip),
+    );
     this.#tickedAt = this.#kernel.now;
     this.pump();
     this.#scheduleTick();
@@ -146,21 +152,6 @@ export class EtcdMember {
   /** Has a request replicated that nobody waits for. */
   propose(body: ReplicatedBody): void {
     this.#enqueue(body, 0, this.#kernel.context.id, true);
-  }
-
-  /** Proposes a membership change, and responds once it is applied locally. */
-  changeMembers(exchange: Exchange, type: ConfChange["type"], member: MemberInfo): void {
-    const { context, now } = this.#kernel;
-    const deadline = now + REQUEST_TIMEOUT;
-    const seq = this.proposals.open({ exchange, started: now, deadline, quiet: context.quiet });
-    const change: MemberChange = { pid: this.process.pid, seq, member };
-    const data: ConfChange = { type, id: member.id, context: change };
-    const result = this.raft.propose([{ kind: "conf", data, cause: context.id, quiet: context.quiet }]);
-    if (result !== "accepted") {
-      const message = result === "no-leader" ? ERR_NO_LEADER.message : "etcdserver: unhealthy cluster";
-      this.proposals.settle(seq, { ok: false, error: { code: "Unavailable", message } }, now);
-    }
-    this.pump();
   }
 
   /** Queues a linearizable read, which goes to `serveRead` once this member is up to date. */
@@ -222,6 +213,14 @@ export class EtcdMember {
     return this.#syncing && this.#kernel.now - this.#syncBegan > TICK;
   }
 
+  get clusterId(): number {
+    return this.#wal.owner.cluster;
+  }
+
+  get isLearner(): boolean {
+    return this.memberById(this.id)?.learner ?? false;
+  }
+
   get writeTime(): Micros {
     return this.proposals.writeTime(this.#kernel.now);
   }
@@ -263,15 +262,15 @@ export class EtcdMember {
     }
   }
 
-  #received(m: Message): void {
-    if (handleExpulsion(this, this.#wal.owner, m)) return;
+  #received(m: Message, ip: string): void {
+    // Of another cluster, or to who was here before. Models etcd: rafthttp/http.go (cluster and member ID mismatch).
+    const { cluster } = this.#wal.owner;
+    if (m.to !== this.id || (m.group !== cluster && cluster !== 0)) return;
+    if (!this.peers.accept(m, ip)) return;
     if (m.type === "MsgProp" && this.raft.role === "leader" && this.#syncing && isNormal(m.entries)) {
       for (const e of m.entries) this.proposals.push(e as Proposal, 0);
       return;
     }
-    // Of another cluster, or to who was here before. Models etcd: rafthttp/http.go (cluster and member ID mismatch).
-    const { cluster } = this.#wal.owner;
-    if (m.to !== this.id || (m.group !== cluster && cluster !== 0)) return;
     if (m.group !== cluster) this.#wal.joined(m.group);
     this.#catchUp();
     try {
@@ -292,9 +291,9 @@ export class EtcdMember {
 
   #send(messages: readonly Message[]): void {
     for (const m of messages) {
-      const to = this.memberById(m.to);
+      const to = this.peers.addressOf(m.to);
       (m as MessageFields).group = this.#wal.owner.cluster;
-      if (to !== undefined) this.process.send(to.ip, PORTS.etcdPeers.port, m, m.quiet);
+      if (to !== undefined) this.process.send(to, PORTS.etcdPeers.port, m, m.quiet);
     }
   }
 
@@ -362,9 +361,10 @@ export class EtcdMember {
 
   #applyConf(entry: Entry): void {
     const change = entry.data as ConfChange;
-    this.raft.applyConfChange(change);
-    const reply = this.state.applyMember(change);
     const { pid, seq, member } = change.context as MemberChange;
+    const error = seq > 0 && lazyMembership.get().validateChange(this, change);
+    if (!error) this.raft.applyConfChange(change);
+    const reply: EtcdReply = error ? { ok: false, error } : this.state.applyMember(change);
     if (reply.ok) this.log.changed(change.type, this.id, member);
     if (pid === this.process.pid && seq > 0) {
       this.#kernel.withCause(entry.cause, entry.quiet, () =>
@@ -447,6 +447,7 @@ export class EtcdMember {
     this.#tickedAt = now;
     if (!this.#stalled) this.raft.tick();
     this.reads.tick(now);
+    this.peers.tick(now);
     for (const request of this.proposals.expired(now)) {
       const { exchange, started, quiet } = request;
       refuse(exchange, this.#timeoutError(started), quiet);

@@ -14,6 +14,10 @@ export interface EtcdOptions {
   readonly initialState: "new" | "existing";
   /** `--force-new-cluster`: at each start, keeps the data and removes all other members. */
   readonly forceNewCluster?: boolean;
+  /** `--strict-reconfig-check`: refuses membership changes that endanger the quorum. Default true. */
+  readonly strictReconfigCheck?: boolean;
+  /** `--max-learners`. Default 1. */
+  readonly maxLearners?: number;
   /** `--cert-file`: presented to clients in the handshake. */
   readonly certificate?: unknown;
   /** Folder on the host's disk; default `/var/lib/etcd`. */

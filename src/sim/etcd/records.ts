@@ -105,6 +105,7 @@ export interface WatchEvent {
 /** A member of the cluster as the members know it. */
 export interface MemberInfo {
   readonly id: number;
+  /** Empty while the member is unstarted: it publishes its name once it has joined. */
   readonly name: string;
   readonly ip: string;
   readonly learner: boolean;

@@ -7,31 +7,17 @@ import type { Process, Program } from "../kernel/process";
 import type { Task } from "../kernel/task";
 import { ERR_NO_LEADER } from "./client/wire";
 import { REQUEST_TIMEOUT, MAX_PENDING, type EtcdOptions } from "./options";
-import { ERR_BAD_TRANSFEREE, ERR_LEARNER_NOT_READY, ERR_LEASE_NOT_FOUND, ERR_MEMBER_EXISTS } from "./errors";
-import {
-  ERR_MEMBER_NOT_FOUND,
-  ERR_NO_SPACE,
-  ERR_NOT_LEADER,
-  ERR_TIMEOUT,
-  ERR_TOO_MANY_REQUESTS,
-} from "./errors";
+import { ERR_LEARNER, ERR_LEASE_NOT_FOUND, ERR_NO_SPACE, ERR_TIMEOUT, ERR_TOO_MANY_REQUESTS } from "./errors";
+import { lazyMembership } from "./lazy-membership";
+import { runningMembers } from "./peers";
 import { RaftPanic } from "../raft/types";
 import { noteSpace, raiseAlarm } from "./alarms";
 import { EtcdMember } from "./member";
 import { panicked } from "./member-log";
-import type {
-  EtcdError,
-  EtcdRequest,
-  MemberAddRequest,
-  MemberChangeRequest,
-  StatusResponse,
-} from "./records";
+import type { EtcdError, EtcdRequest, StatusResponse } from "./records";
 import type { LeaseKeepAliveRequest, RangeRequest, TxnRequest, WatchRequest } from "./records";
 import { validateTxn, type ReplicatedBody } from "./state-machine";
 import { EtcdView } from "./view";
-
-/** For commands that break or mend a member from outside. */
-export const runningMembers = new WeakMap<Process, EtcdMember>();
 
 /** The program of an etcd process. */
 export function etcd(options: EtcdOptions): Program {
@@ -42,6 +28,7 @@ export function etcd(options: EtcdOptions): Program {
     yield* server.start();
     runningMembers.set(process, server.member);
     yield* server.member.removed;
+    server.member.log.expelled();
     // Let the response to the removal request go out first. The other members already ignore this one.
     yield 1;
     process.exit(1, "Error");
@@ -101,6 +88,10 @@ export class EtcdServer {
       refuse(exchange, ERR_CERTIFICATE);
       return;
     }
+    if (this.member.isLearner && !isServedByLearner(request)) {
+      refuse(exchange, ERR_LEARNER);
+      return;
+    }
     switch (request.method) {
       case "range":
         this.#range(exchange, request);
@@ -134,12 +125,11 @@ export class EtcdServer {
         this.#ok(exchange, { image: this.member.state.image() });
         break;
       case "memberAdd":
-        this.#memberAdd(exchange, request);
-        break;
       case "memberRemove":
       case "memberPromote":
       case "moveLeader":
-        this.#memberChange(exchange, request);
+        if (request.method === "memberPromote" && this.member.raft.role !== "leader") this.#forward(exchange);
+        else lazyMembership.get().handleMemberRequest(this.member, exchange, request);
         break;
       case "GET":
         this.#probe(exchange, request);
@@ -227,52 +217,6 @@ export class EtcdServer {
     else this.#ok(exchange, { lease: lease.id, ttlSeconds: lease.ttlSeconds });
   }
 
-  #memberAdd(exchange: Exchange, request: MemberAddRequest): void {
-    const { state } = this.member;
-    const member = { ...request.member, id: state.unusedId(request.member.id) };
-    if (state.members.has(request.member.id)) refuse(exchange, ERR_MEMBER_EXISTS);
-    else this.member.changeMembers(exchange, member.learner ? "add-learner" : "add-voter", member);
-  }
-
-  #memberChange(exchange: Exchange, request: MemberChangeRequest): void {
-    const { raft, state } = this.member;
-    const known = state.members.get(request.id);
-    if (known === undefined) {
-      refuse(exchange, request.method === "moveLeader" ? ERR_BAD_TRANSFEREE : ERR_MEMBER_NOT_FOUND);
-      return;
-    }
-    if (request.method === "memberRemove") {
-      this.member.changeMembers(exchange, "remove", known);
-      return;
-    }
-    if (raft.role !== "leader") {
-      if (request.method === "moveLeader") refuse(exchange, ERR_NOT_LEADER);
-      else this.#forward(exchange);
-      return;
-    }
-    if (request.method === "memberPromote") {
-      // Nine tenths of the leader's log. Models etcd: server.go (readyPercentThreshold).
-      const match = raft.progressOf(request.id)?.match ?? 0;
-      if (match * 10 < raft.log.lastIndex * 9) refuse(exchange, ERR_LEARNER_NOT_READY);
-      else this.member.changeMembers(exchange, "add-voter", known);
-      return;
-    }
-    this.#process.spawn("move-leader", this.#moveLeader(exchange, request.id));
-  }
-
-  *#moveLeader(exchange: Exchange, to: number): Task {
-    const { raft } = this.member;
-    if (!raft.membership.voters.includes(to)) {
-      refuse(exchange, ERR_BAD_TRANSFEREE);
-      return;
-    }
-    raft.transferLeadership(to);
-    this.member.pump();
-    for (let waited = 0; waited < REQUEST_TIMEOUT && raft.lead !== to; waited += 100_000) yield 100_000;
-    if (raft.lead === to) this.#ok(exchange, {});
-    else refuse(exchange, ERR_TIMEOUT);
-  }
-
   /** Forwards a request to the leader. */
   #forward(exchange: Exchange): void {
     const leader = this.member.memberById(this.member.raft.lead);
@@ -306,7 +250,7 @@ export class EtcdServer {
       term: raft.term,
       raftIndex: raft.log.committed,
       appliedIndex: raft.log.applied,
-      isLearner: raft.membership.learners.includes(this.member.id),
+      isLearner: this.member.isLearner,
       keys: state.store.size,
     };
   }
@@ -321,6 +265,13 @@ export class EtcdServer {
   #ok(exchange: Exchange, value: object): void {
     exchange.respond({ ok: true, value: { revision: this.#revision, ...value } });
   }
+}
+
+/** Models etcd: v3rpc/interceptor.go. */
+function isServedByLearner(request: EtcdRequest | ProbeRequest): boolean {
+  return request.method === "range"
+    ? request.serializable
+    : ["status", "snapshot", "GET"].includes(request.method);
 }
 
 function refuse(exchange: Exchange, error: EtcdError): void {

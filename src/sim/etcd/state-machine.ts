@@ -23,7 +23,8 @@ export type ReplicatedBody =
   | LeaseGrantRequest
   | LeaseRevokeRequest
   | CompactRequest
-  | AlarmRequest;
+  | AlarmRequest
+  | { readonly method: "publish"; readonly id: number; readonly name: string };
 
 /** The data of a log entry: a request, and who waits for its outcome. */
 export interface ReplicatedRequest {
@@ -38,6 +39,9 @@ export interface MemberChange {
   readonly pid: number;
   readonly seq: number;
   readonly member: MemberInfo;
+  readonly isPromotion?: boolean;
+  /** The proposer's `--max-learners`, so that all members decide alike. */
+  readonly maxLearners?: number | undefined;
 }
 
 /** Everything that is replicated, for a snapshot. */
@@ -82,6 +86,11 @@ export class StateMachine {
         if (body.action === "raise" && !alarms.includes(body.member)) this.alarms = [...alarms, body.member];
         if (body.action === "disarm" && alarms.length > 0) this.alarms = [];
         return this.#ok({ alarms });
+      case "publish": {
+        const member = this.members.get(body.id);
+        if (member) this.members.set(body.id, { ...member, name: body.name });
+        return this.#ok({});
+      }
       case "txn":
         return this.#txn(body);
       case "leaseGrant": {
@@ -105,17 +114,21 @@ export class StateMachine {
   /** Takes over a membership change. */
   applyMember(change: ConfChange): EtcdReply {
     const { member } = change.context as MemberChange;
+    // A learner may publish its name while its promotion is in the log.
+    const name = member.name || (this.members.get(change.id)?.name ?? "");
     if (change.type === "remove") this.members.delete(change.id);
-    else this.members.set(change.id, { ...member, learner: change.type === "add-learner" });
+    else this.members.set(change.id, { ...member, name, learner: change.type === "add-learner" });
     if (change.type === "remove") this.#maxRemovedId = Math.max(this.#maxRemovedId, change.id);
     return { ok: true, value: { revision: this.store.revision, members: this.memberList() } };
   }
 
   /** Ids are never reused: a new member would find its own removal in the log, and exit. */
-  unusedId(proposed: number): number {
-    return proposed > this.#maxRemovedId
-      ? proposed
-      : Math.max(this.#maxRemovedId, ...this.members.keys()) + 1;
+  get nextMemberId(): number {
+    return Math.max(this.#maxRemovedId, ...this.members.keys()) + 1;
+  }
+
+  wasRemoved(id: number): boolean {
+    return id <= this.#maxRemovedId && !this.members.has(id);
   }
 
   /** The members in order of their ids. */

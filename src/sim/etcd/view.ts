@@ -1,6 +1,6 @@
 import type { Micros } from "../kernel/time";
 import type { EtcdMember } from "./member";
-import type { KeyValue, WatchEvent } from "./records";
+import type { KeyValue, MemberInfo, WatchEvent } from "./records";
 import { prefixRange } from "./records";
 
 /** How a member looks in the protocol; a learner is a follower without a vote. */
@@ -34,8 +34,17 @@ export class EtcdView {
   }
 
   get role(): EtcdRole {
-    const { raft } = this.#member;
-    return raft.membership.learners.includes(raft.id) ? "learner" : raft.role;
+    return this.#member.isLearner ? "learner" : this.#member.raft.role;
+  }
+
+  /** Voters and learners, as this member knows them. An unstarted member has no name. */
+  get members(): readonly MemberInfo[] {
+    return this.#member.state.memberList();
+  }
+
+  /** On the leader: the last log index that a member has acknowledged. */
+  matchOf(id: number): number {
+    return this.#member.raft.progressOf(id)?.match ?? 0;
   }
 
   /** Ids of the members that have a vote. */

@@ -8,8 +8,6 @@ import type { Ready } from "../raft/ready";
 export interface WalIdentity {
   readonly member: number;
   readonly cluster: number;
-  /** Members that `--force-new-cluster` removed. Their own logs do not record this. */
-  readonly expelled?: readonly number[];
 }
 
 /** One record of the write-ahead log. Entries replace what the log held from the first of them on. */
@@ -92,8 +90,7 @@ export class Wal {
   }
 
   /** Writes the entries that remove members without a vote. */
-  expel(members: readonly number[], hardState: HardState, entries: readonly Entry[]): void {
-    this.#identity = { ...this.#identity, expelled: [...(this.#identity.expelled ?? []), ...members] };
+  expel(hardState: HardState, entries: readonly Entry[]): void {
     this.#append(hardState, entries, false);
   }
 
@@ -115,6 +112,9 @@ export class Wal {
       if (record.hardState !== undefined) this.#hardState = record.hardState;
       this.#noteEnd(record);
     }
+    // An applied membership change stays in force: with an older membership, this member would miscount its quorum.
+    const commit = entries.findLast((e) => e.kind === "conf" && e.index <= this.appliedIndex)?.index ?? 0;
+    if (this.#hardState && commit > this.#hardState.commit) this.#hardState = { ...this.#hardState, commit };
     return { hardState: this.#hardState, snapshot, entries };
   }
 
@@ -127,7 +127,9 @@ export class Wal {
     // A commit index alone is not worth a record: it is learned again from the leader.
     if (ready.hardState !== undefined && !ready.sync) this.#hardState = ready.hardState;
     if (!ready.sync || (ready.hardState === undefined && ready.entries.length === 0 && !reset)) return;
-    this.#append(ready.hardState, ready.entries, reset);
+    // A membership change is stored with the commit index, which covers the previous change.
+    const unchanged = ready.entries.some((e) => e.kind === "conf") ? this.#hardState : undefined;
+    this.#append(ready.hardState ?? unchanged, ready.entries, reset);
   }
 
   /** Writes a snapshot of this member's own state. */

@@ -16,7 +16,7 @@ function* endpointsOf(session: Session): Task<readonly Endpoint[]> {
     throw new CommandFailure(
       `failed to fetch endpoints from etcd cluster member list: ${answer.error.message}`,
     );
-  return session.at(answer.value.members.map(clientUrl));
+  return session.at(answer.value.members.filter(({ name }) => name !== "").map(clientUrl));
 }
 
 const STATUS_HEAD = [

@@ -160,14 +160,13 @@ describe("members and endpoints", () => {
   it("removes a member and adds one, which is not started by that", () => {
     const leader = desk.group.elect();
     const victim = (leader % 3) + 1;
+    desk.group.run(6 * SECOND);
     expect(desk.run(`etcdctl member remove ${victim}`)).toContain(`${victim} removed from cluster`);
     expect(desk.run("etcdctl member list").split("\n")).toHaveLength(3);
     expect(desk.run("etcdctl member add m4 --peer-urls=https://10.0.0.9:2380 --learner")).toContain(
       'ETCD_NAME="m4"',
     );
-    expect(desk.run("etcdctl member list")).toContain(
-      "m4, https://10.0.0.9:2380, https://10.0.0.9:2379, true",
-    );
+    expect(desk.run("etcdctl member list")).toContain("4, unstarted, , https://10.0.0.9:2380, , true");
     desk.run("etcdctl member remove 9f");
     expect([desk.err, desk.code]).toEqual(["Error: etcdserver: member not found\n", 1]);
     desk.run("etcdctl member remove x");

@@ -8,12 +8,12 @@ import type { Endpoint, Session } from "./session";
 const HEAD = ["ID", "Status", "Name", "Peer Addrs", "Client Addrs", "Is Learner"];
 
 /** As in etcd, an unstarted member has published neither its name nor its client URL. */
-const rowOf = (m: MemberInfo, started: boolean): string[] => [
+const rowOf = (m: MemberInfo): string[] => [
   hex(m.id),
-  started ? "started" : "unstarted",
-  started ? m.name : "",
+  m.name ? "started" : "unstarted",
+  m.name,
   peerUrl(m),
-  started ? clientUrl(m) : "",
+  m.name ? clientUrl(m) : "",
   String(m.learner),
 ];
 
@@ -26,15 +26,15 @@ export function* list(session: Session): Task<number> {
   if (format === "json") {
     const shown = members.map((m) => ({
       ID: m.id,
-      name: m.name,
+      name: m.name || undefined,
       peerURLs: [peerUrl(m)],
-      clientURLs: [clientUrl(m)],
+      clientURLs: m.name ? [clientUrl(m)] : undefined,
       ...(m.learner ? { isLearner: true } : {}),
     }));
     io.out(`${JSON.stringify({ header: header(status.member, revision, status.term), members: shown })}\n`);
     return 0;
   }
-  const rows = members.map((m) => rowOf(m, true));
+  const rows = members.map(rowOf);
   io.out(format === "table" ? table(HEAD, rows) : rows.map((r) => `${r.join(", ")}\n`).join(""));
   return 0;
 }
@@ -59,8 +59,6 @@ export function* add(session: Session, words: readonly string[]): Task<number> {
     endpoint,
     "Cluster/MemberList",
   );
-  if (known.members.some((m) => m.ip === ip))
-    throw new CommandFailure("etcdserver: Peer URLs already exists");
   const id = Math.max(...known.members.map((m) => m.id)) + 1;
   const member: MemberInfo = { id, name, ip, learner: flags.has("learner") };
   const { members } = session.need(
@@ -69,9 +67,11 @@ export function* add(session: Session, words: readonly string[]): Task<number> {
     "Cluster/MemberAdd",
   );
   const added = members.find((m) => m.ip === ip) ?? member;
-  io.out(`Member ${hex(added.id).padStart(16)} added to cluster ${CLUSTER_ID}\n\n`);
+  const role = added.learner ? " as learner" : "";
+  const peers = members.map((m) => `${m === added ? name : m.name}=${peerUrl(m)}`);
+  io.out(`Member ${hex(added.id).padStart(16)} added${role} to cluster ${CLUSTER_ID}\n\n`);
   io.out(`ETCD_NAME="${name}"\n`);
-  io.out(`ETCD_INITIAL_CLUSTER="${members.map((m) => `${m.name}=${peerUrl(m)}`).join(",")}"\n`);
+  io.out(`ETCD_INITIAL_CLUSTER="${peers.join(",")}"\n`);
   io.out(`ETCD_INITIAL_ADVERTISE_PEER_URLS="${urls}"\nETCD_INITIAL_CLUSTER_STATE="existing"\n`);
   return 0;
 }

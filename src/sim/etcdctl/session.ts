@@ -85,6 +85,8 @@ export class Session {
     failed: (error: string) => void,
   ): Task {
     const status = yield* endpoint.client.status({ timeout: this.timeout, quiet: true });
+    // The real client retries on another endpoint when a learner refuses, so give the voters time to respond.
+    if (status.ok && status.value.isLearner && this.endpoints.length > 1) yield Math.floor(this.timeout / 2);
     if (status.ok) first.resolve({ endpoint, status: status.value });
     else failed(status.error.message);
   }

@@ -1,8 +1,8 @@
 /** Starts etcd from its container's command line. */
 import { parseInitialCluster } from "../../etcd/client/initial-cluster";
-import { joiningEtcd } from "../../etcd/join";
-import { etcd } from "../../etcd/server";
-import type { Process, Program } from "../../kernel/process";
+import { discoveryFailure, foundingEtcd } from "../../etcd/bootstrap";
+import { lazyMembership } from "../../etcd/lazy-membership";
+import type { Program } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
 import type { ContainerContext } from "../../node/runtime/container-context";
 import { hostPathOf } from "./component-flags";
@@ -23,11 +23,13 @@ export function etcdContainer(context: ContainerContext, isRestored: boolean): P
       (path) =>
         context.host.disk.read(hostPathOf(context, path)) === undefined && !context.files.isFile(path),
     );
-  if (missingFile !== undefined) return failing(`open ${missingFile}: no such file or directory`);
-  const quota = flags.get("quota-backend-bytes") ?? "0";
-  if (!/^[-+]?\d{1,18}$/.test(quota))
+  if (missingFile !== undefined) return discoveryFailure(`open ${missingFile}: no such file or directory`);
+  const invalid = ["quota-backend-bytes", "max-learners"].find(
+    (flag) => !/^[-+]?\d{1,18}$/.test(flags.get(flag) ?? "0"),
+  );
+  if (invalid !== undefined)
     return function* refuse(process): Task {
-      process.print(`invalid value "${quota}" for flag -quota-backend-bytes: parse error`);
+      process.print(`invalid value "${flags.get(invalid)}" for flag -${invalid}: parse error`);
       process.exit(2, "Error");
     };
   const name = flags.get("name") ?? "default";
@@ -35,14 +37,15 @@ export function etcdContainer(context: ContainerContext, isRestored: boolean): P
     flags.get("initial-cluster") ?? `default=http://${context.host.ip}:2380`,
     flags.get("initial-cluster-token"),
   );
-  if (!initialCluster.ok) return failing(`error setting up initial cluster: ${initialCluster.error}`);
+  if (!initialCluster.ok)
+    return discoveryFailure(`error setting up initial cluster: ${initialCluster.error}`);
   const { id: cluster, members } = initialCluster.value;
   const self = members.find((m) => m.name === name);
   if (self === undefined)
-    return failing(`couldn't find local name "${name}" in the initial cluster configuration`);
+    return discoveryFailure(`couldn't find local name "${name}" in the initial cluster configuration`);
   const certFile = isRestored ? undefined : flags.get("cert-file");
   const isJoining = flags.get("initial-cluster-state") === "existing";
-  return (isJoining ? joiningEtcd : etcd)({
+  return (isJoining ? lazyMembership.get().joiningEtcd : foundingEtcd)({
     id: self.id,
     name,
     cluster,
@@ -52,7 +55,9 @@ export function etcdContainer(context: ContainerContext, isRestored: boolean): P
     clientCertAuth: flags.get("client-cert-auth") === "true",
     forceNewCluster: !isRestored && /^(?:1|t|true)$/i.test(flags.get("force-new-cluster") ?? ""),
     certificate: certFile === undefined ? undefined : etcdCertificate(context, certFile),
-    quotaBytes: Number(quota),
+    quotaBytes: Number(flags.get("quota-backend-bytes") ?? 0),
+    maxLearners: Number(flags.get("max-learners") ?? 1),
+    strictReconfigCheck: !/^(?:0|f|false)$/i.test(flags.get("strict-reconfig-check") ?? ""),
     ...LOG_LENGTH,
   });
 }
@@ -70,11 +75,3 @@ function flagsOf(argv: readonly string[]): ReadonlyMap<string, string> {
   }
   return found;
 }
-
-const failing = (msg: string): Program =>
-  function* fail(process: Process): Task {
-    process.print(
-      JSON.stringify({ level: "fatal", caller: "etcdmain/etcd.go:204", msg: "discovery failed", error: msg }),
-    );
-    process.exit(1, "Error");
-  };

@@ -1,7 +1,7 @@
 import { err, ok } from "../../../shared/result";
 import { noteSpace, raiseAlarm } from "../../etcd/alarms";
 import type { EtcdMember } from "../../etcd/member";
-import { runningMembers } from "../../etcd/server";
+import { runningMembers } from "../../etcd/peers";
 import type { KernelEvent } from "../../kernel/event-queue";
 import type { Host } from "../../kernel/host";
 import { SECOND } from "../../kernel/time";
