@@ -7,7 +7,7 @@ import { SECOND } from "../sim/kernel/time";
 import { loadPart, SIMULATION_PARTS } from "./load";
 
 /** The command types for which `requiredParts` may name parts. */
-type LazyCommandType = "fault" | "trace-request" | `${"http" | "shell"}${string}`;
+type LazyCommandType = "fault" | "trace-request" | `${string}-master` | `${"http" | "shell"}${string}`;
 
 /** One component for each kind of supervisor. */
 const COMPONENTS = [

@@ -153,8 +153,8 @@ export type Fault =
   | "registry-outage";
 
 export type Command =
-  | { type: "power-off" | "power-on" | "remove-worker"; host: string }
-  | { type: "add-worker" }
+  | { type: "power-off" | "power-on" | "remove-worker" | "remove-master"; host: string }
+  | { type: "add-worker" | "add-master" }
   | { type: "fault"; fault: Fault; target: string; on: boolean; seconds?: number }
   | { type: "crash-process"; host: string; process: string }
   | { type: "crash-container"; namespace: string; pod: string; container?: string; hangs?: true }

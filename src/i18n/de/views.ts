@@ -16,11 +16,13 @@ const actionMessages: Translations["views"]["deeds"] = {
   "trace-request": ({ url }) => `Anfrage an ${url}`,
   "send-request": ({ host, service }) => `Anfrage an ${service} über ${host}`,
   "add-worker": () => "Worker hinzufügen",
+  "add-master": () => "Master hinzufügen",
   "start-component": ({ host, component }) =>
     `${component}${component === "kube-proxy" ? "" : ` auf ${host}`} starten`,
   "stop-component": ({ host, component }) =>
     `${component}${component === "kube-proxy" ? "" : ` auf ${host}`} stoppen`,
   "remove-worker": ({ host }) => `${host} entfernen`,
+  "remove-master": ({ host }) => `${host} entfernen`,
   traffic: ({ rate }) => `${rate} Anfragen/s`,
   "cloud-out": () => "Ausfall der Cloud",
   "cloud-back": () => "Cloud ist zurück",

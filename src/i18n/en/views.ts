@@ -22,11 +22,13 @@ const actionMessages: ActionMessages = {
   "trace-request": ({ url }) => `request to ${url}`,
   "send-request": ({ host, service }) => `request to ${service} through ${host}`,
   "add-worker": () => "add worker",
+  "add-master": () => "add master",
   "start-component": ({ host, component }) =>
     `start ${component}${component === "kube-proxy" ? "" : ` on ${host}`}`,
   "stop-component": ({ host, component }) =>
     `stop ${component}${component === "kube-proxy" ? "" : ` on ${host}`}`,
   "remove-worker": ({ host }) => `remove ${host}`,
+  "remove-master": ({ host }) => `remove ${host}`,
   traffic: ({ rate }) => `${rate} requests/s`,
   "cloud-out": () => "cloud outage",
   "cloud-back": () => "cloud is back",

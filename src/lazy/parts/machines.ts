@@ -44,6 +44,8 @@ import { diskUsageOf } from "../../sim/node/runtime/disk-usage";
 import { diskSpaceOf } from "../../sim/kernel/disk-space";
 import { manifestsFor } from "../../sim/cluster/kubeadm/manifests";
 import { manifestGenerator } from "../../sim/terminal/programs/kubeadm/upgrade-pods";
+import { masterPlanner } from "../../sim/cluster/masters/planner";
+import { planMasterCommand } from "../../sim/cluster/masters/procedure-queue";
 
 diskSpaceOf.provide(diskUsageOf);
 diskMonitor.provide(monitorDisk);
@@ -81,3 +83,4 @@ settingsChecker.provide({ isFlag, checkCommandLine });
 componentHelp.provide(helpOf);
 tuningParser.provide(parseTuning);
 manifestGenerator.provide(manifestsFor);
+masterPlanner.provide(planMasterCommand);

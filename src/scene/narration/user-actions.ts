@@ -29,6 +29,8 @@ export interface UserActionValues {
   fault: Pick<FaultCommand, "fault" | "target" | "on">;
   "add-worker": object;
   "remove-worker": OfHost;
+  "add-master": object;
+  "remove-master": OfHost;
   traffic: { readonly rate: number };
   "trace-request": { readonly url: string };
   "send-request": OfHost & { readonly service: string };

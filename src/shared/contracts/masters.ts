@@ -14,7 +14,7 @@ export type MasterOperation = "add" | "remove";
  * - Add: `create-machine`, `upload-certs`, `create-token`, `join`, `update-load-balancer`. A failure is rolled back
  *   with the steps of a removal.
  * - Remove: `drain`, `list-members`, `remove-member`, `update-load-balancer`, `reset`, `delete-machine`,
- *   `delete-node`. An unreachable master is neither drained nor reset. A failure is rolled back with `uncordon`.
+ *   `delete-node`. A failed master is neither drained nor reset. A failure is rolled back with `uncordon`.
  */
 export type MasterStep =
   | "create-machine"
@@ -49,7 +49,7 @@ export interface MasterStepFact {
 export interface MasterProcedureFact {
   readonly operation: MasterOperation;
   readonly host: string;
-  /** `cancelled`: it never started, because a procedure ahead of it in the queue failed. */
+  /** `cancelled`: it never started, because it depended on an earlier procedure that failed. */
   readonly status: "done" | "failed" | "cancelled";
   /** The step that made the procedure fail. */
   readonly failure: MasterStepFact | undefined;

@@ -60,10 +60,10 @@ export class TerminalManager {
     this.#lines = Math.max(this.#lines, number);
   }
 
-  /** True if the user is waiting for a command to finish. */
+  /** True if the user is waiting for a command or a master procedure to finish. */
   isAwaited(cluster: Cluster): boolean {
     for (const id of this.#awaited) if (cluster.machines.terminals.state(id) === "running") return true;
-    return false;
+    return cluster.masterProcedures.length > 0;
   }
 
   /** True if a command needs the paused cluster to advance. */

@@ -8,6 +8,7 @@ export function userActionOf(command: Command): UserAction {
     case "power-off":
     case "power-on":
     case "remove-worker":
+    case "remove-master":
       return { key: command.type, values: { host: command.host } };
     case "start-component":
     case "stop-component":
@@ -32,7 +33,8 @@ export function userActionOf(command: Command): UserAction {
     case "fault":
       return { key: "fault", values: { fault: command.fault, target: command.target, on: command.on } };
     case "add-worker":
-      return { key: "add-worker", values: {} };
+    case "add-master":
+      return { key: command.type, values: {} };
     case "set-traffic":
       return { key: "traffic", values: { rate: command.requestsPerSecond } };
     case "send-request":

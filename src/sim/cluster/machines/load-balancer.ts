@@ -17,6 +17,12 @@ export interface Backend {
   readonly ip: string;
 }
 
+export interface LoadBalancerConfig {
+  backends: readonly Backend[];
+  /** Set by the program. Applies a change of `backends`, and keeps the connections to those that remain. */
+  reload?: () => void;
+}
+
 /** The load balancer's state, for views. */
 export interface LoadBalancerView {
   readonly backends: readonly {
@@ -31,6 +37,7 @@ interface BackendState extends Backend {
   /** True if the backend accepts connections, regardless of its health. */
   reachable: boolean;
   streak: number;
+  removed?: true;
   readonly connections: Set<Connection>;
 }
 
@@ -44,15 +51,9 @@ const CHECK: ApiRequest = { method: "GET", path: "/readyz", query: {}, headers: 
  * If none is healthy, reachable backends are used (a second `backend` with `option tcp-check`), because API servers
  * without etcd can still serve from their caches.
  */
-export function loadBalancerProgram(port: number, backends: readonly Backend[]): Program {
+export function loadBalancerProgram(port: number, config: LoadBalancerConfig): Program {
   return function* loadBalancer(process) {
-    const states = backends.map<BackendState>((b) => ({
-      ...b,
-      healthy: true,
-      reachable: true,
-      streak: 0,
-      connections: new Set(),
-    }));
+    let states: readonly BackendState[] = [];
     process.view = {
       get backends() {
         return states.map((s) => ({ name: s.name, healthy: s.healthy, connections: s.connections.size }));
@@ -82,7 +83,22 @@ export function loadBalancerProgram(port: number, backends: readonly Backend[]):
       for (const c of s.connections) c.abort();
       s.connections.clear();
     };
-    for (const s of states) process.spawn(`check ${s.name}`, check(process, s, port, onCheck));
+    const add = ({ name, ip }: Backend): BackendState => {
+      const s: BackendState = { name, ip, healthy: true, reachable: true, streak: 0, connections: new Set() };
+      process.spawn(`check ${name}`, check(process, s, port, onCheck));
+      return s;
+    };
+    config.reload = () => {
+      if (!process.alive) return;
+      const before = states;
+      states = config.backends.map((b) => before.find((s) => s.ip === b.ip) ?? add(b));
+      for (const s of before) {
+        if (states.includes(s)) continue;
+        s.removed = true;
+        for (const c of s.connections) c.abort();
+      }
+    };
+    config.reload();
     for (;;) yield 3600 * SECOND;
   };
 }
@@ -110,6 +126,7 @@ function* check(
   for (;;) {
     const connection = channel.get();
     const response = yield* connection.call(CHECK, { timeout: CHECK_INTERVAL, quiet: true });
+    if (backend.removed) return channel.close();
     const up = response.ok && (response.value as ApiResponse).status === 200;
     onCheck(backend, up, connection.state === "open");
     // Reconnect to find out whether an unresponsive backend is still reachable.

@@ -19,7 +19,7 @@ import { settingsChecker, withSettingsCheck } from "../settings/startup";
 import { componentPrograms } from "../components/components";
 import { MAX_WORKERS } from "../config";
 import { COMPONENT_IMAGES } from "../bootstrap/images";
-import { loadBalancerProgram } from "./load-balancer";
+import { loadBalancerProgram, type LoadBalancerConfig } from "./load-balancer";
 import {
   KUBE_PROXY_MANIFEST,
   MANIFEST_DIRECTORY,
@@ -68,7 +68,9 @@ export class Machines {
   /** Undefined on-premises. */
   readonly cloud: Cloud | undefined;
   readonly #workstation: Host;
-  readonly masters: readonly Host[];
+  /** Includes masters that are still joining. Replaced when a machine is created or deleted. */
+  masters: readonly Host[];
+  readonly loadBalancer: LoadBalancerConfig;
   /** The configured machines of each role, in order. */
   readonly #specs: Readonly<Record<MachineSpec["role"], readonly MachineSpec[]>>;
   readonly #zones = new Map<string, string>();
@@ -98,15 +100,16 @@ export class Machines {
     this.masters = Array.from({ length: config.masters }, (_, i) =>
       addMachine(kernel, "master", i + 1, this.#specs.master[i]),
     );
+    this.loadBalancer = { backends: this.masters };
     const install = (host: Host, name: string, program: Parameters<Host["addUnit"]>[0]["program"]): void =>
       host.addUnit({ name, program, restartDelay: OTHER_RESTART });
-    install(outside.loadBalancer, "haproxy", loadBalancerProgram(ADDRESSES.apiPort, this.masters));
+    install(outside.loadBalancer, "haproxy", loadBalancerProgram(ADDRESSES.apiPort, this.loadBalancer));
     install(outside.workstation, "kubectl", this.workstation.program);
     install(outside.users, "users", this.users.program);
     if (this.cloud !== undefined) install(outside.cloud, "cloud", this.cloud.program);
     for (const h of Object.values(outside)) h.powerOn();
     outside.workstation.packetRules = this.#serviceRouteViaMaster();
-    for (const [i, host] of this.masters.entries()) this.#installMaster(host, i + 1);
+    for (const [i, host] of this.masters.entries()) this.installMaster(host, i + 1, this.#specs.master[i]);
     for (let i = 0; i < config.workers; i++) this.addWorker();
   }
 
@@ -172,7 +175,7 @@ export class Machines {
     });
   }
 
-  #installMaster(host: Host, i: number): void {
+  installMaster(host: Host, i: number, spec?: MachineSpec): void {
     const { cloud } = this.config;
     this.#writeManifests(host, this.manifestsOf(host));
     const apiServer = { ip: host.ip, port: ADDRESSES.apiPort };
@@ -183,7 +186,7 @@ export class Machines {
         cloudControllerManagerProgram({ ...apiServer, cloudIp: ADDRESSES.cloud }),
       );
     const taints = [{ key: "node-role.kubernetes.io/control-plane", effect: "NoSchedule" }];
-    this.#installNode(host, i, { apiServer, taints }, this.#specs.master[i - 1]);
+    this.#installNode(host, i, { apiServer, taints }, spec);
   }
 
   #writeManifests(host: Host, manifests: Manifests): void {

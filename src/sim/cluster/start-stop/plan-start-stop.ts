@@ -33,6 +33,7 @@ export function planStartStop(cluster: Cluster, { type, host: name, component }:
     }
     if (!host.powered) return err(`${name} has no power`);
     if (host.frozen) return err(`${name} is frozen`);
+    if (cluster.masterProcedures[0]?.host === name) return err(`${name} is being added or removed`);
     return supervisor === "systemd"
       ? planUnit(host, component, starts)
       : planStaticPod(cluster, host, component, starts);

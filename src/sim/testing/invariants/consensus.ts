@@ -1,5 +1,6 @@
 import type { Cluster } from "../../cluster/cluster";
 import { memberOf } from "../../cluster/components/member-of";
+import type { Fact } from "../../kernel/trace";
 import type { Report, Watcher } from "./watcher";
 
 /** One leader a term; what was committed stays committed, with the same term, on every member; revisions only grow. */
@@ -29,19 +30,24 @@ export class Consensus implements Watcher {
     for (const host of this.#cluster.kernel.network.hosts.values()) {
       const member = host.kind === "master" ? memberOf(host) : undefined;
       if (member === undefined) continue;
-      if (member.role === "leader") {
-        const known = this.#leaders.get(member.term);
-        if (known !== undefined && known !== host.name) {
-          this.#report("one Raft leader a term", `${known} and ${host.name} both lead term ${member.term}`);
-        }
-        this.#leaders.set(member.term, host.name);
-      }
+      if (member.role === "leader") this.#leader(host.name, member.term);
       const key = `${host.name}/${host.processes.get("etcd")?.pid ?? 0}`;
       const from = this.#checkedUpTo.get(key) ?? 0;
       for (let i = from + 1; i <= member.commit; i++) this.#entry(host.name, i, member.termAt(i));
       this.#checkedUpTo.set(key, Math.max(from, member.commit));
     }
     this.#revisions();
+  }
+
+  /** Also sees a leader that lasts for less than the time between two checks. */
+  happened({ kind, host, data }: Fact): void {
+    if (kind === "raft-leader") this.#leader(host, data.term);
+  }
+
+  #leader(host: string, term: number): void {
+    const known = this.#leaders.get(term) ?? host;
+    if (known !== host) this.#report("one Raft leader a term", `${known} and ${host} both lead term ${term}`);
+    this.#leaders.set(term, host);
   }
 
   #entry(host: string, index: number, term: number | undefined): void {

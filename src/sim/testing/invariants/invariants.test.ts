@@ -3,6 +3,7 @@ import type { Pod } from "../../api/types";
 import { Future } from "../../kernel/future";
 import { SECOND } from "../../kernel/time";
 import { ClusterHarness } from "../cluster-harness";
+import { sendWriteProbe } from "./acknowledged-writes";
 import { Invariants } from "./invariants";
 
 /** Lets time pass under the eyes of the invariants. */
@@ -31,6 +32,8 @@ describe("Invariants", () => {
     const invariants = new Invariants(world.cluster);
     world.scale("web", 5);
     watch(world, invariants, 20);
+    sendWriteProbe(world.cluster);
+    watch(world, invariants, 1);
     blackout(world, invariants);
     expect(invariants.violations).toEqual([]);
   });
@@ -50,8 +53,11 @@ describe("Invariants", () => {
     const invariants = new Invariants(world.cluster);
     world.scale("web", 5);
     watch(world, invariants, 20);
+    sendWriteProbe(world.cluster);
+    watch(world, invariants, 1);
     blackout(world, invariants);
     expect(broken(invariants)).toContain("no committed entry is lost");
+    expect(broken(invariants)).toContain("no acknowledged write is lost");
   });
 
   it("catch a pod that is bound a second time", () => {

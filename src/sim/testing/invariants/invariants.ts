@@ -1,5 +1,6 @@
 import { firstPart } from "../../../shared/text/path";
 import type { Cluster } from "../../cluster/cluster";
+import { AcknowledgedWrites } from "./acknowledged-writes";
 import { Budgets } from "./budgets";
 import { Consensus } from "./consensus";
 import { Course } from "./course";
@@ -36,9 +37,16 @@ export class Invariants {
     this.#startedOver = cluster.recorded.resetCount;
     const report = (invariant: string, evidence: string): void =>
       void this.violations.push({ invariant, at: cluster.kernel.now, evidence });
-    this.#watchers = [Consensus, PlacementInvariants, Course, Rollouts, Budgets, OrderedSets, Running].map(
-      (Kind) => new Kind(cluster, report, this.#ledger),
-    );
+    this.#watchers = [
+      Consensus,
+      AcknowledgedWrites,
+      PlacementInvariants,
+      Course,
+      Rollouts,
+      Budgets,
+      OrderedSets,
+      Running,
+    ].map((Kind) => new Kind(cluster, report, this.#ledger));
   }
 
   check(): void {

@@ -27,6 +27,7 @@ import { CONFLICT } from "../../scheduler/volumes/volume-plan";
 import { listOf } from "../invariants/list-of";
 import { machinesOf, runningLines } from "./actions";
 import { waysBack } from "./faults";
+import { repairMasters } from "./masters";
 import { ASTRAY, BAD_IMAGE, GOOD_IMAGES, MAIN, SETTINGS } from "./workloads";
 
 /** So many workers are enough for all that swarms declare. */
@@ -50,7 +51,8 @@ export function endFaults(cluster: Cluster): void {
   if (back.some(({ fault }) => FAULT_DEFINITIONS[fault].needsKubeletRestart))
     for (const { name: host } of machinesOf(cluster))
       cluster.apply({ type: "crash-process", host, process: "kubelet" });
-  while (machinesOf(cluster).length < cluster.config.masters + WORKERS) cluster.apply({ type: "add-worker" });
+  while (machinesOf(cluster).length < cluster.machines.masters.length + WORKERS)
+    cluster.apply({ type: "add-worker" });
 }
 
 /** Does what an operator would do about it, unless that is under way. @returns whether there was anything to do */
@@ -58,6 +60,7 @@ export function repair(cluster: Cluster): boolean {
   // Some ways back need a cluster that works.
   for (const { fault, target } of cluster.kernel.faults.active)
     cluster.apply({ type: "fault", fault, target, on: false });
+  const changesMasters = repairMasters(cluster);
   const starts = missingStarts(cluster);
   for (const command of starts) cluster.apply(command);
   const crowdedOut = [...cluster.recorded.pods.values()].filter((pod) =>
@@ -67,7 +70,7 @@ export function repair(cluster: Cluster): boolean {
   if (crowdedOut.some((pod) => controllerOf(pod)?.kind !== "DaemonSet"))
     cluster.apply({ type: "add-worker" });
   const lines = [...nodeRepairs(cluster), ...workloadRepairs(cluster), ...podRepairs(cluster)];
-  if (lines.length === 0) return starts.length > 0;
+  if (lines.length === 0) return changesMasters || starts.length > 0;
   const id = `repair-${cluster.history.entries.length}`;
   cluster.apply({ type: "shell", id, session: "repair", line: lines.join("\n"), width: WIDTH });
   return true;

@@ -34,5 +34,8 @@ export const SEEDS_WITHOUT_TRACES: readonly number[] = [
   3180076077,
 ];
 
+/** Seeds run without `masters.ts`, for the same reason. */
+export const SEEDS_WITH_FIXED_MASTERS: readonly number[] = [...SEEDS_WITHOUT_TRACES, 6001];
+
 /** Regression seeds, included in every test run. Add a seed after fixing a bug that it found. */
-export const KNOWN_SEEDS: readonly number[] = [...SEEDS_WITHOUT_TRACES, 6001];
+export const KNOWN_SEEDS: readonly number[] = [...SEEDS_WITH_FIXED_MASTERS];

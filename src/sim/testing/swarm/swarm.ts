@@ -8,14 +8,17 @@ import { listOf } from "../invariants/list-of";
 import { performRandomAction } from "./actions";
 import { injectFault } from "./faults";
 import { healthViolations, unrest } from "./health";
+import { MasterChurn } from "./masters";
 import { endFaults, repair } from "./repairs";
-import { PLAIN_SEEDS, SEEDS_WITHOUT_STOPS, SEEDS_WITHOUT_TRACES } from "./seeds";
+import { PLAIN_SEEDS, SEEDS_WITH_FIXED_MASTERS, SEEDS_WITHOUT_STOPS, SEEDS_WITHOUT_TRACES } from "./seeds";
 import { startOrStopRandomly } from "./start-stop";
 import { traceRandomRequest } from "./requests";
 
 /** Virtual time of random faults, and the time in which everything must be well again after they ended. */
 const FAULTS = 90 * SECOND;
 const CONVERGENCE = 1200 * SECOND;
+/** Runs that change masters spread their actions over this many times as long, so that procedures can complete. */
+const CHURN_STRETCH = 3;
 /** How often promises are checked amid the faults, and later. */
 const LOOK = 20 * MS;
 const GLANCE = 500 * MS;
@@ -63,17 +66,22 @@ export function swarm(seed: number): SwarmRun {
   const stopsPpm = SEEDS_WITHOUT_STOPS.includes(seed) ? 0 : 80_000;
   const traces = new Rng(seed, "traces");
   const tracesPpm = SEEDS_WITHOUT_TRACES.includes(seed) ? 0 : 300_000;
+  const masters = new Rng(seed, "masters");
+  const changesMasters = !SEEDS_WITH_FIXED_MASTERS.includes(seed) && masters.below(3) > 0;
+  const churn = changesMasters ? new MasterChurn(masters) : undefined;
+  const stretch = changesMasters ? CHURN_STRETCH : 1;
   let next = 0;
   return executeRun(config, (cluster) => {
     const { now } = cluster.kernel;
+    churn?.act(cluster);
     if (now >= next) {
       if (traces.chance(tracesPpm)) traceRandomRequest(cluster, traces);
       if (faults.chance(faultsPpm)) injectFault(cluster, faults);
       else if (stops.chance(stopsPpm)) startOrStopRandomly(cluster, stops);
       else performRandomAction(cluster, rng);
-      next = now + rng.between(100, 3500) * MS;
+      next = now + rng.between(100, 3500) * MS * stretch;
     }
-    return now < cluster.openedAt + FAULTS;
+    return now < cluster.openedAt + FAULTS * stretch;
   });
 }
 
@@ -120,7 +128,10 @@ function recover(cluster: Cluster, pass: (time: Micros) => boolean): string[] {
   for (;;) {
     for (let time = 0; time < REPAIR_EVERY; time += GLANCE) if (!pass(GLANCE)) return [];
     const lasting = cluster.kernel.faults.active.map(({ fault, target }) => `${fault} ${target} lasts`);
-    const left = [...lasting, ...healthViolations(cluster)];
+    const procedures = cluster.masterProcedures.map(
+      ({ operation, host }) => `${operation} ${host} has not ended`,
+    );
+    const left = [...lasting, ...procedures, ...healthViolations(cluster)];
     if (cluster.kernel.now > end || (!repair(cluster) && left.length === 0)) return left;
   }
 }
