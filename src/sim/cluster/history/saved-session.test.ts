@@ -4,7 +4,8 @@ import { expect, it } from "vitest";
 import type { Command, HistoryEntry } from "../commands";
 import { DEFAULT_CONFIG } from "../config";
 import { readSession } from "./read-session";
-import { VERSION, writeSession, type SavedBranch, type SavedSession } from "./saved-session";
+import { isUncomparable, VERSION, writeSession, type SavedBranch, type SavedSession } from "./saved-session";
+import { ENGINE } from "./engine";
 
 const command: fc.Arbitrary<Command> = fc.oneof(
   fc.record({ type: fc.constant("power-off" as const), host: fc.string() }),
@@ -100,4 +101,17 @@ it("rejects a session that is too long to replay", () => {
   const line = { name: "", time: 9e15, engine: "", entries: [], checkpoints: [] };
   const read = readSession(writeSession({ config: DEFAULT_CONFIG, lines: [line], current: 0 }));
   expect(read).toEqual({ ok: false, error: "line 1: a session lasts thirty days at most" });
+});
+
+it.each([
+  ["older", "etcdctl member remove 2", true],
+  ["older", "ssh master-1 rm -rf /var/lib/etcd/member", true],
+  ["older", "etcdctl member list", false],
+  [ENGINE, "etcdctl member remove 2", false],
+])("warns of another build's maintenance after the last checkpoint (%#)", (engine, line, warns) => {
+  const entries: HistoryEntry[] = [
+    { at: 2, command: { type: "shell", id: "1", session: "1", line, width: 80 } },
+  ];
+  const checkpoints = [{ at: 1, hash: "0", seen: "0" }];
+  expect(isUncomparable({ version: 3, config: DEFAULT_CONFIG, engine, entries, checkpoints })).toBe(warns);
 });

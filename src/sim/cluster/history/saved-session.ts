@@ -109,6 +109,10 @@ export function sessionOf(history: History, time: number): SavedSession {
   return { config, current: 0, lines: [{ name: "", time, engine, entries, checkpoints }] };
 }
 
-/** True if another build recorded the history, with no checkpoint that could reveal a divergence here. */
-export const isUncomparable = ({ engine, checkpoints }: History): boolean =>
-  engine !== ENGINE && checkpoints.every(({ seen }) => seen === undefined);
+/** Typed commands that change etcd's members or data, or a control plane's files. Checkpoints cover none of these. */
+const MAINTENANCE = /member +(?:add|remove|promote)|lib\/etcd|etcd\.yaml|kubeadm +(?:join|reset|upgrade)/;
+
+/** True if another build recorded the history, and its checkpoints might not reveal a divergence here. */
+export const isUncomparable = ({ engine, checkpoints, entries }: History): boolean =>
+  engine !== ENGINE &&
+  (checkpoints.every(({ seen }) => seen === undefined) || MAINTENANCE.test(JSON.stringify(entries)));
