@@ -8,9 +8,13 @@ const PACKAGES = ["kubernetes-server=1.34.3", "kubernetes-node=1.34.3", "etcd=3.
 const PREFIX = path.resolve(".cache/real");
 
 /** Returns the directory of the real binaries: `named`, or else one installed with micromamba. */
-export function findBinaries(named: string | undefined, more: readonly string[] = []): string {
+export function findBinaries(
+  named: string | undefined,
+  more: readonly string[] = [],
+  needed: readonly string[] = NEEDED,
+): string {
   const lackingIn = (folder: string): string[] =>
-    [...NEEDED, ...more].filter((name) => !existsSync(path.join(folder, name)));
+    [...needed, ...more].filter((name) => !existsSync(path.join(folder, name)));
   const folder = path.resolve(named ?? path.join(PREFIX, "bin"));
   if (named === undefined && lackingIn(folder).length > 0) {
     const args = ["create", "-y", "-p", PREFIX, "--override-channels", "-c", "conda-forge", ...PACKAGES];

@@ -34,7 +34,7 @@ for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => p
 const tried = new Set<number>();
 
 /** Picks a port below the ephemeral range, so no outgoing connection takes it before it is used. */
-async function freePort(): Promise<number> {
+export async function freePort(): Promise<number> {
   const port = randomInt(20_000, 32_000);
   if (tried.has(port)) return freePort();
   tried.add(port);

@@ -11,8 +11,10 @@ import { recordRequests } from "./requests/record";
 import { writeRecord } from "./stories/record";
 import { STORY_NAMES, suitesOf } from "./stories/suites";
 import { recordRealRuns, readRealRuns } from "./stories/real-runs";
+import { recordMembership } from "./membership/record";
+import { MEMBERSHIP_STORIES } from "./membership/stories";
 
-const ALL = [...STORY_NAMES, "requests"];
+const ALL = [...STORY_NAMES, ...Object.keys(MEMBERSHIP_STORIES), "requests"];
 const USAGE = `usage: npm run real -- [--programs FOLDER] [--clusters N] [--from-takes] [node [--compare]] [NAME…]
 names: ${ALL.join(" ")}
 names after "node": ${NODE_STORY_NAMES.join(" ")}`;
@@ -40,8 +42,11 @@ function chooseNames(given: readonly string[], all: readonly string[]): readonly
 
 async function recordControlPlane(names: readonly string[], values: Options): Promise<void> {
   const runs = [1, 2, 3];
-  const stories = names.filter((name) => name !== "requests");
-  if (!values["from-takes"])
+  const stories = names.filter((name) => STORY_NAMES.includes(name));
+  for (const name of names)
+    if (name in MEMBERSHIP_STORIES && !values["from-takes"])
+      await recordMembership(findBinaries(values.programs, [], ["etcd", "etcdctl"]), name);
+  if (!values["from-takes"] && stories.length > 0)
     await recordRealRuns(
       findBinaries(values.programs),
       suitesOf(stories),

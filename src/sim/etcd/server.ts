@@ -31,7 +31,7 @@ export function etcd(options: EtcdOptions): Program {
     server.member.log.expelled();
     // Let the response to the removal request go out first. The other members already ignore this one.
     yield 1;
-    process.exit(1, "Error");
+    process.exit(0, "Completed");
   };
 }
 

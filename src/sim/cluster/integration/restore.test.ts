@@ -166,13 +166,13 @@ describe("etcd restore", () => {
     expect(harness.invariants.violations).toEqual([]);
   });
 
-  it("a member that lost its data fails with a raft log error", () => {
+  it("a member that lost its data refuses to bootstrap again", () => {
     const harness = new TerminalHarness(3);
     harness.must("ssh master-3 'mv /etc/kubernetes/manifests/etcd.yaml .; sleep 30; rm -rf /var/lib/etcd'");
     harness.must("ssh master-3 mv etcd.yaml /etc/kubernetes/manifests/");
     const log = (): string => harness.run("ssh master-3 cat /var/log/pods/kube-system_etcd-*/etcd/*.log");
     harness.wait(60);
-    expect(log()).toContain("Was the raft log corrupted, truncated, or lost?");
+    expect(log()).toContain("member 3 has already been bootstrapped");
     expect(harness.invariants.violations).toEqual([]);
   });
 });
