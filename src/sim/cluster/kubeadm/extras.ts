@@ -24,7 +24,8 @@ const nameOf = (flag: string): string => flag.replace(/=.*/, "");
 export function withExtras(pod: Pod, configuration: unknown): Pod {
   const part = at(configuration, own(CONFIG_PATHS, pod.metadata?.name ?? "") ?? "none");
   const [container] = pod.spec?.containers ?? [];
-  if (!isRecord(part) || container === undefined) return pod;
+  // An empty section would only reorder the flags.
+  if (!isRecord(part) || Object.keys(part).length === 0 || container === undefined) return pod;
   const flags = flagsOf(part["extraArgs"]);
   const [program = "", ...defaults] = container.command ?? [];
   const kept = defaults.filter((flag) => !flags.some((extra) => nameOf(extra) === nameOf(flag)));

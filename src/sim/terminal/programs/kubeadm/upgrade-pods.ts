@@ -45,12 +45,7 @@ export const tagIn = (text: string | undefined, image: string): string | undefin
 export function newManifest(io: ShellIo, component: string, { target, configuration }: Upgrade): string {
   const old = io.files.read(manifestPath(component)) ?? "";
   if (configuration === undefined) return old.replace(/(k8s\.io\/kube-[\w-]+):\S+/, `$1:${target}`);
-  // An empty section would only reorder its component's flags.
-  const sections = Object.entries(configuration).filter(([, section]) => !deepEqual(section, {}));
-  const pods = manifestGenerator.get()(io.process.host, {
-    ...Object.fromEntries(sections),
-    kubernetesVersion: target,
-  });
+  const pods = manifestGenerator.get()(io.process.host, { ...configuration, kubernetesVersion: target });
   // These flags matter only at a member's first start, so they are no reason to restart it.
   const keepMembers = (generated: string): string =>
     INITIAL_CLUSTER.exec(old)?.[0].replaceAll(/^ *-/gm, /^ *-/.exec(generated)?.[0] ?? "") ?? generated;
