@@ -67,10 +67,21 @@ describe("kubeadm upgrade with three masters", () => {
     expect(on("master-3", `${INSTALL} && kubeadm upgrade node`).code).toBe(0);
     expect(proxy()).toContain("kube-proxy:v1.36.4");
   });
+
+  it("finds nothing to change on a master that joins afterwards", () => {
+    world.do({ type: "add-master" });
+    world.until("the master has joined", () => world.cluster.masterProcedures.length === 0);
+    expect(on("master-4", "kubeadm upgrade diff v1.36.4")).toMatchObject({ code: 0, screen: "" });
+  });
 });
 
 describe("kubeadm upgrade with one master", () => {
   const { world, on, configure } = setUp(1);
+
+  it("diffs against the cluster's version unless another is given", () => {
+    expect(on("master-1", "kubeadm upgrade diff")).toMatchObject({ code: 0, screen: "" });
+    expect(on("master-1", "kubeadm upgrade diff v1.36.4").screen).toMatch(/^\+.*kube-apiserver:v1.36.4$/m);
+  });
 
   it("restores the old manifests if a component does not start", () => {
     configure("scheduler", "no-such-flag", "1");

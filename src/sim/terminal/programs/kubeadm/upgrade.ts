@@ -157,12 +157,15 @@ function* upgradeAddons(io: ShellIo, target: string): Task<number> {
   return 0;
 }
 
+const configuredVersion = (io: ShellIo, configuration: object | undefined): string =>
+  textIn(configuration, "kubernetesVersion") || versionOf(io.process);
+
 /** Prints the changes that an upgrade would make to the manifests. */
 export function* diffUpgrade(io: ShellIo): Task<number> {
   const flags = goFlags(io.args, `${FLAGS} context-lines,c= rootfs= ${KLOG_FLAGS}`);
-  const target = (flags.rest[0] ?? versionOf(io.process)).replace(/^v?/, "v");
   const configuration = yield* readClusterConfiguration(io);
   if (!configuration.ok) return io.complain(configuration.error);
+  const target = (flags.rest[0] ?? configuredVersion(io, configuration.value)).replace(/^v?/, "v");
   for (const name of CONTROL_PLANE.filter((component) => io.files.isFile(manifestPath(component)))) {
     const stdin = newManifest(io, name, { target, configuration: configuration.value, flags });
     yield* io.run(["diff", "-u", manifestPath(name), "-"], { stdin });
@@ -211,7 +214,7 @@ export function* upgradeNode(io: ShellIo): Task<number> {
     );
   const configuration = yield* readClusterConfiguration(io);
   if (!configuration.ok) return io.complain(configuration.error);
-  const target = textIn(configuration.value, "kubernetesVersion") || versionOf(io.process);
+  const target = configuredVersion(io, configuration.value);
   if (!/^v\d+\.\d+\.\d+$/.test(target)) return io.complain(`couldn't parse Kubernetes version "${target}"`);
   const runs = (phase: string): boolean => (flags.rest[1] ?? phase) === phase;
   const isMaster = io.files.isFile(manifestPath("kube-apiserver"));
