@@ -1,5 +1,5 @@
 import { PORTS } from "../api/ports";
-import { ERR_COMPACTED, ERR_DEADLINE, NO_END, prefixEnd } from "./client/wire";
+import { ERR_COMPACTED, ERR_DEADLINE, ERR_LEADER_CHANGED, NO_END, prefixEnd } from "./client/wire";
 import type { Result } from "../../shared/result";
 import { err, ok } from "../../shared/result";
 import {
@@ -240,7 +240,12 @@ export class EtcdClient {
   }
 
   *memberList(options: EtcdCallOptions = {}, serializable = false): Reply<MembersResponse> {
-    return yield* this.#call<MembersResponse>({ method: "memberList", serializable }, options);
+    for (let tries = 0; ; tries++) {
+      const result = yield* this.#call<MembersResponse>({ method: "memberList", serializable }, options);
+      if (result.ok || tries === RETRIES || result.error.message !== ERR_LEADER_CHANGED.message)
+        return result;
+      yield RETRY_PAUSE;
+    }
   }
 
   /** The server assigns the id, and the member later publishes its name; only `ip` and `learner` are used. */

@@ -60,3 +60,12 @@ it("accepts only one of several concurrent learners", () => {
   expect(calls.filter(({ value }) => value?.ok)).toHaveLength(1);
   expect(group.view(1)?.members).toHaveLength(4);
 });
+
+it("lists the members right after the leader was removed", () => {
+  const group = new TestGroup({ members: 3 });
+  group.run(8 * SECOND);
+  const leader = group.elect();
+  const client = group.connect((leader % 3) + 1);
+  group.do(client.memberRemove(leader));
+  expect(group.do(client.memberList())).toMatchObject({ value: { members: { length: 2 } } });
+});
