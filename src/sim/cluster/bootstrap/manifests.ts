@@ -25,6 +25,8 @@ export interface MasterPlan {
   readonly network: ClusterNetwork;
   /** All masters. */
   readonly masters: readonly { readonly name: string; readonly ip: string }[];
+  /** An etcd member without data joins the others instead of founding a cluster. */
+  readonly joinsEtcd?: boolean;
 }
 
 interface Component {
@@ -119,6 +121,7 @@ export function controlPlane(master: MasterPlan): readonly Component[] {
         `--data-dir=${DATA_DIRECTORY}`,
         `--initial-advertise-peer-urls=https://${ip}:2380`,
         `--initial-cluster=${initialCluster(masters)}`,
+        ...(master.joinsEtcd === true ? ["--initial-cluster-state=existing"] : []),
         `--key-file=${ETCD_PKI}/server.key`,
         `--listen-client-urls=https://127.0.0.1:2379,https://${ip}:2379`,
         "--listen-metrics-urls=http://127.0.0.1:2381",

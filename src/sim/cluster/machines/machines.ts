@@ -49,6 +49,7 @@ import { Workstation } from "./workstation";
 import { provisionNode } from "./node-disk";
 import { provisionWorkstation, addHostsEntry } from "./workstation-disk";
 import { world } from "../../world";
+import { sameItems } from "../../api/deep-equal";
 
 /** systemd's restart delay for the kubelet (kubelet.service: RestartSec=10). */
 const KUBELET_RESTART = 10 * SECOND;
@@ -73,6 +74,7 @@ export class Machines {
   readonly loadBalancer: LoadBalancerConfig;
   /** The configured machines of each role, in order. */
   readonly #specs: Readonly<Record<MachineSpec["role"], readonly MachineSpec[]>>;
+  readonly #founders: readonly Host[];
   readonly #zones = new Map<string, string>();
   /** The initial state, if the cluster is a twin. */
   readonly restored: RestoredTwin | undefined;
@@ -101,6 +103,7 @@ export class Machines {
       addMachine(kernel, "master", i + 1, this.#specs.master[i]),
     );
     this.loadBalancer = { backends: this.masters };
+    this.#founders = [...this.masters];
     const install = (host: Host, name: string, program: Parameters<Host["addUnit"]>[0]["program"]): void =>
       host.addUnit({ name, program, restartDelay: OTHER_RESTART });
     install(outside.loadBalancer, "haproxy", loadBalancerProgram(ADDRESSES.apiPort, this.loadBalancer));
@@ -172,6 +175,7 @@ export class Machines {
       cloud: this.config.cloud && this.restored === undefined,
       network: this.#network,
       masters: this.masters,
+      joinsEtcd: !sameItems(this.masters, this.#founders),
     });
   }
 
