@@ -1,10 +1,9 @@
 /** Makes the data folder of a member of a new cluster from a snapshot of another, as etcdutl does. */
 import type { Disk } from "../kernel/disk";
 import type { Task } from "../kernel/task";
-import { bootstrapEntries } from "../raft/membership";
 import type { Snapshot } from "../raft/types";
 import type { KeyValue, MemberInfo } from "./records";
-import { founder, type StateImage } from "./state-machine";
+import type { StateImage } from "./state-machine";
 import type { StoreImage } from "./store";
 import { dataFiles, Wal, type WalIdentity } from "./wal";
 
@@ -38,15 +37,15 @@ export function provisionDataDir(disk: Disk, image: StateImage, plan: RestorePla
 
 /** Writes the log. @returns the snapshot that goes with it */
 function begin(disk: Disk, image: StateImage, { dataDir, owner, members, bump }: RestorePlan): Snapshot {
-  const entries = bootstrapEntries(members.map(founder));
   const data: StateImage = {
     store: bump === 0 ? image.store : bumped(image.store, bump),
     lessor: image.lessor,
     members,
   };
   const voters = members.map((m) => m.id);
-  new Wal(disk, dataDir, owner).bootstrap(entries);
-  return { index: entries.length, term: 1, membership: { voters, learners: [] }, data };
+  // The log starts after the snapshot. Otherwise a new member would replay it from index 1, and miss the restored keys.
+  new Wal(disk, dataDir, owner).bootstrap([], members.length);
+  return { index: members.length, term: 1, membership: { voters, learners: [] }, data };
 }
 
 /** Models etcd: v3_snapshot.go (modifyLatestRevision): whoever watches from an older revision has to read anew. */

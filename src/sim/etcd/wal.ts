@@ -79,9 +79,9 @@ export class Wal {
   }
 
   /** Writes the beginning of a new group's log. A snapshot without a log is of no use any more. */
-  bootstrap(entries: readonly Entry[]): void {
+  bootstrap(entries: readonly Entry[], commit: number = entries.length): void {
     this.#disk.unlink(this.#names.snapshot);
-    this.#append({ term: 1, vote: 0, commit: entries.length }, entries, false);
+    this.#append({ term: 1, vote: 0, commit }, entries, false);
   }
 
   /** The last entry that any process has applied from this log. */

@@ -205,6 +205,22 @@ it("gives a new id to an etcd member that is removed and added again", () => {
   expect(admin.run(`${ETCDCTL} endpoint health 2>&1 | grep -c "is healthy"`)).toBe("3");
 });
 
+it("sends the restored keys to an etcd member that joins after a restore", () => {
+  const admin = new Admin();
+  const peer = "https://10.0.0.11:2380";
+  const identity = `--name master-1 --initial-cluster master-1=${peer} --initial-advertise-peer-urls ${peer}`;
+  const tls = "--cacert etcd/ca.crt --cert etcd/server.crt --key etcd/server.key";
+  admin.run("kubectl create configmap kept");
+  admin.ssh(`etcdctl snapshot save /tmp/s ${tls}; mv ${MANIFESTS}/etcd.yaml /tmp; sleep 30`);
+  admin.ssh(`rm -rf /var/lib/etcd; etcdutl snapshot restore /tmp/s --data-dir /var/lib/etcd ${identity}`);
+  admin.ssh(`mv /tmp/etcd.yaml ${MANIFESTS}`);
+  admin.restart();
+  admin.world.do({ type: "add-master" });
+  admin.world.until("the master has joined", () => admin.world.cluster.masterProcedures.length === 0);
+  const key = "/registry/configmaps/default/kept";
+  expect(admin.ssh(`etcdctl get ${key} --keys-only ${tls}`, 2)).toBe(key);
+});
+
 describe("etcd --force-new-cluster", () => {
   const memberCount = (admin: Admin): string => admin.run(`${ETCDCTL} member list | grep -c 2380`);
 
