@@ -42,7 +42,8 @@ export const simulated: Translations["simulated"] = {
   topics: {
     "Was jede Komponente kann": [
       `etcd: Raft mit Pre-Vote, Check-Quorum, Snapshots und Read-Index; Revisionen, Transaktionen, Watches, Leases,
-        Compaction; dauerhaft erst nach fsync; Snapshots, die auf den Festplatten der Master wiederhergestellt werden.`,
+        Compaction; dauerhaft erst nach fsync; Snapshots, die auf den Festplatten der Master wiederhergestellt werden;
+        Learner und die strengen Prüfungen beim Ändern der Mitglieder.`,
       `kube-apiserver: Authentifizierung, Autorisierung mit RBAC und für Nodes, Priority and Fairness, Admission mit
         den Pod Security Standards, Standardwerte, Validierung, Konflikte, Watches ab einer Revision, geordnetes
         Löschen, Finalizer, Owner References.`,
@@ -106,8 +107,8 @@ export const simulated: Translations["simulated"] = {
         unbekannt abgelehnt.`,
       `Mitglieder von etcd haben kleine Zahlen als IDs. etcd macht alle 2000 Einträge einen Snapshot statt alle 10
         000, um den Speicher der Seite zu schonen.`,
-      `Ein Mitglied von etcd, das mit leerem Ordner startet, fragt die anderen nicht, ob es schon eines von ihnen war;
-        eines, das mit anderem Namen oder anderer Adresse wiederhergestellt wurde, zeigt diese weiter.`,
+      "Ein etcd-Mitglied, das mit anderem Namen oder anderer Adresse wiederhergestellt wurde, zeigt diese weiter.",
+      "etcdctl member update fehlt. Gründungsmitglieder gelten stets als gestartet; ein Ausfall wird sofort bemerkt.",
       `etcdctl stellt Snapshots noch wieder her, wie bis Version 3.5. etcdctl zeigt Werte als JSON.`,
     ],
     "Images und ihr Ersatz": [
@@ -206,14 +207,23 @@ export const simulated: Translations["simulated"] = {
         Seiten von uns.`,
     ],
     "Maschinen und kubeadm": [
-      `kubeadm reset, init und join machen aus leeren Maschinen einen neuen Cluster: einen Master und Worker. Er hat
+      `kubeadm reset, init und join machen aus leeren Maschinen einen neuen Cluster. Er hat
         die Zertifizierungsstelle des alten, Services ab 10.96.0.0 und von Anfang an ein Netz für Pods. Aus einer
         Konfigurationsdatei liest init die Subnetze, die Version, die Adressen, zusätzliche Flags, Variablen und
         Volumes sowie die Konfiguration der Kubelets; seine Phase certs liest certSANs. Kubelets beantragen ein
         Serverzertifikat nur mit serverTLSBootstrap, antworten auch ohne es und erneuern es nicht. Das für die API
         beantragt kubeadm join, und sie erneuern es; die Bindings dafür kommen mit dem ersten Token. Ein Cluster
         behält seine Zertifizierungsstelle, was auch in ihre Dateien geschrieben wird.`,
-      `Auf Maschinen hat apt Kubernetes bis zur nächsten Minor-Version; jede verhält sich wie 1.36. Server wie nginx,
+      `Master können beitreten und ausscheiden, außer in einem Zwilling. Ein Cluster hat einen bis sieben. Die Knöpfe
+        führen die Befehle eines Administrators aus, erstellen oder löschen die Maschine und passen den Load Balancer
+        an.`,
+      `Nicht simuliert: kubeadm join phase, join --config, ein externes etcd und der Umbau eines Workers zum Master oder
+        zurück. Das Secret kubeadm-certs ist mit einem Ersatz für AES-GCM verschlüsselt.`,
+      `Jede Version von Kubernetes verhält sich wie 1.36. kubeadm upgrade prüft Zustand und Versionsabstand, erzeugt
+        die Manifeste aus kubeadm-config neu, erneuert Zertifikate und aktualisiert die Add-ons nach dem letzten
+        Master. etcd und CoreDNS behalten ihre Version, und ein unverändertes etcd startet nicht neu. Ohne
+        kubeadm-config ändern sich in den Manifesten nur die Image-Tags.`,
+      `Auf Maschinen hat apt Kubernetes bis zur nächsten Minor-Version. Server wie nginx,
         vsftpd und cri-dockerd laufen und halten ihren Port, lesen aber keine Konfiguration; Apache liest seinen Port.
         Geänderte Units gelten auch ohne daemon-reload. Eigene Dienste laufen als root, ohne Reihenfolge, und starten
         neu, sooft sie auch scheitern; Timer gibt es nicht.`,

@@ -26,7 +26,8 @@ const overview: Sections = {
 const topics: Sections = {
   "What each component does": [
     `etcd: Raft with pre-vote, check-quorum, snapshots and read-index; revisions, transactions, watches, leases,
-      compaction; durable only after fsync; snapshots that are restored on the masters’ own disks.`,
+      compaction; durable only after fsync; snapshots that are restored on the masters’ own disks; learners and
+      the strict checks of membership changes.`,
     `kube-apiserver: authentication, RBAC and node authorization, priority and fairness, admission with the Pod
       Security Standards, defaults, validation, conflicts, watches from a revision, graceful deletion, finalizers,
       owner references.`,
@@ -85,8 +86,8 @@ const topics: Sections = {
       refused as unknown.`,
     `Members of etcd have small numbers as ids. etcd takes a snapshot every 2000 entries instead of 10 000, to spare
       the memory of the page.`,
-    `A member of etcd that starts with an empty folder does not ask the others whether it has been one of them; one
-      restored with another name or address keeps showing that.`,
+    "An etcd member that is restored with another name or address keeps showing it.",
+    "etcdctl member update is missing. Founding members always count as started, and a lost peer is noticed at once.",
     "etcdctl still restores snapshots, as it did until 3.5. etcdctl shows values as JSON.",
   ],
   "Images and stand-ins": [
@@ -180,14 +181,22 @@ const topics: Sections = {
     "The workstation’s browser runs no scripts and shows no pictures. So programs have plain pages of our own.",
   ],
   "Machines and kubeadm": [
-    `kubeadm reset, init and join make a new cluster of blank machines: one master, and workers. It has the
+    `kubeadm reset, init and join make a new cluster of blank machines. It has the
       authority of the old one, Services at 10.96.0.0, and a network for pods from the start. Of a configuration
       file, init reads the subnets, the version, the addresses, extra flags, variables and volumes, and the
       kubelets’ configuration; its phase certs reads certSANs. Kubelets ask for a server certificate only with
       serverTLSBootstrap, answer without it too, and do not renew it. kubeadm join asks for the one for the API, and
       they renew that; the bindings for this come with the first token. A cluster keeps its authority, whatever is
       written over its files.`,
-    `On machines apt has Kubernetes up to the next minor version; each behaves as 1.36 does. Servers such as nginx,
+    `Masters can join and leave, except in a twin. A cluster has one to seven. The buttons run an administrator’s
+      commands, and also create or delete the machine and update the load balancer.`,
+    `Not simulated: kubeadm join phase, join --config, an external etcd, and turning a worker into a master or back.
+      The Secret kubeadm-certs is encrypted with a stand-in for AES-GCM.`,
+    `Every version of Kubernetes behaves as 1.36. kubeadm upgrade checks health and version skew, regenerates the
+      manifests from kubeadm-config, renews certificates, and upgrades the add-ons after the last master. etcd and
+      CoreDNS keep their versions, and an unchanged etcd is not restarted. Without kubeadm-config, only the image tags
+      in the manifests change.`,
+    `On machines apt has Kubernetes up to the next minor version. Servers such as nginx,
       vsftpd and cri-dockerd run and hold their port, but read no configuration; Apache reads its port. A changed
       unit counts even without daemon-reload. Your own services run as root, in no order, and start again however
       often they fail; there are no timers.`,
