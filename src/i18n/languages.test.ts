@@ -80,6 +80,11 @@ const LANGUAGES: Readonly<Record<string, Translations>> = {
 };
 
 const ONE: Values<CaptionMessages> = {
+  operation: "add",
+  step: "join",
+  isRollback: false,
+  outcome: "done",
+  state: "learner",
   component: "etcd",
   effect: "works",
   impact: "outage",
@@ -145,6 +150,11 @@ const ONE: Values<CaptionMessages> = {
 };
 const SEVERAL: Values<CaptionMessages> = {
   ...ONE,
+  operation: "remove",
+  step: "uncordon",
+  isRollback: true,
+  outcome: "failed",
+  state: "removed",
   effect: "standby",
   impact: "failover",
   starts: false,

@@ -41,6 +41,10 @@ import { workloadViews } from "./views/workload-views";
 import { SystemActivity } from "./narration/system-activity";
 import { isInSystemNamespace } from "../shared/kubernetes/system-namespace";
 import { withClusterHealth, withDeleter } from "./narration/caption-context";
+import { MasterEffects } from "./narration/master-captions";
+import { MembershipCaptions } from "./narration/membership";
+import type { Sentence } from "./captions/sentence";
+import { maintenanceView } from "./views/master-view";
 
 const MAX_CAPTIONS = 300;
 /** Number of recent facts whose position in the story is retained. */
@@ -97,6 +101,8 @@ export class SceneBuilder {
   #unsentCaptions: CaptionView[] = [];
   readonly #narrator = new Narrator();
   readonly #aftermath = new FaultEffectTracker();
+  readonly #masterEffects = new MasterEffects();
+  readonly #membership = new MembershipCaptions();
   readonly #endings: ConvergenceCaptions;
   #beat: CaptionView | null = null;
   #beatChanged = false;
@@ -108,8 +114,8 @@ export class SceneBuilder {
   readonly #traffic: TrafficCaptions;
   readonly #startStop: StartStopCaptions;
   #lastFact = 0;
-  /** Number of blocked connections captioned so far. */
-  #blockedCount = 0;
+  /** Number of captions without a fact so far, which keeps their ids distinct. */
+  #factlessCount = 0;
   #messageCursor: number;
 
   /** @param places pod slots to carry over from the previous scene */
@@ -142,6 +148,7 @@ export class SceneBuilder {
     const { trace } = this.#cluster.kernel;
     if (trace.lastFact !== this.#lastFact || this.#endings.hasPending || this.#traffic.hasPending)
       this.#processFacts();
+    this.#pollMembership();
     return this.#narrator.hasPending;
   }
 
@@ -241,7 +248,7 @@ export class SceneBuilder {
     const { recorded } = this.#cluster;
     recorded.refresh();
     this.poll();
-    if (this.#startStop.isActive) this.#pollHealth();
+    if (this.#startStop.isActive || this.#membership.hasChanged) this.#pollHealth();
     const pods = this.#pods.build();
     const hosts = this.#hosts.build();
     const links = linkViews(this.#cluster.kernel.network);
@@ -311,8 +318,19 @@ export class SceneBuilder {
     const sentence = this.#firewall?.onBlocked(message);
     if (sentence === undefined) return;
     const cause = this.#captionByFact.get(message.story) ?? 0;
-    const id = this.#lastFact + 0.5 + (this.#blockedCount++ % 1000) / 4096;
-    this.#emit([{ id, at: message.sent, cause, ...sentence } as CaptionView]);
+    this.#emitWithoutFact(sentence, message.sent, cause);
+  }
+
+  #pollMembership(): void {
+    for (const sentence of this.#membership.poll(this.#cluster)) {
+      this.#pollHealth();
+      this.#emitWithoutFact(sentence, this.#cluster.kernel.now, 0);
+    }
+  }
+
+  #emitWithoutFact(sentence: Sentence, at: number, cause: number): void {
+    const id = this.#lastFact + 0.5 + (this.#factlessCount++ % 1000) / 4096;
+    this.#emit([{ id, at, cause, ...sentence } as CaptionView]);
   }
 
   /** Builds the cluster-wide views, reusing unchanged ones. */
@@ -320,7 +338,10 @@ export class SceneBuilder {
     const { hosts, workloads, pods } = this.#tables;
     const cluster = this.#cluster;
     const before = this.#overview;
-    const health = healthView(this.#health, hosts.values(), workloads.values(), pods.values());
+    const health = {
+      ...healthView(this.#health, hosts.values(), workloads.values(), pods.values()),
+      ...maintenanceView(cluster, hosts.values()),
+    };
     const checklist = cluster.config.empty && lazyChecklist.get()(cluster, health, hosts, pods);
     const traffic = trafficView(cluster);
     const cloud = cloudView(cluster);
@@ -355,7 +376,8 @@ export class SceneBuilder {
       this.#volumes.observe(f);
       const base = rejectionCaption(trace, f) ?? withToleration(captionOf(f), this.#cluster.recorded);
       const installedAt = this.#startStop.isInstalling ? Infinity : this.#cluster.openedAt;
-      const classified = this.#system.classify(f, this.#startStop.revise(f, base), installedAt);
+      const revised = this.#masterEffects.revise(f, this.#startStop.revise(f, base));
+      const classified = this.#system.classify(f, revised, installedAt);
       const filtered = this.#traffic.filterServiceCaption(withClusterHealth(classified, this.#health));
       const caption =
         filtered &&

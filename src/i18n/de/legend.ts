@@ -40,6 +40,9 @@ export const legend: LegendMessages = {
     slot: "Ein leerer Platz: Dieser Teil ist nicht gestartet. Start oder ▶ startet ihn.",
     starting: "Dieser Teil ist gestartet, läuft aber noch nicht",
     stopped: "Dieser Teil ist gestoppt",
+    learner: "Ein neues etcd-Mitglied. Es kopiert das Log und zählt erst nach der Beförderung zum Quorum.",
+    version:
+      "Die Version von kubelet oder API-Server, solange es verschiedene gibt. Die neueste ist gefüllt.",
     log: "Einträge im Log von etcd. Gefüllt: von der Mehrheit bestätigt. Gestrichelt: noch nicht.",
     lease:
       "Die Lease des Nodes, die sein kubelet erneuert. Gold: Sie ist überfällig, oder Pods werden bald geräumt.",

@@ -46,6 +46,9 @@ export const problems: ProblemMessages = {
   "node-not-ready": ({ host }) => `${host} ist NotReady`,
   "node-not-registered": ({ host }) => `${host} hat kein Node-Objekt`,
   "node-condition": ({ host, condition }) => `${host} meldet ${condition}`,
+  "master-joining": ({ host }) => `${host} tritt der Control Plane bei`,
+  "master-leaving": ({ host }) => `${host} wird entfernt`,
+  "etcd-learner": ({ host }) => `etcd auf ${host} ist noch Learner`,
   "node-starting": ({ host }) => `${host} startet`,
   "link-cut": ({ host, other, others }) =>
     `${host} ist von ${others === 1 ? other : `${others} Hosts`} getrennt`,

@@ -1,5 +1,6 @@
 /** German messages for the stage and ledger. */
 import type { Translations } from "../text";
+import { majorityOf } from "../../shared/kubernetes/quorum";
 import { plural } from "./plural";
 
 const ROLES: Readonly<Record<string, string>> = {
@@ -11,7 +12,7 @@ const ROLES: Readonly<Record<string, string>> = {
 
 export const stage: Pick<
   Translations["text"],
-  "volume" | "stage" | "placement" | "pocket" | "pod" | "ledger"
+  "volume" | "stage" | "placement" | "pocket" | "pod" | "ledger" | "masters"
 > = {
   volume: {
     title: "Volumes",
@@ -97,6 +98,23 @@ export const stage: Pick<
     centre: "Alles zeigen",
   },
 
+  masters: {
+    add: "Einen Master hinzufügen",
+    remove: "Diesen Master entfernen",
+    replace: "Diesen Master ersetzen",
+    removeNamed: (host: string) => `${host} entfernen`,
+    replaceNamed: (host: string) => `${host} ersetzen`,
+    last: "Ein Cluster braucht mindestens einen Master.",
+    atLimit: (max: number) => `Kubarium simuliert höchstens ${max} Master.`,
+    inTwin: "Die Master eines importierten Clusters sind fest.",
+    busy: "Dieser Master wird gerade hinzugefügt oder entfernt.",
+    operations: { add: "tritt bei", remove: "tritt aus" },
+    learner: "Learner",
+    copied: (percent: number) => `Learner mit ${percent} % des Logs`,
+    quorum: (members: number) =>
+      `etcd: ${plural(members, "Mitglied", "Mitglieder")}, ${majorityOf(members)} nötig`,
+  },
+
   placement: {
     toggle: "CPU- und Speicher-Requests",
     cpu: "CPU",
@@ -123,7 +141,7 @@ export const stage: Pick<
       follower: "etcd folgt",
       candidate: "kandidiert",
       "pre-candidate": "kandidiert",
-      learner: "etcd lernt",
+      learner: "etcd-Learner",
     },
     noEtcd: "etcd gestoppt",
     leads: (parts) => `führt: ${parts}`,

@@ -10,6 +10,7 @@ import { faultCaptions } from "./faults";
 import { plural } from "./plural";
 import { startStopCaptions, TAINTS } from "./start-stop";
 import { views } from "./views";
+import { masterCaptions } from "./masters";
 
 /** One by its name, several by their number. */
 const these = (pods: readonly string[]): string =>
@@ -94,6 +95,7 @@ const ofFault = ({ fault, target }: CaptionMessages["fault-began"], phase: "bega
 
 const captionMessages: StoryMessages["tellings"] = {
   ...startStopCaptions,
+  ...masterCaptions,
   "you-cut-power": ({ host }) => `Du hast den Stecker von ${host} gezogen.`,
   "you-gave-power": ({ host }) => `Du hast ${host} wieder Strom gegeben.`,
   "you-killed-process": ({ host, process }) => `Du hast ${process} auf ${host} beendet.`,

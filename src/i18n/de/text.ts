@@ -199,7 +199,7 @@ export const text: Translations["text"] = {
   help: {
     title: "Hilfe",
     keys: "Tasten",
-    selectNode: "Eine Maschine auswählen, gezählt ab master-1",
+    selectNode: "Eine Maschine auswählen, gezählt ab dem ersten Master",
     stepEvent: "Ein Ereignis weiter",
     presenting: "Während du präsentierst",
     nextBeat: "Nächstes Ereignis",

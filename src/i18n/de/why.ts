@@ -64,6 +64,10 @@ const reasons: WhyMessages["reasons"] = {
   "component-missing": ({ component }) => MISSING[component],
   "no-quorum": ({ alive, members }) =>
     `Keine Mehrheit in etcd (${alive} von ${members}): Nichts kann geschrieben und kaum etwas gelesen werden.`,
+  "master-joining": ({ host }) => `${host} tritt der Control Plane bei. kubeadm startet die Komponenten.`,
+  "master-leaving": ({ host }) => `${host} wird aus dem Cluster entfernt.`,
+  "etcd-learner": ({ percent }) =>
+    `etcd ist hier ein Learner mit ${percent} % des Logs. Bis zur Beförderung hat er keine Stimme.`,
   "etcd-starting": () => "etcd startet gerade.",
   "no-space": () =>
     "etcd ist voll (NOSPACE): Nichts Neues wird gespeichert. Es helfen compact, defrag und alarm disarm.",
@@ -280,6 +284,7 @@ export const why: WhyMessages = {
   beginnings: {
     "you-stopped": (values) => `du ${instanceName(values)} gestoppt hast`,
     "you-cut-power": ({ host }) => `du den Stecker von ${host} gezogen hast`,
+    "you-removed-master": ({ host }) => `du ${host} entfernt hast`,
     "you-removed-worker": ({ host }) => `du ${host} aufgegeben hast`,
     "power-lost": ({ host }) => `${host} keinen Strom mehr hatte`,
     "cut-off": ({ host }) => `${host} abgeschnitten wurde`,

@@ -38,6 +38,9 @@ export const legend = {
     slot: "An empty slot: this part is not started. Start or ▶ starts it.",
     starting: "This part is started, but does not run yet",
     stopped: "This part has stopped",
+    learner:
+      "A new etcd member. It copies the log, and does not count towards the quorum until it is promoted.",
+    version: "The version of a kubelet or API server, shown while versions differ. The newest is filled.",
     log: "Entries in etcd's log. Filled: a majority has confirmed it. Dashed: not yet.",
     lease: "The node's lease, which its kubelet renews. Gold: it is late, or pods will be evicted.",
     rules: "The node's network rules. Requests to a Service pass them; kube-proxy only writes them.",

@@ -46,6 +46,9 @@ export const problems: ProblemMessages = {
   "node-not-ready": ({ host }) => `${host} is NotReady`,
   "node-not-registered": ({ host }) => `${host} has no Node object`,
   "node-condition": ({ host, condition }) => `${host} reports ${condition}`,
+  "master-joining": ({ host }) => `${host} is joining the control plane`,
+  "master-leaving": ({ host }) => `${host} is being removed`,
+  "etcd-learner": ({ host }) => `etcd on ${host} is still a learner`,
   "node-starting": ({ host }) => `${host} is starting`,
   "link-cut": ({ host, other, others }) =>
     `${host} is cut off from ${others === 1 ? other : `${others} hosts`}`,

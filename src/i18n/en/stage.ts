@@ -1,5 +1,6 @@
 /** English messages for the stage and ledger. */
 import type { PodWord } from "../../scene/model/pods";
+import { majorityOf } from "../../shared/kubernetes/quorum";
 import { plural } from "./plural";
 
 export const stage = {
@@ -86,6 +87,22 @@ export const stage = {
     centre: "Show all",
   },
 
+  masters: {
+    add: "Add a master",
+    remove: "Remove this master",
+    replace: "Replace this master",
+    removeNamed: (host: string) => `Remove ${host}`,
+    replaceNamed: (host: string) => `Replace ${host}`,
+    last: "A cluster needs at least one master.",
+    atLimit: (max: number) => `Kubarium simulates at most ${max} masters.`,
+    inTwin: "The masters of an imported cluster cannot be changed.",
+    busy: "This master is already being added or removed.",
+    operations: { add: "joining", remove: "leaving" },
+    learner: "learner",
+    copied: (percent: number) => `learner with ${percent} % of the log`,
+    quorum: (members: number) => `etcd: ${plural(members, "member")}, ${majorityOf(members)} needed`,
+  },
+
   placement: {
     toggle: "CPU and memory requests",
     cpu: "CPU",
@@ -114,7 +131,7 @@ export const stage = {
       follower: "etcd follows",
       candidate: "seeks votes",
       "pre-candidate": "seeks votes",
-      learner: "etcd learns",
+      learner: "etcd learner",
     },
     noEtcd: "etcd stopped",
     leads: (parts: string) => `leads: ${parts}`,

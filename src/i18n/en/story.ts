@@ -9,6 +9,7 @@ import { faultCaptions } from "./fault-captions";
 import { plural } from "./plural";
 import { startStopCaptions, TAINTS } from "./start-stop";
 import { views } from "./views";
+import { masterCaptions } from "./masters";
 
 export type CaptionLines = string | readonly [sentence: string, more: string];
 
@@ -102,6 +103,7 @@ const ofFault = ({ fault, target }: CaptionMessages["fault-began"], phase: "bega
 
 const captionMessages: StoryMessages["tellings"] = {
   ...startStopCaptions,
+  ...masterCaptions,
   "you-cut-power": ({ host }) => `You pulled the plug of ${host}.`,
   "you-gave-power": ({ host }) => `You gave ${host} its power back.`,
   "you-killed-process": ({ host, process }) => `You killed ${process} on ${host}.`,

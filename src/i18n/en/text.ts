@@ -199,7 +199,7 @@ export const text = {
   help: {
     title: "Help",
     keys: "Keys",
-    selectNode: "Select a machine, counted from master-1",
+    selectNode: "Select a machine, counted from the first master",
     stepEvent: "Step by one event",
     presenting: "While you present",
     nextBeat: "Next event",

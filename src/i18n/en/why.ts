@@ -92,6 +92,10 @@ const reasons: WhyMessages["reasons"] = {
   "component-missing": ({ component }) => MISSING[component],
   "no-quorum": ({ alive, members }) =>
     `etcd has no majority (${alive} of ${members}): nobody can write anything. Most reads fail, too.`,
+  "master-joining": ({ host }) => `${host} is joining the control plane. kubeadm starts its components.`,
+  "master-leaving": ({ host }) => `${host} is being removed from the cluster.`,
+  "etcd-learner": ({ percent }) =>
+    `This machine’s etcd is a learner with ${percent} % of the log. It has no vote until it is promoted.`,
   "etcd-starting": () => "etcd is starting.",
   "no-space": () =>
     "etcd is full (NOSPACE): nothing new is saved. Compact it, defragment it and disarm the alarm.",
@@ -261,6 +265,7 @@ const reasons: WhyMessages["reasons"] = {
 const beginnings: WhyMessages["beginnings"] = {
   "you-stopped": (values) => `you stopped ${instanceName(values)}`,
   "you-cut-power": ({ host }) => `you pulled the plug of ${host}`,
+  "you-removed-master": ({ host }) => `you removed ${host}`,
   "you-removed-worker": ({ host }) => `you removed ${host}`,
   "power-lost": ({ host }) => `${host} lost its power`,
   "cut-off": ({ host }) => `${host} was cut off`,

@@ -81,8 +81,13 @@ function replicationAtQuorum(
   members: readonly Member[],
   voters: number,
 ): EntryView["copies"] {
+  const isVoter = (host: string): boolean =>
+    !members.some(([{ name }, live]) => name === host && live?.role === "learner");
   const quorum = new Map(
-    [...round.storedAt].toSorted((a, b) => a[1] - b[1]).slice(0, Math.floor(voters / 2) + 1),
+    [...round.storedAt]
+      .filter(([host]) => isVoter(host))
+      .toSorted((a, b) => a[1] - b[1])
+      .slice(0, Math.floor(voters / 2) + 1),
   );
   const time = Math.max(...quorum.values());
   return members.map(([{ name }]) => {

@@ -1,4 +1,5 @@
 import type { FaultName } from "../../shared/contracts/faults";
+import type { MasterProcedure } from "../../shared/contracts/masters";
 
 export interface FaultView {
   readonly fault: FaultName;
@@ -10,6 +11,10 @@ export interface HealthView {
   readonly etcdUp: number;
   /** Number of voting etcd members. */
   readonly etcdTotal: number;
+  /** Masters that are being added or removed, in order; absent if there are none. */
+  readonly masterProcedures?: readonly MasterProcedure[];
+  /** The versions of the kubelets and API servers, oldest first; absent while they are all the same. */
+  readonly versions?: readonly string[];
   /** Write availability: `ok`, or the missing prerequisite (leader, quorum, API server or space). */
   readonly writes: "ok" | "electing" | "no-quorum" | "no-api" | "no-space";
   /** Active faults, oldest first; absent if there are none. */

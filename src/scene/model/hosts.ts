@@ -1,7 +1,8 @@
 import type { TimerView } from "./timers";
 import type { FaultName } from "../../shared/contracts/faults";
+import type { MasterOperation } from "../../shared/contracts/masters";
 
-export type ProcessRole = "leading" | "standby" | "active" | "follower" | "candidate" | "none";
+export type ProcessRole = "leading" | "standby" | "active" | "follower" | "candidate" | "learner" | "none";
 
 export type ProcessDetail =
   | { readonly key: "api"; readonly watches: number; readonly revision: number }
@@ -63,6 +64,12 @@ export interface HostView {
   readonly processes: readonly ProcessView[];
   /** Only on masters. */
   readonly etcd?: EtcdView;
+  /** Set while etcd lists this master as a learner, with the share of the log that it has copied. */
+  readonly learner?: { readonly percent: number };
+  /** Set while this master is being added or removed. Rolling back an addition counts as a removal. */
+  readonly operation?: MasterOperation;
+  /** The version of the running API server; absent in a twin. */
+  readonly apiServerVersion?: string;
   /** The Node object's view; absent while there is no Node object of this name. */
   readonly node?: NodeView;
   /** Disk latency multiplier; absent at normal speed. */
@@ -89,6 +96,8 @@ export interface NodeView {
   /** When the Ready condition last changed. */
   readonly since: number;
   readonly schedulable: boolean;
+  /** The version that the kubelet reports. */
+  readonly version?: string;
   readonly taints: readonly string[];
   /** A worker's taints and labels without the built-in ones; absent if there are none. */
   readonly chips?: readonly NodeChip[];

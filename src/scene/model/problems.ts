@@ -44,6 +44,10 @@ export interface ProblemValues {
   "node-not-registered": OnHost;
   "node-condition": OnHost & Readonly<{ condition: NodeCondition }>;
   "node-starting": OnHost;
+  "master-joining": OnHost;
+  "master-leaving": OnHost;
+  /** A learner that no running procedure will promote. */
+  "etcd-learner": OnHost;
   /** `others` is the number of hosts that it cannot reach, and `other` the first of them. */
   "link-cut": OnHost & Readonly<{ other: string; others: number }>;
   "component-down": OnHost & Named;

@@ -123,6 +123,10 @@ const BEAT_CONDITIONS: { readonly [K in BeatKey]: BeatCondition<K> } = {
   "you-added-worker": (_, { hosts }) =>
     [...hosts.values()].some((host) => host.kind === "worker" && host.node?.word !== "Ready"),
   "you-removed-worker": ({ host }, { hosts }) => !hosts.has(host),
+  "master-step": always,
+  "master-step-failed": always,
+  "master-procedure": always,
+  "etcd-membership": ({ members }, { health }) => members === health.etcdTotal,
   "you-slowed-disk": ({ host }, { hosts }) => hosts.has(host),
   "you-set-traffic": ({ rate }, { traffic }) => traffic.requestsPerSecond === rate,
   "no-answer": always,

@@ -19,6 +19,8 @@ type StoryOnlyKey =
   | "you-typed"
   | "you-sent"
   | "you-did"
+  | "you-added-master"
+  | "you-removed-master"
   | "processes-run"
   | "leases-lost"
   | "backend-back"
@@ -46,6 +48,8 @@ const host = (values: { readonly host: string }): string => values.host;
 const name = (values: { readonly name: string }): string => values.name;
 const fault = (values: Values<"fault-began">): string => `${values.fault} ${values.target}`;
 const instance = (values: ComponentInstance): string => `${values.host}/${values.component}`;
+const masterStep = (values: Values<"master-step">): string =>
+  `${values.operation} ${values.host} ${values.step}`;
 const always = (): string => "";
 
 const BEATS: DedupKeys = {
@@ -60,6 +64,10 @@ const BEATS: DedupKeys = {
   "first-user-served": ({ through = "node" }) => through,
   "you-added-worker": always,
   "you-removed-worker": host,
+  "master-step": masterStep,
+  "master-step-failed": masterStep,
+  "master-procedure": (values) => `${values.operation} ${values.host}`,
+  "etcd-membership": (values) => `${values.host} ${values.state}`,
   "you-slowed-disk": ({ host: at, factor }) => `${at} ${factor}`,
   "you-set-traffic": ({ rate }) => `${rate}`,
   "no-answer": always,

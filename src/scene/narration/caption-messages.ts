@@ -2,6 +2,7 @@ import type { FaultName } from "../../shared/contracts/faults";
 import type { UserAction } from "./user-actions";
 import type { StartStopMessages } from "../start-stop/types";
 import type { Convergence } from "../gap/types";
+import type { MasterOperation, MasterProcedureFact, MasterStepFact } from "../../shared/contracts/masters";
 
 /** One host, by name. */
 interface OfHost {
@@ -59,11 +60,28 @@ interface PodBatch extends OfPods {
   readonly all?: number;
 }
 
+/** `in-sync` is a learner that has enough of the log to be promoted. */
+export type MemberState = "learner" | "in-sync" | "voter" | "removed";
+
+export interface MasterMessages {
+  "you-added-master": object;
+  "you-removed-master": OfHost;
+  "master-step": Omit<MasterStepFact, "status">;
+  "master-step-failed": Omit<MasterStepFact, "status">;
+  "master-procedure": OfHost & {
+    readonly operation: MasterOperation;
+    readonly outcome: MasterProcedureFact["status"];
+    readonly error: string;
+  };
+  /** `members` counts the voters after the change. */
+  "etcd-membership": OfHost & { readonly state: MemberState; readonly members: number };
+}
+
 /**
  * The values of every caption, by key. The page supplies the text. List values grow when simultaneous events are
  * merged.
  */
-export interface CaptionMessages extends StartStopMessages {
+export interface CaptionMessages extends StartStopMessages, MasterMessages {
   // User actions.
   "you-cut-power": OfHost;
   "you-gave-power": OfHost;

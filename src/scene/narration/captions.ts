@@ -9,6 +9,7 @@ import { makeSentence, type Sentence } from "../captions/sentence";
 import { shortPodName } from "../pod-name";
 import { requestAction } from "./request-action";
 import type { CaptionView } from "../model/captions";
+import { masterStepSentence } from "./master-captions";
 
 /** Returns the caption for a fact, or undefined if it needs none. */
 export function captionOf(fact: Fact): CaptionView | undefined {
@@ -43,6 +44,16 @@ function sentenceOf(fact: Fact): Sentence | undefined {
     case "etcd-restored": {
       const { revision } = fact.data;
       return makeSentence("etcd-restored", { host, revision }, 2, [`${host}/etcd`]);
+    }
+    case "master-step":
+      return masterStepSentence(fact.data);
+    case "master-procedure": {
+      const { operation, status: outcome, failure } = fact.data;
+      // A cancellation is no beat, so that the failure that caused it stays on the stage.
+      const weight = outcome === "cancelled" ? 0 : 2;
+      return makeSentence(fact.kind, { host, operation, outcome, error: failure?.error ?? "" }, weight, [
+        host,
+      ]);
     }
     case "settings-unsimulated":
       return makeSentence(fact.kind, { host, ...fact.data }, 2, [`${host}/${fact.data.process}`, host]);
@@ -89,6 +100,10 @@ function commandSentence(c: Command): Sentence | undefined {
       return makeSentence("you-added-worker", {}, 2, []);
     case "remove-worker":
       return makeSentence("you-removed-worker", { host: c.host }, 2, [c.host]);
+    case "add-master":
+      return makeSentence("you-added-master", {}, 0, []);
+    case "remove-master":
+      return makeSentence("you-removed-master", { host: c.host }, 0, [c.host]);
     case "slow-disk":
       return makeSentence("you-slowed-disk", { host: c.host, factor: c.factor }, 1, [c.host]);
     case "set-link":

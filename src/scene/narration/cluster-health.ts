@@ -96,7 +96,7 @@ export function healthChangeCaptions(before: ClusterHealth, now: ClusterHealth):
   const captions: Sentence[] = [];
   const { together: alive } = now;
   // With all members down, the member count is known only from the previous state.
-  const members = Math.max(before.members, now.members);
+  const members = now.members || before.members;
   const all = (process: string): string[] => now.masters.map((host) => `${host}/${process}`);
   if (hasQuorum(before) && !hasQuorum({ ...now, members }))
     captions.push(makeSentence("quorum-lost", { alive, members }, 2, all("etcd")));

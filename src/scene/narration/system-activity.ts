@@ -24,6 +24,8 @@ export class SystemActivity {
   #isTargeted = false;
   /** True if the last command was a Start or Stop, whose writes to kube-system have their own caption. */
   #followsStartStop = false;
+  /** True while a master is added or removed, whose steps have their own captions, too. */
+  #isChangingMasters = false;
   /** Names of system workloads that have had a ready pod. Tracked only in a cluster that began empty. */
   readonly #everAvailable: Set<string> | undefined;
 
@@ -42,6 +44,7 @@ export class SystemActivity {
   /** Call for every fact, in order. @returns its caption, marked as `background` if it is routine */
   classify(fact: Fact, caption: CaptionView | undefined, openedAt: number): CaptionView | undefined {
     if (fact.kind === "command") this.#followsStartStop = "component" in fact.data;
+    if (fact.kind === "master-step") this.#isChangingMasters = fact.data.status === "started";
     // Terminal lines and requests may be reads, so they count only through their writes.
     if (fact.kind === "command" && !("id" in fact.data))
       this.#isTargeted = fact.data.type === "crash-container" && isInSystemNamespace(fact.data);
@@ -53,7 +56,7 @@ export class SystemActivity {
       const isIncidental =
         resource === "pods" && caption?.key !== "pods-deleted" && caption?.key !== "pods-created";
       if (fact.at >= openedAt && !fact.data.user.startsWith("system:") && !isIncidental)
-        this.#isTargeted = isSystem && !this.#followsStartStop;
+        this.#isTargeted = isSystem && !this.#followsStartStop && !this.#isChangingMasters;
       if (isSystem && WORKLOAD_RESOURCES.has(resource))
         // The resource determines the type of the object's status.
         this.#updateAvailability(name, fact.data.next as Counted | undefined);

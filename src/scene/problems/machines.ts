@@ -19,6 +19,11 @@ export function addMachineProblems(input: ProblemInput, found: ProblemCollector)
     if (host.kind !== "master" && host.kind !== "worker") continue;
     const values = { host: host.id };
     const subject: ProblemSubject = { kind: "host", id: host.id };
+    if (host.operation) {
+      const key = host.operation === "add" ? "master-joining" : "master-leaving";
+      found.add({ key, values, severity: "progress", subject });
+      if (host.powered) continue;
+    } else if (host.learner) found.actual.push({ key: "etcd-learner", values, severity: "warning", subject });
     const reported = nodeProblemsOf(input, host);
     found.reported.push(...reported);
     if (!host.powered) {

@@ -34,6 +34,7 @@ function effectOf(command: Command): Fault["effect"] {
   if (
     type === "power-off" ||
     type === "stop-component" ||
+    type === "remove-master" ||
     type === "remove-worker" ||
     (type === "cut" && command.b === "*")
   )

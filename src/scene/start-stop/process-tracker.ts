@@ -17,13 +17,18 @@ export class ProcessTracker {
   /** The host of each component's latest leader. */
   readonly #leaders = new Map<string, string>();
   readonly #cluster: Cluster;
-  /** Voters at etcd's latest election. A restore from a snapshot can leave fewer than there are masters. */
+  /**
+   * Voters at etcd's latest election, plus the masters added or removed since.
+   * A restore from a snapshot can leave fewer than there are masters.
+   */
   #members: number;
+  /** An election during a procedure may already count its change. */
+  #membersBeforeChange = 0;
 
   /** Undoes the retained facts to find the state before the oldest. */
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
-    this.#members = cluster.config.masters;
+    this.#members = cluster.machines.masters.length;
     const { network, trace } = cluster.kernel;
     for (const host of network.hosts.values())
       for (const process of host.processes.keys()) {
@@ -41,6 +46,10 @@ export class ProcessTracker {
       for (const ids of [this.#running, this.starting])
         for (const id of ids) if (id.startsWith(`${host}/`)) ids.delete(id);
     if (kind === "raft-leader") this.#members = data.members;
+    if (kind === "master-procedure" && data.status === "done")
+      this.#members = this.#membersBeforeChange + (data.operation === "add" ? 1 : -1);
+    if (kind === "master-step" && (data.step === "create-machine" || data.step === "list-members"))
+      this.#membersBeforeChange = this.#members;
     if (kind === "leader" && data.leading) this.#leaders.set(process, host);
     if ((kind !== "process-start" && kind !== "process-exit") || !isComponent(process)) return;
     const id = `${host}/${process}`;

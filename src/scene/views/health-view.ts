@@ -36,7 +36,7 @@ export function healthView(
   for (const h of hosts) {
     if (h.kind === "master") {
       apiTotal++;
-      if (alive(h, "etcd")) {
+      if (alive(h, "etcd") && !h.learner) {
         if (h.etcd) followers.set(h.etcd.term, (followers.get(h.etcd.term) ?? 0) + 1);
         writeTime = Math.max(writeTime, h.etcd?.writeTime ?? 0);
         if (h.etcd?.role === "leader") leaderTerm = Math.max(leaderTerm, h.etcd.term);

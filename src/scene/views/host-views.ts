@@ -13,6 +13,7 @@ import { processViews } from "./process-views";
 import { isProcessRunning } from "../narration/cluster-health";
 import { changedAt, renewedAt } from "../true-time";
 import type { HostView, NodeView } from "../model/hosts";
+import { withMasterState } from "./master-view";
 
 interface Memo {
   readonly node: Node | undefined;
@@ -85,7 +86,7 @@ export class HostViews {
     }
     const view = this.#view(host, index, node, lease, load);
     this.#memo.set(host.name, { node, lease, load, signature, view });
-    return view;
+    return host.kind === "master" ? withMasterState(this.#cluster, host, view) : view;
   }
 
   #view(host: Host, index: number, node: Node | undefined, lease: Lease | undefined, load: Load): HostView {
@@ -150,6 +151,7 @@ function nodeView(cluster: Cluster, host: Host, node: Node, lease: Lease | undef
     reason: ready?.reason ?? "",
     since: changedAt(cluster, node, ready?.lastTransitionTime),
     schedulable: node.spec.unschedulable !== true,
+    version: node.status.nodeInfo?.kubeletVersion ?? "",
     taints: (node.spec.taints ?? []).map((t) => `${t.key}${t.value ? `=${t.value}` : ""}:${t.effect}`),
     ...(chips.length > 0 && { chips }),
     leaseRenewed: lease ? renewedAt(lease, host) : 0,

@@ -6,6 +6,8 @@ import { hasQuorum, isEtcdFull, isFirewalledFromApi } from "../narration/cluster
 import { faultReasons, isNodeAgent } from "./faults";
 import { isStarting, missingComponents, notRunningReasons } from "./components";
 import { because, type Reason } from "./reasons";
+import { learnerOf } from "../narration/membership";
+import { operationOn } from "../views/master-view";
 
 /** Problems that block all writes: no etcd quorum, no API server, or a full etcd. */
 export function controlPlaneProblems(source: Source): Reason[] {
@@ -24,6 +26,18 @@ export function controlPlaneProblems(source: Source): Reason[] {
   return isEtcdFull(standing) ? [because("no-space", {})] : [];
 }
 
+/** Explains a master that is joining, leaving, or a learner in etcd. */
+export function membershipReasons({ cluster, standing }: Source, host: string): Reason[] {
+  const machine = standing && cluster.kernel.network.hosts.get(host);
+  if (machine === undefined) return [];
+  const operation = operationOn(cluster, host);
+  const learner = learnerOf(cluster, machine);
+  return [
+    ...(operation ? [because(operation === "add" ? "master-joining" : "master-leaving", { host })] : []),
+    ...(learner ? [because("etcd-learner", learner)] : []),
+  ];
+}
+
 /** Actual problems that take a machine out of service, whether or not the cluster has detected them. */
 export function hostProblems(source: Source, name: string): Reason[] {
   const { cluster, standing } = source;
@@ -38,6 +52,7 @@ export function hostProblems(source: Source, name: string): Reason[] {
   if (stopped.length > 0) return stopped;
   if (standing?.cutOff.has(name) === true) return [because("cut-off", { host: name })];
   if (isFirewalledFromApi(host)) return [because("barred", { host: name })];
+  if (operationOn(cluster, name)) return [];
   const process = "kubelet";
   if (host.processes.has(process) && isStopped(cluster, host, "containerd"))
     return notRunningReasons(source, host, "containerd");

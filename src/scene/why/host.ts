@@ -10,7 +10,7 @@ import { faultReasons, minorFaults } from "./faults";
 import { missingComponents } from "./components";
 import { because, type Reason, type Why } from "./reasons";
 import { whyService } from "./service";
-import { hostProblems, controlPlaneProblems } from "./cluster-health";
+import { hostProblems, controlPlaneProblems, membershipReasons } from "./cluster-health";
 
 /** Finds an externally reachable Service without ready endpoints, which explains failing user requests. */
 function emptyService({ cluster: { recorded } }: Source): Service | undefined {
@@ -59,7 +59,11 @@ function reasonsOf(source: Source, host: string, kind: string | undefined): read
         ...nodeReasons(source, host),
       ];
     case "master":
-      return [...controlPlaneProblems(source), ...nodeReasons(source, host)];
+      return [
+        ...controlPlaneProblems(source),
+        ...membershipReasons(source, host),
+        ...nodeReasons(source, host),
+      ];
     default:
       return controlPlaneProblems(source);
   }

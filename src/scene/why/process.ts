@@ -6,7 +6,8 @@ import { missingDependency } from "../start-stop/component-state";
 import { faultReasons, slowDisk } from "./faults";
 import { missingComponents, notRunningReasons } from "./components";
 import { because, type Reason, type Why } from "./reasons";
-import { hostProblems, controlPlaneProblems } from "./cluster-health";
+import { hostProblems, controlPlaneProblems, membershipReasons } from "./cluster-health";
+import { operationOn } from "../views/master-view";
 
 /** Components that use leader election. */
 const ELECTED = new Set(["kube-scheduler", "kube-controller-manager", "cloud-controller-manager"]);
@@ -25,7 +26,11 @@ export function whyProcess(source: Source, host: string, name: string): Why {
     reasons:
       problems.length > 0
         ? problems
-        : [...dependencyReasons(source, host, name), ...roleOf(source, host, name)],
+        : [
+            ...membershipReasons(source, host),
+            ...dependencyReasons(source, host, name),
+            ...roleOf(source, host, name),
+          ],
     from: [`${host}/${name}`, host],
     verdicts: [],
   };
@@ -50,6 +55,7 @@ export function processDownReasons(source: Source, host: string, process: string
     key === "fault" ? values.fault !== "process-frozen" : key === "no-power" || key === "cut-off",
   );
   if (off.length > 0 || machine === undefined) return off;
+  if (!machine.processes.has(process) && operationOn(source.cluster, host)) return [];
   return machine.processes.get(process)?.alive === true
     ? faultReasons(source, ["process-frozen"], (target) => target === `${host}/${process}`)
     : notRunningReasons(source, machine, process);

@@ -49,6 +49,9 @@ export interface Reasons {
   "component-missing": { readonly component: Component };
   "no-quorum": { readonly alive: number; readonly members: number };
   "no-api": object;
+  "master-joining": { readonly host: string };
+  "master-leaving": { readonly host: string };
+  "etcd-learner": { readonly percent: number };
   "etcd-starting": object;
   "no-space": object;
 

@@ -7,6 +7,7 @@ import { globalActions, terminalAction } from "./global-actions";
 import { addWorkerAction, hostActions } from "./host-actions";
 import { lookInsidePartsAction } from "./inside-actions";
 import { installIngressAction } from "./installing";
+import { addMasterAction, masterActions } from "./master-actions";
 import { nameOf } from "./names";
 import { addAction, deleteAction, objectActions } from "./object-actions";
 import { podActions } from "./pod-actions";
@@ -21,6 +22,7 @@ const entityActions: readonly Action[] = [
   startAction,
   stopAction,
   ...hostActions,
+  ...masterActions,
   lookInsidePartsAction,
   ...objectActions,
   whatIfOfAction,
@@ -32,6 +34,7 @@ const entityActions: readonly Action[] = [
 const alwaysOffered: readonly Action[] = [
   addAction,
   addWorkerAction,
+  addMasterAction,
   sendRequestAction,
   installIngressAction,
   whatIfRestartAction,
@@ -135,7 +138,7 @@ export function mainActions(context: ActionContext): readonly Action[] {
 }
 
 export const isEnabled = (action: Action, context: ActionContext): boolean =>
-  action.enabled?.(context) ?? true;
+  !action.disabledReason?.(context) && (action.enabled?.(context) ?? true);
 
 /** Performs the action if it is enabled. During a lesson's setup, only the view can change. */
 export function perform(action: Action, context: ActionContext = contextOf()): void {

@@ -33,6 +33,8 @@ export interface Action {
   /** Whether the action appears in this entity's menu. If absent, it appears in none. */
   readonly shown?: (context: ActionContext) => boolean;
   readonly enabled?: (context: ActionContext) => boolean;
+  /** Disables the action by returning a reason, which menus and the palette show. */
+  readonly disabledReason?: (context: ActionContext) => string | undefined;
   /**
    * The name of the entity that the action would currently damage, if any. Text intended for a terminal must not
    * trigger such an action, so its shortcut needs confirmation and menu typeahead skips it.

@@ -13,7 +13,8 @@ import type { LayerOf } from "../store/navigation/layers";
 import { focusEntity } from "../store/entity-mark";
 
 function KubectlLine({ action, context }: RowProps): ReactNode {
-  if (action.note) return <small className="none">{action.note}</small>;
+  const note = action.disabledReason?.(context) ?? action.note;
+  if (note) return <small className="none">{note}</small>;
   const command = action.kubectl?.(context);
   return command ? <small lang="en">{command}</small> : null;
 }

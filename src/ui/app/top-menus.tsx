@@ -5,6 +5,7 @@ import type { ReactNode } from "react";
 import { text } from "../../i18n/text";
 import { globalAction } from "../actions/global-actions";
 import { addWorkerAction } from "../actions/host-actions";
+import { addMasterAction } from "../actions/master-actions";
 import { keyOf } from "../actions/keys";
 import { addAction } from "../actions/object-actions";
 import { contextOf, perform } from "../actions/registry";
@@ -81,6 +82,7 @@ function LearnItems(): ReactNode {
 
 function ClusterItems({ compact, small }: Layout): ReactNode {
   const cutting = useIsOpen("cutting");
+  const addMasterHint = useCluster(() => addMasterAction.disabledReason?.(contextOf()));
   const size = useCluster((state) => {
     const { masters, workers } = listsOf(state);
     // During boot, only the configured counts are known.
@@ -94,6 +96,12 @@ function ClusterItems({ compact, small }: Layout): ReactNode {
       {item("new-cluster")}
       {item("build-cluster", { hint: text.scenario.buildHint })}
       <MenuItem onSelect={() => perform(addWorkerAction)}>{text.menu.addWorker}</MenuItem>
+      <MenuItem
+        {...(addMasterHint && { disabled: true, hint: addMasterHint })}
+        onSelect={() => perform(addMasterAction)}
+      >
+        {text.masters.add}
+      </MenuItem>
       <MenuItem onSelect={() => perform(addAction)}>{text.menu.addObject}</MenuItem>
       {item("restart", { label: text.scenario.reset })}
       {item("connect")}

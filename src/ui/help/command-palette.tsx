@@ -149,6 +149,7 @@ export function CommandPalette({ children }: { readonly children?: ReactNode }):
           >
             {label}
             {on.entity === context.entity && <kbd>{keyOf(action)}</kbd>}
+            {action.disabledReason?.(on) && <small className="none">{action.disabledReason(on)}</small>}
           </Command.Item>
         ))}
         {children}

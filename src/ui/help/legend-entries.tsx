@@ -1,6 +1,6 @@
 /** Every symbol of the stage, with its meaning. */
 import type { ReactNode } from "react";
-import { Ban, HardDrive, Scissors, Tag, Turtle } from "lucide-react";
+import { Ban, HardDrive, Scissors, Tag, Turtle, GraduationCap } from "lucide-react";
 import { FAULT_SIGNS } from "../components/fault-signs";
 import { Cross, Crown, Disk, Lock, PodStateIcon, PartSign, PowerSign, Unplugged } from "../components/glyphs";
 import type { PodIconName } from "../components/glyphs";
@@ -106,6 +106,13 @@ const machines = (signs: LegendMessages["signs"]): Entry[] => [
     <span key="log" className="log w-8">
       <i />
       <i className="loose" />
+    </span>,
+  ],
+  [signs.learner, <GraduationCap key="learner" size={16} className="text-gold" />],
+  [
+    signs.version,
+    <span key="version" className="version" data-newest>
+      v1
     </span>,
   ],
   [signs.lease, sign(<path d="M8 2a6 6 0 1 1-6 6" stroke="var(--ready)" strokeWidth="3" />)],

@@ -18,6 +18,7 @@ import { userServices } from "../store/user-services";
 import { useRejection, VerdictLoader } from "../store/verdicts";
 import type { HostView, PodView, ProcessView } from "../../worker/protocol/protocol";
 import { isPodVisible, useVisibility } from "../store/pod-visibility";
+import { useVoterCount } from "../store/quorum";
 
 /** Per table. */
 const MAX_ROWS = 200;
@@ -74,12 +75,16 @@ function Placement({ host: { id, node } }: { readonly host: HostView }): ReactNo
 const HostRow = memo(function HostRow({ id }: { readonly id: string }): ReactNode {
   const host = useCluster((state) => sceneOf(state)?.hosts[id]);
   const truth = useUi((state) => state.truth);
+  const showsVersions = useCluster((state) => sceneOf(state)?.health.versions !== undefined);
   if (!host) return null;
   const word = host.node?.word ?? "Unknown";
   return (
     <tr data-host={id} data-believed={word} data-actual={host.powered ? "on" : "off"}>
       <th scope="row">{id}</th>
-      <td>{word}</td>
+      <td>
+        {word}
+        {host.operation && `, ${text.masters.operations[host.operation]}`}
+      </td>
       {truth && (
         <td>
           {host.powered ? text.outline.on : text.outline.off}
@@ -101,7 +106,11 @@ const HostRow = memo(function HostRow({ id }: { readonly id: string }): ReactNod
               {process.name}
               {process.role !== "none" &&
                 process.role !== "active" &&
+                process.role !== "learner" &&
                 `: ${viewMessages().roles[process.role]}`}
+              {process.name === "etcd" && host.learner && `: ${text.masters.copied(host.learner.percent)}`}
+              {showsVersions && process.name === "kubelet" && ` ${host.node?.version ?? ""}`}
+              {showsVersions && process.name === "kube-apiserver" && ` ${host.apiServerVersion ?? ""}`}
               {truth && process.frozen && ` (${text.stage.frozen})`}
               {truth &&
                 !process.alive &&
@@ -115,6 +124,12 @@ const HostRow = memo(function HostRow({ id }: { readonly id: string }): ReactNod
     </tr>
   );
 });
+
+function Quorum(): ReactNode {
+  const voters = useVoterCount();
+  const quorum = voters > 0 && text.masters.quorum(voters);
+  return quorum && <p className="text-mut">{quorum}</p>;
+}
 
 function HostTable({ title, ids }: { readonly title: string; readonly ids: readonly string[] }): ReactNode {
   const truth = useUi((state) => state.truth);
@@ -400,6 +415,7 @@ export function Outline(): ReactNode {
       <ServiceTable />
       <PolicyTable />
       <HostTable title={text.outline.masters} ids={masters} />
+      <Quorum />
       <HostTable title={text.outline.workers} ids={workers} />
       <PodTable />
       <VolumeTable />

@@ -36,6 +36,8 @@ import { useHost, useSelectedOf, useTruth } from "./use-scene";
 import { VolumesOf } from "./volumes/volumes";
 import { WaitingRow } from "./pods/waiting-row";
 import { HostCard, HostHead, isRunning } from "./cards/host-card";
+import { useVoterCount } from "../store/quorum";
+import { MachineVersion } from "./cards/version-label";
 
 /** With more workers, each is shown as one line with a bar. */
 const MAX_CARDS = 12;
@@ -70,7 +72,7 @@ function Etcd({ host }: { readonly host: HostView }): ReactNode {
   const { etcd } = host;
   if (!process) return null;
   const dead = truth && isStopped(process);
-  if (dead && (process.stopped ?? process.starting))
+  if (dead && !host.learner && (process.stopped ?? process.starting))
     return <ProcessBox process={process} rect={undefined} form="small" />;
   const leads = !dead && etcd?.role === "leader";
   return (
@@ -79,9 +81,11 @@ function Etcd({ host }: { readonly host: HostView }): ReactNode {
         {leads && <Crown />}
         {dead && process.frozen
           ? `etcd ${text.stage.frozen}`
-          : dead || !etcd
-            ? text.pocket.noEtcd
-            : text.pocket.etcd[etcd.role]}
+          : host.learner
+            ? text.pocket.etcd.learner
+            : dead || !etcd
+              ? text.pocket.noEtcd
+              : text.pocket.etcd[etcd.role]}
       </span>
       {etcd && !dead && (
         <span className="log" aria-hidden>
@@ -101,6 +105,7 @@ function MasterRole(props: { readonly host: HostView; readonly actor: string }):
   const leading = host.processes.filter(
     ({ name, role, alive }) => alive && role === "leading" && name !== "etcd",
   );
+  if (host.operation) return <b className="duty acting">{text.masters.operations[host.operation]}</b>;
   if (acting) return <b className="duty acting">{processDisplayName(acting.name)}</b>;
   return (
     <span className="duty">
@@ -141,7 +146,7 @@ function useParts(host: HostView | undefined): Record<"opened" | "inCard", HostV
   }
   return {
     opened: isOpen ? parts : [],
-    inCard: parts.filter((part) => truth && isStopped(part) && !isOpen),
+    inCard: parts.filter((part) => truth && isStopped(part) && !isOpen && !host?.operation),
   };
 }
 
@@ -156,6 +161,7 @@ const Master = memo(function Master(props: { readonly id: string; readonly actor
         <HostHead host={host} wordBelow />
         <Etcd host={host} />
         <MasterRole host={host} actor={actor} />
+        <MachineVersion host={host} withApi />
         <PodGrid host={id} level="name" slots={0} />
         <Parts parts={inCard} />
       </HostCard>
@@ -181,6 +187,7 @@ const Worker = memo(function Worker({ id, shown, single }: WorkerProps): ReactNo
     <>
       <HostCard host={host}>
         <HostHead host={host}>
+          <MachineVersion host={host} />
           <span className="timer">
             <HostTimer host={host} />
           </span>
@@ -221,9 +228,18 @@ function Workers(): ReactNode {
 
 function Masters({ actor }: { readonly actor: string }): ReactNode {
   const masters = useCluster((state) => listsOf(state).masters);
+  const voters = useVoterCount();
+  const quorum = voters > 0 && text.masters.quorum(voters);
   return (
     <div className="masters">
-      <h2 data-entity={symbolMark("frame", "masters")}>{text.outline.masters}</h2>
+      <h2 data-entity={symbolMark("frame", "masters")}>
+        {text.outline.masters}
+        {quorum && (
+          <span className="float-right font-normal normal-case tracking-normal text-mut" data-quorum>
+            {quorum}
+          </span>
+        )}
+      </h2>
       {masters.map((id) => (
         <Staggered key={id}>
           <Master id={id} actor={actor} />

@@ -5,7 +5,8 @@ import type { InsideView } from "../../../scene/inside/types";
 import { insideMessages } from "../../../i18n/inside";
 import { TruncatedList } from "../lists";
 import { useStation } from "../station";
-import { isOnDisk, labelOf, majorityOf } from "./stations";
+import { isOnDisk, labelOf } from "./stations";
+import { majorityOf } from "../../../shared/kubernetes/quorum";
 
 /** Shows the last entry's state only up to the station being narrated. */
 function useEntries({ entries, members }: EtcdPicture): readonly EntryView[] {

@@ -2,13 +2,12 @@
 import type { EntryBrief, EntryView, EtcdPicture } from "../../../scene/inside/etcd-types";
 import { insideMessages } from "../../../i18n/inside";
 import type { Station } from "../drawing";
+import { majorityOf } from "../../../shared/kubernetes/quorum";
 
 const STATIONS = ["append", "replicate", "commit", "apply"] as const;
 
 export const isOnDisk = (copy: EntryView["copies"][number] | undefined): boolean =>
   copy === "stored" || copy === "applied";
-
-export const majorityOf = (voters: number): number => Math.floor(voters / 2) + 1;
 
 export const labelOf = ({ kind, name, deed }: EntryBrief): string =>
   `${kind} ${name}: ${insideMessages().etcd.deeds[deed]}`;

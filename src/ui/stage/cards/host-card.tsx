@@ -35,6 +35,12 @@ export function NodeStatusLabel({
   const isManaged = useCluster((state) => state.twin !== null) && host.kind === "master" && !host.node;
   const word = nodeStatusText(host);
   const isUnregistered = useIsUnregistered(host);
+  if (host.operation)
+    return (
+      <span className="word" data-operation={host.operation}>
+        {text.masters.operations[host.operation]}
+      </span>
+    );
   return (
     !isManaged &&
     !(quiet && (word === "Ready" || isUnregistered)) && (

@@ -19,6 +19,7 @@ import { Capacity } from "./capacity";
 import { NodeChips } from "./node-chips";
 import { RulesSymbol } from "./rules-symbol";
 import { useHost, useSelected, useSelectedOf, useTruth } from "../use-scene";
+import { MachineVersion, VersionLabel } from "./version-label";
 
 /** Components that the plan does not place. They expand on click, or when narrated, selected or stopped. */
 function FoldedParts({
@@ -43,6 +44,7 @@ function FoldedParts({
   const isEmpty = useCluster((state) => state.config.empty === true);
   const needsAttention = (part: ProcessView): boolean =>
     isStopped(part) &&
+    !host.operation &&
     !part.starting &&
     !(part.stopped && hasWorkers && (isEmpty || part.name === "kube-proxy"));
   const isHostSelected = useSelected("host", host.id);
@@ -105,6 +107,9 @@ function CapacityRow(props: {
   );
 }
 
+/** Fits the API server's name and its version. */
+const API_VERSION_WIDTH = 165;
+
 const DENSITY = { figures: "full", names: "full", small: "medium", signs: "narrow" } as const;
 
 export const MachineCard = memo(function MachineCard({ id, plan, places }: MachineProps): ReactNode {
@@ -116,6 +121,7 @@ export const MachineCard = memo(function MachineCard({ id, plan, places }: Machi
   const isWorker = host.kind === "worker";
   const isCompact = isWorker && form === "signs";
   const hasWord = isWorker && !isCompact && head.w >= 190;
+  const fitsApiVersion = (parts.get("kube-apiserver")?.w ?? 0) >= API_VERSION_WIDTH;
   const folded = host.processes.filter(({ name }) => !parts.has(name));
   const powerOn = (): void => attempt(text.menu.powerOn, run({ type: "power-on", host: id }));
   return (
@@ -147,8 +153,12 @@ export const MachineCard = memo(function MachineCard({ id, plan, places }: Machi
               rect={name === "containerd" && truth && process.stopped ? (runtime ?? rect) : rect}
               form={form}
               etcd={name === "etcd" ? host.etcd : undefined}
+              learner={name === "etcd" ? host.learner : undefined}
             >
               {name === "kubelet" && !isCompact && <KubeletLease host={host} width={rect.w} />}
+              {name === "kube-apiserver" && fitsApiVersion && (
+                <VersionLabel component={name} version={host.apiServerVersion} />
+              )}
             </ProcessBox>
           )
         );
@@ -164,6 +174,7 @@ export const MachineCard = memo(function MachineCard({ id, plan, places }: Machi
       )}
       <div className="tray">
         {folded.length > 0 && <FoldedParts host={host} parts={folded} />}
+        <MachineVersion host={host} withApi={!fitsApiVersion} />
         {!hasWord && <NodeStatusLabel host={host} quiet />}
         <span className="done" data-alone={host.powered ? undefined : !isWorker}>
           <HostSigns host={host} />

@@ -18,6 +18,7 @@ export function processStateText(process: ProcessView, dead: boolean): string {
   if (dead && process.starting) return text.stage.starting;
   if (dead && process.stopped) return text.stage.notStarted;
   if (dead) return process.frozen ? text.stage.frozen : text.stage.down;
+  if (process.role === "learner") return text.masters.learner;
   if (process.role === "leading") return text.stage.leading;
   return process.role === "standby" ? text.stage.standby : detailText(process);
 }

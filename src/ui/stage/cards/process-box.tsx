@@ -1,7 +1,8 @@
 /** A process on a machine card: its name, its state and, on large screens, its statistics. */
+import { GraduationCap } from "lucide-react";
 import { memo } from "react";
 import type { ReactNode } from "react";
-import type { EtcdView, ProcessView } from "../../../worker/protocol/protocol";
+import type { EtcdView, HostView, ProcessView } from "../../../worker/protocol/protocol";
 import { Crown, PartSign } from "../../components/glyphs";
 import { text } from "../../../i18n/text";
 import { CLOUD_NAME_WIDTH, type CardPlan } from "../layout/card-plans";
@@ -13,6 +14,7 @@ import { useSelected, useTruth } from "../use-scene";
 /** Widths of one etcd log entry with its gap, and of the name plus the crown. */
 const LOG_ENTRY_WIDTH = 16;
 const LABEL_WIDTH = 76;
+const LEARNER_LABEL_WIDTH = 60;
 /** Minimum width for a state beside the name. */
 const STATE_WIDTH = 190;
 /** Minimum width for naming the component that this one waits for. */
@@ -29,6 +31,7 @@ interface ProcessBoxProps {
   readonly rect: Rect | undefined;
   readonly form: CardPlan["form"];
   readonly etcd?: EtcdView | undefined;
+  readonly learner?: HostView["learner"];
   readonly children?: ReactNode;
 }
 
@@ -37,13 +40,14 @@ export const ProcessBox = memo(function ProcessBox({
   rect,
   form,
   etcd,
+  learner,
   children,
 }: ProcessBoxProps): ReactNode {
   const dead = useTruth() && isStopped(process);
   const selected = useSelected("process", process.id);
   const { w = 0, h = 0 } = rect ?? {};
   const member = dead ? undefined : etcd;
-  const entries = Math.floor((w - LABEL_WIDTH) / LOG_ENTRY_WIDTH);
+  const entries = Math.floor((w - LABEL_WIDTH - (learner ? LEARNER_LABEL_WIDTH : 0)) / LOG_ENTRY_WIDTH);
   const showsCandidate = member?.role.endsWith("candidate") === true && entries > 6;
   const isSlot = dead && process.stopped === true;
   const fitsLongName = !isSlot && process.name === "cloud-controller-manager" && w >= CLOUD_NAME_WIDTH;
@@ -64,7 +68,15 @@ export const ProcessBox = memo(function ProcessBox({
           </span>
         )}
         {showsCandidate && <em>{text.pocket.etcd.candidate}</em>}
-        {member && entries > 0 && !showsCandidate && (
+        {learner && w >= 2 * LEARNER_LABEL_WIDTH && <em>{text.masters.learner}</em>}
+        {learner && entries > 0 && (
+          <span className="log" aria-hidden>
+            {Array.from({ length: entries }, (_, at) => (
+              <i key={at} className={100 * at < learner.percent * entries ? undefined : "missing"} />
+            ))}
+          </span>
+        )}
+        {member && !learner && entries > 0 && !showsCandidate && (
           <span className="log" title="" aria-hidden>
             {member.log.slice(-entries).map(({ index, committed }) => (
               <i key={index} className={committed ? undefined : "loose"} />
@@ -72,7 +84,7 @@ export const ProcessBox = memo(function ProcessBox({
           </span>
         )}
         {!isSlot && children}
-        {dead && process.starting && h <= 40 && w >= STATE_WIDTH && (
+        {dead && !learner && process.starting && h <= 40 && w >= STATE_WIDTH && (
           <em>{process.waitsFor && w < PREREQUISITE_WIDTH ? text.stage.waits : figures}</em>
         )}
       </span>
@@ -81,6 +93,11 @@ export const ProcessBox = memo(function ProcessBox({
           {figures.split(/(?= · )/).map((part) => (
             <span key={part}>{part}</span>
           ))}
+        </span>
+      )}
+      {learner && (
+        <span className="lead" data-learner={learner.percent} title={text.masters.copied(learner.percent)}>
+          <GraduationCap size={17} aria-hidden />
         </span>
       )}
       {!dead && process.role === "leading" && (

@@ -1,0 +1,44 @@
+/** Captions the steps that add or remove a master. */
+import type { MasterStepFact } from "../../shared/contracts/masters";
+import { firstPart } from "../../shared/text/path";
+import type { Fact } from "../../sim/kernel/trace";
+import { makeSentence, type Sentence } from "../captions/sentence";
+import type { CaptionView } from "../model/captions";
+import type { CaptionKey } from "./caption-messages";
+
+export function masterStepSentence({ status, ...values }: MasterStepFact): Sentence | undefined {
+  if (status === "done") return undefined;
+  const about = values.step === "update-load-balancer" ? ["load-balancer", values.host] : [values.host];
+  return makeSentence(status === "failed" ? "master-step-failed" : "master-step", values, 2, about);
+}
+
+const EXPECTED_EFFECTS: ReadonlySet<CaptionKey> = new Set([
+  "power-back",
+  "processes-died",
+  "container-died",
+  "component-exited",
+  "node-registered",
+  "node-ready",
+  "node-cordoned",
+  "node-uncordoned",
+  "node-deleted",
+]);
+
+/** Keeps the expected effects of a step out of the beats, since its own caption covers them. */
+export class MasterEffects {
+  #latest: MasterStepFact | undefined;
+  #isRunning = false;
+
+  /** Call for every fact, in order. */
+  revise(fact: Fact, caption: CaptionView | undefined): CaptionView | undefined {
+    if (fact.kind === "master-step") [this.#latest, this.#isRunning] = [fact.data, true];
+    if (fact.kind === "master-procedure") this.#isRunning = false;
+    // Effects can follow the last step, so they are expected until the user's next action.
+    if (fact.kind === "command" && caption && !this.#isRunning) this.#latest = undefined;
+    const latest = this.#latest;
+    if (!latest || !caption?.about.some((id) => firstPart(id) === latest.host)) return caption;
+    if (caption.key === "power-lost" && latest.step === "delete-machine") return undefined;
+    if (caption.key === "power-back" && latest.step === "create-machine") return undefined;
+    return EXPECTED_EFFECTS.has(caption.key) ? { ...caption, weight: 0 } : caption;
+  }
+}
