@@ -440,7 +440,9 @@ export class SceneBuilder {
   #updateHealth({ id, at }: Pick<Fact, "id" | "at">, cause: number): CaptionView[] {
     const before = this.#health;
     this.#health = clusterHealthOf(this.#cluster);
-    const news = healthChangeCaptions(before, this.#health).filter((one) => this.#startStop.isNews(one));
+    const news = healthChangeCaptions(before, this.#health).filter(
+      (one) => this.#startStop.isNews(one) && !this.#masterEffects.isTransient(one),
+    );
     return news.map((one, i) => ({ id: id + (i + 1) / 16, at, cause, ...one }) as CaptionView);
   }
 

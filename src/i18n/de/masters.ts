@@ -34,7 +34,7 @@ export const masterCaptions: MasterCaptions = {
     const sentence = (isRollback ? "Rollback: " : "") + STEPS[step](host, operation === "add" && !isRollback);
     return line === "" ? sentence : [sentence, shortCommand(line)];
   },
-  "master-step-failed": ({ error, line }) => [`Fehlgeschlagen: ${error}`, shortCommand(line)],
+  "master-step-failed": ({ error, line }) => [`Der Befehl scheitert mit „${error}“`, shortCommand(line)],
   "master-procedure": ({ operation, host, outcome, error }) => {
     const verb = operation === "add" ? "hinzugefügt" : "entfernt";
     if (outcome === "cancelled") return `${host} wird nicht ${verb}, weil die vorige Änderung fehlschlug.`;

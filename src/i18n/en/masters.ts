@@ -39,7 +39,7 @@ export const masterCaptions: MasterCaptions = {
       (isRollback ? "Rolling back: " : "") + STEPS[step](host, operation === "add" && !isRollback);
     return line === "" ? sentence : [sentence, shortCommand(line)];
   },
-  "master-step-failed": ({ error, line }) => [`Failed: ${error}`, shortCommand(line)],
+  "master-step-failed": ({ error, line }) => [`The command failed with “${error}”`, shortCommand(line)],
   "master-procedure": ({ operation, host, outcome, error }) => {
     const verb = operation === "add" ? "added" : "removed";
     if (outcome === "cancelled") return `${host} is not ${verb}, because the previous change failed.`;

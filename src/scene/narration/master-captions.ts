@@ -29,6 +29,12 @@ export class MasterEffects {
   #latest: MasterStepFact | undefined;
   #isRunning = false;
 
+  /** A removed leader exits before the others apply its removal, which briefly looks like a lost quorum. */
+  isTransient({ key }: Sentence): boolean {
+    const step = this.#isRunning && this.#latest?.step;
+    return (key === "quorum-lost" || key === "quorum-back") && (step === "remove-member" || step === "reset");
+  }
+
   /** Call for every fact, in order. */
   revise(fact: Fact, caption: CaptionView | undefined): CaptionView | undefined {
     if (fact.kind === "master-step") [this.#latest, this.#isRunning] = [fact.data, true];

@@ -36,7 +36,7 @@ function play(masters: number, ...steps: readonly (readonly Command[])[]): strin
       const { beat } = frame.delta;
       const problems = [...(frame.passed ?? []), frame].findLast(({ delta }) => delta.problems)?.delta
         .problems;
-      const status = problems ? statusOf(problems).title : lastStatus;
+      const status = problems ? statusOf(problems).tone : lastStatus;
       if (status !== lastStatus) lines.push(`[${status}]`);
       lastStatus = status;
       if (!beat || beat.id === lastId) continue;
