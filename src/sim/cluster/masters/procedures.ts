@@ -6,7 +6,7 @@ import { chooseMaster, isHealthy, PROBE_TIMEOUT, removeMember } from "./etcd-mem
 import { createMachine, deleteMachine, setEndpoints } from "./inventory";
 import { sshLine, type StepRunner } from "./step-runner";
 
-const PACKAGES = ["kubeadm", "kubelet", "kubectl"];
+const PACKAGES: ReadonlySet<string> = new Set(["kubeadm", "kubelet", "kubectl"]);
 const DRAIN_FLAGS = "--ignore-daemonsets --delete-emptydir-data --timeout=2m";
 
 const otherMasters = ({ cluster }: StepRunner, host: Host): Host[] =>
@@ -21,7 +21,7 @@ export function* addMaster(runner: StepRunner, name: string, index: number): Tas
   const source = (yield* chooseMaster(runner, others)) ?? host;
   // The cluster may have been upgraded.
   for (const [program, version] of source.installed)
-    if (PACKAGES.includes(program)) host.installed.set(program, version);
+    if (PACKAGES.has(program)) host.installed.set(program, version);
   runner.report("create-machine", "done");
 
   const command = yield* prepareJoin(runner, source);
@@ -71,7 +71,9 @@ export function* removeMaster(runner: StepRunner, host: Host): Task {
   const reset = sshLine(host, "kubeadm reset -f");
   // The machine is deleted next, so a failed reset does not matter.
   if (isLive) yield* runner.step("reset", reset, runner.shell(reset));
-  yield* decommission(runner, survivor, host);
+  // If no other master was healthy, the earlier commands ran on the one that is now deleted.
+  const remaining = survivor === host ? yield* chooseMaster(runner, others) : survivor;
+  yield* decommission(runner, remaining ?? survivor, host);
 }
 
 /** The words in the STATUS column of `kubectl get node`; none if the Node cannot be read. */
