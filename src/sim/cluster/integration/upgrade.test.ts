@@ -83,6 +83,10 @@ describe("kubeadm upgrade with one master", () => {
     expect(on("master-1", "kubeadm upgrade diff v1.36.4").screen).toMatch(/^\+.*kube-apiserver:v1.36.4$/m);
   });
 
+  it("rejects an unknown phase", () => {
+    expect(on("master-1", "kubeadm upgrade node phase typo").code).toBe(1);
+  });
+
   it("restores the old manifests if a component does not start", () => {
     configure("scheduler", "no-such-flag", "1");
     expect(on("master-1", APPLY)).toMatchObject({

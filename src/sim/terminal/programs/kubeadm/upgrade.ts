@@ -11,6 +11,14 @@ import { checkHealth, checkVersions, listNodes } from "./upgrade-checks";
 import { CONTROL_PLANE, manifestPath, newManifest, tagIn, upgradeStaticPods } from "./upgrade-pods";
 
 export const MANIFESTS = "/etc/kubernetes/manifests";
+const NODE_PHASES = new Set([
+  "preflight",
+  "control-plane",
+  "kubeconfig",
+  "kubelet-config",
+  "addon",
+  "post-upgrade",
+]);
 const KUBELET_CONF = "/etc/kubernetes/kubelet.conf";
 
 interface Part {
@@ -216,7 +224,10 @@ export function* upgradeNode(io: ShellIo): Task<number> {
   if (!configuration.ok) return io.complain(configuration.error);
   const target = configuredVersion(io, configuration.value);
   if (!/^v\d+\.\d+\.\d+$/.test(target)) return io.complain(`couldn't parse Kubernetes version "${target}"`);
-  const runs = (phase: string): boolean => (flags.rest[1] ?? phase) === phase;
+  const [, chosen] = flags.rest;
+  if (chosen !== undefined && !NODE_PHASES.has(chosen))
+    return io.complain(`unknown command "${chosen}" for "kubeadm upgrade node phase"`);
+  const runs = (phase: string): boolean => (chosen ?? phase) === phase;
   const isMaster = io.files.isFile(manifestPath("kube-apiserver"));
   if (isMaster && runs("control-plane")) {
     const error = yield* upgradeStaticPods(io, { target, configuration: configuration.value, flags });
