@@ -223,6 +223,10 @@ export const glossary: Glossary = {
       "Wer handelt, während die anderen bereitstehen. Die Mitglieder von etcd wählen ihren; bei Schedulern und " +
       "Controllern ist es, wer den Lease hat.",
   },
+  learner: {
+    name: "Learner",
+    says: "Ein neues Mitglied von etcd, das die Daten kopiert, aber erst nach seiner Beförderung abstimmt.",
+  },
   lease: {
     name: "Lease",
     says:

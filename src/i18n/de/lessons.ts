@@ -19,6 +19,7 @@ export const lessons: LessonMessages = {
     "45 minutes": "45 Minuten",
     "a day": "Ein Tag",
     Networking: "Netzwerk",
+    "Maintain a cluster": "Einen Cluster warten",
     "Extend Kubernetes": "Kubernetes erweitern",
     "distributed systems": "Verteilte Systeme",
     "towards the CKA": "Auf dem Weg zum CKA",

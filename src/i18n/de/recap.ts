@@ -53,6 +53,13 @@ export const recap: typeof english = {
       "port-forward umgeht die Regeln des Service.",
       "Verfolge einen Fehler bis zur letzten Station.",
     ],
+    "Maintain a cluster": [
+      "Ein neues etcd-Mitglied kopiert erst die Daten.",
+      "Zwei Master verkraften keinen Ausfall, drei einen.",
+      "Defekte Master: erst entfernen, dann hinzufügen.",
+      "Erst die Control Plane aktualisieren, dann die Kubelets.",
+      "Nodes einzeln räumen, mit einem Disruption Budget.",
+    ],
     "Extend Kubernetes": [
       "Eine CustomResourceDefinition fügt eine Art hinzu.",
       "Der API-Server prüft und speichert ihre Objekte nur.",

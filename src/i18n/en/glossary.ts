@@ -214,6 +214,10 @@ export const glossary = {
       "The one that acts while the others stand by. The members of etcd elect their leader. Among schedulers and " +
       "controllers, the holder of the lease leads.",
   },
+  learner: {
+    name: "learner",
+    says: "A new member of etcd that copies the data, but has no vote until it is promoted.",
+  },
   lease: {
     name: "lease",
     says:

@@ -52,6 +52,13 @@ export const recap = {
       "port-forward bypasses the Service's rules.",
       "Follow a failed request to its last hop.",
     ],
+    "Maintain a cluster": [
+      "A new etcd member copies the data before it votes.",
+      "Two masters tolerate no failure. Three tolerate one.",
+      "Remove a failed master before you add its replacement.",
+      "Upgrade the control plane first, then the kubelets.",
+      "Drain one node at a time, with a disruption budget.",
+    ],
     "Extend Kubernetes": [
       "A CustomResourceDefinition adds a kind.",
       "The API server only checks and saves its objects.",

@@ -42,6 +42,8 @@ export const PROPERTIES = {
     registered: "yes or no",
     taints: "text",
     ip: "text",
+    /** The version that the kubelet reports. */
+    version: "text",
     schedulable: "yes or no",
     /** Excludes system pods. */
     pods: "number",
@@ -76,6 +78,12 @@ export const PROPERTIES = {
     leaders: "number",
     /** The leader of the latest term, which the majority follows. */
     leader: "text",
+  },
+  masters: {
+    /** Whether a master is being added or removed. */
+    changing: "yes or no",
+    /** The error of the latest addition or removal that failed since the step began. */
+    error: "text",
   },
   scheduler: {
     leader: "text",
@@ -132,8 +140,8 @@ export function nearestProperty(name: string, property: string): string {
 export function subjectsOf(kind: string | undefined, name: string): readonly Subject[] {
   if (kind !== undefined) return isSubject(kind) && hasName(kind) ? [kind] : [];
   if (name === "you") return [name, "workload"];
-  // Both have the property `pod`, so a workload of this name takes precedence.
-  if (name === "request") return ["workload", name];
+  // A workload with one of these names takes precedence.
+  if (name === "request" || name === "masters") return ["workload", name];
   if (isSubject(name) && !hasName(name)) return [name];
   if (/^(?:master|worker)-\d+$/.test(name)) return ["machine"];
   return name.startsWith("{") ? ["pod", "machine", "workload"] : ["workload"];

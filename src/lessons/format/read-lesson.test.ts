@@ -317,6 +317,15 @@ it.each([
   });
 });
 
+it.each([
+  ["add master", { type: "add-master" }],
+  ["remove master-2", { type: "remove-master", host: "master-2" }],
+  ["remove master cp-a", { type: "remove-master", host: "cp-a" }],
+  ["remove worker-2", { type: "remove-worker", host: "worker-2" }],
+])("parses '%s' as a command for that kind of machine", (text, command) => {
+  expect(commandOf(text)).toStrictEqual(command);
+});
+
 it("parses the moves that slow and repair a disk", () => {
   const factors = ["slow", "mend"].map((verb) => commandOf(`${verb} disk of master-1`));
   expect(factors).toMatchObject([{ type: "slow-disk", host: "master-1", factor: 50 }, { factor: 1 }]);

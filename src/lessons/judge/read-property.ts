@@ -117,6 +117,7 @@ const MACHINE: Kind<"machine", HostView> = {
     registered: ({ node }) => Boolean(node),
     taints: ({ node }) => node?.taints.join(", "),
     ip: ({ ip }) => ip,
+    version: ({ node }) => node?.version,
     schedulable: ({ node }) => node?.schedulable ?? false,
     pods: ({ id }, { scene }) =>
       Object.values(scene.pods).filter((pod) => pod.node === id && !pod.system).length,
@@ -199,6 +200,18 @@ const ETCD: Kind<"etcd", object> = {
   },
 };
 
+const MASTERS: Kind<"masters", object> = {
+  find: one,
+  read: {
+    changing: (_, { scene }) => scene.health.masterProcedures !== undefined,
+    error: (_, { scene, begin }) =>
+      scene.captions
+        .filter(({ at }) => at > begin.time)
+        .map((caption) => (caption.key === "master-procedure" ? caption.values.error : ""))
+        .findLast((error) => error !== ""),
+  },
+};
+
 const USERS: Kind<"users", object> = {
   find: one,
   read: {
@@ -266,6 +279,7 @@ const KINDS: Readonly<Record<Subject, AnyKind>> = {
   request: REQUEST,
   users: USERS,
   etcd: ETCD,
+  masters: MASTERS,
   scheduler: SCHEDULER,
   controllers: CONTROLLERS,
   you: YOU,

@@ -35,6 +35,7 @@ export const lessonByTerm: { readonly [W in Word]?: string } = {
   kubelet: "32-a-node-is-not-ready",
   label: "12-a-service-is-a-question",
   leader: "20-three-leaders",
+  learner: "75-from-one-master-to-three",
   lease: "20-three-leaders",
   master: "21-two-of-three-masters-die",
   networkPolicy: "28-a-policy-shuts-a-door",

@@ -97,6 +97,7 @@ const FIRST_COURSES = [
   "a day",
   "Pods",
   "Networking",
+  "Maintain a cluster",
   "Extend Kubernetes",
   "distributed systems",
 ];
