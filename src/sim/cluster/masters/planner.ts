@@ -3,4 +3,6 @@ import { Lazy } from "../../../shared/lazy";
 import type { Cluster } from "../cluster";
 import type { Plan } from "../plan";
 
-export const masterPlanner = new Lazy<(cluster: Cluster, command: MasterCommand) => Plan>("master procedures");
+export const masterPlanner = new Lazy<(cluster: Cluster, command: MasterCommand) => Plan>(
+  "master procedures",
+);
