@@ -15,6 +15,7 @@ export function noteSpace(member: EtcdMember, index = member.raft.log.applied): 
   member.process.kernel.faults.note(
     "etcd-full",
     member.process.host.name,
-    isFull || member.state.alarms.includes(member.id),
+    // A removed member's alarm still blocks all writes.
+    isFull || member.state.alarms.some((id) => id === member.id || !member.state.members.has(id)),
   );
 }

@@ -371,6 +371,7 @@ export class EtcdMember {
         this.proposals.settle(seq, reply, this.#kernel.now),
       );
     }
+    if (change.type === "remove") noteSpace(this, entry.index);
     if (change.type === "remove" && change.id === this.id) this.removed.resolve();
   }
 
