@@ -42,11 +42,6 @@ export class EtcdView {
     return this.#member.state.memberList();
   }
 
-  /** On the leader: the last log index that a member has acknowledged. */
-  matchOf(id: number): number {
-    return this.#member.raft.progressOf(id)?.match ?? 0;
-  }
-
   /** Ids of the members that have a vote. */
   get voters(): readonly number[] {
     return this.#member.raft.membership.voters;
