@@ -37,6 +37,9 @@ describe("caption text", () => {
         exit: "lease",
         through: "node",
         change: "created",
+        step: "join",
+        line: "",
+        state: "voter",
       },
     };
     const listing = Object.keys(language.tellings).filter((key) =>
