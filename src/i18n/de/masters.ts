@@ -47,7 +47,7 @@ export const masterCaptions: MasterCaptions = {
     switch (state) {
       case "learner":
         return [
-          `etcd nimmt ${host} als Learner auf, mit leerem Log.`,
+          `etcd nimmt ${host} als Learner auf, der das Log kopiert.`,
           "Ein Learner hat keine Stimme, das Quorum bleibt also gleich.",
         ];
       case "in-sync":

@@ -50,7 +50,7 @@ export const masterCaptions: MasterCaptions = {
     switch (state) {
       case "learner":
         return [
-          `etcd adds ${host} as a learner, with an empty log.`,
+          `etcd adds ${host} as a learner, which copies the log.`,
           "A learner has no vote, so the quorum stays the same.",
         ];
       case "in-sync":
