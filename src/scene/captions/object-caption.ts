@@ -228,7 +228,9 @@ function nodeChange(prev: Node | undefined, next: Node | undefined): Sentence | 
   const after = findCondition(next.status.conditions, "Ready");
   const hasPlegFailed = after?.message?.includes("PLEG") === true && !before?.message?.includes("PLEG");
   if ((before?.status !== after?.status || hasPlegFailed) && after !== undefined) {
-    if (after.status === "True") return makeSentence("node-ready", { host }, 2, about);
+    const isReserved = next.spec.taints?.some(({ key }) => key === "node-role.kubernetes.io/control-plane");
+    if (after.status === "True")
+      return makeSentence("node-ready", isReserved ? { host, taint: "control-plane" } : { host }, 2, about);
     if (after.status === "Unknown") return makeSentence("node-silent", { host }, 2, about);
     return makeSentence("node-unready", { host, message: after.message ?? "" }, 2, about);
   }

@@ -22,6 +22,7 @@ function play(masters: number, ...steps: readonly (readonly Command[])[]): strin
   session.handle({ t: "play" }, ignore);
   session.frame(0);
   const lines: string[] = [];
+  const progress: { time: number; percent: number }[] = [];
   let [lastId, lastStatus] = [0, ""];
   for (const commands of steps) {
     for (const command of commands) {
@@ -34,6 +35,9 @@ function play(masters: number, ...steps: readonly (readonly Command[])[]): strin
       const frame = session.frame(0);
       if (frame?.t !== "frame") continue;
       const { beat } = frame.delta;
+      for (const { delta } of [...(frame.passed ?? []), frame])
+        for (const { learner } of delta.upsert.hosts ?? [])
+          if (learner) progress.push({ time: delta.time, ...learner });
       const problems = [...(frame.passed ?? []), frame].findLast(({ delta }) => delta.problems)?.delta
         .problems;
       const status = problems ? statusOf(problems).tone : lastStatus;
@@ -42,6 +46,8 @@ function play(masters: number, ...steps: readonly (readonly Command[])[]): strin
       if (!beat || beat.id === lastId) continue;
       lastId = beat.id;
       lines.push(captionToString(beat));
+      if (beat.key === "etcd-membership" && ["learner", "in-sync"].includes(beat.values.state))
+        lines.push(`[log: ${progress.findLast(({ time }) => time <= (beat.until ?? beat.at))?.percent} %]`);
       expect(captionToString(beat, german)).not.toContain("undefined");
       session.handle({ t: "linger", beat: beat.id, ms: 0 }, ignore);
     }
