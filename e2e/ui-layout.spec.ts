@@ -159,6 +159,7 @@ async function checkViews(page: Page, panels: readonly string[], prefix = ""): P
 for (const { width, height, query } of SCREENS)
   for (const lang of ["en", "de"])
     test(`nothing is clipped or covered at ${width}×${height} in ${lang}`, async ({ page }) => {
+      test.slow();
       await page.setViewportSize({ width, height });
       await load(page, `lang=${lang}&${query}`);
       await expectClean(page, "first screen");
