@@ -15,9 +15,9 @@ export class Context {
   readonly io: ProgramIo;
   readonly flags: FlagValues;
   readonly args: readonly string[];
-  /** How many arguments stood before `--`; undefined without one. */
+  /** The number of arguments before `--`, or undefined if there is no `--`. */
   readonly argsBeforeDash: number | undefined;
-  /** From the root down to the command. */
+  /** The command chain from the root to the invoked subcommand. */
   readonly path: readonly Command[];
   #config: ClientConfig | undefined;
   #rest: Rest | undefined;
@@ -32,7 +32,7 @@ export class Context {
     this.path = parsed.path;
   }
 
-  /** `kubectl rollout status`. */
+  /** The full command name, such as `kubectl rollout status`. */
   get commandPath(): string {
     return commandPath(this.path);
   }
@@ -45,17 +45,17 @@ export class Context {
     this.io.err(text);
   }
 
-  /** A wrong use of this command. */
+  /** Creates a usage error for this command. */
   usage(message: string): Failure {
     return usageFailure(this.commandPath, message);
   }
 
-  /** @throws Failure when the kubeconfig is broken */
+  /** @throws Failure if the kubeconfig is invalid */
   get config(): ClientConfig {
     return (this.#config ??= clientConfig(this.io, this.flags));
   }
 
-  /** Namespace of the flags or the kubeconfig. */
+  /** The namespace from the flags or the kubeconfig. */
   get namespace(): string {
     return this.config.namespace;
   }
@@ -64,13 +64,13 @@ export class Context {
     return (this.#rest ??= new Rest(this.io, this.config, this.#cause));
   }
 
-  /** What `--record` notes on objects; undefined: nothing. */
+  /** The change cause to store, or undefined without `--record`. */
   get #cause(): string | undefined {
     if (!this.flags.has("record") || !this.flags.bool("record")) return undefined;
     return [this.commandPath, ...this.args, ...this.flags.asArguments].join(" ");
   }
 
-  /** Has any request been prepared? */
+  /** The number of warnings received from the server. */
   get warnings(): number {
     return this.#rest?.warnings ?? 0;
   }
@@ -84,7 +84,7 @@ export class Context {
     return (this.#mapper ??= new Mapper(this.io, this.discovery));
   }
 
-  /** The kind that an argument names. */
+  /** Resolves a resource type argument. */
   *resource(arg: string): Task<ResourceInfo> {
     return yield* this.mapper.resource(arg);
   }

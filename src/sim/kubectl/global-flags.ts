@@ -1,4 +1,4 @@
-/** Flags that every command of kubectl understands. */
+/** Global flags, accepted by every kubectl command. */
 import type { Flag } from "./cli/command";
 import { completeContexts } from "./complete/contexts";
 import { completeNamespaces } from "./complete/objects";

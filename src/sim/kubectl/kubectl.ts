@@ -1,4 +1,4 @@
-/** kubectl as a program of the workstation: from its arguments to its exit code. */
+/** The entry point of the simulated kubectl. */
 import type { Task } from "../kernel/task";
 import { MS, type Micros } from "../kernel/time";
 import type { ProgramIo, WorkstationProgram } from "../userland/io";
@@ -12,8 +12,8 @@ import { withPreferences } from "./config/preferences";
 import { Context } from "./context";
 
 /**
- * A real one takes this long to start, and scripts count on it: by then controllers have seen what the command before
- * has made. From the workstation the way to the server takes as long.
+ * Simulated startup time. Scripts rely on this delay for controllers to observe the previous command's changes. On the
+ * workstation, network latency adds a similar delay.
  */
 const START: Micros = 50 * MS;
 
@@ -50,7 +50,7 @@ function* execute(io: ProgramIo): Task<number> {
 
 const INPUT = "/dev/stdin";
 
-/** Wherever a file is named, what comes in can be: it is read first then. Words after `--` are another program's. */
+/** Buffers stdin if an argument refers to it as a file. Arguments after `--` are ignored. */
 function* withInputFile(io: ProgramIo): Task<ProgramIo> {
   const end = io.args.indexOf("--");
   const own = end < 0 ? io.args : io.args.slice(0, end);
@@ -72,7 +72,7 @@ function tooManyWarnings(count: number): Failure {
   return fail(`${count} warning${count === 1 ? "" : "s"} received`);
 }
 
-/** A command that only holds others. */
+/** Handles a command group that is invoked without a valid subcommand. */
 function group(io: ProgramIo, { command, path, args }: Parsed): number {
   const [unknown] = args;
   if (unknown !== undefined)

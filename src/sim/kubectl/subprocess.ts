@@ -2,7 +2,7 @@
 import type { Task } from "../kernel/task";
 import type { ProgramIo } from "../userland/io";
 
-/** What a command line writes; nothing where no shell has started this program. */
+/** Runs a command line and returns its output, which is empty if kubectl was not started from a shell. */
 export function* outputOf(
   io: ProgramIo & { output?(line: string): Task<string> },
   line: string,

@@ -3,8 +3,8 @@ import type { Task } from "../../kernel/task";
 import type { Context } from "../context";
 
 /**
- * Types of flag values, as pflag has them. `strings`: repeated or separated by commas; `array`: repeated only;
- * `map`: `key=value`, repeated or separated by commas.
+ * pflag's value types. `strings`: repeated or comma-separated; `array`: repeated only; `map`: `key=value` pairs,
+ * repeated or comma-separated.
  */
 export type FlagType =
   | "bool"
@@ -17,14 +17,14 @@ export type FlagType =
   | "array"
   | "map";
 
-/** What completes the value of a flag or an argument. */
+/** Returns completions for a flag value or an argument. */
 export type Completer = (context: Context, typed: string) => Task<readonly string[]>;
 
 export interface Flag {
   readonly name: string;
   readonly short?: string;
   readonly type: FlagType;
-  /** As typed: `"true"`, `"30s"`; default: the type's zero. */
+  /** The default in command-line syntax, such as `"30s"`. If unset, the type's zero value is used. */
   readonly default?: string;
   /** Value when the flag is given without one (pflag's NoOptDefVal); booleans have `true`. */
   readonly bare?: string;
@@ -51,28 +51,28 @@ export interface Command {
   readonly group?: Group;
   /** One line for `kubectl help`. */
   readonly summary: string;
-  /** Its name, and what follows it in the line of usage. */
+  /** The usage line, starting with the command name. */
   readonly usage: string;
   readonly examples?: readonly string[];
   readonly flags?: readonly Flag[];
-  /** Flags of this command and all below it. */
+  /** Flags that subcommands inherit. */
   readonly persistentFlags?: readonly Flag[];
   readonly commands?: readonly Command[];
-  /** Only flags before the first argument are parsed: what follows belongs to somebody else (`exec`). */
+  /** Stops flag parsing at the first positional argument and passes the rest through, as for `exec`. */
   readonly stopsAtFirstArgument?: boolean;
   readonly hidden?: boolean;
-  /** It still knows `--record`. */
+  /** Whether the command accepts the deprecated `--record` flag. */
   readonly records?: boolean;
-  /** Other words by which people look for it. */
+  /** Unknown command names for which this command is suggested. */
   readonly suggestFor?: readonly string[];
   /** A group whose help goes to standard error when it is called without a subcommand. */
   readonly helpToStderr?: boolean;
   /** The exit code for failures, if 1 has another meaning. Default: 1. */
   readonly failureCode?: number;
-  /** A group that is content to be called without a subcommand: it ends in success. */
+  /** Whether a command group exits with 0 when it is called without a subcommand. */
   readonly helpIsSuccess?: boolean;
-  /** Completes the argument at this place, given those before it. */
+  /** Completes a positional argument, given the preceding arguments. */
   readonly complete?: (context: Context, before: readonly string[], typed: string) => Task<readonly string[]>;
-  /** Absent: a group, which prints its help. Gives the exit code. */
+  /** Runs the command and returns its exit code. Command groups omit it and print their help. */
   readonly run?: (context: Context) => Task<number>;
 }

@@ -35,25 +35,25 @@ export function fieldManagerFlag(manager: string): Flag {
   };
 }
 
-/** @throws Failure when the flag has no such value */
+/** @throws Failure if `--dry-run` has an invalid value */
 export function dryRunOf(context: Context): DryRun {
-  const given = context.flags.string("dry-run");
-  switch (given) {
+  const value = context.flags.string("dry-run");
+  switch (value) {
     case "none":
     case "client":
     case "server":
-      return given;
+      return value;
     case "unchanged": {
       const advice = "--dry-run is deprecated and can be replaced with --dry-run=client.";
       context.err(klogWarning(context.io.process, "helpers.go:719", advice));
       return "client";
     }
     default:
-      throw fail(`Invalid dry-run value (${given}). Must be "none", "server", or "client".`);
+      throw fail(`Invalid dry-run value (${value}). Must be "none", "server", or "client".`);
   }
 }
 
-/** What was done, as it is printed after a name. */
+/** Returns the operation printed after an object's name, with any dry-run suffix. */
 export function operation(done: string, dryRun: DryRun): string {
   switch (dryRun) {
     case "none":
@@ -65,7 +65,7 @@ export function operation(done: string, dryRun: DryRun): string {
   }
 }
 
-/** The query of a request that writes. */
+/** Builds the query parameters for a write request. */
 export function writeQuery(context: Context, dryRun: DryRun): Query {
   const { flags } = context;
   const query: Record<string, string> = {};
@@ -76,13 +76,13 @@ export function writeQuery(context: Context, dryRun: DryRun): Query {
   return query;
 }
 
-/** Whether objects of files are looked at before they are sent. */
+/** Whether manifests are validated before they are sent. */
 export function isValidated(flags: FlagValues): boolean {
   return flags.has("validate") && validationOf(flags.string("validate")) !== "Ignore";
 }
 
-function validationOf(given: string): string {
-  switch (given) {
+function validationOf(value: string): string {
+  switch (value) {
     case "true":
     case "strict":
       return "Strict";
@@ -93,7 +93,7 @@ function validationOf(given: string): string {
       return "Ignore";
     default:
       throw fail(
-        `invalid - validate option "${given}"; must be one of: strict (or true), warn, ignore (or false)`,
+        `invalid - validate option "${value}"; must be one of: strict (or true), warn, ignore (or false)`,
       );
   }
 }

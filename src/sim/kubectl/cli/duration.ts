@@ -3,7 +3,7 @@ import { parseGoDuration } from "../../api/notation/go-duration";
 
 const UNIT = /^(?:ns|us|µs|μs|ms|s|m|h)$/;
 
-/** Go's time.ParseDuration: microseconds, or the error's text. */
+/** Parses like Go's time.ParseDuration. Returns microseconds or an error message. */
 export function durationOrProblem(text: string): number | string {
   return parseGoDuration(text) ?? problemWith(text);
 }

@@ -1,13 +1,13 @@
 /**
- * Failures that end a command, and what kubectl prints for each (kubectl `pkg/cmd/util/helpers.go` checkErr,
- * StandardErrorMessage). Thrown rather than returned: any depth of a command may end it, as there.
+ * Errors that terminate a command, and their messages (kubectl `pkg/cmd/util/helpers.go` checkErr,
+ * StandardErrorMessage). They are thrown so that, as upstream, a command can exit from any call depth.
  */
 import type { Status, StatusCause } from "../../api/types";
 
-/** What went wrong, in the terms by which its text is chosen. */
+/** The cause of a failure, which determines how it is formatted. */
 export type Cause =
   | { readonly type: "text"; readonly message: string }
-  /** Printed as it is, without `error: `. */
+  /** Printed verbatim, without the `error: ` prefix. */
   | { readonly type: "bare"; readonly message: string }
   | { readonly type: "status"; readonly status: Status; readonly prefix: string }
   | { readonly type: "transport"; readonly url: string; readonly host: string; readonly message: string }
@@ -25,18 +25,18 @@ export class Failure extends Error {
     this.code = code;
   }
 
-  /** The server's Status, if that is what it was. */
+  /** The Status returned by the server, if this is an API error. */
   get status(): Status | undefined {
     return this.reason.type === "status" ? this.reason.status : undefined;
   }
 }
 
-/** `error: MESSAGE`. */
+/** Creates a failure that prints as `error: MESSAGE`. */
 export function fail(message: string, code = 1): Failure {
   return new Failure({ type: "text", message }, code);
 }
 
-/** A message that stands for itself. */
+/** Creates a failure that prints without a prefix. */
 export function bare(message: string, code = 1): Failure {
   return new Failure({ type: "bare", message }, code);
 }
@@ -46,17 +46,17 @@ export function silent(code = 1): Failure {
   return new Failure({ type: "silent" }, code);
 }
 
-/** A wrong use of a command: points to its help (UsageErrorf). */
+/** Creates a usage error that refers to the command's help (UsageErrorf). */
 export function usageFailure(commandPath: string, message: string): Failure {
   return fail(`${message}\nSee '${commandPath} -h' for help and examples`);
 }
 
-/** The server refused. `prefix` goes before its message, as Go code wraps errors. */
+/** Wraps an API error. `prefix` is prepended to its message. */
 export function statusFailure(status: Status, prefix = ""): Failure {
   return new Failure({ type: "status", status, prefix });
 }
 
-/** Several failures as one; one alone is itself, none is undefined. */
+/** Aggregates failures. Returns a single failure unchanged, and undefined for an empty list. */
 export function aggregate(failures: readonly Failure[]): Failure | undefined {
   if (failures.length <= 1) return failures[0];
   return new Failure({ type: "many", failures });
@@ -87,7 +87,7 @@ function statusMessage(status: Status): string {
   return status.message === undefined || status.message === "" ? "unknown" : status.message;
 }
 
-/** The text for standard error, with its newline at the end; "" for none. */
+/** Returns the newline-terminated text for stderr, or "" if there is nothing to print. */
 export function failureText(failure: Failure): string {
   const text = textOf(failure);
   return text === "" || text.endsWith("\n") ? text : `${text}\n`;
@@ -152,7 +152,7 @@ function causeMessages(causes: readonly StatusCause[]): readonly string[] {
   return [...new Set(causes.map((c) => `${c.field ?? ""}: ${c.message ?? ""}`))];
 }
 
-/** One message on the line of its prefix, several as a list below it (MultilineError). */
+/** Formats a single message inline, and multiple messages as a bulleted list (MultilineError). */
 function multiline(prefix: string, messages: readonly string[]): string {
   if (messages.length === 1) return `${prefix}${messages[0]}\n`;
   return `${prefix}\n${messages.map((m) => `* ${m}\n`).join("")}`;

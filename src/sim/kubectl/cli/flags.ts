@@ -1,4 +1,4 @@
-/** The values of flags: parsed by type, with pflag's messages, and read by name. */
+/** Typed parsing and lookup of flag values, with pflag's error messages. */
 import { assert } from "../../../shared/assert";
 import { parseBool } from "../../../shared/programs/pflag";
 import type { Flag } from "./command";
@@ -46,7 +46,7 @@ function wrongInt(text: string, limit: bigint): string | undefined {
   return value >= limit || value < -limit ? `${at}: value out of range` : undefined;
 }
 
-/** An integer in Go's notation with base prefix. */
+/** Parses an integer with an optional Go base prefix. */
 function intOf(text: string): bigint {
   const digits = text.replace(/^[-+]/, "").replace(/^0([0-7])/, "0o$1");
   return text.startsWith("-") ? -BigInt(digits) : BigInt(digits);
@@ -65,7 +65,7 @@ export class FlagValues {
     return [...this.#known.values()];
   }
 
-  /** Takes a value from the command line. @throws Failure when it is none of the flag's type */
+  /** Sets a flag from the command line. @throws Failure if the value is invalid for the flag's type */
   set(flag: Flag, text: string): void {
     const wrong = wrongValue(flag, text);
     if (wrong !== undefined) {
@@ -82,7 +82,7 @@ export class FlagValues {
     return [...this.#values].flatMap(([name, texts]) => texts.map((text) => `--${name}=${text}`));
   }
 
-  /** Does this command have the flag? */
+  /** Whether the command declares the flag. */
   has(name: string): boolean {
     return this.#known.has(name);
   }
@@ -105,7 +105,7 @@ export class FlagValues {
     return text === "" ? 0 : Number(intOf(text));
   }
 
-  /** Microseconds. */
+  /** Returns a duration flag in microseconds. */
   duration(name: string): number {
     const text = this.#last(name);
     const parsed = text === "" ? 0 : durationOrProblem(text);
@@ -116,12 +116,12 @@ export class FlagValues {
   /** All values of a flag that may be repeated. */
   strings(name: string): readonly string[] {
     const flag = this.#flag(name);
-    const given = this.#values.get(name) ?? (flag.default === undefined ? [] : [flag.default]);
-    if (flag.type !== "strings" && flag.type !== "map") return given;
-    return given.flatMap((text) => (text === "" ? [] : text.split(",")));
+    const values = this.#values.get(name) ?? (flag.default === undefined ? [] : [flag.default]);
+    if (flag.type !== "strings" && flag.type !== "map") return values;
+    return values.flatMap((text) => (text === "" ? [] : text.split(",")));
   }
 
-  /** Pairs of a flag of type `map`; later ones win. */
+  /** Returns the entries of a `map` flag. The last value for a key wins. */
   map(name: string): ReadonlyMap<string, string> {
     const pairs = this.strings(name).map((pair): [string, string] => {
       const at = pair.indexOf("=");

@@ -11,7 +11,7 @@ const COMMANDS = paths([ROOT])
   .slice(1)
   .map((path) => [path.map((command) => command.name).join(" "), path] as const);
 
-it.each(COMMANDS)("says once how %s is called", (name, path) => {
+it.each(COMMANDS)("prints a usage line for %s without repetition", (name, path) => {
   const [, usage = ""] = /\nUsage:\n {2}(.*)\n/.exec(helpText(path)) ?? [];
   expect(usage.startsWith(`${name} `)).toBe(true);
   expect(usage.split("[flags]").length).toBeLessThan(3);

@@ -1,4 +1,4 @@
-/** Help of commands, in kubectl's layout and in our own words. */
+/** Renders command help. The layout matches kubectl, but the text is not copied from it. */
 import { compareText } from "../../../shared/text/compare";
 import type { Command, Flag, Group } from "./command";
 import { commandPath } from "./parse";
@@ -53,7 +53,7 @@ function commandList(commands: readonly Command[]): string {
   return commands.map((c) => `  ${c.name.padEnd(width)}${c.summary}\n`).join("");
 }
 
-/** Flags by name, each with its default and what it is for. */
+/** Lists flags sorted by name, with their defaults and descriptions. */
 export function flagList(flags: readonly Flag[]): string {
   return flags
     .filter((f) => f.hidden !== true)

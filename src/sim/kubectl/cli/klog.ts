@@ -3,12 +3,12 @@ import { formatMicroTime } from "../../api/notation/time";
 import type { Process } from "../../kernel/process";
 import { goQuote } from "./quote";
 
-/** A warning, as klog writes it. */
+/** Formats a klog warning line. */
 export function klogWarning(process: Process, where: string, message: string): string {
   return `W${stampOf(process)} ${where}] ${message}\n`;
 }
 
-/** An error that nobody handled, as klog writes it. */
+/** Formats a klog "Unhandled Error" line. */
 export function klogError(process: Process, where: string, message: string): string {
   return `E${stampOf(process)} ${where}] "Unhandled Error" err=${goQuote(message)}\n`;
 }

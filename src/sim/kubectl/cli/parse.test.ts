@@ -89,7 +89,7 @@ describe("command lines", () => {
     }
   });
 
-  it("keeps lists, pairs, numbers and durations apart", () => {
+  it("parses list, map, integer and duration flags", () => {
     const { flags } = parseCommandLine(
       ROOT,
       "get -f a,b -f c --pair x=1,y=2 --pair x=3 --chunk-size 0x10".split(" "),
@@ -104,7 +104,7 @@ describe("command lines", () => {
     expect([flags.changed("chunk-size"), flags.changed("timeout")]).toEqual([true, false]);
   });
 
-  it("says where the dash stood", () => {
+  it("records the position of --", () => {
     expect(parseCommandLine(ROOT, "exec web -- ls -l".split(" "))).toMatchObject({
       args: ["web", "ls", "-l"],
       argsBeforeDash: 1,
@@ -140,7 +140,7 @@ describe("command lines", () => {
     ],
     ["config view", 'error: required flag(s) "need" not set\n'],
     ["config show --need x", ""],
-  ])("%s fails as pflag does", (line, text) => {
+  ])("rejects %s with pflag's error", (line, text) => {
     expect(errorOf(line)).toBe(text);
   });
 });

@@ -10,24 +10,24 @@ import { suggestionsText } from "./suggest";
 export const HELP: Flag = { name: "help", short: "h", type: "bool", help: "Shows help for the command." };
 
 export interface Parsed {
-  /** From the root down to the command that runs. */
+  /** The command chain from the root to the invoked subcommand. */
   readonly path: readonly Command[];
   readonly command: Command;
   readonly flags: FlagValues;
   readonly args: readonly string[];
-  /** How many arguments stood before `--`; undefined without one. */
+  /** The number of arguments before `--`, or undefined if there is no `--`. */
   readonly argsBeforeDash: number | undefined;
 }
 
-/** Notes on what is changed by which command. */
+/** `--record` stores the command line in an annotation on the object. */
 const RECORD: Flag = { name: "record", type: "bool", help: "Notes the command on the object.", hidden: true };
 
-/** `kubectl config view`. */
+/** Returns the full command name, such as `kubectl config view`. */
 export function commandPath(path: readonly Command[]): string {
   return path.map((c) => c.name).join(" ");
 }
 
-/** All flags that a command understands: its own, and persistent ones from the root down that none of them hides. */
+/** Returns a command's local flags and the inherited persistent flags that they do not shadow. */
 export function flagsOf(path: readonly Command[]): readonly Flag[] {
   const own = path.at(-1)?.flags ?? [];
   const hidden = new Set(own.map((flag) => flag.name));
@@ -39,7 +39,7 @@ export function subcommand(command: Command, name: string): Command | undefined 
   return command.commands?.find((c) => c.name === name || (c.aliases ?? []).includes(name));
 }
 
-/** Which command the arguments name, and what is left of them (cobra Command.Find). */
+/** Resolves the subcommand and returns it with the remaining arguments (cobra Command.Find). */
 export function findCommand(root: Command, args: readonly string[]): { path: Command[]; rest: string[] } {
   const path = [root];
   let rest = [...args];
@@ -53,7 +53,7 @@ export function findCommand(root: Command, args: readonly string[]): { path: Com
   }
 }
 
-/** Does a flag as written take the word after it as its value? */
+/** Whether the flag consumes the next argument as its value. */
 function takesNext(word: string, flags: readonly Flag[]): boolean {
   if (word.includes("=") || !word.startsWith("-") || word === "-") return false;
   if (!word.startsWith("--") && word.length !== 2) return false;
@@ -85,11 +85,7 @@ function withoutFirst(args: readonly string[], word: string, flags: readonly Fla
   return [...args];
 }
 
-/**
- * Takes the whole command line apart.
- *
- * @throws Failure with cobra's words
- */
+/** Parses a full command line. @throws Failure with cobra's error message */
 export function parseCommandLine(root: Command, args: readonly string[]): Parsed {
   const { path, rest } = findCommand(root, args);
   if (path.length === 1) {
@@ -99,7 +95,7 @@ export function parseCommandLine(root: Command, args: readonly string[]): Parsed
   return parseFlags(path, rest);
 }
 
-/** Takes apart what follows a command. @throws Failure with pflag's words */
+/** Parses a command's flags and arguments. @throws Failure with pflag's error message */
 export function parseFlags(path: readonly Command[], rest: readonly string[]): Parsed {
   const command = path.at(-1) as Command;
   const flags = new FlagValues(flagsOf(path));
@@ -129,12 +125,12 @@ function unknownCommand(root: Command, name: string, first: string): Failure {
   return fail(`unknown command ${goQuote(name)} for ${goQuote(root.name)}${suggestionsText(root, name)}`);
 }
 
-/** The value of a flag that is given without one; undefined when it needs one. */
+/** Returns the flag's implicit value, or undefined if it requires a value. */
 function bareValue(flag: Flag): string | undefined {
   return flag.bare ?? (flag.type === "bool" ? "true" : undefined);
 }
 
-/** @throws Failure when a flag that the command cannot do without is missing */
+/** @throws Failure if a required flag is missing */
 export function requireFlags(parsed: Parsed): void {
   const missing = parsed.flags.known.filter((f) => f.required === true && !parsed.flags.changed(f.name));
   if (missing.length === 0) return;

@@ -1,4 +1,4 @@
-/** Texts in quotes as Go's `%q` writes them (strconv.Quote). */
+/** Quotes strings like Go's `%q` (strconv.Quote). */
 
 const SHORT: Readonly<Record<string, string>> = {
   "\u0007": "\\a",
@@ -26,7 +26,7 @@ function escape(c: string): string {
     : `\\u${code.toString(16).padStart(4, "0")}`;
 }
 
-/** Go's `%v` of a list of texts: `[a b]`. */
+/** Formats a string slice like Go's `%v`: `[a b]`. */
 export function goList(items: readonly string[]): string {
   return `[${items.join(" ")}]`;
 }

@@ -1,12 +1,12 @@
-/** Names that no other run of the command has, as Go makes them for files in `/tmp`. */
+/** Deterministic pseudorandom names for temporary files and generated objects. */
 import { nthSuffix, randomSuffix } from "../../api/notation/names";
 import type { Process } from "../../kernel/process";
 import { seededHash } from "../../kernel/seeded-hash";
 
-/** Up to ten digits: the time and the process, stirred. */
+/** Returns a ten-digit hash of the current time and PID. */
 export function randomNumber({ now, pid }: Pick<Process, "now" | "pid">): string {
-  const stirred = (Math.imul(now % 0x7fffffff, 2_654_435_761) ^ Math.imul(pid, 40_503)) >>> 0;
-  return String(1_000_000_000 + (stirred % 3_000_000_000));
+  const hash = (Math.imul(now % 0x7fffffff, 2_654_435_761) ^ Math.imul(pid, 40_503)) >>> 0;
+  return String(1_000_000_000 + (hash % 3_000_000_000));
 }
 
 /** A five-character suffix as in generated names, derived from the prefix and how often it has been used. */

@@ -41,7 +41,7 @@ export const annotate: Command = {
   },
 };
 
-/** @throws Failure when an annotation is there and may not be overwritten */
+/** @throws Failure if an annotation already has a different value and `--overwrite` is not set */
 function* changeAnnotations(context: Context, info: Info, marks: Marks): Task<AnyObject> {
   const before = info.object?.metadata?.annotations ?? {};
   if (!context.flags.bool("overwrite")) {

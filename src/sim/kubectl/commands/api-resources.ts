@@ -105,7 +105,7 @@ function print(context: Context, output: string, all: readonly ResourceInfo[]): 
   rows.flush();
 }
 
-/** The kinds as one APIResourceList. */
+/** Combines the resources into one APIResourceList. */
 function listOf(all: readonly ResourceInfo[]): AnyObject {
   const resources = all.map((r) => ({
     name: r.resource,

@@ -16,11 +16,11 @@ export const DETACH_FLAG: Flag = {
   help: "Makes no difference here: the terminal hands on whole lines.",
 };
 
-/** Talks with the program to its end; gives the exit code. @throws Failure when it is refused */
+/** Attaches until the process exits, and returns its exit code. @throws Failure if the request is rejected */
 export function* attachToContainer(context: Context, pod: PodObject, container: string): Task<number> {
   const { flags, io } = context;
   const isQuiet = flags.bool("quiet");
-  const say = (text: string): void => {
+  const printNotice = (text: string): void => {
     if (!isQuiet) context.err(text);
   };
   const stdin = flags.bool("stdin");
@@ -30,12 +30,12 @@ export function* attachToContainer(context: Context, pod: PodObject, container: 
   // The container's `tty` setting overrides the flag.
   const hasTerminal = found?.tty === true;
   if (flags.bool("tty") && !hasTerminal)
-    say(`error: Unable to use a TTY - container ${container} did not allocate one\n`);
+    printNotice(`error: Unable to use a TTY - container ${container} did not allocate one\n`);
   const tty = hasTerminal && stdin && !io.input.piped;
   if (hasTerminal && stdin && !tty)
-    say("Unable to use a TTY - input is not a terminal or the right kind of file\n");
-  say(RECORDED);
-  say("If you don't see a command prompt, try pressing enter.\n");
+    printNotice("Unable to use a TTY - input is not a terminal or the right kind of file\n");
+  printNotice(RECORDED);
+  printNotice("If you don't see a command prompt, try pressing enter.\n");
   const code = yield* runRemoteSession(context, "attach", pod, { container, command: [], stdin, tty });
   if (isQuiet || !tty) return code;
   const { name = "", namespace = "" } = pod.metadata ?? {};

@@ -17,7 +17,7 @@ import { requireType } from "./changes";
 const V2 = "autoscaling/v2";
 const V1 = "autoscaling/v1";
 const KIND = "HorizontalPodAutoscaler";
-/** What numbers without a unit are of. */
+/** The default units for plain numbers. */
 const UNITS = { cpu: "m", memory: "Mi" } as const;
 
 const CPU_PERCENT_OLD =
@@ -85,7 +85,7 @@ function* autoscaleOne(context: Context, info: Info): Task {
   const { flags } = context;
   const failure = yield* handle(context, info, V2, { ...common(context, info), ...metricsOf(context) });
   if (failure === undefined) return;
-  // An older server may know version 1 alone.
+  // Older servers may support only autoscaling/v1.
   const old = v1FallbackError(context);
   if (old !== undefined) {
     throw fail(
@@ -134,10 +134,10 @@ function utilization(percent: number): unknown {
   return { type: "Utilization", averageUtilization: percent };
 }
 
-/** @throws Failure for what is neither a share nor a quantity */
-function targetOf(name: "cpu" | "memory", given: string): unknown {
+/** @throws Failure if the value is neither a percentage nor a quantity */
+function targetOf(name: "cpu" | "memory", value: string): unknown {
   try {
-    return parsedTarget(name, given.trim());
+    return parsedTarget(name, value.trim());
   } catch (e) {
     if (!(e instanceof Failure)) throw e;
     throw fail(e.message);
@@ -158,7 +158,7 @@ function parsedTarget(name: "cpu" | "memory", text: string): unknown {
   return { type: "AverageValue", averageValue: canonicalQuantity(amount) };
 }
 
-/** Creates an autoscaler, or prints what would be. Gives the refusal. */
+/** Creates the autoscaler, or prints it in a dry run. Returns the API error, if any. */
 function* handle(context: Context, info: Info, apiVersion: string, spec: object): Task<Failure | undefined> {
   const { flags, rest, namespace } = context;
   const dryRun = dryRunOf(context);
@@ -180,8 +180,8 @@ function* handle(context: Context, info: Info, apiVersion: string, spec: object)
   }
   const body = flags.bool("save-config") ? withLastApplied({ ...made, status }) : made;
   const path = `/apis/${apiVersion}/namespaces/${namespace}/horizontalpodautoscalers`;
-  const answer = yield* rest.attempt<AnyObject>("POST", path, { query: writeQuery(context, dryRun), body });
-  if (answer instanceof Failure) return answer;
-  print({ ...answer, apiVersion, kind: KIND }, "autoscaled");
+  const response = yield* rest.attempt<AnyObject>("POST", path, { query: writeQuery(context, dryRun), body });
+  if (response instanceof Failure) return response;
+  print({ ...response, apiVersion, kind: KIND }, "autoscaled");
   return undefined;
 }

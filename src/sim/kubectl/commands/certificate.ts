@@ -13,7 +13,7 @@ import { pathOf, refOf, type AnyObject, type Info } from "../resource/info";
 
 interface Decision {
   readonly type: "Approved" | "Denied";
-  /** The decision that rules this one out. */
+  /** The condition that is mutually exclusive with this decision. */
   readonly other: "Approved" | "Denied";
   readonly reason: string;
   readonly message: string;
@@ -34,7 +34,7 @@ const DENY: Decision = {
   message: "This CSR was denied by kubectl certificate deny.",
   done: "denied",
 };
-/** Times that a change is tried again when somebody else came first. */
+/** The retry limit for update conflicts. */
 const ATTEMPTS = 10;
 
 function decider(name: string, summary: string, decision: Decision): Command {
@@ -116,8 +116,8 @@ function* decideOne(context: Context, info: Info, decision: Decision): Task {
       ...csr,
       status: { ...status, conditions: decided ? conditions : [...conditions, condition] },
     };
-    const answer = yield* context.rest.attempt("PUT", `${path}/approval`, { body });
-    if (!(answer instanceof Failure)) return;
-    if (answer.status?.reason !== "Conflict" || attempt >= ATTEMPTS) throw answer;
+    const response = yield* context.rest.attempt("PUT", `${path}/approval`, { body });
+    if (!(response instanceof Failure)) return;
+    if (response.status?.reason !== "Conflict" || attempt >= ATTEMPTS) throw response;
   }
 }

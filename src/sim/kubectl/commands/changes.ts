@@ -28,7 +28,7 @@ export const LOCAL_FLAG: Flag = {
   type: "bool",
   help: "Change what the files hold, and ask no server.",
 };
-/** Flags by which objects are chosen. */
+/** Flags that select objects. */
 export const CHOOSE_FLAGS: readonly Flag[] = [
   ...fileFlags("what to change"),
   SELECTOR_FLAG,
@@ -36,7 +36,7 @@ export const CHOOSE_FLAGS: readonly Flag[] = [
   LOCAL_FLAG,
 ];
 
-/** What flags and arguments choose; with `--local` the files alone. */
+/** Builds the selection from flags and arguments. With `--local`, only files are used. */
 export function chosen(context: Context, args: readonly string[]): Selection {
   const { flags } = context;
   const local = flags.has("local") && flags.bool("local");
@@ -53,7 +53,7 @@ export function chosen(context: Context, args: readonly string[]): Selection {
   };
 }
 
-/** @throws Failure for a kind that kubectl has no types of */
+/** @throws Failure if the kind is not registered in kubectl's scheme */
 export function requireType({ mapping }: Info): void {
   const { group, version, kind } = mapping;
   const apiVersion = group === "" ? version : `${group}/${version}`;
@@ -64,14 +64,14 @@ export function requireType({ mapping }: Info): void {
   }
 }
 
-/** Objects of kinds that kubectl has types of. @throws Failure when any cannot be had */
+/** Finds the selected objects, which must be of built-in kinds. @throws Failure if any lookup fails */
 export function* findTyped(context: Context, selection: Selection): Task<readonly Info[]> {
   const { infos } = yield* mustFindObjects(context, selection);
   infos.forEach(requireType);
   return infos;
 }
 
-/** As `findTyped`, with the failure for those that could not be had beside what was found. */
+/** Like `findTyped`, but returns lookup errors together with the objects that were found. */
 export function* findSomeTyped(
   context: Context,
   selection: Selection,
@@ -81,14 +81,14 @@ export function* findSomeTyped(
   return { infos, failure };
 }
 
-/** What to send to make one object of another; undefined when they are the same. */
+/** Computes a two-way patch, or returns undefined if the objects are equal. */
 export function patchBetween(before: AnyObject, after: AnyObject): unknown {
   const schema = mergeSchemaOf(before.apiVersion ?? "", before.kind ?? "");
   const patch = twoWayPatch(before, after, schema);
   return Object.keys(patch).length === 0 ? undefined : patch;
 }
 
-/** Sends a patch; gives the object as the server has it then. @throws Failure when it is refused */
+/** Sends a patch and returns the updated object. @throws Failure if the request is rejected */
 export function* sendPatch(
   context: Context,
   info: Info,
@@ -102,31 +102,34 @@ export function* sendPatch(
   return yield* context.rest.call<AnyObject>("PATCH", path, { query, body, contentType });
 }
 
-/** `deployments/web`; what comes of a file alone has its kind, and a line of its own (resource.Info ObjectName). */
+/**
+ * Returns a name such as `deployments/web`. Local objects use their kind and get a trailing newline (resource.Info
+ * ObjectName).
+ */
 export function objectName({ mapping, name }: Info): string {
   if (mapping.resource !== "") return `${mapping.resource}/${name}`;
   const kind = mapping.kind.toLowerCase();
   return `${mapping.group === "" ? kind : `${kind}.${mapping.group}`}/${name}\n`;
 }
 
-/** Makes printers for objects to which something was done. Documents of one printer are parts of one stream. */
+/** Returns a factory for printers that report an operation. Each printer writes one document stream. */
 export function donePrinter(context: Context, dryRun: DryRun): (done: string) => ObjectPrinter {
   const request = printRequest(context, "");
   return (done) => objectPrinter(context, { ...request, operation: operation(done, dryRun) });
 }
 
 export interface Changing {
-  /** The object as it shall be. @throws Failure that names the object before it is printed */
+  /** Returns the modified object. @throws Failure, which is printed with the object's name */
   change(object: AnyObject, info: Info): AnyObject | Task<AnyObject>;
-  /** As it is printed: `image updated`. */
+  /** The operation to print, such as `image updated`. */
   readonly done: string;
-  /** What goes before a refusal of the server. */
+  /** The prefix for API errors. */
   readonly refused: string;
-  /** Failures that came up meanwhile and stand for themselves. */
+  /** Additional errors collected during the change, which are reported unwrapped. */
   readonly failures?: Failure[];
 }
 
-/** Changes objects and sends what is other as a strategic merge patch; prints those that change. */
+/** Modifies objects, sends each difference as a strategic merge patch, and prints the changed objects. */
 export function* changeAll(context: Context, infos: readonly Info[], changing: Changing): Task<number> {
   const dryRun = dryRunOf(context);
   const print = donePrinter(context, dryRun)(changing.done);
@@ -162,7 +165,7 @@ interface Changed {
   readonly failure?: Failure;
 }
 
-/** All changes are worked out before any is sent. */
+/** Computes all changes before any patch is sent. */
 function* changedObjects(infos: readonly Info[], { change }: Changing): Task<readonly Changed[]> {
   const changed: Changed[] = [];
   for (const info of infos) {

@@ -9,7 +9,7 @@ import { indentedJson } from "../print/json";
 import { itemsOf } from "../resource/builder";
 import { pathOf, type AnyObject } from "../resource/info";
 
-/** What a dump holds of each namespace, by file. */
+/** The resources dumped for each namespace, and their file names. */
 const DUMPED: readonly (readonly [resource: string, file: string])[] = [
   ["events", "events"],
   ["replicationcontrollers", "replication-controllers"],
@@ -59,8 +59,8 @@ function json(object: AnyObject): string {
 function* namespacesOf(context: Context): Task<readonly string[]> {
   const { flags } = context;
   if (!flags.bool("all-namespaces")) {
-    const asked = flags.strings("namespaces");
-    return asked.length > 0 ? asked : ["kube-system", context.namespace];
+    const requested = flags.strings("namespaces");
+    return requested.length > 0 ? requested : ["kube-system", context.namespace];
   }
   const mapping = yield* context.resource("namespaces");
   const list = yield* context.rest.get<AnyObject>(pathOf(mapping, ""));

@@ -69,7 +69,7 @@ describe("kubectl delete", () => {
     expect(station.run(`get ${pod}`).err).toContain("NotFound");
   });
 
-  it("does not wait longer than it is told to", () => {
+  it("stops waiting after --timeout", () => {
     const [pod = ""] = podNames();
     const name = pod.slice(4);
     expect(station.run(`delete ${pod} --timeout=10ms`)).toMatchObject({
@@ -79,7 +79,7 @@ describe("kubectl delete", () => {
     });
   });
 
-  it("asks before it deletes", () => {
+  it("prompts for confirmation with -i", () => {
     const question =
       "You are about to delete the following 1 resource(s):\nservice/web\nDo you want to continue? (y/N): ";
     const run = station.run("delete svc web -i", { stdin: "n\n" });
@@ -178,7 +178,7 @@ describe("kubectl logs and exec", () => {
     expect(station.run(args[0])).toMatchObject(wanted(args));
   });
 
-  it("passes standard input on", () => {
+  it("forwards stdin to the container", () => {
     const run = station.run("exec -i deploy/web -- cat", { stdin: "one\ntwo\n" });
     expect([run.out, run.code]).toEqual(["one\ntwo\n", 0]);
   });
@@ -214,13 +214,13 @@ describe("kubectl label, annotate, scale and describe", () => {
 });
 
 describe("kubectl config", () => {
-  it("shows the file without its secrets", () => {
+  it("redacts credentials unless --raw is set", () => {
     const { out } = station.run("config view");
     expect(out).toContain("    client-certificate-data: DATA+OMITTED\n");
     expect(station.run("config view --raw").out).toContain("    client-certificate-data: LS0t");
   });
 
-  it("lives through a day with contexts", () => {
+  it("creates, switches and deletes contexts", () => {
     const cases: Case[] = [
       [
         "config set-context dev --cluster=kubarium --user=admin --namespace=kube-system",
@@ -263,7 +263,7 @@ describe("kubectl config", () => {
   });
 });
 
-describe("what the server serves", () => {
+describe("version and discovery commands", () => {
   it.each<Case>([
     ["version", "Client Version: v1.36.3\nKustomize Version: v5.8.1\nServer Version: v1.36.3\n", "", 0],
     ["version -o x", "", "error: --output must be 'yaml' or 'json'\n", 1],
@@ -344,7 +344,7 @@ describe("/dev/stdin", () => {
     ["create cm b --from-file=k=/dev/stdin --dry-run=client -o jsonpath={.data.k}", "typed\n", "typed"],
     ["create cm c --from-env-file /dev/stdin --dry-run=client -o jsonpath={.data}", "A=1\n", '{"A":"1"}'],
     ["exec -i deploy/web -- cat /dev/stdin", "for the pod\n", "for the pod"],
-  ])("is what comes in: %s", (line, stdin, out) => {
+  ])("reads from stdin: %s", (line, stdin, out) => {
     expect(station.run(line, { stdin })).toMatchObject({
       out: expect.stringContaining(out) as string,
       err: "",

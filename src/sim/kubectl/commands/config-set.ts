@@ -19,7 +19,7 @@ import { at, recordsIn, textIn } from "../../../shared/data/record";
 import { literal } from "./create/maker";
 import type { Context } from "../context";
 
-/** Help goes before what is wrong, as these commands do. */
+/** Prints the help and returns the error, matching the upstream config commands. */
 export function helpFirst(context: Context, message: string): Failure {
   context.out(helpText(context.path));
   return fail(message);
@@ -32,7 +32,7 @@ function entryOf(context: Context, section: Section, name: string): Entry | unde
   return entry === undefined ? undefined : { ...entry };
 }
 
-/** A file that is not there yet is an empty one. */
+/** Loads the kubeconfig, treating a missing file as empty. */
 export function loadExisting(context: Context): Kubeconfig {
   const flag = context.flags.string("kubeconfig");
   const there = flag === "" || context.io.files.read(resolvePath(context.io, flag)) !== undefined;
@@ -53,7 +53,7 @@ function takeFlags(context: Context, entry: Entry, names: readonly string[]): vo
   }
 }
 
-/** Files are named, or with `--embed-certs` their content is taken. @throws Failure when there is no such file */
+/** Stores a file's path, or its contents with `--embed-certs`. @throws Failure if the file is missing */
 function takeFile(context: Context, entry: Entry, name: string): void {
   const { flags, io } = context;
   const path = flags.string(name);
@@ -167,7 +167,7 @@ const setCredentials: Command = {
   },
 };
 
-/** Pairs, after `key=value` and `key-`. */
+/** Applies `key=value` and `key-` changes to a list of pairs. */
 function changedPairs(
   old: readonly (readonly [string, unknown])[],
   changes: readonly string[],
@@ -212,7 +212,7 @@ const FIELDS: Readonly<Record<Section, readonly string[]>> = {
   users: USER_FIELDS,
 };
 
-/** `contexts.a.b.namespace`: names may hold dots, so the field is looked for from the end. */
+/** Parses a path such as `contexts.a.b.namespace` from the end, because names can contain dots. */
 function propertyOf(path: string): { section: Section; name: string; field: string } {
   const [section = "", ...rest] = path.split(".");
   if (section !== "clusters" && section !== "contexts" && section !== "users") {

@@ -20,13 +20,13 @@ import { RowOutput } from "../print/output";
 import { objectPrinter, printRequest, PRINT_FLAGS } from "../print/printers";
 import { helpFirst, loadExisting, setCommands } from "./config-set";
 
-/** As files are: what is wrong with them matters only to those who speak to a cluster. */
+/** Loads the kubeconfig without validation, which only commands that contact a cluster need. */
 const fileOf = loadExisting;
 
 const SECRETS = new Set(["client-certificate-data", "client-key-data", "certificate-authority-data"]);
 const REDACTED = new Set(["token", "password"]);
 
-/** Entries without what nobody should read over a shoulder. */
+/** Redacts credentials and certificate data. */
 function withoutSecrets(config: Kubeconfig): Kubeconfig {
   const hide = <T extends object>(entries: ReadonlyMap<string, T>): Map<string, T> =>
     new Map(
@@ -41,7 +41,7 @@ function withoutSecrets(config: Kubeconfig): Kubeconfig {
   return { ...config, clusters: hide(config.clusters), users: hide(config.users) };
 }
 
-/** Only what the current context needs. */
+/** Keeps only the entries used by the current context. */
 function minified(config: Kubeconfig, current: string): Kubeconfig {
   const context = config.contexts.get(current);
   if (current === "") throw fail("current-context must exist in order to minify");
@@ -75,8 +75,9 @@ const view: Command = {
     const chosen = flags.bool("minify") ? minified(file, current) : { ...file, currentContext: current };
     const shown = flags.bool("raw") || flags.bool("flatten") ? chosen : withoutSecrets(chosen);
     const object = kubeconfigObject(shown);
-    const asked = printRequest(context);
-    const request = asked.template === "" || flags.changed("output") ? asked : { ...asked, output: "" };
+    const requested = printRequest(context);
+    const request =
+      requested.template === "" || flags.changed("output") ? requested : { ...requested, output: "" };
     if (request.output === "json") context.out(`${indentedJson(object, "    ", "", "given")}\n`);
     else if (request.output === "name") context.out("config/<unknown>\n");
     else context.out(objectPrinter(context, request)(object));

@@ -41,7 +41,7 @@ export const uncordon: Command = {
   },
 };
 
-/** The nodes that a command names. @throws Failure when one is not there */
+/** Fetches the selected nodes. @throws Failure if a node does not exist */
 export function* nodesOf(context: Context): Task<readonly Info[]> {
   const { args, flags, path } = context;
   if (args.length === 0 && !flags.changed("selector")) {
@@ -53,7 +53,7 @@ export function* nodesOf(context: Context): Task<readonly Info[]> {
   dryRunOf(context);
   if (args.length === 0 && labelSelector === "") return [];
   const { infos } = yield* mustFindObjects(context, {
-    // `nodes/worker-1` is a node's name, too.
+    // Also accept the `nodes/worker-1` form.
     args: args.some((arg) => arg.includes("/"))
       ? args.map((arg) => (arg.includes("/") ? arg : `nodes/${arg}`))
       : ["nodes", ...args],
@@ -63,7 +63,7 @@ export function* nodesOf(context: Context): Task<readonly Info[]> {
   return infos;
 }
 
-/** Marks nodes unschedulable, or takes the mark away; one that fails does not end the command. */
+/** Cordons or uncordons nodes, continuing after errors. */
 export function* setSchedulable(context: Context, nodes: readonly Info[], unschedulable: boolean): Task {
   const dryRun = dryRunOf(context);
   const verb = unschedulable ? "cordon" : "uncordon";

@@ -1,4 +1,4 @@
-/** `kubectl cp` (kubectl `pkg/cmd/cp/cp.go`): archives that `tar` in the container reads or writes. */
+/** `kubectl cp` (kubectl `pkg/cmd/cp/cp.go`): copies files by running `tar` in the container. */
 import { baseName } from "../../../shared/text/path";
 import { readTar, writeTar, type TarEntry } from "../../../shared/encoding/tar";
 import { CHANNEL, type StreamOutput } from "../../api/requests/http";
@@ -14,7 +14,7 @@ import { pathOf } from "../resource/info";
 import { containerOf, type PodObject } from "../resource/pods-of";
 import { outcome } from "./exec";
 
-/** Characters that are sent at once. */
+/** The chunk size in characters. */
 const PIECE = 64 * 1024;
 
 export const cp: Command = {
@@ -41,7 +41,7 @@ export const cp: Command = {
   },
 };
 
-/** A file here (`pod` is empty), or in a pod. */
+/** A path in a pod, or a local path if `pod` is empty. */
 interface Place {
   readonly namespace: string;
   readonly pod: string;
@@ -60,7 +60,7 @@ function placeOf(text: string): Place {
 
 const folderOf = (path: string): string =>
   path.slice(0, path.lastIndexOf("/")) || (path.startsWith("/") ? "/" : ".");
-/** Without slashes at its end, `.` and `..`, as Go's `path.Clean`. */
+/** Normalizes a path like Go's `path.Clean`. */
 function clean(path: string): string {
   const parts: string[] = [];
   for (const part of path.split("/")) {
@@ -91,7 +91,7 @@ function* localEntries({ io }: Context, path: string, name: string): Generator<T
     return;
   }
   const names = io.files.list(path) ?? [];
-  // Folders are made for the files in them.
+  // Only empty directories need an entry. The others are created with their files.
   if (names.length === 0) yield { ...common, kind: "folder", mode: 0o755, text: "" };
   for (const entry of names.map((one) => one.replace(/(.)\/$/, "$1")))
     yield* localEntries({ io } as Context, `${path}/${entry}`, `${name}/${entry}`);
@@ -100,7 +100,7 @@ function* localEntries({ io }: Context, path: string, name: string): Generator<T
 function* copyFrom(context: Context, from: Place, target: string): Task {
   const { files } = context.io;
   const container = yield* Container.find(context, from);
-  // What tar complains of comes out with what kubectl prints.
+  // tar's stderr is written to kubectl's stdout.
   const archive = yield* container.run(["tar", "cf", "-", from.file], undefined, (text) => context.out(text));
   const prefix = clean(from.file.replace(/^\/+/, "")).replace(/^(\.\.\/)+|^\.{1,2}$/, "");
   for (const { name, kind, text } of readTar(archive) ?? []) {
@@ -118,7 +118,7 @@ function* copyFrom(context: Context, from: Place, target: string): Task {
   }
 }
 
-/** Where commands are run. */
+/** Runs commands in the target container. */
 class Container {
   readonly #context: Context;
   readonly #path: string;
@@ -130,7 +130,7 @@ class Container {
     this.#name = name;
   }
 
-  /** @throws Failure when there is no such pod, or it runs no more */
+  /** @throws Failure if the pod does not exist or has terminated */
   static *find(context: Context, { namespace, pod: name }: Place): Task<Container> {
     const mapping = yield* context.resource("pods");
     const place = namespace || context.namespace;
@@ -152,11 +152,11 @@ class Container {
     }
   }
 
-  /** Gives what the command prints. @throws Failure with its exit code */
+  /** Runs a command and returns its stdout. @throws Failure with the exit code if it fails */
   *run(
     command: readonly string[],
     input?: string,
-    complain = (text: string): void => this.#context.err(text),
+    onStderr = (text: string): void => this.#context.err(text),
   ): Task<string> {
     const query: Record<string, string> = { container: this.#name, stdout: "true", stderr: "true" };
     if (input !== undefined) query["stdin"] = "true";
@@ -171,7 +171,7 @@ class Container {
       const item = (yield* stream.next()) as StreamOutput | undefined;
       if (item === undefined) throw fail("unexpected EOF");
       if (item.channel === CHANNEL.stdout) printed += item.data;
-      else if (item.channel === CHANNEL.stderr) complain(item.data);
+      else if (item.channel === CHANNEL.stderr) onStderr(item.data);
       else {
         outcome(JSON.parse(item.data) as Status);
         return printed;

@@ -13,7 +13,7 @@ export const CASCADE_FLAG: Flag = {
   complete: ["background", "orphan", "foreground"],
 };
 
-/** The propagation policy of `--cascade`. @throws Failure when there is no such one */
+/** Returns the propagation policy for `--cascade`. @throws Failure if the value is invalid */
 export function cascadeOf(context: Context): "Background" | "Foreground" | "Orphan" {
   const text = context.flags.string("cascade");
   switch (text) {
@@ -36,7 +36,7 @@ export function cascadeOf(context: Context): "Background" | "Foreground" | "Orph
   return on ? "Background" : "Orphan";
 }
 
-/** Names what a message of a failure is about: the file that an object came from. */
+/** Returns an error prefix that names the object's source file. */
 export function about(verb: string, source: string): string {
   return source === "" ? "" : `error when ${verb} ${goQuote(source)}: `;
 }

@@ -49,7 +49,7 @@ export const deleteCommand: Command = {
 export interface DeleteOptions {
   readonly dryRun: DryRun;
   readonly propagationPolicy: string;
-  /** In seconds; a negative value uses the object's own. */
+  /** The grace period in seconds. A negative value uses the object's default. */
   readonly gracePeriod: number;
   readonly ignoreNotFound: boolean;
   readonly wait: boolean;
@@ -61,7 +61,7 @@ function* run(context: Context): Task<number> {
   const { flags } = context;
   const options = optionsOf(context);
   const selection = selectionOf(context);
-  // Names, kinds and files are looked at before flags are.
+  // Errors in names, kinds and files are reported before flag errors.
   const found = flags.string("raw") === "" ? yield* findObjects(context, selection) : undefined;
   if (found?.failure !== undefined && found.infos.length === 0) throw found.failure;
   checkFlags(context, options);
@@ -82,7 +82,7 @@ function optionsOf(context: Context): DeleteOptions {
     if (gracePeriod !== -1) throw fail("--now and --grace-period cannot be specified together");
     gracePeriod = 1;
   }
-  // Zero without --force would be data lost by accident.
+  // Immediate deletion requires --force, to prevent accidental data loss.
   if (gracePeriod === 0 && !flags.bool("force")) gracePeriod = 1;
   if (flags.bool("force") && gracePeriod < 0) gracePeriod = 0;
   const several =
@@ -190,10 +190,10 @@ function* deleteOne(
     };
     if (info.name === "") return fail(`${about("deleting", info.source)}${NAMELESS}`);
     const path = pathOf(info.mapping, info.namespace, info.name);
-    const answer = yield* context.rest.attempt<AnyObject>("DELETE", path, { body });
-    if (answer instanceof Failure) return withSource(answer, info.source);
+    const response = yield* context.rest.attempt<AnyObject>("DELETE", path, { body });
+    if (response instanceof Failure) return withSource(response, info.source);
     printDeleted(context, options, info);
-    return uidOf(answer);
+    return uidOf(response);
   }
   printDeleted(context, options, info);
   return undefined;
@@ -207,9 +207,9 @@ function withSource(failure: Failure, source: string): Failure {
   });
 }
 
-function uidOf(answer: AnyObject): string | undefined {
-  if (answer.kind !== "Status") return answer.metadata?.uid;
-  return (answer["details"] as { readonly uid?: string } | undefined)?.uid;
+function uidOf(response: AnyObject): string | undefined {
+  if (response.kind !== "Status") return response.metadata?.uid;
+  return (response["details"] as { readonly uid?: string } | undefined)?.uid;
 }
 
 function printDeleted(context: Context, options: DeleteOptions, info: Info): void {
@@ -223,7 +223,7 @@ function printDeleted(context: Context, options: DeleteOptions, info: Info): voi
   context.out(`${kind} "${info.name}" ${operation(`${done}${from}`, options.dryRun)}\n`, refOf(info));
 }
 
-/** An object of the same name that came after counts as gone. */
+/** Waits for deletion. An object that was recreated with a different UID counts as deleted. */
 function* waitUntilGone(context: Context, gone: readonly { info: Info; uid: string | undefined }[]): Task {
   const { now } = context.io.process;
   const deadline = now + (context.flags.duration("timeout") || FOR_EVER);
@@ -241,7 +241,7 @@ function* waitUntilGone(context: Context, gone: readonly { info: Info; uid: stri
       yield* waitForObject(context, info, deadline, isGone);
     } catch (e) {
       if (!(e instanceof Failure)) throw e;
-      // Who may delete but not look does not learn when it is done.
+      // Skip the wait if the user can delete the object but cannot read it.
       if (e.status?.reason !== "Forbidden" && e.status?.reason !== "MethodNotAllowed") failures.push(e);
     }
   }

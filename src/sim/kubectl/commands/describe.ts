@@ -11,7 +11,7 @@ import { findObjects, type Selection } from "../resource/builder";
 import { fileFlags, fileOptions, hasFiles } from "../resource/files";
 import { getObject, type Info } from "../resource/info";
 
-/** Objects that are looked up at a time, for what belongs to an object. */
+/** The page size for listing related objects. */
 const CHUNK = 500;
 
 export const describe: Command = {
@@ -95,7 +95,7 @@ function selectionOf(context: Context, args: readonly string[]): Selection {
   };
 }
 
-/** Nothing is called so: perhaps names begin so. @throws the failure when none does */
+/** Falls back to matching by name prefix. @throws the original NotFound error if nothing matches */
 function* describeByPrefix(context: Context, notFound: Failure): Task {
   const [type = "", prefix = ""] = context.args;
   const { infos } = yield* findObjects(context, selectionOf(context, [type]));
@@ -117,7 +117,8 @@ function* printDescription(context: Context, info: Info, isOne: boolean): Task {
 
 function related(context: Context, isOne: boolean): Related {
   const { flags, rest, io } = context;
-  const failed = <T>(answer: T | Failure): T | undefined => (answer instanceof Failure ? undefined : answer);
+  const failed = <T>(response: T | Failure): T | undefined =>
+    response instanceof Failure ? undefined : response;
   return {
     nowUs: io.process.wallTime,
     showEvents: flags.changed("show-events") ? flags.bool("show-events") : isOne,

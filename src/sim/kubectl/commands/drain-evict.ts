@@ -8,7 +8,7 @@ import type { Context } from "../context";
 import type { ObjectRef } from "../../userland/io";
 import { isLongGone, type Pod } from "./drain-pods";
 
-/** After a refusal, before the next try. */
+/** The delay before retrying a rejected eviction. */
 const RETRY = 5 * SECOND;
 /** The interval for polling whether a pod is gone. */
 const POLL = SECOND;
@@ -16,11 +16,11 @@ const POLL = SECOND;
 interface Job {
   readonly context: Context;
   readonly dryRun: "none" | "client" | "server";
-  /** Undefined: never gives up. */
+  /** Undefined if there is no timeout. */
   readonly deadline: number | undefined;
 }
 
-/** @throws Failure of all pods that did not go */
+/** @throws Failure that aggregates the errors of all pods that could not be removed */
 export function* removePods(context: Context, pods: readonly Pod[]): Task {
   if (pods.length === 0) return;
   const timeout = context.flags.duration("timeout");
@@ -63,7 +63,7 @@ function deleteOptions({ context: { flags }, dryRun }: Job): Readonly<Record<str
   };
 }
 
-/** All at once. The last one's turn comes first, as it does where each is a goroutine. */
+/** Evicts pods concurrently. The last pod goes first, to match Go's goroutine scheduling. */
 function* evictPods(job: Job, pods: readonly Pod[]): Task {
   const { process } = job.context.io;
   const failures: Failure[] = [];
@@ -127,11 +127,11 @@ function* postEviction(job: Job, pod: Pod): Task<Failure | undefined> {
     metadata: { name, namespace },
     deleteOptions: deleteOptions(job),
   };
-  const answer = yield* job.context.rest.attempt("POST", `${pathTo(pod)}/eviction`, { body });
-  return answer instanceof Failure ? answer : undefined;
+  const response = yield* job.context.rest.attempt("POST", `${pathTo(pod)}/eviction`, { body });
+  return response instanceof Failure ? response : undefined;
 }
 
-/** What a refusal means. */
+/** Classifies an eviction error. */
 function refusal(
   { status }: Failure,
   { metadata }: Pod,
@@ -148,13 +148,13 @@ function refusal(
 function* deletePods(job: Job, pods: readonly Pod[]): Task {
   for (const pod of pods) {
     const body = { kind: "DeleteOptions", apiVersion: "v1", ...deleteOptions(job) };
-    const answer = yield* job.context.rest.attempt("DELETE", pathTo(pod), { body });
-    if (answer instanceof Failure && answer.status?.reason !== "NotFound") throw answer;
+    const response = yield* job.context.rest.attempt("DELETE", pathTo(pod), { body });
+    if (response instanceof Failure && response.status?.reason !== "NotFound") throw response;
   }
   if (job.dryRun !== "server") yield* waitUntilGone(job, pods, "deleted");
 }
 
-/** Polls until all pods are gone, and reports each as it goes. */
+/** Polls until all pods are deleted, and reports each deletion. */
 function* waitUntilGone(job: Job, pods: readonly Pod[], done: string): Task {
   const { context } = job;
   let left = pods;

@@ -15,7 +15,7 @@ export interface Pod extends AnyObject {
   readonly status?: { readonly phase?: string };
 }
 
-/** What becomes of a pod. */
+/** A filter's decision on whether to remove a pod. */
 interface Verdict {
   readonly goes: boolean;
   readonly warning?: string;
@@ -24,12 +24,12 @@ interface Verdict {
 
 export interface DrainablePods {
   readonly pods: readonly Pod[];
-  /** `""` for none. */
+  /** Empty if there are no warnings. */
   readonly warnings: string;
   readonly failures: readonly Failure[];
 }
 
-/** Looks at all pods of a node. @throws Failure when they cannot be listed */
+/** Lists and filters the pods on a node. @throws Failure if the list request fails */
 export function* findDrainablePods(context: Context, node: string): Task<DrainablePods> {
   const query = {
     labelSelector: context.flags.string("pod-selector"),
@@ -55,7 +55,7 @@ export function* findDrainablePods(context: Context, node: string): Task<Drainab
   };
 }
 
-/** `message: namespace/name, …` for each message. */
+/** Groups pods by message, in the form `message: namespace/name, …`. */
 function grouped(
   verdicts: readonly { readonly pod: Pod; readonly verdict: Verdict }[],
   messageOf: (verdict: Verdict) => string | undefined,
@@ -93,7 +93,7 @@ function* skipDeleted(context: Context, pod: Pod): Task<Verdict> {
   return isLongGone(context, pod) ? { goes: false } : GOES;
 }
 
-/** Is it being deleted for longer than the command cares to wait? */
+/** Whether the pod has been terminating for longer than `--skip-wait-for-delete-timeout`. */
 export function isLongGone(context: Context, { metadata }: Pod): boolean {
   const limit = context.flags.int("skip-wait-for-delete-timeout");
   if (limit <= 0 || metadata?.deletionTimestamp === undefined) return false;
@@ -104,11 +104,11 @@ function* ofDaemonSet({ flags, rest }: Context, pod: Pod): Task<Verdict> {
   const owner = controllerOf(pod);
   if (owner?.kind !== "DaemonSet" || finished(pod)) return GOES;
   const path = `/apis/apps/v1/namespaces/${pod.metadata?.namespace}/daemonsets/${owner.name}`;
-  const answer = yield* rest.attempt("GET", path);
-  if (answer instanceof Failure) {
-    if (answer.status?.reason === "NotFound" && flags.bool("force"))
-      return { goes: true, warning: answer.message };
-    return { goes: false, error: answer.message };
+  const response = yield* rest.attempt("GET", path);
+  if (response instanceof Failure) {
+    if (response.status?.reason === "NotFound" && flags.bool("force"))
+      return { goes: true, warning: response.message };
+    return { goes: false, error: response.message };
   }
   if (!flags.bool("ignore-daemonsets"))
     return { goes: false, error: "DaemonSet-managed Pods (use --ignore-daemonsets to ignore)" };

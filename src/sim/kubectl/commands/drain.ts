@@ -82,7 +82,7 @@ function* drainAll(context: Context, nodes: readonly Info[]): Task {
   }
   if (remaining.length > 0)
     context.err(`There are pending nodes to be drained:\n${remaining.map((name) => ` ${name}\n`).join("")}`);
-  // Of several nodes, each has one line.
+  // Print one line per failed node.
   const failure = aggregate(failures.length > 1 ? failures.map(({ message }) => bare(message)) : failures);
   if (failure !== undefined) throw failure.reason.type === "many" ? failure : bare(failure.message);
 }
@@ -109,7 +109,7 @@ function* drainOne(context: Context, node: string): Task {
   }
 }
 
-/** What is still on a node after a failure. */
+/** Reports the pods that remain on a node after a failed drain. */
 function* reportPending(context: Context, node: string, failure: Failure): Task {
   const { pods, failures } = yield* findDrainablePods(context, node);
   if (pods.length > 0) {

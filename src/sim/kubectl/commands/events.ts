@@ -72,14 +72,14 @@ function* run(context: Context): Task<number> {
   }
   const sorted = goSort(all, (a, b) => timeOf(a) < timeOf(b));
   if (print === undefined) show(sorted);
-  // Names of a list of events are not printed by the real one, either.
+  // Real kubectl also prints nothing for `-o name`.
   else if (output !== "name") {
     context.out(print({ kind: "EventList", apiVersion: "v1", metadata: {}, items: sorted.map(complete) }));
   }
   return 0;
 }
 
-/** An event as Go's struct has it: some fields are there even when they are empty. */
+/** Adds the empty fields that Go's Event struct always serializes. */
 function complete(event: EventObject): EventObject {
   const empty = { eventTime: null, firstTimestamp: null, lastTimestamp: null };
   return {
@@ -135,7 +135,7 @@ function timeOf({ series, lastTimestamp, eventTime }: EventObject): number {
   return Number.isNaN(time) ? -Infinity : time;
 }
 
-/** Prints events as rows; the headings once. */
+/** Returns a printer for event rows that prints the header only once. */
 function rowsOf(context: Context, mapping: ResourceInfo): (events: readonly EventObject[]) => void {
   const out = new RowOutput(context);
   const withNamespace = context.flags.bool("all-namespaces");
@@ -163,7 +163,7 @@ function rowsOf(context: Context, mapping: ResourceInfo): (events: readonly Even
   };
 }
 
-/** `5m (x3 over 10m)` where it happened more than once. */
+/** Formats the LAST SEEN column, such as `5m (x3 over 10m)` for a repeated event. */
 function seenText(event: EventObject, now: number): string {
   const { series, count = 0, eventTime } = event;
   const first = translateTimestamp(event.firstTimestamp ?? eventTime ?? undefined, now);

@@ -1,4 +1,4 @@
-/** `kubectl exec` (kubectl `pkg/cmd/exec/exec.go`), and what it has in common with `attach`. */
+/** `kubectl exec` (kubectl `pkg/cmd/exec/exec.go`), and helpers shared with `attach`. */
 import { editorMark, textsOfMark } from "../../../shared/programs/editor-mark";
 import { CHANNEL, type StreamOutput } from "../../api/requests/http";
 import type { Status } from "../../api/types";
@@ -64,7 +64,7 @@ export interface Session {
   readonly tty: boolean;
 }
 
-/** Talks with a container until the end; gives the exit code. @throws Failure when it is refused */
+/** Runs an exec or attach session and returns the exit code. @throws Failure if the request is rejected */
 export function* runRemoteSession(
   context: Context,
   what: "exec" | "attach",
@@ -119,17 +119,17 @@ export function* relayStream(
     return yield* passOutput(context, stream, print);
   } finally {
     if (child !== undefined) child.onKey = undefined;
-    // What is typed from now on is for whoever comes next.
+    // Stop reading stdin, so that further input reaches the next command.
     typing?.cancel();
   }
 }
 
-/** Who presses Ctrl+C so often with nothing typed in between wants to leave: here no window can be closed instead. */
-const INSISTING = 3;
+/** The number of consecutive Ctrl+C presses that ends the session, since there is no terminal window to close. */
+const MAX_INTERRUPTS = 3;
 
-/** At a terminal Ctrl+C is a key like others, for what runs over there. @returns whether it was taken as that */
+/** Forwards Ctrl+C to the remote TTY. @returns whether it was forwarded */
 function passInterrupt(stream: Stream, echo: Echo): boolean {
-  if (++echo.interrupts >= INSISTING) return false;
+  if (++echo.interrupts >= MAX_INTERRUPTS) return false;
   echo.expect("^C\n");
   stream.exchange.send({ channel: CHANNEL.stdin, data: "\u0003" });
   return true;
@@ -141,14 +141,14 @@ function passInterrupt(stream: Stream, echo: Echo): boolean {
  */
 class Echo {
   #awaited = "";
-  /** How often Ctrl+C was pressed since a line was typed. */
+  /** The number of Ctrl+C presses since the last input line. */
   interrupts = 0;
 
   expect(typed: string): void {
     this.#awaited += typed.replaceAll("\n", "\r\n");
   }
 
-  /** The output without it. */
+  /** Strips the expected echo from the output. */
   without(output: string): string {
     const awaited = this.#awaited;
     const same = Math.min(awaited.length, output.length);
@@ -202,12 +202,12 @@ function* passInput(context: SessionIo, stream: Stream, echo: Echo | undefined):
     if (echo !== undefined) echo.interrupts = 0;
     stream.exchange.send({ channel: CHANNEL.stdin, data });
   }
-  // At a terminal Ctrl+D is a key: it also reaches a container whose input stays open for the next one who attaches.
+  // On a TTY, send Ctrl+D as a character, so that it also reaches containers that keep stdin open after a detach.
   if (echo !== undefined) stream.exchange.send({ channel: CHANNEL.stdin, data: "\u0004" });
   stream.exchange.send({ channel: CHANNEL.close, data: String(CHANNEL.stdin) });
 }
 
-/** Prints what comes, and gives the exit code that comes last. */
+/** Prints the remote output and returns the exit code from the final status. */
 function* passOutput(context: SessionIo, stream: Stream, print: (data: string) => Task): Task<number> {
   for (;;) {
     const item = (yield* stream.next()) as StreamOutput | undefined;
@@ -221,7 +221,7 @@ function* passOutput(context: SessionIo, stream: Stream, print: (data: string) =
   }
 }
 
-/** @throws Failure with the command's own exit code */
+/** @throws Failure with the remote command's exit code */
 export function outcome(status: Status): number {
   if (status.status === "Success") return 0;
   const code = status.details?.causes?.find((c) => c.reason === "ExitCode")?.message;

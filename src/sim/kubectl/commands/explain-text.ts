@@ -22,7 +22,7 @@ export interface OpenApi {
   readonly components?: { readonly schemas?: Readonly<Record<string, Schema>> };
 }
 
-/** Enumerated values that a list of fields shows. */
+/** The maximum number of enum values shown in a field list. */
 const FEW = 4;
 
 function resolve(document: OpenApi, schema: Schema): Schema {
@@ -31,7 +31,7 @@ function resolve(document: OpenApi, schema: Schema): Schema {
   return document.components?.schemas?.[name] ?? schema;
 }
 
-/** The schema of a map's values; undefined: it is no such map. */
+/** Returns the schema of a map's values, or undefined if the schema is not a map. */
 function valuesOf(schema: Schema): Schema | undefined {
   return typeof schema.additionalProperties === "object" ? schema.additionalProperties : undefined;
 }
@@ -80,7 +80,7 @@ function ownText(document: OpenApi, schema: Schema, recursive: boolean): string 
   return `DESCRIPTION:\n${indent(wrap(description, 76), 4)}\n${docs}${fields === "" ? "" : `FIELDS:\n${fields}`}`;
 }
 
-/** Where more is written of it: a title, and below it what it is called and its address, so far from the left. */
+/** Formats the external docs section. `title` and `text` are the indents of its heading and body. */
 function docsText({ externalDocs }: Schema, title: number, text: number): string {
   if (externalDocs === undefined) return "";
   const { description = "", url = "" } = externalDocs;
@@ -136,7 +136,7 @@ function fewEnums(schema: Schema, space: number): string {
   return `\n${" ".repeat(space)}enum: ${shown}${schema.enum.length > FEW ? ", ...." : ""}`;
 }
 
-/** `string`, `[]Container`, `map[string]string`, `ObjectMeta`. */
+/** Formats a type name, such as `string`, `[]Container` or `map[string]string`. */
 function typeText(document: OpenApi, schema: Schema): string {
   if (schema.items !== undefined) return `[]${typeText(document, schema.items)}`;
   const values = valuesOf(schema);

@@ -56,7 +56,7 @@ function* run(context: Context): Task<number> {
   return 0;
 }
 
-/** The kind, perhaps with its group, and what follows. */
+/** Splits the argument into a resource, optionally group-qualified, and a field path. */
 function* subjectOf(
   context: Context,
   argument: string,
@@ -77,12 +77,12 @@ function* subjectOf(
 }
 
 function* versioned(context: Context, mapping: ResourceInfo): Task<ResourceInfo> {
-  const asked = context.flags.string("api-version");
-  if (asked === "") return mapping;
+  const requested = context.flags.string("api-version");
+  if (requested === "") return mapping;
   const all = yield* context.mapper.discovered();
-  const found = all.resources.find((r) => r.resource === mapping.resource && groupVersion(r) === asked);
+  const found = all.resources.find((r) => r.resource === mapping.resource && groupVersion(r) === requested);
   if (found !== undefined) return found;
-  throw fail(`couldn't find resource for "${asked}, Resource=${mapping.resource}"`);
+  throw fail(`couldn't find resource for "${requested}, Resource=${mapping.resource}"`);
 }
 
 function* documentOf(context: Context, mapping: ResourceInfo): Task<OpenApi> {

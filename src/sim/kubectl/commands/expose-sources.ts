@@ -20,7 +20,7 @@ export function exposable({ mapping: { kind, group } }: Info): void {
 
 type Labels = Readonly<Record<string, string>>;
 
-/** Labels by which the pods are found. @throws Failure when there are none */
+/** Returns the object's pod selector. @throws Failure if it has none */
 export function selectorOf({ mapping, object }: Info): Labels {
   const none = (why: string): never => {
     throw fail(`couldn't retrieve selectors via --selector flag or introspection: ${why}`);

@@ -14,8 +14,8 @@ import { requireType } from "./changes";
 import { exposable, portsOf, protocolsOf, selectorOf } from "./expose-sources";
 import { OVERRIDE_FLAGS, overridden, parseLabelList } from "./overrides";
 
-/** Longest name of a service. */
-const LONGEST = 63;
+/** The maximum length of a Service name. */
+const MAX_NAME_LENGTH = 63;
 
 export const expose: Command = {
   name: "expose",
@@ -78,7 +78,7 @@ function* run(context: Context): Task<number> {
   return 0;
 }
 
-/** The service for an object. @throws Failure when it cannot be exposed so */
+/** Builds the Service for an object. @throws Failure if the object cannot be exposed with these flags */
 function serviceFor(context: Context, info: Info): AnyObject {
   const { flags } = context;
   exposable(info);
@@ -89,7 +89,7 @@ function serviceFor(context: Context, info: Info): AnyObject {
   if (ports.length === 0 && !headless) throw fail("couldn't find port via --port flag or introspection");
   const labels =
     flags.string("labels") === "" ? info.object?.metadata?.labels : parseLabelList(flags.string("labels"));
-  const name = flags.string("name") || info.name.slice(0, LONGEST);
+  const name = flags.string("name") || info.name.slice(0, MAX_NAME_LENGTH);
   return {
     apiVersion: "v1",
     kind: "Service",
@@ -119,7 +119,7 @@ function servicePorts(context: Context, info: Info, ports: readonly string[]): r
   });
 }
 
-/** @throws Failure for what is no number */
+/** @throws Failure if the text is not an integer */
 export function parsePort(text: string): number {
   if (!/^[-+]?\d+$/.test(text)) throw fail(`strconv.Atoi: parsing ${JSON.stringify(text)}: invalid syntax`);
   return Number(text);

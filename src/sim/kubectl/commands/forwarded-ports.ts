@@ -1,4 +1,4 @@
-/** Resolves the pod or Service ports that a user names to pod ports. */
+/** Resolves named ports and Service ports to pod port numbers. */
 import { fail } from "../cli/failure";
 import type { AnyObject } from "../resource/info";
 import type { PodObject } from "../resource/pods-of";
@@ -21,11 +21,11 @@ interface ContainerPort {
   readonly protocol?: string;
 }
 
-/** `8080:http`, `80` as `8080:80`, with numbers of the pod's own ports. @throws Failure for those that are none */
+/** Rewrites port specs to numeric pod ports, such as `8080:http` to `8080:80`. @throws Failure for unknown ports */
 export function remotePorts(
   service: AnyObject | undefined,
   pod: PodObject,
-  asked: readonly string[],
+  requested: readonly string[],
 ): readonly string[] {
   const spec = service?.["spec"] as ServiceSpec | undefined;
   const known: readonly Port[] = spec?.ports ?? portsIn(pod).map((p) => ({ ...p, port: p.containerPort }));
@@ -34,7 +34,7 @@ export function remotePorts(
     const same = known.filter((p) => p.port === port);
     return same.length > 0 && same.every((p) => p.protocol === "UDP");
   };
-  return asked.map((text) => {
+  return requested.map((text) => {
     const parts = text.split(":");
     const remote = parts.length === 2 ? (parts[1] ?? "") : (parts[0] ?? "");
     const isNumber = /^[+-]?\d+$/.test(remote);
@@ -45,8 +45,8 @@ export function remotePorts(
         : servicePort(spec, serviceName, remote);
     if (isUdp(port)) throw fail(`UDP protocol is not supported for ${remote}`);
     const target = spec === undefined ? port : targetOf(spec, serviceName, pod, port);
-    const given = parts.length === 2 ? (parts[0] ?? "") : undefined;
-    const local = given ?? String(port);
+    const explicitLocal = parts.length === 2 ? (parts[0] ?? "") : undefined;
+    const local = explicitLocal ?? String(port);
     return local === String(target) ? local : `${local}:${target}`;
   });
 }

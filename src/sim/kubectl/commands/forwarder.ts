@@ -34,7 +34,7 @@ export class Forwarder {
   listen(port: ForwardedPort, addresses: readonly string[]): void {
     this.#context.io.process.listenRelay(port.local, {
       addresses,
-      onConnect: (connection, answer) => this.#connect(port, connection, answer),
+      onConnect: (connection, respond) => this.#connect(port, connection, respond),
       onRequest: (exchange) => this.#forwardRequest(exchange),
     });
   }
@@ -57,11 +57,11 @@ export class Forwarder {
     }
   }
 
-  #connect(port: ForwardedPort, connection: Connection, answer: Forwarded["answer"]): void {
+  #connect(port: ForwardedPort, connection: Connection, respond: Forwarded["answer"]): void {
     const id = this.#count++;
     this.#context.out(`Handling connection for ${port.local}\n`);
     this.#ids.set(connection, id);
-    this.#open.set(id, { connection, port, answer, calls: new Map() });
+    this.#open.set(id, { connection, port, answer: respond, calls: new Map() });
     this.#sendFrame({ t: "connect", id, port: port.remote });
     connection.closed.addWaiter({
       settled: () => {
@@ -111,7 +111,7 @@ export class Forwarder {
     }
   }
 
-  /** Upstream gives the whole way up with one connection that fails. */
+  /** As upstream, one failed connection closes the whole tunnel. */
   #fail({ connection, port: { local, remote }, answer }: Forwarded, error: string): void {
     const what = `an error occurred forwarding ${local} -> ${remote}: ${error}`;
     this.#context.err(klogError(this.#context.io.process, "portforward.go:522", what));

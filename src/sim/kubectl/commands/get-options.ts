@@ -12,7 +12,7 @@ import { isTable, plainTable, type ServerTable, type TableOptions } from "../pri
 export const TABLE_ACCEPT =
   "application/json;as=Table;v=v1;g=meta.k8s.io,application/json;as=Table;v=v1beta1;g=meta.k8s.io,application/json";
 
-/** Is the output for people, rather than in a format? */
+/** Whether the output is a human-readable table. */
 export function isHuman({ flags }: Context): boolean {
   const output = flags.string("output");
   return (output === "" && flags.string("template") === "") || output === "wide";
@@ -56,10 +56,10 @@ export function tableOptions(context: Context, info: Info, withKind: boolean): T
   };
 }
 
-/** Formats that `get` knows besides those of all commands. */
+/** Additional output formats that only `get` supports. */
 const OWN_FORMATS: readonly string[] = [...COLUMN_FORMATS, "wide"];
 
-/** The printer for `-o`. @throws Failure when there is no such format */
+/** Returns the printer for `-o`. @throws Failure if the format is unknown */
 export function formatPrinter(context: Context): ObjectPrinter {
   const request = printRequest(context);
   const noHeaders = context.flags.bool("no-headers");
@@ -69,7 +69,7 @@ export function formatPrinter(context: Context): ObjectPrinter {
   );
 }
 
-/** What the server sent as a table; what it did not, as the plainest one. */
+/** Returns the server's Table, or builds a minimal table from a plain object. */
 export function tableOf(context: Context, object: AnyObject | undefined): ServerTable {
   if (object !== undefined && isTable(object)) return object as ServerTable;
   return plainTable(object ?? {}, context.io.process.wallTime);

@@ -9,7 +9,7 @@ import { TablePrinter } from "../print/table";
 import type { Status } from "../../api/types";
 import { formatPrinter, isHuman, selectionOf, tableOf, tableOptions, TABLE_ACCEPT } from "./get-options";
 
-/** Shows one object or event of a watch. */
+/** Prints one object or watch event. */
 type Show = (object: AnyObject, event: string) => void;
 
 export function* watchObjects(context: Context): Task<number> {
@@ -36,7 +36,7 @@ export function* watchObjects(context: Context): Task<number> {
     const first = itemsOf(info.object) ?? [info.object as AnyObject];
     for (const object of first) show(object, events ? "ADDED" : "");
   }
-  // A watch of one object begins with the object itself, which has been shown already.
+  // A single-object watch starts with a synthetic ADDED event. Skip it, since the object was already printed.
   const from = isList ? (info.object?.metadata?.resourceVersion ?? "0") : "0";
   yield* follow(context, info, from, isList ? 0 : 1, (type, object) => show(object, events ? type : ""));
   return 0;

@@ -70,7 +70,7 @@ describe("kubectl get", () => {
     expect(run.code).toBe(code);
   });
 
-  it("notes the object of every row", () => {
+  it("attaches an object reference to every row", () => {
     const { refs } = station.run("get svc");
     expect(refs.map((r) => r.ref)).toEqual([
       { group: "", resource: "services", namespace: "default", name: "kubernetes" },
@@ -85,13 +85,13 @@ describe("kubectl get", () => {
     expect(run.out.split("\n").filter((l) => l.startsWith("web-")).length).toBeGreaterThanOrEqual(3);
   });
 
-  it("learns what is served once, and keeps it in a file", () => {
+  it("caches discovery on disk", () => {
     expect([...station.files.keys()].some((f) => f.startsWith("/home/operator/.kube/cache/discovery/"))).toBe(
       true,
     );
   });
 
-  it("asks five times before it believes that nobody is there", () => {
+  it("attempts discovery five times if the server is unreachable", () => {
     const run = station.run("get pods -s http://10.0.0.11:1");
     expect(run.err.match(/"Unhandled Error" err="couldn't get current server API group list/g)).toHaveLength(
       5,

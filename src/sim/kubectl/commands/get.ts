@@ -97,7 +97,7 @@ function* printTables(context: Context): Task<number> {
   const found = yield* findObjects(context, selectionOf(context));
   const { failure } = found;
   const path = flags.string("sort-by");
-  // Several tables are put in order by what they are themselves: a field of their rows is not found in them.
+  // With multiple tables, the sort path is evaluated against the Table objects, so row fields do not match.
   const infos =
     path !== "" && found.infos.length > 1 ? sortBy(found.infos, path, (info) => info.object) : found.infos;
   const out = new RowOutput(context);
@@ -118,7 +118,7 @@ function* printTables(context: Context): Task<number> {
     if (table !== undefined) printer.print(table, out);
   }
   out.flush();
-  // Failures of tables are a list, even of one: their texts stand alone.
+  // Table output formats errors as an aggregate, even if there is only one.
   if (failure !== undefined) throw new Failure({ type: "many", failures: [failure] });
   if (out.written === 0 && !flags.bool("ignore-not-found")) {
     context.err(
@@ -128,7 +128,7 @@ function* printTables(context: Context): Task<number> {
   return 0;
 }
 
-/** A table's rows in the order of a field of their objects; a table that cannot be sorted is not shown. */
+/** Sorts rows by an object field. Returns undefined if sorting fails, so that the table is omitted. */
 function sorted(table: ServerTable, path: string): ServerTable | undefined {
   if (path === "") return table;
   try {
@@ -158,7 +158,7 @@ function refOfOnly({ infos }: Found) {
   return { group: mapping.group, resource: mapping.resource, namespace, name };
 }
 
-/** What was found as one List. */
+/** Combines the results into one List. */
 function listOf({ infos }: Found, path: string): AnyObject {
   const objects = infos.map((info) => info.object);
   const items = path === "" ? objects : sortBy(objects, path, (object) => object);
@@ -166,11 +166,11 @@ function listOf({ infos }: Found, path: string): AnyObject {
 }
 
 function* raw(context: Context): Task<number> {
-  const given = context.flags.string("raw");
-  if (!given.startsWith("/")) {
-    throw fail(`--raw must be a valid URL path: parse ${goQuote(given)}: invalid URI for request`);
+  const rawUri = context.flags.string("raw");
+  if (!rawUri.startsWith("/")) {
+    throw fail(`--raw must be a valid URL path: parse ${goQuote(rawUri)}: invalid URI for request`);
   }
-  const [path, queryText = ""] = given.split("?");
+  const [path, queryText = ""] = rawUri.split("?");
   const query: Record<string, string> = {};
   for (const pair of queryText.split("&")) {
     const [key = "", value = ""] = pair.split("=");

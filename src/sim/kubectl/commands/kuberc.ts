@@ -43,7 +43,7 @@ function save(context: Context, preferences: Preferences, path: string): void {
   context.out(`Updated ${path}\n`);
 }
 
-/** With their fields as Go has them, which JSON shows. */
+/** Orders the fields like the Go structs, for JSON output. */
 function inOrder({ kind, apiVersion, defaults, aliases, ...rest }: Preferences): AnyObject {
   const ordered = (options: readonly OptionDefault[] | null | undefined) =>
     options?.map(({ name, default: value }) => ({ name, default: value })) ?? null;
@@ -88,8 +88,8 @@ function* offer(context: Context, { path, explicit }: { path: string; explicit: 
   if (explicit) throw fail(`kuberc file not found at ${path}`);
   context.out(`kuberc file not found at ${path}\n`);
   context.out("Would you like to generate a default kuberc file with recommended options? (y/N): ");
-  const answer = yield* context.io.input.line();
-  if (answer?.trim().toLowerCase() === "y") save(context, RECOMMENDED, path);
+  const reply = yield* context.io.input.line();
+  if (reply?.trim().toLowerCase() === "y") save(context, RECOMMENDED, path);
 }
 
 const SECTIONS: readonly string[] = ["defaults", "aliases", "credentialplugin"];
@@ -173,8 +173,8 @@ const CHANGES: Readonly<Record<string, Change>> = {
     const old = aliases?.find((entry) => entry.name === name);
     if (old !== undefined && !flags.bool("overwrite"))
       throw fail(`alias ${goQuote(name)} already exists, use --overwrite to replace`);
-    const list = <T>(key: string, given: readonly T[], kept: readonly T[] = []): object => {
-      const values = given.length > 0 ? given : kept;
+    const list = <T>(key: string, provided: readonly T[], kept: readonly T[] = []): object => {
+      const values = provided.length > 0 ? provided : kept;
       return values.length > 0 ? { [key]: values } : {};
     };
     const made = {
@@ -208,7 +208,7 @@ function entryProblem(entry: string) {
     : undefined;
 }
 
-/** A list with an entry in the place of another, or at its end. */
+/** Replaces an entry, or appends it if there is no old one. */
 function replaced<T>(list: readonly T[], old: T | undefined, made: T): T[] {
   return old === undefined ? [...list, made] : list.map((entry) => (entry === old ? made : entry));
 }

@@ -3,7 +3,7 @@ import { fail } from "../cli/failure";
 import { resolvePath } from "../config/paths";
 import { kustomize } from "../kustomize/build";
 
-/** `apps_v1_deployment_web.yaml` */
+/** Returns the output file name for a manifest, such as `apps_v1_deployment_web.yaml`. */
 function fileOf(text: string): string {
   const parts = [
     /^ {2}namespace: (.+)$/m,

@@ -41,7 +41,7 @@ export const label: Command = {
   },
 };
 
-/** @throws Failure for what is no label */
+/** @throws Failure if a label is invalid */
 function parseLabels(pairs: readonly string[]): Marks {
   const set = new Map<string, string>();
   const remove: string[] = [];
@@ -49,8 +49,8 @@ function parseLabels(pairs: readonly string[]): Marks {
     if (pair.includes("=")) {
       const [key = "", value = "", ...more] = pair.split("=");
       if (more.length > 0) throw fail(`invalid label spec: ${pair}`);
-      const complaints = isLabelValue(value);
-      if (complaints.length > 0) throw fail(`invalid label value: ${goQuote(pair)}: ${complaints.join(";")}`);
+      const errors = isLabelValue(value);
+      if (errors.length > 0) throw fail(`invalid label value: ${goQuote(pair)}: ${errors.join(";")}`);
       set.set(key, value);
     } else remove.push(pair.slice(0, -1));
   }
@@ -60,12 +60,12 @@ function parseLabels(pairs: readonly string[]): Marks {
   return { set, remove };
 }
 
-/** @throws Failure when a label has another value and may not be overwritten */
+/** @throws Failure if a label already has a different value and `--overwrite` is not set */
 function* changeLabels(context: Context, info: Info, marks: Marks): Task<AnyObject> {
   const before = info.object?.metadata?.labels ?? {};
   const { flags } = context;
-  const asked = !flags.bool("local") && !flags.bool("list") && dryRunOf(context) !== "client";
-  if (asked) {
+  const usesServer = !flags.bool("local") && !flags.bool("list") && dryRunOf(context) !== "client";
+  if (usesServer) {
     for (const key of marks.remove) {
       if (before[key] === undefined) context.out(`label ${goQuote(key)} not found.\n`);
     }
@@ -80,7 +80,7 @@ function* changeLabels(context: Context, info: Info, marks: Marks): Task<AnyObje
   return withMarks(info.object ?? {}, "labels", marks, flags.string("resource-version"));
 }
 
-/** What became of an object. */
+/** Returns the operation to print for the label change. */
 function doneWith(before: AnyObject, after: AnyObject): string {
   const [old, now] = [before, after].map(({ metadata }) => metadata?.labels ?? {}) as [Labels, Labels];
   const isAdded = Object.keys(now).some((key) => now[key] !== old[key]);

@@ -12,7 +12,7 @@ export function* relayLocalSession(
   session: { readonly stdin: boolean; readonly tty: boolean },
 ): Task<number> {
   const speaker = { io, out: (text: string) => io.out(text), err: (text: string) => io.err(text) };
-  // What is piped in is there at once: it waits until somebody listens.
+  // Piped input is available immediately, so wait for the session to open before sending it.
   yield* exchange.response;
   try {
     return yield* relayStream(speaker, new Stream(exchange), session);

@@ -24,7 +24,7 @@ import type { ResourceInfo } from "../rest/discovery";
 const USAGE =
   "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\n" +
   "POD or TYPE/NAME is a required argument for the logs command";
-/** Lines that a selector shows of each pod. */
+/** The default number of lines per pod when a selector is used. */
 const SELECTOR_TAIL = 10;
 
 export const logs: Command = {
@@ -84,10 +84,10 @@ function* run(context: Context): Task<number> {
   const mapping = yield* context.resource("pods");
   const sources = pods.flatMap((pod) => sourcesOf(context, pod, container));
   if (flags.bool("follow") && sources.length > 1) {
-    const most = flags.int("max-log-requests");
-    if (sources.length > most) {
+    const max = flags.int("max-log-requests");
+    if (sources.length > max) {
       throw fail(
-        `you are attempting to follow ${sources.length} log streams, but maximum allowed concurrency is ${most}, use ` +
+        `you are attempting to follow ${sources.length} log streams, but maximum allowed concurrency is ${max}, use ` +
           "--max-log-requests to increase the limit",
       );
     }
@@ -114,7 +114,7 @@ function checkNumbers({ flags }: Context, container: string): void {
   if (flags.int("tail") < -1) throw fail("--tail must be greater than or equal to -1");
 }
 
-/** The pods that the arguments mean. */
+/** Resolves the arguments to pods. */
 function* podsOf(context: Context, container: string): Task<readonly PodObject[]> {
   const { flags, args, namespace } = context;
   const selector = flags.string("selector");
@@ -151,18 +151,18 @@ function* namedObject(context: Context, name: string): Task<Info> {
   }
 }
 
-function sourcesOf(context: Context, pod: PodObject, asked: string): Source[] {
+function sourcesOf(context: Context, pod: PodObject, requested: string): Source[] {
   const all = containersOf(pod).map(({ name }) => ({ pod, container: name }));
   if (context.flags.bool("all-containers")) return all;
   const annotated = annotatedContainer(pod);
-  if (asked === "" && !all.some(({ container }) => container === annotated)) {
+  if (requested === "" && !all.some(({ container }) => container === annotated)) {
     const name = pod.metadata?.name ?? "";
     if (annotated !== "")
       context.err(`Default container name ${goQuote(annotated)} not found in pod ${name}\n`);
     const speaker = context.flags.bool("all-pods") ? { err: () => {} } : context;
     return [{ pod, container: firstContainer(speaker, pod) }];
   }
-  return [{ pod, container: containerOf(context, pod, asked) }];
+  return [{ pod, container: containerOf(context, pod, requested) }];
 }
 
 function queryOf({ flags }: Context, { container }: Source): Record<string, string> {
@@ -231,7 +231,7 @@ function* showLog(context: Context, mapping: ResourceInfo, source: Source): Task
   lines.end();
 }
 
-/** Cuts pieces of text into lines, each with its newline. */
+/** Splits chunks into lines, keeping the newlines. */
 class Lines {
   readonly #onLine: (line: string) => void;
   #rest = "";
@@ -251,7 +251,7 @@ class Lines {
   }
 }
 
-/** Follows several logs at once, each in a thread of its own. */
+/** Follows multiple logs concurrently, with one thread per log. */
 function* followAll(context: Context, mapping: ResourceInfo, sources: readonly Source[]): Task<number> {
   const { process } = context.io;
   const failures: Failure[] = [];

@@ -33,7 +33,7 @@ export function markFlags(what: string, manager: string): readonly Flag[] {
   ];
 }
 
-/** How a command marks objects, and its words. */
+/** The behavior and messages that differ between `label` and `annotate`. */
 export interface Marking {
   readonly plural: "labels" | "annotations";
   readonly onlyFiles: string;
@@ -41,7 +41,7 @@ export interface Marking {
   readonly noFiles: string;
   readonly noResource: string;
   readonly check?: () => void;
-  /** The object with its marks. @throws Failure when it may not have them */
+  /** Returns the updated object. @throws Failure if the change is not allowed */
   change(context: Context, info: Info, marks: Marks): Task<AnyObject>;
   done(before: AnyObject, after: AnyObject): string;
   /** The result of `done` that means nothing needs sending. If absent, the change is always sent. */
@@ -98,7 +98,7 @@ function checkUse(context: Context, resources: readonly string[], marks: Marks, 
   words.check?.();
 }
 
-/** Does the user name exactly one object? */
+/** Whether the arguments specify exactly one object. */
 function isSingle({ flags }: Context, resources: readonly string[]): boolean {
   if (flags.bool("all") || flags.string("selector") !== "" || flags.string("field-selector") !== "")
     return false;
@@ -113,7 +113,7 @@ function withoutVersion(object: AnyObject): AnyObject {
   return { ...object, metadata };
 }
 
-/** An object with marks set and removed. `version`: the version that it is to have; `""` for any. */
+/** Sets and removes labels or annotations. `version` is a resourceVersion precondition, or `""` for none. */
 export function withMarks(
   object: AnyObject,
   plural: "labels" | "annotations",

@@ -1,4 +1,4 @@
-/** Arguments that name objects first and then `key=value` and `key-` (kubectl `pkg/cmd/util/helpers.go`). */
+/** Parses resource arguments followed by `key=value` and `key-` pairs (kubectl `pkg/cmd/util/helpers.go`). */
 import { fail } from "../cli/failure";
 
 export interface Split {
@@ -6,14 +6,15 @@ export interface Split {
   readonly pairs: readonly string[];
 }
 
-/** @throws Failure when a resource comes after a pair. `what`: `label` */
+/** `what` is the pair type for error messages, such as `label`. @throws Failure if a resource follows a pair */
 export function splitArguments(args: readonly string[], what: string): Split {
   const isPair = (arg: string): boolean => arg.indexOf("=") > 0 || (arg.endsWith("-") && arg !== "-");
   const first = args.findIndex(isPair);
   if (first < 0) return { resources: args, pairs: [] };
   const pairs = args.slice(first);
-  const late = pairs.find((arg) => !isPair(arg));
-  if (late !== undefined) throw fail(`all resources must be specified before ${what} changes: ${late}`);
+  const misplaced = pairs.find((arg) => !isPair(arg));
+  if (misplaced !== undefined)
+    throw fail(`all resources must be specified before ${what} changes: ${misplaced}`);
   return { resources: args.slice(0, first), pairs };
 }
 
@@ -22,7 +23,7 @@ export interface Pairs {
   readonly remove: readonly string[];
 }
 
-/** Takes pairs apart. @throws Failure that names all that are none. `removable`: `key-` is one */
+/** Parses pairs, accepting `key-` if `removable` is set. @throws Failure that lists all invalid pairs */
 export function parsePairs(pairs: readonly string[], what: string, removable: boolean): Pairs {
   const set = new Map<string, string>();
   const remove: string[] = [];

@@ -162,7 +162,7 @@ function gvkText({ mapping: { group, version, kind } }: Info): string {
   return `${group}/${version}, Kind=${kind}`;
 }
 
-/** A patch applied by kubectl itself. @throws Failure when it cannot be */
+/** Applies a patch on the client. @throws Failure if it cannot be applied */
 function patchedHere(info: Info, type: string, body: unknown): AnyObject {
   const object = info.object ?? {};
   try {

@@ -19,7 +19,7 @@ interface VersionInfo {
   readonly gitVersion: string;
 }
 
-/** There are none today, and the group is still there. */
+/** Upstream keeps this group although it currently has no subcommands. */
 export const alpha: Command = {
   name: "alpha",
   summary: "Commands that are tried out",
@@ -47,10 +47,10 @@ export const version: Command = {
     if (output !== "" && output !== "yaml" && output !== "json")
       throw fail("--output must be 'yaml' or 'json'");
     const server = flags.bool("client") ? undefined : yield* serverVersion(context);
-    const answered = server instanceof Failure ? undefined : server;
-    printVersions(context, output, answered);
+    const serverInfo = server instanceof Failure ? undefined : server;
+    printVersions(context, output, serverInfo);
     if (server instanceof Failure) throw server;
-    if (answered !== undefined) warnOfSkew(context, answered);
+    if (serverInfo !== undefined) warnOfSkew(context, serverInfo);
     return 0;
   },
 };
@@ -81,7 +81,7 @@ function printVersions(context: Context, output: string, server: VersionInfo | u
 
 const clientOf = ({ io }: Context): VersionInfo => versionInfo(versionOf(io.process));
 
-/** More than one minor version apart is more than is promised to work. */
+/** Warns if the client and server exceed the supported skew of one minor version. */
 function warnOfSkew(context: Context, server: VersionInfo): void {
   const client = clientOf(context);
   const apart = Math.abs(Number.parseInt(server.minor, 10) - Number(client.minor));

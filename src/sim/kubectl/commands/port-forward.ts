@@ -11,7 +11,7 @@ import { Forwarder, type ForwardedPort } from "./forwarder";
 import { remotePorts } from "./forwarded-ports";
 
 const LOCALHOST = "127.0.0.1";
-/** Linux, `net.ipv4.ip_local_port_range`: what a system gives who leaves the choice to it. */
+/** The Linux ephemeral port range (`net.ipv4.ip_local_port_range`). */
 const FREE_PORTS = [32_768, 60_999] as const;
 
 export const portForward: Command = {
@@ -102,7 +102,7 @@ const NO_ADDRESS = "cannot assign requested address";
 const unable = (protocol: string, address: string, port: number, why: string): string =>
   `unable to create listener: Error listen ${protocol} ${address}:${port}: bind: ${why}`;
 
-/** Opens one local port, or prints why it cannot. */
+/** Listens on a local port, or prints the error. */
 function listen(
   context: Context,
   forwarder: Forwarder,

@@ -1,4 +1,4 @@
-/** `kubectl proxy` (kubectl `pkg/cmd/proxy/proxy.go`, `pkg/proxy`): the API at a port of this machine. */
+/** `kubectl proxy` (kubectl `pkg/cmd/proxy/proxy.go`, `pkg/proxy`): serves the API on a local port. */
 import { httpOnly, type ApiRequest, type ApiResponse } from "../../api/requests/http";
 import { compileExpression, type Expression } from "../../../shared/text/expression";
 import { type Exchange } from "../../kernel/connection";
@@ -60,7 +60,7 @@ export const proxy: Command = {
     const server = new ApiProxy(context);
     process.listenRelay(port, {
       addresses: [address],
-      onConnect: (_connection, answer) => answer(),
+      onConnect: (_connection, accept) => accept(),
       onRequest: httpOnly((exchange) => void process.spawn("request", server.serve(exchange))),
     });
     context.out(`Starting to serve on ${address === "0.0.0.0" ? "[::]" : address}:${port}\n`);
@@ -94,7 +94,7 @@ class ApiProxy {
     if (file !== undefined) exchange.respond(file);
     else if (!request.path.startsWith(prefix)) exchange.respond(plain(404, "404 page not found\n"));
     else {
-      // A path that begins as the API's own is left as it is.
+      // Do not strip a prefix that starts with /api.
       const path = prefix.startsWith("/api") ? request.path : `/${request.path.slice(prefix.length)}`;
       if (this.#accepts(request.method, path, host.replace(/:\d+$/, "")))
         yield* this.#pass(exchange, { ...request, path, headers });
@@ -104,14 +104,14 @@ class ApiProxy {
 
   *#pass(exchange: Exchange, request: ApiRequest): Task {
     try {
-      const { response, exchange: asked } = yield* this.#context.rest.pass(request);
-      if (!asked.streaming) {
+      const { response, exchange: upstream } = yield* this.#context.rest.pass(request);
+      if (!upstream.streaming) {
         exchange.respond(response);
         return;
       }
-      exchange.closed.addWaiter({ settled: () => asked.cancel() });
+      exchange.closed.addWaiter({ settled: () => upstream.cancel() });
       exchange.begin(response);
-      yield* asked.pipeTo(exchange);
+      yield* upstream.pipeTo(exchange);
       exchange.end();
     } catch (e) {
       if (!(e instanceof Failure)) throw e;
@@ -119,7 +119,7 @@ class ApiProxy {
     }
   }
 
-  /** A file of `--www`; undefined: the path is none of these. */
+  /** Serves a static file from `--www`. Returns undefined for other paths. */
   #fileFor(path: string): ApiResponse | undefined {
     const { flags, io } = this.#context;
     const folder = flags.string("www");

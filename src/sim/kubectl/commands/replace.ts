@@ -25,7 +25,7 @@ import { waitUntilMissing } from "./apply/patcher";
 import { deleteObjects } from "./delete";
 import { cascadeOf, CASCADE_FLAG } from "./delete-flags";
 
-/** How long it waits by itself until what it deletes is gone. */
+/** The default timeout for deletion with `--force`. */
 const DEFAULT_TIMEOUT = 300 * SECOND;
 
 export const replace: Command = {
@@ -94,7 +94,7 @@ function withConfig(context: Context, info: Info): AnyObject {
   return context.flags.bool("save-config") ? withLastApplied(object) : object;
 }
 
-/** Without a resource version the object is replaced whatever it has become meanwhile. */
+/** Replaces the object. Without a resourceVersion, the update is unconditional. */
 function* put(
   context: Context,
   info: Info,
@@ -134,7 +134,7 @@ function* forceReplace(context: Context, propagationPolicy: string, grace: numbe
   const timeout = flags.duration("timeout");
   yield* deleteObjects(
     context,
-    // Zero would be data lost by accident: it becomes one, and is waited for.
+    // Treat a grace period of 0 as 1 and wait for deletion, to prevent accidental data loss.
     {
       dryRun: "none",
       propagationPolicy,
@@ -177,7 +177,7 @@ function* raw(context: Context): Task<number> {
     if (e instanceof MaxDepthError) throw fail(TOO_DEEP);
     throw fail("the file of --raw must hold JSON");
   }
-  const answer = yield* context.rest.call("PUT", flags.string("raw"), { body });
-  context.out(typeof answer === "string" ? answer : `${JSON.stringify(answer)}\n`);
+  const response = yield* context.rest.call("PUT", flags.string("raw"), { body });
+  context.out(typeof response === "string" ? response : `${JSON.stringify(response)}\n`);
   return 0;
 }

@@ -21,7 +21,7 @@ type RunPod = PodObject & {
   };
 };
 
-/** Follows a pod to its end; gives its exit code where it ends for good. Removes it with `--rm`. */
+/** Attaches to a pod and returns its exit code if it will not restart. Deletes the pod afterwards with `--rm`. */
 export function* attachTo(
   context: Context,
   pod: AnyObject,
@@ -88,7 +88,7 @@ function* follow(context: Context, info: Info): Task {
   }
 }
 
-/** @throws Failure when time is up */
+/** @throws Failure on timeout */
 function* waiting(
   context: Context,
   info: Info,
@@ -139,10 +139,10 @@ function* remove(context: Context, info: Info): Task {
   const { kind, resource } = info.mapping;
   const path = `/api/v1/namespaces/${info.namespace}/${resource}/${info.name}`;
   const body = { kind: "DeleteOptions", apiVersion: "v1", propagationPolicy: "Background" };
-  const answer = yield* context.rest.attempt("DELETE", path, { body });
-  if (answer instanceof Failure) {
-    if (answer.status?.reason === "NotFound") return;
-    throw answer;
+  const response = yield* context.rest.attempt("DELETE", path, { body });
+  if (response instanceof Failure) {
+    if (response.status?.reason === "NotFound") return;
+    throw response;
   }
   if (context.flags.bool("quiet")) return;
   context.out(`${kind.toLowerCase()} "${info.name}" deleted from ${info.namespace} namespace\n`, refOf(info));

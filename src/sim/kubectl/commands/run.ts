@@ -60,7 +60,7 @@ export const run: Command = {
     { name: "privileged", type: "bool", help: "Run as on the node itself." },
     { name: "save-config", type: "bool", help: "Remember the object for a later apply." },
     { name: "pod-running-timeout", type: "duration", default: "1m0s", help: "How long to wait for the pod." },
-    // As of `delete`, with --rm.
+    // Deletion flags, used with --rm.
     { name: "force", type: "bool", help: "With --rm: delete at once.", hidden: true },
     { name: "grace-period", type: "int", default: "-1", help: "With --rm.", hidden: true },
     { name: "wait", type: "bool", help: "With --rm.", hidden: true },
@@ -103,7 +103,7 @@ function refTo({ namespace }: Context, resource: string, name: string) {
   return { group: "", resource, namespace, name };
 }
 
-/** @throws Failure for what makes no sense */
+/** @throws Failure if the flags or arguments are invalid */
 function readFlags(context: Context): Wanted {
   const { flags, args, argsBeforeDash } = context;
   if (args.length === 0 || argsBeforeDash === 0) throw context.usage("NAME is required for run");
@@ -150,11 +150,11 @@ function checkImage(image: string): void {
 
 function restartOf(context: Context): string {
   const { flags } = context;
-  const given = flags.string("restart");
-  if (given === "") return flags.bool("stdin") ? "OnFailure" : "Always";
-  if (!["Always", "OnFailure", "Never"].includes(given))
-    throw context.usage(`invalid restart policy: ${given}`);
-  return given;
+  const policy = flags.string("restart");
+  if (policy === "") return flags.bool("stdin") ? "OnFailure" : "Always";
+  if (!["Always", "OnFailure", "Never"].includes(policy))
+    throw context.usage(`invalid restart policy: ${policy}`);
+  return policy;
 }
 
 function variableOf(text: string): { readonly name: string; readonly value?: string } {

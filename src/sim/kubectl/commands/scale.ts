@@ -22,7 +22,7 @@ interface Scale {
 
 /** The interval for polling the replica count and for retrying conflicts. */
 const INTERVAL = SECOND;
-/** How long conflicts are tried again. */
+/** The timeout for retrying conflicts. */
 const RETRY = 300 * SECOND;
 
 export const scale: Command = {
@@ -74,7 +74,7 @@ function* run(context: Context): Task<number> {
   }
   for (const info of infos) {
     if (dryRun !== "client") yield* scaleOne(context, info, dryRun);
-    // The scale has no annotations: an empty patch takes the cause to the object itself.
+    // The scale subresource has no annotations, so record the change cause with an empty patch to the object.
     if (dryRun === "none" && flags.bool("record")) {
       const path = pathOf(info.mapping, info.namespace, info.name);
       yield* context.rest.attempt("PATCH", path, { body: {}, contentType: MERGE_PATCH });
@@ -86,7 +86,7 @@ function* run(context: Context): Task<number> {
   return 0;
 }
 
-/** The object as it was read, with its new number where that is known to stand in its specification. */
+/** Sets `spec.replicas` on a copy of the object, for API groups that are known to use that field. */
 function scaled({ mapping, object = {} }: Info, replicas: number): AnyObject {
   if (mapping.group !== "apps" && mapping.group !== "") return object;
   return { ...object, spec: { ...(object["spec"] as object), replicas } };
@@ -106,15 +106,15 @@ function* scaleOne(context: Context, info: Info, dryRun: DryRun): Task {
   if (timeout > 0 && dryRun === "none") yield* waitUntilScaled(context, info, path, timeout);
 }
 
-/** @throws Failure when the scale is not what it must be before */
+/** @throws Failure if a precondition is not met */
 function* trySetting(context: Context, path: string, dryRun: DryRun): Task<Failure | undefined> {
   const { flags, rest } = context;
   const query = dryRun === "server" ? { dryRun: "All" } : {};
   const spec = { replicas: flags.int("replicas") };
   const [size, version] = [flags.int("current-replicas"), flags.string("resource-version")];
   if (size === -1 && version === "") {
-    const answer = yield* rest.attempt("PATCH", path, { query, body: { spec }, contentType: MERGE_PATCH });
-    return answer instanceof Failure ? answer : undefined;
+    const response = yield* rest.attempt("PATCH", path, { query, body: { spec }, contentType: MERGE_PATCH });
+    return response instanceof Failure ? response : undefined;
   }
   const now = yield* rest.get<Scale>(path);
   const replicas = now.spec?.replicas ?? 0;
@@ -123,8 +123,8 @@ function* trySetting(context: Context, path: string, dryRun: DryRun): Task<Failu
   if (version !== "" && version !== actual) {
     throw fail(`Expected resource version to be ${version}, was ${actual}`);
   }
-  const answer = yield* rest.attempt("PUT", path, { query, body: { ...now, spec } });
-  return answer instanceof Failure ? answer : undefined;
+  const updated = yield* rest.attempt("PUT", path, { query, body: { ...now, spec } });
+  return updated instanceof Failure ? updated : undefined;
 }
 
 function* waitUntilScaled(context: Context, info: Info, path: string, timeout: number): Task {

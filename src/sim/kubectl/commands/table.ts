@@ -1,6 +1,6 @@
 /**
- * All commands of kubectl. A new command is a file of its own and a line here, in the place where `kubectl help`
- * lists it: suggestions for mistyped names keep this order.
+ * The kubectl command registry. Register new commands in `kubectl help` order, which is also the order of suggestions
+ * for mistyped commands.
  */
 import type { Command } from "../cli/command";
 import { GLOBAL_FLAGS } from "../global-flags";

@@ -1,17 +1,17 @@
-/** Taints as they are typed (kubectl `pkg/cmd/taint/utils.go`). */
+/** Parses taint arguments (kubectl `pkg/cmd/taint/utils.go`). */
 import { sameTaint } from "../../api/objects/taints";
 import type { Taint } from "../../api/types";
 import { isLabelValue, isQualifiedName } from "../../api/validation/names";
 
 export interface TaintChanges {
   readonly add: readonly Taint[];
-  /** Without an effect: all of that key. */
+  /** An empty effect removes all taints with the key. */
   readonly remove: readonly { readonly key: string; readonly effect: string }[];
 }
 
 const EFFECTS: ReadonlySet<string> = new Set(["NoSchedule", "PreferNoSchedule", "NoExecute"]);
 
-/** Taints, or what is wrong with them. */
+/** Returns the parsed taints or an error message. */
 export function parseTaints(specs: readonly string[]): TaintChanges | string {
   const add: Taint[] = [];
   const remove: { key: string; effect: string }[] = [];
@@ -40,7 +40,7 @@ interface Parsed {
   readonly effect: string;
 }
 
-/** `key[=value][:effect]`. */
+/** Parses `key[=value][:effect]`. */
 function parseTaint(spec: string): Parsed | string {
   const wrong = `invalid taint spec: ${spec}`;
   const [pair = "", effect = "", ...more] = spec.split(":");
@@ -52,10 +52,10 @@ function parseTaint(spec: string): Parsed | string {
     const parts = pair.split("=");
     if (parts.length > 2) return wrong;
     [key = "", value = ""] = parts;
-    const complaints = isLabelValue(value);
-    if (complaints.length > 0) return `${wrong}, ${complaints.join("; ")}`;
+    const errors = isLabelValue(value);
+    if (errors.length > 0) return `${wrong}, ${errors.join("; ")}`;
   }
-  const complaints = isQualifiedName(key);
-  if (complaints.length > 0) return `${wrong}, ${complaints.join("; ")}`;
+  const keyErrors = isQualifiedName(key);
+  if (keyErrors.length > 0) return `${wrong}, ${keyErrors.join("; ")}`;
   return { key, value, effect };
 }

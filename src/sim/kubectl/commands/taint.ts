@@ -75,8 +75,9 @@ function readArguments(context: Context): {
   const first = args.findIndex(isTaint);
   const resources = first < 0 ? args : args.slice(0, first);
   const specs = first < 0 ? [] : args.slice(first);
-  const late = specs.find((arg) => !isTaint(arg));
-  if (late !== undefined) throw fail(`all resources must be specified before taint changes: ${late}`);
+  const misplaced = specs.find((arg) => !isTaint(arg));
+  if (misplaced !== undefined)
+    throw fail(`all resources must be specified before taint changes: ${misplaced}`);
   if (resources.length === 0) throw fail("one or more resources must be specified as <resource> <name>");
   if (specs.length === 0) throw fail("at least one taint update is required");
   const changes = parseTaints(specs);
@@ -105,7 +106,7 @@ function check({ flags }: Context, resources: readonly string[], { add, remove }
     throw fail("at least one resource name must be specified since 'all' parameter is not set");
 }
 
-/** A node with other taints: those that are set first, then those that stay. @throws Failure when it may not be */
+/** Returns the node with new taints followed by retained ones. @throws Failure if the change is not allowed */
 function changed(
   info: Info,
   { add, remove }: TaintChanges,

@@ -19,7 +19,7 @@ function run(line: string): TypedLine {
   return typed;
 }
 
-/** Types a line that goes on, and waits until it has printed something. */
+/** Starts a long-running command and waits until it prints `text`. */
 function begin(line: string, text: string): TypedLine {
   const typed = new PageTerminal(world.cluster, line).type(line);
   expect(
@@ -34,7 +34,7 @@ function stop(typed: TypedLine): void {
   typed.until(() => typed.code !== undefined, 10);
 }
 
-it("passes the key Ctrl+C on to a pod's shell, and ends by the signal alone, as kept sessions have it", () => {
+it("forwards the Ctrl+C key to a pod's shell, but exits on a saved session's plain interrupt", () => {
   const shell = begin("kubectl exec -it hello -- sh", "# ");
   shell.input({ kind: "interrupt", key: true });
   expect(shell.until(() => shell.code !== undefined, 5)).toBe(false);
@@ -43,7 +43,7 @@ it("passes the key Ctrl+C on to a pod's shell, and ends by the signal alone, as 
 });
 
 describe("port-forward", () => {
-  it("leads from a port of this machine to the pod, until Ctrl+C", () => {
+  it("forwards a local port to the pod until Ctrl+C", () => {
     const forward = begin("kubectl port-forward pod/hello 8080:80", "Forwarding");
     expect(forward.out).toBe("Forwarding from 127.0.0.1:8080 -> 80\n");
     expect(run("curl -s localhost:8080").out).toContain("Welcome to nginx!");
@@ -53,7 +53,7 @@ describe("port-forward", () => {
     expect(run("curl -s localhost:8080; echo $?").out).toBe("7\n");
   });
 
-  it("goes on behind a shell, for several ports, of a Service by its own numbers", () => {
+  it("forwards multiple Service ports from a background job", () => {
     run("kubectl port-forward svc/hello 8000 9000:8000 > log & sleep 2");
     expect(run("curl -s localhost:8000 localhost:9000 | grep -c '<h1>Welcome'").out).toBe("2\n");
     expect(run("cat log").out).toBe(
@@ -77,13 +77,13 @@ describe("port-forward", () => {
     ["pod/none 80", 'Error from server (NotFound): pods "none" not found'],
     ["hello 0", "error: remote port must be > 0"],
     ["hello 80 --address=here", "error: here is not a valid IP"],
-  ])("refuses %s", (args, why) => {
+  ])("rejects %s", (args, why) => {
     const refused = run(`kubectl port-forward ${args}`);
     expect(refused.err).toContain(why);
     expect(refused.code).toBe(1);
   });
 
-  it("ends with the first connection that the pod does not take", () => {
+  it("exits when the pod refuses a connection", () => {
     const forward = begin("kubectl port-forward hello 8080:81", "Forwarding");
     run("curl -s localhost:8080");
     forward.until(() => forward.code !== undefined, 10);
@@ -94,7 +94,7 @@ describe("port-forward", () => {
     );
   });
 
-  it("loses a pod that is deleted", () => {
+  it("loses the connection when the pod is deleted", () => {
     run("kubectl run short --image=nginx:1.28; kubectl wait --for=condition=Ready pod/short");
     const forward = begin("kubectl port-forward short :80", "Forwarding");
     const port = /:(\d+) ->/.exec(forward.out)?.[1];
@@ -104,7 +104,7 @@ describe("port-forward", () => {
     expect(forward.err).toContain("error: lost connection to pod\n");
   });
 
-  it("is there for other machines when it is told so", () => {
+  it("accepts remote connections only with --address", () => {
     const local = begin("kubectl port-forward hello 8080:80", "Forwarding");
     const address = run("hostname -i").out.trim();
     const there = `ssh worker-1 curl -s ${address}:8080`;
@@ -121,7 +121,7 @@ describe("proxy", () => {
   const POD = "/api/v1/namespaces/default/pods";
   const SERVICES = "/api/v1/namespaces/default/services";
 
-  it("serves the API on a port of this machine, and through it what pods serve", () => {
+  it("serves the API and proxy subresources on a local port", () => {
     const proxy = begin("kubectl proxy", "Starting");
     expect(proxy.out).toBe("Starting to serve on 127.0.0.1:8001\n");
     expect(run("curl -s localhost:8001/api/v1/namespaces/default/pods/hello").out).toContain('"kind": "Pod"');
@@ -139,11 +139,11 @@ describe("proxy", () => {
     [`${POD}/hello:80/proxy/`, "Welcome to nginx!"],
     [`${SERVICES}/hello:8000/proxy/`, "Welcome to nginx!"],
     [`${SERVICES}/http:hello:/proxy/`, "Welcome to nginx!"],
-  ])("asks %s", (path, answer) => {
-    expect(run(`kubectl get --raw ${path}`).out).toContain(answer);
+  ])("proxies a request to %s", (path, expected) => {
+    expect(run(`kubectl get --raw ${path}`).out).toContain(expected);
   });
 
-  it("says why there is no answer", () => {
+  it("reports why the backend is unreachable", () => {
     run("kubectl create service clusterip empty --tcp=80; sleep 1");
     const why = (path: string): string => run(`kubectl get --raw ${path}`).err;
     expect(why(`${SERVICES}/empty:80/proxy/`)).toBe(
@@ -158,13 +158,13 @@ describe("proxy", () => {
     expect(why(`${POD}/none/proxy/`)).toBe('Error from server (NotFound): pods "none" not found\n');
   });
 
-  it("says so where no HTTP is spoken", () => {
+  it("reports an error if the target port does not serve HTTP", () => {
     const pod = run("kubectl get pods -n kube-system -l k8s-app=kube-dns -o name | head -1").out.trim();
     const path = `/api/v1/namespaces/kube-system/${pod.replace("pod/", "pods/")}:53/proxy/`;
     expect(run(`kubectl get --raw ${path}`).err).toContain("error trying to reach service: EOF");
   });
 
-  it("follows a page that sends in circles for a while only", () => {
+  it("stops following a redirect loop", () => {
     const conf = "server { listen 80; location / { return 302 /again; } }";
     run(`kubectl create configmap circles --from-literal='default.conf=${conf}'`);
     const volumes = [{ name: "conf", configMap: { name: "circles" } }];
@@ -176,14 +176,14 @@ describe("proxy", () => {
     expect(run(`kubectl get --raw ${POD}/circles/proxy/`).err).toContain("stopped after 10 redirects");
   });
 
-  it("asks kubelets", () => {
-    const ask = (path: string): string => run(`kubectl get --raw /api/v1/nodes/worker-1/proxy/${path}`).out;
-    expect(ask("healthz")).toBe("ok");
-    expect(JSON.parse(ask("pods"))).toMatchObject({ kind: "PodList", apiVersion: "v1" });
-    expect(ask("metrics/resource")).toMatch(/\nnode_memory_working_set_bytes \d+\n$/);
+  it("proxies requests to the kubelet", () => {
+    const get = (path: string): string => run(`kubectl get --raw /api/v1/nodes/worker-1/proxy/${path}`).out;
+    expect(get("healthz")).toBe("ok");
+    expect(JSON.parse(get("pods"))).toMatchObject({ kind: "PodList", apiVersion: "v1" });
+    expect(get("metrics/resource")).toMatch(/\nnode_memory_working_set_bytes \d+\n$/);
   });
 
-  it("asks for a right of its own", () => {
+  it("requires RBAC permission for the proxy subresource", () => {
     run("kubectl create role reader --verb=get --resource=pods,services");
     run("kubectl create rolebinding readers --role=reader --user=jane");
     const denied = run(`kubectl get --raw ${POD}/hello/proxy/ --as=jane`);
@@ -193,14 +193,14 @@ describe("proxy", () => {
 });
 
 describe("cp", () => {
-  it("takes files and folders there and back", () => {
+  it("copies files and directories to and from a pod", () => {
     run("mkdir -p site/img; echo '<h1>Grüße</h1>' > site/index.html; echo dot > site/img/a.svg");
     const there = run("kubectl cp site/index.html hello:/usr/share/nginx/html/index.html");
     expect([there.code, there.screen]).toEqual([0, ""]);
     expect(run("kubectl get --raw /api/v1/namespaces/default/pods/hello/proxy/").out).toBe(
       "<h1>Grüße</h1>\n",
     );
-    // Into a folder that is there.
+    // Copy into an existing directory.
     run("kubectl cp site default/hello:/tmp -c hello --retries=3");
     expect(run("kubectl exec hello -- find /tmp/site -type f | sort").out).toBe(
       "/tmp/site/img/a.svg\n/tmp/site/index.html\n",
@@ -226,14 +226,14 @@ describe("cp", () => {
       "site hello:/no/such/place",
       "tar: /no/such: Cannot open: No such file or directory\ncommand terminated with exit code 2\n",
     ],
-  ])("refuses %s", (args, why) => {
+  ])("rejects %s", (args, why) => {
     const refused = run(`kubectl cp ${args}`);
     expect([refused.code === 0, refused.screen]).toEqual([false, why]);
   });
 });
 
 describe("attach", () => {
-  it("says what becomes of what is typed, and how to come back", () => {
+  it("warns that the session is logged, and prints how to reattach", () => {
     const shell = begin("kubectl run shell -it --image=busybox:1.36 --restart=Never -- sh", "prompt");
     expect(shell.err).toBe(
       "All commands and output from this session will be recorded in container logs, including credentials and " +

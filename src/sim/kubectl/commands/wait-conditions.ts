@@ -10,10 +10,10 @@ import type { AnyObject } from "../resource/info";
 export type WaitFor =
   | { readonly type: "delete" }
   | { readonly type: "create" }
-  /** Until this is true of the object. */
+  /** Waits until the predicate is true. */
   | { readonly type: "state"; readonly holds: (object: AnyObject) => boolean };
 
-/** @throws Failure when there is no such condition */
+/** @throws Failure if the condition is not recognized */
 export function parseWaitFor(text: string): WaitFor {
   const lower = text.toLowerCase();
   if (lower === "delete" || lower === "create") return { type: lower };
@@ -30,7 +30,7 @@ interface Condition {
   readonly observedGeneration?: number;
 }
 
-/** `NAME` or `NAME=VALUE`; both without regard to case. */
+/** Builds a case-insensitive predicate from `NAME` or `NAME=VALUE`. */
 function conditionHolds(text: string): (object: AnyObject) => boolean {
   const [name = "", value = "true"] = text.split("=", 2);
   return (object) => {

@@ -11,7 +11,7 @@ import { getObject, refOf, type AnyObject, type Info } from "../resource/info";
 import { FOR_EVER, waitForObject } from "./waiting";
 import { parseWaitFor, type WaitFor } from "./wait-conditions";
 
-/** How often `--for=create` looks. */
+/** The polling interval for `--for=create`. */
 const POLL = 100_000;
 
 export const wait: Command = {
@@ -99,7 +99,7 @@ function isNotFound(failure: Failure): boolean {
   return failure.status?.reason === "NotFound";
 }
 
-/** Looks again and again until something is found. */
+/** Polls until the selection matches an object. */
 function* waitUntilThere(context: Context, selection: Selection, deadline: number, timeout: number): Task {
   for (;;) {
     const { infos, failure } = yield* findObjects(context, { ...selection, continueOnError: false });
@@ -111,7 +111,7 @@ function* waitUntilThere(context: Context, selection: Selection, deadline: numbe
   }
 }
 
-/** Gives the object as it was when the condition was met. */
+/** Waits for the condition and returns the object that satisfied it. */
 function* waitFor(
   context: Context,
   what: WaitFor,

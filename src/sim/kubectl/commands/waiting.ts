@@ -7,7 +7,7 @@ import { itemsOf } from "../resource/builder";
 import { pathOf, type AnyObject, type Info } from "../resource/info";
 import type { Status } from "../../api/types";
 
-/** A week: as good as for ever. */
+/** One week, used when there is no timeout. */
 export const FOR_EVER: Micros = 7 * 24 * 3600 * 1_000_000;
 /** The delay before relisting after a watch ends. */
 const RELIST_AFTER: Micros = 1_000_000;
@@ -17,10 +17,9 @@ export function timedOut(info: Info): Failure {
 }
 
 /**
- * Waits until `holds` is true of an object, or of undefined when there is none.
- *
- * @returns the object as it then is
- * @throws Failure when time is up, or the server refuses
+ * Waits until the predicate `holds` is true. It receives undefined if the object does not exist.
+ * @returns the object that satisfied the predicate
+ * @throws Failure on a timeout or API error
  */
 export function* waitForObject(
   context: Context,
@@ -49,7 +48,7 @@ export function* waitForObject(
   }
 }
 
-/** Follows one watch; undefined when it ended before `holds` was true. */
+/** Consumes one watch. Returns undefined if it closes before `holds` is true. */
 function* watchUntil(
   context: Context,
   info: Info,

@@ -11,23 +11,23 @@ import { FlagValues } from "../cli/flags";
 import { findCommand, flagsOf, parseFlags, type Parsed } from "../cli/parse";
 import { Context } from "../context";
 
-/** Cobra: do not fall back to names of files. */
+/** cobra's ShellCompDirectiveNoFileComp. */
 const NO_FILES = 4;
-/** Cobra: files may follow. */
+/** cobra's ShellCompDirectiveDefault, which allows file completion. */
 const DEFAULT = 0;
 
 export function* complete(root: Command, io: ProgramIo): Task<number> {
   const words = io.args.slice(1);
   const typed = words.at(-1) ?? "";
-  let answer: { lines: readonly string[]; directive: number };
+  let result: { lines: readonly string[]; directive: number };
   try {
-    answer = yield* completionsFor(root, io, words.slice(0, -1), typed);
+    result = yield* completionsFor(root, io, words.slice(0, -1), typed);
   } catch (e) {
     if (!(e instanceof Failure)) throw e;
-    answer = { lines: [], directive: NO_FILES };
+    result = { lines: [], directive: NO_FILES };
   }
-  for (const line of answer.lines) io.out(`${line}\n`);
-  io.out(`:${answer.directive}\n`);
+  for (const line of result.lines) io.out(`${line}\n`);
+  io.out(`:${result.directive}\n`);
   return 0;
 }
 
@@ -38,10 +38,10 @@ function* completionsFor(
   typed: string,
 ): Task<{ lines: readonly string[]; directive: number }> {
   const { path, rest } = findCommand(root, [...words, ""]);
-  const given = rest.slice(0, -1);
+  const preceding = rest.slice(0, -1);
   const flags = flagsOf(path);
-  const open = openFlag(flags, given.at(-1));
-  const parsed = parseLoosely(path, open === undefined ? given : given.slice(0, -1));
+  const open = openFlag(flags, preceding.at(-1));
+  const parsed = parseLoosely(path, open === undefined ? preceding : preceding.slice(0, -1));
   const context = new Context(io, parsed);
   if (open !== undefined) return yield* completeValue(context, open, typed, "");
   const inline = /^(--[^=]+)=(.*)$/s.exec(typed);
@@ -60,7 +60,7 @@ function* completionsFor(
   return { lines: found.filter((line) => line.startsWith(typed)), directive: NO_FILES };
 }
 
-/** The flag whose value is being typed, when the word before is one that takes its value from the next. */
+/** Returns the flag whose value is being completed, if the previous word is a flag that needs a value. */
 function openFlag(flags: readonly Flag[], word: string | undefined): Flag | undefined {
   if (word === undefined || !word.startsWith("-") || word.includes("=")) return undefined;
   const flag = word.startsWith("--")
@@ -69,7 +69,7 @@ function openFlag(flags: readonly Flag[], word: string | undefined): Flag | unde
   return flag === undefined || flag.type === "bool" || flag.bare !== undefined ? undefined : flag;
 }
 
-/** Flags that are wrong so far are left out. */
+/** Parses a partial command line, ignoring invalid flags. */
 function parseLoosely(path: readonly Command[], words: readonly string[]): Parsed {
   const command = path.at(-1) as Command;
   try {

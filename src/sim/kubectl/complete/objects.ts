@@ -8,7 +8,7 @@ import { preferredResources } from "../rest/mapper";
 import type { ResourceInfo } from "../rest/discovery";
 import { pathOf, type AnyObject } from "../resource/info";
 
-/** TYPE first, then names of that type; TYPE/NAME anywhere. */
+/** Completes `TYPE NAME…` and `TYPE/NAME` arguments. */
 export function* completeObjects(
   context: Context,
   before: readonly string[],
@@ -26,7 +26,7 @@ export function* completeObjects(
   return names.filter((name) => !before.includes(name));
 }
 
-/** A pod, or TYPE/NAME; after it nothing. */
+/** Completes a pod name or `TYPE/NAME` as the first argument only. */
 export function* completePods(
   context: Context,
   before: readonly string[],
@@ -37,14 +37,14 @@ export function* completePods(
   return yield* namesOf(context, "pods");
 }
 
-/** Names of one kind, wherever they stand among the arguments. */
+/** Completes object names of one type at any position. */
 export function completeNamesOf(type: string) {
   return function* (context: Context, before: readonly string[]): Task<readonly string[]> {
     return (yield* namesOf(context, type)).filter((name) => !before.includes(name));
   };
 }
 
-/** Kinds that can be listed, the last of a list with commas. */
+/** Completes the last item of a comma-separated list with listable resource types. */
 export function* completeTypes(context: Context, typed: string): Task<readonly string[]> {
   const comma = typed.lastIndexOf(",") + 1;
   const all = yield* context.mapper.discovered();
@@ -74,7 +74,7 @@ export function* completeNamespaces(context: Context): Task<readonly string[]> {
   return yield* namesOf(context, "namespaces");
 }
 
-/** Containers of the pod that the first argument names. */
+/** Completes the container names of the pod in the first argument. */
 export function* completeContainers(context: Context): Task<readonly string[]> {
   const pod = (context.args[0] ?? "").replace(/^pods?\//, "");
   const mapping = yield* context.resource("pods");

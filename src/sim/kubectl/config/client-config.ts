@@ -28,14 +28,14 @@ export interface ClientConfig {
   readonly server: string;
   readonly proxy?: Destination | undefined;
   readonly identity: ClientCertificate | undefined;
-  /** The server's certificate is not checked. */
+  /** Whether to skip verification of the server's certificate. */
   readonly isInsecure: boolean;
   /** Headers that carry credentials and impersonation. */
   readonly headers: Readonly<Record<string, string>>;
   readonly namespace: string;
   /** Whether the namespace was set by a flag. */
   readonly namespaceGiven: boolean;
-  /** Limit of each request in microseconds; 0 for none. */
+  /** The request timeout in microseconds, or 0 for none. */
   readonly timeout: number;
   /** The log level for requests (`-v`). */
   readonly verbosity: number;
@@ -43,30 +43,26 @@ export interface ClientConfig {
 
 const DEFAULT_SERVER = "http://localhost:8080";
 
-/** The context that the flags or the file choose. */
+/** Returns `--context`, or the kubeconfig's current context. */
 export function contextName(flags: FlagValues, file: Kubeconfig): string {
   return flags.string("context") || file.currentContext;
 }
 
-/**
- * Puts flags and kubeconfig together.
- *
- * @throws Failure when the configuration contradicts itself
- */
+/** Merges the flags and the kubeconfig. @throws Failure if the configuration is invalid */
 export function clientConfig(io: ProgramIo, flags: FlagValues): ClientConfig {
   const file = loadKubeconfig(io, flags.string("kubeconfig"));
   logConfigFiles(io, flags.int("v"), kubeconfigFiles(io, flags.string("kubeconfig")).files);
   const wrong: string[] = [];
-  const asked = contextOf(flags, file, wrong);
-  const cluster = clusterOf(flags, file, asked, wrong);
-  const userName = userNameOf(flags, asked);
-  const told = file.users.get(userName) ?? {};
-  const given = flags.string("server") || cluster.server || "";
-  const own = given === "" ? inCluster(io) : undefined;
-  const context = asked.namespace === undefined ? (own?.context ?? asked) : asked;
-  const user = withFlags(flags, own?.user ?? told);
+  const requested = contextOf(flags, file, wrong);
+  const cluster = clusterOf(flags, file, requested, wrong);
+  const userName = userNameOf(flags, requested);
+  const configuredUser = file.users.get(userName) ?? {};
+  const configuredServer = flags.string("server") || cluster.server || "";
+  const own = configuredServer === "" ? inCluster(io) : undefined;
+  const context = requested.namespace === undefined ? (own?.context ?? requested) : requested;
+  const user = withFlags(flags, own?.user ?? configuredUser);
   const identity = identityOf(io, userName, user, wrong);
-  const server = given || own?.cluster.server || "";
+  const server = configuredServer || own?.cluster.server || "";
   if (wrong.length > 0) throw new Failure({ type: "config", messages: wrong });
   const address = server === "" ? DEFAULT_SERVER : withScheme(server);
   return {
@@ -94,33 +90,33 @@ function contextOf(flags: FlagValues, file: Kubeconfig, wrong: string[]): Contex
   return context ?? {};
 }
 
-/** A cluster that the flag names has to exist; one that a context names and is not there counts as none. */
+/** A cluster named by `--cluster` must exist. A missing cluster in a context is treated as unset. */
 function clusterOf(
   flags: FlagValues,
   file: Kubeconfig,
   context: ContextEntry,
   wrong: string[],
 ): ClusterEntry {
-  const asked = flags.string("cluster");
-  const cluster = file.clusters.get(asked || context.cluster || "");
-  if (asked !== "" && cluster === undefined && flags.string("server") === "") {
-    wrong.push(`no server found for cluster ${goQuote(asked)}`);
+  const requested = flags.string("cluster");
+  const cluster = file.clusters.get(requested || context.cluster || "");
+  if (requested !== "" && cluster === undefined && flags.string("server") === "") {
+    wrong.push(`no server found for cluster ${goQuote(requested)}`);
   }
   return cluster ?? {};
 }
 
 function userNameOf(flags: FlagValues, context: ContextEntry): string {
-  // Commands that take users as subjects have a flag of that name themselves.
+  // Commands that take RBAC subjects shadow the global --user flag.
   const isGlobal = flags.known.some(({ name, type }) => name === "user" && type === "string");
-  const asked = isGlobal ? flags.string("user") : "";
-  return asked || context.user || "";
+  const requested = isGlobal ? flags.string("user") : "";
+  return requested || context.user || "";
 }
 
-/** A file that a flag names takes the place of what the kubeconfig has for it, be that a file or data. */
+/** A credential file flag overrides both the file path and the inline data in the kubeconfig. */
 function withFlags(flags: FlagValues, user: UserEntry): UserEntry {
-  const given = (name: string): UserEntry =>
+  const override = (name: string): UserEntry =>
     flags.string(name) === "" ? {} : { [name]: flags.string(name), [`${name}-data`]: "" };
-  return { ...user, ...given("client-certificate"), ...given("client-key") };
+  return { ...user, ...override("client-certificate"), ...override("client-key") };
 }
 
 function headersOf(io: ProgramIo, flags: FlagValues, user: UserEntry): Record<string, string> {

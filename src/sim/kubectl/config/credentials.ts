@@ -10,9 +10,8 @@ import type { UserEntry } from "./kubeconfig";
 import { resolvePath } from "./paths";
 
 /**
- * The holder of the user's certificate; undefined if there is none. What is wrong with the entry goes into `wrong`.
- *
- * @throws Failure when certificate and key are none, or do not belong together
+ * Loads the user's client certificate, if any, and appends validation errors to `wrong`.
+ * @throws Failure if the certificate or key is invalid, or if they do not match
  */
 export function identityOf(
   io: ProgramIo,

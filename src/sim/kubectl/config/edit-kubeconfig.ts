@@ -1,6 +1,6 @@
 /**
- * Changes kubeconfig files (client-go `tools/clientcmd/config.go` ModifyConfig): a stanza in the file that holds it,
- * a new one in the first file that there is.
+ * Modifies kubeconfig files (client-go `tools/clientcmd/config.go` ModifyConfig). Existing entries are updated in
+ * place, and new entries are added to the first existing file.
  */
 import { compareText } from "../../../shared/text/compare";
 import type { ProgramIo } from "../../userland/io";
@@ -12,14 +12,14 @@ export type Section = "clusters" | "contexts" | "users";
 
 type Entry = Readonly<Record<string, unknown>>;
 
-/** Each file of the configuration, with what it holds. */
+/** One parsed kubeconfig file. */
 export interface KubeconfigFile {
   readonly path: string;
   readonly config: Kubeconfig;
   readonly exists: boolean;
 }
 
-/** @throws Failure when a file is broken */
+/** @throws Failure if a file cannot be parsed */
 export function readFiles(io: ProgramIo, flag: string): readonly KubeconfigFile[] {
   return kubeconfigFiles(io, flag).files.map((path) => {
     const text = io.files.read(path);
@@ -31,12 +31,12 @@ export function readFiles(io: ProgramIo, flag: string): readonly KubeconfigFile[
   });
 }
 
-/** The file that new things go to. */
+/** Returns the file that receives new entries. */
 export function defaultFile(files: readonly KubeconfigFile[]): KubeconfigFile {
   return files.find((f) => f.exists) ?? (files.at(-1) as KubeconfigFile);
 }
 
-/** Sets an entry, or removes it (undefined), where it is, or in the default file. */
+/** Updates an entry in the file that defines it, or adds it to the default file. An undefined entry is removed. */
 export function writeEntry(
   io: ProgramIo,
   flag: string,
@@ -58,7 +58,7 @@ export function writeCurrentContext(io: ProgramIo, flag: string, name: string): 
   io.files.write(file.path, kubeconfigText({ ...file.config, currentContext: name }));
 }
 
-/** A kubeconfig as an object, entries sorted by name, fields in the order of Go's structs. */
+/** Converts a kubeconfig for serialization, with entries sorted by name and fields in Go struct order. */
 export function kubeconfigObject(config: Kubeconfig): Record<string, unknown> {
   return {
     kind: "Config",
@@ -74,7 +74,7 @@ export function kubeconfigText(config: Kubeconfig): string {
   return toYaml(kubeconfigObject(config));
 }
 
-/** Fields of each kind of entry in their order; those with `!` are written even when they are empty. */
+/** The serialization order of entry fields. Fields marked with `!` are written even if they are empty. */
 export const CLUSTER_FIELDS: readonly string[] = [
   "!server",
   "tls-server-name",

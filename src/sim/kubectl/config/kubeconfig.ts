@@ -1,7 +1,4 @@
-/**
- * The kubeconfig file: where clusters are, who the user is, which context is current (client-go
- * `tools/clientcmd`). Read from the workstation's disk for every command.
- */
+/** Loads and merges kubeconfig files (client-go `tools/clientcmd`). Every command rereads them from disk. */
 import { Lexer, parse as parseYaml, Parser } from "yaml";
 import { isTooDeep, MaxDepthError, shallowYamlTokens, TOO_DEEP } from "../../../shared/data/max-depth";
 import { isRecord } from "../../../shared/data/record";
@@ -39,7 +36,7 @@ export interface ContextEntry {
   readonly namespace?: string;
 }
 
-/** The parts of a kubeconfig by name, in the file's order. */
+/** Kubeconfig entries keyed by name, in file order. */
 export interface Kubeconfig {
   readonly clusters: ReadonlyMap<string, ClusterEntry>;
   readonly users: ReadonlyMap<string, UserEntry>;
@@ -54,7 +51,7 @@ export const EMPTY_KUBECONFIG: Kubeconfig = {
   currentContext: "",
 };
 
-/** The files that make up the configuration; `explicit`: named by `--kubeconfig`, so it has to exist. */
+/** Returns the kubeconfig paths. `explicit` means that the file was set by `--kubeconfig` and must exist. */
 export function kubeconfigFiles(
   io: ProgramIo,
   flag: string,
@@ -66,7 +63,7 @@ export function kubeconfigFiles(
   return { files: [resolvePath(io, "~/.kube/config")], explicit: false };
 }
 
-/** Reads and merges the files: what comes first wins. @throws Failure when a file is broken */
+/** Reads and merges the files, with earlier files taking precedence. @throws Failure if a file is invalid */
 export function loadKubeconfig(io: ProgramIo, flag: string): Kubeconfig {
   const { files, explicit } = kubeconfigFiles(io, flag);
   let merged = EMPTY_KUBECONFIG;
@@ -90,7 +87,7 @@ function merge(first: Kubeconfig, then: Kubeconfig): Kubeconfig {
   };
 }
 
-/** @throws Failure when the text is no kubeconfig */
+/** @throws Failure if the text is not a valid kubeconfig */
 export function parseKubeconfig(text: string, file: string): Kubeconfig {
   let parsed: unknown;
   try {
@@ -143,7 +140,7 @@ function named<T>(list: unknown, key: string): ReadonlyMap<string, T> {
   return made;
 }
 
-/** Flags' limit for a request: a number of seconds or a duration; 0 for none. Microseconds. */
+/** Parses `--request-timeout`, in seconds or as a duration, to microseconds. 0 means no timeout. */
 export function parseTimeout(text: string): number {
   if (/^\d+$/.test(text)) return Number(text) * SECOND;
   const parsed = durationOrProblem(text);

@@ -1,7 +1,7 @@
-/** Paths as a user writes them. */
+/** Resolves user-supplied paths. */
 import type { ProgramIo } from "../../userland/io";
 
-/** An absolute path without `.` and `..`; `~` is the home folder. */
+/** Returns a normalized absolute path, expanding `~` to the home directory. */
 export function resolvePath(io: Pick<ProgramIo, "cwd" | "env">, path: string): string {
   const home = homeOf(io);
   const full =

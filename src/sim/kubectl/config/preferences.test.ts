@@ -1,4 +1,4 @@
-/** kuberc preferences change command behaviour unless overridden. */
+/** Tests kuberc defaults and aliases. */
 import { beforeAll, expect, it } from "vitest";
 import { KubectlStation } from "../../testing/kubectl";
 import { ClusterHarness } from "../../testing/cluster-harness";
@@ -11,7 +11,7 @@ beforeAll(() => {
 
 const names = (line: string, env = {}): string => station.run(line, { env }).out;
 
-it("sets defaults and aliases, and obeys them", () => {
+it("saves and applies defaults and aliases", () => {
   expect(names("kuberc view")).toBe(
     `kuberc file not found at ${FILE}\n` +
       "Would you like to generate a default kuberc file with recommended options? (y/N): ",
@@ -31,14 +31,14 @@ it("sets defaults and aliases, and obeys them", () => {
   expect(names("kuberc view -o json")).toMatch(/^\{\n {4}"kind": "Preference",\n {4}"apiVersion": /);
 });
 
-it("refuses preferences that make no sense", () => {
+it("rejects invalid preferences", () => {
   station.files.set("/home/operator/rc", "apiVersion: v1\nkind: Pod\n");
-  const said = (line: string): string => station.run(line).err;
-  expect(said("get nodes --kuberc=rc")).toBe(
+  const stderrOf = (line: string): string => station.run(line).err;
+  expect(stderrOf("get nodes --kuberc=rc")).toBe(
     "error occurred while applying preferences kuberc error kuberc: no valid preferences found in rc, use --v=5 to " +
       "see details\n",
   );
-  expect(said("kuberc set --section frob")).toBe(
+  expect(stderrOf("kuberc set --section frob")).toBe(
     'error: --section must be "defaults", "aliases", or "credentialplugin", got: frob\n',
   );
 });

@@ -33,21 +33,21 @@ export interface Preferences {
   readonly aliases?: readonly Alias[] | null;
 }
 
-/** Where they are, as it was written, and whether somebody did; undefined: they are off. `asked`: `--kuberc`. */
+/** Returns the kuberc path and whether it was set explicitly, or undefined if kuberc is disabled. */
 export function preferencesFile(
   io: Pick<ProgramIo, "env">,
-  asked: string,
+  kubercFlag: string,
 ): { readonly path: string; readonly explicit: boolean } | undefined {
   const named = io.env.get("KUBERC") ?? "";
   if (named === "off") {
-    if (asked === "") return undefined;
+    if (kubercFlag === "") return undefined;
     throw fail("disabling kuberc via KUBERC=off and passing kuberc flag are mutually exclusive");
   }
-  const path = asked || named;
+  const path = kubercFlag || named;
   return path === "" ? { path: `${homeOf(io)}/.kube/kuberc`, explicit: false } : { path, explicit: true };
 }
 
-/** Arguments of kubectl with what the user prefers put into them. @throws Failure when that makes no sense */
+/** Applies aliases and flag defaults to the arguments. @throws Failure if the preferences are invalid */
 export function withPreferences(root: Command, io: ProgramIo): readonly string[] {
   const { args } = io;
   if (args.length === 0 || io.env.get("KUBECTL_KUBERC") === "false") return args;
@@ -69,7 +69,7 @@ export function withPreferences(root: Command, io: ProgramIo): readonly string[]
   }
 }
 
-/** The flag is needed before the others can be read. */
+/** Extracts `--kuberc`, which is needed before regular flag parsing. */
 function fileFromArgs(args: readonly string[]): string {
   const at = args.findIndex((arg) => arg === "--" || arg === "--kuberc" || arg.startsWith("--kuberc="));
   const found = args[at] ?? "--";
@@ -79,8 +79,8 @@ function fileFromArgs(args: readonly string[]): string {
   return file;
 }
 
-function load(io: ProgramIo, asked: string): Preferences | undefined {
-  const file = preferencesFile(io, asked);
+function load(io: ProgramIo, kubercFlag: string): Preferences | undefined {
+  const file = preferencesFile(io, kubercFlag);
   if (file === undefined) return undefined;
   const text = io.files.read(resolvePath(io, file.path));
   if (text === undefined) {

@@ -1,9 +1,9 @@
-/** The SOCKS proxy on the way to a server, by the kubeconfig or the environment (Go's `httpproxy`). */
+/** Selects a SOCKS proxy from the kubeconfig or the environment (Go's `httpproxy`). */
 import { addressBits, isWithin, parseCidr } from "../../api/notation/cidr";
 import type { Destination } from "../../api/requests/socks";
 import type { ProgramIo } from "../../userland/io";
 
-/** Does an entry of NO_PROXY name a host: itself, its domain or its block? */
+/** Whether a NO_PROXY entry matches a host by name, domain or CIDR. */
 function covers(entry: string, host: string): boolean {
   const block = parseCidr(entry);
   if (block !== undefined) return isWithin(addressBits(host) ?? "", block);
@@ -18,9 +18,13 @@ function fromEnvironment({ env }: ProgramIo, server: string): string | undefined
   return exempt.some((entry) => covers(entry.trim(), host)) ? undefined : variable(`${scheme}_proxy`);
 }
 
-/** undefined: there is none, or one of HTTP, as none of these runs here. */
-export function proxyOf(io: ProgramIo, server: string, given: string | undefined): Destination | undefined {
+/** Returns the SOCKS proxy, if any. HTTP proxies are not simulated and are ignored. */
+export function proxyOf(
+  io: ProgramIo,
+  server: string,
+  proxyUrl: string | undefined,
+): Destination | undefined {
   const [, host, port = "1080"] =
-    /^socks5h?:\/\/(?:[^/@]*@)?([^:/]+)(?::(\d+))?/.exec(given || fromEnvironment(io, server) || "") ?? [];
+    /^socks5h?:\/\/(?:[^/@]*@)?([^:/]+)(?::(\d+))?/.exec(proxyUrl || fromEnvironment(io, server) || "") ?? [];
   return host === undefined ? undefined : { host, port: Number(port) };
 }

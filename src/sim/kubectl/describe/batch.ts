@@ -1,4 +1,4 @@
-/** Jobs and CronJobs (kubectl `pkg/describe/describe.go` describeJob, describeCronJob). */
+/** Describers for Jobs and CronJobs (kubectl `pkg/describe/describe.go` describeJob, describeCronJob). */
 import type * as batch from "kubernetes-types/batch/v1";
 import { humanDuration } from "../../api/notation/duration";
 import { parseTime } from "../../api/notation/time";
@@ -57,7 +57,7 @@ function times(w: Writer, { status }: Job): void {
   w.line(0, `Duration:\t${humanDuration(parseTime(completionTime) - parseTime(startTime))}`);
 }
 
-/** Long lists are cut at a comma. */
+/** Truncates a long index list at a comma. */
 function indexes(text: string): string {
   if (text === "") return "<none>";
   const comma = text.indexOf(",", INDEXES_SHOWN);

@@ -1,4 +1,4 @@
-/** Requests for certificates (kubectl `pkg/describe/describe.go`). */
+/** Describer for CertificateSigningRequests (kubectl `pkg/describe/describe.go`). */
 import { decodeBase64 } from "../../api/notation/base64";
 import { humanDuration } from "../../api/notation/duration";
 import { conditionCell } from "../../api/kinds/certificate-signing-request";
@@ -11,7 +11,7 @@ import type { Related } from "./related";
 import { rfc1123 } from "./time";
 import { inlineLabels, Writer } from "./writer";
 
-/** Parts of a subject that are listed if it has them, by their short names; one has none. */
+/** Optional subject attributes, as display titles and attribute types. */
 const LISTED: readonly (readonly [title: string, type: string])[] = [
   ["Organization", "O"],
   ["Organizational Unit", "OU"],

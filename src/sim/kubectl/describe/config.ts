@@ -1,4 +1,4 @@
-/** ConfigMaps, Secrets, ServiceAccounts and rights (kubectl `pkg/describe/describe.go`). */
+/** Describers for ConfigMaps, Secrets, ServiceAccounts and RBAC objects (kubectl `pkg/describe/describe.go`). */
 import { compareCodePoints } from "../../../shared/text/compare";
 import { decodeBase64 } from "../../api/notation/base64";
 import type {
@@ -74,7 +74,7 @@ export function* describeServiceAccount(account: ServiceAccount, related: Relate
   return w.toString();
 }
 
-/** One rule a resource, verbs that belong together in one (kubectl `pkg/util/rbac`). */
+/** Compacts rules to one per resource, merging their verbs (kubectl `pkg/util/rbac`). */
 function compact(rules: readonly PolicyRule[]): PolicyRule[] {
   const found = new Map<string, PolicyRule>();
   const kept: PolicyRule[] = [];
@@ -116,7 +116,7 @@ function breakDown({
   return made;
 }
 
-/** A rule as Go prints the message, by which upstream sorts. */
+/** Returns the Go string form of a rule, which upstream uses as the sort key. */
 function ruleKey({ verbs, apiGroups, resources, resourceNames, nonResourceURLs }: PolicyRule): string {
   const lists = { verbs, apiGroups, resources, resourceNames, nonResourceURLs };
   return Object.entries(lists)

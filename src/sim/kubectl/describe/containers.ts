@@ -1,4 +1,4 @@
-/** Containers of pods and of templates (kubectl `pkg/describe/describe.go` describeContainers). */
+/** Describes the containers of pods and pod templates (kubectl `pkg/describe/describe.go` describeContainers). */
 import { compareCodePoints } from "../../../shared/text/compare";
 import { metadataField } from "../../api/field-path";
 import { canonicalQuantity } from "../../api/notation/quantity";
@@ -11,9 +11,9 @@ type EnvVar = NonNullable<Container["env"]>[number];
 type Resources = NonNullable<Container["resources"]>;
 
 /**
- * @param statuses of the containers, none for templates
- * @param pod whose fields variables are taken from; undefined for templates
- * @param space indent of templates, `""` for pods
+ * @param statuses the container statuses, which templates do not have
+ * @param pod resolves field references in environment variables; undefined for templates
+ * @param space the indent for templates, or `""` for pods
  */
 export function describeContainers(
   w: Writer,
@@ -94,7 +94,7 @@ function state(w: Writer, title: string, { running, waiting, terminated }: State
   }
 }
 
-/** Limits and requests; nothing for none. */
+/** Writes the limits and requests, omitting empty sections. */
 export function describeResources(w: Writer, resources: Resources | undefined, level: number): void {
   for (const [title, list] of [
     ["Limits", resources?.limits],
@@ -106,13 +106,13 @@ export function describeResources(w: Writer, resources: Resources | undefined, l
   }
 }
 
-function probe(w: Writer, title: string, asked: Probe | undefined): void {
-  if (asked === undefined) return;
-  const { initialDelaySeconds: delay = 0, timeoutSeconds: timeout = 0, periodSeconds: period = 0 } = asked;
-  const { successThreshold: success = 0, failureThreshold: failure = 0 } = asked;
+function probe(w: Writer, title: string, spec: Probe | undefined): void {
+  if (spec === undefined) return;
+  const { initialDelaySeconds: delay = 0, timeoutSeconds: timeout = 0, periodSeconds: period = 0 } = spec;
+  const { successThreshold: success = 0, failureThreshold: failure = 0 } = spec;
   const times = `delay=${delay}s timeout=${timeout}s period=${period}s`;
   const attributes = `${times} #success=${success} #failure=${failure}`;
-  w.line(2, `${title}:\t${probeAction(asked)} ${attributes}`);
+  w.line(2, `${title}:\t${probeAction(spec)} ${attributes}`);
 }
 
 function probeAction({ exec, httpGet, tcpSocket, grpc }: Probe): string {

@@ -46,7 +46,7 @@ import {
   describeStatefulSet,
 } from "./workloads";
 
-/** By `Kind.group`; the core group is empty. */
+/** Describers keyed by `Kind.group`. The core group is empty. */
 const DESCRIBERS: Readonly<Record<string, Describer<never>>> = {
   "ConfigMap.": describeConfigMap,
   "Endpoints.": describeEndpoints,
@@ -86,14 +86,14 @@ const DESCRIBERS: Readonly<Record<string, Describer<never>>> = {
   "VolumeAttributesClass.storage.k8s.io": describeVolumeAttributesClass,
 };
 
-/** Who describes a kind; undefined for those that are described field by field. */
+/** Returns the describer for a kind, or undefined if the kind uses the generic describer. */
 export function describerOf(apiVersion: string, kind: string): Describer | undefined {
   const slash = apiVersion.indexOf("/");
   const group = slash < 0 ? "" : apiVersion.slice(0, slash);
   return DESCRIBERS[`${kind}.${group}`] as Describer | undefined;
 }
 
-/** Describes an object as `kubectl describe` does. */
+/** Returns the `kubectl describe` output for an object. */
 export function* describe(object: ApiObject, related: Related): Task<string> {
   return yield* (describerOf(object.apiVersion, object.kind) ?? describeAnything)(object, related);
 }

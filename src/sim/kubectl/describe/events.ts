@@ -22,12 +22,12 @@ export function* eventsOf(
   return yield* findEvents(related, { kind, namespace, name, uid });
 }
 
-export function* findEvents(related: Related, asked: EventQuery): Task<Event[] | undefined> {
+export function* findEvents(related: Related, target: EventQuery): Task<Event[] | undefined> {
   if (!related.showEvents) return undefined;
-  const terms = [`involvedObject.name=${asked.name}`, `involvedObject.namespace=${asked.namespace}`];
-  if (asked.kind !== undefined && asked.kind !== "") terms.push(`involvedObject.kind=${asked.kind}`);
-  if (asked.uid !== "") terms.push(`involvedObject.uid=${asked.uid}`);
-  const path = asked.namespace === "" ? "/api/v1/events" : `/api/v1/namespaces/${asked.namespace}/events`;
+  const terms = [`involvedObject.name=${target.name}`, `involvedObject.namespace=${target.namespace}`];
+  if (target.kind !== undefined && target.kind !== "") terms.push(`involvedObject.kind=${target.kind}`);
+  if (target.uid !== "") terms.push(`involvedObject.uid=${target.uid}`);
+  const path = target.namespace === "" ? "/api/v1/events" : `/api/v1/namespaces/${target.namespace}/events`;
   return (yield* related.list<Event>(path, { fieldSelector: terms.join(",") })) ?? [];
 }
 

@@ -1,4 +1,4 @@
-/** Any other object, field by field (kubectl `pkg/describe/describe.go` genericDescriber). */
+/** The fallback describer, which prints every field (kubectl `pkg/describe/describe.go` genericDescriber). */
 import { isRecord } from "../../../shared/data/record";
 import type { ApiObject } from "../../api/types";
 import type { Task } from "../../kernel/task";
@@ -57,7 +57,7 @@ function plain(value: unknown): string {
     : String(value as string | number | boolean);
 }
 
-/** `apiVersion` → `API Version`; names that are not made of letters stay as they are. */
+/** Converts `apiVersion` to `API Version`. Names with characters other than letters and dashes are unchanged. */
 function labelFor(field: string): string {
   if (!/^[\p{L}-]*$/u.test(field)) return field;
   const words = field.match(/[A-Z]{3,}[a-z]+|[A-Z]+(?![a-z])|[A-Z]?[a-z]+|[A-Z]|-+|[^A-Za-z-]+/g) ?? [];

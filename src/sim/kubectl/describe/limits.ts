@@ -1,4 +1,7 @@
-/** Namespaces and what bounds them: quotas, limits, budgets, priorities (kubectl `pkg/describe/describe.go`). */
+/**
+ * Describers for Namespaces, ResourceQuotas, LimitRanges, PodDisruptionBudgets and PriorityClasses (kubectl
+ * `pkg/describe/describe.go`).
+ */
 import { compareCodePoints } from "../../../shared/text/compare";
 import type * as core from "kubernetes-types/core/v1";
 import { inNotationOf } from "../../api/notation/quantity";
@@ -69,7 +72,7 @@ function namespaceQuotas(w: Writer, quotas: readonly Quota[]): void {
   }
 }
 
-/** What the scopes of quotas mean (`helpTextForResourceQuotaScope`). */
+/** Help text for quota scopes (`helpTextForResourceQuotaScope`). */
 const SCOPE_HELP: Readonly<Record<string, string>> = {
   Terminating:
     "Matches all pods that have an active deadline. " +

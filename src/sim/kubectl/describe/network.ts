@@ -1,4 +1,4 @@
-/** Services, endpoints, Ingresses and NetworkPolicies (kubectl `pkg/describe/describe.go`). */
+/** Describers for Services, endpoints, Ingresses and NetworkPolicies (kubectl `pkg/describe/describe.go`). */
 import { compareCodePoints } from "../../../shared/text/compare";
 import type * as networking from "kubernetes-types/networking/v1";
 import type {
@@ -28,7 +28,7 @@ function* slicesOf(related: Related, namespace: string, service: string): Task<E
   return (yield* related.list<EndpointSlice>(path, { labelSelector })) ?? [];
 }
 
-/** The ready addresses behind a port, the first few. */
+/** Formats the first few ready endpoints of a port. */
 function addressesOf(slices: readonly EndpointSlice[], port: string): string {
   if (slices.length === 0) return "<none>";
   const found: string[] = [];

@@ -1,4 +1,4 @@
-/** Nodes (kubectl `pkg/describe/describe.go` describeNode). */
+/** Describer for Nodes (kubectl `pkg/describe/describe.go` describeNode). */
 import { compareCodePoints } from "../../../shared/text/compare";
 import { translateTimestamp } from "../../api/notation/duration";
 import { effectiveSpec } from "../../api/objects/effective-spec";
@@ -20,7 +20,7 @@ export function* describeNode(node: Node, related: Related): Task<string> {
   const selector = `spec.nodeName=${name},status.phase!=Failed,status.phase!=Succeeded`;
   const pods = yield* related.list<Pod>("/api/v1/pods", { fieldSelector: selector });
   const own = yield* eventsOf(related, node);
-  // The kubelet names its node by name where others give the uid.
+  // Kubelet events use the node name as the UID.
   const kubelets = yield* findEvents(related, { kind: "Node", namespace: "", name, uid: name });
   const lease = yield* related.get<Lease>(
     `/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/${name}`,
@@ -108,7 +108,7 @@ interface ResourceSlice extends ApiObject {
 
 const MAX_POOLS = 10;
 
-/** The node's own devices, by the pools that drivers offer them in. */
+/** Summarizes the node's local devices by driver and pool. */
 function deviceLines(w: Writer, slices: readonly ResourceSlice[]): void {
   if (slices.length === 0) return;
   const pools = new Map<string, { slices: number; devices: number }>();
@@ -144,13 +144,13 @@ function systemInfo(w: Writer, { spec, status }: Node): void {
   if (spec.providerID) w.line(0, `ProviderID:\t${spec.providerID}`);
 }
 
-/** The limits of a pod, summed as its requests are: the same rules over the other list. */
-function limitsOf(given: PodSpec): Resources {
+/** Computes a pod's total limits with the same rules as for its requests. */
+function limitsOf(podSpec: PodSpec): Resources {
   const swap = <T extends { resources?: { limits?: object; requests?: object } }>(container: T): T =>
     ({ ...container, resources: { requests: container.resources?.limits } }) as unknown as T;
-  const { overhead: _none, ...rest } = given;
-  const spec = { ...rest, containers: given.containers.map(swap) };
-  const inits = given.initContainers;
+  const { overhead: _none, ...rest } = podSpec;
+  const spec = { ...rest, containers: podSpec.containers.map(swap) };
+  const inits = podSpec.initContainers;
   return specRequests((inits === undefined ? spec : { ...spec, initContainers: inits.map(swap) }) as PodSpec);
 }
 
@@ -170,7 +170,7 @@ function describePods(w: Writer, node: Node, pods: readonly Pod[], nowUs: number
   w.line(1, "---------\t----\t\t------------\t----------\t---------------\t-------------\t---");
   const all = { requests: nothing(), limits: nothing() };
   for (const pod of pods) {
-    // A pod that is resized counts for itself as what it has, and in the sum as what it is to have.
+    // During a resize, the pod's row shows its effective resources, while the totals use its spec.
     const effective = effectiveSpec(pod);
     const [requests, limits] = [specRequests(effective), limitsOf(effective)];
     sum(all.requests, specRequests(pod.spec));
@@ -202,7 +202,7 @@ function describePods(w: Writer, node: Node, pods: readonly Pod[], nowUs: number
     w.line(1, `${name}\t${requests.others.get(name) ?? 0}\t${limits.others.get(name) ?? 0}`);
 }
 
-/** Amounts that have lines of their own, or none. */
+/** Resources that are not listed as extended resources. */
 const STANDARD_RESOURCES: ReadonlySet<string> = new Set(["cpu", "memory", "ephemeral-storage", "pods"]);
 
 function isHugePages(resource: string): boolean {

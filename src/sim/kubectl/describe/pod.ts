@@ -1,4 +1,4 @@
-/** Pods and templates of pods (kubectl `pkg/describe/describe.go` describePod, DescribePodTemplate). */
+/** Describers for pods and pod templates (kubectl `pkg/describe/describe.go` describePod, DescribePodTemplate). */
 import { compareCodePoints } from "../../../shared/text/compare";
 import { translateTimestamp } from "../../api/notation/duration";
 import { qosClass } from "../../api/objects/qos";

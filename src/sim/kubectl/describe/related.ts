@@ -1,14 +1,14 @@
 import type { ApiObject } from "../../api/types";
 import type { Task } from "../../kernel/task";
 
-/** How a description looks up what belongs to an object. */
+/** The client that describers use to fetch related objects. */
 export interface Related {
-  /** Virtual microseconds, for ages. */
+  /** The current simulated time in microseconds, used to compute ages. */
   readonly nowUs: number;
   readonly showEvents: boolean;
-  /** An object by its path; undefined when it is not there or not to be seen. */
+  /** Fetches an object. Returns undefined if it is missing or the request fails. */
   get<T extends ApiObject>(path: string): Task<T | undefined>;
-  /** The objects of a collection, page by page; undefined when they are not to be seen. */
+  /** Lists a collection with pagination. Returns undefined if the request fails. */
   list<T extends ApiObject>(path: string, query?: Readonly<Record<string, string>>): Task<T[] | undefined>;
 }
 

@@ -1,4 +1,4 @@
-/** Ranges and addresses of Services (kubectl `pkg/describe/describe.go`). */
+/** Describers for ServiceCIDRs and IPAddresses (kubectl `pkg/describe/describe.go`). */
 import type { IpAddress, ServiceCidr } from "../../api/types";
 import type { Task } from "../../kernel/task";
 import { describeEvents, eventsOf } from "./events";

@@ -1,4 +1,4 @@
-/** Volumes, claims and classes (kubectl `pkg/describe/describe.go`). */
+/** Describers for PersistentVolumes, PersistentVolumeClaims and StorageClasses (kubectl `pkg/describe/describe.go`). */
 import { compareCodePoints } from "../../../shared/text/compare";
 import type * as core from "kubernetes-types/core/v1";
 import type * as storage from "kubernetes-types/storage/v1";
@@ -27,7 +27,7 @@ const DEFAULT_CLASS = [
   "storageclass.kubernetes.io/is-default-class",
   "storageclass.beta.kubernetes.io/is-default-class",
 ];
-/** Short forms, in the order in which upstream lists them. */
+/** Access mode abbreviations, in upstream order. */
 const MODES: readonly (readonly [string, string])[] = [
   ["ReadWriteOnce", "RWO"],
   ["ReadOnlyMany", "ROX"],
@@ -126,7 +126,7 @@ function nodeAffinity(w: Writer, affinity: core.VolumeNodeAffinity | undefined):
   });
 }
 
-/** What a node must be like: one requirement a line. */
+/** Writes node selector terms with one requirement per line. */
 function termLines(
   w: Writer,
   level: number,

@@ -1,8 +1,8 @@
-/** Volumes, by what they come from (kubectl `pkg/describe/describe.go` describeVolumes). */
+/** Describes volumes and their sources (kubectl `pkg/describe/describe.go` describeVolumes). */
 import type { Volume } from "../../api/types";
 import { LONG_ANNOTATION, shorten, sortedKeys, type Writer } from "./writer";
 
-/** Heading of a source, and its fields: label and name. */
+/** The heading and labeled fields of a volume source. */
 interface Source {
   readonly title: string;
   readonly fields: readonly (readonly [label: string, field: string, fallback?: string])[];
@@ -66,7 +66,7 @@ const SOURCES: Readonly<Record<string, Source>> = {
   },
 };
 
-/** `space`: indent of templates, `""` for pods. */
+/** `space` is the indent for templates, or `""` for pods. */
 export function describeVolumes(w: Writer, volumes: readonly Volume[] | undefined, space: string): void {
   if (volumes === undefined || volumes.length === 0) {
     w.line(0, `${space}Volumes:\t<none>`);
@@ -79,7 +79,7 @@ export function describeVolumes(w: Writer, volumes: readonly Volume[] | undefine
   }
 }
 
-/** The one source that a volume or a PersistentVolume has. */
+/** Describes the source of a pod volume or PersistentVolume. */
 export function describeVolumeSource(w: Writer, source: Omit<Volume, "name">): void {
   const { projected, downwardAPI } = source;
   if (projected !== undefined) {
@@ -95,13 +95,13 @@ export function describeVolumeSource(w: Writer, source: Omit<Volume, "name">): v
     return;
   }
   for (const [key, { title, fields }] of Object.entries(SOURCES)) {
-    const given = (source as Readonly<Record<string, Readonly<Record<string, unknown>> | undefined>>)[key];
-    if (given === undefined) continue;
+    const values = (source as Readonly<Record<string, Readonly<Record<string, unknown>> | undefined>>)[key];
+    if (values === undefined) continue;
     w.line(2, `Type:\t${title}`);
     for (const [label, field, fallback = ""] of fields) {
-      // Volumes of pods have none.
-      if (field === "volumeHandle" && given[field] === undefined) continue;
-      w.line(2, `${label}:\t${textOf(given[field], fallback)}`);
+      // Inline CSI volumes have no volumeHandle.
+      if (field === "volumeHandle" && values[field] === undefined) continue;
+      w.line(2, `${label}:\t${textOf(values[field], fallback)}`);
     }
     if (key === "csi") describeAttributes(w, source.csi?.volumeAttributes);
     return;

@@ -22,7 +22,7 @@ import { annotations, goList, inlineLabels, labels, Writer } from "./writer";
 type StatefulSet = Stored<apps.StatefulSet>;
 type DaemonSet = Stored<apps.DaemonSet>;
 
-/** A selector's text where upstream prints the selector itself: nothing for an empty one. */
+/** Like `selectorText`, but returns "" for an empty selector, as some upstream describers do. */
 function plainSelector(selector: LabelSelector | undefined): string {
   const text = selectorText(selector);
   return text === "<none>" ? "" : text;
@@ -108,7 +108,7 @@ interface Sets {
   readonly old: readonly ReplicaSet[];
 }
 
-/** The ReplicaSets of a Deployment; the current one has its template (`util/deployment` FindNewReplicaSet). */
+/** Splits a Deployment's ReplicaSets into new and old by pod template (`util/deployment` FindNewReplicaSet). */
 function* replicaSetsOf(related: Related, deployment: Deployment): Task<Sets> {
   const { metadata, spec } = deployment;
   const path = `/apis/apps/v1/namespaces/${metadata.namespace}/replicasets`;

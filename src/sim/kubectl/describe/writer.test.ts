@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { annotations, Writer } from "./writer";
 
-it("shows control sequences instead of sending them to the terminal", () => {
+it("escapes terminal control sequences", () => {
   const w = new Writer();
   w.line(0, "Name:\tgood\rbad");
   annotations(w, "Annotations", { a: "\u001b[2J\u001b[31mred" });

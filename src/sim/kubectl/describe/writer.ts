@@ -2,30 +2,29 @@ import { compareCodePoints } from "../../../shared/text/compare";
 import { escapeTerminal } from "../print/escaped";
 import { Tabwriter } from "../print/tabwriter";
 
-/** Text in levels of two spaces, aligned by its tabs (kubectl `pkg/describe/interface.go` PrefixWriter). */
+/** Writes indented text with tab-aligned columns (kubectl `pkg/describe/interface.go` PrefixWriter). */
 export class Writer {
   readonly #columns = new Tabwriter({ minWidth: 0, padding: 2, remember: false });
   #text = "";
   #done = "";
 
-  /** Writes a text; `level` indents its first line by two spaces each. */
+  /** Writes text, indenting its first line by two spaces per level. */
   write(level: number, text: string): void {
     this.#text += "  ".repeat(level) + escapeTerminal(text);
   }
 
-  /** Writes a line. */
   line(level: number, text: string): void {
     this.write(level, `${text}\n`);
   }
 
-  /** What follows is aligned on its own. */
+  /** Ends the current block, so that later lines are aligned independently. */
   flush(): void {
     this.#columns.write(this.#text);
     this.#done += this.#columns.flush();
     this.#text = "";
   }
 
-  /** What was written, its tabs as they are. */
+  /** The output so far, without aligning pending tabs. */
   get raw(): string {
     return this.#done + this.#text;
   }
@@ -36,7 +35,7 @@ export class Writer {
   }
 }
 
-/** A section of lines that come one a pair: `Title:\tkey=value`, the next ones under the value. */
+/** Writes a title followed by one value per line, aligned in a column. */
 export function pairs(w: Writer, title: string, values: readonly string[]): void {
   w.write(0, `${title}:\t`);
   if (values.length === 0) {
@@ -46,7 +45,7 @@ export function pairs(w: Writer, title: string, values: readonly string[]): void
   values.forEach((value, i) => w.line(0, i === 0 ? value : `\t${value}`));
 }
 
-/** Keys of a map, sorted as Go sorts texts. */
+/** Returns a map's keys in Go string order. */
 export function sortedKeys(map: Readonly<Record<string, unknown>> | undefined): string[] {
   return Object.keys(map ?? {}).sort(compareCodePoints);
 }
@@ -59,7 +58,7 @@ export function labels(w: Writer, title: string, map: Readonly<Record<string, st
   );
 }
 
-/** Annotations that only machines read. */
+/** Annotations omitted from the output. */
 const HIDDEN_ANNOTATIONS = new Set(["kubectl.kubernetes.io/last-applied-configuration"]);
 export const LONG_ANNOTATION = 140;
 
@@ -90,7 +89,7 @@ export function shorten(text: string, length: number): string {
   return text.length > length ? `${text.slice(0, length)}...` : text;
 }
 
-/** Labels on one line; `<none>` for none (apimachinery `labels.FormatLabels`). */
+/** Formats labels on one line, or `<none>` if there are none (apimachinery `labels.FormatLabels`). */
 export function inlineLabels(map: Readonly<Record<string, string>> | undefined): string {
   const text = sortedKeys(map)
     .map((key) => `${key}=${map?.[key]}`)
@@ -98,7 +97,7 @@ export function inlineLabels(map: Readonly<Record<string, string>> | undefined):
   return text === "" ? "<none>" : text;
 }
 
-/** A list as Go prints one: `[a b]`. */
+/** Formats a list like Go: `[a b]`. */
 export function goList(values: readonly unknown[] | undefined): string {
   return `[${(values ?? []).join(" ")}]`;
 }

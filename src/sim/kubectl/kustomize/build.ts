@@ -1,4 +1,4 @@
-/** Builds a kustomization: its objects in the order in which they are applied (kustomize `api/internal/target`). */
+/** Builds a kustomization into a list of objects in apply order (kustomize `api/internal/target`). */
 import { compareText } from "../../../shared/text/compare";
 import { isBelow, resolvePath as resolveFrom } from "../../../shared/text/path";
 import { isRecord } from "../../../shared/data/record";
@@ -29,14 +29,14 @@ import { clone, isRemote } from "./remote";
 import { fillVariables, replaceFields, variablesOf, type Variable } from "./replacements";
 import { setAnnotations, setImages, setLabels, setNamespace, setReplicas, wrapNames } from "./transformers";
 
-/** What only flags allow. */
+/** Features that must be enabled with flags. */
 export interface Allowed {
   readonly helm?: boolean;
-  /** Files that do not lie below the kustomization that names them. */
+  /** Allows loading files outside the kustomization root. */
   readonly anyFile?: boolean;
 }
 
-/** The objects of a folder's kustomization as YAML. @throws Failure when it cannot be built */
+/** Builds the kustomization in a directory and returns YAML. @throws Failure if the build fails */
 export function* kustomize(io: ProgramIo, path: string, allowed: Allowed = {}): Task<string> {
   const cloned = new Map<string, string>();
   const files: Folder = {
@@ -61,13 +61,13 @@ export function* kustomize(io: ProgramIo, path: string, allowed: Allowed = {}): 
     .join("---\n");
 }
 
-/** How it begins when something that `resources` names cannot be had. */
+/** The error prefix for a `resources` entry that cannot be loaded. */
 const from = (name: string): string =>
   `accumulating resources: accumulation err='accumulating resources from '${name}': `;
 
 const notDirectory = (path: string): string => `': must build at directory: '${path}': file is not directory`;
 
-/** Does something; whoever reads why it failed also reads where. */
+/** Runs `work` and wraps any error message in the prefix and suffix. */
 function within<T>(prefix: string, work: () => T, suffix = ""): T {
   try {
     return work();
@@ -85,7 +85,7 @@ class Build {
   /** `sortOptions` of the topmost kustomization. */
   order = "legacy";
 
-  /** `vars` of all kustomizations: they are filled in when all names are known. */
+  /** The `vars` of all kustomizations, which are substituted once the final names are known. */
   readonly variables: Variable[] = [];
 
   constructor(io: ProgramIo, files: Folder, cloned: Map<string, string>, allowed: Allowed) {
@@ -112,7 +112,7 @@ class Build {
     return kustomization;
   }
 
-  /** `path`: the folders that lead here, this one last. `all`: what a component changes. */
+  /** `path` is the stack of directories being built. `all` holds the resources that a component modifies. */
   *#build(kustomization: Dict, path: readonly string[], all: Resource[]): Task<Resource[]> {
     const folder = path.at(-1) ?? "/";
     for (const name of [...listOf(kustomization, "resources"), ...listOf(kustomization, "bases")].map(String))
@@ -148,7 +148,7 @@ class Build {
       throw fail(`cycle detected: candidate root '${folder}' contains visited root '${visited}'`);
   }
 
-  /** Adds a file, an address, or what another kustomization gives. */
+  /** Adds resources from a file, a URL or another kustomization. */
   *#accumulate(name: string, path: readonly string[], all: Resource[]): Task {
     const folder = path.at(-1) ?? "/";
     if (/^https?:\/\//.test(name) && /\.(?:ya?ml|json)$/.test(name)) {
@@ -189,7 +189,7 @@ class Build {
     within(`${prefix}recursed merging from path '${full}': `, () => add(all, found));
   }
 
-  /** In upstream's order (`configureBuiltinTransformers`). */
+  /** Runs the built-in transformers in upstream order (`configureBuiltinTransformers`). */
   #transform(folder: string, kustomization: Dict, all: Resource[]): void {
     applyPatches(this.#files, folder, kustomization, all);
     const namespace = textOf(kustomization["namespace"]);
@@ -230,7 +230,7 @@ function objectsIn(text: string, name: string, full: string): Resource[] {
   });
 }
 
-/** What others need comes first, and what judges others last (`SortOrderTransformer.go`). */
+/** The legacy sort order: dependencies first and admission webhooks last (`SortOrderTransformer.go`). */
 const FIRST = (
   "Namespace ResourceQuota StorageClass CustomResourceDefinition ServiceAccount PodSecurityPolicy Role ClusterRole " +
   "RoleBinding ClusterRoleBinding ConfigMap Secret Endpoints Service LimitRange PriorityClass PersistentVolume " +

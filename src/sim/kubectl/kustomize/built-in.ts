@@ -41,7 +41,7 @@ export function fieldsOf(transformer: Dict): Dict {
 
 const word = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`;
 
-/** What `helm template` makes of an entry of `helmCharts`. */
+/** Renders a `helmCharts` entry with `helm template`. */
 export function* inflated(io: ProgramIo, folder: string, chart: Dict): Task<string> {
   const { name, repo, releaseName, valuesFile, valuesInline } = chart;
   const local = resolvePath(folder, `charts/${textOf(name)}`);

@@ -1,4 +1,4 @@
-/** `configMapGenerator` and `secretGenerator`, and the hashes at the ends of their names (kustomize `api/hasher`). */
+/** `configMapGenerator`, `secretGenerator` and their name suffix hashes (kustomize `api/hasher`). */
 import { sha256 } from "../../../shared/encoding/digests";
 import { resolvePath } from "../../../shared/text/path";
 import { isRecord } from "../../../shared/data/record";
@@ -8,19 +8,19 @@ import { compactJson } from "../print/json";
 import { dictsOf, listOf, textsOf, type Folder } from "./kustomization";
 import { idOf, isCalled, kindOf, member, nameOf, textOf, type Dict, type Resource } from "./resource";
 
-/** Adds what a kustomization generates; what it merges or replaces is there already. */
+/** Runs the generators. The `merge` and `replace` behaviors require an existing object. */
 export function generate(files: Folder, folder: string, kustomization: Dict, all: Resource[]): void {
   const common = isRecord(kustomization["generatorOptions"]) ? kustomization["generatorOptions"] : {};
   for (const [field, kind] of [
     ["configMapGenerator", "ConfigMap"],
     ["secretGenerator", "Secret"],
   ] as const)
-    for (const given of dictsOf(kustomization, field))
-      add(made(files, folder, given, kind, common), given, all);
+    for (const generator of dictsOf(kustomization, field))
+      add(made(files, folder, generator, kind, common), generator, all);
 }
 
-function add(fresh: Resource, given: Dict, all: Resource[]): void {
-  const behavior = textOf(given["behavior"]);
+function add(fresh: Resource, generator: Dict, all: Resource[]): void {
+  const behavior = textOf(generator["behavior"]);
   const at = all.findIndex((r) => kindOf(r) === kindOf(fresh) && isCalled(r, nameOf(fresh)));
   const old = all[at];
   if (behavior !== "merge" && behavior !== "replace") {
@@ -38,54 +38,54 @@ function add(fresh: Resource, given: Dict, all: Resource[]): void {
   all[at] = { ...old, hashed: fresh.hashed, object: { ...fresh.object, data, metadata } };
 }
 
-function made(files: Folder, folder: string, given: Dict, kind: string, common: Dict): Resource {
-  const own = isRecord(given["options"]) ? given["options"] : {};
-  const values = valuesOf(files, folder, given);
+function made(files: Folder, folder: string, generator: Dict, kind: string, common: Dict): Resource {
+  const own = isRecord(generator["options"]) ? generator["options"] : {};
+  const values = valuesOf(files, folder, generator);
   const isSecret = kind === "Secret";
   const data = Object.fromEntries(values.map(([key, text]) => [key, isSecret ? encodeBase64(text) : text]));
   const labels = { ...textsOf(common, "labels"), ...textsOf(own, "labels") };
   const annotations = { ...textsOf(common, "annotations"), ...textsOf(own, "annotations") };
-  const metadata: Dict = { name: textOf(given["name"]) };
-  if (textOf(given["namespace"]) !== "") metadata["namespace"] = given["namespace"];
+  const metadata: Dict = { name: textOf(generator["name"]) };
+  if (textOf(generator["namespace"]) !== "") metadata["namespace"] = generator["namespace"];
   if (Object.keys(labels).length > 0) metadata["labels"] = labels;
   if (Object.keys(annotations).length > 0) metadata["annotations"] = annotations;
   const object: Dict = { apiVersion: "v1", kind, metadata };
   if (values.length > 0) object["data"] = data;
-  if (isSecret) object["type"] = textOf(given["type"]) || "Opaque";
+  if (isSecret) object["type"] = textOf(generator["type"]) || "Opaque";
   if ((own["immutable"] ?? common["immutable"]) === true) object["immutable"] = true;
   const plain = (own["disableNameSuffixHash"] ?? common["disableNameSuffixHash"]) === true;
   return { object, names: [], hashed: !plain };
 }
 
-function valuesOf(files: Folder, folder: string, given: Dict): [string, string][] {
+function valuesOf(files: Folder, folder: string, generator: Dict): [string, string][] {
   const found = new Map<string, string>();
   const add = (key: string, text: string): void => {
     if (found.has(key)) throw fail(`cannot add key ${key}, another key by that name already exists`);
     found.set(key, text);
   };
-  const sources = (what: string, given: readonly string[]): string =>
-    `loading KV pairs: ${what} [${given.join(" ")}]: `;
+  const sources = (what: string, items: readonly string[]): string =>
+    `loading KV pairs: ${what} [${items.join(" ")}]: `;
   const read = (path: string, where: string): string => {
     const full = resolvePath(folder, path);
     const text = files.read(full);
     if (text !== undefined) return text;
     throw fail(`${where}evalsymlink failure on '${full}' : lstat ${full}: no such file or directory`);
   };
-  const one = given["env"] === undefined ? [] : [given["env"]];
-  const envs = [...listOf(given, "envs"), ...one].map(String);
+  const one = generator["env"] === undefined ? [] : [generator["env"]];
+  const envs = [...listOf(generator, "envs"), ...one].map(String);
   for (const path of envs)
     for (const line of read(path, sources("env source files:", envs)).split("\n")) {
       const text = line.trimStart();
       if (text !== "" && !text.startsWith("#")) add(...pair(text.replace(/\r$/, "")));
     }
-  const literals = listOf(given, "literals").map(String);
+  const literals = listOf(generator, "literals").map(String);
   for (const text of literals) {
     if (!text.includes("="))
       throw fail(`${sources("literal sources", literals)}invalid literal source ${text}, expected key=value`);
     const [key, value] = pair(text);
     add(key, value.replace(/^(["'])(.*)\1$/s, "$2"));
   }
-  const paths = listOf(given, "files").map(String);
+  const paths = listOf(generator, "files").map(String);
   for (const source of paths) {
     const path = source.slice(source.indexOf("=") + 1);
     const key = source.includes("=") ? source.slice(0, source.indexOf("=")) : path.replace(/^.*\//, "");
@@ -101,12 +101,13 @@ function pair(text: string): [string, string] {
 
 const LETTERS: Readonly<Record<string, string>> = { "0": "g", "1": "h", "3": "k", a: "m", e: "t" };
 
-/** What the name of a ConfigMap or Secret ends with, as long as nothing in it changes. kustomize counts no name. */
+/** Computes the content hash suffix of a ConfigMap or Secret. kustomize hashes with an empty name. */
 export function hashOf(object: Readonly<Dict>, name = ""): string {
-  const said: Dict = { kind: object["kind"], name, data: object["data"] ?? "" };
-  if (said["kind"] === "Secret") said["type"] = object["type"] ?? "";
-  for (const field of ["binaryData", "stringData"]) if (isRecord(object[field])) said[field] = object[field];
-  return sha256(utf8(compactJson(said)))
+  const hashInput: Dict = { kind: object["kind"], name, data: object["data"] ?? "" };
+  if (hashInput["kind"] === "Secret") hashInput["type"] = object["type"] ?? "";
+  for (const field of ["binaryData", "stringData"])
+    if (isRecord(object[field])) hashInput[field] = object[field];
+  return sha256(utf8(compactJson(hashInput)))
     .slice(0, 10)
     .replace(/[013ae]/g, (digit) => LETTERS[digit] ?? digit);
 }

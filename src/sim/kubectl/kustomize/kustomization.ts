@@ -1,4 +1,4 @@
-/** The file of a kustomization (kustomize `api/types/kustomization.go`). */
+/** Reads and validates kustomization files (kustomize `api/types/kustomization.go`). */
 import { isRecord } from "../../../shared/data/record";
 import { readYaml } from "../../api/text/yaml";
 import { fail } from "../cli/failure";
@@ -22,7 +22,7 @@ const NOT_SIMULATED: ReadonlySet<string> = new Set(
     "helmChartInflationGenerator"
   ).split(" "),
 );
-/** Fields of old, and what stands in their place. */
+/** Deprecated fields and their replacements. */
 const DEPRECATED: readonly (readonly [string, string])[] = [
   ["commonLabels", "labels"],
   ["bases", "resources"],
@@ -38,7 +38,7 @@ export interface Folder {
   warn(text: string): void;
 }
 
-/** @throws Failure when there is none, or it is not in order */
+/** @throws Failure if the kustomization file is missing or invalid */
 export function readKustomization(files: Folder, folder: string): Dict {
   const texts = FILES.map((name) => files.read(`${folder}/${name}`)).filter((text) => text !== undefined);
   const [text] = texts;
@@ -66,7 +66,7 @@ export function readKustomization(files: Folder, folder: string): Dict {
   return value;
 }
 
-/** A list of a kustomization. @throws Failure when it is something else */
+/** Returns a list field. @throws Failure if it has another type */
 export function listOf(kustomization: Dict, field: string): readonly unknown[] {
   const value = kustomization[field];
   if (value === undefined || value === null) return [];
@@ -74,7 +74,7 @@ export function listOf(kustomization: Dict, field: string): readonly unknown[] {
   throw fail(`invalid Kustomization: json: cannot unmarshal ${typeof value} into Go struct field .${field}`);
 }
 
-/** As `listOf`, of objects. */
+/** Like `listOf`, but requires the items to be objects. */
 export function dictsOf(kustomization: Dict, field: string): readonly Dict[] {
   return listOf(kustomization, field).map((value) => {
     if (isRecord(value)) return value;

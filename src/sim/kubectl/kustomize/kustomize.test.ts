@@ -33,7 +33,7 @@ spec:
     run: my-nginx
 `;
 
-/** What `kubectl kustomize` prints of the folder `app` in these files. */
+/** Writes the files and runs `kubectl kustomize` on `folder`. */
 function build(files: Readonly<Record<string, string>>, folder = "app"): TestTerminal {
   const terminal = new TestTerminal();
   for (const [name, text] of Object.entries(files)) terminal.write(`/root/${name}`, text);
@@ -41,8 +41,8 @@ function build(files: Readonly<Record<string, string>>, folder = "app"): TestTer
   return terminal;
 }
 
-describe("generated objects", () => {
-  // The hashes are those that the real kubectl gives.
+describe("generators", () => {
+  // The expected hashes come from real kubectl.
   it.each([
     [
       "configMapGenerator:\n- name: example-configmap-1\n  files:\n  - application.properties\n",
@@ -83,7 +83,7 @@ describe("generated objects", () => {
   });
 });
 
-describe("objects that are changed", () => {
+describe("transformers", () => {
   const base = {
     "base/deployment.yaml": DEPLOYMENT,
     "base/service.yaml": SERVICE,
@@ -92,7 +92,7 @@ describe("objects that are changed", () => {
       "- name: settings\n  literals:\n  - colour=blue\n",
   };
 
-  it("follows names into overlays, and orders objects by what they need", () => {
+  it("updates name references in overlays and sorts dependencies first", () => {
     const { out, err } = build({
       ...base,
       "app/kustomization.yaml": `resources:
@@ -131,7 +131,7 @@ configMapGenerator:
     expect(out).toContain("  selector:\n    run: my-nginx\n    team: a\n");
   });
 
-  it("patches by merging and by JSON, and takes things away", () => {
+  it("applies strategic merge, JSON and delete patches", () => {
     const { out, err } = build({
       ...base,
       "app/memory.yaml":
@@ -165,7 +165,7 @@ patches:
     expect(out).not.toContain("kind: Service");
   });
 
-  it("adds components, and puts a value of one object into another", () => {
+  it("applies components and replacements", () => {
     const { out, err } = build({
       ...base,
       "part/kustomization.yaml":
@@ -221,6 +221,6 @@ it.each([
     'error: no resource matches strategic merge patch "Deployment.v1.apps/my-nginx.[noNs]": no matches for Id ' +
       "Deployment.v1.apps/my-nginx.[noNs]; failed to find unique target for patch Deployment.v1.apps/my-nginx.[noNs]\n",
   ],
-])("says what is wrong with %j", (files, expected) => {
+])("reports an error for %j", (files, expected) => {
   expect(build({ "app/s.yaml": SERVICE, ...files }).err).toBe(expected);
 });

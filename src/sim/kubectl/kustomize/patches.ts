@@ -1,4 +1,4 @@
-/** `patches`, strategic and JSON 6902, also under their old names (kustomize `PatchTransformer.go`). */
+/** Strategic merge and JSON 6902 `patches`, including the deprecated fields (kustomize `PatchTransformer.go`). */
 import { isBelow, resolvePath } from "../../../shared/text/path";
 import { isRecord } from "../../../shared/data/record";
 import { applyJsonPatch } from "../../api/patch/json-patch";
@@ -30,7 +30,7 @@ interface Patch {
   readonly target: Dict | undefined;
 }
 
-/** In the order of upstream: those of the old field for strategic patches come first. */
+/** Applies patches in upstream order, starting with `patchesStrategicMerge`. */
 export function applyPatches(files: Folder, folder: string, kustomization: Dict, all: Resource[]): void {
   const read = (path: string, plugin: string, config: Dict): string => {
     const full = resolvePath(folder, path);
@@ -44,15 +44,15 @@ export function applyPatches(files: Folder, folder: string, kustomization: Dict,
         `failed to get the patch file from path(${path}): ${why}`,
     );
   };
-  const old = listOf(kustomization, "patchesStrategicMerge").map((given): Patch => {
-    const text = String(given);
+  const old = listOf(kustomization, "patchesStrategicMerge").map((entry): Patch => {
+    const text = String(entry);
     const isInline = text.includes("\n");
     return { text: isInline ? text : read(text, "PatchTransformer", { path: text }), target: undefined };
   });
   const patches = [...dictsOf(kustomization, "patches"), ...dictsOf(kustomization, "patchesJson6902")].map(
-    (given): Patch => {
-      const { patch, path, target } = given;
-      const text = isText(patch) ? patch : read(textOf(path), "PatchTransformer", given);
+    (entry): Patch => {
+      const { patch, path, target } = entry;
+      const text = isText(patch) ? patch : read(textOf(path), "PatchTransformer", entry);
       return { text, target: isRecord(target) ? target : undefined };
     },
   );
@@ -75,7 +75,7 @@ function apply({ text, target }: Patch, all: Resource[]): void {
   }
 }
 
-/** The one object that a strategic patch names itself. */
+/** Finds the target of a strategic merge patch from the patch's metadata. */
 function named(patch: Dict, all: readonly Resource[]): Resource {
   const as: Resource = { object: { ...patch }, names: [], hashed: false };
   const name = textOf(metadataOf(as)["name"]);
@@ -101,7 +101,7 @@ const fits = (pattern: unknown, value: string): boolean => {
   return /^[\w./-]*$/.test(pattern) && !/[.][*+?]/.test(pattern) ? pattern === value : wild(pattern, value);
 };
 
-/** Names of targets are expressions; what people write there are `.*` and alternatives. */
+/** Matches a target name pattern. Only the common regex subset of `.*` and alternation is supported. */
 function wild(pattern: string, value: string): boolean {
   const plain = pattern.replace(/^\^?\(?/, "").replace(/\)?\$?$/, "");
   return plain.split("|").some((one) => {
@@ -158,7 +158,7 @@ function change(resource: Resource, patched: () => unknown): void {
   }
 }
 
-/** Items that a patch adds to a list with keys stand before the others, unlike in the API server's patches. */
+/** Unlike the API server, kustomize puts newly added items first in merged lists. */
 function newFirst(before: unknown, after: unknown, schema: MergeSchema): unknown {
   if (Array.isArray(before) && Array.isArray(after)) {
     const { merge: merges, mergeKey, item } = listSchema(schema);

@@ -12,7 +12,7 @@ import {
   type Resource,
 } from "./resource";
 
-/** `[member, field in it or in its items, kind]`; without a field the member itself is the name. */
+/** Name references as `[property, nested field, kind]`. Without a nested field, the property holds the name. */
 const BY_MEMBER: readonly (readonly [string, string | undefined, string])[] = [
   ["configMapKeyRef", "name", "ConfigMap"],
   ["configMapRef", "name", "ConfigMap"],
@@ -35,7 +35,7 @@ const BY_MEMBER: readonly (readonly [string, string | undefined, string])[] = [
 /** Reference fields that carry their own `kind`. */
 const BY_KIND: ReadonlySet<string> = new Set(["roleRef", "scaleTargetRef", "subjects"]);
 
-/** Puts the present names of objects in the places of those that they had. */
+/** Rewrites references to renamed objects. */
 export function followNames(all: readonly Resource[]): void {
   for (const resource of all) {
     const follow = (owner: Dict, field: string, kind: string): void => {
@@ -78,14 +78,14 @@ function walk(value: unknown, follow: (owner: Dict, field: string, kind: string)
   }
 }
 
-/** Accounts named `default` in bindings are those of the namespace that the objects are put in. */
+/** Moves `default` ServiceAccount subjects to the target namespace. */
 export function moveSubjects({ object }: Resource, namespace: string): void {
   for (const subject of [object["subjects"] ?? []].flat().filter(isRecord))
     if (subject["kind"] === "ServiceAccount" && subject["name"] === "default")
       subject["namespace"] = namespace;
 }
 
-/** The pods that an object makes, as far as it has a template of them. */
+/** Returns the object's pod template, if any. */
 export function templateOf(resource: Resource): Dict | undefined {
   const { spec } = resource.object as { spec?: Dict };
   if (!isRecord(spec)) return undefined;

@@ -1,4 +1,4 @@
-/** Folders in repositories at GitHub, which kustomize clones. */
+/** Remote bases in GitHub repositories. */
 import type { Task } from "../../kernel/task";
 import type { ProgramIo } from "../../userland/io";
 import { fail } from "../cli/failure";
@@ -6,12 +6,12 @@ import { fail } from "../cli/failure";
 const ADDRESS =
   /^(?:git::)?(?:https?:\/\/|git@)?github\.com[/:]([^/]+\/[^/?]+?)(?:\.git)?(?:\/+([^?]*?))?\/*(?:\?.*)?$/;
 
-/** Where clones seem to lie. No disk has them. */
+/** The virtual directory for clones, which exist only in memory. */
 const CLONES = "/tmp/kustomize-clones";
 
 export const isRemote = (name: string): boolean => ADDRESS.test(name);
 
-/** Puts the files of a repository among others, by their paths. @returns the folder that the address means */
+/** Downloads a repository into `files`. @returns the directory that the URL refers to */
 export function* clone(io: ProgramIo, address: string, files: Map<string, string>): Task<string> {
   const [, repository, folder = ""] = ADDRESS.exec(address) ?? [];
   const raw = `https://raw.githubusercontent.com/${repository}/`;
@@ -19,7 +19,7 @@ export function* clone(io: ProgramIo, address: string, files: Map<string, string
   const all = "body" in listed ? listed.body.split("\n").filter((line) => line.startsWith(raw)) : [];
   if (!all.some((line) => line.startsWith(raw + folder)))
     throw fail(`failed to run 'git fetch': ${address} not found${listed.hint ? `\n${listed.hint}` : ""}`);
-  // Overlays name folders beside their own.
+  // Fetch the whole repository, because overlays refer to sibling directories.
   for (const file of all.map((line) => line.slice(raw.length))) {
     const path = `${CLONES}/${repository}/${file}`;
     const found = files.has(path) ? undefined : yield* io.download(`${raw}HEAD/${file}`);

@@ -20,7 +20,7 @@ export function replaceFields(all: readonly Resource[], kustomization: Dict): vo
   }
 }
 
-/** A name for a field of an object. */
+/** A `vars` entry, which refers to a field of an object. */
 export interface Variable {
   readonly name: string;
   readonly from: Resource | undefined;
@@ -34,10 +34,10 @@ export const variablesOf = (all: readonly Resource[], kustomization: Dict): read
     path: textOf(at(fieldref, "fieldPath") ?? at(fieldref, "fieldpath")) || "metadata.name",
   }));
 
-/** Variables count only below these. */
+/** Variables are substituted only within these fields. */
 const WITH_VARIABLES = /^(?:annotations|args|command|env|host|hosts|labels|mountPath|secretName|server)$/;
 
-/** Puts values in the place of `$(NAME)`. */
+/** Substitutes `$(NAME)` references. */
 export function fillVariables(all: readonly Resource[], variables: readonly Variable[]): void {
   for (const { name, from, path } of variables) {
     if (from === undefined)
@@ -77,7 +77,7 @@ function fill(all: readonly Resource[], target: Dict, value: unknown): void {
     }
 }
 
-/** `delimiter` and `index`: only a part of a text is replaced. */
+/** Applies the `delimiter` and `index` options, which replace one segment of a string. */
 function piece(old: unknown, value: unknown, { delimiter, index }: Dict): unknown {
   if (textOf(delimiter) === "") return value;
   const parts = String(old).split(textOf(delimiter));
@@ -93,7 +93,7 @@ const matchesSelector = (resource: Resource, { kind, name, namespace }: Dict): b
   (textOf(name) === "" || isCalled(resource, textOf(name))) &&
   (textOf(namespace) === "" || namespaceOf(resource) === namespace);
 
-/** `a.b\.c.[name=x].0` */
+/** Splits a field path such as `a.b\.c.[name=x].0`. */
 const split = (path: string): string[] =>
   (path.match(/(?:\[[^\]]*\]|\\.|[^.\\])+/g) ?? []).map((part) => part.replace(/\\(.)/g, "$1"));
 

@@ -7,20 +7,20 @@ export type Dict = Record<string, unknown>;
 export const isText = (value: unknown): value is string => typeof value === "string";
 export const textOf = (value: unknown): string => (isText(value) ? value : "");
 
-/** A text, or a number that somebody wrote without quotes. */
+/** Converts a YAML scalar to a string, including unquoted numbers and booleans. */
 export const scalarText = (value: unknown): string =>
   typeof value === "number" || typeof value === "boolean" ? String(value) : textOf(value);
 
-/** An object on its way through kustomizations. */
+/** An object and its build metadata. */
 export interface Resource {
   object: Dict;
-  /** Names that it had before, the oldest first: others may still call it so. */
+  /** Previous names, oldest first, which references may still use. */
   readonly names: string[];
-  /** Generated: its name ends with a hash of what is in it. */
+  /** Whether the name gets a content hash suffix. */
   readonly hashed: boolean;
 }
 
-/** The member of an object, made when it is missing. */
+/** Returns a nested map, creating it if it is missing. */
 export function member(object: Dict, key: string): Dict {
   const found = object[key];
   if (isRecord(found)) return found;
@@ -41,7 +41,7 @@ export function groupOf({ object }: Resource): string {
 
 export const versionOf = ({ object }: Resource): string => textOf(object["apiVersion"]).replace(/^.*\//, "");
 
-/** Does an object of this kind lie in a namespace? Kinds that nobody knows do. */
+/** Whether the kind is namespaced. Unknown kinds are assumed to be. */
 export const isNamespaced = ({ object }: Resource): boolean =>
   findKind(textOf(object["apiVersion"]), textOf(object["kind"]))?.namespaced ?? true;
 
@@ -52,11 +52,11 @@ export function rename(resource: Resource, name: string): void {
   metadataOf(resource)["name"] = name;
 }
 
-/** Is it called so, or was it? */
+/** Whether `name` is the resource's current name or a previous one. */
 export const isCalled = (resource: Resource, name: string): boolean =>
   nameOf(resource) === name || resource.names.includes(name);
 
-/** As messages name it: `Deployment.v1.apps/web.[noNs]`. */
+/** Formats the resource ID for messages: `Deployment.v1.apps/web.[noNs]`. */
 export function idOf(resource: Resource): string {
   const type = `${kindOf(resource)}.${versionOf(resource) || "[noVer]"}.${groupOf(resource) || "[noGrp]"}`;
   return `${type}/${nameOf(resource)}.${namespaceOf(resource) || "[noNs]"}`;

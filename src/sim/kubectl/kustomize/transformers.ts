@@ -39,10 +39,10 @@ function put(owner: Dict, field: string, texts: Texts): void {
   Object.assign(member(owner, field), texts);
 }
 
-/** Selectors that every object of the kind has. */
+/** Kinds that require a selector. */
 const SELECTED: ReadonlySet<string> = new Set(["Deployment", "ReplicaSet", "DaemonSet", "StatefulSet"]);
 
-/** `labels`, and `commonLabels`, which goes into selectors too. */
+/** Applies `labels` and `commonLabels`. The latter also updates selectors. */
 export function setLabels(all: readonly Resource[], kustomization: Dict): void {
   const common = textsOf(kustomization, "commonLabels");
   if (Object.keys(common).length > 0) for (const resource of all) label(resource, common, true, true);
@@ -73,7 +73,7 @@ function label(resource: Resource, texts: Texts, selectors: boolean, templates: 
   if (template !== undefined) widen(template["spec"], texts);
 }
 
-/** Selectors further inside (affinity, spreading, policies) get the labels where they have some. */
+/** Adds the labels to existing nested selectors, such as those for affinity, topology spread and policies. */
 function widen(value: unknown, texts: Texts): void {
   if (Array.isArray(value)) for (const item of value) widen(item, texts);
   if (!isRecord(value)) return;
@@ -110,7 +110,7 @@ export function setReplicas(all: readonly Resource[], kustomization: Dict): void
   }
 }
 
-/** `registry/name:tag@digest`: the name, and what is behind it. */
+/** Splits `registry/name:tag@digest` into the name and the tag or digest suffix. */
 function splitImage(image: string): readonly [string, string] {
   const at = image.indexOf("@");
   const end = at < 0 ? image.length : at;

@@ -9,7 +9,7 @@ import { DIRECTIVE, RETAIN_KEYS, sameJson } from "./differences";
 
 export function haveConflicts(left: unknown, right: unknown, schema: MergeSchema): boolean {
   if (isRecord(left)) {
-    // A directive is about the object as a whole.
+    // A directive applies to the whole object.
     if (!isRecord(right) || left[DIRECTIVE] !== right[DIRECTIVE]) return true;
     if (isReplaced(schema)) return false;
     return Object.keys(left).some(
@@ -27,7 +27,7 @@ export function haveConflicts(left: unknown, right: unknown, schema: MergeSchema
 function listsConflict(left: readonly unknown[], right: readonly unknown[], schema: MergeSchema): boolean {
   const { merge, mergeKey, item } = listSchema(schema);
   if (merge) {
-    // Lists of plain values grow together.
+    // Primitive lists merge as a union and never conflict.
     if (mergeKey === undefined) return false;
     const byKey = new Map((right as readonly JsonObject[]).map((r) => [goText(r[mergeKey]), r]));
     return (left as readonly JsonObject[]).some((l) => {
@@ -40,7 +40,7 @@ function listsConflict(left: readonly unknown[], right: readonly unknown[], sche
   return a.some((l, i) => haveConflicts(l, b[i], item));
 }
 
-/** The order of plain values does not count; objects stay where they are. */
+/** Sorts and deduplicates a primitive list for comparison. Lists of objects are unchanged. */
 function plainSorted(list: readonly unknown[]): readonly unknown[] {
   if (list.some((v) => typeof v === "object")) return list;
   return [...new Set(list)].sort((a, b) => compareCodePoints(goText(a), goText(b)));

@@ -22,11 +22,11 @@ export const RETAIN_KEYS = "$retainKeys";
 export const SET_ORDER = "$setElementOrder/";
 export const DELETE_PRIMITIVES = "$deleteFromPrimitiveList/";
 
-/** Which differences count. */
+/** Selects the differences to include in the patch. */
 export interface DiffOptions {
-  /** What is new or other. */
+  /** Include added and changed fields. */
   readonly changes: boolean;
-  /** What is gone. */
+  /** Include deleted fields. */
   readonly deletions: boolean;
   /** Emit `$setElementOrder` for merged lists. */
   readonly order: boolean;
@@ -116,14 +116,14 @@ interface ItemRules {
   readonly retain: boolean;
 }
 
-/** What is new or other in the order of `modified`; what goes comes last. */
+/** Returns added and changed items in the order of `modified`, followed by deletions. */
 function diffItems(
   original: readonly unknown[],
   modified: readonly unknown[],
   { mergeKey, item, retain }: ItemRules,
   options: DiffOptions,
 ): unknown[] {
-  // Items that share a key are compared one by one, in the order in which they come.
+  // Items with duplicate merge keys are paired in order.
   const left = new Map<string, JsonObject[]>();
   for (const o of original) {
     const text = keyText(o, mergeKey);
@@ -167,7 +167,7 @@ function diffScalars(
   if (options.order && modified.length > 0 && (gone.length > 0 || other)) patch[SET_ORDER + key] = modified;
 }
 
-/** What is in `list` more often than in `other`. */
+/** Returns the multiset difference of `list` and `other`. */
 function without(list: readonly unknown[], other: readonly unknown[]): unknown[] {
   const left = [...other];
   return list.filter((value) => {
@@ -193,7 +193,7 @@ function typeOf(value: unknown): string {
   return Array.isArray(value) ? "list" : value === null ? "nil" : typeof value;
 }
 
-/** Equal as JSON: an absent member is not a `null`. */
+/** Compares values as JSON. A missing field is not equal to `null`. */
 export function sameJson(a: unknown, b: unknown): boolean {
   return a === b || compactJson(a) === compactJson(b);
 }

@@ -1,13 +1,10 @@
-/**
- * JSON merge patches that kubectl sends for kinds whose types it does not know (apimachinery
- * `pkg/util/jsonmergepatch/patch.go`).
- */
+/** Creates JSON merge patches for kinds without a known schema (apimachinery `pkg/util/jsonmergepatch/patch.go`). */
 import { isRecord } from "../../../shared/data/record";
 import { type JsonObject } from "../../api/patch/patch-error";
 import { sameJson } from "./differences";
 import { conflict } from "./strategic";
 
-/** The patch that makes `modified` of `original`; `{}` when they are equal. */
+/** Returns the patch from `original` to `modified`, or `{}` if they are equal. */
 export function twoWayMergePatch(original: JsonObject, modified: JsonObject): JsonObject {
   const patch: Record<string, unknown> = {};
   for (const key of Object.keys(modified)) {
@@ -43,14 +40,14 @@ export function threeWayMergePatch(
   return patch;
 }
 
-/** The part of a patch that deletes, or the part that does not; an object without members in it goes too. */
+/** Keeps either the deletions or the other changes in a patch, dropping objects that become empty. */
 function keep(patch: JsonObject, deletions: boolean): JsonObject | undefined {
   const kept: Record<string, unknown> = {};
   for (const key of Object.keys(patch)) {
     const value = patch[key];
     if (isRecord(value)) {
       const inner = keep(value, deletions);
-      // What is set to an empty object is a change.
+      // An explicitly empty object counts as a change.
       if (Object.keys(inner ?? {}).length > 0) kept[key] = inner;
       else if (!deletions && Object.keys(value).length === 0) kept[key] = value;
     } else if ((value === null) === deletions) kept[key] = value;

@@ -12,7 +12,7 @@ const SERVICE = mergeSchemaOf("v1", "Service");
 
 const containers = (...list: readonly JsonObject[]): JsonObject => ({ spec: { containers: list } });
 
-describe("a patch from two objects", () => {
+describe("two-way strategic merge patch", () => {
   const cases: readonly (readonly [
     name: string,
     before: JsonObject,
@@ -20,16 +20,16 @@ describe("a patch from two objects", () => {
     patch: JsonObject,
     schema?: typeof POD,
   ])[] = [
-    ["nothing", { spec: { a: 1 } }, { spec: { a: 1 } }, {}],
-    ["new, other and gone", { a: 1, b: 2 }, { b: 3, c: 4 }, { a: null, b: 3, c: 4 }],
+    ["is empty for equal objects", { spec: { a: 1 } }, { spec: { a: 1 } }, {}],
+    ["adds, changes and deletes fields", { a: 1, b: 2 }, { b: 3, c: 4 }, { a: null, b: 3, c: 4 }],
     [
-      "deep",
+      "deletes a nested field",
       { spec: { nodeName: "a", hostname: "b" } },
       { spec: { nodeName: "a" } },
       { spec: { hostname: null } },
     ],
     [
-      "an image",
+      "changes an image",
       containers({ name: "a", image: "x" }, { name: "b", image: "y" }),
       containers({ name: "a", image: "x" }, { name: "b", image: "z" }),
       {
@@ -40,7 +40,7 @@ describe("a patch from two objects", () => {
       },
     ],
     [
-      "a container goes, one comes",
+      "removes one container and adds another",
       containers({ name: "a", image: "x" }, { name: "b", image: "y" }),
       containers({ name: "b", image: "y" }, { name: "c", image: "z" }),
       {
@@ -54,14 +54,19 @@ describe("a patch from two objects", () => {
       },
     ],
     [
-      "another order",
+      "reorders a list",
       containers({ name: "a" }, { name: "b" }),
       containers({ name: "b" }, { name: "a" }),
       { spec: { "$setElementOrder/containers": [{ name: "b" }, { name: "a" }] } },
     ],
-    ["the first items", { spec: { containers: [] } }, containers({ name: "a" }), containers({ name: "a" })],
     [
-      "lists within lists",
+      "adds items to an empty list",
+      { spec: { containers: [] } },
+      containers({ name: "a" }),
+      containers({ name: "a" }),
+    ],
+    [
+      "merges nested lists",
       containers({ name: "a", env: [{ name: "X", value: "1" }] }),
       containers({ name: "a", env: [{ name: "Y", value: "2" }] }),
       {
@@ -81,13 +86,13 @@ describe("a patch from two objects", () => {
       },
     ],
     [
-      "a list that is replaced",
+      "replaces an atomic list",
       containers({ name: "a", args: ["1", "2"] }),
       containers({ name: "a", args: ["2"] }),
       { spec: { "$setElementOrder/containers": [{ name: "a" }], containers: [{ name: "a", args: ["2"] }] } },
     ],
     [
-      "plain values that merge",
+      "merges a primitive list",
       { metadata: { finalizers: ["a", "b"] } },
       { metadata: { finalizers: ["c", "b"] } },
       {
@@ -99,7 +104,7 @@ describe("a patch from two objects", () => {
       },
     ],
     [
-      "a volume of another kind",
+      "changes a volume source",
       { spec: { volumes: [{ name: "v", emptyDir: {} }] } },
       { spec: { volumes: [{ name: "v", configMap: { name: "c" } }] } },
       {
@@ -112,14 +117,14 @@ describe("a patch from two objects", () => {
       },
     ],
     [
-      "a strategy",
+      "changes the Deployment strategy",
       { spec: { strategy: { type: "RollingUpdate", rollingUpdate: { maxSurge: 1 } } } },
       { spec: { strategy: { type: "Recreate" } } },
       { spec: { strategy: { $retainKeys: ["type"], type: "Recreate", rollingUpdate: null } } },
       DEPLOYMENT,
     ],
     [
-      "ports by number",
+      "merges ports by number",
       { spec: { ports: [{ port: 80, name: "a" }] } },
       { spec: { ports: [{ port: 80, name: "b" }, { port: 81 }] } },
       {
@@ -131,7 +136,7 @@ describe("a patch from two objects", () => {
       SERVICE,
     ],
     [
-      "another type",
+      "changes the type of a field",
       { metadata: { labels: { a: "b" } } },
       { metadata: { labels: null } },
       { metadata: { labels: null } },
@@ -146,14 +151,14 @@ describe("a patch from two objects", () => {
     expect(patched).toEqual(after);
   });
 
-  it("needs merge keys and lists of one type", () => {
+  it("rejects missing merge keys and mixed-type lists", () => {
     expect(() => twoWayPatch(containers({ image: "x" }), containers({ image: "y" }), POD)).toThrow(
       "map: map[image:x] does not contain declared merge key: name",
     );
   });
 });
 
-describe("a patch from three objects", () => {
+describe("three-way strategic merge patch", () => {
   const cases: readonly (readonly [
     name: string,
     objects: { readonly original: JsonObject; readonly modified: JsonObject; readonly current: JsonObject },
@@ -161,7 +166,7 @@ describe("a patch from three objects", () => {
     schema?: typeof POD,
   ])[] = [
     [
-      "what others have set stays",
+      "preserves fields set by other writers",
       {
         original: { spec: { replicas: 1 } },
         modified: { spec: { replicas: 1 } },
@@ -171,7 +176,7 @@ describe("a patch from three objects", () => {
       DEPLOYMENT,
     ],
     [
-      "what is no more in the file goes, and only that",
+      "deletes only fields removed from the manifest",
       {
         original: { metadata: { labels: { a: "1", b: "2" } } },
         modified: { metadata: { labels: { a: "1" } } },
@@ -180,7 +185,7 @@ describe("a patch from three objects", () => {
       { metadata: { labels: { b: null } } },
     ],
     [
-      "what goes is said even when it is gone already",
+      "includes a deletion even if the field is already absent",
       {
         original: { metadata: { labels: { b: "2" } } },
         modified: { metadata: {} },
@@ -189,7 +194,7 @@ describe("a patch from three objects", () => {
       { metadata: { labels: null } },
     ],
     [
-      "a container of somebody else stays",
+      "preserves a container added by another writer",
       {
         original: containers({ name: "a", image: "x" }, { name: "b", image: "y" }),
         modified: containers({ name: "a", image: "z" }),
@@ -206,7 +211,7 @@ describe("a patch from three objects", () => {
       },
     ],
     [
-      "changes and deletions in one item",
+      "combines changes and deletions in one item",
       {
         original: containers({ name: "a", image: "x", env: [{ name: "X", value: "1" }] }),
         modified: containers({ name: "a", image: "z", env: [{ name: "Y", value: "2" }] }),
@@ -230,7 +235,7 @@ describe("a patch from three objects", () => {
       },
     ],
     [
-      "no order for a list that nothing happens to",
+      "omits the order directive for an unchanged list",
       {
         original: containers({ name: "a" }),
         modified: containers({ name: "a" }),
@@ -239,7 +244,7 @@ describe("a patch from three objects", () => {
       {},
     ],
     [
-      "another strategy",
+      "changes the Deployment strategy",
       {
         original: { spec: { strategy: { type: "RollingUpdate", rollingUpdate: { maxSurge: 1 } } } },
         modified: { spec: { strategy: { type: "Recreate" } } },
@@ -251,7 +256,7 @@ describe("a patch from three objects", () => {
       DEPLOYMENT,
     ],
     [
-      "a null in the file",
+      "handles an explicit null in the manifest",
       { original: {}, modified: { spec: { replicas: null } }, current: { spec: { replicas: 3 } } },
       { spec: { replicas: null } },
       DEPLOYMENT,
@@ -263,7 +268,7 @@ describe("a patch from three objects", () => {
     expect(threeWayPatch(original, modified, current, schema)).toEqual(patch);
   });
 
-  it("tells when somebody else has changed what it would set", () => {
+  it("reports a conflict if another writer changed the same field", () => {
     const original = { spec: { replicas: 1 } };
     const modified = { spec: { replicas: 2 } };
     expect(threeWayPatch(original, modified, original, DEPLOYMENT, false)).toEqual(modified);
@@ -272,7 +277,7 @@ describe("a patch from three objects", () => {
     );
   });
 
-  it("finds no conflict in items that others added", () => {
+  it("does not conflict with list items added by another writer", () => {
     const original = containers({ name: "a", image: "x" });
     const current = containers({ name: "a", image: "x" }, { name: "b", image: "y" });
     const modified = containers({ name: "a", image: "z" });
@@ -280,8 +285,8 @@ describe("a patch from three objects", () => {
   });
 });
 
-describe("a JSON merge patch", () => {
-  it("from two objects", () => {
+describe("JSON merge patch", () => {
+  it("computes a two-way patch", () => {
     const before = { a: 1, b: { c: [1], d: 2 }, e: {} };
     const after = { a: 1, b: { c: [2] }, f: { g: 1 } };
     const patch = { b: { c: [2], d: null }, e: null, f: { g: 1 } };
@@ -289,7 +294,7 @@ describe("a JSON merge patch", () => {
     expect(applyMergePatch(before, patch)).toEqual(after);
   });
 
-  it("from three: sets what the file has, removes what it had", () => {
+  it("computes a three-way patch that removes fields dropped from the manifest", () => {
     const original = { spec: { size: 1, color: "red" } };
     const modified = { spec: { size: 2 } };
     const current = { spec: { size: 1, color: "red", extra: true }, status: { ok: true } };

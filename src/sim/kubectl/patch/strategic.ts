@@ -11,7 +11,7 @@ import { toYaml } from "../print/yaml";
 import { haveConflicts } from "./conflicts";
 import { DELETE_PRIMITIVES, diffObjects, DIRECTIVE, RETAIN_KEYS, sameJson, SET_ORDER } from "./differences";
 
-/** The patch that makes `modified` of `original`; `{}` when they are equal. */
+/** Returns the patch from `original` to `modified`, or `{}` if they are equal. */
 export function twoWayPatch(original: JsonObject, modified: JsonObject, schema: MergeSchema): JsonObject {
   return diffObjects(original, modified, schema, { changes: true, deletions: true, order: true });
 }
@@ -39,14 +39,14 @@ export function threeWayPatch(
   return patch;
 }
 
-/** @throws always: the patch would undo what somebody else did */
+/** Builds the error for a patch that would overwrite another writer's changes. */
 export function conflict(patch: JsonObject, changed: JsonObject): Error {
   return fail(
     `patch:\n${toYaml(patch)}\nconflicts with changes made from original to current:\n${toYaml(changed)}\n`,
   );
 }
 
-/** One patch that does what both do: `delta` over what is to go. Directives stay what they are. */
+/** Merges `delta` into the deletion patch, preserving directives. */
 function joinObjects(gone: JsonObject, delta: JsonObject, schema: MergeSchema): JsonObject {
   const patch: Record<string, unknown> = { ...gone };
   for (const key of Object.keys(delta)) {
@@ -75,7 +75,7 @@ function joinMember(gone: JsonObject, delta: JsonObject, key: string, parent: Me
   return joinLists(before, after, Array.isArray(order) ? order : after, schema);
 }
 
-/** Items in the order that is wanted; those that are to be deleted after them. */
+/** Merges list patches in the desired order, with deletions last. */
 function joinLists(
   gone: readonly unknown[],
   delta: readonly unknown[],

@@ -18,7 +18,7 @@ interface Column {
 
 export const COLUMN_FORMATS: readonly string[] = ["custom-columns", "custom-columns-file"];
 
-/** The printer for a format of columns; undefined when it is another format. @throws Failure */
+/** Returns a custom-columns printer, or undefined for other formats. @throws Failure */
 export function columnsPrinter(context: Context, output: string, template: string, noHeaders: boolean) {
   const at = output.indexOf("=");
   const format = at < 0 ? output : output.slice(0, at);

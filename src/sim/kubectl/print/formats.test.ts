@@ -55,11 +55,11 @@ describe("YAML", () => {
     [" a\nb", "|2-\n   a\n  b"],
     ["a \nb", '"a \\nb"'],
     ["a\n b", "|-\n  a\n   b"],
-  ])("writes %j as go-yaml does", (text, written) => {
+  ])("encodes %j like go-yaml", (text, written) => {
     expect(toYaml({ k: text })).toBe(`k: ${written}\n`);
   });
 
-  it("breaks long texts at the first space beyond 80 columns", () => {
+  it("folds long strings at the first space after column 80", () => {
     const words = Array.from({ length: 20 }, () => "seven77").join(" ");
     expect(toYaml({ k: words }).split("\n")).toEqual([
       `k: ${Array.from({ length: 10 }, () => "seven77").join(" ")}`,
@@ -68,7 +68,7 @@ describe("YAML", () => {
     ]);
   });
 
-  it("sorts keys, does not indent lists and keeps empty ones on the line", () => {
+  it("sorts keys, does not indent lists, and writes empty collections inline", () => {
     const value = {
       b: [{ y: 1, x: [1, [2]] }, "s"],
       a: {},

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { goSort } from "./go-sort";
 import { wrap } from "./wrap";
 
-it.each([0, 1, 2, 12, 13, 40, 60, 500])("sorts %i items, however they lie", (length) => {
+it.each([0, 1, 2, 12, 13, 40, 60, 500])("sorts %i items in various initial orders", (length) => {
   const shuffled = Array.from({ length }, (_, i) => (i * 7919) % 101);
   const patterns = [
     shuffled,
@@ -15,13 +15,13 @@ it.each([0, 1, 2, 12, 13, 40, 60, 500])("sorts %i items, however they lie", (len
   }
 });
 
-it("keeps a dozen equal items in order, as insertion sort does", () => {
+it("is stable for up to 12 items, which use insertion sort", () => {
   const items = Array.from({ length: 12 }, (_, i) => ({ key: i % 2, i }));
   const sorted = goSort(items, (a, b) => a.key < b.key).map((item) => item.i);
   expect(sorted).toEqual([0, 2, 4, 6, 8, 10, 1, 3, 5, 7, 9, 11]);
 });
 
-it("puts equal items where Go puts them", () => {
+it("matches Go's order for equal items", () => {
   // The nodes of fourteen pods, and the order in which kubectl --sort-by=.spec.nodeName shows the pods.
   const nodes = "c b b a b c a a a a b c a c".split(" ");
   const sorted = goSort(

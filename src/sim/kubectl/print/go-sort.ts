@@ -1,13 +1,13 @@
 /**
- * Sorts as Go's `sort.Sort` does, which does not keep the order of equal items but is the same on every run:
- * pattern-defeating quicksort (Go `sort/zsortinterface.go`), insertion sort for twelve items or fewer.
+ * Reproduces Go's `sort.Sort`, which is unstable but deterministic: pattern-defeating quicksort (Go
+ * `sort/zsortinterface.go`), with insertion sort for up to 12 items.
  */
 type Less<T> = (a: T, b: T) => boolean;
 
 const SMALL = 12;
-/** From here on the pivot is a median of medians. */
+/** The minimum length for choosing the pivot as a median of medians. */
 const NINTHER = 50;
-/** Swaps of all medians together. */
+/** The maximum number of swaps during pivot selection. */
 const MAX_SWAPS = 12;
 const MAX_STEPS = 5;
 const SHORTEST_SHIFT = 50;
@@ -118,7 +118,7 @@ class Sorter<T> {
     }
   }
 
-  /** Items before the result are less than the pivot, which stands there; the others are not. */
+  /** Partitions the range around the pivot. Items before `mid` are less than the pivot. */
   #partition(a: number, b: number, pivot: number): { mid: number; already: boolean } {
     this.#swap(a, pivot);
     let i = a + 1;
@@ -153,7 +153,7 @@ class Sorter<T> {
     }
   }
 
-  /** Mends a few places that are out of order; true when all are in order then. */
+  /** Fixes a few out-of-order items, and returns true if the range is then sorted. */
   #nearlySorted(a: number, b: number): boolean {
     let i = a + 1;
     for (let step = 0; step < MAX_STEPS; step++) {
@@ -171,7 +171,7 @@ class Sorter<T> {
     return false;
   }
 
-  /** Swaps three items about the middle with places drawn from the length alone. */
+  /** Swaps three items near the middle with pseudorandom positions, seeded by the length. */
   #breakPatterns(a: number, b: number): void {
     const length = b - a;
     if (length < 8) return;

@@ -1,10 +1,10 @@
-/** JSON as Go's encoder writes it: keys sorted, `<`, `>` and `&` escaped. */
+/** Encodes JSON like Go, with sorted keys and with `<`, `>` and `&` escaped. */
 import { compareCodePoints } from "../../../shared/text/compare";
 import { isRecord } from "../../../shared/data/record";
 
 export { compareCodePoints };
 
-/** A text in quotes. */
+/** Encodes a string literal. */
 export function jsonString(text: string): string {
   return JSON.stringify(text).replace(/[<>&\u2028\u2029\u007f]/g, escape);
 }
@@ -13,14 +13,14 @@ function escape(c: string): string {
   return c === "\u007f" ? c : `\\u${(c.codePointAt(0) ?? 0).toString(16).padStart(4, "0")}`;
 }
 
-/** Sorted as Go sorts map keys: by UTF-8 bytes, which is by code points. */
+/** Sorts keys like Go, in UTF-8 byte order, which equals code point order. */
 export function sortedKeys(object: Readonly<Record<string, unknown>>): string[] {
   return Object.keys(object)
     .filter((key) => object[key] !== undefined)
     .sort(compareCodePoints);
 }
 
-/** On one line, without spaces. */
+/** Encodes JSON without whitespace. */
 export function compactJson(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(compactJson).join(",")}]`;
   if (isRecord(value)) {
@@ -58,7 +58,7 @@ function scalar(value: unknown): string {
   return value === undefined || value === null ? "null" : String(value as boolean);
 }
 
-/** Go's encoding of floats: exponents below 1e-6 and from 1e21 on, at least two digits in them. */
+/** Formats a float like Go, with an exponent of at least two digits if it is below 1e-6 or at least 1e21. */
 export function jsonNumber(value: number): string {
   return String(value).replace(/e-(\d)$/, "e-0$1");
 }

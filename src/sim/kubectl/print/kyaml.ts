@@ -1,4 +1,4 @@
-/** KYAML: YAML in braces with quoted texts (`sigs.k8s.io/yaml/kyaml`). */
+/** Encodes KYAML, which is flow-style YAML with quoted strings (`sigs.k8s.io/yaml/kyaml`). */
 import { compareCodePoints } from "../../../shared/text/compare";
 import { resolvesToString } from "../../api/text/yaml-scalar";
 import { goNumber } from "../../api/notation/go-text";
@@ -29,7 +29,7 @@ function map(value: Dict, indent: string): string {
   return `{\n${lines.join("")}${indent}}`;
 }
 
-/** Lists of maps and lists keep their brackets together. */
+/** Encodes a list. Adjacent brackets of nested maps and lists share a line. */
 function list(value: readonly unknown[], indent: string): string {
   if (value.length === 0) return "[]";
   if (value.every(isNested)) return `[${value.map((v) => node(v, indent)).join(", ")}]`;
@@ -45,7 +45,7 @@ function escaped(text: string): string {
   return JSON.stringify(text).replaceAll("\\t", "\t");
 }
 
-/** Texts of several lines are folded, one line each. */
+/** Quotes a string, folding it at each newline. */
 function quoted(text: string, indent: string): string {
   if (!text.includes("\n")) return escaped(text);
   const lines = text.split("\n");

@@ -1,7 +1,4 @@
-/**
- * The order in which go-yaml writes a map's keys (v2 sorter.go): numbers in texts count as numbers, what is no
- * letter comes before letters.
- */
+/** go-yaml's map key order (v2 sorter.go): digit runs compare numerically, and non-letters sort before letters. */
 export function naturalOrder(a: string, b: string): number {
   const x = Array.from(a);
   const y = Array.from(b);
@@ -11,7 +8,7 @@ export function naturalOrder(a: string, b: string): number {
   return x.length - y.length;
 }
 
-/** The texts agree up to here. */
+/** Compares two strings that first differ at index `i`. */
 function differing(x: readonly string[], y: readonly string[], i: number): number {
   const p = x[i] as string;
   const q = y[i] as string;
@@ -19,12 +16,12 @@ function differing(x: readonly string[], y: readonly string[], i: number): numbe
   const letters = [p, q].filter((c) => /\p{L}/u.test(c));
   if (letters.length === 2) return byCode;
   if (letters.length === 1) return letters[0] === p ? 1 : -1;
-  // A zero that goes on with a number is not a number's beginning.
-  const goesOn = (p === "0" || q === "0") && endsInNumber(x.slice(0, i));
+  // A zero in the middle of a number is not a leading zero.
+  const continuesNumber = (p === "0" || q === "0") && endsInNumber(x.slice(0, i));
   const first = digitsAt(x, i);
   const second = digitsAt(y, i);
-  const one = Number((goesOn ? "1" : "0") + first);
-  const other = Number((goesOn ? "1" : "0") + second);
+  const one = Number((continuesNumber ? "1" : "0") + first);
+  const other = Number((continuesNumber ? "1" : "0") + second);
   return one - other || first.length - second.length || byCode;
 }
 
@@ -38,7 +35,7 @@ function isDigit(c: string): boolean {
   return c >= "0" && c <= "9";
 }
 
-/** Do digits that are not all zero end it? */
+/** Whether the characters end in a nonzero number. */
 function endsInNumber(letters: readonly string[]): boolean {
   for (let i = letters.length - 1; i >= 0 && /\d/.test(letters[i] as string); i--)
     if (letters[i] !== "0") return true;

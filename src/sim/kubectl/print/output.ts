@@ -1,4 +1,4 @@
-/** Lined-up rows on standard output, each with the object that it is about. */
+/** Writes aligned rows to stdout, each with a reference to its object. */
 import type { ObjectRef } from "../../userland/io";
 import type { Context } from "../context";
 import { Tabwriter, type TabwriterOptions } from "./tabwriter";
@@ -15,7 +15,7 @@ export class RowOutput {
     this.#writer = new Tabwriter(options);
   }
 
-  /** Lines that have been written. */
+  /** The number of lines written. */
   get written(): number {
     return this.#written;
   }
@@ -25,7 +25,7 @@ export class RowOutput {
     this.#refs.push(ref);
   }
 
-  /** An empty line goes before whatever is written next. */
+  /** Inserts a blank line before the next output. */
   separate(): void {
     this.#separate = true;
   }
@@ -43,7 +43,7 @@ export class RowOutput {
     this.#written += lines.length;
   }
 
-  /** Widths of earlier rows do not bind later ones. */
+  /** Resets the column widths. */
   forget(): void {
     this.#writer.forget();
   }

@@ -1,4 +1,4 @@
-/** The formats of `-o`: from an object to its text (cli-runtime `genericclioptions/print_flags.go`). */
+/** Printers for the `-o` output formats (cli-runtime `genericclioptions/print_flags.go`). */
 import { compareText } from "../../../shared/text/compare";
 import { own } from "../../../shared/data/own";
 import { firstPart } from "../../../shared/text/path";
@@ -21,7 +21,7 @@ type MakePrinter = (argument: string, request: PrintRequest, context: Context) =
 
 const json: MakePrinter = (_, request) => (object) => `${indentedJson(visible(object, request), "    ")}\n`;
 
-/** Several objects in a row are documents of one stream. */
+/** Prints consecutive objects as a multi-document YAML stream. */
 const yaml: MakePrinter = (_, request) => {
   let printed = 0;
   return (object) => `${printed++ > 0 ? "---\n" : ""}${toYaml(visible(object, request))}`;
@@ -31,7 +31,7 @@ const kyaml: MakePrinter = (_, request) => (object) => toKyaml(visible(object, r
 
 const name: MakePrinter = () => (object) => nameLines(object, "");
 
-/** Formats of every command that prints objects. Those with a dash read their argument from a file. */
+/** The common output formats. The file variants read their template from a file. */
 const FORMATS: Readonly<Record<string, MakePrinter>> = {
   json,
   yaml,
@@ -80,10 +80,9 @@ export function printRequest(context: Pick<Context, "flags" | "out">, operation 
 }
 
 /**
- * The printer for a format.
- *
- * @param more formats that this command knows besides
- * @throws Failure when there is no such format
+ * Returns the printer for a format.
+ * @param more additional formats that the command supports
+ * @throws Failure if the format is unknown
  */
 export function objectPrinter(
   context: Context,
@@ -93,7 +92,7 @@ export function objectPrinter(
   if (request.output === "" && request.template === "") {
     return (object) => nameLines(object, request.operation ?? "");
   }
-  // A template without a format is a Go template.
+  // --template without -o implies go-template.
   const output = request.output === "" && request.template !== "" ? "go-template" : request.output;
   const at = output.indexOf("=");
   const format = at < 0 ? output : output.slice(0, at);
@@ -118,8 +117,8 @@ function noSuchFormat(output: string, formats: readonly string[]): Error {
 }
 
 /** Strips `managedFields` unless `showManagedFields` is set. */
-export function visible(given: AnyObject, request: Pick<PrintRequest, "showManagedFields">): AnyObject {
-  const object = withNullTimes(given);
+export function visible(input: AnyObject, request: Pick<PrintRequest, "showManagedFields">): AnyObject {
+  const object = withNullTimes(input);
   if (request.showManagedFields) return object;
   const bare = withoutManagedFields(object);
   const items = itemsOf(object);
@@ -132,7 +131,7 @@ function withoutManagedFields(object: AnyObject): AnyObject {
   return { ...object, metadata };
 }
 
-/** `pod/web-1`, a line for each object of a list (cli-runtime `printers/name.go`). */
+/** Prints one name per object, such as `pod/web-1` (cli-runtime `printers/name.go`). */
 export function nameLines(object: AnyObject, operation: string): string {
   const items = itemsOf(object);
   if (items !== undefined) return items.map((item) => nameLines(item, operation)).join("");

@@ -1,7 +1,7 @@
 /** The printer type and its options. */
 import type { AnyObject } from "../resource/info";
 
-/** Gives the text for an object or a list. */
+/** Renders an object or a list. */
 export type ObjectPrinter = (object: AnyObject) => string;
 
 export interface PrintRequest {
@@ -10,8 +10,8 @@ export interface PrintRequest {
   readonly template: string;
   readonly showManagedFields: boolean;
   readonly allowMissingKeys: boolean;
-  /** Takes what a failing template prints besides its error. */
+  /** Receives the diagnostic output of a failed template. */
   readonly trouble?: (text: string) => void;
-  /** What was done, after a name: `created (dry run)`. */
+  /** The operation printed after the name, such as `created (dry run)`. */
   readonly operation?: string;
 }

@@ -9,14 +9,13 @@ import { findPath, relaxedPath } from "./jsonpath/evaluate";
 import { parsePath, PathError } from "./jsonpath/parse";
 
 /**
- * Sorts things by a field of the objects behind them.
- *
- * @throws Failure when the path is wrong, or no object has the field, or it cannot be sorted by
+ * Sorts items by a field of their objects.
+ * @throws Failure if the path is invalid, no object has the field, or its type is not sortable
  */
-export function sortBy<T>(things: readonly T[], path: string, objectOf: (thing: T) => unknown): T[] {
+export function sortBy<T>(items: readonly T[], path: string, objectOf: (item: T) => unknown): T[] {
   const expression = checkedPath(path);
-  const keyed = things.map((thing) => ({ thing, key: keyOf(objectOf(thing), expression) }));
-  if (things.length > 0 && keyed.every(({ key }) => key === undefined)) {
+  const keyed = items.map((item) => ({ thing: item, key: keyOf(objectOf(item), expression) }));
+  if (items.length > 0 && keyed.every(({ key }) => key === undefined)) {
     throw fail(`couldn't find any field with path ${goQuote(expression)} in the list of objects`);
   }
   return goSort(keyed, (a, b) => isLess(a.key, b.key)).map(({ thing }) => thing);
@@ -42,7 +41,7 @@ function keyOf(object: unknown, expression: string): unknown {
   }
 }
 
-/** What is missing comes first, also before what is missing too: this turns such objects round. */
+/** A missing value sorts first, even before another missing value, which reverses the order of such objects. */
 function isLess(a: unknown, b: unknown): boolean {
   return a === undefined || (b !== undefined && order(a, b) < 0);
 }

@@ -1,6 +1,6 @@
 /**
- * Tables that the server prints, with the columns that the client adds: namespace, labels, kinds before names
- * (cli-runtime `printers/tableprinter.go`).
+ * Prints server-side Tables, adding namespace and label columns and kind prefixes (cli-runtime
+ * `printers/tableprinter.go`).
  */
 import { compareCodePoints } from "../../../shared/text/compare";
 import { own as ownValue } from "../../../shared/data/own";
@@ -17,7 +17,7 @@ export interface TableOptions {
   readonly noHeaders: boolean;
   readonly wide: boolean;
   readonly withNamespace: boolean;
-  /** The kind that goes before each name; undefined: none. */
+  /** The kind to prefix to each name, if any. */
   readonly withKind: ResourceInfo | undefined;
   readonly columnLabels: readonly string[];
   readonly showLabels: boolean;
@@ -49,7 +49,7 @@ const PLAIN_COLUMNS: readonly Column[] = [
   { name: "Age", type: "string" },
 ];
 
-/** An object that came without a table: name and age (`--server-print=false`). */
+/** Builds a name and age table for a plain object (`--server-print=false`). */
 export function plainTable(object: AnyObject, now: number): ServerTable {
   const { name = "", creationTimestamp } = object.metadata ?? {};
   return {
@@ -58,7 +58,7 @@ export function plainTable(object: AnyObject, now: number): ServerTable {
   };
 }
 
-/** Prints tables one after the other; headers come again only when the columns change. */
+/** Prints consecutive tables, repeating the header only when the columns change. */
 export class TablePrinter {
   readonly #options: TableOptions;
   readonly #mapping: ResourceInfo | undefined;
@@ -70,7 +70,7 @@ export class TablePrinter {
     this.#mapping = mapping;
   }
 
-  /** @param event `ADDED`, … goes before the rows of watched changes */
+  /** @param event the watch event type to print before each row, such as `ADDED` */
   print(table: ServerTable, out: RowOutput, event = ""): void {
     const own = table.columnDefinitions ?? [];
     const same = own.length === 0 || sameColumns(own, this.#lastColumns);
@@ -135,7 +135,7 @@ function sameColumns(a: readonly Column[], b: readonly Column[]): boolean {
   return a === b || JSON.stringify(a) === JSON.stringify(b);
 }
 
-/** One line: what follows a line break is cut off. */
+/** Formats a cell, truncating it at the first line break. */
 function cellText(cell: unknown): string {
   if (cell === null || cell === undefined) return "";
   const text = String(cell as string | number | boolean);
@@ -144,7 +144,7 @@ function cellText(cell: unknown): string {
   return escapeTerminal(line);
 }
 
-/** `a=1,b=2`, sorted; `<none>` for none. */
+/** Formats sorted labels as `a=1,b=2`, or `<none>` if there are none. */
 export function labelsText(labels: Readonly<Record<string, string>> | undefined): string {
   const keys = Object.keys(labels ?? {}).sort(compareCodePoints);
   return keys.length === 0 ? "<none>" : keys.map((k) => `${k}=${labels?.[k]}`).join(",");

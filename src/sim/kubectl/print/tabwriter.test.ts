@@ -7,7 +7,7 @@ it.each([
   ["one\n", "one\n"],
   ["a\tb\tc\nlonger text\nd\te\tf\n", "a     b     c\nlonger text\nd     e     f\n"],
   ["ä\tb\nüüüüüüü\tc\n", "ä         b\nüüüüüüü   c\n"],
-])("lines up %j", (text, expected) => {
+])("aligns %j", (text, expected) => {
   const writer = new Tabwriter();
   writer.write(text);
   expect(writer.flush()).toBe(expected);
@@ -19,13 +19,13 @@ it.each([
   ["Name:\tx\nLabels:\ta=b\n\tc=d\n", "Name:    x\nLabels:  a=b\n         c=d\n"],
   ["a\t\tb\ncc\t\td\n", "a     b\ncc    d\n"],
   ["a\tb\tc\nx\ty\nl\tlong\tz\n", "a  b  c\nx  y\nl  long  z\n"],
-])("lines up %j by other widths", (text, expected) => {
+])("aligns %j with a custom width and padding", (text, expected) => {
   const writer = new Tabwriter({ minWidth: 0, padding: 2, remember: false });
   writer.write(text);
   expect(writer.flush()).toBe(expected);
 });
 
-it("remembers widths from one flush to the next until it is told to forget", () => {
+it("keeps column widths across flushes until they are reset", () => {
   const writer = new Tabwriter();
   const line = (text: string): string => {
     writer.write(text);

@@ -1,16 +1,16 @@
 /**
- * Columns lined up as kubectl does (liggitt/tabwriter with minimal width 6, tab width 4, padding 3 and spaces;
- * widths are remembered from one flush to the next).
+ * Aligns columns like kubectl's liggitt/tabwriter: minimum width 6, tab width 4, 3 spaces of padding, and widths
+ * retained across flushes.
  *
- * Cells end with a tab; text after a line's last tab belongs to no column. A column is a run of adjacent lines that
- * have a cell there.
+ * Cells are tab-terminated, so text after a line's last tab is not aligned. A column spans adjacent lines that have a
+ * cell at that index.
  */
 import { countCodePoints } from "../../../shared/text/code-points";
 
 export interface TabwriterOptions {
   readonly minWidth: number;
   readonly padding: number;
-  /** A column never gets narrower than in an earlier flush. */
+  /** Whether to retain column widths across flushes. */
   readonly remember: boolean;
 }
 
@@ -29,12 +29,12 @@ export class Tabwriter {
     this.#text += text;
   }
 
-  /** Forgets the widths of earlier flushes. */
+  /** Resets the retained column widths. */
   forget(): void {
     this.#remembered = [];
   }
 
-  /** What was written since the last flush, lined up. */
+  /** Aligns and returns the text written since the last flush. */
   flush(): string {
     if (this.#text === "") return "";
     const lines = this.#text.split("\n").map((line) => line.split("\t"));

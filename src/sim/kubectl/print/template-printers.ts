@@ -52,7 +52,7 @@ function jsonPathErrorText(problem: string, template: string, object: AnyObject)
   );
 }
 
-/** What a template printed before it failed is part of the output. */
+/** Creates a go-template printer. Partial output is still printed if the template fails. */
 export function goTemplatePrinter(template: string, request: PrintRequest): ObjectPrinter {
   let run: (data: unknown) => string;
   try {

@@ -1,4 +1,4 @@
-/** Wraps text at a width by words (mitchellh/go-wordwrap); words that are too long stay whole. */
+/** Wraps text at word boundaries, without splitting long words (mitchellh/go-wordwrap). */
 export function wrap(text: string, width: number): string {
   return text
     .split("\n")
@@ -11,12 +11,12 @@ function wrapLine(line: string, width: number): string {
   let column = 0;
   for (const [, spaces = "", word = ""] of line.matchAll(/(\s*)(\S*)/g)) {
     if (word === "") {
-      // Space at the end stays where it fits.
+      // Keep trailing spaces if they fit.
       if (column + spaces.length <= width) made += spaces;
       continue;
     }
     const fits = column + spaces.length + word.length <= width;
-    // The first letters of an endless word decide, as they come.
+    // An overlong word at the start of a line stays on that line.
     if (fits || (column + spaces.length === 0 && word.length >= width)) {
       made += spaces + word;
       column += spaces.length + word.length;
@@ -28,7 +28,7 @@ function wrapLine(line: string, width: number): string {
   return made;
 }
 
-/** Puts spaces before every line, empty ones too. */
+/** Indents every line, including empty ones. */
 export function indent(text: string, by: number): string {
   const space = " ".repeat(by);
   return space + text.replaceAll("\n", `\n${space}`);

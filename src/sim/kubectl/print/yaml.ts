@@ -1,13 +1,13 @@
 /**
- * YAML to the byte as `sigs.k8s.io/yaml` writes it (go-yaml v2: encode.go, emitterc.go, resolve.go): keys sorted,
- * lists not indented, a text plain if it reads back as the same text.
+ * Encodes YAML byte for byte like `sigs.k8s.io/yaml` (go-yaml v2: encode.go, emitterc.go, resolve.go). Keys are sorted,
+ * lists are not indented, and strings are unquoted if they round-trip.
  */
 import { countCodePoints } from "../../../shared/text/code-points";
 import { isRecord } from "../../../shared/data/record";
 import { resolvesToString } from "../../api/text/yaml-scalar";
 import { naturalOrder } from "./natural-order";
 
-/** Columns after which a text is broken at its next space. */
+/** Strings are folded at the first space after this column. */
 const BEST_WIDTH = 80;
 
 export function toYaml(value: unknown): string {
@@ -39,7 +39,7 @@ class Emitter {
     this.#write(`\n${" ".repeat(Math.max(indent, 0))}`);
   }
 
-  /** `first`: the cursor already stands where the first key goes. */
+  /** Writes a map. If `first` is set, the first key continues the current line. */
   #map(value: Dict, indent: number, first: boolean): void {
     for (const [i, key] of keysOf(value).entries()) {
       if (i > 0 || !first) this.#newLine(indent);
@@ -91,7 +91,7 @@ class Emitter {
     else this.#literal(text, inner);
   }
 
-  /** Writes a text, a line break in place of a space beyond the best width. */
+  /** Writes a string, folding it at spaces past `BEST_WIDTH`. */
   #folding(text: string, indent: number, breaks: boolean, write: (c: string) => string): void {
     const chars = Array.from(text);
     let spaces = false;
@@ -170,7 +170,7 @@ function keysOf(value: Dict): string[] {
     .sort(naturalOrder);
 }
 
-/** A key longer than that, or of several lines, needs `?`. */
+/** Long or multiline keys need the explicit `?` syntax. */
 function isSimpleKey(key: string): boolean {
   return countCodePoints(key) <= 128 && !key.includes("\n");
 }
@@ -188,7 +188,7 @@ function styleOf(text: string, simpleKey: boolean): Style {
   return may.single ? "single" : "double";
 }
 
-/** Which styles can carry a text at all (emitterc.go yaml_emitter_analyze_scalar), in block context. */
+/** Determines the allowed scalar styles in block context (emitterc.go yaml_emitter_analyze_scalar). */
 function analyze(text: string): { plain: boolean; single: boolean; block: boolean } {
   if (text === "") return { plain: true, single: true, block: false };
   const special = Array.from(text).some((c) => c !== "\n" && !isPrintable(c));
@@ -246,7 +246,7 @@ function escapeOf(c: string): string {
   return `\\U${code.toString(16).toUpperCase().padStart(8, "0")}`;
 }
 
-/** Go's `%g` with the shortest digits: an exponent below 1e-4 and from 1e21 on. */
+/** Formats like Go's shortest `%g`, with an exponent if the value is below 1e-4 or at least 1e21. */
 function yamlNumber(value: number): string {
   if (Number.isInteger(value) && Math.abs(value) < 1e21) return String(value);
   const [digits, exponent] = value.toExponential().split("e") as [string, string];

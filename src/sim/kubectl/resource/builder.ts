@@ -1,7 +1,4 @@
-/**
- * Finds what the arguments and flags of a command name: kinds with selectors, kinds with names, files (cli-runtime
- * `resource/builder.go`).
- */
+/** Resolves resource types, names, selectors and files to objects (cli-runtime `resource/builder.go`). */
 import type { Task } from "../../kernel/task";
 import type { Context } from "../context";
 import { aggregate, fail, Failure, statusFailure } from "../cli/failure";
@@ -11,42 +8,42 @@ import { fileInfos, type FileInfos, type FileOptions } from "./files";
 import { gvrText, pathOf, type AnyObject, type Info } from "./info";
 
 export interface Selection {
-  /** TYPE, TYPE NAME…, TYPE/NAME…, TYPE,TYPE. */
+  /** Resource arguments: `TYPE`, `TYPE NAME…`, `TYPE/NAME…` or `TYPE,TYPE`. */
   readonly args?: readonly string[] | undefined;
   readonly files?: FileOptions | undefined;
   readonly labelSelector?: string | undefined;
   readonly fieldSelector?: string | undefined;
-  /** `--all`. */
+  /** The value of `--all`. */
   readonly all?: boolean | undefined;
   readonly allNamespaces?: boolean | undefined;
   readonly namespace: string;
-  /** A bare TYPE stands for all of its objects. */
+  /** Whether a TYPE without a name selects all objects of that type. */
   readonly bareTypeIsAll?: boolean | undefined;
   readonly subresource?: string | undefined;
-  /** Objects a page; 0 for all at once. */
+  /** The page size, or 0 to disable pagination. */
   readonly chunk?: number | undefined;
   readonly singleType?: boolean | undefined;
-  /** Go on after a failure, and report all at the end. */
+  /** Continue after errors and report them at the end. */
   readonly continueOnError?: boolean | undefined;
-  /** Objects of files are read anew from the server. */
+  /** Fetch the latest server version of objects loaded from files. */
   readonly latest?: boolean | undefined;
-  /** False: names are enough, nothing is read. */
+  /** If false, named objects are not fetched. */
   readonly requireObject?: boolean | undefined;
-  /** False: a list stays a list. */
+  /** If false, lists are not expanded into their items. */
   readonly flatten?: boolean | undefined;
   readonly accept?: string | undefined;
-  /** Goes with every read. */
+  /** Query parameters added to every read request. */
   readonly query?: Query | undefined;
-  /** Failures that do not count. */
+  /** Selects errors to ignore. */
   readonly ignore?: ((failure: Failure) => boolean) | undefined;
 }
 
 /** The objects found, and how they were selected. */
 export interface Found {
   readonly infos: readonly Info[];
-  /** All failures as one. */
+  /** The aggregated errors. */
   readonly failure: Failure | undefined;
-  /** The user named exactly one object. */
+  /** Whether the arguments specify exactly one object. */
   readonly single: boolean;
 }
 
@@ -60,7 +57,7 @@ interface Plan {
   readonly single: boolean;
 }
 
-/** Collects all that a selection names. @throws Failure when the selection makes no sense */
+/** Collects the selected objects. @throws Failure if the selection is invalid */
 export function* findObjects(context: Context, selection: Selection): Task<Found> {
   const infos: Info[] = [];
   const { failure, single } = yield* visitObjects(context, selection, function* (info) {
@@ -69,7 +66,7 @@ export function* findObjects(context: Context, selection: Selection): Task<Found
   return { infos, failure, single };
 }
 
-/** As `findObjects`; any failure ends the command. */
+/** Like `findObjects`, but throws on any error. */
 export function* mustFindObjects(context: Context, selection: Selection): Task<Found> {
   const found = yield* findObjects(context, selection);
   if (found.failure !== undefined) throw found.failure;
@@ -77,10 +74,9 @@ export function* mustFindObjects(context: Context, selection: Selection): Task<F
 }
 
 /**
- * Visits all that a selection names, one by one, each read just before its visit.
- *
- * @returns failures as one: those that `visit` threw, then those of finding and reading
- * @throws Failure when the selection makes no sense
+ * Fetches and visits the selected objects one at a time.
+ * @returns the aggregated visitor errors, followed by lookup errors
+ * @throws Failure if the selection is invalid
  */
 export function* visitObjects(
   context: Context,
@@ -105,7 +101,7 @@ export function* visitObjects(
   return { failure: aggregate([...ofVisits, ...failures]), single: plan.single };
 }
 
-/** Runs a step; a failure is kept. @returns whether to go on */
+/** Runs a step and collects its error. @returns whether to continue */
 function* collecting(failures: Failure[], selection: Selection, step: () => Task<void>): Task<boolean> {
   try {
     yield* step();
@@ -196,7 +192,7 @@ function* listPage(
   }
 }
 
-/** Visits the items of a list one by one, anything else as it is. */
+/** Visits each item of a list, or the object itself if it is not a list. */
 function* visitFlat(
   context: Context,
   selection: Selection,
@@ -217,7 +213,7 @@ function* visitFlat(
   }
 }
 
-/** The items of a list object, each with kind and apiVersion; undefined when it is none. */
+/** Returns a list's items with kind and apiVersion set, or undefined if the object is not a list. */
 export function itemsOf(object: AnyObject | undefined): readonly AnyObject[] | undefined {
   if (object === undefined || !Array.isArray(object["items"]) || object.kind?.endsWith("List") !== true)
     return undefined;
@@ -272,7 +268,7 @@ function* planOf(context: Context, selection: Selection): Task<Plan> {
   throw fail(MISSING_RESOURCE);
 }
 
-/** Objects and failures in the order of the documents. */
+/** Interleaves objects and errors in document order. */
 function fileTargets({ infos, failures }: FileInfos): Target[] {
   const targets: Target[] = [];
   for (let i = 0; i <= infos.length; i++) {
@@ -296,7 +292,7 @@ interface Named {
   readonly tuples: readonly (readonly [type: string, name: string])[];
 }
 
-/** Takes the arguments apart; categories become the kinds that they stand for. */
+/** Parses resource arguments and expands categories. */
 function* readArguments(context: Context, selection: Selection): Task<Named> {
   const args = crossed(selection.args ?? []);
   const slashes = args.filter((a) => a.includes("/")).length;
@@ -315,7 +311,7 @@ function* readArguments(context: Context, selection: Selection): Task<Named> {
   return { types: [...new Set(types)], names, tuples: [] };
 }
 
-/** `a,b c d` means `a/c a/d b/c b/d`. */
+/** Expands `a,b c d` to `a/c a/d b/c b/d`. */
 function crossed(args: readonly string[]): readonly string[] {
   const types = [...new Set((args[0] ?? "").split(","))];
   if (args.length < 2 || types.length < 2) return args;

@@ -36,7 +36,7 @@ describe("documents", () => {
     ["a: @x\n", "found character that cannot start any token"],
     ['a: "b\n', "line 2: found unexpected end of stream"],
     ["a: *x\n", "unknown anchor 'x' referenced"],
-  ])("%j is no YAML, in go-yaml's words", (text, error) => {
+  ])("rejects %j with go-yaml's error", (text, error) => {
     expect(read(text)).toEqual([`error parsing f: error converting YAML to JSON: yaml: ${error}`]);
   });
 
@@ -57,7 +57,7 @@ describe("documents", () => {
       "json: offset 10: invalid character '/' looking for beginning",
     ],
     ['{"a": 1', "error parsing", "unexpected EOF"],
-  ])("%j is no object", (text, ...parts) => {
+  ])("rejects %j as an invalid object", (text, ...parts) => {
     for (const part of parts) expect(read(text)[0]).toContain(part);
   });
 
@@ -65,7 +65,7 @@ describe("documents", () => {
     ["hello", "invalid object to validate"],
     ["kind: 5\n", "[apiVersion not set, kind isn't string type]"],
     ["apiVersion: v1\nkind: List\nitems: [{kind: A}]\n", "apiVersion not set"],
-  ])("%j is not valid, and ends the file", (text, problem) => {
+  ])("stops reading the file when %j fails validation", (text, problem) => {
     const found = readObjects(`${text}\n---\nkind: A\n`, "f", true);
     expect(found).toHaveLength(1);
     expect((found[0] as Failure).message).toContain(
@@ -73,7 +73,7 @@ describe("documents", () => {
     );
   });
 
-  it("takes an empty name or namespace for none", () => {
+  it("treats an empty name or namespace as unset", () => {
     expect(read("kind: A\nmetadata: {name: a, namespace: }\n")).toEqual([
       { kind: "A", metadata: { name: "a" } },
     ]);

@@ -1,4 +1,4 @@
-/** Objects out of files and standard input, as kubectl takes them (cli-runtime `resource/visitor.go`). */
+/** Decodes objects from files and stdin (cli-runtime `resource/visitor.go`). */
 import { metadataProblem } from "../../api/schema/decode";
 import { itemsOf, valuesIn } from "../../api/text/manifest";
 import { fail, type Failure } from "../cli/failure";
@@ -8,13 +8,13 @@ import { objectProblem } from "./object-problem";
 
 export interface LoadedObject {
   readonly object: Record<string, unknown>;
-  /** File it comes from, as the user named it; `STDIN`. */
+  /** The file name as specified by the user, or `STDIN`. */
   readonly source: string;
 }
 
 /**
- * All objects of a text, and failures in the places of those that are none. What is no YAML or JSON at all ends the
- * text; so does what is no object if objects are validated.
+ * Returns an object or an error for each document. Stops at a syntax error, and also at an invalid object if
+ * `validated` is set.
  */
 export function readObjects(text: string, source: string, validated = false): (LoadedObject | Failure)[] {
   const found: (LoadedObject | Failure)[] = [];
@@ -55,7 +55,7 @@ function checked(document: unknown, source: string): LoadedObject | Failure {
   }
   const problem = metadataProblem(object);
   if (problem !== undefined) return fail(`unable to decode ${named}: ${problem}`);
-  // Go's maps have no order of their own: what is sent is sorted.
+  // Sort the keys, as Go does when it serializes a map.
   return { object: withHead(JSON.parse(compactJson(object)) as Record<string, unknown>), source };
 }
 

@@ -1,4 +1,4 @@
-/** `-f`, `-R` and `-k`: which files, and the objects in them. */
+/** Loads objects from the files selected by `-f`, `-R` and `-k`. */
 import { matchesWildcards, parseWildcards } from "../../../shared/text/wildcards";
 import { trimEnd } from "../../../shared/text/trim";
 import type { Task } from "../../kernel/task";
@@ -22,7 +22,7 @@ export interface FileOptions {
   readonly kustomize: string;
   /** The namespace was set explicitly, so objects in another are rejected. */
   readonly requireNamespace: boolean;
-  /** What is no object ends the command, before anybody looks for its kind. */
+  /** Reject invalid objects before resolving their kinds. */
   readonly validated?: boolean;
   /** Do not contact the server; take kinds from the files. */
   readonly local?: boolean;
@@ -30,7 +30,7 @@ export interface FileOptions {
 
 const EXTENSIONS = [".json", ".yaml", ".yml"];
 
-/** The flags by which commands take files. `what`: what the files are for. */
+/** Returns the file input flags. `what` describes the purpose of the files in the help text. */
 export function fileFlags(what: string): readonly Flag[] {
   return [
     { name: "filename", short: "f", type: "strings", help: `File, folder or \`-\` that says ${what}.` },
@@ -53,14 +53,14 @@ export function hasFiles(options: FileOptions): boolean {
   return options.filenames.length > 0 || options.kustomize !== "";
 }
 
-/** What files hold. `at`: before which of the infos a document stood that is none. */
+/** The objects and errors from a set of files. `at` is the index in `infos` at which an error occurred. */
 export interface FileInfos {
   readonly infos: readonly Info[];
   readonly failures: readonly { readonly at: number; readonly failure: Failure }[];
   readonly single: boolean;
 }
 
-/** Runs a step whose failure is a value. */
+/** Runs a step and returns any Failure instead of throwing it. */
 function* attempted<T>(step: Task<T>): Task<T | Failure> {
   try {
     return yield* step;
@@ -70,7 +70,7 @@ function* attempted<T>(step: Task<T>): Task<T | Failure> {
   }
 }
 
-/** @throws Failure when a file is missing, unreadable, or its objects are of kinds that are not served */
+/** @throws Failure if a file is missing or unreadable, or contains an unknown kind */
 export function* fileInfos(
   context: Context,
   options: FileOptions,
@@ -200,7 +200,7 @@ interface FileText {
 
 type Place = Pick<Context, "io">;
 
-/** @throws Failure when one is missing or unreadable */
+/** @throws Failure if a file is missing or unreadable */
 export function* readFiles(
   context: Place,
   options: Pick<FileOptions, "filenames" | "recursive" | "kustomize">,
@@ -250,7 +250,7 @@ function readFolder(context: Place, name: string, recursive: boolean): FileText[
   });
 }
 
-/** Files whose last part matches `*` and `?`. */
+/** Expands `*` and `?` in the last path segment. */
 function glob(context: Place, pattern: string): string[] {
   const at = pattern.lastIndexOf("/");
   const folder = pattern.slice(0, at + 1);

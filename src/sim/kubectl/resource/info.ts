@@ -1,11 +1,11 @@
-/** Objects that a command works on, with the kind as the server serves it (cli-runtime `resource.Info`). */
+/** Pairs an object with its REST mapping (cli-runtime `resource.Info`). */
 import type { ObjectRef } from "../../userland/io";
 import { fail } from "../cli/failure";
 import type { Query, Rest } from "../rest/client";
 import { groupVersion, type ResourceInfo } from "../rest/discovery";
 import type { Task } from "../../kernel/task";
 
-/** An object of unknown kind, as it came from the server or a file. Never changed in place. */
+/** An immutable, unstructured object from the server or a file. */
 export interface AnyObject {
   readonly apiVersion?: string;
   readonly kind?: string;
@@ -39,9 +39,9 @@ export interface Info {
   /** `""` for cluster-scoped kinds, and for lists of all namespaces. */
   readonly namespace: string;
   readonly name: string;
-  /** What the server or the file has: an object, a Table; undefined while nobody has looked. */
+  /** The object or Table, or undefined if it has not been fetched. */
   readonly object: AnyObject | undefined;
-  /** The file it comes from, `STDIN`, or `""`. */
+  /** The source file name, `STDIN`, or `""`. */
   readonly source: string;
 }
 
@@ -63,14 +63,14 @@ export function pathOf(
   return subresource === undefined || subresource === "" ? path : `${path}/${subresource}`;
 }
 
-/** Reads the object that an info stands for. */
+/** Fetches the object identified by `info`. */
 export function* getObject(rest: Rest, info: Info, subresource = "", query: Query = {}): Task<AnyObject> {
   return yield* rest.get<AnyObject>(pathOf(info.mapping, info.namespace, info.name, subresource), query);
 }
 
 /**
- * Makes an object. It may have been read from a cluster before, so it goes without the version that it had there
- * (cli-runtime `pkg/resource/helper.go`).
+ * Creates an object, clearing its resourceVersion in case it was exported from a cluster (cli-runtime
+ * `pkg/resource/helper.go`).
  */
 export function* createObject(
   rest: Rest,
@@ -83,13 +83,13 @@ export function* createObject(
   return yield* rest.call<AnyObject>("POST", pathOf(mapping, namespace), { query, body });
 }
 
-/** What a line about an object refers to. */
+/** Builds the object reference attached to an output line. */
 export function refOf(info: Pick<Info, "mapping" | "namespace" | "name">): ObjectRef {
   const { group, resource, namespaced } = info.mapping;
   return { group, resource, namespace: namespaced ? info.namespace : "", name: info.name };
 }
 
-/** `pod`, `deployment.apps`: how a kind is named in output. */
+/** Formats a kind for output, such as `pod` or `deployment.apps`. */
 export function kindName(mapping: Pick<ResourceInfo, "group" | "kind">): string {
   const kind = mapping.kind.toLowerCase();
   return mapping.group === "" ? kind : `${kind}.${mapping.group}`;

@@ -1,4 +1,4 @@
-/** The annotation in which `kubectl apply` remembers what it applied (kubectl `pkg/util/apply.go`). */
+/** Helpers for the last-applied-configuration annotation (kubectl `pkg/util/apply.go`). */
 import { readJson } from "../../../shared/data/read-json";
 import { fail } from "../cli/failure";
 import { compareText } from "../../../shared/text/compare";
@@ -7,14 +7,14 @@ import type { AnyObject } from "./info";
 
 export const LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
 
-/** What the annotation holds; anybody may have written it. @throws Failure */
+/** Parses the annotation, which is untrusted input. @throws Failure */
 export function parseLastApplied(text: string): unknown {
   const value = text === "" ? {} : readJson(text);
   if (!isRecord(value)) throw fail(`${LAST_APPLIED}: invalid JSON document`);
   return value;
 }
 
-/** An object without the annotation. */
+/** Returns the object without the last-applied annotation. */
 export function withoutLastApplied(object: AnyObject): AnyObject {
   const { annotations } = object.metadata ?? {};
   if (annotations?.[LAST_APPLIED] === undefined) return object;
@@ -24,14 +24,14 @@ export function withoutLastApplied(object: AnyObject): AnyObject {
   return { ...object, metadata: { ...metadata, annotations: rest } };
 }
 
-/** What is remembered of an object: itself in one line of JSON, keys sorted, without the memory. */
+/** Serializes an object as compact JSON with sorted keys, excluding the annotation itself. */
 export function appliedText(object: AnyObject): string {
   const bare = withoutLastApplied(object);
   const annotations = bare.metadata?.annotations ?? {};
   return `${sortedJson({ ...bare, metadata: { ...bare.metadata, annotations } })}\n`;
 }
 
-/** The object with what is to be remembered of it. */
+/** Returns the object with the last-applied annotation set. */
 export function withLastApplied(object: AnyObject): AnyObject {
   const annotations = { ...object.metadata?.annotations, [LAST_APPLIED]: appliedText(object) };
   return { ...object, metadata: { ...object.metadata, annotations } };
@@ -43,6 +43,6 @@ function sortedJson(value: unknown): string {
     const entries = Object.entries(item).filter(([, member]) => member !== undefined);
     return Object.fromEntries(entries.sort(([a], [b]) => compareText(a, b)));
   });
-  // As Go's encoder escapes them.
+  // Match the escaping of Go's JSON encoder.
   return text.replace(/[<>&\u2028\u2029]/g, (c) => `\\u${c.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }

@@ -1,7 +1,7 @@
 /** Client-side validation before any request (kubectl `pkg/validation/schema.go`). */
 import { isRecord } from "../../../shared/data/record";
 
-/** Why a value is no object, or no list of objects; undefined if it is. */
+/** Returns a validation error, or undefined if the value is a valid object or list. */
 export function objectProblem(value: unknown): string | undefined {
   const problems = headProblems(value);
   if (problems.length === 0 && isRecord(value)) {

@@ -1,10 +1,10 @@
-/** Pod specifications in objects (kubectl `pkg/polymorphichelpers/updatepodspec.go`). */
+/** Reads and updates the pod spec of a workload (kubectl `pkg/polymorphichelpers/updatepodspec.go`). */
 import { matchesWildcards, parseWildcards } from "../../../shared/text/wildcards";
 import type { Container, PodSpec } from "../../api/types";
 import { fail } from "../cli/failure";
 import type { AnyObject, Info } from "./info";
 
-/** Where kinds have their pod specification. */
+/** The path to the pod spec for each kind. */
 const PATHS: Readonly<Record<string, readonly string[]>> = {
   Pod: ["spec"],
   ReplicationController: ["spec", "template", "spec"],
@@ -18,13 +18,13 @@ const PATHS: Readonly<Record<string, readonly string[]>> = {
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** @throws Failure for a kind that has none */
+/** @throws Failure if the kind has no pod spec */
 export function podSpecOf(object: AnyObject, { mapping }: Pick<Info, "mapping">): PodSpec {
   const path = pathFor(mapping);
   return path.reduce<unknown>((at, key) => (at as Fields | undefined)?.[key] ?? {}, object) as PodSpec;
 }
 
-/** An object with another pod specification. @throws Failure for a kind that has none */
+/** Returns the object with its pod spec replaced. @throws Failure if the kind has no pod spec */
 export function withPodSpec(object: AnyObject, { mapping }: Pick<Info, "mapping">, spec: PodSpec): AnyObject {
   return replaced(object, pathFor(mapping), spec) as AnyObject;
 }
@@ -42,7 +42,7 @@ function replaced(at: unknown, [key, ...rest]: readonly string[], value: unknown
   return { ...fields, [key]: replaced(fields[key], rest, value) };
 }
 
-/** A pod specification with its containers changed, those that start first too. */
+/** Applies `change` to all containers, including init containers. */
 export function mapContainers(spec: PodSpec, change: (container: Container) => Container): PodSpec {
   const { initContainers } = spec;
   return {
@@ -52,7 +52,7 @@ export function mapContainers(spec: PodSpec, change: (container: Container) => C
   };
 }
 
-/** Does a name match a pattern with `*`? */
+/** Whether a name matches a pattern with `*` wildcards. */
 export function matchesName(name: string, pattern: string): boolean {
   return matchesWildcards(name, parseWildcards(pattern, "*"));
 }

@@ -33,7 +33,7 @@ export interface PodObject extends AnyObject {
   };
 }
 
-/** Labels that choose the pods of an object; undefined: it chooses none. */
+/** Returns the object's pod selector, if any. */
 export function podSelectorOf({ mapping, object }: Info): string | undefined {
   const selector = ((object?.["spec"] ?? {}) as { selector?: unknown }).selector;
   if (typeof selector !== "object" || selector === null) return undefined;
@@ -73,12 +73,12 @@ function labelSelectorText({ matchLabels = {}, matchExpressions = [] }: LabelSel
   return [pairs(matchLabels), ...expressions].filter((part) => part !== "").join(",");
 }
 
-/** `*v1.ConfigMap`: the Go type of a kind in messages. */
+/** Returns the Go type name used in messages, such as `*v1.ConfigMap`. */
 export function goTypeOf({ mapping }: Info): string {
   return `*${mapping.version}.${mapping.kind}`;
 }
 
-/** Pods with these labels, the one whose log is looked at first coming first. */
+/** Lists the matching pods, with the best candidate for logs first. */
 export function* podsBySelector(
   context: Context,
   namespace: string,
@@ -91,7 +91,7 @@ export function* podsBySelector(
 
 const PHASES: readonly string[] = ["Running", "Unknown", "Pending"];
 
-/** Which pod's log is of more interest: assigned, running, ready, for long, restarted often, old. */
+/** Ranks pods for `logs`, preferring scheduled, running, ready, longer-ready, more-restarted and older pods. */
 export function byLogging(a: PodObject, b: PodObject): number {
   const assigned = Number((b.spec?.nodeName ?? "") !== "") - Number((a.spec?.nodeName ?? "") !== "");
   const phase = phaseOf(a) - phaseOf(b);
@@ -102,7 +102,7 @@ export function byLogging(a: PodObject, b: PodObject): number {
   return assigned || phase || ready || since || restarts || age;
 }
 
-/** Which pod is of more interest to attach to: kubectl's order of pods that are worth keeping, the other way round. */
+/** Ranks pods for `attach`, in the reverse of kubectl's ActivePods order. */
 export function byActivity(a: PodObject, b: PodObject): number {
   const assigned = Number((b.spec?.nodeName ?? "") !== "") - Number((a.spec?.nodeName ?? "") !== "");
   const phase = phaseOf(a) - phaseOf(b);
@@ -115,7 +115,7 @@ export function byActivity(a: PodObject, b: PodObject): number {
   return assigned || phase || ready || stays || since || restarts || age;
 }
 
-/** 0: nobody has deleted it. */
+/** Returns the deletion time, or 0 if the pod is not terminating. */
 const deletedAt = ({ metadata }: PodObject): number => timeOf(metadata?.deletionTimestamp);
 
 function phaseOf(pod: PodObject): number {
@@ -139,7 +139,7 @@ function restartsOf(pod: PodObject): number {
   return Math.max(0, ...(pod.status?.containerStatuses ?? []).map((s) => s.restartCount ?? 0));
 }
 
-/** The first pod of an object that selects pods, and how many there are; waits until there is one. */
+/** Waits until the object selects a pod, then returns the first pod and the pod count. */
 export function* firstPodOf(
   context: Context,
   info: Info,
@@ -162,7 +162,7 @@ export function* firstPodOf(
 
 const POLL = 500_000;
 
-/** All containers, as messages list them. */
+/** Formats the pod's container names for messages. */
 function containerNames(pod: PodObject): string {
   const { containers = [], ephemeralContainers = [], initContainers = [] } = pod.spec ?? {};
   return [
@@ -172,7 +172,7 @@ function containerNames(pod: PodObject): string {
   ].join(", ");
 }
 
-/** All containers of a pod, in the order in which they begin. */
+/** Returns the pod's init, regular and ephemeral containers, in that order. */
 export function containersOf(pod: PodObject): readonly Container[] {
   const { containers = [], ephemeralContainers = [], initContainers = [] } = pod.spec ?? {};
   return [...initContainers, ...containers, ...ephemeralContainers];

@@ -5,11 +5,11 @@ import { goQuote } from "../cli/quote";
 
 export interface SelectorParts {
   readonly labels: Readonly<Record<string, string>>;
-  /** Go's `%v` of the expressions; `""` for none. */
+  /** The expressions in Go's `%v` format, or `""` if there are none. */
   readonly expressions: string;
 }
 
-/** @throws Failure for what is no selector, or one of operators that objects do not have */
+/** @throws Failure if the selector is invalid or uses an operator that LabelSelector does not support */
 export function parseSelectorParts(text: string): SelectorParts {
   const labels: Record<string, string> = {};
   const expressions: string[] = [];
@@ -32,7 +32,7 @@ export function parseSelectorParts(text: string): SelectorParts {
   return { labels, expressions: expressions.length === 0 ? "" : `[${expressions.join(" ")}]` };
 }
 
-/** The requirements in one notation each, in the order of their keys. */
+/** Returns the requirements in canonical form, sorted by key. */
 function requirementsOf(text: string): readonly string[] {
   try {
     return (

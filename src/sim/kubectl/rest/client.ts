@@ -35,15 +35,15 @@ export interface CallExtras {
   readonly contentType?: string;
 }
 
-/** Where a server is, taken from its address. */
+/** A parsed server URL. */
 interface Endpoint {
   /** `host:port` as configured. */
   readonly host: string;
   readonly ip: string | undefined;
   readonly port: number;
-  /** Path that comes before every request's, without a slash at the end. */
+  /** The path prefix for all requests, without a trailing slash. */
   readonly base: string;
-  /** `https://host:port` and base. */
+  /** `https://host:port` followed by the path prefix. */
   readonly url: string;
 }
 
@@ -57,7 +57,7 @@ const VERBS: Readonly<Record<HttpMethod, string>> = {
 };
 /** client-go's default. */
 const DIAL_TIMEOUT = 30 * SECOND;
-/** Go's clients follow so many. */
+/** The redirect limit of Go's HTTP client. */
 const REDIRECTS = 10;
 const LIMIT = "Client.Timeout exceeded while awaiting headers";
 
@@ -80,7 +80,7 @@ export class Stream {
     return (yield* this.next()) as WatchEvent | undefined;
   }
 
-  /** As `event`, for at most `limit` microseconds. */
+  /** Like `event`, with a timeout of `limit` microseconds. */
   *eventWithin(limit: number): Task<WatchEvent | typeof TIMED_OUT | undefined> {
     if (this.#exchange.inbox.size === 0) {
       if (limit <= 0) return TIMED_OUT;
@@ -89,7 +89,7 @@ export class Stream {
     return yield* this.event();
   }
 
-  /** Why it broke; undefined when it ended properly. */
+  /** The transport error, or undefined if the stream closed cleanly. */
   get error(): TransportError | undefined {
     return this.#exchange.endError;
   }
@@ -111,7 +111,7 @@ export class Rest {
   readonly #warned = new Set<string>();
   #connection: Connection | undefined;
 
-  /** @param cause is noted on all that is written */
+  /** @param cause the change cause to record on every write */
   constructor(io: ProgramIo, config: ClientConfig, cause?: string) {
     this.#io = io;
     this.#cause = cause;
@@ -119,7 +119,7 @@ export class Rest {
     this.#endpoint = endpointOf(config.server);
   }
 
-  /** `host:port`, by which caches are kept. */
+  /** The server's `host:port`, used as the cache key. */
   get host(): string {
     return this.#endpoint.host;
   }
@@ -136,15 +136,15 @@ export class Rest {
       const response = yield* this.send(method, place, extras);
       if (response.status >= 400) throw refusal(response);
       const { location } = response.headers as Record<string, string | undefined>;
-      // A Service's or a pod's own pages may lie elsewhere.
-      const isElsewhere = response.status >= 300 && method === "GET" && location?.startsWith("/") === true;
-      if (!isElsewhere) return response.body as T;
+      // Proxied Services and pods may respond with redirects.
+      const isRedirect = response.status >= 300 && method === "GET" && location?.startsWith("/") === true;
+      if (!isRedirect) return response.body as T;
       place = location;
     }
     throw fail(`Get "${place}": stopped after ${REDIRECTS} redirects`);
   }
 
-  /** As `call`, with failures as values. */
+  /** Like `call`, but returns failures instead of throwing them. */
   *attempt<T = unknown>(method: HttpMethod, path: string, extras: CallExtras = {}): Task<T | Failure> {
     try {
       return yield* this.call<T>(method, path, extras);
@@ -165,7 +165,7 @@ export class Rest {
     return response;
   }
 
-  /** Opens a stream. @throws Failure when it is refused */
+  /** Opens a stream. @throws Failure if the request is rejected */
   *stream(
     path: string,
     query: Query,
@@ -176,20 +176,20 @@ export class Rest {
     return { body: response.body, stream: exchange.streaming ? new Stream(exchange) : undefined };
   }
 
-  /** Begins a conversation (`exec`, `attach`). @throws Failure when it is refused */
+  /** Opens a bidirectional stream for `exec` or `attach`. @throws Failure if the upgrade is rejected */
   *converse(path: string, extras: CallExtras): Task<Stream> {
     const headers = { upgrade: "websocket", ...extras.headers };
     const { response, exchange } = yield* this.#start("GET", path, { ...extras, headers });
     if (response.status < 400) return new Stream(exchange);
-    // Words of the API server, or the kubelet's own, which it passes on.
+    // The body is either a Status from the API server or plain text relayed from the kubelet.
     const { body } = response;
     const words = typeof body === "string" ? body.trim() : ((body as Status).message ?? "");
     throw new Failure({ type: "text", message: `unable to upgrade connection: ${words}` });
   }
 
   /**
-   * Forwards another client's request. Returns the response and its exchange, which may go on streaming. @throws
-   * Failure if there is no response
+   * Forwards another client's request. Returns the response and its exchange, which may still be streaming.
+   * @throws Failure if there is no response
    */
   *pass({
     method,
@@ -200,8 +200,8 @@ export class Rest {
     body,
   }: ApiRequest): Task<{ response: ApiResponse; exchange: Exchange }> {
     const { "content-type": contentType } = headers;
-    const given = { ...(repeated && { repeated }), ...(contentType && { contentType }) };
-    return yield* this.#start(method, path, { query, headers, body, ...given });
+    const optional = { ...(repeated && { repeated }), ...(contentType && { contentType }) };
+    return yield* this.#start(method, path, { query, headers, body, ...optional });
   }
 
   *#start(
@@ -229,11 +229,11 @@ export class Rest {
         ? undefined
         : logRequest(this.#io, verbosity, request, this.#urlOf(request));
     const exchange = connection.start(request, { timeout: this.#config.timeout, quiet: false });
-    const answer = yield* exchange.response;
+    const result = yield* exchange.response;
     if (connection.tlsError !== undefined) throw this.#lost(request, connection.tlsError);
-    if (!answer.ok) throw this.#lost(request, this.#explain(answer.error, connection.server !== undefined));
-    if (!isHttp(answer.value)) throw this.#lost(request, "malformed HTTP response");
-    const response = answer.value as ApiResponse;
+    if (!result.ok) throw this.#lost(request, this.#explain(result.error, connection.server !== undefined));
+    if (!isHttp(result.value)) throw this.#lost(request, "malformed HTTP response");
+    const response = result.value as ApiResponse;
     ended?.(response);
     this.#warn(response.headers["warning"]);
     return { response, exchange };
@@ -253,19 +253,19 @@ export class Rest {
     return this.#io.process.connect(ip, port, { identity, verify, dialTimeout: DIAL_TIMEOUT });
   }
 
-  /** A connection to a SOCKS proxy, which leads on to the server. */
+  /** Connects to the server through a SOCKS proxy. */
   *#through({ host, port }: Destination, request: ApiRequest): Task<Connection> {
     const ip = addressIn(host) ?? (yield* this.#io.resolve?.(host) ?? []);
     if (ip === undefined)
       throw this.#lost(request, `proxyconnect tcp: dial tcp: lookup ${host}: no such host`);
     const connection = this.#connectTo(ip, port);
     const socks = { host: hostName(this.host), port: this.#endpoint.port };
-    const answer = yield* connection.call({ socks } satisfies SocksRequest, { timeout: 0, quiet: false });
-    if (answer.ok && isOpened(answer.value)) return connection;
+    const result = yield* connection.call({ socks } satisfies SocksRequest, { timeout: 0, quiet: false });
+    if (result.ok && isOpened(result.value)) return connection;
     connection.close();
-    if (answer.ok || connection.server !== undefined)
+    if (result.ok || connection.server !== undefined)
       throw this.#lost(request, `socks connect tcp ${host}:${port}->${this.host}: EOF`);
-    const why = answer.error === "refused" ? "connect: connection refused" : "i/o timeout";
+    const why = result.error === "refused" ? "connect: connection refused" : "i/o timeout";
     throw this.#lost(request, `proxyconnect tcp: dial tcp ${ip}:${port}: ${why}`);
   }
 
@@ -317,7 +317,7 @@ export class Rest {
     }
   }
 
-  /** Each warning once, as client-go's warning writer does. */
+  /** Prints deduplicated warnings, like client-go's warning writer. */
   #warn(header: string | undefined): void {
     if (header === undefined) return;
     for (const [, text] of header.matchAll(/299 \S+ "((?:[^"\\]|\\.)*)"/g)) {
@@ -390,9 +390,9 @@ function endpointOf(server: string): Endpoint {
 /** The annotation that records the cause of an object's last change. */
 export const CHANGE_CAUSE = "kubernetes.io/change-cause";
 
-/** An object, or a patch of one that looks like it, with the command that makes it so. */
+/** Adds the change-cause annotation to an object or merge patch. */
 function withCause(body: unknown, cause: string): unknown {
-  // Of options, and of a list of single changes, nobody keeps any.
+  // DeleteOptions and JSON patches cannot carry annotations.
   if (!isRecord(body) || body["kind"] === "DeleteOptions") return body;
   const metadata = isRecord(body["metadata"]) ? body["metadata"] : {};
   const annotations = isRecord(metadata["annotations"]) ? metadata["annotations"] : {};

@@ -17,11 +17,11 @@ export interface SubresourceInfo {
   readonly verbs: readonly string[];
 }
 
-/** One kind as it is served. */
+/** An API resource reported by discovery. */
 export interface ResourceInfo {
   readonly group: string;
   readonly version: string;
-  /** Plural. */
+  /** The plural resource name. */
   readonly resource: string;
   readonly singular: string;
   readonly kind: string;
@@ -34,12 +34,12 @@ export interface ResourceInfo {
 
 export interface GroupInfo {
   readonly name: string;
-  /** The preferred one first. */
+  /** The served versions, with the preferred version first. */
   readonly versions: readonly string[];
 }
 
 export interface Discovered {
-  /** In the server's order: core first. */
+  /** API groups in server order, starting with the core group. */
   readonly groups: readonly GroupInfo[];
   readonly resources: readonly ResourceInfo[];
 }
@@ -48,10 +48,10 @@ const TTL = 6 * 3600 * SECOND;
 const ACCEPT =
   "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList," +
   "application/json;g=apidiscovery.k8s.io;v=v2beta1;as=APIGroupDiscoveryList,application/json";
-/** Discovery has a limit of its own. */
+/** Discovery requests use a separate timeout. */
 const QUERY = { timeout: "32s" };
 
-/** `group/version`; `v1` for core. */
+/** Formats `group/version`, or just the version for the core group. */
 export function groupVersion(at: { readonly group: string; readonly version: string }): string {
   return at.group === "" ? at.version : `${at.group}/${at.version}`;
 }
@@ -75,12 +75,12 @@ export class Discovery {
     this.#file = `${cacheFolder}/discovery/${rest.host.replace(/[^(\w/.)]/g, "_")}/servergroups.json`;
   }
 
-  /** Was it read from the server by this command? */
+  /** Whether this command fetched the data from the server instead of the disk cache. */
   get fresh(): boolean {
     return this.#fresh;
   }
 
-  /** Forgets what is cached, so that the next question goes to the server. */
+  /** Clears the cache, so that the next lookup queries the server. */
   invalidate(): void {
     this.#known = undefined;
     this.#io.files.remove(this.#file);
@@ -130,8 +130,10 @@ export function* withDiscoveryRetries<T>(io: ProgramIo, request: () => Task<T>):
       return yield* request();
     } catch (e) {
       if (!(e instanceof Failure)) throw e;
-      const said = e.reason.type === "transport" ? `${e.reason.url}: ${e.reason.message}` : e.message;
-      io.err(klogError(io.process, "memcache.go:265", `couldn't get current server API group list: ${said}`));
+      const detail = e.reason.type === "transport" ? `${e.reason.url}: ${e.reason.message}` : e.message;
+      io.err(
+        klogError(io.process, "memcache.go:265", `couldn't get current server API group list: ${detail}`),
+      );
       if (attempt >= ATTEMPTS) throw e;
     }
   }

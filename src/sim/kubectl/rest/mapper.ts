@@ -28,7 +28,7 @@ export class Mapper {
     return yield* withDiscoveryRetries(this.#io, () => this.#discovery.discovered());
   }
 
-  /** The kind that an argument names. @throws Failure when the server has none such */
+  /** Resolves a resource type argument. @throws Failure if the type is unknown */
   *resource(arg: string): Task<ResourceInfo> {
     yield* this.#warnOfAmbiguity(arg);
     const found = yield* this.#findAgain((all) => findByArgument(all, arg));
@@ -36,7 +36,7 @@ export class Mapper {
     throw fail(`the server doesn't have a resource type ${goQuote(parseGroupResource(arg).resource)}`);
   }
 
-  /** The kind that an argument names; undefined when the server has none such. */
+  /** Like `resource`, but returns undefined if the type is unknown. */
   *lookUp(arg: string): Task<ResourceInfo | undefined> {
     return yield* this.#findAgain((all) => findByArgument(all, arg));
   }
@@ -56,7 +56,7 @@ export class Mapper {
     }
   }
 
-  /** The resource of a kind as objects name it. @throws Failure when the server has none such */
+  /** Maps an apiVersion and kind to a resource. @throws Failure if the kind is unknown */
   *forKind(apiVersion: string, kind: string): Task<ResourceInfo> {
     const found = yield* this.#findAgain((all) =>
       all.resources.find(
@@ -68,7 +68,7 @@ export class Mapper {
     throw fail(`no matches for kind ${goQuote(kind)} in version ${goQuote(apiVersion)}`);
   }
 
-  /** What a category such as `all` stands for, as `resource.group`; undefined when it is none. */
+  /** Expands a category such as `all` to `resource.group` names. Returns undefined if it is not a category. */
   *category(name: string): Task<readonly string[] | undefined> {
     const all = yield* this.discovered();
     const members = preferredResources(all).filter((r) => r.categories.includes(name));
@@ -76,7 +76,7 @@ export class Mapper {
     return members.map((r) => (r.group === "" ? r.resource : `${r.resource}.${r.group}`));
   }
 
-  /** What is not found in an old cache may be new: looks once more at the server. */
+  /** On a miss, refreshes a possibly stale discovery cache and retries once. */
   *#findAgain(find: (all: Discovered) => ResourceInfo | undefined): Task<ResourceInfo | undefined> {
     const found = find(yield* this.discovered());
     if (found !== undefined || this.#discovery.fresh) return found;
@@ -85,7 +85,7 @@ export class Mapper {
   }
 }
 
-/** Every kind once, in its group's preferred version that has it. */
+/** Returns each resource in its most preferred version. */
 export function preferredResources(all: Discovered): readonly ResourceInfo[] {
   return all.groups.flatMap(({ name, versions }) => {
     const seen = new Set<string>();
@@ -104,7 +104,7 @@ function parseGroupResource(arg: string): { resource: string; group: string } {
   return at < 0 ? { resource: arg, group: "" } : { resource: arg.slice(0, at), group: arg.slice(at + 1) };
 }
 
-/** `resource.version.group`; undefined with less than two dots. */
+/** Parses `resource.version.group`. Returns undefined if there are fewer than two dots. */
 function parseFull(arg: string): { resource: string; version: string; group: string } | undefined {
   const [resource, version, ...group] = arg.split(".");
   if (group.length === 0) return undefined;
@@ -129,7 +129,7 @@ function inVersion(all: Discovered, of: ResourceInfo | undefined, version: strin
   );
 }
 
-/** By plural, singular or short name; the group may be shortened to how it begins, and absent stands for any. */
+/** Finds a resource by plural, singular or short name. `group` may be a prefix, or empty to match any group. */
 function findByName(all: Discovered, typed: string, group: string): ResourceInfo | undefined {
   const name = typed.toLowerCase();
   const list = preferredResources(all);

@@ -8,7 +8,7 @@ import type { ProgramIo } from "../../userland/io";
 export const REQUEST_LOG_LEVEL = 6;
 const HEADERS = 7;
 const BODIES = 8;
-/** From here on bodies are whole, and requests are lines for curl. */
+/** At this level and above, bodies are not truncated and requests are logged as curl commands. */
 const WHOLE = 9;
 const BODY_MAX = 1024;
 const named = (name: string): string => name.replaceAll(/(?:^|-)[a-z]/g, (letter) => letter.toUpperCase());
@@ -53,13 +53,14 @@ export function logRequest(
   const began = io.process.now;
   const log = (where: string, text: string): void =>
     io.err(`${klogLine(io.process.wallTime, "I", where, text)}\n`);
-  const asked = ` verb=${JSON.stringify(request.method)} url=${JSON.stringify(url)}`;
+  const requestFields = ` verb=${JSON.stringify(request.method)} url=${JSON.stringify(url)}`;
   if (level >= BODIES) log("helper.go:113", `"Request Body" body=${bodyText(request.body, level)}`);
   if (level >= WHOLE) log("round_trippers.go:527", `"Request" curlCommand=<\n\t${asCurl(request, url)}\n >`);
-  else if (level >= HEADERS) log("round_trippers.go:527", `"Request"${asked}${listed(request.headers)}`);
+  else if (level >= HEADERS)
+    log("round_trippers.go:527", `"Request"${requestFields}${listed(request.headers)}`);
   return ({ status, headers, body }) => {
     const parts = [
-      level >= HEADERS && level < WHOLE ? "" : asked,
+      level >= HEADERS && level < WHOLE ? "" : requestFields,
       ` status=${JSON.stringify(statusLine(status))}`,
       level >= BODIES ? listed(headers) : "",
       ` milliseconds=${Math.round((io.process.now - began) / 1000)}`,

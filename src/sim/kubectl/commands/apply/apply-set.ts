@@ -1,4 +1,4 @@
-/** `kubectl apply --prune --applyset`: a parent remembers which kinds were applied, and a label which objects. */
+/** `kubectl apply --prune --applyset`: the parent object records the applied kinds, and a label marks the members. */
 import { compareText } from "../../../../shared/text/compare";
 import { sha256 } from "../../../../shared/encoding/digests";
 import { encodeBytes, utf8 } from "../../../api/notation/base64";
@@ -17,11 +17,11 @@ const NAMESPACES = `${PREFIX}additional-namespaces`;
 
 export interface ApplySet {
   readonly id: string;
-  /** As it was before; without an object when there was none. */
+  /** The parent before this apply. `object` is undefined if it did not exist. */
   readonly parent: Omit<Info, "object"> & { readonly object: AnyObject | undefined };
 }
 
-/** The set that the flags name. @throws Failure when they do not go with one */
+/** Loads the ApplySet named by `--applyset`. @throws Failure if the flags are incompatible with it */
 export function* applySetOf(context: Context): Task<ApplySet | undefined> {
   const { flags, namespace, io } = context;
   const [name = "", type = "secrets"] = flags.string("applyset").split("/").toReversed();
@@ -53,7 +53,7 @@ export function asMember({ id }: ApplySet, info: Info): Info {
   return { ...info, object: { ...info.object, metadata: { ...metadata, labels } } };
 }
 
-/** Kinds and further namespaces that members are of; `withOld`: also those that the parent knew. */
+/** Returns the members' kinds and additional namespaces. `withOld` includes those already recorded on the parent. */
 function reachOf(
   { parent }: ApplySet,
   infos: readonly Info[],
@@ -70,7 +70,9 @@ function reachOf(
   });
 }
 
-/** Before anything is applied with what it knew, too: a run that breaks off leaves nothing that is forgotten. */
+/**
+ * Updates the parent. The update before the apply keeps the old entries, so that an interrupted run orphans no objects.
+ */
 export function* writeParent(
   context: Context,
   options: ApplyOptions,
@@ -94,7 +96,7 @@ export function* writeParent(
   });
 }
 
-/** Deletes the members that are in no file. */
+/** Deletes members that are no longer in the manifests. */
 export function* pruneSet(
   context: Context,
   options: ApplyOptions,

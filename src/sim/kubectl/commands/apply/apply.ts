@@ -177,7 +177,7 @@ function* applyAll(
   return 0;
 }
 
-/** What became of an object. */
+/** The result of applying one object. */
 interface Applied {
   readonly object: AnyObject;
   readonly done: string;
@@ -205,7 +205,7 @@ function* applyOne(context: Context, options: ApplyOptions, info: Info): Task<Ap
   return { object, done: patch === "{}" ? "unchanged" : "configured" };
 }
 
-/** Undefined when there is no such object. */
+/** Converts a NotFound error to undefined. */
 function* unlessMissing<T>(request: Task<T>): Task<T | undefined> {
   try {
     return yield* request;
@@ -227,7 +227,7 @@ function print(context: Context, options: ApplyOptions, info: Info, object: AnyO
   context.out(objectPrinter(context, request)(object), refOf(info));
 }
 
-/** One object as it is, several as a list: a Go struct, whose fields keep their order in JSON. */
+/** Prints a single object directly and multiple objects as a List, with JSON fields in Go struct order. */
 function printObjects(context: Context, objects: readonly AnyObject[]): void {
   const request = printRequest(context);
   const [first] = objects;

@@ -60,7 +60,7 @@ function shown(context: Context, text: string): string {
   const value: unknown = parseLastApplied(text);
   const output = context.flags.string("output");
   if (output === "yaml") return toYaml(value);
-  // As it was written, with line breaks.
+  // Indent the JSON but preserve its key order.
   if (output === "json") return `${indentedJson(value, "  ", "", "given")}\n`;
   throw context.usage(`Unexpected -o output mode: ${output}, the flag 'output' must be one of yaml|json`);
 }

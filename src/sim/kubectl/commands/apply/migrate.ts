@@ -1,4 +1,4 @@
-/** Fields of client-side apply become fields of server-side apply (client-go `util/csaupgrade/upgrade.go`). */
+/** Migrates field ownership from client-side to server-side apply (client-go `util/csaupgrade/upgrade.go`). */
 import { isRecord } from "../../../../shared/data/record";
 import { type JsonObject } from "../../../api/patch/patch-error";
 import type { AnyObject } from "../../resource/info";
@@ -16,7 +16,7 @@ function entriesOf(object: AnyObject): readonly Entry[] {
   return (object.metadata?.["managedFields"] as readonly Entry[] | undefined) ?? [];
 }
 
-/** Who owns the annotation of client-side apply by updates. */
+/** Returns the managers that own the last-applied annotation through an Update operation. */
 export function lastAppliedOwners(object: AnyObject): readonly string[] {
   return entriesOf(object)
     .filter((entry) => entry.operation === "Update" && !isSubresource(entry) && ownsAnnotation(entry))
@@ -33,7 +33,7 @@ function ownsAnnotation({ fieldsV1 }: Entry): boolean {
   return annotations?.[`f:${LAST_APPLIED}`] !== undefined;
 }
 
-/** The JSON patch that moves the fields of those owners to `manager`; undefined: there is nothing to move. */
+/** Builds a JSON patch that transfers the client-side apply fields to `manager`, or undefined if there are none. */
 export function upgradePatch(object: AnyObject, manager: string): readonly object[] | undefined {
   const entries = entriesOf(object);
   const owners = new Set(lastAppliedOwners(object));
@@ -59,7 +59,7 @@ export function upgradePatch(object: AnyObject, manager: string): readonly objec
   ];
 }
 
-/** All fields of two sets of fields. */
+/** Returns the union of two field sets. */
 function union(a: JsonObject, b: JsonObject): JsonObject {
   const sum: Record<string, unknown> = { ...a };
   for (const key of Object.keys(b)) {

@@ -10,11 +10,11 @@ export interface ApplyOptions {
   readonly forceConflicts: boolean;
   readonly fieldManager: string;
   readonly subresource: string;
-  /** False: what others have changed is not overwritten. */
+  /** Whether to overwrite conflicting changes in the live object. */
   readonly overwrite: boolean;
-  /** Delete and create anew what cannot be patched. */
+  /** Whether to delete and recreate objects that cannot be patched. */
   readonly force: boolean;
-  /** For deletions, in microseconds; 0: none. */
+  /** The deletion timeout in microseconds, or 0 for no timeout. */
   readonly timeout: number;
   readonly printsObjects: boolean;
   readonly deletion: DeletionOptions;
@@ -22,16 +22,16 @@ export interface ApplyOptions {
 
 export interface DeletionOptions {
   readonly propagationPolicy: string;
-  /** In seconds; a negative value uses the object's own. */
+  /** The grace period in seconds. A negative value uses the object's default. */
   readonly gracePeriod: number;
 }
 
-/** The query of a request that writes. */
+/** Builds the query parameters for a write request. */
 export function queryOf(context: Context, options: Pick<ApplyOptions, "dryRun" | "fieldManager">): Query {
   return { ...writeQuery(context, options.dryRun), fieldManager: options.fieldManager };
 }
 
-/** Body of a request that deletes. */
+/** Builds the DeleteOptions request body. */
 export function deletionBody({ propagationPolicy, gracePeriod }: DeletionOptions): object {
   return {
     kind: "DeleteOptions",

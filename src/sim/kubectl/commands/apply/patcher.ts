@@ -19,13 +19,13 @@ import { deletionBody, queryOf, type ApplyOptions } from "./options";
 export const STRATEGIC = "application/strategic-merge-patch+json";
 export const MERGE = "application/merge-patch+json";
 
-/** Times that it tries anew when somebody else writes at the same time. */
+/** The maximum number of retries after a conflict. */
 const MAX_RETRIES = 5;
-/** Of these the first go without a pause. */
-const AT_ONCE = 1;
+/** The number of retries before backoff starts. */
+const TRIES_BEFORE_BACKOFF = 1;
 
 export interface Patched {
-  /** As sent; `{}`: nothing to do. */
+  /** The serialized patch, which is `{}` if nothing changed. */
   readonly patch: string;
   readonly object: AnyObject;
 }
@@ -77,7 +77,7 @@ function* patchWithRetries(
       if (!(e instanceof Failure)) throw e;
       const reason = e.status?.reason;
       if (reason === "Conflict" && tries < MAX_RETRIES) {
-        if (tries > AT_ONCE) yield SECOND;
+        if (tries > TRIES_BEFORE_BACKOFF) yield SECOND;
         current = yield* context.rest.get<AnyObject>(pathOf(info.mapping, info.namespace, info.name));
         continue;
       }
@@ -140,7 +140,7 @@ export function patchFor(
     return { body, contentType: MERGE };
   } catch (e) {
     if (!(e instanceof Failure)) throw e;
-    // It tries with the server's types first, then with its own.
+    // Real kubectl tries the server's OpenAPI schema first, then falls back to its built-in types.
     if (schema !== undefined) {
       context.err(`warning: error calculating patch from openapi v3 spec: ${e.message}\n`);
     }
@@ -166,7 +166,7 @@ function* deleteAndCreate(
   const folder = pathOf(info.mapping, info.namespace);
   const created = yield* context.rest.attempt<AnyObject>("POST", folder, { query, body });
   if (!(created instanceof Failure)) return { patch, object: created };
-  // What was there comes back, but it is a failure all the same.
+  // Restore the original object, but still report the error.
   const { resourceVersion: _, ...metadata } = live.metadata ?? {};
   const again = yield* context.rest.attempt("POST", folder, { query, body: { ...live, metadata } });
   if (!(again instanceof Failure)) throw created;
@@ -177,7 +177,7 @@ function* deleteAndCreate(
   );
 }
 
-/** Looks once a second until an object is gone. `timeout`: in microseconds, 0 for none. */
+/** Polls every second until the object is deleted. `timeout` is in microseconds; 0 disables it. */
 export function* waitUntilMissing(context: Context, path: string, timeout: number): Task {
   const begun = context.io.process.now;
   for (;;) {

@@ -16,7 +16,7 @@ import { deletionBody, type ApplyOptions } from "./options";
 
 export type PruneKind = ResourceInfo;
 
-/** Kinds of which objects go when none are named, as group/version/kind. */
+/** The default prune allowlist, as group/version/kind. */
 const DEFAULT_KINDS = [
   "core/v1/ConfigMap",
   "core/v1/Endpoints",
@@ -36,7 +36,7 @@ const DEFAULT_KINDS = [
   "apps/v1/StatefulSet",
 ];
 
-/** The kinds that `--prune-allowlist` names. @throws Failure when one is none */
+/** Resolves the kinds in `--prune-allowlist`. @throws Failure if a kind is invalid */
 export function* pruneKinds(context: Context, named: readonly string[]): Task<readonly PruneKind[]> {
   const kinds: PruneKind[] = [];
   for (const text of named) {
@@ -57,7 +57,7 @@ function* kindOf(
   return yield* context.mapper.forKind(apiVersion, kind);
 }
 
-/** Deletes what was applied once and is in no file. */
+/** Deletes previously applied objects that are no longer in the manifests. */
 export function* prune(
   context: Context,
   options: ApplyOptions,

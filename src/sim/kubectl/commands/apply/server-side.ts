@@ -1,4 +1,4 @@
-/** `kubectl apply --server-side` (kubectl `pkg/cmd/apply/apply.go`), with the move from client-side apply to it. */
+/** `kubectl apply --server-side` (kubectl `pkg/cmd/apply/apply.go`), including migration from client-side apply. */
 import type { Task } from "../../../kernel/task";
 import { fail, Failure } from "../../cli/failure";
 import type { Context } from "../../context";
@@ -11,7 +11,7 @@ import { queryOf, type ApplyOptions } from "./options";
 const APPLY = "application/apply-patch+yaml";
 const JSON_PATCH = "application/json-patch+json";
 const DEFAULT_MANAGER = "kubectl";
-/** Owns the annotation once the server applies. */
+/** The field manager that owns the last-applied annotation under server-side apply. */
 const ANNOTATION_MANAGER = "kubectl-last-applied";
 const MAX_RETRIES = 5;
 
@@ -52,7 +52,7 @@ function explained(failure: Failure): Failure {
   return failure.status?.reason === "Conflict" ? fail(failure.message + ADVICE) : failure;
 }
 
-/** The annotation would go with the manager that wrote it: another takes it over. */
+/** Assigns the last-applied annotation to a dedicated manager, so that the migration does not remove it. */
 function* keepAnnotation(
   context: Context,
   options: ApplyOptions,
@@ -72,16 +72,16 @@ function* keepAnnotation(
   };
   const query: Query = queryOf(context, { ...options, fieldManager: ANNOTATION_MANAGER });
   const path = pathOf(info.mapping, info.namespace, info.name);
-  const answer = yield* context.rest.attempt<AnyObject>("PATCH", path, { query, body, contentType: APPLY });
-  if (!(answer instanceof Failure)) return answer;
+  const response = yield* context.rest.attempt<AnyObject>("PATCH", path, { query, body, contentType: APPLY });
+  if (!(response instanceof Failure)) return response;
   context.err(
     "Warning: failed to migrate kubectl's last-applied-configuration annotation. This is non-fatal and will be " +
-      `retried next time you apply. Error: ${answer.message}\n`,
+      `retried next time you apply. Error: ${response.message}\n`,
   );
   return object;
 }
 
-/** Gives what client-side apply owned to the manager of server-side apply; undefined: nothing to give. */
+/** Transfers client-side apply fields to the server-side apply manager. Returns undefined if there are none. */
 function* moveFields(
   context: Context,
   options: ApplyOptions,

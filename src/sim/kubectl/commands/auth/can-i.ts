@@ -36,7 +36,7 @@ const URL_VERBS: ReadonlySet<string> = new Set([
   "patch",
   "*",
 ]);
-/** Served, but not discovered: they are only impersonated. */
+/** Resources that are missing from discovery because they exist only for impersonation. */
 const HIDDEN_RESOURCES: ReadonlySet<string> = new Set(["users", "groups"]);
 const REVIEWS = "/apis/authorization.k8s.io/v1";
 
@@ -65,7 +65,7 @@ interface AccessQuery {
   readonly group: string;
   readonly resource: string;
   readonly name: string;
-  /** Undefined for what is not served. */
+  /** Undefined if the server does not have the resource type. */
   readonly mapping: ResourceInfo | undefined;
 }
 
@@ -106,7 +106,7 @@ function* questionOf(context: Context): Task<AccessQuery> {
   return { ...none, group: mapping.group, resource: mapping.resource, name, mapping };
 }
 
-/** Undefined, with a warning, for what is not served. */
+/** Resolves a resource type. Prints a warning and returns undefined if it is unknown. */
 function* mappingOf(context: Context, type: string): Task<ResourceInfo | undefined> {
   const lower = type.toLowerCase();
   try {
@@ -156,8 +156,8 @@ function* checkAccess(context: Context, { verb, url, group, resource, name }: Ac
   const body = { kind: "SelfSubjectAccessReview", apiVersion: "authorization.k8s.io/v1", metadata: {}, spec };
   const { status = {} } = yield* rest.call<Review>("POST", `${REVIEWS}/selfsubjectaccessreviews`, { body });
   const why = [status.reason, status.evaluationError].filter((text) => text !== undefined && text !== "");
-  const answer = status.allowed === true ? "yes" : ["no", ...why].join(" - ");
-  if (!flags.bool("quiet")) context.out(`${answer}\n`);
+  const verdict = status.allowed === true ? "yes" : ["no", ...why].join(" - ");
+  if (!flags.bool("quiet")) context.out(`${verdict}\n`);
   if (status.allowed !== true) throw silent();
   return 0;
 }

@@ -92,12 +92,15 @@ function* written(context: Context, info: Info, { object, what }: ReconcileResul
   if (what === undefined) return object;
   if (what === "update") return yield* context.rest.call<AnyObject>("PUT", path, { query, body: object });
   if (info.mapping.namespaced) yield* ensureNamespace(context, info.namespace);
-  // What a binding binds to cannot be changed.
+  // A binding's roleRef is immutable.
   if (what === "recreate") yield* context.rest.call("DELETE", path, { query });
   return yield* createObject(context.rest, info, object, query);
 }
 
-/** Also the one without a name, which a file means that names none: neither `-n` nor the context fills it in. */
+/**
+ * Creates the namespace if it is missing. Fails if the manifest has no namespace, because neither `-n` nor the context
+ * provides a default here.
+ */
 function* ensureNamespace({ rest }: Context, name: string): Task {
   if (name === "") throw fail(NAMELESS);
   const found = yield* rest.attempt("GET", `/api/v1/namespaces/${name}`);
@@ -161,7 +164,7 @@ const rulesOf = (object: AnyObject): readonly PolicyRule[] =>
 const listed = (title: string, lines: readonly string[]): readonly string[] =>
   lines.length === 0 ? [] : [`\t${title}:\n`, ...lines.map((line) => `\t\t${line}\n`)];
 
-/** As Go prints a struct with the names of its fields. */
+/** Formats a rule like Go's `%+v`. */
 const ruleText = ({
   verbs,
   apiGroups = [],

@@ -1,4 +1,4 @@
-/** Rules of a review as rows: one for each resource with all of its verbs (kubectl `pkg/util/rbac/rbac.go`). */
+/** Formats a rules review as a table with one row per resource (kubectl `pkg/util/rbac/rbac.go`). */
 import { goList } from "../../cli/quote";
 import { compareCodePoints } from "../../../../shared/text/compare";
 
@@ -14,17 +14,17 @@ export interface UrlRule {
   readonly nonResourceURLs?: readonly string[];
 }
 
-/** A rule about one resource, or one path, and one object or all. */
+/** A rule for a single resource or non-resource URL, with at most one resource name. */
 interface Simple {
   readonly group: string;
   readonly resource: string;
-  /** `""` for all. */
+  /** The resource name, or `""` to match all names. */
   readonly name: string;
   readonly url: string;
   readonly verbs: readonly string[];
 }
 
-/** Cells: resource, paths, names, verbs. */
+/** Returns rows with the columns resource, non-resource URLs, resource names and verbs. */
 export function ruleRows(resources: readonly ResourceRule[], urls: readonly UrlRule[]): readonly string[][] {
   const simple = [...compacted(resources.flatMap(broken)), ...urls.flatMap(brokenUrls)];
   return simple
@@ -47,7 +47,7 @@ function brokenUrls({ verbs, nonResourceURLs = [] }: UrlRule): Simple[] {
   );
 }
 
-/** Rules about the same become one. */
+/** Merges the verbs of rules with the same target. */
 function compacted(rules: readonly Simple[]): Simple[] {
   const found = new Map<string, Simple>();
   for (const rule of rules) {
@@ -58,7 +58,7 @@ function compacted(rules: readonly Simple[]): Simple[] {
   return [...found.values()];
 }
 
-/** As Go prints the rule, by which rows are in order. */
+/** Returns the Go string form of the rule, which is used as the sort key. */
 function sortText({ group, resource, name, url, verbs }: Simple): string {
   const groups = url === "" ? `[${group}]` : "[]";
   return (
@@ -71,7 +71,7 @@ function listOf(text: string): string {
   return text === "" ? "[]" : `[${text}]`;
 }
 
-/** `deployments.apps/scale`. */
+/** Formats a resource, such as `deployments.apps/scale`. */
 function resourceText({ group, resource }: Simple): string {
   const [main = "", sub] = resource.split(/\/(.*)/s);
   return main + (group === "" ? "" : `.${group}`) + (sub === undefined ? "" : `/${sub}`);

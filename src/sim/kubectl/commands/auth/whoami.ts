@@ -31,20 +31,20 @@ export const whoami: Command = {
 function* run(context: Context): Task<number> {
   const apiVersion = "authentication.k8s.io/v1";
   const body = { kind: "SelfSubjectReview", apiVersion, metadata: {} };
-  const answer = yield* context.rest.attempt<Review>("POST", `/apis/${apiVersion}/selfsubjectreviews`, {
+  const response = yield* context.rest.attempt<Review>("POST", `/apis/${apiVersion}/selfsubjectreviews`, {
     body,
   });
-  if (answer instanceof Failure) {
-    const { status } = answer;
+  if (response instanceof Failure) {
+    const { status } = response;
     if (status?.reason === "Forbidden") {
       throw fail(
         "the selfsubjectreviews API is not enabled in the cluster or you do not have permission to call it",
       );
     }
-    throw answer;
+    throw response;
   }
-  const { username, uid, groups, extra } = answer.status?.userInfo ?? {};
-  // A Go struct: its fields keep their order in JSON.
+  const { username, uid, groups, extra } = response.status?.userInfo ?? {};
+  // Match the field order of the Go struct.
   const userInfo = {
     ...(username === undefined ? {} : { username }),
     ...(uid === undefined || uid === "" ? {} : { uid }),
@@ -62,7 +62,7 @@ function print(context: Context, review: AnyObject, user: UserInfo): void {
     return;
   }
   if (output !== "" || context.flags.string("template") !== "") {
-    // It has no name.
+    // A SelfSubjectReview has no name.
     const object = output === "name" ? { ...review, metadata: { name: "<unknown>" } } : review;
     context.out(objectPrinter(context, printRequest(context))(object));
     return;

@@ -111,7 +111,7 @@ function* raw(context: Context): Task<number> {
     if (e instanceof MaxDepthError) throw fail(TOO_DEEP);
     throw fail("the file of --raw must hold JSON");
   }
-  const answer = yield* context.rest.call("POST", flags.string("raw"), { body });
-  context.out(typeof answer === "string" ? answer : `${JSON.stringify(answer)}\n`);
+  const response = yield* context.rest.call("POST", flags.string("raw"), { body });
+  context.out(typeof response === "string" ? response : `${JSON.stringify(response)}\n`);
   return 0;
 }

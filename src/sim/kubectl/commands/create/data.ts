@@ -20,7 +20,7 @@ const APPEND_HASH: Flag = {
   help: "End the name with a hash of what is in it.",
 };
 
-/** The values that the flags name, by key. */
+/** Collects the data entries from the `--from-*` flags. */
 function values(context: Context, what: string, name: string): Readonly<Record<string, string>> {
   const { flags } = context;
   if (flags.strings("from-env-file").length > 0) {

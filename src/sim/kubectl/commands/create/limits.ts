@@ -42,7 +42,7 @@ export const createQuota = creator({
   },
 });
 
-/** `cpu=1,memory=2Gi` (`populateResourceListV1`). */
+/** Parses a resource list such as `cpu=1,memory=2Gi` (`populateResourceListV1`). */
 export function quantities(text: string): Record<string, string> | undefined {
   if (text === "") return undefined;
   const found: Record<string, string> = {};
@@ -76,12 +76,17 @@ export const createBudget = creator({
   failure: "failed to create poddisruptionbudgets",
   make({ flags }, name) {
     const selector = flags.string("selector");
-    const least = flags.string("min-available");
-    const most = flags.string("max-unavailable");
+    const minAvailable = flags.string("min-available");
+    const maxUnavailable = flags.string("max-unavailable");
     if (selector === "") throw fail("a selector must be specified");
-    if (least === "" && most === "") throw fail("one of min-available or max-unavailable must be specified");
-    if (least !== "" && most !== "") throw fail("min-available and max-unavailable cannot be both specified");
-    const bound = least === "" ? { maxUnavailable: countOf(most) } : { minAvailable: countOf(least) };
+    if (minAvailable === "" && maxUnavailable === "")
+      throw fail("one of min-available or max-unavailable must be specified");
+    if (minAvailable !== "" && maxUnavailable !== "")
+      throw fail("min-available and max-unavailable cannot be both specified");
+    const bound =
+      minAvailable === ""
+        ? { maxUnavailable: countOf(maxUnavailable) }
+        : { minAvailable: countOf(minAvailable) };
     const status = { currentHealthy: 0, desiredHealthy: 0, disruptionsAllowed: 0, expectedPods: 0 };
     return { metadata: { name }, spec: { ...bound, selector: selectorOf(selector) }, status };
   },
@@ -92,7 +97,7 @@ function countOf(text: string): number | string {
   return text.endsWith("%") ? text : Number(text);
 }
 
-/** A selector's text as an object (`metav1.ParseToLabelSelector`). */
+/** Parses a string into a LabelSelector (`metav1.ParseToLabelSelector`). */
 export function selectorOf(text: string): object {
   try {
     parseLabelSelector(text);

@@ -16,11 +16,11 @@ import { objectPrinter, PRINT_FLAGS, printRequest } from "../../print/printers";
 import type { AnyObject } from "../../resource/info";
 import { withLastApplied } from "../../resource/last-applied";
 
-/** Where the objects of a kind are created. */
+/** The API resource to create. */
 export interface Target {
   readonly apiVersion: string;
   readonly kind: string;
-  /** Plural. */
+  /** The plural resource name. */
   readonly resource: string;
   readonly namespaced: boolean;
 }
@@ -34,9 +34,9 @@ export interface Maker {
   readonly examples?: readonly string[];
   readonly flags?: readonly Flag[];
   readonly target: Target;
-  /** What goes before a refusal; absent: the refusal stands for itself. */
+  /** An optional prefix for API errors. */
   readonly failure?: string;
-  /** The object without kind and namespace. @throws Failure for flags that make no sense */
+  /** Builds the object, without its kind and namespace. @throws Failure if the flags are invalid */
   make(context: Context, name: string): Task<AnyObject> | AnyObject;
 }
 
@@ -48,14 +48,14 @@ export const CREATE_FLAGS: readonly Flag[] = [
   { name: "save-config", type: "bool", help: "Remember the object for a later apply." },
 ];
 
-/** The name of what is to be made (NameFromCommandArgs). What stands after `--` does not count. */
+/** Returns the NAME argument, ignoring arguments after `--` (NameFromCommandArgs). */
 export function nameOf(context: Context): string {
   const args = context.args.slice(0, context.argsBeforeDash ?? context.args.length);
   if (args.length !== 1) throw context.usage(`exactly one NAME is required, got ${args.length}`);
   return args[0] as string;
 }
 
-/** Turns a maker into a command. */
+/** Builds a `kubectl create` subcommand from its definition. */
 export function creator(maker: Maker): Command {
   return {
     name: maker.name,
@@ -78,7 +78,7 @@ export function creator(maker: Maker): Command {
   };
 }
 
-/** Sends an object to be created, unless it is a dry run, and prints what became of it. */
+/** Creates the object, except in a dry run, and prints the result. */
 export function* createMade(
   context: Context,
   target: Target,
@@ -111,7 +111,7 @@ export function* createMade(
   context.out(printer({ ...created, apiVersion, kind }), ref);
 }
 
-/** `key=value` pairs of a flag that is repeated. */
+/** Parses a `key=value` literal. */
 export function literal(text: string): readonly [string, string] {
   const at = text.indexOf("=");
   if (at <= 0) throw fail(`invalid literal source ${text}, expected key=value`);

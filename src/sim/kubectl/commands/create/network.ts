@@ -37,7 +37,7 @@ function numberOf(text: string): number {
   return port;
 }
 
-/** One of the four types, with the ports of `--tcp`. */
+/** Builds the subcommand for one Service type, which takes its ports from `--tcp`. */
 function service(
   type: string,
   maker: Pick<Maker, "name" | "summary" | "usage" | "flags">,
@@ -132,7 +132,7 @@ function backendOf(service_: string, port: string) {
 interface Rule {
   readonly host: string;
   readonly path: object;
-  /** Name of the secret; `""`: the default certificate; undefined: no TLS. */
+  /** The TLS Secret name. `""` selects the default certificate, and undefined disables TLS. */
   readonly secret: string | undefined;
 }
 
@@ -154,7 +154,7 @@ function ruleOf(text: string): Rule {
   };
 }
 
-/** One rule a host, one TLS entry a secret, in the order in which they come. */
+/** Builds one rule per host and one TLS entry per Secret, in flag order. */
 function ingressSpec(rules: readonly Rule[]) {
   const hosts = new Map<string, object[]>();
   const secrets = new Map<string, string[]>();

@@ -34,11 +34,11 @@ const VERBS = new Set(
   ),
 );
 
-/** One rule a group, in the order of the flags (`generateResourcePolicyRules`). */
+/** Builds one rule per API group, in flag order (`generateResourcePolicyRules`). */
 function* rulesOf(context: Context, needsResource: boolean): Task<Rule[]> {
   const { flags } = context;
-  const given = flags.strings("verb");
-  const verbs = given.includes("*") ? ["*"] : [...new Set(given)];
+  const requestedVerbs = flags.strings("verb");
+  const verbs = requestedVerbs.includes("*") ? ["*"] : [...new Set(requestedVerbs)];
   const resources = flags.strings("resource");
   if (verbs.length === 0) throw fail("at least one verb must be specified");
   if (needsResource && resources.length === 0) throw fail("at least one resource must be specified");

@@ -11,14 +11,14 @@ import { creator, type Target } from "./maker";
 const JOB: Target = { apiVersion: "batch/v1", kind: "Job", resource: "jobs", namespaced: true };
 const IMAGE = { name: "image", type: "string", help: "Image of the container.", required: true } as const;
 
-/** What stands after `--`, to be run in the container. */
+/** Returns the container command, which is the arguments after `--`. */
 function commandOf({ args, argsBeforeDash }: Context): readonly string[] {
   return argsBeforeDash === undefined ? [] : args.slice(argsBeforeDash);
 }
 
 /**
- * A container's name from its image: the last part of the path, without tag and digest. What no name may have becomes
- * a dash, and then the name gets an end of its own.
+ * Derives a container name from the image's base name, without the tag or digest. If it has invalid characters, they
+ * are replaced with dashes and a random suffix is added.
  */
 function containerName(process: Process, image: string): string {
   const last = baseName(image);
@@ -104,7 +104,7 @@ export const createJob = creator({
   },
 });
 
-/** A job as the schedule would make it. */
+/** Builds a Job from a CronJob's template. */
 function* jobOf(context: Context, name: string, from: string): Task<AnyObject> {
   const [type = "", cronJobName] = from.split("/");
   if (cronJobName === undefined)

@@ -1,4 +1,4 @@
-/** Waits for a container of a pod and attaches to it; of one that has ended already it prints the log. */
+/** Waits for a container and attaches to it, or prints its logs if it has already terminated. */
 import type { Task } from "../../../kernel/task";
 import type { Context } from "../../context";
 import { pathOf, type AnyObject, type Info } from "../../resource/info";

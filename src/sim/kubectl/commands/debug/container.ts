@@ -9,18 +9,18 @@ import { resolvePath } from "../../config/paths";
 import type { Context } from "../../context";
 import { applyDebugProfile, type Profile } from "./profiles";
 
-/** What the container is to be. */
+/** Options for the debug container. */
 export interface DebugOptions {
   readonly image: string;
   readonly container: string;
   readonly command: readonly string[];
   readonly profile: Profile;
-  /** What `--custom` changes after that. */
+  /** The partial container spec from `--custom`, applied after the profile. */
   readonly custom: JsonObject | undefined;
   readonly quiet: boolean;
 }
 
-/** The fields that every container of ours has. */
+/** Returns the fields common to all debug containers. */
 export function containerFields(context: Context, { image, command }: DebugOptions): Record<string, unknown> {
   const { flags } = context;
   const env = [...flags.map("env")].map(([name, value]) => ({ name, value }));
@@ -37,7 +37,7 @@ export function containerFields(context: Context, { image, command }: DebugOptio
 
 const FIXED = ["name", "command", "image", "lifecycle", "volumeDevices"];
 
-/** A part of a container, from the file that `--custom` names. @throws Failure where that has none */
+/** Reads the partial container spec from the `--custom` file. @throws Failure if it is missing or invalid */
 export function customOf({ flags, io }: Context): JsonObject | undefined {
   const file = flags.string("custom");
   if (file === "") return undefined;

@@ -17,7 +17,7 @@ import { containerFields, customOf, withDebugOptions, type DebugOptions } from "
 import { nodePod, podCopy } from "./pods";
 import { PROFILES, type Profile } from "./profiles";
 
-/** Image names as the container world writes them (distribution `reference/regexp.go`), roughly. */
+/** An approximation of the image reference grammar (distribution `reference/regexp.go`). */
 const PART = "[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*";
 const HOST = "(?:[a-zA-Z0-9](?:[\\w.-]*[a-zA-Z0-9])?(?::\\d+)?/)?";
 const TAG = "(?::\\w[\\w.-]{0,127})?(?:@[A-Za-z][\\w.+-]*:[0-9a-fA-F]{32,})?";
@@ -84,7 +84,7 @@ function* run(context: Context): Task<number> {
   };
   const files = fileOptions(flags, context.config.namespaceGiven);
   check(context, options, names.length > 0 || hasFiles(files));
-  // Names without a kind are names of pods.
+  // The resource type defaults to pods.
   const named = names.some((name) => name.includes("/"))
     ? names.map((name) => (name.includes("/") ? name : `pods/${name}`))
     : ["pods", ...names];
@@ -178,7 +178,7 @@ function* debugOne(context: Context, options: DebugOptions, info: Info): Task {
   if (attaches && made.container !== "") yield* attachTo(context, made.pod, made.container);
 }
 
-/** A pod, and the container in it; `""` for none of one's own. */
+/** The resulting pod and the name of its debug container, or `""` if there is none. */
 interface Made {
   readonly pod: AnyObject;
   readonly container: string;

@@ -7,7 +7,7 @@ import { nodeAccess } from "./profiles";
 
 type Container = Readonly<Record<string, unknown>>;
 
-/** A copy of a pod with one more container, or with others in place of its own. */
+/** Copies a pod, adding a debug container or modifying existing containers. */
 export function podCopy(
   context: Context,
   options: DebugOptions,
@@ -44,7 +44,7 @@ export function podCopy(
   }
   const name = existing === undefined ? newName() : options.container;
   const fields = containerFields(context, options);
-  // A command of its own does not go with the arguments of another.
+  // Overriding the command also clears the original arguments.
   const { args: _args, ...rest } = existing ?? {};
   const kept = "command" in fields ? rest : (existing ?? {});
   const made = { resources: {}, terminationMessagePolicy: "File", ...kept, name, ...fields };
@@ -57,7 +57,7 @@ export function podCopy(
 /** Strips the metadata that would make other components treat the copy as the original. */
 function bare({ flags }: Context, { profile }: DebugOptions, pod: AnyObject): AnyObject {
   const { labels, annotations, ...metadata } = pod.metadata ?? {};
-  // The oldest profile knows none of the flags.
+  // The legacy profile ignores the `--keep-*` flags.
   if (profile === "legacy")
     return { ...pod, metadata: annotations ? { ...metadata, annotations } : metadata };
   const { initContainers, ...spec } = pod["spec"] as Readonly<Record<string, unknown>>;
@@ -85,7 +85,7 @@ function bare({ flags }: Context, { profile }: DebugOptions, pod: AnyObject): An
   };
 }
 
-/** A pod on a node, with as much of the node as its profile allows. */
+/** Builds a node debugging pod with the host access that the profile allows. */
 export function nodePod(
   context: Context,
   options: DebugOptions,

@@ -12,7 +12,7 @@ export type Profile = "legacy" | "general" | "baseline" | "netadmin" | "restrict
 
 type Container = Readonly<Record<string, unknown>>;
 
-/** A container with what its profile allows it. `node`: it is to look at a node. */
+/** Applies the profile's security context to a container. Set `node` when debugging a node. */
 export function applyDebugProfile(profile: Profile, container: Container, node = false): Container {
   const { securityContext, ...rest } = container;
   const before = (securityContext ?? {}) as Readonly<Record<string, unknown>>;
@@ -45,7 +45,7 @@ function withCapabilities(before: Container, add: readonly string[]): Container 
   return { ...before, capabilities: { ...capabilities, add: [...(capabilities.add ?? []), ...add] } };
 }
 
-/** Whether it sees the node's processes and network, and its disk. */
+/** Whether the profile grants access to the host namespaces and the host filesystem. */
 export function nodeAccess(profile: Profile): { readonly namespaces: boolean; readonly disk: boolean } {
   return {
     namespaces: profile !== "baseline" && profile !== "restricted",

@@ -20,7 +20,7 @@ import { warnOfDeletion } from "../apply/warnings";
 import { masked } from "./mask";
 import { unifiedDiff, type FilePair } from "./unified";
 
-/** Times that it looks anew when the object changes meanwhile. */
+/** The maximum number of attempts if the object is modified concurrently. */
 const MAX_TRIES = 4;
 
 export const diff: Command = {
@@ -86,7 +86,7 @@ interface Versions {
   readonly merged: AnyObject;
 }
 
-/** As it is, and as it would be. */
+/** Returns the live and merged versions of an object. */
 function* versionsOf(context: Context, info: Info): Task<Versions> {
   const path = pathOf(info.mapping, info.namespace, info.name);
   for (let tries = 1; ; tries++) {
@@ -120,8 +120,8 @@ function* mergedOf(
   const { flags, rest } = context;
   const path = pathOf(info.mapping, info.namespace, info.name);
   const serverSide = flags.bool("server-side");
-  const given = flags.changed("field-manager") || !serverSide;
-  const query = { dryRun: "All", fieldManager: given ? flags.string("field-manager") : "kubectl" };
+  const useManagerFlag = flags.changed("field-manager") || !serverSide;
+  const query = { dryRun: "All", fieldManager: useManagerFlag ? flags.string("field-manager") : "kubectl" };
   if (serverSide) {
     return yield* rest.call<AnyObject>("PATCH", path, {
       query: { ...query, force: String(flags.bool("force-conflicts")) },
@@ -157,7 +157,7 @@ function pairOf(context: Context, info: Info, { live, merged }: Versions): FileP
   return { name: fileName(info), from: text(from), to: text(to) };
 }
 
-/** `apps.v1.Deployment.default.web`. */
+/** Returns a file name such as `apps.v1.Deployment.default.web`. */
 function fileName({ mapping, namespace, name }: Info): string {
   const group = mapping.group === "" ? "" : `${mapping.group}.`;
   return `${group}${mapping.version}.${mapping.kind}.${namespace}.${name}`;

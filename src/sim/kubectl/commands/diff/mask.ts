@@ -1,4 +1,4 @@
-/** Values of secrets are not shown: only whether they differ. */
+/** Masks Secret values so that a diff shows only whether they changed. */
 import type { AnyObject } from "../../resource/info";
 
 const MASK = "***";
@@ -7,7 +7,7 @@ const AFTER = "*** (after)";
 
 type Data = Readonly<Record<string, unknown>>;
 
-/** Both versions of a Secret without their values. */
+/** Returns both versions of a Secret with masked values. */
 export function masked(
   from: AnyObject | undefined,
   to: AnyObject,

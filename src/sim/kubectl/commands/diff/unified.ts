@@ -9,11 +9,11 @@ export interface FilePair {
 
 export interface Side {
   readonly folder: string;
-  /** When its files were written, as `diff` prints it. */
+  /** The modification time for the diff header. */
   readonly time: string;
 }
 
-/** Nothing for files that are equal. */
+/** Returns a unified diff, skipping identical files. */
 export function unifiedDiff(pairs: readonly FilePair[], from: Side, to: Side): string {
   return pairs
     .filter((pair) => pair.from !== pair.to)
@@ -35,7 +35,7 @@ function hunks(from: string, to: string): string {
     .join("");
 }
 
-/** `3,7`; `3` for one line; `0,0` before the first. */
+/** Formats a hunk range: `3,7`, `3` for a single line, or `0,0` for an empty file. */
 function range(start: number, lines: number): string {
   if (lines === 1) return String(start);
   return lines === 0 ? `${Math.max(start - 1, 0)},0` : `${start},${lines}`;

@@ -18,7 +18,7 @@ beforeEach(() => {
   station.run("create cm c --from-literal=x=1");
 });
 
-/** Edits with one change after the other; gives the texts that were opened, too. */
+/** Applies one change each time the editor opens. Returns the result and the texts shown in the editor. */
 function edit(
   line: string,
   ...changes: ((text: string) => string | undefined)[]
@@ -37,7 +37,7 @@ const replace = (from: string | RegExp, to: string) => (text: string) => text.re
 const value = (): string => station.run("get cm c -o jsonpath={.data.x}").out;
 
 describe("kubectl edit", () => {
-  it("shows the object and sends what was changed", () => {
+  it("opens the object in the editor and sends the changes", () => {
     const { run, texts } = edit("edit cm c", replace('x: "1"', 'x: "2"'));
     expect(texts[0]?.startsWith(`${HEAD}apiVersion: v1\ndata:\n  x: "1"\nkind: ConfigMap\n`)).toBe(true);
     expect(texts[0]).not.toContain("managedFields");
@@ -47,15 +47,15 @@ describe("kubectl edit", () => {
 
   it.each<[name: string, change: (text: string) => string | undefined]>([
     ["closed", () => undefined],
-    ["saved as it was", (text) => text],
-    ["a comment more", (text) => `${text}# nothing\n`],
+    ["saved unchanged", (text) => text],
+    ["comment added", (text) => `${text}# nothing\n`],
   ])("does nothing when nothing changed: %s", (_, change) => {
     const { run } = edit("edit cm c", change);
     expect(run).toMatchObject({ out: "", err: "Edit cancelled, no changes made.\n", code: 0 });
     expect([...station.files.keys()].filter((file) => file.startsWith("/tmp/"))).toEqual([]);
   });
 
-  it("changes a part of an object that has a door of its own", () => {
+  it("edits a subresource", () => {
     const container = '{"name": "c", "image": "nginx:1.28", "resources": {"requests": {"cpu": "100m"}}}';
     const head = '"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "sized"}';
     const pod = `{${head}, "spec": {"containers": [${container}]}}`;
@@ -71,7 +71,7 @@ describe("kubectl edit", () => {
     expect(station.run(`get pod sized -o jsonpath=${cpu}`).out).toBe("200m");
   });
 
-  it("opens again with what the server refuses, until it is right", () => {
+  it("reopens the editor with the server's error until the object is valid", () => {
     const { run, texts } = edit("edit cm c", replace("data:", "datax:"), replace(/^datax:/m, "data:"));
     expect(run.err).toBe('error: configmaps "c" is invalid\nEdit cancelled, no changes made.\n');
     expect(texts[1]).toContain(
@@ -97,7 +97,7 @@ describe("kubectl edit", () => {
       () => "",
       '# * <nil>: Invalid value: "The edited file failed validation": invalid object to validate\n',
     ],
-  ])("keeps what cannot be used in a file: %s", (_, change, reason) => {
+  ])("saves a rejected edit to a temporary file: %s", (_, change, reason) => {
     const { run, texts } = edit("edit cm c", change);
     expect(texts[1]).toContain(reason);
     const [, file] = /stored to "(\/tmp\/kubectl-edit-\d+\.yaml)"/.exec(run.err) ?? [];
@@ -108,7 +108,7 @@ describe("kubectl edit", () => {
     expect(value()).toBe("1");
   });
 
-  it("does not take one object for another", () => {
+  it("rejects changes to the object's identity", () => {
     expect(edit("edit cm c", replace("name: c", "name: d")).run.err).toMatch(
       /error: At least one of apiVersion, kind and name was changed\n$/,
     );
@@ -117,7 +117,7 @@ describe("kubectl edit", () => {
     );
   });
 
-  it("edits in JSON, several at once, and what apply remembers", () => {
+  it("edits JSON, multiple objects and the last-applied configuration", () => {
     const json = edit("edit cm c -o json", replace('"x": "1"', '"x": "5"'));
     expect(json.texts[0]?.startsWith('{\n    "apiVersion": "v1",\n    "data": {\n')).toBe(true);
     expect(value()).toBe("5");
@@ -140,7 +140,7 @@ describe("kubectl edit", () => {
 });
 
 describe("kubectl create --edit", () => {
-  it("creates what comes back from the editor, and nothing when nothing was changed", () => {
+  it("creates the edited object, and creates nothing if it is unchanged", () => {
     station.files.set(
       "/root/made.yaml",
       station.run("create cm made --from-literal=x=1 --dry-run=client -o yaml").out,
@@ -154,7 +154,7 @@ describe("kubectl create --edit", () => {
 });
 
 it.each(["{", `{"data":${"[".repeat(20_000)}${"]".repeat(20_000)}}`])(
-  "refuses unreadable last-applied text %#",
+  "rejects a malformed last-applied annotation %#",
   (text) => {
     const path = "/home/operator/c.json";
     const write = (annotations: object): unknown =>

@@ -65,7 +65,7 @@ export const editLastApplied: Command = {
   },
 };
 
-/** As they now are on the server. */
+/** Fetches the latest versions of the objects from the server. */
 function* objectsToEdit(context: Context, subresource: string): Task<readonly Info[]> {
   const found = yield* mustFindObjects(context, {
     args: context.args,

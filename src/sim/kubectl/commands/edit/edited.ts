@@ -11,7 +11,7 @@ import { objectProblem } from "../../resource/object-problem";
 
 const SOURCE = "edited-file";
 
-/** Without lines of comment. */
+/** Removes comment lines. */
 export function withoutComments(text: string): string {
   return text
     .split("\n")
@@ -19,25 +19,25 @@ export function withoutComments(text: string): string {
     .join("\n");
 }
 
-/** What a text means: equal for texts that differ in comments and layout alone. */
+/** Normalizes YAML so that comparisons ignore comments and formatting. */
 export function meaning(text: string): string {
   const read = readYaml(text);
   return read.ok ? compactJson(read.value) : withoutComments(text);
 }
 
-/** Is there anything but comments? */
+/** Whether the text has any line that is neither blank nor a comment. */
 export function hasLines(text: string): boolean {
   return text.split("\n").some((line) => line.trim() !== "" && !line.trim().startsWith("#"));
 }
 
-/** Why a text cannot be an object; undefined when it can. */
+/** Returns a validation error, or undefined if the text is a valid object. */
 export function problemOf(text: string): string | undefined {
   const read = readYaml(withoutComments(text));
   if (!read.ok) return read.error;
   return objectProblem(read.value);
 }
 
-/** The objects in a text. @throws Failure when it has other things, or kinds that are not served */
+/** Parses the edited objects. @throws Failure for invalid documents or unknown kinds */
 export function* parseEdited(context: Context, text: string): Task<Info[]> {
   const infos: Info[] = [];
   const failures: Failure[] = [];

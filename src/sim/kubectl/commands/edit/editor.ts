@@ -24,19 +24,19 @@ const HEADERS = {
     "# Lines beginning with a '#' will be ignored, and an empty file will abort the edit.\n#\n",
 };
 
-/** Why the editor opens once more. */
+/** An error shown in the header when the editor reopens. */
 interface Reason {
   readonly head: string;
   readonly causes: readonly string[];
 }
 
-/** What became of an edit. */
+/** Collects the errors from one edit attempt. */
 export class EditResults {
   readonly reasons: Reason[] = [];
-  /** Objects that may be tried again as they are. */
+  /** The number of objects that can be retried unchanged. */
   retryable = 0;
   notFound = 0;
-  /** Objects that the server did not take: they are edited again. */
+  /** The number of objects rejected as invalid, which are reopened in the editor. */
   invalid = 0;
 
   /** Records a rejection. @returns the message to print now */
@@ -61,7 +61,7 @@ function causesOf({ details }: Status): readonly string[] {
   return (details?.causes ?? []).map((cause) => `${cause.field ?? ""}: ${cause.message ?? ""}`);
 }
 
-/** Sends what was edited. `edited` are all objects of the text, `originals` those that were opened. */
+/** Submits an edit. `edited` holds the saved objects, and `originals` the objects before the edit. */
 export type Sender = (
   context: Context,
   originals: readonly Info[],
@@ -69,13 +69,12 @@ export type Sender = (
   outcome: EditResults,
 ) => Task;
 
-/** A session with the editor. */
 interface Session {
   readonly mode: keyof typeof HEADERS;
   readonly infos: readonly Info[];
-  /** As it was first opened, without its head. */
+  /** The original text, without the header. */
   readonly original: string;
-  /** In which the last text is kept; "" while there is none. */
+  /** The temporary file with the latest edit, or "" before the first edit. */
   file: string;
 }
 
@@ -173,7 +172,7 @@ function* sendAll(
   yield* send(context, infos, edited, outcome);
 }
 
-/** Who manages what was left out of the text. */
+/** Restores managedFields, which are hidden in the editor. */
 function withManagedFields(info: Info, originals: readonly Info[]): Info {
   const uid = info.object?.metadata?.uid;
   const managedFields = originals.find((o) => o.object?.metadata?.uid === uid)?.object?.metadata?.[
@@ -213,7 +212,7 @@ function textOf(context: Context, infos: readonly Info[]): string {
   return objectPrinter(context, request)(shown);
 }
 
-/** Opens the editor; gives what was saved. */
+/** Opens the editor and returns the saved text. */
 function* open(
   context: Context,
   session: Session,

@@ -1,4 +1,4 @@
-/** Sends what was edited: as patches, or as new objects. */
+/** Submits edits as patches or create requests. */
 import { mergeSchemaOf } from "../../../api/patch/merge-keys";
 import type { JsonObject } from "../../../api/patch/patch-error";
 import type { Task } from "../../../kernel/task";
@@ -39,7 +39,7 @@ export function* patchEdited(
   }
 }
 
-/** `kubectl create --edit`: there is nothing yet that could be patched. */
+/** Creates the edited objects for `kubectl create --edit`. */
 export function* createEdited(context: Context, _originals: readonly Info[], edited: readonly Info[]): Task {
   for (const info of edited) {
     const query = writeQuery(context, "none");
@@ -56,7 +56,7 @@ function originalOf(info: Info, originals: readonly Info[]): Info {
   throw fail(`no original object found for &unstructured.Unstructured{Object:${text}}`);
 }
 
-/** @throws Failure when it is another object */
+/** @throws Failure if the edit changes the object's identity */
 function patchBetween(
   original: AnyObject,
   edited: AnyObject,

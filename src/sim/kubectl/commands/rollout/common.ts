@@ -9,7 +9,7 @@ import type { Info } from "../../resource/info";
 
 export const ROLLOUT_FLAGS: readonly Flag[] = fileFlags("whose rollout it is");
 
-/** Completes kinds that are rolled out, then names. */
+/** Completes the kinds that support rollouts, then object names. */
 export function completeRollout(kinds: readonly string[]): NonNullable<Command["complete"]> {
   return function* (context, before, typed) {
     if (before.length === 0 && !typed.includes("/")) return kinds;
@@ -19,7 +19,7 @@ export function completeRollout(kinds: readonly string[]): NonNullable<Command["
 
 export const ROLLED_OUT: readonly string[] = ["deployment", "daemonset", "statefulset"];
 
-/** What the arguments choose. @throws Failure when there are none */
+/** Builds the selection from the arguments. @throws Failure if no resource is specified */
 export function rolledOut(context: Context): Selection {
   const { flags, args } = context;
   const files = fileOptions(flags, context.config.namespaceGiven);
@@ -37,7 +37,7 @@ export function rolledOut(context: Context): Selection {
 
 export type RolledOut = "Deployment" | "StatefulSet" | "DaemonSet";
 
-/** The kind, if it is one of those that are rolled out. */
+/** Returns the kind if it supports rollouts. */
 export function rolledOutKind({ mapping: { group, kind } }: Info): RolledOut | undefined {
   if (group !== "apps") return undefined;
   return kind === "Deployment" || kind === "StatefulSet" || kind === "DaemonSet" ? kind : undefined;

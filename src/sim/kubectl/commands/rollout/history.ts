@@ -77,14 +77,14 @@ function revisionsText(revisions: readonly Revision[]): string {
   return writer.flush();
 }
 
-/** Of deployments, the template is shown with why it came. */
+/** Adds the change-cause annotation to a Deployment revision's template. */
 function withCause({ template, changeCause, patch }: Revision): PodTemplateSpec {
   if (changeCause === undefined || changeCause === "" || patch !== undefined) return template;
   const annotations = { ...template.metadata?.annotations, [CHANGE_CAUSE]: changeCause };
   return { ...template, metadata: { ...template.metadata, annotations } };
 }
 
-/** A template described, with its tabs as they are. */
+/** Describes a pod template without aligning the tabs. */
 export function templateText(template: PodTemplateSpec): string {
   const writer = new Writer();
   describePodTemplate(writer, template);

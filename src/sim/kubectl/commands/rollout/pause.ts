@@ -15,9 +15,9 @@ import { completeRollout, ROLLED_OUT, rolledOut, rolledOutKind, ROLLOUT_FLAGS } 
 const RESTARTED_AT = "kubectl.kubernetes.io/restartedAt";
 
 interface Step {
-  /** As it is printed. */
+  /** The operation to print. */
   readonly done: string;
-  /** The object as it shall be. @throws Failure for a kind or a state that cannot */
+  /** Returns the modified object. @throws Failure if its kind or state does not allow the operation */
   change(context: Context, info: Info, object: AnyObject): AnyObject;
 }
 

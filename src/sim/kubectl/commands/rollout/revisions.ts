@@ -1,4 +1,4 @@
-/** The revisions that a rollout may go back to (kubectl `pkg/polymorphichelpers/history.go`). */
+/** Loads a workload's revision history (kubectl `pkg/polymorphichelpers/history.go`). */
 import { applyStrategicMergePatch } from "../../../api/patch/strategic-merge-patch";
 import { mergeSchemaOf } from "../../../api/patch/merge-keys";
 import type { JsonObject } from "../../../api/patch/patch-error";
@@ -14,22 +14,22 @@ import { REVISION } from "./states";
 
 export interface Revision {
   readonly number: number;
-  /** The ReplicaSet, or the object as the ControllerRevision has it. */
+  /** The ReplicaSet, or the workload restored from a ControllerRevision. */
   readonly object: AnyObject;
   readonly template: PodTemplateSpec;
   readonly changeCause: string | undefined;
-  /** What brings an object back to it; of ControllerRevisions alone. */
+  /** The patch that restores this revision. Only set for ControllerRevisions. */
   readonly patch?: unknown;
 }
 
-/** All revisions, the oldest first. */
+/** Returns all revisions, oldest first. */
 export function* revisionsOf(context: Context, kind: RolledOut, info: Info): Task<readonly Revision[]> {
   const found =
     kind === "Deployment" ? yield* replicaSets(context, info) : yield* controllerRevisions(context, info);
   return [...found].sort((a, b) => a.number - b.number);
 }
 
-/** Objects that belong to one. */
+/** Lists the objects owned by the workload. */
 function* owned(context: Context, { namespace, object }: Info, resource: string, selector: string) {
   const path = `/apis/apps/v1/namespaces/${namespace}/${resource}`;
   const list = yield* context.rest.get<AnyObject>(path, { labelSelector: selector });

@@ -31,7 +31,7 @@ export interface Rolling extends AnyObject {
 }
 
 export interface RolloutState {
-  /** With its newline. */
+  /** The progress message, including the trailing newline. */
   readonly text: string;
   readonly done: boolean;
 }
@@ -39,7 +39,7 @@ export interface RolloutState {
 const going = (text: string): RolloutState => ({ text: `${text}\n`, done: false });
 const finished = (text: string): RolloutState => ({ text: `${text}\n`, done: true });
 
-/** @throws Failure when the rollout has failed. `revision`: the one that is followed; 0 for any */
+/** Returns the progress of `revision`, or of the latest revision if it is 0. @throws Failure if the rollout failed */
 export function rolloutState(kind: RolledOut, object: Rolling, revision: number): RolloutState {
   switch (kind) {
     case "Deployment":

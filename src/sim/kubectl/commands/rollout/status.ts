@@ -52,7 +52,7 @@ export const status: Command = {
   },
 };
 
-/** @throws Failure when the rollout fails, its object goes, or time is up */
+/** @throws Failure if the rollout fails, the object is deleted, or the timeout expires */
 function* follow(context: Context, info: Info): Task {
   const kind = rolledOutKind(info);
   if (kind === undefined) throw fail(`no status viewer has been implemented for ${groupKind(info)}`);
@@ -78,7 +78,7 @@ function* follow(context: Context, info: Info): Task {
   }
 }
 
-/** Follows one watch; false when it ended before the rollout. */
+/** Consumes one watch. Returns false if it closes before the rollout completes. */
 function* followWatch(
   context: Context,
   stream: Stream,

@@ -17,8 +17,8 @@ import { completeRollout, groupKind, ROLLED_OUT, rolledOut, rolledOutKind, ROLLO
 import { templateText } from "./history";
 import { revisionsOf, type Revision } from "./revisions";
 
-/** Annotations of a deployment that do not go back with it. */
-const STAY: ReadonlySet<string> = new Set([
+/** Deployment annotations that are not rolled back. */
+const ANNOTATIONS_TO_SKIP: ReadonlySet<string> = new Set([
   LAST_APPLIED,
   "deployment.kubernetes.io/revision",
   "deployment.kubernetes.io/revision-history",
@@ -57,7 +57,7 @@ export const undo: Command = {
   },
 };
 
-/** What `apply` noted last stays as it is: the next one compares with that. */
+/** Warns that a rollback does not update the last-applied annotation, which the next `apply` diffs against. */
 function warnOfApplied(context: Context, info: Info): void {
   if (info.object?.metadata?.annotations?.[LAST_APPLIED] === undefined) return;
   context.err(
@@ -68,7 +68,7 @@ function warnOfApplied(context: Context, info: Info): void {
   );
 }
 
-/** Gives what was done. */
+/** Rolls back the workload and returns the operation to print. */
 function* rollback(context: Context, info: Info, to: number, dryRun: DryRun): Task<string> {
   const kind = rolledOutKind(info);
   if (kind === undefined) throw fail(`no rollbacker has been implemented for ${goQuote(groupKind(info))}`);
@@ -114,10 +114,10 @@ function* rollbackDeployment(
   if (sameJson(template, withoutHash(spec.template))) return skipped(to);
   const annotations: Record<string, string> = {};
   for (const [key, value] of Object.entries(info.object?.metadata?.annotations ?? {})) {
-    if (STAY.has(key)) annotations[key] = value;
+    if (ANNOTATIONS_TO_SKIP.has(key)) annotations[key] = value;
   }
   for (const [key, value] of Object.entries(target.object.metadata?.annotations ?? {})) {
-    if (!STAY.has(key)) annotations[key] = value;
+    if (!ANNOTATIONS_TO_SKIP.has(key)) annotations[key] = value;
   }
   const patch = [
     { op: "replace", path: "/spec/template", value: template },

@@ -21,7 +21,7 @@ export const CONTAINERS_FLAG: Flag = {
   help: "Only containers of these names; `*` stands for anything.",
 };
 
-/** @throws Failure when a local change is to be tried on the server */
+/** @throws Failure if --local is combined with --dry-run=server */
 export function checkLocal(context: Context): void {
   if (context.flags.bool("local") && dryRunOf(context) === "server") {
     throw fail("cannot specify --local and --dry-run=server - did you mean --dry-run=client?");

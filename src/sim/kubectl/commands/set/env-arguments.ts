@@ -1,4 +1,4 @@
-/** Variables as they are typed: `A=1`, `B-`, `-` (kubectl `pkg/cmd/set/env/env_parse.go`). */
+/** Parses environment variable arguments: `A=1`, `B-`, `-` (kubectl `pkg/cmd/set/env/env_parse.go`). */
 import type { EnvVar } from "kubernetes-types/core/v1";
 import type { Task } from "../../../kernel/task";
 import { fail } from "../../cli/failure";
@@ -12,7 +12,7 @@ export interface EnvChanges {
   readonly remove: readonly string[];
 }
 
-/** Resources first, then variables. @throws Failure when they are mixed */
+/** Splits the arguments into resources and variables. @throws Failure if a resource follows a variable */
 export function splitEnvironment(args: readonly string[]): {
   readonly resources: readonly string[];
   readonly variables: readonly string[];
@@ -27,7 +27,7 @@ export function splitEnvironment(args: readonly string[]): {
   return { resources: args.slice(0, first), variables };
 }
 
-/** `-` stands for lines of standard input. @throws Failure for what is no variable */
+/** Parses variables, reading them from stdin for `-`. @throws Failure if a variable is invalid */
 export function* parseEnvironment(context: Context, specs: readonly string[]): Task<EnvChanges> {
   const set: EnvVar[] = [];
   const remove: string[] = [];
@@ -51,7 +51,7 @@ const NAME_RULE =
   "start with a digit (e.g. 'my.env-name',  or 'MY_ENV.NAME',  or 'MyEnvName1', regex used for validation is " +
   "'[-._a-zA-Z][-._a-zA-Z0-9]*')";
 
-/** kubectl is stricter than the server, which takes all that can be printed but `=`. */
+/** kubectl is stricter than the API server, which accepts any printable character except `=`. */
 export function isStrictName(name: string): boolean {
   return /^[-._a-zA-Z][-._a-zA-Z0-9]*$/.test(name) && name !== "." && !name.startsWith("..");
 }
@@ -64,7 +64,7 @@ function variableOf(spec: string): EnvVar {
   return value === "" ? { name } : { name, value };
 }
 
-/** The variables of a container after changes: each stays in its place, new ones come last. */
+/** Applies changes to a container's environment, preserving its order and appending new variables. */
 export function changedEnvironment(
   existing: readonly EnvVar[] | undefined,
   { set, remove }: EnvChanges,

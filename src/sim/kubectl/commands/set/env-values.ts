@@ -21,7 +21,7 @@ export function sourceText(from: EnvVarSource): string {
   return "invalid valueFrom";
 }
 
-/** @throws Failure when the value cannot be had */
+/** @throws Failure if the value cannot be resolved */
 export function* resolvedValue(
   context: Context,
   from: EnvVarSource,

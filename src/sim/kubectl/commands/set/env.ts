@@ -65,7 +65,7 @@ function* run(context: Context): Task<number> {
   });
 }
 
-/** A key as a name of a variable. */
+/** Converts a key to an environment variable name. */
 function variableName(key: string): string {
   return key.replace(/[^a-zA-Z0-9_]/g, "_").toUpperCase();
 }
@@ -125,7 +125,7 @@ function refuseOverwriting(existing: readonly EnvVar[] | undefined, set: readonl
 function* listAll(context: Context, infos: readonly Info[], changes: EnvChanges): Task<number> {
   for (const info of infos) {
     const object = info.object ?? {};
-    // A kind without containers is passed over in silence.
+    // Silently skip kinds without containers.
     let containers: readonly Container[] = [];
     try {
       containers = chosenContainers(context, object, info);
@@ -146,7 +146,7 @@ function* listOne(
 ): Task {
   const ref = refOf(info);
   context.out(`# ${info.mapping.kind} ${info.name}, container ${container.name}\n`, ref);
-  const trouble = new Map<string, string[]>();
+  const resolveErrors = new Map<string, string[]>();
   for (const { name, value = "", valueFrom } of changedEnvironment(container.env, changes)) {
     if (valueFrom === undefined) {
       context.out(`${name}=${value}\n`, ref);
@@ -162,10 +162,10 @@ function* listOne(
     } catch (e) {
       if (!(e instanceof Failure)) throw e;
       context.out(reference, ref);
-      trouble.set(e.message, [...(trouble.get(e.message) ?? []), name]);
+      resolveErrors.set(e.message, [...(resolveErrors.get(e.message) ?? []), name]);
     }
   }
-  const lines = [...trouble].map(
+  const lines = [...resolveErrors].map(
     ([message, names]) =>
       `error retrieving reference for ${names.sort(compareCodePoints).join(", ")}: ${message}\n`,
   );

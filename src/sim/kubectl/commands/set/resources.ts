@@ -54,7 +54,7 @@ export const setResources: Command = {
   },
 };
 
-/** @throws Failure for what is no list of quantities */
+/** @throws Failure if the resource list is invalid */
 function parseResources(text: string): ResourceList {
   const list: Record<string, string> = {};
   if (text === "") return list;

@@ -64,8 +64,8 @@ function same(a: Subject, b: Subject): boolean {
 
 function subjectsOf(context: Context, infos: readonly Info[]): readonly Subject[] {
   const { flags } = context;
-  const given = (name: string): string[] => [...new Set(flags.strings(name))].sort(compareCodePoints);
-  const [users, groups, accounts] = [given("user"), given("group"), given("serviceaccount")];
+  const flagValues = (name: string): string[] => [...new Set(flags.strings(name))].sort(compareCodePoints);
+  const [users, groups, accounts] = [flagValues("user"), flagValues("group"), flagValues("serviceaccount")];
   if (users.length + groups.length + accounts.length === 0) {
     throw fail("you must specify at least one value of user, group or serviceaccount");
   }

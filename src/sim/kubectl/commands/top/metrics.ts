@@ -13,7 +13,7 @@ export type Amounts = Readonly<Record<string, string>>;
 const MI = 1024 * 1024;
 export const UNKNOWN = "<unknown>";
 
-/** Flags of both commands. */
+/** Flags shared by `top node` and `top pod`. */
 export const TOP_FLAGS: readonly Flag[] = [
   { name: "no-headers", type: "bool", help: "Without headers." },
   { name: "selector", short: "l", type: "string", help: "Only those with these labels." },
@@ -22,12 +22,12 @@ export const TOP_FLAGS: readonly Flag[] = [
   { name: "use-protocol-buffers", type: "bool", default: "true", help: "Makes no difference here." },
 ];
 
-/** Resources that have columns. */
+/** Returns the resources to show as columns. */
 export function measured(context: Context): readonly string[] {
   return context.flags.bool("show-swap") ? ["cpu", "memory", "swap"] : ["cpu", "memory"];
 }
 
-/** @throws Failure when the flag has no such value */
+/** @throws Failure if `--sort-by` has an invalid value */
 export function checkSorting(context: Context): void {
   const by = context.flags.string("sort-by");
   if (by !== "" && by !== "cpu" && by !== "memory") throw fail("--sort-by accepts only cpu or memory");
@@ -35,13 +35,13 @@ export function checkSorting(context: Context): void {
 
 /** @throws Failure when the cluster has no metrics server */
 export function* requireMetrics(context: Context): Task {
-  // What was discovered before may be gone.
+  // Query the API directly, because the discovery cache may be stale.
   const found = yield* context.rest.attempt("GET", "/apis/metrics.k8s.io/v1beta1");
   if (!(found instanceof Failure)) return;
   throw found.status?.code === 404 ? fail("Metrics API not available") : found;
 }
 
-/** `2m`, `12Mi`. */
+/** Formats a quantity, such as `2m` or `12Mi`. */
 export function amountText(resource: string, amounts: Amounts): string {
   const quantity = amounts[resource] ?? "0";
   return resource === "cpu" ? `${milliValue(quantity)}m` : `${Math.trunc(value(quantity) / MI)}Mi`;

@@ -88,7 +88,7 @@ function print(context: Context, metrics: readonly NodeMetrics[], nodes: readonl
     const cells = resources.flatMap((resource) => cellsOf(resource, usage, limits));
     out.row([metadata.name, ...cells, ""], refOf(metadata.name));
   }
-  // Nodes of which nothing is known.
+  // Print the nodes that have no metrics.
   for (const name of [...available.keys()].sort(compareCodePoints)) {
     out.row([name, ...resources.flatMap(() => [UNKNOWN, UNKNOWN]), ""], refOf(name));
   }
@@ -109,7 +109,7 @@ function limitsOf(context: Context, node: Node | undefined): Amounts {
   };
 }
 
-/** The amount, and how much it is of what there is. */
+/** Returns the usage and percentage cells for a resource. */
 function cellsOf(resource: string, usage: Amounts, limits: Amounts): readonly string[] {
   const limit = limits[resource];
   if (limit === undefined) return resource === "swap" ? [UNKNOWN, UNKNOWN] : [amountText(resource, usage)];

@@ -20,7 +20,7 @@ import {
   type Amounts,
 } from "./metrics";
 
-/** Pods younger than that have no metrics yet. */
+/** Pods younger than this are not expected to have metrics. */
 const CREATION_DELAY = 120 * SECOND;
 
 export const topPod: Command = {
@@ -81,7 +81,7 @@ function queryOf({ flags }: Context): Readonly<Record<string, string>> {
   };
 }
 
-/** There are pods, but nothing is known of them. */
+/** Builds the error for pods that exist but have no metrics. */
 function notYet(context: Context, pods: readonly AnyObject[]): Error {
   for (const { metadata = {} } of pods) {
     const age = context.io.process.wallTime - parseTime(metadata.creationTimestamp ?? "");

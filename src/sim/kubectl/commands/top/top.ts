@@ -1,4 +1,4 @@
-/** `kubectl top`: what nodes and pods use (kubectl `pkg/cmd/top`). */
+/** `kubectl top`: shows the resource usage of nodes and pods (kubectl `pkg/cmd/top`). */
 import type { Command } from "../../cli/command";
 import { topNode } from "./node";
 import { topPod } from "./pod";

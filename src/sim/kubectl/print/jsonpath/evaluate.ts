@@ -7,16 +7,16 @@ import { parsePath, PathError, type PathNode } from "./parse";
 
 export interface PathOptions {
   readonly allowMissingKeys: boolean;
-  /** Each expression's results as one JSON list. */
+  /** Print each expression's results as a JSON array. */
   readonly asJson?: boolean;
 }
 
-/** Results of each expression of the template. @throws PathError */
+/** Returns the results of each expression in the template. @throws PathError */
 export function findPath(template: string, data: unknown, options: PathOptions): unknown[][] {
   return new Evaluation(options).results(parsePath(template), data);
 }
 
-/** The template's text for an object. @throws PathError */
+/** Renders the template for an object. @throws PathError */
 export function printPath(template: string, data: unknown, options: PathOptions): string {
   return findPath(template, data, options)
     .map((results) => textOf(results, options.asJson === true))
@@ -28,10 +28,7 @@ function textOf(results: readonly unknown[], asJson: boolean): string {
   return results.map((r) => (typeof r === "object" && r !== null ? compactJson(r) : goText(r))).join(" ");
 }
 
-/**
- * `range` and `end` reach over the expressions of a template, so the state of the loops is kept beside them, as
- * upstream does.
- */
+/** Holds loop state across expressions, as upstream does, because `range` and `end` are separate expressions. */
 class Evaluation {
   readonly #options: PathOptions;
   #begin = 0;
@@ -62,12 +59,12 @@ class Evaluation {
     return all;
   }
 
-  /** Goes through what follows a `range` once for each result; gives the place of its `end`. */
+  /** Evaluates a `range` body for each result, and returns the index of its `end`. */
   #range(nodes: readonly PathNode[], i: number, found: readonly unknown[], all: unknown[][]): number {
     this.#begin--;
     this.#inside++;
     const rest = nodes.slice(i + 1);
-    // Without results it is gone through once for its end alone.
+    // With no results, walk the body once to find its end.
     if (found.length === 0) this.results(rest, undefined);
     for (const value of found) all.push(...this.results(rest, value));
     this.#inside--;
@@ -156,7 +153,7 @@ function children(value: unknown): unknown[] {
   return isRecord(value) ? sortedKeys(value).map((k) => value[k]) : [];
 }
 
-/** All that has something inside, from the top down. */
+/** Recursive descent: returns all nonempty containers and strings in preorder. */
 function descend(input: readonly unknown[]): unknown[] {
   return input.flatMap((value) => {
     if (typeof value === "string" && value !== "") return [value];
@@ -207,8 +204,8 @@ function compare(left: unknown, right: unknown, operator: string): boolean {
 }
 
 /**
- * The laxer notation of columns and sort keys: `a.b`, `.a.b`, `{a.b}`, `{.a.b}` (kubectl RelaxedJSONPathExpression).
- *
+ * Normalizes the relaxed syntax of columns and sort keys: `a.b`, `.a.b`, `{a.b}`, `{.a.b}` (kubectl
+ * RelaxedJSONPathExpression).
  * @throws PathError
  */
 export function relaxedPath(text: string): string {

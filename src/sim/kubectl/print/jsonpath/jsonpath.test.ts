@@ -55,7 +55,7 @@ describe("JSONPath", () => {
     ['{"abc}', "unterminated quoted string"],
     ["{.items[?(@.a]}", "unterminated filter"],
     ["{....a}", "invalid multiple recursive descent"],
-  ])("does not read %s", (template, message) => {
+  ])("fails to parse %s", (template, message) => {
     expect(() => parsePath(template)).toThrow(new PathError(message));
   });
 
@@ -67,11 +67,11 @@ describe("JSONPath", () => {
     ["{foo}", "unrecognized identifier foo"],
     ["{.items[?(@.n=='x')]}", "incompatible types for comparison"],
     ["{.items[2:1]}", "starting index 2 is greater than ending index 1"],
-  ])("fails at %s", (template, message) => {
+  ])("fails to evaluate %s", (template, message) => {
     expect(() => printPath(template, DATA, loose)).toThrow(new PathError(message));
   });
 
-  it("misses keys only when it is told to", () => {
+  it("fails on a missing key if allowMissingKeys is false", () => {
     expect(() => printPath("{.x}", DATA, { allowMissingKeys: false })).toThrow(
       new PathError("x is not found"),
     );
@@ -90,7 +90,7 @@ describe("JSONPath", () => {
     ["{a.b}", "{.a.b}"],
     ["{.a.b}", "{.a.b}"],
     ["", ""],
-  ])("takes %j laxly", (text, path) => {
+  ])("normalizes the relaxed path %j", (text, path) => {
     expect(relaxedPath(text)).toBe(path);
   });
 });

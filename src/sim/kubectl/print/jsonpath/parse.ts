@@ -1,6 +1,6 @@
-/** kubectl's JSONPath templates: from text to nodes (client-go `util/jsonpath/parser.go`). */
+/** Parses kubectl's JSONPath templates (client-go `util/jsonpath/parser.go`). */
 
-/** One bound of a slice. `derived`: the end of a single index. */
+/** A slice bound. `derived` marks the implicit end bound of a single index. */
 export interface Bound {
   readonly value: number;
   readonly known: boolean;
@@ -20,7 +20,7 @@ export type PathNode =
   | { readonly type: "wildcard" }
   | { readonly type: "recursive" };
 
-/** A template that cannot be read, or not be carried out; the message is upstream's. */
+/** A parse or evaluation error, with upstream's message. */
 export class PathError extends Error {}
 
 /** @throws PathError */
@@ -28,7 +28,7 @@ export function parsePath(template: string): readonly PathNode[] {
   return new Parser(template).template();
 }
 
-/** The nodes of one expression, as between braces. */
+/** Parses a single expression without its braces. */
 function parseAction(text: string): PathNode {
   return parsePath(`{${text}}`)[0] ?? { type: "list", nodes: [] };
 }
@@ -196,7 +196,7 @@ function boundOf(text: string): Bound {
   return { value: Number(text), known: true, derived: false };
 }
 
-/** Escapes in quoted texts: those of Go. */
+/** Decodes Go escape sequences in a string literal. */
 function unquote(text: string): string {
   return text.replace(/\\(u[0-9a-fA-F]{4}|x[0-9a-fA-F]{2}|.)/gs, (_, escape: string) => {
     if (/^[ux]./.test(escape)) return String.fromCodePoint(Number.parseInt(escape.slice(1), 16));

@@ -16,27 +16,27 @@ import {
 } from "./parse";
 import { finiteText } from "./finite";
 
-/** What a field that is not there is; printed as `<no value>`. */
+/** The sentinel for a missing field, printed as `<no value>`. */
 const MISSING = Symbol("missing");
 
 const NAMES: ReadonlySet<string> = new Set(Object.keys(FUNCTIONS));
 
-/** What templates have beside their own text. */
+/** The functions, named templates and limits available during execution. */
 export interface TemplateEnvironment {
   readonly functions: Readonly<Record<string, Fn>>;
   readonly templates: ReadonlyMap<string, Template>;
   /** The result of a missing map key: `<no value>` (also for its fields), Go's nil, or an error. */
   readonly missing: "default" | "zero" | "error";
-  /** What has been done so far, by all templates of one run. */
+  /** Usage counters shared by all templates in one execution. */
   readonly spent: { steps: number; depth: number; readonly budget: WorkBudget };
 }
 
-/** No template that somebody means does more, nests deeper, or makes a longer text. */
+/** Limits on steps, nesting depth and output length, which realistic templates do not reach. */
 const MAX_STEPS = 200_000;
-const DEEPEST = 100;
-const LONGEST = 1_000_000;
-/** Charts have CustomResourceDefinitions of more than a megabyte among their templates. */
-const LONGEST_FILE = 3_000_000;
+const MAX_DEPTH = 100;
+const MAX_LENGTH = 1_000_000;
+/** File output has a higher limit, because charts can contain CRDs larger than 1 MB. */
+const MAX_FILE_LENGTH = 3_000_000;
 const MAX_WORK = 100_000_000;
 
 const tooMuch = (): TemplateError => new TemplateError("template: too much is to be done here");
@@ -47,7 +47,7 @@ export const nothingSpent = (): TemplateEnvironment["spent"] => ({
   budget: new WorkBudget(MAX_WORK, tooMuch),
 });
 
-/** Prepares a template. @throws TemplateError */
+/** Compiles a template. @throws TemplateError */
 export function compileTemplate(source: string, allowMissingKeys: boolean): (data: unknown) => string {
   const templates = new Map(parseTemplates(source, NAMES).map((t) => [t.name, t]));
   const missing = allowMissingKeys ? "default" : "error";
@@ -56,16 +56,16 @@ export function compileTemplate(source: string, allowMissingKeys: boolean): (dat
 }
 
 /** @throws TemplateError */
-export function runTemplate(name: string, data: unknown, surroundings: TemplateEnvironment): string {
-  const template = surroundings.templates.get(name);
+export function runTemplate(name: string, data: unknown, environment: TemplateEnvironment): string {
+  const template = environment.templates.get(name);
   if (template === undefined)
     throw new TemplateError(`template: no template ${goQuote(name)} associated with template "gotpl"`);
-  const { spent } = surroundings;
-  if (spent.depth >= DEEPEST)
+  const { spent } = environment;
+  if (spent.depth >= MAX_DEPTH)
     throw new TemplateError(`rendering template has a nested reference name: ${name}`);
   spent.depth++;
   try {
-    return withBudget(spent.budget, () => new Execution(template, surroundings, data).run());
+    return withBudget(spent.budget, () => new Execution(template, environment, data).run());
   } finally {
     spent.depth--;
   }
@@ -81,9 +81,9 @@ class Execution {
   #variables: { readonly name: string; value: unknown }[];
   #out = "";
 
-  constructor(template: Template, surroundings: TemplateEnvironment, data: unknown) {
+  constructor(template: Template, environment: TemplateEnvironment, data: unknown) {
     this.#template = template;
-    this.#surroundings = surroundings;
+    this.#surroundings = environment;
     this.#root = data;
     this.#variables = [{ name: "$", value: data }];
   }
@@ -102,7 +102,7 @@ class Execution {
 
   #walk(nodes: readonly TemplateNode[], dot: unknown): void {
     for (const node of nodes) {
-      if (++this.#surroundings.spent.steps > MAX_STEPS || this.#out.length > LONGEST_FILE) throw tooMuch();
+      if (++this.#surroundings.spent.steps > MAX_STEPS || this.#out.length > MAX_FILE_LENGTH) throw tooMuch();
       this.#node(node, dot);
     }
   }
@@ -210,7 +210,7 @@ class Execution {
     for (const expression of rest) {
       const arg = this.#value(expression, dot);
       args.push(arg === MISSING ? undefined : arg);
-      // These two look no further than they must.
+      // `and` and `or` short-circuit.
       if ((name === "and" && !isTrue(args.at(-1))) || (name === "or" && isTrue(args.at(-1))))
         return args.at(-1);
     }
@@ -219,8 +219,9 @@ class Execution {
       throw this.#error(`wrong number of args for ${name}: want at least 1 got 0`, head.at, name);
     try {
       const made = value(args);
-      if (typeof made === "string" && made.length > LONGEST) throw new TemplateError("the text is too long");
-      if (lengthOf(made) > LONGEST) throw new TemplateError("the list is too long");
+      if (typeof made === "string" && made.length > MAX_LENGTH)
+        throw new TemplateError("the text is too long");
+      if (lengthOf(made) > MAX_LENGTH) throw new TemplateError("the list is too long");
       if (typeof made === "string") spend(made.length);
       return made;
     } catch (e) {
@@ -243,7 +244,7 @@ class Execution {
         return this.#fields(variable?.value, expression.names, expression);
       }
       case "chain":
-        // What is in brackets may be nothing: then nothing is wrong with its fields either.
+        // Accessing a field of a parenthesized nil value is not an error.
         return this.#fieldsOf(this.#pipeline(expression.of, dot), expression);
       case "function":
         return this.#call([expression], dot, false, undefined);
@@ -285,7 +286,7 @@ function printed(value: unknown): string {
   return value === MISSING || value === undefined || value === null ? "<no value>" : finiteText(value);
 }
 
-/** Keys and values in Go's order; undefined: not to be iterated over. */
+/** Returns entries in Go's iteration order, or undefined if the value is not iterable. */
 function entriesOf(value: unknown): (readonly [unknown, unknown])[] | undefined {
   if (value === MISSING || value === null || value === undefined) return [];
   if (Array.isArray(value)) return value.map((item, i) => [i, item as unknown] as const);

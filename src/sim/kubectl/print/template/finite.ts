@@ -10,7 +10,7 @@ import { TemplateError } from "./parse";
 const MAX_DEPTH = 200;
 const MAX_PARTS = 1_000_000;
 
-/** Why a value cannot be gone through to its end; undefined: it can. */
+/** Returns an error message if the value cannot be fully traversed, and otherwise undefined. */
 export function whyEndless(value: unknown): string | undefined {
   if (typeof value !== "object") {
     spend(4 + lengthOf(value));
@@ -35,12 +35,12 @@ export function whyEndless(value: unknown): string | undefined {
   return visit(value);
 }
 
-/** @throws TemplateError where going through it has no end */
+/** @throws TemplateError if traversing the value would not terminate */
 export function finite<T>(value: T): T {
   const why = whyEndless(value);
   if (why !== undefined) throw new TemplateError(why);
   return value;
 }
 
-/** Go's `%v`. @throws TemplateError where that has no end */
+/** Formats a value like Go's `%v`. @throws TemplateError if it is cyclic */
 export const finiteText = (value: unknown): string => goText(finite(value));

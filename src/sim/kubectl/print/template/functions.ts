@@ -1,4 +1,4 @@
-/** Functions of Go templates: Go's own, and kubectl's `exists` and `base64decode`. */
+/** Go's built-in template functions, plus kubectl's `exists` and `base64decode`. */
 import { textOfBytes } from "../../../../shared/encoding/bytes-text";
 import { own } from "../../../../shared/data/own";
 import { decodeBytes } from "../../../api/notation/base64";
@@ -17,7 +17,7 @@ const decode: Fn = ([text]) => {
   return textOfBytes(Uint8Array.from(decoded));
 };
 
-/** Go's truth: not empty, not zero, not false, not nil. */
+/** Go template truthiness: empty, zero, false and nil values are false. */
 export function isTrue(value: unknown): boolean {
   if (value instanceof GoFloat) return value.number !== 0;
   if (Array.isArray(value)) return value.length > 0;
@@ -62,7 +62,7 @@ function length(value: unknown): number {
   throw new TemplateError(`error calling len: len of type ${goType(value)}`);
 }
 
-/** Kinds that can be compared with one another. */
+/** Returns the value's basic kind, which determines whether two values are comparable. */
 function basicKind(name: string, value: unknown): string {
   const type = goType(value);
   if (type.includes("interface"))
@@ -90,7 +90,7 @@ function less(name: string, a: unknown, b: unknown): boolean {
   return (plain(a) as string) < (plain(b) as string);
 }
 
-/** Go's Sprint: a space between two operands when neither is a text. */
+/** Go's Sprint, which adds a space between operands if neither is a string. */
 function sprint(args: readonly unknown[]): string {
   return args
     .map(
@@ -108,7 +108,7 @@ const HTML: Readonly<Record<string, string>> = {
   "'": "&#39;",
 };
 
-/** The place of the first that is so, or the last place. */
+/** Returns the index of the first match, or the last index if nothing matches. */
 function firstOr(args: readonly unknown[], is: (arg: unknown) => boolean): number {
   const at = args.findIndex(is);
   return at < 0 ? args.length - 1 : at;

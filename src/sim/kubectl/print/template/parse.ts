@@ -1,4 +1,4 @@
-/** Go templates: from text to a tree (Go `text/template/parse`). */
+/** Parses Go templates (Go `text/template/parse`). */
 import { tokenize, type Token } from "./tokens";
 
 export class TemplateError extends Error {}
@@ -20,7 +20,7 @@ export type Expression =
 export type Call = readonly Expression[];
 
 export interface Pipeline {
-  /** Variables that it sets: none, one, or for `range` two. */
+  /** The assigned variables: at most one, or two for `range`. */
   readonly variables: readonly string[];
   readonly declares: boolean;
   readonly calls: readonly Call[];
@@ -42,15 +42,15 @@ export type TemplateNode =
 
 export interface Template {
   readonly name: string;
-  /** Which text it stands in, as errors name it. */
+  /** The source file name, used in errors. */
   readonly file: string;
   readonly source: string;
   readonly nodes: readonly TemplateNode[];
 }
 
 /**
- * @param functions names of the functions that there are
- * @returns those that the text defines, and last the text itself
+ * @param functions the names of the available functions
+ * @returns the templates defined in the source, followed by the top-level template
  * @throws TemplateError
  */
 export function parseTemplates(
@@ -109,7 +109,7 @@ class TemplateParser {
     while (this.#peek().type === "space") this.#at++;
   }
 
-  /** Nodes up to `end`, `else` or the end of the text; gives which it was. */
+  /** Parses up to `end`, `else` or EOF, and returns the nodes and the terminator. */
   #nodes(): { nodes: TemplateNode[]; end: string } {
     const nodes: TemplateNode[] = [];
     for (;;) {
@@ -150,7 +150,7 @@ class TemplateParser {
     return { type: "action", pipeline };
   }
 
-  /** The name of a template, which is a text in quotes. */
+  /** Parses a quoted template name. */
   #templateName(context: string): string {
     this.#skipSpace();
     const token = this.#next();
@@ -159,7 +159,7 @@ class TemplateParser {
     return token.value;
   }
 
-  /** `template "name" .`; `block` also defines what it uses. */
+  /** Parses `template "name" .`, or `block`, which also defines the template. */
   #template(type: "template" | "block"): TemplateNode {
     const { at } = this.#peek();
     const name = this.#templateName(`${type} clause`);
@@ -177,7 +177,7 @@ class TemplateParser {
     this.#body(name);
   }
 
-  /** What stands in a template of its own: it sees no variables of those round it. */
+  /** Parses a named template's body, which cannot access outer variables. */
   #body(name: string): void {
     const [variables, loops] = [this.#variables, this.#loops];
     [this.#variables, this.#loops] = [["$"], 0];
@@ -203,7 +203,7 @@ class TemplateParser {
     return { type, pipeline, body, otherwise };
   }
 
-  /** What follows `else`, up to its `end`. */
+  /** Parses an `else` branch up to its `end`. */
   #otherwise(): readonly TemplateNode[] {
     this.#skipSpace();
     const word = this.#peek();

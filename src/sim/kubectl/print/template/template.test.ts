@@ -49,11 +49,11 @@ describe("Go templates", () => {
     ["{{$x}}", 'template: output:1: undefined variable "$x"'],
     ["a\n{{}}", "template: output:2: missing value for command"],
     ["{{end}}", "template: output:1: unexpected {{end}}"],
-  ])("does not read %j", (template, message) => {
+  ])("fails to parse %j", (template, message) => {
     expect(() => run(template)).toThrow(new TemplateError(message));
   });
 
-  it("says where it fails", () => {
+  it("reports the position of an execution error", () => {
     expect(() => run("{{.kind.x}}")).toThrow(
       new TemplateError(
         'template: output:1:7: executing "output" at <.kind.x>: can\'t evaluate field x in type interface {}',

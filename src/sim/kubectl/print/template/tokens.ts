@@ -1,4 +1,4 @@
-/** Tokens of Go templates (Go `text/template/parse/lex.go`). */
+/** The lexer for Go templates (Go `text/template/parse/lex.go`). */
 import { trimEnd } from "../../../../shared/text/trim";
 import { GoFloat } from "../../../api/notation/go-float";
 
@@ -25,7 +25,7 @@ export interface Token {
   readonly value?: unknown;
 }
 
-/** Twice as often as any number can be doubled or halved. */
+/** Caps hex float exponents at about twice the float64 exponent range. */
 const MAX_DOUBLINGS = 4200;
 
 /** `1e6`, `1.0` and `0x1p60` are floats. */
@@ -94,7 +94,7 @@ const RULES: readonly Rule[] = [
 
 const CONSTANTS: Readonly<Record<string, unknown>> = { true: true, false: false, nil: null };
 
-/** Reads up to the end of an action; gives the place after it. */
+/** Tokenizes an action and returns the offset after it. */
 function insideAction(source: string, from: number, tokens: Token[], makeError: ErrorFactory): number {
   let at = from;
   for (;;) {
