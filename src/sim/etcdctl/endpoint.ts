@@ -7,16 +7,16 @@ import { CommandFailure } from "./failure";
 import { clientUrl, formatOf, header, hex, table } from "./print";
 import type { Endpoint, Session } from "./session";
 
-/** The endpoints that were named, or with --cluster those of all members. */
+/** Returns the configured endpoints, or the endpoints of all members if --cluster is set. */
 function* endpointsOf(session: Session): Task<readonly Endpoint[]> {
   if (!session.flags.has("cluster")) return session.endpoints;
   const { endpoint } = yield* session.reach("Cluster/MemberList");
-  const answer = yield* endpoint.client.memberList({ timeout: session.timeout });
-  if (!answer.ok)
+  const response = yield* endpoint.client.memberList({ timeout: session.timeout });
+  if (!response.ok)
     throw new CommandFailure(
-      `failed to fetch endpoints from etcd cluster member list: ${answer.error.message}`,
+      `failed to fetch endpoints from etcd cluster member list: ${response.error.message}`,
     );
-  return session.at(answer.value.members.filter(({ name }) => name !== "").map(clientUrl));
+  return session.at(response.value.members.filter(({ name }) => name !== "").map(clientUrl));
 }
 
 const STATUS_HEAD = [
@@ -38,7 +38,7 @@ const STATUS_HEAD = [
   "downgrade enabled",
 ];
 
-/** As go-humanize writes it: 2.1 GB, 20 kB. */
+/** Formats a byte count like go-humanize: 2.1 GB, 20 kB. */
 function sizeText(bytes: number, units = ["B", "kB", "MB", "GB", "TB", "PB"]): string {
   if (bytes >= 1000 && units.length > 1) return sizeText(bytes / 1000, units.slice(1));
   return `${bytes.toFixed(bytes < 9.95 && units[0] !== "B" ? 1 : 0)} ${units[0]}`;
@@ -76,11 +76,11 @@ export function* status(session: Session): Task<number> {
   const found: { readonly name: string; readonly status: StatusResponse }[] = [];
   let failed = false;
   for (const { name, client } of yield* endpointsOf(session)) {
-    const answer = yield* client.status({ timeout: session.timeout });
-    if (answer.ok) found.push({ name, status: answer.value });
+    const response = yield* client.status({ timeout: session.timeout });
+    if (response.ok) found.push({ name, status: response.value });
     else {
       failed = true;
-      io.err(`Failed to get the status of endpoint ${name} (${reason(answer.error.message)})\n`);
+      io.err(`Failed to get the status of endpoint ${name} (${reason(response.error.message)})\n`);
     }
   }
   if (format === "json") io.out(`${JSON.stringify(found.map(jsonStatus))}\n`);
@@ -114,11 +114,11 @@ const jsonStatus = ({
   },
 });
 
-/** What cannot be dialled is tried until the time of the command is over. */
+/** The real client retries connection errors until the command times out. */
 const reason = (message: string): string =>
   message.includes("connection") ? "context deadline exceeded" : message;
 
-/** 8132 µs as Go writes a duration. */
+/** Formats microseconds as a Go duration, such as `8.132ms`. */
 const tookText = (us: Micros): string => (us < 1_000_000 ? `${us / 1000}ms` : `${us / 1_000_000}s`);
 
 interface Health {
@@ -128,7 +128,7 @@ interface Health {
   readonly error: string;
 }
 
-/** Reads a key through a majority of the members. */
+/** Checks the health of each endpoint with a quorum read. */
 export function* health(session: Session): Task<number> {
   const { io } = session;
   const format = formatOf(session.flags);
@@ -156,9 +156,9 @@ export function* health(session: Session): Task<number> {
 function* check(session: Session, { name, client }: Endpoint): Task<Health> {
   const { process } = session.io;
   const from = process.now;
-  const answer = yield* client.range({ key: "health" }, { timeout: session.timeout });
+  const response = yield* client.range({ key: "health" }, { timeout: session.timeout });
   const took = tookText(process.now - from);
-  if (!answer.ok) return { endpoint: name, health: false, took, error: reason(answer.error.message) };
+  if (!response.ok) return { endpoint: name, health: false, took, error: reason(response.error.message) };
   const listed = yield* client.alarm("list", { timeout: session.timeout, quiet: true });
   const active = listed.ok ? "NOSPACE ".repeat(listed.value.alarms.length) : "";
   const error = listed.ok ? active && `Active Alarm(s): ${active}` : "Unable to fetch the alarm list";
@@ -170,22 +170,22 @@ export function* defrag(session: Session): Task<number> {
   let failed = false;
   for (const { name, client } of yield* endpointsOf(session)) {
     const from = io.process.now;
-    const answer = yield* client.defragment({ timeout: session.timeout });
+    const response = yield* client.defragment({ timeout: session.timeout });
     const took = `took ${tookText(io.process.now - from)}`;
-    if (answer.ok) io.out(`Finished defragmenting etcd member[${name}]. ${took}\n`);
+    if (response.ok) io.out(`Finished defragmenting etcd member[${name}]. ${took}\n`);
     else {
       failed = true;
-      io.err(`Failed to defragment etcd member[${name}]. ${took}. (${reason(answer.error.message)})\n`);
+      io.err(`Failed to defragment etcd member[${name}]. ${took}. (${reason(response.error.message)})\n`);
     }
   }
   return failed ? 1 : 0;
 }
 
-/** Both print the alarms that were on. */
+/** Lists or disarms alarms. Both actions print the alarms that were active. */
 export function* alarms(session: Session, action: "list" | "disarm"): Task<number> {
   const { endpoint, status: s } = yield* session.reach("Maintenance/Alarm");
-  const answer = yield* endpoint.client.alarm(action, { timeout: session.timeout });
-  const members = session.need(answer, endpoint, "Maintenance/Alarm").alarms;
+  const response = yield* endpoint.client.alarm(action, { timeout: session.timeout });
+  const members = session.need(response, endpoint, "Maintenance/Alarm").alarms;
   if (formatOf(session.flags) === "json") {
     const listed = members.length > 0 && { alarms: members.map((memberID) => ({ memberID, alarm: 1 })) };
     session.io.out(`${JSON.stringify({ header: header(s.member, s.revision, s.term), ...listed })}\n`);

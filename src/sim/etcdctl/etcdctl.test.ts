@@ -11,7 +11,7 @@ const HOLDER = issue(ETCD, [["CN", "client"]]);
 const VARIABLES =
   "export ETCDCTL_ENDPOINTS=https://10.0.0.1:2379,10.0.0.2:2379,10.0.0.3:2379 ETCDCTL_CERT=/c ETCDCTL_KEY=/k";
 
-/** Three members that want certificates, and a workstation that has one. */
+/** A three-member cluster that requires client certificates, and a workstation with a valid certificate. */
 class EtcdctlHarness {
   readonly group = new TestGroup({ members: 3, clientCertAuth: true });
   readonly #terminals: Terminals;
@@ -58,27 +58,27 @@ class EtcdctlHarness {
   }
 }
 
-let desk: EtcdctlHarness;
+let harness: EtcdctlHarness;
 beforeEach(() => {
-  desk = new EtcdctlHarness();
+  harness = new EtcdctlHarness();
 });
 
 describe("keys", () => {
   it("puts, gets and deletes", () => {
-    expect(desk.run("etcdctl put foo bar")).toBe("OK\n");
-    expect(desk.run("echo -n piped | etcdctl put foo2")).toBe("OK\n");
-    expect(desk.run("etcdctl get foo")).toBe("foo\nbar\n");
-    expect(desk.run("etcdctl get foo --prefix --keys-only")).toBe("foo\n\nfoo2\n\n");
-    expect(desk.run("etcdctl get --prefix --limit 1 --print-value-only foo")).toBe("bar\n");
-    expect(desk.run("etcdctl get foo --prefix --count-only")).toBe('"Count" : 2\n');
-    expect(desk.run("etcdctl get nothing")).toBe("");
-    expect(desk.run("etcdctl del foo --prefix")).toBe("2\n");
-    expect(desk.run("etcdctl get foo --prefix")).toBe("");
+    expect(harness.run("etcdctl put foo bar")).toBe("OK\n");
+    expect(harness.run("echo -n piped | etcdctl put foo2")).toBe("OK\n");
+    expect(harness.run("etcdctl get foo")).toBe("foo\nbar\n");
+    expect(harness.run("etcdctl get foo --prefix --keys-only")).toBe("foo\n\nfoo2\n\n");
+    expect(harness.run("etcdctl get --prefix --limit 1 --print-value-only foo")).toBe("bar\n");
+    expect(harness.run("etcdctl get foo --prefix --count-only")).toBe('"Count" : 2\n');
+    expect(harness.run("etcdctl get nothing")).toBe("");
+    expect(harness.run("etcdctl del foo --prefix")).toBe("2\n");
+    expect(harness.run("etcdctl get foo --prefix")).toBe("");
   });
 
-  it("reads the past, until it is compacted, and writes JSON", () => {
-    desk.run("etcdctl put a 1");
-    const first = JSON.parse(desk.run("etcdctl get a -w json"));
+  it("reads old revisions until they are compacted, and prints JSON", () => {
+    harness.run("etcdctl put a 1");
+    const first = JSON.parse(harness.run("etcdctl get a -w json"));
     expect(first.kvs).toEqual([
       {
         key: "YQ==",
@@ -88,124 +88,127 @@ describe("keys", () => {
         value: "MQ==",
       },
     ]);
-    desk.run("etcdctl put a 2");
+    harness.run("etcdctl put a 2");
     const { revision } = first.header;
-    expect(desk.run(`etcdctl get a --rev=${revision}`)).toBe("a\n1\n");
-    expect(desk.run(`etcdctl compaction ${revision + 1}`)).toBe(`compacted revision ${revision + 1}\n`);
-    desk.run(`etcdctl get a --rev=${revision}`);
-    expect([desk.err, desk.code]).toEqual([
+    expect(harness.run(`etcdctl get a --rev=${revision}`)).toBe("a\n1\n");
+    expect(harness.run(`etcdctl compaction ${revision + 1}`)).toBe(`compacted revision ${revision + 1}\n`);
+    harness.run(`etcdctl get a --rev=${revision}`);
+    expect([harness.err, harness.code]).toEqual([
       "Error: etcdserver: mvcc: required revision has been compacted\n",
       1,
     ]);
   });
 
-  it("watches", () => {
-    desk.type("etcdctl watch w --prefix");
-    desk.group.run(SECOND);
-    const watching = desk.out;
-    desk.group.put(1, "w1", "x");
-    desk.group.do(desk.group.connect(1).delete("w1"));
-    desk.group.run(SECOND);
-    expect([watching, desk.out]).toEqual(["", "PUT\nw1\nx\nDELETE\nw1\n\n"]);
+  it("prints watch events for a prefix", () => {
+    harness.type("etcdctl watch w --prefix");
+    harness.group.run(SECOND);
+    const watching = harness.out;
+    harness.group.put(1, "w1", "x");
+    harness.group.do(harness.group.connect(1).delete("w1"));
+    harness.group.run(SECOND);
+    expect([watching, harness.out]).toEqual(["", "PUT\nw1\nx\nDELETE\nw1\n\n"]);
   });
 
-  it("does not write what an API server could not read", () => {
-    desk.run("etcdctl put /registry/pods/default/x '{}'");
-    expect(desk.code).toBe(1);
-    expect(desk.run("etcdctl get /registry --prefix")).toBe("");
+  it("rejects writes under /registry", () => {
+    harness.run("etcdctl put /registry/pods/default/x '{}'");
+    expect(harness.code).toBe(1);
+    expect(harness.run("etcdctl get /registry --prefix")).toBe("");
   });
 });
 
 describe("members and endpoints", () => {
-  it("lists members in three forms", () => {
-    expect(desk.run("etcdctl member list")).toBe(
+  it("lists members in three output formats", () => {
+    expect(harness.run("etcdctl member list")).toBe(
       [1, 2, 3]
         .map((i) => `${i}, started, m${i}, https://10.0.0.${i}:2380, https://10.0.0.${i}:2379, false\n`)
         .join(""),
     );
-    const table = desk.run("etcdctl member list -w table").split("\n");
+    const table = harness.run("etcdctl member list -w table").split("\n");
     expect(table.slice(0, 4)).toEqual([
       "+----+---------+------+-----------------------+-----------------------+------------+",
       "| ID | STATUS  | NAME |      PEER ADDRS       |     CLIENT ADDRS      | IS LEARNER |",
       "+----+---------+------+-----------------------+-----------------------+------------+",
       "|  1 | started |   m1 | https://10.0.0.1:2380 | https://10.0.0.1:2379 |      false |",
     ]);
-    expect(JSON.parse(desk.run("etcdctl member list -w json")).members).toHaveLength(3);
+    expect(JSON.parse(harness.run("etcdctl member list -w json")).members).toHaveLength(3);
   });
 
-  it("finds all members from one, and says which of them leads", () => {
+  it("discovers all members with --cluster and reports the leader", () => {
     const one = "etcdctl --endpoints=10.0.0.2:2379 endpoint";
-    const rows = desk.run(`${one} status --cluster`).trim().split("\n");
+    const rows = harness.run(`${one} status --cluster`).trim().split("\n");
     expect(rows.map((row) => row.split(", ")[8]).sort((a, b) => ((a ?? "") < (b ?? "") ? -1 : 1))).toEqual([
       "false",
       "false",
       "true",
     ]);
-    const health = desk.run(`${one} health --cluster`).trim().split("\n");
+    const health = harness.run(`${one} health --cluster`).trim().split("\n");
     expect(health).toHaveLength(3);
     expect(health[0]).toMatch(
       /^https:\/\/10\.0\.0\.1:2379 is healthy: successfully committed proposal: took = [\d.]+ms$/,
     );
   });
 
-  it("hands leadership on, only by way of the leader", () => {
-    const leader = desk.group.elect();
+  it("transfers leadership only if the leader is among the endpoints", () => {
+    const leader = harness.group.elect();
     const to = (leader % 3) + 1;
-    desk.run(`etcdctl --endpoints=10.0.0.${to}:2379 move-leader ${to}`);
-    expect([desk.err, desk.code]).toEqual([`Error: no leader endpoint given at [10.0.0.${to}:2379]\n`, 128]);
-    expect(desk.run(`etcdctl move-leader ${to}`)).toBe(`Leadership transferred from ${leader} to ${to}\n`);
-    expect(desk.group.elect()).toBe(to);
+    harness.run(`etcdctl --endpoints=10.0.0.${to}:2379 move-leader ${to}`);
+    expect([harness.err, harness.code]).toEqual([
+      `Error: no leader endpoint given at [10.0.0.${to}:2379]\n`,
+      128,
+    ]);
+    expect(harness.run(`etcdctl move-leader ${to}`)).toBe(`Leadership transferred from ${leader} to ${to}\n`);
+    expect(harness.group.elect()).toBe(to);
   });
 
-  it("removes a member and adds one, which is not started by that", () => {
-    const leader = desk.group.elect();
+  it("removes a member and adds an unstarted member", () => {
+    const leader = harness.group.elect();
     const victim = (leader % 3) + 1;
-    desk.group.run(6 * SECOND);
-    expect(desk.run(`etcdctl member remove ${victim}`)).toContain(`${victim} removed from cluster`);
-    expect(desk.run("etcdctl member list").split("\n")).toHaveLength(3);
-    expect(desk.run("etcdctl member add m4 --peer-urls=https://10.0.0.9:2380 --learner")).toContain(
+    harness.group.run(6 * SECOND);
+    expect(harness.run(`etcdctl member remove ${victim}`)).toContain(`${victim} removed from cluster`);
+    expect(harness.run("etcdctl member list").split("\n")).toHaveLength(3);
+    expect(harness.run("etcdctl member add m4 --peer-urls=https://10.0.0.9:2380 --learner")).toContain(
       'ETCD_NAME="m4"',
     );
-    expect(desk.run("etcdctl member list")).toContain("4, unstarted, , https://10.0.0.9:2380, , true");
-    desk.run("etcdctl member remove 9f");
-    expect([desk.err, desk.code]).toEqual(["Error: etcdserver: member not found\n", 1]);
-    desk.run("etcdctl member remove x");
-    expect(desk.code).toBe(128);
+    expect(harness.run("etcdctl member list")).toContain("4, unstarted, , https://10.0.0.9:2380, , true");
+    harness.run("etcdctl member remove 9f");
+    expect([harness.err, harness.code]).toEqual(["Error: etcdserver: member not found\n", 1]);
+    harness.run("etcdctl member remove x");
+    expect(harness.code).toBe(128);
   });
 
-  it("goes on with those that are left, and says who is unhealthy", () => {
-    const leader = desk.group.elect();
-    desk.group.host(leader).powerOff();
-    desk.group.run(5 * SECOND);
-    expect(desk.run("etcdctl put a b")).toBe("OK\n");
-    desk.run("etcdctl endpoint health", 12);
-    expect(desk.out.trim().split("\n")).toHaveLength(2);
-    expect(desk.err).toContain("is unhealthy: failed to commit proposal: context deadline exceeded");
-    expect([desk.code, desk.err.endsWith("Error: unhealthy cluster\n")]).toEqual([1, true]);
+  it("fails over to the remaining members and reports the unhealthy endpoint", () => {
+    const leader = harness.group.elect();
+    harness.group.host(leader).powerOff();
+    harness.group.run(5 * SECOND);
+    expect(harness.run("etcdctl put a b")).toBe("OK\n");
+    harness.run("etcdctl endpoint health", 12);
+    expect(harness.out.trim().split("\n")).toHaveLength(2);
+    expect(harness.err).toContain("is unhealthy: failed to commit proposal: context deadline exceeded");
+    expect([harness.code, harness.err.endsWith("Error: unhealthy cluster\n")]).toEqual([1, true]);
   });
 
-  it("fails without a majority after its time", () => {
-    const leader = desk.group.elect();
-    for (const id of [1, 2, 3]) if (id !== (leader % 3) + 1) desk.group.host(id).powerOff();
-    desk.group.run(5 * SECOND);
-    desk.run("etcdctl put a b", 12);
-    expect([desk.out, desk.code]).toEqual(["", 1]);
-    expect(desk.err).toMatch(/\nError: (?:context deadline exceeded|etcdserver: .*)\n$/);
+  it("times out without a quorum", () => {
+    const leader = harness.group.elect();
+    for (const id of [1, 2, 3]) if (id !== (leader % 3) + 1) harness.group.host(id).powerOff();
+    harness.group.run(5 * SECOND);
+    harness.run("etcdctl put a b", 12);
+    expect([harness.out, harness.code]).toEqual(["", 1]);
+    expect(harness.err).toMatch(/\nError: (?:context deadline exceeded|etcdserver: .*)\n$/);
   });
 });
 
-describe("certificates and mistakes", () => {
-  it("is refused without a certificate, and with another's", () => {
+describe("certificates and usage errors", () => {
+  it("fails with a missing or wrong client certificate", () => {
     for (const line of [
       "unset ETCDCTL_CERT ETCDCTL_KEY; etcdctl get a",
       "etcdctl --cert=/k --key=/k get a",
     ]) {
-      desk.run(line, 12);
-      expect(desk.code).toBe(1);
-      expect(desk.err).toContain("tls: certificate required");
-      expect(desk.err.endsWith("Error: context deadline exceeded\n")).toBe(true);
+      harness.run(line, 12);
+      expect(harness.code).toBe(1);
+      expect(harness.err).toContain("tls: certificate required");
+      expect(harness.err.endsWith("Error: context deadline exceeded\n")).toBe(true);
     }
-    expect(desk.run("etcdctl --cert=/c --key=/k member list").split("\n")).toHaveLength(4);
+    expect(harness.run("etcdctl --cert=/c --key=/k member list").split("\n")).toHaveLength(4);
   });
 
   it.each([
@@ -231,23 +234,23 @@ describe("certificates and mistakes", () => {
       128,
     ],
   ])("%s", (line, err, code) => {
-    desk.run(line, 12);
-    expect([desk.out, desk.err, desk.code]).toEqual(["", err, code]);
+    harness.run(line, 12);
+    expect([harness.out, harness.err, harness.code]).toEqual(["", err, code]);
   });
 
-  it("saves a snapshot and looks at it", () => {
-    desk.run("etcdctl put a b");
-    expect(desk.run("etcdctl --endpoints=10.0.0.1:2379 snapshot save s.db")).toBe(
+  it("saves a snapshot and prints its status", () => {
+    harness.run("etcdctl put a b");
+    expect(harness.run("etcdctl --endpoints=10.0.0.1:2379 snapshot save s.db")).toBe(
       "Snapshot saved at s.db\nServer version 3.6.0\n",
     );
-    expect(desk.run("etcdutl snapshot status s.db")).toMatch(/^[0-9a-f]+, \d+, \d+, 1 kB\n$/);
-    expect(desk.run("etcdctl --endpoints 10.0.0.1:2379 snapshot status s.db")).toMatch(/, 1 kB\n$/);
-    expect(desk.err).toContain("Use `etcdutl snapshot status`");
+    expect(harness.run("etcdutl snapshot status s.db")).toMatch(/^[0-9a-f]+, \d+, \d+, 1 kB\n$/);
+    expect(harness.run("etcdctl --endpoints 10.0.0.1:2379 snapshot status s.db")).toMatch(/, 1 kB\n$/);
+    expect(harness.err).toContain("Use `etcdutl snapshot status`");
   });
 
-  it("takes the words of a moved command for a key or a value, where they stand as such", () => {
-    expect(desk.run("etcdctl put k 'snapshot status'")).toBe("OK\n");
-    expect(desk.run("etcdctl put snapshot restore")).toBe("OK\n");
+  it("does not mistake a key or value for a deprecated subcommand", () => {
+    expect(harness.run("etcdctl put k 'snapshot status'")).toBe("OK\n");
+    expect(harness.run("etcdctl put snapshot restore")).toBe("OK\n");
   });
 
   const cluster = "--name m1 --initial-cluster m1=https://10.0.0.1:2380";
@@ -269,35 +272,35 @@ describe("certificates and mistakes", () => {
       1,
     ],
     ["s.db --frob", "unknown flag: --frob", 1],
-  ])("restores nothing from %s", (args, message, code) => {
-    desk.run("etcdctl --endpoints=10.0.0.1:2379 snapshot save s.db");
-    desk.run(`etcdutl snapshot restore ${args}`);
-    expect([desk.out, desk.err, desk.code]).toEqual(["", `Error: ${message}\n`, code]);
-    expect(desk.run("ls d 2>&1")).toContain("No such file");
+  ])("rejects snapshot restore %s", (args, message, code) => {
+    harness.run("etcdctl --endpoints=10.0.0.1:2379 snapshot save s.db");
+    harness.run(`etcdutl snapshot restore ${args}`);
+    expect([harness.out, harness.err, harness.code]).toEqual(["", `Error: ${message}\n`, code]);
+    expect(harness.run("ls d 2>&1")).toContain("No such file");
   });
 
-  it("restores keys, leases and revisions, or a later revision with nothing before it", () => {
-    desk.run("etcdctl put a b; etcdctl put a c; etcdctl --endpoints=10.0.0.1:2379 snapshot save s.db");
+  it("restores keys, leases and revisions, and can bump and compact the revision", () => {
+    harness.run("etcdctl put a b; etcdctl put a c; etcdctl --endpoints=10.0.0.1:2379 snapshot save s.db");
     for (const [dir, more] of [
       ["one", ""],
       ["two", "--bump-revision 1000 --mark-compacted"],
     ] as const)
-      expect([desk.run(`etcdutl snapshot restore s.db --data-dir ${dir} ${more}`), desk.code]).toEqual([
+      expect([harness.run(`etcdutl snapshot restore s.db --data-dir ${dir} ${more}`), harness.code]).toEqual([
         "",
         0,
       ]);
-    const { disk } = desk.group.clientHost;
+    const { disk } = harness.group.clientHost;
     const image = (dir: string) =>
       (disk.read(dataFiles(`/root/${dir}`).snapshot) as { data: StateImage }).data;
-    const saved = desk.group.view(1)?.revision ?? 0;
+    const saved = harness.group.view(1)?.revision ?? 0;
     expect(image("one").store).toMatchObject({ revision: saved, compactRevision: 0 });
     expect(image("one").store.versions.filter((kv) => kv.key === "a").length).toBeGreaterThan(1);
     const { revision, compactRevision, versions, history } = image("two").store;
     expect([revision, compactRevision, history]).toEqual([saved + 1000, saved + 1000, []]);
     expect(versions.filter((kv) => kv.key === "a").map((kv) => kv.value)).toEqual(["c"]);
     expect(image("two").members).toEqual([{ id: 1, name: "default", ip: "127.0.0.1", learner: false }]);
-    desk.group.clientHost.powerOff();
-    desk.group.clientHost.powerOn();
+    harness.group.clientHost.powerOff();
+    harness.group.clientHost.powerOn();
     expect(image("two").store.revision).toBe(saved + 1000);
   });
 });

@@ -1,4 +1,4 @@
-/** etcdctl v3.6 as a program of the workstation. */
+/** The workstation's etcdctl v3.6. */
 import { own } from "../../shared/data/own";
 import { ETCD_VERSION } from "../etcd/client/version";
 import type { Task } from "../kernel/task";
@@ -14,7 +14,7 @@ import * as snapshot from "./snapshot";
 
 type Command = (session: Session, words: readonly string[]) => Task<number>;
 
-/** By their words. */
+/** Handlers and help summaries, keyed by command name. */
 const COMMANDS: Readonly<Record<string, readonly [Command, string]>> = {
   get: [keys.get, "Gets the key or a range of keys"],
   put: [keys.put, "Puts the given key into the store"],
@@ -34,7 +34,7 @@ const COMMANDS: Readonly<Record<string, readonly [Command, string]>> = {
   "snapshot save": [snapshot.save, "Stores an etcd node backend snapshot to a given file"],
 };
 
-/** What moved from etcdctl to etcdutl. */
+/** Commands that moved from etcdctl to etcdutl. */
 const UTILITY: Readonly<Record<string, Command>> = {
   "snapshot status": snapshot.status,
   "snapshot restore": restore,
@@ -116,7 +116,7 @@ const withoutConnection = (args: readonly string[]): readonly string[] =>
 
 export const etcdctl: WorkstationProgram = (io) =>
   failing(io, function* run(): Task<number> {
-    // Version 3.6 has dropped these. They go on working as in 3.5, which courses and exams have.
+    // etcdctl 3.6 removed these commands. Keep the 3.5 behavior, because courses and exams still use it.
     const moved = parseFlags(io.args, io.env, true).words.slice(0, 2).join(" ");
     if (own(UTILITY, moved) !== undefined) {
       io.err(`Deprecated: Use \`etcdutl ${moved}\` instead.\n\n`);
@@ -133,7 +133,7 @@ export const etcdctl: WorkstationProgram = (io) =>
       io.out(versionText("etcdctl"));
       return 0;
     }
-    // The beginning of a word is enough, where one command alone has it.
+    // Accept any unambiguous prefix of a command name.
     const [found, other] = Object.entries(COMMANDS).filter(([name]) =>
       name.split(" ").every((word, i) => word.startsWith(flags.words[i] || " ")),
     );
@@ -143,7 +143,7 @@ export const etcdctl: WorkstationProgram = (io) =>
     return yield* command(new Session(io, flags), flags.words.slice(name.split(" ").length));
   });
 
-/** The part of etcd's tools that works on files. */
+/** etcdutl, which operates on files instead of a running cluster. */
 export const etcdutl: WorkstationProgram = (io) =>
   failing(io, function* run(): Task<number> {
     const flags = parseFlags(io.args, new Map(), true);

@@ -1,4 +1,4 @@
-/** An etcdctl command ends with an error. Models etcd: pkg/cobrautl/error.go. */
+/** The error that terminates an etcdctl command. Models etcd: pkg/cobrautl/error.go. */
 export class CommandFailure extends Error {
   readonly code: number;
   constructor(message: string, code: number = EXIT.error) {

@@ -4,7 +4,7 @@ import { CommandFailure } from "./failure";
 const FLAGS = `prefix keys-only print-value-only count-only cluster learner prev-kv physical hex help,h from-key
   insecure-transport insecure-skip-tls-verify debug endpoints= cacert= cert= key= write-out,w= limit= rev=
   consistency= peer-urls= command-timeout= dial-timeout=`;
-/** etcdutl's own. */
+/** Flags that only etcdutl accepts. */
 const RESTORE_FLAGS = `data-dir= wal-dir= name= initial-cluster= initial-cluster-token= initial-advertise-peer-urls=
   bump-revision= initial-memory-map-size= mark-compacted skip-hash-check`;
 
@@ -16,19 +16,19 @@ export interface Flags {
   number(name: string, otherwise: number): number;
 }
 
-/** `utility`: of etcdutl, not etcdctl. */
+/** Parses a command line. Set `utility` to also accept etcdutl's flags. */
 export function parseFlags(
   args: readonly string[],
   env: ReadonlyMap<string, string>,
   utility = false,
 ): Flags {
-  const given = tryGoFlags(args, utility ? `${FLAGS} ${RESTORE_FLAGS}` : FLAGS);
-  if (given.problem !== undefined) throw new CommandFailure(given.problem);
+  const parsed = tryGoFlags(args, utility ? `${FLAGS} ${RESTORE_FLAGS}` : FLAGS);
+  if (parsed.problem !== undefined) throw new CommandFailure(parsed.problem);
   const value = (name: string): string | undefined =>
-    given.value(name) ?? env.get(`ETCDCTL_${name.toUpperCase().replaceAll("-", "_")}`);
+    parsed.value(name) ?? env.get(`ETCDCTL_${name.toUpperCase().replaceAll("-", "_")}`);
   return {
-    words: given.rest,
-    has: given.has,
+    words: parsed.rest,
+    has: parsed.has,
     text: value,
     number(name, otherwise) {
       const text = value(name);

@@ -36,8 +36,8 @@ export function* get(session: Session, words: readonly string[]): Task<number> {
     countOnly: flags.has("count-only"),
     serializable: flags.text("consistency") === "s",
   };
-  const answer = yield* endpoint.client.range(range, { timeout: session.timeout });
-  const { entries, revision, count, more } = session.need(answer, endpoint, "KV/Range");
+  const response = yield* endpoint.client.range(range, { timeout: session.timeout });
+  const { entries, revision, count, more } = session.need(response, endpoint, "KV/Range");
   if (format === "json") {
     const kvs = entries.map((kv) => jsonKeyValue(kv, !flags.has("keys-only")));
     const start = { header: header(status.member, revision, status.term) };
@@ -56,7 +56,7 @@ function printKey({ io, flags }: Session, kv: KeyValue, keysOnly: boolean): void
 }
 
 export function* put(session: Session, words: readonly string[]): Task<number> {
-  const [key, given] = words;
+  const [key, valueArg] = words;
   if (key === undefined)
     throw new CommandFailure(
       "put command needs 1 argument as key and 1 argument or input as value.",
@@ -66,10 +66,10 @@ export function* put(session: Session, words: readonly string[]): Task<number> {
     throw new CommandFailure(
       "objects of Kubernetes can only be written by its API servers here: they could not read another's value",
     );
-  const value = given ?? (yield* session.io.input.rest());
+  const value = valueArg ?? (yield* session.io.input.rest());
   const { endpoint, status } = yield* session.reach("KV/Put");
-  const answer = yield* endpoint.client.put(key, value, 0, { timeout: session.timeout });
-  const revision = session.need(answer, endpoint, "KV/Put");
+  const response = yield* endpoint.client.put(key, value, 0, { timeout: session.timeout });
+  const revision = session.need(response, endpoint, "KV/Put");
   if (noTable(session) === "json")
     writeJson(session, { header: header(status.member, revision, status.term) });
   else session.io.out("OK\n");

@@ -1,4 +1,4 @@
-/** member list, add, remove and promote; move-leader. */
+/** The `member list|add|remove|promote` and `move-leader` commands. */
 import type { MemberInfo } from "../etcd/records";
 import type { Task } from "../kernel/task";
 import { CommandFailure, EXIT } from "./failure";
@@ -21,8 +21,8 @@ export function* list(session: Session): Task<number> {
   const { io } = session;
   const format = formatOf(session.flags);
   const { endpoint, status } = yield* session.reach("Cluster/MemberList");
-  const answer = yield* endpoint.client.memberList({ timeout: session.timeout });
-  const { members, revision } = session.need(answer, endpoint, "Cluster/MemberList");
+  const response = yield* endpoint.client.memberList({ timeout: session.timeout });
+  const { members, revision } = session.need(response, endpoint, "Cluster/MemberList");
   if (format === "json") {
     const shown = members.map((m) => ({
       ID: m.id,

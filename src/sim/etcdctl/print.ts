@@ -18,7 +18,7 @@ export function formatOf(flags: Flags): Format {
   throw new CommandFailure("unsupported output format", EXIT.badFeature);
 }
 
-/** A table as olekukonko/tablewriter draws it for etcdctl: heads in the middle, cells at the right. */
+/** Renders a table like etcdctl's olekukonko/tablewriter: centered headers and right-aligned cells. */
 export function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
   const widths = head.map((h, i) => Math.max(h.length, ...rows.map((r) => (r[i] ?? "").length)));
   const rule = `+${widths.map((w) => "-".repeat(w + 2)).join("+")}+\n`;
@@ -37,7 +37,7 @@ export function table(head: readonly string[], rows: readonly (readonly string[]
 
 export const hex = (id: number): string => id.toString(16);
 
-/** etcd's cluster id is a hash over the founders; here it is one that never changes. */
+/** Real etcd derives the cluster ID from the initial members. The simulation uses a constant. */
 const CLUSTER = 0x1a2b3c4d5e6f7;
 export const CLUSTER_ID = hex(CLUSTER).padStart(16);
 
@@ -58,7 +58,7 @@ export const header = (member: number, revision: number, term: number): Header =
 export const peerUrl = (m: MemberInfo): string => `https://${m.ip}:2380`;
 export const clientUrl = (m: MemberInfo): string => `https://${m.ip}:2379`;
 
-/** What nobody reads who has no key: as long as what is in it, as far as a screen takes it. */
+/** Returns fake ciphertext of the same length as the plaintext, up to 400 characters. */
 function cipher(text: string): string {
   const [a, b] = twoHashes(text);
   const codes = Array.from({ length: Math.min(text.length, 400) }, (_, i) => {
@@ -68,7 +68,7 @@ function cipher(text: string): string {
   return String.fromCodePoint(...codes);
 }
 
-/** base64 belongs to the API's JSON: in etcd what a Secret keeps stands as it is, for anybody to read. */
+/** Decodes a Secret's data. Only the JSON API uses base64; etcd stores the raw bytes. */
 function unwrapped(object: unknown): unknown {
   if (!isRecord(object) || object["kind"] !== "Secret" || !isRecord(object["data"])) return object;
   const entries = Object.entries(object["data"]).map(([key, text]) => [
@@ -78,7 +78,7 @@ function unwrapped(object: unknown): unknown {
   return { ...object, data: Object.fromEntries(entries) };
 }
 
-/** What a value looks like as text: etcd holds objects here, and a real one protobuf. */
+/** Renders a stored value as text. The simulation stores objects where real etcd stores protobuf. */
 export function valueText(value: unknown): string {
   if (typeof value !== "object" || value === null) return typeof value === "string" ? value : "";
   const text = JSON.stringify(unwrapped("object" in value ? value.object : value));
@@ -95,7 +95,7 @@ export const jsonKeyValue = (kv: KeyValue, withValue: boolean): object => ({
   ...(kv.lease === 0 ? {} : { lease: kv.lease }),
 });
 
-/** The line of the client's own log about a call that failed. */
+/** Prints the etcd client's log line for a failed RPC. */
 export function warn(io: ProgramIo, method: string, endpoint: string, error: string): void {
   const line = {
     level: "warn",

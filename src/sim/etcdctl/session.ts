@@ -17,12 +17,12 @@ import { warn } from "./print";
 const COMMAND_TIMEOUT = 5 * SECOND;
 
 export interface Endpoint {
-  /** As the user named it. */
+  /** The address as specified by the user. */
   readonly name: string;
   readonly client: EtcdClient;
 }
 
-/** The members that a command line names, and how it proves who it is. */
+/** The endpoints and client credentials of one etcdctl invocation. */
 export class Session {
   readonly io: ProgramIo;
   readonly flags: Flags;
@@ -38,7 +38,7 @@ export class Session {
     this.endpoints = names.map((name) => this.#endpoint(name, identity));
   }
 
-  /** Endpoints of other addresses, with the same certificate. */
+  /** Creates endpoints for other addresses, using the same client certificate. */
   at(names: readonly string[]): readonly Endpoint[] {
     const identity = this.#identity();
     return names.map((name) => this.#endpoint(name, identity));
@@ -105,7 +105,7 @@ export class Session {
     return { name, client: new EtcdClient(this.io.process, ip, { dialTimeout: this.timeout, ...options }) };
   }
 
-  /** The holder of the certificate that the flags name; undefined when they name none. */
+  /** Loads the client certificate specified by the flags, if any. */
   #identity(): ClientCertificate | undefined {
     const [cert, key, authority] = ["cert", "key", "cacert"].map((flag) => this.flags.text(flag));
     if (cert === undefined && key === undefined) return undefined;

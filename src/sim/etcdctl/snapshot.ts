@@ -6,15 +6,15 @@ import { CommandFailure, EXIT } from "./failure";
 import { formatOf, table, valueText } from "./print";
 import type { Session } from "./session";
 
-/** What a snapshot file holds: no text, as the real one is none. */
+/** The contents of a snapshot file. Like a real snapshot, it is not a text file. */
 interface SnapshotFile {
   readonly format: "etcd snapshot";
   readonly image: StateImage;
-  /** In bytes, for who lists the file. */
+  /** The size in bytes, shown in directory listings. */
   readonly size: number;
 }
 
-/** What counts for the hash and the size of a snapshot. */
+/** Serializes a snapshot to compute its hash and size. */
 const textOf = ({ store }: StateImage): string =>
   JSON.stringify(store.versions.map(({ value, ...kv }) => ({ ...kv, value: valueText(value) })));
 
@@ -33,8 +33,8 @@ export function* save(session: Session, words: readonly string[]): Task<number> 
       EXIT.badArguments,
     );
   const { endpoint } = yield* session.reach("Maintenance/Snapshot");
-  const answer = yield* endpoint.client.snapshot({ timeout: session.timeout });
-  const { image } = session.need(answer, endpoint, "Maintenance/Snapshot");
+  const response = yield* endpoint.client.snapshot({ timeout: session.timeout });
+  const { image } = session.need(response, endpoint, "Maintenance/Snapshot");
   const file: SnapshotFile = { format: "etcd snapshot", image, size: textOf(image).length };
   session.io.files.put(pathOf(session, name), file);
   session.io.out(`Snapshot saved at ${name}\nServer version 3.6.0\n`);
