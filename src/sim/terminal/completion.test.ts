@@ -24,13 +24,13 @@ describe("the command at the cursor", () => {
     expect(cursorAt(text)).toMatchObject({ words, prefix });
   });
 
-  it("knows open quotes and targets of redirections", () => {
+  it("detects open quotes and redirection targets", () => {
     expect(cursorAt("cat 'my fi")).toMatchObject({ prefix: "my fi", quote: "'", redirected: false });
     expect(cursorAt("echo x >> lo")).toMatchObject({ prefix: "lo", redirected: true });
   });
 });
 
-it("offers files, hidden ones only when asked for", () => {
+it("completes files, including hidden files only after a leading dot", () => {
   const t = new TestTerminal();
   for (const path of ["/root/web.yaml", "/root/work/a", "/root/.kube/config"]) t.write(path, "x");
   const files = diskFiles(t.host.disk);
@@ -44,7 +44,7 @@ it("offers files, hidden ones only when asked for", () => {
   expect(offered("nosuch/")).toEqual([]);
 });
 
-it("offers programs and aliases", () => {
+it("completes programs and aliases", () => {
   const state = newState("bash", [], { aliases: new Map([["k", "kubectl"]]) });
   expect(completePrograms("k", ["kubectl", "cat"], state)).toEqual(["k", "kubectl"]);
   expect(withoutAlias(["k", "get"], state)).toEqual(["kubectl", "get"]);
@@ -58,7 +58,7 @@ it.each([
   ["yaml\njson\n:8\n", { values: [], noSpace: true, files: true }],
   ["x\n:1\n", { values: [], noSpace: false, files: false }],
   ["garbage", { values: [], noSpace: false, files: false }],
-])("reads the offer %j", (output, offer) => {
+])("parses the cobra completions %j", (output, offer) => {
   expect(parseCobraCompletions(output)).toEqual(offer);
 });
 

@@ -4,22 +4,22 @@ import { resolvePath } from "../../shared/text/path";
 import { type Folders } from "../userland/filesystem/files";
 import type { ShellState } from "../userland/shell/shell-io";
 
-/** The command that the cursor stands in. */
+/** The command at the cursor. */
 export interface Cursor {
-  /** Its words before the one at the cursor, without quotes. */
+  /** The preceding words, with quotes removed. */
   readonly words: readonly string[];
-  /** The word at the cursor, as far as it is typed. */
+  /** The partial word at the cursor. */
   readonly prefix: string;
-  /** A quote that is still open: `"`, `'` or none. */
+  /** The unclosed quote character, or an empty string. */
   readonly quote: string;
   /** The word is the target of a redirection. */
   readonly redirected: boolean;
 }
 
-/** What may stand before a command: the beginning of a loop, of a condition, or an assignment. */
+/** Keywords and assignments that can precede a command name. */
 const BEFORE_COMMAND = /^(?:do|then|else|elif|if|while|until|!|\{|[A-Za-z_]\w*=.*)$/s;
 
-/** Finds the command that the end of a text stands in. */
+/** Parses the command at the end of the input. */
 export function cursorAt(text: string): Cursor {
   let words: string[] = [];
   let word = "";
@@ -59,7 +59,7 @@ export function cursorAt(text: string): Cursor {
   return { words, prefix: word, quote, redirected };
 }
 
-/** Files and folders (with a slash) that a path may go on with, as it was typed. */
+/** Returns the paths that complete `prefix`. Directories end with a slash. */
 export function completeFiles(prefix: string, cwd: string, home: string, files: Folders): string[] {
   const slash = prefix.lastIndexOf("/") + 1;
   const folder = prefix.slice(0, slash);
@@ -76,16 +76,16 @@ export function completePrograms(prefix: string, known: readonly string[], state
   return [...all].filter((name) => name.startsWith(prefix) && /^\w/.test(name)).sort(compareText);
 }
 
-/** The words of a command with its alias put in. */
+/** Expands an alias in the first word. */
 export function withoutAlias(words: readonly string[], state: ShellState): readonly string[] {
   const [first = "", ...rest] = words;
-  const meant = state.aliases.get(first);
-  return meant === undefined ? words : [...meant.split(/\s+/), ...rest];
+  const expansion = state.aliases.get(first);
+  return expansion === undefined ? words : [...expansion.split(/\s+/), ...rest];
 }
 
 export interface CobraCompletions {
   readonly values: readonly string[];
-  /** Another word may not follow at once: `--namespace=`. */
+  /** Do not append a space, as after `--namespace=`. */
   readonly noSpace: boolean;
   /** Complete file names. */
   readonly files: boolean;

@@ -3,12 +3,12 @@ import type { Host } from "../kernel/host";
 import { ProgramFile, type Folders } from "../userland/filesystem/files";
 import { Lazy } from "../../shared/lazy";
 
-/** The text of one, on a machine; `api`: where its API server is. */
+/** Generates the contents of a system file for a host. `api` is the API server address. */
 export const machineFile = new Lazy<(path: string, host: Host, api: string) => string>(
   "the files of machines",
 );
 
-/** Lays what a running machine has below `/proc` behind the files of its disk. */
+/** Adds a running machine's `/proc` to its filesystem view. */
 export const lazyProcFiles = new Lazy<(host: Host, disk: Folders) => Folders>("the files of processes");
 
 /** gzip compression. `unpack` returns an error message on failure. */
@@ -17,7 +17,7 @@ export const gzipped = new Lazy<{
   readonly unpack: (bytes: Uint8Array) => Uint8Array | string;
 }>("what packs files");
 
-/** Puts there what every machine has in `/usr`, the workstation too. */
+/** Provisions `/usr` on a node or the workstation. */
 export function furnishUsr({ disk }: Host): void {
   for (const shell of ["bash", "sh"]) disk.provision(`/usr/bin/${shell}`, new ProgramFile());
   for (const folder of ["lib", "sbin"]) disk.provision(`/usr/${folder}/`, "");
@@ -25,7 +25,7 @@ export function furnishUsr({ disk }: Host): void {
 
 export const KERNEL_CONFIG = "/boot/config-6.12.48";
 
-/** By their paths; each is written when somebody looks at it. */
+/** Paths of the system files, whose contents are generated on demand. */
 export const MACHINE_FILES = [
   "/etc/apt/sources.list.d/kubernetes.list",
   KERNEL_CONFIG,

@@ -14,11 +14,11 @@ const piece = fc.constantFrom(...WORDS.split(" "), ...SIGNS.split(" "), "\n", " 
 const line = fc.array(piece, { maxLength: 14 }).map((parts) => parts.join(" "));
 const tight = fc.array(piece, { maxLength: 14 }).map((parts) => parts.join(""));
 
-it("reads any line", () => {
+it("parses arbitrary input without throwing", () => {
   fc.assert(
     fc.property(fc.oneof(line, tight, fc.string({ unit: "binary" })), (text) => {
       const script = parseScript(text);
-      // What cannot be read does nothing.
+      // A line with a syntax error is not executed.
       if (!script.ok) expect([readsOnly(text), goesOn(text)]).toEqual([true, false]);
       expect(text.length).toBeGreaterThanOrEqual(cursorAt(text).prefix.length);
     }),
@@ -26,7 +26,7 @@ it("reads any line", () => {
   );
 });
 
-it("runs any line, and Ctrl+C ends it", () => {
+it("runs arbitrary input and stops on Ctrl+C", () => {
   fc.assert(
     fc.property(fc.oneof(line, tight), (text) => {
       const t = new TestTerminal();
@@ -36,14 +36,14 @@ it("runs any line, and Ctrl+C ends it", () => {
       t.wait(1);
       expect(t.code).toBeTypeOf("number");
       // Background jobs keep running.
-      const behind = /^\[\d+\] \d+$/m.test(t.out + t.err);
-      if (!behind) expect([...t.host.processes.keys()]).toEqual(["bash-1"]);
+      const hasBackgroundJob = /^\[\d+\] \d+$/m.test(t.out + t.err);
+      if (!hasBackgroundJob) expect([...t.host.processes.keys()]).toEqual(["bash-1"]);
     }),
     { numRuns: 150 },
   );
 });
 
-describe("what would try an exponential number of ways", () => {
+describe("patterns with exponential backtracking", () => {
   const MANY = "a".repeat(5000);
   it.each([
     ["grep -E '^(a+)+$' x", 1],

@@ -19,12 +19,12 @@ const NO_LANGUAGES =
 
 export const sandboxProcesses = new Lazy<(host: Host) => readonly Child[]>("the processes of sandboxes");
 
-/** What a machine provides to all of its shells. */
+/** The machine configuration shared by all of its shells. */
 export interface Machine {
   readonly host: Host;
   /** Additional variables for every shell. */
   readonly variables: Readonly<Record<string, string>>;
-  /** Is this program installed here? */
+  /** Whether a program is installed. */
   readonly has: (program: string) => boolean;
 }
 
@@ -39,11 +39,11 @@ const programNamed = (name: string): ShellProgram | undefined =>
     .find((some) => some.has(name))
     ?.get(name) ?? world.tools.get().get(name)?.run;
 
-/** Those of a twin have names of their own. */
+/** Looks up the first master's name, since a twin uses custom node names. */
 const masterOf = ({ kernel }: Host): string =>
   [...kernel.network.hosts.values()].find(({ kind }) => kind === "master")?.name ?? "master-1";
 
-/** A machine as shells see it: each program is a process of its own. */
+/** Builds the `System` for a machine, on which each program runs as a separate process. */
 export function machineSystem({ host, has }: Machine): System {
   const { kernel } = host;
   let made: System["files"] | undefined;

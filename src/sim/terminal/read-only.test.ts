@@ -24,7 +24,7 @@ it.each([
   "echo 'open",
   "for p in $(kubectl get pods -o name); do kubectl describe $p; done",
   "while true; do kubectl get pods | wc -l; sleep 1; done",
-])("%s only looks", (line) => {
+])("%s is read-only", (line) => {
   expect(readsOnly(line)).toBe(true);
 });
 
@@ -60,7 +60,7 @@ it.each([
   "curl localhost:8001/api/v1/nodes/a/status --request PATCH",
   "curl -d '{}' web",
   "unknown",
-])("%s may change something", (line) => {
+])("%s is not read-only", (line) => {
   expect(readsOnly(line)).toBe(false);
 });
 
@@ -81,6 +81,6 @@ it.each([
   ["kubectl get pods", false],
   ["kubectl apply -f x", false],
   ["kubectl rollout status deploy/web", false],
-])("%s goes on until it is stopped: %s", (line, expected) => {
+])("%s runs until interrupted: %s", (line, expected) => {
   expect(goesOn(line)).toBe(expected);
 });

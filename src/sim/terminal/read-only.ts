@@ -3,7 +3,7 @@ import { parseScript } from "../shell/parser";
 import type { Command, Redirect } from "../shell/script";
 import { commandsOf, isAlways, literal } from "../shell/walk";
 
-/** Verbs of kubectl that change nothing, whatever follows. */
+/** kubectl commands that are read-only regardless of their arguments. */
 const KUBECTL_READS: ReadonlySet<string> = new Set(
   (
     "get describe logs top explain api-resources api-versions version cluster-info events wait diff help options " +
@@ -11,7 +11,7 @@ const KUBECTL_READS: ReadonlySet<string> = new Set(
   ).split(" "),
 );
 
-/** Of these the second word decides. */
+/** Read-only kubectl subcommands. */
 const KUBECTL_PAIRS: ReadonlySet<string> = new Set([
   "auth can-i",
   "auth whoami",
@@ -65,7 +65,7 @@ function plainWords(words: readonly string[]): string[] {
   return found;
 }
 
-/** What `ssh` runs on the other machine; `""`: whatever is typed there. */
+/** Returns the remote command of `ssh`, or `""` for an interactive session. */
 function remoteCommand(words: readonly string[]): string {
   const at = words.findIndex(
     (word, i) => !word.startsWith("-") && !/^-[plioFEJLD]$/.test(words[i - 1] ?? ""),
@@ -73,7 +73,7 @@ function remoteCommand(words: readonly string[]): string {
   return at < 0 ? "" : words.slice(at + 1).join(" ");
 }
 
-/** Options of `curl` with which it writes a file, or sends something. */
+/** `curl` options that write a file or send data. */
 const CURL_CHANGES = /^(?:-\w*[oOdFTX]|--(?:output|remote-name|data|form|json|request|upload-file))/;
 const CURL_READ_METHOD = /^(?:-\w*X|--request[ =]) ?(?:GET|HEAD)\b/;
 
@@ -132,19 +132,19 @@ function commandReads(command: Command): boolean {
   return looksOnly([first, ...rest.map((word) => word ?? "?")]);
 }
 
-/** True when nothing in the line can change the cluster or a file. A line that cannot be read does nothing either. */
+/** Whether the line cannot modify the cluster or a file. Lines with syntax errors count as read-only. */
 export function readsOnly(line: string): boolean {
   const script = parseScript(line);
   return !script.ok || [...commandsOf(script.value)].every(commandReads);
 }
 
-/** Can more text still belong to this line: is a quote, a here-document or a pipe open? */
+/** Whether the line needs more input, because a quote, here-document or pipe is unterminated. */
 export function isUnfinished(line: string): boolean {
   const script = parseScript(line);
   return !script.ok && script.error.incomplete;
 }
 
-/** Does a line go on until it is stopped (`get -w`, `watch`)? While the cluster is paused such lines wait. */
+/** Whether the line runs until interrupted (`get -w`, `watch`). Such lines wait while the cluster is paused. */
 export function goesOn(line: string): boolean {
   const script = parseScript(line);
   return script.ok && [...commandsOf(script.value.filter(({ background }) => !background))].some(endless);

@@ -110,12 +110,12 @@ describe("lists, pipes and redirections", () => {
     ["(".repeat(100_000), false],
     ["$(".repeat(100_000), false],
     ["echo ${x y}", false],
-  ])("does not run %j", (line, incomplete) => {
+  ])("fails to parse %j", (line, incomplete) => {
     const result = parseScript(line);
     expect(result.ok ? "ran" : result.error.incomplete).toBe(incomplete);
   });
 
-  it("gives the words and the code of bash for what it cannot do", () => {
+  it("reports errors with bash's messages and exit codes", () => {
     const t = new TestTerminal();
     t.run("echo a | | cat");
     expect([t.err, t.code]).toEqual(["bash: syntax error near unexpected token `|'\n", 2]);
@@ -159,7 +159,7 @@ describe("loops, conditions and groups", () => {
     expect(new TestTerminal().run(line)).toBe(output);
   });
 
-  it("stops a loop of builtins by Ctrl+C", () => {
+  it("interrupts a loop of builtins on Ctrl+C", () => {
     const t = new TestTerminal();
     t.type("while :; do i=$((i+1)); done");
     t.wait(2);
@@ -170,7 +170,7 @@ describe("loops, conditions and groups", () => {
     expect(Number(t.run("echo $i"))).toBeGreaterThan(100);
   });
 
-  it("makes nothing of what Ctrl+C has cut off", () => {
+  it("skips a command if its command substitution is interrupted", () => {
     const t = new TestTerminal();
     t.write("/root/f", "kept");
     t.type("echo $(sleep 100) > f");
@@ -180,7 +180,7 @@ describe("loops, conditions and groups", () => {
     expect([t.code, t.read("/root/f")]).toEqual([130, "kept"]);
   });
 
-  it("runs what watch repeats in a shell of its own, and what is sourced in this one", () => {
+  it("runs watch in a subshell and source in the current shell", () => {
     const t = new TestTerminal();
     t.write("/root/s", "cd /; Z=2");
     t.type("watch -n 1 'cd /; Z=1'");
@@ -190,7 +190,7 @@ describe("loops, conditions and groups", () => {
     expect(t.run("echo $PWD $Z; . ./s; pwd; echo $Z")).toBe("/root\n/\n2\n");
   });
 
-  it("lets time pass while files run themselves, so that Ctrl+C gets in", () => {
+  it("keeps a recursively sourced script interruptible", () => {
     const t = new TestTerminal();
     t.write("/root/s", ". ./s\n".repeat(20));
     t.type(". ./s 2>/dev/null");
@@ -200,7 +200,7 @@ describe("loops, conditions and groups", () => {
     expect(t.code).toBe(130);
   });
 
-  it("says that a file is full, and goes on", () => {
+  it("reports a write beyond the file size limit and continues", () => {
     const t = new TestTerminal();
     t.write("/root/big", "x".repeat(3_999_990));
     t.run("echo 0123456789 >> big; echo after");
@@ -219,14 +219,14 @@ describe("loops, conditions and groups", () => {
     `echo ${"{1..9999} ".repeat(300)}`,
     `printf %999999999s x`,
     `if true; then echo; ${"elif true; then echo; ".repeat(5000)} fi`,
-  ])("answers %.40s", (line) => {
+  ])("responds to %.40s", (line) => {
     const t = new TestTerminal();
     t.type(line);
     t.wait(5);
     expect(t.code).toBeTypeOf("number");
   });
 
-  it("grows no variable without end", () => {
+  it("limits the size of a variable", () => {
     const t = new TestTerminal();
     t.run("a=xxxxxxxx; while true; do a=$a$a || break; done; echo ${a} | wc -c", 5);
     expect([t.out, t.err]).toEqual(["524289\n", "bash: out of memory\n"]);
@@ -234,7 +234,7 @@ describe("loops, conditions and groups", () => {
 });
 
 describe("a terminal", () => {
-  it("runs programs as processes, and Ctrl+C ends them and what was to follow", () => {
+  it("kills the running process and skips the rest of the line on Ctrl+C", () => {
     const t = new TestTerminal();
     t.type("sleep 100; echo after");
     t.wait(5);
@@ -246,7 +246,7 @@ describe("a terminal", () => {
     expect(t.run("echo $?")).toBe("130\n");
   });
 
-  it("ends a whole pipeline by Ctrl+C, and watch with what it runs", () => {
+  it("kills a whole pipeline, or watch and its child, on Ctrl+C", () => {
     const t = new TestTerminal();
     t.type("cat | grep a");
     t.input({ kind: "text", text: "banana" });
@@ -262,7 +262,7 @@ describe("a terminal", () => {
     expect([...t.host.processes.keys()]).toEqual(["bash-1"]);
   });
 
-  it("reads the keyboard until its end", () => {
+  it("reads keyboard input until EOF", () => {
     const t = new TestTerminal();
     t.type("cat > f");
     expect(t.terminals.state("line-1")).toBe("waiting");
@@ -273,7 +273,7 @@ describe("a terminal", () => {
     expect([t.code, t.read("/root/f")]).toEqual([0, "one\ntwo\n"]);
   });
 
-  it("takes Ctrl+D for the end once, and hands back what nothing has read", () => {
+  it("delivers Ctrl+D to one reader, and returns unread input", () => {
     const t = new TestTerminal();
     t.type("sleep 3; cat > f; cat > g; sleep 1");
     t.input({ kind: "text", text: "one" });
@@ -291,7 +291,7 @@ describe("a terminal", () => {
     ]);
   });
 
-  it("forgets with Ctrl+C what was typed and not read", () => {
+  it("discards unread input on Ctrl+C", () => {
     const t = new TestTerminal();
     t.type("sleep 3");
     t.input({ kind: "text", text: "echo a" });
@@ -300,7 +300,7 @@ describe("a terminal", () => {
     expect([t.code, t.unread]).toEqual([130, []]);
   });
 
-  it("opens the editor, and writes what was saved", () => {
+  it("opens the editor and writes the saved text", () => {
     const t = new TestTerminal();
     t.write("/root/a.yaml", "a: 1\n");
     t.type("vi a.yaml");
@@ -315,7 +315,7 @@ describe("a terminal", () => {
     expect(t.read("/root/a.yaml")).toBe("a: 2\n");
   });
 
-  it("starts another shell when somebody killed it", () => {
+  it("restarts the shell after it is killed", () => {
     const t = new TestTerminal();
     t.type("sleep 100");
     t.kernel.external(() => t.host.processes.get("bash-1")?.kill());
@@ -325,7 +325,7 @@ describe("a terminal", () => {
     expect(t.run("echo again")).toBe("again\n");
   });
 
-  it("tells writers that nobody reads any more", () => {
+  it("breaks the pipe when the reader exits", () => {
     const t = new TestTerminal();
     t.type("cat | head -1");
     t.input({ kind: "text", text: "x" });
@@ -339,7 +339,7 @@ describe("a terminal", () => {
 });
 
 it.each([new TypeError("of undefined"), new RangeError("Maximum call stack size exceeded")])(
-  "a program's fault ends the program alone: %s",
+  "an internal error terminates only the failing program: %s",
   (thrown) => {
     const faults: string[] = [];
     const t = new TestTerminal((error, program) => faults.push(`${program}: ${error.message}`));

@@ -17,8 +17,8 @@ export const ALIASES: ReadonlyMap<string, string> = new Map([
   ["ll", "ls -l"],
 ]);
 
-/** What whoever sits at a machine has in the environment. */
-export const environment = (given: Readonly<Record<string, string>>): Map<string, string> =>
+/** Builds the environment of an interactive shell. */
+export const environment = (overrides: Readonly<Record<string, string>>): Map<string, string> =>
   new Map([
     ["HOME", "/root"],
     ["USER", "root"],
@@ -26,10 +26,10 @@ export const environment = (given: Readonly<Record<string, string>>): Map<string
     ["SHELL", "/bin/bash"],
     ["EDITOR", "vi"],
     ["TERM", "xterm-256color"],
-    ...Object.entries(given),
+    ...Object.entries(overrides),
   ]);
 
-/** The bash of a terminal: runs lines one after another. */
+/** A terminal's bash, which runs command lines sequentially. */
 export class Shell {
   readonly state: ShellState;
   readonly #machine: Machine;
@@ -44,7 +44,7 @@ export class Shell {
     });
   }
 
-  /** Runs a line; gives the exit code of its last pipeline. */
+  /** Runs a line and returns the exit code of its last pipeline. */
   *run(process: Process, text: string, screen: Screen): Task<number> {
     const { kernel } = process;
     const { state } = this;
@@ -75,13 +75,13 @@ export class Shell {
     this.#group?.interrupt(isKey);
   }
 
-  /** Ends what runs, and what was to follow it. */
+  /** Kills the running command and skips the rest of the line. */
   hangUp(): void {
     this.#group?.end();
   }
 }
 
-/** The streams of whoever sits before a screen. */
+/** Returns standard streams connected to the terminal. */
 export const streamsOf = (screen: Screen): Streams => ({
   input: screen.keyboard,
   out: (text, ref) => (screen.out(text, ref), true),

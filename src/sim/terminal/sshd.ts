@@ -13,20 +13,20 @@ import type { Task } from "../kernel/task";
 import type { ObjectRef } from "../userland/io";
 import type { Machine } from "./machine-system";
 
-/** Who somebody wants to be, and what speaks for that. */
+/** A login request with its credentials. */
 export interface SshLogin {
   readonly method: "login";
   readonly user: string;
-  /** The public halves of the keys that the client has. */
+  /** The client's public keys. */
   readonly keys: readonly string[];
-  /** Root of each machine has a key for root of the others, which lies in no file. */
+  /** Whether the client has the implicit key that lets root log in as root on other machines. */
   readonly isOperator: boolean;
   readonly password: string | undefined;
 }
 
 export interface SshLoginResult {
   readonly isIn: boolean;
-  /** What sshd takes: `publickey`, `password`. */
+  /** The accepted authentication methods: `publickey`, `password`. */
   readonly methods: readonly string[];
 }
 
@@ -35,11 +35,11 @@ export type SshRequest =
   | SshLogin
   | {
       readonly method: "session";
-      /** Who has logged in; undefined: root, who comes out of a container. */
+      /** The authenticated user, or undefined for root entering from a container. */
       readonly user: string | undefined;
-      /** undefined: whatever is typed, until `exit`. */
+      /** The command to run, or undefined for an interactive shell. */
       readonly command: string | undefined;
-      /** Is there a terminal at the other end? Then there are prompts, and Ctrl+C. */
+      /** Whether the client has a TTY, which enables prompts and Ctrl+C. */
       readonly tty: boolean;
       readonly width: number;
     }
@@ -53,13 +53,13 @@ export type SshRequest =
   | { readonly method: "get"; readonly user: string; readonly path: string }
   /** `ssh -N`: runs nothing, and stays open as long as the connection. */
   | { readonly method: "stay" }
-  /** All that follows on this connection goes there. */
+  /** Forwards all further traffic on this connection to the destination. */
   | { readonly method: "forward"; readonly destination: Destination };
 
 /** Session messages from server to client. */
 export type SshOutput =
   | { readonly t: "text"; readonly stream: "out" | "err"; readonly text: string; readonly ref?: ObjectRef }
-  /** Something reads: a line is wanted. */
+  /** Requests a line of input. */
   | { readonly t: "read" }
   | { readonly t: "edit"; readonly name: string; readonly text: string }
   | { readonly t: "exit"; readonly code: number };
@@ -74,7 +74,7 @@ export type SshInput =
 /** The response to `put` and `get`. */
 export interface SshFile {
   readonly content?: unknown;
-  /** Of a folder: what lies in it. */
+  /** The entries, if the path is a directory. */
   readonly names?: readonly string[];
   /** scp's error message, without the file name. */
   readonly problem?: string;
@@ -85,14 +85,14 @@ export const sshServer = new Lazy<(machine: Machine, sshd: Process, exchange: Ex
   "the server of ssh",
 );
 
-/** What lay in `/etc/ssh` of a machine when its sshd last looked, by path. */
+/** The contents of `/etc/ssh` when sshd last loaded its configuration, keyed by path. */
 export const sshdFiles = new WeakMap<Host, ReadonlyMap<string, unknown>>();
 
 export function readSshdFiles(host: Host): void {
   sshdFiles.set(host, new Map(host.disk.list("/etc/ssh/").map((path) => [path, host.disk.read(path)])));
 }
 
-/** The program of the service. */
+/** Creates the sshd service program. */
 export function sshdProgram(machine: Machine): Program {
   return function* sshd(process): Task {
     readSshdFiles(machine.host);

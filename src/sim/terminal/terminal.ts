@@ -8,40 +8,40 @@ import type { Screen } from "../userland/system";
 import type { Machine } from "./machine-system";
 import { Shell } from "./shell";
 
-/** Characters of output that one line may give; what is more is dropped, with a word about it. */
+/** The maximum output of a command line, in characters. Further output is dropped with a notice. */
 const OUTPUT_LIMIT = 4_000_000;
-/** Lines that a terminal remembers. */
+/** The maximum number of history entries. */
 const HISTORY = 1000;
 
-/** Where the output of a line goes, each in the event in which it is written. */
+/** Receives a command line's output synchronously, in the event that writes it. */
 export interface TerminalSink {
   output(stream: "out" | "err", text: string, ref?: ObjectRef): void;
   /** Opens the editor. The result arrives as `edited` in an input. */
   edit(name: string, text: string): void;
   /** Opens a URL in the browser without waiting. */
   browse?(url: string): void;
-  /** The line is done; `cwd` is where the shell is now, `unread` what was typed meanwhile and read by nothing. */
+  /** Called when the line finishes, with the shell's working directory and any unread input. */
   exit(code: number, cwd: string, unread: readonly string[]): void;
 }
 
-/** What a user gives to a line that runs. */
+/** User input to a running command line. */
 export type ShellInput =
-  /** `key`: somebody has pressed Ctrl+C, which `kubectl exec -it` passes on. Else it is the signal alone. */
+  /** `key` marks a Ctrl+C keypress, which `kubectl exec -it` forwards. Otherwise only SIGINT is sent. */
   | { readonly kind: "interrupt"; readonly key?: boolean }
-  /** A line typed into what reads the keyboard, without its newline. */
+  /** A line of keyboard input, without its newline. */
   | { readonly kind: "text"; readonly text: string }
   | { readonly kind: "end" }
-  /** The editor was closed; null: without saving. */
+  /** The editor was closed. `text` is null if it was not saved. */
   | { readonly kind: "edited"; readonly text: string | null };
 
-/** What a line waits for: nothing but time, the user, or it is done. */
+/** The state of a command line. `waiting` means that it is blocked on user input. */
 export type LineState = "running" | "waiting" | "done";
 
 interface Job {
   readonly id: string;
   readonly line: string;
   readonly width: number;
-  /** Tab's questions are no lines that anyone typed. */
+  /** True for tab completion queries, which the user did not type. */
   readonly hidden: boolean;
   readonly keyboard: Pipe;
   readonly context: KernelEvent;
@@ -50,7 +50,7 @@ interface Job {
   written: number;
 }
 
-/** A terminal on the operator's workstation: one bash, one line at a time. */
+/** A workstation terminal with one bash, which runs one line at a time. */
 export class TerminalSession {
   readonly shell: Shell;
   readonly #machine: Machine;
@@ -66,7 +66,7 @@ export class TerminalSession {
     this.#lines = new Mailbox<Job>(machine.host.kernel);
   }
 
-  /** Id of the line that runs; undefined at the prompt. */
+  /** The ID of the running line, or undefined at the prompt. */
   get busy(): string | undefined {
     return this.#job?.id;
   }
@@ -97,7 +97,7 @@ export class TerminalSession {
     if (job === undefined) return;
     switch (input.kind) {
       case "interrupt":
-        // A terminal forgets with Ctrl+C what was typed and not read yet.
+        // Ctrl+C discards unread input.
         job.keyboard.takeUnread();
         this.shell.interrupt(input.key === true);
         return;
@@ -124,7 +124,7 @@ export class TerminalSession {
   #start(): void {
     const bash = this.#machine.host.start(`bash-${this.#name}`, (process) => this.#serve(process));
     this.#bash = bash;
-    // Somebody killed it, or it failed: what it ran ends with it, and the next line starts another.
+    // If bash is killed or crashes, its children exit too, and the next line starts a new shell.
     const waiter: Waiter = { settled: (status) => this.#died(status as ExitStatus) };
     bash.exited.addWaiter(waiter);
   }
@@ -201,7 +201,7 @@ export class Terminals {
     return found;
   }
 
-  /** The session in which this line runs; undefined when it is done or was never run. */
+  /** Returns the session that is running the line, if any. */
   running(id: string): TerminalSession | undefined {
     for (const session of this.#sessions.values()) if (session.busy === id) return session;
     return undefined;

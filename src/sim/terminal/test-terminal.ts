@@ -5,7 +5,7 @@ import { SECOND } from "../kernel/time";
 import type { ObjectRef } from "../userland/io";
 import { Terminals, type ShellInput } from "./terminal";
 
-/** A terminal on a machine of its own, for tests: type lines, read what comes. */
+/** A test fixture that runs command lines on a standalone machine and captures their output. */
 export class TestTerminal {
   readonly kernel: Kernel;
   readonly host: Host;
@@ -15,7 +15,7 @@ export class TestTerminal {
   err = "";
   code: number | undefined;
   cwd = "/root";
-  /** What was typed while the last line ran, and read by nothing. */
+  /** Input that the last command line did not consume. */
   unread: readonly string[] = [];
   refs: (readonly [string, ObjectRef])[] = [];
   edits: { readonly name: string; readonly text: string }[] = [];
@@ -38,7 +38,7 @@ export class TestTerminal {
     return this.terminals.session("1");
   }
 
-  /** Types a line; it has begun when this returns. */
+  /** Starts a command line without waiting for it to finish. */
   type(line: string): void {
     this.out = "";
     this.err = "";
@@ -62,7 +62,7 @@ export class TestTerminal {
     this.kernel.external(() => this.terminals.run("1", id, line, 80, false));
   }
 
-  /** Types a line and lets `seconds` pass; gives its output. */
+  /** Starts a command line, advances the clock by `seconds`, and returns the output. */
   run(line: string, seconds = 1): string {
     this.type(line);
     this.wait(seconds);

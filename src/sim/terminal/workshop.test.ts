@@ -2,12 +2,12 @@ import { describe, expect, it } from "vitest";
 import { Operator } from "../testing/operator";
 import { ClusterHarness } from "../testing/cluster-harness";
 
-describe("what exercises call now and then", () => {
+describe("auxiliary tools used in exercises", () => {
   const operator = new Operator(new ClusterHarness({ masters: 1, workers: 1 }));
   const type = (line: string) => operator.type(line);
   const on = (machine: string, line: string) => operator.type(`ssh ${machine} "${line}"`);
 
-  it("gzip packs files and streams, and gunzip gives them back", () => {
+  it("gzip and gunzip round-trip files and streams", () => {
     type("for i in {1..200}; do echo Größe; done > a; cp a b");
     expect(type("gzip a; ls a a.gz 2>&1").screen).toMatch(/'a'.*\na\.gz\n$/);
     expect(Number(type("cat a.gz | wc -c").screen)).toBeLessThan(100);
@@ -17,7 +17,7 @@ describe("what exercises call now and then", () => {
     expect(type("gzip -f c.tar && tar tzf c.tar.gz").screen).toBe("b\n");
   });
 
-  it("gzip says why a file stays as it is", () => {
+  it("gzip reports why it skips a file", () => {
     for (const [line, why, code] of [
       ["gzip none", "gzip: none: No such file or directory\n", 1],
       ["gunzip b", "gunzip: b: unknown suffix -- ignored\n", 2],
@@ -28,7 +28,7 @@ describe("what exercises call now and then", () => {
       expect([line, type(line)]).toMatchObject([line, { screen: why, code }]);
   });
 
-  it("git clones what the simulated GitHub has, and names it for others", () => {
+  it("git clones simulated repositories and prints a hint for unknown ones", () => {
     const address = "https://github.com/octocat/Spoon-Knife";
     expect(type(`git clone ${address}.git`).screen).toBe("Cloning into 'Spoon-Knife'...\n");
     expect(type("ls Spoon-Knife").screen).toContain("index.html");
@@ -40,14 +40,14 @@ describe("what exercises call now and then", () => {
     expect(other.screen).toContain("drop the folder\non this page");
   });
 
-  it("lsof names who listens on a port", () => {
+  it("lsof shows the process that listens on a port", () => {
     expect(on("master-1", "lsof -nP -i :6443").screen).toMatch(/\nkube-apis +\d+ root .*:6443 \(LISTEN\)\n$/);
     const pid = on("master-1", "lsof -t -i:10250").screen.trim();
     expect(on("master-1", "pidof kubelet").screen.trim()).toBe(pid);
     expect(on("master-1", "lsof -i :4")).toMatchObject({ screen: "", code: 1 });
   });
 
-  it("tcpdump says what helps instead", () => {
+  it("tcpdump suggests an alternative", () => {
     const line = "tcpdump -i any port 80";
     expect(type(line)).toMatchObject({ code: 1 });
     expect(type(line).screen).toMatch(/^\w+: Kubarium .*: /);

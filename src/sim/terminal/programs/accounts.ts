@@ -8,7 +8,7 @@ import { options, type Options } from "../../userland/tools/options";
 const USERS = "/etc/passwd";
 const GROUPS = "/etc/group";
 const SECRETS = "/etc/shadow";
-/** The first number that people get. */
+/** The first ID for regular users and groups. */
 const FIRST = 1000;
 
 type Row = readonly string[];
@@ -28,7 +28,7 @@ const freeId = (rows: readonly Row[]): string =>
 
 const membersOf = (row: Row): readonly string[] => (row[3] ?? "").split(",").filter((name) => name !== "");
 
-/** Sets which of some groups a user is in; `also`: beside those where it is. @returns a group that there is not */
+/** Sets a user's supplementary groups, or appends to them if `also` is set. @returns the first unknown group */
 function join(io: ShellIo, user: string, names: readonly string[], also: boolean): string | undefined {
   const rows = rowsOf(io, GROUPS);
   const missing = names.find((name) => find(rows, name) === undefined);
@@ -62,48 +62,48 @@ const LONG = {
 const wanted = (io: ShellIo, values: string): Options =>
   options(io.args, { flags: "mMrDNaULfSH", values, long: LONG, strict: false });
 
-function addUser(io: ShellIo, name: string, given: Options): number {
+function addUser(io: ShellIo, name: string, opts: Options): number {
   const users = rowsOf(io, USERS);
   if (find(users, name) !== undefined) return reportToolError(io, `user '${name}' already exists`, 9);
   const groups = rowsOf(io, GROUPS);
-  const main = given.value("g");
+  const main = opts.value("g");
   const known =
     main === undefined ? undefined : (find(groups, main) ?? groups.find(([, , id]) => id === main));
   if (main !== undefined && known === undefined)
     return reportToolError(io, `group '${main}' does not exist`, 6);
-  const id = given.value("u") ?? freeId(users);
+  const id = opts.value("u") ?? freeId(users);
   if (known === undefined) write(io, GROUPS, [...groups, [name, "x", id, ""]]);
-  const home = given.value("d") ?? `/home/${name}`;
-  const shell = given.value("s") ?? (io.name === "adduser" ? "/bin/bash" : "/bin/sh");
-  write(io, USERS, [...users, [name, "x", id, known?.[2] ?? id, given.value("c") ?? "", home, shell]]);
-  if (given.has("m") || io.name === "adduser") io.files.mkdir(home);
-  const missing = join(io, name, (given.value("G") ?? "").split(",").filter(Boolean), false);
+  const home = opts.value("d") ?? `/home/${name}`;
+  const shell = opts.value("s") ?? (io.name === "adduser" ? "/bin/bash" : "/bin/sh");
+  write(io, USERS, [...users, [name, "x", id, known?.[2] ?? id, opts.value("c") ?? "", home, shell]]);
+  if (opts.has("m") || io.name === "adduser") io.files.mkdir(home);
+  const missing = join(io, name, (opts.value("G") ?? "").split(",").filter(Boolean), false);
   return missing === undefined ? 0 : reportToolError(io, `group '${missing}' does not exist`, 6);
 }
 
 /** On a machine, `adduser` prompts for a password and user details. */
-function* interview(io: ShellIo, name: string, given: Options): Task<number> {
-  if (io.name !== "adduser" || io.known("sudo") === undefined || given.has("r")) return 0;
-  if (!given.has("D")) yield* io.run(["passwd", name]);
-  if (given.has("c")) return 0;
+function* interview(io: ShellIo, name: string, opts: Options): Task<number> {
+  if (io.name !== "adduser" || io.known("sudo") === undefined || opts.has("r")) return 0;
+  if (!opts.has("D")) yield* io.run(["passwd", name]);
+  if (opts.has("c")) return 0;
   io.out(`Changing the user information for ${name}\nEnter the new value, or press ENTER for the default\n`);
-  const answers: string[] = [];
+  const replies: string[] = [];
   for (const question of ["Full Name", "Room Number", "Work Phone", "Home Phone", "Other"]) {
     io.out(`\t${question} []: `);
-    answers.push((yield* io.input.line()) ?? "");
+    replies.push((yield* io.input.line()) ?? "");
   }
   io.out("Is the information correct? [Y/n] ");
   yield* io.input.line();
-  return yield* io.run(["usermod", "-c", answers.join(",").replace(/,$/, "").replaceAll(":", ""), name]);
+  return yield* io.run(["usermod", "-c", replies.join(",").replace(/,$/, "").replaceAll(":", ""), name]);
 }
 
 const useradd: ShellProgram = function* useradd(io) {
-  const given = wanted(io, "sGgucd");
-  if (given.problem !== undefined) return reportToolError(io, given.problem, 2);
-  const [name, group] = given.rest;
+  const opts = wanted(io, "sGgucd");
+  if (opts.problem !== undefined) return reportToolError(io, opts.problem, 2);
+  const [name, group] = opts.rest;
   if (name === undefined) return reportToolError(io, "name a user", 2);
   // `adduser NAME GROUP`
-  if (group === undefined) return addUser(io, name, given) || (yield* interview(io, name, given));
+  if (group === undefined) return addUser(io, name, opts) || (yield* interview(io, name, opts));
   const missing = join(io, name, [group], true);
   return missing === undefined ? 0 : reportToolError(io, `The group \`${missing}' does not exist.`);
 };
@@ -113,26 +113,26 @@ const usermod: ShellProgram = function* usermod(io) {
     /^(?:-[efgmpr]$|--(?:expiredate|inactive|gid|move-home|password|remove))/.test(arg),
   );
   if (unsupported !== undefined) return notSimulated(io, `the option ${unsupported}`);
-  const given = wanted(io, "sGgucdl");
-  const [name = ""] = given.rest;
+  const opts = wanted(io, "sGgucdl");
+  const [name = ""] = opts.rest;
   const users = rowsOf(io, USERS);
   if (find(users, name) === undefined) return reportToolError(io, `user '${name}' does not exist`, 6);
   if (io.args.some((arg) => /^(?:-[LU]|--(?:un)?lock)$/.test(arg)))
     lock(io, name, io.args.includes("-L") || io.args.includes("--lock"));
   const changes: Readonly<Record<number, string | undefined>> = {
-    0: given.value("l"),
-    2: given.value("u"),
-    4: given.value("c"),
-    5: given.value("d"),
-    6: given.value("s"),
+    0: opts.value("l"),
+    2: opts.value("u"),
+    4: opts.value("c"),
+    5: opts.value("d"),
+    6: opts.value("s"),
   };
   write(
     io,
     USERS,
     users.map((row) => (row[0] === name ? row.map((cell, i) => changes[i] ?? cell) : row)),
   );
-  const groups = given.value("G")?.split(",").filter(Boolean);
-  const missing = groups && join(io, name, groups, given.has("a"));
+  const groups = opts.value("G")?.split(",").filter(Boolean);
+  const missing = groups && join(io, name, groups, opts.has("a"));
   return missing === undefined ? 0 : reportToolError(io, `group '${missing}' does not exist`, 6);
 };
 
@@ -159,8 +159,8 @@ const userdel: ShellProgram = function* userdel(io) {
 };
 
 const groupadd: ShellProgram = function* groupadd(io) {
-  const given = wanted(io, "g");
-  const [name = ""] = given.rest;
+  const opts = wanted(io, "g");
+  const [name = ""] = opts.rest;
   const groups = rowsOf(io, GROUPS);
   const isThere = find(groups, name) !== undefined;
   if (io.name.endsWith("del")) {
@@ -173,7 +173,7 @@ const groupadd: ShellProgram = function* groupadd(io) {
   }
   if (name === "" || isThere)
     return reportToolError(io, name === "" ? "name a group" : `group '${name}' already exists`, 9);
-  write(io, GROUPS, [...groups, [name, "x", given.value("g") ?? freeId(groups), ""]]);
+  write(io, GROUPS, [...groups, [name, "x", opts.value("g") ?? freeId(groups), ""]]);
   return 0;
 };
 
@@ -206,7 +206,7 @@ function keepSecret(io: ShellIo, name: string, secret: string | undefined): void
 
 const secretIn = (io: ShellIo, name: string): string => find(rowsOf(io, SECRETS), name)?.[1] ?? "!";
 
-/** A `!` before it keeps a password from fitting. */
+/** Locks or unlocks a password by adding or removing a `!` prefix. */
 function lock(io: ShellIo, name: string, isLocked: boolean): void {
   const secret = secretIn(io, name).replace(/^!/, "");
   keepSecret(io, name, isLocked || secret === "" ? `!${secret}` : secret);
@@ -239,13 +239,13 @@ function* passwd(io: ShellIo): Task<number> {
     io.err("passwd: password changed.\n");
     return 0;
   }
-  const given: (string | undefined)[] = [];
+  const entered: (string | undefined)[] = [];
   for (const question of ["New password: ", "Retype new password: "]) {
     io.err(question);
-    given.push(yield* io.input.line());
+    entered.push(yield* io.input.line());
   }
-  if (!given[0] || given[0] !== given[1]) return reportToolError(io, "password unchanged", 10);
-  keepSecret(io, name, secretOf(name, given[0] ?? ""));
+  if (!entered[0] || entered[0] !== entered[1]) return reportToolError(io, "password unchanged", 10);
+  keepSecret(io, name, secretOf(name, entered[0] ?? ""));
   io.err("passwd: password updated successfully\n");
   return 0;
 }

@@ -8,7 +8,7 @@ const KERNEL = "/sys/kernel/security/apparmor";
 const POLICIES = `${KERNEL}/policy/profiles/`;
 const PROFILE =
   /^\s*(?:profile\s+)?("[^"]+"|[\w./-]+)\s*(?:flags=\((?<flags>[^)]*)\))?\s*\{(?<rules>[^]*?)^\s*\}/gm;
-/** The one that containers run under which name no other. */
+/** The profile for containers that do not specify one. */
 const DEFAULT_PROFILE = "cri-containerd.apparmor.d";
 
 const loaded = (io: ShellIo): readonly string[] => [
@@ -17,22 +17,22 @@ const loaded = (io: ShellIo): readonly string[] => [
 ];
 
 export function* apparmorParser(io: ShellIo): Task<number> {
-  const given = options(io.args, {
+  const opts = options(io.args, {
     flags: "qraRTWv",
     long: { quiet: "q", replace: "r", add: "a", remove: "R", "skip-cache": "T", "write-cache": "W" },
   });
-  if (given.problem !== undefined) return io.complain(`${io.name}: ${given.problem}`);
-  for (const name of given.rest.length === 0 ? ["-"] : given.rest) {
+  if (opts.problem !== undefined) return io.complain(`${io.name}: ${opts.problem}`);
+  for (const name of opts.rest.length === 0 ? ["-"] : opts.rest) {
     const text = yield* opened(io, name)?.rest() ?? [];
     if (text === undefined) return 1;
     const found = Array.from(text.matchAll(PROFILE));
     if (found.length === 0)
       return io.complain(`AppArmor parser error for ${name}: syntax error, unexpected end of file`);
-    if (!given.has("R") && found.some(({ groups }) => groups?.["flags"]?.includes("complain")))
+    if (!opts.has("R") && found.some(({ groups }) => groups?.["flags"]?.includes("complain")))
       return notSimulated(io, "complain mode");
     for (const { 1: named = "", groups } of found) {
       const path = POLICIES + named.replaceAll('"', "");
-      if (given.has("R")) io.files.remove(path);
+      if (opts.has("R")) io.files.remove(path);
       else io.files.write(path, groups?.["rules"] ?? "");
     }
   }

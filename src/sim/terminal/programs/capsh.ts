@@ -1,4 +1,4 @@
-/** `capsh --decode=MASK`: the capabilities of a line of /proc/PID/status, by their names. */
+/** `capsh --decode=MASK`: decodes a capability mask from /proc/PID/status. */
 import type { Task } from "../../kernel/task";
 import { CAPABILITIES } from "../../userland/process/capabilities";
 import type { ShellIo } from "../../userland/shell/shell-io";

@@ -14,18 +14,18 @@ const FLAGS = "filename,f= kustomize,k= recursive,R output-version= output,o= lo
 
 /** Always outputs a kind's single supported version, regardless of the requested one. */
 export function* convert(io: ShellIo): Task<number> {
-  const given = tryGoFlags(io.args, FLAGS);
-  const [filenames, kustomize = ""] = [given.all("filename"), given.value("kustomize")];
+  const flags = tryGoFlags(io.args, FLAGS);
+  const [filenames, kustomize = ""] = [flags.all("filename"), flags.value("kustomize")];
   try {
-    if (given.problem !== undefined) throw fail(given.problem);
-    if (given.has("help")) {
+    if (flags.problem !== undefined) throw fail(flags.problem);
+    if (flags.has("help")) {
       io.out("Usage:\n  kubectl convert -f FILENAME [--output-version GROUP/VERSION] [-o yaml|json]\n");
       return 0;
     }
     if (filenames.length === 0 && kustomize === "") throw fail("must specify one of -f and -k");
-    const texts = yield* readFiles({ io }, { filenames, kustomize, recursive: given.has("recursive") });
+    const texts = yield* readFiles({ io }, { filenames, kustomize, recursive: flags.has("recursive") });
     const made = texts.flatMap(({ text, source }) => readObjects(text, source)).flatMap(renewed);
-    if (given.value("output") === "json") for (const one of made) io.out(`${JSON.stringify(one, null, 4)}\n`);
+    if (flags.value("output") === "json") for (const one of made) io.out(`${JSON.stringify(one, null, 4)}\n`);
     else io.out(made.map(toYaml).join("---\n"));
     return 0;
   } catch (error) {
@@ -35,7 +35,7 @@ export function* convert(io: ShellIo): Task<number> {
   }
 }
 
-/** What a document holds, a list's objects one by one. */
+/** Converts the objects in a document, flattening lists. */
 function renewed(loaded: LoadedObject | Failure): readonly Fields[] {
   if (loaded instanceof Failure) throw loaded;
   return flattened(loaded).map(({ object }) => {

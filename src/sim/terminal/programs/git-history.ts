@@ -22,7 +22,7 @@ interface Store {
   readonly branch: string;
   readonly branches: Readonly<Record<string, string>>;
   readonly commits: Readonly<Record<string, Commit>>;
-  /** What the next commit is to have. */
+  /** The staged files. */
   readonly index: Files;
   readonly origin: string;
 }
@@ -34,7 +34,7 @@ const isStore = (value: unknown): value is Store => isRecord(value) && isRecord(
 const keep = (io: ShellIo, top: string, store: Store): void =>
   io.files.write(`${top}/${STORE}`, JSON.stringify(store));
 
-/** All files below a folder. */
+/** Reads all files in a directory recursively. */
 function filesIn(io: ShellIo, top: string, under = ""): Files {
   const found: Record<string, string> = {};
   for (const name of io.files.list(`${top}/${under}`.replace(/\/$/, "")) ?? []) {
@@ -45,7 +45,7 @@ function filesIn(io: ShellIo, top: string, under = ""): Files {
   return found;
 }
 
-/** A new repository, with what is there already if it comes from elsewhere. */
+/** Initializes a repository. For a clone, the existing files become the first commit. */
 export function begin(io: ShellIo, top: string, origin: string): void {
   if (origin === "") return keep(io, top, EMPTY);
   const files = filesIn(io, top);
@@ -74,7 +74,7 @@ class Repository {
     keep(this.#io, this.#top, this.#store);
   }
 
-  /** Names that differ, and how. */
+  /** Lists the paths that differ between two snapshots, with their status. */
   #changes(from: Files, to: Files): readonly (readonly [string, "new file" | "modified" | "deleted"])[] {
     const names = [...new Set([...Object.keys(from), ...Object.keys(to)])].sort(compareText);
     return names
@@ -85,7 +85,7 @@ class Repository {
       ]);
   }
 
-  status(given: Options): number {
+  status(opts: Options): number {
     const { branch, index, commits } = this.#store;
     const now = filesIn(this.#io, this.#top);
     const staged = this.#changes(commits[this.#head]?.files ?? {}, index);
@@ -94,7 +94,7 @@ class Repository {
       all.filter(([, how]) => how !== "new file"),
       all.filter(([, how]) => how === "new file"),
     ];
-    if (given.has("s")) {
+    if (opts.has("s")) {
       const letters = { "new file": "A", modified: "M", deleted: "D" };
       for (const [name, how] of staged) this.#io.out(`${letters[how]}  ${name}\n`);
       for (const [name, how] of open) this.#io.out(` ${letters[how]} ${name}\n`);
@@ -112,32 +112,33 @@ class Repository {
     return 0;
   }
 
-  add(given: Options): number {
+  add(opts: Options): number {
     const now = filesIn(this.#io, this.#top);
     const prefix = this.#io.cwd.slice(this.#top.length + 1);
-    const names = given.has("A") || given.rest.includes(".") ? [""] : given.rest;
+    const names = opts.has("A") || opts.rest.includes(".") ? [""] : opts.rest;
     const index: Record<string, string> = { ...this.#store.index };
     for (const name of names) {
       const path = resolvePath(`/${prefix}`, name).slice(1);
-      const isMeant = (file: string): boolean => path === "" || file === path || file.startsWith(`${path}/`);
-      if (![...Object.keys(now), ...Object.keys(index)].some(isMeant))
+      const matchesPath = (file: string): boolean =>
+        path === "" || file === path || file.startsWith(`${path}/`);
+      if (![...Object.keys(now), ...Object.keys(index)].some(matchesPath))
         return this.#io.complain(`fatal: pathspec '${name}' did not match any files`, 128);
-      for (const file of Object.keys(index)) if (isMeant(file)) delete index[file];
-      for (const [file, text] of Object.entries(now)) if (isMeant(file)) index[file] = text;
+      for (const file of Object.keys(index)) if (matchesPath(file)) delete index[file];
+      for (const [file, text] of Object.entries(now)) if (matchesPath(file)) index[file] = text;
     }
     this.#change({ index });
     return 0;
   }
 
-  commit(given: Options): number {
+  commit(opts: Options): number {
     const { branch, branches, commits, index } = this.#store;
     const now = filesIn(this.#io, this.#top);
     const known = Object.entries(now).filter(([name]) => index[name] !== undefined);
-    const files = given.has("a") ? Object.fromEntries(known) : index;
+    const files = opts.has("a") ? Object.fromEntries(known) : index;
     const changes = this.#changes(commits[this.#head]?.files ?? {}, files);
-    if (changes.length === 0) return this.status(given) + 1;
+    if (changes.length === 0) return this.status(opts) + 1;
     const time = unixTime(this.#io.process.wallTime);
-    const message = given.value("m") ?? "";
+    const message = opts.value("m") ?? "";
     if (message === "") return this.#io.complain("Aborting commit due to empty commit message.", 1);
     const commit: Commit = { parent: this.#head, message, time, files };
     const id = longHash(JSON.stringify(commit), 5).slice(0, 40);
@@ -152,16 +153,16 @@ class Repository {
     return 0;
   }
 
-  log(given: Options): number {
+  log(opts: Options): number {
     const { commits, branch } = this.#store;
     if (this.#head === "")
       return this.#io.complain(`fatal: your current branch '${branch}' does not have any commits yet`, 128);
-    let left = Number(given.value("n") ?? Infinity);
+    let left = Number(opts.value("n") ?? Infinity);
     for (let id = this.#head; id !== "" && left > 0; left--) {
       const { message = "", time = 0, parent = "" } = commits[id] ?? {};
       const mark = id === this.#head ? ` (HEAD -> ${branch})` : "";
       this.#io.out(
-        given.has("o")
+        opts.has("o")
           ? `${id.slice(0, 7)}${mark} ${message.split("\n")[0]}\n`
           : `commit ${id}${mark}\nAuthor: ${this.#author()}\nDate:   ${dateText(time)}\n\n    ${message}\n\n`,
       );
@@ -172,15 +173,15 @@ class Repository {
 
   #author(): string {
     const text = this.#io.files.read("/root/.gitconfig") ?? "";
-    const of = (key: string, usual: string): string =>
-      new RegExp(`^user\\.${key}=(.*)$`, "m").exec(text)?.[1] ?? usual;
+    const of = (key: string, fallback: string): string =>
+      new RegExp(`^user\\.${key}=(.*)$`, "m").exec(text)?.[1] ?? fallback;
     return `${of("name", "root")} <${of("email", "root@workstation")}>`;
   }
 
-  branch(given: Options): number {
+  branch(opts: Options): number {
     const { branches, branch } = this.#store;
-    const [name] = given.rest;
-    if (given.has("M") && name !== undefined) {
+    const [name] = opts.rest;
+    if (opts.has("M") && name !== undefined) {
       const { [branch]: head = "", ...others } = branches;
       this.#change({ branch: name, branches: head === "" ? others : { ...others, [name]: head } });
     } else if (name !== undefined) this.#change({ branches: { ...branches, [name]: this.#head } });
@@ -190,11 +191,11 @@ class Repository {
     return 0;
   }
 
-  /** Another branch, a new one, or files as they were. */
-  checkout(given: Options): number {
+  /** Switches branches, creates a branch, or restores files. */
+  checkout(opts: Options): number {
     const { branches, commits, index, origin } = this.#store;
-    const fresh = given.value("b") ?? given.value("c");
-    const name = fresh ?? given.rest.find((word) => word !== "--") ?? "";
+    const fresh = opts.value("b") ?? opts.value("c");
+    const name = fresh ?? opts.rest.find((word) => word !== "--") ?? "";
     if (fresh !== undefined) {
       this.#change({
         branch: fresh,
@@ -212,7 +213,7 @@ class Repository {
     const id = branches[name] ?? Object.keys(commits).find((one) => name.length > 3 && one.startsWith(name));
     if (id === undefined && origin === "")
       return this.#io.complain(`error: pathspec '${name}' did not match any file(s) known to git`, 1);
-    // Of what comes from elsewhere one state stands for all versions.
+    // A clone has a single snapshot, which is used for all remote revisions.
     const files = commits[id ?? this.#head]?.files ?? {};
     for (const old of Object.keys(index))
       if (files[old] === undefined) this.#io.files.remove(`${this.#top}/${old}`);
@@ -236,13 +237,13 @@ class Repository {
     return 0;
   }
 
-  /** What is elsewhere can be named, and not changed. */
-  remote(verb: string, given: Options): number {
+  /** Handles commands that involve a remote. Remotes can be configured, but are read-only. */
+  remote(verb: string, opts: Options): number {
     const { origin } = this.#store;
-    const [more, , address] = given.rest;
+    const [more, , address] = opts.rest;
     if (verb === "remote" && more === "add") this.#change({ origin: address ?? "" });
     else if (verb === "remote" && origin !== "")
-      this.#io.out(given.has("v") ? `origin\t${origin} (fetch)\norigin\t${origin} (push)\n` : "origin\n");
+      this.#io.out(opts.has("v") ? `origin\t${origin} (fetch)\norigin\t${origin} (push)\n` : "origin\n");
     else if (verb === "pull") this.#io.out("Already up to date.\n");
     else if (verb === "push")
       return this.#io.complain(
@@ -293,29 +294,29 @@ export function* inFolder(io: ShellIo, verb: string, args: readonly string[]): T
     "set-upstream": "u",
   };
   const [flags, values] = verb === "log" ? ["opq", "n"] : ["asvquAMfo", "mbcn"];
-  const given = options(args, { flags, values, long, number: "n" });
+  const opts = options(args, { flags, values, long, number: "n" });
   const it = new Repository(io, top, store);
   switch (verb) {
     case "status":
-      return it.status(given);
+      return it.status(opts);
     case "add":
-      return it.add(given);
+      return it.add(opts);
     case "commit":
-      return it.commit(given);
+      return it.commit(opts);
     case "log":
-      return it.log(given);
+      return it.log(opts);
     case "branch":
-      return it.branch(given);
+      return it.branch(opts);
     case "checkout":
     case "switch":
-      return it.checkout(given);
+      return it.checkout(opts);
     case "diff":
       return yield* it.diff();
     case "remote":
     case "fetch":
     case "pull":
     case "push":
-      return it.remote(verb, given);
+      return it.remote(verb, opts);
     default:
       return io.complain(
         `git: '${verb}' is not a git command that Kubarium has. See 'git status', 'git log'.`,

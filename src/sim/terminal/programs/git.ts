@@ -19,9 +19,9 @@ export function* git(io: ShellIo): Task<number> {
 
 function* clone(io: ShellIo, args: readonly string[]): Task<number> {
   const long = { branch: "b", depth: "d", quiet: "q", "single-branch": "s", recursive: "s" };
-  const given = options(args, { flags: "qs", values: "bd", long });
-  if (given.problem !== undefined) return io.complain(`error: ${given.problem}`, 129);
-  const [address, folder] = given.rest;
+  const opts = options(args, { flags: "qs", values: "bd", long });
+  if (opts.problem !== undefined) return io.complain(`error: ${opts.problem}`, 129);
+  const [address, folder] = opts.rest;
   if (address === undefined) return io.complain("fatal: You must specify a repository to clone.", 129);
   const name = folder ?? baseName(address.replace(/(?:\.git)?\/?$/, ""));
   const target = resolvePath(io.cwd, name);
@@ -30,10 +30,10 @@ function* clone(io: ShellIo, args: readonly string[]): Task<number> {
       `fatal: destination path '${name}' already exists and is not an empty directory.`,
       128,
     );
-  if (!given.has("q")) io.err(`Cloning into '${name}'...\n`);
+  if (!opts.has("q")) io.err(`Cloning into '${name}'...\n`);
   const [, repository] = GITHUB.exec(address) ?? [];
   const raw = `https://raw.githubusercontent.com/${repository}/`;
-  const branch = `${raw}${given.value("b") ?? "HEAD"}/`;
+  const branch = `${raw}${opts.value("b") ?? "HEAD"}/`;
   const listed = repository === undefined ? undefined : yield* io.download(branch);
   if (listed !== undefined && "problem" in listed)
     return io.complain(`fatal: unable to access '${address}': ${listed.problem}`, 128);

@@ -17,14 +17,14 @@ const RULES: OptionRules = {
 };
 
 export function* gzip(io: ShellIo): Task<number> {
-  const given = options(io.args, RULES);
-  if (given.problem !== undefined) return reportToolError(io, given.problem);
-  const unpacks = io.name !== "gzip" || given.has("d") || given.has("t");
-  const names = given.rest.length === 0 ? ["-"] : given.rest;
+  const opts = options(io.args, RULES);
+  if (opts.problem !== undefined) return reportToolError(io, opts.problem);
+  const unpacks = io.name !== "gzip" || opts.has("d") || opts.has("t");
+  const names = opts.rest.length === 0 ? ["-"] : opts.rest;
   let code = 0;
   for (const name of names) {
     const text = name === "-" ? yield* io.input.rest(false) : readFile(io, name);
-    const one = text === undefined ? 1 : yield* convert(io, given, name, text, unpacks);
+    const one = text === undefined ? 1 : yield* convert(io, opts, name, text, unpacks);
     code = Math.max(code, one);
   }
   return code;
@@ -41,8 +41,8 @@ function readFile(io: ShellIo, name: string): string | undefined {
   return text;
 }
 
-function* convert(io: ShellIo, given: Options, name: string, text: string, unpacks: boolean): Task<number> {
-  const toScreen = name === "-" || given.has("c") || io.name === "zcat";
+function* convert(io: ShellIo, opts: Options, name: string, text: string, unpacks: boolean): Task<number> {
+  const toScreen = name === "-" || opts.has("c") || io.name === "zcat";
   const target = unpacks ? name.replace(/\.gz$/, "").replace(/\.tgz$/, ".tar") : `${name}.gz`;
   if (!toScreen && unpacks && target === name)
     return reportToolError(io, `${name}: unknown suffix -- ignored`, 2);
@@ -52,23 +52,23 @@ function* convert(io: ShellIo, given: Options, name: string, text: string, unpac
   yield* io.work(bytes.length);
   const content = unpacks ? unpacked(bytes) : packed(bytes);
   if (typeof content === "string") return reportToolError(io, `${name === "-" ? "stdin" : name}: ${content}`);
-  if (given.has("t")) return 0;
+  if (opts.has("t")) return 0;
   const result = textOfBytes(content);
   if (toScreen) {
     io.out(result);
     return 0;
   }
   const path = resolvePath(io.cwd, target);
-  if (io.files.isFile(path) && !given.has("f"))
+  if (io.files.isFile(path) && !opts.has("f"))
     return reportToolError(io, `${target} already exists;\tnot overwritten`, 2);
   io.files.write(path, result);
-  if (!given.has("k")) io.files.remove(resolvePath(io.cwd, name));
+  if (!opts.has("k")) io.files.remove(resolvePath(io.cwd, name));
   return 0;
 }
 
-/** A text: why there is nothing. */
+/** Returns the decompressed bytes or an error message. */
 export function unpacked(bytes: Uint8Array): Uint8Array | string {
-  // `tar -z` compresses nothing here.
+  // The simulated `tar -z` does not compress, so pass tar archives through.
   if (textOfBytes(bytes.subarray(257, 262)) === "ustar") return bytes;
   if (bytes[0] !== 0x1f || bytes[1] !== 0x8b) return "not in gzip format";
   const found = gunzip(bytes, MAX_OUTPUT_BYTES);
@@ -78,7 +78,7 @@ export function unpacked(bytes: Uint8Array): Uint8Array | string {
 
 export const packText = (text: string): string => textOfBytes(packed(bytesOfText(text)));
 
-/** grep in one file, packed or not. */
+/** Runs grep on one file, decompressing it if necessary. */
 export function* zgrep(io: ShellIo): Task<number> {
   const files = grepped(io);
   if (files === undefined || files.length > 1)

@@ -20,7 +20,7 @@ const SHELL = `\
 
 Pipes, > >> < 2>, here-documents, && || ;, variables, $(…), $((…)), *, {1..5}, for, while and if work as in bash.`;
 
-/** What there is to be typed here. */
+/** Lists the available commands. */
 export function* help(io: ShellIo): Task<number> {
   const where = io.state.login ? io.place.system.hostname : "the operator's workstation";
   const tools = [...world.tools.get()].flatMap(([name, tool]) =>

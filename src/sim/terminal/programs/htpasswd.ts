@@ -6,7 +6,7 @@ import type { ShellIo } from "../../userland/shell/shell-io";
 import { reportToolError } from "../../userland/tools/inputs";
 import { options } from "../../userland/tools/options";
 
-/** @returns undefined when the second differs from the first */
+/** @returns undefined if the confirmation does not match */
 function* promptPassword(io: ShellIo): Task<string | undefined> {
   io.err("New password: ");
   const first = yield* io.input.line();
@@ -16,8 +16,8 @@ function* promptPassword(io: ShellIo): Task<string | undefined> {
 
 export function* htpasswd(io: ShellIo): Task<number> {
   const { has, rest, problem } = options(io.args, { flags: "bcinmsBD", values: "C" });
-  const [file = "", user, given] = has("n") ? ["", ...rest] : rest;
-  if (problem !== undefined || user === undefined || has("b") !== (given !== undefined))
+  const [file = "", user, passwordArg] = has("n") ? ["", ...rest] : rest;
+  if (problem !== undefined || user === undefined || has("b") !== (passwordArg !== undefined))
     return reportToolError(
       io,
       "Usage: htpasswd [-cimsD] FILE USER; -b: with the password after it; -n: without a file",
@@ -30,7 +30,7 @@ export function* htpasswd(io: ShellIo): Task<number> {
   const kept = lines.filter((line) => !line.startsWith(`${user}:`));
   const verb = has("D") ? "Deleting" : kept.length < lines.length ? "Updating" : "Adding";
   if (!has("D")) {
-    const password = given ?? (yield* has("i") ? io.input.line() : promptPassword(io));
+    const password = passwordArg ?? (yield* has("i") ? io.input.line() : promptPassword(io));
     if (password === undefined) return reportToolError(io, "password verification error", 3);
     if (has("B")) io.err("htpasswd: Kubarium has no bcrypt, and takes MD5\n");
     const rng = io.process.kernel.rng("salts");

@@ -12,7 +12,7 @@ export function* ipcalc(io: ShellIo): Task<number> {
   if (!/^(?:[12]?\d|3[0-2])$/.test(length)) return io.complain(`INVALID MASK1: ${length}`);
   const rest = length === "32" ? 0 : 0xff_ff_ff_ff >>> Number(length);
   const first = address & ~rest;
-  // The smallest ranges keep no addresses for the network and for broadcasts.
+  // /31 and /32 subnets do not reserve network and broadcast addresses.
   const kept = rest > 1 ? 1 : 0;
   const facts = {
     Address: text,

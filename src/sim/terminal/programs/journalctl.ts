@@ -36,7 +36,7 @@ const LONG = {
 
 const PRIORITIES = ["emerg", "alert", "crit", "err", "warning", "notice", "info", "debug"];
 
-/** The service behind one of its names. Debian calls sshd's `ssh`. */
+/** Resolves a unit name or alias. On Debian, the sshd unit is named `ssh`. */
 export function unitNamed(typed: string): string {
   const name = typed.replace(/\.(?:service|socket)$/, "");
   return name === "ssh" ? "sshd" : (installedUnit(name)?.name ?? name);
@@ -46,16 +46,16 @@ export function unitNamed(typed: string): string {
 const priorityOf = ({ pid, text }: JournalEntry): number =>
   PRIORITIES.indexOf(pid === 1 && String(text).includes("exited") ? "notice" : "info");
 
-/** `Jan 01 00:00:07 worker-1 kubelet[12]: …` */
+/** Formats an entry: `Jan 01 00:00:07 worker-1 kubelet[12]: …`. */
 export function lineOf(host: Host, { at, unit, pid, text }: JournalEntry, isBare: boolean): string {
-  const said = typeof text === "string" ? text : text();
+  const message = typeof text === "string" ? text : text();
   const who = pid === 0 ? unit : `${pid === 1 ? "systemd" : unit}[${pid}]`;
   return isBare
-    ? `${said}\n`
-    : `${dateText(unixTime(host.clock.at(at)), "%b %d %H:%M:%S")} ${host.name} ${who}: ${said}\n`;
+    ? `${message}\n`
+    : `${dateText(unixTime(host.clock.at(at)), "%b %d %H:%M:%S")} ${host.name} ${who}: ${message}\n`;
 }
 
-/** `10 min ago`, `-5m`, or a date: in seconds since 1970. */
+/** Parses `10 min ago`, `-5m` or a date to Unix seconds. */
 function sinceOf(text: string, now: number): number | undefined {
   if (text === "now") return now;
   if (text === "today" || text === "yesterday") return now - (now % 86_400) - (text === "today" ? 0 : 86_400);
@@ -64,47 +64,45 @@ function sinceOf(text: string, now: number): number | undefined {
 }
 
 /** Builds the entry filter from the options, or returns an error message. */
-function filterOf(host: Host, given: Options, now: number): ((entry: JournalEntry) => boolean) | string {
-  const units = [...given.all("u"), ...given.all("t")].map(unitNamed);
-  const [from, to, level = "debug"] = [given.value("S"), given.value("U"), given.value("p")];
+function filterOf(host: Host, opts: Options, now: number): ((entry: JournalEntry) => boolean) | string {
+  const units = [...opts.all("u"), ...opts.all("t")].map(unitNamed);
+  const [from, to, level = "debug"] = [opts.value("S"), opts.value("U"), opts.value("p")];
   const since = from === undefined ? 0 : sinceOf(from, now);
   const until = to === undefined ? Infinity : sinceOf(to, now);
   if (since === undefined || until === undefined)
     return `Failed to parse timestamp: ${since === undefined ? from : to}`;
-  const least = /^[0-7]$/.test(level) ? Number(level) : PRIORITIES.indexOf(level);
-  if (least < 0) return `Unknown log level ${level}`;
-  const wanted = given.value("g") ?? "";
+  const maxPriority = /^[0-7]$/.test(level) ? Number(level) : PRIORITIES.indexOf(level);
+  if (maxPriority < 0) return `Unknown log level ${level}`;
+  const wanted = opts.value("g") ?? "";
   const search = readPattern(wanted, { perl: true, ignoreCase: wanted === wanted.toLowerCase() });
   if (!search.ok) return `Bad pattern "${wanted}": ${search.error}`;
   return (entry) =>
-    (!given.has("k") || entry.pid === 0) &&
+    (!opts.has("k") || entry.pid === 0) &&
     (units.length === 0 || units.some((one) => matches(entry.unit, one))) &&
     unixTime(host.clock.at(entry.at)) >= since &&
     unixTime(host.clock.at(entry.at)) <= until &&
-    priorityOf(entry) <= least &&
+    priorityOf(entry) <= maxPriority &&
     (wanted === "" || search.value.test(lineOf(host, entry, true)));
 }
 
 export function* journalctl(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "fqexrbkla", values: "unSoUpgt", long: LONG });
-  if (given.problem !== undefined) return reportToolError(io, given.problem);
+  const opts = options(io.args, { flags: "fqexrbkla", values: "unSoUpgt", long: LONG });
+  if (opts.problem !== undefined) return reportToolError(io, opts.problem);
   const { host } = io.process;
   const { journal } = host;
-  const isBare = given.value("o") === "cat";
-  const most = Number(given.value("n") ?? (given.has("f") ? 10 : 1e6));
-  if (!(most >= 0)) return reportToolError(io, `Failed to parse lines '${given.value("n")}'`);
-  const isAsked = filterOf(io.process.host, given, unixTime(io.process.wallTime));
-  if (typeof isAsked === "string") return reportToolError(io, isAsked);
+  const isBare = opts.value("o") === "cat";
+  const maxLines = Number(opts.value("n") ?? (opts.has("f") ? 10 : 1e6));
+  if (!(maxLines >= 0)) return reportToolError(io, `Failed to parse lines '${opts.value("n")}'`);
+  const filter = filterOf(io.process.host, opts, unixTime(io.process.wallTime));
+  if (typeof filter === "string") return reportToolError(io, filter);
   let seen = journal.count;
-  const found = journal
-    .entries()
-    .filter((one) => isAsked(one) && (!given.has("b") || one.at >= host.bootedAt));
-  const shown = most === 0 ? [] : found.slice(-most);
-  if (found.length === 0 && !given.has("f")) io.out("-- No entries --\n");
-  for (const entry of given.has("r") ? shown.toReversed() : shown) io.out(lineOf(host, entry, isBare));
-  while (given.has("f")) {
+  const found = journal.entries().filter((one) => filter(one) && (!opts.has("b") || one.at >= host.bootedAt));
+  const shown = maxLines === 0 ? [] : found.slice(-maxLines);
+  if (found.length === 0 && !opts.has("f")) io.out("-- No entries --\n");
+  for (const entry of opts.has("r") ? shown.toReversed() : shown) io.out(lineOf(host, entry, isBare));
+  while (opts.has("f")) {
     yield SECOND;
-    for (const entry of journal.entries(undefined, seen).filter(isAsked)) io.out(lineOf(host, entry, isBare));
+    for (const entry of journal.entries(undefined, seen).filter(filter)) io.out(lineOf(host, entry, isBare));
     seen = journal.count;
   }
   return 0;

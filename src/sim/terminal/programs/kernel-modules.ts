@@ -19,7 +19,7 @@ export function* lsmod(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** Only queries succeed, and `-a` while /etc/fstab lists no swap. */
+/** Swap is not simulated. Only queries succeed, as does `-a` if /etc/fstab lists no swap. */
 export function* swapon(io: ShellIo): Task<number> {
   const namesDevice = io.args.some((arg) => /^(?:[^-]|-[LU])/.test(arg));
   const enablesAll = io.args.some((arg) => /^(?:-[a-z]*a[a-z]*|--all)$/.test(arg));
@@ -27,7 +27,7 @@ export function* swapon(io: ShellIo): Task<number> {
   return namesDevice || (enablesAll && isConfigured) ? notSimulated(io, "swap") : 0;
 }
 
-/** No machine has swap, so it is off already. */
+/** A no-op, because machines have no swap. */
 export function* swapoff(): Task<number> {
   return 0;
 }

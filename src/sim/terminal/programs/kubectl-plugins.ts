@@ -1,4 +1,4 @@
-/** Programs named `kubectl-…` on the disk add commands to kubectl. */
+/** Discovers and runs `kubectl-*` plugin executables. */
 import { resolvePath } from "../../../shared/text/path";
 import type { Task } from "../../kernel/task";
 import { commandPath, findCommand } from "../../kubectl/cli/parse";
@@ -11,10 +11,10 @@ import { labHint } from "./lab-names";
 
 const PREFIX = "kubectl-";
 
-/** Where programs are looked for. */
+/** Returns the directories in PATH. */
 const folders = ({ env }: ShellIo): readonly string[] => (env.get("PATH") ?? "").split(":");
 
-/** A node, or a static pod that is named after one. */
+/** Matches a NotFound error for a node or one of its static pods. */
 const NOT_FOUND =
   /(?:nodes "|pods "(?:etcd|kube-apiserver|kube-controller-manager|kube-scheduler)-)([^"]+)" not found/g;
 
@@ -30,13 +30,13 @@ function* withLabHints(io: ShellIo): Task<number> {
   return code;
 }
 
-export function* kubectlWithPlugins(given: ShellIo): Task<number> {
-  const io = withNames(given);
+export function* kubectlWithPlugins(baseIo: ShellIo): Task<number> {
+  const io = withNames(baseIo);
   const { args } = io;
   if (args[0] === "plugin") return list(io);
   const end = args.findIndex((word) => word.startsWith("-"));
   const words = end < 0 ? args : args.slice(0, end);
-  // What it knows itself stays its own.
+  // Built-in commands take precedence over plugins.
   if (findCommand(ROOT, args).path.length > 1) return yield* withLabHints(io);
   for (let n = words.length; n > 0; n--) {
     const name =
@@ -77,7 +77,7 @@ function list(io: ShellIo): number {
   return 1;
 }
 
-/** Why a plugin is never run. */
+/** Returns warnings for a plugin that is shadowed or not executable. */
 function warningsOf(io: ShellIo, name: string, path: string, earlier: string | undefined): readonly string[] {
   const warnings: string[] = [];
   if (((io.files.stat(path)?.mode ?? 0) & 0o111) === 0)

@@ -1,4 +1,4 @@
-/** `lsof -i :6443`: which process listens on a port of this machine. */
+/** `lsof -i :6443`: shows the processes that listen on local ports. */
 import { baseName } from "../../../shared/text/path";
 import type { Task } from "../../kernel/task";
 import type { ShellIo } from "../../userland/shell/shell-io";
@@ -8,14 +8,18 @@ import { options } from "../../userland/tools/options";
 const PORTS = 65_535;
 
 export function* lsof(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "nPta", optional: "i", values: "spc" });
-  if (given.problem !== undefined) return reportToolError(io, given.problem);
-  if (!given.has("i")) {
+  const opts = options(io.args, { flags: "nPta", optional: "i", values: "spc" });
+  if (opts.problem !== undefined) return reportToolError(io, opts.problem);
+  if (!opts.has("i")) {
     io.err("lsof: Kubarium knows who listens, not which files are open: it lists sockets alone\n");
-    if (given.rest.length > 0) return 1;
+    if (opts.rest.length > 0) return 1;
   }
-  const asked = given.value("i") || given.rest[0] || "";
-  const [, first = "1", last = first] = /:(\d+)(?:-(\d+))?$/.exec(asked) ?? [undefined, "1", String(PORTS)];
+  const addressFilter = opts.value("i") || opts.rest[0] || "";
+  const [, first = "1", last = first] = /:(\d+)(?:-(\d+))?$/.exec(addressFilter) ?? [
+    undefined,
+    "1",
+    String(PORTS),
+  ];
   const { host } = io.process;
   const { address, user, machine, processes } = io.place.system;
   const rows: string[] = [];
@@ -24,17 +28,17 @@ export function* lsof(io: ShellIo): Task<number> {
     const { process, ips = [address] } = host.listener(address, port) ?? {};
     if (process === undefined) continue;
     const line = process.commandLine?.() || process.name;
-    // A container counts its processes itself, and does not see those of others.
+    // A container sees only the processes in its PID namespace.
     const pid = machine === undefined ? process.pid : processes.find((one) => one.command === line)?.pid;
     if (pid === undefined) continue;
-    if ((given.value("p") ?? String(pid)) !== String(pid)) continue;
+    if ((opts.value("p") ?? String(pid)) !== String(pid)) continue;
     const command = baseName(line.split(/:? /)[0] ?? "").slice(0, 9);
-    if (!command.startsWith(given.value("c") ?? "")) continue;
+    if (!command.startsWith(opts.value("c") ?? "")) continue;
     pids.add(pid);
     const who = `${command.padEnd(9)} ${String(pid).padStart(7)} ${user.name.padStart(4)}`;
     for (const ip of new Set(ips)) rows.push(`${who}  IPv4  TCP ${ip}:${port} (LISTEN)\n`);
   }
-  if (given.has("t")) for (const pid of pids) io.out(`${pid}\n`);
+  if (opts.has("t")) for (const pid of pids) io.out(`${pid}\n`);
   else if (rows.length > 0) io.out(`${"COMMAND".padEnd(9)}     PID USER  TYPE NODE NAME\n${rows.join("")}`);
   return rows.length > 0 ? 0 : 1;
 }

@@ -1,4 +1,4 @@
-/** The texts of `MACHINE_FILES`, as kubeadm and Debian have them. */
+/** The contents of `MACHINE_FILES`, modeled on kubeadm and Debian. */
 import { RESOLVER } from "../../userland/network/resolver";
 import { longHash } from "../../../shared/encoding/hash";
 import { issue, makeAuthority } from "../../api/pki/authorities";
@@ -58,7 +58,7 @@ users:
     client-key: /var/lib/kubelet/pki/kubelet-client-current.pem
 `;
 
-/** A time zone without changes, as `tzfile` has it: its numbers are 32 bits wide. */
+/** Encodes a 32-bit integer for a `tzfile` without transitions. */
 const number = (value: number): string => `\0\0\0${String.fromCharCode(value)}`;
 const ZONE = `TZif2${"\0".repeat(15)}${[0, 0, 0, 0, 1, 4, 0].map(number).join("")}\0\0UTC\0`;
 
@@ -73,14 +73,14 @@ const NETWORK = {
   ],
 };
 
-/** What a kubelet serves with it has signed itself, when it first started. */
+/** The self-signed serving certificate that the kubelet generates on first start. */
 const servingPair = (name: string): { certificate: string; key: string } =>
   issue(makeAuthority(`${name}-ca@${unixTime(0)}`), [["CN", `${name}@${unixTime(0)}`]], ["server auth"], {
     ...NO_NAMES,
     dns: [name],
   });
 
-/** Debian's own: name, number, group, home, and the shell of those that have one. */
+/** Debian's system accounts: name, UID, GID, home directory and optional shell. */
 const USERS = (
   "root:0:0:/root:/bin/bash daemon:1:1:/usr/sbin bin:2:2:/bin sys:3:3:/dev sync:4:65534:/bin:/bin/sync " +
   "games:5:60:/usr/games man:6:12:/var/cache/man lp:7:7:/var/spool/lpd mail:8:8:/var/mail " +

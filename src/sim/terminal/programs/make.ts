@@ -8,8 +8,8 @@ import type { ShellIo } from "../../userland/shell/shell-io";
 import { options } from "../../userland/tools/options";
 
 const NAMES = ["GNUmakefile", "makefile", "Makefile"];
-/** Variables that name each other for ever are cut off here. */
-const DEEPEST = 20;
+/** The depth limit for recursive variable expansion. */
+const MAX_DEPTH = 20;
 
 interface Rule {
   needs: readonly string[];
@@ -37,8 +37,8 @@ class Makefile {
       if (name !== "") {
         const before = this.variables.get(name);
         if (how === "?" && (before ?? io.env.get(name)) !== undefined) continue;
-        const given = how === ":" ? yield* this.expand(io, value) : value;
-        this.variables.set(name, how === "+" && before !== undefined ? `${before} ${given}` : given);
+        const assigned = how === ":" ? yield* this.expand(io, value) : value;
+        this.variables.set(name, how === "+" && before !== undefined ? `${before} ${assigned}` : assigned);
         continue;
       }
       const [, names, needs = "", inline] = /^([^:=\s][^:=]*):(?!=)([^;]*)(?:;(.*))?$/.exec(plain) ?? [];
@@ -63,7 +63,7 @@ class Makefile {
   *expand(io: ShellIo, text: string, own: Readonly<Record<string, string>> = {}, depth = 0): Task<string> {
     let done = "";
     let rest = text;
-    for (let at = rest.indexOf("$"); at >= 0 && depth < DEEPEST; at = rest.indexOf("$")) {
+    for (let at = rest.indexOf("$"); at >= 0 && depth < MAX_DEPTH; at = rest.indexOf("$")) {
       done += rest.slice(0, at);
       const [whole = "$", round, curly, sign] =
         /^\$(?:\(((?:[^()]|\([^()]*\))*)\)|\{([^}]*)\}|(.))/.exec(rest.slice(at)) ?? [];
@@ -85,22 +85,22 @@ class Makefile {
 
 export function* make(io: ShellIo): Task<number> {
   const long = { file: "f", directory: "C", "dry-run": "n", silent: "s", "just-print": "n" };
-  const given = options(io.args, { flags: "nsikB", values: "fCj", long });
+  const opts = options(io.args, { flags: "nsikB", values: "fCj", long });
   const stop = (why: string): number => io.complain(`make: *** ${why}  Stop.`, 2);
-  const folder = resolvePath(io.cwd, given.value("C") ?? ".");
-  const file = given.value("f") ?? NAMES.find((name) => io.files.isFile(`${folder}/${name}`));
+  const folder = resolvePath(io.cwd, opts.value("C") ?? ".");
+  const file = opts.value("f") ?? NAMES.find((name) => io.files.isFile(`${folder}/${name}`));
   const text = file === undefined ? undefined : io.files.read(resolvePath(folder, file));
   if (file !== undefined && text === undefined) return stop(`No rule to make target '${file}'.`);
   if (text === undefined) return stop("No targets specified and no makefile found.");
   const all = new Makefile();
   yield* all.read(io, text);
-  for (const word of given.rest.filter((one) => one.includes("="))) {
+  for (const word of opts.rest.filter((one) => one.includes("="))) {
     const at = word.indexOf("=");
     all.variables.set(word.slice(0, at), word.slice(at + 1));
   }
   const made = new Map<string, "new" | "old">();
 
-  const build = function* (target: string, asked: boolean): Task<number> {
+  const build = function* (target: string, isGoal: boolean): Task<number> {
     if (made.has(target)) return 0;
     const rule = all.rules.get(target);
     const isThere =
@@ -115,20 +115,20 @@ export function* make(io: ShellIo): Task<number> {
       if (code !== 0) return code;
     }
     const isFresh = isThere && !all.phony.has(target) && rule.needs.every((need) => made.get(need) === "old");
-    if (isFresh && !given.has("B")) {
-      if (asked) io.out(`make: '${target}' is up to date.\n`);
+    if (isFresh && !opts.has("B")) {
+      if (isGoal) io.out(`make: '${target}' is up to date.\n`);
       return 0;
     }
     made.set(target, "new");
-    if (rule.recipe.length === 0 && asked && rule.needs.length === 0)
+    if (rule.recipe.length === 0 && isGoal && rule.needs.length === 0)
       io.out(`make: Nothing to be done for '${target}'.\n`);
     const own = { "@": target, "<": rule.needs[0] ?? "", "^": rule.needs.join(" ") };
     for (const { text: recipe, line } of rule.recipe) {
       const [, marks = "", command = ""] =
         /^([@+-]*)(.*)$/s.exec((yield* all.expand(io, recipe, own)).trim()) ?? [];
       if (command === "") continue;
-      if ((!marks.includes("@") && !given.has("s")) || given.has("n")) io.out(`${command}\n`);
-      if (given.has("n")) continue;
+      if ((!marks.includes("@") && !opts.has("s")) || opts.has("n")) io.out(`${command}\n`);
+      if (opts.has("n")) continue;
       const code = yield* io.run(["sh", "-c", `cd "$0" || exit; ${command}`, folder]);
       if (code === 0) continue;
       const where = `[${file}:${line}: ${target}] Error ${code}`;
@@ -138,7 +138,7 @@ export function* make(io: ShellIo): Task<number> {
     return 0;
   };
 
-  const targets = given.rest.filter((word) => !word.includes("="));
+  const targets = opts.rest.filter((word) => !word.includes("="));
   const first = all.variables.get(".DEFAULT_GOAL") ?? all.first;
   if (targets.length === 0 && first === undefined) return stop("No targets.");
   for (const target of targets.length === 0 ? [first ?? ""] : targets) {

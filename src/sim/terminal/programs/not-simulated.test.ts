@@ -49,18 +49,18 @@ it.each([
   "dmesg -C",
   "apt-get remove -y containerd",
   "usermod -e 2020-01-01 root",
-])("refuses %s", (line) => {
+])("reports that %s is not simulated", (line) => {
   const { code, screen } = run("worker-1", line);
   expect(screen).toContain("is not simulated");
   expect(code).toBeGreaterThan(0);
 });
 
-it("keeps the value of a sysctl after a refused redirection", () => {
+it("leaves a sysctl unchanged after a rejected write", () => {
   const path = "/proc/sys/net/ipv4/ip_forward";
   expect(run("worker-1", `echo 0 > ${path}; echo value=$(cat ${path})`).screen).toContain("value=1\n");
 });
 
-it("warns that iptables -F acts only in part", () => {
+it("warns that iptables -F is only partially simulated", () => {
   const { code, screen } = run("worker-1", "iptables -F");
   expect(screen).toContain("is not simulated");
   expect(code).toBe(0);

@@ -25,7 +25,10 @@ const PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 /** Limit on the program output retained for a service. */
 const MAX_CAPTURED_CHARS = 65_536;
 
-/** No shell reads it: `$NAME` counts as a word of its own, `${NAME}` anywhere, and `>` is a word like others. */
+/**
+ * Splits an Exec line without a shell. `$NAME` expands only as a whole word, `${NAME}` expands anywhere, and `>` is
+ * literal.
+ */
 const commandOf = (line: string, variables: ReadonlyMap<string, string>): readonly string[] =>
   quotedWords(line.replace(/^[-+!]+/, "")).flatMap((word) =>
     /^\$\w+$/.test(word)
@@ -35,11 +38,11 @@ const commandOf = (line: string, variables: ReadonlyMap<string, string>): readon
         ),
   );
 
-function variablesOf({ files }: System, said: Settings): Map<string, string> {
-  const inFiles = said("EnvironmentFile").flatMap(
+function variablesOf({ files }: System, settings: Settings): Map<string, string> {
+  const inFiles = settings("EnvironmentFile").flatMap(
     (path) => files.read(path.replace(/^-/, ""))?.split("\n") ?? [],
   );
-  const pairs = [...said("Environment"), ...inFiles.filter((line) => !line.startsWith("#"))].flatMap(
+  const pairs = [...settings("Environment"), ...inFiles.filter((line) => !line.startsWith("#"))].flatMap(
     quotedWords,
   );
   const variables = new Map([["PATH", PATH]]);
@@ -50,7 +53,7 @@ function variablesOf({ files }: System, said: Settings): Map<string, string> {
   return variables;
 }
 
-/** Whatever is started in it ends with the service, in the background too. */
+/** Wraps a system so that all child processes, including background jobs, are killed when the service exits. */
 export function endingWith({ exited }: Process, system: System): System {
   const running = new Set<Child>();
   exited.addWaiter({ settled: () => running.forEach((child) => child.receiveSignal("KILL")) });
@@ -60,11 +63,11 @@ export function endingWith({ exited }: Process, system: System): System {
     child.done.addWaiter({ settled: () => running.delete(child) });
     return child;
   };
-  // What is made from it has all else of it.
+  // The remaining members are inherited through the prototype.
   return Object.create(system, { start: { value: start } }) as System;
 }
 
-/** Where programs run that nobody sits before. They end with the process. */
+/** Creates the context for non-interactive programs, which are killed when the process exits. */
 function placeOf(process: Process, system: System, streams: Pick<Screen, "keyboard" | "out" | "err">): Place {
   const { kernel } = process;
   function* edit(): Task<undefined> {
@@ -84,7 +87,7 @@ function placeOf(process: Process, system: System, streams: Pick<Screen, "keyboa
   };
 }
 
-/** Runs a program for a service, for so long at most. @returns what it has written, or Go's words for its failure */
+/** Runs a program for a service, with a timeout. @returns its output, or a Go-style error message */
 export function* runUnattended(
   system: System,
   words: readonly string[],
@@ -92,13 +95,13 @@ export function* runUnattended(
   input: string,
   limit: Micros,
 ): Task<Result<string, string>> {
-  let [said, complaints] = ["", ""];
+  let [stdout, stderr] = ["", ""];
   const child = system.start(words, function* run(process) {
     const keyboard = filled(process.kernel, input);
     const place = placeOf(process, system, {
       keyboard,
-      out: (text) => void (said = (said + text).slice(0, MAX_CAPTURED_CHARS)),
-      err: (text) => void (complaints = (complaints + text).slice(0, MAX_CAPTURED_CHARS)),
+      out: (text) => void (stdout = (stdout + text).slice(0, MAX_CAPTURED_CHARS)),
+      err: (text) => void (stderr = (stderr + text).slice(0, MAX_CAPTURED_CHARS)),
     });
     const state = newState("", new Map([["PATH", PATH], ...env]), { cwd: "/" });
     const { Interpreter } = programs.get();
@@ -106,21 +109,21 @@ export function* runUnattended(
   });
   const code = yield* within(child.done, limit);
   child.signal("KILL");
-  if (code === 0) return ok(said);
+  if (code === 0) return ok(stdout);
   return err(
-    `${code === TIMED_OUT ? "context deadline exceeded" : `exit status ${code}`}: ${complaints.trimEnd()}`,
+    `${code === TIMED_OUT ? "context deadline exceeded" : `exit status ${code}`}: ${stderr.trimEnd()}`,
   );
 }
 
-/** Runs its commands one after the other, up to the first that fails. @returns the exit code of that */
-function* runCommands(process: Process, system: System, said: Settings): Task<number> {
+/** Runs the service's commands in order until one fails. @returns the last exit code */
+function* runCommands(process: Process, system: System, settings: Settings): Task<number> {
   const lines = createLineBuffer((line) => process.output?.(line));
   const out = lines.write;
   const place = placeOf(process, system, { keyboard: emptyPipe(process.kernel), out, err: out });
   const { screen } = place;
-  const variables = variablesOf(system, said);
-  const cwd = said("WorkingDirectory").at(-1) ?? "/";
-  for (const line of [...said("ExecStartPre"), ...said("ExecStart")]) {
+  const variables = variablesOf(system, settings);
+  const cwd = settings("WorkingDirectory").at(-1) ?? "/";
+  for (const line of [...settings("ExecStartPre"), ...settings("ExecStart")]) {
     const words = commandOf(line, variables);
     process.commandLine = () => words.join(" ");
     const [path = ""] = words;
@@ -143,19 +146,19 @@ function* runCommands(process: Process, system: System, said: Settings): Task<nu
 const programOf = (system: System, name: string): Program =>
   function* service(process) {
     const { host } = process;
-    const said = settingsOf(system, name);
+    const settings = settingsOf(system, name);
     const ends = endsOn(host);
     ends.delete(name);
-    const restart = said("Restart").at(-1) ?? "no";
+    const restart = settings("Restart").at(-1) ?? "no";
     // The host restarts a killed process unless its unit is stopped.
     const settled = (): void => void (host.processes.has(name) || host.stopUnit(name));
     if (restart === "no") process.exited.addWaiter({ settled });
-    // Else one that starts itself again would do so for ever at one instant.
+    // Advance the clock, so that a service that restarts itself cannot loop forever at one instant.
     yield BEGINS;
-    const code = yield* runCommands(process, system, said);
+    const code = yield* runCommands(process, system, settings);
     if (restart === "always" || restart === (code === 0 ? "on-success" : "on-failure"))
       process.exit(code, code === 0 ? "Completed" : "Error");
-    const remains = code === 0 && /^(?:yes|true|on|1)$/.test(said("RemainAfterExit").at(-1) ?? "");
+    const remains = code === 0 && /^(?:yes|true|on|1)$/.test(settings("RemainAfterExit").at(-1) ?? "");
     ends.set(name, { code, boot: host.boots });
     const note = (text: string): void => host.journal.add({ at: process.now, unit: name, pid: 1, text });
     if (code !== 0) note(unitExitMessage(name, code));
@@ -164,22 +167,22 @@ const programOf = (system: System, name: string): Program =>
     yield* new Future<void>(process.kernel);
   };
 
-/** No service is started again sooner: systemd would give it up instead. */
-const SOONEST: Micros = SECOND;
+/** The minimum restart delay. Faster restarts would hit real systemd's start limit. */
+const MIN_RESTART_DELAY: Micros = SECOND;
 
-function delayOf(said: Settings): Micros {
-  const delay = parseTimespan(said("RestartSec").at(-1) ?? "") ?? 0;
-  return Math.max(SOONEST, Math.min(delay, 1e6 * SECOND));
+function delayOf(settings: Settings): Micros {
+  const delay = parseTimespan(settings("RestartSec").at(-1) ?? "") ?? 0;
+  return Math.max(MIN_RESTART_DELAY, Math.min(delay, 1e6 * SECOND));
 }
 
-/** @returns why a unit that somebody has written makes no service; undefined: it does */
+/** @returns the reason that a user-defined unit cannot be run, or undefined if it is valid */
 export function whyNoService(place: Pick<System, "files">, name: string): string | undefined {
   if (/^(?:etcd|kube-(?:apiserver|scheduler|proxy)|(?:kube|cloud)-controller-manager)$/.test(name))
     return `Kubarium's machines run ${name} in a pod, and not as a service.`;
   return settingsOf(place, name)("ExecStart").length === 0 ? "Its unit has no line ExecStart=." : undefined;
 }
 
-/** Makes a service of each unit that is new. None starts by that, nor with the machine. */
+/** Registers new unit files as services, without starting or enabling them. */
 export function findUnits({ process: { host }, place: { system } }: ShellIo): void {
   for (const file of system.files.list(OWN_UNITS) ?? []) {
     const name = /^([\w.-]+)\.service$/.exec(file)?.[1];
@@ -197,12 +200,12 @@ export function findUnits({ process: { host }, place: { system } }: ShellIo): vo
   }
 }
 
-/** Who starts a service of the type `oneshot` waits for its end. @returns the exit code of systemctl */
+/** Waits for a `oneshot` service to finish. @returns the exit code for systemctl */
 export function* awaited(io: ShellIo, name: string): Task<number> {
   const { host } = io.process;
   if (settingsOf(io, name)("Type").at(-1) !== "oneshot") return 0;
   const process = host.processes.get(name);
-  // Until it has begun, the end that is known is that of the time before.
+  // Sleep first, because the recorded exit code is from the previous run until the service starts.
   do yield 100 * MS;
   while (process?.alive === true && !endsOn(host).has(name));
   if ((endsOn(host).get(name)?.code ?? 0) === 0) return 0;

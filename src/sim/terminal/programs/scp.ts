@@ -1,4 +1,4 @@
-/** scp: files to and from the machines of the cluster. */
+/** scp: copies files to and from cluster machines. */
 import { baseName, resolvePath } from "../../../shared/text/path";
 import { isRecord } from "../../../shared/data/record";
 import type { Task } from "../../kernel/task";
@@ -28,17 +28,17 @@ function placeOf(name: string): Place {
 }
 
 export function* scp(io: ShellIo): Task<number> {
-  const given: ScpOptions = { ...options(io.args, { flags: "qvCBp346r", values: "PioF" }), ways: new Map() };
-  if (given.problem !== undefined) return reportToolError(io, given.problem);
-  const target = given.rest.at(-1);
-  const sources = given.rest.slice(0, -1);
+  const opts: ScpOptions = { ...options(io.args, { flags: "qvCBp346r", values: "PioF" }), ways: new Map() };
+  if (opts.problem !== undefined) return reportToolError(io, opts.problem);
+  const target = opts.rest.at(-1);
+  const sources = opts.rest.slice(0, -1);
   if (target === undefined || sources.length === 0) {
     io.err("usage: scp [-q] [-o ssh_option] [-P port] source ... target\n");
     return 1;
   }
   let code = 0;
   for (const source of sources) {
-    const failed = yield* transferFile(io, given, placeOf(source), placeOf(target));
+    const failed = yield* transferFile(io, opts, placeOf(source), placeOf(target));
     if (failed) code = 1;
   }
   return code;
@@ -47,7 +47,7 @@ export function* scp(io: ShellIo): Task<number> {
 /** Copies a folder into an existing one or to a new name. Returns true on any failure. */
 function* transferFolder(
   io: ShellIo,
-  given: ScpOptions,
+  opts: ScpOptions,
   from: Place,
   to: Place,
   names: readonly string[],
@@ -55,19 +55,19 @@ function* transferFolder(
   const isThere =
     to.host === undefined
       ? io.files.isFolder(resolvePath(io.cwd, to.path))
-      : (yield* requestFile(io, given, to.host, { method: "get", path: to.path }))?.names !== undefined;
+      : (yield* requestFile(io, opts, to.host, { method: "get", path: to.path }))?.names !== undefined;
   const folder = isThere ? `${to.path || "."}/${baseName(from.path.replace(/\/+$/, ""))}` : to.path;
   let failed = false;
   for (const entry of names) {
     const name = entry.replace(/\/$/, "");
     const inner = { ...from, path: `${from.path}/${name}` };
-    if (yield* transferFile(io, given, inner, { ...to, path: `${folder}/${name}` })) failed = true;
+    if (yield* transferFile(io, opts, inner, { ...to, path: `${folder}/${name}` })) failed = true;
   }
   return failed;
 }
 
 /** Copies one file. Returns true on failure. */
-function* transferFile(io: ShellIo, given: ScpOptions, from: Place, to: Place): Task<boolean> {
+function* transferFile(io: ShellIo, opts: ScpOptions, from: Place, to: Place): Task<boolean> {
   let content: unknown;
   const name = baseName(from.path);
   const problem = (text: string): true => {
@@ -78,7 +78,7 @@ function* transferFile(io: ShellIo, given: ScpOptions, from: Place, to: Place): 
     const path = resolvePath(io.cwd, from.path);
     content = io.files.content(path);
     const names = io.files.list(path);
-    if (names !== undefined && given.has("r")) return yield* transferFolder(io, given, from, to, names);
+    if (names !== undefined && opts.has("r")) return yield* transferFolder(io, opts, from, to, names);
     if (content === undefined)
       return problem(
         io.files.isFolder(path)
@@ -86,40 +86,40 @@ function* transferFile(io: ShellIo, given: ScpOptions, from: Place, to: Place): 
           : `stat local "${from.path}": No such file or directory`,
       );
   } else {
-    const answer = yield* requestFile(io, given, from.host, { method: "get", path: from.path });
-    if (answer === undefined) return true;
-    if (answer.names !== undefined && given.has("r"))
-      return yield* transferFolder(io, given, from, to, answer.names);
-    if (answer.problem !== undefined) return problem(`${from.path}: ${answer.problem}`);
-    ({ content } = answer);
+    const response = yield* requestFile(io, opts, from.host, { method: "get", path: from.path });
+    if (response === undefined) return true;
+    if (response.names !== undefined && opts.has("r"))
+      return yield* transferFolder(io, opts, from, to, response.names);
+    if (response.problem !== undefined) return problem(`${from.path}: ${response.problem}`);
+    ({ content } = response);
   }
   if (to.host !== undefined) {
     const request = { method: "put", path: to.path, name, content } as const;
-    const answer = yield* requestFile(io, given, to.host, request);
-    if (answer === undefined) return true;
-    if (answer.problem !== undefined) return problem(`dest open "${to.path}": ${answer.problem}`);
+    const response = yield* requestFile(io, opts, to.host, request);
+    if (response === undefined) return true;
+    if (response.problem !== undefined) return problem(`dest open "${to.path}": ${response.problem}`);
   } else {
     const path = resolvePath(io.cwd, to.path);
     const end = io.files.isFolder(path) ? resolvePath(path, name) : path;
     if (typeof content === "string") io.files.write(end, content);
     else io.files.put(end, content as object);
   }
-  if (io.isTerminal && !given.has("q")) io.out(`${name.padEnd(Math.max(20, io.width - 30))} 100%\n`);
+  if (io.isTerminal && !opts.has("q")) io.out(`${name.padEnd(Math.max(20, io.width - 30))} 100%\n`);
   return false;
 }
 
-const isSshFile = (answer: unknown): answer is SshFile =>
-  isRecord(answer) && Object.keys(answer).every((key) => /^(?:content|names|problem)$/.test(key));
+const isSshFile = (response: unknown): response is SshFile =>
+  isRecord(response) && Object.keys(response).every((key) => /^(?:content|names|problem)$/.test(key));
 
 /** Sends a file request to sshd. Without a response, prints an error and returns undefined. */
 function* requestFile(
   io: ShellIo,
-  given: ScpOptions,
+  opts: ScpOptions,
   destination: string,
   request: { readonly method: "get" | "put"; readonly path: string },
 ): Task<SshFile | undefined> {
-  const way = given.ways.get(destination) ?? (yield* connectSsh(io, destination, given, "P"));
-  given.ways.set(destination, way);
+  const way = opts.ways.get(destination) ?? (yield* connectSsh(io, destination, opts, "P"));
+  opts.ways.set(destination, way);
   if (typeof way !== "number") {
     const result = yield* way.connection.call({ ...request, user: way.user }, { timeout: 0, quiet: false });
     if (result.ok && isSshFile(result.value)) return result.value;

@@ -1,4 +1,4 @@
-/** `shutdown`, `poweroff`, `halt` and `reboot`, as systemd has them. */
+/** systemd's `shutdown`, `poweroff`, `halt` and `reboot`. */
 import { Future } from "../../kernel/future";
 import type { Host } from "../../kernel/host";
 import type { Task } from "../../kernel/task";
@@ -8,18 +8,18 @@ import type { ShellIo, ShellProgram } from "../../userland/shell/shell-io";
 import { reportToolError } from "../../userland/tools/inputs";
 import { options } from "../../userland/tools/options";
 
-/** Begins a shutdown. @returns whether something delays it */
+/** Starts a shutdown. @returns whether it is delayed */
 type ShutDown = (host: Host, reboots: boolean) => boolean;
 
 const RULES = {
   flags: "HPprhkcfnW",
   long: { halt: "H", poweroff: "P", reboot: "r", force: "f", "no-wall": "W" },
 };
-/** The process that waits for the time of a shutdown. */
+/** The name of the process that runs a scheduled shutdown. */
 const SCHEDULED = "systemd-logind";
 const DAY = 86_400;
 
-/** `now`, `+5` or `23:30`, at so many seconds since 1970; undefined: it is none of these. */
+/** Converts `now`, `+5` or `23:30` to a delay from the Unix time `seconds`. Returns undefined if it is invalid. */
 function delayOf(when: string, seconds: number): Micros | undefined {
   if (when === "now") return 0;
   if (/^\+?\d{1,6}$/.test(when)) return Number(when) * MINUTE;
@@ -39,16 +39,16 @@ function* force(host: Host, reboots: boolean): Task {
 }
 
 function* shutdown(io: ShellIo, shutDown: ShutDown): Task<number> {
-  const given = options(io.args, RULES);
-  if (given.problem !== undefined) return reportToolError(io, given.problem);
+  const opts = options(io.args, RULES);
+  if (opts.problem !== undefined) return reportToolError(io, opts.problem);
   const { host, kernel } = io.process;
-  const reboots = given.has("r") || (io.name === "reboot" && !given.has("p") && !given.has("P"));
-  const [when = "+1"] = io.name === "shutdown" && !given.has("c") ? given.rest : ["now"];
+  const reboots = opts.has("r") || (io.name === "reboot" && !opts.has("p") && !opts.has("P"));
+  const [when = "+1"] = io.name === "shutdown" && !opts.has("c") ? opts.rest : ["now"];
   const seconds = Math.floor(unixTime(io.process.wallTime));
   const delay = delayOf(when, seconds);
   if (delay === undefined) return io.complain(`Failed to parse time specification: ${when}`);
   host.processes.get(SCHEDULED)?.kill({ code: 0, reason: "Completed" });
-  if (given.has("c") || given.has("k")) return 0;
+  if (opts.has("c") || opts.has("k")) return 0;
   if (delay > 0) {
     host.start(SCHEDULED, function* wait() {
       yield delay;
@@ -58,9 +58,9 @@ function* shutdown(io: ShellIo, shutDown: ShutDown): Task<number> {
     io.err(`${reboots ? "Reboot" : "Shutdown"} scheduled for ${date}, use 'shutdown -c' to cancel.\n`);
     return 0;
   }
-  if (given.has("f") && io.name !== "shutdown") yield* force(host, reboots);
+  if (opts.has("f") && io.name !== "shutdown") yield* force(host, reboots);
   else if (shutDown(host, reboots)) return 0;
-  // The session ends before the program does.
+  // Block until the shutdown closes the session.
   return yield* new Future<number>(kernel);
 }
 

@@ -13,13 +13,13 @@ import type { SshLogin, SshLoginResult } from "../sshd";
 import { labHint } from "./lab-names";
 import { publicHalfOf, defaultKeyPaths } from "./ssh-keygen";
 
-/** Exit code of ssh itself, as against that of what ran there. */
+/** The exit code for ssh errors, as opposed to failures of the remote command. */
 export const FAILED = 255;
 /** ServerAliveInterval 15 × ServerAliveCountMax 3. */
 const KEEPALIVE_TIMEOUT: Micros = 45 * SECOND;
 const TRIES = 3;
 
-/** A way to the sshd of a machine. */
+/** A connection to a machine's sshd. */
 export interface SshConnection {
   readonly user: string;
   readonly host: string;
@@ -27,7 +27,7 @@ export interface SshConnection {
   readonly connection: Connection;
 }
 
-/** Those that have a name here, or the first of many. */
+/** Lists the node names, truncated for large clusters. */
 function machinesOf({ process: { host } }: ShellIo): readonly string[] {
   const nodes = [...host.kernel.network.hosts.values()].filter(({ kind }) =>
     /^(?:master|worker)$/.test(kind),
@@ -40,10 +40,10 @@ function machinesOf({ process: { host } }: ShellIo): readonly string[] {
 export function* connectSsh(
   io: ShellIo,
   destination: string,
-  given: Options,
+  opts: Options,
   portFlag: string,
 ): Task<SshConnection | number> {
-  const [, user = given.value("l") ?? io.place.system.user.name, host = ""] =
+  const [, user = opts.value("l") ?? io.place.system.user.name, host = ""] =
     /^(?:([^@]*)@)?(.*)$/.exec(destination) ?? [];
   const found = yield* resolve(io.process, host, io.place.system.names);
   if (!found.ok) {
@@ -52,18 +52,18 @@ export function* connectSsh(
     if (io.place.typed) io.err(`The machines of this cluster: ${machinesOf(io).join(", ")}\n`);
     return FAILED;
   }
-  const port = Number(given.value(portFlag) ?? PORTS.ssh.port);
+  const port = Number(opts.value(portFlag) ?? PORTS.ssh.port);
   if (!Number.isInteger(port) || port < 1 || port > 65535) {
-    io.err(`Bad port '${given.value(portFlag)}'\n`);
+    io.err(`Bad port '${opts.value(portFlag)}'\n`);
     return FAILED;
   }
-  const seconds = Number(optionOf(given, "ConnectTimeout"));
+  const seconds = Number(optionOf(opts, "ConnectTimeout"));
   const dialTimeout = seconds > 0 ? seconds * SECOND : CONNECT_TIMEOUT;
   const connection = io.process.connect(found.value.address, port, {
     dialTimeout,
     keepalive: KEEPALIVE_TIMEOUT,
   });
-  return yield* logIn(io, given, { user, host, port, connection });
+  return yield* logIn(io, opts, { user, host, port, connection });
 }
 
 const WHY: Readonly<Record<TransportError, string>> = {
@@ -80,37 +80,35 @@ export function unreachable(io: ShellIo, { host, port }: SshConnection, error: T
 }
 
 /** The value of `-o NAME=VALUE`. */
-const optionOf = (given: Options, name: string): string | undefined =>
-  given.all("o").flatMap((one) => new RegExp(`^${name}[= ](.+)$`, "i").exec(one)?.[1] ?? [])[0];
+const optionOf = (opts: Options, name: string): string | undefined =>
+  opts.all("o").flatMap((one) => new RegExp(`^${name}[= ](.+)$`, "i").exec(one)?.[1] ?? [])[0];
 
-const isVerdict = (answer: unknown): answer is SshLoginResult => isRecord(answer) && "isIn" in answer;
+const isVerdict = (response: unknown): response is SshLoginResult => isRecord(response) && "isIn" in response;
 
 /** Tries keys, then prompts for a password. On failure, prints an error and returns the exit code. */
-function* logIn(io: ShellIo, given: Options, way: SshConnection): Task<SshConnection | number> {
+function* logIn(io: ShellIo, opts: Options, way: SshConnection): Task<SshConnection | number> {
   const { user, host, connection } = way;
   const { screen, system } = io.place;
-  const named = given.all("i").map((name) => resolvePath(io.cwd, name));
+  const named = opts.all("i").map((name) => resolvePath(io.cwd, name));
   const keys = (named.length > 0 ? named : defaultKeyPaths(io)).flatMap(
     (path) => publicHalfOf(io.files.read(path)) ?? [],
   );
-  const isOperator = system.user.uid === 0 && optionOf(given, "IdentitiesOnly") !== "yes";
+  const isOperator = system.user.uid === 0 && optionOf(opts, "IdentitiesOnly") !== "yes";
   let password: string | undefined;
-  const mayAsk =
-    screen.tty &&
-    optionOf(given, "BatchMode") !== "yes" &&
-    optionOf(given, "PasswordAuthentication") !== "no";
-  for (let asked = 0; ; asked++) {
+  const canPrompt =
+    screen.tty && optionOf(opts, "BatchMode") !== "yes" && optionOf(opts, "PasswordAuthentication") !== "no";
+  for (let prompts = 0; ; prompts++) {
     const login: SshLogin = { method: "login", user, keys, isOperator, password };
-    const answer = yield* connection.call(login, { timeout: 0, quiet: false });
-    if (!answer.ok || !isVerdict(answer.value))
-      return unreachable(io, way, answer.ok ? "reset" : answer.error);
-    const { isIn, methods } = answer.value;
+    const response = yield* connection.call(login, { timeout: 0, quiet: false });
+    if (!response.ok || !isVerdict(response.value))
+      return unreachable(io, way, response.ok ? "reset" : response.error);
+    const { isIn, methods } = response.value;
     if (isIn) return way;
-    if (!mayAsk || asked === TRIES || !methods.includes("password")) {
+    if (!canPrompt || prompts === TRIES || !methods.includes("password")) {
       io.err(`${user}@${host}: Permission denied (${methods.join(",")}).\n`);
       return FAILED;
     }
-    screen.err(`${asked > 0 ? "Permission denied, please try again.\n" : ""}${user}@${host}'s password: `);
+    screen.err(`${prompts > 0 ? "Permission denied, please try again.\n" : ""}${user}@${host}'s password: `);
     password = (yield* screen.keyboard.line()) ?? "";
   }
 }

@@ -13,13 +13,13 @@ type Bytes = readonly number[];
 
 const KINDS = ["ed25519", "rsa", "ecdsa"] as const;
 
-/** Bytes that follow from a text alone. */
+/** Derives pseudorandom bytes from a seed. */
 const noise = (seed: string, length: number): Bytes =>
   Array.from({ length: Math.ceil(length / 32) }, (_, i) => sha256Bytes(utf8(`${seed} ${i}`)))
     .flat()
     .slice(0, length);
 
-/** A part of a key as ssh writes it: its length, and itself. */
+/** Encodes a length-prefixed field in SSH wire format. */
 const part = (bytes: Bytes): Bytes => {
   const { length } = bytes;
   return [length >>> 24, (length >>> 16) & 255, (length >>> 8) & 255, length & 255, ...bytes];
@@ -37,10 +37,10 @@ function publicKey(kind: (typeof KINDS)[number], bits: number, seed: string): By
 
 const NAMES = { ed25519: "ssh-ed25519", rsa: "ssh-rsa", ecdsa: "ecdsa-sha2-nistp256" } as const;
 
-/** What stands in a private key before its public half. */
+/** The header that precedes the public key in a private key file. */
 const PRIVATE: Bytes = [...utf8("openssh-key-v1\0"), ...words("none"), ...words("none")];
 
-/** The public half of a private key, as `authorized_keys` has it; undefined: this is no such key. */
+/** Extracts the public key in `authorized_keys` format. Returns undefined if the private key is invalid. */
 export function publicHalfOf(text = ""): string | undefined {
   const encoded = /-BEGIN OPENSSH PRIVATE KEY-+([^-]+)/.exec(text)?.[1] ?? "";
   const [, , high = 0, low = 0, ...rest] =
@@ -51,16 +51,16 @@ export function publicHalfOf(text = ""): string | undefined {
 const defaultKeyPath = ({ env }: ShellIo, kind: string): string =>
   `${env.get("HOME") ?? "/root"}/.ssh/id_${kind}`;
 
-/** Where ssh looks for keys by itself. */
+/** Returns the default identity file paths. */
 export const defaultKeyPaths = (io: ShellIo): readonly string[] =>
   KINDS.map((kind) => defaultKeyPath(io, kind));
 
-/** What a public key of RSA has beside its large number, in bytes. */
+/** The size in bytes of an RSA public key, excluding the modulus. */
 const RSA_FRAME = 23;
 
 const fingerprint = (key: Bytes): string => `SHA256:${encodeBytes(sha256Bytes(key)).replace(/=+$/, "")}`;
 
-/** `ssh-keygen -lf KEY`: of a private key it looks at the public one beside it. */
+/** `ssh-keygen -lf KEY`: prints the fingerprint, using the `.pub` file for a private key. */
 function showFingerprint(io: ShellIo, name: string): number {
   const path = resolvePath(io.cwd, name);
   const text = io.files.read(`${path}.pub`) ?? io.files.read(path);
@@ -74,75 +74,76 @@ function showFingerprint(io: ShellIo, name: string): number {
 }
 
 export function* sshKeygen(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "ql", values: "tbfNC" });
-  if (given.problem !== undefined) return reportToolError(io, given.problem);
-  if (given.has("l")) return showFingerprint(io, given.value("f") ?? "");
-  const kind = KINDS.find((one) => one === (given.value("t") ?? "ed25519"));
-  if (kind === undefined) return reportToolError(io, `unknown key type ${given.value("t")}`);
-  const bits = kind === "rsa" ? Number(given.value("b") ?? 3072) : 256;
+  const opts = options(io.args, { flags: "ql", values: "tbfNC" });
+  if (opts.problem !== undefined) return reportToolError(io, opts.problem);
+  if (opts.has("l")) return showFingerprint(io, opts.value("f") ?? "");
+  const kind = KINDS.find((one) => one === (opts.value("t") ?? "ed25519"));
+  if (kind === undefined) return reportToolError(io, `unknown key type ${opts.value("t")}`);
+  const bits = kind === "rsa" ? Number(opts.value("b") ?? 3072) : 256;
   if (!Number.isInteger(bits / 8) || bits > 16_384 || (kind === "rsa" && bits < 1024))
-    return reportToolError(io, `Invalid ${kind.toUpperCase()} key length: ${given.value("b")}`);
-  const ask = function* (question: string): Task<string> {
+    return reportToolError(io, `Invalid ${kind.toUpperCase()} key length: ${opts.value("b")}`);
+  const prompt = function* (question: string): Task<string> {
     io.out(question);
     return (yield* io.input.line()) ?? "";
   };
-  const say = (line: string): void => void (given.has("q") || io.out(`${line}\n`));
-  say(`Generating public/private ${kind} key pair.`);
+  const log = (line: string): void => void (opts.has("q") || io.out(`${line}\n`));
+  log(`Generating public/private ${kind} key pair.`);
   const { system } = io.place;
-  const usual = defaultKeyPath(io, kind);
-  const said = given.value("f") ?? (yield* ask(`Enter file in which to save the key (${usual}): `));
-  const path = resolvePath(io.cwd, said === "" ? usual : said);
+  const defaultPath = defaultKeyPath(io, kind);
+  const fileName =
+    opts.value("f") ?? (yield* prompt(`Enter file in which to save the key (${defaultPath}): `));
+  const path = resolvePath(io.cwd, fileName === "" ? defaultPath : fileName);
   if (io.files.isFile(path)) {
-    const answer = yield* ask(`${path} already exists.\nOverwrite (y/n)? `);
-    if (!/^y/i.test(answer)) return 1;
+    const reply = yield* prompt(`${path} already exists.\nOverwrite (y/n)? `);
+    if (!/^y/i.test(reply)) return 1;
   }
-  if (given.value("N") === undefined) {
-    yield* ask("Enter passphrase (empty for no passphrase): ");
-    yield* ask("Enter same passphrase again: ");
+  if (opts.value("N") === undefined) {
+    yield* prompt("Enter passphrase (empty for no passphrase): ");
+    yield* prompt("Enter same passphrase again: ");
   }
   const seed = `${system.hostname} ${path} ${io.process.now}`;
   const key = publicKey(kind, bits, seed);
-  const comment = given.value("C") ?? `${system.user.name}@${system.hostname}`;
+  const comment = opts.value("C") ?? `${system.user.name}@${system.hostname}`;
   const secret = [...PRIVATE, ...part(key), ...noise(`${seed} d`, 96)];
   io.files.mkdir(path.slice(0, path.lastIndexOf("/")) || "/");
   io.files.write(path, pemText("OPENSSH PRIVATE KEY", secret));
   io.files.chmod?.(path, 0o600);
   io.files.write(`${path}.pub`, `${NAMES[kind]} ${encodeBytes(key)} ${comment}\n`);
-  say(`Your identification has been saved in ${said === "" ? usual : said}`);
-  say(`Your public key has been saved in ${said === "" ? usual : said}.pub`);
-  say(`The key fingerprint is:`);
-  say(`${fingerprint(key)} ${comment}`);
+  log(`Your identification has been saved in ${fileName === "" ? defaultPath : fileName}`);
+  log(`Your public key has been saved in ${fileName === "" ? defaultPath : fileName}.pub`);
+  log(`The key fingerprint is:`);
+  log(`${fingerprint(key)} ${comment}`);
   return 0;
 }
 
 /** `ssh-copy-id -i KEY will@worker-1` */
 export function* sshCopyId(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "f", values: "ipo" });
-  const [destination] = given.rest;
-  if (given.problem !== undefined || destination === undefined)
+  const opts = options(io.args, { flags: "f", values: "ipo" });
+  const [destination] = opts.rest;
+  if (opts.problem !== undefined || destination === undefined)
     return io.complain(
       "Usage: /usr/bin/ssh-copy-id [-f] [-i identity_file] [-p port] [-o ssh_option] [user@]hostname",
     );
-  const say = (text: string): void => io.err(`/usr/bin/ssh-copy-id: ${text}\n`);
+  const log = (text: string): void => io.err(`/usr/bin/ssh-copy-id: ${text}\n`);
   const name =
-    given.value("i")?.replace(/\.pub$/, "") ??
+    opts.value("i")?.replace(/\.pub$/, "") ??
     defaultKeyPaths(io).find((path) => io.files.isFile(`${path}.pub`));
-  if (name === undefined) return (say("ERROR: No identities found"), 1);
+  if (name === undefined) return (log("ERROR: No identities found"), 1);
   const key = io.files.read(resolvePath(io.cwd, `${name}.pub`))?.trim();
-  if (key === undefined) return (say(`ERROR: failed to open ID file '${name}.pub': No such file`), 1);
-  say(`INFO: Source of key(s) to be installed: "${name}.pub"`);
+  if (key === undefined) return (log(`ERROR: failed to open ID file '${name}.pub': No such file`), 1);
+  log(`INFO: Source of key(s) to be installed: "${name}.pub"`);
   const ssh = [
     "ssh",
-    ...["p", "o"].flatMap((flag) => given.all(flag).flatMap((value) => [`-${flag}`, value])),
+    ...["p", "o"].flatMap((flag) => opts.all(flag).flatMap((value) => [`-${flag}`, value])),
   ];
-  if (!given.has("f")) {
-    say("INFO: attempting to log in with the new key(s), to filter out any that are already installed");
+  if (!opts.has("f")) {
+    log("INFO: attempting to log in with the new key(s), to filter out any that are already installed");
     const attempt = [...ssh, "-oBatchMode=yes", "-oIdentitiesOnly=yes", "-i", name, destination, "exit"];
-    const said = (yield* io.output(`${shellLine(attempt)} 2>&1`)).trim();
-    if (said.startsWith("ssh:")) return (say(`ERROR: ${said}`), 1);
-    if (!said.includes("Permission denied"))
-      return (say("WARNING: All keys were skipped because they already exist on the remote system."), 0);
-    say("INFO: 1 key(s) remain to be installed -- if you are prompted now it is to install the new keys");
+    const output = (yield* io.output(`${shellLine(attempt)} 2>&1`)).trim();
+    if (output.startsWith("ssh:")) return (log(`ERROR: ${output}`), 1);
+    if (!output.includes("Permission denied"))
+      return (log("WARNING: All keys were skipped because they already exist on the remote system."), 0);
+    log("INFO: 1 key(s) remain to be installed -- if you are prompted now it is to install the new keys");
   }
   const file = "~/.ssh/authorized_keys";
   const script = `mkdir -p ~/.ssh && echo ${shellLine([key])} >> ${file} && chmod 700 ~/.ssh && chmod 600 ${file}`;

@@ -8,7 +8,7 @@ import type { Files } from "../../userland/filesystem/files";
 import { matches } from "../../userland/shell/glob";
 import { sshdFiles, type SshLogin, type SshLoginResult } from "../sshd";
 
-/** All values of a keyword; the first one counts, but for lists. */
+/** Returns all values of a keyword. The first value wins, except for list keywords. */
 type Settings = (keyword: string) => readonly string[];
 
 function settingsOf({ host }: Process): Settings {
@@ -16,9 +16,9 @@ function settingsOf({ host }: Process): Settings {
   const linesAt = (path: string): readonly (readonly string[])[] => {
     const text = files.get(path);
     // In the unedited file, only the `Include` matters.
-    const said = typeof text === "string" ? text : "Include sshd_config.d/*.conf";
-    // What follows `Match` is for some clients alone.
-    const [common = ""] = said.split(/^\s*Match\s/im);
+    const config = typeof text === "string" ? text : "Include sshd_config.d/*.conf";
+    // Ignore `Match` blocks, which apply only to some clients.
+    const [common = ""] = config.split(/^\s*Match\s/im);
     return common.split("\n").map((line) =>
       line
         .replace(/#.*/, "")
@@ -38,15 +38,15 @@ function settingsOf({ host }: Process): Settings {
     lines.flatMap(([first = "", ...values]) => (first.toLowerCase() === keyword.toLowerCase() ? values : []));
 }
 
-/** Why the lists of users and groups keep somebody out; undefined: they do not. */
-function whyUnlisted(said: Settings, files: Files, account: Account, from: string): string | undefined {
+/** Returns the reason that the user and group allow or deny lists reject a login, if any. */
+function whyUnlisted(settings: Settings, files: Files, account: Account, from: string): string | undefined {
   const isListed = (keyword: string): boolean =>
-    said(keyword).some((one) =>
+    settings(keyword).some((one) =>
       keyword.endsWith("Users")
         ? matches(one.includes("@") ? `${account.name}@${from}` : account.name, one)
         : groupNamesOf(files, account).some((group) => matches(group, one)),
     );
-  const isMissing = (keyword: string): boolean => said(keyword).length > 0 && !isListed(keyword);
+  const isMissing = (keyword: string): boolean => settings(keyword).length > 0 && !isListed(keyword);
   if (isListed("DenyUsers")) return "listed in DenyUsers";
   if (isMissing("AllowUsers")) return "not listed in AllowUsers";
   if (isListed("DenyGroups")) return "a group is listed in DenyGroups";
@@ -66,8 +66,8 @@ export function authenticateSshLogin(
   files: Files,
   { source: from }: Connection,
 ): SshLoginResult {
-  const said = settingsOf(sshd);
-  const choice = (keyword: string): string | undefined => said(keyword)[0]?.toLowerCase();
+  const settings = settingsOf(sshd);
+  const choice = (keyword: string): string | undefined => settings(keyword)[0]?.toLowerCase();
   const methods = [
     ...(choice("PubkeyAuthentication") === "no" ? [] : ["publickey"]),
     ...(choice("PasswordAuthentication") === "no" ? [] : ["password"]),
@@ -80,7 +80,7 @@ export function authenticateSshLogin(
   const method = login.password === undefined ? "publickey" : "password";
   const account = accountOf(files, user);
   if (account?.name !== user) return verdict(false, `Invalid user ${user} from ${from}`);
-  const why = whyUnlisted(said, files, account, from);
+  const why = whyUnlisted(settings, files, account, from);
   if (why !== undefined) return verdict(false, `User ${user} from ${from} not allowed because ${why}`);
   if (!methods.includes(method) || !isProven(files, account, login))
     return verdict(false, method === "password" ? `Failed password for ${user} from ${from}` : undefined);

@@ -104,7 +104,7 @@ class Session {
     this.#keyboard = new Pipe(sshd.kernel, !request.tty, () => this.#requestLine());
   }
 
-  /** Starts its bash. */
+  /** Starts the session's shell. */
   begin(): void {
     this.#exchange.begin({ ok: true });
     const hangUp = { settled: () => this.#group.end("HUP") };

@@ -1,4 +1,4 @@
-/** ssh: shells and commands on the machines of the cluster. Messages are OpenSSH's. */
+/** ssh: runs shells and commands on cluster machines, with OpenSSH's messages. */
 import { scp } from "./scp";
 import { sshCopyId, sshKeygen } from "./ssh-keygen";
 import { FAILED, unreachable, connectSsh, type SshConnection } from "./ssh-connection";
@@ -24,27 +24,27 @@ import { options, type Options, type OptionRules } from "../../userland/tools/op
 const RULES: OptionRules = { flags: "tTqvAxXnN46Cf", values: "plioFEJLD", strict: true };
 
 function* ssh(io: ShellIo): Task<number> {
-  const given = options(io.args, RULES);
-  if (given.problem !== undefined) return reportToolError(io, given.problem, FAILED);
-  const [destination, ...words] = given.rest;
+  const opts = options(io.args, RULES);
+  if (opts.problem !== undefined) return reportToolError(io, opts.problem, FAILED);
+  const [destination, ...words] = opts.rest;
   if (destination === undefined) {
     io.err(
       "usage: ssh [-fNtT] [-D port] [-L address] [-l user] [-o option] [-p port] destination [command]\n",
     );
     return FAILED;
   }
-  const tunnels = tunnelsIn(given);
+  const tunnels = tunnelsIn(opts);
   if (!tunnels.ok) return io.complain(tunnels.error, FAILED);
-  const way = yield* connectSsh(io, destination, given, "p");
+  const way = yield* connectSsh(io, destination, opts, "p");
   if (typeof way === "number") return way;
   const command = words.slice(words[0] === "--" ? 1 : 0).join(" ") || undefined;
-  if (given.has("N")) return yield* stay(io, given, way, tunnels.value);
-  if (given.has("f"))
+  if (opts.has("N")) return yield* stay(io, opts, way, tunnels.value);
+  if (opts.has("f"))
     return command === undefined
       ? io.complain("Cannot fork into background without a command to execute.", FAILED)
-      : yield* stay(io, given, way, tunnels.value, command);
-  if (!openTunnels(io, io.process, given, way, tunnels.value)) return FAILED;
-  const wanted = command === undefined || given.has("t");
+      : yield* stay(io, opts, way, tunnels.value, command);
+  if (!openTunnels(io, io.process, opts, way, tunnels.value)) return FAILED;
+  const wanted = command === undefined || opts.has("t");
   if (wanted && io.input.piped)
     io.err("Pseudo-terminal will not be allocated because stdin is not a terminal.\n");
   const tty = wanted && !io.input.piped;
@@ -63,19 +63,19 @@ function* ssh(io: ShellIo): Task<number> {
 function openTunnels(
   io: ShellIo,
   process: Process,
-  given: Options,
+  opts: Options,
   way: SshConnection,
   tunnels: readonly Tunnel[],
 ): boolean {
   const taken = tunnels.filter((one) => !openTunnel(process, one, way.connection, (text) => io.err(text)));
   if (taken.length > 0) io.err("Could not request local forwarding.\n");
-  return taken.length === 0 || !given.all("o").some((one) => /^ExitOnForwardFailure[= ]yes$/i.test(one));
+  return taken.length === 0 || !opts.all("o").some((one) => /^ExitOnForwardFailure[= ]yes$/i.test(one));
 }
 
-/** Keeps tunnels while the machine is there or a command runs; with `-f` in the background, once they are open. */
+/** Keeps tunnels open until the connection closes or the command exits. `-f` moves them to the background. */
 function* stay(
   io: ShellIo,
-  given: Options,
+  opts: Options,
   way: SshConnection,
   tunnels: readonly Tunnel[],
   command?: string,
@@ -86,7 +86,7 @@ function* stay(
     const exchange = connection.start({ method: "stay" } satisfies SshRequest, { timeout: 0, quiet: false });
     const begun = yield* exchange.response;
     if (!begun.ok || !exchange.streaming) return unreachable(io, way, begun.ok ? "reset" : begun.error);
-    if (!openTunnels(io, process, given, way, tunnels)) return FAILED;
+    if (!openTunnels(io, process, opts, way, tunnels)) return FAILED;
     opened.resolve(0);
     if (command !== undefined) {
       const alone = { ...io, process, input: emptyPipe(process.kernel) };
@@ -96,21 +96,21 @@ function* stay(
     io.err(`Connection to ${way.host} closed by remote host.\n`);
     return FAILED;
   }
-  if (!given.has("f")) return yield* keepOpen(io.process);
+  if (!opts.has("f")) return yield* keepOpen(io.process);
   const { done } = io.place.system.start([io.name, ...io.args], keepOpen);
   done.addWaiter({ settled: () => opened.resolve(FAILED) });
   return yield* opened;
 }
 
 interface Ended {
-  /** Why it did not even begin. */
+  /** The error if the session failed to start. */
   readonly begun?: TransportError;
-  /** Undefined when it broke. */
+  /** The exit code, or undefined if the connection was lost. */
   readonly code?: number | undefined;
   readonly end?: Exchange["endError"];
 }
 
-/** A command on a machine, or a shell, before this program's own terminal. */
+/** Runs a remote command or shell attached to the local terminal. */
 function* session(
   io: ShellIo,
   { connection, user }: { readonly connection: Connection; readonly user?: string },
@@ -128,7 +128,7 @@ function* session(
   return { code, end: exchange.endError };
 }
 
-/** Leaves a container for the machine beneath it, where its sshd has a shell for this. */
+/** Runs a command on a container's host, implemented as a session with the host's sshd. */
 function* enter(io: ShellIo, machine: string, words: readonly string[]): Task<number> {
   const connection = io.process.connect(machine, PORTS.ssh.port, { dialTimeout: CONNECT_TIMEOUT });
   const tty = io.isTerminal && !io.input.piped;
@@ -136,7 +136,7 @@ function* enter(io: ShellIo, machine: string, words: readonly string[]): Task<nu
   return code;
 }
 
-/** `chroot /host`, in a pod that has its machine's root there. */
+/** `chroot /host`, for a pod that mounts the host's root filesystem. */
 function* chroot(io: ShellIo): Task<number> {
   const [root = "", ...words] = io.args;
   const { machine } = io.place.system;
@@ -152,20 +152,23 @@ function* chroot(io: ShellIo): Task<number> {
   return 127;
 }
 
-/** `nsenter -t PID -n ss -tln`: the machine's programs in a container's network; with `-m`, the container's own. */
-function* enterContainer(io: ShellIo, given: Options): Task<number> {
-  const pid = given.value("t");
+/**
+ * `nsenter -t PID -n ss -tln`: runs a host program in a container's network namespace. With `-m`, it runs the
+ * container's programs instead.
+ */
+function* enterContainer(io: ShellIo, opts: Options): Task<number> {
+  const pid = opts.value("t");
   if (pid === undefined) return reportToolError(io, "no target PID specified");
   const target = [...io.process.host.processes.values()].find((one) => String(one.pid) === pid);
   if (target === undefined)
     return reportToolError(io, `cannot open /proc/${pid}/ns/net: No such file or directory`);
-  const words = given.rest.length === 0 ? ["sh"] : given.rest;
+  const words = opts.rest.length === 0 ? ["sh"] : opts.rest;
   const known = yield* new CriClient(io.process).call("ContainerDetails", {});
   const id = known.ok ? known.value.find((one) => one.pid === target.pid)?.id : undefined;
-  if (id !== undefined && (given.has("m") || given.has("a")))
-    return yield* io.run(["crictl", "exec", given.rest.length === 0 ? "-it" : "-i", id, ...words]);
-  if (!given.has("n")) return yield* io.run(words);
-  // What is made from it has all else of it.
+  if (id !== undefined && (opts.has("m") || opts.has("a")))
+    return yield* io.run(["crictl", "exec", opts.rest.length === 0 ? "-it" : "-i", id, ...words]);
+  if (!opts.has("n")) return yield* io.run(words);
+  // The remaining members are inherited through the prototype.
   const system = Object.create(io.place.system, { address: { value: target.ip } }) as System;
   return yield* sh({
     ...io,
@@ -175,26 +178,26 @@ function* enterContainer(io: ShellIo, given: Options): Task<number> {
   });
 }
 
-/** `nsenter -t 1 -m -u -i -n -p COMMAND`: into the machine's own namespaces. */
+/** `nsenter -t 1 -m -u -i -n -p COMMAND`: enters the host namespaces. */
 function* nsenter(io: ShellIo): Task<number> {
   const long = { target: "t", mount: "m", uts: "u", ipc: "i", net: "n", pid: "p", all: "a", cgroup: "C" };
-  const given = options(io.args, {
+  const opts = options(io.args, {
     flags: "ZFe",
     values: "tSGrw",
     optional: "muinpCUTa",
     long,
     strict: true,
   });
-  if (given.problem !== undefined) return reportToolError(io, given.problem);
+  if (opts.problem !== undefined) return reportToolError(io, opts.problem);
   const { machine, isPrivileged } = io.place.system;
-  if (given.value("t") !== "1")
+  if (opts.value("t") !== "1")
     return machine === undefined
-      ? yield* enterContainer(io, given)
+      ? yield* enterContainer(io, opts)
       : reportToolError(io, "from a container only the namespaces of process 1 can be entered here");
-  if (machine === undefined) return yield* io.run(given.rest.length === 0 ? ["sh"] : given.rest);
+  if (machine === undefined) return yield* io.run(opts.rest.length === 0 ? ["sh"] : opts.rest);
   if (isPrivileged !== true)
     return reportToolError(io, "reassociate to namespace 'ns/ipc' failed: Operation not permitted");
-  return yield* enter(io, machine, given.rest);
+  return yield* enter(io, machine, opts.rest);
 }
 
 /** Relays a session's output and input. Returns its exit code, or undefined if the connection broke. */
@@ -240,7 +243,7 @@ function* edited(io: ShellIo, name: string, text: string, send: (input: SshInput
   send({ t: "edited", text: yield* io.edit(name, text) });
 }
 
-/** The ways out of a container. */
+/** Tools that access the host from a container. */
 export const leavingTools: ReadonlyMap<string, ShellProgram> = new Map<string, ShellProgram>([
   ["chroot", chroot],
   ["nsenter", nsenter],

@@ -29,7 +29,7 @@ function callOf({ kind, call = "", args, path = "", command = "" }: Syscall): Pa
   return ["openat", opened(path, kind === "read" ? READING : WRITING)];
 }
 
-/** What each method of files is to the kernel. */
+/** Maps file methods to `openat` flags. */
 const OPENS: Readonly<Record<string | symbol, string>> = {
   read: READING,
   write: WRITING,
@@ -59,7 +59,7 @@ const traced = (files: Folders, note: Note): Folders =>
     },
   });
 
-/** What the loader does for each program that is linked with the C library, before its own first line. */
+/** The syscalls that the dynamic loader makes before a libc program starts. */
 const LOADING: readonly Parameters<Note>[] = [
   ["access", '"/etc/ld.so.preload", R_OK'],
   ["openat", opened("/etc/ld.so.cache", READING)],
@@ -85,7 +85,7 @@ function* run(io: ShellIo, words: readonly string[], note: Note): Task<number> {
     io.out(text);
   };
   note("execve", started(words));
-  // Of other programs it is not known how they are linked.
+  // Show loader calls only for tools that are known to be dynamically linked.
   if (!system.dialect.busybox && tools.has(baseName(name))) for (const call of LOADING) note(...call);
   const code = yield* program({
     ...io,
@@ -99,7 +99,7 @@ function* run(io: ShellIo, words: readonly string[], note: Note): Task<number> {
   return code;
 }
 
-/** Until the process ends, or somebody has seen enough. */
+/** Traces a process until it exits or strace is interrupted. */
 function* attach(io: ShellIo, pid: number, note: Note): Task<number> {
   const { host } = io.process;
   const process = [...host.processes.values()].find((one) => one.pid === pid);
@@ -125,15 +125,15 @@ function* attach(io: ShellIo, pid: number, note: Note): Task<number> {
 }
 
 export function* strace(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "cCfwtTqvy", values: "peos", strict: true });
-  const pid = given.value("p");
-  if (given.problem !== undefined || (pid === undefined && given.rest.length === 0))
-    return reportToolError(io, given.problem ?? "must have PROG [ARGS] or -p PID");
-  const file = given.has("o") ? resolvePath(io.cwd, given.value("o") ?? "") : undefined;
+  const opts = options(io.args, { flags: "cCfwtTqvy", values: "peos", strict: true });
+  const pid = opts.value("p");
+  if (opts.problem !== undefined || (pid === undefined && opts.rest.length === 0))
+    return reportToolError(io, opts.problem ?? "must have PROG [ARGS] or -p PID");
+  const file = opts.has("o") ? resolvePath(io.cwd, opts.value("o") ?? "") : undefined;
   if (file !== undefined) io.files.write(file, "");
-  const say = (line: string): void =>
+  const emit = (line: string): void =>
     file === undefined ? io.err(`${line}\n`) : io.files.write(file, `${io.files.read(file) ?? ""}${line}\n`);
-  const wanted = given
+  const wanted = opts
     .value("e")
     ?.replace(/^trace=/, "")
     .split(",");
@@ -142,15 +142,15 @@ export function* strace(io: ShellIo): Task<number> {
     const kind = /^(?:kill|read|write|close|exit_group)$/.test(call) ? call : "file";
     if (wanted?.some((one) => ["all", call, kind].includes(one.replace("%", ""))) === false) return;
     counts.set(call, (counts.get(call) ?? 0) + 1);
-    if (!given.has("c")) say(`${call}(${args})`);
+    if (!opts.has("c")) emit(`${call}(${args})`);
   };
   io.err(`strace: ${FEWER}\n`);
-  const code = yield* pid === undefined ? run(io, given.rest, note) : attach(io, Number(pid), note);
-  if (given.has("c") || given.has("C")) {
+  const code = yield* pid === undefined ? run(io, opts.rest, note) : attach(io, Number(pid), note);
+  if (opts.has("c") || opts.has("C")) {
     const rows = [...counts].toSorted(([a, one], [b, other]) => other - one || compareText(a, b));
     const total = rows.reduce((sum, [, count]) => sum + count, 0);
     for (const [call, count] of [["syscall", "calls"], ...rows, ["total", total]])
-      say(`${String(count).padStart(9)} ${call}`);
+      emit(`${String(count).padStart(9)} ${call}`);
   }
   return code;
 }

@@ -17,7 +17,7 @@ const TRIES = 3;
 const PASSWORD_CACHE_TTL: Micros = 15 * 60 * SECOND;
 const trusted = new WeakMap<Screen, { readonly user: string; readonly until: Micros }>();
 
-/** Runs a shell as somebody else. `fresh`: with the variables of a login alone. */
+/** Runs a shell as another user. `fresh` resets the environment, as for a login shell. */
 function* as(io: ShellIo, account: Account, args: readonly string[], fresh: boolean): Task<number> {
   const { name, home } = account;
   const kept = [...io.env].filter(([key]) => !fresh || /^(?:PATH|TERM|SHELL|COLUMNS)$/.test(key));
@@ -28,22 +28,22 @@ function* as(io: ShellIo, account: Account, args: readonly string[], fresh: bool
 }
 
 /** Prompts for the caller's password. On failure, prints an error and returns false. */
-function* authenticate(io: ShellIo, given: Options): Task<boolean> {
+function* authenticate(io: ShellIo, opts: Options): Task<boolean> {
   const { screen, system } = io.place;
   const user = system.user.name;
   const before = trusted.get(screen);
   if (before?.user === user && io.process.now < before.until) return true;
-  if (!given.has("n") && !given.has("S") && !screen.tty)
+  if (!opts.has("n") && !opts.has("S") && !screen.tty)
     reportToolError(
       io,
       "a terminal is required to read the password; " +
         "either use the -S option to read from standard input or configure an askpass helper",
     );
   let wrong = 0;
-  for (; !given.has("n") && (given.has("S") || screen.tty) && wrong < TRIES; wrong++) {
-    const prompt = `${wrong > 0 ? "Sorry, try again.\n" : ""}${given.value("p") ?? `[sudo] password for ${user}: `}`;
-    (given.has("S") ? io : screen).err(prompt);
-    const password = yield* (given.has("S") ? io.input : screen.keyboard).line();
+  for (; !opts.has("n") && (opts.has("S") || screen.tty) && wrong < TRIES; wrong++) {
+    const prompt = `${wrong > 0 ? "Sorry, try again.\n" : ""}${opts.value("p") ?? `[sudo] password for ${user}: `}`;
+    (opts.has("S") ? io : screen).err(prompt);
+    const password = yield* (opts.has("S") ? io.input : screen.keyboard).line();
     if (password === undefined) break;
     if (!isPasswordOf(io.files, user, password)) continue;
     trusted.set(screen, { user, until: io.process.now + PASSWORD_CACHE_TTL });
@@ -57,22 +57,21 @@ function* authenticate(io: ShellIo, given: Options): Task<boolean> {
 }
 
 /** `sudo -l`, `sudo -l -U will` */
-function* list(io: ShellIo, given: Options): Task<number> {
+function* list(io: ShellIo, opts: Options): Task<number> {
   const { system } = io.place;
   const { hostname, user: caller } = system;
-  const name = given.value("U") ?? caller.name;
+  const name = opts.value("U") ?? caller.name;
   const user = accountOf(io.files, name);
   if (user === undefined) return reportToolError(io, `unknown user ${name}`);
   const own = grantsOf(system, caller).flatMap(({ commands }) => commands);
-  if (caller.uid !== 0 && own.every((one) => one.needsPassword) && !(yield* authenticate(io, given)))
-    return 1;
+  if (caller.uid !== 0 && own.every((one) => one.needsPassword) && !(yield* authenticate(io, opts))) return 1;
   if (caller.uid !== 0 && own.length === 0)
     return io.complain(`Sorry, user ${caller.name} may not run sudo on ${hostname}.`);
   const grants = grantsOf(system, user);
-  if (given.rest.length > 0) {
-    const target = accountOf(io.files, given.value("u") ?? "root");
-    if (target === undefined || allowing(io.files, grants, target, given.rest) === undefined) return 1;
-    io.out(`${withPath(io, given.rest)}\n`);
+  if (opts.rest.length > 0) {
+    const target = accountOf(io.files, opts.value("u") ?? "root");
+    if (target === undefined || allowing(io.files, grants, target, opts.rest) === undefined) return 1;
+    io.out(`${withPath(io, opts.rest)}\n`);
   } else if (grants.length === 0) io.out(`User ${name} is not allowed to run sudo on ${hostname}.\n`);
   else {
     io.out(`User ${name} may run the following commands on ${hostname}:\n`);
@@ -85,13 +84,13 @@ const withPath = ({ cwd }: ShellIo, [name = "", ...args]: readonly string[]): st
   [resolvePath(name.includes("/") ? cwd : "/usr/bin", name), ...args].join(" ");
 
 /** Prints an error and returns false if the caller may not run the command as `target`. */
-function* isAllowed(io: ShellIo, given: Options, target: Account, words: readonly string[]): Task<boolean> {
+function* isAllowed(io: ShellIo, opts: Options, target: Account, words: readonly string[]): Task<boolean> {
   const { system } = io.place;
   const { name, uid } = system.user;
   if (uid === 0) return true;
   const grants = grantsOf(system, system.user);
   const found = allowing(io.files, grants, target, words);
-  if (found?.needsPassword !== false && !(yield* authenticate(io, given))) return false;
+  if (found?.needsPassword !== false && !(yield* authenticate(io, opts))) return false;
   if (grants.length === 0) io.err(`${name} is not in the sudoers file.\n`);
   else if (found === undefined)
     io.err(
@@ -102,44 +101,44 @@ function* isAllowed(io: ShellIo, given: Options, target: Account, words: readonl
 }
 
 export function* sudo(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "EHSPbiklnsv", values: "ugpU", strict: true });
-  if (given.problem !== undefined) return reportToolError(io, given.problem);
+  const opts = options(io.args, { flags: "EHSPbiklnsv", values: "ugpU", strict: true });
+  if (opts.problem !== undefined) return reportToolError(io, opts.problem);
   const { system, screen } = io.place;
-  if (given.has("k")) trusted.delete(screen);
-  if (given.has("l")) return yield* list(io, given);
-  const isShell = given.has("i") || given.has("s");
-  if (given.has("v")) return yield* list({ ...io, out() {} }, given);
-  if (given.rest.length === 0 && !isShell)
-    return given.has("k") ? 0 : reportToolError(io, "a command is missing");
+  if (opts.has("k")) trusted.delete(screen);
+  if (opts.has("l")) return yield* list(io, opts);
+  const isShell = opts.has("i") || opts.has("s");
+  if (opts.has("v")) return yield* list({ ...io, out() {} }, opts);
+  if (opts.rest.length === 0 && !isShell)
+    return opts.has("k") ? 0 : reportToolError(io, "a command is missing");
   // `sudo NAME=value COMMAND`
-  const words = /^\w+=/.test(given.rest[0] ?? "") ? ["env", ...given.rest] : given.rest;
-  const user = given.value("u") ?? "root";
+  const words = /^\w+=/.test(opts.rest[0] ?? "") ? ["env", ...opts.rest] : opts.rest;
+  const user = opts.value("u") ?? "root";
   if (user === system.user.name) return yield* io.run(words.length === 0 ? SHELL : words);
   const account = accountOf(io.files, user);
   if (account === undefined) return reportToolError(io, `unknown user ${user}`);
-  const asked = isShell ? ["/bin/bash", ...(words.length === 0 ? [] : ["-c", ...words])] : words;
-  if (!(yield* isAllowed(io, given, account, asked))) return 1;
-  const refusal = given.has("i") ? refusalOf(account.shell) : undefined;
+  const requested = isShell ? ["/bin/bash", ...(words.length === 0 ? [] : ["-c", ...words])] : words;
+  if (!(yield* isAllowed(io, opts, account, requested))) return 1;
+  const refusal = opts.has("i") ? refusalOf(account.shell) : undefined;
   if (refusal !== undefined) return (io.out(refusal), 1);
-  return yield* as(io, account, words.length === 0 ? ["-l"] : ["-c", shellLine(words)], given.has("i"));
+  return yield* as(io, account, words.length === 0 ? ["-l"] : ["-c", shellLine(words)], opts.has("i"));
 }
 
-/** `visudo`, `visudo -c`, `visudo -f /etc/sudoers.d/will`: what sudo could not read is not saved. */
+/** `visudo [-c] [-f FILE]`: edits or checks a sudoers file. Edits with syntax errors are not saved. */
 export function* visudo(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "cqs", values: "f", long: { check: "c", file: "f" } });
-  if (given.problem !== undefined) return reportToolError(io, given.problem);
-  const named = given.value("f") ?? given.rest[0];
+  const opts = options(io.args, { flags: "cqs", values: "f", long: { check: "c", file: "f" } });
+  if (opts.problem !== undefined) return reportToolError(io, opts.problem);
+  const named = opts.value("f") ?? opts.rest[0];
   const path = resolvePath(io.cwd, named ?? SUDOERS);
   const isRight = (file: string, text: string): boolean => {
     if (faultIn(text) > 0) io.err(`${file}:${faultIn(text)}: syntax error\n`);
     return faultIn(text) === 0;
   };
-  if (given.has("c")) {
+  if (opts.has("c")) {
     for (const file of named === undefined ? filesOfSudo(io.files) : [path]) {
       const text = io.files.read(file);
       if (text === undefined) return reportToolError(io, `unable to open ${file}: No such file or directory`);
       if (!isRight(file, text)) return 1;
-      if (!given.has("q")) io.out(`${file}: parsed OK\n`);
+      if (!opts.has("q")) io.out(`${file}: parsed OK\n`);
     }
     return 0;
   }
@@ -153,16 +152,16 @@ export function* visudo(io: ShellIo): Task<number> {
 
 /** `su -`, `su - root -c COMMAND`, `su will` */
 export function* su(io: ShellIo): Task<number> {
-  const given = options(io.args, {
+  const opts = options(io.args, {
     flags: "lmp",
     values: "cs",
     long: { login: "l", command: "c", shell: "s" },
   });
-  if (given.problem !== undefined) return reportToolError(io, given.problem);
-  const user = given.rest.find((word) => word !== "-") ?? "root";
-  const command = given.value("c");
+  if (opts.problem !== undefined) return reportToolError(io, opts.problem);
+  const user = opts.rest.find((word) => word !== "-") ?? "root";
+  const command = opts.value("c");
   const { name, uid } = io.place.system.user;
-  // In a container nobody has a password.
+  // Container accounts have no passwords.
   if (uid !== 0 && io.known("sudo") === undefined)
     return reportToolError(
       io,
@@ -181,9 +180,9 @@ export function* su(io: ShellIo): Task<number> {
     if (!isPasswordOf(io.files, user, (yield* io.input.line()) ?? ""))
       return reportToolError(io, "Authentication failure");
   }
-  // Root alone may choose another shell.
-  const refusal = refusalOf((uid === 0 ? given.value("s") : undefined) ?? account.shell);
+  // Only root can override the shell.
+  const refusal = refusalOf((uid === 0 ? opts.value("s") : undefined) ?? account.shell);
   if (refusal !== undefined) return (io.out(refusal), 1);
-  const isLogin = given.has("l") || io.args.includes("-");
+  const isLogin = opts.has("l") || io.args.includes("-");
   return yield* as(io, account, command === undefined ? ["-l"] : ["-c", command], isLogin);
 }

@@ -7,9 +7,9 @@ import type { System } from "../../userland/system";
 
 export const SUDOERS = "/etc/sudoers";
 
-/** What one line grants. */
+/** The permissions granted by one rule. */
 export interface Grant {
-  /** `ALL`, `ALL : ALL`, `www-data, backup` */
+  /** The Runas spec, such as `ALL`, `ALL : ALL` or `www-data, backup`. */
   readonly runAs: string;
   readonly commands: readonly { readonly text: string; readonly needsPassword: boolean }[];
 }
@@ -25,7 +25,7 @@ const linesOf = (text: string): readonly string[] =>
     .replaceAll("\\\n", " ")
     .split("\n")
     .map((line) => line.replace(/(?:^|\s)#(?!include).*/, "").trim())
-    // Each further `(USER)` of a line begins a rule of its own, with the tag that held before.
+    // Each additional `(USER)` starts a new rule, which inherits the previous tag.
     .flatMap((line) => {
       const [first = "", ...more] = line.split(/,\s*(?=\()/);
       const rules = [first];
@@ -49,13 +49,13 @@ function isRule(line: string): boolean {
   );
 }
 
-/** The number of the first line that sudo cannot read; 0: there is none. */
+/** Returns the line number of the first syntax error, or 0 if there is none. */
 export const faultIn = (text: string): number =>
   linesOf(text).findIndex(
     (line) => !(/^(?:$|Defaults)/.test(line) || ALIAS.test(line) || INCLUDE.test(line) || isRule(line)),
   ) + 1;
 
-/** The files that a line takes in. Of a folder those do not count that have a dot in their names, or end with `~`. */
+/** Resolves an include directive. Directory includes skip names that contain a dot or end with `~`. */
 function includedBy(files: Files, line: string): readonly string[] {
   const [, isFolder, path] = INCLUDE.exec(line) ?? [];
   if (path === undefined) return [];
@@ -78,14 +78,14 @@ const isUserIn = (files: Files, items: readonly string[], user: System["user"]):
     (item) => item === user.name || groupNamesOf(files, user).some((group) => item === `%${group}`),
   );
 
-/** What somebody is granted on a system, in the order of its files. */
+/** Returns a user's grants in file order. */
 export function grantsOf({ files, hostname }: System, user: System["user"]): readonly Grant[] {
   const lines = linesOf(files.read(SUDOERS) ?? "").flatMap((line) => [
     line,
     ...includedBy(files, line).flatMap((path) => linesOf(files.read(path) ?? "")),
   ]);
   const aliases = new Map(lines.map((line) => ALIAS.exec(line) ?? []).map(([, name, list]) => [name, list]));
-  const meant = (list: string): readonly string[] =>
+  const expandAliases = (list: string): readonly string[] =>
     itemsOf(list).flatMap((item) => {
       const not = item.startsWith("!") ? "!" : "";
       const known = aliases.get(item.slice(not.length));
@@ -93,19 +93,22 @@ export function grantsOf({ files, hostname }: System, user: System["user"]): rea
     });
   return lines.filter(isRule).flatMap((line) => {
     const [, users = "", hosts = "", runAs = "root", list = ""] = RULE.exec(line) ?? [];
-    if (!isUserIn(files, meant(users), user) || !isListed(meant(hosts), (one) => matches(hostname, one)))
+    if (
+      !isUserIn(files, expandAliases(users), user) ||
+      !isListed(expandAliases(hosts), (one) => matches(hostname, one))
+    )
       return [];
-    // A tag holds for the rest of its line.
+    // A tag applies to the rest of the line.
     let needsPassword = true;
     const commands = itemsOf(list).flatMap((item) => {
       const [tags = ""] = TAGS.exec(item) ?? [];
       if (tags.includes("PASSWD")) needsPassword = !/NOPASSWD(?!.*PASSWD)/.test(tags);
-      return meant(item.slice(tags.length)).map((text) => ({ text, needsPassword }));
+      return expandAliases(item.slice(tags.length)).map((text) => ({ text, needsPassword }));
     });
     return {
       runAs: runAs
         .split(":")
-        .map((part) => meant(part).join(", "))
+        .map((part) => expandAliases(part).join(", "))
         .join(" : "),
       commands,
     };
@@ -119,7 +122,7 @@ function isCommand(text: string, [name = "", ...args]: readonly string[]): boole
   return wanted.length === 0 || matches(args.join(" "), wanted[0] === '""' ? "" : wanted.join(" "));
 }
 
-/** What has the last word about a command; undefined: it is not allowed. */
+/** Returns the last matching entry for a command, or undefined if the command is denied. */
 export function allowing(
   files: Files,
   grants: readonly Grant[],
@@ -133,7 +136,7 @@ export function allowing(
   return last?.text.startsWith("!") === true ? undefined : last;
 }
 
-/** As `sudo -l` shows it. */
+/** Formats a grant for `sudo -l`. */
 export function grantText({ runAs, commands }: Grant): string {
   const shown = commands.map(({ text, needsPassword }, i) =>
     needsPassword === (commands[i - 1]?.needsPassword ?? true)

@@ -28,7 +28,7 @@ function* service(io: ShellIo): Task<number> {
       io,
       `it runs as a service: systemctl status ${io.name === "kubelet" ? io.name : "containerd"}`,
     );
-  // What the package brings leaves groups of processes to runc.
+  // The default configuration does not use the systemd cgroup driver.
   io.out((io.files.read(CONFIG) ?? "").replace("SystemdCgroup = true", "SystemdCgroup = false"));
   return 0;
 }
@@ -53,7 +53,7 @@ function* lsbRelease(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** `hostnamectl`; a machine of a cluster keeps its name. */
+/** `hostnamectl`. Cluster nodes cannot be renamed. */
 function* hostnamectl(io: ShellIo): Task<number> {
   const { hostname } = io.place.system;
   const [verb = "status", name] = io.args.filter((arg) => !arg.startsWith("-"));
@@ -69,13 +69,12 @@ function* hostnamectl(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** `lscpu` */
 function* lscpu(io: ShellIo): Task<number> {
   io.out(`Architecture:  x86_64\nCPU(s):        ${Math.ceil(io.process.host.cpuMilli / 1000)}\n`);
   return 0;
 }
 
-/** `sync`: what was written outlives the power from now on. */
+/** `sync`: flushes writes so that they survive a power loss. */
 function* sync(io: ShellIo): Task<number> {
   yield* io.process.host.disk.fsync();
   return 0;

@@ -1,4 +1,4 @@
-/** systemctl: the services of the machine. */
+/** systemctl: manages a machine's services. */
 import { compareText } from "../../../shared/text/compare";
 import { own } from "../../../shared/data/own";
 import type { Task } from "../../kernel/task";
@@ -12,7 +12,7 @@ import { unitNamed } from "./journalctl";
 import { awaited, findUnits, whyNoService } from "./own-units";
 import { endsOn, filesOf, OWN_UNITS, printStatus, unitOf, type Unit } from "./units";
 
-/** What `systemctl is-active` exits with when it is not, and `status` too. */
+/** The exit code of `is-active` and `status` for an inactive unit. */
 const INACTIVE = 3;
 const NOT_FOUND = 4;
 const NOT_LOADED = 5;
@@ -47,11 +47,11 @@ interface Call {
   readonly unit: Unit;
 }
 
-/** All that is installed, or all that is loaded. There are services alone. */
-function listUnits(io: ShellIo, given: Options, isFiles: boolean): void {
-  const patterns = given.rest.slice(1);
-  const states = given.has("F") ? ["failed"] : given.value("s")?.split(",");
-  const names = (given.value("t") ?? "service").includes("service") ? io.process.host.units : [];
+/** Lists unit files or loaded units. Only service units are simulated. */
+function listUnits(io: ShellIo, opts: Options, isFiles: boolean): void {
+  const patterns = opts.rest.slice(1);
+  const states = opts.has("F") ? ["failed"] : opts.value("s")?.split(",");
+  const names = (opts.value("t") ?? "service").includes("service") ? io.process.host.units : [];
   const rows = names
     .toSorted(compareText)
     .map((name) => unitOf(io, name))
@@ -64,11 +64,11 @@ function listUnits(io: ShellIo, given: Options, isFiles: boolean): void {
     )
     .filter((row) =>
       states === undefined
-        ? given.has("a") || !row.includes("inactive")
+        ? opts.has("a") || !row.includes("inactive")
         : row.slice(1, isFiles ? 2 : 4).some((state) => states.includes(state)),
     );
   const head = isFiles ? ["UNIT FILE", "STATE", "PRESET"] : ["UNIT", "LOAD", "ACTIVE", "SUB", "DESCRIPTION"];
-  if (given.has("H")) return io.out(inColumns(rows, 1));
+  if (opts.has("H")) return io.out(inColumns(rows, 1));
   io.out(inColumns([head, ...rows], 1));
   io.out(`\n${rows.length} ${isFiles ? "unit files" : "loaded units"} listed.\n`);
 }
@@ -79,9 +79,10 @@ function printState({ io, given }: Call, word: string, code: number): number {
 }
 
 function show({ io, given, unit }: Call): number {
-  const asked = given.all("p").flatMap((list) => list.split(","));
+  const requested = given.all("p").flatMap((list) => list.split(","));
   for (const [key, value] of Object.entries(unit))
-    if (asked.length === 0 || asked.includes(key)) io.out(`${given.has("V") ? "" : `${key}=`}${value}\n`);
+    if (requested.length === 0 || requested.includes(key))
+      io.out(`${given.has("V") ? "" : `${key}=`}${value}\n`);
   return 0;
 }
 
@@ -102,7 +103,7 @@ function reloadSshd(io: ShellIo): number {
 
 function restart({ io, name }: Call): number {
   const { host } = io.process;
-  // The sessions of sshd outlive it.
+  // SSH sessions survive an sshd restart.
   if (name !== "sshd") host.stopUnit(name);
   host.startUnit(name);
   return name === "sshd" ? reloadSshd(io) : 0;
@@ -173,7 +174,7 @@ const VERBS: typeof QUERIES = {
   unmask,
 };
 
-/** Why nothing is done to a service. @returns the exit code; undefined: nothing stands against it */
+/** Checks that the verb is allowed for the unit. @returns the exit code on error, and otherwise undefined */
 function refused(verb: string, { io, name, unit: { Id, LoadState } }: Call): number | undefined {
   if (LoadState === "masked" && /start$|^enable$/.test(verb)) {
     io.err(`Failed to ${verb} ${Id}: Unit ${Id} is masked.\n`);
@@ -188,7 +189,7 @@ function refused(verb: string, { io, name, unit: { Id, LoadState } }: Call): num
   return verb === "status" ? NOT_FOUND : NOT_LOADED;
 }
 
-/** `systemctl edit kubelet`: a drop-in of one's own. */
+/** `systemctl edit kubelet`: edits an override drop-in. */
 function* edit({ io, unit }: Call): Task<number> {
   return yield* io.run(["vi", `${OWN_UNITS}/${unit.Id}.d/override.conf`]);
 }
@@ -201,9 +202,9 @@ function* kill({ io, given, unit }: Call): Task<number> {
 }
 
 export function* systemctl(io: ShellIo): Task<number> {
-  const given = options(io.args, RULES);
-  if (given.problem !== undefined) return reportToolError(io, given.problem);
-  const [verb = "list-units", ...names] = given.rest;
+  const opts = options(io.args, RULES);
+  if (opts.problem !== undefined) return reportToolError(io, opts.problem);
+  const [verb = "list-units", ...names] = opts.rest;
   findUnits(io);
   const ends = endsOn(io.process.host);
   if (verb === "reset-failed")
@@ -212,7 +213,7 @@ export function* systemctl(io: ShellIo): Task<number> {
   if (/^(?:daemon-reload|daemon-reexec|reset-failed)$/.test(verb)) return 0;
   if (/^(?:reboot|poweroff|halt)$/.test(verb)) return yield* io.run([verb]);
   if (verb === "list-unit-files" || verb === "list-units") {
-    listUnits(io, given, verb === "list-unit-files");
+    listUnits(io, opts, verb === "list-unit-files");
     return 0;
   }
   const run = own(VERBS, verb);
@@ -227,9 +228,9 @@ export function* systemctl(io: ShellIo): Task<number> {
   }
   let code = 0;
   for (const name of names.map(unitNamed)) {
-    const call = { io, given, name, unit: unitOf(io, name) };
+    const call = { io, given: opts, name, unit: unitOf(io, name) };
     code = (refused(verb, call) ?? run?.(call) ?? (yield* (verb === "kill" ? kill : edit)(call))) || code;
-    if (verb.endsWith("start") || (verb === "enable" && given.has("N")))
+    if (verb.endsWith("start") || (verb === "enable" && opts.has("N")))
       code = (yield* awaited(io, name)) || code;
   }
   return code;

@@ -10,6 +10,6 @@ it.each([
   ["", undefined],
   ["1 mile", undefined],
   ["2026-01-01", undefined],
-])("reads %j as systemd-analyze timespan does", (text, micros) => {
+])("parses %j like systemd-analyze timespan", (text, micros) => {
   expect(parseTimespan(text)).toBe(micros);
 });

@@ -1,4 +1,4 @@
-/** Time spans as systemd reads them: `90`, `1min 30s`, `1.5h`. */
+/** Parses systemd time spans: `90`, `1min 30s`, `1.5h`. */
 import { SECOND, type Micros } from "../../kernel/time";
 
 const SECONDS: readonly (readonly [RegExp, number])[] = [
@@ -13,7 +13,7 @@ const SECONDS: readonly (readonly [RegExp, number])[] = [
   [/^(?:y|years?)$/, 31_557_600],
 ];
 
-/** Undefined if the text is none. */
+/** Returns undefined if the time span is invalid. */
 export function parseTimespan(text: string): Micros | undefined {
   let [sum, read] = [0, 0];
   for (const [part, count, unit = ""] of text.matchAll(/\s*(\d+(?:\.\d+)?)\s*([a-zM]*)\s*/gy)) {

@@ -18,7 +18,7 @@ export interface Tunnel {
   readonly to: Destination | undefined;
 }
 
-/** sshd's end. */
+/** Handles the server side of a forwarded connection. */
 export function* forward(
   process: Process,
   names: Names,
@@ -40,14 +40,14 @@ export function* forward(
 }
 
 /** Parses `-L [ADDRESS:]PORT:HOST:PORT` and `-D [ADDRESS:]PORT`. */
-export function tunnelsIn(given: Options): Result<readonly Tunnel[], string> {
+export function tunnelsIn(opts: Options): Result<readonly Tunnel[], string> {
   const tunnels: Tunnel[] = [];
   const isPort = (text: string | undefined): boolean => Number(text) >= 1 && Number(text) <= 65_535;
   for (const [flag, form, kind] of [
     ["L", /^(?:([^:]*):)?(\d+):([^:]+):(\d+)$/, "local"],
     ["D", /^(?:([^:]*):)?(\d+)$/, "dynamic"],
   ] as const)
-    for (const text of given.all(flag)) {
+    for (const text of opts.all(flag)) {
       const [, address = "localhost", port, host, remote] = form.exec(text) ?? [];
       if (!isPort(port) || !isPort(remote ?? port))
         return err(`Bad ${kind} forwarding specification '${text}'`);
@@ -58,39 +58,39 @@ export function tunnelsIn(given: Options): Result<readonly Tunnel[], string> {
 }
 
 /**
- * The client's end: opens a port, unless it is taken.
- * @param way leads to the other machine's sshd
+ * Opens the client side of a tunnel, unless the port is in use.
+ * @param way the connection to the remote sshd
  */
 export function openTunnel(
   process: Process,
   { port, address, to }: Tunnel,
   way: Pick<Connection, "ip" | "port">,
-  complain: (text: string) => void,
+  onError: (text: string) => void,
 ): boolean {
   if (process.host.isTaken(process.ip, port)) {
-    complain(`bind [${boundIps([address], port)?.[0] ?? "0.0.0.0"}]:${port}: Address already in use\n`);
+    onError(`bind [${boundIps([address], port)?.[0] ?? "0.0.0.0"}]:${port}: Address already in use\n`);
     return false;
   }
   function* open(near: Connection, destination: Destination, then: (opened: SocksResponse) => void): Task {
     const far = process.connect(way.ip, way.port, { identity: near.identity });
-    const answer = yield* far.call({ method: "forward", destination } satisfies SshRequest, { timeout: 0 });
+    const response = yield* far.call({ method: "forward", destination } satisfies SshRequest, { timeout: 0 });
     // sshd responds with this type.
-    const opened = answer.ok ? (answer.value as SocksResponse) : { problem: "Connection reset by peer" };
+    const opened = response.ok ? (response.value as SocksResponse) : { problem: "Connection reset by peer" };
     if (opened.problem === undefined) linkConnections(near, far);
     else {
       far.close();
-      complain(`channel 2: open failed: connect failed: ${opened.problem}\n`);
+      onError(`channel 2: open failed: connect failed: ${opened.problem}\n`);
     }
     then(opened);
   }
   process.listenRelay(port, {
     addresses: [address],
-    onConnect(near, answer) {
+    onConnect(near, accept) {
       const go = ({ problem, certificate }: SocksResponse): void => {
-        answer(certificate);
+        accept(certificate);
         if (problem !== undefined) near.abort();
       };
-      if (to === undefined) answer();
+      if (to === undefined) accept();
       else process.spawn("tunnel", open(near, to, go));
     },
     onRequest(exchange) {

@@ -12,7 +12,7 @@ export const OWN_UNITS = "/etc/systemd/system";
 
 const ABOUT: ReadonlyMap<string, string> = new Map([["sshd", "OpenBSD Secure Shell server"]]);
 
-/** By the names that systemd has for them. */
+/** Unit properties, using systemd's names. */
 export interface Unit {
   readonly Id: string;
   readonly Description: string;
@@ -27,14 +27,14 @@ export interface Unit {
   readonly Environment: string;
 }
 
-/** The files that make a service what it is. */
+/** Returns a service's unit file and drop-ins. */
 export function filesOf({ files }: Pick<ShellIo, "files">, name: string): readonly string[] {
   const dropIns = [UNITS, OWN_UNITS].flatMap((top) => {
     const folder = `${top}/${name}.service.d`;
     return (files.list(folder) ?? []).map((file) => `${folder}/${file}`);
   });
-  const [given, own] = [`${UNITS}/${name}.service`, `${OWN_UNITS}/${name}.service`];
-  return [!files.isFile(given) && files.isFile(own) ? own : given, ...dropIns];
+  const [packaged, own] = [`${UNITS}/${name}.service`, `${OWN_UNITS}/${name}.service`];
+  return [!files.isFile(packaged) && files.isFile(own) ? own : packaged, ...dropIns];
 }
 
 /** The values of a key in the files of a service. */
@@ -47,14 +47,14 @@ export function settingsOf(place: Pick<ShellIo, "files">, name: string): Setting
     const all = Array.from(text.matchAll(new RegExp(`^ *${key} *=(.*)$`, "gm")), ([, value = ""]) =>
       value.trim(),
     );
-    // An empty one takes back those before it.
+    // An empty assignment resets the list.
     return all.slice(all.lastIndexOf("") + 1);
   };
 }
 
 const written = new WeakMap<Host, Set<string>>();
 
-/** The services of a machine whose units people have written. */
+/** Returns the names of a machine's user-defined services. */
 export function writtenOn(host: Host): Set<string> {
   const names = written.get(host) ?? new Set<string>();
   written.set(host, names);
@@ -77,11 +77,11 @@ export function unitOf(io: ShellIo, name: string): Unit {
   const process = host.processes.get(name);
   const [path = "", ...dropIns] = filesOf(io, name);
   const settings = settingsOf(io, name);
-  const said = (key: string): readonly string[] =>
+  const setting = (key: string): readonly string[] =>
     settings(key).map((value) => value.replace(/^"(.*)"$/, "$1"));
   const isDeleted = writtenOn(host).has(name) && process === undefined && !io.files.isFile(path);
   const isKnown = host.units.includes(name) && !isRemoved(io, name) && !isDeleted;
-  // An empty file in the place of a unit masks it.
+  // An empty unit file masks the unit.
   const isMasked = io.files.read(`${OWN_UNITS}/${name}.service`) === "";
   const last = host.journal.entries(name).at(-1);
   const hasEnded = isKnown && !host.isStopped(name) && last !== undefined && last.at >= host.bootedAt;
@@ -91,7 +91,7 @@ export function unitOf(io: ShellIo, name: string): Unit {
   const idle = hasFailed ? "failed" : hasEnded ? "auto-restart" : "dead";
   return {
     Id: `${name}.service`,
-    Description: said("Description").at(-1) ?? ABOUT.get(name) ?? installedUnit(name)?.description ?? name,
+    Description: setting("Description").at(-1) ?? ABOUT.get(name) ?? installedUnit(name)?.description ?? name,
     LoadState: isKnown ? (isMasked ? "masked" : "loaded") : "not-found",
     ActiveState: isRunning ? "active" : hasFailed ? "failed" : hasEnded ? "activating" : "inactive",
     SubState: isRunning ? (code === undefined ? "running" : "exited") : idle,
@@ -99,12 +99,12 @@ export function unitOf(io: ShellIo, name: string): Unit {
     MainPID: isRunning ? process.pid : 0,
     FragmentPath: path,
     DropInPaths: dropIns.join(" "),
-    ExecStart: said("ExecStart").at(-1) ?? "",
-    Environment: said("Environment").join(" "),
+    ExecStart: setting("ExecStart").at(-1) ?? "",
+    Environment: setting("Environment").join(" "),
   };
 }
 
-/** `Thu 2026-01-01 00:00:05 UTC; 3min 4s ago` */
+/** Formats a start time: `Thu 2026-01-01 00:00:05 UTC; 3min 4s ago`. */
 function since(at: Micros, now: Micros, date: Micros): string {
   const seconds = Math.floor((now - at) / SECOND);
   const [h, min, s] = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60];
@@ -112,7 +112,7 @@ function since(at: Micros, now: Micros, date: Micros): string {
   return `since ${dateText(unixTime(date), "%a %Y-%m-%d %H:%M:%S")} UTC; ${ago} ago`;
 }
 
-/** As systemd shows a service, with so many of the last lines of its journal. */
+/** Prints `systemctl status` output with the last `lines` journal entries. */
 export function printStatus(io: ShellIo, name: string, lines: number): void {
   const { host, now } = io.process;
   const unit = unitOf(io, name);

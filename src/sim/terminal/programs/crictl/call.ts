@@ -6,7 +6,7 @@ import type { CriCalls, CriMethod, SandboxStatus } from "../../../node/runtime/c
 import type { ShellIo } from "../../../userland/shell/shell-io";
 import type { Found } from "./tables";
 
-/** Something that the runtime has refused, or does not have. */
+/** A fatal crictl error, such as a failed CRI call or a missing object. */
 export class Fatal extends Error {}
 
 export interface Call {
@@ -29,7 +29,7 @@ export function* allPods({ ask }: Call): Task<readonly SandboxStatus[]> {
   return listed.flatMap(({ sandboxes }) => sandboxes).toSorted((a, b) => b.createdAt - a.createdAt);
 }
 
-/** Those that are named by the beginnings of their IDs. @throws Fatal when there is none */
+/** Looks up items by ID prefix. @throws Fatal if nothing matches */
 export function named<T>(
   call: Call,
   from: readonly T[],

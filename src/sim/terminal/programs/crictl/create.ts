@@ -6,13 +6,13 @@ import type { ContainerConfig, SandboxConfig } from "../../../node/runtime/cri/t
 import { programs } from "../../../userland/programs";
 import { Fatal, namedContainers, namedPods, type Call } from "./call";
 
-/** `NamespaceMode`: that of the machine. */
+/** The CRI `NamespaceMode` for the host namespace. */
 const NODE = 2;
 
 const countAt = (value: unknown, path: string): number => Math.max(0, Number(at(value, path)) || 0);
 const textsAt = (value: unknown, path: string): readonly string[] => listIn(at(value, path)).map(String);
 
-/** A message of the CRI, from a file of JSON or YAML. */
+/** Reads a CRI message from a JSON or YAML file. */
 function configAt({ io }: Call, path: string): object {
   const text = io.files.read(resolvePath(io.cwd, path));
   if (text === undefined) throw new Fatal(`config at ${path} not found`);

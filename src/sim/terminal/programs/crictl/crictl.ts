@@ -28,7 +28,7 @@ import {
 } from "./records";
 import { print, printContainers, printImages, printPods, sandboxOf } from "./tables";
 
-/** They stand before the command. Where the runtime listens is known here. */
+/** Flags that precede the subcommand. Endpoint flags are accepted but ignored. */
 const GLOBAL_FLAGS = `config,c= debug,D enable-tracing image-endpoint,i= max-retries= profile-cpu= profile-mem=
   runtime-endpoint,r= timeout,t= tracing-endpoint= tracing-sampling-rate-per-million= version,v`;
 const INSPECT_FLAGS = "quiet,q output,o= template=";
@@ -85,18 +85,18 @@ export function* crictl(io: ShellIo): Task<number> {
   }
   const [run, flags] = command;
   const style = { oneDash: true, stopsAtFirstArgument: verb === "exec" };
-  const given = tryGoFlags(args, `${flags} runtime-endpoint,r=`, style);
+  const parsed = tryGoFlags(args, `${flags} runtime-endpoint,r=`, style);
   const cri = new CriClient(io.process);
-  const ask: Call["ask"] = function* ask(method, params) {
-    const answer = yield* cri.call(method, params);
-    if (answer.ok) return answer.value;
-    const away = answer.error.code === "Unavailable" ? "validate service connection: " : "";
-    throw new Fatal(away + criErrorText(answer.error));
+  const request: Call["ask"] = function* ask(method, params) {
+    const response = yield* cri.call(method, params);
+    if (response.ok) return response.value;
+    const away = response.error.code === "Unavailable" ? "validate service connection: " : "";
+    throw new Fatal(away + criErrorText(response.error));
   };
   try {
-    if (given.problem !== undefined) throw new Fatal(given.problem);
+    if (parsed.problem !== undefined) throw new Fatal(parsed.problem);
     yield* validateConnection(io, cri, first.value("timeout"));
-    yield* run({ io, cri, given, ask });
+    yield* run({ io, cri, given: parsed, ask: request });
     return 0;
   } catch (e) {
     if (e instanceof Ended) return e.code;
@@ -112,12 +112,12 @@ function* validateConnection(io: ShellIo, cri: CriClient, flag = ""): Task {
   if (io.process.host.processes.get("containerd")?.frozen !== true) return;
   const written = /^timeout: *(\d+)/m.exec(io.files.read("/etc/crictl.yaml") ?? "")?.[1];
   const timeout = Math.max(0, parseGoDuration(flag) ?? 0) || (Number(written) || 2) * SECOND;
-  const answer = yield* cri.call("Status", {}, { timeout });
+  const response = yield* cri.call("Status", {}, { timeout });
   const what = 'validate CRI v1 runtime API for endpoint "unix:///run/containerd/containerd.sock"';
-  if (!answer.ok) throw new Fatal(`validate service connection: ${what}: ${criErrorText(answer.error)}`);
+  if (!response.ok) throw new Fatal(`validate service connection: ${what}: ${criErrorText(response.error)}`);
 }
 
-/** What was run has ended with a code of its own. */
+/** Carries the exit code of a command that was run in a container. */
 class Ended extends Error {
   readonly code: number;
 
@@ -170,7 +170,7 @@ function* containers(call: Call): Task {
   else printContainers(io, shown);
 }
 
-/** `key=value`, or a key alone. */
+/** Matches a label filter: `key=value` or just `key`. */
 function hasLabel(labels: Readonly<Record<string, string>>, pair: string): boolean {
   const [key = "", value] = pair.split(/=(.*)/s);
   return value === undefined ? labels[key] !== undefined : labels[key] === value;
@@ -213,7 +213,7 @@ function* logs(call: Call): Task {
   const { name, attempt } = found.container;
   const path = logPath(config, name, attempt - (given.has("previous") ? 1 : 0));
   const lines = (): readonly string[] => (io.files.read(path) ?? "").split("\n").slice(0, -1);
-  // Before each line of the file stand its time, its stream and a tag.
+  // Each CRI log line starts with a timestamp, a stream name and a tag.
   const show = (line: string): void =>
     io.out(
       `${given.has("timestamps") ? line.replace(/^(\S+) \S+ \S+/, "$1") : line.replace(/^(?:\S+ ){3}/, "")}\n`,
@@ -300,7 +300,7 @@ function* images(call: Call): Task {
   else printImages(io, found);
 }
 
-/** `nginx`, `nginx:1.28`, or the beginning of its id. */
+/** Matches an image by name (`nginx`), name and tag (`nginx:1.28`), or ID prefix. */
 function isNamed({ reference, id }: ImageRecord, name: string | undefined): boolean {
   if (name === undefined) return true;
   const short = reference.replace(/^docker\.io\/(?:library\/)?/, "");
@@ -372,10 +372,10 @@ function* config({ io, given }: Call): Task {
   const path = "/etc/crictl.yaml";
   const pairs = (text: string): [string, string][] =>
     Array.from(text.matchAll(/^([\w-]+)[:= ] *(.*)$/gm), ([, name = "", value = ""]) => [name, value]);
-  const wishes = [...given.all("set").flatMap((list) => list.split(",")), given.rest.join(" ")];
-  const settings = new Map([...pairs(io.files.read(path) ?? ""), ...pairs(wishes.join("\n"))]);
-  const asked = given.value("get");
-  if (asked !== undefined) io.out(`${settings.get(asked) ?? ""}\n`);
+  const assignments = [...given.all("set").flatMap((list) => list.split(",")), given.rest.join(" ")];
+  const settings = new Map([...pairs(io.files.read(path) ?? ""), ...pairs(assignments.join("\n"))]);
+  const requestedKey = given.value("get");
+  if (requestedKey !== undefined) io.out(`${settings.get(requestedKey) ?? ""}\n`);
   else io.files.write(path, Array.from(settings, ([name, value]) => `${name}: ${value}\n`).join(""));
 }
 

@@ -17,10 +17,10 @@ import { RUNTIME } from "./records";
 const NAMESPACE = "k8s.io";
 const KNOWN = "namespaces ls, containers ls, tasks ls, images ls, and images pull and import with -n k8s.io";
 
-/** Puts the images of an archive onto a machine's disk. */
+/** Imports the images in an archive into a machine's image store. */
 type Load = (host: Host, archive: string) => readonly ImageRecord[];
 
-/** @param path of what `docker save` wrote, packed by gzip or not; `-`: the input */
+/** @param path a `docker save` archive, optionally gzipped, or `-` for stdin */
 function* importImages(io: ShellIo, path: string, load: Load): Task<number> {
   if (path === "") return reportToolError(io, "please provide a file to import");
   const { process } = io;
@@ -40,28 +40,28 @@ function* importImages(io: ShellIo, path: string, load: Load): Task<number> {
   return 0;
 }
 
-/** @param pause the image of sandboxes */
+/** @param pause the sandbox image */
 export function* ctr(io: ShellIo, pause: string, load: Load): Task<number> {
-  const given = tryGoFlags(io.args, "namespace,n= quiet,q address,a= all-platforms snapshotter= version,v", {
+  const flags = tryGoFlags(io.args, "namespace,n= quiet,q address,a= all-platforms snapshotter= version,v", {
     oneDash: true,
   });
-  const [noun = "", verb = "", name = ""] = given.rest;
-  if (noun === "version" || given.has("version")) return yield* io.run(["containerd", "--version"]);
-  const isOurs = (given.value("namespace") ?? io.env.get("CONTAINERD_NAMESPACE")) === NAMESPACE;
+  const [noun = "", verb = "", name = ""] = flags.rest;
+  if (noun === "version" || flags.has("version")) return yield* io.run(["containerd", "--version"]);
+  const isOurs = (flags.value("namespace") ?? io.env.get("CONTAINERD_NAMESPACE")) === NAMESPACE;
   const isImages = /^(?:i|images?)$/.test(noun);
   if (isImages && verb === "pull" && isOurs && !io.args.some((arg) => /^--?h(?:elp)?$/.test(arg)))
     return yield* io.run(["crictl", "pull", name]);
-  if (isImages && verb === "import" && isOurs && given.problem === undefined)
+  if (isImages && verb === "import" && isOurs && flags.problem === undefined)
     return yield* importImages(io, name, load);
-  if (given.problem !== undefined || !/^(?:ls|list)$/.test(verb))
-    return reportToolError(io, given.problem ?? `this one knows ${KNOWN}`);
+  if (flags.problem !== undefined || !/^(?:ls|list)$/.test(verb))
+    return reportToolError(io, flags.problem ?? `this one knows ${KNOWN}`);
   const cri = new CriClient(io.process);
   const [containers, images] = [yield* cri.call("ContainerDetails", {}), yield* cri.call("ListImages", {})];
   if (!containers.ok) return reportToolError(io, criErrorText(containers.error));
   if (!images.ok) return reportToolError(io, criErrorText(images.error));
   const pods = yield* cri.call("ListPodSandbox", { podUids: undefined });
   if (!pods.ok) return reportToolError(io, criErrorText(pods.error));
-  // To containerd a sandbox is a container like others.
+  // containerd lists sandboxes as ordinary containers.
   const all = [
     ...pods.value
       .flatMap(({ sandboxes }) => sandboxes)
@@ -71,7 +71,7 @@ export function* ctr(io: ShellIo, pause: string, load: Load): Task<number> {
   const print = (head: string, rows: readonly (readonly string[])[], isSeen = isOurs): number => {
     const seen = isSeen ? rows : [];
     io.out(
-      given.has("quiet")
+      flags.has("quiet")
         ? seen.map(([first]) => `${first}\n`).join("")
         : inColumns([head.split(" "), ...seen], 4),
     );

@@ -7,7 +7,7 @@ import { logPath } from "../../../node/runtime/cri/log-file";
 import { pausePid } from "../../../node/runtime/cri/pause";
 import { sandboxOf, type Found } from "./tables";
 
-/** How containerd calls what starts containers. */
+/** containerd's runtime type for runc. */
 export const RUNTIME = "io.containerd.runc.v2";
 
 const time = (at: Micros): string => (at === 0 ? "0001-01-01T00:00:00Z" : formatMicroTime(at));
@@ -37,7 +37,7 @@ export function containerRecord(found: Found): object {
   };
 }
 
-/** containerd's own profile, without the some hundred calls that it lets through. */
+/** containerd's default seccomp profile, without its allowlist of several hundred syscalls. */
 const DEFAULT_SECCOMP_PROFILE = {
   defaultAction: "SCMP_ACT_ERRNO",
   architectures: ["SCMP_ARCH_X86_64", "SCMP_ARCH_X86", "SCMP_ARCH_X32"],
@@ -48,9 +48,9 @@ const DEFAULT_SECCOMP_PROFILE = {
 function runtimeSpec({ config, pid }: ContainerDetails, user: RunAs, read: Read): object {
   const readProcList = (file: string): readonly string[] | undefined =>
     read(`/proc/${pid}/${file}`)?.split("\0").slice(0, -1);
-  const usual = config.seccompDefault === true ? DEFAULT_SECCOMP_PROFILE : undefined;
+  const defaultProfile = config.seccompDefault === true ? DEFAULT_SECCOMP_PROFILE : undefined;
   return {
-    linux: { seccomp: config.seccomp === undefined ? usual : readJson(read(config.seccomp) ?? "") },
+    linux: { seccomp: config.seccomp === undefined ? defaultProfile : readJson(read(config.seccomp) ?? "") },
     process: {
       args: readProcList("cmdline") ?? [...config.command, ...config.args],
       cwd: config.workingDir ?? "/",
@@ -68,7 +68,7 @@ function runtimeSpec({ config, pid }: ContainerDetails, user: RunAs, read: Read)
   };
 }
 
-/** Gives a file of the machine. */
+/** Reads a file on the host. */
 type Read = (path: string) => string | undefined;
 
 function infoOf(details: ContainerDetails, user: RunAs, read: Read): object {

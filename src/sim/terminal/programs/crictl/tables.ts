@@ -3,7 +3,7 @@ import type { ContainerStatus, ImageRecord, PodStatus, SandboxStatus } from "../
 import { SECOND, type Micros } from "../../../kernel/time";
 import type { ShellIo } from "../../../userland/shell/shell-io";
 
-/** IDs are shown so long. */
+/** The length of truncated IDs. */
 const SHORT = 13;
 
 export interface Found {
@@ -59,7 +59,7 @@ export function printImages(io: ShellIo, images: readonly ImageRecord[]): void {
   print(io, [["IMAGE", "TAG", "IMAGE ID", "SIZE"], ...rows]);
 }
 
-/** Columns at least 20 wide with their gap. */
+/** Prints a table with a minimum column width of 20, including padding. */
 export function print(io: ShellIo, rows: readonly (readonly string[])[]): void {
   const widths = (rows[0] ?? []).map((_, i) => Math.max(20, ...rows.map((r) => (r[i] ?? "").length + 3)));
   for (const row of rows) {

@@ -5,7 +5,7 @@ import { tablesOn } from "../../../node/kube-proxy/chains";
 import { emptyChain, type Chain, type Chains } from "./own-rules";
 import { readRule, type Rule } from "./rule";
 
-/** Why it is not done, and the exit code. */
+/** An error message and exit code. */
 export type Refusal = readonly [why: string, code: number];
 
 export const NO_CHAIN: Refusal = ["No chain/target/match by that name.", 1];
@@ -14,52 +14,62 @@ const NO_RULE: Refusal = ["Bad rule (does a matching rule exist in that chain?).
 const MAX_RULES = 1000;
 const TARGETS = /^(?:ACCEPT|DROP|REJECT|RETURN|LOG)$/;
 
-interface Wish {
+interface ChangeRequest {
   readonly host: Host;
   readonly chains: Chains;
-  /** Of a chain; "": none is named. */
+  /** The chain name, or "" if none was specified. */
   readonly name: string;
   readonly words: readonly string[];
 }
 
-type Change = (wish: Wish) => Refusal | undefined;
+type Change = (request: ChangeRequest) => Refusal | undefined;
 
-/** How many of a chain's rules are kube-proxy's. */
-const ofProxy = ({ host, name }: Wish): number =>
+/** Counts kube-proxy's rules in the chain. */
+const ofProxy = ({ host, name }: ChangeRequest): number =>
   tablesOn(host)?.filter.filter(({ chain }) => chain === name).length ?? 0;
 
-/** A change that takes a rule, behind a number perhaps. */
+/** Wraps a command that takes a rule and an optional rule number. */
 const withRule =
   (
-    change: (chain: Chain, rule: Rule, number: number | undefined, wish: Wish) => Refusal | undefined,
+    change: (
+      chain: Chain,
+      rule: Rule,
+      number: number | undefined,
+      request: ChangeRequest,
+    ) => Refusal | undefined,
   ): Change =>
-  (wish) => {
-    const { chains, name, words } = wish;
+  (request) => {
+    const { chains, name, words } = request;
     const number = /^\d+$/.test(words[0] ?? "") ? Number(words[0]) : undefined;
     const rule = readRule(words.slice(number === undefined ? 0 : 1));
     if (!rule.ok) return [rule.error, 2];
     const chain = chains.get(name);
     const [target = "RETURN"] = rule.value.jump;
     const isKnown = TARGETS.test(target) || (chains.has(target) && chains.get(target)?.policy === undefined);
-    return chain === undefined || !isKnown ? NO_CHAIN : change(chain, rule.value, number, wish);
+    return chain === undefined || !isKnown ? NO_CHAIN : change(chain, rule.value, number, request);
   };
 
 const isFull = (chains: Chains): boolean =>
   Array.from(chains.values()).reduce((sum, { rules }) => sum + rules.length + 1, 0) >= MAX_RULES;
 const FULL: Refusal = [`Kubarium keeps ${MAX_RULES} rules and chains of your own on a machine.`, 1];
 
-function insert(chain: Chain, rule: Rule, number: number, wish: Wish): Refusal | undefined {
-  const between = ofProxy(wish);
+function insert(chain: Chain, rule: Rule, number: number, request: ChangeRequest): Refusal | undefined {
+  const between = ofProxy(request);
   if (number < 1 || number > chain.rules.length + between + 1) return ["Index of insertion too big.", 1];
-  if (isFull(wish.chains)) return FULL;
+  if (isFull(request.chains)) return FULL;
   const isEarly = number <= chain.early + 1;
   chain.rules.splice(isEarly ? number - 1 : Math.max(chain.early, number - 1 - between), 0, rule);
   if (isEarly) chain.early++;
   return undefined;
 }
 
-function remove(chain: Chain, rule: Rule, number: number | undefined, wish: Wish): Refusal | undefined {
-  const between = ofProxy(wish);
+function remove(
+  chain: Chain,
+  rule: Rule,
+  number: number | undefined,
+  request: ChangeRequest,
+): Refusal | undefined {
+  const between = ofProxy(request);
   if (number !== undefined && number > chain.early && number <= chain.early + between) return PROXY_RULES;
   const at =
     number === undefined
@@ -72,7 +82,7 @@ function remove(chain: Chain, rule: Rule, number: number | undefined, wish: Wish
   return undefined;
 }
 
-function removeChains({ chains, name }: Wish): Refusal | undefined {
+function removeChains({ chains, name }: ChangeRequest): Refusal | undefined {
   const named = Array.from(chains).filter(
     ([one, { policy }]) => policy === undefined && [one, ""].includes(name),
   );
@@ -88,8 +98,10 @@ function removeChains({ chains, name }: Wish): Refusal | undefined {
 
 /** Keyed by option letter. */
 export const CHANGES: Readonly<Record<string, Change>> = {
-  A: withRule((chain, rule, _, wish) => insert(chain, rule, chain.rules.length + ofProxy(wish) + 1, wish)),
-  I: withRule((chain, rule, number, wish) => insert(chain, rule, number ?? 1, wish)),
+  A: withRule((chain, rule, _, request) =>
+    insert(chain, rule, chain.rules.length + ofProxy(request) + 1, request),
+  ),
+  I: withRule((chain, rule, number, request) => insert(chain, rule, number ?? 1, request)),
   D: withRule(remove),
   C: withRule(({ rules }, rule) => (rules.some((one) => deepEqual(one, rule)) ? undefined : NO_RULE)),
   N({ chains, name }) {
@@ -105,9 +117,9 @@ export const CHANGES: Readonly<Record<string, Change>> = {
     chain.policy = policy;
     return undefined;
   },
-  F(wish) {
-    const { chains, name } = wish;
-    if (!chains.has(name) && ofProxy(wish) > 0) return PROXY_RULES;
+  F(request) {
+    const { chains, name } = request;
+    if (!chains.has(name) && ofProxy(request) > 0) return PROXY_RULES;
     if (name !== "" && !chains.has(name) && !name.startsWith("KUBE-")) return NO_CHAIN;
     for (const [one, { policy }] of chains) if ([one, ""].includes(name)) chains.set(one, emptyChain(policy));
     return undefined;

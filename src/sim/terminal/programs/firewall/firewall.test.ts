@@ -14,7 +14,7 @@ it.each([
   ["-m owner --uid-owner 0 -j DROP", "Kubarium's rules ask for addresses, ports and states: no -m owner"],
   ["-j", 'option "-j" requires an argument'],
   ["DROP", "Bad argument `DROP'"],
-])("iptables refuses %s", (text, error) => {
+])("iptables rejects %s", (text, error) => {
   expect(readRule(text.split(" "))).toEqual({ ok: false, error });
 });
 
@@ -26,11 +26,11 @@ it.each([
   ["allow 0", "Bad port"],
   ["allow 90:80/tcp", "Bad port"],
   ["deny port 22", "Invalid token 'port'"],
-])("ufw refuses %s", (text, error) => {
+])("ufw rejects %s", (text, error) => {
   expect(readUfwRule(text.split(" "))).toEqual({ ok: false, error });
 });
 
-describe("on the machines of a cluster", () => {
+describe("firewalls on cluster nodes", () => {
   const cluster = new Cluster({
     seed: 1,
     masters: 3,
@@ -42,105 +42,105 @@ describe("on the machines of a cluster", () => {
   cluster.boot();
   const terminal = new PageTerminal(cluster, "firewall");
   const pass = (seconds: number) => cluster.kernel.runUntil(cluster.kernel.now + seconds * SECOND);
-  const ask = (line: string) => {
+  const run = (line: string) => {
     const typed = terminal.type(line);
     typed.finish(60);
     return typed.screen;
   };
-  const health = () => ask("curl -s -m 2 -o /dev/null worker-1:10256/healthz; echo $?").trim();
+  const health = () => run("curl -s -m 2 -o /dev/null worker-1:10256/healthz; echo $?").trim();
   const reboot = () => {
     pass(30);
     for (const type of ["power-off", "power-on"] as const) cluster.apply({ type, host: "worker-1" });
     pass(30);
   };
 
-  it("rules of iptables go with the power, and those of ufw come back", () => {
-    ask("ssh worker-1 iptables -A INPUT -p tcp --dport 10256 -j DROP");
+  it("loses iptables rules on reboot, but restores ufw rules", () => {
+    run("ssh worker-1 iptables -A INPUT -p tcp --dport 10256 -j DROP");
     expect(health()).toBe("28");
     reboot();
     expect(health()).toBe("0");
-    ask("ssh worker-1 'ufw default allow; ufw reject 10256/tcp; ufw --force enable'");
+    run("ssh worker-1 'ufw default allow; ufw reject 10256/tcp; ufw --force enable'");
     reboot();
     expect(health()).toBe("7");
-    ask("ssh worker-1 ufw disable");
+    run("ssh worker-1 ufw disable");
     reboot();
     expect(health()).toBe("0");
   });
 
-  it("answers are packets, too: a policy drops them unless what is open is let in", () => {
+  it("drops replies under a DROP policy unless established connections are accepted", () => {
     const line = "ssh worker-1 'curl -sk -m 2 -o /dev/null https://10.0.0.11:6443/healthz; echo $?'";
-    ask("ssh worker-1 'iptables -A INPUT -p tcp --dport ssh -j ACCEPT; iptables -P INPUT DROP'");
-    expect(ask(line)).toBe("28\n");
-    ask("ssh worker-1 iptables -I INPUT -m state --state ESTABLISHED,RELATED -j ACCEPT");
-    expect(ask(line)).toBe("0\n");
+    run("ssh worker-1 'iptables -A INPUT -p tcp --dport ssh -j ACCEPT; iptables -P INPUT DROP'");
+    expect(run(line)).toBe("28\n");
+    run("ssh worker-1 iptables -I INPUT -m state --state ESTABLISHED,RELATED -j ACCEPT");
+    expect(run(line)).toBe("0\n");
     reboot();
   });
 
   it("lists rules grouped by chain, with matches in kube-proxy's order", () => {
-    const saved = ask("ssh worker-1 iptables-save -t nat");
+    const saved = run("ssh worker-1 iptables-save -t nat");
     const runs = saved.match(/(?<=^-A )\S+/gm)?.filter((chain, i, all) => chain !== all[i - 1]);
     expect(runs).toEqual(saved.match(/(?<=^:)\S+/gm)?.filter((chain) => saved.includes(`-A ${chain} `)));
-    expect(ask("ssh worker-1 iptables -nL OUTPUT")).toContain(
+    expect(run("ssh worker-1 iptables -nL OUTPUT")).toContain(
       "  ctstate NEW /* kubernetes service portals */",
     );
   });
 
   it("serves a node port on loopback, and accepts replies in KUBE-FORWARD before appended rules", () => {
-    ask("kubectl run web --image=nginx; kubectl wait --for=condition=Ready pod/web --timeout=50s");
-    ask("kubectl expose pod web --port 80 --type NodePort; sleep 3");
-    const port = ask("kubectl get service web -o jsonpath={..nodePort}").trim();
-    const ip = ask("kubectl get pod web -o jsonpath={.status.podIP}").trim();
+    run("kubectl run web --image=nginx; kubectl wait --for=condition=Ready pod/web --timeout=50s");
+    run("kubectl expose pod web --port 80 --type NodePort; sleep 3");
+    const port = run("kubectl get service web -o jsonpath={..nodePort}").trim();
+    const ip = run("kubectl get pod web -o jsonpath={.status.podIP}").trim();
     const curl = (host: string, address: string): string =>
-      ask(`ssh ${host} curl -s -m 2 -o /dev/null ${address}; echo $?`);
+      run(`ssh ${host} curl -s -m 2 -o /dev/null ${address}; echo $?`);
     expect(curl("worker-1", `127.0.0.1:${port}`)).toBe("0\n");
-    ask(`ssh worker-1 iptables -A FORWARD -s ${ip} -j DROP`);
+    run(`ssh worker-1 iptables -A FORWARD -s ${ip} -j DROP`);
     expect(curl("master-1", ip)).toBe("0\n");
-    ask(`ssh worker-1 iptables -I FORWARD -s ${ip} -j DROP`);
+    run(`ssh worker-1 iptables -I FORWARD -s ${ip} -j DROP`);
     expect(curl("master-1", ip)).toBe("28\n");
-    ask("ssh worker-1 iptables -F FORWARD");
+    run("ssh worker-1 iptables -F FORWARD");
   });
 
-  it("a ping is ICMP", () => {
-    const ping = () => ask("ssh master-1 ping -c1 worker-1 > /dev/null; echo $?");
-    ask("ssh worker-1 iptables -w 5 -A INPUT -p icmp --icmp-type echo-request -j REJECT");
+  it("applies ICMP rules to ping", () => {
+    const ping = () => run("ssh master-1 ping -c1 worker-1 > /dev/null; echo $?");
+    run("ssh worker-1 iptables -w 5 -A INPUT -p icmp --icmp-type echo-request -j REJECT");
     expect(ping()).toBe("1\n");
-    ask("ssh worker-1 'iptables -F INPUT; iptables -v -A INPUT -p tcp --syn ! --dport 22 -j DROP'");
+    run("ssh worker-1 'iptables -F INPUT; iptables -v -A INPUT -p tcp --syn ! --dport 22 -j DROP'");
     expect([ping(), health()]).toEqual(["0\n", "28"]);
     reboot();
   });
 
-  it("an address in a block means the block", () => {
+  it("normalizes a CIDR to its network address", () => {
     const rule = (letter: string, block: string) => `iptables -${letter} INPUT -s ${block} -j DROP`;
-    expect(ask(`ssh worker-1 '${rule("A", "1.2.3.4/8")}; ${rule("D", "1.0.0.0/8")}'; echo $?`)).toBe("0\n");
+    expect(run(`ssh worker-1 '${rule("A", "1.2.3.4/8")}; ${rule("D", "1.0.0.0/8")}'; echo $?`)).toBe("0\n");
   });
 
-  it("ufw lets pings and others' rules pass, and goes with its unit", () => {
-    ask("ssh worker-1 'ufw --force reset; ufw allow 22; ufw --force enable'");
-    expect([ask("ssh master-1 ping -c1 worker-1 > /dev/null; echo $?"), health()]).toEqual(["0\n", "28"]);
-    ask("ssh worker-1 systemctl stop ufw");
-    expect([ask("ssh worker-1 ufw status"), health()]).toEqual(["Status: inactive\n", "0"]);
-    ask("ssh worker-1 systemctl start ufw");
+  it("ufw allows pings, preserves other rules, and is disabled when its unit stops", () => {
+    run("ssh worker-1 'ufw --force reset; ufw allow 22; ufw --force enable'");
+    expect([run("ssh master-1 ping -c1 worker-1 > /dev/null; echo $?"), health()]).toEqual(["0\n", "28"]);
+    run("ssh worker-1 systemctl stop ufw");
+    expect([run("ssh worker-1 ufw status"), health()]).toEqual(["Status: inactive\n", "0"]);
+    run("ssh worker-1 systemctl start ufw");
     expect(health()).toBe("28");
-    ask("ssh worker-1 iptables -A INPUT -p tcp --dport 10256 -j ACCEPT");
+    run("ssh worker-1 iptables -A INPUT -p tcp --dport 10256 -j ACCEPT");
     expect(health()).toBe("0");
-    ask("ssh worker-1 'ufw default deny outgoing; ufw allow out domain'");
-    expect(ask("ssh worker-1 nslookup example.com")).toContain("Name:");
-    ask("ssh worker-1 ufw --force reset");
+    run("ssh worker-1 'ufw default deny outgoing; ufw allow out domain'");
+    expect(run("ssh worker-1 nslookup example.com")).toContain("Name:");
+    run("ssh worker-1 ufw --force reset");
   });
 
-  it("chains that lead to each other end", () => {
-    ask(
+  it("terminates on a cycle of chains", () => {
+    run(
       "ssh worker-1 'iptables -N A; iptables -N B; iptables -A A -j B; iptables -A B -j A; iptables -A INPUT -j A'",
     );
     expect(health()).toBe("0");
   });
 
-  it("a member of etcd that hears no peer falls out, and comes back", () => {
-    const members = () => ask("source etcd.env; etcdctl endpoint health --endpoints 10.0.0.13:2379");
-    ask("ssh master-3 iptables -I INPUT -p tcp --dport 2380 -j DROP");
+  it("makes an etcd member unhealthy while its peer port is blocked", () => {
+    const members = () => run("source etcd.env; etcdctl endpoint health --endpoints 10.0.0.13:2379");
+    run("ssh master-3 iptables -I INPUT -p tcp --dport 2380 -j DROP");
     pass(10);
     expect(members()).toContain("is unhealthy");
-    ask("ssh master-3 iptables -D INPUT 1");
+    run("ssh master-3 iptables -D INPUT 1");
     pass(10);
     expect(members()).toContain("is healthy");
   });

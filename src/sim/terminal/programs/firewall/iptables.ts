@@ -1,4 +1,4 @@
-/** `iptables-save` and `iptables`: the packet rules of the machine, kube-proxy's and its own. */
+/** `iptables` and `iptables-save`, covering both kube-proxy's rules and user-defined rules. */
 import { compareText } from "../../../../shared/text/compare";
 import { own } from "../../../../shared/data/own";
 import type { Task } from "../../../kernel/task";
@@ -17,14 +17,14 @@ type Table = "filter" | "nat";
 
 const VERSION = "v1.8.11 (nf_tables)";
 const NO_RULES = "a pod's own network has no rules here: nothing was done";
-/** Chains that the kernel has by itself. */
+/** The built-in chains of each table. */
 const BUILT_IN: Readonly<Record<Table, readonly string[]>> = {
   filter: FILTER_CHAINS,
   nat: ["PREROUTING", "INPUT", "OUTPUT", "POSTROUTING"],
 };
 
 interface Listed {
-  /** All chains, the kernel's own first, each with its policy if it has one. */
+  /** Maps each chain to its policy, if any. Built-in chains come first. */
   readonly chains: ReadonlyMap<string, string | undefined>;
   /** Grouped by chain, in the order of `chains`. */
   readonly rules: readonly ChainRule[];
@@ -79,7 +79,7 @@ function written({
   return parts.filter((part) => part !== undefined && part !== "").join(" ");
 }
 
-/** In a container: the exit code, unless it is in its machine's network and may look after that. */
+/** Reports an error and returns the exit code if a container lacks NET_ADMIN or the host network. */
 function refusalOf(io: ShellIo): number | undefined {
   if (!isCapableOf(io, "NET_ADMIN") && io.place.system.machine !== undefined)
     return io.complain(
@@ -92,9 +92,9 @@ function refusalOf(io: ShellIo): number | undefined {
 export function* iptablesSave(io: ShellIo): Task<number> {
   const refused = refusalOf(io);
   if (refused !== undefined) return refused;
-  const given = options(io.args, { flags: "c", values: "t", long: { table: "t" } });
-  if (given.problem !== undefined) return reportToolError(io, given.problem);
-  const wanted = given.value("t");
+  const opts = options(io.args, { flags: "c", values: "t", long: { table: "t" } });
+  if (opts.problem !== undefined) return reportToolError(io, opts.problem);
+  const wanted = opts.value("t");
   const at = dateText(unixTime(io.process.wallTime), "%a %b %e %H:%M:%S %Y");
   for (const name of ["filter", "nat"] as const) {
     if (wanted !== undefined && wanted !== name) continue;
@@ -127,7 +127,7 @@ const LISTING = {
   },
 } as const;
 
-/** Long names of what changes rules. */
+/** Maps long command options to their short forms. */
 const LETTERS: Readonly<Record<string, string>> = {
   "--append": "A",
   "--insert": "I",
@@ -141,7 +141,7 @@ const LETTERS: Readonly<Record<string, string>> = {
 };
 const letterOf = (word: string): string => own(LETTERS, word) ?? /^-([A-Z])$/.exec(word)?.[1] ?? "";
 
-/** Words that make no difference to a change: `-v`, and `-w` with its seconds. */
+/** Whether an argument can be ignored: `-v`, or `-w` and its timeout. */
 const isIdle = (args: readonly string[], i: number): boolean =>
   /^(?:-[vw]|--wait|--verbose)$/.test(args[i] ?? "") ||
   /^(?:-w|--wait) \d+$/.test(`${args[i - 1]} ${args[i]}`);
@@ -199,7 +199,7 @@ function changeNat(io: ShellIo, letter: string, chain: string): number {
   return 0;
 }
 
-/** Names of machines are looked up once, when the rule is made. */
+/** Resolves hostnames once, when the rule is added. */
 function* withAddresses(io: ShellIo, words: readonly string[]): Task<readonly string[]> {
   const made: string[] = [];
   for (const word of words) {
@@ -212,19 +212,19 @@ function* withAddresses(io: ShellIo, words: readonly string[]): Task<readonly st
 }
 
 function* list(io: ShellIo, table: Table): Task<number> {
-  const given = options(io.args, LISTING);
-  if (given.problem !== undefined) return reportToolError(io, given.problem, 2);
-  if (given.has("V")) {
+  const opts = options(io.args, LISTING);
+  if (opts.problem !== undefined) return reportToolError(io, opts.problem, 2);
+  if (opts.has("V")) {
     io.out(`iptables ${VERSION}\n`);
     return 0;
   }
-  if (!given.has("L") && !given.has("S")) return reportToolError(io, "no command specified", 2);
+  if (!opts.has("L") && !opts.has("S")) return reportToolError(io, "no command specified", 2);
   const { chains: all, rules } = listedIn(io, table);
-  const [wanted] = given.rest;
+  const [wanted] = opts.rest;
   const chains = new Map(Array.from(all).filter(([chain]) => wanted === undefined || chain === wanted));
   if (chains.size === 0) return reportToolError(io, ...NO_CHAIN);
   yield* io.work(rules.length);
-  if (given.has("S")) {
+  if (opts.has("S")) {
     for (const [chain, policy] of chains)
       io.out(policy === undefined ? `-N ${chain}\n` : `-P ${chain} ${policy}\n`);
     for (const rule of rules) if (chains.has(rule.chain)) io.out(`${written(rule)}\n`);
@@ -234,8 +234,8 @@ function* list(io: ShellIo, table: Table): Task<number> {
     const count = rules.filter(({ jump }) => jump === chain).length;
     const about = policy === undefined ? `${count} references` : `policy ${policy}`;
     const inside = rules.filter((rule) => rule.chain === chain);
-    const numbered = inside.map((rule, i) => (given.has("l") ? String(i + 1).padEnd(5) : "") + shown(rule));
-    const head = `${given.has("l") ? "num  " : ""}target     prot opt source               destination         `;
+    const numbered = inside.map((rule, i) => (opts.has("l") ? String(i + 1).padEnd(5) : "") + shown(rule));
+    const head = `${opts.has("l") ? "num  " : ""}target     prot opt source               destination         `;
     return [`Chain ${chain} (${about})`, head, ...numbered, ""].join("\n");
   });
   io.out(listed.join("\n"));
@@ -262,13 +262,13 @@ function shown({
   when,
   jump,
 }: ChainRule): string {
-  const [target = "", ...told] = jump.split(" ");
+  const [target = "", ...targetOptions] = jump.split(" ");
   const address = (text: string): string => text.replace(/^! /, "!").replace(/\/32$/, "").padEnd(20);
   const more = [
     listedMatches(beforeComment),
     comment === undefined ? "" : `/* ${comment} */`,
     listedMatches(when),
-    told
+    targetOptions
       .join(" ")
       .replace(/^--to-destination /, "to:")
       .replace(/^--/, ""),

@@ -4,14 +4,14 @@ import { ECHO_PORT } from "../../../userland/network/dial";
 import { matchesPacket, type PacketFields, type Rule } from "./rule";
 
 export const FILTER_CHAINS: readonly string[] = ["INPUT", "FORWARD", "OUTPUT"];
-/** Clients have no ports here: this one is of the range that Linux gives them. */
+/** Client ports are not simulated, so use a fixed port in the Linux ephemeral range. */
 const CLIENT_PORT = "45678";
 
 export interface Chain {
   readonly rules: Rule[];
-  /** So many of them stand before kube-proxy's. */
+  /** The number of user rules that precede kube-proxy's rules. */
   early: number;
-  /** What becomes of all else; undefined: it is somebody's own chain. */
+  /** The default policy, or undefined for a user-defined chain. */
   policy: "ACCEPT" | "DROP" | undefined;
 }
 
@@ -28,7 +28,7 @@ export function chainsOn({ firewall: ownFilter }: Host): Chains {
   );
 }
 
-/** From now on a machine goes by these, also for what is open. */
+/** Installs the rules on a host. They also apply to established connections. */
 export function enforce(host: Host, chains: Chains): void {
   host.firewall = (packet, isOpen) => judge(host, chains, packet, isOpen);
   tables.set(host.firewall, chains);
@@ -60,11 +60,11 @@ function judge(
   return (verdict ?? stop(host, chains, back)) && "drop";
 }
 
-/** What stops a packet in the chains that it passes. */
+/** Evaluates a packet against the chains that it traverses. */
 function stop(host: Host, chains: Chains, packet: Omit<PacketFields, "in" | "out">): Verdict {
   const { source, destination } = packet;
   const link = (ip: string): string => (ip === host.ip ? "lo" : host.ownsAddress(ip) ? "cni0" : "eth0");
-  const asked = { ...packet, in: link(source), out: link(destination) };
+  const fields = { ...packet, in: link(source), out: link(destination) };
   const own = [...(source === host.ip ? ["OUTPUT"] : []), ...(destination === host.ip ? ["INPUT"] : [])];
   const forward = chains.get("FORWARD");
   if (own.length === 0 && packet.ctstate === "ESTABLISHED" && host.packetRules && forward) {
@@ -73,11 +73,11 @@ function stop(host: Host, chains: Chains, packet: Omit<PacketFields, "in" | "out
       ...forward,
       rules: forward.rules.slice(0, forward.early),
     });
-    const verdict = through(early, "FORWARD", asked, new Set());
+    const verdict = through(early, "FORWARD", fields, new Set());
     return verdict === "ACCEPT" ? undefined : verdict;
   }
   return (own.length === 0 ? ["FORWARD"] : own)
-    .map((name) => through(chains, name, asked, new Set()) ?? chains.get(name)?.policy)
+    .map((name) => through(chains, name, fields, new Set()) ?? chains.get(name)?.policy)
     .find((verdict) => verdict !== "ACCEPT");
 }
 

@@ -14,13 +14,13 @@ export interface PacketFields {
   readonly sport: string;
   readonly dport: string;
   readonly ctstate: string;
-  /** The number of its type. */
+  /** The ICMP type number. */
   readonly icmp: string;
 }
 
 interface Condition {
   readonly about: keyof PacketFields;
-  /** As iptables-save writes it. */
+  /** The value in iptables-save format. */
   readonly value: string;
   readonly isNegated: boolean;
 }
@@ -43,14 +43,14 @@ const FLAGS: Readonly<Record<keyof PacketFields, string>> = {
   icmp: "--icmp-type",
   ctstate: "--ctstate --state",
 };
-// The keys of a record of them.
+// FLAGS is keyed by packet field, so the cast is safe.
 const ABOUT = Object.keys(FLAGS) as (keyof PacketFields)[];
 const MATCHES = /^(?:tcp|udp|icmp|multiport|conntrack|state|comment)$/;
 const TARGET_OPTION = /^--(?:reject-with|log-prefix|log-level)$/;
 const SERVICES: Readonly<Record<string, string>> = { ssh: "22", domain: "53", http: "80", https: "443" };
 const ICMP_TYPES: Readonly<Record<string, string>> = { "echo-reply": "0", "echo-request": "8", ping: "8" };
 
-/** `22`, `ssh`, `80,443`, `30000:32767`, in numbers. undefined: no ports. */
+/** Converts a port spec (`22`, `ssh`, `80,443`, `30000:32767`) to numbers. Returns undefined if it is invalid. */
 export function portsIn(text: string): string | undefined {
   const ranges = text.split(",").map((range) => range.split(":").map((one) => own(SERVICES, one) ?? one));
   const isPort = (one: string): boolean => /^\d{1,5}$/.test(one) && Number(one) <= 65_535;
@@ -59,7 +59,7 @@ export function portsIn(text: string): string | undefined {
   return ranges.every(isRange) ? ranges.map((ends) => ends.join(":")).join(",") : undefined;
 }
 
-/** An address is a block of one. undefined: neither. */
+/** Normalizes an address or CIDR to a CIDR. Returns undefined if it is invalid. */
 export function blockIn(text: string): string | undefined {
   const block = text === "0/0" ? "0.0.0.0/0" : text.includes("/") ? text : `${text}/32`;
   if (parseCidr(block)?.width !== 32) return undefined;
@@ -69,35 +69,35 @@ export function blockIn(text: string): string | undefined {
 }
 
 function valueOf(about: keyof PacketFields, text: string): Result<string, string> {
-  const given = (value: string | undefined, why: string): Result<string, string> =>
+  const required = (value: string | undefined, why: string): Result<string, string> =>
     value === undefined ? err(why) : ok(value);
   const word = (known: RegExp, value: string): string | undefined => known.exec(value)?.[0];
   switch (about) {
     case "source":
     case "destination":
-      return given(blockIn(text), `host/network \`${text}' not found`);
+      return required(blockIn(text), `host/network \`${text}' not found`);
     case "sport":
     case "dport":
-      return given(portsIn(text), `invalid port/service \`${text}' specified`);
+      return required(portsIn(text), `invalid port/service \`${text}' specified`);
     case "protocol":
-      return given(
+      return required(
         word(/^(?:tcp|udp|icmp|all)$/, text.toLowerCase()),
         `unknown protocol "${text}" specified`,
       );
     case "ctstate":
-      return given(
+      return required(
         word(/^(?:(?:NEW|ESTABLISHED|RELATED|INVALID)(?:,(?!$)|$))+$/, text.toUpperCase()),
         `Bad ctstate "${text}"`,
       );
     case "icmp":
-      return given(own(ICMP_TYPES, text) ?? word(/^\d+$/, text), `Invalid ICMP type \`${text}'`);
+      return required(own(ICMP_TYPES, text) ?? word(/^\d+$/, text), `Invalid ICMP type \`${text}'`);
     case "in":
     case "out":
       return ok(text);
   }
 }
 
-/** Reads what follows the name of a chain. */
+/** Parses the rule specification after the chain name. */
 export function readRule(words: readonly string[]): Result<Rule, string> {
   const conditions: Condition[] = [];
   const jump: string[] = [];
@@ -135,30 +135,30 @@ export function readRule(words: readonly string[]): Result<Rule, string> {
 }
 
 function holds({ about, value }: Condition, packet: PacketFields): boolean {
-  const given = packet[about];
+  const actual = packet[about];
   if (about === "source" || about === "destination") {
     const block = parseCidr(value);
-    return block !== undefined && isWithin(addressBits(given) ?? "", block);
+    return block !== undefined && isWithin(addressBits(actual) ?? "", block);
   }
   if (about === "sport" || about === "dport")
     return value.split(",").some((range) => {
       const [from = 0, to = from] = range.split(":").map(Number);
-      return from <= Number(given) && Number(given) <= to;
+      return from <= Number(actual) && Number(actual) <= to;
     });
-  if (value.endsWith("+")) return given.startsWith(value.slice(0, -1));
-  return value === "all" || value.split(",").includes(given);
+  if (value.endsWith("+")) return actual.startsWith(value.slice(0, -1));
+  return value === "all" || value.split(",").includes(actual);
 }
 
 export const matchesPacket = ({ conditions }: Rule, packet: PacketFields): boolean =>
   conditions.every((one) => holds(one, packet) !== one.isNegated);
 
-/** In the form of kube-proxy's, beside which it is listed. */
+/** Converts a rule to kube-proxy's rule format for listing. */
 export function asListed(chain: string, { conditions, comment, jump }: Rule): ChainRule {
-  const said = (name: keyof PacketFields): string | undefined => {
+  const conditionText = (name: keyof PacketFields): string | undefined => {
     const found = conditions.find(({ about }) => about === name);
     return found && (found.isNegated ? `! ${found.value}` : found.value);
   };
-  const protocol = said("protocol");
+  const protocol = conditionText("protocol");
   const when = conditions.flatMap(({ about, value, isNegated }) => {
     const not = isNegated ? "! " : "";
     if (about === "in" || about === "out") return `${not}-${about.charAt(0)} ${value}`;
@@ -169,6 +169,6 @@ export function asListed(chain: string, { conditions, comment, jump }: Rule): Ch
       ? `-m multiport ${not}--${about}s ${value}`
       : `-m ${protocol} ${not}--${about} ${value}`;
   });
-  const [source, destination] = [said("source"), said("destination")];
+  const [source, destination] = [conditionText("source"), conditionText("destination")];
   return { chain, source, destination, protocol, comment, when: when.join(" "), jump: jump.join(" ") };
 }

@@ -6,7 +6,7 @@ export const TARGETS = { allow: "ACCEPT", limit: "ACCEPT", deny: "DROP", reject:
 const ANYWHERE = "0.0.0.0/0";
 const ANY = "any";
 
-/** In the order of its file. */
+/** A rule's fields, in the order used by ufw's rules file. */
 export type UfwRule = readonly [
   action: string,
   protocol: string,
@@ -31,7 +31,7 @@ export const rulesIn = (text: string): UfwRule[] =>
       : [];
   });
 
-/** `22/tcp`, `ssh` and `OpenSSH` in the words of the long form. */
+/** Expands shorthand such as `22/tcp`, `ssh` or `OpenSSH` to the full syntax. */
 function spelledOut(word: string): readonly string[] {
   const [port = "", protocol = /^(?!domain)[a-z]/i.test(word) ? "tcp" : ANY] = word
     .replace(/^OpenSSH$/, "ssh")
@@ -39,11 +39,11 @@ function spelledOut(word: string): readonly string[] {
   return ["to", ANY, "port", port, "proto", protocol];
 }
 
-/** `allow 22/tcp`, `deny out from 10.0.0.0/8 to any port 80 proto tcp`. */
+/** Parses a rule such as `allow 22/tcp` or `deny out from 10.0.0.0/8 to any port 80 proto tcp`. */
 export function readUfwRule([action = "", ...all]: readonly string[]): Result<UfwRule, string> {
-  const said = all.includes("comment") ? all.slice(0, all.indexOf("comment")) : all;
-  const way = said[0] === "out" ? "out" : "in";
-  const rest = said.slice(Number(said[0] === way));
+  const args = all.includes("comment") ? all.slice(0, all.indexOf("comment")) : all;
+  const way = args[0] === "out" ? "out" : "in";
+  const rest = args.slice(Number(args[0] === way));
   const words = rest.length === 1 ? spelledOut(rest[0] ?? "") : rest;
   if (!Object.hasOwn(TARGETS, action) || words.length === 0 || words.length % 2 > 0)
     return err("Wrong number of arguments");
@@ -60,7 +60,7 @@ export function readUfwRule([action = "", ...all]: readonly string[]): Result<Uf
   if (wrong === "proto") return err("Unsupported protocol");
   if (wrong?.endsWith("port") === true) return err("Bad port");
   if (wrong !== undefined) return err(`Bad ${wrong === "from" ? "source" : "destination"} address`);
-  const of = (key: string, usual = ANY): string => found.get(key) ?? usual;
+  const of = (key: string, fallback = ANY): string => found.get(key) ?? fallback;
   if (of("proto") === ANY && /[:,]/.test(of("to port") + of("from port")))
     return err("Must specify 'tcp' or 'udp' with multiple ports");
   return ok([
@@ -74,7 +74,7 @@ export function readUfwRule([action = "", ...all]: readonly string[]): Result<Uf
   ]);
 }
 
-/** The arguments of iptables for a rule, but for its target: one list for each protocol that it is about. */
+/** Returns a rule's iptables match arguments, with one list per protocol. */
 export function conditionsOf([
   ,
   protocol,

@@ -108,7 +108,7 @@ function setDefault(io: ShellIo, [action = "", word = "incoming"]: readonly stri
   return saveAndApply(io, DEFAULTS, lines.join(""), message);
 }
 
-/** @param number its place; default: that of a rule about the same packets, or the last */
+/** @param number the position. By default, the rule replaces one with the same match, or is appended. */
 function add(io: ShellIo, words: readonly string[], number?: number): number {
   const read = readUfwRule(words);
   if (!read.ok) return fail(io, read.error);

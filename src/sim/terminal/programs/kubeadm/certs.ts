@@ -20,7 +20,7 @@ import { readKubeadmConfig } from "./cluster-configuration";
 export const PKI = "/etc/kubernetes/pki";
 const CONFIGS = "/etc/kubernetes";
 
-/** By the names that kubeadm gives them, each with what it is for. */
+/** The path and description of each certificate, keyed by its kubeadm name. */
 const FILES: Readonly<Record<string, readonly [path: string, about: string]>> = {
   "admin.conf": [
     `${CONFIGS}/admin.conf`,
@@ -64,7 +64,7 @@ function read(io: ShellIo, path: string): Certificate | undefined {
   return readCertificate(isConf(path) ? (decodeBase64(IN_CONF.exec(text)?.[1] ?? "") ?? "") : text);
 }
 
-/** The file of the authority that has signed it, without its end. */
+/** Returns the name of the issuing CA. */
 function signerOf({ issuer }: Certificate): "ca" | "etcd-ca" | "front-proxy-ca" {
   const name = issuer.at(-1)?.[1];
   return name === "etcd-ca" || name === FRONT_PROXY ? name : "ca";
@@ -73,7 +73,7 @@ function signerOf({ issuer }: Certificate): "ca" | "etcd-ca" | "front-proxy-ca" 
 const nowOf = ({ process }: ShellIo): number => EPOCH_SECONDS + Math.floor(process.wallTime / SECOND);
 const UNITS = { y: YEAR, d: 86_400, h: 3600, m: 60 };
 
-/** As apimachinery's `ShortHumanDuration`. */
+/** Formats a duration like apimachinery's `ShortHumanDuration`. */
 function residualTime(seconds: number): string {
   if (seconds <= -2) return "<invalid>";
   const [unit, size] = Object.entries(UNITS).find(([, one]) => seconds >= one) ?? ["s", 1];
@@ -87,7 +87,7 @@ function located(io: ShellIo, path: string): string {
   return folder && !isConf(path) ? resolvePath(io.cwd, folder + path.slice(PKI.length)) : path;
 }
 
-/** `Jan 01, 2027 00:00 UTC   364d` */
+/** Formats the expiry date and residual time: `Jan 01, 2027 00:00 UTC` and `364d`. */
 function until(io: ShellIo, { notAfter }: Certificate): string {
   const [, year, month, day, time] =
     /^(\d+)-(\d+)-(\d+)T(\d+:\d+)/.exec(formatTime((notAfter - EPOCH_SECONDS) * SECOND)) ?? [];
@@ -145,13 +145,13 @@ export function renewCertificate(io: ShellIo, name: string, period: Micros = YEA
 }
 
 export function* renew(io: ShellIo): Task<number> {
-  const given = tryGoFlags(io.args, `cert-dir= config= kubeconfig= ${KLOG_FLAGS}`);
-  if (given.problem !== undefined) return io.complain(given.problem);
-  const [wanted = "", more] = given.rest;
+  const flags = tryGoFlags(io.args, `cert-dir= config= kubeconfig= ${KLOG_FLAGS}`);
+  if (flags.problem !== undefined) return io.complain(flags.problem);
+  const [wanted = "", more] = flags.rest;
   if (more !== undefined) return io.complain(`unknown command "${more}" for "kubeadm certs renew ${wanted}"`);
-  if (resolvePath(io.cwd, given.value("cert-dir") ?? PKI) !== PKI)
+  if (resolvePath(io.cwd, flags.value("cert-dir") ?? PKI) !== PKI)
     return notSimulated(io, "another --cert-dir");
-  const config = given.value("config");
+  const config = flags.value("config");
   if (config !== undefined && !io.files.isFile(resolvePath(io.cwd, config)))
     return io.complain(`unable to read config from "${config}" : open ${config}: no such file or directory`);
   const period = durationOrProblem(textIn(readKubeadmConfig(io), "certificateValidityPeriod") || "8760h");
@@ -170,11 +170,11 @@ export function* renew(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** `kubeadm certs generate-csr`: keys, and requests that another authority may sign. */
+/** `kubeadm certs generate-csr`: generates keys and CSRs for signing by an external CA. */
 export function* generateRequests(io: ShellIo): Task<number> {
-  const given = tryGoFlags(io.args, "kubeconfig-dir= cert-dir=");
-  if (given.problem !== undefined) return io.complain(given.problem);
-  const folders = { conf: given.value("kubeconfig-dir") ?? CONFIGS, crt: given.value("cert-dir") ?? PKI };
+  const flags = tryGoFlags(io.args, "kubeconfig-dir= cert-dir=");
+  if (flags.problem !== undefined) return io.complain(flags.problem);
+  const folders = { conf: flags.value("kubeconfig-dir") ?? CONFIGS, crt: flags.value("cert-dir") ?? PKI };
   for (const [name, [path]] of Object.entries(FILES)) {
     const old = read(io, path);
     if (old === undefined) return io.complain(`MISSING! certificate for ${name}`);
@@ -189,25 +189,25 @@ export function* generateRequests(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** `kubeadm kubeconfig user`: a way in for somebody, by a certificate of the cluster's own authority. */
+/** `kubeadm kubeconfig user`: generates a kubeconfig with a client certificate signed by the cluster CA. */
 export function* userConfig(io: ShellIo): Task<number> {
-  const given = tryGoFlags(io.args, "client-name= org= config= validity-period= token= v,v=");
-  if (given.problem !== undefined) return io.complain(given.problem);
-  const name = given.value("client-name");
+  const flags = tryGoFlags(io.args, "client-name= org= config= validity-period= token= v,v=");
+  if (flags.problem !== undefined) return io.complain(flags.problem);
+  const name = flags.value("client-name");
   if (name === undefined) return io.complain('required flag(s) "client-name" not set');
-  const groups = (given.value("org") ?? "").split(",").filter((one) => one !== "");
+  const groups = (flags.value("org") ?? "").split(",").filter((one) => one !== "");
   const subject = [...groups.map((group) => ["O", group] as const), ["CN", name] as const];
-  const period = durationOrProblem(given.value("validity-period") ?? "8760h");
+  const period = durationOrProblem(flags.value("validity-period") ?? "8760h");
   if (typeof period === "string")
     return io.complain(
-      `invalid argument ${JSON.stringify(given.value("validity-period"))} for "--validity-period" flag: ${period}`,
+      `invalid argument ${JSON.stringify(flags.value("validity-period"))} for "--validity-period" flag: ${period}`,
     );
   const seconds = Math.floor(period / SECOND);
   const { certificate, key } = issue(KUBERNETES, subject, ["client auth"], undefined, nowOf(io), seconds);
   const configuration = readKubeadmConfig(io);
   const cluster = textIn(configuration, "clusterName") || "kubernetes";
   const endpoint = textIn(configuration, "controlPlaneEndpoint");
-  const token = given.value("token");
+  const token = flags.value("token");
   const server =
     endpoint === ""
       ? yield* io.output("kubectl config view -o jsonpath='{.clusters[0].cluster.server}'")

@@ -4,7 +4,7 @@ import { isRecord, textIn } from "../../../../shared/data/record";
 import { readYaml, splitDocuments } from "../../../api/text/yaml";
 import type { ShellIo } from "../../../userland/shell/shell-io";
 
-/** That of a kind in the file which `--config` names; undefined: there is none. */
+/** Returns the document of the given kind from the `--config` file, if any. */
 export function readKubeadmConfig(io: ShellIo, kind = "ClusterConfiguration"): object | undefined {
   const path = /--config[= ](\S+)/.exec(io.args.join(" "))?.[1];
   const text = path === undefined ? undefined : io.files.read(resolvePath(io.cwd, path));

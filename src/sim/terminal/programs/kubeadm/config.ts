@@ -5,7 +5,7 @@ import { CriClient } from "../../../node/runtime/cri/client";
 import type { ShellIo, ShellProgram } from "../../../userland/shell/shell-io";
 
 const REGISTRY = "registry.k8s.io";
-/** In kubeadm's order. Those of Kubernetes itself have its version. */
+/** Images in kubeadm's order. Core components are tagged with the Kubernetes version. */
 const IMAGES = [
   "kube-apiserver",
   "kube-controller-manager",
@@ -102,10 +102,10 @@ ${NODE}`;
 
 export function* printInitDefaults(io: ShellIo): Task<number> {
   io.out(initDefaults(versionOf(io.process)));
-  // Each component's own configuration follows, as the cluster has it.
+  // Append the requested component configs from the cluster's ConfigMaps.
   const wanted = /--component-configs[= ](\S+)/.exec(io.args.join(" "))?.[1]?.split(",") ?? [];
   const places = { KubeletConfiguration: "kubelet-config", KubeProxyConfiguration: "kube-proxy" };
-  // The first file of either.
+  // Print the component config, skipping kubeconfig.conf.
   const text = '{{range $name, $text := .data}}{{if ne $name "kubeconfig.conf"}}{{$text}}{{end}}{{end}}';
   for (const [kind, name] of Object.entries(places)) {
     if (!wanted.includes(kind)) continue;

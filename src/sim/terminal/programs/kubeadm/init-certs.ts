@@ -18,7 +18,7 @@ interface Kind {
 
 const SERVICE = ["kubernetes", "kubernetes.default", "kubernetes.default.svc"];
 
-/** The first address of a range of Services: the API server's own. */
+/** Returns the first IP of the Service CIDR, which belongs to the `kubernetes` Service. */
 function firstService(io: ShellIo): string {
   const text = io.files.read(`${MANIFESTS}/kube-apiserver.yaml`) ?? "";
   const [, net = "10.96.0", last = "0"] =

@@ -17,7 +17,7 @@ import { makeCertificates } from "./init-certs";
 import { images, printInitDefaults, printJoinDefaults } from "./config";
 import { applyUpgrade, diffUpgrade, planUpgrade, upgradeNode } from "./upgrade";
 
-/** What the real program takes with those commands that have no list of their own. */
+/** Upstream flags accepted by subcommands that do not declare their own. */
 const FLAGS = `allow-experimental-upgrades allow-missing-template-keys allow-release-candidate-upgrades
   apiserver-advertise-address= apiserver-cert-extra-sans= cert-dir= component-configs= config= context-lines,c=
   control-plane-endpoint= cri-socket= dry-run etcd-upgrade feature-gates= ignore-preflight-errors= image-repository=
@@ -73,7 +73,7 @@ const UNSUPPORTED_FLAGS: Readonly<Record<string, readonly string[]>> = {
   "upgrade node": ["--config", "--patches", "--skip-phases"],
 };
 
-/** `more`: the commands that make and leave clusters, which know how one is put together. */
+/** Builds kubeadm with additional subcommands, such as `init` and `reset`, that depend on cluster setup code. */
 export const kubeadmWith =
   (more: typeof COMMANDS): ShellProgram =>
   (io) =>
@@ -86,7 +86,7 @@ function asAdmin(io: ShellIo): ShellIo {
   const set = (line: string): string => `export KUBECONFIG=${path}; ${line}`;
   return {
     ...io,
-    run: (words, given) => io.run(words, { ...given, env: new Map([["KUBECONFIG", path]]) }),
+    run: (words, runOptions) => io.run(words, { ...runOptions, env: new Map([["KUBECONFIG", path]]) }),
     runLine: (line) => io.runLine(set(line)),
     output: (line) => io.output(set(line)),
   };
@@ -122,14 +122,14 @@ function* version(io: ShellIo): Task<number> {
     minCompatibilityMinor: "",
   };
   const fields = Object.entries({ major, minor, ...unsaid, ...build });
-  // As Go prints a struct.
+  // Match Go's struct formatting.
   const all = fields.map(
     ([key, value]) => `${key[0]?.toUpperCase()}${key.slice(1)}:${JSON.stringify(value)}`,
   );
   const format = goFlags(io.args, FLAGS).value("output");
-  const told = { clientVersion: versionInfo(own) };
-  if (format === "json") io.out(`${JSON.stringify(told, null, 2)}\n`);
-  else if (format === "yaml") io.out(toYaml(told));
+  const info = { clientVersion: versionInfo(own) };
+  if (format === "json") io.out(`${JSON.stringify(info, null, 2)}\n`);
+  else if (format === "yaml") io.out(toYaml(info));
   else io.out(format === "short" ? `${own}\n` : `kubeadm version: &version.Info{${all.join(", ")}}\n`);
   return 0;
 }
@@ -145,23 +145,23 @@ export function newToken({ process }: ShellIo): string {
 
 /** Stores the token as a Secret, like upstream. `--print-join-command` prints the command for a new machine. */
 function* createToken(io: ShellIo): Task<number> {
-  const given = tryGoFlags(io.args, "print-join-command certificate-key= ttl= description= dry-run");
-  if (given.problem !== undefined) return io.complain(given.problem);
-  const key = given.value("certificate-key");
-  if (key && !given.has("print-join-command"))
+  const flags = tryGoFlags(io.args, "print-join-command certificate-key= ttl= description= dry-run");
+  if (flags.problem !== undefined) return io.complain(flags.problem);
+  const key = flags.value("certificate-key");
+  if (key && !flags.has("print-join-command"))
     return io.complain("cannot use --certificate-key without --print-join-command");
-  const token = given.rest[0] ?? newToken(io);
+  const token = flags.rest[0] ?? newToken(io);
   const [id = "", secret = ""] = token.split(".");
   const wrong = tokenProblem(token);
   if (wrong !== undefined) return io.complain(wrong);
-  const ttl = durationOrProblem(given.value("ttl") ?? "24h");
+  const ttl = durationOrProblem(flags.value("ttl") ?? "24h");
   if (typeof ttl === "string")
-    return io.complain(`invalid argument ${JSON.stringify(given.value("ttl"))} for "--ttl" flag: ${ttl}`);
+    return io.complain(`invalid argument ${JSON.stringify(flags.value("ttl"))} for "--ttl" flag: ${ttl}`);
   const end = formatTime(io.process.wallTime + ttl);
   const stringData = {
     "token-id": id,
     "token-secret": secret,
-    ...(given.value("description") !== undefined && { description: given.value("description") }),
+    ...(flags.value("description") !== undefined && { description: flags.value("description") }),
     ...(ttl > 0 && { expiration: end }),
     "usage-bootstrap-authentication": "true",
     "usage-bootstrap-signing": "true",
@@ -177,10 +177,10 @@ function* createToken(io: ShellIo): Task<number> {
   };
   const stdin = JSON.stringify(made);
   // Hide kubectl's output.
-  const dry = given.has("dry-run") ? "client" : "none";
+  const dry = flags.has("dry-run") ? "client" : "none";
   const code = yield* io.run(["sh", "-c", `kubectl create --dry-run=${dry} -f - > /dev/null`], { stdin });
   if (code !== 0) return code;
-  if (!given.has("print-join-command")) io.out(`${token}\n`);
+  if (!flags.has("print-join-command")) io.out(`${token}\n`);
   else {
     const server = (yield* io.output(
       "kubectl config view -o jsonpath='{.clusters[0].cluster.server}'",
@@ -198,7 +198,7 @@ function* createToken(io: ShellIo): Task<number> {
 
 const TOKENS = "kubectl get secrets -n kube-system --field-selector type=bootstrap.kubernetes.io/token";
 
-/** `23h`, `59m` */
+/** Formats a duration in its largest unit, such as `23h` or `59m`. */
 function inOneUnit(us: number): string {
   const unit = (["d", "h", "m"] as const).find((one) => us >= UNITS[one]);
   return unit === undefined

@@ -19,7 +19,7 @@ const JOB_TIMEOUT_SECONDS = 15;
 /** Undefined if the request failed; kubectl has then printed its error. */
 export function* listNodes(io: ShellIo): Task<readonly Node[] | undefined> {
   const items = at(readJson(yield* io.output("kubectl get nodes -o json")), "items");
-  // These are the API server's own objects.
+  // The items come from the API server, so the cast is safe.
   const nodes = listIn(items) as readonly Node[];
   return nodes.length === 0 ? undefined : nodes;
 }

@@ -89,7 +89,7 @@ function* replaceManifest(io: ShellIo, component: string, text: string): Task<bo
   return true;
 }
 
-/** Restores the old manifests if a component does not come back. @returns the error */
+/** Upgrades the static pods, rolling back if a component does not become ready. @returns the error, if any */
 export function* upgradeStaticPods(io: ShellIo, upgrade: Upgrade): Task<string | undefined> {
   const { flags } = upgrade;
   const stamp = formatTime(io.process.wallTime).slice(0, -1).replaceAll(/[T:]/g, "-");

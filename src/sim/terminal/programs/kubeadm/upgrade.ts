@@ -26,7 +26,7 @@ interface Part {
   readonly version: string;
 }
 
-/** What of Kubernetes runs as static pods here, and its versions. */
+/** Lists the control plane components that run as static pods on this node, with their versions. */
 function partsOf({ files }: ShellIo): readonly Part[] {
   return (files.list(MANIFESTS) ?? []).flatMap((file) => {
     const text = files.read(`${MANIFESTS}/${file}`) ?? "";
@@ -46,8 +46,8 @@ export function* planUpgrade(io: ShellIo): Task<number> {
   const current = parts.find(({ name }) => name === "kube-apiserver")?.version;
   if (current === undefined) return io.complain(`couldn't find a control plane on this machine`);
   const own = versionOf(io.process);
-  const asked = io.args.find((arg) => /^v?1\.\d+\.\d+$/.test(arg));
-  const target = asked?.replace(/^v?/, "v") ?? releasesOf(minorOf(own))[0] ?? own;
+  const requested = io.args.find((arg) => /^v?1\.\d+\.\d+$/.test(arg));
+  const target = requested?.replace(/^v?/, "v") ?? releasesOf(minorOf(own))[0] ?? own;
   const nodes = yield* listNodes(io);
   if (nodes === undefined) return 1;
   io.out("[preflight] Running pre-flight checks.\n");
@@ -76,7 +76,7 @@ export function* planUpgrade(io: ShellIo): Task<number> {
   io.out(`\nUpgrade to the latest ${kind}:\n\n${row("COMPONENT", "NODE", "CURRENT", "TARGET")}\n`);
   for (const { name, version } of parts) io.out(`${row(name, io.place.system.hostname, version, target)}\n`);
   io.out(`${row("kube-proxy", "", current.slice(1), target)}\n`);
-  // Each version of Kubernetes here has the same ones of these.
+  // All simulated Kubernetes versions use the same CoreDNS and etcd versions.
   const dns = tagIn(
     yield* io.output("kubectl get deployment coredns -n kube-system -o wide 2> /dev/null"),
     "coredns",
@@ -196,7 +196,7 @@ function* readClusterConfiguration(io: ShellIo): Task<Result<object | undefined,
     : err("failed to decode cluster configuration data");
 }
 
-/** A configuration that the cluster keeps for all its nodes. A cluster that was made otherwise has none. */
+/** Reads a cluster-wide configuration from its ConfigMap, which exists only in kubeadm clusters. */
 const keptFor = (io: ShellIo, name: string, key: string): Task<string> =>
   io.output(
     `kubectl --kubeconfig ${KUBELET_CONF} get configmap ${name} -n kube-system ` +
@@ -211,7 +211,7 @@ function* fetchConfiguration(io: ShellIo): Task {
   io.out(`[kubelet-start] Writing kubelet configuration to file "${path}"\n`);
 }
 
-/** Other masters and workers follow. */
+/** `kubeadm upgrade node`: upgrades an additional master or a worker. */
 export function* upgradeNode(io: ShellIo): Task<number> {
   const flags = tryGoFlags(io.args, FLAGS);
   if (flags.problem !== undefined) return io.complain(flags.problem);
