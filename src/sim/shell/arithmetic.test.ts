@@ -61,7 +61,7 @@ const rows = BASH_RESULTS.trim()
   .split("\n")
   .map((row) => [row.slice(0, 42).trim(), row.slice(42)] as const);
 
-it.each(rows)("$((%s))", (expression, answer) => {
+it.each(rows)("$((%s))", (expression, expected) => {
   const variables = new Map([
     ["sum", "two * two + 5"],
     ["self", "sum"],
@@ -69,10 +69,10 @@ it.each(rows)("$((%s))", (expression, answer) => {
     ["odd", "1 2"],
     ["me", "me"],
   ]);
-  expect(String(evaluate(expression, variables))).toBe(answer);
+  expect(String(evaluate(expression, variables))).toBe(expected);
 });
 
-it("stops what would take for ever", () => {
+it("aborts expressions that exceed the work or depth limit", () => {
   const names = Array.from({ length: 60 }, (_, i): [string, string] => [`v${i}`, `v${i + 1} + v${i + 1}`]);
   expect(evaluate("v0", new Map(names))).toMatch(/Kubarium stops expressions that take so long/);
   expect(evaluate(`${"(".repeat(5000)}1`, new Map())).toMatch(/expression recursion level exceeded/);

@@ -1,8 +1,8 @@
 /** 64-bit integer arithmetic for `$((…))`, `((…))` and `let`. */
 
-/** Brackets and signs may nest so deep, and so deep variables that hold the names of others. */
-const DEEPEST = 100;
-/** So many numbers and names go into one result: each of two variables may hold the other one twice. */
+/** The nesting limit for parentheses, operators and recursive variable references. */
+const MAX_DEPTH = 100;
+/** Limits the operands per evaluation, because variable references can expand exponentially. */
 const MAX_OPERANDS = 100_000;
 
 type Operation = (a: bigint, b: bigint) => bigint;
@@ -10,7 +10,7 @@ type Operation = (a: bigint, b: bigint) => bigint;
 const wrapped = (value: bigint): bigint => BigInt.asIntN(64, value);
 const truth = (holds: boolean): bigint => (holds ? 1n : 0n);
 
-/** Operators with two sides, the loosest first. Of `&&` and `||` the right one may not count. */
+/** Binary operators in order of increasing precedence. `&&` and `||` short-circuit. */
 const LEVELS: readonly Readonly<Record<string, Operation>>[] = [
   { "||": (a, b) => truth(a !== 0n || b !== 0n) },
   { "&&": (a, b) => truth(a !== 0n && b !== 0n) },
@@ -24,7 +24,7 @@ const LEVELS: readonly Readonly<Record<string, Operation>>[] = [
     "<=": (a, b) => truth(a <= b),
     ">=": (a, b) => truth(a >= b),
   },
-  // The processor looks at six bits of the distance.
+  // Like the CPU, use only the low six bits of the shift count.
   { "<<": (a, b) => a << (b & 63n), ">>": (a, b) => a >> (b & 63n) },
   { "+": (a, b) => a + b, "-": (a, b) => a - b },
   { "*": (a, b) => a * b, "/": (a, b) => a / b, "%": (a, b) => a % b },
@@ -34,7 +34,7 @@ const OPERATORS: ReadonlyMap<string, { readonly level: number; readonly of: Oper
   LEVELS.flatMap((all, level) => Object.entries(all).map(([sign, of]) => [sign, { level, of }])),
 );
 
-/** By squares: as many steps as the exponent has bits. */
+/** Exponentiation by squaring. */
 function power(base: bigint, exponent: bigint): bigint {
   let result = 1n;
   for (let square = base, left = exponent; left > 0n; left >>= 1n) {
@@ -44,16 +44,16 @@ function power(base: bigint, exponent: bigint): bigint {
   return result;
 }
 
-/** The place that an index means in an array by number: it is arithmetic. */
+/** Evaluates the subscript of an indexed array as an arithmetic expression. */
 export type PlaceOf = (index: string) => number;
 
-/** The variables that an expression speaks of; `index`: one of an array, as it stands in the brackets. */
+/** Variable access for expressions. `index` is an unevaluated array subscript. */
 export interface Variables {
   get(name: string, index: string | undefined, placeOf: PlaceOf): string | undefined;
   set(name: string, value: string, index: string | undefined, placeOf: PlaceOf): void;
 }
 
-/** Why an expression has no value, and where. */
+/** An evaluation error and the token that caused it. */
 class Wrong extends Error {
   readonly token: string;
   readonly expression: string | undefined;
@@ -66,8 +66,8 @@ class Wrong extends Error {
 }
 
 /**
- * Evaluates what stands in `$((…))`: integers and names with the operators of C, `**` too, assignments among them.
- * @returns a text: why it has no value, in bash's words
+ * Evaluates a `$((…))` expression. Supports integers, variables, `**` and C operators, including assignments.
+ * @returns the value, or bash's error message
  */
 export function evaluate(expression: string, variables: Variables): bigint | string {
   try {
@@ -79,7 +79,7 @@ export function evaluate(expression: string, variables: Variables): bigint | str
 }
 
 const NAME = /^([A-Za-z_]\w*)(?:\[(.*)\])?$/s;
-/** A number, a name (maybe with an index), an operator, or what is none of these. */
+/** Matches a number, a name with an optional subscript, an operator, or an invalid character. */
 const PIECE = new RegExp(
   String.raw`\s*(?:(\d[\w#@]*)|([A-Za-z_]\w*(?:\[(?:[^[\]]|\[[^\]]*\])*\])?)` +
     String.raw`|(<<=|>>=|\*\*|\+\+|--|&&|\|\||<<|>>|[-+*/%&|^<>=!]=|[-+*/%&|^~!<>=?:,()])|(\S))`,
@@ -99,7 +99,7 @@ function tokensOf(expression: string): Token[] {
     let text = number ?? name ?? sign ?? unknown;
     if (text === undefined) return found;
     const at = PIECE.lastIndex - text.length;
-    // Two signs in a row, unless there is a name to be changed.
+    // Without an adjacent variable, `++` and `--` are two separate signs.
     if ((text === "++" || text === "--") && found.at(-1)?.kind !== "name") {
       if (!/^\s*[A-Za-z_]/.test(expression.slice(PIECE.lastIndex))) {
         text = text.slice(1);
@@ -115,10 +115,10 @@ class Evaluation {
   readonly #expression: string;
   readonly #tokens: readonly Token[];
   readonly #variables: Variables;
-  /** What expressions within this one have in common with it. */
+  /** Usage counters shared with nested evaluations. */
   readonly #spent: { depth: number; operands: number };
   #at = 0;
-  /** What is read now is not to be done: the side of `&&`, `||` or `? :` that does not count. */
+  /** True while parsing a short-circuited operand of `&&`, `||` or `? :`, which must not be evaluated. */
   #idle = false;
 
   constructor(expression: string, variables: Variables, spent: { depth: number; operands: number }) {
@@ -149,13 +149,13 @@ class Evaluation {
     return true;
   }
 
-  /** The place of an error is what comes next, or what came last. */
+  /** Creates an error at the next token, or at the last token if the input has ended. */
   #wrong(message: string, token = this.#tokens[this.#at] ?? this.#tokens.at(-1)): Wrong {
     return new Wrong(message, this.#expression.slice(token?.at));
   }
 
   #deeper<T>(read: () => T): T {
-    if (++this.#spent.depth > DEEPEST) throw this.#wrong("expression recursion level exceeded");
+    if (++this.#spent.depth > MAX_DEPTH) throw this.#wrong("expression recursion level exceeded");
     const value = read();
     this.#spent.depth--;
     return value;
@@ -199,13 +199,13 @@ class Evaluation {
     return test === 0n ? no : yes;
   }
 
-  /** Operators of this level and of those that bind tighter. */
-  #binary(least: number): bigint {
+  /** Parses binary operators with a precedence of at least `minLevel`. */
+  #binary(minLevel: number): bigint {
     let value = this.#operand();
     for (;;) {
       const sign = this.#sign;
       const operator = OPERATORS.get(sign);
-      if (operator === undefined || operator.level < least) return value;
+      if (operator === undefined || operator.level < minLevel) return value;
       this.#at++;
       const right = this.#tokens[this.#at];
       const idle = (sign === "&&" && value === 0n) || (sign === "||" && value !== 0n);
@@ -215,7 +215,7 @@ class Evaluation {
     }
   }
 
-  /** @param right where the right side begins */
+  /** @param right the first token of the right operand */
   #done(sign: string, a: bigint, b: bigint, right: Token | undefined): bigint {
     if (this.#idle) return 0n;
     if (b === 0n && (sign === "/" || sign === "%")) throw this.#wrong("division by 0", right);
@@ -251,10 +251,10 @@ class Evaluation {
     return wrapped(token.text === "-" ? -value : token.text === "~" ? ~value : value);
   }
 
-  /** A name, and what may be done to it right behind it. */
+  /** Parses a variable with an optional postfix operator. */
   #named(name: string): bigint {
     this.#at++;
-    // What it held does not matter to who gives it a value.
+    // A plain assignment does not evaluate the old value.
     const value = this.#sign === "=" ? 0n : this.#value(name);
     const by = this.#take("++") ? 1n : this.#take("--") ? -1n : 0n;
     if (by !== 0n) this.#assign(name, wrapped(value + by));
@@ -275,7 +275,7 @@ class Evaluation {
 
   readonly #placeOf: PlaceOf = (index) => Number(this.#within(index));
 
-  /** A variable may hold an expression, and an index is one. */
+  /** Evaluates a variable's value or an array subscript as a nested expression. */
   #within(text: string): bigint {
     if (/^(?:[1-9]\d*|0)$/.test(text)) return wrapped(BigInt(text));
     const inner = new Evaluation(text, this.#variables, this.#spent);
@@ -292,7 +292,7 @@ class Evaluation {
 
 const DIGITS = "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ@_";
 
-/** `42`, `052`, `0x2a`, `2#101010` */
+/** Parses an integer literal: `42`, `052`, `0x2a` or `2#101010`. */
 function constant(token: string): bigint {
   const wrong = (message: string): Wrong => new Wrong(message, token, token);
   const based = token.indexOf("#");

@@ -4,8 +4,9 @@ import type { Assignment, Word } from "./script";
 const text = (plain: string): Word => (plain === "" ? [] : [{ kind: "text", text: plain, quoted: false }]);
 
 /**
- * `NAME=value`, `NAME+=value` or `NAME[…]=value`, where the name and the sign are as they stand; none of another word.
- * @param list what stands in the brackets of `NAME=(…)`. Where some of it names its place, each is set by itself.
+ * Parses `NAME=value`, `NAME+=value` or `NAME[…]=value`, where the name and operator must be literal. Returns an empty
+ * list for other words.
+ * @param list the elements of `NAME=(…)`. If any has an explicit index, each becomes a separate assignment.
  */
 export function assignmentsOf(word: Word, list: readonly Word[] | undefined): readonly Assignment[] {
   const whole = assignmentOf(word);
@@ -30,7 +31,7 @@ function assignmentOf([first, ...rest]: Word): Assignment | undefined {
     const value = [...text(first.text.slice(head.length)), ...rest];
     return { name, append: plus === "+", value, ...(index === undefined ? {} : { index: text(index) }) };
   }
-  // Of what stands in the brackets a part may have to be expanded.
+  // The subscript may contain expansions.
   const [, name, begun = ""] = /^([A-Za-z_]\w*)\[([^\]]*)$/.exec(first.text) ?? [];
   const close = rest.findIndex((p) => p.kind === "text" && /^[^\]]*\]\+?=/.test(p.text));
   const last = rest[close];

@@ -1,18 +1,18 @@
 /** Finds the end of `$(` and `${` without parsing their content. */
 import { INCOMPLETE, ScriptFault, TOO_DEEP } from "./fault";
 
-/** Brackets may lie so deep within brackets. */
+/** The maximum bracket nesting depth. */
 const MAX_BRACKETS = 200;
 
-/** `<<END`, with the end in one of three groups by how it is quoted. */
+/** Matches `<<END`, with one capture group for each quoting style of the delimiter. */
 export const DOCUMENT = /<<(-?)[ \t]*(?:'([^'\n]+)'|"([^"\n]+)"|\\?([^\s'"<>|;&()]+))/y;
 
 /**
- * The bracket that closes the one at `open`. Quotes, comments and here-documents inside may hold others.
+ * Finds the bracket that matches the one at `open`, skipping quotes, comments and here-documents.
  * @throws ScriptFault
  */
 export function closingBracket(text: string, open: number): number {
-  /** What is open, the innermost last: `(`, `{`, `"`, or `1` for a bracket of arithmetic. */
+  /** The stack of open delimiters: `(`, `{`, `"`, or `1` for an arithmetic parenthesis. */
   const within: string[] = [];
   const documents: string[] = [];
   let escaped = -1;
@@ -49,10 +49,10 @@ function endOf(text: string, sign: string, from: number): number {
   return end;
 }
 
-/** Where the line ends that ends a here-document; `from` is the end of the line before its first. */
+/** Finds the end of a here-document's delimiter line. `from` is the offset of the newline before its body. */
 function documentEnd(text: string, end: string, from: number): number {
   for (let at = from; ;) {
-    // The bracket may stand in that very line.
+    // The closing parenthesis may be on the delimiter line.
     if (text.startsWith(`\n${end})`, at)) return at + end.length;
     const next = endOf(text, "\n", at + 1);
     if (text.slice(at, next).trim() === end) return next;
@@ -60,10 +60,7 @@ function documentEnd(text: string, end: string, from: number): number {
   }
 }
 
-/**
- * The brace that closes a `${`; `from` is behind it.
- * @throws ScriptFault
- */
+/** Finds the closing brace of a `${`, starting at the offset after it. @throws ScriptFault */
 export function closingBrace(text: string, from: number, quoted: boolean): number {
   let depth = 0;
   let double = quoted;

@@ -8,18 +8,18 @@ export type StatLookup = (
   | undefined;
 
 /**
- * Does a condition hold? `-a` binds tighter than `-o`, and `!` than both.
- * @param args without the name of the program and without `]`
- * @returns a text: what is wrong with it
+ * Evaluates a condition. The precedence from highest to lowest is `!`, `-a`, `-o`.
+ * @param args the arguments without the command name and the closing `]`
+ * @returns the result or an error message
  */
-export function evaluateTest(args: readonly string[], ask: StatLookup): boolean | string {
-  // What has an operator in the middle is about its two sides, whatever they are.
-  if (args.length <= 3) return term(args, ask);
+export function evaluateTest(args: readonly string[], stat: StatLookup): boolean | string {
+  // With three arguments, a binary operator takes priority even if its operands look like operators.
+  if (args.length <= 3) return term(args, stat);
   let any = false;
   for (const alternative of split(args, "-o")) {
     let all = true;
     for (const part of split(alternative, "-a")) {
-      const one = term(part, ask);
+      const one = term(part, stat);
       if (typeof one === "string") return one;
       all &&= one;
     }
@@ -37,7 +37,7 @@ function split(args: readonly string[], at: string): string[][] {
   return parts;
 }
 
-function term(args: readonly string[], ask: StatLookup): boolean | string {
+function term(args: readonly string[], stat: StatLookup): boolean | string {
   let negated = false;
   let at = 0;
   while (
@@ -48,18 +48,18 @@ function term(args: readonly string[], ask: StatLookup): boolean | string {
     negated = !negated;
     at++;
   }
-  const result = plain(args.slice(at), ask);
+  const result = plain(args.slice(at), stat);
   return typeof result === "string" ? result : result !== negated;
 }
 
-function plain(args: readonly string[], ask: StatLookup): boolean | string {
+function plain(args: readonly string[], stat: StatLookup): boolean | string {
   const [a = "", b = "", c = ""] = args;
   switch (args.length) {
     case 0:
     case 1:
       return a !== "";
     case 2:
-      return UNARY.get(a)?.(ask, b) ?? `${a}: unary operator expected`;
+      return UNARY.get(a)?.(stat, b) ?? `${a}: unary operator expected`;
     case 3:
       if (b === "-a") return a !== "" && c !== "";
       if (b === "-o") return a !== "" || c !== "";
@@ -71,22 +71,22 @@ function plain(args: readonly string[], ask: StatLookup): boolean | string {
 
 const hasMode =
   (bits: number) =>
-  (ask: StatLookup, name: string): boolean =>
-    ((ask(name)?.mode ?? 0) & bits) !== 0;
+  (stat: StatLookup, name: string): boolean =>
+    ((stat(name)?.mode ?? 0) & bits) !== 0;
 
-const UNARY: ReadonlyMap<string, (ask: StatLookup, text: string) => boolean> = new Map([
-  ["-f", (ask, name) => ask(name)?.kind === "file"],
-  ["-d", (ask, name) => ask(name)?.kind === "folder"],
-  ["-c", (ask, name) => ask(name)?.kind === "device"],
-  ["-L", (ask, name) => ask(name)?.kind === "link"],
-  ["-h", (ask, name) => ask(name)?.kind === "link"],
-  ["-e", (ask, name) => ask(name) !== undefined],
-  ["-s", (ask, name) => (ask(name)?.size ?? 0) > 0],
+const UNARY: ReadonlyMap<string, (stat: StatLookup, text: string) => boolean> = new Map([
+  ["-f", (stat, name) => stat(name)?.kind === "file"],
+  ["-d", (stat, name) => stat(name)?.kind === "folder"],
+  ["-c", (stat, name) => stat(name)?.kind === "device"],
+  ["-L", (stat, name) => stat(name)?.kind === "link"],
+  ["-h", (stat, name) => stat(name)?.kind === "link"],
+  ["-e", (stat, name) => stat(name) !== undefined],
+  ["-s", (stat, name) => (stat(name)?.size ?? 0) > 0],
   ["-r", hasMode(0o444)],
   ["-w", hasMode(0o222)],
   ["-x", hasMode(0o111)],
-  ["-z", (_ask, text) => text === ""],
-  ["-n", (_ask, text) => text !== ""],
+  ["-z", (_stat, text) => text === ""],
+  ["-n", (_stat, text) => text !== ""],
 ]);
 
 const integers =

@@ -1,7 +1,7 @@
 /** Backslash escape contexts: `$'…'` and `printf` formats, `printf %b` arguments, and `echo -e`. */
 export type EscapedIn = "text" | "argument" | "echo";
 
-/** How bytes are written in octal digits; the others are the same everywhere. */
+/** The octal escape syntax, which varies by context. */
 const OCTAL: Readonly<Record<EscapedIn, string>> = {
   text: "[0-7]{1,3}",
   argument: "0?[0-7]{1,3}",
@@ -31,7 +31,7 @@ const SIGNS: Readonly<Record<string, string>> = {
   v: "\v",
 };
 
-/** Bytes one after the other may be a character in UTF-8. */
+/** Decodes consecutive byte escapes as UTF-8. */
 function characters(escapes: string): string {
   const bytes = escapes
     .split("\\")
@@ -51,11 +51,11 @@ export const unescaped = (text: string, where: EscapedIn = "text"): string =>
     if (bytes !== undefined) return characters(bytes);
     const code = Number.parseInt(short ?? long ?? "", 16);
     if (!Number.isNaN(code)) return code > 0x10ffff ? all : String.fromCodePoint(code);
-    // Quotes need no backslash where they are not within others.
+    // Escaped quotes and `\?` are recognized only in the `text` context.
     return where !== "text" && /['"?]/.test(sign) ? all : (SIGNS[sign] ?? sign);
   });
 
-/** The same, up to a `\c`: nothing is written after that. */
+/** Decodes escapes up to `\c`, which suppresses all further output. */
 export function unescapedUntilStop(
   text: string,
   where: EscapedIn,

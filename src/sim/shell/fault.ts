@@ -1,6 +1,6 @@
 import type { ScriptError } from "./script";
 
-/** Thrown inside the lexer and the parser: the script makes no sense, yet. Never leaves `parseScript`. */
+/** Signals invalid or incomplete input in the lexer and parser. It is always caught by `parseScript`. */
 export class ScriptFault extends Error {
   readonly error: ScriptError;
 
@@ -17,7 +17,7 @@ export const INCOMPLETE: ScriptError = {
 
 export const TOO_DEEP: ScriptError = { incomplete: false, message: "nested too deep" };
 
-/** @param token an operator or a word that must not stand where it stands */
+/** @param token the unexpected operator or word */
 export function unexpected(token: string): ScriptError {
   const shown = token === "\n" ? "newline" : token;
   return { incomplete: false, message: `syntax error near unexpected token \`${shown}'` };

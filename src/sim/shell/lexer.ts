@@ -4,7 +4,7 @@ import { INCOMPLETE, ScriptFault, TOO_DEEP, unexpected } from "./fault";
 import { readParameter } from "./parameter";
 import type { Part, Script, Word } from "./script";
 
-/** Longest first. */
+/** Sorted so that the longest operator matches first. */
 const OPERATORS = [
   "2>&1",
   "1>&2",
@@ -43,34 +43,34 @@ export type Token = { readonly line: number } & (
   | {
       readonly kind: "word";
       readonly word: Word;
-      /** `NAME=(…)`: what stands in the brackets. */
+      /** The elements of `NAME=(…)`. */
       readonly list?: readonly Word[];
     }
   | { readonly kind: "operator"; readonly operator: Operator }
   | { readonly kind: "document"; readonly word: Word }
-  /** `((…))`; behind `for` it is cut at its semicolons. */
+  /** `((…))`, which is split at semicolons after `for`. */
   | { readonly kind: "arithmetic"; readonly words: readonly Word[] }
 );
 
-/** What may follow a `$` without a brace. */
+/** Parameter names allowed after `$` without braces. */
 const NAME = /^(?:[A-Za-z_]\w*|[?#@*$!\d-])/;
 
-/** What means nothing else in a here-document. */
+/** Matches literal characters in a here-document. */
 const PLAIN = /[^$`\\]+/y;
 
-/** What stands for itself in a word. */
+/** Matches literal characters in an unquoted word. */
 const LETTERS = /[\w./:=@%+,~^-]+/y;
 
 /** Words after which a command begins. */
 const BEFORE_COMMAND = /^(?:do|then|else|elif|if|while|until|for|!|\{)$/;
 
-/** Words within `${…}` may nest so deep. */
-const DEEPEST = 10;
+/** The maximum nesting depth of `${…}`. */
+const MAX_DEPTH = 10;
 
-/** `$(<FILE)`: what a file holds. */
+/** Matches the body of `$(<FILE)`, which expands to the file's contents. */
 const FILE_ALONE = /^\s*<\s*(?:[^\s<>&|;()"']+|"[^"]*"|'[^']*')\s*$/;
 
-/** A here-document whose text is still to come, with the place of its token. */
+/** A here-document whose body has not been read yet, and the index of its token. */
 interface Pending {
   readonly at: number;
   readonly end: string;
@@ -78,7 +78,7 @@ interface Pending {
   readonly strip: boolean;
 }
 
-/** Reads a script that begins in some line of another. */
+/** Parses a nested script that starts at the given line. */
 type Parse = (text: string, line: number) => Script;
 
 class Lexer {
@@ -90,15 +90,15 @@ class Lexer {
   #list: readonly Word[] | undefined;
   #pending: Pending[] = [];
   #line: number;
-  /** What the next `<(…)` is read by: bash counts down, too. */
+  /** The file descriptor for the next `<(…)`. It counts down from 63, as in bash. */
   #descriptor = 63;
   #counted = 0;
-  /** Within `[[ … ]]`; `expression`: the word that comes is a regular expression. */
+  /** Whether the lexer is inside `[[ … ]]`. `expression` means that the next word is a regular expression. */
   #test: "no" | "yes" | "expression" = "no";
   readonly #parse: Parse;
 
   constructor(text: string, parse: Parse, line: number, depth = 0) {
-    if (depth > DEEPEST) throw new ScriptFault(TOO_DEEP);
+    if (depth > MAX_DEPTH) throw new ScriptFault(TOO_DEEP);
     this.#text = text;
     this.#parse = parse;
     this.#line = line;
@@ -112,7 +112,7 @@ class Lexer {
     return this.tokens;
   }
 
-  /** The text of a here-document, in which `$` and backticks count but quotes do not. */
+  /** Reads a here-document body, in which `$` and backticks expand but quotes are literal. */
   template(): Word {
     this.#addText("", true);
     while (this.#at < this.#text.length) {
@@ -126,7 +126,7 @@ class Lexer {
     return this.#parts ?? [];
   }
 
-  /** A word within `${…}`: blanks do not end it. */
+  /** Reads a word inside `${…}`, which may contain whitespace. */
   operand(quoted: boolean): Word {
     while (this.#at < this.#text.length) {
       const c = this.#text[this.#at] as string;
@@ -144,7 +144,7 @@ class Lexer {
       this.#at++;
       return;
     }
-    // A digit may begin an operator where a word could begin.
+    // A digit at the start of a word may begin a redirection operator.
     LETTERS.lastIndex = this.#at;
     const [letters = ""] = this.#parts === undefined && /\d/.test(c) ? [] : (LETTERS.exec(this.#text) ?? []);
     if (letters !== "") {
@@ -196,7 +196,7 @@ class Lexer {
     return true;
   }
 
-  /** A digit is part of an operator only where a word could begin. */
+  /** Matches an operator. Operators with a leading digit match only at the start of a word. */
   #operator(): Operator | undefined {
     return OPERATORS.find(
       (sign) => this.#text.startsWith(sign, this.#at) && (this.#parts === undefined || !/^\d/.test(sign)),
@@ -210,13 +210,13 @@ class Lexer {
     if (operator === "\n" && this.#pending.length > 0) this.#documents();
   }
 
-  /** The line that the next sign stands in. */
+  /** Returns the current line number. */
   #here(): number {
     for (; this.#counted < this.#at; this.#counted++) if (this.#text[this.#counted] === "\n") this.#line++;
     return this.#line;
   }
 
-  /** `NAME=(a b c)` */
+  /** Reads an array assignment, `NAME=(a b c)`. */
   #array(): boolean {
     const [first] = this.#parts ?? [];
     if (this.#parts?.length !== 1 || first?.kind !== "text" || first.quoted) return false;
@@ -228,7 +228,7 @@ class Lexer {
     return true;
   }
 
-  /** `((…))` where a command may begin. */
+  /** Reads `((…))` in command position. */
   #arithmetic(): boolean {
     if (this.#parts !== undefined || this.#text[this.#at + 1] !== "(") return false;
     const last = this.tokens.at(-1);
@@ -280,7 +280,7 @@ class Lexer {
     }
   }
 
-  /** What stands between single quotes, from behind the first. */
+  /** Reads a single-quoted string, starting after the opening quote. */
   #single(from: number): string {
     const end = this.#text.indexOf("'", from);
     if (end < 0) throw new ScriptFault(INCOMPLETE);
@@ -288,7 +288,7 @@ class Lexer {
     return this.#text.slice(from, end);
   }
 
-  /** `$'…'`, in which a backslash keeps a quote from ending it. */
+  /** Reads `$'…'`, in which a backslash can escape the quote. */
   #escaped(): void {
     let end = this.#at + 2;
     while (end < this.#text.length && this.#text[end] !== "'") end += this.#text[end] === "\\" ? 2 : 1;
@@ -299,7 +299,7 @@ class Lexer {
 
   #backslash(): void {
     const next = this.#text[this.#at + 1];
-    // A line that goes on in the next one may end the text for now.
+    // A trailing line continuation makes the input incomplete.
     if (next === undefined || (next === "\n" && this.#at + 2 >= this.#text.length))
       throw new ScriptFault(INCOMPLETE);
     if (next !== "\n") this.#addText(next, true);
@@ -314,12 +314,12 @@ class Lexer {
       if (c === '"') break;
       this.#inQuotes(c, '"\\$`\n');
     }
-    // Nothing in quotes is an argument; "$@" alone is as many as there are.
+    // Empty quotes produce an empty argument, whereas "$@" may produce no arguments.
     if (this.#at === begin) this.#addText("", true);
     this.#at++;
   }
 
-  /** A sign where only `$`, backticks and backslashes before some signs mean something else. */
+  /** Reads a character in a quoted context, where only `$`, backticks and some backslash escapes are special. */
   #inQuotes(c: string, escapable: string): void {
     const next = this.#text[this.#at + 1];
     if (c === "$") this.#dollar(true);
@@ -382,7 +382,7 @@ class Lexer {
     this.#at += found[0].length;
   }
 
-  /** Reads the texts of the here-documents of the line that has just ended. */
+  /** Reads the bodies of the here-documents opened on the previous line. */
   #documents(): void {
     for (const { at, end, literal, strip } of this.#pending) {
       const lines: string[] = [];
@@ -430,7 +430,7 @@ class Lexer {
   }
 }
 
-/** A word that stands as it is: neither quoted nor with anything to expand. */
+/** Returns the text of a word if it has no quotes or expansions. */
 export function plain(word: Word): string | undefined {
   const [part] = word;
   return word.length === 1 && part?.kind === "text" && !part.quoted ? part.text : undefined;

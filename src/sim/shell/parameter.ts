@@ -1,15 +1,12 @@
 import { ScriptFault } from "./fault";
 import type { Change, Variable, Word } from "./script";
 
-/** Reads a word that stands within the braces. */
+/** Parses a word inside the braces. */
 type ReadWord = (text: string, quoted: boolean) => Word;
 
 const FORM = /^([A-Za-z_]\w*|\d+|[?#@*$!-])(?:\[((?:[^[\]]|\[[^\]]*\])+)\])?(.*)$/s;
 
-/**
- * Reads what stands in `${…}`.
- * @throws ScriptFault
- */
+/** Parses the contents of `${…}`. @throws ScriptFault */
 export function readParameter(text: string, quoted: boolean, read: ReadWord): Variable {
   const length = /^#./s.test(text);
   const indirect = /^![\w#]/.test(text);

@@ -19,7 +19,7 @@ import type {
 } from "./script";
 import { alone } from "./walk";
 
-/** Nesting limits for loops and groups, and for `$(…)`. The first applies anew inside each substitution. */
+/** Nesting limits for compound commands and for `$(…)`. The first resets inside each substitution. */
 const MAX_NESTING_DEPTH = 12;
 const MAX_SUBSTITUTION_DEPTH = 6;
 
@@ -59,12 +59,12 @@ const JOINTS: Partial<Record<Operator, Joint>> = {
   "||": "or",
 };
 
-/** Words that end something, where a command may begin. */
+/** Reserved words that close a block. */
 const CLOSING: ReadonlySet<string> = new Set(["do", "done", "then", "else", "elif", "fi", "esac", "}"]);
-/** Words that begin what is not understood. */
+/** Unsupported keywords. */
 const UNKNOWN: ReadonlySet<string> = new Set(["select", "coproc"]);
 
-/** Reads a script. */
+/** Parses a script into a syntax tree. */
 export function parseScript(text: string): Result<Script, ScriptError> {
   try {
     return ok(parseAt(text, 0, 1));
@@ -74,7 +74,7 @@ export function parseScript(text: string): Result<Script, ScriptError> {
   }
 }
 
-/** @param depth how many `$(…)` the text stands in */
+/** @param depth the number of enclosing `$(…)` substitutions */
 function parseAt(text: string, depth: number, line: number): Script {
   if (depth > MAX_SUBSTITUTION_DEPTH) throw new ScriptFault(TOO_DEEP);
   const inner = (part: string, from: number): Script => parseAt(part, depth + 1, from);
@@ -97,7 +97,7 @@ class Parser {
     return script;
   }
 
-  /** Pipelines up to a word or bracket that closes them, which is left for the caller. */
+  /** Parses pipelines up to a closing token, without consuming it. */
   #list(closing: readonly string[]): Script {
     const script: Pipeline[] = [];
     let joint: Joint = "always";
@@ -112,12 +112,12 @@ class Parser {
       const next = operator === undefined ? undefined : JOINTS[operator];
       if (next === undefined) return script;
       this.#at++;
-      if (operator === "&") putBehind(script);
+      if (operator === "&") moveToBackground(script);
       joint = next;
     }
   }
 
-  /** A list that must not be empty, and what closes it. */
+  /** Parses a nonempty command list that ends at one of the closing tokens. */
   #body(...closing: readonly string[]): Script {
     if (++this.#depth > MAX_NESTING_DEPTH) throw new ScriptFault(TOO_DEEP);
     const body = this.#list(closing);
@@ -203,7 +203,7 @@ class Parser {
     return { kind: "group", subshell: close === ")", body, redirects: [] };
   }
 
-  /** @param length how many tokens its name takes, with its brackets */
+  /** @param length the number of tokens in the function header, including parentheses */
   #function(name: string, length: number): CompoundCommand {
     if (!/^[\w.:-]+$/.test(name))
       throw new ScriptFault({ incomplete: false, message: `\`${name}': not a valid identifier` });
@@ -388,7 +388,7 @@ class Parser {
       throw new ScriptFault(this.#token === undefined ? INCOMPLETE : unexpected(shown(this.#token)));
     const command: Command = { kind: "simple", line, assignments, words, redirects };
     if (declared.length === 0) return command;
-    // `local a=(x y)` is `local a; a=(x y)`.
+    // Rewrite `local a=(x y)` as `local a; a=(x y)`.
     const filling: Command = { kind: "simple", line, assignments: declared, words: [], redirects: [] };
     return { kind: "group", subshell: false, body: [alone(command), alone(filling)], redirects: [] };
   }
@@ -437,7 +437,7 @@ class Parser {
     return token?.kind === "operator" ? token.operator : undefined;
   }
 
-  /** The word here, if it stands as it is: neither quoted nor with anything to expand. */
+  /** The current word, if it has no quotes or expansions. */
   get #word(): string | undefined {
     const token = this.#token;
     return token?.kind === "word" ? plain(token.word) : undefined;
@@ -462,8 +462,8 @@ function shown(token: Token): string {
   return token.word.map((part) => (part.kind === "text" ? part.text : "$")).join("");
 }
 
-/** What was before `&`, up to the last `;`, runs behind whatever follows. */
-function putBehind(script: Pipeline[]): void {
+/** Turns the AND-OR list before `&` into a background job. */
+function moveToBackground(script: Pipeline[]): void {
   const from = script.findLastIndex((pipeline) => pipeline.joint === "always");
   const list = script.splice(from);
   const [only] = list;

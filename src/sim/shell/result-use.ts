@@ -1,4 +1,4 @@
-/** Static analysis: can the result of a pipeline influence the rest of its script? */
+/** Statically determines whether a pipeline's result can affect the rest of its script. */
 import type { Command, Pipeline, Script } from "./script";
 import { commandsOf, literal, wordsOf } from "./walk";
 

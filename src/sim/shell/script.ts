@@ -5,76 +5,76 @@ export type Part =
   | {
       readonly kind: "text";
       readonly text: string;
-      /** Within quotes or behind a backslash: neither split nor matched against files. */
+      /** Quoted or escaped text is exempt from word splitting and globbing. */
       readonly quoted: boolean;
     }
   | Variable
-  /** What a script writes takes its place, or the name of a file with that: `<(…)`. */
+  /** A command substitution, or a process substitution (`<(…)`) if `file` is set. */
   | { readonly kind: "command"; readonly body: Script; readonly quoted: boolean; readonly file?: string }
   | { readonly kind: "arithmetic"; readonly expression: Word; readonly quoted: boolean };
 
-/** The value of a variable takes its place. */
+/** A parameter expansion. */
 export interface Variable {
   readonly kind: "variable";
   readonly name: string;
-  /** Which one of an array: `@` and `*` for all, a name, or what has a number for its value. */
+  /** The array subscript: `@` or `*` for all elements, a key, or an arithmetic expression. */
   readonly index?: Word;
-  /** `${!NAME}`: the variable that its value names; `${!NAME[@]}`: the indexes. */
+  /** Set for indirect expansion (`${!NAME}`) and for array keys (`${!NAME[@]}`). */
   readonly indirect?: true;
-  /** What is made of the value: `${NAME:-…}`. */
+  /** The expansion operator, as in `${NAME:-…}`. */
   readonly change?: Change;
   readonly quoted: boolean;
 }
 
 export type Change =
   | { readonly kind: "length" }
-  /** `-`, `=`, `?` and `+`: for a variable that is not set, with a colon also for an empty one. */
+  /** `-`, `=`, `?` and `+` test whether the variable is unset. With a colon, an empty value counts as unset. */
   | { readonly kind: "instead"; readonly sign: string; readonly empty: boolean; readonly word: Word }
-  /** `#`, `%`: what the pattern matches at the start or at the end goes; doubled: as much of it as can be. */
+  /** `#` and `%` remove a matching prefix or suffix. `##` and `%%` remove the longest match. */
   | { readonly kind: "cut"; readonly atEnd: boolean; readonly most: boolean; readonly pattern: Word }
   | {
       readonly kind: "replace";
-      /** `/` the first place, `//` all, `/#` only at the start, `/%` only at the end. */
+      /** `/` replaces the first match, `//` all matches, `/#` a prefix, and `/%` a suffix. */
       readonly where: "" | "/" | "#" | "%";
       readonly pattern: Word;
       readonly by: Word;
     }
-  /** `${NAME:FROM:LENGTH}`, both arithmetic. */
+  /** `${NAME:FROM:LENGTH}`, where both operands are arithmetic expressions. */
   | { readonly kind: "slice"; readonly from: Word; readonly length: Word | undefined }
-  /** `^` and `,`; doubled: every letter. */
+  /** `^` and `,` change the case of the first letter; `^^` and `,,` change all letters. */
   | { readonly kind: "case"; readonly upper: boolean; readonly every: boolean };
 
 export type Word = readonly Part[];
 
 export type Redirect =
-  /** `fd`: 1 output, 2 errors, 3 both. */
+  /** `fd` is 1 for stdout, 2 for stderr, or 3 for both. */
   | { readonly kind: "write" | "append"; readonly fd: 1 | 2 | 3; readonly target: Word }
   | { readonly kind: "read"; readonly target: Word }
   /** A here-document or here-string. */
   | { readonly kind: "text"; readonly text: Word }
   /** `2>&1` and `>&2`. */
   | { readonly kind: "join"; readonly from: 1 | 2; readonly to: 1 | 2 }
-  /** `3> file`, `3<> /dev/tcp/db/5432`: a descriptor of one's own. */
+  /** Opens an additional descriptor, as in `3> file` or `3<> /dev/tcp/db/5432`. */
   | { readonly kind: "open"; readonly fd: number; readonly sign: string; readonly target: Word }
-  /** `>&3`, `3>&1`, `<&3`; without `to` it is closed. */
+  /** Duplicates a descriptor (`>&3`, `3>&1`, `<&3`), or closes it if `to` is undefined. */
   | { readonly kind: "copy"; readonly fd: number; readonly to: number | undefined };
 
 export interface Assignment {
   readonly name: string;
-  /** Of an array, one value: a name, or arithmetic. */
+  /** The array subscript: a key or an arithmetic expression. */
   readonly index?: Word;
-  /** `+=` */
+  /** True for `+=`. */
   readonly append: boolean;
   readonly value: Word;
   /** The values of an array: `NAME=(…)`. */
   readonly list?: readonly Word[];
-  /** It stands behind `declare` or its like, and is done once that has made the name. */
+  /** Set for arguments of `declare` and similar builtins, which are assigned after the declaration. */
   readonly isDeclared?: true;
 }
 
 export interface SimpleCommand {
   readonly kind: "simple";
-  /** The line of the script that it stands in, from 1. */
+  /** The 1-based line number. */
   readonly line: number;
   readonly assignments: readonly Assignment[];
   readonly words: readonly Word[];
@@ -88,12 +88,12 @@ interface Redirected {
 export interface ForLoop extends Redirected {
   readonly kind: "for";
   readonly name: string;
-  /** undefined: for each argument. */
+  /** If undefined, the loop iterates over the positional parameters. */
   readonly words: readonly Word[] | undefined;
   readonly body: Script;
 }
 
-/** `for ((FIRST; HOLDS; STEP))`: arithmetic all three, and any may be empty. */
+/** A C-style `for ((…; …; …))` loop. Any of its arithmetic expressions may be empty. */
 export interface CountingLoop extends Redirected {
   readonly kind: "count";
   readonly first: Word;
@@ -102,7 +102,7 @@ export interface CountingLoop extends Redirected {
   readonly body: Script;
 }
 
-/** `while`, or `until`. */
+/** A `while` or `until` loop. */
 export interface Loop extends Redirected {
   readonly kind: "loop";
   readonly until: boolean;
@@ -110,7 +110,7 @@ export interface Loop extends Redirected {
   readonly body: Script;
 }
 
-/** `if` or `elif`, up to what follows its body. */
+/** An `if` or `elif` branch. */
 export interface Branch {
   readonly condition: Script;
   readonly body: Script;
@@ -119,7 +119,7 @@ export interface Branch {
 export interface Conditional extends Redirected {
   readonly kind: "if";
   readonly branches: readonly Branch[];
-  /** After `else`. */
+  /** The `else` branch. */
   readonly otherwise: Script | undefined;
 }
 
@@ -131,25 +131,25 @@ export interface Choice extends Redirected {
 
 export interface Group extends Redirected {
   readonly kind: "group";
-  /** In brackets: what changes in it does not last. */
+  /** True for `( … )`, whose state changes do not affect the parent shell. */
   readonly subshell: boolean;
   readonly body: Script;
 }
 
-/** `NAME() { … }`: from now on there is a command of this name. */
+/** A function definition, `NAME() { … }`. */
 export interface FunctionDefinition extends Redirected {
   readonly kind: "function";
   readonly name: string;
   readonly body: CompoundCommand;
 }
 
-/** `((…))`: fails when it is 0. */
+/** An arithmetic command, `((…))`, which fails if it evaluates to 0. */
 export interface Calculation extends Redirected {
   readonly kind: "arithmetic";
   readonly expression: Word;
 }
 
-/** What stands in `[[ … ]]`. */
+/** A conditional expression inside `[[ … ]]`. */
 export type Test =
   | { readonly kind: "words"; readonly words: readonly Word[] }
   | { readonly kind: "not"; readonly test: Test }
@@ -172,24 +172,24 @@ export type CompoundCommand =
   | Question;
 export type Command = SimpleCommand | CompoundCommand;
 
-/** When a pipeline runs, by how the one before it ended. */
+/** The operator that joins a pipeline to the previous one: `;`, `&&` or `||`. */
 export type Joint = "always" | "and" | "or";
 
 export interface Pipeline {
   readonly joint: Joint;
-  /** `!`: what fails succeeds. */
+  /** Whether `!` inverts the exit status. */
   readonly negated: boolean;
   /** Prefixed with `time`. */
   readonly timed: boolean;
   readonly commands: readonly Command[];
-  /** `&`: nobody waits for it. */
+  /** Whether the pipeline runs in the background (`&`). */
   readonly background: boolean;
 }
 
 export type Script = readonly Pipeline[];
 
 export interface ScriptError {
-  /** More text may make it whole: a quote, a here-document, a loop or a pipe is still open. */
+  /** Whether more input could complete the script, as with an unclosed quote, here-document, loop or pipe. */
   readonly incomplete: boolean;
   /** The shell's error message, without the shell name prefix. */
   readonly message: string;

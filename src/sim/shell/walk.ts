@@ -12,7 +12,7 @@ import type {
   Word,
 } from "./script";
 
-/** A command that stands by itself. */
+/** Wraps a command in a single-command pipeline. */
 export const alone = (command: Command): Pipeline => ({
   joint: "always",
   negated: false,
@@ -21,16 +21,16 @@ export const alone = (command: Command): Pipeline => ({
   background: false,
 });
 
-/** All commands of a script, those within loops, groups, functions and `$(…)` too. */
+/** Yields all commands of a script, including those in loops, groups, functions and `$(…)`. */
 export function* commandsOf(script: Script): Generator<Command> {
   for (const { commands } of script) for (const command of commands) yield* within(command);
 }
 
-/** The text of a word in which nothing is expanded. */
+/** Returns the text of a word if it has no expansions. */
 export const literal = (word: Word): string | undefined =>
   word.every((part) => part.kind === "text") ? word.map((part) => part.text).join("") : undefined;
 
-/** `while true`, `until false`. */
+/** Whether the loop condition is constant, as in `while true` or `until false`. */
 export function isAlways({ condition: [pipeline, ...more], until }: Loop): boolean {
   const [command] = pipeline?.commands ?? [];
   if (command?.kind !== "simple" || more.length > 0) return false;
