@@ -6,18 +6,18 @@ import type { Process } from "../kernel/process";
 import type { Task } from "../kernel/task";
 import type { Files } from "./filesystem/files";
 
-/** An object that a line of output is about, for the stage to light up. */
+/** The object that an output line refers to, which the stage can highlight. */
 export interface ObjectRef {
   /** API group; `""` for core. */
   readonly group: string;
-  /** Plural, e.g. `pods`. */
+  /** The plural resource name, such as `pods`. */
   readonly resource: string;
   /** `""` for cluster-scoped kinds. */
   readonly namespace: string;
   readonly name: string;
 }
 
-/** Something cannot be done to a file: the system's own words, as `Read-only file system`. */
+/** A failed file operation, with an OS error message such as `Read-only file system`. */
 export class FileError extends Error {
   readonly path: string;
 
@@ -27,13 +27,13 @@ export class FileError extends Error {
   }
 }
 
-/** What comes in from a pipe, a redirection or the keyboard. */
+/** Standard input from a pipe, a redirection or the keyboard. */
 export interface Input {
-  /** False: the keyboard, nothing is piped in. */
+  /** False if the input is the keyboard. */
   readonly piped: boolean;
   /** The next line without its newline; undefined at the end. */
   line(): Task<string | undefined>;
-  /** All that is left. */
+  /** Reads all remaining input. */
   rest(): Task<string>;
 }
 
@@ -44,7 +44,7 @@ export type Download = ({ readonly status: string; readonly body: string } | { r
 };
 
 export interface ProgramIo {
-  /** The process that runs it: its clock, its connections. */
+  /** The program's process, which provides its clock and connections. */
   readonly process: Process;
   /** Arguments without the program's own name. */
   readonly args: readonly string[];
@@ -55,22 +55,22 @@ export interface ProgramIo {
   readonly input: Input;
   /** Whether standard output is the terminal rather than a pipe or a file. */
   readonly isTerminal: boolean;
-  /** Writes to standard output; `ref`: what this text, a line, is about. */
+  /** Writes to standard output. `ref` identifies the object that the line describes. */
   out(text: string, ref?: ObjectRef): void;
   /** Writes to standard error. */
   err(text: string): void;
   /**
-   * Opens the editor on a text; gives the text as saved, undefined when it was closed unsaved.
-   * @param editor the command that somebody wants for that
+   * Opens the editor and returns the saved text, or undefined if it was closed without saving.
+   * @param editor the user's preferred editor command
    */
   edit(name: string, text: string, editor?: string): Task<string | undefined>;
-  /** Fetches a text, as `curl -L` does. */
+  /** Downloads a URL, following redirects. */
   download(url: string): Task<Download>;
-  /** The address of a name; undefined: it has none. Where this is absent, no name has one. */
+  /** Resolves a hostname, or returns undefined on failure. If this is absent, all lookups fail. */
   readonly resolve?: (name: string) => Task<string | undefined>;
   /** The program's own process handle. `onKey` returns true if it handled Ctrl+C. */
   readonly child?: { onKey: (() => boolean) | undefined } | undefined;
 }
 
-/** A program: runs to its exit code. */
+/** A program's entry point, which returns its exit code. */
 export type WorkstationProgram = (io: ProgramIo) => Task<number>;

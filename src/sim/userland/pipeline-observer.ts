@@ -1,7 +1,7 @@
 import type { Process } from "../kernel/process";
 import type { Script } from "../shell/script";
 
-/** Called before `script[index]` runs. The returned function is called afterwards, unless the script is left. */
+/** Called before `script[index]` runs. The returned function is called afterwards, unless the script exits. */
 type PipelineObserver = (
   script: Script,
   index: number,

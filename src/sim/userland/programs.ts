@@ -7,13 +7,13 @@ import type { ShellProgram } from "./shell/shell-io";
 export interface Programs {
   /** Runs scripts. */
   readonly Interpreter: typeof Interpreter;
-  /** What the shell does itself. */
+  /** Shell builtins. */
   readonly builtins: ReadonlyMap<string, ShellProgram>;
-  /** What any system can have. */
+  /** Tools for both machines and containers. */
   readonly tools: ReadonlyMap<string, ShellProgram>;
-  /** What only workstations and machines have. */
+  /** Programs available only on the workstation and cluster machines. */
   readonly programs: ReadonlyMap<string, ShellProgram>;
-  /** Reading and writing YAML, which is large too. */
+  /** The YAML parser and encoder, which are also large enough to load lazily. */
   readonly yaml: {
     readonly read: (text: string) => Result<unknown, string>;
     readonly write: (value: unknown) => string;
@@ -22,8 +22,8 @@ export interface Programs {
 
 export const programs = new Lazy<Programs>("the shell and its programs");
 
-/** What only machines of a cluster have: those who look after them want it. */
+/** Administration tools available only on cluster machines. */
 export const machinePrograms = new Lazy<ReadonlyMap<string, ShellProgram>>("the programs of machines");
 
-/** What exercises call now and then on any machine. */
+/** Less common tools used in exercises, available on all machines. */
 export const workshopPrograms = new Lazy<ReadonlyMap<string, ShellProgram>>("gzip, git and their like");

@@ -6,12 +6,12 @@ import { transcriptRows, parseTranscripts, type Transcript } from "../testing/tr
 
 const DATA = new URL("testdata/", import.meta.url);
 const HOME = "/home/learner";
-/** Simulated seconds that a line may take. */
+/** The timeout per command line, in simulated seconds. */
 const LIMIT = 20;
 
 const read = (name: string): string => readFileSync(new URL(name, DATA), "utf8");
 const FILES = readdirSync(new URL("home/", DATA)).map((name) => [name, read(`home/${name}`)] as const);
-const answers = parseTranscripts(read("answers.txt")).filter(
+const transcripts = parseTranscripts(read("answers.txt")).filter(
   (item): item is Transcript => typeof item !== "string",
 );
 
@@ -39,5 +39,5 @@ function compare({ line, refusal, ...real }: Transcript): void {
 /** Known differences. A test fails if a fixed line stays on this list. */
 const differ: readonly string[] = JSON.parse(read("differ.json"));
 
-it.each(answers.filter(({ line }) => !differ.includes(line)))("$line", compare);
-it.fails.each(answers.filter(({ line }) => differ.includes(line)))("not yet: $line", compare);
+it.each(transcripts.filter(({ line }) => !differ.includes(line)))("$line", compare);
+it.fails.each(transcripts.filter(({ line }) => differ.includes(line)))("known difference: $line", compare);

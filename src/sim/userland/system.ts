@@ -8,23 +8,23 @@ import type { Names } from "./network/resolver";
 import type { ShellProgram } from "./shell/shell-io";
 import type { Child } from "./process/signals";
 
-/** What shells and programs run on: a machine, or a container. */
+/** The operating environment of shells and programs: a machine or a container. */
 export interface System {
   readonly hostname: string;
   readonly address: string;
-  /** Of a container: the address of the machine that it runs on. */
+  /** The host's address. Only set for containers. */
   readonly machine?: string;
-  /** The kernel that its sandbox plays, in place of the machine's. */
+  /** The guest kernel of a sandboxed runtime, which replaces the host kernel. */
   readonly guestKernel?: { readonly release: string; readonly log: readonly string[] } | undefined;
   /** True for a probe, a hook or `kubectl exec`, as opposed to a container's main program. */
   readonly isExec?: boolean;
   /** True in a container, except for `kubectl exec` and a main program with standard input. */
   readonly isUnattended?: boolean;
-  /** May a container do what only the machine's own root may? */
+  /** Whether the container is privileged. */
   readonly isPrivileged?: boolean;
-  /** Of a container: the millicores that it can have. */
+  /** Returns the CPU available to a container, in millicores. */
   readonly mostCpu?: () => number;
-  /** Its programs take more memory, or give some back. Absent: nobody counts. */
+  /** Allocates or frees memory. Absent if memory is not tracked. */
   readonly hold?: (bytes: number) => void;
   readonly user: {
     readonly name: string;
@@ -34,39 +34,39 @@ export interface System {
   };
   readonly files: Folders;
   readonly dialect: Dialect;
-  /** Where its programs lie, for `which`. */
+  /** The directory that `which` reports for installed programs. */
   readonly folder: string;
-  /** What its bash knows from the start. */
+  /** The default bash aliases. */
   readonly aliases: ReadonlyMap<string, string>;
-  /** The program of this name, or the one that lies at a path. */
+  /** Looks up a program by name or path. */
   find(name: string, path?: string): ShellProgram | undefined;
   known(): readonly string[];
-  /** Where a program is that is not here, for who types its name. */
+  /** Returns a hint on where to find a program that is not installed. */
   elsewhere?(name: string): string | undefined;
-  /** Starts a program, as a process of its own or as good as one. */
+  /** Starts a program as a process, or as a thread that behaves like one. */
   start(words: readonly string[], program: (process: Process, child: Child) => Task<number>): Child;
-  /** A number for a job that is more than one program. */
+  /** Allocates a PID for a compound background job. */
   newPid(): number;
-  /** From now on such a job is among those that run here. */
+  /** Adds a compound background job to the process list. */
   readonly adopt?: (job: Child) => void;
-  /** What runs here, and can be sent signals. */
+  /** The running processes that can receive signals. */
   readonly processes: readonly Child[];
-  /** What it knows of the names of others. */
+  /** The name resolution configuration. */
   readonly names: Names;
   /** Reports non-file system calls to tracers. */
   readonly tell?: (call: string, args: string) => void;
-  /** Where the first process writes (`/proc/1/fd/1`). */
+  /** The standard output of PID 1 (`/proc/1/fd/1`). */
   readonly console?: (text: string) => void;
 }
 
 /** The terminal that a line was typed into. */
 export interface Screen {
   readonly width: number;
-  /** Does a person sit before it? */
+  /** Whether the terminal is interactive. */
   readonly tty: boolean;
   out(text: string, ref?: ObjectRef): void;
   err(text: string): void;
-  /** Opens the editor; the text as saved, undefined when it was closed unsaved. */
+  /** Opens the editor and returns the saved text, or undefined if it was closed without saving. */
   edit(name: string, text: string): Task<string | undefined>;
   /** Opens a page in the browser. Only the workstation has one. */
   readonly browse?: (url: string) => void;

@@ -7,7 +7,7 @@ import type { Place, ShellState } from "../shell/shell-io";
 import { MAX_FILE_CHARS, type Devices, type Opened, type Write } from "../shell/streams";
 import { exchangeText } from "../tools/network-tools";
 
-/** What is written there is sent once somebody reads: servers here take whole requests. */
+/** Opens a `/dev/tcp` socket. Writes are buffered until a read, because simulated servers expect whole requests. */
 function* socketAt(place: Place, path: string): Task<Opened | string | undefined> {
   const [, name, port] = /^\/dev\/tcp\/([^/]+)\/(\d{1,5})$/.exec(path) ?? [];
   if (name === undefined) return undefined;
@@ -19,12 +19,12 @@ function* socketAt(place: Place, path: string): Task<Opened | string | undefined
   const peer = connection && { ip: connection.ip, port: connection.port, server: connection.server };
   connection?.close();
   let sent: string | undefined = "";
-  const answer = function* answer(text: string): Task {
+  const sendRequest = function* answer(text: string): Task {
     input.write(yield* exchangeText({ process, place }, peer, name, text, 0));
     input.end();
   };
   const input: Pipe = new Pipe(process.kernel, true, () => {
-    if (sent !== undefined) process.spawn("socket", answer(sent));
+    if (sent !== undefined) process.spawn("socket", sendRequest(sent));
     sent = undefined;
   });
   const write = (text: string): boolean => {
@@ -34,7 +34,10 @@ function* socketAt(place: Place, path: string): Task<Opened | string | undefined
   return { input, write };
 }
 
-/** Machines have that device, and their privileged containers. Each line is an entry; `<3>` before it is its level. */
+/**
+ * Opens the kernel log, which is available on machines and in privileged containers. Each line is one entry, with an
+ * optional priority prefix such as `<3>`.
+ */
 export function kernelLogOf({ process, system }: Place): Write | string | undefined {
   if (system.machine !== undefined && (system.isPrivileged !== true || system.guestKernel !== undefined))
     return undefined;

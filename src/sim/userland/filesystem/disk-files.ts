@@ -8,22 +8,22 @@ import { FileError, ProgramFile, type Folders } from "./files";
 import { withMergedUsr } from "./merged-usr";
 import { programs } from "../programs";
 
-/** The whole disk may hold so many characters, one file so many: a page's memory is not a machine's disk. */
+/** The maximum file size in characters, which bounds browser memory use. */
 export const FILE_LIMIT = 4_000_000;
 
-/** Under this name a disk keeps the rights of files that somebody has changed. */
+/** The disk key under which modified file modes are stored. */
 const MODES = "modes";
 
-/** Before a file's path, the names under which its owner and group are kept there. */
+/** Key prefixes for a file's owner and group in that table. */
 const [OWNER, GROUP] = ["owner ", "group "];
 
-/** kubeadm lets nobody but root read these. */
+/** Paths that kubeadm makes readable only by root. */
 const FOR_ROOT = /^\/etc\/kubernetes\/(?:manifests\/.|.*\.(?:conf|key)$)|^\/var\/lib\/etcd$/;
 
 const inside = (path: string): string => (path === "/" ? "/" : `${path}/`);
 const plain = (name: string): string => name.replace(/\/$/, "");
 
-/** Of the folders that everybody may write. */
+/** Returns the mode of a world-writable directory, or undefined for other paths. */
 const openMode = (path: string): number | undefined =>
   path === "/tmp" ? 0o1777 : path.slice(0, path.lastIndexOf("/")) === FOLDERS_HOME ? 0o777 : undefined;
 
@@ -31,7 +31,7 @@ interface Rights {
   modeOf(path: string): number | undefined;
   setMode(path: string, mode: number | undefined): void;
   forget(path: string): void;
-  /** Puts a folder and what is in it elsewhere, or a file. */
+  /** Transfers a file or directory tree to a new path. */
   carry(names: readonly string[], to: string, put: (name: string, other: string) => void): void;
 }
 
@@ -65,8 +65,8 @@ function rightsOn(disk: Disk): Rights {
 }
 
 /**
- * The files of a machine's disk as those see them who work on it. What lies on a disk under an absolute path is a
- * file, a log of records too; a name that ends in a slash is a folder that was made or is empty now.
+ * Exposes a machine's disk as a filesystem. Every key that is an absolute path is a file, including record logs. A key
+ * that ends in a slash marks a directory that was explicitly created or is now empty.
  */
 export const diskFiles = (disk: Disk): Folders => withMergedUsr(filesOn(disk));
 
@@ -101,8 +101,8 @@ function filesOn(disk: Disk): Folders {
       if (text === undefined && !isFolder(path)) return undefined;
       const kind = text === undefined ? "folder" : "file";
       const isPlain = kind === "file" && !(content(path) instanceof ProgramFile);
-      const usual = (isPlain ? 0o644 : 0o755) & (FOR_ROOT.test(path) ? 0o700 : 0o777);
-      const mode = modeOf(path) ?? openMode(path) ?? usual;
+      const defaultMode = (isPlain ? 0o644 : 0o755) & (FOR_ROOT.test(path) ? 0o700 : 0o777);
+      const mode = modeOf(path) ?? openMode(path) ?? defaultMode;
       const [uid = 0, gid = 0] = [modeOf(OWNER + path), modeOf(GROUP + path)];
       return { kind, mode, uid, gid, size: statedSize(content(path)) ?? text?.length ?? 4096 };
     },
@@ -156,7 +156,7 @@ function store(disk: Disk, path: string, content: unknown): void {
   diskSpaces.get(disk)?.changed();
 }
 
-/** What a folder has, by all that lies below it. */
+/** Derives a directory's entries from the paths of its descendants. */
 function namesIn(folder: string, below: readonly string[]): string[] {
   const names = new Set<string>();
   for (const name of below) {
@@ -168,12 +168,12 @@ function namesIn(folder: string, below: readonly string[]): string[] {
   return [...names].sort((a, b) => compareText(plain(a), plain(b)));
 }
 
-/** A file that can be read as text, whatever it is made of. */
+/** Structured file content that can be rendered as text. */
 interface Readable {
   asText(): string;
 }
 
-/** What `cat` shows of a file. Manifests of static pods are objects until somebody writes them anew. */
+/** Renders a file as text. Static pod manifests are stored as objects until they are overwritten. */
 function textOf(content: unknown): string {
   if (typeof content === "string") return content;
   if (typeof content !== "object" || content === null) return BINARY;
@@ -181,10 +181,10 @@ function textOf(content: unknown): string {
   return "kind" in content && "apiVersion" in content ? programs.get().yaml.write(content) : BINARY;
 }
 
-/** What a terminal makes of bytes that are no text. */
+/** Placeholder text for binary files. */
 const BINARY = `${"\uFFFD".repeat(16)}\n`;
 
-/** A folder stays when the last file in it goes. */
+/** Preserves the parent directory when its last file is removed. */
 function keepParent(disk: Disk, path: string): void {
   const parent = path.slice(0, path.lastIndexOf("/"));
   if (parent !== "") disk.write(`${parent}/`, "");

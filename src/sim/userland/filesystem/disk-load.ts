@@ -5,9 +5,9 @@ import { MS, SECOND, type Micros } from "../../kernel/time";
 import { DISK_SPEED } from "./large-files";
 import type { ShellIo } from "../shell/shell-io";
 
-/** For so long a disk gives more than it can keep up, as those of clouds do. */
+/** How long a disk can burst above its sustained rate, like a cloud disk. */
 const BURST: Micros = 10 * SECOND;
-/** A disk works off its queue within this time. */
+/** The time that a disk takes to drain its queue. */
 const QUEUE: Micros = 100 * MS;
 
 /**

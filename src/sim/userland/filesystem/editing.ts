@@ -4,10 +4,10 @@ import type { Task } from "../../kernel/task";
 import type { Interpreter } from "../shell/interpreter";
 import { quotedForShell } from "../shell/printing";
 
-/** At all other editors somebody types. */
+/** Non-interactive editor commands. All others open the page's editor. */
 const UNATTENDED = /^(?:sed|awk|cat|true|sh|bash|yq)$|\.sh$/;
 
-/** @param editor gets the name of a file that has the text already */
+/** @param editor a command that is passed the name of a file containing the text */
 export function* edited(
   shell: Interpreter,
   editor: string | undefined,

@@ -8,13 +8,13 @@ const DEVICES: Readonly<Record<string, (kernel: Kernel, reader: string) => strin
   "/dev/urandom": noise,
 };
 
-/** Bytes without their highest bit: with it a text would have other ones. */
+/** Generates random 7-bit bytes. Higher values would be encoded as multiple bytes. */
 function noise(kernel: Kernel, reader: string): string {
   const rng = kernel.rng(`noise ${reader}`);
   return String.fromCharCode(...Array.from({ length: 256 }, () => rng.below(128)));
 }
 
-/** Whoever reads it has another one. */
+/** Returns a new UUID on every read. */
 const UUID = "/proc/sys/kernel/random/uuid";
 
 function uuid(kernel: Kernel, reader: string): string {
@@ -24,7 +24,7 @@ function uuid(kernel: Kernel, reader: string): string {
 
 export const isEndless = (path: string): boolean => Object.hasOwn(DEVICES, path);
 
-/** undefined: no such device lies at the path. */
+/** Opens the device at `path`, or returns undefined if there is none. */
 export function endless(kernel: Kernel, path: string, reader: string): Pipe | undefined {
   if (path === UUID) return filled(kernel, uuid(kernel, reader));
   const device = DEVICES[path];

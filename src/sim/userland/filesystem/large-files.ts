@@ -4,7 +4,7 @@ import { diskSpaceOf, largeFile, usedBy } from "../../kernel/disk-space";
 import type { ShellIo } from "../shell/shell-io";
 import { MAX_FILE_CHARS } from "../shell/streams";
 
-/** A disk writes so many bytes in a microsecond. */
+/** Disk write throughput in bytes per microsecond. */
 export const DISK_SPEED = 500;
 
 /** Creates a file of `size` bytes, or fills the disk and throws. `used` is smaller for sparse files. */
@@ -15,7 +15,7 @@ export function fill(io: ShellIo, path: string, size: number, used = size): void
   io.files.put(path, largeFile(size, used));
 }
 
-/** Adds so many bytes to standard output, if that is a file and they are too many for a text. @returns if it did */
+/** Grows the stdout file by `bytes` if that is too large to store as text. @returns whether it handled the write */
 export function* pour(io: ShellIo, bytes: number): Task<boolean> {
   const path = io.outFile;
   if (path === undefined || bytes <= MAX_FILE_CHARS || io.files.stat(path)?.kind !== "file") return false;
@@ -28,7 +28,7 @@ export function* pour(io: ShellIo, bytes: number): Task<boolean> {
   return true;
 }
 
-/** As `du -h` and `ls -h` have it: rounded up, `4.0K`, `95G`. */
+/** Formats a size like `du -h` and `ls -h`, rounding up: `4.0K`, `95G`. */
 export function humanSize(bytes: number): string {
   let [size, unit] = [bytes, -1];
   while (size >= 1024 && unit < 3) [size, unit] = [size / 1024, unit + 1];

@@ -1,4 +1,4 @@
-/** The files of a machine, with its links into `/usr`. */
+/** Adds the merged-`/usr` symlinks to a machine's filesystem. */
 import { compareText } from "../../../shared/text/compare";
 import { LINKS_INTO_USR as LINKS, machinePath as real } from "../../../shared/text/path";
 import type { Folders } from "./files";

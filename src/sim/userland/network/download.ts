@@ -7,10 +7,10 @@ import { goFailure } from "./http-errors";
 import type { Download } from "../io";
 import type { Names } from "./resolver";
 
-/** Redirections that Go's client follows. */
+/** The redirect limit of Go's HTTP client. */
 const REDIRECTS = 10;
 
-/** Fetches a text for a program that is no tool of ours. */
+/** Downloads a URL on behalf of an external program such as kubectl. */
 export function* download(process: Process, names: Names, text: string): Task<Download> {
   let url = parseUrl(text);
   for (let turn = 0; url !== undefined && turn < REDIRECTS; turn++) {

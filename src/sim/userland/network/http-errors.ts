@@ -61,7 +61,7 @@ export function curlFailure(
   }
 }
 
-/** What BusyBox's `wget` writes after `wget: `; it verifies no certificates. */
+/** Returns the error message of BusyBox `wget`, which does not verify certificates. */
 export function wgetFailure({ failure, address }: Failed, { host }: Url): string {
   switch (failure) {
     case "unknown-host":

@@ -18,7 +18,7 @@ describe("names and addresses", () => {
       ["a.b.c.d.e.f", "a.b.c.d.e.f.default.svc.cluster.local", "a.b.c.d.e.f.svc.cluster.local"],
     ],
     ["web.default.svc.cluster.local.", ["web.default.svc.cluster.local"]],
-  ])("%s is looked for as %j", (name, expected) => {
+  ])("expands %s to the search candidates %j", (name, expected) => {
     expect(candidates(name, dns)).toEqual(expected);
   });
 
@@ -37,7 +37,7 @@ describe("names and addresses", () => {
 
 const AUTHORITY = makeAuthority("ours").certificate;
 
-/** A client on one host; on another a plain server, one behind TLS, one that is silent, and a name server. */
+/** Sets up a client, plus HTTP, HTTPS, unresponsive and DNS servers on another host. */
 function network() {
   const { kernel, a, b, c } = createTestNetwork();
   const echo = serving(80, (x) => x.respond({ status: 200, headers: {}, body: x.request }));
@@ -64,19 +64,19 @@ function network() {
     hosts: () => "# ours\n127.0.0.1\tlocalhost\n10.0.0.2  box web # the other one\n",
     dns: { servers: [b.ip], searches: ["svc"], ndots: 5 },
   };
-  const ask = (url: string, request: Partial<HttpRequest> = {}, options: Partial<HttpOptions> = {}) => {
+  const send = (url: string, request: Partial<HttpRequest> = {}, options: Partial<HttpOptions> = {}) => {
     const whole = { url: parseUrl(url) as Url, ...request };
     const thread = client.spawn("ask", fetchUrl(client, whole, { names, timeout: 4 * SECOND, ...options }));
     kernel.runUntil(kernel.now + 60 * SECOND);
     return thread.done.value as HttpOutcome;
   };
-  return { a, b, c, ask };
+  return { a, b, c, ask: send };
 }
 
 describe("requests", () => {
   const { a, b, c, ask } = network();
 
-  it("takes method, headers and what a body in JSON means", () => {
+  it("sends the method, headers and parsed JSON body", () => {
     const headers = { "content-type": "application/json" };
     const outcome = ask("http://web/x?a=1&b", { method: "POST", headers, body: '{"n":1}' });
     expect(outcome.ok && (JSON.parse(outcome.body) as ApiRequest)).toEqual({
@@ -88,7 +88,7 @@ describe("requests", () => {
     });
   });
 
-  it("knows the names of /etc/hosts, its own machine among them", () => {
+  it("resolves names from /etc/hosts, including localhost", () => {
     expect(ask("http://box/")).toMatchObject({ ok: true, status: 200 });
     expect(ask("http://localhost/")).toMatchObject({ failure: "refused", address: "127.0.0.1" });
     a.start(
@@ -99,7 +99,7 @@ describe("requests", () => {
     expect(ask("http://127.0.0.1/")).toMatchObject({ body: "here" });
   });
 
-  it("verifies whom it speaks to", () => {
+  it("verifies the server certificate", () => {
     expect(ask("https://secure/")).toMatchObject({ failure: "untrusted" });
     expect(ask("https://secure.svc/")).toMatchObject({ failure: "untrusted" });
     const trust = `# more than one\n${makeAuthority("x").certificate}${AUTHORITY}`;
@@ -110,11 +110,11 @@ describe("requests", () => {
     expect(ask("http://web:443/")).toMatchObject({ status: 400 });
   });
 
-  it("takes what is no answer of HTTP for none", () => {
+  it("reports a non-HTTP response as a connection reset", () => {
     expect(ask("http://web:53/")).toMatchObject({ failure: "reset" });
   });
 
-  it("says why nobody answers, as curl and wget do", () => {
+  it("reports connection failures with curl's and wget's messages", () => {
     const words = (url: string) => {
       const outcome = ask(url);
       if (outcome.ok) return [];

@@ -22,15 +22,15 @@ import { CONNECT_TIMEOUT } from "./dial";
 import { world } from "../../world";
 import { serialized } from "../../api/requests/serialized";
 
-/** `USER:PASSWORD` as it goes over the wire, and into files that keep logins. */
+/** Encodes `USER:PASSWORD` for basic authentication and credential files. */
 export const credentials = (login: string): string => encodeBase64(login);
 
-/** The parts of a URL that matter here. */
+/** A parsed HTTP or HTTPS URL. */
 export interface Url {
   readonly scheme: "http" | "https";
   readonly host: string;
   readonly port: number;
-  /** With its query. */
+  /** The path, including the query string. */
   readonly path: string;
 }
 
@@ -38,7 +38,7 @@ export interface HttpRequest {
   readonly url: Url;
   /** Default: GET. */
   readonly method?: string;
-  /** Names in lower case. */
+  /** Header names must be lowercase. */
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string;
 }
@@ -47,15 +47,15 @@ export interface HttpOptions {
   readonly names: Names;
   /** Covers DNS, connection and response. 0 disables it. */
   readonly timeout: Micros;
-  /** For names and connection. */
+  /** The timeout for DNS resolution and connecting. */
   readonly connectTimeout?: Micros;
-  /** Text with the certificates of those authorities that are trusted; `anybody`: nothing is verified. */
+  /** The trusted CA certificates, or `anybody` to skip verification. */
   readonly trust?: string | "anybody";
-  /** It speaks no TLS 1.3. */
+  /** Whether the client lacks TLS 1.3 support. */
   readonly isOld?: boolean;
   /** Called once connected. */
   readonly onOpen?: () => void;
-  /** Whom it proves to be to a server that speaks TLS. */
+  /** The TLS client certificate. */
   readonly identity?: ClientCertificate | undefined;
   /** Receives the chunks of a streamed response (a watch, a log). If absent, they are collected into the body. */
   readonly onPiece?: (text: string) => void;
@@ -89,20 +89,20 @@ export type HttpOutcome =
       readonly status: number;
       readonly headers: Readonly<Record<string, string>>;
       readonly body: string;
-      /** What the server has proved to be. */
+      /** The certificate presented by the server. */
       readonly certificate?: ServerCertificate;
     }
   | {
       readonly ok: false;
       readonly failure: HttpFailure;
-      /** What the name was found to be; "" if it was not. */
+      /** The resolved address, or "" if resolution failed. */
       readonly address: string;
       readonly elapsed: Micros;
       /** Go's error for a certificate outside its validity period. */
       readonly tlsError?: string | undefined;
     };
 
-/** Takes `http://host:port/path` apart; scheme, port and path may be missing. undefined: not a URL. */
+/** Parses a URL in which the scheme, port and path are optional. Returns undefined if it is invalid. */
 export function parseUrl(text: string): Url | undefined {
   const [, scheme = "http", host = "", digits, rest = ""] =
     /^(?:(https?):\/\/)?(?:[^/?#@]*@)?([^/?#:@]+)(?::(\d+))?([/?][^#]*)?(?:#.*)?$/i.exec(text) ?? [];
@@ -117,9 +117,9 @@ export function parseUrl(text: string): Url | undefined {
 export const urlText = (url: Url): string => `${url.scheme}://${hostHeader(url)}${url.path}`;
 
 /** The redirect target, if any. */
-export function nextUrl(url: Url, answer: HttpOutcome & { ok: true }): string | undefined {
-  const { location } = answer.headers;
-  if (location === undefined || answer.status < 300 || answer.status >= 400) return undefined;
+export function nextUrl(url: Url, response: HttpOutcome & { ok: true }): string | undefined {
+  const { location } = response.headers;
+  if (location === undefined || response.status < 300 || response.status >= 400) return undefined;
   if (/^\w+:\/\//.test(location)) return location;
   if (location.startsWith("//")) return `${url.scheme}:${location}`;
   const here = url.path.replace(/\?.*/s, "");
@@ -134,7 +134,7 @@ export function hintFor({ host }: Url, { dns }: Names, outcome: HttpOutcome): st
   return isMissing && isOutside ? world.sites.get().hint : undefined;
 }
 
-/** Sends one request over a connection of its own. */
+/** Sends one request on a new connection. */
 export function* fetchUrl(process: Process, request: HttpRequest, options: HttpOptions): Task<HttpOutcome> {
   const start = process.now;
   const { url } = request;
@@ -151,7 +151,7 @@ export function* fetchUrl(process: Process, request: HttpRequest, options: HttpO
   if (isReached === true) {
     options.onOpen?.();
     const login = decodeBase64(request.headers?.["authorization"]?.replace(/^Basic /, "") ?? "");
-    // Many sites share an address, and go by the header.
+    // External sites share an address and are selected by the Host header.
     const site = request.headers?.["host"]?.replace(/:\d+$/, "") ?? url.host;
     return { ok: true, ...world.sites.get().visit(site.toLowerCase(), url.path, login) };
   }
@@ -175,12 +175,12 @@ export function* fetchUrl(process: Process, request: HttpRequest, options: HttpO
   }
   const left = (): Micros => (end === Infinity ? 0 : Math.max(1, end - process.now));
   const exchange = connection.start(recordOf(request), { timeout: left() });
-  const answer = yield* exchange.response;
-  if (!answer.ok) {
+  const result = yield* exchange.response;
+  if (!result.ok) {
     connection.close();
-    return failed(failureOf(answer.error, "timeout") ?? "reset", address);
+    return failed(failureOf(result.error, "timeout") ?? "reset", address);
   }
-  const { status, headers = {}, body } = (answer.value ?? {}) as Partial<ApiResponse>;
+  const { status, headers = {}, body } = (result.value ?? {}) as Partial<ApiResponse>;
   if (status === undefined) {
     // The server does not speak HTTP.
     connection.close();
@@ -203,13 +203,13 @@ export function* fetchUrl(process: Process, request: HttpRequest, options: HttpO
 
 function failureOf(
   error: TransportError | undefined,
-  late: "unreachable" | "timeout",
+  timeoutFailure: "unreachable" | "timeout",
 ): HttpFailure | undefined {
   if (error === undefined || error === "refused") return error;
-  return error === "timeout" || error === "lost" ? late : "reset";
+  return error === "timeout" || error === "lost" ? timeoutFailure : "reset";
 }
 
-/** What a client that verifies certificates has against a server. */
+/** Verifies the server certificate and returns the failure, if any. */
 function distrust(
   { certificate, client }: Connection,
   { scheme, host }: Url,
@@ -232,7 +232,7 @@ function distrust(
 export const hostHeader = ({ scheme, host, port }: Url): string =>
   port === (scheme === "https" ? 443 : 80) ? host : `${host}:${port}`;
 
-/** The request as servers take it. Bodies in JSON come to them as what they mean. */
+/** Converts a request to the form that servers receive, parsing JSON bodies. */
 function recordOf({ url, method = "GET", headers = {}, body }: HttpRequest): ApiRequest {
   const mark = url.path.indexOf("?");
   const path = mark < 0 ? url.path : url.path.slice(0, mark);
@@ -245,7 +245,7 @@ function recordOf({ url, method = "GET", headers = {}, body }: HttpRequest): Api
   };
 }
 
-/** A body as it comes over the wire: API servers indent for people, whom they know by `user-agent`. */
+/** Serializes a response body. The API server pretty-prints JSON for user agents such as curl. */
 function textOf(body: unknown): string {
   if (typeof body === "string") return body;
   return body === undefined ? "" : JSON.stringify(serialized(body), null, 2);

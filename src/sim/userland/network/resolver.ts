@@ -29,11 +29,11 @@ declare module "../../kernel/tracing" {
 
 /** A system's configuration for name resolution. */
 export interface Names {
-  /** The text of /etc/hosts; undefined: there is none. */
+  /** Returns the contents of /etc/hosts, if it exists. */
   readonly hosts: () => string | undefined;
-  /** Further records of DNS outside the cluster. */
+  /** Looks up additional external DNS records. */
   readonly published?: (name: string) => string | undefined;
-  /** /etc/resolv.conf. */
+  /** The settings from /etc/resolv.conf. */
   readonly dns: {
     readonly servers: readonly string[];
     readonly searches: readonly string[];
@@ -45,14 +45,14 @@ export interface Names {
 export type NameFailure = "unknown-host" | "no-dns";
 
 export interface Resolved {
-  /** The whole name that was found. */
+  /** The fully qualified name that resolved. */
   readonly name: string;
   readonly address: string;
-  /** All that it has. */
+  /** All addresses for the name. */
   readonly addresses: readonly string[];
 }
 
-/** The names that are tried for a name, in order (`search` and `ndots`). */
+/** Returns the names to query, in the order determined by `search` and `ndots`. */
 export function candidates(name: string, { searches, ndots }: Names["dns"]): string[] {
   if (name.endsWith(".")) return [name.slice(0, -1)];
   const searched = searches.map((domain) => `${name}.${domain}`);
@@ -61,7 +61,7 @@ export function candidates(name: string, { searches, ndots }: Names["dns"]): str
 
 export { RESOLVER };
 
-/** Who has none of a cluster's has that of the machines. */
+/** Returns the configured name servers, falling back to the machines' resolver. */
 export const serversOf = ({ dns }: Pick<Names, "dns">): readonly string[] =>
   dns.servers.length === 0 ? [RESOLVER] : dns.servers;
 
@@ -73,7 +73,7 @@ export function* resolve(
   limit: Micros = Infinity,
 ): Task<Result<Resolved, NameFailure>> {
   const end = process.now + limit;
-  // Linux takes "anywhere" for the machine itself.
+  // Linux routes connections to 0.0.0.0 to the loopback address.
   if (host === "0.0.0.0") return ok({ name: host, address: "127.0.0.1", addresses: ["127.0.0.1"] });
   if (isAddress(host)) return ok({ name: host, address: host, addresses: [host] });
   const name = host.toLowerCase();
@@ -99,20 +99,20 @@ function* resolveByDns(
   names: Names,
   end: Micros,
 ): Task<Result<Resolved, NameFailure>> {
-  // Machines have no name server in the cluster: theirs is of the world outside.
+  // Machines use an external resolver instead of cluster DNS.
   const outside =
     names.dns.servers.length === 0 ? (names.published?.(name) ?? outsideAddress(name)) : undefined;
-  // And it knows the machines of their network.
+  // That resolver also resolves the hostnames on the machine network.
   const machine = names.dns.servers.length === 0 ? machineNamed(process, name) : undefined;
   if (machine !== undefined) return ok({ name, address: machine, addresses: [machine] });
   if (outside !== undefined) return ok({ name, address: outside, addresses: [outside] });
   for (const candidate of candidates(name, names.dns)) {
-    const answer = yield* queryNameServers(process, { name: candidate }, names.dns.servers, end, name);
-    if (answer === undefined) {
+    const response = yield* queryNameServers(process, { name: candidate }, names.dns.servers, end, name);
+    if (response === undefined) {
       process.kernel.callObserver?.lookupFailed(process, name, "no-dns");
       return err("no-dns");
     }
-    const { addresses } = answer;
+    const { addresses } = response;
     const [address] = addresses;
     if (address === undefined) continue;
     process.kernel.callObserver?.nameResolved(process, name, address);
@@ -134,7 +134,7 @@ function isAddress(host: string): boolean {
   return parts.length === 4 && parts.every((part) => /^\d{1,3}$/.test(part) && Number(part) < 256);
 }
 
-/** The address (IPv4) that a hosts file has for a name. */
+/** Looks up a name's IPv4 address in a hosts file. */
 function inHosts(text: string, name: string): string | undefined {
   if (!text.includes(name)) return undefined;
   for (const line of text.split("\n")) {
@@ -157,9 +157,9 @@ export function* queryNameServers(
       const timeout = Math.min(DNS_TIMEOUT, end - process.now);
       if (timeout <= 0) return undefined;
       process.kernel.span?.emit("query-start", { name, query: query.name, server });
-      const answer = yield* queryNameServer(process, server, query, timeout);
-      process.kernel.span?.emit("query-end", { name, code: answer?.code });
-      if (answer !== undefined && answer.code !== "SERVFAIL") return answer;
+      const response = yield* queryNameServer(process, server, query, timeout);
+      process.kernel.span?.emit("query-end", { name, code: response?.code });
+      if (response !== undefined && response.code !== "SERVFAIL") return response;
     }
   }
   return undefined;

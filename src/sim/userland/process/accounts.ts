@@ -12,7 +12,7 @@ export interface Account extends NonNullable<System["user"]> {
 const rows = (files: Files, table: string): readonly (readonly string[])[] =>
   (files.read(table) ?? "").split("\n").map((line) => line.split(":"));
 
-/** Somebody by name or number; undefined: nobody is called so. */
+/** Looks up an account by name or UID. */
 export function accountOf(files: Files, user: string): Account | undefined {
   const row = rows(files, "/etc/passwd").find(
     ([name, , id]) => name !== "" && (name === user || id === user),
@@ -25,22 +25,22 @@ export function accountOf(files: Files, user: string): Account | undefined {
   return { name, uid: Number(uid), gid: Number(gid), groups, home, shell };
 }
 
-/** The names of all groups that somebody is in. */
+/** Returns the names of a user's groups. */
 export const groupNamesOf = (files: Files, { gid, groups }: System["user"]): readonly string[] =>
   rows(files, "/etc/group").flatMap(([name = "", , id]) =>
     [gid, ...groups].includes(Number(id)) ? name : [],
   );
 
-/** What `/etc/shadow` keeps of a password. */
+/** Returns the password hash for `/etc/shadow`. */
 export const secretOf = (user: string, password: string): string =>
   `$y$${longHash(`${user} ${password}`, 5)}`;
 
 export const isPasswordOf = (files: Files, user: string, password: string): boolean =>
   rows(files, "/etc/shadow").some(([name, secret]) => name === user && secret === secretOf(user, password));
 
-/** The same system for somebody else. */
+/** Returns a view of the system as another user. */
 export const systemFor = (system: System, user: System["user"]): System =>
-  // What is made from it has all else of it.
+  // The remaining members are inherited through the prototype.
   Object.create(system, { user: { value: user, enumerable: true } }) as System;
 
 /** The output of a shell that denies login, or undefined for a normal shell. */

@@ -5,13 +5,13 @@ import type { ShellIo } from "../shell/shell-io";
 import type { Child } from "./signals";
 import type { System } from "../system";
 
-/** Lets time pass in which somebody works. */
+/** Consumes CPU for the given simulated time. */
 export type Labour = (time: Micros) => Task;
 
-/** What a program takes of its machine. */
+/** CPU and memory accounting for a program. */
 export interface Means {
   readonly labour: Labour;
-  /** Takes more memory, or gives some back; the kernel may end it for that. Undefined: nobody counts. */
+  /** Allocates or frees memory, which may trigger an OOM kill. Undefined if memory is not tracked. */
   readonly hold: ((bytes: number) => void) | undefined;
 }
 
@@ -20,7 +20,7 @@ export const meansOf = (process: Process, system: System): Means => ({
   hold: system.hold,
 });
 
-/** Work that is under way, and the number of the program that does it. */
+/** An active CPU load and the PID that causes it. */
 interface Load {
   readonly milli: number;
   readonly pid: () => number;
@@ -28,7 +28,7 @@ interface Load {
 
 const loads = new WeakMap<Process, Set<Load>>();
 
-/** The millicores that one of a system's programs takes now. A main one has all that no other there has. */
+/** Returns a program's CPU usage in millicores. Load not attributed to another program counts toward the main one. */
 export function loadOf({ pid, process }: Child, io: ShellIo): number {
   const sum = (counts: (one: number) => boolean): number =>
     [...(loads.get(process ?? io.process) ?? [])].reduce(
@@ -41,7 +41,7 @@ export function loadOf({ pid, process }: Child, io: ShellIo): number {
   return Math.max(0, process.cpuMilli - sum(isPart));
 }
 
-/** Work keeps one processor busy, or as much of one as a limit leaves. */
+/** Simulates work on one core, subject to the CPU limit. */
 export const labourOf = (process: Process, system: Pick<System, "mostCpu">, pid = () => 0): Labour =>
   function* labour(time): Task {
     if (time <= 0) return;

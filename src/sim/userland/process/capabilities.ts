@@ -1,6 +1,6 @@
 import type { ShellIo } from "../shell/shell-io";
 
-/** Linux's capabilities, each at the bit that stands for it. */
+/** Linux capabilities, indexed by bit position. */
 export const CAPABILITIES = (
   "CHOWN DAC_OVERRIDE DAC_READ_SEARCH FOWNER FSETID KILL SETGID SETUID SETPCAP LINUX_IMMUTABLE NET_BIND_SERVICE " +
   "NET_BROADCAST NET_ADMIN NET_RAW IPC_LOCK IPC_OWNER SYS_MODULE SYS_RAWIO SYS_CHROOT SYS_PTRACE SYS_PACCT " +
@@ -8,7 +8,7 @@ export const CAPABILITIES = (
   "MAC_OVERRIDE MAC_ADMIN SYSLOG WAKE_ALARM BLOCK_SUSPEND AUDIT_READ PERFMON BPF CHECKPOINT_RESTORE"
 ).split(" ");
 
-/** Has a program a capability? On a machine root has all. */
+/** Whether the program has a capability. Outside containers, root has all capabilities. */
 export function isCapableOf({ files, place: { system } }: ShellIo, name: string): boolean {
   const bits = /^CapEff:\s*(\w+)/m.exec(files.read("/proc/1/status") ?? "")?.[1];
   return (

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { TestTerminal } from "../../terminal/test-terminal";
 
-/** A long text in `$x`, and many lines in `f`. */
+/** Fixtures that put a long string in `$x` and many lines in `f`. */
 const LONG = "x=$(seq 150000 | tr -d '\\n')";
 const MANY = "seq 200000 > f";
 
@@ -48,7 +48,7 @@ it.each([
   [`${LONG}; echo $x | grep -E '(1?){500}a'`, "grep: Kubarium stops searches that take so long\n"],
   ["jq -n '[range(1e12)]'", "jq: error (at <unknown>): Kubarium stops filters that take so long\n"],
   ["x=$(yes)", "bash: out of memory\n"],
-])("%s is refused", (line, err) => {
+])("rejects %s", (line, err) => {
   const t = new TestTerminal();
   t.run(line, 20);
   expect(t.err).toBe(err);

@@ -6,21 +6,21 @@ export class LimitExceededError extends Error {}
 
 /** A step is roughly the work of examining one character. */
 const STEPS_PER_MS = 50_000;
-/** After so many stints without a rest each takes twice as long, up to 256 ms: what never ends must cost little. */
-const TIRING = 100;
-const SLOWEST = 8;
-/** A rest is so long at least, beside twice the time of a stint. */
+/** The pause doubles after this many consecutive time slices, up to 256 ms, so that infinite loops are cheap. */
+const SLICES_PER_DOUBLING = 100;
+const MAX_DOUBLINGS = 8;
+/** The idle time that resets the backoff, in addition to twice the slice length. */
 const REST = 10 * MS;
 
 /**
- * What is done at one instant. Once it is much, time passes: so long work is parted, and in between the clock goes on
- * and signals come through. Ordinary lines never do so much.
+ * Tracks the work done at one simulated instant, and splits long computations into time slices so that the clock
+ * advances and signals are delivered. Ordinary commands stay below the threshold.
  */
 export class Effort {
   readonly #kernel: Kernel;
   #at: Micros = 0;
   #done = 0;
-  /** Stints since the last rest, and from when on a pause would be one. */
+  /** The number of consecutive slices, and the time at which that count resets. */
   #stints = 0;
   #rested: Micros = 0;
 
@@ -28,7 +28,7 @@ export class Effort {
     this.#kernel = kernel;
   }
 
-  /** Notes steps that have been done, or are about to be. @returns the time to be slept now, mostly 0 */
+  /** Records steps of work. @returns the time to sleep, which is usually 0 */
   note(steps: number): Micros {
     const { now } = this.#kernel;
     if (now !== this.#at) {
@@ -40,7 +40,7 @@ export class Effort {
     const stints = Math.floor(this.#done / STEPS_PER_MS);
     this.#done = 0;
     if (now > this.#rested) this.#stints = 0;
-    const pace = MS << Math.min(SLOWEST, Math.floor(this.#stints / TIRING));
+    const pace = MS << Math.min(MAX_DOUBLINGS, Math.floor(this.#stints / SLICES_PER_DOUBLING));
     this.#stints += stints;
     this.#rested = now + (stints + 2) * pace + REST;
     return stints * pace;

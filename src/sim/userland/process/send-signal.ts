@@ -12,7 +12,7 @@ function setStopped({ process: { kernel, host } }: ShellIo, { process, thread }:
   if (process !== undefined) freezeProcess(process, on, host.kind !== "workstation");
   else if (thread === undefined) return;
   else if (on) new Freezer(kernel).freeze([thread]);
-  // What stands still with its whole container goes on with that.
+  // A thread in a frozen container resumes only with the container.
   else if (thread.freezer?.onEnd === undefined) thread.freezer?.thaw();
 }
 

@@ -4,9 +4,9 @@ import type { Process } from "../../kernel/process";
 import type { Thread } from "../../kernel/thread";
 import { Effort } from "./effort";
 
-/** Exit code of what Ctrl+C ended. */
+/** The exit code for SIGINT. */
 export const INTERRUPTED = 130;
-/** Exit code of what wrote to a pipe that nobody reads. */
+/** The exit code for SIGPIPE. */
 export const BROKEN_PIPE = 141;
 
 const NUMBERS: Readonly<Record<string, number>> = {
@@ -39,31 +39,31 @@ export function signalName(text: string): string | undefined {
 export interface ChildFacts {
   readonly pid: number;
   readonly command: string;
-  /** Who runs it, if not whoever looks. */
+  /** The process owner. Defaults to the current user. */
   readonly user?: string;
-  /** The process of its machine whose main program it is; absent: it is a part of another's. */
+  /** The host process, if this is its main program. Absent for programs that run as threads. */
   readonly process?: Process;
-  /** Makes it end from outside; need not settle `done`. */
+  /** Terminates the program. It does not have to settle `done`. */
   readonly end: (code: number) => void;
   /** A container's PID 1 receives only the signals that it handles. */
   readonly isInit?: boolean;
-  /** Who passes signals on to it in their own time. */
+  /** An optional hook that takes over signal delivery, possibly with a delay. */
   readonly relay?: (signal: string) => boolean;
 }
 
-/** A program that a shell has started, or a job of its own. */
+/** A program or background job started by a shell. */
 export class Child {
   readonly pid: number;
   readonly command: string;
   readonly user: string | undefined;
   readonly process: Process | undefined;
-  /** What runs it, if it is a part of another's process. */
+  /** The program's thread, if it runs inside another process. */
   thread: Thread | undefined;
-  /** Its exit code. */
+  /** Resolves to the exit code. */
   readonly done: Future<number>;
-  /** What it does about a signal; false: it does not care. */
+  /** The signal handler. It returns false to use the default action. */
   onSignal: ((signal: string) => boolean) | undefined;
-  /** What it does about the key Ctrl+C, before that becomes a signal; false: it does not care. */
+  /** Handles a Ctrl+C keypress. It returns false to raise SIGINT instead. */
   onKey: (() => boolean) | undefined;
   readonly #facts: ChildFacts;
 
@@ -85,23 +85,23 @@ export class Child {
     this.receiveSignal(name);
   }
 
-  /** Does what it does about a signal. */
+  /** Runs the signal's handler or default action. */
   receiveSignal(name: string): void {
     if ((name !== "KILL" && this.onSignal?.(name) === true) || IGNORED.has(name)) return;
     if (!this.isInit) this.#facts.end(128 + (NUMBERS[name] ?? 0));
   }
 }
 
-/** What Ctrl+C ends together: a line and all that it runs, or a job in the background. */
+/** A process group: a command line and its children, or a background job. */
 export class Group {
   readonly running = new Set<Child>();
-  /** Settles when it is ended from outside. */
+  /** Settles when the group is killed. */
   readonly ended: Future<void>;
-  /** Scripts that run scripts. */
+  /** The nesting depth of scripts. */
   depth = 0;
-  /** Of a job: its number among the processes. */
+  /** The PID, if the group is a background job. */
   pid: number | undefined;
-  /** What is done by it at one instant. */
+  /** The group's work accounting. */
   readonly effort: Effort;
 
   constructor(kernel: Kernel) {
@@ -109,12 +109,12 @@ export class Group {
     this.effort = new Effort(kernel);
   }
 
-  /** Nothing more of it runs. */
+  /** Whether the group has been killed. */
   get interrupted(): boolean {
     return this.ended.settled;
   }
 
-  /** Ctrl+C: for the program that takes care of it, or the end. */
+  /** Delivers Ctrl+C to a program that handles it, or else kills the group. */
   interrupt(isKey = false): void {
     for (const child of this.running)
       if ((isKey && child.onKey?.() === true) || child.onSignal?.("INT") === true) return;

@@ -6,13 +6,13 @@ import type { PlaceOf } from "../../shell/arithmetic";
 export type ShellArray = readonly (string | undefined)[] | ReadonlyMap<string, string>;
 
 const MAX_ITEMS = 10_000;
-/** Of bash's table of names. */
+/** The bucket count of bash's hash table. */
 const BUCKETS = 1024;
 
 export const isByName = (array: ShellArray | undefined): array is ReadonlyMap<string, string> =>
   array instanceof Map;
 
-/** Indexes and values in bash's order: names come as they lie in its table. */
+/** Returns entries in bash's iteration order, which is hash order for associative arrays. */
 export function itemsOf(array: ShellArray): readonly (readonly [string, string])[] {
   if (!isByName(array)) return array.flatMap((value, i) => (value === undefined ? [] : [[String(i), value]]));
   const placed = [...array].map((item) => ({ item, bucket: bucketOf(item[0]) }));
@@ -31,7 +31,7 @@ const bucketOf = (name: string): number =>
 export const itemOf = (array: ShellArray, index: string, placeOf: PlaceOf): string | undefined =>
   isByName(array) ? array.get(index) : array.at(placeOf(index));
 
-/** The array with another value in one place, or with none. @returns undefined: there is no such place */
+/** Returns a copy with one element set or removed, or undefined if the subscript is invalid. */
 export function withItem(
   array: ShellArray,
   index: string,
@@ -44,8 +44,8 @@ export function withItem(
     else named.set(index, value);
     return named.size > MAX_ITEMS ? undefined : named;
   }
-  const asked = placeOf(index);
-  const place = asked < 0 ? array.length + asked : asked;
+  const subscript = placeOf(index);
+  const place = subscript < 0 ? array.length + subscript : subscript;
   if (!(place >= 0 && place <= MAX_ITEMS)) return undefined;
   const values = [...array];
   while (values.length < place) values.push(undefined);

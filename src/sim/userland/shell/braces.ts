@@ -1,37 +1,37 @@
 import type { Part, Word } from "../../shell/script";
 import { LimitExceededError } from "../process/effort";
 
-/** So many words may come out of those of one command. */
+/** The maximum number of words that one command can expand to. */
 const MAX_EXPANSION = 250_000;
-/** Longest text in which braces are looked for. */
-const LONGEST = 4096;
-/** Braces in braces. */
-const DEEPEST = 20;
+/** The maximum length of text that is scanned for braces. */
+const MAX_LENGTH = 4096;
+/** The maximum brace nesting depth. */
+const MAX_DEPTH = 20;
 
 const tooMany = (count: number): LimitExceededError =>
   new LimitExceededError(`brace expansion: failed to allocate memory for ${count} elements`);
 
-/** `{a,b}` and `{1..5}` in what is neither quoted nor expanded otherwise: one word for each. */
+/** Expands `{a,b}` and `{1..5}` in unquoted literal text. */
 export function expandBraces(words: readonly Word[]): readonly Word[] {
   const found: Word[] = [];
   for (const word of words) found.push(...expandWord(word, MAX_EXPANSION - found.length));
   return found;
 }
 
-function expandWord(word: Word, most: number): readonly Word[] {
+function expandWord(word: Word, maxWords: number): readonly Word[] {
   let made: (readonly Part[])[] = [[]];
   for (const part of word) {
     const braced = part.kind === "text" && !part.quoted && part.text.includes("{");
     const texts = braced ? alternatives(part.text, 0) : [];
     if (texts.length <= 1) made = made.map((parts) => [...parts, part]);
-    else if (texts.length * made.length > most) throw tooMany(texts.length * made.length);
+    else if (texts.length * made.length > maxWords) throw tooMany(texts.length * made.length);
     else made = made.flatMap((parts) => texts.map((text) => [...parts, { ...part, text } as Part]));
   }
   return made;
 }
 
 function alternatives(text: string, depth: number): readonly string[] {
-  if (text.length > LONGEST || depth > DEEPEST) return [text];
+  if (text.length > MAX_LENGTH || depth > MAX_DEPTH) return [text];
   for (let open = text.indexOf("{"); open >= 0; open = text.indexOf("{", open + 1)) {
     const { close, pieces } = cut(text, open);
     if (close < 0) return [text];
@@ -48,7 +48,7 @@ function alternatives(text: string, depth: number): readonly string[] {
   return [text];
 }
 
-/** What stands between a brace and the one that closes it, cut at its commas. */
+/** Finds the closing brace and splits the contents at top-level commas. */
 function cut(text: string, open: number): { readonly close: number; readonly pieces: readonly string[] } {
   const pieces: string[] = [];
   let depth = 0;
@@ -66,7 +66,7 @@ function cut(text: string, open: number): { readonly close: number; readonly pie
   return { close: -1, pieces };
 }
 
-/** What `1..5`, `5..1`, `01..10`, `1..9..2` or `a..e` stand for; nothing if it is no such thing. */
+/** Expands a sequence such as `1..5`, `5..1`, `01..10`, `1..9..2` or `a..e`. Returns [] for other text. */
 function sequence(text: string): readonly string[] {
   const letters = /^([a-zA-Z])\.\.([a-zA-Z])$/
     .exec(text)

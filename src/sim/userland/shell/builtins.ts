@@ -32,7 +32,7 @@ function* cd(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** `pushd FOLDER` goes there, and `popd` back again. */
+/** Implements the directory stack for `pushd` and `popd`. */
 const stacked = (program: "pushd" | "popd"): ShellProgram =>
   function* run(io): Task<number> {
     const { state } = io;
@@ -81,14 +81,14 @@ function* type(io: ShellIo): Task<number> {
   let code = 0;
   const [flag = ""] = io.args;
   for (const name of io.args.slice(Number(flag.startsWith("-")))) {
-    const meant = io.state.aliases.get(name);
+    const expansion = io.state.aliases.get(name);
     const found = io.known(name);
     if (/^-[tpP]$/.test(flag)) {
       const kind = found === "program" ? "file" : found;
       if (found === undefined) code = 1;
       else if (flag === "-t" || found === "program")
         io.out(flag === "-t" ? `${kind}\n` : `${io.place.system.folder}/${name}\n`);
-    } else if (meant !== undefined) io.out(`${name} is aliased to \`${meant}'\n`);
+    } else if (expansion !== undefined) io.out(`${name} is aliased to \`${expansion}'\n`);
     else if (found === "function") io.out(`${name} is a function\n`);
     else if (found === "builtin") io.out(`${name} is a shell builtin\n`);
     else if (found === "program") io.out(`${name} is ${io.place.system.folder}/${name}\n`);
@@ -109,10 +109,10 @@ function* command(io: ShellIo): Task<number> {
   const [flag = "", name = ""] = io.args;
   if (flag === "") return 0;
   if (flag !== "-v" && flag !== "-V") return yield* io.run(io.args, { noFunction: true });
-  const meant = io.state.aliases.get(name);
+  const expansion = io.state.aliases.get(name);
   const found = io.known(name);
   if (found === undefined) io.reportGap("program", name);
-  if (meant !== undefined) io.out(`alias ${name}='${meant}'\n`);
+  if (expansion !== undefined) io.out(`alias ${name}='${expansion}'\n`);
   else if (found === undefined) return io.place.system.dialect.busybox ? 127 : 1;
   else io.out(`${found === "program" ? `${io.place.system.folder}/` : ""}${name}\n`);
   return 0;
@@ -134,7 +134,7 @@ const SHORT: Readonly<Record<string, string>> = {
 };
 const LETTERS = "abefhkmnptuvxBCEHPT";
 
-/** Options of the shell, and its arguments. */
+/** Sets shell options and positional parameters. */
 function* set(io: ShellIo): Task<number> {
   const { state, args } = io;
   if (args.length === 0)
@@ -184,7 +184,7 @@ function* nothing(): Task<number> {
   return 0;
 }
 
-/** Of its options `nullglob` alone changes something. */
+/** Only `nullglob` is implemented. Other options are ignored. */
 function* shopt({ args: [flag, ...names], state }: ShellIo): Task<number> {
   if (names.includes("nullglob") && flag === "-s") state.options.add("nullglob");
   if (names.includes("nullglob") && flag === "-u") state.options.delete("nullglob");

@@ -28,23 +28,23 @@ import { LONGEST_VALUE, STEP } from "./surroundings";
 import { readOnly } from "./variables";
 import { shellWord } from "../../../shared/text/shell-word";
 
-/** Functions may call functions so deep. */
-const DEEPEST_CALL = 100;
+/** The maximum function call depth. */
+const MAX_CALL_DEPTH = 100;
 /** Exit code of a Go program that panicked. */
 const PANICKED = 2;
 
-/** Nobody reads what a program writes that has no process of its own. */
+/** Emulates SIGPIPE for a program that does not run in its own process. */
 class BrokenPipe extends Error {}
 
 export function* runSimple(shell: Interpreter, command: SimpleCommand): Task<number> {
   const { state, place } = shell;
   const typed = yield* expandCommand(command.words, shell.surroundings());
   const words = aliased(shell, typed, command.words[0]);
-  const given = new Map<string, string>();
+  const commandEnv = new Map<string, string>();
   for (const assignment of command.assignments)
-    if (!(yield* assign(shell, assignment, words.length === 0 ? undefined : given)))
+    if (!(yield* assign(shell, assignment, words.length === 0 ? undefined : commandEnv)))
       return shell.reportError("other", "out of memory", "", 2);
-  // Ctrl+C has ended what stood in a `$(…)`: nothing is made of the half of it.
+  // Do not run the command with the partial output of an interrupted `$(…)`.
   if (place.group.interrupted) return INTERRUPTED;
   if (state.options.has("x")) trace(shell, command, words);
   const streams = yield* redirect(command.redirects, shell.streams, shell.surroundings(), devicesOf(shell));
@@ -64,7 +64,7 @@ export function* runSimple(shell: Interpreter, command: SimpleCommand): Task<num
     shell.streams = { ...streams, others: shell.streams.others };
     return 0;
   }
-  if (words.length > 0) return yield* execute(shell.with(streams), words, given);
+  if (words.length > 0) return yield* execute(shell.with(streams), words, commandEnv);
   const parts = [...command.words, ...command.assignments.map((a) => a.value)].flat();
   return parts.some((part) => part.kind === "command") ? state.status : 0;
 }
@@ -73,7 +73,7 @@ const DECLARES = /^(?:declare|export|local|readonly|typeset)$/;
 
 const plainStart = ([part]: Word): string => (part?.kind === "text" && !part.quoted ? part.text : "");
 
-/** What follows `export` and its like in the form of an assignment is one: neither split, nor matched against files. */
+/** Expands a command. Assignment arguments to `export` and similar builtins are not split or globbed. */
 function* expandCommand(words: readonly Word[], at: Surroundings): Task<string[]> {
   if (!DECLARES.test(plainStart(words[0] ?? []))) return yield* expandWords(words, at);
   const found: string[] = [];
@@ -84,16 +84,16 @@ function* expandCommand(words: readonly Word[], at: Surroundings): Task<string[]
 }
 
 /**
- * @param given receives the value if the assignment applies to one command only
+ * @param commandEnv receives the value if the assignment applies to one command only
  * @returns false if the value is too long
  */
 function* assign(
   shell: Interpreter,
   { name, value, append, index, list, isDeclared }: Assignment,
-  given: Map<string, string> | undefined,
+  commandEnv: Map<string, string> | undefined,
 ): Task<boolean> {
   const { marks, arrays } = shell.state;
-  const at = shell.surroundings(given);
+  const at = shell.surroundings(commandEnv);
   if (isDeclared !== true && marks.get(name)?.includes("r") === true)
     throw new ExpansionError(readOnly(name));
   if (list !== undefined) {
@@ -107,7 +107,7 @@ function* assign(
     return true;
   }
   const text = yield* expandText(value, at);
-  if (index !== undefined || (given === undefined && arrays.has(name))) {
+  if (index !== undefined || (commandEnv === undefined && arrays.has(name))) {
     const key = index === undefined ? "0" : yield* expandText(index, at);
     const before = append ? (itemOf(at.array(name), key, placesIn(at)) ?? "") : "";
     const changed = withItem(at.array(name), key, before + text, placesIn(at));
@@ -117,19 +117,19 @@ function* assign(
   const plus = marks.get(name)?.includes("i") === true ? "+" : "";
   const whole = append ? (at.variable(name) ?? "") + plus + text : text;
   if (whole.length > LONGEST_VALUE) return false;
-  if (given === undefined) at.set(name, whole);
-  else given.set(name, whole);
+  if (commandEnv === undefined) at.set(name, whole);
+  else commandEnv.set(name, whole);
   return true;
 }
 
-/** `set -x` */
+/** Prints a command for `set -x`. */
 function trace(shell: Interpreter, command: SimpleCommand, words: readonly string[]): void {
   const shown = words.map(shellWord);
   const set = command.assignments.map(({ name }) => `${name}=${shell.state.variables.get(name) ?? ""}`);
   shell.streams.err(`+ ${[...(words.length === 0 ? set : []), ...shown].join(" ")}\n`);
 }
 
-/** Aliases stand for words that were typed plainly, and for none that came out of another. */
+/** Expands an alias only in a literal word, not in the result of another expansion. */
 function aliased(
   { state }: Interpreter,
   words: readonly string[],
@@ -138,24 +138,24 @@ function aliased(
   const [first, ...rest] = words;
   if (first === undefined || typed?.some((part) => part.kind !== "text" || part.quoted) === true)
     return words;
-  const meant = state.aliases.get(first);
-  return meant === undefined ? words : [...meant.split(/\s+/).filter((w) => w !== ""), ...rest];
+  const expansion = state.aliases.get(first);
+  return expansion === undefined ? words : [...expansion.split(/\s+/).filter((w) => w !== ""), ...rest];
 }
 
 /** Runs an expanded command. */
 export function* execute(
   shell: Interpreter,
   words: readonly string[],
-  given: ReadonlyMap<string, string>,
+  commandEnv: ReadonlyMap<string, string>,
   { bare = false, noFunction = false, started }: RunOptions = {},
 ): Task<number> {
   const { state, place } = shell;
   const { system, group } = place;
   const [name = ""] = words;
   const called = noFunction ? undefined : state.functions.get(name);
-  if (called !== undefined) return yield* call(shell, called, words, given);
+  if (called !== undefined) return yield* call(shell, called, words, commandEnv);
   const env = new Map(bare ? [] : environment(shell));
-  for (const [key, value] of given) env.set(key, value);
+  for (const [key, value] of commandEnv) env.set(key, value);
   const builtin = state.name === "" ? undefined : builtins.get(name);
   if (builtin !== undefined) {
     const code = yield* guarded(
@@ -172,7 +172,7 @@ export function* execute(
   if (typeof script === "number") return script;
   const run = script === undefined ? words : [...script, ...words.slice(1)];
   const [first = ""] = run;
-  // What runs a script may go by its name alone: `sh`, or what follows `env`.
+  // A script's interpreter may be a bare name, such as `sh` or the argument of `env`.
   const program = system.find(
     baseName(first),
     script !== undefined && first.startsWith("/") ? first : undefined,
@@ -188,7 +188,7 @@ export function* execute(
   if (shell.isAtProcessLimit) return yield* shell.reportForkFailure();
   const onExit = inputObservers.get(place.process)?.onProgram(run);
   const child = system.start(run, (process, self) => {
-    // In a container it is a thread of another's process, whose output is the log.
+    // In a container, the program is a thread of a process whose output already goes to the log.
     process.output ??= (line) => void shell.streams.err(`${typeof line === "string" ? line : line()}\n`);
     return guarded(shell, baseName(run[0] ?? ""), program, makeIo(shell, process, self, run, env, started));
   });
@@ -200,7 +200,7 @@ export function* execute(
   return code;
 }
 
-/** A script that somebody has written, as the words that run it; a number: it cannot be run. */
+/** Returns the command that runs a user script, or an exit code if it cannot be executed. */
 function scriptOf(shell: Interpreter, name: string): readonly string[] | number | undefined {
   const { files } = shell.place.system;
   const path = name.includes("/") ? resolvePath(shell.state.cwd, name) : inPath(shell, name);
@@ -208,7 +208,7 @@ function scriptOf(shell: Interpreter, name: string): readonly string[] | number 
   if (files.isFolder(path)) return shell.reportError("program", name, "Is a directory", 126);
   const stat = files.stat(path);
   const { user } = shell.place.system;
-  // Of what packages have brought it is known where it lies.
+  // Packaged binaries exist only at their installed path.
   const isElsewhere =
     files.content(`/usr/bin/${baseName(path)}`) instanceof ReleasedFile && !path.startsWith("/bin/");
   if (stat === undefined)
@@ -222,7 +222,7 @@ function scriptOf(shell: Interpreter, name: string): readonly string[] | number 
   return [...(interpreterOf(text) ?? ["sh"]), name.includes("/") ? name : path];
 }
 
-/** A file that somebody has put where programs are looked for. */
+/** Searches PATH for a user-installed executable. */
 function inPath({ place, state }: Interpreter, name: string): string | undefined {
   if (place.system.find(name) !== undefined) return undefined;
   const folders = (state.variables.get("PATH") ?? "").split(":");
@@ -234,16 +234,16 @@ function* paced(task: Task<number>, waitForSpace: () => Task): Task<number> {
   try {
     for (let next = task.next(); ;) {
       if (next.done === true) return next.value;
-      const given: unknown = yield next.value;
+      const resumed: unknown = yield next.value;
       yield* waitForSpace();
-      next = task.next(given);
+      next = task.next(resumed);
     }
   } finally {
     task.return(0);
   }
 }
 
-/** Runs a program to its end, or to what it cannot do. */
+/** Runs a program and converts its errors to exit codes. */
 function* guarded(shell: Interpreter, name: string, program: ShellProgram, io: ShellIo): Task<number> {
   const { room: waitForSpace } = shell.streams;
   try {
@@ -260,14 +260,14 @@ function* guarded(shell: Interpreter, name: string, program: ShellProgram, io: S
       io.reportGap("feature", `${name}: ${e.message}`);
     if (e instanceof LimitExceededError) return io.complain(`${name}: ${e.message}`, 2);
     if (e instanceof HelpRequest) {
-      const complain = (usage: string): number => (io.passOn(`${usage}\n`), 0);
-      if (e.message !== "" || io.args.length === 0) return complain(e.message);
-      yield* guarded(shell, name, program, { ...io, args: [], err: io.out, complain });
+      const printUsage = (usage: string): number => (io.passOn(`${usage}\n`), 0);
+      if (e.message !== "" || io.args.length === 0) return printUsage(e.message);
+      yield* guarded(shell, name, program, { ...io, args: [], err: io.out, complain: printUsage });
       return 0;
     }
     if (e instanceof FlagError) return io.complain(`Error: ${e.message}`);
     if (e instanceof ExpansionError) return io.complain(`${name}: ${e.message}`);
-    // A fault of a program is the program's end, as a panic is in Go, not that of the shell that runs it.
+    // Treat an internal error like a Go panic, which terminates the program but not the shell.
     io.process.kernel.fault(e, `${io.process.host.name}/${name}`);
     shell.streams.err(`panic: ${INTERNAL_FAULT_MESSAGE}\n`);
     return PANICKED;
@@ -278,16 +278,16 @@ function* call(
   shell: Interpreter,
   body: CompoundCommand,
   [called = "", ...args]: readonly string[],
-  given: ReadonlyMap<string, string>,
+  commandEnv: ReadonlyMap<string, string>,
 ): Task<number> {
   const { state, frame } = shell;
-  if (frame.locals.length >= DEEPEST_CALL)
-    return shell.reportError("other", `maximum function nesting level exceeded (${DEEPEST_CALL})`);
+  if (frame.locals.length >= MAX_CALL_DEPTH)
+    return shell.reportError("other", `maximum function nesting level exceeded (${MAX_CALL_DEPTH})`);
   yield STEP;
   const outer = { args: state.args, loops: frame.loops };
   const before: Shadowed = new Map();
   frame.locals.push(before);
-  for (const [name, value] of given) {
+  for (const [name, value] of commandEnv) {
     keepLocal(shell, name);
     state.variables.set(name, value);
   }
@@ -311,7 +311,7 @@ function* call(
   return status;
 }
 
-/** What a name means now comes back when the function that runs has ended. */
+/** Saves a variable so that it is restored when the current function returns. */
 function keepLocal({ state, frame }: Interpreter, name: string): boolean | undefined {
   const locals = frame.locals.at(-1);
   if (locals === undefined || locals.has(name)) return locals && false;
@@ -330,7 +330,7 @@ function environment({ state }: Interpreter): Iterable<readonly [string, string]
   return name === "" ? own : [...own.filter(([key]) => key !== "PWD"), ["PWD", cwd]];
 }
 
-/** What was set for a program alone is set for what it runs, too. */
+/** Passes per-command environment variables on to child commands. */
 function handedOn(
   { state }: Interpreter,
   env: ReadonlyMap<string, string>,
@@ -407,7 +407,7 @@ function makeIo(
     },
     reportGap: (kind, subject) =>
       process.reportGap(kind, kind === "file" ? resolvePath(state.cwd, subject) : subject, system.isExec),
-    trouble: (trouble, what, why) => shell.reportError(trouble, what, why),
+    trouble: (errorKind, what, why) => shell.reportError(errorKind, what, why),
     edit: (name, text, editor) => edited(shell, editor, name, text),
     download: (url) => download(process, system.names, url),
     inputAt: (fd) => behind(streams, devicesOf(shell), fd)?.input,
@@ -419,8 +419,8 @@ function makeIo(
     labour,
     hold: system.hold,
     work: (steps) => labour(place.group.effort.note(steps)),
-    onInterrupt(tell) {
-      if (child !== undefined) child.onSignal = (signal) => signal === "INT" && (tell(), true);
+    onInterrupt(handler) {
+      if (child !== undefined) child.onSignal = (signal) => signal === "INT" && (handler(), true);
     },
     leave(departure) {
       const levels = Math.min(departure.levels, frame.loops);

@@ -9,7 +9,7 @@ import type { Interpreter } from "./interpreter";
 import { readPattern } from "../text/pattern";
 import { expandPattern, expandText, placesIn } from "./values";
 
-/** @returns 0 when it holds */
+/** @returns 0 if the condition is true */
 export function* comparison(shell: Interpreter, words: readonly Word[]): Task<number> {
   const at = shell.surroundings();
   const right = words.length === 3 ? words[2] : undefined;

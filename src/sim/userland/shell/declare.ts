@@ -11,7 +11,7 @@ export const NAME = /^[A-Za-z_]\w*$/;
 
 const quoted = (text: string): string => `"${text.replaceAll(/["$`\\]/g, "\\$&")}"`;
 
-/** As `declare -p` shows a name; undefined: there is none. */
+/** Formats a variable for `declare -p`, or returns undefined if it is unset. */
 function shown({ variables, arrays, exported, marks }: ShellState, name: string): string | undefined {
   const array = arrays.get(name);
   if (array !== undefined) {
@@ -30,7 +30,7 @@ function shown({ variables, arrays, exported, marks }: ShellState, name: string)
   return `declare -${flags || "-"} ${name}${value === undefined ? "" : `=${quoted(value)}`}\n`;
 }
 
-/** `export`, `readonly`, `declare` and `local`: names, with or without a value. */
+/** Implements `export`, `readonly`, `declare` and `local`. */
 const declare = (program: string): ShellProgram =>
   function* run(io): Task<number> {
     const { exported, functions, exportedFunctions } = io.state;
@@ -41,7 +41,7 @@ const declare = (program: string): ShellProgram =>
       if (flags.includes("x")) for (const name of names) exportedFunctions.add(name);
       return Number(!names.every((name) => functions.has(name)));
     }
-    // Names that stand for others are not there: better none than a wrong one.
+    // Namerefs are not supported, so fail instead of producing wrong results.
     if (program !== "export" && flags.includes("n")) return io.complain(`${program}: -n: invalid option`, 2);
     if (names.length === 0 && flags.includes("x"))
       for (const name of [...exported].sort(compareText)) io.out(shown(io.state, name) ?? "");
@@ -56,7 +56,10 @@ const declare = (program: string): ShellProgram =>
     return code;
   };
 
-/** @param mayBeLocal in a function the name is that function's. @returns what is wrong */
+/**
+ * @param mayBeLocal whether the variable is local when declared in a function
+ * @returns an error message, if any
+ */
 function declareOne(io: ShellIo, flags: string, mayBeLocal: boolean, arg: string): string | undefined {
   const { variables, arrays, exported, marks } = io.state;
   const [name = "", ...value] = arg.split("=");

@@ -4,10 +4,10 @@ import { expandBraces } from "./braces";
 import { literalPattern, matchFiles } from "./glob";
 import { expandParts, type Surroundings, type Value } from "./values";
 
-/** Words to arguments: braces, variables, `$(…)`, `~`, splitting at blanks, names of files. */
+/** Performs brace, parameter, command and tilde expansion, followed by word splitting and globbing. */
 export function* expandWords(words: readonly Word[], at: Surroundings): Task<string[]> {
   const found: string[] = [];
-  // One by one: a call takes only so many arguments, and how many differs from browser to browser.
+  // Avoid spreading into push(), because the argument limit varies between browsers.
   for (const word of at.braces ? expandBraces(words) : words)
     for (const field of yield* expandWord(word, at)) found.push(field);
   return found;
@@ -37,7 +37,7 @@ function* expandWord(word: Word, at: Surroundings): Task<string[]> {
   return found;
 }
 
-/** Cuts at separators: of blanks any number is one, others count each. */
+/** Splits text at IFS characters. A run of whitespace counts as one separator. */
 export function splitText(text: string, separators: string): readonly string[] {
   if (separators === "") return [text];
   const pieces: string[] = [];
@@ -52,7 +52,7 @@ export function splitText(text: string, separators: string): readonly string[] {
   return [...pieces, text.slice(from)];
 }
 
-/** The files that a field names, or the field itself when it is no pattern or nothing matches. */
+/** Expands a glob. Returns the field unchanged if it is not a pattern or has no matches. */
 function namesOf(field: readonly Value[], at: Surroundings): readonly string[] {
   const text = field.length === 1 ? (field[0]?.text ?? "") : field.map((v) => v.text).join("");
   if (at.plain || !field.some((v) => !v.quoted && /[*?[]/.test(v.text))) return [text];
@@ -60,6 +60,6 @@ function namesOf(field: readonly Value[], at: Surroundings): readonly string[] {
     .map((v) => (v.quoted ? literalPattern(v.text) : v.text.replaceAll("\\", "\\\\")))
     .join("");
   const found = matchFiles(pattern, at.cwd, at.files);
-  // A bracket that is never closed makes no pattern: `[` is a command.
+  // An unclosed bracket is not a pattern, so the `[` command is preserved.
   return found.length > 0 || (at.drops === true && /[*?]|\[.+\]/.test(text)) ? found : [text];
 }

@@ -9,7 +9,7 @@ import { isStopped, sendSignal } from "../process/send-signal";
 import { INTERRUPTED, signalName } from "../process/signals";
 import { absence } from "./streams";
 
-/** Exit code of a `wait` that a signal has ended. */
+/** The exit code when a signal interrupts `wait`. */
 const SIGNALLED = 143;
 
 function* source(io: ShellIo): Task<number> {
@@ -20,7 +20,7 @@ function* source(io: ShellIo): Task<number> {
   if (text === undefined) {
     io.reportGap("file", path);
     const code = io.trouble("source", name, absence(io.files, path));
-    // Only bash goes on.
+    // This error is fatal in all shells except bash.
     return !io.state.isBash && io.leave({ kind: "exit", levels: 0 }) ? 2 : code;
   }
   const outer = io.state.args;
@@ -59,7 +59,7 @@ const jump = (kind: "break" | "continue"): ShellProgram =>
     return 0;
   };
 
-/** Another program takes the place of the shell. */
+/** Replaces the shell with another program. */
 function* exec(io: ShellIo): Task<number> {
   io.state.traps.clear();
   const code = yield* io.run(io.args);
@@ -74,20 +74,20 @@ function* trap(io: ShellIo): Task<number> {
     for (const [name, text] of traps)
       io.out(`trap -- '${text}' ${/^(?:EXIT|ERR)$/.test(name) ? "" : "SIG"}${name}\n`);
   let code = 0;
-  for (const given of names.length === 0 && action !== undefined ? [action] : names) {
-    const name = /^(?:0|EXIT)$/i.test(given)
+  for (const signalArg of names.length === 0 && action !== undefined ? [action] : names) {
+    const name = /^(?:0|EXIT)$/i.test(signalArg)
       ? "EXIT"
-      : /^(?:ERR|DEBUG|RETURN)$/.test(given)
-        ? given
-        : signalName(given);
-    if (name === undefined) code = io.complain(`trap: ${given}: invalid signal specification`);
+      : /^(?:ERR|DEBUG|RETURN)$/.test(signalArg)
+        ? signalArg
+        : signalName(signalArg);
+    if (name === undefined) code = io.complain(`trap: ${signalArg}: invalid signal specification`);
     else if (action === "-" || names.length === 0) traps.delete(name);
     else traps.set(name, action ?? "");
   }
   return code;
 }
 
-/** Waits for jobs in the background, until a signal comes for which there is a trap. */
+/** Waits until background jobs finish or a trapped signal arrives. */
 function* wait(io: ShellIo): Task<number> {
   const { state, place, process } = io;
   const names = io.args.filter((arg) => arg !== "-n");
@@ -136,7 +136,7 @@ function* jobs(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** Lets the named job, or else the last one, go on if it is stopped. */
+/** Resumes the specified job, or the most recent one, if it is stopped. */
 function continued(io: ShellIo): ReturnType<typeof jobOf> {
   const job = io.args[0] === undefined ? io.state.jobs.at(-1) : jobOf(io.state, io.args[0]);
   if (job !== undefined && isStopped(job.child)) sendSignal(io, job.child, "CONT");
@@ -148,7 +148,7 @@ function* background(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** Waits for a job as if it had not been put into the background. */
+/** Brings a job to the foreground and waits for it. */
 function* foreground(io: ShellIo): Task<number> {
   const job = continued(io);
   if (job === undefined) return io.complain("fg: current: no such job");

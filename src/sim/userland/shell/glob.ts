@@ -3,21 +3,21 @@ import { matchesWildcards, type Wildcard } from "../../../shared/text/wildcards"
 import { LimitExceededError } from "../process/effort";
 import type { Folders } from "../filesystem/files";
 
-/** A text as a pattern that matches it alone. */
+/** Escapes glob metacharacters. */
 export const literalPattern = (text: string): string => text.replace(/[*?[\]\\]/g, "\\$&");
 
-/** The text that a pattern stands for if it has no wildcards; undefined: it has some. */
+/** Returns the unescaped pattern, or undefined if it contains wildcards. */
 export function literalIn(pattern: string): string | undefined {
-  // A bracket that nothing closes stands for itself.
+  // An unclosed bracket is literal.
   const wild = pattern.includes("]") ? /\\[^]|[*?[]/g : /\\[^]|[*?]/g;
   for (const [sign] of pattern.matchAll(wild)) if (sign.length === 1) return undefined;
   return pattern.replace(/\\([^])/g, "$1");
 }
 
-/** A pattern as a regular expression; `greedy`: its stars take as much as they can. */
+/** Converts a glob to a regular expression. `greedy` makes `*` prefer the longest match. */
 export function patternSource(pattern: string, greedy: boolean): string {
   const star = greedy ? ".*" : ".*?";
-  // A bracket that nothing closes stands for itself, and is not to be looked for again at each.
+  // Escape unclosed brackets up front, to avoid rescanning for each one.
   const end = pattern.lastIndexOf("]") + 1;
   const open = pattern.slice(end).replace(/\\.|\[/gs, (sign) => (sign === "[" ? "\\[" : sign));
   return (pattern.slice(0, end) + open).replace(
@@ -31,17 +31,17 @@ export function patternSource(pattern: string, greedy: boolean): string {
   );
 }
 
-/** Signs of a pattern times characters: more is not compared at one go. */
+/** The limit on pattern length times text length for one match. */
 const MAX_WORK = 100_000_000;
 
-/** Does a pattern of the shell match a whole text? */
+/** Whether a glob matches the entire text. */
 export function matches(text: string, pattern: string): boolean {
   if (text.length * pattern.length > MAX_WORK && pattern.includes("*"))
     throw new LimitExceededError("Kubarium stops searches that take so long");
   return matchesWildcards(text, globPattern(pattern));
 }
 
-/** A pattern (`*`, `?`, `[a-z]`) of a text, or of one segment of a path. */
+/** Parses a glob (`*`, `?`, `[a-z]`) for a string or a single path segment. */
 function globPattern(pattern: string): Wildcard[] {
   const signs = Array.from(pattern);
   const lastClose = signs.lastIndexOf("]");
@@ -62,7 +62,7 @@ function globPattern(pattern: string): Wildcard[] {
   return found;
 }
 
-/** What stands in brackets: characters and ranges, or with `!` all others. */
+/** Compiles a bracket expression of characters and ranges, optionally negated with `!` or `^`. */
 function oneOf(signs: readonly string[]): (character: string) => boolean {
   const other = signs[0] === "!" || signs[0] === "^";
   const ranges: (readonly [string, string])[] = [];
@@ -83,7 +83,7 @@ export function matchFiles(pattern: string, cwd: string, files: Folders): readon
     const next: string[] = [];
     for (const base of found) {
       const listed = files.list(resolvePath(cwd, base === "" ? "." : base));
-      // No folder lists these two.
+      // Directory listings omit `.` and `..`.
       const names = listed === undefined ? [] : /^\.\.?$/.test(segment) ? [segment] : listed;
       const test = globPattern(segment);
       for (const entry of names) {

@@ -24,21 +24,21 @@ import { redirect, type Streams, type Write } from "./streams";
 import { LONGEST_VALUE, STEP, surroundings } from "./surroundings";
 import { pipelineObservers } from "../pipeline-observer";
 
-/** Steps of work that a command is at least. */
+/** The minimum cost of a command, in work steps. */
 const COMMAND = 64;
-/** Scripts may run scripts (`source`, `eval`) so deep. */
-const DEEPEST = 8;
-/** Jobs in the background at a time. */
+/** The maximum nesting depth of `source` and `eval`. */
+const MAX_DEPTH = 8;
+/** The maximum number of concurrent background jobs. */
 const MAX_JOBS = 100;
-/** To start one takes so long: a loop that does nothing else starts about as many as on a real machine. */
+/** The time to fork a job, chosen so that a tight loop forks at a realistic rate. */
 const FORK = MS;
-/** A loop without an end that waits for nothing turns slowly after so many turns: it only keeps a processor busy. */
+/** An infinite busy loop is throttled after this many iterations, since it only consumes CPU. */
 const FAST_SPINS = 1000;
 const SLOW_SPIN = 100 * MS;
-/** Threads of a process, and processes of a machine: a script that starts itself twice would freeze the page. */
+/** The limit on threads per process and processes per machine, so that a fork bomb cannot freeze the page. */
 const MAX_CONCURRENT = 1000;
 
-/** The names that a function keeps to itself, with what they were before. */
+/** The previous values of variables shadowed by a function's locals. */
 export type Shadowed = Map<
   string,
   {
@@ -48,21 +48,21 @@ export type Shadowed = Map<
   }
 >;
 
-/** How far a shell, or a subshell, has come into its script. */
+/** The execution state of a shell or subshell. */
 export interface Frame {
-  /** Loops round the command that runs. */
+  /** The number of enclosing loops. */
   loops: number;
-  /** `break`, `continue`, `return` and `exit` under way: nothing else runs. */
+  /** A pending `break`, `continue`, `return` or `exit`, which skips the remaining commands. */
   leaving: Departure | undefined;
-  /** Conditions round the command that runs: what fails there is no failure (`set -e`). */
+  /** The number of enclosing conditions, in which `set -e` is suppressed. */
   tested: number;
-  /** Of each function round it. */
+  /** The shadowed variables of each function on the call stack. */
   readonly locals: Shadowed[];
-  /** The line of the script that runs. */
+  /** The current line number. */
   line: number;
 }
 
-/** Runs scripts as bash does, with one set of streams. */
+/** Executes bash scripts with one set of streams. */
 export class Interpreter {
   readonly place: Place;
   readonly state: ShellState;
@@ -76,19 +76,19 @@ export class Interpreter {
     this.streams = streams;
   }
 
-  /** The script came upon `exit`. */
+  /** Whether the script has called `exit`. */
   get exited(): boolean {
     return this.frame.leaving?.kind === "exit";
   }
 
-  /** Reads a text and runs it; gives the exit code of its last pipeline. */
+  /** Parses and runs a script, and returns the exit code of its last pipeline. */
   *text(text: string): Task<number> {
     const script = parseScript(text);
     if (script.ok) return yield* this.#whole(this.#script(script.value));
     return (this.state.status = this.reportError("other", script.error.message, "", 2));
   }
 
-  /** Runs one command that has been taken apart already. */
+  /** Runs a command that is already split into arguments. */
   *words(words: readonly string[]): Task<number> {
     return yield* execute(this, words, new Map());
   }
@@ -102,7 +102,7 @@ export class Interpreter {
     return code;
   }
 
-  /** Runs something to its end, or to an expansion that cannot be: that ends a script. */
+  /** Runs a task, aborting the script on an expansion error. */
   *#whole(task: Task<number>): Task<number> {
     try {
       return yield* task;
@@ -114,7 +114,7 @@ export class Interpreter {
     }
   }
 
-  /** Notes steps of the shell's own work. */
+  /** Accounts for work done by the shell itself. */
   work(steps: number): Task {
     return this.#labour(this.place.group.effort.note(steps));
   }
@@ -124,7 +124,7 @@ export class Interpreter {
     return labourOf(process, system, () => group.pid ?? pid);
   }
 
-  /** Nothing more of this shell runs, or of the loop or function that it is in. */
+  /** Whether the current shell, loop or function must stop executing. */
   get over(): boolean {
     return this.place.group.interrupted || this.frame.leaving !== undefined;
   }
@@ -149,7 +149,7 @@ export class Interpreter {
     return state.status;
   }
 
-  /** `set -e`, and the trap for what fails. */
+  /** Handles a failed command by running the ERR trap and applying `set -e`. */
   *#failed(): Task {
     const { state, frame } = this;
     const { status } = state;
@@ -159,7 +159,7 @@ export class Interpreter {
     if (state.options.has("e")) frame.leaving ??= { kind: "exit", levels: 0 };
   }
 
-  /** Does what is to be done on the signals that have come. */
+  /** Runs the traps for pending signals. */
   *#runPendingTraps(): Task {
     const { pending } = this.place.signals;
     while (pending.length > 0 && !this.over) {
@@ -174,7 +174,7 @@ export class Interpreter {
     if (!this.exited) this.state.status = status;
   }
 
-  /** What is to be done at the end of a shell (`trap … EXIT`); gives its exit code. */
+  /** Runs the EXIT trap and returns the shell's exit code. */
   *finish(code: number): Task<number> {
     const trap = this.state.traps.get("EXIT");
     this.state.traps.delete("EXIT");
@@ -203,7 +203,7 @@ export class Interpreter {
     return negated ? Number(status === 0) : status;
   }
 
-  /** A job that nobody waits for: Ctrl+C does not end it. */
+  /** Starts a background job, which Ctrl+C does not affect. */
   *#behind(pipeline: Pipeline): Task<number> {
     const { state, place } = this;
     const { process, system, screen, typed } = place;
@@ -213,18 +213,18 @@ export class Interpreter {
     const group = new Group(kernel);
     const input = screen.tty ? this.streams.input : filled(kernel, "");
     const own = this.#subshell({ ...this.streams, input }, { ...place, group });
-    // With them each job would hold on to those before it, and none would ever be forgotten.
+    // Clear the inherited job list. Otherwise each job would retain all earlier jobs and leak memory.
     own.state.jobs = [];
     const thread = process.spawn("job", own.#whole(own.#pipeline({ ...pipeline, background: false })));
     const [first, ...more] = commandsOf([pipeline]);
     const words = first?.kind === "simple" ? first.words.map((word) => literal(word) ?? "…") : [state.name];
-    // A job of one program is that program. With `$(…)` in it, what runs by now is another.
-    // What it has started at once is noted before it.
+    // A single-command job is represented by its program, unless it has a `$(…)`, which would be running instead. The
+    // program is registered last, after any children that it started synchronously.
     const only = first?.kind === "simple" && more.length === 0 ? [...group.running].at(-1) : undefined;
     const command = only?.command ?? (pipeline.commands.length === 1 ? words.join(" ") : state.name);
     const end = (code: number): void => {
       group.end(code === 137 ? "KILL" : "TERM");
-      // A stopped job has to go on in order to end.
+      // A stopped job must be resumed so that it can exit.
       if (thread.freezer?.onEnd === undefined) thread.freezer?.thaw();
     };
     const child = only ?? new Child(kernel, { pid: system.newPid(), command, end });
@@ -250,7 +250,7 @@ export class Interpreter {
     return this.reportError("other", "fork: Resource temporarily unavailable", "", 254);
   }
 
-  /** Each command in a subshell of its own, all at once; gives their exit codes. */
+  /** Runs the commands of a pipeline in concurrent subshells and returns their exit codes. */
   *#pipe(commands: readonly Command[]): Task<readonly number[]> {
     if (this.isAtProcessLimit) return [yield* this.reportForkFailure()];
     const { process } = this.place;
@@ -259,8 +259,14 @@ export class Interpreter {
       const last = i === commands.length - 1;
       const next = last ? undefined : new Pipe(process.kernel, true);
       const out: Write = next === undefined ? this.streams.out : (text, ref) => next.write(text, ref);
-      const room = next === undefined ? this.streams.room : () => next.waitForSpace();
-      const streams = { ...this.streams, input, out, room, terminal: this.streams.terminal && last };
+      const waitForSpace = next === undefined ? this.streams.room : () => next.waitForSpace();
+      const streams = {
+        ...this.streams,
+        input,
+        out,
+        room: waitForSpace,
+        terminal: this.streams.terminal && last,
+      };
       const thread = process.spawn("pipe", this.#subshell(streams).#stage(command, i > 0, next));
       if (next !== undefined) [input, next.means] = [next, meansOf(process, this.place.system)];
       return thread;
@@ -284,13 +290,13 @@ export class Interpreter {
     return new Interpreter({ ...place, signals }, forkState(this.state), streams, frame);
   }
 
-  /** This shell, with other streams. */
+  /** Returns an interpreter with the same state and different streams. */
   with(streams: Streams): Interpreter {
     return new Interpreter(this.place, this.state, streams, this.frame);
   }
 
-  surroundings(given?: ReadonlyMap<string, string>): Surroundings {
-    return surroundings(this, given);
+  surroundings(commandEnv?: ReadonlyMap<string, string>): Surroundings {
+    return surroundings(this, commandEnv);
   }
 
   /** Output of a script, for `$(…)`. */
@@ -308,7 +314,7 @@ export class Interpreter {
     return text;
   }
 
-  /** What lines write that run in a shell of their own. */
+  /** Runs a script in a subshell and returns its output. */
   *captured(text: string): Task<string> {
     const script = parseScript(text);
     if (script.ok) return yield* this.output(script.value, LONGEST_VALUE);
@@ -316,16 +322,16 @@ export class Interpreter {
     return "";
   }
 
-  /** Runs lines in a shell of their own. */
+  /** Runs a script in a subshell. */
   *line(text: string): Task<number> {
     return yield* this.#subshell(this.streams).nested(text);
   }
 
-  /** Runs lines as if they stood here. */
+  /** Runs a script in the current shell. */
   *nested(text: string, isFile = false): Task<number> {
     const { group } = this.place;
-    if (group.depth >= DEEPEST) return this.reportError("other", "too many levels of nesting");
-    // It takes time, so that what runs itself again and again does not stop the clock.
+    if (group.depth >= MAX_DEPTH) return this.reportError("other", "too many levels of nesting");
+    // Yield, so that unbounded recursion cannot stall the clock.
     yield MS;
     group.depth++;
     const code = yield* this.text(text);
@@ -440,10 +446,7 @@ export class Interpreter {
     return status;
   }
 
-  /**
-   * One turn of a loop is over.
-   * @returns whether the loop is to be left
-   */
+  /** Finishes a loop iteration. @returns whether to exit the loop */
   *#turned(pause = STEP): Task<boolean> {
     yield* this.#labour(pause);
     const { leaving } = this.frame;
@@ -476,7 +479,7 @@ export class Interpreter {
     return 0;
   }
 
-  /** `[[ … ]]`: 0 when it holds. */
+  /** Evaluates `[[ … ]]`, returning 0 if it is true. */
   *#test(test: Test): Task<number> {
     if (test.kind === "not") return Number((yield* this.#test(test.test)) === 0);
     if (test.kind === "words") return yield* comparison(this, test.words);
@@ -488,7 +491,7 @@ export class Interpreter {
   }
 }
 
-/** Does `set -e` look at how it ends? What is made of others has been looked at inside. */
+/** Whether `set -e` applies to the pipeline's status. Compound commands check their inner commands instead. */
 function isChecked({ commands }: Pipeline): boolean {
   const [only] = commands;
   if (commands.length > 1 || only === undefined) return true;

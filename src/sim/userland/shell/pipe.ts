@@ -5,31 +5,31 @@ import type { Means } from "../process/busy";
 import { Effort, LimitExceededError } from "../process/effort";
 import type { Input, ObjectRef } from "../io";
 
-/** With so many characters in it a pipe is full: who writes waits as soon as it can. */
+/** The high-water mark in characters, above which writers block at their next yield. */
 const FULL = 1_000_000;
-/** More it does not take, as a page's memory has an end. */
+/** The hard buffer limit, which bounds browser memory use. */
 const MAX_CHARS = 16_000_000;
-/** What a line takes up beside its text, in characters; and the work that it is to take it. */
+/** The per-line overhead, both in buffered characters and in work steps. */
 const ROW = 16;
 /** Chunk size for reads that ignore line boundaries. */
 const MAX_CHUNK_CHARS = 32_768;
-/** So many characters can be passed on in one step of work. */
+/** The number of characters transferred per work step. */
 const PER_STEP = 32;
 
-/** A line of text and what it is about. */
+/** A line of text and the object that it refers to. */
 export interface Row {
   readonly text: string;
   readonly ref: ObjectRef | undefined;
-  /** False: the last line, and no newline ends it. */
+  /** False for a final line without a trailing newline. */
   readonly whole: boolean;
 }
 
-/** Input as the workstation's own text tools read it: lines keep what they are about. */
+/** Line-based input that preserves object references, used by the text tools. */
 export interface RowInput extends Input {
   row(): Task<Row | undefined>;
 }
 
-/** Text as it was written. What waits to be read is whole lines; only the last of all may lack its newline. */
+/** A buffered chunk of complete lines. Only the final chunk may lack a trailing newline. */
 export interface Piece {
   readonly text: string;
   readonly ref: ObjectRef | undefined;
@@ -41,10 +41,10 @@ const weightOf = (text: string): number => {
   return weight;
 };
 
-/** Text on its way from one program to the next, or from the keyboard. It is cut into lines as it is read. */
+/** Buffers text from another program or the keyboard, and splits it into lines on read. */
 export class Pipe implements RowInput {
   readonly piped: boolean;
-  /** What is to be read; undefined: Ctrl+D at the keyboard, an end for whoever reads then, and for nobody else. */
+  /** The unread chunks. An undefined entry is Ctrl+D, which signals EOF to one reader only. */
   readonly #pieces: (Piece | undefined)[] = [];
   readonly #changed: Signal;
   /** Signaled when space is freed or the reader closes. */
@@ -54,16 +54,16 @@ export class Pipe implements RowInput {
   #partialRef: ObjectRef | undefined;
   #ended = false;
   #head = 0;
-  /** How far the first piece has been read. */
+  /** The read offset in the first chunk. */
   #at = 0;
-  /** Work of the last row: it is accounted for before the next one is taken, so that none is lost on the way. */
+  /** The cost of the previous row. It is charged before the next read, so that an interruption loses no data. */
   #last = 0;
-  /** What nobody has read weighs, beside the line that has not ended. */
+  /** The size of the unread data, excluding the partial line. */
   #held = 0;
   #broken = false;
-  /** A reader waits for more. */
+  /** Whether a reader is blocked waiting for input. */
   waiting = false;
-  /** Those of who reads it; undefined: to read much only takes time. */
+  /** The reader's resource accounting. If undefined, large reads only take time. */
   means: Means | undefined;
 
   readonly #wanted: (() => void) | undefined;
@@ -91,10 +91,10 @@ export class Pipe implements RowInput {
     this.#emptied.notify();
   }
 
-  /** @returns whether it was taken: false when nobody reads any more, or there is far too much in it */
+  /** @returns false if the pipe is closed or exceeds its hard limit */
   write(text: string, ref?: ObjectRef): boolean {
     if (this.#ended || this.#broken || this.#weight > MAX_CHARS) return false;
-    // What grows by a character at a time is not looked through each time.
+    // Check only the new text for a newline, to avoid quadratic scanning.
     const whole = this.#partial + text;
     const end = text.includes("\n") ? whole.lastIndexOf("\n") + 1 : 0;
     this.#partial = whole.slice(end);
@@ -109,7 +109,7 @@ export class Pipe implements RowInput {
     this.#held += weightOf(piece.text);
   }
 
-  /** Nothing more comes; of the keyboard: what reads it now is to take this for the end. */
+  /** Closes the write end. For the keyboard, this sends EOF to the current reader only. */
   end(): void {
     if (!this.piped) {
       this.#pieces.push(undefined);
@@ -142,7 +142,7 @@ export class Pipe implements RowInput {
     else yield* this.means.labour(time);
   }
 
-  /** Lets go of the first piece. */
+  /** Releases the first chunk. */
   #drop(): void {
     this.#pieces[this.#head++] = undefined;
     this.#at = 0;
@@ -174,7 +174,7 @@ export class Pipe implements RowInput {
     return { text: piece.text.slice(from, end), ref: piece.ref, whole: found >= 0 };
   }
 
-  /** A line that fills the pipe is taken as it comes: else its writer would wait for ever. */
+  /** Reads a line larger than the pipe in chunks, to avoid deadlocking the writer. */
   *#longRow(): Task<Row> {
     let text = "";
     while (this.#head === this.#pieces.length && !this.#ended) {
@@ -210,7 +210,7 @@ export class Pipe implements RowInput {
     throw new LimitExceededError("memory exhausted");
   }
 
-  /** What comes next, as it was written: some lines, or part of one. */
+  /** Reads the next available chunk, which may be several lines or a partial line. */
   *some(): Task<Piece | undefined> {
     const time = this.#effort.note(this.#last);
     if (time > 0) yield* this.#work(time);
@@ -228,7 +228,7 @@ export class Pipe implements RowInput {
     return text === "" ? undefined : { text, ref: found.ref };
   }
 
-  /** Takes what nobody has read, line by line. Whoever waited is thought to be gone until somebody waits again. */
+  /** Drains the unread lines and clears `waiting` until the next read. */
   takeUnread(): string[] {
     this.waiting = false;
     const text = this.#pieces
@@ -245,7 +245,7 @@ export class Pipe implements RowInput {
     return (yield* this.row())?.text;
   }
 
-  /** @param keeps whether the real program keeps what it reads */
+  /** @param keeps whether the real program buffers its input in memory */
   *rest(keeps = true): Task<string> {
     let text = "";
     for (;;) {
@@ -257,7 +257,7 @@ export class Pipe implements RowInput {
   }
 }
 
-/** An input with this text in it, and no more. */
+/** Creates a closed pipe that contains `text`. */
 export function filled(kernel: Kernel, text: string): Pipe {
   const pipe = new Pipe(kernel, true);
   pipe.write(text);
@@ -265,5 +265,5 @@ export function filled(kernel: Kernel, text: string): Pipe {
   return pipe;
 }
 
-/** An input in which nothing is, and nothing comes. */
+/** Creates a closed, empty pipe. */
 export const emptyPipe = (kernel: Kernel): Pipe => filled(kernel, "");

@@ -13,7 +13,7 @@ import { readOnly, setVariable } from "./variables";
 
 function* echo(io: ShellIo): Task<number> {
   const { state, child, place } = io;
-  // Dash's own reads escapes, and knows no option but one.
+  // dash's builtin always interprets escapes and supports only -n.
   const isDash = child === undefined && !state.isBash && !place.system.dialect.busybox;
   let { args } = io;
   let newline = true;
@@ -34,13 +34,13 @@ function* echo(io: ShellIo): Task<number> {
 
 export function quotedForShell(text: string): string {
   if (text === "") return "''";
-  // oxlint-disable-next-line no-control-regex -- these have to be written otherwise
+  // oxlint-disable-next-line no-control-regex -- control characters must be escaped
   if (/[\0-\u001F]/.test(text))
     return `$'${text.replace(/[\\']/g, "\\$&").replaceAll("\n", "\\n").replaceAll("\t", "\\t")}'`;
   return text.replace(/[^\w@%+=:,./-]/g, "\\$&");
 }
 
-/** The value that starts a text, in C's notation; what is no number is 0. */
+/** Parses a leading integer in C notation. Non-numeric text yields 0. */
 function integerOf(text: string): { readonly value: bigint; readonly isWhole: boolean } {
   if (/^['"]./s.test(text)) return { value: BigInt(text.codePointAt(1) ?? 0), isWhole: true };
   const [, sign, digits = "", rest] = /^\s*([-+]?)(0[xX][\da-fA-F]+|\d*)(.*)$/s.exec(text) ?? [];
@@ -51,7 +51,7 @@ function integerOf(text: string): { readonly value: bigint; readonly isWhole: bo
   };
 }
 
-/** Fills a format once with the values that `next` gives. */
+/** Applies the format string once, taking arguments from `next`. */
 function printed(io: ShellIo, format: string, next: () => string | undefined): Printed {
   let [code, stopped] = [0, false];
   const wrong = (what: string): void => void (code = io.complain(`printf: ${what}`));
@@ -63,10 +63,11 @@ function printed(io: ShellIo, format: string, next: () => string | undefined): P
       stopped = true;
       return "";
     }
-    const given = next();
-    const text = given ?? "";
+    const argument = next();
+    const text = argument ?? "";
     if (time !== undefined) {
-      const at = given === undefined || Number(given) < 0 ? unixTime(io.process.wallTime) : Number(given);
+      const at =
+        argument === undefined || Number(argument) < 0 ? unixTime(io.process.wallTime) : Number(argument);
       return shownText(dateText(at, time === "" ? "%T" : time), directive);
     }
     if (kind === "s") return shownText(text, directive);
@@ -93,7 +94,7 @@ function printed(io: ShellIo, format: string, next: () => string | undefined): P
 interface Printed {
   readonly text: string;
   readonly code: number;
-  /** Nothing more is written: by `\c`, or as the format makes no sense. */
+  /** Whether output was stopped by `\c` or an invalid format. */
   readonly stopped: boolean;
 }
 
@@ -141,7 +142,7 @@ function* pwd(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** `kill -TERM 12 %1`: to programs, and to jobs of this shell. */
+/** `kill -TERM 12 %1`: signals processes or shell jobs. */
 function* kill(io: ShellIo): Task<number> {
   const { args, state, place } = io;
   let at = 0;

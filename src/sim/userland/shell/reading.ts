@@ -10,26 +10,26 @@ import { INTERRUPTED } from "../process/signals";
 import { options } from "../tools/options";
 import { readOnly, setVariable } from "./variables";
 
-/** Exit code of a `read` that has waited long enough. */
+/** The exit code when `read` times out. */
 const EXIT_TIMEOUT = 142;
 const CLOSED = "invalid file descriptor: Bad file descriptor";
 
 /** Reads a line into variables. */
 export function* read(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "rs", values: "ptanNdui" });
-  if (given.problem !== undefined) return io.complain(`read: ${given.problem}`, 2);
-  const input = io.inputAt(Number(given.value("u") ?? 0));
-  if (input === undefined) return io.complain(`read: ${given.value("u")}: ${CLOSED}`);
-  const names = given.rest.length === 0 ? ["REPLY"] : given.rest;
+  const opts = options(io.args, { flags: "rs", values: "ptanNdui" });
+  if (opts.problem !== undefined) return io.complain(`read: ${opts.problem}`, 2);
+  const input = io.inputAt(Number(opts.value("u") ?? 0));
+  if (input === undefined) return io.complain(`read: ${opts.value("u")}: ${CLOSED}`);
+  const names = opts.rest.length === 0 ? ["REPLY"] : opts.rest;
   const wrong = names.find((name) => !NAME.test(name));
   if (wrong !== undefined) return io.complain(`read: \`${wrong}': not a valid identifier`);
-  if (!input.piped) io.err(given.value("p") ?? "");
-  const typed = yield* lineOf({ ...io, input }, given.value("t"));
+  if (!input.piped) io.err(opts.value("p") ?? "");
+  const typed = yield* lineOf({ ...io, input }, opts.value("t"));
   if (typeof typed === "number") return typed;
-  const line = given.has("r") ? typed.text : typed.text.replace(/\\(.)/g, "$1");
+  const line = opts.has("r") ? typed.text : typed.text.replace(/\\(.)/g, "$1");
   const { variables } = io.state;
   const separators = io.env.get("IFS") ?? variables.get("IFS") ?? " \t\n";
-  const array = given.value("a");
+  const array = opts.value("a");
   if (array !== undefined) {
     const words = splitText(line, separators);
     const from = Number(words[0] === "" && /^\s/.test(line));
@@ -40,26 +40,26 @@ export function* read(io: ShellIo): Task<number> {
   return typed.ended ? 1 : 0;
 }
 
-/** `mapfile -t LINES`: all lines into an array. */
+/** `mapfile -t LINES`: reads all lines into an array. */
 export function* mapfile(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "t", values: "dnsOu" });
-  if (given.problem !== undefined) return io.complain(`mapfile: ${given.problem}`, 2);
-  const [name = "MAPFILE"] = given.rest;
+  const opts = options(io.args, { flags: "t", values: "dnsOu" });
+  if (opts.problem !== undefined) return io.complain(`mapfile: ${opts.problem}`, 2);
+  const [name = "MAPFILE"] = opts.rest;
   if (!NAME.test(name)) return io.complain(`mapfile: \`${name}': not a valid identifier`);
-  const input = io.inputAt(Number(given.value("u") ?? 0));
-  if (input === undefined) return io.complain(`mapfile: ${given.value("u")}: ${CLOSED}`);
+  const input = io.inputAt(Number(opts.value("u") ?? 0));
+  if (input === undefined) return io.complain(`mapfile: ${opts.value("u")}: ${CLOSED}`);
   const lines: string[] = [];
-  const most = Number(given.value("n") ?? 0) || Infinity;
-  for (let left = Number(given.value("s") ?? 0); lines.length < most;) {
+  const maxLines = Number(opts.value("n") ?? 0) || Infinity;
+  for (let left = Number(opts.value("s") ?? 0); lines.length < maxLines;) {
     const row = yield* input.row();
     if (row === undefined) break;
-    if (left-- <= 0) lines.push(given.has("t") || !row.whole ? row.text : `${row.text}\n`);
+    if (left-- <= 0) lines.push(opts.has("t") || !row.whole ? row.text : `${row.text}\n`);
   }
   setArray(io.state, name, lines);
   return 0;
 }
 
-/** The next line, or the exit code of a wait that came to nothing. */
+/** Returns the next line, or an exit code if the read fails or times out. */
 function* lineOf(
   { process, input, place }: ShellIo,
   limit: string | undefined,
@@ -83,7 +83,7 @@ function* pause(time: number): Task {
   yield Math.round(time) || 0;
 }
 
-/** Cuts a line for so many variables: the last has what is left. Blanks are one cut however many they are. */
+/** Splits a line into `count` fields, with the remainder in the last. Runs of whitespace count as one separator. */
 function cut(line: string, separators: string, count: number): string[] {
   const blank = separators.trim() === "" && separators !== "";
   let rest = blank ? line.trim() : line;
@@ -96,12 +96,12 @@ function cut(line: string, separators: string, count: number): string[] {
   });
 }
 
-/** `getopts ab: NAME`: the next option of the shell's arguments. */
+/** `getopts ab: NAME`: parses the next option from the positional parameters. */
 export function* getopts(io: ShellIo): Task<number> {
-  const [letters = "", name = "", ...given] = io.args;
+  const [letters = "", name = "", ...explicitArgs] = io.args;
   const { variables } = io.state;
-  const args = given.length > 0 ? given : io.state.args;
-  // OPTIND counts arguments; within one that has several letters, so does what stands behind the point.
+  const args = explicitArgs.length > 0 ? explicitArgs : io.state.args;
+  // OPTIND holds the argument index, followed by a dot and the position within grouped options.
   const [at = 1, letter = 1] = (variables.get("OPTIND") ?? "1").split(".").map(Number);
   const arg = args[at - 1] ?? "";
   if (!/^-./.test(arg) || arg === "--") {

@@ -13,22 +13,22 @@ interface ShellArguments {
   readonly name: string;
   readonly args: readonly string[];
   readonly options: Set<string>;
-  /** undefined: what it reads. */
+  /** The script text, or undefined to read from stdin. */
   readonly script: string | undefined;
-  /** The script is the file of its name. */
+  /** Whether the script was loaded from a file. */
   readonly isFile?: true;
   readonly login: boolean;
 }
 
 export function* sh(io: ShellIo): Task<number> {
-  const asked = parseArguments(io);
-  if (typeof asked === "number") return asked;
-  const { name, args, options, script, login } = asked;
+  const invocation = parseArguments(io);
+  if (typeof invocation === "number") return invocation;
+  const { name, args, options, script, login } = invocation;
   const { process, child, place: outer } = io;
   const { kernel } = process;
   const typed = script === undefined && !io.input.piped && outer.screen.tty;
   const aliases = new Map(login ? outer.system.aliases : []);
-  const given = {
+  const initialState = {
     args,
     options,
     login,
@@ -37,14 +37,14 @@ export function* sh(io: ShellIo): Task<number> {
     isBash: io.name === "bash",
     descriptors: io.state.descriptors,
   };
-  const state = newState(name, io.env, given);
+  const state = newState(name, io.env, initialState);
   if (state.isBash)
     for (const [called, body] of io.state.functions)
       if (io.state.exportedFunctions.has(called)) {
         state.functions.set(called, body);
         state.exportedFunctions.add(called);
       }
-  if (state.isBash && asked.isFile === true) state.arrays.set("BASH_SOURCE", [name]);
+  if (state.isBash && invocation.isFile === true) state.arrays.set("BASH_SOURCE", [name]);
   const place: Place = {
     ...outer,
     process,
@@ -61,7 +61,7 @@ export function* sh(io: ShellIo): Task<number> {
     terminal: io.isTerminal,
   };
   const shell = new Interpreter(place, state, streams);
-  // Whatever ends it ends what it waits for.
+  // Kill the shell's foreground commands when it exits.
   child?.done.addWaiter({ settled: () => place.group.end() });
   if (child !== undefined && !typed) child.onSignal = (signal) => trapped(place, state, signal);
   if (script !== undefined) return yield* shell.finish(yield* shell.text(script));
@@ -113,7 +113,7 @@ function trapped({ signals, group }: Place, { traps }: ShellState, signal: strin
   return true;
 }
 
-/** A shell that reads its lines. */
+/** A read-eval loop over standard input. */
 class Conversation {
   readonly #io: ShellIo;
   readonly #place: Place;
@@ -159,7 +159,7 @@ class Conversation {
     return yield* new Interpreter(this.#place, state, this.#streams).finish(state.status);
   }
 
-  /** Runs a line. @returns whether it has ended the shell */
+  /** Runs a line. @returns whether the shell exited */
   *#line(text: string): Task<boolean> {
     const { typed, process, group: whole } = this.#place;
     const group = typed ? new Group(process.kernel) : whole;

@@ -12,14 +12,14 @@ import type { Descriptors, Streams } from "./streams";
 import type { Screen, System } from "../system";
 import type { ModelGapKind } from "../../kernel/model-gap";
 
-/** What nobody waits for. */
+/** A background job. */
 export interface Job {
   readonly number: number;
   readonly text: string;
   readonly child: Child;
 }
 
-/** What a shell remembers between its lines. Programs of the shell itself (`cd`, `export`, …) change it. */
+/** Shell state that persists between command lines. Builtins such as `cd` and `export` modify it. */
 export interface ShellState {
   readonly variables: Map<string, string>;
   readonly arrays: Map<string, ShellArray>;
@@ -28,44 +28,44 @@ export interface ShellState {
   readonly marks: Map<string, string>;
   readonly aliases: Map<string, string>;
   readonly functions: Map<string, CompoundCommand>;
-  /** Functions that each bash has which this one starts. */
+  /** Functions inherited by child bash processes. */
   readonly exportedFunctions: Set<string>;
-  /** What is to be done on a signal, or at the end (`EXIT`). */
+  /** Trap commands, keyed by signal name or `EXIT`. */
   readonly traps: Map<string, string>;
-  /** `e`, `u`, `x` and the like, and `pipefail`. */
+  /** The enabled `set` options, such as `e`, `u`, `x` and `pipefail`. */
   readonly options: Set<string>;
   readonly history: string[];
-  /** `$0`: its own name, or the script's. Empty: no shell, but who starts a program without one. */
+  /** `$0`: the shell or script name. Empty if a program is executed directly, without a shell. */
   readonly name: string;
-  /** Is it bash, and no simpler shell? */
+  /** Whether this is bash rather than a POSIX shell. */
   readonly isBash: boolean;
   args: readonly string[];
   jobs: readonly Job[];
-  /** `$!` */
+  /** The PID of the last background job (`$!`). */
   lastJob: number | undefined;
-  /** What `exec` has opened beyond 2. */
+  /** File descriptors above 2 opened by `exec`. */
   descriptors?: Descriptors | undefined;
-  /** When `SECONDS` was 0, once somebody has set it. */
+  /** The reference time for `SECONDS`, if it has been assigned. */
   secondZero?: number;
   cwd: string;
   /** Exit code of the last pipeline. */
   status: number;
-  /** Is it a shell that somebody has logged into over the network? Then `exit` ends it. */
+  /** Whether this is a remote login shell, which `exit` terminates. */
   readonly login: boolean;
 }
 
-/** How a part of a script is left: of `break` and `continue`, how many loops. */
+/** A control flow jump. `levels` is the loop count for `break` and `continue`. */
 export interface Departure {
   readonly kind: "break" | "continue" | "return" | "exit";
   readonly levels: number;
 }
 
-/** What the shells of a line, or of a script, have in common. */
+/** The execution context shared by a shell and its subshells. */
 export interface Place {
   readonly system: System;
-  /** Their own process: subshells are threads of it. */
+  /** The shell's process. Subshells run as its threads. */
   readonly process: ProgramIo["process"];
-  /** `$$` */
+  /** The shell's PID (`$$`). */
   readonly pid: number;
   readonly begun: Micros;
   readonly group: Group;
@@ -76,15 +76,15 @@ export interface Place {
   readonly typed: boolean;
 }
 
-/** What a program is run with beside its arguments. */
+/** Options for running a child command. */
 export interface RunOptions {
-  /** What it reads; absent: what we read. */
+  /** The child's standard input. Inherited by default. */
   readonly stdin?: string;
-  /** Variables for it alone. */
+  /** Additional environment variables for the child. */
   readonly env?: ReadonlyMap<string, string>;
-  /** Nothing of our own environment. */
+  /** Do not inherit the environment. */
   readonly bare?: boolean;
-  /** A function of that name does not count. */
+  /** Skip shell function lookup. */
   readonly noFunction?: boolean;
   /** Called when the program, or any program that it runs, starts. */
   readonly started?: ((child: Child) => void) | undefined;
@@ -92,7 +92,7 @@ export interface RunOptions {
 
 /** Extends the interface of external programs (kubectl) for Unix tools. */
 export interface ShellIo extends ProgramIo, Means {
-  /** The name that it was called by. */
+  /** The name that the program was invoked with. */
   readonly name: string;
   readonly files: Folders;
   readonly input: Pipe;
@@ -100,43 +100,43 @@ export interface ShellIo extends ProgramIo, Means {
   readonly outFile?: string | undefined;
   readonly state: ShellState;
   readonly place: Place;
-  /** Itself, for whom signals may be; undefined for what is part of the shell. */
+  /** The program's handle for signals. Undefined for builtins. */
   readonly child: Child | undefined;
-  /** Columns of the terminal. */
+  /** The terminal width in columns. */
   readonly width: number;
-  /** Writes for a program that it has started: that one ends if nobody reads. @returns whether anybody does */
+  /** Writes output on behalf of a child, so that a broken pipe ends only the child. @returns false if it is broken */
   readonly passOn: Streams["out"];
-  /** What can be read by a descriptor; undefined: it is not open for that. */
+  /** Returns the input of a file descriptor, or undefined if it is not open for reading. */
   inputAt(fd: number): Pipe | undefined;
-  /** Is there a program of this name? */
+  /** Returns the type of a command, or undefined if it is not found. */
   known(name: string): "program" | "builtin" | "function" | undefined;
   names(): readonly string[];
   /** Prints an error in this system's dialect and returns the exit code. */
   complain(problem: string, code?: number): number;
-  /** Reports something that may exist in reality and has no model. A file's name may be relative. */
+  /** Reports a feature or file that may exist in reality but is not simulated. File paths may be relative. */
   reportGap(kind: ModelGapKind, subject: string): void;
   /** Prints a builtin's error about `what`. */
-  trouble(trouble: ShellErrorKind, what: string, why: string): number;
-  /** For what is part of the shell: leaves the script, a function or loops. @returns false when there is none */
+  trouble(errorKind: ShellErrorKind, what: string, why: string): number;
+  /** For builtins: exits the script, function or loop. @returns false if there is no such enclosing construct */
   leave(departure: Departure): boolean;
   /**
-   * For what is part of the shell: a variable of the function that runs.
-   * @returns whether it was none of it yet; undefined: none runs
+   * For builtins: makes a variable local to the current function.
+   * @returns whether it was not already local, or undefined outside a function
    */
   keepLocal(name: string): boolean | undefined;
-  /** Runs a program or a part of the shell; its output goes where ours goes. */
+  /** Runs a program or builtin with inherited output streams. */
   run(words: readonly string[], options?: RunOptions): Task<number>;
-  /** Runs a whole command line in a shell of its own; its output goes where ours goes. */
+  /** Runs a command line in a subshell with inherited output streams. */
   runLine(line: string): Task<number>;
-  /** Runs a command line, and gives what it writes. */
+  /** Runs a command line and returns its output. */
   output(line: string): Task<string>;
-  /** For what is part of the shell: runs lines as if they stood here; `isFile`: `return` leaves them. */
+  /** For builtins: runs a script in the current shell. If `isFile` is set, `return` exits the script. */
   runHere(text: string, isFile?: boolean): Task<number>;
   /** Accounts for long work, one step per character examined, so that Ctrl+C can interrupt it. */
   work(steps: number): Task;
   /** Installs a handler for Ctrl+C, which then no longer terminates the program. */
   onInterrupt(handler: () => void): void;
-  /** Writes a line with what it is about. */
+  /** Writes a line with its object reference. */
   row(text: string, ref: ObjectRef | undefined): void;
 }
 

@@ -1,11 +1,11 @@
 import type { ShellArray } from "./arrays";
 import type { Job, ShellState } from "./shell-io";
 
-/** A shell that has only its environment. */
+/** Creates the initial shell state from an environment. */
 export function newState(
   name: string,
   environment: Iterable<readonly [string, string]>,
-  given: Partial<ShellState> = {},
+  overrides: Partial<ShellState> = {},
 ): ShellState {
   const variables = new Map(environment);
   return {
@@ -27,11 +27,11 @@ export function newState(
     cwd: "/",
     status: 0,
     login: false,
-    ...given,
+    ...overrides,
   };
 }
 
-/** The state of a subshell: what it changes does not last. */
+/** Copies the state for a subshell, so that its changes do not affect the parent. */
 export function forkState(state: ShellState): ShellState {
   return {
     ...state,
@@ -47,25 +47,25 @@ export function forkState(state: ShellState): ShellState {
   };
 }
 
-/** A plain value that a name gets later counts as the array's first. */
+/** Sets an array. A later scalar assignment to the name acts as element 0. */
 export function setArray({ arrays, variables }: ShellState, name: string, array: ShellArray): void {
   arrays.set(name, array);
   variables.delete(name);
 }
 
-/** Gives a name what it had before; undefined: it had nothing. */
+/** Restores a previous value, or deletes the entry if it was unset. */
 export function putBack<T>(names: Map<string, T>, name: string, before: T | undefined): void {
   if (before === undefined) names.delete(name);
   else names.set(name, before);
 }
 
-/** A path as a shell shows it: `~` stands for the home folder. */
+/** Abbreviates the home directory in a path to `~`. */
 export function withTilde({ variables }: ShellState, path: string): string {
   const home = variables.get("HOME") ?? "/root";
   return `${path}/`.startsWith(`${home}/`) ? `~${path.slice(home.length)}` : path;
 }
 
-/** By its process, its number (`%2`), as the last one (`%%`), the one before (`%-`), or by how its line begins. */
+/** Finds a job by PID, number (`%2`), position (`%%`, `%-`) or command prefix. */
 export function jobOf({ jobs }: ShellState, name: string): Job | undefined {
   if (!name.startsWith("%")) return jobs.find(({ child }) => String(child.pid) === name);
   if (/^%[%+]?$/.test(name)) return jobs.at(-1);

@@ -15,7 +15,7 @@ export const MAX_FILE_CHARS = 4_000_000;
 
 export const KERNEL_LOG = "/dev/kmsg";
 
-/** Where text goes. False: nobody reads it any more. */
+/** Writes text, and returns false if the reader has closed the stream. */
 export type Write = ((text: string, ref?: ObjectRef) => boolean) & { readonly file?: string };
 
 export interface Streams {
@@ -26,38 +26,38 @@ export interface Streams {
   readonly terminal: boolean;
   /** Set if stdout is a pipe. Waits for buffer space. */
   readonly room?: (() => Task) | undefined;
-  /** Descriptors beyond 2 that redirections have opened or closed, in front of those that the shell keeps. */
+  /** Redirections of descriptors above 2, which override the shell's persistent descriptors. */
   readonly others?: Descriptors | undefined;
 }
 
 export type Descriptors = ReadonlyMap<number, Opened | undefined>;
 
-/** What is behind a descriptor. */
+/** The streams of an open file descriptor. */
 export interface Opened {
   readonly write?: Write;
   readonly input?: Pipe;
 }
 
-/** Why a redirection cannot be done. */
+/** A redirection error. */
 export interface Refusal {
   readonly trouble: ShellErrorKind;
   readonly what: string;
   readonly why: string;
 }
 
-/** What the shell's own output is, for what names it as a file. */
+/** Special files and descriptors that can be redirection targets. */
 export interface Devices {
   readonly kernel: Kernel;
   readonly console: ((text: string) => void) | undefined;
-  /** What `/dev/kmsg` is to who writes there, or why they may not; undefined: no such device. */
+  /** Opens `/dev/kmsg`. Returns a writer, an error message, or undefined if the device does not exist. */
   readonly kernelLog: () => Write | string | undefined;
-  /** What `exec` has opened. */
+  /** Descriptors opened by `exec`. */
   readonly kept: Descriptors | undefined;
-  /** What a name below `/dev/tcp` leads to, or why it leads nowhere; undefined: it is no such name. */
+  /** Opens a `/dev/tcp` path. Returns the socket, an error message, or undefined for other paths. */
   readonly socket: (path: string) => Task<Opened | string | undefined>;
 }
 
-/** The streams behind some redirections, or what is wrong with one of them. */
+/** Applies redirections and returns the resulting streams or an error. */
 export function* redirect(
   redirects: readonly Redirect[],
   streams: Streams,
@@ -79,10 +79,10 @@ export function* redirect(
       continue;
     }
     if (one.kind === "copy") {
-      const meant = one.to === undefined ? undefined : behind(own, devices, one.to);
-      if (one.to !== undefined && meant === undefined)
+      const destination = one.to === undefined ? undefined : behind(own, devices, one.to);
+      if (one.to !== undefined && destination === undefined)
         return { trouble: "other", what: `${one.to}: Bad file descriptor`, why: "" };
-      own = withDescriptor(own, one.fd, meant);
+      own = withDescriptor(own, one.fd, destination);
       continue;
     }
     const what = yield* expandText(one.target, at);
@@ -112,16 +112,16 @@ export const behind = (
 ): Opened | undefined =>
   [{ input }, { write: out }, { write: err }][fd] ?? (others?.has(fd) === true ? others : kept)?.get(fd);
 
-/** @param meant the new target; undefined closes the descriptor and discards writes */
-function withDescriptor(streams: Streams, fd: number, meant: Opened | undefined): Streams {
-  const { input = streams.input, write = () => true } = meant ?? {};
+/** @param destination the new target; undefined closes the descriptor and discards writes */
+function withDescriptor(streams: Streams, fd: number, destination: Opened | undefined): Streams {
+  const { input = streams.input, write = () => true } = destination ?? {};
   if (fd === 0) return { ...streams, input };
   if (fd === 1) return { ...streams, out: write, terminal: false, room: undefined };
   if (fd === 2) return { ...streams, err: write };
-  return { ...streams, others: new Map(streams.others).set(fd, meant) };
+  return { ...streams, others: new Map(streams.others).set(fd, destination) };
 }
 
-/** A file or a device, to be read (`<`), written or both; a text: why that cannot be. */
+/** Opens a file or device for reading, writing or both. Returns an error message on failure. */
 function opened(
   path: string,
   sign: string,
@@ -145,7 +145,7 @@ function opened(
   return input === undefined ? NO_FILE : { input, ...(write && { write }) };
 }
 
-/** Why there is no text to be read under a name. */
+/** Returns the error message for a path that cannot be read as a file. */
 export const absence = (files: Folders, path: string): string =>
   files.isFolder(path) ? "Is a directory" : NO_FILE;
 
@@ -171,7 +171,7 @@ function device(path: string, streams: Streams, { console, kernelLog }: Devices)
   }
 }
 
-/** What appends to a file; a text: why it cannot be written. */
+/** Returns a writer for a file, or an error message. */
 function fileWriter(files: Folders, path: string, append: boolean): Write | string {
   if (files.lacksFolderOf?.(path) === true) return NO_FILE;
   try {
@@ -193,7 +193,7 @@ function fileWriter(files: Folders, path: string, append: boolean): Write | stri
   return Object.assign(write, { file: path });
 }
 
-/** A large file only grows by it. */
+/** Appends to a file. For a large file, only the size is updated. */
 export function appendTo(files: Folders, path: string, text: string): void {
   const content = files.content(path);
   const size = statedSize(content) ?? 0;

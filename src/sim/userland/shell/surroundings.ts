@@ -8,16 +8,16 @@ import { readOnly, setVariable } from "./variables";
 import type { Interpreter } from "./interpreter";
 import { setArray } from "./shell-state";
 
-/** One turn of a loop or one call of a function takes so long, so that none of them stops the clock. */
+/** The simulated time per loop iteration or function call, which ensures that the clock advances. */
 export const STEP: Micros = 100;
-/** Longest value of a variable, in characters: a loop that doubles one is out of memory sooner or later. */
+/** The maximum length of a variable in characters. Exceeding it is reported as out of memory. */
 export const LONGEST_VALUE = 1_000_000;
 
-/** What the words of a shell refer to; `given` is seen before its own variables. */
-export function surroundings(shell: Interpreter, given?: ReadonlyMap<string, string>): Surroundings {
+/** Builds the context for word expansion. `overrides` take precedence over shell variables. */
+export function surroundings(shell: Interpreter, overrides?: ReadonlyMap<string, string>): Surroundings {
   const { state, place } = shell;
   const variable = (name: string): string | undefined => {
-    const own = special(shell, name) ?? given?.get(name) ?? state.variables.get(name);
+    const own = special(shell, name) ?? overrides?.get(name) ?? state.variables.get(name);
     const all = state.arrays.get(name);
     const value = own ?? (all === undefined ? computed(shell, name) : itemOf(all, "0", Number));
     inputObservers.get(place.process)?.onVariable(name, value !== undefined);
@@ -56,7 +56,7 @@ export function surroundings(shell: Interpreter, given?: ReadonlyMap<string, str
   };
 }
 
-/** What only the shell itself can set. */
+/** Returns a positional or special parameter. */
 function special({ state, place }: Interpreter, name: string): string | undefined {
   if (/^\d+$/.test(name)) return name === "0" ? state.name : state.args[Number(name) - 1];
   switch (name) {
@@ -75,7 +75,7 @@ function special({ state, place }: Interpreter, name: string): string | undefine
   }
 }
 
-/** Variables that have a value although nobody gave them one. */
+/** Returns a dynamic variable, such as `RANDOM`. */
 function computed({ state, place, frame }: Interpreter, name: string): string | undefined {
   const { process, system } = place;
   switch (name) {

@@ -9,55 +9,55 @@ import type { Folders } from "../filesystem/files";
 import { literalIn, literalPattern, patternSource } from "./glob";
 import { Search } from "../text/pattern";
 
-/** What words may refer to. */
+/** The context for word expansion. */
 export interface Surroundings {
   readonly cwd: string;
   readonly files: Folders;
-  /** Value of a variable, `?` and the like too; undefined when it is not set. */
+  /** Returns a variable or special parameter, or undefined if it is unset. */
   variable(name: string): string | undefined;
-  /** An array, or `@`; a plain variable counts as an array of one, or of none. */
+  /** Returns an array or `@`. A scalar is treated as one element, and an unset variable as empty. */
   array(name: string): ShellArray;
   set(name: string, value: string): void;
-  /** What has no value where it should: the words of this shell for it. */
+  /** Returns this shell's error message for an unset variable. */
   unset(name: string): string;
-  /** Value of what stands in `$((…))`; a text: why it has none. */
+  /** Evaluates a `$((…))` expression. Returns the value or an error message. */
   value(expression: string): bigint | string;
   /** Output of a script, for `$(…)`. */
   output(script: Script): Task<string>;
   /** Accounts for long work, one step per character examined. */
   work(steps: number): Task;
-  /** `set -u`: a variable must be there. */
+  /** `set -u`: expanding an unset variable is an error. */
   readonly strict: boolean;
-  /** Does it know `{a,b}`? */
+  /** Whether the shell supports brace expansion. */
   readonly braces: boolean;
-  /** `set -f`: names of files are not looked for. */
+  /** `set -f`: globbing is disabled. */
   readonly plain: boolean;
-  /** `shopt -s nullglob`: a pattern that no file fits is left out. */
+  /** `shopt -s nullglob`: patterns without matches expand to nothing. */
   readonly drops?: boolean;
 }
 
 /** A failed expansion, which aborts the script. */
 export class ExpansionError extends Error {}
 
-/** A piece of what comes out of a word. */
+/** A fragment of an expanded word. */
 export interface Value {
   readonly text: string;
-  /** Not a pattern of file names. */
+  /** Whether the text is exempt from globbing. */
   readonly quoted: boolean;
-  /** Blanks in it end an argument. */
+  /** Whether the text is subject to word splitting. */
   readonly split: boolean;
-  /** It begins an argument of its own. */
+  /** Whether the fragment starts a new argument. */
   readonly next: boolean;
 }
 
-/** A word that stays one, whatever its variables hold: a target of a redirection, a value. */
+/** Expands a word without splitting it, as for a redirection target or an assignment. */
 export function* expandText(word: Word, at: Surroundings): Task<string> {
   let text = "";
   for (const { text: more, next } of yield* expandParts(word, at)) text += next ? ` ${more}` : more;
   return text;
 }
 
-/** A word that is a pattern; what was quoted in it stands for itself. */
+/** Expands a word to a glob pattern, escaping its quoted parts. */
 export function* expandPattern(word: Word, at: Surroundings): Task<string> {
   const values = yield* expandParts(word, at);
   return values.map((v) => (v.quoted ? literalPattern(v.text) : v.text)).join("");
@@ -69,7 +69,7 @@ export function* expandNumber(word: Word, at: Surroundings): Task<bigint> {
   return value;
 }
 
-/** What the parts of a word give, one after the other. */
+/** Expands each part of a word in order. */
 export function* expandParts(word: Word, at: Surroundings): Task<Value[]> {
   const values: Value[] = [];
   for (const [i, part] of word.entries())
@@ -77,7 +77,7 @@ export function* expandParts(word: Word, at: Surroundings): Task<Value[]> {
   return values;
 }
 
-/** Where a `~` is somebody's home; bash knows it in `NAME=~/…` as well, wherever that stands. */
+/** Positions where tilde expansion applies. bash also expands `NAME=~/…` in any argument. */
 const HOME = /^(?=~(?:\/|$))/;
 const HOME_OR_SET = /^(?:[A-Za-z_]\w*=)?(?=~(?:\/|$))/;
 
@@ -119,7 +119,7 @@ function* variableValues(written: Variable, at: Surroundings): Task<readonly Val
     if (missing !== (change.sign === "+")) return yield* instead(part, change, at);
     if (change.sign === "+") return quoted && !isList ? [one("", true)] : [];
   } else if (found.length === 0 && !isList && at.strict) throw new ExpansionError(at.unset(part.name));
-  // Arguments are counted from the script's own name on.
+  // Slices of the positional parameters are indexed from `$0`.
   const counted = change?.kind === "slice" && isList && index === undefined;
   const whole = counted ? [at.variable("0") ?? "", ...found] : found;
   const values =
@@ -146,7 +146,7 @@ function resolveIndirect(
   return [{ ...direct, name }, inner];
 }
 
-/** Its value, or its values; none when it is not set. */
+/** Returns a variable's values, or an empty list if it is unset. */
 function valuesFound(
   { name, indirect }: Variable,
   index: string | undefined,
@@ -213,7 +213,7 @@ function* changed(
           return text.startsWith(literal) ? text.slice(literal.length) : text;
         });
       const source = patternSource(pattern, change.most || change.atEnd);
-      // What is left of it takes as much as it can where little is to go, and the other way round.
+      // Match the remainder greedily to remove the shortest match, and lazily to remove the longest.
       const rest = change.most ? "(.*?)" : "(.*)";
       const search = compiled(change.atEnd ? `^${rest}(?:${source})$` : `^(?:${source})(.*)$`);
       return yield* each(values, search, at, (text) => {
@@ -229,7 +229,7 @@ function* changed(
       const source = patternSource(pattern, true);
       const start = change.where === "#" ? "^" : "";
       const end = change.where === "%" ? "$" : "";
-      // At an end there may be nothing: what comes in its place is put there.
+      // An empty pattern matches only if it is anchored, which prepends or appends the replacement.
       if (source === "" && start + end === "") return values;
       const search = compiled(`${start}(?:${source})${end}`);
       return yield* each(values, search, at, (text) =>
@@ -241,7 +241,7 @@ function* changed(
   }
 }
 
-/** What comes in the place of something; in bash an `&` that is not quoted stands for that. */
+/** Builds the replacement function. In bash, an unquoted `&` inserts the matched text. */
 function* replacement(word: Word, at: Surroundings): Task<(found: string) => string> {
   const parts = yield* expandParts(word, at);
   return (found) =>

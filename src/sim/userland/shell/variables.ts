@@ -5,8 +5,8 @@ import type { Place, ShellState } from "./shell-io";
 import { ExpansionError } from "./values";
 
 /**
- * @returns false: the name is read-only
- * @throws ExpansionError where a name holds numbers alone, and the value is no sum
+ * @returns false if the variable is read-only
+ * @throws ExpansionError if an integer variable is assigned an invalid expression
  */
 export function setVariable(
   { state, place }: { readonly state: ShellState; readonly place: Place },
@@ -15,7 +15,7 @@ export function setVariable(
 ): boolean {
   const marks = state.marks.get(name) ?? "";
   if (marks.includes("r")) return false;
-  // `RANDOM` ignores assignments, and bash's `SECONDS` counts on from the new value.
+  // `RANDOM` ignores assignments, and bash's `SECONDS` continues counting from the new value.
   if (name === "SECONDS" && state.isBash)
     state.secondZero = place.process.now - (Number.parseInt(value, 10) || 0) * SECOND;
   else if (name !== "RANDOM") state.variables.set(name, marks === "" ? value : marked(state, marks, value));

@@ -2,8 +2,8 @@
 import { compileExpression, ExpressionError, type Expression } from "../../../shared/text/expression";
 import { LimitExceededError } from "../process/effort";
 
-/** Tries for one text, and how many of them may wait for each other: each takes up to ten places on the stack. */
-const [MOST_TRIES, MOST_DEPTH] = [500_000, 400];
+/** Limits on match attempts per input and on recursion depth. Each level uses up to ten stack frames. */
+const [MAX_TRIES, MAX_DEPTH] = [500_000, 400];
 
 type Span = readonly [start: number, end: number];
 const NOWHERE: Span = [-1, -1];
@@ -15,7 +15,7 @@ interface Attempt {
   depth: number;
 }
 
-/** Whether it fits at a place, and `rest` where it ends. */
+/** Matches at offset `at`, and calls the continuation `rest` with the end offset. */
 type Part = (attempt: Attempt, at: number, rest: (end: number) => boolean) => boolean;
 
 const PIECE = /\\.|\[\^?\]?(?:\[:\w*:\]|\\.|[^\]\\])*\]|\(\?:|(?:[*+?]|\{\d+(?:,\d*)?\})\??|./gs;
@@ -34,7 +34,7 @@ const ANCHORS: ReadonlyMap<string, (text: string, at: number) => boolean> = new 
 const counted =
   (part: Part): Part =>
   (attempt, at, rest) => {
-    if (++attempt.tries > MOST_TRIES || ++attempt.depth > MOST_DEPTH)
+    if (++attempt.tries > MAX_TRIES || ++attempt.depth > MAX_DEPTH)
       throw new LimitExceededError("Kubarium stops searches that take so long");
     const fits = part(attempt, at, rest);
     attempt.depth--;
@@ -43,13 +43,13 @@ const counted =
 
 function repeated(part: Part, sign: string): Part {
   const [, from, comma, to = "", lazy] = REPEATS.exec(sign) ?? [];
-  const least = Number(from ?? (sign.startsWith("+") ? 1 : 0));
-  const most = comma === "" ? least : sign.startsWith("?") ? 1 : Number(to || Infinity);
+  const min = Number(from ?? (sign.startsWith("+") ? 1 : 0));
+  const max = comma === "" ? min : sign.startsWith("?") ? 1 : Number(to || Infinity);
   return (attempt, start, rest) => {
     const after = (count: number, at: number): boolean => {
       const more = (): boolean =>
-        count < most && part(attempt, at, (end) => (end > at || count < least) && after(count + 1, end));
-      if (count < least) return more();
+        count < max && part(attempt, at, (end) => (end > at || count < min) && after(count + 1, end));
+      if (count < min) return more();
       return lazy === undefined ? more() || rest(at) : rest(at) || more();
     };
     return after(0, start);
@@ -67,7 +67,7 @@ const remembered =
       return false;
     });
 
-/** Of the ways in which it fits at a place, the first one counts. */
+/** Matches by backtracking. The first successful alternative wins. */
 class Backtracker {
   readonly size: number;
   readonly #pieces: string[];
@@ -148,16 +148,16 @@ class Backtracker {
 }
 
 export type Finder = Pick<Expression, "size" | "test" | "all"> & {
-  /** Ways that the last search has tried, where it tries them in turn. */
+  /** The number of attempts in the last search. Only set by the backtracking matcher. */
   readonly tried?: number;
 };
 
-/** undefined: it refers to no group. @throws ExpressionError */
+/** Compiles a pattern, or returns undefined if it has no backreferences. @throws ExpressionError */
 export function withReferences(source: string, ignoreCase = false): Finder | undefined {
   const pieces = source.match(PIECE) ?? [];
   if (!pieces.some(isReference)) return undefined;
-  // All else that may be wrong with it is wrong without them, too.
+  // Validate the rest of the syntax by compiling the pattern without its backreferences.
   compileExpression(pieces.map((piece) => (isReference(piece) ? "." : piece)).join(""));
-  if (pieces.length > MOST_DEPTH) throw new ExpressionError("expression too large");
+  if (pieces.length > MAX_DEPTH) throw new ExpressionError("expression too large");
   return new Backtracker(pieces, ignoreCase);
 }

@@ -2,7 +2,7 @@
 
 type Rows = readonly (readonly string[])[];
 
-/** Each cell as wide as the widest of its column. @param left the columns that are aligned left; default: all */
+/** Pads each cell to its column's width. @param left the left-aligned columns, by default all */
 export function paddedCells(rows: Rows, left?: ReadonlySet<number>): Rows {
   const widths = (rows[0] ?? []).map((_, i) => Math.max(...rows.map((row) => row[i]?.length ?? 0)));
   return rows.map((row) =>
@@ -12,7 +12,7 @@ export function paddedCells(rows: Rows, left?: ReadonlySet<number>): Rows {
   );
 }
 
-/** Rows as lines in which their columns stand one below the other. @param gap fewest spaces between them */
+/** Renders rows with aligned columns. @param gap the minimum number of spaces between columns */
 export const inColumns = (rows: Rows, gap: number, left?: ReadonlySet<number>): string =>
   paddedCells(rows, left)
     .map((row) => `${row.join(" ".repeat(gap)).trimEnd()}\n`)

@@ -6,7 +6,7 @@ import type { FileStat } from "../filesystem/files";
 import type { ProgramIo } from "../io";
 
 const DAY = 86_400;
-/** Seconds since 1970 of an instant of the simulation. */
+/** Converts simulated time to Unix seconds. */
 export const unixTime = (at: Micros): number => EPOCH_SECONDS + at / SECOND;
 
 const LONG_DAYS = ["Sunday", "Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday"];
@@ -18,14 +18,14 @@ const PLAIN = "%a %b %e %T %Z %Y";
 
 const two = (n: number, fill = "0"): string => String(n).padStart(2, fill);
 
-/** The number of the week in ISO's year: the one with a year's first Thursday is its first. */
+/** Returns the ISO 8601 week and year. Week 1 contains the year's first Thursday. */
 function isoWeek(days: number): { readonly week: number; readonly year: number } {
   const thursday = days - ((weekday(days) + 6) % 7) + 3;
   const { year } = civilFromDays(thursday);
   return { week: Math.floor((thursday - daysFromCivil(year, 1, 1)) / 7) + 1, year };
 }
 
-/** Writes a time, in seconds since 1970, in a format of `date +…`; signs that it does not know stay. */
+/** Formats Unix seconds with a `date +…` format. Unknown directives are left unchanged. */
 export function dateText(time: number, format = PLAIN): string {
   const seconds = Math.floor(time);
   const days = Math.floor(seconds / DAY);
@@ -114,13 +114,13 @@ const monthOf = (name: string): number =>
 export function readDate(text: string, now: number): number | undefined {
   const stamp = /^@(-?\d+(?:\.\d+)?)$/.exec(text.trim());
   if (stamp !== null) return Number(stamp[1]);
-  const meant = (word: string): string => WORDS[word.toLowerCase()] ?? "";
-  // As `date` itself writes it, the year stands last.
+  const expandKeyword = (word: string): string => WORDS[word.toLowerCase()] ?? "";
+  // Also accept the default output of `date`, which ends with the year.
   const ordered = text.replace(
     /^[A-Z][a-z]{2} ([A-Z][a-z]{2}) +(\d\d?) ([\d:]+(?: [A-Z]+)?) (\d{4})$/,
     "$2 $1 $4 $3",
   );
-  let rest = ` ${ordered.trim().replace(/\b(?:now|today|tomorrow|yesterday)\b/gi, meant)} `;
+  let rest = ` ${ordered.trim().replace(/\b(?:now|today|tomorrow|yesterday)\b/gi, expandKeyword)} `;
   const take = (pattern: RegExp): string[] | undefined => {
     const found = pattern.exec(rest);
     if (found === null) return undefined;
@@ -166,6 +166,6 @@ export function readDate(text: string, now: number): number | undefined {
 const STEP =
   /(?<= )((?:[-+] ?)?)(\d*) ?(sec(?:ond)?s?|min(?:ute)?s?|hours?|days?|weeks?|fortnights?|months?|years?)( ago)?(?= )/i;
 
-/** When a file was last written, in seconds since 1970. Those that keep no time have that of their machine's start. */
+/** Returns a file's modification time in Unix seconds, defaulting to the machine's boot time. */
 export const timeOfFile = ({ process }: Pick<ProgramIo, "process">, { changed }: FileStat): number =>
   unixTime(changed ?? process.host.clock.at(process.host.bootedAt));

@@ -4,7 +4,7 @@
  */
 import { own } from "../../../shared/data/own";
 
-/** What can be wrong for the shell itself, each with what it is about and why. */
+/** Categories of shell errors. Each is formatted with a subject and a reason. */
 export type ShellErrorKind = "command" | "program" | "read" | "write" | "source" | "cd" | "unset" | "other";
 
 type ErrorFormatter = (what: string, why: string) => string;
@@ -62,7 +62,7 @@ const ASH: typeof BASH = {
       .replace(/^kill: \((\d+)\) - /, "can't kill pid $1: "),
 };
 
-/** How tools name the file that they may not have (`%s`; `%t` is their last argument). Others just name it. */
+/** File error templates by tool. `%s` is the file and `%t` the last argument. Other tools print only the name. */
 const REFUSED: Readonly<Record<string, string>> = {
   chmod: "changing permissions of '%s'",
   chown: "changing ownership of '%s'",
@@ -105,15 +105,15 @@ const BUSYBOX: readonly (readonly [RegExp, string])[] = [
   [/^sleep: invalid time interval /, "sleep: invalid number "],
 ];
 
-/** How the programs of a system speak. */
+/** The message style of a system's shell and tools. */
 export interface Dialect {
-  /** What is wrong, without the name of the shell; its `sh` may be another shell than its `bash`. */
-  trouble(isBash: boolean, trouble: ShellErrorKind, what: string, why: string): string;
-  /** What stands before it. `line`: of the script; undefined when somebody types. */
+  /** Formats a shell error without its prefix. A system's `sh` and `bash` may use different wording. */
+  trouble(isBash: boolean, kind: ShellErrorKind, what: string, why: string): string;
+  /** Returns the error prefix. `line` is undefined in an interactive shell. */
   prefix(isBash: boolean, line: number | undefined): string;
-  /** @param text with the tool's name before it */
+  /** @param text an error message that starts with the tool's name */
   tool(text: string): string;
-  /** Is it all one program, which shows in how it lists and counts? */
+  /** Whether the tools are BusyBox applets, whose output formats differ from GNU's. */
   readonly busybox: boolean;
   /** True if `nslookup` uses the system resolver. */
   readonly looksUpAsAll?: boolean;
@@ -121,14 +121,14 @@ export interface Dialect {
 
 export const GNU: Dialect = {
   busybox: false,
-  trouble: (isBash, trouble, what, why) => (isBash ? BASH : DASH)[trouble](what, why),
+  trouble: (isBash, kind, what, why) => (isBash ? BASH : DASH)[kind](what, why),
   prefix: (isBash, line) => (line === undefined ? "" : isBash ? `line ${line}: ` : `${line}: `),
   tool: (text) => text,
 };
 
 export const BUSYBOX_DIALECT: Dialect = {
   busybox: true,
-  trouble: (_isBash, trouble, what, why) => ASH[trouble](what, why),
+  trouble: (_isBash, kind, what, why) => ASH[kind](what, why),
   prefix: () => "",
   tool(text) {
     for (const [gnu, instead] of BUSYBOX) if (gnu.test(text)) return text.replace(gnu, instead);

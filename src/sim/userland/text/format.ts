@@ -4,14 +4,14 @@ import { LimitExceededError } from "../process/effort";
 const MAX_WIDTH = 100_000;
 const MAX_DIGITS = 100;
 
-/** `%-5.2f`: how a value is to be shown. */
+/** A parsed format directive, such as `%-5.2f`. */
 export interface Directive {
   readonly flags: string;
   readonly width: number;
   readonly precision: number | undefined;
-  /** The letter that ends it. */
+  /** The conversion character. */
   readonly kind: string;
-  /** `%(…)T`: how a time is written. */
+  /** The time format of `%(…)T`. */
   readonly time: string | undefined;
 }
 
@@ -92,11 +92,11 @@ export function shownInteger(value: bigint, directive: Directive): string {
   return kind === "X" ? text.toUpperCase() : text;
 }
 
-/** `1.5e+10`: JavaScript writes one digit where C writes two. */
+/** Formats `%e`, padding the exponent to two digits as in C. */
 const exponential = (value: number, digits: number): string =>
   value.toExponential(digits).replace(/e([-+])(\d)$/, "e$10$2");
 
-/** The shorter one of both ways, without zeros at its end. */
+/** Formats `%g`, which selects fixed or exponential notation and strips trailing zeros. */
 function general(value: number, precision: number, keepsZeros: boolean): string {
   const digits = Math.max(1, precision);
   const exponent = value === 0 ? 0 : Number(value.toExponential(digits - 1).split("e")[1]);

@@ -4,16 +4,16 @@ import { err, ok, type Result } from "../../../shared/result";
 import { withReferences, type Finder } from "./back-references";
 import { LimitExceededError } from "../process/effort";
 
-/** Parts of an expression times characters: more is not looked for at one go. */
+/** The limit on pattern size times text length for one search. */
 const MAX_WORK = 20_000_000;
 
-/** Where something stands, and each of its groups: `[start, end)`, -1 for one that took no part. */
+/** The `[start, end)` offsets of a match and its groups, with -1 for unmatched groups. */
 export type Spans = readonly (readonly [start: number, end: number])[];
 
-/** What is looked for in texts. */
+/** A compiled search pattern. */
 export class Search {
   readonly #expression: Finder;
-  /** The group that counts: what stands round it has to be there, and no more. */
+  /** The group to report as the match. The rest of the pattern is only context. */
   readonly #inner: number;
 
   constructor(expression: Finder, inner = 0) {
@@ -21,7 +21,7 @@ export class Search {
     this.#inner = inner;
   }
 
-  /** Steps of work that it takes to look through a text. */
+  /** Estimates the work steps needed to search a text. */
   steps(text: string): number {
     const { size, tried = 0 } = this.#expression;
     return 16 + text.length * (1 + size / 16) + tried;
@@ -37,7 +37,7 @@ export class Search {
     return this.#checked(text).test(text);
   }
 
-  /** All places, one after the other. Where one ends, none begins that is empty. */
+  /** Yields all matches, skipping an empty match directly after the previous match. */
   *all(text: string): Generator<Spans> {
     let last = -1;
     for (const spans of this.#checked(text).all(text)) {
@@ -53,7 +53,7 @@ export class Search {
     return undefined;
   }
 
-  /** With something in the place of what is found; `by` gives undefined for what is to stay. */
+  /** Replaces matches with the result of `by`, which returns undefined to keep a match. */
   replaced(text: string, by: (spans: Spans, count: number) => string | undefined): string {
     let made = "";
     let from = 0;
@@ -72,12 +72,12 @@ export class Search {
 export interface PatternKind {
   readonly extended?: boolean;
   readonly fixed?: boolean;
-  /** Perl's, as far as they are known. */
+  /** Use the supported subset of Perl syntax. */
   readonly perl?: boolean;
-  /** A backslash between brackets stands before a sign, as in awk, and for no sign of its own. */
+  /** Treat a backslash in a bracket expression as an escape, as awk does. */
   readonly escapes?: boolean;
   readonly ignoreCase?: boolean;
-  /** Whole words alone, or whole lines. */
+  /** `word` and `line` restrict matches to whole words or lines. */
   readonly word?: boolean;
   readonly line?: boolean;
 }
@@ -118,7 +118,7 @@ export function readPattern(pattern: string, how: PatternKind): Result<Search, s
 const SIGNS = /\[\^?\]?(?:\[[:.=].*?[:.=]\]|[^\]])*\]|\\.|[+?|(){}$^*]/gs;
 const SIGNS_WITH_ESCAPES = /\[\^?\]?(?:\[[:.=].*?[:.=]\]|\\.|[^\]\\])*\]|\\.|[+?|(){}$^*]/gs;
 
-/** A POSIX expression in Go's notation. In a basic one `+?|(){}` are literal unless a backslash stands before them. */
+/** Translates a POSIX regex to Go syntax. In a basic regex, `+?|(){}` are literal unless escaped. */
 function posix(pattern: string, { extended = false, escapes = false }: PatternKind): string {
   return pattern.replace(escapes ? SIGNS_WITH_ESCAPES : SIGNS, (sign, at: number) => {
     if (sign.startsWith("[")) return escapes ? sign : sign.replace(/\\(?![ntr])/g, "\\\\");
@@ -129,7 +129,7 @@ function posix(pattern: string, { extended = false, escapes = false }: PatternKi
     if (sign.startsWith("\\")) return sign;
     const before = pattern.slice(Math.max(0, at - 2), at);
     const rest = pattern.slice(at + 1, at + 3);
-    // Anchors are anchors at their ends alone, and a star at the beginning is a star.
+    // Anchors are special only at the start or end of a pattern, and a leading `*` is literal.
     const begins = at === 0 || /\\[(|]$/.test(before);
     if (sign === "^") return begins ? sign : "\\^";
     if (sign === "$") return rest === "" || /^\\[)|]/.test(rest) ? sign : "\\$";
@@ -138,7 +138,7 @@ function posix(pattern: string, { extended = false, escapes = false }: PatternKi
   });
 }
 
-/** `(?<=BEFORE)X(?=AFTER)` and `BEFORE\KX` as `BEFORE(X)AFTER`; undefined: nothing of that is in it. */
+/** Rewrites `(?<=BEFORE)X(?=AFTER)` and `BEFORE\KX` to `BEFORE(X)AFTER`. Returns undefined without lookaround. */
 function lookAround(pattern: string): string | undefined {
   const [, first, kept] = /^(?:\(\?<=((?:[^()\\]|\\.)*)\)|((?:[^\\]|\\[^K])*)\\K)/s.exec(pattern) ?? [];
   const before = first ?? kept;

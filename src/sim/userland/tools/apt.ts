@@ -15,9 +15,9 @@ import { addService, removeService, SERVERS } from "./servers";
 import { world } from "../../world";
 
 const LIST = "/var/lib/apt/lists/packages";
-/** Packages that `apt-mark` holds, and those that somebody has installed: a line each. */
+/** Files that list the held and user-installed packages, one per line. */
 const [HELD, ADDED] = ["/var/lib/dpkg/held", "/var/lib/dpkg/added"];
-/** Lists the packages that `update` has found in their makers' own repositories. */
+/** The file that lists the packages that `update` found in vendor repositories. */
 const FOUND = "/var/lib/apt/lists/makers";
 const READING = "Reading package lists... Done\nBuilding dependency tree... Done\n";
 const FAILED = 100;
@@ -34,11 +34,11 @@ function keep(io: ShellIo, list: string, names: readonly string[], isIn: boolean
 
 const isMachine = ({ place }: ShellIo): boolean => place.system.machine === undefined;
 const offered = (io: ShellIo, name: string): readonly string[] => (isMachine(io) ? versionsOf(io, name) : []);
-/** Arguments but for options, and their values. */
+/** Returns the positional arguments. */
 const wordsOf = ({ args }: ShellIo): readonly string[] =>
   args.filter((arg, i) => !arg.startsWith("-") && !/^-[ot]$/.test(args[i - 1] ?? ""));
 
-/** What is installed, of these names or all, with its version. Those of Kubernetes alone have one of their own. */
+/** Lists installed packages, optionally filtered by name. Only Kubernetes packages have real versions. */
 function installed(io: ShellIo, patterns: readonly string[]): readonly (readonly [string, string])[] {
   const kube = isMachine(io) ? [...io.process.host.installed] : [];
   return [
@@ -49,13 +49,13 @@ function installed(io: ShellIo, patterns: readonly string[]): readonly (readonly
   ].filter(([name]) => patterns.length === 0 || patterns.some((one) => matches(name, one)));
 }
 
-/** The newest version of a program of Kubernetes, if the machine has an older one. */
+/** Returns the latest version of a Kubernetes package if an upgrade is available. */
 function newer(io: ShellIo, name: string): string | undefined {
   const [newest] = offered(io, name);
   return newest === io.process.host.installed.get(name) ? undefined : newest;
 }
 
-/** The package in a file; undefined: it is none. */
+/** Returns the package name of a `.deb` file, or undefined if the file is not a package. */
 const packageAt = (io: ShellIo, path: string): string | undefined =>
   path.endsWith(".deb") ? programOfText(io.files.read(resolvePath(io.cwd, path)) ?? "") : undefined;
 
@@ -75,22 +75,24 @@ function* add(io: ShellIo, names: readonly string[]): Task {
   if (isMachine(io)) for (const name of names) addService(io, name);
 }
 
-/** Programs of Kubernetes on a machine are there already, and can be had in another version: `kubelet=1.36.4-1.1`. */
-function* installAll(io: ShellIo, wishes: readonly string[]): Task<number> {
+/** Installs packages. The preinstalled Kubernetes packages can change version, as in `kubelet=1.36.4-1.1`. */
+function* installAll(io: ShellIo, specs: readonly string[]): Task<number> {
   io.out(READING);
   const others: string[] = [];
   const versions = new Map<string, string>();
   const problems: string[] = [];
-  for (const wish of wishes) {
-    const [name = "", asked = "*"] = (packageAt(io, wish) ?? wish).split("=");
+  for (const spec of specs) {
+    const [name = "", requestedVersion = "*"] = (packageAt(io, spec) ?? spec).split("=");
     const all = offered(io, name);
-    const found = all.find((one) => matches(packageVersion(one), asked) || one === `v${asked}`);
-    // Images come without lists, machines have them from the start.
+    const found = all.find(
+      (one) => matches(packageVersion(one), requestedVersion) || one === `v${requestedVersion}`,
+    );
+    // Machines start with package lists, but container images need `apt-get update` first.
     const isKnown = isPackage(name)
       ? isMachine(io) || io.files.isFile(LIST)
       : (Object.hasOwn(SERVERS, name) || namesIn(io, FOUND).includes(name)) && isMachine(io);
     if (found !== undefined) versions.set(name, found);
-    else if (all.length > 0) problems.push(`Version '${asked}' for '${name}' was not found`);
+    else if (all.length > 0) problems.push(`Version '${requestedVersion}' for '${name}' was not found`);
     else if (isKnown) others.push(name);
     else {
       if (!isPackage(name)) reportUnknownPackage(io, name);
@@ -258,7 +260,7 @@ function* mark(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** `apt-key add -`: nothing here is signed, so a key is only kept. */
+/** `apt-key add -`: stores the key. Signatures are not simulated. */
 function* key(io: ShellIo): Task<number> {
   const [verb, name = "-"] = io.args;
   if (verb !== "add") return reportToolError(io, `this one knows add, not: ${verb ?? ""}`);

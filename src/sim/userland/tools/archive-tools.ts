@@ -7,17 +7,17 @@ import { options } from "./options";
 import { sums } from "./sums";
 import { tar } from "./tar";
 
-/** `curl … | gpg --dearmor -o FILE`: a key without what makes it fit for letters. */
+/** `curl … | gpg --dearmor -o FILE`: strips the ASCII armor from a key. */
 function* gpg(io: ShellIo): Task<number> {
   const long = { dearmor: "d", yes: "y", batch: "b", output: "o", "no-tty": "b" };
-  const given = options(io.args, { flags: "dyb", values: "o", long });
-  if (given.problem !== undefined) return unsupported(io, given.problem, 2);
-  if (!given.has("d")) return reportToolError(io, "this one knows --dearmor alone", 2);
-  const [name] = given.rest;
+  const opts = options(io.args, { flags: "dyb", values: "o", long });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem, 2);
+  if (!opts.has("d")) return reportToolError(io, "this one knows --dearmor alone", 2);
+  const [name] = opts.rest;
   const text = name === undefined ? yield* io.input.rest() : readNamed(io, name);
   const key = /^-----BEGIN PGP [^\n]*\n(?:[^\n]+\n)*\n?([^-]+)/.exec(text ?? "")?.[1];
   if (key === undefined) return reportToolError(io, "no valid OpenPGP data found.", 2);
-  const file = given.value("o");
+  const file = opts.value("o");
   if (file === undefined) io.out(key);
   else io.files.write(resolvePath(io.cwd, file), key);
   return 0;

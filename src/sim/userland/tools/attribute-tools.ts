@@ -30,7 +30,7 @@ function* chosen(io: ShellIo, names: readonly string[], deep: boolean): Generato
   return code;
 }
 
-/** `755`, `u+x`, `go-w`: a mode made of another. */
+/** Applies an octal or symbolic mode, such as `755`, `u+x` or `go-w`. */
 function changedMode(text: string, before: number): number | undefined {
   if (/^[0-7]{1,4}$/.test(text)) return Number.parseInt(text, 8);
   let mode = before;
@@ -66,7 +66,7 @@ function* chmod(io: ShellIo): Task<number> {
   }
 }
 
-/** The number of a user or group that was named. */
+/** Resolves a user or group name to its ID. */
 function idOf(io: ShellIo, name: string, file: string): number | undefined {
   if (/^\d+$/.test(name)) return Number(name);
   const line = (io.files.read(file) ?? "root:x:0:").split("\n").find((one) => one.startsWith(`${name}:`));
@@ -92,30 +92,30 @@ function* chown(io: ShellIo): Task<number> {
 }
 
 function* ln(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "sfnvT" });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  const [target, name = baseName(target ?? "")] = given.rest;
+  const opts = options(io.args, { flags: "sfnvT" });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  const [target, name = baseName(target ?? "")] = opts.rest;
   if (target === undefined) return reportToolError(io, "missing file operand");
   const to = resolvePath(io.cwd, name);
   const isLink = io.files.linkAt?.(to) !== undefined;
-  const isInto = io.files.isFolder(to) && !given.has("T") && !(given.has("n") && isLink);
+  const isInto = io.files.isFolder(to) && !opts.has("T") && !(opts.has("n") && isLink);
   const path = isInto ? resolvePath(to, baseName(target)) : to;
   if (io.files.stat(path) !== undefined) {
-    if (given.has("f") && path === to && !isLink && io.files.isFolder(to))
+    if (opts.has("f") && path === to && !isLink && io.files.isFolder(to))
       return reportToolError(io, `${name}: cannot overwrite directory`);
-    if (!given.has("f")) return reportToolError(io, `cannot create link '${name}': File exists`);
+    if (!opts.has("f")) return reportToolError(io, `cannot create link '${name}': File exists`);
     io.files.remove(path);
   }
-  if (given.has("s") && io.files.link !== undefined) io.files.link(target, path);
-  else io.files.copy(resolvePath(given.has("s") ? resolvePath(path, "..") : io.cwd, target), path);
+  if (opts.has("s") && io.files.link !== undefined) io.files.link(target, path);
+  else io.files.copy(resolvePath(opts.has("s") ? resolvePath(path, "..") : io.cwd, target), path);
   return 0;
 }
 
 function* stat(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "Lft", values: "c", long: { format: "c" } });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
+  const opts = options(io.args, { flags: "Lft", values: "c", long: { format: "c" } });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
   let code = 0;
-  for (const name of given.rest) {
+  for (const name of opts.rest) {
     const found = io.files.stat(resolvePath(io.cwd, name));
     if (found === undefined) {
       code = missingFile(io, name, `cannot stat '${name}': No such file or directory`);
@@ -144,7 +144,7 @@ function* stat(io: ShellIo): Task<number> {
       ...Object.fromEntries(Array.from("XYZ", (sign) => [sign, Math.floor(since)])),
       ...Object.fromEntries(Array.from("xyz", (sign) => [sign, dateText(since, "%F %T.000000000 +0000")])),
     };
-    const format = given.value("c");
+    const format = opts.value("c");
     if (format !== undefined)
       io.out(`${format.replace(/%(\w)/g, (all, sign: string) => String(facts[sign] ?? all))}\n`);
     else
@@ -169,7 +169,7 @@ const UNITS: Readonly<Record<string, number>> = {
   GB: 1e9,
 };
 
-/** `10M`: in bytes. */
+/** Parses a size such as `10M` to bytes. */
 function bytesOf(text: string): number | undefined {
   const [, count, unit = ""] = /^(\d{1,15}(?:\.\d+)?)\s*([kKmMgGT]?i?B?)$/.exec(text) ?? [];
   const factor = UNITS[unit.toUpperCase().replace(/IB?/, "").replace(/^B$/, "")];
@@ -177,23 +177,23 @@ function bytesOf(text: string): number | undefined {
 }
 
 function* dd(io: ShellIo): Task<number> {
-  const given = new Map(io.args.map((arg) => [arg.split("=")[0] ?? "", arg.slice(arg.indexOf("=") + 1)]));
-  const block = bytesOf(given.get("bs") ?? "512");
-  if (!block) return reportToolError(io, `invalid number: '${given.get("bs")}'`);
-  // A block lies in memory, as far as the source fills it.
-  const buffer = isEndless(given.get("if") ?? "") ? block : 0;
+  const operands = new Map(io.args.map((arg) => [arg.split("=")[0] ?? "", arg.slice(arg.indexOf("=") + 1)]));
+  const block = bytesOf(operands.get("bs") ?? "512");
+  if (!block) return reportToolError(io, `invalid number: '${operands.get("bs")}'`);
+  // The block buffer consumes memory only if the source fills it.
+  const buffer = isEndless(operands.get("if") ?? "") ? block : 0;
   try {
     io.hold?.(buffer);
-    return yield* copyBlocks(io, given, block);
+    return yield* copyBlocks(io, operands, block);
   } finally {
     io.hold?.(-buffer);
   }
 }
 
-function* copyBlocks(io: ShellIo, given: ReadonlyMap<string, string>, block: number): Task<number> {
-  const count = given.has("count") ? bytesOf(given.get("count") ?? "") : Number.POSITIVE_INFINITY;
-  if (count === undefined) return reportToolError(io, `invalid number: '${given.get("count")}'`);
-  const source = given.get("if");
+function* copyBlocks(io: ShellIo, operands: ReadonlyMap<string, string>, block: number): Task<number> {
+  const count = operands.has("count") ? bytesOf(operands.get("count") ?? "") : Number.POSITIVE_INFINITY;
+  if (count === undefined) return reportToolError(io, `invalid number: '${operands.get("count")}'`);
+  const source = operands.get("if");
   const endless = isEndless(source ?? "");
   const text = endless
     ? undefined
@@ -203,36 +203,36 @@ function* copyBlocks(io: ShellIo, given: ReadonlyMap<string, string>, block: num
         missingFile(io, source, `failed to open '${source}': No such file or directory`));
   if (typeof text === "number") return text;
   const size = Math.min(text?.length ?? Number.POSITIVE_INFINITY, count * block);
-  const target = given.get("of");
+  const target = operands.get("of");
   if (size === Number.POSITIVE_INFINITY && target === undefined) return yield* io.run(["cat", source ?? "-"]);
   if (size === Number.POSITIVE_INFINITY && target === "/dev/null") for (;;) yield* io.labour(60 * MINUTE);
-  if (target !== undefined) return yield* writeBlocks(io, given, block, size, text);
+  if (target !== undefined) return yield* writeBlocks(io, operands, block, size, text);
   if (yield* pour(io, size)) return summary(io, size, block);
   yield* io.labour(timeToWrite(size));
   io.out((text ?? "\0".repeat(Math.min(size, MAX_FILE_CHARS))).slice(0, size));
   return summary(io, size, block);
 }
 
-/** Nobody waits for more than a few seconds. */
+/** Returns the write duration, capped at a few seconds. */
 const timeToWrite = (size: number): number => Math.round(Math.min(size, MAX_FILE_CHARS * 1000) / DISK_SPEED);
 
 const isNoSpace = (e: unknown): boolean => e instanceof FileError && e.message === NO_SPACE;
 
-/** Into the file that `of=` names; without a text, from a device. */
+/** Writes to the `of=` file. Without text, the source is a device. */
 function* writeBlocks(
   io: ShellIo,
-  given: ReadonlyMap<string, string>,
+  operands: ReadonlyMap<string, string>,
   block: number,
   size: number,
   text?: string,
 ): Task<number> {
-  const target = given.get("of") ?? "";
+  const target = operands.get("of") ?? "";
   const path = resolvePath(io.cwd, target);
-  const appends = given.get("oflag")?.includes("append") && given.get("conv")?.includes("notrunc");
+  const appends = operands.get("oflag")?.includes("append") && operands.get("conv")?.includes("notrunc");
   const before = appends ? usedBy(io.files.content(path)) : 0;
   const wrote = (bytes: number): void => fill(io, path, before + bytes);
   try {
-    if (!path.startsWith("/dev/") && given.get("oflag")?.includes("sync"))
+    if (!path.startsWith("/dev/") && operands.get("oflag")?.includes("sync"))
       yield* writeSynced(io, size, block, text === undefined ? wrote : () => undefined);
     else yield* io.labour(timeToWrite(size));
     if (text === undefined) wrote(size);
@@ -255,19 +255,19 @@ function summary(io: ShellIo, size: number, block: number): number {
 
 /** `fallocate -l 10M FILE`, `truncate -s 10M FILE` */
 function* allocate(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "cnx", values: "lso", long: { length: "l", size: "s" } });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  const text = given.value("l") ?? given.value("s");
+  const opts = options(io.args, { flags: "cnx", values: "lso", long: { length: "l", size: "s" } });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  const text = opts.value("l") ?? opts.value("s");
   const size = bytesOf(text ?? "");
   if (size === undefined)
     return reportToolError(
       io,
       text === undefined ? "no length argument specified" : `invalid length: ${text}`,
     );
-  if (given.rest.length === 0) return reportToolError(io, "no filename specified");
+  if (opts.rest.length === 0) return reportToolError(io, "no filename specified");
   try {
-    for (const path of given.rest.map((name) => resolvePath(io.cwd, name)))
-      // What truncate adds is a hole.
+    for (const path of opts.rest.map((name) => resolvePath(io.cwd, name)))
+      // truncate extends files sparsely.
       fill(io, path, size, io.name === "truncate" ? Math.min(size, usedBy(io.files.content(path))) : size);
   } catch (e) {
     if (!isNoSpace(e)) throw e;
@@ -296,10 +296,10 @@ function* dirname(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** Linux follows so many links in one path. */
+/** The Linux limit on symlinks per path lookup. */
 const MAX_LINKS = 40;
 
-/** A path without links in it. */
+/** Resolves all symlinks in a path. */
 function followed({ files }: ShellIo, path: string): string {
   let [done, left] = ["/", path.split("/")];
   for (let links = 0; left.length > 0;) {
@@ -320,7 +320,7 @@ function* realpath(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** Namespaces are links to what is no file: `user:[4026531837]`. */
+/** Namespace symlinks point to identifiers such as `user:[4026531837]`, not to files. */
 const NAMESPACE = /^\/proc\/\w+\/ns\/\w+$/;
 
 function* readlink(io: ShellIo): Task<number> {
@@ -333,12 +333,12 @@ function* readlink(io: ShellIo): Task<number> {
 }
 
 function* mktemp(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "dqut", values: "p" });
+  const opts = options(io.args, { flags: "dqut", values: "p" });
   const rng = io.process.kernel.rng(`mktemp ${io.process.host.name}`);
   const letter = (): string => "abcdefghijklmnopqrstuvwxyz0123456789".charAt(rng.below(36));
-  const template = given.rest[0] ?? `${given.value("p") ?? "/tmp"}/tmp.XXXXXXXXXX`;
+  const template = opts.rest[0] ?? `${opts.value("p") ?? "/tmp"}/tmp.XXXXXXXXXX`;
   const name = template.replace(/X{3,}$/, (signs) => Array.from(signs, letter).join(""));
-  if (given.has("d")) io.files.mkdir(resolvePath(io.cwd, name));
+  if (opts.has("d")) io.files.mkdir(resolvePath(io.cwd, name));
   else io.files.write(resolvePath(io.cwd, name), "");
   io.out(`${name}\n`);
   return 0;

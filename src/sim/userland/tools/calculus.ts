@@ -2,7 +2,7 @@
 
 const HALF_PI = Math.PI / 2;
 
-/** Adds terms until they are too small to count; each is made of the one before. */
+/** Sums a series until its terms are negligible. `next` derives each term from the previous one. */
 function series(
   first: number,
   next: (term: number, n: number) => number,
@@ -48,7 +48,7 @@ export function exp(x: number): number {
   return value;
 }
 
-/** Whole exponents by multiplying, as `2 ** 10` must be 1024. */
+/** Uses multiplication for integer exponents, so that `2 ** 10` is exactly 1024. */
 export function pow(base: number, exponent: number): number {
   if (!Number.isInteger(exponent) || Math.abs(exponent) > 1100) return exp(exponent * log(base));
   let result = 1;
@@ -66,7 +66,7 @@ export const cos = (x: number): number => (x === 0 ? 1 : sin(x + HALF_PI));
 
 export function atan(x: number): number {
   if (Math.abs(x) > 1) return Math.sign(x) * HALF_PI - atan(1 / x);
-  // Half the angle, twice: the terms get small sooner.
+  // Halve the angle twice so that the series converges faster.
   const half = x / (1 + Math.sqrt(1 + x * x));
   const quarter = half / (1 + Math.sqrt(1 + half * half));
   return (

@@ -8,7 +8,7 @@ const rowsOf = (jar: string): string[][] =>
     .map((line) => line.split("\t"))
     .filter((row) => row.length === 7);
 
-/** What is sent to a host in the header `Cookie`. */
+/** Builds the `Cookie` header for a host. */
 export const cookiesFor = (jar: string, host: string): string =>
   rowsOf(jar)
     .filter(([domain]) => domain === host)

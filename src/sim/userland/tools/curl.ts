@@ -88,14 +88,14 @@ const LONG = {
   ...Object.fromEntries(["limit-rate", "max-redirs", "retry-max-time"].map((name) => [name, "P"])),
 };
 
-/** Redirections that `-L` follows. */
+/** The redirect limit for `-L`. */
 const REDIRECTS = 50;
 
-/** As servers write it: `Content-Type`. */
+/** Capitalizes a header name, as in `Content-Type`. */
 export const headerName = (name: string): string =>
   name.replace(/(?<=^|-)[a-z]/g, (letter) => letter.toUpperCase());
 
-/** `2`, `0.5`: a limit in seconds, as an option gives it; 0: none. */
+/** Parses a timeout in seconds, such as `2` or `0.5`. Returns 0 for no timeout. */
 export const limitOf = (text: string | undefined): Micros =>
   Number(text) > 0 ? Math.round(Math.min(Number(text), 1e9) * SECOND) : 0;
 
@@ -104,42 +104,42 @@ export function* curl(io: ShellIo): Task<number> {
     io.out(`curl ${VERSION} (x86_64-pc-linux-gnu) libcurl/${VERSION}\nProtocols: http https\n`);
     return 0;
   }
-  const given = options(io.args, {
+  const opts = options(io.args, {
     flags: "sSkivLfIOQgG0N46#Wq",
     values: "omHXwAduTCEKRryUJPMbcDeZ",
     long: LONG,
   });
-  if (given.problem !== undefined)
+  if (opts.problem !== undefined)
     return reportToolError(
       io,
-      given.problem.replace(
+      opts.problem.replace(
         /^.*? (?:'(--[^']+)'|-- '(.)')$/,
         (_, long?: string, short = "") => `option ${long ?? `-${short}`}: is unknown`,
       ),
       2,
     );
-  const urls = [...given.all("U"), ...given.rest];
+  const urls = [...opts.all("U"), ...opts.rest];
   if (urls.length === 0) return reportToolError(io, "(2) no URL specified", 2);
   let code = 0;
   for (const [i, pattern] of urls.entries())
-    for (const { url, parts } of given.has("g") ? [{ url: pattern, parts: [] }] : globbed(pattern)) {
-      const file = (given.all("o")[i] ?? given.value("o"))?.replace(
+    for (const { url, parts } of opts.has("g") ? [{ url: pattern, parts: [] }] : globbed(pattern)) {
+      const file = (opts.all("o")[i] ?? opts.value("o"))?.replace(
         /#(\d)/g,
         (all, n: string) => parts[Number(n) - 1] ?? all,
       );
       code = yield* fetchWithRetries(
         io,
-        { ...given, value: (name) => (name === "o" ? file : given.value(name)) },
+        { ...opts, value: (name) => (name === "o" ? file : opts.value(name)) },
         url,
       );
     }
   return code;
 }
 
-/** No more addresses are made of one. */
+/** The maximum number of URLs that one glob can expand to. */
 const MAX_URLS = 10_000;
 
-/** The addresses that `{a,b}` and `[1-3]` stand for, each with what was put in: `#1` in a file's name is the first. */
+/** Expands `{a,b}` and `[1-3]` in a URL. `parts` holds the substituted values, for `#1` in output file names. */
 function globbed(pattern: string): readonly { readonly url: string; readonly parts: readonly string[] }[] {
   let all = [{ url: "", parts: new Array<string>() }];
   for (const [i, piece] of pattern.split(/(\{[^{}"]*,[^{}"]*\}|\[\d+-\d+\])/).entries()) {
@@ -158,49 +158,49 @@ function globbed(pattern: string): readonly { readonly url: string; readonly par
 }
 
 /** Implements `--retry`. */
-function* fetchWithRetries(io: ShellIo, given: Options, text: string): Task<number> {
-  for (let left = Math.min(Number(given.value("r") ?? 0) || 0, 100); ; left--) {
-    const code = yield* fetched(io, given, text);
-    const again = code === 28 || (given.has("Q") && code !== 0);
+function* fetchWithRetries(io: ShellIo, opts: Options, text: string): Task<number> {
+  for (let left = Math.min(Number(opts.value("r") ?? 0) || 0, 100); ; left--) {
+    const code = yield* fetched(io, opts, text);
+    const again = code === 28 || (opts.has("Q") && code !== 0);
     if (left <= 0 || !again) return code;
-    yield limitOf(given.value("y")) || SECOND;
+    yield limitOf(opts.value("y")) || SECOND;
   }
 }
 
-function* fetched(io: ShellIo, given: Options, text: string): Task<number> {
+function* fetched(io: ShellIo, opts: Options, text: string): Task<number> {
   const began = io.process.now;
   let url = parseUrl(text);
   const fail = (code: number, why: string, outcome?: CompletedResponse): number => {
-    writeFacts(io, given, url, outcome, began);
-    return given.has("s") && !given.has("S") ? code : reportToolError(io, `(${code}) ${why}`, code);
+    writeFacts(io, opts, url, outcome, began);
+    return opts.has("s") && !opts.has("S") ? code : reportToolError(io, `(${code}) ${why}`, code);
   };
   for (let turn = 0, sends = true; ; turn++) {
     if (url === undefined) return fail(3, "URL rejected: Malformed input to a URL function");
-    const wrong = url.scheme === "https" ? pairProblem(io, given) : undefined;
+    const wrong = url.scheme === "https" ? pairProblem(io, opts) : undefined;
     if (wrong !== undefined) return fail(58, wrong);
-    const outcome: HttpOutcome = yield* sendRequest(io, given, url, sends);
+    const outcome: HttpOutcome = yield* sendRequest(io, opts, url, sends);
     if (!outcome.ok) {
       const { code, text: why } = curlFailure(outcome, url);
       const hint = hintFor(url, io.place.system.names, outcome);
       return fail(code, hint === undefined ? why : `${why}\n${hint}`);
     }
     const status: number = outcome.status;
-    const jar = given.value("c");
+    const jar = opts.value("c");
     if (jar !== undefined) {
-      const kept = given.value("b") === jar || turn > 0 ? textAt(io, jar) : "";
-      write(io, jar, withCookie(kept, hostOf(given, url), outcome.headers["set-cookie"]));
+      const kept = opts.value("b") === jar || turn > 0 ? textAt(io, jar) : "";
+      write(io, jar, withCookie(kept, hostOf(opts, url), outcome.headers["set-cookie"]));
     }
-    const next = given.has("L") ? nextUrl(url, outcome) : undefined;
+    const next = opts.has("L") ? nextUrl(url, outcome) : undefined;
     if (next !== undefined && turn < REDIRECTS) {
       url = parseUrl(next);
-      // After any other, what was sent is not sent again.
+      // Only 307 and 308 redirects preserve the request body.
       sends &&= status === 307 || status === 308;
       continue;
     }
-    const isRefused = status >= 400 && (given.has("f") || given.has("W"));
-    if (!isRefused || given.has("W")) show(io, given, url, outcome);
+    const isRefused = status >= 400 && (opts.has("f") || opts.has("W"));
+    if (!isRefused || opts.has("W")) show(io, opts, url, outcome);
     if (isRefused) return fail(22, `The requested URL returned error: ${status}`, outcome);
-    writeFacts(io, given, url, outcome, began);
+    writeFacts(io, opts, url, outcome, began);
     return 0;
   }
 }
@@ -213,18 +213,18 @@ export const headOf = (status: number, headers: Readonly<Record<string, string>>
 
 function show(
   io: ShellIo,
-  given: Options,
+  opts: Options,
   url: Url,
   { status, headers, body, certificate }: CompletedResponse,
 ): void {
-  if (given.has("v") && certificate?.subject !== undefined)
+  if (opts.has("v") && certificate?.subject !== undefined)
     io.err(`* Server certificate:\n*  subject: ${certificate.subject}\n*  issuer: ${certificate.issuedBy}\n`);
   const lines = headOf(status, headers);
-  if (given.has("v")) io.err(`${lines.map((line) => `< ${line}\n`).join("")}<\n`);
-  const head = given.has("i") || given.has("I") ? `${lines.join("\r\n")}\r\n\r\n` : "";
-  const text = given.has("I") ? head : head + body;
-  const file = given.value("o") ?? (given.has("O") ? url.path.split("/").at(-1) : undefined);
-  const dump = given.value("D");
+  if (opts.has("v")) io.err(`${lines.map((line) => `< ${line}\n`).join("")}<\n`);
+  const head = opts.has("i") || opts.has("I") ? `${lines.join("\r\n")}\r\n\r\n` : "";
+  const text = opts.has("I") ? head : head + body;
+  const file = opts.value("o") ?? (opts.has("O") ? url.path.split("/").at(-1) : undefined);
+  const dump = opts.value("D");
   if (dump !== undefined) write(io, dump, `${lines.join("\r\n")}\r\n\r\n`);
   write(io, file ?? "-", text);
 }
@@ -235,13 +235,13 @@ function write(io: ShellIo, file: string, text: string): void {
 }
 
 /** The host used for cookies. A `Host` header overrides the URL. */
-const hostOf = (given: Options, url: Url): string =>
-  given.all("H").flatMap((header) => /^host:\s*([^:\s]+)/i.exec(header)?.[1] ?? [])[0] ?? url.host;
+const hostOf = (opts: Options, url: Url): string =>
+  opts.all("H").flatMap((header) => /^host:\s*([^:\s]+)/i.exec(header)?.[1] ?? [])[0] ?? url.host;
 
 /** Implements `-w` (`--write-out`). */
 function writeFacts(
   io: ShellIo,
-  given: Options,
+  opts: Options,
   url: Url | undefined,
   outcome: CompletedResponse | undefined,
   began: Micros,
@@ -259,64 +259,62 @@ function writeFacts(
     url_effective: url === undefined ? "" : urlText(url),
     redirect_url: headers["location"] ?? "",
   };
-  const format = (given.value("w") ?? "").replaceAll("\\n", "\n").replaceAll("\\t", "\t");
+  const format = (opts.value("w") ?? "").replaceAll("\\n", "\n").replaceAll("\\t", "\t");
   const text = format.replace(/%\{(\w+)\}/g, (_, name: string) => facts[name] ?? "");
   if (text !== "") io.out(text);
 }
 
 /** @param sends whether to include the request body */
-function* sendRequest(io: ShellIo, given: Options, url: Url, sends: boolean): Task<HttpOutcome> {
-  const json = sends ? given.value("J") : undefined;
-  const encoded = given.all("Z").map((data) => {
+function* sendRequest(io: ShellIo, opts: Options, url: Url, sends: boolean): Task<HttpOutcome> {
+  const json = sends ? opts.value("J") : undefined;
+  const encoded = opts.all("Z").map((data) => {
     const at = data.indexOf("=") + 1;
     return data.slice(0, at) + encodeURIComponent(data.slice(at).replace(/\p{Surrogate}/gu, "?"));
   });
-  const parts = sends ? [...given.all("d").map((data) => dataOf(io, data)), ...encoded] : [];
-  const body = json ?? (parts.length > 0 && !given.has("G") ? parts.join("&") : undefined);
+  const parts = sends ? [...opts.all("d").map((data) => dataOf(io, data)), ...encoded] : [];
+  const body = json ?? (parts.length > 0 && !opts.has("G") ? parts.join("&") : undefined);
   const type = json === undefined ? "application/x-www-form-urlencoded" : "application/json";
   const headers: Record<string, string> = {
-    "user-agent": given.value("A") ?? `curl/${VERSION}`,
+    "user-agent": opts.value("A") ?? `curl/${VERSION}`,
     accept: "*/*",
   };
   if (body !== undefined) headers["content-type"] = type;
-  const user = given.value("u");
+  const user = opts.value("u");
   if (user !== undefined) headers["authorization"] = `Basic ${credentials(user)}`;
-  const [cookie = "", referer] = [given.value("b"), given.value("e")];
-  const cookies = cookie.includes("=")
-    ? cookie
-    : cookiesFor(textAt(io, given.value("b")), hostOf(given, url));
+  const [cookie = "", referer] = [opts.value("b"), opts.value("e")];
+  const cookies = cookie.includes("=") ? cookie : cookiesFor(textAt(io, opts.value("b")), hostOf(opts, url));
   if (cookies !== "") headers["cookie"] = cookies;
   if (referer !== undefined) headers["referer"] = referer;
-  for (const header of given.all("H")) {
+  for (const header of opts.all("H")) {
     const colon = header.indexOf(":");
     if (colon > 0) headers[header.slice(0, colon).trim().toLowerCase()] = header.slice(colon + 1).trim();
   }
-  const usual = given.has("I") ? "HEAD" : body === undefined ? "GET" : "POST";
-  const method = given.value("X")?.toUpperCase() ?? usual;
+  const defaultMethod = opts.has("I") ? "HEAD" : body === undefined ? "GET" : "POST";
+  const method = opts.value("X")?.toUpperCase() ?? defaultMethod;
   const query =
-    given.has("G") && parts.length > 0 ? `${url.path.includes("?") ? "&" : "?"}${parts.join("&")}` : "";
+    opts.has("G") && parts.length > 0 ? `${url.path.includes("?") ? "&" : "?"}${parts.join("&")}` : "";
   const to = { ...url, path: url.path + query };
   const authority =
-    given.value("C") ??
+    opts.value("C") ??
     io.env.get("CURL_CA_BUNDLE") ??
     io.env.get("SSL_CERT_FILE") ??
     (url.scheme === "https" && io.files.isFile(TRUSTED) ? TRUSTED : undefined);
-  const trust = given.has("k")
+  const trust = opts.has("k")
     ? "anybody"
     : authority && (io.files.read(resolvePath(io.cwd, authority)) ?? "");
-  const connectTimeout = limitOf(given.value("T"));
+  const connectTimeout = limitOf(opts.value("T"));
   const request = fetchUrl(
     io.process,
     { url: to, method, headers, ...(body === undefined ? {} : { body }) },
     {
-      names: namesWith(io, given.all("R"), url),
-      timeout: limitOf(given.value("m")),
+      names: namesWith(io, opts.all("R"), url),
+      timeout: limitOf(opts.value("m")),
       trust: trust ?? "",
-      identity: holderOf(textAt(io, given.value("E"))),
+      identity: holderOf(textAt(io, opts.value("E"))),
       ...(connectTimeout > 0 ? { connectTimeout } : {}),
-      isOld: Number(given.value("M") ?? 1.3) < 1.3,
+      isOld: Number(opts.value("M") ?? 1.3) < 1.3,
       onOpen() {
-        if (given.has("v"))
+        if (opts.has("v"))
           io.err(`> ${method} ${to.path} HTTP/1.1\n> Host: ${headers["host"] ?? hostHeader(url)}\n>\n`);
       },
       onPiece: (text) => io.out(text),
@@ -328,29 +326,29 @@ function* sendRequest(io: ShellIo, given: Options, url: Url, sends: boolean): Ta
 const textAt = ({ files, cwd }: ShellIo, name: string | undefined): string =>
   name === undefined ? "" : (files.read(resolvePath(cwd, name)) ?? "");
 
-/** What is wrong with `--cert` and `--key`; without the second, the key lies with the certificate. */
-function pairProblem(io: ShellIo, given: Options): string | undefined {
-  const name = given.value("E");
+/** Validates `--cert` and `--key`. Without `--key`, the key is read from the certificate file. */
+function pairProblem(io: ShellIo, opts: Options): string | undefined {
+  const name = opts.value("E");
   if (name === undefined) return undefined;
-  const keyName = given.value("K") ?? name;
+  const keyName = opts.value("K") ?? name;
   const [certificate, key] = [readCertificate(textAt(io, name)), readKey(textAt(io, keyName))];
   if (certificate === undefined) return `could not load PEM client certificate from ${name}`;
   const fits = key !== undefined && deepEqual([...key.publicKey], [...certificate.publicKey]);
   return fits ? undefined : `unable to set private key file: '${keyName}' type PEM`;
 }
 
-/** `--resolve HOST:PORT:ADDRESS` is known before any other name. */
+/** Adds the `--resolve HOST:PORT:ADDRESS` overrides to name resolution. */
 function namesWith(
   { place }: ShellIo,
-  given: readonly string[],
+  overrides: readonly string[],
   { host, port }: Url,
 ): typeof place.system.names {
   const { names } = place.system;
   const start = `${host}:${port}:`;
-  const found = given.find((entry) => entry.startsWith(start));
+  const found = overrides.find((entry) => entry.startsWith(start));
   return found === undefined ? names : { ...names, hosts: () => `${found.slice(start.length)} ${host}` };
 }
 
-/** `@FILE` is what is in it. */
+/** Replaces `@FILE` with the file's contents. */
 const dataOf = (io: ShellIo, data: string): string =>
   data.startsWith("@") ? (io.files.read(resolvePath(io.cwd, data.slice(1))) ?? "") : data;

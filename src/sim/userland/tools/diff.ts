@@ -5,10 +5,10 @@ import type { ShellIo, ShellProgram } from "../shell/shell-io";
 import { reportToolError, opened, unsupported } from "./inputs";
 import { options, type Options } from "./options";
 
-/** Lines that two files may differ in; beyond that all is taken for changed from the first such line to the last. */
+/** The maximum edit distance. Beyond it, everything between the first and last difference is one change. */
 const MAX_EDITS = 500;
 
-/** Lines from one place up to another in both files, of which those of the one stand for those of the other. */
+/** A line range in `a` that is replaced by a line range in `b`. */
 interface Change {
   readonly a: readonly [from: number, to: number];
   readonly b: readonly [from: number, to: number];
@@ -43,11 +43,11 @@ const rows = (sign: string, lines: readonly string[]): string =>
     .map((line) => `${sign}${line}${line.endsWith("\n") ? "" : "\n\\ No newline at end of file\n"}`)
     .join("");
 
-/** `3,5`, or `3` for one line, or the line before for none. */
+/** Formats a range: `3,5`, `3` for a single line, or the preceding line if the range is empty. */
 const range = ([from, to]: readonly [number, number]): string =>
   to - from <= 1 ? String(to) : `${from + 1},${to}`;
 
-/** `2c2`, `< old`, `---`, `> new` */
+/** Renders the normal diff format: `2c2`, `< old`, `---`, `> new`. */
 function plain(a: readonly string[], b: readonly string[], changes: readonly Change[]): string {
   return changes
     .map((change) => {
@@ -95,15 +95,15 @@ function unified(
     .join("");
 }
 
-/** What of a line counts. */
-function markOf(line: string, given: Options): string {
+/** Normalizes a line for comparison. */
+function markOf(line: string, opts: Options): string {
   let mark = line;
-  if (given.has("w")) mark = mark.replace(/\s+/g, "");
-  else if (given.has("b")) mark = mark.replace(/\s+/g, " ").trimEnd();
-  return given.has("i") ? mark.toLowerCase() : mark;
+  if (opts.has("w")) mark = mark.replace(/\s+/g, "");
+  else if (opts.has("b")) mark = mark.replace(/\s+/g, " ").trimEnd();
+  return opts.has("i") ? mark.toLowerCase() : mark;
 }
 
-/** Texts of two files; undefined: one cannot be read. */
+/** Reads both files. Returns undefined if either is unreadable. */
 function* pairOf(io: ShellIo, names: readonly string[]): Task<readonly [string, string] | undefined> {
   const texts: string[] = [];
   for (const name of names) {
@@ -123,9 +123,9 @@ const LONG = {
 };
 
 function* diff(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "uNrwbiqsa", values: "U", long: LONG });
-  if (given.problem !== undefined) return unsupported(io, given.problem, 2);
-  const { rest: names } = given;
+  const opts = options(io.args, { flags: "uNrwbiqsa", values: "U", long: LONG });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem, 2);
+  const { rest: names } = opts;
   const [left = "", right = ""] = names;
   if (names.length < 2) return reportToolError(io, `missing operand after '${names[0] ?? "diff"}'`, 2);
   if (names.length > 2) return reportToolError(io, `extra operand '${names[2]}'`, 2);
@@ -134,21 +134,21 @@ function* diff(io: ShellIo): Task<number> {
   const linesOf = (text: string): string[] => text.match(/[^\n]*\n|[^\n]+$/g) ?? [];
   const [a, b] = [linesOf(pair[0]), linesOf(pair[1])];
   yield* io.work(pair[0].length + pair[1].length);
-  const marks = (lines: readonly string[]): string[] => lines.map((line) => markOf(line, given));
+  const marks = (lines: readonly string[]): string[] => lines.map((line) => markOf(line, opts));
   const changes = changesOf(marks(a), marks(b));
   if (changes.length === 0) {
-    if (given.has("s")) io.out(`Files ${left} and ${right} are identical\n`);
+    if (opts.has("s")) io.out(`Files ${left} and ${right} are identical\n`);
     return 0;
   }
-  const context = Number(given.value("U") ?? 3);
-  if (given.has("q")) io.out(`Files ${left} and ${right} differ\n`);
-  else if (given.has("u") || given.value("U") !== undefined || io.place.system.dialect.busybox)
+  const context = Number(opts.value("U") ?? 3);
+  if (opts.has("q")) io.out(`Files ${left} and ${right} differ\n`);
+  else if (opts.has("u") || opts.value("U") !== undefined || io.place.system.dialect.busybox)
     io.out(`--- ${left}\n+++ ${right}\n${unified(a, b, changes, context)}`);
   else io.out(plain(a, b, changes));
   return 1;
 }
 
-/** The same in colours: what is gone red, what is new green. */
+/** Runs diff with deletions in red and additions in green. */
 function* colordiff(io: ShellIo): Task<number> {
   const colours: Readonly<Record<string, number>> = { "-": 31, "<": 31, "+": 32, ">": 32, "@": 36 };
   return yield* diff({
@@ -165,11 +165,10 @@ function* colordiff(io: ShellIo): Task<number> {
 }
 
 function* cmp(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "sl", long: { silent: "s", quiet: "s" } });
-  if (given.problem !== undefined) return unsupported(io, given.problem, 2);
-  if (given.rest.length < 2)
-    return reportToolError(io, `missing operand after '${given.rest[0] ?? "cmp"}'`, 2);
-  const pair = yield* pairOf(io, given.rest.slice(0, 2));
+  const opts = options(io.args, { flags: "sl", long: { silent: "s", quiet: "s" } });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem, 2);
+  if (opts.rest.length < 2) return reportToolError(io, `missing operand after '${opts.rest[0] ?? "cmp"}'`, 2);
+  const pair = yield* pairOf(io, opts.rest.slice(0, 2));
   if (pair === undefined) return 2;
   const [a, b] = pair;
   if (a === b) return 0;
@@ -177,8 +176,8 @@ function* cmp(io: ShellIo): Task<number> {
   while (at < a.length && a[at] === b[at]) at++;
   yield* io.work(at);
   const line = a.slice(0, at).split("\n").length;
-  const [left, right] = given.rest;
-  if (given.has("s")) return 1;
+  const [left, right] = opts.rest;
+  if (opts.has("s")) return 1;
   if (at === a.length || at === b.length)
     io.err(`cmp: EOF on ${at === a.length ? left : right} after byte ${at}, line ${line}\n`);
   else io.out(`${left} ${right} differ: byte ${at + 1}, line ${line}\n`);

@@ -7,16 +7,16 @@ import { candidates, queryNameServers, resolve, serversOf } from "../network/res
 import type { ShellIo, ShellProgram } from "../shell/shell-io";
 import { reportToolError } from "./inputs";
 
-/** Longest wait for all servers and tries. */
+/** The overall timeout across all servers and attempts. */
 const QUERY_TIMEOUT = 20 * SECOND;
-/** Whose address clusters hand to their pods as a name server. */
+/** The name of the cluster DNS Service. */
 const DNS_SERVICE = "kube-dns.kube-system.svc.cluster.local";
 const TYPES = new Set<string>(["A", "AAAA", "CNAME", "SRV", "PTR", "TXT", "NS", "MX", "SOA", "ANY"]);
 const TTL = 30;
 const NO_SERVERS = ";; connection timed out; no servers could be reached\n";
 
 const isAddress = (text: string): boolean => /^\d{1,3}(?:\.\d{1,3}){3}$/.test(text);
-/** The name under which DNS has what an address is called. */
+/** Returns the reverse DNS name of an address. */
 const reversed = (address: string): string => `${address.split(".").reverse().join(".")}.in-addr.arpa`;
 
 interface LookupResult {
@@ -30,28 +30,28 @@ interface LookupResult {
 interface Question {
   readonly name: string;
   readonly type?: DnsType | undefined;
-  /** Default: those of the system. */
+  /** Defaults to the system's name servers. */
   readonly server?: string | undefined;
-  /** Are the system's domains tried behind it? */
+  /** Whether to apply the search domains. */
   readonly searches: boolean;
 }
 
 /** Performs a forward or reverse lookup. */
 function* lookUp(io: ShellIo, { name, type, server, searches }: Question): Task<LookupResult> {
   const { names } = io.place.system;
-  const given = isAddress(name);
-  const wanted = type ?? (given ? "PTR" : "A");
-  const whole = given ? reversed(name) : name.toLowerCase();
-  const tried = searches && !given ? candidates(whole, names.dns) : [whole.replace(/\.$/, "")];
+  const isReverse = isAddress(name);
+  const wanted = type ?? (isReverse ? "PTR" : "A");
+  const whole = isReverse ? reversed(name) : name.toLowerCase();
+  const tried = searches && !isReverse ? candidates(whole, names.dns) : [whole.replace(/\.$/, "")];
   const found = server === undefined ? undefined : yield* resolve(io.process, server, names, QUERY_TIMEOUT);
   const servers = found === undefined ? serversOf(names) : found.ok ? [found.value.address] : [];
   const [first = ""] = servers;
   let last: LookupResult = { name: whole, type: wanted, server: first, answer: undefined };
   for (const candidate of tried) {
     const query = { name: candidate, type: wanted };
-    const answer = yield* queryNameServers(io.process, query, servers, io.process.now + QUERY_TIMEOUT);
-    last = { type: wanted, server: first, name: candidate, answer };
-    if (answer === undefined || recordsOf(answer, candidate).length > 0) break;
+    const response = yield* queryNameServers(io.process, query, servers, io.process.now + QUERY_TIMEOUT);
+    last = { type: wanted, server: first, name: candidate, answer: response };
+    if (response === undefined || recordsOf(response, candidate).length > 0) break;
   }
   if (last.answer !== undefined && recordsOf(last.answer, last.name).length === 0)
     io.reportGap("host", whole);
@@ -69,21 +69,21 @@ function* nslookup(io: ShellIo): Task<number> {
   const { names, dialect } = io.place.system;
   const [name = "", server] = io.args.filter((arg) => !arg.startsWith("-"));
   if (dialect.looksUpAsAll === true) return yield* oldNslookup(io, name, server);
-  const asked = yield* lookUp(io, { name, server, type: typeIn(io.args), searches: true });
-  const { answer } = asked;
+  const lookup = yield* lookUp(io, { name, server, type: typeIn(io.args), searches: true });
+  const { answer } = lookup;
   if (answer === undefined) {
     io.out(`${NO_SERVERS}\n`);
     return 1;
   }
   const isBind = io.place.system.find("dig") !== undefined;
   const dot = isBind ? "." : "";
-  const address = asked.server || (serversOf(names)[0] ?? "");
+  const address = lookup.server || (serversOf(names)[0] ?? "");
   io.out(`Server:\t\t${address}\nAddress:\t${address}${isBind ? "#" : ":"}53\n\n`);
   if (answer.code !== "NOERROR") {
-    io.out(`** server can't find ${isAddress(name) ? asked.name : name}: ${answer.code}\n\n`);
+    io.out(`** server can't find ${isAddress(name) ? lookup.name : name}: ${answer.code}\n\n`);
     return 1;
   }
-  const records = recordsOf(answer, asked.name).filter(({ isExtra }) => isExtra !== true);
+  const records = recordsOf(answer, lookup.name).filter(({ isExtra }) => isExtra !== true);
   for (const record of records) io.out(formatRecord(record, dot));
   if (records.length === 0) io.out(`*** Can't find ${name}: No answer\n`);
   io.out("\n");
@@ -106,10 +106,10 @@ function formatRecord({ name, type, data }: DnsRecord, dot: string): string {
 }
 
 /** Uses the system resolver. */
-function* oldNslookup(io: ShellIo, name: string, asked: string | undefined): Task<number> {
+function* oldNslookup(io: ShellIo, name: string, serverArg: string | undefined): Task<number> {
   const own = io.place.system.names;
-  const other = asked === undefined ? undefined : yield* resolve(io.process, asked, own);
-  if (other?.ok === false) return reportToolError(io, `bad address '${asked}'`);
+  const other = serverArg === undefined ? undefined : yield* resolve(io.process, serverArg, own);
+  if (other?.ok === false) return reportToolError(io, `bad address '${serverArg}'`);
   const names = other === undefined ? own : { ...own, dns: { ...own.dns, servers: [other.value.address] } };
   const found = yield* resolve(io.process, name, { ...names, hosts: () => undefined });
   if (!found.ok && found.error === "no-dns") {
@@ -160,15 +160,15 @@ const line = ({ name, type, data }: DnsRecord): string =>
 function* dig(io: ShellIo): Task<number> {
   const { name, type, server, flags } = digOptions(io.args);
   const from = io.process.now;
-  const asked = yield* lookUp(io, { name: name || ".", type, server, searches: flags.has("search") });
-  const { answer } = asked;
+  const lookup = yield* lookUp(io, { name: name || ".", type, server, searches: flags.has("search") });
+  const { answer } = lookup;
   const command = `\n; <<>> DiG 9.18.41 <<>> ${io.args.join(" ")}\n;; global options: +cmd\n`;
   const isShort = flags.has("short");
   if (answer === undefined) {
     io.out(`${isShort ? "" : command}${NO_SERVERS}`);
     return 9;
   }
-  const records = recordsOf(answer, asked.name);
+  const records = recordsOf(answer, lookup.name);
   const answers = records.filter(({ isExtra }) => isExtra !== true);
   if (isShort) {
     for (const { type: kind, data } of answers) io.out(`${data}${kind === "A" ? "" : "."}\n`);
@@ -183,7 +183,7 @@ function* dig(io: ShellIo): Task<number> {
     io.out(`${command};; Got answer:\n;; ->>HEADER<<- opcode: QUERY, status: ${answer.code}, id: ${id}\n`);
     io.out(`;; flags: qr aa rd; ${counts}\n\n`);
   }
-  if (shows("question")) io.out(`;; QUESTION SECTION:\n;${asked.name}.\tIN\t${asked.type}\n\n`);
+  if (shows("question")) io.out(`;; QUESTION SECTION:\n;${lookup.name}.\tIN\t${lookup.type}\n\n`);
   const section = (title: string, list: readonly DnsRecord[]): void => {
     if (list.length === 0) return;
     io.out(`${all ? `;; ${title} SECTION:\n` : ""}${list.map(line).join("")}${all ? "\n" : ""}`);
@@ -194,7 +194,7 @@ function* dig(io: ShellIo): Task<number> {
   const took = Math.round((io.process.now - from) / MS);
   const when = formatTime(io.process.wallTime).replace("T", " ").replace("Z", " UTC");
   io.out(
-    `;; Query time: ${took} msec\n;; SERVER: ${asked.server}#53(${asked.server}) (UDP)\n;; WHEN: ${when}\n\n`,
+    `;; Query time: ${took} msec\n;; SERVER: ${lookup.server}#53(${lookup.server}) (UDP)\n;; WHEN: ${when}\n\n`,
   );
   return 0;
 }

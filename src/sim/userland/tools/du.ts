@@ -22,7 +22,7 @@ const RULES = {
   },
 };
 
-/** Of a file, or of a folder without what is in it. */
+/** Returns the size of a file, or of a directory excluding its contents. */
 function ownBytes({ files, place, process }: ShellIo, path: string, isApparent: boolean): number {
   const stat = files.stat(path);
   if (stat === undefined || isApparent) return stat?.kind === "file" ? stat.size : 0;
@@ -34,30 +34,30 @@ function ownBytes({ files, place, process }: ShellIo, path: string, isApparent: 
 }
 
 export function* du(io: ShellIo): Task<number> {
-  const given = options(io.args, RULES);
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  const deepest = given.has("s") ? 0 : Number(given.value("d") ?? Infinity);
-  if (!(deepest >= 0)) return reportToolError(io, `invalid maximum depth '${given.value("d")}'`);
-  const unit = given.has("b") ? 1 : given.has("m") ? 1024 * 1024 : 1024;
+  const opts = options(io.args, RULES);
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  const deepest = opts.has("s") ? 0 : Number(opts.value("d") ?? Infinity);
+  if (!(deepest >= 0)) return reportToolError(io, `invalid maximum depth '${opts.value("d")}'`);
+  const unit = opts.has("b") ? 1 : opts.has("m") ? 1024 * 1024 : 1024;
   const show = (bytes: number, name: string): void =>
-    io.out(`${given.has("h") ? humanSize(bytes) : Math.ceil(bytes / unit)}\t${name}\n`);
+    io.out(`${opts.has("h") ? humanSize(bytes) : Math.ceil(bytes / unit)}\t${name}\n`);
   function* walk(name: string, depth: number): Task<number> {
     const path = resolvePath(io.cwd, name);
     const isLink = io.files.linkAt?.(path) !== undefined && !name.endsWith("/");
     const takesNone = isLink || isBelow(path, "/proc") || isBelow(path, "/sys");
     const inner = takesNone ? undefined : io.files.list(path);
-    let bytes = takesNone ? 0 : ownBytes(io, path, given.has("b") || given.has("A"));
+    let bytes = takesNone ? 0 : ownBytes(io, path, opts.has("b") || opts.has("A"));
     for (const entry of inner ?? [])
       bytes += yield* walk(`${name.replace(/\/$/, "")}/${entry.replace(/\/$/, "")}`, depth + 1);
-    if (depth === 0 || (depth <= deepest && (inner !== undefined || given.has("a")))) show(bytes, name);
+    if (depth === 0 || (depth <= deepest && (inner !== undefined || opts.has("a")))) show(bytes, name);
     yield* io.work(32);
     return bytes;
   }
   let [total, code] = [0, 0];
-  for (const name of given.rest.length === 0 ? ["."] : given.rest)
+  for (const name of opts.rest.length === 0 ? ["."] : opts.rest)
     if (io.files.stat(resolvePath(io.cwd, name)) === undefined)
       code = missingFile(io, name, `cannot access '${name}': No such file or directory`);
     else total += yield* walk(name, 0);
-  if (given.has("c")) show(total, "total");
+  if (opts.has("c")) show(total, "total");
   return code;
 }

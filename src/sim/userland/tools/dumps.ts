@@ -16,7 +16,7 @@ const hex = (n: number, width: number): string => n.toString(16).padStart(width,
 const plain = (bytes: readonly number[]): string =>
   bytes.map((byte) => (byte >= 32 && byte < 127 ? String.fromCodePoint(byte) : ".")).join("");
 
-/** `hexdump -C` */
+/** Formats a row for `hexdump -C`. */
 function canonical(at: number, bytes: readonly number[]): string {
   const halves = [bytes.slice(0, 8), bytes.slice(8)].map((half) =>
     half.map((byte) => hex(byte, 2)).join(" "),
@@ -24,7 +24,7 @@ function canonical(at: number, bytes: readonly number[]): string {
   return `${hex(at, 8)}  ${halves[0]?.padEnd(23)}  ${halves[1]?.padEnd(23)}  |${plain(bytes)}|`;
 }
 
-/** `hexdump`: two bytes at a time, the second one first. */
+/** Formats a row for `hexdump` as little-endian 16-bit words. */
 function words(at: number, bytes: readonly number[]): string {
   const pairs = bytes
     .filter((_, i) => i % 2 === 0)
@@ -32,7 +32,7 @@ function words(at: number, bytes: readonly number[]): string {
   return `${hex(at, 7)} ${pairs.join(" ")}`;
 }
 
-/** `xxd` */
+/** Formats a row for `xxd`. */
 function pairs(at: number, bytes: readonly number[]): string {
   const text = bytes.map((byte, i) => hex(byte, 2) + (i % 2 === 1 ? " " : "")).join("");
   return `${hex(at, 8)}: ${text.padEnd(40)} ${plain(bytes)}`;
@@ -81,7 +81,7 @@ const ESCAPES: Readonly<Record<number, string>> = {
   13: "\\r",
 };
 const BASES: Readonly<Record<string, number>> = { o: 8, d: 10, u: 10, x: 16 };
-/** What od's flags stand for. */
+/** Maps od's shorthand flags to `-t` types. */
 const TYPES: Readonly<Record<string, string>> = { b: "o1", c: "c", d: "u2", i: "d4", o: "o2", x: "x2" };
 
 /** One column of `od -t TYPE`. */
@@ -99,17 +99,17 @@ function cell(type: string, size: number, bytes: readonly number[]): string {
 
 /** `od -c`, `od -An -N4 -tu4 /dev/urandom` */
 const od: ShellProgram = function* od(io) {
-  const given = options(io.args, { flags: "bcdiovx", values: "ANt" });
-  const asked = given.value("t") ?? Object.entries(TYPES).find(([flag]) => given.has(flag))?.[1] ?? "o2";
-  const [, type, size = type === "c" ? 1 : 4] = /^(c$|[doux])([1248])?$/.exec(asked) ?? [];
-  if (given.problem !== undefined || type === undefined)
-    return unsupported(io, given.problem ?? `invalid type string '${asked}'`);
-  const maxChars = Number(given.value("N") ?? Infinity);
-  const text = yield* textOf(io, given.rest[0], maxChars);
+  const opts = options(io.args, { flags: "bcdiovx", values: "ANt" });
+  const typeSpec = opts.value("t") ?? Object.entries(TYPES).find(([flag]) => opts.has(flag))?.[1] ?? "o2";
+  const [, type, size = type === "c" ? 1 : 4] = /^(c$|[doux])([1248])?$/.exec(typeSpec) ?? [];
+  if (opts.problem !== undefined || type === undefined)
+    return unsupported(io, opts.problem ?? `invalid type string '${typeSpec}'`);
+  const maxChars = Number(opts.value("N") ?? Infinity);
+  const text = yield* textOf(io, opts.rest[0], maxChars);
   if (text === undefined) return 1;
   const bytes = utf8(text).slice(0, maxChars);
   yield* io.work(10 * bytes.length);
-  const base = own(BASES, given.value("A") ?? "o");
+  const base = own(BASES, opts.value("A") ?? "o");
   const place = (at: number): string =>
     base === undefined ? "" : at.toString(base).padStart(base === 16 ? 6 : 7, "0");
   const rows = rowsOf(bytes, ROW).map((row) =>
@@ -118,7 +118,7 @@ const od: ShellProgram = function* od(io) {
       .join(""),
   );
   for (const [i, row] of rows.entries())
-    if (given.has("v") || row !== rows[i - 1]) io.out(`${place(i * ROW)}${row}\n`);
+    if (opts.has("v") || row !== rows[i - 1]) io.out(`${place(i * ROW)}${row}\n`);
     else if (row !== rows[i - 2]) io.out("*\n");
   if (base !== undefined) io.out(`${place(bytes.length)}\n`);
   return 0;
@@ -128,45 +128,45 @@ const dump = (
   row: (io: ShellIo, canonical: boolean) => (at: number, bytes: readonly number[]) => string,
 ): ShellProgram =>
   function* dump(io) {
-    const given = options(
+    const opts = options(
       io.args.map((arg) => (arg === "-ps" ? "-p" : arg)),
       io.name === "xxd" ? { flags: "pr", values: "lc" } : { flags: "Cv", values: "n" },
     );
-    if (given.problem !== undefined) return io.complain(`${io.name}: ${given.problem}`);
-    const maxChars = Number(given.value("n") ?? given.value("l") ?? Infinity);
-    const text = yield* textOf(io, given.rest[0], maxChars);
+    if (opts.problem !== undefined) return io.complain(`${io.name}: ${opts.problem}`);
+    const maxChars = Number(opts.value("n") ?? opts.value("l") ?? Infinity);
+    const text = yield* textOf(io, opts.rest[0], maxChars);
     if (text === undefined) return 1;
     const bytes = utf8(text).slice(0, maxChars);
     yield* io.work(bytes.length);
-    if (given.has("r")) return undumped(io, text, given.has("p"));
-    if (given.has("p")) return plainHex(io, bytes, Number(given.value("c") ?? 30) || bytes.length);
-    const line = row(io, given.has("C"));
+    if (opts.has("r")) return undumped(io, text, opts.has("p"));
+    if (opts.has("p")) return plainHex(io, bytes, Number(opts.value("c") ?? 30) || bytes.length);
+    const line = row(io, opts.has("C"));
     let last = "";
     let starred = false;
     for (let at = 0; at < bytes.length; at += ROW) {
       const part = bytes.slice(at, at + ROW);
-      // Of rows that are all the same a star stands for those after the first.
+      // Collapse repeated rows into `*`.
       const text = part.join();
-      const same = io.name === "hexdump" && !given.has("v") && text === last;
+      const same = io.name === "hexdump" && !opts.has("v") && text === last;
       if (!same) io.out(`${line(at, part)}\n`);
       else if (!starred) io.out("*\n");
       starred = same;
       last = text;
     }
-    if (io.name === "hexdump") io.out(`${hex(bytes.length, given.has("C") ? 8 : 7)}\n`);
+    if (io.name === "hexdump") io.out(`${hex(bytes.length, opts.has("C") ? 8 : 7)}\n`);
     return 0;
   };
 
 const strings: ShellProgram = function* strings(io) {
-  const given = options(io.args, { flags: "a", values: "n" });
-  if (given.problem !== undefined) return io.complain(`${io.name}: ${given.problem}`);
-  const text = yield* textOf(io, given.rest[0]);
-  const least = Number(given.value("n") ?? 4);
-  for (const part of (text ?? "").split(/[^\t -~]+/)) if (part.length >= least) io.out(`${part}\n`);
+  const opts = options(io.args, { flags: "a", values: "n" });
+  if (opts.problem !== undefined) return io.complain(`${io.name}: ${opts.problem}`);
+  const text = yield* textOf(io, opts.rest[0]);
+  const minLength = Number(opts.value("n") ?? 4);
+  for (const part of (text ?? "").split(/[^\t -~]+/)) if (part.length >= minLength) io.out(`${part}\n`);
   return text === undefined ? 1 : 0;
 };
 
-/** What a text is, by how it begins. */
+/** Detects a file's type from its first bytes. */
 function kindOf(text: string): string {
   if (text === "") return "empty";
   if (text.startsWith("\u001F\uDC8B")) return "gzip compressed data, from Unix";
@@ -182,16 +182,16 @@ function kindOf(text: string): string {
 }
 
 const file: ShellProgram = function* file(io) {
-  const given = options(io.args, { flags: "bL", long: { brief: "b" } });
-  if (given.problem !== undefined) return io.complain(`${io.name}: ${given.problem}`);
-  if (given.rest.length === 0) return io.complain("Usage: file [-b] FILE...");
-  for (const name of given.rest) {
+  const opts = options(io.args, { flags: "bL", long: { brief: "b" } });
+  if (opts.problem !== undefined) return io.complain(`${io.name}: ${opts.problem}`);
+  if (opts.rest.length === 0) return io.complain("Usage: file [-b] FILE...");
+  for (const name of opts.rest) {
     const path = resolvePath(io.cwd, name);
     const isFolder = name !== "-" && io.files.isFolder(path);
     const text = isFolder ? "" : name === "-" ? yield* io.input.rest(false) : io.files.read(path);
     const missing = `cannot open \`${name}' (No such file or directory)`;
     const kind = isFolder ? "directory" : text === undefined ? missing : kindOf(text);
-    io.out(`${given.has("b") ? "" : `${name === "-" ? "/dev/stdin" : name}: `}${kind}\n`);
+    io.out(`${opts.has("b") ? "" : `${name === "-" ? "/dev/stdin" : name}: `}${kind}\n`);
   }
   return 0;
 };

@@ -9,31 +9,31 @@ import type { ShellIo, ShellProgram } from "../shell/shell-io";
 import { emit, Lines, reportToolError, opened, textOf, unsupported } from "./inputs";
 import { options, type Options } from "./options";
 
-/** `tail -f` looks so often. */
+/** The polling interval for `tail -f`. */
 const FOLLOW = SECOND;
 
-/** Characters that cannot be seen, but for tabs and newlines. */
-// oxlint-disable-next-line no-control-regex -- these are what it is about
+/** Control characters other than tab and newline. */
+// oxlint-disable-next-line no-control-regex -- matching control characters is intended
 const UNSEEN = /[\0-\u0008\u000B-\u001F]/g;
 
 const CAT = { "show-all": "A", number: "n", "number-nonblank": "b", "squeeze-blank": "s", "show-ends": "E" };
 
 function* cat(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "nbsAETvetu", long: { ...CAT, "show-tabs": "T" } });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  const has = (letters: string): boolean => Array.from(letters).some((letter) => given.has(letter));
+  const opts = options(io.args, { flags: "nbsAETvetu", long: { ...CAT, "show-tabs": "T" } });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  const has = (letters: string): boolean => Array.from(letters).some((letter) => opts.has(letter));
   const numbered = has("nb");
-  if (!has("nbsAETvet")) return yield* copy(io, given.rest);
+  if (!has("nbsAETvet")) return yield* copy(io, opts.rest);
   let [count, empty] = [0, 0];
-  const lines = new Lines(io, given.rest);
+  const lines = new Lines(io, opts.rest);
   for (let row = yield* lines.next(); row !== undefined; row = yield* lines.next()) {
     empty = row.text === "" ? empty + 1 : 0;
-    if (given.has("s") && empty > 1) continue;
+    if (opts.has("s") && empty > 1) continue;
     let { text } = row;
     if (has("ATt")) text = text.replaceAll("\t", "^I");
     if (has("Avet")) text = text.replace(UNSEEN, (c) => `^${String.fromCharCode(c.charCodeAt(0) + 64)}`);
     if (has("AEe") && row.whole) text += "$";
-    if (numbered && !(given.has("b") && row.text === "")) text = `${String(++count).padStart(6)}\t${text}`;
+    if (numbered && !(opts.has("b") && row.text === "")) text = `${String(++count).padStart(6)}\t${text}`;
     emit(io, { ...row, text });
   }
   return lines.failed ? 1 : 0;
@@ -65,10 +65,10 @@ const SUFFIXES: Readonly<Record<string, number>> = {
 
 /** Parses the line or byte count, or returns an error message. */
 function countOf(
-  given: Options,
+  opts: Options,
 ): { readonly count: number; readonly sign: string; readonly bytes: boolean } | string {
-  const bytes = given.value("c") !== undefined;
-  const text = given.value("c") ?? given.value("n") ?? "10";
+  const bytes = opts.value("c") !== undefined;
+  const text = opts.value("c") ?? opts.value("n") ?? "10";
   const [, sign = "", digits = "", suffix = ""] = /^([-+]?)(\d+)(\w*)$/.exec(text) ?? [];
   const unit = SUFFIXES[suffix];
   if (digits === "" || unit === undefined) return `invalid number of ${bytes ? "bytes" : "lines"}: '${text}'`;
@@ -77,9 +77,9 @@ function countOf(
 
 const LONG = { lines: "n", bytes: "c", quiet: "q", silent: "q", verbose: "v" };
 
-/** `==> NAME <==` before each, unless there is one alone. */
-function headings(io: ShellIo, given: Options): (name: string) => void {
-  const wanted = given.has("v") || (given.rest.length > 1 && !given.has("q"));
+/** Returns a printer for the `==> NAME <==` headers used with multiple files. */
+function headings(io: ShellIo, opts: Options): (name: string) => void {
+  const wanted = opts.has("v") || (opts.rest.length > 1 && !opts.has("q"));
   let first = true;
   return (name) => {
     if (wanted) io.out(`${first ? "" : "\n"}==> ${name === "-" ? "standard input" : name} <==\n`);
@@ -88,19 +88,19 @@ function headings(io: ShellIo, given: Options): (name: string) => void {
 }
 
 function* head(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "qvz", values: "nc", long: LONG, number: "n" });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  const asked = countOf(given);
-  if (typeof asked === "string") return reportToolError(io, asked);
-  const title = headings(io, given);
+  const opts = options(io.args, { flags: "qvz", values: "nc", long: LONG, number: "n" });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  const requested = countOf(opts);
+  if (typeof requested === "string") return reportToolError(io, requested);
+  const title = headings(io, opts);
   let failed = false;
-  for (const name of given.rest.length === 0 ? ["-"] : given.rest) {
+  for (const name of opts.rest.length === 0 ? ["-"] : opts.rest) {
     const input = opened(io, name);
     failed ||= input === undefined;
     if (input === undefined) continue;
     title(name);
-    if (asked.bytes && isEndless(name) && (yield* pour(io, asked.count))) continue;
-    yield* asked.bytes ? firstBytes(io, input, asked) : firstLines(io, input, asked);
+    if (requested.bytes && isEndless(name) && (yield* pour(io, requested.count))) continue;
+    yield* requested.bytes ? firstBytes(io, input, requested) : firstLines(io, input, requested);
   }
   return failed ? 1 : 0;
 }
@@ -132,16 +132,16 @@ function* firstBytes(io: ShellIo, input: Pipe, { count, sign }: { count: number;
 
 function* tail(io: ShellIo): Task<number> {
   const long = { ...LONG, follow: "f", retry: "F" };
-  // As it was written long ago: `tail +2`.
+  // Support the legacy `tail +2` syntax.
   const args = /^\+\d+$/.test(io.args[0] ?? "") ? ["-n", ...io.args] : io.args;
-  const given = options(args, { flags: "qfFvz", values: "ncs", long, number: "n" });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  const asked = countOf(given);
-  if (typeof asked === "string") return reportToolError(io, asked);
-  const { count, sign, bytes } = asked;
-  const title = headings(io, given);
+  const opts = options(args, { flags: "qfFvz", values: "ncs", long, number: "n" });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  const requested = countOf(opts);
+  if (typeof requested === "string") return reportToolError(io, requested);
+  const { count, sign, bytes } = requested;
+  const title = headings(io, opts);
   const read: string[] = [];
-  for (const name of given.rest.length === 0 ? ["-"] : given.rest) {
+  for (const name of opts.rest.length === 0 ? ["-"] : opts.rest) {
     const input = opened(io, name);
     if (input === undefined) continue;
     title(name);
@@ -154,9 +154,9 @@ function* tail(io: ShellIo): Task<number> {
         if (n >= count) emit(io, row);
     } else for (const row of yield* lastRows(input, count)) emit(io, row);
   }
-  const names = given.has("F") ? given.rest : read.filter((name) => name !== "-");
-  if ((given.has("f") || given.has("F")) && names.length > 0) return yield* follow(io, names);
-  return read.length < given.rest.length ? 1 : 0;
+  const names = opts.has("F") ? opts.rest : read.filter((name) => name !== "-");
+  if ((opts.has("f") || opts.has("F")) && names.length > 0) return yield* follow(io, names);
+  return read.length < opts.rest.length ? 1 : 0;
 }
 
 function* lastRows(input: Pipe, count: number): Task<readonly Row[]> {
@@ -169,7 +169,7 @@ function* lastRows(input: Pipe, count: number): Task<readonly Row[]> {
   }
 }
 
-/** Looks again and again for what has been written to files; of a file that became shorter, from its beginning. */
+/** Polls files for appended data. A truncated file is reread from the start. */
 function* follow(io: ShellIo, names: readonly string[]): Task<number> {
   const seen = names.map((name) => {
     const path = resolvePath(io.cwd, name);
@@ -198,7 +198,7 @@ function* tac(io: ShellIo): Task<number> {
   return lines.failed ? 1 : 0;
 }
 
-/** `more`, `less` and Debian's `pager`: whoever reads here can go back by himself. */
+/** `more`, `less` and Debian's `pager` behave like `cat`, because the terminal has scrollback. */
 function* pager(io: ShellIo): Task<number> {
   const names = io.args.filter((arg, i) => !/^[-+]./.test(arg) && io.args[i - 1] !== "-p");
   return yield* io.run(["cat", ...names]);

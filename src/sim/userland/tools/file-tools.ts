@@ -11,19 +11,19 @@ import { missingFile, reportToolError, unsupported } from "./inputs";
 import { touch } from "./touch";
 import { options, type OptionRules, type Options } from "./options";
 
-/** `ls -R` looks into so many folders. */
+/** The maximum number of directories that `ls -R` visits. */
 const MAX_FOLDERS = 10_000;
 
 const LISTED = { flags: "la1RhFdtrSAinspLo", long: { all: "a", color: "p", directory: "d", recursive: "R" } };
 
 function* ls(io: ShellIo): Task<number> {
-  const given = options(
+  const opts = options(
     io.args.filter((arg) => !arg.startsWith("--color")),
     LISTED,
   );
-  if (given.problem !== undefined) return unsupported(io, given.problem, 2);
+  if (opts.problem !== undefined) return unsupported(io, opts.problem, 2);
   let code = 0;
-  const names = given.rest.length === 0 ? ["."] : given.rest;
+  const names = opts.rest.length === 0 ? ["."] : opts.rest;
   const folders: string[] = [];
   const files: string[] = [];
   for (const name of names) {
@@ -35,19 +35,19 @@ function* ls(io: ShellIo): Task<number> {
         `cannot access '${name}': No such file or directory`,
         io.place.system.dialect.busybox ? 1 : 2,
       );
-    else if (stat.kind === "folder" && !given.has("d")) folders.push(name);
+    else if (stat.kind === "folder" && !opts.has("d")) folders.push(name);
     else files.push(name);
   }
-  if (files.length > 0) listNames(io, io.cwd, files, given, false);
+  if (files.length > 0) listNames(io, io.cwd, files, opts, false);
   for (let i = 0; i < folders.length; i++) {
     const name = folders[i] as string;
     const path = resolvePath(io.cwd, name);
     const found = (io.files.list(path) ?? []).filter(
-      (entry) => /[aA]/.test(all(given)) || !entry.startsWith("."),
+      (entry) => /[aA]/.test(all(opts)) || !entry.startsWith("."),
     );
-    if (names.length > 1 || given.has("R")) io.out(`${i > 0 || files.length > 0 ? "\n" : ""}${name}:\n`);
-    listNames(io, path, given.has("a") ? [".", "..", ...found] : found, given, true);
-    if (!given.has("R") || folders.length > MAX_FOLDERS) continue;
+    if (names.length > 1 || opts.has("R")) io.out(`${i > 0 || files.length > 0 ? "\n" : ""}${name}:\n`);
+    listNames(io, path, opts.has("a") ? [".", "..", ...found] : found, opts, true);
+    if (!opts.has("R") || folders.length > MAX_FOLDERS) continue;
     const inner = found
       .filter((entry) => entry.endsWith("/"))
       .map((entry) => `${name}/${entry.slice(0, -1)}`);
@@ -56,9 +56,9 @@ function* ls(io: ShellIo): Task<number> {
   return code;
 }
 
-const all = (given: Options): string => `${given.has("a") ? "a" : ""}${given.has("A") ? "A" : ""}`;
+const all = (opts: Options): string => `${opts.has("a") ? "a" : ""}${opts.has("A") ? "A" : ""}`;
 
-/** `drwxr-xr-x` */
+/** Formats a file mode, such as `drwxr-xr-x`. */
 export function modeText({ kind, mode }: FileStat): string {
   const letters = Array.from("rwxrwxrwx", (c, i) => ((mode & (0o400 >> i)) === 0 ? "-" : c));
   if ((mode & 0o1000) !== 0) letters[8] = letters[8] === "x" ? "t" : "T";
@@ -66,7 +66,7 @@ export function modeText({ kind, mode }: FileStat): string {
   return `${{ file: "-", folder: "d", link: "l", device: "c" }[kind]}${letters.join("")}`;
 }
 
-/** A user or a group by name, or by number when it has none here. */
+/** Returns a user or group name, falling back to the numeric ID. */
 export const owner = (io: ShellIo, id: number, table?: string): string =>
   nameOf(io.files, id, table) || String(id);
 
@@ -76,18 +76,18 @@ function listNames(
   io: ShellIo,
   folder: string,
   names: readonly string[],
-  given: Options,
+  opts: Options,
   isWhole: boolean,
 ): void {
   const plain = names.map((entry) => entry.replace(/(.)\/$/, "$1"));
-  if (given.has("t") || given.has("S")) {
-    const by = given.has("S") ? "size" : "changed";
+  if (opts.has("t") || opts.has("S")) {
+    const by = opts.has("S") ? "size" : "changed";
     const keys = new Map(plain.map((name) => [name, io.files.stat(resolvePath(folder, name))?.[by] ?? 0]));
     plain.sort((a, b) => (keys.get(b) ?? 0) - (keys.get(a) ?? 0));
   }
-  if (given.has("r")) plain.reverse();
-  if (!given.has("l") && !given.has("o")) {
-    if (!io.isTerminal || given.has("1")) for (const name of plain) io.out(`${name}\n`);
+  if (opts.has("r")) plain.reverse();
+  if (!opts.has("l") && !opts.has("o")) {
+    if (!io.isTerminal || opts.has("1")) for (const name of plain) io.out(`${name}\n`);
     else if (plain.length > 0) io.out(`${plain.join("  ")}\n`);
     return;
   }
@@ -95,32 +95,32 @@ function listNames(
   if (isWhole) io.out(`total ${plain.length * 4}\n`);
   for (const name of plain) {
     const path = resolvePath(folder, name);
-    const stat = given.has("L") ? io.files.stat(path) : statOf(io.files, path);
+    const stat = opts.has("L") ? io.files.stat(path) : statOf(io.files, path);
     if (stat === undefined) continue;
     const time = dateText(timeOfFile(io, stat), "%b %e %H:%M");
     const leads = stat.kind === "link" ? ` -> ${io.files.linkAt?.(path) ?? ""}` : "";
     const user = owner(io, stat.uid);
-    const group = given.has("o") ? "" : owner(io, stat.gid, "/etc/group");
+    const group = opts.has("o") ? "" : owner(io, stat.gid, "/etc/group");
     const links = stat.kind === "folder" ? 2 + (io.files.list(path) ?? []).filter(isFolderName).length : 1;
     const who = wide
       ? `    ${links} ${user.padEnd(8)} ${group.padEnd(8)}`
       : ` ${links} ${user} ${group}`.trimEnd();
-    const size = given.has("h") ? humanSize(stat.size) : String(stat.size);
+    const size = opts.has("h") ? humanSize(stat.size) : String(stat.size);
     io.out(`${modeText(stat)}${who} ${size.padStart(wide ? 9 : 7)} ${time} ${name}${leads}\n`);
   }
 }
 
 function* remove(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "rRfv", long: { force: "f", recursive: "r", verbose: "v" } });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  const force = given.has("f");
-  if (given.rest.length === 0) return force ? 0 : reportToolError(io, "missing operand");
+  const opts = options(io.args, { flags: "rRfv", long: { force: "f", recursive: "r", verbose: "v" } });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  const force = opts.has("f");
+  if (opts.rest.length === 0) return force ? 0 : reportToolError(io, "missing operand");
   let code = 0;
-  for (const name of given.rest) {
+  for (const name of opts.rest) {
     const path = resolvePath(io.cwd, name);
     if (io.files.remove(path)) continue;
     if (io.files.isFolder(path) && path !== "/") {
-      if (given.has("r") || given.has("R")) io.files.rmdir(path);
+      if (opts.has("r") || opts.has("R")) io.files.rmdir(path);
       else code = reportToolError(io, `cannot remove '${name}': Is a directory`);
     } else if (!force) code = missingFile(io, name, `cannot remove '${name}': No such file or directory`);
   }
@@ -148,13 +148,13 @@ const COPIED: OptionRules = {
   optional: "UN",
 };
 
-/** `cp` and `mv` of files and folders; the last name may be a folder. */
+/** Implements `cp` and `mv`. The last argument may be a target directory. */
 const transfer = (program: "cp" | "mv"): ShellProgram =>
   function* run(io): Task<number> {
-    const given = options(io.args, program === "cp" ? COPIED : MOVED);
-    if (given.problem !== undefined) return unsupported(io, given.problem);
-    const names = [...given.rest];
-    const target = given.value("t") ?? names.pop();
+    const opts = options(io.args, program === "cp" ? COPIED : MOVED);
+    if (opts.problem !== undefined) return unsupported(io, opts.problem);
+    const names = [...opts.rest];
+    const target = opts.value("t") ?? names.pop();
     if (target === undefined) return reportToolError(io, "missing file operand");
     if (names.length === 0) return reportToolError(io, `missing destination file operand after '${target}'`);
     const to = resolvePath(io.cwd, target);
@@ -163,16 +163,16 @@ const transfer = (program: "cp" | "mv"): ShellProgram =>
       const what = io.files.isFile(to) ? "Not a directory" : "No such file or directory";
       return missingFile(io, to, `target '${target}': ${what}`);
     }
-    const folders = program === "mv" || ["r", "R", "a"].some((flag) => given.has(flag));
+    const folders = program === "mv" || ["r", "R", "a"].some((flag) => opts.has(flag));
     let code = 0;
     for (const name of names) {
       const from = resolvePath(io.cwd, name);
       // `cp -a folder/. other` copies the folder's contents.
-      const isContents = given.has("T") || (program === "cp" && /(?:^|\/)\.\/?$/.test(name));
+      const isContents = opts.has("T") || (program === "cp" && /(?:^|\/)\.\/?$/.test(name));
       const end = intoFolder && !isContents ? resolvePath(to, baseName(from)) : to;
       if (io.files.stat(from) === undefined && supposed(io, from, folders)) continue;
-      // What is there already stays.
-      if (io.files.isFile(end) && (given.has("n") || given.value("U")?.startsWith("none") === true)) continue;
+      // Do not overwrite existing files.
+      if (io.files.isFile(end) && (opts.has("n") || opts.value("U")?.startsWith("none") === true)) continue;
       const problem = transferProblem(io, program, { name, from, target, end }, folders);
       if (io.files.stat(from) === undefined) io.reportGap("file", from);
       if (problem !== undefined) code = reportToolError(io, problem);
@@ -213,32 +213,31 @@ function transferProblem(
 
 function* mkdir(io: ShellIo): Task<number> {
   const long = { parents: "p", verbose: "v", mode: "m" };
-  const given = options(io.args, { flags: "pv", values: "m", long });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  if (given.rest.length === 0) return reportToolError(io, "missing operand");
+  const opts = options(io.args, { flags: "pv", values: "m", long });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  if (opts.rest.length === 0) return reportToolError(io, "missing operand");
   const made: string[] = [];
   let code = 0;
-  for (const name of given.rest) {
+  for (const name of opts.rest) {
     const path = resolvePath(io.cwd, name);
     const there = io.files.isFolder(path) || io.files.isFile(path);
-    if (there && !given.has("p"))
-      code = reportToolError(io, `cannot create directory '${name}': File exists`);
+    if (there && !opts.has("p")) code = reportToolError(io, `cannot create directory '${name}': File exists`);
     else if (!there) {
       io.files.mkdir(path);
       made.push(path);
     }
   }
-  const mode = given.value("m");
+  const mode = opts.value("m");
   if (mode !== undefined && made.length > 0) return (yield* io.run(["chmod", mode, ...made])) || code;
   return code;
 }
 
 function* rmdir(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "pv" });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  if (given.rest.length === 0) return reportToolError(io, "missing operand");
+  const opts = options(io.args, { flags: "pv" });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  if (opts.rest.length === 0) return reportToolError(io, "missing operand");
   let code = 0;
-  for (const name of given.rest) {
+  for (const name of opts.rest) {
     const path = resolvePath(io.cwd, name);
     const inside = io.files.list(path);
     const why =
@@ -257,16 +256,16 @@ function* rmdir(io: ShellIo): Task<number> {
 
 /** `install -m 0755 kubectl /usr/local/bin/kubectl`: copies a file and sets its mode and owner. */
 function* install(io: ShellIo): Task<number> {
-  const given = options(io.args, {
+  const opts = options(io.args, {
     flags: "Ddv",
     values: "mogt",
     long: { directory: "d", mode: "m", owner: "o", group: "g" },
   });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  const names = [...given.rest];
-  const mode = parseInt(given.value("m") ?? "755", 8);
-  if (Number.isNaN(mode)) return reportToolError(io, `invalid mode '${given.value("m")}'`);
-  if (given.has("d") && names.length > 0) {
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  const names = [...opts.rest];
+  const mode = parseInt(opts.value("m") ?? "755", 8);
+  if (Number.isNaN(mode)) return reportToolError(io, `invalid mode '${opts.value("m")}'`);
+  if (opts.has("d") && names.length > 0) {
     for (const name of names) {
       const path = resolvePath(io.cwd, name);
       if (io.files.isFile(path)) return reportToolError(io, `cannot create directory '${name}': File exists`);
@@ -275,7 +274,7 @@ function* install(io: ShellIo): Task<number> {
     }
     return 0;
   }
-  const target = given.value("t") ?? names.pop();
+  const target = opts.value("t") ?? names.pop();
   if (target === undefined || names.length === 0) return reportToolError(io, "missing file operand");
   const to = resolvePath(io.cwd, target);
   let code = 0;
@@ -293,14 +292,14 @@ function* install(io: ShellIo): Task<number> {
 }
 
 function* tee(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "ai" });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  const paths = given.rest.map((name) => resolvePath(io.cwd, name));
+  const opts = options(io.args, { flags: "ai" });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  const paths = opts.rest.map((name) => resolvePath(io.cwd, name));
   const log = paths.includes(KERNEL_LOG) ? kernelLogOf(io.place) : undefined;
   if (typeof log === "string") throw new FileError(KERNEL_LOG, log);
   const files = paths.filter((path) => !path.startsWith("/dev/"));
   for (const path of files)
-    if (given.has("a")) appendTo(io.files, path, "");
+    if (opts.has("a")) appendTo(io.files, path, "");
     else io.files.write(path, "");
   for (;;) {
     const piece = yield* io.input.some();

@@ -1,4 +1,4 @@
-/** find */
+/** The `find` command. */
 import { resolvePath } from "../../../shared/text/path";
 import type { Task } from "../../kernel/task";
 import { timeOfFile, unixTime } from "../text/dates";
@@ -8,7 +8,7 @@ import type { ShellIo } from "../shell/shell-io";
 import { below } from "./folders";
 import { missingFile, reportToolError } from "./inputs";
 
-/** A file that was found, as it is shown and as it lies on the disk. */
+/** A visited file, with its display path and absolute path. */
 interface Found {
   readonly shown: string;
   readonly path: string;
@@ -38,7 +38,7 @@ const simple = (holds: (found: Found) => boolean): Test =>
     return holds(found);
   };
 
-/** Reads what stands behind the folders: tests, joined by `-a` and `-o`. */
+/** Parses the expression after the paths: tests combined with `-a` and `-o`. */
 class Expression {
   readonly #io: ShellIo;
   readonly #args: readonly string[];
@@ -47,7 +47,7 @@ class Expression {
   acts = false;
   maxDepth = Number.POSITIVE_INFINITY;
   minDepth = 0;
-  /** What is run at the end for all at once (`-exec … +`). */
+  /** Batched `-exec … +` commands, which run after the traversal. */
   readonly gathered: { readonly command: readonly string[]; readonly paths: string[] }[] = [];
 
   constructor(io: ShellIo, args: readonly string[]) {
@@ -146,7 +146,7 @@ class Expression {
           const age =
             (unixTime(this.#io.process.wallTime) - timeOfFile(this.#io, stat)) /
             (name === "-mmin" ? 60 : 86_400);
-          // Only whole days count.
+          // Ages in days are rounded down.
           const counted = name === "-mmin" && sign !== "" ? age : Math.floor(age);
           return sign === "+"
             ? counted > Number(count)

@@ -1,7 +1,7 @@
 import { resolvePath } from "../../../shared/text/path";
 import type { ShellIo } from "../shell/shell-io";
 
-/** All that lies in a folder, each before what is in it; no more than so many. */
+/** Walks a directory tree in preorder, up to 100,000 entries. */
 export function* below(io: ShellIo, path: string): Generator<string> {
   const open = [path];
   for (let n = 0; n < 100_000; n++) {

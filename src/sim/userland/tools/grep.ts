@@ -41,16 +41,16 @@ const LONG = {
 
 function patternsOf(
   io: ShellIo,
-  given: Options,
+  opts: Options,
 ): { patterns: string[]; files: readonly string[] } | undefined {
-  const listed = given.all("f").flatMap((name) => (readNamed(io, name) ?? "").replace(/\n$/, "").split("\n"));
-  const asked = [...given.all("e").flatMap((p) => p.split("\n")), ...listed];
-  if (asked.length > 0) return { patterns: asked, files: given.rest };
-  const [first, ...files] = given.rest;
+  const listed = opts.all("f").flatMap((name) => (readNamed(io, name) ?? "").replace(/\n$/, "").split("\n"));
+  const explicit = [...opts.all("e").flatMap((p) => p.split("\n")), ...listed];
+  if (explicit.length > 0) return { patterns: explicit, files: opts.rest };
+  const [first, ...files] = opts.rest;
   return first === undefined ? undefined : { patterns: first.split("\n"), files };
 }
 
-/** What `--color=always` puts round what is found. */
+/** The escape sequences that highlight matches with `--color=always`. */
 const RED = "\u001B[01;31m\u001B[K";
 const PLAIN = "\u001B[m\u001B[K";
 
@@ -60,7 +60,7 @@ interface Wanted {
   readonly coloured: boolean;
 }
 
-/** Lines that match, with those around them; writes each as soon as it is read, so that a watch can be filtered. */
+/** Prints matching lines and their context as they arrive, so that a watch can be filtered. */
 class Filter {
   readonly #io: ShellIo;
   readonly #wanted: Wanted;
@@ -96,7 +96,7 @@ class Filter {
     }
   }
 
-  /** False when it has seen enough. */
+  /** Processes a line. Returns false if no more input is needed. */
   #take(row: Row): boolean {
     const line = ++this.#line;
     const { given } = this.#wanted;
@@ -161,14 +161,13 @@ class Filter {
   }
 }
 
-/** The files that are to be looked through: of folders all that is in them. */
-function filesOf(io: ShellIo, given: Options, names: readonly string[]): readonly string[] {
-  if (!given.has("r") && !given.has("R")) return names.length === 0 ? ["-"] : names;
+/** Returns the files to search, expanding directories with `-r`. */
+function filesOf(io: ShellIo, opts: Options, names: readonly string[]): readonly string[] {
+  if (!opts.has("r") && !opts.has("R")) return names.length === 0 ? ["-"] : names;
   const isWanted = (path: string): boolean => {
     const name = path.slice(path.lastIndexOf("/") + 1);
-    const [only, not] = [given.all("I"), given.all("X")];
-    if (path.split("/").some((part) => given.all("D").some((pattern) => matches(part, pattern))))
-      return false;
+    const [only, not] = [opts.all("I"), opts.all("X")];
+    if (path.split("/").some((part) => opts.all("D").some((pattern) => matches(part, pattern)))) return false;
     return (only.length === 0 || only.some((p) => matches(name, p))) && !not.some((p) => matches(name, p));
   };
   return (names.length === 0 ? ["."] : names).flatMap((name) => {
@@ -192,25 +191,25 @@ function optionsOf(io: ShellIo): Options {
   return options(args, { flags: "ivEFGPcnowxqlLhHsrRbaU", values: "ABCemfIXD", long: LONG, number: "C" });
 }
 
-/** The files that these arguments have it look into; undefined: they name no pattern. */
+/** Returns grep's file arguments, or undefined if there is no pattern. */
 export const grepped = (io: ShellIo): readonly string[] | undefined => patternsOf(io, optionsOf(io))?.files;
 
 export function* grep(io: ShellIo): Task<number> {
   const colour = io.args.some((arg) => /^--colou?r=always$/.test(arg));
-  const given = optionsOf(io);
-  if (given.problem !== undefined) return unsupported(io, given.problem, 2);
-  const wanted = patternsOf(io, given);
+  const opts = optionsOf(io);
+  if (opts.problem !== undefined) return unsupported(io, opts.problem, 2);
+  const wanted = patternsOf(io, opts);
   if (wanted === undefined) {
     io.err("Usage: grep [OPTION]... PATTERNS [FILE]...\nTry 'grep --help' for more information.\n");
     return 2;
   }
   const how = {
-    extended: given.has("E") || io.name === "egrep",
-    fixed: given.has("F") || io.name === "fgrep",
-    perl: given.has("P"),
-    ignoreCase: given.has("i"),
-    word: given.has("w"),
-    line: given.has("x"),
+    extended: opts.has("E") || io.name === "egrep",
+    fixed: opts.has("F") || io.name === "fgrep",
+    perl: opts.has("P"),
+    ignoreCase: opts.has("i"),
+    word: opts.has("w"),
+    line: opts.has("x"),
   };
   const tests: Search[] = [];
   for (const pattern of wanted.patterns) {
@@ -218,28 +217,28 @@ export function* grep(io: ShellIo): Task<number> {
     if (!read.ok) return reportToolError(io, read.error, 2);
     tests.push(read.value);
   }
-  const files = filesOf(io, given, wanted.files);
-  const recursive = given.has("r") || given.has("R");
-  const many = (files.length > 1 || recursive || given.has("H")) && !given.has("h");
+  const files = filesOf(io, opts, wanted.files);
+  const recursive = opts.has("r") || opts.has("R");
+  const many = (files.length > 1 || recursive || opts.has("H")) && !opts.has("h");
   let [found, failed] = [false, false];
   for (const name of files) {
     const shown = name === "-" ? "(standard input)" : name;
-    const filter = new Filter(io, { given, tests, coloured: colour }, many ? shown : "");
+    const filter = new Filter(io, { given: opts, tests, coloured: colour }, many ? shown : "");
     const path = resolvePath(io.cwd, name);
     if (name !== "-" && io.files.isFolder(path)) {
       reportToolError(io, `${name}: Is a directory`);
       failed = true;
       continue;
     }
-    const input = given.has("s") && !io.files.isFile(path) && name !== "-" ? undefined : opened(io, name);
+    const input = opts.has("s") && !io.files.isFile(path) && name !== "-" ? undefined : opened(io, name);
     failed ||= input === undefined;
     if (input === undefined) continue;
     yield* filter.read(input);
     const matched = filter.count > 0;
-    if (given.has("c")) io.out(`${many ? `${shown}:` : ""}${filter.count}\n`);
-    if ((given.has("l") && matched) || (given.has("L") && !matched)) io.out(`${shown}\n`);
+    if (opts.has("c")) io.out(`${many ? `${shown}:` : ""}${filter.count}\n`);
+    if ((opts.has("l") && matched) || (opts.has("L") && !matched)) io.out(`${shown}\n`);
     found ||= matched;
-    if (found && given.has("q")) return 0;
+    if (found && opts.has("q")) return 0;
   }
   return failed ? 2 : found ? 0 : 1;
 }

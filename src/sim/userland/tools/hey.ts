@@ -9,22 +9,22 @@ import { options } from "./options";
 /** Each worker's pause between requests: short enough to create load, long enough to simulate cheaply. */
 const PAUSE: Micros = 50 * MS;
 
-/** A bare number is seconds, as ab and wrk take it. */
+/** Parses a duration. A bare number means seconds, as in ab and wrk. */
 const duration = (text: string): Micros => parseGoDuration(text) ?? parseGoDuration(`${text}s`) ?? 0;
 
-/** Programs that do the same, each with its own letter for how long. */
+/** The duration flag of each supported load generator. */
 const LENGTH: Readonly<Record<string, string>> = { ab: "t", hey: "z", siege: "t", wrk: "d" };
 
-/** `hey -z 2m -c 20 http://web`, `ab -n 900 -c 9 …`: sends requests from many at a time, and sums up what came back. */
+/** `hey -z 2m -c 20 http://web`, `ab -n 900 -c 9 …`: sends concurrent requests and summarizes the responses. */
 function* load(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "kviq", values: "ncztdmHTApRsr", long: {} });
-  const [address] = given.rest;
+  const opts = options(io.args, { flags: "kviq", values: "ncztdmHTApRsr", long: {} });
+  const [address] = opts.rest;
   const url = address === undefined ? undefined : parseUrl(address);
-  if (given.problem !== undefined || url === undefined)
-    return unsupported(io, given.problem ?? `Usage: ${io.name} [options...] <url>`);
-  const workers = Math.max(1, Math.min(Number(given.value("c") ?? 50) || 50, 200));
-  const time = duration((given.value(LENGTH[io.name] ?? "z") ?? "").toLowerCase());
-  const wanted = time > 0 ? Infinity : Number(given.value("n") ?? 200) || 200;
+  if (opts.problem !== undefined || url === undefined)
+    return unsupported(io, opts.problem ?? `Usage: ${io.name} [options...] <url>`);
+  const workers = Math.max(1, Math.min(Number(opts.value("c") ?? 50) || 50, 200));
+  const time = duration((opts.value(LENGTH[io.name] ?? "z") ?? "").toLowerCase());
+  const wanted = time > 0 ? Infinity : Number(opts.value("n") ?? 200) || 200;
   const began = io.process.now;
   const took: Micros[] = [];
   const statuses = new Map<string, number>();
@@ -35,7 +35,7 @@ function* load(io: ShellIo): Task<number> {
       const from = io.process.now;
       const outcome = yield* fetchUrl(
         io.process,
-        { url, method: given.value("m") ?? "GET" },
+        { url, method: opts.value("m") ?? "GET" },
         { names: io.place.system.names, timeout: 20 * SECOND },
       );
       const kind = outcome.ok ? `[${outcome.status}]` : outcome.failure;

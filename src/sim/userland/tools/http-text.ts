@@ -27,7 +27,7 @@ function partsOf(text: string): { first: string; headers: Headers; body: string 
   return { first: head.split(/\r?\n/)[0] ?? "", headers, body };
 }
 
-/** A request that somebody has written by hand; undefined: the text is none. */
+/** Parses a raw HTTP request. Returns undefined if invalid. */
 export function requestIn(text: string): Request | undefined {
   const { first, headers, body } = partsOf(text);
   const [, method, path] = /^([A-Z]+) (\/\S*) HTTP\/1\.[01]$/.exec(first) ?? [];
@@ -47,7 +47,7 @@ export function responseIn(text: string): Response | undefined {
 export const responseText = (status: number, headers: Headers, body: string): string =>
   `${headOf(status, headers).join("\r\n")}\r\n\r\n${body}`;
 
-/** What a server reads of a request that came over the network. */
+/** Serializes a request to raw HTTP. */
 export function requestText(request: unknown): string {
   if (!isRecord(request)) return "";
   const pairs = (of: unknown): [string, string][] =>

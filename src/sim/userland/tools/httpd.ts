@@ -9,8 +9,8 @@ import type { ShellIo } from "../shell/shell-io";
 import { reportToolError, unsupported } from "./inputs";
 import { options } from "./options";
 
-function pageAt({ files }: ShellIo, home: string, asked: string): ApiResponse {
-  const path = resolvePath(home, `.${resolvePath("/", asked.replace(/\?.*/s, ""))}`);
+function pageAt({ files }: ShellIo, home: string, urlPath: string): ApiResponse {
+  const path = resolvePath(home, `.${resolvePath("/", urlPath.replace(/\?.*/s, ""))}`);
   const file = files.isFolder(path) ? resolvePath(path, "index.html") : path;
   const body = files.read(file);
   const type = body === undefined || /\.html?$/.test(file) ? "text/html" : "text/plain";
@@ -21,24 +21,24 @@ function pageAt({ files }: ShellIo, home: string, asked: string): ApiResponse {
 }
 
 export function* httpd(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "fv", values: "ph" });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
+  const opts = options(io.args, { flags: "fv", values: "ph" });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
   const { process } = io;
-  const port = Number(/(?:^|:)(\d{1,5})$/.exec(given.value("p") ?? "80")?.[1] ?? 0);
-  const home = resolvePath(io.cwd, given.value("h") ?? ".");
-  if (port < 1 || port > 65_535) return reportToolError(io, `bad address '${given.value("p")}'`);
+  const port = Number(/(?:^|:)(\d{1,5})$/.exec(opts.value("p") ?? "80")?.[1] ?? 0);
+  const home = resolvePath(io.cwd, opts.value("h") ?? ".");
+  if (port < 1 || port > 65_535) return reportToolError(io, `bad address '${opts.value("p")}'`);
   if (!io.files.isFolder(home))
-    return reportToolError(io, `can't change directory to '${given.value("h")}': No such file or directory`);
+    return reportToolError(io, `can't change directory to '${opts.value("h")}': No such file or directory`);
   if (process.host.isTaken(process.ip, port)) return reportToolError(io, "bind: Address already in use");
   const serve = (exchange: Exchange): void => {
     const page = pageAt(io, home, textIn(exchange.request, "path") ?? "/");
-    if (given.has("v") && given.has("f"))
+    if (opts.has("v") && opts.has("f"))
       io.err(`[::ffff:${exchange.connection.source}]: response:${page.status}\n`);
     exchange.respond(page);
   };
-  process.listen(port, serve, undefined, [given.value("p")]);
-  // Without -f it goes on in the background, for as long as its container does.
-  if (!given.has("f")) return 0;
+  process.listen(port, serve, undefined, [opts.value("p")]);
+  // Without -f, keep serving in the background until the container exits.
+  if (!opts.has("f")) return 0;
   try {
     yield* new Future<void>(process.kernel);
   } finally {

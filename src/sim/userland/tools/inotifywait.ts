@@ -23,24 +23,24 @@ function contentsOf(
 
 /** Polls every second and reports every change, ignoring the event filter. */
 export function* inotifywait(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "mqr", values: "et", long: LONG });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
+  const opts = options(io.args, { flags: "mqr", values: "et", long: LONG });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
   const { files, cwd } = io;
-  const lost = given.rest.find((name) => files.stat(resolvePath(cwd, name)) === undefined);
-  if (given.rest.length === 0) return io.complain("No files specified to watch!");
+  const lost = opts.rest.find((name) => files.stat(resolvePath(cwd, name)) === undefined);
+  if (opts.rest.length === 0) return io.complain("No files specified to watch!");
   if (lost !== undefined) return io.complain(`Couldn't watch ${lost}: No such file or directory`);
-  if (!given.has("q")) io.err("Setting up watches.\nWatches established.\n");
+  if (!opts.has("q")) io.err("Setting up watches.\nWatches established.\n");
   const look = (): ReadonlyMap<string, string | undefined> =>
-    new Map(given.rest.flatMap((name) => contentsOf(files, cwd, name)));
+    new Map(opts.rest.flatMap((name) => contentsOf(files, cwd, name)));
   let before = look();
-  for (let left = Number(given.value("t")) || Infinity; left > 0; left--) {
+  for (let left = Number(opts.value("t")) || Infinity; left > 0; left--) {
     yield SECOND;
     const now = look();
     for (const key of new Set([...before.keys(), ...now.keys()])) {
       if (before.has(key) === now.has(key) && before.get(key) === now.get(key)) continue;
       const event = now.has(key) ? (before.has(key) ? "MODIFY" : "CREATE") : "DELETE";
       io.out(`${key.replace("\n", ` ${event} `)}\n`);
-      if (!given.has("m")) return 0;
+      if (!opts.has("m")) return 0;
     }
     before = now;
   }

@@ -8,7 +8,7 @@ import { absence } from "../shell/streams";
 /** Limit on the input that a program retains. */
 const MAX_BUFFERED_CHARS = 16_000_000;
 
-/** How some of GNU's tools put it that they cannot read a file; all others only name it. */
+/** Read error messages of specific GNU tools. The others print only the file name. */
 const CANNOT: Readonly<Record<string, (name: string) => string>> = {
   head: (name) => `cannot open '${name}' for reading`,
   tail: (name) => `cannot open '${name}' for reading`,
@@ -36,23 +36,23 @@ export function opened(io: ShellIo, name: string): Pipe | undefined {
   return text === undefined ? undefined : filled(process.kernel, text);
 }
 
-/** The lines of some files, one after the other; of standard input when none is named. */
+/** Reads lines from each file in turn, or from standard input if there are no files. */
 export class Lines {
-  /** Some could not be read. */
+  /** Whether any file could not be read. */
   failed = false;
-  /** Of the file that the last line came from. */
+  /** The name of the current file. */
   name = "-";
-  /** Of the last line, in its file. */
+  /** The line number in the current file. */
   number = 0;
   readonly #io: ShellIo;
   readonly #names: readonly string[];
   readonly #end: string;
   #next = 0;
   #input: Pipe | undefined;
-  /** Parts of a text that something else than newlines ends, the last one first. */
+  /** Buffered records for a custom terminator, in reverse order. */
   #parts: Row[] = [];
 
-  /** @param end what ends a line */
+  /** @param end the line terminator */
   constructor(io: ShellIo, names: readonly string[], end = "\n") {
     this.#io = io;
     this.#names = names.length === 0 ? ["-"] : names;
@@ -95,7 +95,7 @@ export class Lines {
   }
 }
 
-/** A text, cut at what ends its lines. */
+/** Splits text at the line terminator. */
 export function rowsIn(text: string, end = "\n"): Row[] {
   const parts = text.split(end);
   const last = parts.pop() ?? "";
@@ -119,16 +119,16 @@ export function missingFile(io: ShellIo, name: string, problem: string, code = 1
   return reportToolError(io, problem, code);
 }
 
-/** Refuses a change that the simulation cannot make. */
+/** Reports that an operation is not simulated. */
 export const notSimulated = (io: ShellIo, change: string, code = 1): number =>
   unsupported(io, `${change} is not simulated in Kubarium`, code);
 
-/** Writes a row as it was, with or without a newline. */
+/** Writes a row, with a trailing newline only if it had one. */
 export function emit(io: ShellIo, row: Row): void {
   if (row.whole) io.row(row.text, row.ref);
   else io.out(row.text, row.ref);
 }
 
-/** Rows as they were written. */
+/** Joins rows back into the original text. */
 export const textOf = (rows: readonly Row[]): string =>
   rows.map((row) => (row.whole ? `${row.text}\n` : row.text)).join("");

@@ -1,4 +1,4 @@
-/** The network as a machine or a pod sees it: ip, ifconfig, route, arp. */
+/** Network configuration tools for machines and pods: ip, ifconfig, route, arp. */
 import { longHash } from "../../../shared/encoding/hash";
 import type { Task } from "../../kernel/task";
 import { world } from "../../world";
@@ -12,14 +12,14 @@ interface Device {
   readonly kind: "loopback" | "ether" | "bridge" | "veth" | "dummy";
   readonly mtu: number;
   readonly mac: string;
-  /** In a /24, but for the loopback; one end of a pair at the bridge has none. */
+  /** The address, in a /24 except for loopback. The host end of a veth pair has none. */
   readonly address?: string;
-  /** The number of the other end of a pair. */
+  /** The interface index of the veth peer. */
   readonly peer?: number;
   readonly index: number;
 }
 
-/** The bridge that a machine's pods are on: named after a network plugin's daemon, where one runs. */
+/** Returns the name of the pod bridge, which depends on the running network plugin. */
 const bridgeOf = ({ process }: ShellIo): string =>
   world.traits
     .get()
@@ -34,11 +34,14 @@ const LOOPBACK: Device = {
   address: "127.0.0.1",
 };
 
-/** `10.244.1.` */
+/** Returns the /24 prefix of an address, such as `10.244.1.`. */
 const blockOf = (address: string): string => address.slice(0, address.lastIndexOf(".") + 1);
 const macOf = (address: string, kind = "42"): string =>
   ["02", kind, ...address.split(".").map((part) => Number(part).toString(16).padStart(2, "0"))].join(":");
-/** A pod's router is its machine's bridge. Where machines are numbered from 1, theirs has the last address. */
+/**
+ * Returns the default gateway, which for a pod is its node's bridge. If a machine has the first address of the subnet,
+ * the gateway has the last.
+ */
 function routerOf({ place, process }: ShellIo): string {
   const { address } = place.system;
   const hosts = [...process.kernel.network.hosts.values()];
@@ -46,10 +49,10 @@ function routerOf({ place, process }: ShellIo): string {
   return hosts.some(({ ip }) => ip === first) ? `${blockOf(address)}254` : first;
 }
 const netnsOf = (pod: string): string => `cni-${longHash(pod, 4)}`;
-/** The machine's end of a pod's pair is numbered by the pod's address. */
+/** Derives the index of a pod's host-side veth from the pod IP. */
 const endOf = (pod: string): number => 2 + Number(pod.slice(blockOf(pod).length));
 
-/** Addresses of the pods on this machine, for who is in the machine's own network. */
+/** Returns the node's pod IPs if the caller is in the host network. */
 function podsOf({ process: { host }, place }: ShellIo): readonly string[] {
   if (place.system.address !== host.ip) return [];
   const first = [...host.processes.values()].find(({ ip }) => ip !== host.ip && host.ownsAddress(ip));
@@ -57,7 +60,7 @@ function podsOf({ process: { host }, place }: ShellIo): readonly string[] {
   return Array.from({ length: 254 }, (_, n) => blockOf(first.ip) + n).filter((ip) => host.ownsAddress(ip));
 }
 
-/** Devices that somebody has made: by a container's files, or by a machine. */
+/** User-created dummy interfaces, keyed by container filesystem or by host. */
 const dummies = new WeakMap<object, readonly string[]>();
 const networkOf = ({ place: { system }, process }: ShellIo): object =>
   system.machine === undefined ? process.host : system.files;
@@ -91,7 +94,7 @@ function ownDevicesOf(io: ShellIo): readonly Device[] {
       mac: macOf(ip),
       address: ip,
     })),
-    // A daemon makes its bridge before there is a pod.
+    // A network plugin creates its bridge before any pod exists.
     ...(pods.length === 0 && bridgeOf(io) !== "cni0"
       ? [{ index: 3, name: bridgeOf(io), kind: "bridge", mtu: own.mtu, mac: macOf(address, "45") } as const]
       : []),
@@ -120,7 +123,7 @@ function routesOf(io: ShellIo): readonly Route[] {
   return [{ to: "default", device: "eth0", via: routerOf(io), source }, ...near];
 }
 
-/** Address and device of those who are reached without a router. */
+/** Returns the address and interface of each directly reachable neighbor. */
 function neighboursOf(io: ShellIo): readonly (readonly [string, string])[] {
   const { address } = io.place.system;
   const machines = [...io.process.kernel.network.hosts.values()].filter(
@@ -211,7 +214,7 @@ const isAlreadyUp = (io: ShellIo, name: string, settings: readonly string[]): bo
 /** `ip` accepts any prefix of these. */
 const CHANGE_VERBS = ["add", "append", "change", "delete", "flush", "prepend", "replace", "restore", "set"];
 
-/** Devices that lead nowhere can be made and removed, by who may: `ip link add dummy0 type dummy`. */
+/** Adds or deletes a dummy interface, which requires NET_ADMIN: `ip link add dummy0 type dummy`. */
 function change(io: ShellIo, object: string | undefined, words: readonly string[]): number {
   const refused = (why: string): number => (io.err(`RTNETLINK answers: ${why}\n`), 2);
   if (!isCapableOf(io, "NET_ADMIN")) return refused("Operation not permitted");

@@ -11,14 +11,14 @@ export const repositoryOf = (minor: string): string => `https://pkgs.k8s.io/core
 
 const numbersOf = (version: string): readonly number[] => version.replace(/^v/, "").split(".").map(Number);
 
-/** Negative: `a` is the older one. */
+/** Returns a negative number if `a` is older than `b`. */
 export function compareVersions(a: string, b: string): number {
   const [left, right] = [numbersOf(a), numbersOf(b)];
   const at = left.findIndex((number, i) => number !== right[i]);
   return at < 0 ? 0 : (left[at] ?? 0) - (right[at] ?? 0);
 }
 
-/** The releases of a minor version, the newest first. They go one patch and one minor beyond ours. */
+/** Lists a minor version's releases, newest first. Releases extend one patch and one minor past the default. */
 export function releasesOf(minor: string): readonly string[] {
   const [, own = 0, patch = 0] = numbersOf(KUBERNETES_VERSION);
   const behind = own - (numbersOf(minor)[1] ?? 0);
@@ -26,13 +26,13 @@ export function releasesOf(minor: string): readonly string[] {
   return Array.from({ length: count }, (_, n) => `v${minor}.${count - 1 - n}`);
 }
 
-/** The repositories that a machine names, a line each. */
+/** Returns the machine's APT sources, one per line. */
 export const sourcesOf = ({ files }: ShellIo): string =>
   ["/etc/apt/sources.list", ...(files.list(SOURCES) ?? []).map((file) => `${SOURCES}/${file}`)]
     .map((path) => files.read(path) ?? "")
     .join("\n");
 
-/** Reads the lists of the repositories that the machine names. @returns whether all of them are there */
+/** Fetches the package lists of the configured repositories. @returns whether all repositories exist */
 export function fetchLists(io: ShellIo): boolean {
   const minors = Array.from(
     sourcesOf(io).matchAll(/^deb .*pkgs\.k8s\.io\/core:\/stable:\/v(1\.\d+)\//gm),
@@ -47,7 +47,7 @@ export function fetchLists(io: ShellIo): boolean {
   return minors.every((minor) => releasesOf(minor).length > 0);
 }
 
-/** What a program of Kubernetes can be had in, the newest first; nothing of other programs. */
+/** Returns the available versions of a Kubernetes package, newest first, or [] for other packages. */
 export function versionsOf({ process: { host }, files }: ShellIo, name: string): readonly string[] {
   const now = host.installed.get(name);
   if (now === undefined) return [];
@@ -55,5 +55,5 @@ export function versionsOf({ process: { host }, files }: ShellIo, name: string):
   return [...new Set([now, ...minors.flatMap(releasesOf)])].toSorted((a, b) => compareVersions(b, a));
 }
 
-/** `1.36.3-1.1` of `v1.36.3` */
+/** Converts `v1.36.3` to the package version `1.36.3-1.1`. */
 export const packageVersion = (version: string): string => `${version.slice(1)}-1.1`;

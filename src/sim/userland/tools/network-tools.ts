@@ -21,9 +21,9 @@ import { options } from "./options";
 import { world } from "../../world";
 import { traceIfTyped } from "../network/traced";
 
-/** Redirections that wget follows. */
+/** wget's redirect limit. */
 const REDIRECTS = 20;
-/** Longest wait of a request that names none. */
+/** The default request timeout. */
 const DEFAULT_TIMEOUT = 900 * SECOND;
 
 const WGET_LONG = {
@@ -46,42 +46,42 @@ const WGET_LONG = {
 };
 
 function* wget(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "qScksnN", values: "OoTtUHDYPi", long: WGET_LONG });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  const list = given.value("i");
+  const opts = options(io.args, { flags: "qScksnN", values: "OoTtUHDYPi", long: WGET_LONG });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  const list = opts.value("i");
   const listed = list === undefined ? "" : io.files.read(resolvePath(io.cwd, list));
   if (listed === undefined) return reportToolError(io, `${list}: No such file or directory`);
-  const urls = [...given.rest, ...(listed.match(/\S+/g) ?? [])];
+  const urls = [...opts.rest, ...(listed.match(/\S+/g) ?? [])];
   if (urls.length === 0) return reportToolError(io, "missing URL");
-  const log = given.value("o");
+  const log = opts.value("o");
   const path = resolvePath(io.cwd, log ?? "");
-  // `-o` names where its messages go, which many take for `-O`.
+  // `-o` sets the log file. It is often confused with `-O`.
   const kept = (text: string): void => io.files.write(path, (io.files.read(path) ?? "") + text);
   const err = log === undefined ? io.err : log === "-" ? io.out : kept;
   let code = 0;
-  for (const text of urls) code = (yield* download({ ...io, err }, given, text)) || code;
+  for (const text of urls) code = (yield* download({ ...io, err }, opts, text)) || code;
   return code;
 }
 
-/** Fetches what lies at one address. */
-function* download(io: ShellIo, given: ReturnType<typeof options>, text: string): Task<number> {
-  const headers: Record<string, string> = { "user-agent": given.value("U") ?? "Wget" };
-  for (const header of given.all("H")) {
+/** Downloads one URL. */
+function* download(io: ShellIo, opts: ReturnType<typeof options>, text: string): Task<number> {
+  const headers: Record<string, string> = { "user-agent": opts.value("U") ?? "Wget" };
+  for (const header of opts.all("H")) {
     const [name = "", ...value] = header.split(":");
     headers[name.trim().toLowerCase()] = value.join(":").trim();
   }
-  const body = given.value("D");
-  const say = (line: string): void => {
-    if (!given.has("q")) io.err(`${line}\n`);
+  const body = opts.value("D");
+  const log = (line: string): void => {
+    if (!opts.has("q")) io.err(`${line}\n`);
   };
   const { names } = io.place.system;
   const request = { headers, ...(body === undefined ? {} : { method: "POST", body }) };
-  const timeout = limitOf(given.value("T")) || DEFAULT_TIMEOUT;
+  const timeout = limitOf(opts.value("T")) || DEFAULT_TIMEOUT;
   function* send(url: Url, authority: string): Task<HttpOutcome> {
     // wget's timeout does not cover name resolution.
     const found = yield* resolve(io.process, url.host, names);
     if (!found.ok) return { ok: false, failure: found.error, address: "", elapsed: 0 };
-    say(`Connecting to ${authority} (${found.value.address}:${url.port})`);
+    log(`Connecting to ${authority} (${found.value.address}:${url.port})`);
     return yield* fetchUrl(io.process, { url, ...request }, { names, timeout, trust: "anybody" });
   }
   let next: string | undefined = text;
@@ -103,24 +103,24 @@ function* download(io: ShellIo, given: ReturnType<typeof options>, text: string)
     if (next === undefined) break;
     if (turn === REDIRECTS) return reportToolError(io, "too many redirections");
   }
-  if (given.has("S")) io.err(`  HTTP/1.1 ${statusLine(outcome.status)}\n`);
+  if (opts.has("S")) io.err(`  HTTP/1.1 ${statusLine(outcome.status)}\n`);
   if (outcome.status >= 400)
     return reportToolError(io, `server returned error: HTTP/1.1 ${statusLine(outcome.status)}`);
-  if (given.has("s")) {
-    say("remote file exists");
+  if (opts.has("s")) {
+    log("remote file exists");
     return 0;
   }
   const own = url.path.split("?")[0]?.split("/").at(-1) || "index.html";
-  const name = given.value("O") ?? (given.has("P") ? `${given.value("P")}/${own}` : own);
+  const name = opts.value("O") ?? (opts.has("P") ? `${opts.value("P")}/${own}` : own);
   const path = resolvePath(io.cwd, name);
   if (name === "-" || path === "/dev/stdout") {
-    say("writing to stdout");
+    log("writing to stdout");
     io.out(outcome.body);
-    say("written to stdout");
+    log("written to stdout");
   } else if (path !== "/dev/null") {
-    say(`saving to '${name}'`);
+    log(`saving to '${name}'`);
     io.files.write(path, outcome.body);
-    say(`'${name}' saved`);
+    log(`'${name}' saved`);
   }
   return 0;
 }
@@ -144,34 +144,34 @@ export function* nc(io: ShellIo): Task<number> {
   // The arguments after `-e` are the handler program, unless the port has not appeared yet.
   const at = io.args.indexOf("-e");
   const end = at > 0 && /\d/.test(io.args.slice(0, at).join()) ? at : io.args.length;
-  const given = options(io.args.slice(0, end), { flags: "zvnlkuNq", values: "wpes" });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  const [first = "", second] = given.rest;
-  const port = Number(given.has("l") ? (given.value("p") ?? second ?? first) : second);
+  const opts = options(io.args.slice(0, end), { flags: "zvnlkuNq", values: "wpes" });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  const [first = "", second] = opts.rest;
+  const port = Number(opts.has("l") ? (opts.value("p") ?? second ?? first) : second);
   if (!Number.isInteger(port) || port < 1 || port > 65_535)
     return reportToolError(io, second === undefined ? "missing port number" : `bad port '${second}'`);
-  if (given.has("l")) {
-    const address = given.value("s") ?? (given.has("p") || second !== undefined ? given.rest[0] : undefined);
-    return yield* served(io, port, address, given.has("k"), io.args.slice(end + 1));
+  if (opts.has("l")) {
+    const address = opts.value("s") ?? (opts.has("p") || second !== undefined ? opts.rest[0] : undefined);
+    return yield* served(io, port, address, opts.has("k"), io.args.slice(end + 1));
   }
   const found = yield* resolve(io.process, first, io.place.system.names);
   if (!found.ok) return reportToolError(io, `bad address '${first}'`);
   const { address } = found.value;
-  const limit = limitOf(given.value("w"));
-  const patience = limit || CONNECT_TIMEOUT;
-  const [problem, connection] = yield* dialTcp(io.process, address, port, patience);
+  const limit = limitOf(opts.value("w"));
+  const connectTimeout = limit || CONNECT_TIMEOUT;
+  const [problem, connection] = yield* dialTcp(io.process, address, port, connectTimeout);
   // The only external hosts that respond are web servers.
-  const isSilent = problem === undefined && connection === undefined && port !== 80 && !given.has("z");
-  if (isSilent) yield patience;
+  const isSilent = problem === undefined && connection === undefined && port !== 80 && !opts.has("z");
+  if (isSilent) yield connectTimeout;
   const error = isSilent ? "timeout" : problem;
-  const verbose = given.has("v");
+  const verbose = opts.has("v");
   if (error !== undefined) {
     const why = error === "refused" ? "Connection refused" : "Connection timed out";
-    return verbose || !given.has("z") ? reportToolError(io, `${first} (${address}:${port}): ${why}`) : 1;
+    return verbose || !opts.has("z") ? reportToolError(io, `${first} (${address}:${port}): ${why}`) : 1;
   }
   if (verbose) io.err(`${first} (${address}:${port}) open\n`);
   try {
-    if (given.has("z")) return 0;
+    if (opts.has("z")) return 0;
     io.out(yield* exchangeText(io, connection, first, yield* io.input.rest(), limit));
     return 0;
   } finally {
@@ -190,13 +190,13 @@ export function* exchangeText(
   if (connection === undefined) return externalSiteResponse(name, text);
   const { ip: host, port, server } = connection;
   const written = server !== undefined && portHandlers.has(server) ? undefined : requestIn(text);
-  // Servers take requests alone: any other text is the body of one.
+  // Simulated servers accept only requests, so wrap non-HTTP text in a request body.
   const { path, ...rest } = written ?? { method: RAW_TEXT, path: "/", headers: {}, body: text };
   const url = { scheme: "http", host, port: Number(port), path } as const;
   const how = { names: place.system.names, timeout: timeout || DEFAULT_TIMEOUT };
   const outcome = yield* fetchUrl(process, { url, ...rest }, how);
   if (!outcome.ok) return "";
-  // What does not speak HTTP has no status.
+  // Non-HTTP responses have status 0.
   if (outcome.status === 0) return outcome.body;
   return written === undefined ? "" : responseText(outcome.status, outcome.headers, outcome.body);
 }
@@ -239,10 +239,10 @@ function externalSiteResponse(name: string, text: string): string {
 /** Responds with raw wire text. */
 export function respondWithText(exchange: Exchange, text: string): void {
   const isRaw = rawTextOf(exchange.request) !== undefined;
-  const answer = isRaw ? { status: 0, headers: {}, body: text } : responseIn(text);
+  const response = isRaw ? { status: 0, headers: {}, body: text } : responseIn(text);
   // An HTTP client accepts only an HTTP response.
-  if (answer === undefined) exchange.connection.abort();
-  else exchange.respond(answer);
+  if (response === undefined) exchange.connection.abort();
+  else exchange.respond(response);
 }
 
 type PortHandler = (exchange: Exchange) => void;
@@ -265,9 +265,9 @@ function* served(
   const text = io.input.piped && program.length === 0 ? yield* io.input.rest() : "";
   const done = new Future<void>(process.kernel);
   function* respond(exchange: Exchange): Task {
-    const heard = rawTextOf(exchange.request) ?? requestText(exchange.request);
-    if (program.length === 0) io.out(heard);
-    const line = `printf %s ${quotedForShell(heard)} | ${program.map(quotedForShell).join(" ")}`;
+    const received = rawTextOf(exchange.request) ?? requestText(exchange.request);
+    if (program.length === 0) io.out(received);
+    const line = `printf %s ${quotedForShell(received)} | ${program.map(quotedForShell).join(" ")}`;
     respondWithText(exchange, program.length === 0 ? text : yield* io.output(line));
     if (!again) done.resolve();
   }
@@ -278,9 +278,9 @@ function* served(
     process.listen(
       port,
       (exchange) => {
-        const answer = ports.get(port);
-        if (answer === undefined) exchange.connection.abort();
-        else answer(exchange);
+        const portHandler = ports.get(port);
+        if (portHandler === undefined) exchange.connection.abort();
+        else portHandler(exchange);
       },
       undefined,
       [address],
@@ -294,26 +294,26 @@ function* served(
 }
 
 const MTU = 1500;
-/** Of IP and ICMP, in bytes. */
+/** The combined size of the IP and ICMP headers, in bytes. */
 const HEADERS = 28;
 
 /** Pings by connecting to a closed port: a reachable host refuses, an unreachable one stays silent. */
 function* ping(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "q46n", values: "cWiwsM" });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  const [name] = given.rest;
+  const opts = options(io.args, { flags: "q46n", values: "cWiwsM" });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  const [name] = opts.rest;
   if (name === undefined) return reportToolError(io, "usage error: Destination address required");
   const found = yield* resolve(io.process, name, io.place.system.names);
   if (!found.ok) return reportToolError(io, `bad address '${name}'`);
   const { address } = found.value;
-  const size = Number(given.value("s") ?? 56);
+  const size = Number(opts.value("s") ?? 56);
   if (!Number.isInteger(size) || size < 0)
-    return reportToolError(io, `invalid argument: '${given.value("s")}'`);
+    return reportToolError(io, `invalid argument: '${opts.value("s")}'`);
   io.out(`PING ${name} (${address}): ${size} data bytes\n`);
-  if (given.value("M") === "do" && size + HEADERS > MTU && !address.startsWith("127."))
+  if (opts.value("M") === "do" && size + HEADERS > MTU && !address.startsWith("127."))
     return reportToolError(io, `local error: message too long, mtu=${MTU}`);
-  const count = Number(given.value("c") ?? Number.POSITIVE_INFINITY);
-  const interval = limitOf(given.value("i")) || SECOND;
+  const count = Number(opts.value("c") ?? Number.POSITIVE_INFINITY);
+  const interval = limitOf(opts.value("i")) || SECOND;
   let received = 0;
   for (let seq = 0; seq < count; seq++) {
     const began = io.process.now;

@@ -7,24 +7,24 @@ import { reportToolError, unsupported } from "./inputs";
 import { options } from "./options";
 
 const NUMBER = /^[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][-+]?\d{1,2})?$/;
-/** Lines that are written at a time. */
+/** The number of lines per write. */
 const BATCH = 200;
 
-/** Options end before a negative number. */
+/** Parses options, treating a negative number as an operand. */
 function seqOptions(args: readonly string[]): ReturnType<typeof options> {
   const from = args.findIndex(
     (arg, i) => NUMBER.test(arg) && !/^(?:-[sf]|--separator|--format)$/.test(args[i - 1] ?? ""),
   );
   const own = from < 0 ? args : args.slice(0, from);
   const long = { "equal-width": "w", separator: "s", format: "f" };
-  const given = options(own, { flags: "w", values: "sf", long });
-  return { ...given, rest: [...given.rest, ...(from < 0 ? [] : args.slice(from))] };
+  const opts = options(own, { flags: "w", values: "sf", long });
+  return { ...opts, rest: [...opts.rest, ...(from < 0 ? [] : args.slice(from))] };
 }
 
 function* seq(io: ShellIo): Task<number> {
-  const given = seqOptions(io.args);
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  const { rest } = given;
+  const opts = seqOptions(io.args);
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  const { rest } = opts;
   const wrong = rest.find((text) => !NUMBER.test(text));
   if (wrong !== undefined) return reportToolError(io, `invalid floating point argument: '${wrong}'`);
   if (rest.length === 0) return reportToolError(io, "missing operand");
@@ -34,15 +34,15 @@ function* seq(io: ShellIo): Task<number> {
   const [start, step, end] = [Number(from), Number(by), Number(to)];
   if (step === 0) return reportToolError(io, `invalid Zero increment value: '${by}'`);
   const digits = Math.max(...[from, by].map((text) => text.split(".")[1]?.length ?? 0));
-  const width = given.has("w") ? Math.max(...[start, end].map((n) => n.toFixed(digits).length)) : 0;
-  const format = given.value("f");
+  const width = opts.has("w") ? Math.max(...[start, end].map((n) => n.toFixed(digits).length)) : 0;
+  const format = opts.value("f");
   const shown = (value: number): string => {
     if (format !== undefined) return filledFormat(format, (directive) => shownFloat(value, directive));
     if (digits + width === 0) return String(value);
     const text = Math.abs(value).toFixed(digits);
     return value < 0 ? `-${text.padStart(width - 1, "0")}` : text.padStart(width, "0");
   };
-  const separator = given.value("s") ?? "\n";
+  const separator = opts.value("s") ?? "\n";
   const last = Math.floor((end - start) / step + 1e-9);
   for (let n = 0; n <= last; n += BATCH) {
     const count = Math.min(BATCH, last - n + 1);
@@ -53,7 +53,7 @@ function* seq(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** Why an expression has no value. */
+/** An `expr` evaluation error. */
 class Wrong extends Error {}
 
 type Side = (a: string, b: string) => string;
@@ -78,7 +78,7 @@ const compared =
   };
 const isNothing = (text: string): boolean => /^-?0*$/.test(text);
 
-/** What a pattern matches at the beginning of a text: its group, or how long it is. */
+/** Matches an anchored pattern, and returns its first group or the match length. */
 function matched(text: string, pattern: string): string {
   const read = readPattern(`^${pattern.replace(/^\^/, "")}`, {});
   if (!read.ok) throw new Wrong(read.error);
@@ -87,7 +87,7 @@ function matched(text: string, pattern: string): string {
   return group === undefined ? String(whole[1]) : text.slice(...group);
 }
 
-/** Operators of `expr`, the loosest first. */
+/** `expr` operators in order of increasing precedence. */
 const LEVELS: readonly Readonly<Record<string, Side>>[] = [
   { "|": (a, b) => (isNothing(a) ? (isNothing(b) ? "0" : b) : a) },
   { "&": (a, b) => (isNothing(a) || isNothing(b) ? "0" : a) },

@@ -1,4 +1,4 @@
-/** Programs that do one small thing each. */
+/** Trivial single-purpose utilities. */
 import { resolvePath } from "../../../shared/text/path";
 import type { ShellIo, ShellProgram } from "../shell/shell-io";
 import { reportToolError } from "./inputs";

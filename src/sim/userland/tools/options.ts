@@ -3,27 +3,27 @@ export interface Options {
   has(flag: string): boolean;
   /** The last value given for an option. */
   value(option: string): string | undefined;
-  /** Every value given for it, in order. */
+  /** All values of a repeated option, in order. */
   all(option: string): readonly string[];
   readonly rest: readonly string[];
   /** The GNU-style error without the program name, if parsing failed. */
   readonly problem: string | undefined;
 }
 
-/** Options that a program takes: letters without and with a value, and long names by the letter they stand for. */
+/** A program's accepted options: short flags, short options with values, and long names mapped to short ones. */
 export interface OptionRules {
   readonly flags: string;
   readonly values?: string;
   readonly long?: Readonly<Record<string, string>>;
-  /** Letters that may have a value, which then stands right behind them (`sed -i.bak`). */
+  /** Options with an optional value, which must be attached (`sed -i.bak`). */
   readonly optional?: string;
   /** A bare number is the value of this option (`head -3`). */
   readonly number?: string;
-  /** The first argument that is no option ends the options. */
+  /** Stop option parsing at the first positional argument. */
   readonly strict?: boolean;
 }
 
-/** For getopt a long name may be cut short, as long as it is the beginning of one alone. */
+/** Resolves a long option. Like getopt, it accepts an unambiguous prefix. */
 function letterOf(name: string, { long = {} }: OptionRules): string | undefined {
   if (Object.hasOwn(long, name)) return long[name];
   const fitting = Object.keys(long).filter((one) => one.startsWith(name));
@@ -37,9 +37,9 @@ export function options(args: readonly string[], rules: OptionRules): Options {
   const takes = (letter: string): boolean => (rules.values ?? "").includes(letter);
   let i = 0;
   const value = (letter: string, joined: string): void => {
-    const given = joined === "" ? args[++i] : joined;
-    if (given === undefined) problem ??= `option requires an argument -- '${letter}'`;
-    else found.push([letter, given]);
+    const optionValue = joined === "" ? args[++i] : joined;
+    if (optionValue === undefined) problem ??= `option requires an argument -- '${letter}'`;
+    else found.push([letter, optionValue]);
   };
   const letters = (text: string): void => {
     for (let j = 0; j < text.length; j++) {
@@ -63,11 +63,11 @@ export function options(args: readonly string[], rules: OptionRules): Options {
       break;
     }
     if (arg.startsWith("--")) {
-      const [name = "", ...given] = arg.slice(2).split("=");
+      const [name = "", ...valueParts] = arg.slice(2).split("=");
       const letter = letterOf(name, rules);
       if (letter === undefined) problem ??= `unrecognized option '--${name}'`;
-      else if (takes(letter)) value(letter, given.join("="));
-      else found.push([letter, rules.optional?.includes(letter) === true ? given.join("=") : ""]);
+      else if (takes(letter)) value(letter, valueParts.join("="));
+      else found.push([letter, rules.optional?.includes(letter) === true ? valueParts.join("=") : ""]);
     } else if (rules.number !== undefined && /^-\d+$/.test(arg)) found.push([rules.number, arg.slice(1)]);
     else if (arg.startsWith("-") && arg.length > 1) letters(arg.slice(1));
     else {

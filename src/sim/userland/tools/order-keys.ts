@@ -3,13 +3,13 @@
 export const plainNumber = (text: string): number =>
   Number(/^[ \t]*(-?(?:\d+(?:\.\d*)?|\.\d+))/.exec(text)?.[1] ?? 0);
 
-/** What is no number stands before all that are. */
+/** The key for `sort -g`. Non-numeric text sorts first. */
 export const generalNumber = (text: string): number =>
   Number(/^[ \t]*([-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?)/.exec(text)?.[1] ?? Number.NEGATIVE_INFINITY);
 
 const UNITS = "KMGTPEZY";
 
-/** `2K`, `1.5G`: the letter goes before the number. */
+/** The key for sizes such as `2K` and `1.5G`, which compare by suffix first. */
 export function humanNumber(text: string): number {
   const [, number = "0", unit = ""] = /^[ \t]*(-?(?:\d+(?:\.\d*)?|\.\d+))([KkMGTPEZY]?)/.exec(text) ?? [];
   const value = Number(number);
@@ -24,14 +24,14 @@ export function monthNumber(text: string): number {
   return at >= 0 && at % 3 === 0 && text.trim() !== "" ? at / 3 + 1 : 0;
 }
 
-/** Letters go before other signs, and `~` before everything, even the end. */
+/** Letters sort before other characters, and `~` before everything, including the end of the string. */
 const rank = (sign: string | undefined): number => {
   if (sign === undefined || /\d/.test(sign)) return 0;
   if (sign === "~") return -1;
   return /[A-Za-z]/.test(sign) ? sign.charCodeAt(0) : sign.charCodeAt(0) + 256;
 };
 
-/** Compares versions: runs of digits as numbers, all else sign by sign. */
+/** Compares versions: digit runs numerically, and the rest character by character. */
 export function byVersion(a: string, b: string): number {
   const [x, y] = [withoutSuffix(a), withoutSuffix(b)];
   return byParts(x, y) || byParts(a, b) || (a < b ? -1 : a > b ? 1 : 0);

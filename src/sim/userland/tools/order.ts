@@ -9,7 +9,7 @@ import { options, type Options } from "./options";
 
 const byText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
-/** Part of a line that counts, and how. */
+/** A sort key's field range and ordering options. */
 interface Key {
   readonly from: number;
   readonly fromSign: number;
@@ -33,7 +33,7 @@ function keyOf(text: string, general: string): Key | undefined {
   };
 }
 
-/** Where each field of a line begins and ends; without a separator, the blanks before a field are part of it. */
+/** Returns the offsets of each field. Without a separator, a field includes its leading whitespace. */
 function fieldsOf(text: string, separator: string | undefined): (readonly [number, number])[] {
   const found: (readonly [number, number])[] = [];
   if (separator === undefined) {
@@ -67,7 +67,7 @@ function partOf(text: string, key: Key, separator: string | undefined): string {
   return text.slice(start, Math.max(start, end));
 }
 
-/** What a part is compared by. */
+/** Converts a key's text to its comparison value. */
 function valueOf(part: string, how: string): string | number {
   if (how.includes("n")) return plainNumber(part);
   if (how.includes("g")) return generalNumber(part);
@@ -88,15 +88,15 @@ class Order {
   readonly #keys: readonly Key[];
   readonly #separator: string | undefined;
   readonly #reversed: boolean;
-  /** Lines that are the same in what counts stay as they came. */
+  /** Whether lines with equal keys keep their input order. */
   readonly #stable: boolean;
 
-  constructor(keys: readonly Key[], given: Options, general: string) {
+  constructor(keys: readonly Key[], opts: Options, general: string) {
     const whole: Key = { from: 1, fromSign: 1, to: undefined, toSign: 0, how: general };
     this.#keys = keys.length === 0 ? [whole] : keys;
-    this.#separator = given.value("t")?.replace("\\0", "\0");
-    this.#reversed = given.has("r");
-    this.#stable = given.has("s") || given.has("u");
+    this.#separator = opts.value("t")?.replace("\\0", "\0");
+    this.#reversed = opts.has("r");
+    this.#stable = opts.has("s") || opts.has("u");
   }
 
   item(row: Row): Item {
@@ -124,7 +124,7 @@ class Order {
   }
 }
 
-/** Lines are put in order so many at a time, and then joined: between that Ctrl+C comes through. */
+/** The run length for the merge sort, which can be interrupted between runs. */
 const RUN = 512;
 
 function* sorted(io: ShellIo, items: readonly Item[], order: Order): Task<readonly Item[]> {
@@ -180,42 +180,40 @@ const SORT = {
 };
 
 function* sort(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "rnhgVMfbduscCimz", values: "ktoST", long: SORT });
-  if (given.problem !== undefined) return unsupported(io, given.problem, 2);
-  const general = Array.from("bdfghMnrV").filter((letter) => given.has(letter));
+  const opts = options(io.args, { flags: "rnhgVMfbduscCimz", values: "ktoST", long: SORT });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem, 2);
+  const general = Array.from("bdfghMnrV").filter((letter) => opts.has(letter));
   const keys: Key[] = [];
-  for (const text of given.all("k")) {
+  for (const text of opts.all("k")) {
     const key = keyOf(text, general.join(""));
     if (key === undefined) return reportToolError(io, `invalid field specification '${text}'`, 2);
     keys.push(key);
   }
-  const order = new Order(keys, given, general.join(""));
-  const lines = new Lines(io, given.rest);
+  const order = new Order(keys, opts, general.join(""));
+  const lines = new Lines(io, opts.rest);
   const items: Item[] = [];
   for (const row of yield* lines.all()) {
     items.push(order.item({ ...row, whole: true }));
     yield* io.work(16);
   }
   if (lines.failed) return 2;
-  if (given.has("c") || given.has("C")) return checked(io, items, order, given);
+  if (opts.has("c") || opts.has("C")) return checked(io, items, order, opts);
   const found = yield* sorted(io, items, order);
   const shown = found.filter(
-    (item, i) => !given.has("u") || i === 0 || order.compare(found[i - 1] as Item, item) !== 0,
+    (item, i) => !opts.has("u") || i === 0 || order.compare(found[i - 1] as Item, item) !== 0,
   );
-  const to = given.value("o");
+  const to = opts.value("o");
   if (to !== undefined) io.files.write(resolvePath(io.cwd, to), textOf(shown.map(({ row }) => row)));
   else for (const { row } of shown) emit(io, row);
   return 0;
 }
 
-function checked(io: ShellIo, items: readonly Item[], order: Order, given: Options): number {
-  const least = given.has("u") ? 0 : 1;
-  const wrong = items.findIndex((item, i) => i > 0 && order.compare(items[i - 1] as Item, item) >= least);
+function checked(io: ShellIo, items: readonly Item[], order: Order, opts: Options): number {
+  const threshold = opts.has("u") ? 0 : 1;
+  const wrong = items.findIndex((item, i) => i > 0 && order.compare(items[i - 1] as Item, item) >= threshold);
   if (wrong < 0) return 0;
-  const name = given.rest[0] ?? "-";
-  return given.has("C")
-    ? 1
-    : reportToolError(io, `${name}:${wrong + 1}: disorder: ${items[wrong]?.row.text}`);
+  const name = opts.rest[0] ?? "-";
+  return opts.has("C") ? 1 : reportToolError(io, `${name}:${wrong + 1}: disorder: ${items[wrong]?.row.text}`);
 }
 
 const UNIQ = {
@@ -228,21 +226,21 @@ const UNIQ = {
 };
 
 function* uniq(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "cduiDz", values: "fsw", long: UNIQ });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  const [fields, signs] = [Number(given.value("f") ?? 0), Number(given.value("s") ?? 0)];
-  const width = Number(given.value("w") ?? Number.POSITIVE_INFINITY);
+  const opts = options(io.args, { flags: "cduiDz", values: "fsw", long: UNIQ });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  const [fields, signs] = [Number(opts.value("f") ?? 0), Number(opts.value("s") ?? 0)];
+  const width = Number(opts.value("w") ?? Number.POSITIVE_INFINITY);
   const markOf = ({ text }: Row): string => {
     const from = fields === 0 ? 0 : (fieldsOf(text, undefined)[fields - 1]?.[1] ?? text.length);
     const mark = text.slice(from + signs).slice(0, width);
-    return given.has("i") ? mark.toLowerCase() : mark;
+    return opts.has("i") ? mark.toLowerCase() : mark;
   };
-  const lines = new Lines(io, given.rest.slice(0, 1));
+  const lines = new Lines(io, opts.rest.slice(0, 1));
   let first: Row | undefined;
   let [mark, count] = ["", 0];
   const show = (): void => {
-    if (first === undefined || (given.has("d") && count < 2) || (given.has("u") && count > 1)) return;
-    const text = given.has("c") ? `${String(count).padStart(7)} ${first.text}` : first.text;
+    if (first === undefined || (opts.has("d") && count < 2) || (opts.has("u") && count > 1)) return;
+    const text = opts.has("c") ? `${String(count).padStart(7)} ${first.text}` : first.text;
     io.row(text, first.ref);
   };
   for (let row = yield* lines.next(); row !== undefined; row = yield* lines.next()) {
@@ -260,7 +258,7 @@ function* uniq(io: ShellIo): Task<number> {
   return lines.failed ? 1 : 0;
 }
 
-/** Lines of two files that are in order. */
+/** Reads the lines of two sorted files. */
 function* pairOf(io: ShellIo, names: readonly string[]): Task<readonly [string[], string[]] | undefined> {
   const [a, b] = names.map((name) => opened(io, name));
   if (a === undefined || b === undefined) return undefined;
@@ -270,15 +268,15 @@ function* pairOf(io: ShellIo, names: readonly string[]): Task<readonly [string[]
 const linesIn = (text: string): string[] => (text === "" ? [] : text.replace(/\n$/, "").split("\n"));
 
 function* comm(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "123" });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  if (given.rest.length !== 2) return reportToolError(io, "missing operand");
-  const pair = yield* pairOf(io, given.rest);
+  const opts = options(io.args, { flags: "123" });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  if (opts.rest.length !== 2) return reportToolError(io, "missing operand");
+  const pair = yield* pairOf(io, opts.rest);
   if (pair === undefined) return 1;
   const [a, b] = pair;
   const show = (column: "1" | "2" | "3", text: string): void => {
-    if (given.has(column)) return;
-    const before = ["1", "2"].filter((other) => other < column && !given.has(other));
+    if (opts.has(column)) return;
+    const before = ["1", "2"].filter((other) => other < column && !opts.has(other));
     io.out(`${"\t".repeat(before.length)}${text}\n`);
   };
   for (let [i, j] = [0, 0]; i < a.length || j < b.length;) {
@@ -293,20 +291,20 @@ function* comm(io: ShellIo): Task<number> {
 }
 
 function* join(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "", values: "12jtav" });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  if (given.rest.length !== 2) return reportToolError(io, "missing operand");
-  const pair = yield* pairOf(io, given.rest);
+  const opts = options(io.args, { flags: "", values: "12jtav" });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  if (opts.rest.length !== 2) return reportToolError(io, "missing operand");
+  const pair = yield* pairOf(io, opts.rest);
   if (pair === undefined) return 1;
-  const by = given.value("t");
+  const by = opts.value("t");
   const [a = [], b = []] = pair.map((lines, side) => {
-    const field = Number(given.value(String(side + 1)) ?? given.value("j") ?? 1) - 1;
+    const field = Number(opts.value(String(side + 1)) ?? opts.value("j") ?? 1) - 1;
     return lines.map((line) => {
       const cells = by === undefined ? line.trim().split(/\s+/) : line.split(by);
       return { key: cells[field] ?? "", rest: cells.filter((_, i) => i !== field) };
     });
   });
-  const only = given.all("v");
+  const only = opts.all("v");
   const show = (key: string, ...rest: (readonly string[])[]): void =>
     io.out(`${[key, ...rest.flat()].join(by ?? " ")}\n`);
   for (let [i, j] = [0, 0]; i < a.length || j < b.length;) {
@@ -315,29 +313,29 @@ function* join(io: ShellIo): Task<number> {
     const { key, rest } = (order > 0 ? y : x) as { key: string; rest: string[] };
     if (order !== 0) {
       const side = order < 0 ? "1" : "2";
-      if (only.includes(side) || given.all("a").includes(side)) show(key, rest);
+      if (only.includes(side) || opts.all("a").includes(side)) show(key, rest);
     } else if (only.length === 0) for (let n = j; b[n]?.key === key; n++) show(key, rest, b[n]?.rest ?? []);
-    // Of several with one key each meets each.
-    const goesOn = order === 0 && a[i + 1]?.key === key;
+    // Duplicate keys produce a cross product.
+    const keyRepeats = order === 0 && a[i + 1]?.key === key;
     if (order <= 0) i++;
     if (order > 0) j++;
-    else if (order === 0 && !goesOn) while (b[j]?.key === key) j++;
+    else if (order === 0 && !keyRepeats) while (b[j]?.key === key) j++;
     yield* io.work(16);
   }
   return 0;
 }
 
 function* shuf(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "er", values: "nio" });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  const [from, to] = (given.value("i") ?? "").split("-").map(Number);
-  const texts = given.has("e")
-    ? [...given.rest]
+  const opts = options(io.args, { flags: "er", values: "nio" });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  const [from, to] = (opts.value("i") ?? "").split("-").map(Number);
+  const texts = opts.has("e")
+    ? [...opts.rest]
     : from === undefined || to === undefined
-      ? (yield* new Lines(io, given.rest).all()).map(({ text }) => text)
+      ? (yield* new Lines(io, opts.rest).all()).map(({ text }) => text)
       : Array.from({ length: Math.min(1_000_000, Math.max(0, to - from + 1)) }, (_, i) => String(from + i));
   const rng = io.process.kernel.rng(`shuf ${io.process.host.name}`);
-  const count = Math.min(texts.length, Number(given.value("n") ?? texts.length));
+  const count = Math.min(texts.length, Number(opts.value("n") ?? texts.length));
   for (let i = 0; i < count; i++) {
     const other = i + rng.below(texts.length - i);
     const chosen = texts[other] as string;

@@ -7,7 +7,7 @@ import type { ShellIo } from "../shell/shell-io";
 import { reportToolError } from "./inputs";
 import { installedUnit } from "../../world";
 
-/** What is in packages, by the names of Debian's and Alpine's. */
+/** The tools in each package, keyed by Debian or Alpine package name. */
 export const PACKAGES: Readonly<Record<string, string>> = {
   "amqp-tools": "amqp-declare-queue amqp-delete-queue amqp-publish amqp-get amqp-consume",
   "apache2-utils": "ab",
@@ -75,7 +75,7 @@ export const PACKAGES: Readonly<Record<string, string>> = {
   wrk: "wrk",
   xxd: "xxd",
   yq: "yq",
-  // There is more in these than anybody models.
+  // The contents of these packages are not simulated.
   ...Object.fromEntries(
     (
       "apparmor apparmor-utils apt-transport-https ipcalc build-base build-essential " +
@@ -101,17 +101,21 @@ export const isPackage = (name: string): boolean =>
 
 export const toolsIn = (name: string): readonly string[] => own(PACKAGES, name)?.match(/\S+/g) ?? [];
 
-/** Writes the list of what there is; images come without one. */
+/** Writes the package index, which container images do not include. */
 export function refresh(io: ShellIo, list: string): void {
   io.files.write(list, `${Object.keys(PACKAGES).join("\n")}\n`);
 }
 
-/** Puts the tools of packages where programs lie. */
-export function* install(io: ShellIo, names: readonly string[], say: (name: string) => string): Task {
+/** Installs the executables of the given packages. */
+export function* install(
+  io: ShellIo,
+  names: readonly string[],
+  progressLine: (name: string) => string,
+): Task {
   for (const name of names) {
     io.reportGap("package", name);
     yield SECOND;
-    io.out(`${say(name)}\n`);
+    io.out(`${progressLine(name)}\n`);
     for (const tool of toolsIn(name))
       if (io.known(tool) === undefined) {
         io.files.put(`/usr/bin/${tool}`, INSTALLED);
@@ -154,7 +158,7 @@ export function* apk(io: ShellIo): Task<number> {
   if (verb === "update" || verb === "upgrade" || verb === "del") return 0;
   if (verb !== "add")
     return reportToolError(io, `this one knows update, upgrade, add and del, not: ${verb ?? ""}`);
-  // Without a list, or with an old one, it fetches that itself.
+  // apk refreshes a missing or stale index automatically.
   const missing = unknown(names);
   if (missing.length > 0) {
     for (const name of missing) reportUnknownPackage(io, name);

@@ -34,30 +34,30 @@ const nameOf = ({ command }: Child): string => baseName(command.split(" ")[0] ??
 const othersOf = ({ place, child }: ShellIo): readonly Child[] =>
   place.system.processes.filter(({ pid }) => pid !== child?.pid).toSorted((a, b) => a.pid - b.pid);
 
-/** `-9` and `-HUP` are no options of getopt's. */
+/** Parses options, first rewriting signal flags such as `-9` and `-HUP` that getopt would reject. */
 function optionsOf({ name, args }: ShellIo): Options {
   const isSignal = (word: string): boolean =>
     name.includes("kill") && word.startsWith("-") && signalName(word.slice(1)) !== undefined;
   const spelled = (word: string): string =>
     name === "killall" && word === "-s" ? "--signal" : isSignal(word) ? `--signal=${word.slice(1)}` : word;
-  const given = options(args.map(spelled), RULES);
-  const signal = given.value("S");
+  const opts = options(args.map(spelled), RULES);
+  const signal = opts.value("S");
   return signal === undefined || signalName(signal) !== undefined
-    ? given
-    : { ...given, problem: `Unknown signal "${signal}".` };
+    ? opts
+    : { ...opts, problem: `Unknown signal "${signal}".` };
 }
 
-const signalOf = (given: Options): string => signalName(given.value("S") ?? "") ?? "TERM";
+const signalOf = (opts: Options): string => signalName(opts.value("S") ?? "") ?? "TERM";
 
-/** Those that a pattern and a user's name choose; a text: what is wrong with the question. */
-function chosen(io: ShellIo, given: Options): readonly Child[] | string {
-  const [pattern] = given.rest;
-  const users = given.value("u")?.split(",");
+/** Returns the processes that match the pattern and user filter, or a usage error. */
+function chosen(io: ShellIo, opts: Options): readonly Child[] | string {
+  const [pattern] = opts.rest;
+  const users = opts.value("u")?.split(",");
   if (pattern === undefined && users === undefined) return "no matching criteria specified";
   const search = readPattern(pattern ?? "", {
     extended: true,
-    ignoreCase: given.has("i"),
-    line: given.has("x"),
+    ignoreCase: opts.has("i"),
+    line: opts.has("x"),
   });
   if (!search.ok) return `regex error: ${search.error}`;
   const { name, uid } = io.place.system.user;
@@ -66,44 +66,40 @@ function chosen(io: ShellIo, given: Options): readonly Child[] | string {
       (one.user === undefined ? [name, `${uid}`] : [one.user]).includes(user),
     );
     return (
-      (isTheirs !== false && search.value.test(given.has("f") ? one.command : nameOf(one))) !== given.has("v")
+      (isTheirs !== false && search.value.test(opts.has("f") ? one.command : nameOf(one))) !== opts.has("v")
     );
   });
-  return given.has("n") ? found.slice(-1) : given.has("o") ? found.slice(0, 1) : found;
+  return opts.has("n") ? found.slice(-1) : opts.has("o") ? found.slice(0, 1) : found;
 }
 
 function* byPattern(io: ShellIo): Task<number> {
-  const given = optionsOf(io);
-  const found = given.problem ?? chosen(io, given);
+  const opts = optionsOf(io);
+  const found = opts.problem ?? chosen(io, opts);
   if (typeof found === "string") return reportToolError(io, found, 2);
   const shown = (one: Child): string =>
-    given.has("a")
-      ? `${one.pid} ${one.command}`
-      : given.has("l")
-        ? `${one.pid} ${nameOf(one)}`
-        : `${one.pid}`;
-  if (given.has("c")) io.out(`${found.length}\n`);
+    opts.has("a") ? `${one.pid} ${one.command}` : opts.has("l") ? `${one.pid} ${nameOf(one)}` : `${one.pid}`;
+  if (opts.has("c")) io.out(`${found.length}\n`);
   else if (io.name === "pgrep" && found.length > 0)
-    io.out(`${found.map(shown).join(given.value("d") ?? "\n")}\n`);
+    io.out(`${found.map(shown).join(opts.value("d") ?? "\n")}\n`);
   for (const one of io.name === "pkill" ? found : []) {
-    if (given.has("e")) io.out(`${nameOf(one)} killed (pid ${one.pid})\n`);
-    sendSignal(io, one, signalOf(given));
+    if (opts.has("e")) io.out(`${nameOf(one)} killed (pid ${one.pid})\n`);
+    sendSignal(io, one, signalOf(opts));
   }
   return Number(found.length === 0);
 }
 
 function* byName(io: ShellIo): Task<number> {
-  const given = optionsOf(io);
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  const names = given.rest.map(baseName);
+  const opts = optionsOf(io);
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  const names = opts.rest.map(baseName);
   const found = othersOf(io).filter((one) => names.includes(nameOf(one)));
   if (io.name === "killall") {
-    for (const one of found) sendSignal(io, one, signalOf(given));
-    for (const name of given.has("q") ? [] : names)
+    for (const one of found) sendSignal(io, one, signalOf(opts));
+    for (const name of opts.has("q") ? [] : names)
       if (!found.some((one) => nameOf(one) === name)) io.err(`${name}: no process found\n`);
-  } else if (found.length > 0 && !given.has("q")) {
+  } else if (found.length > 0 && !opts.has("q")) {
     const pids = found.map(({ pid }) => pid).toReversed();
-    io.out(`${pids.slice(0, given.has("s") ? 1 : undefined).join(" ")}\n`);
+    io.out(`${pids.slice(0, opts.has("s") ? 1 : undefined).join(" ")}\n`);
   }
   return Number(found.length === 0);
 }

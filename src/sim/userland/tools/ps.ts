@@ -14,14 +14,14 @@ import { reportToolError } from "./inputs";
 interface Row {
   readonly child: Child;
   readonly user: string;
-  /** undefined: it is part of another's process. */
+  /** Undefined if the program runs as a thread of another process. */
   readonly process: Process | undefined;
   readonly io: ShellIo;
 }
 
 interface Column {
   readonly title: string;
-  /** As wide as this at least; negative: its values stand on the left. */
+  /** The minimum width. A negative value left-aligns the column. */
   readonly width: number;
   readonly value: (row: Row) => string;
 }
@@ -93,7 +93,7 @@ function parseArguments(args: readonly string[]): {
   readonly pids?: ReadonlySet<string>;
   /** The selected program names. */
   readonly programs: readonly string[] | undefined;
-  /** The column to go by; from the largest with `-`. */
+  /** The sort column. A `-` prefix sorts in descending order. */
   readonly order: string | undefined;
   readonly isTitled: boolean;
 } {
@@ -105,7 +105,7 @@ function parseArguments(args: readonly string[]): {
   const shape = valueOf(/^-[a-zA-BD-Z]*o|^[auxw]*o$|^--format/);
   const pid = valueOf(/^-[a-np-zA-BD-Z]*p|^--pid/);
   const letters = args.filter((arg) => !arg.startsWith("--")).join("");
-  const usual = args.some((arg, i) => args[i - 1] !== "-C" && /^-?[a-z]*u/.test(arg))
+  const defaultColumns = args.some((arg, i) => args[i - 1] !== "-C" && /^-?[a-z]*u/.test(arg))
     ? AUX
     : args.some((arg) => /^(?:ax|xa?)[fw]*$/.test(arg))
       ? BSD
@@ -113,7 +113,7 @@ function parseArguments(args: readonly string[]): {
         ? FULL
         : DEFAULT_COLUMNS;
   return {
-    columns: (shape ?? usual).split(/[\s,]+/).map((name) => name.replace(/=.*$/, "").toLowerCase()),
+    columns: (shape ?? defaultColumns).split(/[\s,]+/).map((name) => name.replace(/=.*$/, "").toLowerCase()),
     programs: valueOf(/^-C/)?.split(","),
     order: valueOf(/^--sort/),
     isTitled: !args.some((arg) => arg.startsWith("--no-head")) && shape?.endsWith("=") !== true,

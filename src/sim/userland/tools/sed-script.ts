@@ -1,12 +1,12 @@
 /** Parser for sed scripts. */
 import { readPattern, type Search, type Spans } from "../text/pattern";
 
-/** `$` is the last line; `again`: the pattern that was looked for last. */
+/** A line address. `last` is `$`, and `again` reuses the previous regex. */
 export type Address =
   | { readonly t: "line"; readonly number: number }
   | { readonly t: "last" | "again" }
   | { readonly t: "pattern"; readonly search: Search }
-  /** `0~3`: every third. As an end: so many more (`+2`), or up to a multiple (`~4`). */
+  /** `step` is `0~3`. As range ends, `more` is `+2` and `multiple` is `~4`. */
   | { readonly t: "step"; readonly first: number; readonly step: number }
   | { readonly t: "more" | "multiple"; readonly number: number };
 
@@ -15,16 +15,16 @@ export interface Command {
   readonly to: Address | undefined;
   readonly negated: boolean;
   readonly name: string;
-  /** Text to be written, a label, the name of a file, or the letters that others become. */
+  /** The argument: text to insert, a label, a file name, or the target characters of `y`. */
   readonly text: string;
-  /** What is looked for, undefined: as before; or the letters to be changed. */
+  /** The regex of `s`, or the source characters of `y`. If undefined, the previous regex is reused. */
   readonly find?: Search | string | undefined;
-  /** What `s` puts in the place of what it finds. */
+  /** Computes the replacement for `s`. */
   readonly by?: (text: string, spans: Spans) => string;
   readonly flags: string;
 }
 
-/** Why a script makes no sense, and so many characters into it. */
+/** A syntax error and its offset in the script. */
 export class SedFault extends Error {
   readonly at: number;
 
@@ -44,7 +44,7 @@ const TURNS: Readonly<Record<string, (text: string) => string>> = {
 const PIECE = /\\(\d)|\\([ULulE])|\\([^])|&|[^\\&]+|\\/g;
 const SIGNS: Readonly<Record<string, string>> = { n: "\n", t: "\t", r: "\r" };
 
-/** A replacement: `&` and `\1` are what was found, `\U…\E` turns letters, `\u` the next one. */
+/** Compiles a replacement, with `&` and `\1` references and `\U…\E` and `\u` case conversion. */
 function replacement(text: string): (found: string, spans: Spans) => string {
   const pieces = [...text.matchAll(PIECE)];
   return (whole, spans) => {
@@ -133,7 +133,7 @@ export class Reader {
     return search === undefined ? { t: "again" } : { t: "pattern", search };
   }
 
-  /** What stands before the next separator, which is passed; between the brackets of a pattern it is none. */
+  /** Reads up to the next delimiter and consumes it. Delimiters in bracket expressions are literal. */
   #until(separator: string, what: string, isPattern = false): string {
     let text = "";
     let brackets = false;
@@ -160,12 +160,12 @@ export class Reader {
     throw this.#wrong(`unterminated ${what}`);
   }
 
-  /** How a set of characters begins that is closed: the first of them may be a bracket. */
+  /** Matches the start of a closed bracket expression, in which a leading `]` is literal. */
   #bracket(): readonly string[] {
     return /^\[\^?\]?(?=[^\]\n]*\])/.exec(this.#text.slice(this.#at, this.#at + 1000)) ?? [];
   }
 
-  /** undefined: the one before. */
+  /** Compiles a regex. Returns undefined for an empty one, which reuses the previous regex. */
   #pattern(text: string, flags: string): Search | undefined {
     if (text === "") return undefined;
     const read = readPattern(text, { extended: this.#extended, ignoreCase: /i/i.test(flags) });
@@ -173,10 +173,10 @@ export class Reader {
     return read.value;
   }
 
-  /** Text of `a`, `i` and `c`: up to the end of a line that no backslash ends. */
+  /** Reads the text of `a`, `i` or `c`, up to the first unescaped newline. */
   #lines(): string {
     const isBelow = this.#take(/[ \t]*\\[ \t]*\n/y) !== "";
-    // A backslash keeps the blanks behind it.
+    // A backslash preserves leading whitespace.
     if (!isBelow) this.#take(/[ \t]*(?:\\(?=[ \t]))?/y);
     const text = this.#take(/(?:[^\\\n]|\\[^])*/y);
     if (text === "" && !isBelow) throw this.#wrong("expected \\ after `a', `c' or `i'");

@@ -9,8 +9,8 @@ import { emit, Lines, reportToolError, readNamed, rowsIn, unsupported } from "./
 import { options, type Options } from "./options";
 import { Reader, SedFault, type Address, type Command } from "./sed-script";
 
-/** Longest text that a script may make of lines. */
-const LONGEST = 4_000_000;
+/** The maximum combined length of the pattern and hold spaces. */
+const MAX_LENGTH = 4_000_000;
 
 /** Runs a script over lines. */
 class Editor {
@@ -19,9 +19,9 @@ class Editor {
   readonly #lines: Lines;
   readonly #prints: boolean;
   readonly #write: (row: Row) => void;
-  /** Ranges that have begun, with the line that ends them if it is known. */
+  /** The active address ranges, with their end line if it is known. */
   readonly #open = new Map<Command, number>();
-  /** What was written to files. */
+  /** The output of `w` commands, keyed by file. */
   readonly #files = new Map<string, string>();
   #number = 0;
   #row: Row = { text: "", ref: undefined, whole: true };
@@ -93,7 +93,7 @@ class Editor {
     }
   }
 
-  /** A pattern that is looked for, or the one before. */
+  /** Returns the given regex, or the previous one if it is undefined. */
   #found(search: Search | undefined): Search {
     const found = search ?? this.#search;
     if (found === undefined) throw new LimitExceededError("no previous regular expression");
@@ -131,14 +131,14 @@ class Editor {
     this.#write({ ...this.#row, text, whole });
   }
 
-  /** The end of a cycle: what is left of the line, and what was put behind it. */
+  /** Ends a cycle by printing the pattern space and any appended text. */
   #end(kept = this.#prints): void {
     if (kept) this.#show(this.#text, this.#after.length > 0 || this.#row.whole);
     for (const row of this.#after) this.#write(row);
     this.#after = [];
   }
 
-  /** Takes a line through the script. `again`: once more, with what is left of it. */
+  /** Runs the script on the pattern space. `again` restarts it without reading a new line. */
   *#cycle(): Task<"quit" | "next" | "again"> {
     for (let at = 0; at < this.#commands.length; at++) {
       const command = this.#commands[at] as Command;
@@ -164,7 +164,7 @@ class Editor {
         if (left !== undefined) return left;
       }
       if (name === "t" || name === "T") this.#replaced = false;
-      if (this.#text.length + this.#hold.length > LONGEST)
+      if (this.#text.length + this.#hold.length > MAX_LENGTH)
         throw new LimitExceededError("couldn't re-allocate memory");
     }
     this.#end();
@@ -296,22 +296,22 @@ const USAGE = "Usage: sed [OPTION]... {script-only-if-no-other-script} [input-fi
 /** Returns the scripts and file names, or an exit code if a script is unreadable. */
 function scriptsOf(
   io: ShellIo,
-  given: Options,
+  opts: Options,
 ): { scripts: readonly string[]; names: readonly string[] } | number {
-  const scripts: string[] = [...given.all("e")];
-  for (const name of given.all("f")) {
+  const scripts: string[] = [...opts.all("e")];
+  for (const name of opts.all("f")) {
     const text = readNamed(io, name);
     if (text === undefined) return 1;
     scripts.push(text);
   }
-  if (scripts.length > 0) return { scripts, names: given.rest };
-  const [first, ...names] = given.rest;
+  if (scripts.length > 0) return { scripts, names: opts.rest };
+  const [first, ...names] = opts.rest;
   if (first !== undefined) return { scripts: [first], names };
   io.err(USAGE);
   return 1;
 }
 
-/** Reads scripts as one; a text: what is wrong, and where. */
+/** Parses the concatenated scripts. Returns the commands, or an error message with its position. */
 function commandsOf(scripts: readonly string[], extended: boolean): readonly Command[] | string {
   try {
     const commands = new Reader(scripts.join("\n"), extended).commands();
@@ -329,30 +329,30 @@ function commandsOf(scripts: readonly string[], extended: boolean): readonly Com
 }
 
 export function* sed(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "nErsuz", values: "ef", optional: "i", long: LONG });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  const asked = scriptsOf(io, given);
-  if (typeof asked === "number") return asked;
-  const { scripts, names } = asked;
-  const commands = commandsOf(scripts, given.has("E") || given.has("r"));
+  const opts = options(io.args, { flags: "nErsuz", values: "ef", optional: "i", long: LONG });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  const sources = scriptsOf(io, opts);
+  if (typeof sources === "number") return sources;
+  const { scripts, names } = sources;
+  const commands = commandsOf(scripts, opts.has("E") || opts.has("r"));
   if (typeof commands === "string") return reportToolError(io, commands);
-  const backup = given.value("i");
+  const backup = opts.value("i");
   if (backup !== undefined && names.length === 0) return reportToolError(io, "no input files", 4);
   let [code, failed] = [0, false];
-  const apart = backup !== undefined || (given.has("s") && names.length > 0);
+  const apart = backup !== undefined || (opts.has("s") && names.length > 0);
   const groups = apart ? names.map((name) => [name]) : [names];
-  const end = given.has("z") ? "\0" : "\n";
+  const end = opts.has("z") ? "\0" : "\n";
   for (const group of groups) {
     const path = resolvePath(io.cwd, group[0] ?? "");
     const before = backup === undefined ? undefined : io.files.read(path);
     let written = "";
     const write = (row: Row): void => {
       if (backup !== undefined) written += row.whole ? row.text + end : row.text;
-      else if (given.has("z")) io.out(row.whole ? row.text + end : row.text, row.ref);
+      else if (opts.has("z")) io.out(row.whole ? row.text + end : row.text, row.ref);
       else emit(io, row);
     };
     const lines = new Lines(io, group, end);
-    const editor = new Editor(io, commands, lines, !given.has("n"), write);
+    const editor = new Editor(io, commands, lines, !opts.has("n"), write);
     yield* editor.run();
     ({ code } = editor);
     failed ||= lines.failed;

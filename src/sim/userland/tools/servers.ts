@@ -16,9 +16,9 @@ interface Server {
   readonly program: string;
   readonly about: string;
   readonly port?: number;
-  /** The file in which `Listen` names its ports, once it is installed. */
+  /** The config file whose `Listen` directives set the ports. */
   readonly portsFile?: string;
-  /** The title of its page, if it speaks HTTP. */
+  /** The default page title, for HTTP servers. */
   readonly title?: string;
 }
 
@@ -54,11 +54,11 @@ export const SERVERS: Readonly<Record<string, Server>> = {
 
 const fileOf = (unit: string): string => `${UNITS}/${unit}.service`;
 
-/** Is it the service of a package that is not installed any more? */
+/** Whether the unit belongs to a package that has been removed. */
 export const isRemoved = ({ files }: ShellIo, unit: string): boolean =>
   Object.values(SERVERS).some((server) => server.unit === unit) && !files.isFile(fileOf(unit));
 
-/** What stands between `<IfModule>` and its end is for modules that are not loaded. */
+/** Parses `Listen` directives. `<IfModule>` blocks are skipped, because no modules are loaded. */
 const addressesIn = (text: string): readonly string[] =>
   Array.from(
     text.replaceAll(/<IfModule[^]*?<\/IfModule>/g, "").matchAll(/^[ \t]*Listen +((?:\S+:)?\d+)/gm),
@@ -96,7 +96,7 @@ const programOf = ({ program, port, portsFile, title }: Server): Program =>
     yield* new Future<void>(process.kernel);
   };
 
-/** As Debian does: what is installed is started, and starts with the machine. */
+/** Starts and enables a package's service on installation, as Debian does. */
 export function addService({ process: { host }, files }: ShellIo, name: string): void {
   const server = own(SERVERS, name);
   if (installedUnit(name) !== undefined && host.disabledUnits.delete(name)) host.startUnit(name);

@@ -16,7 +16,7 @@ const STREAMS = /^(?:-|stdio|stdin|stdout)(?:,|$)/i;
 const COMMAND = /^(?:system|exec):((?:[^\\,]|\\.)+)/is;
 const KNOWN = "TCP-LISTEN:PORT with TCP:HOST:PORT, SYSTEM:COMMAND or -, and - with TCP:HOST:PORT";
 
-/** The real one looks for a name with each connection. */
+/** The interval for re-resolving the target. Real socat resolves it for each connection. */
 const LOOKS_AGAIN = 10 * SECOND;
 
 function* forward(
@@ -41,10 +41,10 @@ function* forward(
 
 function* serve(io: ShellIo, port: number, command: string, address?: string): Task {
   const { process } = io;
-  function* answer(exchange: Exchange): Task {
+  function* respond(exchange: Exchange): Task {
     respondWithText(exchange, yield* io.output(command));
   }
-  process.listen(port, (exchange) => void process.spawn("fork", answer(exchange)), undefined, [address]);
+  process.listen(port, (exchange) => void process.spawn("fork", respond(exchange)), undefined, [address]);
   yield* new Future<void>(process.kernel);
 }
 

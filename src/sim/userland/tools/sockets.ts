@@ -8,7 +8,7 @@ import { inColumns } from "../text/columns";
 import type { ShellIo } from "../shell/shell-io";
 
 const PORTS = 65_535;
-/** Where Linux takes ports for those who connect from. */
+/** The Linux ephemeral port range. */
 const [FIRST, LAST] = [32_768, 60_999];
 
 interface Socket {
@@ -22,7 +22,7 @@ function listening(host: Host, address: string): readonly Socket[] {
   const found: Socket[] = [];
   for (let port = 1; port <= PORTS; port++) {
     const listener = host.listener(address, port);
-    // A stand-in that takes any port has none of its own.
+    // Skip stub listeners that accept any port.
     if (listener === undefined || listener.port === ANY_PORT) continue;
     for (const ip of new Set(listener.ips ?? [address]))
       found.push({ state: "LISTEN", local: `${ip}:${port}`, peer: "0.0.0.0:*", process: listener.process });

@@ -7,7 +7,7 @@ const run = (line: string): string => {
   return terminal.out;
 };
 
-it("says how full disks and memory are, and what runs", () => {
+it("reports disk usage, memory usage and processes", () => {
   expect(run("df -h /root")).toMatch(
     /^Filesystem +Size +Used Avail Use% Mounted on\n\/dev\/vda1 +100G +\S+ +100G +\d% \/\n$/,
   );
@@ -17,7 +17,7 @@ it("says how full disks and memory are, and what runs", () => {
   expect(run("top -b -n 1")).toMatch(/PID USER +%CPU %MEM COMMAND\n[^]* top -b -n 1\n/);
 });
 
-it("knows its addresses and ports", () => {
+it("reports addresses, routes and ports", () => {
   expect(run("ip addr show eth0")).toContain("inet 10.0.0.1/24 brd 10.0.0.255 scope global eth0");
   expect(run("ip route")).toContain("default via 10.0.0.254 dev eth0");
   expect(run("ifconfig")).toMatch(
@@ -32,9 +32,9 @@ it("knows its addresses and ports", () => {
   expect(run("netstat -anp").match(/ESTABLISHED +\d+\/nc$/gm)).toHaveLength(2);
 });
 
-it("answers with what nc is given, and shows what it is asked", () => {
-  const answer = String.raw`HTTP/1.1 503 Busy\r\nX-Who: me\r\nContent-Length: 5\r\n\r\nlater, and more`;
-  terminal.type(`printf '${answer}' | nc -l -p 8081 > asked &`);
+it("nc -l responds with its stdin and prints the request", () => {
+  const response = String.raw`HTTP/1.1 503 Busy\r\nX-Who: me\r\nContent-Length: 5\r\n\r\nlater, and more`;
+  terminal.type(`printf '${response}' | nc -l -p 8081 > asked &`);
   terminal.type(String.raw`printf 'HTTP/1.0 200 OK\n\none\n\ntwo\n' | nc -l -p 8082 > /dev/null &`);
   terminal.type("echo hello | nc -l -p 8083 > /dev/null &");
   terminal.wait(1);
@@ -44,7 +44,7 @@ it("answers with what nc is given, and shows what it is asked", () => {
   expect(run("curl -s 10.0.0.1:8083 || echo no HTTP")).toBe("no HTTP\n");
 });
 
-it("shows processes in the columns that are asked for", () => {
+it("prints the requested ps columns", () => {
   expect(run("ps aux")).toMatch(
     /^USER +PID %CPU %MEM +VSZ +RSS TTY +STAT START +TIME COMMAND\n[^]*\nroot +\d+ .* pts\/0 +R\+ .* ps aux\n$/,
   );
@@ -54,7 +54,7 @@ it("shows processes in the columns that are asked for", () => {
   expect(run("ps -eo pid,comm | grep ps")).toMatch(/^ +\d+ ps\n$/);
 });
 
-it("packs and unpacks", () => {
+it("creates and extracts tar archives", () => {
   run("mkdir -p app/conf; echo a > app/conf/x; echo b > app/y; tar czf app.tgz app");
   expect(run("tar tzf app.tgz")).toBe("app/\napp/conf/\napp/conf/x\napp/y\n");
   expect(run("mkdir to; tar xzf app.tgz -C to; cat to/app/conf/x to/app/y")).toBe("a\nb\n");
@@ -66,7 +66,7 @@ it("packs and unpacks", () => {
   expect(run("echo -n abc | sha256sum | cut -c1-8")).toBe("ba7816bf\n");
 });
 
-it("takes a key out of its letters, and shows differences in colours", () => {
+it("dearmors a GPG key and prints a colored diff", () => {
   run(String.raw`printf '%s\n' '-----BEGIN PGP PUBLIC KEY BLOCK-----' '' key= '-----END-----' > Release.key`);
   expect(run("gpg --dearmor < Release.key; gpg --dearmor -o key Release.key && cat key")).toBe(
     "key=\nkey=\n",
@@ -78,7 +78,7 @@ it("takes a key out of its letters, and shows differences in colours", () => {
   );
 });
 
-it("makes and removes folders, and puts programs where they belong", () => {
+it("creates and removes directories, and installs executables", () => {
   run("mkdir -p deep/er; echo 'echo hi' > tool");
   run("rmdir deep");
   expect(terminal.err).toBe("rmdir: failed to remove 'deep': Directory not empty\n");
@@ -88,7 +88,7 @@ it("makes and removes folders, and puts programs where they belong", () => {
   expect(run("mkdir empty && ls -l empty && ls -l | head -1")).toMatch(/^total 0\ntotal \d+\n$/);
 });
 
-it("puts variables into what it reads, and says how long it has been up", () => {
+it("substitutes variables with envsubst and prints the uptime", () => {
   expect(run("export A=1 B=2; echo '$A ${B} $C.' | envsubst")).toBe("1 2 .\n");
   expect(run("echo '$A ${B}' | envsubst '$B'")).toBe("$A 2\n");
   expect(run("uptime")).toMatch(/^ \d\d:\d\d:\d\d up .*, {2}1 user, {2}load average: /);

@@ -15,14 +15,14 @@ import { ss } from "./sockets";
 const KIB = 1024;
 const UNITS = ["K", "M", "G", "T"];
 
-/** `1.5G`, from KiB. */
+/** Formats KiB as a human-readable size, such as `1.5G`. */
 function human(kib: number): string {
   let [size, unit] = [kib, 0];
   while (size >= KIB && unit < UNITS.length - 1) [size, unit] = [size / KIB, unit + 1];
   return `${size < 10 && size > 0 && !Number.isInteger(size) ? size.toFixed(1) : Math.round(size)}${UNITS[unit]}`;
 }
 
-/** So much lies below a folder, in KiB. */
+/** Returns the total size of a directory tree in KiB. */
 function usedBelow(io: ShellIo, path: string): number {
   let bytes = 0;
   const open = [path === "/" ? "" : path];
@@ -37,34 +37,34 @@ function usedBelow(io: ShellIo, path: string): number {
 }
 
 function* df(io: ShellIo): Task<number> {
-  const given = options(io.args, {
+  const opts = options(io.args, {
     flags: "hkTamP",
     values: "t",
     long: { "human-readable": "h", "print-type": "T" },
   });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
   const mounts = (io.files.read("/proc/mounts") ?? "/dev/vda1 / ext4 rw 0 0\n")
     .split("\n")
     .map((line) => line.split(" "))
     .filter(([, , type]) => type !== undefined && type !== "proc" && type !== "sysfs");
-  const wanted = given.rest.map((name) => resolvePath(io.cwd, name));
+  const wanted = opts.rest.map((name) => resolvePath(io.cwd, name));
   const holder = (path: string): string | undefined =>
     mounts
       .map(([, mount = ""]) => mount)
       .filter((mount) => isBelow(path, mount))
       .toSorted((a, b) => b.length - a.length)[0];
-  const size = (kib: number): string => (given.has("h") && kib > 0 ? human(kib) : String(kib));
+  const size = (kib: number): string => (opts.has("h") && kib > 0 ? human(kib) : String(kib));
   const rows = mounts
     .filter(([, mount = ""]) => wanted.length === 0 || wanted.some((path) => holder(path) === mount))
     .map(([device = "", mount = "", type = ""]) => {
       const { host } = io.process;
-      const room = io.files.capacityAt?.(mount) ?? (type === "tmpfs" ? host.memoryBytes : DISK_BYTES);
-      const all = Math.floor(room / KIB);
+      const capacity = io.files.capacityAt?.(mount) ?? (type === "tmpfs" ? host.memoryBytes : DISK_BYTES);
+      const all = Math.floor(capacity / KIB);
       const isMachines = device === "/dev/vda1" || device === "overlay";
       const used = isMachines ? all - diskSpaceOf.get()(host).available() / KIB : usedBelow(io, mount);
       return [
         device,
-        ...(given.has("T") ? [type] : []),
+        ...(opts.has("T") ? [type] : []),
         size(all),
         size(used),
         size(all - used),
@@ -72,9 +72,9 @@ function* df(io: ShellIo): Task<number> {
         mount,
       ];
     });
-  const units = given.has("h") ? ["Size", "Used", "Avail"] : ["1K-blocks", "Used", "Available"];
-  const head = ["Filesystem", ...(given.has("T") ? ["Type"] : []), ...units, "Use%", "Mounted on"];
-  io.out(inColumns([head, ...rows], 1, new Set([0, head.length - 1, ...(given.has("T") ? [1] : [])])));
+  const units = opts.has("h") ? ["Size", "Used", "Avail"] : ["1K-blocks", "Used", "Available"];
+  const head = ["Filesystem", ...(opts.has("T") ? ["Type"] : []), ...units, "Use%", "Mounted on"];
+  io.out(inColumns([head, ...rows], 1, new Set([0, head.length - 1, ...(opts.has("T") ? [1] : [])])));
   return 0;
 }
 
@@ -85,12 +85,12 @@ function memory({ process: { host } }: ShellIo): { readonly total: number; reado
 }
 
 function* free(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "hmgkbtw", long: { human: "h", mebi: "m", gibi: "g" } });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
+  const opts = options(io.args, { flags: "hmgkbtw", long: { human: "h", mebi: "m", gibi: "g" } });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
   const { total, used } = memory(io);
-  const by = given.has("g") ? KIB * KIB : given.has("m") ? KIB : given.has("b") ? 1 / KIB : 1;
+  const by = opts.has("g") ? KIB * KIB : opts.has("m") ? KIB : opts.has("b") ? 1 / KIB : 1;
   const shown = (kib: number): string =>
-    given.has("h")
+    opts.has("h")
       ? `${human(kib)}${kib === 0 ? "" : "i"}`.replace("0Ki", "0B")
       : String(Math.floor(kib / by));
   const line = (title: string, numbers: readonly number[]): string =>
@@ -120,7 +120,7 @@ function topHead(io: ShellIo): string {
 function topRows(io: ShellIo): string {
   const { host } = io.process;
   const { processes, user, dialect } = io.place.system;
-  // To procps one processor is 100 %, to busybox all of them.
+  // 100% is one CPU in procps, and all CPUs in BusyBox.
   const whole = dialect.busybox ? host.cpuMilli : 1000;
   const rows = processes
     .map((child) => [child, loadOf(child, io)] as const)
@@ -135,14 +135,14 @@ function topRows(io: ShellIo): string {
   return inColumns([["PID", "USER", "%CPU", "%MEM", "COMMAND"], ...rows], 1, new Set([1, 4]));
 }
 
-/** Shows what runs again and again; `-b -n 1`: once. */
+/** Prints the process list periodically, or once with `-b -n 1`. */
 function* top(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "bHci", values: "ndpu" });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  const pause = Number(given.value("d") ?? 3);
-  for (let turn = 0; turn < Number(given.value("n") ?? Infinity); turn++) {
+  const opts = options(io.args, { flags: "bHci", values: "ndpu" });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  const pause = Number(opts.value("d") ?? 3);
+  for (let turn = 0; turn < Number(opts.value("n") ?? Infinity); turn++) {
     if (turn > 0) yield Math.max(SECOND / 10, Math.round(pause * SECOND) || 0);
-    if (!given.has("b") && io.isTerminal) io.out("\u001B[H\u001B[2J");
+    if (!opts.has("b") && io.isTerminal) io.out("\u001B[H\u001B[2J");
     io.out(topHead(io) + topRows(io));
   }
   return 0;

@@ -8,7 +8,7 @@ import { options } from "./options";
 
 type Sum = (bytes: Uint8Array) => string;
 
-/** By the numbers in their names. */
+/** Hash functions, keyed by the number in the algorithm name. */
 export const SUMS: Readonly<Record<string, Sum>> = { 1: sha1, 5: md5, 256: sha256, 512: sha512 };
 
 function* textOf(io: ShellIo, name: string): Task<string | undefined> {
@@ -18,7 +18,7 @@ function* textOf(io: ShellIo, name: string): Task<string | undefined> {
   return text;
 }
 
-/** Lines of `SUM  FILE`, or with one space: whether each file still has its sum. */
+/** Verifies `SUM FILE` lines, in which the separator is one or two spaces. */
 function* check(io: ShellIo, sum: Sum, text: string, isQuiet: boolean): Task<number> {
   let [wrong, seen] = [0, 0];
   for (const line of text.split("\n")) {
@@ -38,20 +38,20 @@ function* check(io: ShellIo, sum: Sum, text: string, isQuiet: boolean): Task<num
 }
 
 const summing: ShellProgram = function* summing(io) {
-  const given = options(io.args, {
+  const opts = options(io.args, {
     flags: "cbtqs",
     values: "a",
     long: { check: "c", quiet: "q", status: "s", algorithm: "a" },
   });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  const sum = SUMS[/\d+/.exec(io.name)?.[0] ?? given.value("a") ?? "1"];
-  if (sum === undefined) return reportToolError(io, `unrecognized algorithm: ${given.value("a")}`);
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  const sum = SUMS[/\d+/.exec(io.name)?.[0] ?? opts.value("a") ?? "1"];
+  if (sum === undefined) return reportToolError(io, `unrecognized algorithm: ${opts.value("a")}`);
   let code = 0;
-  for (const name of given.rest.length === 0 ? ["-"] : given.rest) {
+  for (const name of opts.rest.length === 0 ? ["-"] : opts.rest) {
     const text = yield* textOf(io, name);
     if (text === undefined) code = 1;
-    else if (given.has("c"))
-      code = Math.max(code, yield* check(io, sum, text, given.has("q") || given.has("s")));
+    else if (opts.has("c"))
+      code = Math.max(code, yield* check(io, sum, text, opts.has("q") || opts.has("s")));
     else io.out(`${sum(bytesOfText(text))}  ${name}\n`);
   }
   return code;

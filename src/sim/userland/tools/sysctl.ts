@@ -10,7 +10,7 @@ const SETTINGS = "/proc/sys";
 /** The names of all settings in a folder. */
 function* namesIn(io: ShellIo, folder: string): Generator<string> {
   for (const entry of io.files.list(folder) ?? []) {
-    // Machines list folders with a slash.
+    // Directory entries on machines have a trailing slash.
     const name = entry.replace(/\/$/, "");
     const path = `${folder}/${name}`;
     if (io.files.isFolder(path)) yield* namesIn(io, path);
@@ -19,37 +19,37 @@ function* namesIn(io: ShellIo, folder: string): Generator<string> {
 }
 
 /** Lines of `-p FILE`, or of all files that are read at boot (`--system`). */
-function configured(io: ShellIo, given: Options): readonly string[] {
+function configured(io: ShellIo, opts: Options): readonly string[] {
   const own = "/etc/sysctl.conf";
   const folder = "/etc/sysctl.d";
   const names = (io.files.list(folder) ?? []).filter((name) => name.endsWith(".conf"));
-  const files = given.has("S")
+  const files = opts.has("S")
     ? [...names.map((name) => `${folder}/${name}`), own].filter((path) => io.files.isFile(path))
-    : [resolvePath(io.cwd, given.value("p") || given.rest[0] || own)];
-  if (given.has("S")) for (const path of files) io.out(`* Applying ${path} ...\n`);
+    : [resolvePath(io.cwd, opts.value("p") || opts.rest[0] || own)];
+  if (opts.has("S")) for (const path of files) io.out(`* Applying ${path} ...\n`);
   return files.flatMap((path) => (io.files.read(path) ?? "").split("\n"));
 }
 
-/** `sysctl NAME`, `sysctl -w NAME=VALUE`, `sysctl -a`: how the kernel works. */
+/** `sysctl NAME`, `sysctl -w NAME=VALUE`, `sysctl -a`: reads and sets kernel parameters. */
 export function* sysctl(io: ShellIo): Task<number> {
-  const given = options(io.args, {
+  const opts = options(io.args, {
     flags: "wnaeqNS",
     optional: "p",
     strict: true,
     long: { system: "S", load: "p", write: "w", all: "a" },
   });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  const lines = given.has("S") || given.has("p") ? configured(io, given) : given.rest;
-  const asked = given.has("a")
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  const lines = opts.has("S") || opts.has("p") ? configured(io, opts) : opts.rest;
+  const requested = opts.has("a")
     ? [...namesIn(io, SETTINGS)]
     : lines.filter((line) => /^\s*[^\s#;]/.test(line));
   let code = 0;
-  for (const item of asked) {
+  for (const item of requested) {
     const [, name = "", value] = /^\s*([^=\s]+)\s*(?:=\s*(.*?))?\s*$/s.exec(item) ?? [];
     const path = `${SETTINGS}/${name.replaceAll(".", "/")}`;
     const before = io.files.read(path);
     if (before === undefined) {
-      if (given.has("e")) continue;
+      if (opts.has("e")) continue;
       code = unsupported(io, `error: '${name}' is an unknown key`);
       continue;
     }
@@ -61,7 +61,7 @@ export function* sysctl(io: ShellIo): Task<number> {
       continue;
     }
     const shown = value ?? before.trimEnd();
-    if (!given.has("q")) io.out(given.has("n") ? `${shown}\n` : `${name} = ${shown}\n`);
+    if (!opts.has("q")) io.out(opts.has("n") ? `${shown}\n` : `${name} = ${shown}\n`);
   }
   return code;
 }

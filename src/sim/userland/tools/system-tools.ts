@@ -14,7 +14,7 @@ import { options } from "./options";
 import { ps } from "./ps";
 import { sysctl } from "./sysctl";
 
-/** What sends the cursor home and wipes the screen and what scrolled off it. */
+/** The escape sequence that moves the cursor home and clears the screen and scrollback. */
 const CLEAR = "\u001B[H\u001B[2J\u001B[3J";
 
 /** `date -I` formats, by precision. */
@@ -26,10 +26,10 @@ const ISO: Readonly<Record<string, string>> = {
   seconds: "%FT%T%:z",
 };
 
-/** Linux takes no date after the year 2232. */
+/** Linux rejects dates after the year 2232. */
 const LATEST = 8_277_292_036;
 
-/** `MMDDhhmm[[CC]YY][.ss]` sets the clock without `-s`. Gives it as `-s` takes it. */
+/** Converts a positional `MMDDhhmm[[CC]YY][.ss]` argument to the format of `-s`. */
 function bareDate(word: string, now: number): string | undefined {
   const [, month, day, hour, minute, year = dateText(now, "%Y"), second = "00"] =
     /^(0[1-9]|1[0-2])([0-3]\d)([0-2]\d)([0-5]\d)(\d\d|\d{4})?(?:\.(\d\d))?$/.exec(word) ?? [];
@@ -38,7 +38,7 @@ function bareDate(word: string, now: number): string | undefined {
   );
 }
 
-/** A machine and its containers have one clock. @returns why it was not set */
+/** Sets the clock shared by a machine and its containers. @returns an error message, if any */
 function setClock(io: ShellIo, time: number): string | undefined {
   if (!(time >= 0 && time < LATEST)) return "Invalid argument";
   if (!isCapableOf(io, "SYS_TIME")) return "Operation not permitted";
@@ -52,25 +52,25 @@ function* date(io: ShellIo): Task<number> {
     .map((arg) => /^(?:-I|--iso-8601=?)(.*)$/.exec(arg)?.[1])
     .find((kind) => kind !== undefined);
   const args = io.args.filter((arg) => !/^(?:-I|--iso-8601)/.test(arg));
-  const given = options(args, {
+  const opts = options(args, {
     flags: "uR",
     values: "drs",
     long: { utc: "u", date: "d", set: "s", "rfc-email": "R" },
   });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
   const now = unixTime(io.process.wallTime);
-  const bare = bareDate(given.rest[0] ?? "", now);
-  const wanted = given.value("s") ?? bare;
-  const text = wanted ?? given.value("d");
-  const file = given.value("r");
+  const bare = bareDate(opts.rest[0] ?? "", now);
+  const wanted = opts.value("s") ?? bare;
+  const text = wanted ?? opts.value("d");
+  const file = opts.value("r");
   const stat = file === undefined ? undefined : io.files.stat(resolvePath(io.cwd, file));
   if (file !== undefined && stat === undefined)
     return reportToolError(io, `${file}: No such file or directory`);
   const time = stat ? timeOfFile(io, stat) : text === undefined ? now : readDate(text, now);
   if (time === undefined) return reportToolError(io, `invalid date '${text}'`);
-  const format = given.rest[bare === undefined ? 0 : 1];
+  const format = opts.rest[bare === undefined ? 0 : 1];
   if (format !== undefined && !format.startsWith("+")) return reportToolError(io, `invalid date '${format}'`);
-  const other = iso !== undefined ? (ISO[iso] ?? "%F") : given.has("R") ? "%a, %d %b %Y %T %z" : undefined;
+  const other = iso !== undefined ? (ISO[iso] ?? "%F") : opts.has("R") ? "%a, %d %b %Y %T %z" : undefined;
   const refusal = wanted === undefined ? undefined : setClock(io, time);
   if (refusal !== undefined) reportToolError(io, `cannot set date: ${refusal}`);
   io.out(`${dateText(time, format?.slice(1) ?? other)}\n`);
@@ -79,7 +79,7 @@ function* date(io: ShellIo): Task<number> {
 
 const UNITS: Readonly<Record<string, number>> = { "": 1, s: 1, m: 60, h: 3600, d: 86_400 };
 
-/** `2`, `0.5`, `3m`: in seconds. */
+/** Parses a duration such as `2`, `0.5` or `3m` to seconds. */
 function seconds(text: string): number | undefined {
   if (/^inf(?:inity)?$/.test(text)) return 1e9;
   const found = /^(\d+(?:\.\d+)?|\.\d+)([smhd]?)$/.exec(text);
@@ -103,15 +103,15 @@ function* clear(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** `env -i A=1 COMMAND`: runs it with other variables, or shows them. */
+/** `env -i A=1 COMMAND`: runs a command with a modified environment, or prints the environment. */
 function* env(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "i0", values: "u", strict: true, long: { unset: "u" } });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  const at = given.rest.findIndex((arg) => !arg.includes("="));
-  const command = at < 0 ? [] : given.rest.slice(at);
-  const variables = new Map(given.has("i") ? [] : io.env);
-  for (const name of given.all("u")) variables.delete(name);
-  for (const pair of at < 0 ? given.rest : given.rest.slice(0, at))
+  const opts = options(io.args, { flags: "i0", values: "u", strict: true, long: { unset: "u" } });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  const at = opts.rest.findIndex((arg) => !arg.includes("="));
+  const command = at < 0 ? [] : opts.rest.slice(at);
+  const variables = new Map(opts.has("i") ? [] : io.env);
+  for (const name of opts.all("u")) variables.delete(name);
+  for (const pair of at < 0 ? opts.rest : opts.rest.slice(0, at))
     variables.set(pair.slice(0, pair.indexOf("=")), pair.slice(pair.indexOf("=") + 1));
   const [name = ""] = command;
   if (command.length > 0 && !name.includes("/") && io.known(name) === undefined) {
@@ -154,7 +154,7 @@ function* hostname(io: ShellIo): Task<number> {
   const wanted = isFile ? io.files.read(resolvePath(io.cwd, operand ?? ""))?.trim() : operand;
   if (operand !== undefined) return wanted === name ? 0 : notSimulated(io, "changing the hostname");
   const known = (io.files.read("/etc/hosts") ?? "").split("\n").map((line) => line.split(/\s+/));
-  // The first name of its own line is the whole one.
+  // The FQDN is the first name in the host's /etc/hosts entry.
   const whole = known.find(([, ...names]) => names.includes(name))?.[1] ?? name;
   if (/^-[iI]$/.test(flag)) io.out(`${address}\n`);
   else if (/^(?:-f|--fqdn|--long)$/.test(flag)) io.out(`${whole}\n`);
@@ -172,18 +172,18 @@ function* whoami(io: ShellIo): Task<number> {
 }
 
 function* id(io: ShellIo): Task<number> {
-  const asked = io.args.find((arg) => !arg.startsWith("-"));
-  const user = asked === undefined ? io.place.system.user : accountOf(io.files, asked);
-  if (user === undefined) return reportToolError(io, `‘${asked}’: no such user`);
+  const userArg = io.args.find((arg) => !arg.startsWith("-"));
+  const user = userArg === undefined ? io.place.system.user : accountOf(io.files, userArg);
+  if (user === undefined) return reportToolError(io, `‘${userArg}’: no such user`);
   const { name, uid, gid, groups } = user;
-  const flags = io.args.filter((arg) => arg !== asked).join("");
+  const flags = io.args.filter((arg) => arg !== userArg).join("");
   const group = (n: number): string => {
     const known = owner(io, n, "/etc/group");
     return known === String(n) ? known : `${n}(${known})`;
   };
   const all = [gid, ...groups.filter((n) => n !== gid)];
-  // The kernel has a process's in order; an account's begin with its own.
-  const sorted = asked === undefined ? [...all].sort((a, b) => a - b) : all;
+  // The kernel sorts a process's groups, whereas an account's list starts with its primary group.
+  const sorted = userArg === undefined ? [...all].sort((a, b) => a - b) : all;
   if (flags.includes("n")) io.out(`${flags.includes("g") ? owner(io, gid, "/etc/group") : name}\n`);
   else if (flags.includes("u")) io.out(`${uid}\n`);
   else if (flags.includes("g")) io.out(`${gid}\n`);
@@ -212,7 +212,7 @@ function* uptime(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** Puts variables into what it reads: `envsubst < deploy.yaml | kubectl apply -f -` */
+/** Substitutes environment variables in stdin: `envsubst < deploy.yaml | kubectl apply -f -`. */
 function* envsubst(io: ShellIo): Task<number> {
   const only = io.args[0]?.match(/\w+/g);
   const text = yield* io.input.rest();
@@ -249,24 +249,24 @@ const BOOT = [
   "eth0: link becomes ready",
 ];
 
-/** What the kernel has written since it began. */
+/** Prints the kernel log since boot. */
 function* dmesg(io: ShellIo): Task<number> {
   const lines = io.place.system.guestKernel?.log ?? BOOT;
-  // kernel.dmesg_restrict
+  // Enforce kernel.dmesg_restrict.
   if (lines === BOOT && !isCapableOf(io, "SYSLOG"))
     return reportToolError(io, "klogctl: Operation not permitted");
   if (io.args.some((arg) => /^(?:-[HTkxt]*[cCDn]|--(?:read-)?clear|--console-(?:off|level))/.test(arg)))
     return notSimulated(io, "clearing or configuring the kernel's log");
-  const say = (seconds: number, line: string): void =>
+  const printEntry = (seconds: number, line: string): void =>
     io.out(`[${seconds.toFixed(6).padStart(12)}] ${line}\n`);
-  for (const [i, line] of lines.entries()) say(i * 0.37, line);
+  for (const [i, line] of lines.entries()) printEntry(i * 0.37, line);
   const { journal, bootedAt } = io.process.host;
   for (const { at, text } of lines === BOOT ? journal.entries("kernel") : [])
-    if (at >= bootedAt) say((at - bootedAt) / SECOND, typeof text === "string" ? text : text());
+    if (at >= bootedAt) printEntry((at - bootedAt) / SECOND, typeof text === "string" ? text : text());
   return 0;
 }
 
-/** Shows what is mounted; nobody mounts anything here. */
+/** Lists mounts. Mounting is not simulated. */
 function* mount(io: ShellIo): Task<number> {
   const mounts = io.files.read("/proc/mounts") ?? "";
   const mountsAll = io.args.some((arg) => /^(?:-v?av?|--all)$/.test(arg));
@@ -283,23 +283,23 @@ function* mount(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** Runs a command again and again, each time on a wiped screen. */
+/** Runs a command periodically, clearing the screen before each run. */
 function* watch(io: ShellIo): Task<number> {
-  const given = options(io.args, {
+  const opts = options(io.args, {
     flags: "dtbex",
     values: "n",
     long: { interval: "n", "no-title": "t", differences: "d" },
     strict: true,
   });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  const interval = seconds(given.value("n") ?? "2");
-  if (interval === undefined) return reportToolError(io, `failed to parse argument: '${given.value("n")}'`);
-  if (given.rest.length === 0) return reportToolError(io, "a command is missing");
-  const line = given.rest.join(" ");
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  const interval = seconds(opts.value("n") ?? "2");
+  if (interval === undefined) return reportToolError(io, `failed to parse argument: '${opts.value("n")}'`);
+  if (opts.rest.length === 0) return reportToolError(io, "a command is missing");
+  const line = opts.rest.join(" ");
   const wait = Math.max(0.1, interval);
   for (;;) {
     if (io.isTerminal) io.out("\u001B[H\u001B[2J");
-    if (!given.has("t")) {
+    if (!opts.has("t")) {
       const left = `Every ${wait.toFixed(1)}s: ${line}`;
       const right = `${io.process.host.name}: ${dateText(unixTime(io.process.wallTime))}`;
       io.out(`${left}${" ".repeat(Math.max(2, io.width - left.length - right.length))}${right}\n\n`);
@@ -309,16 +309,16 @@ function* watch(io: ShellIo): Task<number> {
   }
 }
 
-/** Words as xargs reads them: blanks part them, quotes and backslashes hold them together. */
+/** Splits xargs input at whitespace, honoring quotes and backslashes. */
 const wordsOf = (text: string): string[] =>
   (text.match(/(?:"[^"]*"|'[^']*'|\\.|[^\s"'\\])+/gs) ?? []).map((word) =>
     word.replace(/"([^"]*)"|'([^']*)'|\\(.)/gs, (_, a?: string, b?: string, c?: string) => a ?? b ?? c ?? ""),
   );
 
-/** Steps of work that it is to start a program. */
+/** The cost of starting a program, in work steps. */
 const CALL = 500;
 
-/** Makes a command of what it reads. */
+/** Builds and runs commands from stdin. */
 function* xargs(io: ShellIo): Task<number> {
   const long = {
     null: "0",
@@ -328,18 +328,18 @@ function* xargs(io: ShellIo): Task<number> {
     "max-procs": "P",
     replace: "i",
   };
-  const given = options(io.args, { flags: "rt0", values: "nILdP", optional: "i", strict: true, long });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  const command = given.rest.length === 0 ? ["echo"] : given.rest;
+  const opts = options(io.args, { flags: "rt0", values: "nILdP", optional: "i", strict: true, long });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  const command = opts.rest.length === 0 ? ["echo"] : opts.rest;
   const text = yield* io.input.rest();
-  const [marker, lines] = [given.has("i") ? given.value("i") || "{}" : given.value("I"), given.value("L")];
-  const most = Number(lines ?? given.value("n") ?? "5000");
-  if (!(most >= 1))
+  const [marker, lines] = [opts.has("i") ? opts.value("i") || "{}" : opts.value("I"), opts.value("L")];
+  const batchSize = Number(lines ?? opts.value("n") ?? "5000");
+  if (!(batchSize >= 1))
     return reportToolError(
       io,
-      `invalid number '${lines ?? given.value("n")}' for -${lines ? "L" : "n"} option`,
+      `invalid number '${lines ?? opts.value("n")}' for -${lines ? "L" : "n"} option`,
     );
-  const separator = given.has("0") ? "\0" : given.value("d")?.replace("\\n", "\n");
+  const separator = opts.has("0") ? "\0" : opts.value("d")?.replace("\\n", "\n");
   const byLine = text.split("\n").filter((line) => line.trim() !== "");
   const items =
     separator !== undefined
@@ -351,14 +351,14 @@ function* xargs(io: ShellIo): Task<number> {
   if (marker !== undefined)
     for (const item of items) calls.push(command.map((c) => c.replaceAll(marker, item)));
   else
-    for (let i = 0; i < items.length; i += most) {
-      const some = items.slice(i, i + most);
+    for (let i = 0; i < items.length; i += batchSize) {
+      const some = items.slice(i, i + batchSize);
       calls.push([...command, ...(lines === undefined ? some : some.flatMap(wordsOf))]);
     }
-  if (items.length === 0 && !given.has("r") && marker === undefined) calls.push([...command]);
+  if (items.length === 0 && !opts.has("r") && marker === undefined) calls.push([...command]);
   let code = 0;
   for (const call of calls) {
-    if (given.has("t")) io.err(`${call.join(" ")}\n`);
+    if (opts.has("t")) io.err(`${call.join(" ")}\n`);
     yield* io.work(CALL);
     const ended = yield* io.run(call, { stdin: "" });
     if (ended === 127) return 127;
@@ -367,7 +367,7 @@ function* xargs(io: ShellIo): Task<number> {
   return code;
 }
 
-/** So many lines at a time: whoever reads them may have had enough. */
+/** The number of lines per write, kept small so that a closed pipe is detected early. */
 const YES_LINES = 100;
 
 function* yes(io: ShellIo): Task<number> {
@@ -376,13 +376,13 @@ function* yes(io: ShellIo): Task<number> {
   for (; ; yield* io.labour(MS)) io.out(line.repeat(YES_LINES));
 }
 
-/** Exit code of what had no more time. */
+/** The exit code when the command times out. */
 const EXIT_TIMEOUT = 124;
 
 /** `timeout 5 COMMAND` */
 function* timeout(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "fpv", values: "sk", strict: true, long: { signal: "s" } });
-  const [limit, ...command] = given.rest;
+  const opts = options(io.args, { flags: "fpv", values: "sk", strict: true, long: { signal: "s" } });
+  const [limit, ...command] = opts.rest;
   const time = seconds(limit ?? "");
   if (time === undefined) return reportToolError(io, `invalid time interval '${limit ?? ""}'`);
   if (command.length === 0) return reportToolError(io, "missing operand");
@@ -393,7 +393,7 @@ function* timeout(io: ShellIo): Task<number> {
   );
   const ended = yield* within(running.done, Math.round(time * SECOND));
   if (ended !== TIMED_OUT) return ended;
-  for (const child of own) child.signal(signalName(given.value("s") ?? "") ?? "TERM");
+  for (const child of own) child.signal(signalName(opts.value("s") ?? "") ?? "TERM");
   yield* running.done;
   return EXIT_TIMEOUT;
 }

@@ -11,9 +11,9 @@ import { missingFile, reportToolError, unsupported } from "./inputs";
 import { options, type Options } from "./options";
 
 const NONE = "No such file or directory";
-/** How a text begins that gzip has packed (`bytes-text`). */
+/** The gzip magic number, in the `bytes-text` encoding. */
 const GZIP = "\u001F\uDC8B";
-/** Virtual time begins in 2026: in seconds since 1970. */
+/** The start of simulated time (2026-01-01) in Unix seconds. */
 const EPOCH = 1_767_225_600;
 
 const LONG = {
@@ -35,13 +35,13 @@ const LONG = {
 };
 
 function* pack(io: ShellIo): Task<number> {
-  // The first word may be letters without a dash.
+  // Support old-style options without a leading dash.
   const [first = "", ...rest] = io.args;
   const args = /^[a-zA-Z]*[cxt][a-zA-Z]*$/.test(first) ? unbundled(first, rest) : io.args;
-  const given = options(args, { flags: "cxtvmpoPkzjJa", values: "fCXS", long: LONG });
-  if (given.problem !== undefined)
-    return unsupported(io, given.problem, io.place.system.dialect.busybox ? 1 : 64);
-  const what = ["c", "x", "t"].filter((flag) => given.has(flag));
+  const opts = options(args, { flags: "cxtvmpoPkzjJa", values: "fCXS", long: LONG });
+  if (opts.problem !== undefined)
+    return unsupported(io, opts.problem, io.place.system.dialect.busybox ? 1 : 64);
+  const what = ["c", "x", "t"].filter((flag) => opts.has(flag));
   if (what.length !== 1) {
     const none = "You must specify one of the '-Acdtrux', '--delete' or '--test-label' options";
     return reportToolError(
@@ -50,12 +50,12 @@ function* pack(io: ShellIo): Task<number> {
       2,
     );
   }
-  const folder = resolvePath(io.cwd, given.value("C") ?? ".");
-  if (!io.files.isFolder(folder)) return reportFileError(io, given.value("C") ?? "", "Cannot open", NONE);
-  return given.has("c") ? create(io, given, folder) : yield* read(io, given, folder);
+  const folder = resolvePath(io.cwd, opts.value("C") ?? ".");
+  if (!io.files.isFolder(folder)) return reportFileError(io, opts.value("C") ?? "", "Cannot open", NONE);
+  return opts.has("c") ? create(io, opts, folder) : yield* read(io, opts, folder);
 }
 
-/** `czf a.tar x`: each letter with a value takes the next word. */
+/** Expands old-style options such as `czf a.tar x`. Each option that takes a value consumes the next argument. */
 function unbundled(letters: string, rest: readonly string[]): readonly string[] {
   const words = [...rest];
   const taken = Array.from(letters, (letter) =>
@@ -70,9 +70,9 @@ function reportFileError(io: ShellIo, name: string, gnu: string, why: string): n
   return reportToolError(io, `${name}: ${gnu}: ${why}`, 2);
 }
 
-function create(io: ShellIo, given: Options, folder: string): number {
+function create(io: ShellIo, opts: Options, folder: string): number {
   const { busybox } = io.place.system.dialect;
-  if (given.rest.length === 0) {
+  if (opts.rest.length === 0) {
     const empty = busybox ? "empty archive" : "Cowardly refusing to create an empty archive";
     return reportToolError(io, empty, busybox ? 1 : 2);
   }
@@ -86,14 +86,14 @@ function create(io: ShellIo, given: Options, folder: string): number {
     const text = kind === "folder" ? "" : (io.files.read(path) ?? "");
     const time = EPOCH + Math.floor(io.process.wallTime / SECOND);
     entries.push({ name, kind: kind === "folder" ? kind : "file", mode, uid, gid, time, text });
-    if (given.has("v")) io.err(`${name}${kind === "folder" ? "/" : ""}\n`);
+    if (opts.has("v")) io.err(`${name}${kind === "folder" ? "/" : ""}\n`);
     if (kind !== "folder") return;
     for (const entry of io.files.list(path) ?? []) {
       const own = entry.replace(/(.)\/$/, "$1");
-      if (!given.all("X").includes(own)) add(resolvePath(path, own), `${name}/${own}`);
+      if (!opts.all("X").includes(own)) add(resolvePath(path, own), `${name}/${own}`);
     }
   };
-  for (const name of given.rest) {
+  for (const name of opts.rest) {
     const path = resolvePath(folder, name);
     const kept = name.replace(/(.)\/+$/, "$1").replace(/^\/+(?=.)/, "");
     if (name.startsWith("/") && !stripped) {
@@ -108,7 +108,7 @@ function create(io: ShellIo, given: Options, folder: string): number {
     else code = missingFile(io, name, `${name}: Cannot stat: No such file or directory`, 2);
   }
   const archive = writeTar(entries);
-  const file = given.value("f") ?? "-";
+  const file = opts.value("f") ?? "-";
   if (file === "-") io.out(archive);
   else io.files.write(resolvePath(io.cwd, file), archive);
   if (code === 0) return 0;
@@ -121,8 +121,8 @@ function create(io: ShellIo, given: Options, folder: string): number {
   );
 }
 
-function* read(io: ShellIo, given: Options, folder: string): Task<number> {
-  const file = given.value("f") ?? "-";
+function* read(io: ShellIo, opts: Options, folder: string): Task<number> {
+  const file = opts.value("f") ?? "-";
   let text = file === "-" ? yield* io.input.rest() : io.files.read(resolvePath(io.cwd, file));
   if (file !== "-" && text?.startsWith(GZIP) === true) text = yield* io.output(`gunzip -c "${file}"`);
   if (text === undefined) {
@@ -134,15 +134,15 @@ function* read(io: ShellIo, given: Options, folder: string): Task<number> {
   }
   const entries = readTar(text);
   if (entries === undefined) return notAnArchive(io, text);
-  const wanted = given.rest.map((name) => name.replace(/\/+$/, ""));
+  const wanted = opts.rest.map((name) => name.replace(/\/+$/, ""));
   const isWanted = ({ name }: TarEntry): boolean =>
     wanted.length === 0 || wanted.some((one) => name === one || name.startsWith(`${one}/`));
   const chosen = entries.filter(isWanted);
   for (const entry of chosen) {
     const shown = `${entry.name}${entry.kind === "folder" ? "/" : ""}\n`;
-    if (given.has("t")) io.out(given.has("v") ? longLine(io, entry) + shown : shown);
-    else if (given.has("v")) io.out(shown);
-    if (given.has("x")) extract(io, given, folder, entry);
+    if (opts.has("t")) io.out(opts.has("v") ? longLine(io, entry) + shown : shown);
+    else if (opts.has("v")) io.out(shown);
+    if (opts.has("x")) extract(io, opts, folder, entry);
   }
   const missing = wanted.find(
     (one) => !chosen.some(({ name }) => name === one || name.startsWith(`${one}/`)),
@@ -159,21 +159,21 @@ function notAnArchive(io: ShellIo, text: string): number {
 
 function extract(
   io: ShellIo,
-  given: Options,
+  opts: Options,
   folder: string,
   { name, kind, mode, uid, gid, text }: TarEntry,
 ): void {
   const parts = name.split("/").filter((part) => part !== "" && part !== "." && part !== "..");
-  const path = resolvePath(folder, parts.slice(Number(given.value("S") ?? 0)).join("/"));
+  const path = resolvePath(folder, parts.slice(Number(opts.value("S") ?? 0)).join("/"));
   if (path === folder) return;
   const { files } = io;
   if (kind === "folder") {
     if (!files.isFolder(path)) files.mkdir(path);
   } else if (kind === "link") files.link?.(text, path);
   else files.write(path, text);
-  if (kind === "link" || given.has("o")) return;
+  if (kind === "link" || opts.has("o")) return;
   files.chmod?.(path, mode);
-  // Only root can give files away.
+  // Only root can change file ownership.
   if (io.place.system.user.uid === 0) files.chown?.(path, uid, gid);
 }
 
@@ -186,7 +186,7 @@ function longLine(io: ShellIo, { kind, mode, uid, gid, text, time }: TarEntry): 
   return `${modeText({ kind, mode, uid, gid, size })} ${who} ${String(size).padStart(9)} ${when} `;
 }
 
-/** A disk that is full, or that nobody may write to, ends it. */
+/** Reports file errors, such as a full or read-only disk, as fatal tar errors. */
 const careful = (program: ShellProgram): ShellProgram =>
   function* run(io): Task<number> {
     try {

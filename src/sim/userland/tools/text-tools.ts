@@ -14,12 +14,12 @@ import { letterSet } from "./letter-set";
 const WC = { lines: "l", words: "w", bytes: "c", chars: "m", "max-line-length": "L" };
 
 function* wc(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "lwcmL", long: WC });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  const wanted = Array.from("lwmcL").filter((letter) => given.has(letter));
+  const opts = options(io.args, { flags: "lwcmL", long: WC });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  const wanted = Array.from("lwmcL").filter((letter) => opts.has(letter));
   const shown = wanted.length === 0 ? ["l", "w", "c"] : wanted;
   const found: { readonly name: string; readonly counts: Record<string, number> }[] = [];
-  for (const name of given.rest.length === 0 ? ["-"] : given.rest) {
+  for (const name of opts.rest.length === 0 ? ["-"] : opts.rest) {
     const input = opened(io, name);
     if (input === undefined) continue;
     const counts = { l: 0, w: 0, c: 0, m: 0, L: 0 };
@@ -29,16 +29,16 @@ function* wc(io: ShellIo): Task<number> {
       counts.w += row.text.match(/\S+/g)?.length ?? 0;
       counts.m += row.text.length + end;
       counts.c +=
-        (given.has("m") || /[^\0-\u007F]/.test(row.text) ? utf8(row.text).length : row.text.length) + end;
+        (opts.has("m") || /[^\0-\u007F]/.test(row.text) ? utf8(row.text).length : row.text.length) + end;
       counts.L = Math.max(counts.L, row.text.length);
     }
     found.push({ name, counts });
   }
   const sum = (letter: string): number => found.reduce((n, { counts }) => n + (counts[letter] ?? 0), 0);
   const total = Object.fromEntries(Array.from("lwcm", (letter) => [letter, sum(letter)]));
-  // As wide as all bytes together need; of what is no file the size is not known before.
-  const isKnown = given.rest.length > 0 && !given.rest.includes("-");
-  const isOne = shown.length === 1 && given.rest.length <= 1;
+  // The column width depends on the total byte count, which is not known in advance for stdin.
+  const isKnown = opts.rest.length > 0 && !opts.rest.includes("-");
+  const isOne = shown.length === 1 && opts.rest.length <= 1;
   const { busybox } = io.place.system.dialect;
   const width = isOne ? 1 : busybox ? 9 : isKnown ? String(sum("c")).length : 7;
   const all =
@@ -55,12 +55,12 @@ function* wc(io: ShellIo): Task<number> {
     const columns = shown.map((letter) => String(counts[letter] ?? 0).padStart(width));
     io.out(`${columns.join(" ")}${name === "-" ? "" : ` ${name}`}\n`);
   }
-  return found.length < given.rest.length ? 1 : 0;
+  return found.length < opts.rest.length ? 1 : 0;
 }
 
 const RANGES = /^(?:\d+(?:-\d*)?|-\d+)(?:[, ](?:\d+(?:-\d*)?|-\d+))*$/;
 
-/** Is a number in `1,3-5,7-`? */
+/** Compiles a range list such as `1,3-5,7-` to a predicate. */
 const inList = (list: string): ((n: number) => boolean) => {
   const ranges = list.split(/[, ]/).map((range) => {
     const [from = "", to] = range.split("-");
@@ -74,10 +74,10 @@ const CUT = { delimiter: "d", fields: "f", characters: "c", bytes: "b", "only-de
 
 function* cut(io: ShellIo): Task<number> {
   const long = { ...CUT, complement: "!", "output-delimiter": "o" };
-  const given = options(io.args, { flags: "s!n", values: "dfcbo", long });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  const fields = given.value("f");
-  const list = fields ?? given.value("c") ?? given.value("b");
+  const opts = options(io.args, { flags: "s!n", values: "dfcbo", long });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  const fields = opts.value("f");
+  const list = fields ?? opts.value("c") ?? opts.value("b");
   if (list === undefined)
     return reportToolError(io, "you must specify a list of bytes, characters, or fields");
   if (!RANGES.test(list))
@@ -85,18 +85,18 @@ function* cut(io: ShellIo): Task<number> {
       io,
       `invalid ${fields === undefined ? "byte/character position" : "field value"} '${list}'`,
     );
-  const delimiter = given.value("d") ?? "\t";
+  const delimiter = opts.value("d") ?? "\t";
   if (delimiter.length !== 1) return reportToolError(io, "the delimiter must be a single character");
   const isIn = inList(list);
   const by = fields === undefined ? "" : delimiter;
-  const lines = new Lines(io, given.rest);
+  const lines = new Lines(io, opts.rest);
   for (let row = yield* lines.next(); row !== undefined; row = yield* lines.next()) {
     if (by !== "" && !row.text.includes(by)) {
-      if (!given.has("s")) emit(io, { ...row, whole: true });
+      if (!opts.has("s")) emit(io, { ...row, whole: true });
       continue;
     }
-    const kept = row.text.split(by).filter((_, i) => isIn(i + 1) !== given.has("!"));
-    emit(io, { ...row, text: kept.join(given.value("o") ?? by), whole: true });
+    const kept = row.text.split(by).filter((_, i) => isIn(i + 1) !== opts.has("!"));
+    emit(io, { ...row, text: kept.join(opts.value("o") ?? by), whole: true });
   }
   return lines.failed ? 1 : 0;
 }
@@ -104,17 +104,17 @@ function* cut(io: ShellIo): Task<number> {
 const TR = { delete: "d", "squeeze-repeats": "s", complement: "c", "truncate-set1": "t" };
 
 function* tr(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "dscCt", strict: true, long: TR });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  const [first, second] = given.rest;
+  const opts = options(io.args, { flags: "dscCt", strict: true, long: TR });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  const [first, second] = opts.rest;
   if (first === undefined) return reportToolError(io, "missing operand");
-  const deletes = given.has("d");
-  const squeezes = given.has("s");
+  const deletes = opts.has("d");
+  const squeezes = opts.has("s");
   if (second === undefined && !deletes && !squeezes) {
     const why = "\nTwo strings must be given when translating.";
     return reportToolError(io, `missing operand after '${first}'${why}`);
   }
-  const other = given.has("c") || given.has("C");
+  const other = opts.has("c") || opts.has("C");
   const from = letterSet(first);
   const to = letterSet(second ?? "");
   if (from === undefined || to === undefined)
@@ -132,7 +132,7 @@ function* tr(io: ShellIo): Task<number> {
       if (deletes && isIn(c)) continue;
       const place = other ? undefined : places.get(c);
       const fresh = translates && isIn(c) ? ((place === undefined ? undefined : to[place]) ?? last ?? c) : c;
-      // Squeezed is what comes out, and with one set what is in it.
+      // Squeezing uses the second set, or the first if there is only one.
       if (squeezes && fresh === before && (second === undefined ? isIn(fresh) : targets.has(fresh))) continue;
       made += before = fresh;
     }
@@ -142,18 +142,18 @@ function* tr(io: ShellIo): Task<number> {
 }
 
 function* base64(io: ShellIo): Task<number> {
-  const given = options(io.args, {
+  const opts = options(io.args, {
     flags: "dDi",
     values: "w",
     long: { decode: "d", wrap: "w", "ignore-garbage": "i" },
   });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  const input = opened(io, given.rest[0] ?? "-");
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  const input = opened(io, opts.rest[0] ?? "-");
   if (input === undefined) return 1;
   const text = yield* input.rest();
   yield* io.work(text.length);
-  if (given.has("d") || given.has("D")) {
-    const digits = text.replace(given.has("i") ? /[^A-Za-z0-9+/=]/g : /\s/g, "");
+  if (opts.has("d") || opts.has("D")) {
+    const digits = text.replace(opts.has("i") ? /[^A-Za-z0-9+/=]/g : /\s/g, "");
     // Decode the valid prefix: tokens lack padding, and users read the output that precedes the error.
     const [begun = ""] = /^[A-Za-z0-9+/=]*/.exec(digits) ?? [];
     const bytes = (begun.match(/[^=]+/g) ?? []).flatMap((run) => {
@@ -163,7 +163,7 @@ function* base64(io: ShellIo): Task<number> {
     io.out(textOfBytes(Uint8Array.from(bytes)));
     return begun === digits && digits.length % 4 === 0 ? 0 : reportToolError(io, "invalid input");
   }
-  const wrap = Number(given.value("w") ?? "76");
+  const wrap = Number(opts.value("w") ?? "76");
   const encoded = encodeBase64(text);
   if (!(wrap > 0)) io.out(encoded);
   else for (let i = 0; i < encoded.length; i += wrap) io.out(`${encoded.slice(i, i + wrap)}\n`);
@@ -177,18 +177,18 @@ function* rev(io: ShellIo): Task<number> {
   return lines.failed ? 1 : 0;
 }
 
-/** `paste -sd, FILE`: lines beside each other, of each file or of one. Each `-` takes the next line of its input. */
+/** `paste -sd, FILE`: joins lines across files, or within each file with `-s`. Each `-` reads a line of stdin. */
 function* paste(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "sz", values: "d", long: { serial: "s", delimiters: "d" } });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  const signs = Array.from(unescaped(given.value("d") ?? "\t").replaceAll("\0", ""));
-  const inputs = (given.rest.length === 0 ? ["-"] : given.rest).map((name) => opened(io, name));
+  const opts = options(io.args, { flags: "sz", values: "d", long: { serial: "s", delimiters: "d" } });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  const signs = Array.from(unescaped(opts.value("d") ?? "\t").replaceAll("\0", ""));
+  const inputs = (opts.rest.length === 0 ? ["-"] : opts.rest).map((name) => opened(io, name));
   const joined = (cells: readonly string[]): void =>
     io.out(
       `${cells.map((cell, i) => (i === 0 ? "" : (signs[(i - 1) % signs.length] ?? "")) + cell).join("")}\n`,
     );
   if (inputs.includes(undefined)) return 1;
-  if (given.has("s")) {
+  if (opts.has("s")) {
     for (const input of inputs) {
       const cells: string[] = [];
       for (let row = yield* input?.row() ?? []; row !== undefined; row = yield* input?.row() ?? [])
@@ -206,42 +206,42 @@ function* paste(io: ShellIo): Task<number> {
 }
 
 function* nl(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "p", values: "bwsnvi" });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  const width = Number(given.value("w") ?? 6);
-  const [format = "rn", by = "\t"] = [given.value("n"), given.value("s")];
-  let n = Number(given.value("v") ?? 1);
-  const lines = new Lines(io, given.rest);
+  const opts = options(io.args, { flags: "p", values: "bwsnvi" });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  const width = Number(opts.value("w") ?? 6);
+  const [format = "rn", by = "\t"] = [opts.value("n"), opts.value("s")];
+  let n = Number(opts.value("v") ?? 1);
+  const lines = new Lines(io, opts.rest);
   for (let row = yield* lines.next(); row !== undefined; row = yield* lines.next()) {
-    const isCounted = given.value("b") === "a" || (row.text !== "" && given.value("b") !== "n");
+    const isCounted = opts.value("b") === "a" || (row.text !== "" && opts.value("b") !== "n");
     const number =
       format === "ln" ? String(n).padEnd(width) : String(n).padStart(width, format === "rz" ? "0" : " ");
     io.row(isCounted ? `${number}${by}${row.text}` : " ".repeat(width + 1) + row.text, row.ref);
-    if (isCounted) n += Number(given.value("i") ?? 1);
+    if (isCounted) n += Number(opts.value("i") ?? 1);
   }
   return lines.failed ? 1 : 0;
 }
 
 function* fold(io: ShellIo): Task<number> {
-  const given = options(io.args, {
+  const opts = options(io.args, {
     flags: "sb",
     values: "w",
     long: { width: "w", spaces: "s" },
     number: "w",
   });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  const width = Number(given.value("w") ?? 80);
-  if (!(width >= 1)) return reportToolError(io, `invalid number of columns: '${given.value("w")}'`);
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  const width = Number(opts.value("w") ?? 80);
+  if (!(width >= 1)) return reportToolError(io, `invalid number of columns: '${opts.value("w")}'`);
   let code = 0;
-  for (const name of given.rest.length === 0 ? ["-"] : given.rest) {
+  for (const name of opts.rest.length === 0 ? ["-"] : opts.rest) {
     const input = opened(io, name);
     if (input === undefined) code = 1;
-    else yield* folded(io, input, width, given.has("s"));
+    else yield* folded(io, input, width, opts.has("s"));
   }
   return code;
 }
 
-/** It does not wait for the end of a line: what /dev/urandom gives has none. */
+/** Folds input without waiting for a newline, so that it works on streams such as /dev/urandom. */
 function* folded(io: ShellIo, input: Pipe, width: number, atBlanks: boolean): Task {
   let rest = "";
   for (let piece = yield* input.some(); piece !== undefined; piece = yield* input.some()) {
@@ -259,14 +259,14 @@ function* folded(io: ShellIo, input: Pipe, width: number, atBlanks: boolean): Ta
   io.out(rest);
 }
 
-/** `column -t`: cells below each other. */
+/** `column -t`: aligns fields into a table. */
 function* column(io: ShellIo): Task<number> {
   const long = { table: "t", separator: "s", "output-separator": "o", "table-columns": "N" };
-  const given = options(io.args, { flags: "tenLx", values: "socNR", long });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  if (!given.has("t")) return reportToolError(io, "here it makes tables alone (-t)");
-  const by = given.value("s");
-  const lines = new Lines(io, given.rest);
+  const opts = options(io.args, { flags: "tenLx", values: "socNR", long });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  if (!opts.has("t")) return reportToolError(io, "here it makes tables alone (-t)");
+  const by = opts.value("s");
+  const lines = new Lines(io, opts.rest);
   const rows = (yield* lines.all())
     .filter(({ text }) => text.trim() !== "")
     .map(({ text, ref }) => {
@@ -276,7 +276,7 @@ function* column(io: ShellIo): Task<number> {
           : text.split(new RegExp(`[${by.replace(/[\\\]^-]/g, "\\$&")}]+`));
       return { cells, ref };
     });
-  const names = given.value("N")?.split(",");
+  const names = opts.value("N")?.split(",");
   if (names !== undefined) rows.unshift({ cells: names, ref: undefined });
   const widths: number[] = [];
   for (const { cells } of rows)
@@ -286,7 +286,7 @@ function* column(io: ShellIo): Task<number> {
     const shown = cells.map((cell, i) =>
       i === cells.length - 1 && i === widths.length - 1 ? cell : cell.padEnd(widths[i] ?? 0),
     );
-    io.row(shown.join(given.value("o") ?? "  ").trimEnd(), ref);
+    io.row(shown.join(opts.value("o") ?? "  ").trimEnd(), ref);
   }
   return lines.failed ? 1 : 0;
 }

@@ -8,7 +8,7 @@ web-b     0/1     Pending   2          4m
 db-0      1/1     Running   11         6m
 `;
 
-/** Each with a file `pods` and a file `conf`. */
+/** Creates a terminal with the fixture files `pods` and `conf`. */
 function terminal(): TestTerminal {
   const t = new TestTerminal();
   t.write("/root/pods", PODS);
@@ -132,13 +132,13 @@ describe("text tools", () => {
       6,
     ],
     ["echo x | base64 -d", "base64: invalid input\n", 1],
-  ])("%s complains", (line, err, code) => {
+  ])("reports an error for %s", (line, err, code) => {
     const t = terminal();
     t.run(line);
     expect([t.err, t.code]).toEqual([err, code]);
   });
 
-  it("nc speaks to web servers of the world outside, and waits for others there in vain", () => {
+  it("nc connects to external web servers and times out on other external ports", () => {
     const t = terminal();
     t.run("echo hi | nc example.com 80");
     expect([t.out, t.code]).toEqual(["HTTP/1.1 400 Bad Request\r\n\r\n", 0]);
@@ -151,7 +151,7 @@ describe("text tools", () => {
     ]);
   });
 
-  it("takes simulated time to sleep, and to find out that nobody is there", () => {
+  it("advances simulated time during sleeps and connection timeouts", () => {
     const t = terminal();
     t.type("sleep 2.5");
     t.wait(2);

@@ -8,13 +8,13 @@ import { options } from "./options";
 const DEEPEST = 50;
 
 export function* tree(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "adF", values: "L" });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  const levels = Math.min(Number(given.value("L") ?? DEEPEST) || DEEPEST, DEEPEST);
+  const opts = options(io.args, { flags: "adF", values: "L" });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  const levels = Math.min(Number(opts.value("L") ?? DEEPEST) || DEEPEST, DEEPEST);
   const count = { folders: 0, files: 0 };
   function* draw(path: string, before: string, level: number): Task {
     const names = (io.files.list(path) ?? []).filter(
-      (name) => (given.has("a") || !name.startsWith(".")) && (!given.has("d") || name.endsWith("/")),
+      (name) => (opts.has("a") || !name.startsWith(".")) && (!opts.has("d") || name.endsWith("/")),
     );
     yield* io.work(64 * (names.length + 1));
     for (const [i, name] of names.entries()) {
@@ -29,7 +29,7 @@ export function* tree(io: ShellIo): Task<number> {
     }
   }
   let code = 0;
-  for (const name of given.rest.length > 0 ? given.rest : ["."]) {
+  for (const name of opts.rest.length > 0 ? opts.rest : ["."]) {
     const path = resolvePath(io.cwd, name);
     const isThere = io.files.isFolder(path);
     io.out(`${name}${isThere ? "" : "  [error opening dir]"}\n`);
@@ -37,7 +37,7 @@ export function* tree(io: ShellIo): Task<number> {
     else code = 2;
   }
   const { folders, files } = count;
-  const file = given.has("d") ? "" : `, ${files} file${files === 1 ? "" : "s"}`;
+  const file = opts.has("d") ? "" : `, ${files} file${files === 1 ? "" : "s"}`;
   io.out(`\n${folders} director${folders === 1 ? "y" : "ies"}${file}\n`);
   return code;
 }

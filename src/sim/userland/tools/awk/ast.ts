@@ -1,6 +1,6 @@
 import type { Value } from "./values";
 
-/** What a program of awk is made of. */
+/** An assignable expression (lvalue). */
 export type Place =
   | { readonly t: "variable"; readonly name: string }
   | { readonly t: "field"; readonly of: Expression }
@@ -17,7 +17,7 @@ export type Expression =
   | { readonly t: "choice"; readonly test: Expression; readonly yes: Expression; readonly no: Expression }
   | { readonly t: "in"; readonly keys: readonly Expression[]; readonly name: string }
   | { readonly t: "call"; readonly name: string; readonly args: readonly Expression[] }
-  /** The next line: of the input, of a file (`<`), or of what a command writes (`|`). */
+  /** Reads a line from the main input, a file (`<`) or a command (`|`). */
   | {
       readonly t: "getline";
       readonly into: Place | undefined;
@@ -25,7 +25,7 @@ export type Expression =
       readonly name: Expression | undefined;
     };
 
-/** Where something is printed to that goes not where all does. */
+/** An output redirection. */
 export interface Target {
   readonly kind: ">" | ">>" | "|";
   readonly name: Expression;
@@ -52,7 +52,7 @@ export type Statement =
       readonly test: Expression | undefined;
       readonly step: Statement | undefined;
       readonly body: Statement;
-      /** `do … while`: the body comes first. */
+      /** True for `do … while`. */
       readonly bodyFirst: boolean;
     }
   | { readonly t: "each"; readonly variable: string; readonly list: string; readonly body: Statement }
@@ -62,7 +62,7 @@ export type Statement =
 
 export interface Rule {
   readonly when: "BEGIN" | "END" | Expression | readonly [Expression, Expression] | undefined;
-  /** undefined: the line is printed. */
+  /** If undefined, the default action prints the record. */
   readonly body: Statement | undefined;
 }
 

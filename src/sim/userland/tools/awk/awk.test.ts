@@ -29,14 +29,14 @@ it.each([
   expect([terminal.err, terminal.out]).toEqual(["", expected]);
 });
 
-it("says what makes no sense, and knows what is infinite", () => {
+it("reports syntax errors, and evaluates division by zero to infinity", () => {
   terminal.run("awk '{print'");
   expect([terminal.err, terminal.code]).toEqual(["awk: line 2: missing } near end of file\n", 2]);
   terminal.run("awk 'BEGIN {print 1/0}'");
   expect(terminal.out).toBe("+inf\n");
 });
 
-it("prints lines as they come", () => {
+it("streams output line by line", () => {
   terminal.type("(echo a; sleep 60; echo b) | awk '{print NR, $1}'");
   terminal.wait(5);
   expect(terminal.out).toBe("1 a\n");

@@ -5,7 +5,7 @@ import type { Expression, Place } from "./ast";
 import { AwkError, bounded, read, type Memory } from "./memory";
 import { numberOf, textOf, type Value } from "./values";
 
-/** Fills the format that comes first with the others. */
+/** Implements `sprintf`, with the format as the first value. */
 export function formatted([format = "", ...values]: readonly Value[]): string {
   let at = 0;
   return bounded(
@@ -35,16 +35,16 @@ export interface Call {
 const text = (call: Call, i: number): string => (i < call.args.length ? textOf(call.value(i)) : "");
 const number = (call: Call, i: number): number => (i < call.args.length ? numberOf(call.value(i)) : 0);
 
-/** What a pattern is written as, also one that is made. */
+/** Returns the source of a regex literal or dynamic regex argument. */
 function sourceOf(call: Call, i: number): string {
-  const given = call.args[i];
-  return given?.t === "pattern" ? given.source : text(call, i);
+  const arg = call.args[i];
+  return arg?.t === "pattern" ? arg.source : text(call, i);
 }
 
 function nameOf({ args }: Call, i: number, program: string): string {
-  const given = args[i];
-  if (given?.t !== "variable") throw new AwkError(`${program}: argument ${i + 1} is a list`);
-  return given.name;
+  const arg = args[i];
+  if (arg?.t !== "variable") throw new AwkError(`${program}: argument ${i + 1} is a list`);
+  return arg.name;
 }
 
 function split(call: Call): Value {
@@ -59,7 +59,7 @@ function split(call: Call): Value {
   return parts.length;
 }
 
-/** `sub` and `gsub`: in a place, or in the line. */
+/** Implements `sub` and `gsub`. The target defaults to `$0`. */
 function exchange(call: Call, every: boolean): Value {
   const { args, memory } = call;
   const place: Expression = args[2] ?? { t: "field", of: { t: "value", value: 0 } };

@@ -5,18 +5,18 @@ import { Cell, numberOf, Read, textOf, type List, type Value } from "./values";
 export const MAX_STRING_LENGTH = 10_000_000;
 const MAX_FIELDS = 10_000;
 
-/** Something cannot be done: awk ends with it. */
+/** A fatal awk runtime error. */
 export class AwkError extends Error {}
 
-/** The variables of a program, and the line that it works on, cut into its fields. */
+/** Holds an awk program's variables, and the current record and its fields. */
 export class Memory {
   readonly #globals = new Map<string, Cell>();
-  /** Those of the function that runs. */
+  /** The local variables of the current function. */
   locals: ReadonlyMap<string, Cell> | undefined;
   readonly #patterns = new Map<string, Search>();
   #line = "";
   #fields: string[] = [];
-  /** The line has to be made of its fields again. */
+  /** Whether the record must be rebuilt from its fields. */
   #isStale = false;
 
   cell(name: string): Cell {
@@ -27,7 +27,7 @@ export class Memory {
     return cell;
   }
 
-  /** A variable that awk itself knows. */
+  /** Returns a built-in variable as a string. */
   text(name: string): string {
     return textOf(this.#globals.get(name)?.value ?? "");
   }
@@ -63,7 +63,7 @@ export class Memory {
     this.cell("NF").value = this.#fields.length;
   }
 
-  /** Cuts a text at a separator: a blank is any number of them, one character itself, all else a pattern. */
+  /** Splits like FS: a space matches any whitespace, a single character is literal, and anything else is a regex. */
   parts(text: string, by: string): string[] {
     if (by === " ") return text.trim() === "" ? [] : text.trim().split(/\s+/);
     if (text === "") return [];
@@ -101,8 +101,8 @@ export class Memory {
   }
 
   #resize(count: number): void {
-    const most = Math.max(0, Math.min(count, MAX_FIELDS));
-    this.#fields = Array.from({ length: most }, (_, i) => this.#fields[i] ?? "");
+    const clamped = Math.max(0, Math.min(count, MAX_FIELDS));
+    this.#fields = Array.from({ length: clamped }, (_, i) => this.#fields[i] ?? "");
     this.#isStale = true;
   }
 }

@@ -7,14 +7,14 @@ export class AwkSyntaxError extends Error {}
 interface Token {
   readonly t: "number" | "text" | "pattern" | "name" | "op" | "line" | "end";
   readonly text: string;
-  /** A bracket stands right behind the name: it is called. */
+  /** Whether the name is immediately followed by `(`, which makes it a call. */
   readonly called?: boolean;
   readonly line: number;
 }
 
 const OPERATORS =
   /^(?:\+\+|--|\+=|-=|\*=|\/=|%=|\^=|\*\*|==|<=|>=|>>|!=|!~|&&|\|\||[{}()[\];,+\-*/%^!<>|?:~$=])/;
-/** After these a slash divides. */
+/** Token types after which `/` is division rather than the start of a regex. */
 const VALUES = /^(?:number|text|name)$/;
 const WORDS = new Set(
   [
@@ -23,7 +23,7 @@ const WORDS = new Set(
   ].flatMap((words) => words.split(" ")),
 );
 const DEEPEST = 200;
-/** Functions that every awk has. */
+/** The standard built-in functions. */
 export const KNOWN: ReadonlySet<string> = new Set(
   (
     "length substr index split sub gsub match sprintf toupper tolower int sqrt exp log sin cos atan2 rand srand " +
@@ -74,9 +74,9 @@ export class Parser {
   readonly #tokens: readonly Token[];
   #at = 0;
   #depth = 0;
-  /** Functions that are spoken of. */
+  /** The names of all called functions. */
   readonly #called: string[] = [];
-  /** Inside of `print` a `>` names a file. */
+  /** Inside `print`, `>` is a redirection rather than a comparison. */
   #printing = false;
 
   constructor(text: string) {
@@ -269,7 +269,7 @@ export class Parser {
       this.#printing = false;
       args.push(...this.#list(")"));
       this.#printing = true;
-      // `print (a)(b)`: the brackets hold a part alone.
+      // Backtrack if the parentheses enclose only part of the arguments, as in `print (a)(b)`.
       if (!this.#isEnd()) {
         this.#at = before;
         args.length = 0;
@@ -330,7 +330,7 @@ export class Parser {
     return { t: "choice", test, yes, no: this.#expression() };
   }
 
-  /** From the weakest: `||`, `&&`, `in`, `~`, comparisons, joining, `+`, `*`. */
+  /** Parses binary operators. From lowest precedence: `||`, `&&`, `in`, `~`, comparison, concatenation, `+`, `*`. */
   #binary(level: number): Expression {
     if (level === 8) return this.#unary();
     let left = this.#binary(level + 1);
@@ -370,7 +370,7 @@ export class Parser {
     return isOf === true ? text : undefined;
   }
 
-  /** Can what comes be joined to what stands before it? */
+  /** Whether the next token can start a concatenation operand. */
   #beginsValue(): boolean {
     const { t, text } = this.#next;
     if (t === "name") return !WORDS.has(text);

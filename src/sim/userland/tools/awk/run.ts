@@ -10,10 +10,10 @@ import { Cell, compared, isTrue, numberOf, Read, textOf, UNSET, type Value } fro
 
 type Leaving = "next" | "break" | "continue" | "exit" | "return" | undefined;
 
-/** So many steps are done at a stretch: an expression, or a statement. */
+/** The number of expressions or statements evaluated between yields. */
 const STRETCH = 500;
-/** Functions call each other so deep. */
-const DEEPEST = 200;
+/** The maximum function call depth. */
+const MAX_CALL_DEPTH = 200;
 
 const COMPARISONS: Readonly<Record<string, (order: number) => boolean>> = {
   "<": (order) => order < 0,
@@ -31,21 +31,21 @@ export class Awk {
   readonly #program: Program;
   readonly #memory = new Memory();
   readonly #streams: Streams;
-  /** Ranges of lines (`/a/, /b/`) that are open. */
+  /** The active range patterns (`/a/, /b/`). */
   readonly #open = new Set<Rule>();
   #code = 0;
   #steps = 0;
   #depth = 0;
   #hasEnded = false;
   #returned: Value = UNSET;
-  /** What the line is about. */
+  /** The object reference of the current record. */
   #ref: ObjectRef | undefined;
 
   constructor(
     io: ShellIo,
     program: Program,
     args: readonly string[],
-    given: Iterable<readonly [string, string]>,
+    assignments: Iterable<readonly [string, string]>,
   ) {
     this.#io = io;
     this.#program = program;
@@ -57,7 +57,7 @@ export class Awk {
     for (const [name, value] of io.env) memory.list("ENVIRON").set(name, new Read(value));
     for (const [i, arg] of ["awk", ...args].entries()) memory.list("ARGV").set(String(i), new Read(arg));
     memory.set("ARGC", args.length + 1);
-    for (const [name, value] of given) memory.set(name, new Read(value));
+    for (const [name, value] of assignments) memory.set(name, new Read(value));
   }
 
   /** @returns the exit code */
@@ -73,7 +73,7 @@ export class Awk {
     const exited = this.#hasEnded;
     this.#hasEnded = false;
     this.#ref = undefined;
-    // Whoever leaves in BEGIN has not read anything, and still does what is for the end.
+    // `exit` in BEGIN skips the input, but END rules still run.
     if (isRead || !exited)
       for (const rule of rules) if (rule.when === "END" && !this.#hasEnded) yield* this.#do(rule);
     yield* this.#streams.closeAll();
@@ -194,12 +194,12 @@ export class Awk {
     else this.#streams.write(to.kind, textOf(yield* this.#value(to.name)), text);
   }
 
-  /** A value, for which other programs may have to run, or functions of the program's own. */
+  /** Evaluates an expression that may run commands or user-defined functions. */
   *#value(expression: Expression): Task<Value> {
     return this.#plain(waits(expression, this.#program) ? yield* this.#settled(expression) : expression);
   }
 
-  /** An expression in which nothing has to be waited for any more. */
+  /** Evaluates the blocking subexpressions, so that the result can be evaluated synchronously. */
   *#settled(expression: Expression): Task<Expression> {
     if (!waits(expression, this.#program)) return expression;
     yield* this.#rest();
@@ -262,7 +262,7 @@ export class Awk {
     return 1;
   }
 
-  /** Functions of the program's own, and what has to do with other programs. */
+  /** Calls a user-defined function or a built-in that involves external commands. */
   *#call({ name, args }: Extract<Expression, { t: "call" }>): Task<Expression> {
     const own = this.#program.functions.get(name);
     const settled = yield* this.#all(args);
@@ -275,13 +275,14 @@ export class Awk {
       if (name === "close") return literal(yield* this.#streams.close(text));
       return { t: "call", name, args: settled };
     }
-    if (++this.#depth > DEEPEST) throw new AwkError("Kubarium stops functions that call each other so deep");
+    if (++this.#depth > MAX_CALL_DEPTH)
+      throw new AwkError("Kubarium stops functions that call each other so deep");
     const locals = new Map<string, Cell>();
     for (const [i, param] of own.params.entries()) {
-      const given = settled[i];
-      const cell = new Cell(given?.t === "variable" ? this.#memory.cell(given.name) : undefined);
-      if (given !== undefined && !(given.t === "variable" && this.#memory.cell(given.name).isList))
-        cell.value = this.#plain(given);
+      const arg = settled[i];
+      const cell = new Cell(arg?.t === "variable" ? this.#memory.cell(arg.name) : undefined);
+      if (arg !== undefined && !(arg.t === "variable" && this.#memory.cell(arg.name).isList))
+        cell.value = this.#plain(arg);
       locals.set(param, cell);
     }
     const outer = this.#memory.locals;
@@ -299,7 +300,7 @@ export class Awk {
     return keys.map((key) => textOf(this.#plain(key))).join(this.#memory.text("SUBSEP"));
   }
 
-  /** The value of an expression for which nobody waits. */
+  /** Evaluates a non-blocking expression synchronously. */
   #plain(expression: Expression): Value {
     this.#steps++;
     const memory = this.#memory;
@@ -313,10 +314,10 @@ export class Awk {
       case "item":
         return this.#read(expression);
       case "assign": {
-        const given = this.#plain(expression.value);
+        const operand = this.#plain(expression.value);
         const { op, place } = expression;
         const value =
-          op === "=" ? given : calculated(op.slice(0, -1), numberOf(this.#read(place)), numberOf(given));
+          op === "=" ? operand : calculated(op.slice(0, -1), numberOf(this.#read(place)), numberOf(operand));
         this.#write(place, value);
         return value;
       }
@@ -383,7 +384,7 @@ export class Awk {
     if (op === " ") return bounded(textOf(a) + textOf(b));
     const holds = COMPARISONS[op];
     if (holds !== undefined) return Number(holds(compared(a, b)));
-    // Busybox does not know what is infinite.
+    // BusyBox awk reports an error instead of returning infinity.
     if ((op === "/" || op === "%") && numberOf(b) === 0 && this.#io.place.system.dialect.busybox)
       throw new AwkError("Division by zero");
     return calculated(op, numberOf(a), numberOf(b));
@@ -392,7 +393,7 @@ export class Awk {
 
 const known = new WeakMap<Expression, boolean>();
 
-/** Is there something in an expression that takes time: a function of the program's own, or another program? */
+/** Whether an expression can block, because it calls a user-defined function or an external command. */
 function waits(expression: Expression, program: Program): boolean {
   const before = known.get(expression);
   if (before !== undefined) return before;

@@ -6,20 +6,20 @@ import { opened, rowsIn } from "../inputs";
 import { AwkError, read, type Memory } from "./memory";
 import { numberOf } from "./values";
 
-/** What a program of awk reads and writes beside its own output. */
+/** Manages an awk program's input and redirected output. */
 export class Streams {
   readonly #io: ShellIo;
   readonly #memory: Memory;
-  /** Files and commands that are read, by their names. */
+  /** Open input files and commands, keyed by name. */
   readonly #inputs = new Map<string, Pipe | undefined>();
   readonly #files = new Map<string, string>();
   /** Buffered input for each piped command, sent when it is closed. */
   readonly #commands = new Map<string, string>();
-  /** The argument that is read next. */
+  /** The index of the next ARGV entry. */
   #next = 1;
   #hasRead = false;
   #input: Pipe | undefined;
-  /** Records that something else than newlines ends, the last one first. */
+  /** Buffered records for a custom RS, in reverse order. */
   #records: Row[] | undefined;
 
   constructor(io: ShellIo, memory: Memory) {
@@ -27,7 +27,7 @@ export class Streams {
     this.#memory = memory;
   }
 
-  /** The next record of the program's input; arguments like `FS=:` count when it is their turn. */
+  /** Reads the next input record. Assignment arguments such as `FS=:` are applied when they are reached. */
   *record(): Task<Row | undefined> {
     for (;;) {
       const row = this.#input === undefined ? undefined : yield* this.#row(this.#input);
@@ -44,15 +44,15 @@ export class Streams {
     }
   }
 
-  /** The name of what is read next; standard input when no argument names a file. */
+  /** Returns the next input file, or standard input if there are no file arguments. */
   #argument(): string | undefined {
     const memory = this.#memory;
     const list = memory.list("ARGV");
     while (this.#next < numberOf(memory.cell("ARGC").value)) {
       const value = list.get(String(this.#next++));
       const text = value === undefined ? "" : typeof value === "object" ? value.text : String(value);
-      const [, name, given = ""] = /^([A-Za-z_]\w*)=(.*)$/s.exec(text) ?? [];
-      if (name !== undefined) memory.set(name, read(given));
+      const [, name, assigned = ""] = /^([A-Za-z_]\w*)=(.*)$/s.exec(text) ?? [];
+      if (name !== undefined) memory.set(name, read(assigned));
       else if (text !== "") {
         this.#hasRead = true;
         return text;
@@ -72,13 +72,13 @@ export class Streams {
 
   #cut(text: string, end: string): Row[] {
     if (end.length === 1) return rowsIn(text, end);
-    // Without a sign of its own a record ends at empty lines.
+    // An empty RS splits records at blank lines.
     const parts =
       end === "" ? text.replace(/^\n+|\n+$/g, "").split(/\n\n+/) : this.#memory.partsAt(text, end);
     return parts.map((part) => ({ text: part, ref: undefined, whole: true }));
   }
 
-  /** The next line of a file or of what a command writes; a number: there is none (0), or nothing of that name (-1). */
+  /** Reads a line from a file or command. Returns 0 at EOF, or -1 if it cannot be opened. */
   *line(kind: "<" | "|", name: string): Task<string | number> {
     const key = kind + name;
     if (!this.#inputs.has(key)) {
@@ -109,7 +109,7 @@ export class Streams {
     }
   }
 
-  /** Closes a file or a command, so that it can be begun again; a command then gets what was written to it. */
+  /** Closes a file or command so that it can be reopened. An output command then runs with its buffered input. */
   *close(name: string): Task<number> {
     const wasOpen =
       this.#inputs.delete(`<${name}`) || this.#inputs.delete(`|${name}`) || this.#files.delete(name);

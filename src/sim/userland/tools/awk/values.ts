@@ -1,7 +1,7 @@
 /** awk values: numbers, strings, and input strings that may compare as numbers. */
 import { filledFormat, shownFloat } from "../../text/format";
 
-/** A text that came in from outside: it counts as a number if it looks like one. */
+/** An input string, which is treated as a number if it looks numeric. */
 export class Read {
   readonly text: string;
 
@@ -14,12 +14,12 @@ export type Value = string | number | Read;
 
 export const UNSET = new Read("");
 
-/** Integers up to here are written with all their digits. */
+/** The largest integer that is printed in full. */
 const LARGEST = 9_007_199_254_740_992;
 const BEGIN = /^\s*[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?/;
 const NUMBER = new RegExp(`${BEGIN.source}\\s*$`);
 
-/** @param format how numbers with a fraction are written (`OFMT`) */
+/** @param format the format for non-integers (`OFMT`) */
 export function textOf(value: Value, format = "%.6g"): string {
   if (typeof value === "string") return value;
   if (value instanceof Read) return value.text;
@@ -39,7 +39,7 @@ const looksNumeric = (value: Value): boolean =>
 export const isTrue = (value: Value): boolean =>
   looksNumeric(value) ? numberOf(value) !== 0 : textOf(value) !== "";
 
-/** As numbers if both are or look like some, else as texts. */
+/** Compares numerically if both values look numeric, and otherwise as strings. */
 export function compared(a: Value, b: Value): number {
   const numeric = looksNumeric(a) && looksNumeric(b);
   const [x, y] = numeric ? [numberOf(a), numberOf(b)] : [textOf(a), textOf(b)];
@@ -48,13 +48,13 @@ export function compared(a: Value, b: Value): number {
 
 export type List = Map<string, Value>;
 
-/** A variable: a value or a list, as it is used first. */
+/** A variable, which becomes a scalar or an array on first use. */
 export class Cell {
   value: Value = UNSET;
   #list: List | undefined;
   readonly #origin: Cell | undefined;
 
-  /** @param origin whose list it is if it becomes one: that of a call's argument */
+  /** @param origin the caller's variable, whose array is shared if this parameter is used as an array */
   constructor(origin?: Cell) {
     this.#origin = origin;
   }

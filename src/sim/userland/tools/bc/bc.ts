@@ -55,7 +55,7 @@ const BEYOND = /\b(?:define|for|if|while|print|[io]base)\b|[-+*/%^]=|\+\+|--|!(?
 const MAX_SCALE = 20_000;
 const TOO_LONG = `Numbers have ${MAX_DIGITS} digits at most here`;
 const DEEPEST = 200;
-/** Characters of a line of a long number. */
+/** The line width at which long numbers wrap. */
 const WIDTH = 68;
 
 class Malformed extends Error {}
@@ -64,7 +64,7 @@ class Calculator {
   readonly #io: ShellIo;
   readonly #hasLibrary: boolean;
   readonly #variables = new Map<string, Decimal>();
-  /** What is left of a statement, the last one first. */
+  /** The remaining tokens of the statement, in reverse order. */
   #tokens: string[] = [];
 
   constructor(io: ShellIo, hasLibrary: boolean) {
@@ -73,7 +73,7 @@ class Calculator {
     this.#variables.set("scale", whole(hasLibrary ? 20 : 0));
   }
 
-  /** @returns what it shows; an assignment shows nothing */
+  /** @returns the value to print, or undefined for an assignment */
   *statement(text: string): Task<Decimal | undefined> {
     const [, name, sum = text] = /^\s*([a-z]\w*)\s*=(?!=)(.*)$/.exec(text) ?? [];
     this.#tokens = (sum.match(TOKEN) ?? []).toReversed();
@@ -91,11 +91,11 @@ class Calculator {
     return Number(this.#variables.get("scale")?.digits);
   }
 
-  *#expression(least: number, depth: number): Task<Decimal> {
+  *#expression(minPrecedence: number, depth: number): Task<Decimal> {
     let left = yield* this.#operand(depth + 1);
     for (;;) {
       const [binds = 0, apply] = own(OPERATORS, this.#tokens.at(-1) ?? "") ?? [];
-      if (apply === undefined || binds < least) return left;
+      if (apply === undefined || binds < minPrecedence) return left;
       const isPower = this.#tokens.pop() === "^";
       left = apply(left, yield* this.#expression(isPower ? binds : binds + 1, depth + 1), this.#scale);
       const length = lengthOf(left);
@@ -127,10 +127,10 @@ class Calculator {
 }
 
 export function* bc(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "lq", long: { mathlib: "l", quiet: "q" } });
-  if (given.problem !== undefined) return unsupported(io, given.problem);
-  const calculator = new Calculator(io, given.has("l"));
-  const lines = new Lines(io, [...given.rest, "-"]);
+  const opts = options(io.args, { flags: "lq", long: { mathlib: "l", quiet: "q" } });
+  if (opts.problem !== undefined) return unsupported(io, opts.problem);
+  const calculator = new Calculator(io, opts.has("l"));
+  const lines = new Lines(io, [...opts.rest, "-"]);
   const wrapped = io.env.get("BC_LINE_LENGTH") === "0" ? /$^/g : new RegExp(`.{${WIDTH}}(?=.)`, "g");
   for (let row = yield* lines.next(); row !== undefined; row = yield* lines.next()) {
     const text = row.text.replace(/#.*/, "");

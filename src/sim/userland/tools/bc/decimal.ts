@@ -2,12 +2,12 @@
 import type { Task } from "../../../kernel/task";
 
 export interface Decimal {
-  /** The number without its point. */
+  /** The unscaled integer value. */
   readonly digits: bigint;
   readonly scale: number;
 }
 
-/** What cannot be reckoned, in bc's words. */
+/** An arithmetic error, with bc's message. */
 export class DecimalError extends Error {}
 
 export const MAX_DIGITS = 100_000;
@@ -80,9 +80,9 @@ function wholeRoot(n: bigint): bigint {
   }
 }
 
-export function root(a: Decimal, least: number): Decimal {
+export function root(a: Decimal, minScale: number): Decimal {
   if (a.digits < 0n) throw new DecimalError("Square root of a negative number");
-  const scale = Math.max(least, a.scale);
+  const scale = Math.max(minScale, a.scale);
   return { digits: wholeRoot(atScale(a, 2 * scale).digits), scale };
 }
 
@@ -92,7 +92,7 @@ interface Fixed {
   readonly work: () => Task;
 }
 
-/** x + sign·x³/3 + x⁵/5 + …, of a small x. */
+/** Sums x + sign·x³/3 + x⁵/5 + … for small x. */
 function* oddSeries(x: bigint, sign: bigint, { one, work }: Fixed): Task<bigint> {
   const step = (sign * x * x) / one;
   let sum = 0n;
@@ -103,7 +103,7 @@ function* oddSeries(x: bigint, sign: bigint, { one, work }: Fixed): Task<bigint>
   return sum;
 }
 
-/** The terms x^n/n! from `first` on, every `stride`th one; with 2 their signs alternate. */
+/** Sums every `stride`th term x^n/n!, starting at n = `first`. Signs alternate if `stride` is 2. */
 function* taylor(x: bigint, first: bigint, stride: 1n | 2n, { one, work }: Fixed): Task<bigint> {
   let sum = 0n;
   for (let [term, n] = [first === 0n ? one : x, first]; term !== 0n; n += stride) {
@@ -118,7 +118,7 @@ function* taylor(x: bigint, first: bigint, stride: 1n | 2n, { one, work }: Fixed
 function* arctangent(x: bigint, fixed: Fixed): Task<bigint> {
   const { one } = fixed;
   let halved = 0n;
-  // Half the angle, again and again: the terms get small sooner.
+  // Halve the angle repeatedly so that the series converges faster.
   for (; abs(x) > one / 100n; halved++) {
     x = (x * one) / (one + wholeRoot(one * one + x * x));
     yield* fixed.work();
@@ -137,7 +137,7 @@ function* logarithm(x: bigint, fixed: Fixed): Task<bigint> {
   return (yield* oddSeries(((x - one) * one) / (x + one), 1n, fixed)) << roots;
 }
 
-/** Arguments of `e`, `s` and `c` end here: their terms would first grow beyond all measure. */
+/** The argument limit for `e`, `s` and `c`. Larger values make the intermediate terms too large. */
 const LARGEST = 10_000n;
 
 const LIBRARY = {
@@ -150,7 +150,7 @@ const LIBRARY = {
 
 export const isOfLibrary = (name: string): name is keyof typeof LIBRARY => Object.hasOwn(LIBRARY, name);
 
-/** A function of `bc -l`. */
+/** Evaluates a `bc -l` math library function. */
 export function* fromLibrary(
   name: keyof typeof LIBRARY,
   x: Decimal,

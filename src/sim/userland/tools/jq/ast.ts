@@ -2,7 +2,7 @@
 export type Filter =
   | { readonly t: "identity" }
   | { readonly t: "literal"; readonly value: unknown }
-  /** Texts and what stands in `\(…)`; `format`: what is done to the latter (`@base64`). */
+  /** A string with `\(…)` interpolations. `format`, such as `@base64`, applies to the interpolated values. */
   | {
       readonly t: "string";
       readonly parts: readonly (string | Filter)[];
@@ -38,12 +38,12 @@ export type Filter =
 
 export interface Definition {
   readonly name: string;
-  /** `f`, or `$f` for a value. */
+  /** Parameter names: `f` for a filter, or `$f` for a value. */
   readonly params: readonly string[];
   readonly body: Filter;
 }
 
-/** Where the parts of a value go: `$x`, `[$a, $b]`, `{name: $n}`. */
+/** A destructuring pattern: `$x`, `[$a, $b]`, `{name: $n}`. */
 export type Pattern =
   | { readonly t: "name"; readonly name: string }
   | { readonly t: "list"; readonly items: readonly Pattern[] }

@@ -25,16 +25,16 @@ const DAY = 86_400;
 
 const at = (value: unknown): At => ({ value });
 
-/** A function of its input alone. */
+/** Defines a built-in without arguments. */
 const plain = (make: (value: unknown) => unknown): Native =>
   function* one({ value }): Results {
     yield at(make(value));
   };
 
-/** A function of its input and the values of one argument. */
+/** Defines a built-in that runs once for each value of its argument. */
 const withOne = (make: (value: unknown, arg: unknown) => unknown): Native =>
   function* one({ value }, [arg], machine): Results {
-    if (arg !== undefined) for (const given of machine.values(arg, value)) yield at(make(value, given));
+    if (arg !== undefined) for (const argValue of machine.values(arg, value)) yield at(make(value, argValue));
   };
 
 function text(value: unknown, what: string): string {
@@ -89,7 +89,7 @@ function contains(a: unknown, b: unknown, depth = 0): boolean {
   return compare(a, b) === 0;
 }
 
-/** Items with what they are ordered by, in that order. */
+/** Pairs items with their sort keys and sorts them. */
 function ordered(value: unknown, by: unknown): (readonly [unknown, unknown])[] {
   const marks = by as unknown[];
   return list(value, "cannot be sorted, as it is not an array")
@@ -110,10 +110,10 @@ function grouped(value: unknown, by: unknown): unknown[] {
 
 function toNumber(value: unknown): unknown {
   if (typeof value === "number") return value;
-  const given = text(value, "cannot be parsed as a number");
-  if (!/^\s*-?(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?\s*$/.test(given))
+  const source = text(value, "cannot be parsed as a number");
+  if (!/^\s*-?(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?\s*$/.test(source))
     throw new JqError(`${shown(value)} cannot be parsed as a number`);
-  return Number(given);
+  return Number(source);
 }
 
 function character(value: unknown): string {
@@ -152,10 +152,10 @@ function found(value: unknown, part: unknown): number[] | null {
   return indexes(list(value, "cannot be searched"), Array.isArray(part) ? part : [part]);
 }
 
-function match(value: unknown, given: unknown, flags: unknown): unknown[] {
-  const [pattern, marks] = Array.isArray(given)
-    ? [given[0], `${textOf(given[1] ?? "")}${textOf(flags ?? "")}`]
-    : [given, textOf(flags ?? "")];
+function match(value: unknown, regex: unknown, flags: unknown): unknown[] {
+  const [pattern, marks] = Array.isArray(regex)
+    ? [regex[0], `${textOf(regex[1] ?? "")}${textOf(flags ?? "")}`]
+    : [regex, textOf(flags ?? "")];
   const input = text(value, "cannot be matched, as it is not a string");
   try {
     const source = text(pattern, "cannot be matched, as it is not a string");
@@ -210,9 +210,9 @@ function formatTime(value: unknown, format: unknown): string {
 }
 
 function parseTime(value: unknown): number {
-  const given = text(value, "cannot be parsed as a date");
-  const found = /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)Z$/.exec(given);
-  if (found === null) throw new JqError(`date "${given}" does not match format "%Y-%m-%dT%H:%M:%SZ"`);
+  const source = text(value, "cannot be parsed as a date");
+  const found = /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)Z$/.exec(source);
+  if (found === null) throw new JqError(`date "${source}" does not match format "%Y-%m-%dT%H:%M:%SZ"`);
   const [, year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0] = found.map(Number);
   return daysFromCivil(year, month, day) * DAY + hour * 3600 + minute * 60 + second;
 }
@@ -352,8 +352,8 @@ export const NATIVES: ReadonlyMap<string, Native> = new Map<string, Native>([
     function* set({ value }, [path, fresh], machine): Results {
       if (path === undefined || fresh === undefined) return;
       for (const one of machine.values(path, value))
-        for (const given of machine.values(fresh, value))
-          yield at(setPath(value, list(one, "Path must be specified as an array") as Path, () => given));
+        for (const argValue of machine.values(fresh, value))
+          yield at(setPath(value, list(one, "Path must be specified as an array") as Path, () => argValue));
     },
   ],
   [
@@ -370,8 +370,8 @@ export const NATIVES: ReadonlyMap<string, Native> = new Map<string, Native>([
   ],
   [
     "error/1",
-    withOne((_, said) => {
-      throw new JqError(said);
+    withOne((_, message) => {
+      throw new JqError(message);
     }),
   ],
   [
@@ -403,8 +403,8 @@ export const NATIVES: ReadonlyMap<string, Native> = new Map<string, Native>([
     "limit/2",
     function* limit(input, [count, filter], machine): Results {
       if (count === undefined || filter === undefined) return;
-      for (const most of machine.values(count, input.value)) {
-        let left = number(most);
+      for (const maxResults of machine.values(count, input.value)) {
+        let left = number(maxResults);
         if (left > 0)
           for (const one of machine.call(filter, input)) {
             yield one;
@@ -457,8 +457,8 @@ export const NATIVES: ReadonlyMap<string, Native> = new Map<string, Native>([
     function* matches({ value }, [pattern, flags], machine): Results {
       if (pattern === undefined || flags === undefined) return;
       for (const mark of machine.values(flags, value))
-        for (const given of machine.values(pattern, value))
-          for (const one of match(value, given, mark)) yield at(one);
+        for (const regex of machine.values(pattern, value))
+          for (const one of match(value, regex, mark)) yield at(one);
     },
   ],
   ["debug/0", plain((value) => value)],

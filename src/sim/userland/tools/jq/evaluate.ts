@@ -13,7 +13,7 @@ export interface At {
 }
 export type Results = Generator<At, void, undefined>;
 
-/** A function of jq's own. `args`: filters, to be run on any input. */
+/** A built-in function. Its arguments are unevaluated filters. */
 export type Native = (input: At, args: readonly Closure[], machine: Machine) => Results;
 
 interface Closure {
@@ -25,21 +25,21 @@ type Callable = Closure | { readonly def: Definition; readonly scope: () => Scop
 
 interface Scope {
   readonly variables: ReadonlyMap<string, unknown>;
-  /** By name and number of arguments: `map/1`. */
+  /** Functions keyed by name and arity, such as `map/1`. */
   readonly functions: ReadonlyMap<string, Callable>;
 }
 
-/** So much work is done for one program: nothing here may stop the clock of the world. */
+/** The step limit per program, so that a filter cannot stall the simulation. */
 const MAX_STEPS = 3_000_000;
 
-/** Functions call each other so deep: the stacks of engines differ. */
-const DEEPEST = 200;
+/** A fixed call depth limit, because stack sizes differ between JavaScript engines. */
+const MAX_CALL_DEPTH = 200;
 
 const at = (value: unknown): At => ({ value });
 
 export class Machine {
   readonly natives: ReadonlyMap<string, Native>;
-  /** Seconds since 1970. */
+  /** The current time in Unix seconds. */
   readonly now: number;
   steps = 0;
   #depth = 0;
@@ -49,7 +49,7 @@ export class Machine {
     this.now = now;
   }
 
-  /** Definitions that know each other, whatever their order. */
+  /** Creates a scope in which definitions can refer to each other in any order. */
   scope(variables: ReadonlyMap<string, unknown>, definitions: readonly Definition[]): Scope {
     const functions = new Map<string, Callable>();
     const own: Scope = { variables, functions };
@@ -58,12 +58,12 @@ export class Machine {
     return own;
   }
 
-  /** @throws JqError when it has gone on for too long */
+  /** @throws JqError if the step limit is exceeded */
   tick(): void {
     if (++this.steps > MAX_STEPS) throw tooLong();
   }
 
-  /** Values are copied when they change: a long one costs more, and fields more than items. */
+  /** Charges for copying a value by its size. Object fields cost more than array items. */
   #made(value: unknown): At {
     const length = Array.isArray(value) ? value.length : isRecord(value) ? 4 * Object.keys(value).length : 0;
     this.steps += length >> 3;
@@ -71,7 +71,7 @@ export class Machine {
     return at(value);
   }
 
-  /** The values that a filter gives of an input. */
+  /** Yields a filter's outputs for an input. */
   *values({ filter, scope }: Closure, input: unknown): Generator<unknown, void, undefined> {
     for (const { value } of this.run(filter, at(input), scope)) {
       this.tick();
@@ -256,7 +256,7 @@ export class Machine {
     }
   }
 
-  /** Where in an input the results of a filter lie. */
+  /** Yields the input paths of a filter's outputs. */
   *paths(closure: Closure, input: unknown): Generator<Path, void, undefined> {
     for (const { path, value } of this.call(closure, { value: input, path: [] })) {
       if (path === undefined)
@@ -307,7 +307,7 @@ export class Machine {
     else yield* this.#apply(found.def, found.scope(), closures, input);
   }
 
-  /** Arguments are filters; those that are named `$x` are run first, for each of their values. */
+  /** Calls a function. Arguments are passed as filters, but `$x` parameters are bound to each of their values. */
   *#apply(def: Definition, outer: Scope, args: readonly Closure[], input: At): Results {
     const functions = new Map(outer.functions);
     for (const [i, param] of def.params.entries())
@@ -321,7 +321,8 @@ export class Machine {
         values.map((value) => ({ ...scope, variables: new Map(scope.variables).set(param.slice(1), value) })),
       );
     }
-    if (++this.#depth > DEEPEST) throw new JqError("Kubarium stops functions that call each other so deep");
+    if (++this.#depth > MAX_CALL_DEPTH)
+      throw new JqError("Kubarium stops functions that call each other so deep");
     try {
       for (const scope of scopes) yield* this.run(def.body, input, scope);
     } finally {
@@ -330,7 +331,7 @@ export class Machine {
   }
 }
 
-/** Found before anything runs by the real one; here when it comes to it. */
+/** An undefined name. Real jq reports this at compile time, and this implementation at run time. */
 export class JqUndefined extends Error {}
 
 function defined(scope: Scope, def: Definition): Scope {

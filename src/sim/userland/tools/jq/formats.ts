@@ -1,4 +1,4 @@
-/** `@base64`, `@csv` and the like. */
+/** jq's string formats, such as `@base64` and `@csv`. */
 import { spend } from "../../../../shared/programs/work-budget";
 import { decodeBase64, encodeBase64 } from "../../../api/notation/base64";
 import { JqError, shown, toJson, typeOf } from "./values";

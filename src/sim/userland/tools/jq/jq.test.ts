@@ -64,7 +64,7 @@ describe("jq", () => {
     expect([terminal.err, terminal.out]).toEqual(["", expected]);
   });
 
-  it("prints JSON as people read it, and reads several values from a pipe", () => {
+  it("pretty-prints JSON and reads multiple values from a pipe", () => {
     terminal.run(`echo '{"b":[1,{}],"a":"ü"} 7' | jq -S .`);
     expect(terminal.out).toBe('{\n  "a": "ü",\n  "b": [\n    1,\n    {}\n  ]\n}\n7\n');
     terminal.run("jq -n '[range(3)] | map(. + 1)' -c");
@@ -106,7 +106,7 @@ describe("jq", () => {
       "jq: error (at <unknown>): Kubarium stops functions that call each other so deep\n",
       5,
     ],
-  ])("%s ends with a reason", (line, err, code) => {
+  ])("reports an error for %s", (line, err, code) => {
     terminal.run(line, 5);
     expect([terminal.err, terminal.code]).toEqual([err, code]);
   });
@@ -124,12 +124,12 @@ describe("jq", () => {
     "[range(50000)] | . - .",
     '[range(9999)] | join("a" * 1e6)',
     "def f($a; $b): 1; f(range(9999); range(9999))",
-  ])("stops %s", (filter) => {
+  ])("aborts the runaway filter %s", (filter) => {
     terminal.run(`jq -n '${filter}'`, 5);
     expect([terminal.err, terminal.code]).toEqual([expect.stringMatching(/Kubarium stops|too long/), 5]);
   });
 
-  it("has room for a large cluster", () => {
+  it("processes 5000 objects within the work limit", () => {
     const filter =
       '[range(5000) | {name: "pod-\\(.)"}] | .[].a = 1 | sort_by(.name) | tojson | fromjson | length';
     expect(terminal.run(`jq -n '${filter}'`, 5)).toBe("5000\n");

@@ -12,9 +12,9 @@ import { JqSyntaxError, parseDefinitions, parseFilter } from "./parse";
 import { PRELUDE } from "./prelude";
 import { isTrue, JqError, toJson, tooLong } from "./values";
 
-/** So many steps of a filter take a millisecond. */
+/** The number of evaluation steps per simulated millisecond. */
 const STEPS = 2000;
-/** For each input, with all that is printed of it. */
+/** The work budget per input value, including printing. */
 const MAX_WORK = 60_000_000;
 
 interface Settings {
@@ -66,10 +66,10 @@ function settingsOf(io: ShellIo): Settings | undefined {
     }
     const takes = (count: number): readonly string[] => args.slice(i + 1, (i += count) + 1);
     if (arg === "--arg" || arg === "--argjson" || arg === "--slurpfile" || arg === "--rawfile") {
-      const [name, given] = takes(2);
-      if (name === undefined || given === undefined)
+      const [name, argValue] = takes(2);
+      if (name === undefined || argValue === undefined)
         return wrong(`${arg} takes two parameters (e.g. ${arg} varname value)`);
-      const text = arg.endsWith("file") ? readNamed(io, given) : given;
+      const text = arg.endsWith("file") ? readNamed(io, argValue) : argValue;
       if (text === undefined) return undefined;
       const values = arg === "--arg" || arg === "--rawfile" ? [text] : jsonValues(text);
       if (values === undefined) return wrong(`Invalid JSON text passed to ${arg}`);
@@ -90,7 +90,7 @@ function settingsOf(io: ShellIo): Settings | undefined {
     }
   }
   variables.set("__prog_args", null).set("named", named);
-  // Without a filter, what is piped in or out is only put into order.
+  // The filter defaults to `.` if stdin or stdout is not a terminal.
   const [filter = io.input.piped || !io.isTerminal ? "." : undefined, ...files] = rest;
   if (filter === undefined) {
     io.err(USAGE);
@@ -99,7 +99,7 @@ function settingsOf(io: ShellIo): Settings | undefined {
   return { flags, indent: flags.has("c") ? "" : flags.has("t") ? "\t" : indent, variables, filter, files };
 }
 
-/** JSON texts one after the other; undefined: they are none. */
+/** Parses concatenated JSON values. Returns undefined if the input is invalid. */
 function jsonValues(text: string): unknown[] | undefined {
   const found: unknown[] = [];
   for (let rest = text.trim(); rest !== "";) {
@@ -114,7 +114,7 @@ function jsonValues(text: string): unknown[] | undefined {
   return found;
 }
 
-/** Where the first value of a text ends. */
+/** Returns the end offset of the first JSON value. */
 function endOfValue(text: string): number {
   let depth = 0;
   for (let i = 0; i < text.length; i++) {
@@ -150,7 +150,7 @@ function* inputsOf(io: ShellIo, { flags, files }: Settings): Task<unknown[] | nu
   return flags.has("s") ? [values] : values;
 }
 
-/** The line that the value stands in which cannot be read. */
+/** Returns the line number of the first invalid value. */
 function wrongLine(text: string): number {
   let at = text.length - text.trimStart().length;
   while (at < text.length) {

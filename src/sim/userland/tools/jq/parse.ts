@@ -12,7 +12,7 @@ const OPERATORS = /^(?:\?\/\/|\|=|\+=|-=|\*=|\/\/=|\/=|%=|==|!=|<=|>=|\/\/|\.\.|
 const ESCAPES: Readonly<Record<string, string>> = { n: "\n", t: "\t", r: "\r", b: "\b", f: "\f" };
 const DEEPEST = 200;
 
-/** How strongly operators bind, the weakest first; those of `NOT_TWICE` cannot follow each other. */
+/** Operator precedence, lowest first. The operators in `NOT_TWICE` are non-associative. */
 const LEVELS: Readonly<Record<string, number>> = {
   "|": 1,
   ",": 2,
@@ -35,7 +35,7 @@ export function parseFilter(text: string): Filter {
   return new Parser(text).whole();
 }
 
-/** Definitions alone, as in a library. */
+/** Parses a library that contains only definitions. */
 export function parseDefinitions(text: string): readonly Definition[] {
   return new Parser(text).definitions();
 }
@@ -218,7 +218,7 @@ class Parser {
     }
   }
 
-  /** What stands behind `[`. */
+  /** Parses an index, slice or iterator after `[`. */
   #brackets(of: Filter): Filter {
     if (this.#take("]")) return { t: "each", of };
     if (this.#take(":")) {
@@ -334,10 +334,10 @@ class Parser {
     if (this.#take("}")) return { t: "object", entries };
     do {
       if (this.#is("}")) break;
-      const given = this.#peek();
+      const nextToken = this.#peek();
       const key = this.#key();
       if (this.#take(":")) entries.push([key, this.#binary(3)]);
-      else if (given?.t === "variable") entries.push([key, { t: "variable", name: given.text }]);
+      else if (nextToken?.t === "variable") entries.push([key, { t: "variable", name: nextToken.text }]);
       else entries.push([key, { t: "index", of: IDENTITY, key }]);
     } while (this.#take(","));
     this.#expect("}");
@@ -397,7 +397,7 @@ function tokensOf(text: string): Token[] {
   }
 }
 
-/** A text in quotes, with filters in it. */
+/** Scans a string literal with interpolations. */
 function stringAt(text: string): { readonly parts: (string | Filter)[]; readonly end: number } {
   const parts: (string | Filter)[] = [];
   let plain = "";
@@ -422,7 +422,7 @@ function stringAt(text: string): { readonly parts: (string | Filter)[]; readonly
   throw new JqSyntaxError("syntax error, unexpected end of file, expecting QQSTRING_END");
 }
 
-/** Where the bracket at `from` is closed, with texts in between. */
+/** Finds the bracket that matches the one at `from`, skipping string literals. */
 function closing(text: string, from: number): number {
   let depth = 0;
   for (let i = from; i < text.length; i++) {

@@ -3,7 +3,7 @@ import { lengthOf, spend } from "../../../../shared/programs/work-budget";
 import { isRecord } from "../../../../shared/data/record";
 import { compare, JqError, payForFields, shown, typeOf, visit, type Dict } from "./values";
 
-/** A name, a number, or a part of a list. */
+/** A path component: a key, an index or a slice. */
 export type Step = string | number | { readonly start: number | null; readonly end: number | null };
 export type Path = readonly Step[];
 
@@ -17,7 +17,7 @@ function rangeOf(step: Exclude<Step, string | number>, length: number): readonly
   return [start, Math.max(start, at(step.end, length))];
 }
 
-/** `value[step]`. @throws JqError when it has no such parts */
+/** Returns `value[step]`. @throws JqError if the value cannot be indexed by `step` */
 export function get(value: unknown, step: unknown): unknown {
   if (value === null || value === undefined) {
     if (step === null || ["string", "number", "object"].includes(typeof step)) return null;
@@ -51,7 +51,7 @@ export const getPath = (value: unknown, path: Path): unknown =>
 
 const LONGEST_LIST = 1_000_000;
 
-/** The value with another at a path. */
+/** Returns a copy of the value with the element at `path` updated. */
 export function setPath(value: unknown, path: Path, change: (old: unknown) => unknown): unknown {
   visit(path.length, 4 + (lengthOf(value) >> 3));
   const [step, ...rest] = path;
@@ -74,7 +74,7 @@ export function setPath(value: unknown, path: Path, change: (old: unknown) => un
   return list;
 }
 
-/** An object with one member more, whatever its name. */
+/** Returns a copy of the object with a key set. Any key name is safe. */
 export function withKey(object: Dict, key: string, value: unknown): Dict {
   payForFields(object);
   const copy = { ...object };
@@ -84,9 +84,9 @@ export function withKey(object: Dict, key: string, value: unknown): Dict {
   return copy;
 }
 
-/** The value without what lies at some paths. */
+/** Returns a copy of the value with the paths deleted. */
 export function deletePaths(value: unknown, paths: readonly Path[]): unknown {
-  // From the last on, so that the places of the others stay.
+  // Delete in reverse order so that the remaining indexes stay valid.
   return [...paths].sort((a, b) => compare(b, a)).reduce<unknown>(deletePath, value);
 }
 

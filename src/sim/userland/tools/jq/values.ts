@@ -5,7 +5,7 @@ import { isRecord } from "../../../../shared/data/record";
 
 export type Dict = Readonly<Record<string, unknown>>;
 
-/** What a filter throws; `error(x)` throws any value. */
+/** A jq runtime error. `error(x)` can throw any value. */
 export class JqError extends Error {
   readonly value: unknown;
 
@@ -15,17 +15,17 @@ export class JqError extends Error {
   }
 }
 
-/** A limit of Kubarium's: no filter can catch it. */
+/** Thrown when a simulation limit is exceeded. Filters cannot catch it. */
 export class JqStopped extends JqError {}
 
 export const tooLong = (): JqStopped => new JqStopped("Kubarium stops filters that take so long");
 
-/** The stacks of engines differ. */
-const DEEPEST = 500;
+/** A fixed nesting limit, because stack sizes differ between JavaScript engines. */
+const MAX_DEPTH = 500;
 
-/** Pays for a look at one part of a value. Parts can be shared, so a value that was cheap to make may have billions. */
+/** Charges for visiting one node of a value. With structural sharing, a cheap value can have billions of nodes. */
 export function visit(depth: number, units = 4): void {
-  if (depth > DEEPEST) throw new JqStopped("Kubarium stops at values that are nested so deep");
+  if (depth > MAX_DEPTH) throw new JqStopped("Kubarium stops at values that are nested so deep");
   spend(units);
 }
 
@@ -47,7 +47,7 @@ export function typeOf(value: unknown): string {
   return Array.isArray(value) ? "array" : typeof value;
 }
 
-/** JSON in the order of the objects; `indent`: spaces, or a tab. */
+/** Serializes JSON, by default in insertion order. `indent` is spaces or a tab. */
 export function toJson(value: unknown, indent = "", sorted = false): string {
   payForText(value, 0);
   const plain = sorted ? inOrder(value) : value;
@@ -72,7 +72,7 @@ export function keysOf(value: Dict): string[] {
   return Object.keys(value).sort(compareCodePoints);
 }
 
-/** As messages show a value: `object ({"a":1})`, shortened. */
+/** Formats a truncated value for error messages: `object ({"a":1})`. */
 export function shown(value: unknown): string {
   const text = toJson(value);
   return `${typeOf(value)} (${text.length > 11 ? `${text.slice(0, 10)}...` : text})`;
@@ -82,7 +82,7 @@ const ORDER = ["null", "false", "true", "number", "string", "array", "object"];
 const rank = (value: unknown): number =>
   ORDER.indexOf(typeof value === "boolean" ? String(value) : typeOf(value));
 
-/** null < false < true < numbers < texts < lists < objects. */
+/** Compares in jq order: null < false < true < numbers < strings < arrays < objects. */
 export function compare(a: unknown, b: unknown, depth = 0): number {
   visit(depth, 4 + (Math.min(lengthOf(a), lengthOf(b)) >> 3));
   const byType = rank(a) - rank(b);
@@ -109,8 +109,8 @@ export function compare(a: unknown, b: unknown, depth = 0): number {
 
 export const isTrue = (value: unknown): boolean => value !== false && value !== null && value !== undefined;
 
-/** Texts in characters, lists in items. */
-const LONGEST = 10_000_000;
+/** The maximum length of a string or array. */
+const MAX_LENGTH = 10_000_000;
 
 export function calculate(op: string, a: unknown, b: unknown): unknown {
   const wrong = (what: string): JqError => new JqError(`${shown(a)} and ${shown(b)} cannot be ${what}`);
@@ -132,7 +132,7 @@ export function calculate(op: string, a: unknown, b: unknown): unknown {
       if (a === null || a === undefined) return b;
       if (b === null || b === undefined) return a;
       if (both) return a + b;
-      if ((typeof a === "string" || Array.isArray(a)) && a.length + lengthOf(b) > LONGEST)
+      if ((typeof a === "string" || Array.isArray(a)) && a.length + lengthOf(b) > MAX_LENGTH)
         throw wrong("added: too long");
       if (typeof a === "string" && typeof b === "string") return a + b;
       if (Array.isArray(a) && Array.isArray(b)) {
@@ -172,7 +172,7 @@ export function calculate(op: string, a: unknown, b: unknown): unknown {
 
 function repeated(text: string, times: number): string | null {
   if (times <= 0) return null;
-  if (text.length * times > LONGEST) throw new JqError("Repeat string result too long");
+  if (text.length * times > MAX_LENGTH) throw new JqError("Repeat string result too long");
   return text.repeat(Math.max(1, Math.floor(times)));
 }
 

@@ -42,8 +42,8 @@ function* promptSubject(io: ShellIo): Task<Subject> {
   const subject: [string, string][] = [];
   for (const [type, question, defaults] of SUBJECT_PROMPTS) {
     io.err(`${question} [${defaults}]:`);
-    const answer = (yield* io.input.line())?.trim() ?? "";
-    const value = answer === "" ? defaults : answer;
+    const reply = (yield* io.input.line())?.trim() ?? "";
+    const value = reply === "" ? defaults : reply;
     if (value !== "" && value !== ".") subject.push([type, value]);
   }
   return subject;
@@ -94,20 +94,20 @@ function keyFor(invocation: OpensslInvocation): PrivateKey {
 }
 
 function* subjectFor(invocation: OpensslInvocation, config: Config): Task<Subject> {
-  const given = invocation.value("subj");
-  if (given !== undefined) {
-    const subject = parseSubject(given);
+  const subjectArg = invocation.value("subj");
+  if (subjectArg !== undefined) {
+    const subject = parseSubject(subjectArg);
     if (subject !== undefined) return subject;
     throw new Refusal(
       `req: subject name is expected to be in the format /type0=value0/type1=value1/type2=... where ` +
-        `characters may be escaped by \\. This name is not in that format: '${given}'`,
+        `characters may be escaped by \\. This name is not in that format: '${subjectArg}'`,
     );
   }
   const written = subjectOf(config);
   return written.length > 0 ? written : yield* promptSubject(invocation.io);
 }
 
-/** Of the configuration, and of `-addext`, which counts for more. */
+/** Merges the extensions from the config file and `-addext`, which takes precedence. */
 function wantedExtensions(invocation: OpensslInvocation, config: Config): Extensions {
   const request = config.get("req");
   const section =
@@ -152,13 +152,13 @@ export function signCertificate(
   const days = Number(invocation.value("days") ?? 30);
   if (!Number.isInteger(days) || days < -1 || days > 1_000_000)
     throw new Refusal(`${invocation.command}: Can't parse "${invocation.value("days")}" as a number`);
-  const given = invocation.value("set_serial");
+  const serialArg = invocation.value("set_serial");
   const serial =
-    given === undefined
+    serialArg === undefined
       ? Array.from({ length: 20 }, (_, i) =>
           (i === 0 ? 1 + invocation.chance(127) : invocation.chance(256)).toString(16).padStart(2, "0"),
         ).join("")
-      : evenHex(given);
+      : evenHex(serialArg);
   return writeCertificate(
     {
       serial,
@@ -176,8 +176,8 @@ export function signCertificate(
   );
 }
 
-function evenHex(given: string): string {
-  const number = /^(?:0x[\da-f]+|\d+)$/i.test(given) ? BigInt(given).toString(16) : "01";
+function evenHex(input: string): string {
+  const number = /^(?:0x[\da-f]+|\d+)$/i.test(input) ? BigInt(input).toString(16) : "01";
   return number.padStart(number.length + (number.length % 2), "0");
 }
 
@@ -210,7 +210,7 @@ export function* x509(io: ShellIo): Task<number> {
 function show(invocation: OpensslInvocation, certificate: Certificate, whole: Bytes): void {
   const { io } = invocation;
   const { subject, issuer, notBefore, notAfter, serial, publicKey, names } = certificate;
-  const says: readonly (readonly [string, () => string])[] = [
+  const printers: readonly (readonly [string, () => string])[] = [
     ["text", () => certificateText(certificate, whole).trimEnd()],
     ["serial", () => `serial=${serial.toUpperCase()}`],
     ["issuer", () => `issuer=${subjectText(issuer)}`],
@@ -229,10 +229,10 @@ function show(invocation: OpensslInvocation, certificate: Certificate, whole: By
           : extensionsText(certificate, "").trimEnd(),
     ],
   ];
-  for (const [option, text] of says) if (invocation.has(option)) io.out(`${text()}\n`);
+  for (const [option, text] of printers) if (invocation.has(option)) io.out(`${text()}\n`);
 }
 
-/** `x509 -req`: signs a request with an authority's key, or with its own. */
+/** `x509 -req`: signs a CSR with a CA key, or self-signs it. */
 function* sign(invocation: OpensslInvocation): Task<number> {
   const request = readRequest(yield* invocation.input("certificate request input"));
   if (request === undefined) throw new Refusal("Unable to load certificate request input");

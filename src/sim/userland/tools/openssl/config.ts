@@ -21,7 +21,7 @@ export function readConfig(text: string): Config {
   return sections;
 }
 
-/** `CN = jane`, also under the long names of old. */
+/** Maps long subject attribute names to their short forms. */
 const LONG: Readonly<Record<string, string>> = {
   commonName: "CN",
   organizationName: "O",
@@ -83,7 +83,7 @@ export function extensionsOf(section: Section, config: Config): Extensions {
   };
 }
 
-/** `DNS:web`, `IP.1:10.0.0.1` */
+/** Parses subject alternative names, such as `DNS:web` and `IP.1:10.0.0.1`. */
 function altNames(entries: readonly string[]): AltNames {
   const of = (kind: RegExp): string[] =>
     entries.filter((entry) => kind.test(entry)).map((entry) => entry.slice(entry.indexOf(":") + 1).trim());

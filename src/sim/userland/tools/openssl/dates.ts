@@ -1,6 +1,6 @@
 import type { Validity } from "../../../api/pki/certificate";
 
-/** OpenSSL's number and words for a certificate that is out of its time. `now`: seconds since 1970. */
+/** Returns OpenSSL's error code and message for an expired or not yet valid certificate. `now` is in Unix seconds. */
 export function dateError(
   { notBefore, notAfter }: Validity,
   now: number,

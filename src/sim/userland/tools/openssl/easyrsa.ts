@@ -14,22 +14,22 @@ import { OpensslInvocation, Refusal } from "./invocation";
 
 const LONG = { batch: "b", "req-cn": "c", "subject-alt-name": "s", days: "d", "pki-dir": "p" };
 
-interface Wish {
+interface CommandContext {
   readonly io: ShellIo;
   readonly given: Options;
   readonly pki: string;
   readonly desk: OpensslInvocation;
 }
 
-const extensions = (said: Readonly<Record<string, string>>): Extensions =>
-  extensionsOf(new Map(Object.entries(said)), new Map());
+const extensions = (settings: Readonly<Record<string, string>>): Extensions =>
+  extensionsOf(new Map(Object.entries(settings)), new Map());
 
-function notice({ io, given }: Wish, text: string): void {
+function notice({ io, given }: CommandContext, text: string): void {
   if (!given.has("b")) io.out(`\n${text}\n\n`);
 }
 
-function* initPki(wish: Wish): Task {
-  const { io, given, pki } = wish;
+function* initPki(context: CommandContext): Task {
+  const { io, given, pki } = context;
   if (io.files.isFolder(pki) && !given.has("b")) {
     io.out(`\nWARNING!!!\n\nYou are about to remove the EASYRSA_PKI at: ${pki}\n\n  Confirm removal: `);
     if ((yield* io.input.line())?.trim() !== "yes") throw new Refusal("Aborting without confirmation.");
@@ -37,20 +37,20 @@ function* initPki(wish: Wish): Task {
   if (io.files.isFolder(pki)) io.files.rmdir(pki);
   for (const name of ["private", "reqs"]) io.files.mkdir(`${pki}/${name}`);
   notice(
-    wish,
+    context,
     `init-pki complete; you may now create a CA or requests.\nYour newly created PKI dir is: ${pki}`,
   );
 }
 
-function mustBeReady({ io, given, pki }: Wish): void {
+function mustBeReady({ io, given, pki }: CommandContext): void {
   if (!io.files.isFolder(`${pki}/private`))
     throw new Refusal("EASYRSA_PKI does not exist (perhaps you need to run init-pki)?");
   if (!given.rest.includes("nopass")) throw new Refusal("Kubarium's keys have no pass phrases: add nopass");
 }
 
-function* buildCa(wish: Wish): Task {
-  const { io, given, pki, desk } = wish;
-  mustBeReady(wish);
+function* buildCa(context: CommandContext): Task {
+  const { io, given, pki, desk } = context;
+  mustBeReady(context);
   if (io.files.isFile(`${pki}/ca.crt`))
     throw new Refusal("Unable to create a CA as you already seem to have one set up.");
   let name = given.value("c") ?? "ChangeMe";
@@ -66,17 +66,17 @@ function* buildCa(wish: Wish): Task {
   io.files.write(`${pki}/private/ca.key`, keyText(key));
   io.files.mkdir(`${pki}/issued`);
   notice(
-    wish,
+    context,
     "CA creation complete and you may now import and sign cert requests.\n" +
       `Your new CA certificate file for publishing is at:\n${pki}/ca.crt`,
   );
 }
 
-/** A key, its request and its certificate. */
+/** Generates a key, a CSR and a signed certificate. */
 const buildFull = (extendedKeyUsage: string, keyUsage: string) =>
-  function* build(wish: Wish): Task {
-    const { io, given, pki, desk } = wish;
-    mustBeReady(wish);
+  function* build(context: CommandContext): Task {
+    const { io, given, pki, desk } = context;
+    mustBeReady(context);
     const authority = readCertificate(io.files.read(`${pki}/ca.crt`) ?? "");
     if (authority === undefined)
       throw new Refusal("Missing expected CA file: ca.crt (perhaps you need to run build-ca?)");
@@ -102,7 +102,7 @@ const buildFull = (extendedKeyUsage: string, keyUsage: string) =>
     io.err(`writing new private key to '${paths[1]}'\n-----\nSignature ok\n`);
   };
 
-const COMMANDS: Readonly<Record<string, (wish: Wish) => Task>> = {
+const COMMANDS: Readonly<Record<string, (context: CommandContext) => Task>> = {
   "init-pki": initPki,
   "build-ca": buildCa,
   "build-server-full": buildFull("serverAuth", "digitalSignature,keyEncipherment"),
@@ -110,17 +110,17 @@ const COMMANDS: Readonly<Record<string, (wish: Wish) => Task>> = {
 };
 
 export function* easyrsa(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "b", values: "csdp", long: LONG });
-  const command = own(COMMANDS, given.rest[0] ?? "");
+  const opts = options(io.args, { flags: "b", values: "csdp", long: LONG });
+  const command = own(COMMANDS, opts.rest[0] ?? "");
   try {
-    if (given.problem !== undefined) throw new Refusal(given.problem);
+    if (opts.problem !== undefined) throw new Refusal(opts.problem);
     if (command === undefined) throw new Refusal(`Here: ${Object.keys(COMMANDS).join(", ")}`);
-    const desk = new OpensslInvocation(
-      { ...io, args: ["easyrsa", "-days", given.value("d") ?? "3650"] },
+    const invocation = new OpensslInvocation(
+      { ...io, args: ["easyrsa", "-days", opts.value("d") ?? "3650"] },
       "",
       "days",
     );
-    yield* command({ io, given, pki: resolvePath(io.cwd, given.value("p") ?? "pki"), desk });
+    yield* command({ io, given: opts, pki: resolvePath(io.cwd, opts.value("p") ?? "pki"), desk: invocation });
     return 0;
   } catch (e) {
     if (!(e instanceof Refusal)) throw e;

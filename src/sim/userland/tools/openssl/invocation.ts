@@ -7,7 +7,7 @@ import type { Task } from "../../../kernel/task";
 import { SECOND } from "../../../kernel/time";
 import type { ShellIo } from "../../shell/shell-io";
 
-/** Ends a command: what it writes to standard error. */
+/** A fatal command error, whose message is written to stderr. */
 export class Refusal extends Error {}
 
 export class OpensslInvocation {
@@ -16,7 +16,7 @@ export class OpensslInvocation {
   readonly rest: string[] = [];
   readonly #optionValues = new Map<string, string[]>();
 
-  /** `values`: options that take one; all others are flags. */
+  /** `values` lists the options that take a value, and `flags` the boolean options. */
   constructor(io: ShellIo, flags: string, values: string) {
     this.io = io;
     const [command = "", ...args] = io.args;
@@ -52,12 +52,12 @@ export class OpensslInvocation {
     return this.#optionValues.get(name) ?? [];
   }
 
-  /** Seconds since 1970. */
+  /** The current time in Unix seconds. */
   get now(): number {
     return EPOCH_SECONDS + Math.floor(this.io.process.wallTime / SECOND);
   }
 
-  /** A number below another. */
+  /** Returns a random integer in `[0, below)`. */
   chance(below: number): number {
     return this.io.process.kernel.rng("openssl").below(below);
   }
@@ -76,13 +76,13 @@ export class OpensslInvocation {
     );
   }
 
-  /** What `-in` names, or standard input. */
+  /** Reads the `-in` file, or standard input. */
   *input(what: string): Task<string> {
     const name = this.value("in");
     return name === undefined ? yield* this.io.input.rest() : this.read(name, what);
   }
 
-  /** @throws Refusal when the text is no key */
+  /** @throws Refusal if the text is not a private key */
   key(text: string, from: string): PrivateKey {
     const key = readKey(text);
     if (key === undefined) throw new Refusal(`Could not read private key from ${from}`);

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { TestTerminal } from "../../../terminal/test-terminal";
 
-it("makes a user's certificate, as the documentation does by hand", () => {
+it("creates a user certificate with the documented manual steps", () => {
   const t = new TestTerminal();
   const run = (line: string): string => {
     t.run(line);

@@ -1,4 +1,4 @@
-/** `openssl` 3 for simulated keys, requests and certificates, which name their holders. */
+/** `openssl` 3 for simulated keys, CSRs and certificates. */
 import { decodeBytes, encodeBytes, fromUtf8, utf8 } from "../../../api/notation/base64";
 import type { Bytes } from "../../../api/pki/der";
 import { keyText, type KeyKind } from "../../../api/pki/keys";
@@ -74,7 +74,7 @@ function* ecparam(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** `rsa`, `ec` and `pkey`: shows a key, or its public half. */
+/** `rsa`, `ec` and `pkey`: prints a private key or its public key. */
 function* key(io: ShellIo): Task<number> {
   const invocation = new OpensslInvocation(
     io,
@@ -94,7 +94,7 @@ function* key(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** What is no text goes through pipes as one character for each byte. */
+/** Writes a public key. Binary DER output uses one character per byte. */
 const writePublic = (invocation: OpensslInvocation, key: Bytes): void =>
   invocation.write(
     invocation.value("outform")?.toLowerCase() === "der"
@@ -148,7 +148,7 @@ function* dgst(io: ShellIo): Task<number> {
   const invocation = new OpensslInvocation(io, "md5 sha1 sha256 sha512 r hex", "out");
   const [file] = invocation.rest;
   const text = file === undefined ? yield* io.input.rest() : invocation.read(file, "input");
-  // DER begins with a long sequence.
+  // Detect DER by its leading SEQUENCE tag and long-form length.
   const bytes = /^0[\u0081\u0082]/.test(text) ? Array.from(text, (one) => one.charCodeAt(0)) : utf8(text);
   const name = /(?:^| -)(md5|sha\d+)\b/.exec(io.args.join(" "))?.[1] ?? "sha256";
   const sum = SUMS[name.replace(/\D+/, "")]?.(Uint8Array.from(bytes)) ?? "";

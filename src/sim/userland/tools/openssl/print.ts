@@ -1,4 +1,4 @@
-/** Keys, requests and certificates as `-text` shows them. */
+/** Formats keys, CSRs and certificates for `-text`. */
 import { civilFromDays } from "../../../api/notation/civil";
 import { CRITICAL, EXTENSIONS, type Certificate } from "../../../api/pki/certificate";
 import { TAG, type Bytes } from "../../../api/pki/der";
@@ -10,7 +10,7 @@ import { subjectText } from "../../../api/pki/read-names";
 const DAY = 86_400;
 const MONTHS = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
 
-/** `Dec 20 03:04:05 2026 GMT` */
+/** Formats a time such as `Dec 20 03:04:05 2026 GMT`. */
 export function timeText(seconds: number): string {
   const { year, month, day } = civilFromDays(Math.floor(seconds / DAY));
   const rest = seconds % DAY;
@@ -20,7 +20,7 @@ export function timeText(seconds: number): string {
 
 const hex = (byte: number): string => byte.toString(16).padStart(2, "0");
 
-/** Bytes with colons between them, so many in a line. */
+/** Formats colon-separated hex, with `width` bytes per line. */
 function dump(bytes: Bytes, indent: string, width: number): string {
   const lines: string[] = [];
   for (let at = 0; at < bytes.length; at += width)
@@ -111,7 +111,7 @@ export function extensionsText(
     .join("");
 }
 
-/** Short ones as numbers, long ones with colons. */
+/** Formats a short serial as a number, and a long one as colon-separated hex. */
 function serialText(serial: string): string {
   const digits = serial.replace(/^(?:00)+(?=..)/, "");
   if (digits.length > 16) return `\n            ${digits.match(/../g)?.join(":") ?? ""}`;
@@ -143,13 +143,13 @@ ${dump(bitsOf(signature), "        ", 18)}`;
 }
 
 export function requestText(subject: Subject, publicKey: Bytes, names: AltNames): string {
-  const asked = namesText(names);
+  const requestedNames = namesText(names);
   const algorithm = isRsa(publicKey) ? "sha256WithRSAEncryption" : "ecdsa-with-SHA256";
   const attributes =
-    asked === ""
+    requestedNames === ""
       ? "        Attributes:\n            (none)\n            Requested Extensions:\n"
       : `        Attributes:\n            Requested Extensions:\n                X509v3 Subject ` +
-        `Alternative Name: \n                    ${asked}\n`;
+        `Alternative Name: \n                    ${requestedNames}\n`;
   return `Certificate Request:
     Data:
         Version: 1 (0x0)

@@ -9,7 +9,7 @@ const LOCAL = "/usr/local/share/ca-certificates";
 export const certificatesIn = (text: string): readonly string[] =>
   text.match(/-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g) ?? [];
 
-/** Only files that end in `.crt` count. */
+/** Recursively collects certificates from `.crt` files. */
 const below = (files: Folders, path: string): readonly string[] =>
   files.list(path)?.flatMap((name) => below(files, `${path}/${name}`)) ??
   certificatesIn(path.endsWith(".crt") ? (files.read(path) ?? "") : "");
