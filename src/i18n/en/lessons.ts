@@ -23,9 +23,12 @@ export const lessons = {
   noMatch: "No lesson in this list has these words.",
   alsoAbove: (numbers: string) => `Also in this course, listed above: ${numbers}`,
   all: "All lessons",
+  learningPath: "Learning path",
+  moreCourses: "More courses",
   plan: "Print the plan of this course",
   /** Where a course is called otherwise than in the lessons' files. */
-  courseNames: {} as Readonly<Record<string, string>>,
+  courseNames: {
+"45 minutes": "Kubernetes in 45 minutes", "a day": "Kubernetes in a day", "distributed systems": "Distributed systems", "towards the CKA": "CKA preparation"} as Readonly<Record<string, string>>,
   /** Parts of courses, by their names in the lessons' files, in the order in which they are shown. */
   parts: {
     troubleshooting: "Troubleshooting · 30 % of the exam",
@@ -70,6 +73,9 @@ export const lessons = {
   answered: "What happened:",
   checks: "Your goals",
   now: (value: string) => `now ${value}`,
+  running: (count: number) => `${count} running`,
+  hiddenGoal: (number: number) => `Result ${number} (hidden)`,
+  revealGoals: "Reveal the expected results",
   held: (seconds: number, of: number) => `has held for ${seconds} of ${of} s`,
   incident: {
     clock: "Time since the call",

@@ -89,14 +89,14 @@ export function allLessons(): readonly CatalogLesson[] {
   return found;
 }
 
+/** The courses for a beginner, in the recommended order. */
+const LEARNING_PATH: readonly string[] = ["The parts of a cluster", "Pods", "Networking", "Build a cluster"];
+
 /** The courses that are listed first, in this order. */
 const FIRST_COURSES = [
-  "The parts of a cluster",
-  "Build a cluster",
+  ...LEARNING_PATH,
   "45 minutes",
   "a day",
-  "Pods",
-  "Networking",
   "Maintain a cluster",
   "Extend Kubernetes",
   "distributed systems",
@@ -107,6 +107,12 @@ export const courses = (): readonly string[] => [
     ...FIRST_COURSES,
     ...allLessons().flatMap(({ lesson }) => lesson.courses.map(({ name }) => name)),
   ]),
+];
+
+/** The learning path, followed by all other courses. */
+export const courseGroups = (): readonly { readonly label: string; readonly names: readonly string[] }[] => [
+  { label: lessonMessages().learningPath, names: LEARNING_PATH },
+  { label: lessonMessages().moreCourses, names: courses().slice(LEARNING_PATH.length) },
 ];
 
 export const courseTitle = (course: string): string => own(lessonMessages().courseNames, course) ?? course;
@@ -150,9 +156,7 @@ export function byCourse(): readonly CoursePart[] {
   const remaining = new Set(allLessons());
   return courses().map((name) => ({
     name,
-    of: allLessons().filter(
-      (one) => one.lesson.courses.some((course) => course.name === name) && remaining.delete(one),
-    ),
+    of: lessonsOf(name).filter((entry) => remaining.delete(entry)),
   }));
 }
 

@@ -18,7 +18,7 @@ import { useProgress } from "./progress";
 import {
   ALL_LESSONS,
   allLessons,
-  courses as coursesNow,
+  courseGroups,
   lessonsOf,
   matchesSearch,
   numberOf,
@@ -64,11 +64,13 @@ function Entry({ shelved }: { readonly shelved: CatalogLesson }): ReactNode {
 function ResumeButton(): ReactNode {
   const place = useProgress((state) => state.place);
   if (place === null) return null;
+  // The stored title may be outdated, or in another language.
+  const builtIn = place.source === undefined ? allLessons().find(({ id }) => id === place.id) : undefined;
   const { goOn, atStep } = lessonMessages();
   return (
     <div className="lesson-doings">
       <Button tone="primary" onClick={() => resume(place)}>
-        {goOn}: {place.title}
+        {goOn}: {builtIn?.lesson.title ?? place.title}
         {place.step > 0 && `, ${atStep(place.step + 1)}`}
       </Button>
     </div>
@@ -126,11 +128,10 @@ export function LessonList(): ReactNode {
       <Field label={courses} layout="inline" className="self-start">
         <Select className="font-sans" value={course} onChange={(event) => selectCourse(event.target.value)}>
           <option value={ALL_LESSONS}>{all}</option>
-          {coursesNow().map((name) => (
+          {courseGroups().map(({ label, names }) => (<optgroup key={label} label={label}>{names.map((name) => (
             <option key={name} value={name}>
               {own(courseNames, name) ?? name}
-            </option>
-          ))}
+            </option>))}</optgroup>))}
         </Select>
       </Field>
       {course !== ALL_LESSONS && (

@@ -63,7 +63,9 @@ it("has a recap for every course in both languages", () => {
 
 it("offers the next course that has an unfinished lesson", () => {
   const idsOf = (course: string): string[] => lessonsOf(course).map(({ id }) => id);
-  expect(courseAfter("The parts of a cluster", [])).toBe("Build a cluster");
+  expect(courseAfter("The parts of a cluster", [])).toBe("Pods");
+  expect(courseAfter("Pods", [])).toBe("Networking");
+  expect(courseAfter("Networking", [])).toBe("Build a cluster");
   expect(courseAfter("Build a cluster", idsOf("45 minutes"))).toBe("a day");
   expect(courseAfter("Incidents", [])).toBe("The parts of a cluster");
   expect(courseAfter("Incidents", idsOf("all"))).toBeUndefined();

@@ -23,6 +23,9 @@ export function formatConditionProgress(condition: Condition, sight: CheckContex
   // The tour shows the result of a request.
   if (left.kind === "read" && left.subjects.includes("request")) return "";
   const value = valueOf(left, sight);
+  // A bare number would be ambiguous beside a goal that counts the stopped members.
+  if (left.kind === "read" && left.property === "alive" && typeof value === "number")
+    return lessonMessages().running(value);
   const isNoneOfOne = value === 0 && right.kind === "plain" && right.value === 1;
   return typeof value === "boolean" || isNoneOfOne ? "" : formatConditionValue(value, left);
 }

@@ -5,6 +5,7 @@ import { readCondition, type Condition } from "../../lessons/format/condition";
 import { ProblemCollector } from "../../lessons/format/problem";
 import { suggestMissingName } from "../../lessons/judge/read-property";
 import type { CheckContext } from "../../lessons/judge/check-evaluator";
+import { isGoalHidden } from "./goal-visibility";
 import { Notes } from "./notes";
 import { usePlayer } from "./player-state";
 import { allLessons } from "./catalog";
@@ -50,6 +51,29 @@ it("marks no check as met before the first action", () => {
     return renderToStaticMarkup(createElement(Work, { step, state })).split('data-check="met"').length - 1;
   };
   expect([ticks(false), ticks(true)]).toEqual([0, 5]);
+});
+
+it("hides every result before the experiment in all lessons, and shows it afterwards", () => {
+  const steps = allLessons().flatMap(({ lesson }) => lesson.steps);
+  for (const step of steps.filter(({ question }) => question?.answers.some(({ right }) => right))) {
+    const hiddenIn = (phase: "work" | "why"): number => {
+      const state = { ...usePlayer.getInitialState(), ready: true, phase };
+      return renderToStaticMarkup(createElement(Work, { step, state })).split("(hidden)").length - 1;
+    };
+    const results = step.checks.filter(({ condition }) => !/you\.(?!refused)/.test(condition.text));
+    expect([hiddenIn("work"), hiddenIn("why")], step.title).toEqual([results.length, 0]);
+  }
+});
+
+it.each([
+  ["web.ready is 9", "open", true],
+  ["web.ready is 9", "met", false],
+  // This condition held before the experiment.
+  ["always web.ready at least 6", "met", true],
+  ["always web.ready at least 6", "lost", false],
+])("hides a goal until its result is established: %s, %s", (text, status, expected) => {
+  const condition = readCondition(text, 1, new ProblemCollector())!;
+  expect(isGoalHidden(condition, { met: status === "met", lost: status === "lost" }, sight)).toBe(expected);
 });
 
 it("suggests a similar name for an unknown one", () => {

@@ -12,6 +12,7 @@ import { onSlowPaint } from "../store/ticker";
 import { useIsOpen } from "../store/navigation";
 import { useUi } from "../store/ui-store";
 import { showFaultPollResults } from "./fault-poll";
+import { isGoalHidden } from "./goal-visibility";
 import { SECOND } from "./moves";
 import { pauseFastForward, fastForwardStep, resumeWork, showMe, currentConditionContext } from "./player";
 import { revealHint, type PlayerState } from "./player-state";
@@ -38,13 +39,20 @@ function HoldProgress({ since, seconds }: { readonly since: number; readonly sec
 }
 
 export function Checks({ step, state }: { readonly step: Step; readonly state: PlayerState }): ReactNode {
-  const { met, missing, lost, now, lostHint, checks } = lessonMessages();
+  const { met, missing, lost, now, lostHint, checks, hiddenGoal, revealGoals } = lessonMessages();
   const verdicts = useVerdicts(state);
   const isLost = verdicts.some((verdict) => verdict.lost);
   const isIncident = state.playing?.lesson.kind === "incident";
   // Checks do not count before the learner has acted.
   const counts = isIncident || state.acted || state.phase === "why";
   const sight = currentConditionContext();
+  const [isRevealed, setRevealed] = useState(false);
+  const isPredicted = step.question !== undefined && !isBreakQuestion(step.question);
+  const hidesResults = isPredicted && state.phase !== "why" && !isRevealed;
+  const hidden = step.checks.map(({ condition }, i) => {
+    const verdict = { met: counts && verdicts[i]?.met === true, lost: verdicts[i]?.lost === true };
+    return hidesResults && isGoalHidden(condition, verdict, sight);
+  });
   return (
     <>
       <h3>{isIncident ? lessonMessages().incident.overWhen(holdTimeOf(step)) : checks}</h3>
@@ -58,8 +66,10 @@ export function Checks({ step, state }: { readonly step: Step; readonly state: P
               {is === "met" ? <Check size={15} /> : is === "lost" ? <X size={15} /> : <Circle size={13} />}
               <span className="sr-only">{{ met, missing, lost }[is]}: </span>
               <span>
-                <LessonText text={text} />
-                {value !== "" && <small>{now(value)}</small>}
+                {hidden[i] ? (
+<button type="button" className="cursor-pointer text-left text-dim underline decoration-dotted" title={revealGoals} onClick={() => setRevealed(true)}>{hiddenGoal(i + 1)}</button>
+) : <LessonText text={text} />}
+                {!hidden[i] && value !== "" && <small>{now(value)}</small>}
                 {condition.when.kind === "for" && verdict?.heldSince !== undefined && !verdict.met && (
                   <HoldProgress since={verdict.heldSince} seconds={condition.when.seconds} />
                 )}

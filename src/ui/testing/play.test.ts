@@ -106,7 +106,7 @@ it.each([
   ["43-the-api-server", 1, "kubectl scale deployment web --replicas=5"],
   ["43-the-api-server", 1, "kubectl create deployment web --image=nginx"],
   ["06-undo-twice", 1, "kubectl set image deployment/web web=kubarium/web:1.0"],
-  ["42-masters-and-workers", 1, "kubectl scale deployment web --replicas=5"],
+  ["42-masters-and-workers", 2, "kubectl scale deployment web --replicas=6"],
   ["49-kube-proxy", 0, "kubectl scale deployment web --replicas=4"],
   ["08-taints-repel", 0, "kubectl create deployment a --image=nginx --replicas=6"],
 ])("does not accept a wrong action in %s, step %i: %s", async (lesson, step, line) => {

@@ -1,0 +1,21 @@
+/** Decides which goals to hide, so that they do not reveal the answer to a step's question. */
+import type { Condition } from "../../lessons/format/condition";
+import { holds, type CheckContext, type Verdict } from "../../lessons/judge/check-evaluator";
+
+/** `you.refused` is the API server's response, and therefore a result. */
+const describesLearnerAction = ({ left }: Condition): boolean =>
+  left.kind === "read" && left.subjects.includes("you") && left.property !== "refused";
+
+/**
+ * In an unsolved step with a question, a result is hidden until it occurs or is missed. A result that already held at
+ * the start, such as "users are unaffected", is only established once the step is solved.
+ */
+export function isGoalHidden(
+  condition: Condition,
+  { met, lost }: Pick<Verdict, "met" | "lost">,
+  context: CheckContext | undefined,
+): boolean {
+  if (lost || describesLearnerAction(condition)) return false;
+  if (!met || context === undefined) return true;
+  return holds(condition, { ...context, scene: context.begin, entries: [] });
+}
