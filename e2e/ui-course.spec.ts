@@ -1,6 +1,6 @@
 /**
- * Follows the first two courses as written, waits 30 s after each goal, and checks that the picture
- * still shows what the explanation says.
+ * Follows "The parts of a cluster" and "Build a cluster" as written, waits 30 s after each goal,
+ * and checks that the picture still shows what the explanation says.
  *
  * Environment: COURSE_REAL_TIME=1 uses real clocks, COURSE_PHONE=1 a phone's screen, and COURSE_SCREENSHOTS=DIR saves
  * a picture of each step.
@@ -34,19 +34,20 @@ const USERS_SERVED: Evidence = ["#stage", /100 % ok/];
 
 const COURSE: Readonly<Record<string, readonly Step[]>> = {
   "42-masters-and-workers": [
-    ["Workers run your programs", running(4), ['[data-host^=master] [data-pod^="default/"]', 0]],
-    ["It sets one number", station("copy", /replicas: 4 5/), station("compare", /want 5 have 4/)],
-    ["make it as the file says", running(3), [".xterm-rows", /web configured/]],
-    ["those go on", ["section[data-host^=master][data-actual=off]", 3], running(3), USERS_SERVED],
+    ["picked a machine", running(4)],
+    ["Workers run your applications", running(5), ['[data-host^=master] [data-pod^="default/"]', 0]],
+    ["how many replicas should exist", running(6)],
+    ["Kubernetes added one", running(7), USERS_SERVED, [".xterm-rows", /web configured/]],
+    ["which keep running", ["section[data-host^=master][data-actual=off]", 3], running(7), USERS_SERVED],
   ],
   "43-the-api-server": [
-    ["Then it saves the change", [".request-line p", /you .*web/], [".gate .box[data-state=done]", 7]],
+    ["Then it stores the change", [".request-line p", /you .*web/], [".gate .box[data-state=done]", 7]],
     [
-      "stopped at validation",
+      "rejected at validation",
       station("validation", /422/, "failed"),
       station("storage", /not reached/, "skipped"),
     ],
-    ["The pods run on", stopped("kube-apiserver"), running(4)],
+    ["The pods keep running", stopped("kube-apiserver"), running(4)],
     [
       "kubectl talks only to the API server",
       stopped("kube-apiserver"),
@@ -57,14 +58,14 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
   ],
   "44-etcd": [
     [
-      "Your wish is one entry",
+      "Your change is one entry",
       ["[data-copy=applied]", 3],
       ["[data-member=leader]", 1],
       [".later-entries", /Pod: new.*Pod: bound.*Pod: status/],
     ],
     ["two of three", ["[data-entry=committed]", /2 of 3/], ["[data-member=no-power] [data-copy=missing]", 1]],
     [
-      "no new entry counts",
+      "cannot commit entries",
       ["[data-entry]", /no majority/],
       ["[data-member=no-power]", 2],
       ["[data-copy=applied]", 0],
@@ -73,33 +74,37 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
     ],
   ],
   "45-the-controllers": [
-    ["It wants four, and counts three", station("compare", /want 4 have 3/), station("act", /create 1 pod/)],
-    ["one address too many", ["[data-address=removed]", 1], station("act", /write/)],
+    [
+      "Four pods are desired and three exist",
+      station("compare", /want 4 have 3/),
+      station("act", /create 1 pod/),
+    ],
+    ["removes its address", ["[data-address=removed]", 1], station("act", /write/)],
     [
       "The new one had none",
       station("compare", /ServiceAccount default have none/),
       station("act", /create/),
     ],
-    ["writes the missing one", station("compare", /a token.*have none/), station("act", /write/)],
+    ["generates a token", station("compare", /a token.*have none/), station("act", /write/)],
     [
       "After 50 seconds",
       station("copy", /worker-2/),
       station("compare", /5\d s ago/),
       station("act", /NotReady/),
     ],
-    ["the gap stays", stopped("kube-controller-manager"), [WEB_PODS, 3], [".caption", /want 4 pods/]],
-    ["find the gap, and close it", slots(0), running(4)],
+    ["no pod is created", stopped("kube-controller-manager"), [WEB_PODS, 3], [".caption", /want 4 pods/]],
+    ["reconcile it", slots(0), running(4)],
   ],
   "46-the-scheduler": [
     [
-      "The master is out",
+      "The master is excluded",
       ["[data-node=master-1]", /✕ taint/],
       station("score", /^Score room ?spread/),
       ["[data-node][data-chosen=true]", /chosen/],
     ],
     ["It stays Pending", stopped("kube-scheduler"), [`${WEB_PODS}[data-believed=Pending]`, 1], running(5)],
-    ["has the pod started", stopped("kube-scheduler"), reportedDown("kube-scheduler"), running(6)],
-    ["says OutOfcpu", ['#stage [data-pod="default/big"][data-believed=OutOfcpu]', 1], [".caption", /big/]],
+    ["starts the pod", stopped("kube-scheduler"), reportedDown("kube-scheduler"), running(6)],
+    ["reports OutOfcpu", ['#stage [data-pod="default/big"][data-believed=OutOfcpu]', 1], [".caption", /big/]],
     ["never moves a pod", slots(0), ['#stage [data-pod="default/big"][data-believed=OutOfcpu]', 1]],
   ],
   "47-the-kubelet": [
@@ -109,43 +114,43 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
       station("probes", /✓/),
       station("report", /Running ready/),
     ],
-    ["They go on", stopped("kubelet"), reportedDown("kubelet"), running(4)],
-    ["the masters hear nothing", stopped("kubelet"), running(3), count("believed", 4)],
-    ["starts what is missing", slots(0), running(4)],
+    ["They keep running", stopped("kubelet"), reportedDown("kubelet"), running(4)],
+    ["still reported as ready", stopped("kubelet"), running(3), count("believed", 4)],
+    ["only the one that crashed", slots(0), running(4)],
   ],
   "48-the-container-runtime": [
     [
-      "makes a sandbox",
+      "creates a sandbox",
       station("sandbox", /✓/),
       station("image", /✓/),
       [".sandbox [data-runs=running]", /hello/],
     ],
     [
-      "that stayed",
+      "was not restarted",
       [".sandbox", /hello sandbox 10\./],
       ["[data-station=sandbox]", 0],
       station("container", /✓/),
     ],
-    ["two separate programs", stopped("containerd"), slots(1)],
+    ["two separate services", stopped("containerd"), slots(1)],
     [
-      "the old ones go on",
+      "existing ones keep running",
       stopped("containerd"),
       running(3),
       [WEB_PODS, 4],
       ["section[data-host=worker-1]", /NotReady/],
     ],
-    ["the missing container started", slots(0), running(4)],
+    ["starts the missing container", slots(0), running(4)],
   ],
   "49-kube-proxy": [
-    ["pick a pod by chance", [".packet-way [data-lit=true]", /1 in 3/], [".sender", /answered/]],
+    ["pick a random pod", [".packet-way [data-lit=true]", /1 in 3/], [".sender", /answered/]],
     ["one request in four", ['.rule-box:has-text("1 in 4")', 4], [".target[data-target=up]", 4]],
-    ["Users still get answers", ['[data-slot="worker-1/kube-proxy"]', 1], USERS_SERVED],
-    ["the pod that is gone", [".target[data-target=dead]", /it is gone/], [".target[data-target=up]", 3]],
-    ["writes all rules again", slots(0), USERS_SERVED],
+    ["Requests still succeed", ['[data-slot="worker-1/kube-proxy"]', 1], USERS_SERVED],
+    ["the deleted pod", [".target[data-target=dead]", /it is gone/], [".target[data-target=up]", 3]],
+    ["rewrites its rules", slots(0), USERS_SERVED],
   ],
   "50-the-cloud-controller-manager": [
     [
-      "orders a load balancer",
+      "provisions a load balancer",
       station("copy", /shop/),
       station("compare", /load balancer/),
       station("act", /\w/),
@@ -157,11 +162,11 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
       reportedDown("cloud-controller-manager"),
       ['[data-service="default/blog"]', /no address yet/],
     ],
-    ["orders one", slots(0), ['[data-service="default/blog"]:not(:has-text("no address yet"))', 1]],
+    ["provisions one", slots(0), ['[data-service="default/blog"]:not(:has-text("no address yet"))', 1]],
   ],
   "57-the-control-plane": [
     ["It needs an API server", slots(7), stopped("kube-apiserver")],
-    ["Nobody makes pods", slots(6), [WEB_PODS, 0]],
+    ["No controller creates its pods", slots(6), [WEB_PODS, 0]],
     ["none runs", slots(5), PENDING, running(0)],
   ],
   "58-a-worker": [
@@ -172,8 +177,8 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
       PENDING,
       running(0),
     ],
-    ["Nobody writes that name", stopped("kube-scheduler"), [".startup-taint", 0], PENDING, running(0)],
-    ["Users still fail", running(3), ["#stage", /no way in|\b0 % ok/]],
+    ["no scheduler is running", stopped("kube-scheduler"), [".startup-taint", 0], PENDING, running(0)],
+    ["Requests still fail", running(3), ["#stage", /no way in|\b0 % ok/]],
     ["Users now reach web", slots(0), USERS_SERVED],
   ],
   "59-three-masters": [
@@ -242,7 +247,7 @@ for (let first = 0; first < LESSONS.length; first += LESSONS_PER_TEST)
       }
     }
     const next = LESSONS[first + LESSONS_PER_TEST];
-    if (next?.[0] === "57-the-control-plane") await button(page, "Next course: Build a cluster").click();
-    if (next) await expect(page.locator(".lesson")).toHaveAttribute("data-lesson", next[0]);
+    if (next && next[0] !== "57-the-control-plane")
+      await expect(page.locator(".lesson")).toHaveAttribute("data-lesson", next[0]);
     else await expect(page.locator("[data-recap]")).toBeVisible();
   });

@@ -24,7 +24,7 @@ test("a lesson waits for the guess, sees what is done, and says why", async ({ p
   await page.locator('[data-pod^="default/web-"]').first().click({ button: "right" });
   await page.getByRole("menuitem", { name: "Delete pod" }).click();
   await expect(panel(page)).toContainText("Your guess: Two pods");
-  await expect(panel(page)).toContainText("You deleted a pod, not the wish for three.");
+  await expect(panel(page)).toContainText("the desired state is still three replicas");
   expect(await faults(page, ".lesson")).toEqual([]);
   await panel(page).getByRole("button", { name: "All lessons" }).last().click();
   await expect(panel(page).getByRole("button", { name: /Want three, have three/ })).toContainText("done");
@@ -50,7 +50,7 @@ test("a lesson can be taken by keyboard, and shown", async ({ page }) => {
 });
 
 test("a step stops at its goal, and the terminal follows the steps", async ({ page }) => {
-  await page.goto("/?lesson=42-masters-and-workers&step=3");
+  await page.goto("/?lesson=42-masters-and-workers&step=4");
   await panel(page).getByRole("radio").first().check();
   await panel(page).getByRole("button", { name: "That is my guess" }).click();
   await page.locator(".xterm").click();
@@ -74,10 +74,10 @@ test("a course ends with a recap that offers the next course", async ({ page }) 
   await page.goto("/?present=1&lesson=50-the-cloud-controller-manager&step=99");
   await panel(page).getByRole("button", { name: "Skip" }).click();
   await expect(panel(page)).toContainText("Masters decide.");
-  const next = panel(page).getByRole("button", { name: "Next course: Build a cluster" });
+  const next = panel(page).getByRole("button", { name: "Next course: Pods" });
   await expect(next).toBeInViewport({ ratio: 1 });
   await next.click();
-  await expect(panel(page)).toHaveAttribute("data-lesson", "57-the-control-plane");
+  await expect(panel(page)).toHaveAttribute("data-lesson", "02-a-crash-is-not-a-delete");
 });
 
 test("a lesson fits on a phone", async ({ page }) => {
@@ -88,7 +88,7 @@ test("a lesson fits on a phone", async ({ page }) => {
     await expect(page.locator(`section[data-host=${host}]`)).toBeInViewport({ ratio: 1 });
   await panel(page).getByRole("radio").first().check();
   await panel(page).getByRole("button", { name: "That is my guess" }).click();
-  await expect(panel(page).getByText("Now do it.")).toBeInViewport();
+  await expect(panel(page).getByText("Click one of the three pods")).toBeInViewport();
   const pods = page.locator('.pocket [data-pod^="default/web-"]');
   const names = () => pods.evaluateAll((all) => all.map((pod) => pod.getAttribute("data-pod")));
   const before = await names();

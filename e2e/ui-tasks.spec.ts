@@ -58,6 +58,10 @@ for (const lang of ["en", "de"]) {
     for (const [name, step] of stepsIn(lang)) {
       await drop(page, alone(name, step));
       await expect(page.locator(".lesson h2")).toHaveText(name);
+      // Revealed goals need more space than their placeholders.
+      await page.evaluate(() =>
+        document.querySelector<HTMLElement>(".lesson-task [data-check] button")?.click(),
+      );
       const more = await over(page);
       if (more === undefined || more > 0) cut.push(`${name}: ${more} px`);
     }

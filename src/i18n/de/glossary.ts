@@ -237,6 +237,11 @@ export const glossary: Glossary = {
     name: "Load Balancer",
     says: "Eine Adresse für mehrere Server, etwa die API-Server: Anfragen gehen an die, die antworten.",
   },
+  manifest: {
+    name: "Manifest",
+    as: "Manifest|Manifeste",
+    says: "Eine YAML- oder JSON-Datei, die den gewünschten Zustand von Objekten beschreibt.",
+  },
   master: {
     name: "Master",
     as: "Master|Mastern",
@@ -297,7 +302,7 @@ export const glossary: Glossary = {
       "Services; scheitert eine Liveness Probe, startet der Container neu.",
   },
   quorum: {
-    name: "Mehrheit (Quorum)",
+    name: "Quorum",
     as: "Mehrheit|Quorum",
     says: "Mehr als die Hälfte der Mitglieder von etcd. Ohne so viele kann nichts geschrieben werden.",
   },

@@ -6,8 +6,8 @@
 export interface Entry {
   readonly name: string;
   /**
-   * How texts write it, where that is not just its name: `one|another`, "" for not at all. An "s" may follow. What
-   * begins with a small letter may begin a sentence; a capital letter is part of the name: a Service is no service.
+   * The forms to match in text, as `one|another`. Defaults to the name; "" disables matching. Plurals match too.
+   * A lowercase form also matches when capitalized, but "Service" does not match "service".
    */
   readonly as?: string;
   readonly says: string;
@@ -17,30 +17,32 @@ export const glossary = {
   apiServer: {
     name: "API server",
     as: "API server|kube-apiserver",
-    says: "The entrance to the control plane: users and components read and change the cluster through it alone.",
+    says: "The front end of the control plane. Users and components read and change the cluster's state through it.",
   },
   authentication: {
     name: "authentication",
-    says: "The API server checks who sends a request, by a certificate or a token.",
+    says: "The API server identifies the sender of a request, using a certificate or a token.",
   },
   authorization: {
     name: "authorization",
-    says: "The API server checks whether the sender of a request may do that. Roles say who may do what.",
+    says: "The API server checks whether the sender of a request has permission for it, usually based on roles.",
   },
   autoscaler: {
     name: "HorizontalPodAutoscaler",
     as: "HorizontalPodAutoscaler|autoscaler",
-    says: "Changes the number of pods when they are more or less busy, for example by the CPU time that they use.",
+    says: "Adjusts the replica count of a workload based on metrics such as CPU utilization.",
   },
   believed: {
     name: "reported",
     as: "reported|believed|believes",
-    says: "What the control plane heard last. It can be out of date: a machine without power cannot report that.",
+    says:
+      "The last status that the control plane received. It can be stale, because a failed node sends no " +
+      "updates.",
   },
   claim: {
     name: "PersistentVolumeClaim",
     as: "PersistentVolumeClaim|claim",
-    says: "A request for storage of some size and class. A pod that names the claim gets the volume behind it.",
+    says: "A request for storage of a given size and class. A pod that references the claim mounts its volume.",
   },
   cloud: {
     name: "cloud",
@@ -51,8 +53,8 @@ export const glossary = {
     name: "cloud controller",
     as: "cloud controller|cloud-controller-manager",
     says:
-      "Connects the cluster to the API of its cloud. It orders load balancers there, and notices machines that " +
-      "the cloud no longer has.",
+      "Connects the cluster to its cloud provider's API. It provisions load balancers, and removes the nodes of" +
+      " deleted machines.",
   },
   clusterIp: {
     name: "ClusterIP",
@@ -62,81 +64,81 @@ export const glossary = {
   commit: {
     name: "commit",
     as: "commit|committed",
-    says: "A write to etcd is committed once a majority of its members have it on disk. Until then it does not count.",
+    says: "A write to etcd is committed once a quorum of members has it on disk. Only then does it take effect.",
   },
   condition: {
     name: "condition",
-    says: "A fact about an object: True, False or Unknown, with a reason. “Ready” of a node is one.",
+    says: "One aspect of an object's status, such as Ready for a node. It is True, False or Unknown, with a reason.",
   },
   configMap: {
     name: "ConfigMap",
-    says: "Settings that are kept apart from the image. Pods read them as environment variables or as files.",
+    says: "Stores configuration separately from the image. Pods read it as environment variables or as files.",
   },
   container: {
     name: "container",
-    says: "A running program with everything that it needs, separated from the others on its machine.",
+    says: "A running application with its dependencies, isolated from the other processes on its machine.",
   },
   containerd: {
     name: "containerd",
-    says: "The container runtime of a node. It pulls images and runs containers, as the kubelet tells it.",
+    says: "The container runtime of a node. It pulls images and runs containers on behalf of the kubelet.",
   },
   controller: {
     name: "controller",
-    says: "A loop without end. It compares what you want with what there is, and closes the gap.",
+    says: "A control loop that compares the desired state with the actual state, and corrects any difference.",
   },
   controllerManager: {
     name: "controller manager",
     as: "controller manager|kube-controller-manager",
-    says: "Runs the controllers: each compares what is desired with what there is, and closes the gap.",
+    says: "Runs the built-in controllers, each of which moves the actual state toward the desired state.",
   },
   controlPlane: {
     name: "control plane",
-    says: "It decides for the whole cluster: API servers, schedulers, controllers and etcd. It runs on the masters.",
+    says:
+      "The components that manage the cluster: API servers, schedulers, controllers and etcd. They run on the " +
+      "masters.",
   },
   cordon: {
     name: "cordon",
     as: "cordon|cordoned",
-    says: "Marks a node so that it gets no new pods. The pods that it has stay.",
+    says: "Marks a node as unschedulable. Its existing pods keep running.",
   },
   coreDns: {
     name: "CoreDNS",
     as: "CoreDNS|coredns",
-    says: "The DNS server of the cluster. With it, pods find a Service by its name.",
+    says: "The cluster's DNS server. Pods use it to find Services by name.",
   },
   csi: {
     name: "CSI",
     says:
-      "Container Storage Interface: the standard by which Kubernetes asks any storage system for volumes, and " +
-      "has them attached to nodes.",
+      "Container Storage Interface: the standard through which Kubernetes provisions volumes and attaches them " +
+      "to nodes.",
   },
   daemonSet: {
     name: "DaemonSet",
-    says: "Runs one pod on every node, or on every node of some kind.",
+    says: "Runs one pod on every node, or on every node that matches a selector.",
   },
   deployment: {
     name: "Deployment",
-    says: "Runs as many equal pods as you ask for. When you change them, it replaces them a few at a time.",
+    says: "Runs a specified number of identical pods. When their template changes, it replaces them gradually.",
   },
   desired: {
     name: "desired state",
     as: "desired state|desired",
-    says: "What users have asked for, such as three pods. Controllers change the cluster until it matches.",
+    says: "The state that you specify, such as three replicas. Controllers change the cluster until it matches.",
   },
   drain: {
     name: "drain",
     as: "drain|drained",
-    says:
-      "Empties a node before somebody works on it. The node gets no new pods, and its pods are evicted, except " +
-      "those of DaemonSets.",
+    says: "Prepares a node for maintenance: cordons it and evicts its pods, except those of DaemonSets.",
   },
   endpoint: {
     name: "endpoint",
     as: "endpoint|EndpointSlice",
-    says: "The address and port of a pod behind a Service. The lists of them are called EndpointSlices.",
+    says: "The address and port of a pod behind a Service. Endpoints are listed in EndpointSlices.",
   },
   etcd: {
     name: "etcd",
-    says: "The database in which all data of the cluster is kept. Every master has a member of it, with a full copy.",
+    says: "The database that stores the cluster's state. Each master runs one member, with a full copy of the data.",
   },
   event: {
     name: "event",
@@ -145,7 +147,7 @@ export const glossary = {
   eviction: {
     name: "eviction",
     as: "eviction|evicted",
-    says: "The removal of a pod from its node. If the pod has a controller, that creates another one elsewhere.",
+    says: "The removal of a pod from its node. If a controller manages the pod, it creates a replacement.",
   },
   finalizer: {
     name: "finalizer",
@@ -153,11 +155,11 @@ export const glossary = {
   },
   follower: {
     name: "follower",
-    says: "A member of etcd that does not lead. It copies what the leader sends, and votes when the leader is silent.",
+    says: "An etcd member that replicates the leader's log. It starts an election if the leader's heartbeats stop.",
   },
   gateway: {
     name: "Gateway",
-    says: "A door for requests from outside. Its routes say which Services they go to. A controller makes it work.",
+    says: "An entry point for external traffic, implemented by a controller. Its routes send requests to Services.",
   },
   gracePeriod: {
     name: "termination grace period",
@@ -171,16 +173,16 @@ export const glossary = {
   heartbeat: {
     name: "heartbeat",
     says:
-      "A node’s sign of life: by default its kubelet renews a lease every 10 seconds. " +
-      "After 50 seconds of silence the node counts as NotReady.",
+      "Shows that a node is available: by default, its kubelet renews a lease every 10 seconds. After 50 " +
+      "seconds without one, the node becomes NotReady.",
   },
   image: {
     name: "image",
-    says: "The package from which containers are started: a program and all that it needs. Registries store images.",
+    says: "A package of an application and its dependencies, from which containers start. Registries store images.",
   },
   ingress: {
     name: "Ingress",
-    says: "Rules that lead HTTP requests from outside to Services. An Ingress controller carries them out.",
+    says: "Rules that route external HTTP requests to Services. An ingress controller implements them.",
   },
   initContainer: {
     name: "init container",
@@ -188,17 +190,17 @@ export const glossary = {
   },
   job: {
     name: "Job",
-    says: "Runs pods until a piece of work is done, for example a report or a backup.",
+    says: "Runs pods until a task is complete, for example a report or a backup.",
   },
   kubectl: {
     name: "kubectl",
     // In texts it is mostly the name of a button.
     as: "",
-    says: "The command line tool for Kubernetes. What you type becomes a request to an API server.",
+    says: "The command line tool for Kubernetes. It turns your commands into requests to an API server.",
   },
   kubelet: {
     name: "kubelet",
-    says: "The agent on every node. It keeps the containers of its pods running, and reports how they are.",
+    says: "The agent on every node. It keeps the containers of its pods running, and reports their status.",
   },
   kubeProxy: {
     name: "kube-proxy",
@@ -211,8 +213,8 @@ export const glossary = {
   leader: {
     name: "leader",
     says:
-      "The one that acts while the others stand by. The members of etcd elect their leader. Among schedulers and " +
-      "controllers, the holder of the lease leads.",
+      "The active instance of a replicated component. etcd members elect their leader. Among schedulers and " +
+      "controller managers, the leader holds a lease.",
   },
   learner: {
     name: "learner",
@@ -221,33 +223,41 @@ export const glossary = {
   lease: {
     name: "lease",
     says:
-      "A record that expires unless its holder renews it. Nodes use leases to show that they are alive. Schedulers " +
-      "and controllers use them to show who leads.",
+      "An object that expires unless its holder renews it. Nodes use leases for heartbeats, and schedulers and " +
+      "controllers for leader election.",
   },
   loadBalancer: {
     name: "load balancer",
-    says: "One address for several servers, such as the API servers: it passes requests to those that answer.",
+    says:
+      "Provides one address for several servers, such as the API servers, and forwards requests to healthy " +
+      "ones.",
+  },
+  manifest: {
+    name: "manifest",
+    says: "A YAML or JSON file that describes the desired state of one or more objects.",
   },
   master: {
     name: "master",
-    says: "A machine that runs the control plane. The documentation of Kubernetes calls it a control plane node.",
+    says: "A machine that runs the control plane. The Kubernetes documentation calls it a control plane node.",
   },
   metricsServer: {
     name: "metrics-server",
-    says: "Collects how much CPU and memory pods and nodes use, for autoscalers and for kubectl top.",
+    says: "Collects the CPU and memory usage of pods and nodes, for autoscalers and kubectl top.",
   },
   namespace: {
     name: "namespace",
-    says: "A part of the cluster with names, rights and quotas of its own. Two teams can both have a “web”.",
+    says: "A group of objects with its own names, permissions and quotas. Two namespaces can each have a “web”.",
   },
   networkPolicy: {
     name: "NetworkPolicy",
     as: "NetworkPolicy|NetworkPolicies",
-    says: "Says which connections pods may have. A pod that no policy selects may be reached by everything.",
+    says:
+      "Specifies which connections are allowed to and from pods. A pod that no policy selects accepts all " +
+      "traffic.",
   },
   node: {
     name: "node",
-    says: "A machine of the cluster, real or virtual, that can run pods. Masters and workers are nodes.",
+    says: "A physical or virtual machine in the cluster that can run pods. Masters and workers are nodes.",
   },
   nodePort: {
     name: "NodePort",
@@ -264,13 +274,11 @@ export const glossary = {
   },
   pod: {
     name: "pod",
-    says:
-      "The smallest thing that Kubernetes runs: one or more containers, always together on one node, with one " +
-      "network address.",
+    says: "The smallest unit that Kubernetes runs: one or more containers that share a node and an IP address.",
   },
   podDisruptionBudget: {
     name: "PodDisruptionBudget",
-    says: "Says how many pods must stay available while nodes are drained.",
+    says: "Specifies how many pods must stay available during voluntary disruptions, such as a drain.",
   },
   portForward: {
     name: "port-forward",
@@ -283,13 +291,13 @@ export const glossary = {
   probe: {
     name: "probe",
     says:
-      "A check that the kubelet repeats. While a readiness probe fails, the pod gets no requests from Services; " +
-      "when a liveness probe fails, the container is restarted.",
+      "A periodic check by the kubelet. While a readiness probe fails, the pod gets no requests from Services. " +
+      "When a liveness probe fails, the container is restarted.",
   },
   quorum: {
-    name: "majority (quorum)",
+    name: "quorum",
     as: "majority|quorum",
-    says: "More than half of the members of etcd. With fewer, nobody can write anything.",
+    says: "More than half of the etcd members. Without a quorum, etcd accepts no writes.",
   },
   registry: {
     name: "registry",
@@ -297,32 +305,32 @@ export const glossary = {
   },
   replica: {
     name: "replica",
-    says: "One of several equal pods that run the same program. If one fails, the others go on.",
+    says: "One of several identical pods that run the same application. If one fails, the others keep serving.",
   },
   replicaSet: {
     name: "ReplicaSet",
-    says: "Keeps a number of equal pods running. A Deployment has one for each version of its pods.",
+    says: "Keeps a specified number of identical pods running. A Deployment has one for each revision.",
   },
   requests: {
     name: "requests and limits",
     as: "requests and limits|resource request",
     says:
-      "What a container asks for, and the most that it may use. The scheduler looks at the requests. A container " +
-      "that uses more memory than its limit is killed.",
+      "A request reserves resources for a container, and is used for scheduling. A limit caps its usage. A " +
+      "container that exceeds its memory limit is killed.",
   },
   resourceQuota: {
     name: "ResourceQuota",
     as: "ResourceQuota|quota",
-    says: "Limits what all objects of a namespace may use together, for example pods, CPU or memory.",
+    says: "Limits the total resources of a namespace, for example its pods, CPU or memory.",
   },
   revision: {
     name: "revision",
     as: "revision|rev",
-    says: "The number of a change. etcd counts all writes with it, and a Deployment the versions of its pods.",
+    says: "A version number. etcd increments its revision with each write, and a Deployment with each rollout.",
   },
   role: {
     name: "Role",
-    says: "A list of what may be done to which objects of a namespace. A RoleBinding gives it to somebody.",
+    says: "A set of permissions within a namespace. A RoleBinding grants it to users or ServiceAccounts.",
   },
   rollingUpdate: {
     name: "rolling update",
@@ -332,23 +340,23 @@ export const glossary = {
   scheduler: {
     name: "scheduler",
     as: "scheduler|kube-scheduler",
-    says: "Chooses a node for each new pod. The node must have room for it and must accept it.",
+    says: "Assigns each new pod to a node that has enough capacity and meets the pod's constraints.",
   },
   secret: {
     name: "Secret",
-    says: "Keeps a small secret, such as a password, for pods. By default etcd stores it unencrypted.",
+    says: "Stores sensitive data, such as a password, for pods. By default, etcd stores it unencrypted.",
   },
   selector: {
     name: "selector",
-    says: "Chooses objects by their labels. A Service uses one to find the pods for its requests.",
+    says: "Matches objects by their labels. A Service uses one to find its pods.",
   },
   service: {
     name: "Service",
-    says: "One lasting address for pods that come and go. A request to it goes to one of them that is ready.",
+    says: "A stable address for a changing set of pods. Each request to it is routed to a ready pod.",
   },
   serviceAccount: {
     name: "ServiceAccount",
-    says: "The identity of a program in a pod when it asks the API server for something.",
+    says: "The identity that a pod uses to authenticate to the API server.",
   },
   sidecar: {
     name: "sidecar",
@@ -357,24 +365,24 @@ export const glossary = {
   standby: {
     name: "standby",
     says:
-      "It runs, but does nothing while the leader is alive. Only one scheduler acts at a time, so that they do not " +
-      "disturb each other.",
+      "An instance that waits to take over if the leader fails. Only one is active at a time, which prevents " +
+      "conflicting decisions.",
   },
   statefulSet: {
     name: "StatefulSet",
-    says: "Runs pods that each have their own name and storage. A new pod takes both from the one that it replaces.",
+    says: "Runs pods that each have a stable name and their own storage. A replacement pod keeps both.",
   },
   staticPod: {
     name: "static pod",
-    says: "A pod that a kubelet runs because of a file on its own disk. The control plane starts in this way.",
+    says: "A pod that a kubelet runs from a manifest file on its node. The control plane runs as static pods.",
   },
   storageClass: {
     name: "StorageClass",
-    says: "A kind of storage. It also names the program that creates a volume when a claim asks for one.",
+    says: "Describes a type of storage, and names the provisioner that creates volumes for its claims.",
   },
   taint: {
     name: "taint",
-    says: "A mark on a node that keeps pods away. Only those that tolerate it are placed there.",
+    says: "A property of a node that repels pods. Only pods with a matching toleration are scheduled there.",
   },
   targetPort: {
     name: "targetPort",
@@ -382,34 +390,34 @@ export const glossary = {
   },
   term: {
     name: "term",
-    says: "The number of an election in etcd. A leader of an older term no longer leads.",
+    says: "A counter that increases with each etcd election. A leader steps down when it sees a higher term.",
   },
   toleration: {
     name: "toleration",
     says:
-      "Lets a pod stay on a node that has a taint, for ever or for some time. By default, pods stay for 5 minutes " +
-      "on a node that is silent.",
+      "Allows a pod on a node with a matching taint, indefinitely or for a set time. By default, pods tolerate " +
+      "an unreachable node for 5 minutes.",
   },
   volume: {
     name: "volume",
     as: "volume|PersistentVolume",
     says:
-      "A folder for the containers of a pod. A PersistentVolume is one on storage of its own, such as a disk of " +
-      "the cloud.",
+      "A directory that the containers of a pod can mount. A PersistentVolume is backed by separate storage, " +
+      "such as a cloud disk.",
   },
   watch: {
     name: "watch",
     // Avoids matching the verb, as in "Watch the pods".
     as: "watches",
-    says: "A request that stays open. The API server reports each change at once, so nobody has to ask again.",
+    says: "A long-running request on which the API server streams changes, so that clients do not have to poll.",
   },
   worker: {
     name: "worker",
-    says: "A node for your pods. Masters are nodes, too, but a taint keeps your pods away from them.",
+    says: "A node that runs your applications. Masters are nodes too, but a taint keeps your pods off them.",
   },
   workload: {
     name: "workload",
-    says: "A program that runs on the cluster, in one pod or many, such as a Deployment or a Job.",
+    says: "An application that runs in one or more pods, such as a Deployment or a Job.",
   },
 } as const satisfies Readonly<Record<string, Entry>>;
 

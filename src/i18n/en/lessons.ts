@@ -7,9 +7,9 @@ type ProblemMessages = { readonly [K in keyof Problems]: (values: Problems[K]) =
 
 /** Suggests the closest name, or lists the valid ones. */
 const suggestion = (near: string, known = ""): string =>
-  near === "" ? known && `there are ${known}` : `did you mean "${near}"?`;
+  near === "" ? known && `valid values: ${known}` : `did you mean "${near}"?`;
 
-/** What there is, and what there should be. */
+/** The actual and the expected value. */
 interface Instead {
   readonly is: string;
   readonly wanted: string;
@@ -17,18 +17,22 @@ interface Instead {
 
 export const lessons = {
   title: "Lessons",
-  intro: "Each takes a few minutes. You guess first, then do it yourself, and see why.",
+  intro: "Each lesson takes a few minutes: predict the result, try it, and read the explanation.",
   courses: "Course",
   search: "Search lessons",
-  noMatch: "No lesson in this list has these words.",
+  noMatch: "No lessons match your search.",
   alsoAbove: (numbers: string) => `Also in this course, listed above: ${numbers}`,
   all: "All lessons",
   learningPath: "Learning path",
   moreCourses: "More courses",
-  plan: "Print the plan of this course",
-  /** Where a course is called otherwise than in the lessons' files. */
+  plan: "Print the course plan",
+  /** Display names, where they differ from the names in lesson files and URLs. */
   courseNames: {
-"45 minutes": "Kubernetes in 45 minutes", "a day": "Kubernetes in a day", "distributed systems": "Distributed systems", "towards the CKA": "CKA preparation"} as Readonly<Record<string, string>>,
+    "45 minutes": "Kubernetes in 45 minutes",
+    "a day": "Kubernetes in a day",
+    "distributed systems": "Distributed systems",
+    "towards the CKA": "CKA preparation",
+  } as Readonly<Record<string, string>>,
   /** Parts of courses, by their names in the lessons' files, in the order in which they are shown. */
   parts: {
     troubleshooting: "Troubleshooting · 30 % of the exam",
@@ -47,13 +51,13 @@ export const lessons = {
     "policies and failures": "Policies and failures",
   } as Readonly<Record<string, string>>,
   minutes: (count: number) => `${count} min`,
-  /** Of a course on paper; `time` as 1:05. */
+  /** Totals of a printed course plan. `time` has the form 1:05. */
   inAll: (lessons: number, time: string) => `${plural(lessons, "lesson")}, ${time} h`,
   nth: (at: number, all: number) => `${at} of ${all}`,
   inCourse: (course: string, at: number, all: number) => `${course}: ${at} of ${all}`,
-  /** Stands at lessons that are there in English alone. */
+  /** Marks lessons that have no translation. */
   untranslated: "in English",
-  cures: "Many people think:",
+  cures: "Common misconception:",
   done: "done",
   close: "Close the lessons",
   back: "All lessons",
@@ -62,12 +66,12 @@ export const lessons = {
   preparing: "The cluster is being set up…",
   tryAgainSoon: "Try again in a moment.",
   recap,
-  elsewhere: "The cluster on the stage does not belong to this step.",
+  elsewhere: "The current cluster does not match this step.",
   toTerminal: "Type it",
-  guess: "That is my guess",
+  guess: "Submit guess",
   breakIt: "Break it",
-  broke: "You broke it:",
-  allBroken: "Show all strips",
+  broke: "Your choice:",
+  allBroken: "Show all scenarios",
   right: "You guessed right:",
   wrong: "Your guess:",
   answered: "What happened:",
@@ -78,57 +82,57 @@ export const lessons = {
   revealGoals: "Reveal the expected results",
   held: (seconds: number, of: number) => `has held for ${seconds} of ${of} s`,
   incident: {
-    clock: "Time since the call",
-    overWhen: (seconds: number) => `It is over when this holds${seconds > 0 ? ` for ${seconds} s` : ""}`,
+    clock: "Time since the alert",
+    overWhen: (seconds: number) => `Resolved when these goals hold${seconds > 0 ? ` for ${seconds} s` : ""}`,
     showStage: "Show the stage",
     hideStage: "Hide the stage",
     hint: (at: number, all: number) => `Hint ${at} of ${all}`,
-    giveUp: "Give up, and see why",
+    giveUp: "Show the solution",
     tools:
-      "Use kubectl, and ssh to reach a machine. Afterwards you see what really happened, and what you did.",
-    over: "It is over. This was the cause",
-    wrongWays: "What does not help",
+      "Investigate with kubectl, and use ssh to reach a machine. A debrief then shows the cause and your " +
+      "actions.",
+    over: "Resolved. Root cause",
+    wrongWays: "Fixes that do not work",
     story: "What happened",
-    call: "The call comes in.",
+    call: "The incident is reported.",
     setup: "How this incident was set up",
     action: "On call:",
   },
   met: "reached",
   missing: "not yet",
   lost: "missed",
-  lostHint: "You cannot reach this from here any more. Press Z to go back, and try again.",
-  stopped: "The clock is stopped.",
-  resume: "Let it run",
+  lostHint: "This goal can no longer be reached. Press Z to undo, and try again.",
+  stopped: "The simulation is paused.",
+  resume: "Resume the clock",
   askValues: "Guess, then see all values",
   hint: "Hint",
   show: "Show me",
   showing: "Watch…",
-  putAside: "The page has done this step from its beginning. What you did is kept as another future.",
-  takeUp: "Back to what I did",
-  faulty: "The lesson has a mistake: it could not do the following. You can skip this step.",
+  putAside: "This step was replayed from the start. Your attempt is saved as a branch.",
+  takeUp: "Back to my attempt",
+  faulty: "The lesson has an error: the following action failed. You can skip this step.",
   vain: (condition: string, minutes: number, now: string) =>
-    `wait until ${condition}\n${minutes} minutes passed in vain${now && `: now ${now}`}`,
-  nameless: (name: string) => `let ${name} = …\nthere is nothing that could have this name`,
+    `wait until ${condition}\ntimed out after ${minutes} minutes${now && `: now ${now}`}`,
+  nameless: (name: string) => `let ${name} = …\nthe expression has no value`,
   /** Markdown hints for common learner mistakes. More are in `text.meant`. */
   slips: {
     unplanned: (starts: boolean, component: string, host: string) =>
       `You pressed ${starts ? "Start" : "Stop"} at **${component}**${host && ` on **${host}**`}. ` +
-      "That is not part of this step. Press **Again** to take it back.",
+      "That is not part of this step. Press **Again** to undo it.",
     image: ({ is, wanted }: Instead) =>
-      `There is no image \`${is}\`. This step needs \`${wanted}\`: press **Again**, and type that.`,
-    other: ({ is, wanted }: Instead) =>
-      `That was **${is}**. This step is about **${wanted}**: do the same there.`,
+      `There is no image \`${is}\`. This step needs \`${wanted}\`: press **Again**, and use that image.`,
+    other: ({ is, wanted }: Instead) => `You chose **${is}**. Repeat the action on **${wanted}**.`,
     name: ({ is, wanted }: Instead) =>
-      `The name is **${is}**. This step needs **${wanted}**: type your line again with that name.`,
+      `The name is **${is}**. This step needs **${wanted}**: repeat the command with that name.`,
   },
-  /** Of seconds: a button that lets them pass. */
+  /** Label of the fast-forward button. */
   letPass: (seconds: number) => {
     const minutes = Math.round(seconds / 60);
     if (seconds < 60) return `Let ${seconds} seconds pass`;
     return minutes === 1 ? "Let a minute pass" : `Let ${minutes} minutes pass`;
   },
-  doFirst: "First do the task above.",
-  hurries: "Time passes quickly",
+  doFirst: "Complete the task above first.",
+  hurries: "Fast-forwarding",
   stop: "Stop",
   before: "Back",
   again: "Again",
@@ -137,68 +141,67 @@ export const lessons = {
   why: "Why",
   next: "Next step",
   nextLesson: "Next lesson",
-  finished: "That was the lesson.",
+  finished: "Lesson complete.",
   strange: (name: string, count: number) =>
-    `${name} has ${count === 1 ? "a mistake" : `${count} mistakes`}: correct it, and drop the file again`,
+    `${name} has ${count === 1 ? "an error" : `${count} errors`}: correct the file, and drop it again`,
   badLink: "This link cannot be opened:",
   brought: (count: number) =>
     count === 1 ? "One finished lesson was added." : `${count} finished lessons were added.`,
-  goOn: "Go on",
+  goOn: "Resume",
   atStep: (step: number) => `step ${step}`,
   take: "Continue on another device",
-  taken: "The link is copied. Open it on the other device. It adds your progress to what is there.",
-  own: "You can write a lesson of your own: a text file that you drop on this page.",
+  taken: "Link copied. Open it on the other device to merge your progress.",
+  own: "To write your own lesson, create a Markdown file and drop it on this page.",
   template: "Download an example",
   author: "For the author",
-  dropAgain: "Change the file and drop it here again. The lesson goes on at the same step.",
+  dropAgain: "Edit the file and drop it here again. The lesson resumes at the same step.",
   copyLink: "Copy a link to this lesson",
-  copied: "The link is copied. It carries the whole lesson.",
+  copied: "Link copied. It contains the whole lesson.",
   tooLong:
     "This lesson is too long for a link. Save it and send the file. Others can drop it on this page to play it.",
   file: "Save as a file",
   nothing: "nothing",
-  /** `near`: a name that is like it, or "". */
-  absent: (name: string, near: string) => `there is no "${name}" now${near && `; ${suggestion(near)}`}`,
-  begins: "checked when you are at this step",
+  /** `near` is a similar name, or "". */
+  absent: (name: string, near: string) => `"${name}" does not exist now${near && `; ${suggestion(near)}`}`,
+  begins: "evaluated when you reach this step",
   problem: (line: number) => `line ${line}: `,
   problems: {
     "no-front-matter": ({ said }) =>
-      `the file must begin with a line ---, then what the lesson is, then --- again${said && ` (${said})`}`,
-    "other-format": ({ format }) => `format ${format} is not known here; this page plays format 1`,
-    "missing-field": ({ field }) => `"${field}:" is missing between the lines ---`,
-    "wrong-field": ({ field, takes }) => `"${field}" takes ${takes}`,
-    "unknown-field": ({ field, near, known }) => `"${field}" is not known; ${suggestion(near, known)}`,
-    "unknown-block": ({ block, near, known }) =>
-      `a block "${block}" is not known; ${suggestion(near, known)}`,
-    "open-block": ({ block }) => `the block "${block}" has no end: put a line \`\`\` after it`,
-    "second-block": ({ block }) => `the step has a block "${block}" already; a new step begins with ##`,
+      `the file must begin with YAML front matter between two --- lines${said && ` (${said})`}`,
+    "other-format": ({ format }) => `format ${format} is not supported; use format 1`,
+    "missing-field": ({ field }) => `"${field}:" is missing from the front matter`,
+    "wrong-field": ({ field, takes }) => `"${field}" expects ${takes}`,
+    "unknown-field": ({ field, near, known }) => `unknown field "${field}"; ${suggestion(near, known)}`,
+    "unknown-block": ({ block, near, known }) => `unknown block "${block}"; ${suggestion(near, known)}`,
+    "open-block": ({ block }) => `the block "${block}" is not closed: add a line with \`\`\` after it`,
+    "second-block": ({ block }) => `the step already has a "${block}" block; a new step begins with ##`,
     "no-answers": () => "a question needs at least two answers, each as: - [ ] text",
-    "right-answers": ({ count }) => `mark exactly one answer with [x]; there are ${count}`,
-    "same-answer": ({ text }) => `the answer "${text}" is there twice; change one of them`,
+    "right-answers": ({ count }) => `mark exactly one answer with [x]; found ${count}`,
+    "same-answer": ({ text }) => `the answer "${text}" appears twice; change one of them`,
     "no-condition": ({ text }) =>
-      `"${text.slice(0, 60)}" needs a condition in code at its end, as \`web.ready is 3\``,
+      `"${text.slice(0, 60)}" must end with a condition in backticks, such as \`web.ready is 3\``,
     "wrong-condition": ({ text, at, near }) =>
-      `"${text}" cannot be read at "${at}"; ${suggestion(near) || "it should be like: web.ready is 3"}`,
+      `cannot parse "${text}" at "${at}"; ${suggestion(near) || "for example: web.ready is 3"}`,
     "unknown-property": ({ text, property, near, known }) =>
-      `"${text}": there is no "${property}"; ${suggestion(near, known)}`,
+      `"${text}": unknown property "${property}"; ${suggestion(near, known)}`,
     "wrong-value": ({ text, value, takes }) =>
-      `"${text}" can never be so: ${
+      `"${text}" can never be true: ${
         {
-          number: `write a number instead of "${value}", as 3`,
+          number: `write a number instead of "${value}", such as 3`,
           "yes or no": `write yes or no instead of "${value}"`,
           text: `write a word instead of "${value}"`,
-          "no order": "this is no number; compare it with: is, is not, has",
+          "no order": "this is not a number; compare it with: is, is not, has",
         }[takes]
       }`,
     "unknown-move": ({ text, near }) =>
-      `"${text}" is no move; ${suggestion(near) || "what is typed at the terminal begins with $"}`,
-    "wrong-wait": ({ text }) => `"${text}" is no time; write 10 min, or up to 10 min`,
-    "incident-shape": () => 'an incident has exactly one step, and a block "check" in it',
+      `unknown move "${text}"; ${suggestion(near) || "terminal commands begin with $"}`,
+    "wrong-wait": ({ text }) => `"${text}" is not a duration; write 10 min, or up to 10 min`,
+    "incident-shape": () => 'an incident must have exactly one step, with a "check" block',
     "no-steps": () => "there is no text after the second ---",
     "long-file": ({ length, most }) =>
-      `the file has ${length} characters, and a lesson at most ${most}: is it the right file?`,
+      `the file has ${length} characters, but the limit is ${most}; is it the right file?`,
     "long-text": ({ length, most }) =>
-      `this text has ${length} characters, and can have ${most}: make several steps of it`,
+      `this text has ${length} characters, but the limit is ${most}; split it into several steps`,
   } satisfies ProblemMessages as ProblemMessages,
   yes: "yes",
   no: "no",

@@ -6,59 +6,60 @@ interface Try {
 
 export const tries = {
   tab: "Things to try",
-  intro: "A button does it on the stage. Z takes it back.",
+  intro: "Each button performs its action on the cluster. Press Z to undo it.",
   items: {
     worker: {
       title: "Power off a worker",
       says:
-        "Its pods stop at once. By default the cluster believes in them until 50 s after " +
-        "the last heartbeat. Then the " +
-        "node is NotReady and gets a taint. Five minutes later its pods are evicted, and others start elsewhere. " +
-        "Power the worker on again. To ask why something is as it is, select it and press `W`.",
+        "Its pods stop immediately, but are still reported as ready. By default, the node becomes NotReady and is" +
+        " tainted 50 s after its last heartbeat. Five minutes later, its pods are evicted and replaced. Then " +
+        "power the worker on again. For an explanation of an object's state, select it and press `W`.",
     },
     masters: {
-      title: "Power off the master that leads etcd, then another one",
+      title: "Power off the etcd leader, then another master",
       says:
-        "After the first, the others elect a new leader. After the second there is no majority: nobody can write " +
-        "anything, but what runs keeps running.",
+        "After the first failure, the other members elect a new leader. After the second, etcd loses its quorum: " +
+        "writes fail, but existing pods keep running.",
     },
     pod: {
       title: "Delete a pod, then crash a container",
       says:
-        "A new pod with a new name replaces the deleted one. A crashed container restarts in the same pod, and " +
-        "waits longer after each crash.",
+        "A deleted pod is replaced by one with a new name. A crashed container restarts in the same pod, with a " +
+        "longer delay after each crash.",
     },
     update: {
       title: "Run many replicas, then change their image",
       says:
-        "A rolling update uses two ReplicaSets. Watch how it keeps to its limits: enough pods are ready, and there " +
-        "are never too many.",
+        "A rolling update scales one ReplicaSet up and another down, within the limits of `maxUnavailable` and " +
+        "`maxSurge`.",
     },
     past: {
-      title: "Go back and do something else",
+      title: "Rewind and try a different action",
       says:
-        "Cut off a healthy worker: its pods run, and the cluster does not know it. Then drag the slider back, or " +
-        "click a line of the Timeline, and do something else there. A new future begins. The old one stays under " +
-        "“Futures”, beside the clock: you can go on with it, or put both side by side.",
+        "Disconnect a healthy worker: its pods keep running, but it cannot report their status. Then drag the " +
+        "slider back, or click a line in the Timeline, and take a different action. This starts a new branch. The" +
+        " old one stays under “Branches”, beside the clock, where you can resume it or compare the two.",
     },
     terminal: {
-      title: "Type kubectl in the page",
+      title: "Run kubectl in the browser",
       says:
-        "The terminal has `kubectl` (also as `k`), `etcdctl` (after `source etcd.env`), `vi`, pipes and files. With " +
-        "`ssh` and `scp` you reach the machines of the cluster. Try `kubectl apply -f web.yaml`, then " +
-        "`kubectl get pods -w`, and point at a line: the stage shows what it is about. To apply a manifest of your " +
-        "own, drop it on the page. Those of the documentation work at their addresses: " +
-        "`kubectl apply -f https://k8s.io/examples/application/deployment.yaml`.",
+        "The terminal has `kubectl` (also as `k`), `etcdctl` (after `source etcd.env`), `vi`, pipes and files. " +
+        "Use `ssh` and `scp` to reach the machines. Try `kubectl apply -f web.yaml`, then `kubectl get pods -w`, " +
+        "and point at a line to highlight its object. To apply your own manifest, drop it on the page. Examples " +
+        "from the Kubernetes documentation work by URL: `kubectl apply -f " +
+        "https://k8s.io/examples/application/deployment.yaml`.",
     },
     client: {
-      title: "Type kubectl in your own shell",
+      title: "Run kubectl in your own shell",
       says:
-        "Paste the line that `npm start` prints, and keep this page in view. Type " +
-        "`kubectl scale deployment/web --replicas=6`. Then power off the masters, and ask again.",
+        "Paste the line that `npm start` prints, and keep this page visible. Run `kubectl scale deployment/web " +
+        "--replicas=6`. Then power off the masters, and run it again.",
     },
     controller: {
       title: "Write your own controller",
-      says: "About 20 lines of JavaScript run as a pod. Then test them against a slow watch, a crash and other faults.",
+      says:
+        "Write about 20 lines of JavaScript that run as a pod. Then test them against a slow watch, a crash and " +
+        "other faults.",
     },
   } satisfies Readonly<Record<TryId, Try>>,
   off: (host: string) => `Power off ${host}`,
@@ -71,15 +72,15 @@ export const tries = {
   connect: "Connect kubectl",
   more: "Good to know",
   facts: [
-    "The page keeps what you did in this browser, and offers it again after a reload.",
-    "The Share menu makes a link that opens at this moment, a file, a picture, or the story as text. With " +
-      "`?embed` in its address, the link fits into a frame of another page.",
+    "Your session is saved in this browser, and you can resume it after a reload.",
+    "The Share menu exports the current moment as a link, a file, an image or text. Add `?embed` to a link to" +
+      " show it in a frame on another page.",
     "“Build a cluster” in the Cluster menu gives you empty machines. Start the components in any order: a " +
-      "checklist says what is missing, and why. While presenting, PageDown starts the next one.",
-    "The Cluster menu can begin a situation, for example a version that crashes.",
-    "On a phone, tap a machine, a pod or a workload: the bar below shows what you can do to it.",
-    "For an audience, press `P`: the words grow, and only the bar with the time stays. The light theme is then " +
-      "black on white, for weak projectors.",
+      "checklist shows which are missing. While presenting, PageDown starts the next one.",
+    "The Cluster menu can set up a problem for you, such as a version that crashes.",
+    "On a phone, tap a machine, a pod or a workload to see its actions in the bottom bar.",
+    "Press `P` to present: the text is larger, and only the time controls remain. The light theme then uses " +
+      "black on white, for dim projectors.",
   ],
 };
 

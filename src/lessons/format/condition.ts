@@ -1,5 +1,5 @@
 /**
- * What can be asked of a cluster: `web.ready is 3`, `always users.ok at least 98 %`, `kubectl get pdb prints web`.
+ * Parses conditions such as `web.ready is 3`, `always users.ok at least 98 %`, `kubectl get pdb prints web`.
  * docs/writing-lessons.md has the whole grammar, for those who write lessons.
  */
 import { own } from "../../shared/data/own";

@@ -37,6 +37,7 @@ export const lessonByTerm: { readonly [W in Word]?: string } = {
   leader: "20-three-leaders",
   learner: "75-from-one-master-to-three",
   lease: "20-three-leaders",
+  manifest: "78-create-and-apply",
   master: "21-two-of-three-masters-die",
   networkPolicy: "28-a-policy-shuts-a-door",
   node: "16-five-minutes-of-nothing",

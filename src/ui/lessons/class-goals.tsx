@@ -5,9 +5,12 @@ import type { Goals } from "../../class/board";
 import { readCondition } from "../../lessons/format/condition";
 import { EMPTY_STEP } from "../../lessons/format/lesson";
 import { ProblemCollector } from "../../lessons/format/problem";
+import { useStudent } from "../classroom/student";
 import { Markdown } from "../components/markdown";
 import { useCluster } from "../store/cluster-store";
 import { onSceneRecorded } from "../store/displayed-scene";
+import { isGoalHidden } from "./goal-visibility";
+import { HiddenGoal } from "./hidden-goal";
 import { sceneNow } from "./moves";
 import { StepWatch } from "./step-watch";
 import { lessonMessages } from "./messages";
@@ -49,6 +52,17 @@ export function ClassGoals({ goals, tell }: GoalsProps): ReactNode {
       tell({ at, goals: now });
     });
   }, [watch, at, tell]);
+  const hidesResults = useStudent(({ board }) => board?.question?.right === null && !board.question.breaks);
+  const [isRevealed, setRevealed] = useState(false);
+  const isHidden = (index: number): boolean => {
+    const condition = watch?.step.checks[index]?.condition;
+    if (!hidesResults || isRevealed || condition === undefined || met.every(Boolean)) return false;
+    return isGoalHidden(
+      condition,
+      { met: met[index] === true, lost: false },
+      watch?.conditionContext(watch.begin),
+    );
+  };
   const { checks: title, met: isMet, missing } = lessonMessages();
   return (
     <>
@@ -58,7 +72,11 @@ export function ClassGoals({ goals, tell }: GoalsProps): ReactNode {
           <li key={text} data-check={met[i] ? "met" : "missing"}>
             {met[i] ? <Check size={15} aria-hidden /> : <Circle size={13} aria-hidden />}
             <span className="sr-only">{met[i] ? isMet : missing}: </span>
-            <Markdown text={text} />
+            {isHidden(i) ? (
+              <HiddenGoal index={i} onReveal={() => setRevealed(true)} />
+            ) : (
+              <Markdown text={text} />
+            )}
           </li>
         ))}
       </ul>

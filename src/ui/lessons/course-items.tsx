@@ -28,8 +28,12 @@ export function CourseItems(): ReactNode {
     <>
       {courseGroups().map(({ label, names }) => (
         <div key={label} role="group" aria-label={label}>
-          <div className="px-2.5 pt-2 pb-0.5 text-xs font-semibold text-dim" aria-hidden>{label}</div>
-          {names.map((name) => <CourseItem key={name} course={name} title={courseTitle(name)} />)}
+          <div className="px-2.5 pt-2 pb-0.5 text-xs font-semibold text-dim" aria-hidden>
+            {label}
+          </div>
+          {names.map((name) => (
+            <CourseItem key={name} course={name} title={courseTitle(name)} />
+          ))}
         </div>
       ))}
       <CourseItem course={ALL_LESSONS} title={lessonMessages().all} />

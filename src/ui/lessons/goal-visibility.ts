@@ -17,5 +17,7 @@ export function isGoalHidden(
 ): boolean {
   if (lost || describesLearnerAction(condition)) return false;
   if (!met || context === undefined) return true;
+  // Command output cannot be evaluated for an earlier scene.
+  if (condition.left.kind === "line") return true;
   return holds(condition, { ...context, scene: context.begin, entries: [] });
 }

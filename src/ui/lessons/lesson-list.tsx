@@ -128,10 +128,15 @@ export function LessonList(): ReactNode {
       <Field label={courses} layout="inline" className="self-start">
         <Select className="font-sans" value={course} onChange={(event) => selectCourse(event.target.value)}>
           <option value={ALL_LESSONS}>{all}</option>
-          {courseGroups().map(({ label, names }) => (<optgroup key={label} label={label}>{names.map((name) => (
-            <option key={name} value={name}>
-              {own(courseNames, name) ?? name}
-            </option>))}</optgroup>))}
+          {courseGroups().map(({ label, names }) => (
+            <optgroup key={label} label={label}>
+              {names.map((name) => (
+                <option key={name} value={name}>
+                  {own(courseNames, name) ?? name}
+                </option>
+              ))}
+            </optgroup>
+          ))}
         </Select>
       </Field>
       {course !== ALL_LESSONS && (

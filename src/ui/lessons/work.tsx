@@ -13,6 +13,7 @@ import { useIsOpen } from "../store/navigation";
 import { useUi } from "../store/ui-store";
 import { showFaultPollResults } from "./fault-poll";
 import { isGoalHidden } from "./goal-visibility";
+import { HiddenGoal } from "./hidden-goal";
 import { SECOND } from "./moves";
 import { pauseFastForward, fastForwardStep, resumeWork, showMe, currentConditionContext } from "./player";
 import { revealHint, type PlayerState } from "./player-state";
@@ -39,7 +40,7 @@ function HoldProgress({ since, seconds }: { readonly since: number; readonly sec
 }
 
 export function Checks({ step, state }: { readonly step: Step; readonly state: PlayerState }): ReactNode {
-  const { met, missing, lost, now, lostHint, checks, hiddenGoal, revealGoals } = lessonMessages();
+  const { met, missing, lost, now, lostHint, checks } = lessonMessages();
   const verdicts = useVerdicts(state);
   const isLost = verdicts.some((verdict) => verdict.lost);
   const isIncident = state.playing?.lesson.kind === "incident";
@@ -67,8 +68,10 @@ export function Checks({ step, state }: { readonly step: Step; readonly state: P
               <span className="sr-only">{{ met, missing, lost }[is]}: </span>
               <span>
                 {hidden[i] ? (
-<button type="button" className="cursor-pointer text-left text-dim underline decoration-dotted" title={revealGoals} onClick={() => setRevealed(true)}>{hiddenGoal(i + 1)}</button>
-) : <LessonText text={text} />}
+                  <HiddenGoal index={i} onReveal={() => setRevealed(true)} />
+                ) : (
+                  <LessonText text={text} />
+                )}
                 {!hidden[i] && value !== "" && <small>{now(value)}</small>}
                 {condition.when.kind === "for" && verdict?.heldSince !== undefined && !verdict.met && (
                   <HoldProgress since={verdict.heldSince} seconds={condition.when.seconds} />

@@ -119,11 +119,11 @@ it("accepts the form's default replicas in a later step", async () => {
 });
 
 it("requires the terminal in a step that teaches the command itself", async () => {
-  await open("42", 1);
+  await open("42", 2);
+  await edit(WEB, { replicas: "7" });
   await edit(WEB, { replicas: "6" });
-  await edit(WEB, { replicas: "5" });
   await passSeconds(20);
   expect(usePlayer.getState().verdicts.map(({ met }) => met)).toEqual([true, false, true]);
-  await runLine("1", "kubectl scale deployment web --replicas=5");
+  await runLine("1", "kubectl scale deployment web --replicas=6");
   expect(await becomesSolved()).toBe(true);
 });

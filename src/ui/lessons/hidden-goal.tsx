@@ -1,0 +1,22 @@
+/** Placeholder for a goal that would reveal the answer. A learner who is stuck can click it. */
+import type { ReactNode } from "react";
+import { lessonMessages } from "./messages";
+
+interface HiddenGoalProps {
+  readonly index: number;
+  readonly onReveal: () => void;
+}
+
+export function HiddenGoal({ index, onReveal }: HiddenGoalProps): ReactNode {
+  const { hiddenGoal, revealGoals } = lessonMessages();
+  return (
+    <button
+      type="button"
+      className="cursor-pointer text-left text-dim underline decoration-dotted"
+      title={revealGoals}
+      onClick={onReveal}
+    >
+      {hiddenGoal(index + 1)}
+    </button>
+  );
+}
