@@ -133,7 +133,7 @@ test("the next lesson starts in the worker that was prepared during the last ste
   await expect.poll(() => page.workers().length).toBe(2);
   const before = started;
   await lesson.getByRole("button", { name: "All lessons" }).first().click();
-  await lesson.getByRole("button", { name: /A crash is not a delete/ }).click();
+  await lesson.getByRole("button", { name: /Container restarts/ }).click();
   await expect.poll(() => page.workers().length).toBe(1);
   await expect(lesson).toHaveAttribute("data-ready", "true");
   expect(started).toBe(before);

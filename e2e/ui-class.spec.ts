@@ -49,9 +49,9 @@ async function areTogether(teacher: Page, ...students: readonly Page[]): Promise
 
 /** Each device breaks something; the stage shows what comes of all that was chosen, and one of it happening. */
 async function breakThings(device: Device, teacher: Page, early: Page, other: Page, server: ClassServer) {
-  await answer(early, "A worker loses its power").check();
-  await answer(other, "A worker loses its power").check();
-  const chosen = ["Two masters lose their power", "web is scaled to 0", "All workers lose their power"];
+  await answer(early, "A worker loses power").check();
+  await answer(other, "A worker loses power").check();
+  const chosen = ["Two masters lose power", "web is scaled to 0", "All workers lose power"];
   for (const [i, name] of chosen.entries()) {
     const page = await device(server.address);
     await answer(page, name).check();

@@ -97,7 +97,7 @@ for (const [lesson, thing, button] of FIRST_TASKS) {
     await page.goto(`/?present=1&lesson=${lesson}`);
     const panel = page.locator(".lesson");
     await panel.getByRole("radio").first().check();
-    await panel.getByRole("button", { name: "That is my guess" }).click();
+    await panel.getByRole("button", { name: "Submit guess" }).click();
     if (thing !== "") await page.locator(thing).first().click();
     await expect(page.getByRole("button", { name: button, exact: true }).first()).toBeInViewport({
       ratio: 1,

@@ -66,7 +66,7 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
     ["two of three", ["[data-entry=committed]", /2 of 3/], ["[data-member=no-power] [data-copy=missing]", 1]],
     [
       "cannot commit entries",
-      ["[data-entry]", /no majority/],
+      ["[data-entry]", /no quorum/],
       ["[data-member=no-power]", 2],
       ["[data-copy=applied]", 0],
       // A phone has no room for the counts beside an inside view.
@@ -76,16 +76,16 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
   "45-the-controllers": [
     [
       "Four pods are desired and three exist",
-      station("compare", /want 4 have 3/),
+      station("compare", /desired 4 actual 3/),
       station("act", /create 1 pod/),
     ],
     ["removes its address", ["[data-address=removed]", 1], station("act", /write/)],
     [
       "The new one had none",
-      station("compare", /ServiceAccount default have none/),
+      station("compare", /ServiceAccount default actual none/),
       station("act", /create/),
     ],
-    ["generates a token", station("compare", /a token.*have none/), station("act", /write/)],
+    ["generates a token", station("compare", /a token.*actual none/), station("act", /write/)],
     [
       "After 50 seconds",
       station("copy", /worker-2/),

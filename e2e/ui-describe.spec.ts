@@ -32,7 +32,7 @@ async function overlaps(a: Locator, b: Locator): Promise<boolean> {
 }
 
 const ON_EVERY_STAGE = [
-  [POD, "The smallest thing", "Status: Running, ready, on worker-1"],
+  [POD, "The smallest unit", "Status: Running, ready, on worker-1"],
   ["section[data-host=worker-2] .name", "node", "worker-2 has been ready"],
   ["section[data-host=master-1] .name", "control plane", "master-1 has been ready"],
   ["[data-workload] dt", "pods", "3 desired, 3 reported ready"],
@@ -48,7 +48,7 @@ test("a click describes each part of the stage", async ({ page }) => {
   for (const [target, definition, state] of [
     ...ON_EVERY_STAGE,
     ["[data-host=workstation]", "kubectl", "No problem"],
-    ["[data-host=load-balancer]", "One address", "3 of 3"],
+    ["[data-host=load-balancer]", "Provides one address", "3 of 3"],
     ['[data-wire="rail"]', "replicate", "3 of 3"],
     ["[data-rules=worker-1]", "no request passes through kube-proxy", "kube-proxy is running"],
   ]) {
@@ -91,7 +91,7 @@ test("a workload's bar and the inspector leave counts and buttons uncovered", as
 test("a lesson's task shows all counts of a workload", async ({ page }) => {
   await page.goto(LESSON);
   await page.getByRole("radio").first().check();
-  await page.getByRole("button", { name: "That is my guess" }).click();
+  await page.getByRole("button", { name: "Submit guess" }).click();
   await expect(page.locator("[data-count=actual]")).toBeInViewport({ ratio: 1 });
 });
 
@@ -99,9 +99,9 @@ test("on a phone, Show me covers no goal, and a branch leaves the bottom bar on 
   page,
 }) => {
   await page.setViewportSize({ width: 360, height: 740 });
-  await page.goto(`${LESSON}&step=2`);
+  await page.goto("/?lesson=43-the-api-server&step=2");
   await page.getByRole("radio").first().check();
-  await page.getByRole("button", { name: "That is my guess" }).click();
+  await page.getByRole("button", { name: "Submit guess" }).click();
   const showMe = page.getByRole("button", { name: "Show me" });
   expect(await overlaps(showMe, page.locator(".lesson-checks"))).toBe(false);
   await showMe.click();

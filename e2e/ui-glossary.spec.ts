@@ -9,7 +9,7 @@ test("a word of a lesson is explained by mouse and by keyboard, and stays text",
   const said = page.getByRole("dialog");
   const pods = lesson.getByRole("button", { name: "pods", exact: true });
   await pods.click();
-  await expect(said).toContainText("The smallest thing that Kubernetes runs");
+  await expect(said).toContainText("The smallest unit that Kubernetes runs");
   expect(await faults(page, "[role=dialog]")).toEqual([]);
   await page.keyboard.press("Escape");
   await expect(said).toBeHidden();
@@ -40,7 +40,7 @@ test("the story waits for those who ask for one of its words", async ({ page }) 
     await expect(page.getByRole("dialog")).toBeVisible({ timeout: 1000 });
   }).toPass();
   const told = await caption.textContent();
-  await expect(page.getByRole("dialog")).toContainText("Keeps a number of equal pods running.");
+  await expect(page.getByRole("dialog")).toContainText("Keeps a specified number of identical pods running.");
   expect(await faults(page, ".caption")).toEqual([]);
   // The cluster goes on.
   const desired = await page.getByRole("textbox", { name: "How many web" }).inputValue();
@@ -85,7 +85,5 @@ test("all words are in Help, and the palette finds them", async ({ page }) => {
     page.waitForEvent("popup"),
     page.getByRole("link", { name: "See it in a lesson: taint" }).click(),
   ]);
-  await expect(
-    lesson.getByRole("heading", { name: "Taints repel, tolerations do not attract" }),
-  ).toBeVisible();
+  await expect(lesson.getByRole("heading", { name: "Taints and tolerations" })).toBeVisible();
 });

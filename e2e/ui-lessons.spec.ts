@@ -15,10 +15,10 @@ test("a lesson waits for the guess, sees what is done, and says why", async ({ p
   await page.goto("/");
   await chooseFromMenu(page, "learn", "All lessons");
   await panel(page)
-    .getByRole("button", { name: /Want three, have three/ })
+    .getByRole("button", { name: /Replicas and self-healing/ })
     .click();
   await panel(page).getByLabel("Two pods").check();
-  await panel(page).getByRole("button", { name: "That is my guess" }).click();
+  await panel(page).getByRole("button", { name: "Submit guess" }).click();
   await expect(panel(page).locator("[data-check]")).toHaveCount(2);
   await hurry(page);
   await page.locator('[data-pod^="default/web-"]').first().click({ button: "right" });
@@ -27,12 +27,12 @@ test("a lesson waits for the guess, sees what is done, and says why", async ({ p
   await expect(panel(page)).toContainText("the desired state is still three replicas");
   expect(await faults(page, ".lesson")).toEqual([]);
   await panel(page).getByRole("button", { name: "All lessons" }).last().click();
-  await expect(panel(page).getByRole("button", { name: /Want three, have three/ })).toContainText("done");
+  await expect(panel(page).getByRole("button", { name: /Replicas and self-healing/ })).toContainText("done");
 
   // The plan of a class has one page.
   await panel(page).getByLabel("Course").selectOption("45 minutes");
   await page.evaluate(() => (window.print = () => undefined));
-  await panel(page).getByRole("button", { name: "Print the plan of this course" }).click();
+  await panel(page).getByRole("button", { name: "Print the course plan" }).click();
   const paper = await page.pdf({ format: "A4" });
   expect(paper.toString("latin1").match(/\/Type\s*\/Page\b/g)).toHaveLength(1);
 });
@@ -52,7 +52,7 @@ test("a lesson can be taken by keyboard, and shown", async ({ page }) => {
 test("a step stops at its goal, and the terminal follows the steps", async ({ page }) => {
   await page.goto("/?lesson=42-masters-and-workers&step=4");
   await panel(page).getByRole("radio").first().check();
-  await panel(page).getByRole("button", { name: "That is my guess" }).click();
+  await panel(page).getByRole("button", { name: "Submit guess" }).click();
   await page.locator(".xterm").click();
   await page.evaluate(() => window.kubarium.setPace({ mode: "max" }));
   await page.keyboard.type("kubectl apply -f web.yaml\n");
@@ -87,7 +87,7 @@ test("a lesson fits on a phone", async ({ page }) => {
   for (const host of ["master-1", "master-2", "master-3", "worker-1", "worker-2", "worker-3"])
     await expect(page.locator(`section[data-host=${host}]`)).toBeInViewport({ ratio: 1 });
   await panel(page).getByRole("radio").first().check();
-  await panel(page).getByRole("button", { name: "That is my guess" }).click();
+  await panel(page).getByRole("button", { name: "Submit guess" }).click();
   await expect(panel(page).getByText("Click one of the three pods")).toBeInViewport();
   const pods = page.locator('.pocket [data-pod^="default/web-"]');
   const names = () => pods.evaluateAll((all) => all.map((pod) => pod.getAttribute("data-pod")));
@@ -98,7 +98,7 @@ test("a lesson fits on a phone", async ({ page }) => {
     const created = (await names()).find((name) => !before.includes(name));
     await expect(page.locator(`[data-pod="${created}"]`)).toBeInViewport({ timeout: 1000 });
   }).toPass();
-  await expect(panel(page)).toContainText("That was the lesson.");
+  await expect(panel(page)).toContainText("Lesson complete.");
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
   // It names the button, and that is at hand.
   await expect(panel(page)).toContainText("press − beside web");
@@ -109,7 +109,7 @@ test("goals stay in view on a tablet while more is declared below them", async (
   await page.setViewportSize({ width: 820, height: 1180 });
   await page.goto("/?lesson=03-who-told-whom");
   await panel(page).getByRole("radio").first().check();
-  await panel(page).getByRole("button", { name: "That is my guess" }).click();
+  await panel(page).getByRole("button", { name: "Submit guess" }).click();
   await panel(page).getByRole("button", { name: "Show me" }).click();
   await expect(page.locator(".ledger")).toContainText("hello");
   const covered = () =>
@@ -124,7 +124,7 @@ test("goals stay in view on a tablet while more is declared below them", async (
 test("for an audience all that a lesson asks for is in view", async ({ page }) => {
   await page.goto("/?present=1&lesson=03-who-told-whom");
   await panel(page).getByRole("radio").first().check();
-  await panel(page).getByRole("button", { name: "That is my guess" }).click();
+  await panel(page).getByRole("button", { name: "Submit guess" }).click();
   await expect(panel(page).locator("[data-check]")).toHaveCount(2);
   await expect(panel(page).getByRole("heading", { level: 2 })).toBeInViewport({ ratio: 1 });
   for (const goal of await panel(page).locator("[data-check]").all())
@@ -194,7 +194,7 @@ const endings = ["", "de/"].flatMap((language) =>
 test("an audience reads why without scrolling, in each lesson", async ({ page }) => {
   await page.goto("/?present=1&lesson=37-how-many-copies");
   await panel(page).getByRole("radio").first().check();
-  await panel(page).getByRole("button", { name: "That is my guess" }).click();
+  await panel(page).getByRole("button", { name: "Submit guess" }).click();
   await hurry(page);
   await panel(page).getByRole("button", { name: "Show me" }).click();
   for (const seen of ["What happened: Two", "With one replica", "Next lesson"])
@@ -232,7 +232,7 @@ test("steps can be skipped and gone back to; where one was is offered again", as
   const heading = panel(page).locator("h3").first();
   await panel(page).getByRole("button", { name: "Skip" }).click();
   await panel(page).getByRole("button", { name: "Skip" }).click();
-  await expect(heading).toHaveText("Bring them back");
+  await expect(heading).toHaveText("Restart both components");
   // What the steps between would have done is there.
   await expect(page.locator(".ledger")).toContainText("hello");
   await panel(page).getByRole("button", { name: "Back", exact: true }).click();
@@ -266,7 +266,7 @@ test("a lesson begins at its title, but who types goes on typing", async ({ page
   const skip = panel(page).getByRole("button", { name: "Skip" });
   await skip.scrollIntoViewIfNeeded();
   await skip.click();
-  await expect(panel(page).locator("h3").first()).toHaveText("Ask for the wrong label");
+  await expect(panel(page).locator("h3").first()).toHaveText("A wrong selector");
   await expect(title).toBeInViewport();
   await expect(terminal).toBeFocused();
 });
@@ -309,13 +309,13 @@ test("a teacher's own file is told what is wrong with it, played, and sent as a 
   await page.goto("about:blank");
   await page.goto(link);
   await panel(page).getByRole("button", { name: "Let 2 minutes pass" }).click();
-  await expect(panel(page)).toContainText("That was the lesson.");
+  await expect(panel(page)).toContainText("Lesson complete.");
 });
 
 test("a clicker shows commands and their answers, and keeps its keys", async ({ page }) => {
   await page.goto("/?present=1&lesson=33-unauthorized-or-forbidden");
   await panel(page).getByRole("radio").first().check();
-  await panel(page).getByRole("button", { name: "That is my guess" }).click();
+  await panel(page).getByRole("button", { name: "Submit guess" }).click();
   await panel(page).getByRole("button", { name: "Show me" }).waitFor();
   await hurry(page);
   // A caption on screen consumes one key press.
@@ -323,7 +323,7 @@ test("a clicker shows commands and their answers, and keeps its keys", async ({ 
     await page.keyboard.press("PageDown");
     await expect(page.locator("#dock-kubectl")).toBeVisible({ timeout: 3000 });
   }).toPass();
-  await expect(panel(page)).toContainText("number 401");
+  await expect(panel(page)).toContainText("(401)");
   const rows = page.locator(".xterm-rows");
   await expect(rows).toContainText(/kubectl get pods.*Unauthorized.*approved/);
   await expect(async () => {

@@ -27,7 +27,7 @@ test("a rolling update can be read beside a lesson, and the keyboard reaches eve
   await page.goto("/?present=1&lesson=01-want-three-have-three&view=objects");
   await page.evaluate(() => window.kubarium.ready);
   await page.getByRole("radio", { name: "Two pods" }).check();
-  await page.getByRole("button", { name: "That is my guess" }).click();
+  await page.getByRole("button", { name: "Submit guess" }).click();
   await expect(page.locator("[data-check]").first()).toBeVisible();
   await expect(page.locator(".objects [data-pod]")).toHaveCount(3);
   await page.evaluate(async () => {

@@ -26,7 +26,7 @@ test("on a phone the answers to a lesson's question are in view", async ({ page 
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto("/?lesson=37-how-many-copies");
   await page.getByRole("radio").first().check();
-  await page.getByRole("button", { name: "That is my guess" }).click();
+  await page.getByRole("button", { name: "Submit guess" }).click();
   const ask = page.getByRole("button", { name: "Guess, then see all values" });
   await ask.click();
   await page.locator(".futures").getByRole("button", { name: "Show me" }).click();

@@ -99,7 +99,7 @@ export const lessons: LessonMessages = {
   show: "Vormachen",
   showing: "Sieh zu…",
   putAside:
-    "Die Seite hat diesen Schritt von Anfang an vorgemacht. Was du getan hast, bleibt als Variante erhalten.",
+    "Die Seite hat diesen Schritt von Anfang an vorgemacht. Was du getan hast, bleibt als Branch erhalten.",
   takeUp: "Zurück zu dem, was ich getan habe",
   faulty: "Die Lektion hat einen Fehler: Das Folgende ging nicht. Du kannst diesen Schritt überspringen.",
   vain: (condition, minutes, now) =>

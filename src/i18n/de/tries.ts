@@ -16,7 +16,7 @@ export const tries: typeof english = {
     masters: {
       title: "Den Master ausschalten, der etcd führt, dann noch einen",
       says:
-        "Nach dem ersten wählen die anderen einen neuen Leader. Nach dem zweiten gibt es keine Mehrheit mehr: " +
+        "Nach dem ersten wählen die anderen einen neuen Leader. Nach dem zweiten gibt es kein Quorum mehr: " +
         "Niemand kann etwas schreiben, aber was läuft, läuft weiter.",
     },
     pod: {
@@ -35,8 +35,8 @@ export const tries: typeof english = {
       title: "Zurückgehen und etwas anderes tun",
       says:
         "Trenne einen gesunden Worker vom Netz: Seine Pods laufen, und der Cluster weiß es nicht. Zieh dann die " +
-        "Zeitleiste zurück oder klicke auf eine Zeile des Verlaufs, und tu dort etwas anderes. Eine neue Variante " +
-        "beginnt. Die alte bleibt unter „Varianten“ neben der Uhr: Du kannst dort weitermachen oder beide " +
+        "Zeitleiste zurück oder klicke auf eine Zeile des Verlaufs, und tu dort etwas anderes. Ein neuer Branch " +
+        "beginnt. Der alte bleibt unter „Branches“ neben der Uhr: Du kannst dort weitermachen oder beide " +
         "nebeneinander sehen.",
     },
     terminal: {

@@ -19,7 +19,7 @@ it("has every lesson in every UI language", async () => {
   expect(foreign()).toEqual([]);
   await activateLanguage("de");
   useLanguage.setState({ language: "de" });
-  expect(allLessons()[0]?.lesson.title).toBe("Drei gewollt, drei da");
+  expect(allLessons()[0]?.lesson.title).toBe("Replicas und Selbstheilung");
   expect(foreign()).toEqual([]);
   expect(renderToStaticMarkup(createElement(LessonList))).not.toContain("auf Englisch");
 });

@@ -5,7 +5,6 @@ import type { Goals } from "../../class/board";
 import { readCondition } from "../../lessons/format/condition";
 import { EMPTY_STEP } from "../../lessons/format/lesson";
 import { ProblemCollector } from "../../lessons/format/problem";
-import { useStudent } from "../classroom/student";
 import { Markdown } from "../components/markdown";
 import { useCluster } from "../store/cluster-store";
 import { onSceneRecorded } from "../store/displayed-scene";
@@ -32,10 +31,12 @@ function watchOf({ checks, names, waits }: Goals): StepWatch | undefined {
 
 interface GoalsProps {
   readonly goals: Goals;
+  /** True while the answer to the step's question has not been shown. */
+  readonly hidesResults?: boolean;
   readonly tell: (met: { readonly at: string; readonly goals: readonly boolean[] }) => void;
 }
 
-export function ClassGoals({ goals, tell }: GoalsProps): ReactNode {
+export function ClassGoals({ goals, hidesResults = false, tell }: GoalsProps): ReactNode {
   const [met, setMet] = useState<readonly boolean[]>(() => goals.checks.map(() => false));
   // The component is keyed by step, so one watch per mount is enough.
   const [watch] = useState(() => watchOf(goals));
@@ -52,7 +53,6 @@ export function ClassGoals({ goals, tell }: GoalsProps): ReactNode {
       tell({ at, goals: now });
     });
   }, [watch, at, tell]);
-  const hidesResults = useStudent(({ board }) => board?.question?.right === null && !board.question.breaks);
   const [isRevealed, setRevealed] = useState(false);
   const isHidden = (index: number): boolean => {
     const condition = watch?.step.checks[index]?.condition;

@@ -89,5 +89,5 @@ it("shows the failed lesson command and its output", () => {
     mishaps: [failed, { kind: "vain", condition, now: 3 }],
   } as const;
   const shown = renderToStaticMarkup(createElement(Notes, { state }));
-  expect(shown).toMatch(/create ns shop\nAlreadyExists.*web\.ready is 9\n20 minutes passed in vain: now 3/s);
+  expect(shown).toMatch(/create ns shop\nAlreadyExists.*web\.ready is 9\ntimed out after 20 minutes: now 3/s);
 });
