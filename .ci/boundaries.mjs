@@ -105,7 +105,7 @@ export function violation(table, edge, target) {
     const name = edge.specifier;
     if (allowed.some((p) => p === "*" || name === p || name.startsWith(p.endsWith(":") ? p : `${p}/`)))
       return undefined;
-    return `${edge.from}: package "${name}" is not for ${root}`;
+    return `${edge.from}: package "${name}" is not allowed in ${root}`;
   }
   const rule = table.never?.find(
     ({ from, to }) => from.some((p) => isUnder(edge.from, p)) && to.some((p) => isUnder(target, p)),
@@ -225,6 +225,6 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const table = JSON.parse(readFileSync(new URL("boundaries.json", import.meta.url), "utf8"));
   const problems = check(table);
   for (const problem of problems) console.error(problem);
-  console.log(problems.length === 0 ? "boundaries: kept" : `boundaries: ${problems.length} broken`);
+  console.log(problems.length === 0 ? "boundaries: ok" : `boundaries: ${problems.length} broken`);
   process.exitCode = problems.length === 0 ? 0 : 1;
 }

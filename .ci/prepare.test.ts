@@ -52,7 +52,7 @@ it("suggests reinstalling when it cannot build", () => {
       encoding: "utf8",
     });
     expect(status).toBe(1);
-    expect(stderr).toMatch(/^Kubarium is not built, .*install it again/);
+    expect(stderr).toMatch(/^This installation of Kubarium is incomplete.*Reinstall it/);
   } finally {
     rmSync(folder, { recursive: true });
   }

@@ -8,7 +8,7 @@ import { execFileSync } from "node:child_process";
 import path from "node:path";
 import process from "node:process";
 import { fileURLToPath } from "node:url";
-import { npmScripts } from "../bin/commands.mjs";
+import { npmScripts, packageVersion } from "../bin/commands.mjs";
 import { load } from "./run-ts.mjs";
 
 const NO_BUILD = "--no-build";
@@ -26,6 +26,7 @@ kubarium(
   {
     command: subcommand("start"),
     subcommand,
+    version: packageVersion(root),
     folder: path.join(root, "dist"),
     open: false,
     prepare: async () =>

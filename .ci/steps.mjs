@@ -58,7 +58,7 @@ export function testsIn(folders) {
   const hasClients = folders.some((folder) => folder.startsWith(clients) || clients.startsWith(folder));
   return {
     name: folders.join(" "),
-    about: "the tests of folders",
+    about: "unit tests of the named folders",
     needs: hasClients ? ["clients", "nats"] : [],
     ...vitest("folders", ...folders),
   };
@@ -69,7 +69,7 @@ export const CHECKS = [
   {
     name: "build",
     tier: "slow",
-    about: "the page and the package",
+    about: "builds the page and the package",
     command: process.execPath,
     args: [".ci/prepare.mjs", "--always"],
   },
@@ -77,22 +77,22 @@ export const CHECKS = [
   {
     name: "lint",
     tier: "quick",
-    about: "likely mistakes",
+    about: "lint rules",
     command: "oxlint",
     args: ["--type-aware", "--deny-warnings"],
   },
-  { name: "format", tier: "quick", about: "how files are written", command: "oxfmt", args: ["--check", "."] },
+  { name: "format", tier: "quick", about: "code formatting", command: "oxfmt", args: ["--check", "."] },
   {
     name: "boundaries",
     tier: "quick",
-    about: "who may import whom",
+    about: "import rules between modules",
     command: process.execPath,
     args: [".ci/boundaries.mjs"],
   },
   {
     name: "unused",
     tier: "quick",
-    about: "code that nobody needs",
+    about: "unused files, exports and dependencies",
     command: "knip",
     args: ["--config", ".ci/knip.json"],
   },
@@ -100,7 +100,7 @@ export const CHECKS = [
   {
     name: "size",
     tier: "slow",
-    about: "how large the page is",
+    about: "bundle size limits",
     after: ["build"],
     command: process.execPath,
     args: [".ci/size.mjs"],
@@ -114,7 +114,7 @@ export const CHECKS = [
   },
   {
     name: "unit",
-    about: "the simulation and the page's parts",
+    about: "unit tests of the simulation and the UI",
     ...vitest("unit", "--project=core", "--project=simulation", "--project=page"),
   },
   {

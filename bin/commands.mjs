@@ -1,5 +1,5 @@
 // @ts-check
-/** Builds the command that runs Kubarium from the user's directory, for help texts and hints. */
+/** Describes this installation for help texts and hints: the command that runs it, and its version. */
 import { readFileSync } from "node:fs";
 import path from "node:path";
 
@@ -25,3 +25,7 @@ export function installedCommand(root) {
   const address = String(dependencies?.kubarium);
   return /^(?:git|bitbucket)/.test(address) ? `npx --allow-git=root ${quoted(address)}` : "kubarium";
 }
+
+/** @param {string} root of the package @returns {string} */
+export const packageVersion = (root) =>
+  JSON.parse(readFileSync(path.join(root, "package.json"), "utf8")).version;

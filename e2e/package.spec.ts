@@ -88,7 +88,8 @@ test("brings nothing with it, and says what is wrong with its flags", () => {
   expect(readdirSync(path.join(folder, "node_modules")).filter((name) => !name.startsWith("."))).toEqual([
     "kubarium",
   ]);
-  expect(run("--help").stdout).toContain("usage: kubarium [options]");
+  expect(run("--help").stdout).toContain("Usage: kubarium [options]");
+  expect(run("--version").stdout).toMatch(/^kubarium \d+\.\d+\.\d+\n$/);
   const { status, stderr } = run("--prot", "80");
   expect([status, stderr]).toEqual([2, expect.stringContaining("--prot")]);
 });
@@ -106,7 +107,10 @@ test("opens the page, which lives the same run as the headless cluster and answe
     }
     const { port } = new URL(url);
     const second = run("--no-open", "--port", port);
-    expect([second.status, second.stderr]).toEqual([1, expect.stringContaining(`Port ${port} is taken`)]);
+    expect([second.status, second.stderr]).toEqual([
+      1,
+      expect.stringContaining(`Port ${port} is already in use`),
+    ]);
 
     await open(page, served);
     const { time, hash } = await page.evaluate(() => kubarium.history());

@@ -84,7 +84,7 @@ describe("settings", () => {
 
   it.each([
     ["version: 2", "has version 2"],
-    ["atLeast: 2", 'no key "atLeast"'],
+    ["atLeast: 2", 'unknown key "atLeast"'],
     ["at-least: {web: -1}", "at-least of web must be a whole number"],
     ["workers: many", ".kubarium.yaml: workers must be"],
     ["at-least:\n\tweb: 1", "line 2: it is indented with a tab"],
@@ -111,7 +111,7 @@ describe("a baseline", () => {
   );
 
   it.each([
-    ["", "is no baseline"],
+    ["", "is not a baseline"],
     [`// accepted\n${baselineOf([AWAY])}`, "line 1: comments with //"],
     [baselineOf([AWAY]).replace('"drain",', '"drain", // for now'), "line 7: comments with //"],
     [baselineOf([AWAY]).replace("drain", "rain"), "finding 1: future must be"],
@@ -178,15 +178,23 @@ spec: {minAvailable: 1, selector: {matchLabels: {app: ${name}}}}\n---\n`;
     expect(sarifOf(green, folder, "-")).toContain('"results": []');
     expect(junitOf(green)).toContain('failures="0"');
     expect(tableOf(green).match(/^.*toolbox.*$/gm)).toEqual([expect.stringMatching(/^excused/)]);
-    expect(tableOf(green)).toMatch(/^known +PodDisruptionBudget default\/typo +It never works/m);
+    expect(tableOf(green)).toMatch(/^known +PodDisruptionBudget default\/typo +It never becomes ready/m);
   });
+
+  it("passes with a baseline that an earlier build wrote", async () => {
+    const baseline = readFileSync(new URL("input/fixtures/baseline-v1.json", import.meta.url), "utf8");
+    written("repo/known.json", baseline);
+    const report = await run(manifests, "--baseline");
+    expect(report).toMatchObject({ holds: true, baseline: { isWritten: false, unmatched: [] } });
+    expect(JSON.parse(baselineOf(report.findings))).toEqual(JSON.parse(baseline));
+  }, 120_000);
 
   it("fails for a second budget that blocks the same drain", () => {
     expect(red.holds).toBe(false);
     expect(tableOf(red).match(/^FAILS.*/gm)).toEqual([
       expect.stringMatching(/Deployment default\/web .*my app.yaml:1$/),
     ]);
-    expect(tableOf(red)).toContain("Usual fix: Let its PodDisruptionBudget");
+    expect(tableOf(red)).toContain("Suggested fix: Allow one eviction in its PodDisruptionBudget");
     expect(sarifOf(red, folder, "-").match(/"ruleId.*\s*"level": "error"/g)).toEqual([
       expect.stringContaining("drain/blocks-drain"),
     ]);

@@ -409,7 +409,7 @@ describe("scenarios", () => {
       "Deployment/default/thin": 0,
     });
     expect([...kept.keys()]).toEqual(report.futures.map(({ session }) => session));
-    expect(tableOf(report)).toContain("It does not hold in 2 of 2 futures.");
+    expect(tableOf(report)).toContain("Check failed in 2 of 2 scenarios.");
   });
 
   it("detect a sub-second outage, and none in a rollout with a readiness probe", async () => {
@@ -424,7 +424,7 @@ describe("scenarios", () => {
     );
     expect(report.futures.map(({ what, holds, sentences }) => [what, holds, sentences[0]])).toEqual([
       ["worker-1 drained", false, expect.stringMatching(/^one is gone for/)],
-      ["one rolled out anew", true, "No workload is affected."],
+      ["one restarted", true, "No workload is affected."],
     ]);
   });
 
@@ -432,8 +432,8 @@ describe("scenarios", () => {
     const port = { ...nginx, ports: [{ containerPort: 80, hostPort: 80 }] };
     const { report } = await tryThem("--restart each", ...site("both", 2, port), ...site("one", 1, nginx));
     expect(report.futures.map(({ what, holds, sentences }) => [what, holds, ...sentences])).toEqual([
-      ["both rolled out anew", false, "The rollout does not end.", expect.stringContaining("free ports")],
-      ["one rolled out anew", true, "No workload is affected."],
+      ["both restarted", false, "The rollout does not end.", expect.stringContaining("free ports")],
+      ["one restarted", true, "No workload is affected."],
     ]);
   });
 
@@ -491,12 +491,12 @@ it("accepts third-party kinds, and prints no success message if nothing ran", as
     expect.arrayContaining(["Namespace rules", "CustomResourceDefinition policies.kyverno.io"]),
   );
   expect(report).toMatchObject({ holds: true, isEmpty: true, idle: ["Deployment/default/asleep"] });
-  expect(report.notTried).toContainEqual({ what: "without worker-1", reason: "There is no pod." });
+  expect(report.notTried).toContainEqual({ what: "without worker-1", reason: "There are no pods." });
   expect(report.untried.map(({ id }) => id)).toEqual([
     "Service.serving.knative.dev/shop/hello",
     "Rollout/shop/canary",
   ]);
-  expect(tableOf(report)).not.toContain("It holds");
+  expect(tableOf(report)).not.toContain("Check passed");
 });
 
 it("calls no conversion webhook for a custom kind", async () => {
@@ -546,7 +546,7 @@ describe("secrets", () => {
     expect(report).toMatchObject({ secrets: "replaced", troubles: [], holds: false });
     expect([...kept.values()].join()).toContain("postgres:17");
     expect([...kept.values()].join()).not.toContain("zqx");
-    expect(tableOf(report)).toContain("Each file holds");
+    expect(tableOf(report)).toContain("Each session file contains");
   });
 
   it("are replaced in quoted logs, whose control characters are escaped", async () => {
@@ -587,7 +587,7 @@ describe("secrets", () => {
     ]);
     expect(kept.size).toBe(0);
     expect(JSON.stringify(report)).not.toContain("zqx");
-    expect(tableOf(report)).toMatch(/no luck.*no file is written/s);
+    expect(tableOf(report)).toMatch(/no luck.*no session file is written/s);
   });
 
   it("are replaced in API server errors", async () => {
@@ -600,8 +600,8 @@ describe("the program", () => {
   it.each([
     ["a.yaml --at-least x", "at-least must be"],
     ["web.yaml --workers many", "workers must be"],
-    ["", "name files"],
-    ["nowhere.yaml", "no file or folder nowhere.yaml"],
+    ["", "specify manifest files"],
+    ["nowhere.yaml", "no such file or folder: nowhere.yaml"],
   ])("exits with 2 for: %s", async (line, text) => {
     const said = vi.spyOn(console, "error").mockReturnValue();
     await tryProgram(line.split(" ").filter(Boolean), "try");

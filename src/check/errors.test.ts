@@ -7,8 +7,8 @@ afterEach(() => void vi.restoreAllMocks());
 it.each([
   ["--help", /^This is a bug in Kubarium.*\nError: broken invariant\n +at /],
   ["--twin=nowhere.json", /^ENOENT.*$/],
-  ["nowhere.yaml", /^there is no file or folder nowhere.yaml$/],
-  ["a.yaml --baseline=nowhere.json", /^there is no baseline.*$/],
+  ["nowhere.yaml", /^no such file or folder: nowhere.yaml$/],
+  ["a.yaml --baseline=nowhere.json", /^baseline not found.*$/],
   ["a.yaml --wrong", /^Unknown option.*\n\ntry --help lists all flags.$/],
 ])("prints a stack only for a bug: %s", async (line, expected) => {
   vi.spyOn(console, "log").mockImplementation(() => {

@@ -79,7 +79,7 @@ export async function runCheck(
     minimumOf: (id) => minimumOf(id, minimums),
     baseline: writeBaseline === undefined ? known : "all",
   };
-  show("Applying the manifests, and waiting until they work…");
+  show("Applying the manifests and waiting for them to become ready…");
   const chosen = await install(manifests, cluster);
   if (!chosen.ok) throw new UserError(chosen.error);
   const { arrived, secrets, censor } = chosen.value;
@@ -135,7 +135,7 @@ async function runSelected(
   if (!selected.ok) throw new UserError(selected.error);
   const { variations } = selected.value;
   const results = await runScenarios(deployed.past, variations, threads, (n) =>
-    show(`Future ${n} of ${variations.length}…`),
+    show(`Scenario ${n} of ${variations.length}…`),
   );
   const { copies, stateful } = deployed;
   const { evaluated, skipped } = evaluateScenarios(variations, results, copies, policy, stateful);

@@ -7,13 +7,14 @@ import { readConfigText } from "../sim/cluster/config-text";
 import { textOf } from "../twin/reading/text";
 
 /** Usage text for the shared cluster flags. */
-export const CLUSTER_USAGE = `\
-  --config FILE     the cluster in YAML or JSON, as at the top of a lesson; other options change it
-  --twin FILE       a cluster of your own, from the file or folder of its dump; of the others only --seed changes it
-  --masters N       1, 3, 5 or 7 masters (default 3)
-  --workers N       workers, 0 to 5000 (default 3)
-  --seed N          seed of the run, 0 to 4294967295 (default 1)
-  --on-premises     no cloud: nobody provides load balancers`;
+export const clusterUsage = (defaultMasters = "3"): string => `\
+  --config FILE     cluster configuration in YAML or JSON; other options override it
+  --twin FILE       simulate your own cluster from a dump (a file or folder);
+                    of the other cluster options, only --seed applies
+  --masters N       number of masters: 1, 3, 5 or 7 (default ${defaultMasters})
+  --workers N       number of workers, 0 to 5000 (default 3)
+  --seed N          random seed, 0 to 4294967295 (default 1)
+  --on-premises     run without a cloud provider, so no load balancers are provisioned`;
 
 /** Flags that describe a cluster. */
 export const CLUSTER_FLAGS = {
@@ -39,7 +40,7 @@ interface ClusterFlags {
 
 function readText(file: string): string {
   const text = textOf(readFileSync(file));
-  if (text === undefined) throw new Error(`${file} is no text`);
+  if (text === undefined) throw new Error(`${file} is not a text file`);
   return text;
 }
 

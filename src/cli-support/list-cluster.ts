@@ -42,7 +42,7 @@ export function listCluster(
     kubectl.on("error", () =>
       resolve(
         err(
-          `There is no kubectl here. Run this where there is one, and give me the file:\n  ${DUMP_COMMAND}`,
+          `kubectl was not found. Create a dump on a machine that has it, then pass that file:\n  ${DUMP_COMMAND}`,
         ),
       ),
     );
@@ -71,6 +71,6 @@ function outcomeOf(
   const isRefused = errors.some((line) => line.startsWith("Error from server"));
   const isExplained = end === 0 ? !isRefused : end === 1 && forbidden.length > 0 && errors.length === 0;
   if (isExplained && json.length > 0) return ok({ json, forbidden });
-  const why = errors[0] ?? (isExplained ? "it listed nothing" : `it ended with ${end}`);
-  return err(`kubectl could not read the whole cluster, so there is no twin: ${why}`);
+  const why = errors[0] ?? (isExplained ? "it returned no objects" : `it exited with ${end}`);
+  return err(`kubectl could not read the whole cluster, so no twin was created: ${why}`);
 }

@@ -33,7 +33,7 @@ async function read(files: readonly DumpFile[], name: string, guesses: readonly 
     throw new UserError(dump.problems.map(formatReadProblem).join("\n"));
   if (classifyInput(dump.objects) === "manifests")
     throw new UserError(
-      `${name}: this is no cluster, as no machines are in it. Manifests can be dropped on the page.`,
+      `${name}: not a cluster dump, because it contains no nodes. To apply manifests, drop them on the page.`,
     );
   const twin = twinOf(dump, name);
   return { ...twin, guesses: [...guesses, ...twin.guesses] };

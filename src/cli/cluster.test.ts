@@ -40,7 +40,7 @@ describe("npm run cluster", () => {
   it("prints usage and reports invalid flags", async () => {
     const [help, wrong] = [start(bundled, "--help"), start(bundled, "--masters", "2")];
     expect(await help.ended).toBe(0);
-    expect(help.output.out).toContain("usage: npm run cluster");
+    expect(help.output.out).toContain("Usage: npm run cluster");
     expect(await wrong.ended).toBe(2);
     expect(wrong.output.out).toBe("");
     expect(wrong.output.err).toContain("masters must be 1, 3, 5 or 7, not 2");
@@ -96,6 +96,6 @@ describe("npm run cluster", () => {
     const port = /:(\d+)$/m.exec(first.output.out)?.[1] ?? "";
     const second = start(bundled, "--port", port);
     expect(await second.ended).toBe(1);
-    expect(second.output.err).toContain(`Port ${port} is taken`);
+    expect(second.output.err).toContain(`Port ${port} is already in use`);
   });
 });

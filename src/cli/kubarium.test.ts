@@ -13,6 +13,8 @@ describe("the page's options", () => {
     ["--no-open --port 0", true, { port: 0, open: false }],
     ["--open --port=8080", false, { port: 8080, open: true }],
     ["--help --port 1", true, "help"],
+    ["-h", true, "help"],
+    ["--version", true, "version"],
   ])("parses %j with open defaulting to %j", (line, open, value) => {
     expect(parse(line, open)).toEqual({ ok: true, value });
   });
@@ -23,7 +25,7 @@ describe("the page's options", () => {
     ["--port http", "port must be an integer"],
     ["--port", "--port"],
     ["--prot 80", "--prot"],
-    ["serve", "serve"],
+    ["serve", 'unknown command "serve"'],
   ])("rejects %s", (line, message) => {
     expect(parse(line)).toEqual({ ok: false, error: expect.stringContaining(message) });
   });
@@ -37,9 +39,15 @@ it.each([[], ["class", "--host", "127.0.0.1"]])(
     const logged = vi.spyOn(console, "error").mockReturnValue();
     const ended = vi.spyOn(process, "exit").mockReturnValue(undefined as never);
     const prepare = vi.fn(() => Promise.reject(new Error("it builds")));
-    kubarium([...first, "--port", String(port)], { command: "", folder: "", open: false, prepare });
+    kubarium([...first, "--port", String(port)], {
+      command: "",
+      version: "",
+      folder: "",
+      open: false,
+      prepare,
+    });
     await expect.poll(() => ended.mock.calls).toEqual([[1]]);
-    expect(logged).toHaveBeenCalledWith(`Port ${port} is taken: choose another one with --port.`);
+    expect(logged).toHaveBeenCalledWith(`Port ${port} is already in use. Choose another one with --port.`);
     expect(prepare).not.toHaveBeenCalled();
     vi.restoreAllMocks();
     other.close();

@@ -21,6 +21,8 @@ export interface Caller {
   readonly command: string;
   /** Formats a subcommand's invocation. Defaults to `command` followed by the name. */
   readonly subcommand?: (name: string) => string;
+  /** The package version, for `--version`. */
+  readonly version: string;
   /** Directory of the built page. */
   readonly folder: string;
   /** Whether to open a browser by default. */
@@ -37,34 +39,53 @@ export interface PageOptions {
 const commandFor = ({ command, subcommand }: Caller, name: string): string =>
   subcommand?.(name) ?? `${command} ${name}`;
 
-const usage = (caller: Caller): string => `usage: ${caller.command} [options]
+const usage = (caller: Caller): string => `\
+Kubarium simulates a Kubernetes cluster and visualizes it in your browser.
 
-  --port N     port on 127.0.0.1, 0 for any free one (default 4173)
-  --open       open the page in the browser${caller.open ? " (default)" : ""}
-  --no-open    only say where it is${caller.open ? "" : " (default)"}
-  --help       this text
+Usage: ${caller.command} [options]
+       ${commandFor(caller, "COMMAND")} [options]
 
-${commandFor(caller, "twin")} FILE begins with a cluster of your own, from its dump.
-${commandFor(caller, "class")} [options] also lets a class follow, on devices of its own.
-${commandFor(caller, "cluster")} [options] runs the same cluster without a page.
-${commandFor(caller, "test-controller")} FILES tests controllers under faults.
-${commandFor(caller, "try")} FILES says whether manifests hold when machines fail. Each has a --help.
+Without a command, Kubarium serves the visualizer on this machine.
+
+Commands:
+  class            host a class that students follow on their own devices
+  cluster          run a simulated cluster without a browser, for kubectl and Helm
+  test-controller  test JavaScript controllers with injected faults
+  try              check whether workloads stay available when machines fail
+  twin             simulate your own cluster from a dump
+
+Options:
+  --port N         port on 127.0.0.1; 0 selects a free port (default 4173)
+  --open           open the page in a browser${caller.open ? " (default)" : ""}
+  --no-open        print the URL without opening a browser${caller.open ? "" : " (default)"}
+  --version        print the version
+  -h, --help       show this help
+
+Examples:
+  ${caller.command} --port 8080
+  ${commandFor(caller, "try")} k8s/
+  ${commandFor(caller, "cluster")} --workers 5
+
+Run "${commandFor(caller, "COMMAND")} --help" for the options of a command.
 `;
 
 const FLAGS = {
   port: { type: "string", default: "4173" },
   open: { type: "boolean" },
-  help: { type: "boolean" },
+  version: { type: "boolean" },
+  help: { type: "boolean", short: "h" },
 } as const;
 
-/** @returns the options, "help", or an error message */
+/** @returns the options, "help", "version", or an error message */
 export function parsePageOptions(
   args: readonly string[],
   open: boolean,
-): Result<PageOptions | "help", string> {
+): Result<PageOptions | "help" | "version", string> {
+  if (args[0]?.startsWith("-") === false) return err(`unknown command "${args[0]}"`);
   try {
     const { values } = parseArgs({ args: [...args], options: FLAGS, strict: true, allowNegative: true });
     if (values.help) return ok("help");
+    if (values.version) return ok("version");
     const port = numberIn(values.port);
     const wrong = portError(port);
     return wrong === undefined ? ok({ port, open: values.open ?? open }) : err(wrong);
@@ -93,8 +114,8 @@ async function page(args: readonly string[], caller: Caller, twin?: string): Pro
     process.exitCode = 2;
     return;
   }
-  if (options.value === "help") {
-    console.log(usage(caller));
+  if (options.value === "help" || options.value === "version") {
+    console.log(options.value === "help" ? usage(caller) : `kubarium ${caller.version}`);
     return;
   }
   await tryPort(options.value.port, "127.0.0.1");

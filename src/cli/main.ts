@@ -15,8 +15,8 @@ interface ListenError extends NodeJS.ErrnoException {
 }
 
 const PROBLEMS: Readonly<Record<string, (error: ListenError) => string>> = {
-  EADDRINUSE: ({ port }) => `Port ${port} is taken: choose another one with --port.`,
-  EACCES: ({ port }) => `You may not open port ${port}: choose one above 1023 with --port.`,
+  EADDRINUSE: ({ port }) => `Port ${port} is already in use. Choose another one with --port.`,
+  EACCES: ({ port }) => `Permission denied for port ${port}. Choose one above 1023 with --port.`,
   EADDRNOTAVAIL: ({ address }) => `This machine does not have the address ${address}.`,
 };
 

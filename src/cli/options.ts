@@ -1,5 +1,5 @@
 import { parseArgs } from "node:util";
-import { CLUSTER_FLAGS, CLUSTER_USAGE, clusterConfigFromFlags, numberOr } from "../cli-support/cluster-flags";
+import { CLUSTER_FLAGS, clusterUsage, clusterConfigFromFlags, numberOr } from "../cli-support/cluster-flags";
 import type { ServeOptions } from "../server/serve";
 import { err, ok, type Result } from "../shared/result";
 import { DEFAULT_CONFIG } from "../sim/cluster/config";
@@ -13,17 +13,26 @@ export interface ServerOptions extends ServeOptions {
 }
 
 /** @param command the command name to show */
-export const usage = (command: string): string => `usage: ${command} [options]
+export const usage = (command: string): string => `\
+Run a simulated cluster without a browser, and serve its API to kubectl and other clients.
 
-${CLUSTER_USAGE}
-  --empty           1 master and 2 workers on which nothing runs; type "start master-1/etcd" and so on
-  --speed X         virtual seconds a second, 0.001 to 1000 (default 1)
-  --port N          port on 127.0.0.1, 0 for any free one (default 8001)
-  --workload NAME   what runs at the start: web (default) or none
-  --traffic N       requests a second that users send to it, 0 to 1000 (default ${DEFAULT_CONFIG.traffic})
-  --hash-at X       serve nothing: print the hash of the run at this virtual second, which is
-                    the same in the page (kubarium.history() says it) when the run is the same
-  --help            this text
+Usage: ${command} [options]
+
+Options:
+${clusterUsage()}
+  --empty           start with 1 master and 2 workers that run no components, and read
+                    commands such as "start master-1/etcd" from standard input
+  --speed X         simulated seconds per real second, 0.001 to 1000 (default 1)
+  --port N          port on 127.0.0.1; 0 selects a free port (default 8001)
+  --workload NAME   initial workload: web (default) or none
+  --traffic N       user requests per second to that workload, 0 to 1000 (default ${DEFAULT_CONFIG.traffic})
+  --hash-at X       print the hash of the run after X simulated seconds, and exit.
+                    In the browser, kubarium.history() returns the same hash for the same run
+  -h, --help        show this help
+
+Examples:
+  ${command} --masters 1 --workers 5
+  ${command} --config cluster.yaml --speed 10
 `;
 
 /** Maximum `--hash-at`, in microseconds. */
@@ -37,7 +46,7 @@ const FLAGS = {
   workload: { type: "string" },
   traffic: { type: "string" },
   "hash-at": { type: "string" },
-  help: { type: "boolean" },
+  help: { type: "boolean", short: "h" },
 } as const;
 
 /**

@@ -16,8 +16,7 @@ export function replaySession(text: string, warn?: (warning: string) => void): R
   const cluster = Cluster.replay(history, lines[current]?.time, { onFault: reportFault });
   const { differsFrom } = cluster;
   if (differsFrom !== undefined)
-    warn?.(`the saved run went differently from ${(differsFrom / 1e6).toFixed(1)} s on`);
-  else if (isUncomparable(history))
-    warn?.("another version saved this run: it may have gone differently there");
+    warn?.(`the replay diverged from the saved run at ${(differsFrom / 1e6).toFixed(1)} s`);
+  else if (isUncomparable(history)) warn?.("another version saved this run, so the replay may differ");
   return ok(cluster);
 }

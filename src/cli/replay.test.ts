@@ -33,7 +33,7 @@ it("replays a session that contains shell commands", () => {
   const other = { ...history, engine: "another", checkpoints };
   const at = (cluster.openedAt / SECOND).toFixed(1);
   expect(replay(writeSession(sessionOf(other, time)))).toEqual([
-    `the saved run went differently from ${at} s on\n`,
+    `the replay diverged from the saved run at ${at} s\n`,
     `${cluster.hash()}\n`,
   ]);
 });
@@ -43,5 +43,5 @@ it("warns when a session from another build cannot be compared", () => {
   const history: History = { version: 3, config, engine: "another", entries: [], checkpoints: [] };
   const warnings: string[] = [];
   replaySession(writeSession(sessionOf(history, 40 * SECOND)), (warning) => warnings.push(warning));
-  expect(warnings.join()).toContain("may have gone differently");
+  expect(warnings.join()).toContain("the replay may differ");
 });

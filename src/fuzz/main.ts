@@ -11,14 +11,17 @@ import "../lazy/whole";
 import { serve, type FuzzMessage, type FuzzJob } from "../sim/testing/fuzz/worker";
 
 const FOLDER = "reports/fuzz";
-const USAGE = `usage: npm run fuzz -- [--minutes N] [--threads N] [--seed N]
+const USAGE = `Run random actions and faults against the simulation, and check its invariants.
 
-  --minutes N   begins no new run after so long; default 5
-  --threads N   runs at the same time; default: as many as there are cores
-  --seed N      lives only this run
-  --help        this text
+Usage: npm run fuzz -- [--minutes N] [--threads N] [--seed N]
 
-A run that breaks a promise is made short, and written to ${FOLDER}: drop the file on the page to see it.
+Options:
+  --minutes N   stop starting new runs after N minutes (default 5)
+  --threads N   number of parallel runs (default: the number of CPU cores)
+  --seed N      run only this seed
+  --help        show this help
+
+A run that violates an invariant is minimized and saved in ${FOLDER}. Drop the file on the page to replay it.
 `;
 const SEEDS = 2 ** 32;
 const PROGRESS_INTERVAL_MS = 15_000;
@@ -85,7 +88,7 @@ class Fuzz {
       const file = path.join(FOLDER, `seed-${seed}.kubarium.json`);
       mkdirSync(FOLDER, { recursive: true });
       writeFileSync(file, answer.session);
-      printLine(`seed ${seed}, made short: ${file}\n${answer.story.map((line) => `    ${line}`).join("\n")}`);
+      printLine(`seed ${seed}, minimized: ${file}\n${answer.story.map((line) => `    ${line}`).join("\n")}`);
       return true;
     }
     this.#completed++;
@@ -101,7 +104,9 @@ class Fuzz {
   #printProgress(): void {
     const seconds = Math.round((Date.now() - this.#started) / 1000);
     const time = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
-    const shrinking = [...this.#shrinking].map(([seed, deeds]) => `; seed ${seed} is down to ${deeds} deeds`);
+    const shrinking = [...this.#shrinking].map(
+      ([seed, deeds]) => `; seed ${seed} is reduced to ${deeds} actions`,
+    );
     printLine(`${time}: ${this.#completed} runs, ${this.#failed} failed${shrinking.join("")}`);
   }
 }

@@ -96,6 +96,6 @@ function withErrorHandling(handle: Handler): Handler {
   return (request) =>
     handle(request).catch((error: unknown) => {
       if (!request.signal.aborted) console.error(error);
-      return errorResponse(internalError("the server failed"));
+      return errorResponse(internalError("internal server error"));
     });
 }

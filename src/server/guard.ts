@@ -46,10 +46,10 @@ export class Guard {
   admit(method: string, url: string, headers: Headers): Result<string, Status> {
     // A DNS rebinding attack carries the attacker's name in the Host header.
     if (!this.#hosts.has((headers.get("host") ?? "").toLowerCase())) {
-      return err(forbidden(NOTHING, "", "the Host header does not name this server"));
+      return err(forbidden(NOTHING, "", "the Host header does not match this server"));
     }
     if (headers.has("origin") || (headers.get("sec-fetch-site") ?? "none") !== "none") {
-      return err(forbidden(NOTHING, "", "web pages may not talk to this server"));
+      return err(forbidden(NOTHING, "", "requests from web pages are not allowed"));
     }
     const inPath = /^\/token\/([\w-]+)(?=\/|\?|$)/.exec(url);
     const presented = inPath?.[1] ?? /^Bearer +(\S+)$/i.exec(headers.get("authorization") ?? "")?.[1];

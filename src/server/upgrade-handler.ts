@@ -71,7 +71,7 @@ export class UpgradeHandler {
     }
     const of = /^([^?]*\/pods\/([^/?]+))\/(exec|attach|portforward)(?:\?|$)/.exec(path.value);
     if (of === null) {
-      rejectUpgrade(socket, badRequest("nothing here can be upgraded to another protocol"));
+      rejectUpgrade(socket, badRequest("this endpoint does not support protocol upgrades"));
       return;
     }
     const [, podPath = "", pod = "", verb = ""] = of;
@@ -160,7 +160,7 @@ function upgradeError(verb: string, pod: string, headers: Headers): Status | und
   const of = { group: "", resource: "pods" };
   if (verb === "portforward" && headers.get("upgrade")?.toUpperCase() === "SPDY/3.1") return undefined;
   if (!isWebSocket(headers)) {
-    return forbidden(of, pod, `${verb} is served over WebSocket only, which kubectl speaks since 1.30`);
+    return forbidden(of, pod, `${verb} is served over WebSocket only, which requires kubectl 1.30 or later`);
   }
   const offered = (headers.get("sec-websocket-protocol") ?? "").split(",").map((p) => p.trim());
   const supported = verb === "portforward" ? [TUNNELLED] : PROTOCOLS;

@@ -97,9 +97,7 @@ export function twinOf(dump: Dump, name: string): Twin {
     return object ?? [];
   });
   if (usable.length === 0)
-    throw new UserError(
-      problems.map(formatReadProblem).join("\n") || "there are no objects of a cluster in it",
-    );
+    throw new UserError(problems.map(formatReadProblem).join("\n") || "no Kubernetes objects were found");
   guesses.add("filesSkipped", problems.map(formatReadProblem));
   guesses.add("kindsLeftOut", [...leftOut.keys()]);
   guesses.add("nodesRenamed", renamed);

@@ -18,8 +18,8 @@ const MAX_FILE_BYTES = 4 * MAX_SOURCE_BYTES;
  */
 export async function readSource(file: string): Promise<Result<string, string>> {
   const stats = statSync(file, { throwIfNoEntry: false });
-  if (stats === undefined) throw new UserError(`there is no file ${file}`);
-  if (stats.isDirectory()) throw new UserError(`${file} is a folder: name the JavaScript files in it`);
+  if (stats === undefined) throw new UserError(`file not found: ${file}`);
+  if (stats.isDirectory()) throw new UserError(`${file} is a folder: specify the JavaScript files in it`);
   const tooLarge = err(`The code is larger than the limit of ${MAX_SOURCE_BYTES / 1024} KB.`);
   const bytes = await buffer(createReadStream(file, { end: MAX_FILE_BYTES }));
   if (bytes.length > MAX_FILE_BYTES) return tooLarge;

@@ -82,11 +82,11 @@ it.each([
 });
 
 it.each([
-  ["at least one file", [SITE]],
+  ["at least one controller file", [SITE]],
   ["either --exercise", [good]],
   ["either --exercise", [good, SITE, "--with", good]],
   ["expected site, scheduler, mirror", [good, "--exercise=shop"]],
-  ["there is no file", [good, `${good}.missing`, SITE]],
+  ["file not found", [good, `${good}.missing`, SITE]],
   ["is a folder", [folder, SITE]],
   ["timeout must be", [good, SITE, "--timeout=soon"]],
   ["--jsno", [good, SITE, "--jsno"]],

@@ -19,25 +19,36 @@ const FLAGS = {
   with: { type: "string", multiple: true },
   timeout: { type: "string", default: String(DEFAULT_TIMEOUT_SECONDS) },
   json: { type: "boolean" },
-  help: { type: "boolean" },
+  help: { type: "boolean", short: "h" },
 } as const;
 
 const usage = (
   command: string,
-): string => `usage: ${command} FILE… (--exercise ID | --with MANIFESTS) [options]
+): string => `Test JavaScript controllers on simulated clusters with injected faults.
 
-Runs each JavaScript controller on simulated clusters, in these tests:
-${TEST_IDS.join(", ")}. Several files give one table.
+Usage: ${command} FILE… (--exercise ID | --with MANIFESTS) [options]
 
-  --exercise ID      ${EXERCISE_IDS.join(", ")}
-  --with MANIFESTS   a file or folder with your own definitions and sample objects, or - for standard input.
-                     The goal is the end state of the run without faults. Can be repeated
-  --timeout SECONDS  real time that a test may hang (default ${DEFAULT_TIMEOUT_SECONDS}); it may take ten times
-                     that in all. After a timeout, the file's later tests fail too
+Options:
+  --exercise ID      test against a built-in exercise: ${EXERCISE_IDS.join(", ")}
+  --with MANIFESTS   test against your own CRDs and sample objects: a file, a folder, or - for
+                     standard input. Can be repeated. Each test must reach the same final
+                     state as a run without faults
+  --timeout SECONDS  stop a test that makes no progress for this much real time (default ${DEFAULT_TIMEOUT_SECONDS}),
+                     or that takes ten times as long in total. The file's remaining tests also fail
   --json             print { results: [{ file, tests: [{ id, passed, message }] }] }
-  --help             this text
+  -h, --help         show this help
 
-Exit code 0: all tests pass; 1: a test fails; 2: a flag is wrong, a file is missing, or the manifests are invalid.
+Tests:
+  ${TEST_IDS.join(", ")}
+
+Exit codes:
+  0  all tests passed
+  1  a test failed
+  2  an option or manifest is invalid, or a file is missing
+
+Examples:
+  ${command} site.js --exercise site
+  ${command} submissions/*.js --with crd.yaml --with samples.yaml
 `;
 
 async function runCommand(args: readonly string[], command: string): Promise<void> {

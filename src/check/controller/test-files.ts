@@ -96,10 +96,10 @@ export async function testFiles(
 ): Promise<FileReport[]> {
   const exercise = EXERCISE_IDS.find((id) => id === name);
   const choices = EXERCISE_IDS.join(", ");
-  if (files.length === 0) throw new UserError("name at least one file with a controller");
+  if (files.length === 0) throw new UserError("specify at least one controller file");
   if ((name === undefined) === (places.length === 0))
     throw new UserError(`use either --exercise (${choices}) or --with MANIFESTS`);
-  if (name !== exercise) throw new UserError(`there is no exercise "${name}"; expected ${choices}`);
+  if (name !== exercise) throw new UserError(`unknown exercise "${name}"; expected ${choices}`);
   if (!(timeout > 0 && timeout <= MAX_TIMEOUT_SECONDS))
     throw new UserError(`timeout must be a number of seconds above 0, up to ${MAX_TIMEOUT_SECONDS}`);
   const queue: { index: number; file: string; source: Result<string, string> }[] = [];

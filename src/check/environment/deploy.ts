@@ -105,7 +105,7 @@ function deploy(
   const runs = recordContainerRuns(cluster.kernel);
   const atBoot = twinFaultsOf(cluster);
   if (atBoot.some(({ key }) => key === "no-leader"))
-    return err([...faultLines(atBoot), "No verdict: the control plane does not work."].join("\n"));
+    return err([...faultLines(atBoot), "No verdict: the control plane is unavailable."].join("\n"));
   const made = applyManifests(cluster, "made-up", first.length > 0 ? [listOf("made-up.json", first)] : []);
   if (first.length > 0) cluster.kernel.runUntil(cluster.kernel.now + 2_000_000);
   const done = applyManifests(cluster, "apply", manifests);

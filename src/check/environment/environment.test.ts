@@ -245,7 +245,7 @@ it("reports one dead port of a Service, and an undeclared object under --strict"
   expect(troubles.map(({ reasons }) => reasons[0])).toEqual([
     "Secret default/db is not in the manifests.",
     'Port 80 has no endpoints: no pod has a TCP port named "htp".',
-    "Port 80 leads to port 8081, which its pods do not listen on or declare.",
+    "Port 80 targets port 8081, which its pods do not listen on or declare.",
   ]);
   expect(assumptions.filter(({ kind }) => kind === "stub")).toMatchObject([
     { workload: "Service/default/metrics", subject: "port 9090" },

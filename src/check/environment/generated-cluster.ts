@@ -193,8 +193,10 @@ function labelAssumptions(label: string, demands: readonly Demand[]): readonly A
 
 function countAssumption(count: number): Assumption {
   const reason =
-    count < MAX_WORKERS ? "so that the pods fit with one away" : "the default limit, which may be too few";
-  const message = `Tried on ${count} workers, ${reason}. --workers sets the number.`;
+    count < MAX_WORKERS
+      ? "so that the pods still fit when one fails"
+      : "the default limit, which may be too few";
+  const message = `Tested on ${count} workers, ${reason}. Use --workers to set the number.`;
   return { kind: "cluster-size", subject: `${count} workers`, message };
 }
 

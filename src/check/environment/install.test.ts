@@ -91,14 +91,14 @@ it("adapts the cluster to valid manifests, and reports only the broken ones", as
   );
   expect(report.troubles).toMatchObject([{ id: "Deployment/default/big" }, { id: "Service/default/wrong" }]);
   expect(report.madeUp).toEqual(expect.arrayContaining(["PersistentVolume old", `node label ${ZONE}=north`]));
-  expect(tableOf(report)).toMatch(/IPv4 alone: Service both.*Not tried: Service leader.*on 5 workers/s);
+  expect(tableOf(report)).toMatch(/IPv4 only: Service both.*Skipped: Service leader.*on 5 workers/s);
   expect(report.futures).toMatchObject([{ what: "nas drained", least: { "Deployment/default/db": 0 } }]);
 });
 
 it("runs no scenario without a pod", async () => {
   const report = await tryThem("--workers=1", of("v1", "ConfigMap", "alone"));
   expect(report).toMatchObject({ holds: true, futures: [] });
-  expect(tableOf(report)).toMatch(/^Nothing can be tried/);
+  expect(tableOf(report)).toMatch(/^Nothing to test/);
 });
 
 it("refers only to the user's own files and flags in errors", async () => {

@@ -28,7 +28,7 @@ export async function install(
       ? await clusterFor(objects, options)
       : unchangedCluster(await fromFiles([options.twin]));
   const dual = objects.filter(needsIpv6).map(titleOf).join(", ");
-  const remarks = [...cluster.remarks, ...(dual === "" ? [] : [`Tried with IPv4 alone: ${dual}.`])];
+  const remarks = [...cluster.remarks, ...(dual === "" ? [] : [`Tested with IPv4 only: ${dual}.`])];
   const hooks = all.filter(isSkippedHook).map(titleOf).join(", ");
   if (hooks !== "") remarks.push(`Skipped Helm's delete, rollback and test hooks: ${hooks}.`);
   const result = deployRedacted(manifests.map(adaptManifest), (some) =>

@@ -28,6 +28,6 @@ export function runShell(cluster: Cluster, id: string, line: string): ShellResul
   return {
     code: code ?? 1,
     out: output.out,
-    err: code === undefined ? `${output.err}it does not end` : output.err,
+    err: code === undefined ? `${output.err}the command timed out` : output.err,
   };
 }

@@ -130,16 +130,16 @@ export const stubBehaviours = (
   });
 
 const REASONS: Readonly<Record<StubReason["kind"], (subject: string) => string>> = {
-  image: (name) => `its image ${name} is not modelled`,
+  image: (name) => `its image ${name} is not simulated`,
   generated: (id) => `it reads ${id}, whose real content is unknown`,
   volume: (name) => `it reads the volume ${name}, which a stub would have written`,
   program: (name) => `it runs the unknown program ${name}`,
-  feature: (name) => `it uses something that is not modelled, ${name}`,
-  package: (name) => `it installs the package ${name}, which is not modelled`,
+  feature: (name) => `it uses ${name}, which is not simulated`,
+  package: (name) => `it installs the package ${name}, which is not simulated`,
   file: (path) => `it needs ${path}, which may exist in the real image or volume`,
   host: (name) => `it needs the host ${name} outside the cluster`,
   address: (address) => `it connects to ${address}, which is not simulated`,
-  response: (image) => `it needs a response from ${image}, which is not modelled`,
+  response: (image) => `it needs a response from ${image}, which is not simulated`,
 };
 
 /** Subjects of these kinds are names from the manifests. A script may build any other from a secret. */

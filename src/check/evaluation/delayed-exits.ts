@@ -44,7 +44,7 @@ export function delayedExits(
         else if (pod.spec.restartPolicy === "Always")
           remarks.set(
             id,
-            `${id.replace("/", " ")}: ${message} Its restarts count as outages in every future.`,
+            `${id.replace("/", " ")}: ${message} Its restarts count as outages in every scenario.`,
           );
       },
     });

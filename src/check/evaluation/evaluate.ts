@@ -151,7 +151,7 @@ function evaluateScenario(
         futures: [scenarioTitle(what)],
         sentences: [
           ...(finding === undefined ? [] : sentencesOf(finding, grounds)),
-          ...(isBelow ? [`It needs ${needed} working replicas, and has ${violation.least} at worst.`] : []),
+          ...(isBelow ? [`It requires ${needed} available replicas, but drops to ${violation.least}.`] : []),
         ],
         ...fixFor(violation, grounds, ready > Math.max(1, needed), stateful.has(violation.workload)),
       };
@@ -161,7 +161,7 @@ function evaluateScenario(
   const fewer = [...groupBy(below, ({ workload }) => policy.minimumOf(workload).copies)].flatMap(
     ([needed, some]) => {
       const names = some.map(({ workload, least }) => `${workload.split("/").at(-1)} (${least})`);
-      return needed > 1 ? `Fewer than ${needed} replicas work of ${names.join(", ")}.` : [];
+      return needed > 1 ? `Workloads with fewer than ${needed} available replicas: ${names.join(", ")}.` : [];
     },
   );
   const affected = Object.keys(future.least).map((id) => id.slice(id.indexOf("/") + 1));
@@ -195,11 +195,11 @@ export function scenarioTitle(what: ScenarioDescription): string {
     case "lose-pod":
       return `${what.workload.split("/").at(-1)} loses a pod`;
     case "restart":
-      return `${what.workload.split("/").at(-1)} rolled out anew`;
+      return `${what.workload.split("/").at(-1)} restarted`;
     case "told":
       return what.text;
     case "set":
-      return `${what.workload.split("/").at(-1)} with ${what.knob} ${what.value ?? "as it is"}`;
+      return `${what.workload.split("/").at(-1)} with ${what.knob} ${what.value ?? "unchanged"}`;
   }
 }
 

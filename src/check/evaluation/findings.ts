@@ -4,21 +4,21 @@ import { groupBy } from "../../shared/data/group-by";
 
 /** Baselines store these keys. `apply` is the startup, before any fault is injected. */
 export const SCENARIO_KINDS = {
-  apply: "when it is applied",
-  lose: "when a machine is lost",
-  "lose-zone": "when a zone is lost",
+  apply: "after it is applied",
+  lose: "when a machine fails",
+  "lose-zone": "when a zone fails",
   "lose-pod": "when a pod is lost",
   drain: "when a machine is drained",
-  restart: "when it is rolled out anew",
+  restart: "during a rollout restart",
 } as const;
 export type ScenarioKind = keyof typeof SCENARIO_KINDS;
 
 /** Worst first. Baselines store these keys. */
 export const FINDING_KINDS = {
-  "never-works": "An object never works",
-  "blocks-drain": "A workload cannot be moved",
-  "rollout-hangs": "A workload does not get its new pods",
-  "too-few-replicas": "A workload has too few working replicas",
+  "never-works": "An object never becomes ready",
+  "blocks-drain": "A workload's pods cannot be evicted",
+  "rollout-hangs": "A workload fails to update its pods",
+  "too-few-replicas": "A workload has too few available replicas",
   "not-replaced": "A replica cannot be replaced",
 } as const;
 export type FindingKind = keyof typeof FINDING_KINDS;

@@ -29,24 +29,27 @@ const STRATEGY = ["spec.strategy", "spec.updateStrategy"].flatMap((path) => [
 ]);
 
 const BY_REASON: Readonly<Partial<Record<ReasonKey, Fix>>> = {
-  "too-big": fix("Lower its requests, or keep room for its pods on the other machines.", REQUESTS),
+  "too-big": fix(
+    "Lower its resource requests, or keep spare capacity for its pods on the other nodes.",
+    REQUESTS,
+  ),
   "fits-nowhere": fix(
-    "Loosen its affinity, spread constraints or node selector, or add a machine that fits its pods and disks.",
+    "Relax its affinity, spread constraints or node selector, or add a node that suits its pods and volumes.",
     ...PLACEMENT,
   ),
   "not-made": fix(
-    "Leave room for one more pod in the quota, or change the rule that refuses the pod.",
+    "Raise the quota to allow one more pod, or change the admission rule that rejects the pod.",
     ...REPLICAS,
   ),
   "attached-elsewhere": fix(
-    "Run two replicas or more, each with its own disk, or use a ReadWriteMany volume.",
+    "Run at least two replicas, each with its own volume, or use a ReadWriteMany volume.",
     ...REPLICAS,
   ),
 };
 
 const OF_ROLLOUT: Readonly<Partial<Record<ReasonKey, Fix>>> = {
   "attached-elsewhere": fix(
-    "Use the strategy Recreate, a StatefulSet, or a ReadWriteMany volume.",
+    "Use the Recreate strategy, a StatefulSet, or a ReadWriteMany volume.",
     ...STRATEGY,
     `${POD}.volumes`,
   ),
@@ -55,16 +58,22 @@ const OF_ROLLOUT: Readonly<Partial<Record<ReasonKey, Fix>>> = {
 
 const OF_KIND: ReadonlyMap<string, Fix> = new Map([
   ["Service", fix("Match its selector and targetPort to the labels and ports of its pods.", "spec.selector")],
-  ["Ingress", fix("Name a class, a Service and a port that exist.", "spec.rules", "spec.defaultBackend")],
+  [
+    "Ingress",
+    fix("Refer to an existing IngressClass, Service and port.", "spec.rules", "spec.defaultBackend"),
+  ],
   ["PodDisruptionBudget", fix("Match its selector and namespace to those of the pods.", "spec.selector")],
   [
     "HorizontalPodAutoscaler",
-    fix("Name a workload that exists, and give its containers requests.", "spec.scaleTargetRef"),
+    fix(
+      "Set scaleTargetRef to an existing workload, and set resource requests on its containers.",
+      "spec.scaleTargetRef",
+    ),
   ],
   [
     "PersistentVolumeClaim",
     fix(
-      "Ask for a class, a size and an access mode that a volume has.",
+      "Request a storage class, size and access mode that a volume can provide.",
       "spec.storageClassName",
       "spec.accessModes",
     ),
@@ -80,7 +89,7 @@ const BY_CAUSE: Readonly<Record<FailureCause["kind"], Fix>> = {
     "spec.containers",
   ),
   "network-policy": fix(
-    "Let the NetworkPolicy admit the Service's clients on the port that its pods listen on, which is the targetPort.",
+    "In the NetworkPolicy, allow ingress from the Service's clients to its targetPort.",
     "spec.ingress",
     "spec.policyTypes",
     "spec",
@@ -99,20 +108,20 @@ export const fixForCause = ({ kind, objects }: FailureCause): Fix => ({
 });
 
 const REPLICATE_DATA =
-  "It keeps data, so a higher replica count alone is not enough: use the application's own replication, " +
-  "with a volume for each pod, as a StatefulSet or an operator provides it.";
+  "It is stateful, so a higher replica count alone is not enough: use the application's own replication, " +
+  "with a volume for each pod, for example through a StatefulSet or an operator.";
 const STATEFUL = fix(
-  `${REPLICATE_DATA} If it may be away, set its at-least to 0.`,
+  `${REPLICATE_DATA} If downtime is acceptable, set its at-least to 0.`,
   "spec.volumeClaimTemplates",
   `${POD}.volumes`,
 );
 const STATEFUL_BUDGET = fix(
-  `Let its PodDisruptionBudget allow one eviction: set maxUnavailable: 1. Keep one budget per pod. ${REPLICATE_DATA}`,
+  `Allow one eviction in its PodDisruptionBudget: set maxUnavailable: 1. Use one budget per pod. ${REPLICATE_DATA}`,
   ...BUDGET_LIMITS,
 );
 
 const BUDGET = fix(
-  "Let its PodDisruptionBudget allow one eviction: add a replica, or set maxUnavailable: 1. Keep one budget per pod.",
+  "Allow one eviction in its PodDisruptionBudget: add a replica, or set maxUnavailable: 1. Use one budget per pod.",
   ...BUDGET_LIMITS,
   ...REPLICAS,
 );
@@ -130,15 +139,18 @@ export function fixFor(
   const [type = ""] = workload.split("/");
   const [reason] = causes.flatMap((cause) => (cause.key === "why" ? cause.values.reason.key : []));
   if (kind === "never-works")
-    return OF_KIND.get(type) ?? fix("Correct what the reason names: often a probe, a name or a request.");
-  if (type === "Cluster") return fix("Keep the control plane working while a machine is drained.");
-  if (type === "Pod") return fix("Let a Deployment or a StatefulSet keep this pod.", "kind");
+    return (
+      OF_KIND.get(type) ??
+      fix("Fix the reported cause. It is often a probe, a misspelled name or a resource request.")
+    );
+  if (type === "Cluster") return fix("Keep the control plane available while a node is drained.");
+  if (type === "Pod") return fix("Manage this pod with a Deployment or a StatefulSet.", "kind");
   if (kind === "blocks-drain" && reason === undefined && isStateful) return STATEFUL_BUDGET;
   if (kind === "blocks-drain")
     return reason === undefined
       ? BUDGET
       : fix(
-          "Let its pods end: check their finalizers and terminationGracePeriodSeconds.",
+          "Make sure that its pods can terminate: check their finalizers and terminationGracePeriodSeconds.",
           FINALIZERS,
           `${POD}.terminationGracePeriodSeconds`,
         );
@@ -146,7 +158,7 @@ export function fixFor(
     return (
       (reason && BY_REASON[reason]) ??
       fix(
-        "Let its old pod end and its new pod become ready: check finalizers and probes.",
+        "Make sure that the old pod terminates and the new pod becomes ready: check finalizers and probes.",
         FINALIZERS,
         READINESS,
       )
@@ -155,7 +167,7 @@ export function fixFor(
     return (
       (reason && OF_ROLLOUT[reason]) ??
       fix(
-        "Make room for the new pod: set maxSurge: 0 and maxUnavailable: 1.",
+        "Free up capacity for the new pod: set maxSurge: 0 and maxUnavailable: 1.",
         "spec.strategy.rollingUpdate.maxSurge",
         ...STRATEGY,
       )
@@ -164,26 +176,26 @@ export function fixFor(
   const known = reason && BY_REASON[reason];
   if (known !== undefined) return known;
   if (kind === "not-replaced")
-    return fix("Keep room for one more of its pods on the other machines.", REQUESTS);
+    return fix("Keep spare capacity for one more of its pods on the other nodes.", REQUESTS);
   if (!hasSpare && isStateful) return STATEFUL;
   // With the strategy Recreate, more replicas would not help.
   if (!hasSpare && future === "restart" && type === "Deployment")
     return fix(
-      "Use the strategy RollingUpdate with maxUnavailable: 0, and enough replicas. " +
-        "If it may be away, set its at-least to 0.",
+      "Use the RollingUpdate strategy with maxUnavailable: 0, and enough replicas. " +
+        "If downtime is acceptable, set its at-least to 0.",
       ...STRATEGY,
       ...REPLICAS,
     );
-  if (!hasSpare) return fix("Add a replica. If it may be away, set its at-least to 0.", ...REPLICAS);
+  if (!hasSpare) return fix("Add a replica. If downtime is acceptable, set its at-least to 0.", ...REPLICAS);
   if (future === "restart")
     return fix(
-      "Use the strategy RollingUpdate with a lower maxUnavailable, and a readiness probe.",
+      "Use the RollingUpdate strategy with a lower maxUnavailable, and add a readiness probe.",
       ...STRATEGY,
       READINESS,
     );
   if (future === "drain")
     return fix(
-      "Add a PodDisruptionBudget that keeps enough replicas, and a readiness probe.",
+      "Add a readiness probe, and a PodDisruptionBudget that keeps enough replicas available.",
       ...BUDGET_LIMITS,
       READINESS,
     );

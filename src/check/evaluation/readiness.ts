@@ -87,7 +87,7 @@ function endedByProbes(cluster: Cluster, ids: readonly string[]): readonly Start
   }
   return [...found].map(([id, message]) => ({
     id,
-    reasons: [asSentence(`It is ended again and again. ${message}`)],
+    reasons: [asSentence(`It is terminated repeatedly. ${message}`)],
   }));
 }
 
@@ -172,7 +172,7 @@ function explain(cluster: Cluster, id: string, stubsOf: StubsOf): Omit<StartupFa
   const scaler = kind === "HorizontalPodAutoscaler" && cluster.recorded.horizontalPodAutoscalers.get(key);
   if (scaler) return { reasons: [asSentence(`It cannot scale: ${neverScales(scaler)}`)] };
   const reasons = reasonsIn(cluster, id);
-  if (reasons === undefined) return { reasons: ["It is not there."] };
+  if (reasons === undefined) return { reasons: ["The object does not exist."] };
   const service = kind === "Service" ? cluster.recorded.services.get(key) : undefined;
   if (service !== undefined && reasons.some((one) => one.key === "serves")) {
     const { reason, ...rest } = whyUnreachable(cluster, service, stubsOf);

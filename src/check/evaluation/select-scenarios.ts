@@ -31,11 +31,12 @@ export function selectScenarios(deployed: Deployed, flags: Flags): Result<Select
   const { scene, copies, unjudged, troubles, isEmpty } = deployed;
   const requested = requestedScenarios(deployed, flags);
   if (isEmpty || (copies.size === 0 && troubles.length > 0)) {
-    const reason = troubles.length > 0 ? "The manifests do not work to begin with." : "There is no pod.";
+    const reason =
+      troubles.length > 0 ? "The manifests fail before any fault is injected." : "There are no pods.";
     // Without working pods, a flag that matches nothing is no usage error.
     const titles = requested.ok
       ? requested.value.map(({ what }) => scenarioTitle(what))
-      : ["the requested future"];
+      : ["the requested scenario"];
     return ok({ variations: [], skipped: titles.map((what) => ({ what, reason })) });
   }
   if (!requested.ok) return requested;
@@ -52,7 +53,7 @@ export function selectScenarios(deployed: Deployed, flags: Flags): Result<Select
     variations: requested.value.filter((one) => !isBroken(one)).map((one) => ({ ...one, only })),
     skipped: skipped.map((what) => ({
       what: scenarioTitle(what),
-      reason: "It does not work to begin with.",
+      reason: "The workload fails before any fault is injected.",
     })),
   });
 }
@@ -70,13 +71,13 @@ function requestedScenarios(
       const all = scenariosFor(question, scene).filter(
         ({ what }) => what.key !== "lose-pod" || copies.has(what.workload),
       );
-      if (all.length === 0) return err(`--lose ${name}: there is nothing of that kind in the cluster`);
+      if (all.length === 0) return err(`--lose ${name}: the cluster has no matching target`);
       found.push(...all);
     } else if (hosts.some(({ id }) => id === name)) found.push(powerLossScenario([name]));
     else if (inZone.length > 0) found.push(powerLossScenario(inZone, name));
     else
       return err(
-        `--lose ${name}: there is no such machine or zone, only ${hosts.map(({ id }) => id).join(", ")}`,
+        `--lose ${name}: there is no such machine or zone. Machines: ${hosts.map(({ id }) => id).join(", ")}`,
       );
   }
   for (const name of drain) {
@@ -86,7 +87,9 @@ function requestedScenarios(
       found.push(...all);
     } else if (hosts.some(({ id }) => id === name)) found.push(drainScenario(name));
     else
-      return err(`--drain ${name}: there is no such machine, only ${hosts.map(({ id }) => id).join(", ")}`);
+      return err(
+        `--drain ${name}: there is no such machine. Machines: ${hosts.map(({ id }) => id).join(", ")}`,
+      );
   }
   for (const name of restart) {
     const all = scenariosFor("restart workload", scene).filter(
@@ -100,6 +103,6 @@ function requestedScenarios(
     found.push(...all);
   }
   if (found.length === 0 && troubles.length === 0)
-    return err("--restart each: there is no workload that can be rolled out");
+    return err("--restart each: no workload supports a rollout restart");
   return ok(found);
 }

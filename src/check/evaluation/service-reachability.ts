@@ -110,7 +110,7 @@ function deadPorts(
 const describeDeadPort = ({ port, targetPort = port, protocol = "TCP" }: ServicePort): string =>
   typeof targetPort === "string"
     ? `Port ${port} has no endpoints: no pod has a ${protocol} port named "${targetPort}".`
-    : `Port ${port} leads to port ${targetPort}, which its pods do not listen on or declare.`;
+    : `Port ${port} targets port ${targetPort}, which its pods do not listen on or declare.`;
 
 /** Pods that do not listen on a Service port on which other endpoints do. */
 function closedEndpoints(cluster: Cluster, service: Service, stubsOf: StubsOf): readonly Pod[] {
@@ -153,12 +153,12 @@ export function whyUnreachable(
   const names = [...new Set(closed)].map((id) => id.split("/").at(-1));
   if (names.length > 0)
     return {
-      reason: `Some requests fail: it also sends them to pods of ${names.join(", ")}, which do not listen there.`,
+      reason: `Some requests fail: it also selects pods of ${names.join(", ")}, which do not listen on that port.`,
     };
   const protocols = new Set(all.flatMap(({ ports }) => ports.map(({ protocol = "TCP" }) => protocol)));
   if (protocols.size > 0 && !protocols.has("TCP"))
     return {
-      reason: `It sends requests over ${[...protocols].join(" and ")}, and its pods listen for TCP alone.`,
+      reason: `It sends requests over ${[...protocols].join(" and ")}, but its pods accept only TCP.`,
       cause: { kind: "protocol" },
     };
   // A policy is right to block a port on which nothing listens.
@@ -168,7 +168,7 @@ export function whyUnreachable(
   const policies = [...new Set(blocking)];
   if (policies.length > 0)
     return {
-      reason: `No pod gets through to its pods: NetworkPolicy ${policies.join(", ")} lets none of them in.`,
+      reason: `Its pods are unreachable: NetworkPolicy ${policies.join(", ")} denies ingress from all pods.`,
       cause: {
         kind: "network-policy",
         objects: policies.map((name) => `NetworkPolicy/${service.metadata.namespace}/${name}`),
@@ -176,7 +176,7 @@ export function whyUnreachable(
     };
   const dead = deadPorts(cluster, service, ({ pod }) => hasUnknownPorts(stubsOf(pod)));
   return {
-    reason: dead.map(describeDeadPort).join(" ") || "Its pods do not listen where it sends requests.",
+    reason: dead.map(describeDeadPort).join(" ") || "Its pods do not listen on the target port.",
     cause: { kind: "target-port" },
   };
 }

@@ -207,7 +207,7 @@ describe("a workload that did not start", () => {
     if (!options.ok || options.value === "help") throw new Error("these are options");
     const report = await runCheck(options.value, 1, () => undefined);
     expect(report).toMatchObject({ holds: false, unjudged: ["Pod/shop/db"], down: ["Pod/shop/broken"] });
-    expect(tableOf(report)).toMatch(/shop\/db.*password.*Not tried: Pod shop\/broken.*No verdict: /s);
+    expect(tableOf(report)).toMatch(/shop\/db.*password.*Skipped: Pod shop\/broken.*No verdict: /s);
     expect(tableOf(report)).not.toContain("Nothing is missed");
     expect(junitOf(report)).toContain("shop/db");
   });

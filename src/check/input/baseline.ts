@@ -33,19 +33,19 @@ const isKeyOf = <T extends object>(table: T, key: unknown): key is keyof T =>
 
 /** @throws a `UserError` if the file is missing or invalid */
 export function readBaseline(file: string): readonly Violation[] {
-  const advice = "Write one with --write-baseline.";
-  if (!existsSync(file)) throw new UserError(`there is no baseline ${file}. ${advice}`);
+  const advice = "Create one with --write-baseline.";
+  if (!existsSync(file)) throw new UserError(`baseline not found: ${file}. ${advice}`);
   const { format, findings: entries } = readVersioned(file, VERSION);
   const findings = entries === null ? [] : entries;
   if (format !== FORMAT || !Array.isArray(findings))
     throw new UserError(
-      `${file} is no baseline: it needs "format": "${FORMAT}" and a list "findings". ${advice}`,
+      `${file} is not a baseline: it needs "format": "${FORMAT}" and a "findings" list. ${advice}`,
     );
   return findings.map((entry: unknown, i): Violation => {
     const wrong = (text: string): Error => new UserError(`${file}, finding ${i + 1}: ${text}`);
     const { workload, future, kind, least, endless } = isRecord(entry) ? entry : {};
     if (typeof workload !== "string" || workload.split("/").length !== 3)
-      throw wrong("workload must be like Deployment/default/web");
+      throw wrong("workload must be KIND/NAMESPACE/NAME, such as Deployment/default/web");
     if (!isKeyOf(SCENARIO_KINDS, future))
       throw wrong(`future must be one of ${Object.keys(SCENARIO_KINDS).join(", ")}`);
     if (!isKeyOf(FINDING_KINDS, kind))

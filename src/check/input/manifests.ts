@@ -41,7 +41,7 @@ function chartAt(place: string, files: readonly string[]): string | undefined {
 
 function manifestIn(place: string, bytes: Uint8Array): Manifest {
   const text = textOf(bytes);
-  if (text === undefined) throw new UserError(`${place} is no text`);
+  if (text === undefined) throw new UserError(`${place} is not a text file`);
   return { place, text: text.includes("\n") ? text : text.replaceAll("\r", "\n") };
 }
 
@@ -57,17 +57,17 @@ export async function readManifests(
       continue;
     }
     const kind = statSync(place, { throwIfNoEntry: false });
-    if (kind === undefined) throw new UserError(`there is no file or folder ${place}`);
+    if (kind === undefined) throw new UserError(`no such file or folder: ${place}`);
     const isFolder = kind.isDirectory();
     const all = filesAt([place]);
     if (isFolder && all.some((file) => KUSTOMIZATION.test(file.path)))
       throw new UserError(
-        `${place} is for kustomize. Try what it makes: kubectl kustomize ${shellWord(place)} | ${command} -`,
+        `${place} is a kustomization. Render it first: kubectl kustomize ${shellWord(place)} | ${command} -`,
       );
     const chart = chartAt(place, isFolder ? all.map((file) => file.path) : []);
     if (chart !== undefined)
       throw new UserError(
-        `${chart} is a Helm chart. Try what it makes: helm template ${shellWord(chart)} | ${command} -`,
+        `${chart} is a Helm chart. Render it first: helm template ${shellWord(chart)} | ${command} -`,
       );
     const files = all.filter((file) => !isFolder || /\.(?:ya?ml|json)$/i.test(file.path));
     if (files.length === 0) throw new UserError(`there are no manifests in ${place}`);

@@ -2,7 +2,7 @@ import { parseArgs } from "node:util";
 import { isUserError } from "../../shared/user-error";
 import { err, ok, type Result } from "../../shared/result";
 import type { ClusterConfig } from "../../sim/cluster/commands";
-import { CLUSTER_FLAGS, CLUSTER_USAGE, clusterConfigFromFlags } from "../../cli-support/cluster-flags";
+import { CLUSTER_FLAGS, clusterUsage, clusterConfigFromFlags } from "../../cli-support/cluster-flags";
 import { parseExternal, type ExternalObject } from "./external";
 import { AT_LEAST_ANNOTATION, parseMinimums, type Minimums } from "./min-replicas";
 import { argumentsIn, SETTINGS_FILE } from "./settings";
@@ -35,34 +35,54 @@ export interface TryOptions {
 }
 
 /** @param command the command name to show */
-export const usage = (command: string): string => `usage: ${command} FILE|FOLDER|-… [options]
+export const usage = (command: string): string => `\
+Apply manifests to a simulated cluster, inject failures, and report unavailable workloads.
 
-Applies manifests to a simulated cluster, and lives what may happen to it next: is everybody answered all the time?
+Usage: ${command} FILE|FOLDER|-… [options]
 
-  --lose WHAT       each (worker), each-master, each-zone, each-pod, or the name of a machine or zone
-  --drain WHAT      each (worker), or the name of a machine
-  --restart WHAT    each (workload), or the name of one: it is rolled out anew
-  --at-least N      so many replicas of each workload have to work all the time (default 1)
-  --at-least NAME=N the same for one workload; 0 excuses it. Its annotation ${AT_LEAST_ANNOTATION} says that, too
-  --external KIND/NAME, --external KIND/NAMESPACE/NAME
-                    this object exists outside the manifests. Adds to "external: [Secret/db]" in ${SETTINGS_FILE}
-  --strict          fail for a missing object that is not declared external, and for a scenario that cannot be run
-  --baseline FILE   fail only for what is new, or worse than in this file
+Scenarios (can be repeated; default: --lose each --drain each --restart each):
+  --lose TARGET     fail a machine or zone by name, or one at a time:
+                    each (worker), each-master, each-zone or each-pod
+  --drain TARGET    drain a machine by name, or each worker with "each"
+  --restart TARGET  run a rollout restart of a workload by name, or of each one with "each"
+
+Requirements:
+  --at-least N      minimum number of available replicas for every workload (default 1)
+  --at-least NAME=N minimum for one workload; 0 allows downtime.
+                    You can also set the annotation ${AT_LEAST_ANNOTATION} on the workload
+  --external KIND/[NAMESPACE/]NAME
+                    declare that an object exists outside the manifests
+  --strict          fail if a missing object is not declared external, or a scenario cannot run
+  --baseline FILE   fail only on findings that are new, or worse than in this file
   --write-baseline FILE
-                    accept all that is found, and write it into this file
-  --json            print the result as JSON
-  --junit FILE      write it as JUnit XML, too
-  --sarif FILE      write it as SARIF, too, for marks in a pull request
-  --markdown FILE   write it as Markdown, too, for the summary of a job
-${CLUSTER_USAGE}
-  --help            this text
+                    accept all current findings, and write them to this file
 
-Without --lose, --drain and --restart: each of each. All can be given several times.
-${SETTINGS_FILE} in the working directory can hold all flags. Flags beat it, and it beats annotations.
-One master is enough as long as only workers are lost: then there is one, unless you say how many.
-For what fails, a file try-….kubarium.json is written. It holds the cluster and your manifests, with the values of
-Secrets replaced, and those of variables that look like secrets. Numbers, booleans and names of objects stay.
-Exit code 0: it holds; 1: it does not; 2: a file or a flag is wrong, or the API server refuses something.
+Cluster:
+${clusterUsage("1 if only workers are affected, otherwise 3")}
+
+Output:
+  --json            print the report as JSON
+  --junit FILE      also write the report as JUnit XML
+  --sarif FILE      also write the report as SARIF, for pull request annotations
+  --markdown FILE   also write the report as Markdown, for a CI job summary
+  -h, --help        show this help
+
+You can set any option in ${SETTINGS_FILE} in the working directory. Flags override that file,
+and the file overrides annotations. As an exception, --external adds to the file's list.
+
+Each failure is saved as try-….kubarium.json, which you can replay in the browser. The file
+contains the cluster and your manifests. The values of Secrets, and of variables that look like
+secrets, are replaced. Numbers, booleans and object names are not.
+
+Exit codes:
+  0  the check passed
+  1  the check failed
+  2  an option or file is invalid, or the API server rejected a manifest
+
+Examples:
+  ${command} k8s/
+  ${command} k8s/ --lose each-zone --at-least web=2
+  helm template ./chart | ${command} -
 `;
 
 const FLAGS = {
@@ -125,7 +145,7 @@ function optionsOf(flags: FlagValues, file: FlagValues, settings: string): Resul
     drain = [],
     restart = [],
   } = values;
-  if (files.length === 0 && twin === undefined) return err("name files with manifests, or a twin");
+  if (files.length === 0 && twin === undefined) return err("specify manifest files, or --twin");
   const atLeast = {
     flags: parseMinimums(flags.values["at-least"] ?? [], "at-least"),
     file: parseMinimums(kept["at-least"] ?? [], `${settings}: at-least`),
@@ -166,6 +186,6 @@ function optionsOf(flags: FlagValues, file: FlagValues, settings: string): Resul
 }
 
 function parse(args: readonly string[]) {
-  const options = { ...FLAGS, help: { type: "boolean" } } as const;
+  const options = { ...FLAGS, help: { type: "boolean", short: "h" } } as const;
   return parseArgs({ args: [...args], options, allowNegative: true, strict: true, allowPositionals: true });
 }

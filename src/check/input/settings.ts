@@ -16,12 +16,13 @@ interface Flag {
 export function argumentsIn(file: string, flags: Readonly<Record<string, Flag>>): readonly string[] {
   if (!existsSync(file)) {
     const misnamed = file.replace(/\.yaml$/, ".yml");
-    if (existsSync(misnamed)) throw new UserError(`${misnamed} is not read. Rename it to ${file}.`);
+    if (existsSync(misnamed))
+      throw new UserError(`${misnamed} is not a supported file name. Rename it to ${file}.`);
     return [];
   }
   const word = (key: string, value: unknown): string => {
     if (typeof value === "number" || (typeof value === "string" && value !== "")) return String(value);
-    throw new UserError(`${file}: ${key} must be a text or a number, not ${JSON.stringify(value)}`);
+    throw new UserError(`${file}: ${key} must be a string or a number, not ${JSON.stringify(value)}`);
   };
   const words = (key: string, value: unknown): readonly string[] =>
     [value ?? []]
@@ -36,7 +37,7 @@ export function argumentsIn(file: string, flags: Readonly<Record<string, Flag>>)
     const flag = Object.hasOwn(flags, key) ? flags[key] : undefined;
     if (flag === undefined)
       throw new UserError(
-        `${file}: there is no key "${key}", only version, files, ${Object.keys(flags).join(", ")}`,
+        `${file}: unknown key "${key}"; expected version, files, ${Object.keys(flags).join(", ")}`,
       );
     // A key whose entries are all commented out.
     if (value === null) return [];

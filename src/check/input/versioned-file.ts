@@ -41,19 +41,19 @@ function syntaxError(file: string, text: string, fallback: string): UserError {
 export function readVersioned(file: string, supported: number): Fields {
   if (statSync(file).isDirectory()) throw new UserError(`${file} is a folder`);
   const text = textOf(readFileSync(file))?.replaceAll(/\r\n?/g, "\n");
-  if (text === undefined) throw new UserError(`${file} is no text`);
-  if (hasSeveralDocuments(text)) throw new UserError(`${file} has several documents. Make them one.`);
+  if (text === undefined) throw new UserError(`${file} is not a text file`);
+  if (hasSeveralDocuments(text)) throw new UserError(`${file} has several documents. Merge them into one.`);
   const read = readYaml(text);
   if (!read.ok) throw syntaxError(file, text, `${file} is not valid YAML or JSON: ${read.error}`);
   const [twice] = read.duplicates;
-  if (twice !== undefined) throw new UserError(`${file} says ${twice} twice`);
+  if (twice !== undefined) throw new UserError(`${file} defines ${twice} twice`);
   const value = read.value ?? {};
   if (!isRecord(value))
-    throw syntaxError(file, text, `${file} must have keys with values, such as "version: ${supported}"`);
+    throw syntaxError(file, text, `${file} must contain key-value pairs, such as "version: ${supported}"`);
   const { version = 1, ...fields } = value;
   if (version !== supported && version !== String(supported))
     throw new UserError(
-      `${file} has version ${JSON.stringify(version)}. This Kubarium reads version ${supported}.`,
+      `${file} has version ${JSON.stringify(version)}. Only version ${supported} is supported.`,
     );
   return fields;
 }

@@ -16,7 +16,7 @@ function testCases(report: Report): readonly TestCase[] {
   const broken = [
     ...(unjudged.length > 0 ? twinFaults : []),
     ...neverWorking(report).map(
-      ({ workload, sentences }) => `${titleOf(workload)} never works. ${sentences.join(" ")}`,
+      ({ workload, sentences }) => `${titleOf(workload)} never becomes ready. ${sentences.join(" ")}`,
     ),
   ];
   return [
@@ -29,7 +29,7 @@ function testCases(report: Report): readonly TestCase[] {
     ...notTried.map(({ what, reason }): TestCase => ({
       name: what,
       result: strict ? "failure" : "skipped",
-      lines: [`Not tried: ${reason}`],
+      lines: [`Skipped: ${reason}`],
     })),
   ];
 }

@@ -30,18 +30,19 @@ export function markdownOf(report: Report): string {
         `### ${code(title)}${place === "" ? "" : ` in ${code(place)}`}`,
         "",
         ...lines.map((line) => `- ${code(line)}`),
-        ...fixes.map((fix) => `- **Usual fix:** ${fix}`),
-        ...(sessions.length > 0 ? [`- **See it:** ${sessions.map(code).join(", ")}`] : []),
+        ...fixes.map((fix) => `- **Suggested fix:** ${fix}`),
+        ...(sessions.length > 0 ? [`- **Replay:** ${sessions.map(code).join(", ")}`] : []),
       ].join("\n"),
     ),
     ...section("Accepted", acceptedLines(report)),
-    ...section("Not tried", notTriedLines(report)),
+    ...section("Skipped", notTriedLines(report)),
     ...section("Assumptions", assumptionLines(report)),
     ...section("About this run", setupLines(report)),
     sessionFileNotes(report).join(" "),
   ].filter((block) => block !== "");
   let bytes = 0;
   const fitting = blocks.filter((block) => (bytes += Buffer.byteLength(block) + 2) <= MAX_BYTES);
-  if (fitting.length < blocks.length) fitting.push("The rest does not fit here. It is in the log.");
+  if (fitting.length < blocks.length)
+    fitting.push("This summary is truncated. See the log for the full report.");
   return `${fitting.join("\n\n")}\n\n`;
 }

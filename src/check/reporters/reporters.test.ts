@@ -15,7 +15,7 @@ const REPORT: Report = {
     { kind: "generated-object", workload, subject: "Secret shop/db", message: "The Secret exists." },
     { kind: "cluster-size", subject: "workers", message: "It has 4 workers." },
   ],
-  notTried: [{ what: "web rolled out anew", reason: "<refused>" }],
+  notTried: [{ what: "web restarted", reason: "<refused>" }],
   futures: [{ what: "without worker-1", holds: true, sentences: [], least: {} }],
   atLeast: 1,
   atLeastOf: {},
@@ -39,17 +39,17 @@ it.each([tableOf, markdownOf])("groups assumptions by workload, and counts unkno
   expect(text).toMatch(
     /shop\/web: Init succeeds. The Secret exists.*\n.*Cluster: It has 4.*\n.*2 containers/,
   );
-  expect(text).toContain("web rolled out anew: <refused>");
-  expect(text).toMatch(/^It holds, with 5 assumptions.* Not every future was tried.$/m);
+  expect(text).toContain("web restarted: <refused>");
+  expect(text).toMatch(/^Check passed with 5 assumptions.* Some scenarios were skipped.$/m);
 });
 
 it("does not say that it holds if no scenario ran", () => {
-  expect(tableOf({ ...REPORT, futures: [] })).not.toContain("It holds");
+  expect(tableOf({ ...REPORT, futures: [] })).not.toContain("Check passed");
 });
 
 it("reports a scenario that was not tried as skipped, and with --strict as failed", () => {
-  expect(junitOf(REPORT)).toMatch(/tests="3" failures="0" skipped="1".*<skipped message="Not tried: &/s);
+  expect(junitOf(REPORT)).toMatch(/tests="3" failures="0" skipped="1".*<skipped message="Skipped: &/s);
   const strict = { ...REPORT, strict: true, holds: false };
   expect(junitOf(strict)).toContain('failures="1" skipped="0"');
-  expect(tableOf(strict)).toContain("It does not hold with --strict");
+  expect(tableOf(strict)).toContain("Check failed: --strict");
 });

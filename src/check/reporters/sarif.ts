@@ -32,7 +32,7 @@ function resultOf(finding: WorkloadFinding, root: string, input: string): object
   return {
     ruleId: ruleOf(finding),
     level: "error",
-    message: message(`${fullTitleOf(workload)}: ${findingLine(finding)} Usual fix: ${fix}`),
+    message: message(`${fullTitleOf(workload)}: ${findingLine(finding)} Suggested fix: ${fix}`),
     locations: [
       {
         physicalLocation: {

@@ -15,22 +15,23 @@ export const titleOf = (id: string): string => {
 export function setupLines(report: Report): readonly string[] {
   const { assumptions, untried, unlabelled, idle, twinFaults, down } = report;
   const lines: string[] = [];
-  if (report.isEmpty) lines.push("Nothing can be tried: nothing in these files has a pod here.", "");
+  if (report.isEmpty)
+    lines.push("Nothing to test: these manifests create no pods in the simulated cluster.", "");
   if (twinFaults.length > 0)
     lines.push(`${twinMessages().faultTitle}:`, ...twinFaults.map((text) => `  ${text}`), "");
   const remarks = report.remarks.filter((remark) => !assumptions.some(({ message }) => message === remark));
   if (remarks.length > 0) lines.push(...remarks, "");
   for (const id of unlabelled)
-    lines.push(`Not tried: ${titleOf(id)}. It needs a label that the program may put on its own pods.`);
+    lines.push(`Skipped: ${titleOf(id)}. It selects a label that the application may set at run time.`);
   for (const { id, order } of untried)
     lines.push(
-      `Not tried: ${titleOf(id)}. Its pods would come from an operator (${order}), which is not simulated.`,
+      `Skipped: ${titleOf(id)}. Its pods would come from an operator (${order}), which is not simulated.`,
     );
-  for (const id of idle) lines.push(`Not tried: ${titleOf(id)}. It has no pod here.`);
-  for (const id of down) lines.push(`Not tried: ${titleOf(id)}. It had no working copy to begin with.`);
+  for (const id of idle) lines.push(`Skipped: ${titleOf(id)}. It has no pods.`);
+  for (const id of down) lines.push(`Skipped: ${titleOf(id)}. It had no available replica in the dump.`);
   if (unlabelled.length + untried.length + idle.length + down.length > 0) lines.push("");
   if (report.unknownNames.length > 0)
-    lines.push(`${SETTINGS_FILE} names what is no workload here: ${report.unknownNames.join(", ")}`, "");
+    lines.push(`${SETTINGS_FILE} refers to unknown workloads: ${report.unknownNames.join(", ")}`, "");
   return lines;
 }
 
@@ -40,7 +41,7 @@ export const fullTitleOf = (id: string): string => id.replace("/", " ");
 export function findingLine({ futures, sentences, status }: WorkloadFinding): string {
   const [worst, ...others] = futures;
   return [
-    worst === undefined ? "It never works." : `${worst}:`,
+    worst === undefined ? "It never becomes ready." : `${worst}:`,
     ...sentences,
     ...(others.length > 0 ? [`Also: ${others.join("; ")}.`] : []),
     ...(status === "worse" ? ["This is worse than in the baseline."] : []),
@@ -77,7 +78,7 @@ export function acceptedLines({ findings, baseline }: Report): readonly string[]
     return worst === undefined ? [] : `${title}  ${findingLine(worst)}${more}`;
   });
   if (baseline?.isWritten)
-    lines.push(`Wrote ${baseline.file}. With --baseline, only what is new or worse fails.`);
+    lines.push(`Wrote ${baseline.file}. With --baseline, only new or worse findings fail the check.`);
   const unmatched =
     baseline?.unmatched.map(
       ({ workload, future, kind }) => `${fullTitleOf(workload)} (${future}, ${kind})`,

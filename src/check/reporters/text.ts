@@ -10,7 +10,7 @@ function scenariosWithoutFindings({ futures, findings }: Report): readonly strin
   const width = Math.max(0, ...others.map(({ what }) => what.length));
   return others.map(
     ({ what, holds, sentences }) =>
-      `${holds ? "holds" : "FAILS"}  ${what.padEnd(width)}  ${sentences.join(" ")}`,
+      `${holds ? "ok   " : "FAILS"}  ${what.padEnd(width)}  ${sentences.join(" ")}`,
   );
 }
 
@@ -19,15 +19,15 @@ export function tableOf(report: Report): string {
     `FAILS  ${title}  ${place}`.trimEnd(),
     ...[
       ...lines,
-      ...fixes.map((fix) => `Usual fix: ${fix}`),
-      ...(sessions.length > 0 ? [`See it: ${sessions.join(", ")}`] : []),
+      ...fixes.map((fix) => `Suggested fix: ${fix}`),
+      ...(sessions.length > 0 ? [`Replay: ${sessions.join(", ")}`] : []),
     ].map((line) => `       ${line}`),
   ]);
   const blocks = [
     ...failing,
     acceptedLines(report),
     scenariosWithoutFindings(report),
-    notTriedLines(report).map((line) => `not tried  ${line}`),
+    notTriedLines(report).map((line) => `skipped  ${line}`),
     assumptionLines(report).map((line) => `assumed  ${line}`),
   ].filter((lines) => lines.length > 0);
   return [

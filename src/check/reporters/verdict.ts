@@ -6,16 +6,16 @@ import type { Report } from "./report";
 
 const SESSION_FILE_NOTES: Readonly<Record<SecretsUsed, readonly string[]>> = {
   none: [
-    "Each file holds the cluster and your manifests as they are. No Secret or password was found to replace.",
+    "Each session file contains the cluster and your unmodified manifests. No Secret or password was found.",
   ],
   replaced: [
-    "Each file holds the cluster and your manifests.",
+    "Each session file contains the cluster and your manifests.",
     "Values of Secrets, and of variables that look like secrets, are replaced.",
-    "Numbers, booleans, names of objects and all else stay as they are.",
+    "Everything else is unchanged, including numbers, booleans and object names.",
   ],
   real: [
-    "Judged with the real values of your Secrets, as the manifests behave differently with others.",
-    "So no file is written.",
+    "The check used the real values of your Secrets, because the manifests behave differently with placeholders.",
+    "To protect those values, no session file is written.",
   ],
 };
 
@@ -31,34 +31,34 @@ export const neverWorking = ({ findings }: Report): readonly WorkloadFinding[] =
 
 export function verdictText(report: Report): string {
   const skipped =
-    report.notTried.length > 0 && report.futures.length > 0 ? " Not every future was tried." : "";
+    report.notTried.length > 0 && report.futures.length > 0 ? " Some scenarios were skipped." : "";
   return (report.holds ? successText(report) : failureText(report)) + skipped;
 }
 
 function failureText(report: Report): string {
   if (neverWorking(report).length > 0)
-    return "It does not hold: not everything works, even when nothing happens.";
+    return "Check failed: some objects never become ready, even without a fault.";
   if (report.unjudged.length > 0)
     return "No verdict: pods that ran in your cluster did not start in its twin.";
   const failed = report.futures.filter(({ holds }) => !holds).length;
-  if (failed === 0 && report.strict)
-    return "It does not hold with --strict, which requires that all futures run.";
-  const hint = hasFiles(report) ? " Drop a file on the page to see why." : "";
-  return `It does not hold in ${failed} of ${report.futures.length} futures.${hint}`;
+  if (failed === 0 && report.strict) return "Check failed: --strict requires that all scenarios run.";
+  const hint = hasFiles(report) ? " Drop a session file on the Kubarium page to replay the failure." : "";
+  return `Check failed in ${failed} of ${report.futures.length} scenarios.${hint}`;
 }
 
 function successText(report: Report): string {
   const { assumptions, atLeast, findings, futures, idle, untried, down, twinFaults } = report;
   const holds =
     assumptions.length === 0
-      ? "It holds"
-      : `It holds, with ${plural(assumptions.length, "assumption", "assumptions")}`;
+      ? "Check passed"
+      : `Check passed with ${plural(assumptions.length, "assumption", "assumptions")}`;
   const known = findings.filter(({ status }) => status === "known").length;
-  if (known > 0) return `${holds}, but for ${plural(known, "finding", "findings")} in the baseline.`;
-  if (futures.length === 0) return "Nothing fails, but that says little: no future was run.";
-  const byDefault = atLeast === 1 ? "a replica that works" : `${atLeast} replicas that work`;
-  const replicas = Object.keys(report.atLeastOf).length > 0 ? "as many replicas as it needs" : byDefault;
-  const scenarios = futures.length === 1 ? "the one future" : `each of ${futures.length} futures`;
-  const tried = [idle, untried, down, twinFaults].some((list) => list.length > 0) ? " that was tried" : "";
-  return `${holds}: in ${scenarios}, every workload${tried} has ${replicas} all the time.`;
+  if (known > 0) return `${holds}, ignoring ${plural(known, "finding", "findings")} in the baseline.`;
+  if (futures.length === 0) return "No failures were found, but no scenario was run.";
+  const byDefault = atLeast === 1 ? "at least 1 available replica" : `at least ${atLeast} available replicas`;
+  const replicas =
+    Object.keys(report.atLeastOf).length > 0 ? "its required number of available replicas" : byDefault;
+  const scenarios = futures.length === 1 ? "the only scenario" : `all ${futures.length} scenarios`;
+  const tried = [idle, untried, down, twinFaults].some((list) => list.length > 0) ? " tested" : "";
+  return `${holds}: in ${scenarios}, every${tried} workload kept ${replicas}.`;
 }

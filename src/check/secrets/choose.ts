@@ -48,7 +48,7 @@ export function deployRedacted<T extends Deployed>(
     if (harmless.has(sentence)) return sentence;
     return harmless.has(replaced)
       ? replaced
-      : safe.replace(sentence.replace(OUTPUT, "$1 (left out: it may have secrets)."));
+      : safe.replace(sentence.replace(OUTPUT, "$1 (omitted because it may contain secrets)."));
   };
   return ok({ arrived: real.value, secrets: "real", censor });
 }

@@ -20,9 +20,9 @@ describe("class options", () => {
   it.each([
     ["--port 65535", "port must be an integer from 0 to 65534"],
     ["--host my-laptop", "host must be an address of this machine"],
-    ["--address example.org", "address must be like https://"],
+    ["--address example.org", "address must be a URL"],
     ["--address https://a.example.org/class", "without a path"],
-    ["--address ftp://a.example.org", "address must be like https://"],
+    ["--address ftp://a.example.org", "address must be a URL"],
     ["--prot 80", "--prot"],
     ["now", "now"],
   ])("rejects %s", (line, message) => {
@@ -45,11 +45,11 @@ describe("a class over NATS", () => {
   });
 
   it.each([
-    ["--nats 127.0.0.1:4222", USERS, "the address of its WebSocket"],
-    ["--nats ws://127.0.0.1 --room a.b", USERS, "room must have"],
+    ["--nats 127.0.0.1:4222", USERS, "must be a WebSocket URL"],
+    ["--nats ws://127.0.0.1 --room a.b", USERS, "room may contain only"],
     ["--nats ws://127.0.0.1", {}, "NATS_TEACHER and NATS_STUDENT"],
     ["--nats ws://127.0.0.1", { ...USERS, NATS_STUDENT: "student" }, "USER:PASSWORD"],
-    ["--room a", USERS, "--room is for --nats"],
+    ["--room a", USERS, "--room requires --nats"],
   ])("refuses %s", (line, environment, message) => {
     expect(parse(line, environment)).toEqual({ ok: false, error: expect.stringContaining(message) });
   });
@@ -89,7 +89,7 @@ describe("local networks", () => {
     });
     expect(chooseListenHost(asked, [])).toEqual({
       host: "127.0.0.1",
-      advice: expect.stringContaining("no local network"),
+      advice: expect.stringContaining("not on a local network"),
     });
   });
 });

@@ -20,21 +20,28 @@ export interface ClassOptions {
 }
 
 /** @param command the command name to show */
-export const classUsage = (command: string, open: boolean): string => `usage: ${command} [options]
+export const classUsage = (command: string, open: boolean): string => `\
+Host a class that students follow on their own devices.
 
-  --port N         port of your own page on 127.0.0.1 (default 4173); the class gets
-                   the next one; 0: any free ones
-  --host ADDRESS   address of this machine at which the class finds it
-                   (default: that in the local network)
-  --address URL    what the class opens instead, when a tunnel or a reverse proxy on this
-                   machine leads to the class's port (on another one: with --host, too)
-  --nats ADDRESS   ws:// or wss:// address of a NATS server that carries what the class is
-                   told, for more people than one room has; NATS_TEACHER and NATS_STUDENT
-                   in the environment have the users, each as USER:PASSWORD
-  --room NAME      of this class in that server (default: a random one)
-  --open           open your page in the browser${open ? " (default)" : ""}
-  --no-open        only say where it is${open ? "" : " (default)"}
-  --help           this text
+Usage: ${command} [options]
+
+Options:
+  --port N         port of the teacher's page on 127.0.0.1 (default 4173). Students use
+                   the next port. 0 selects free ports
+  --host ADDRESS   address of this machine that students connect to
+                   (default: its address on the local network)
+  --address URL    public URL of a tunnel or reverse proxy that forwards to the students' port.
+                   If the proxy runs on another machine, also set --host
+  --nats ADDRESS   ws:// or wss:// URL of a NATS server that relays updates to a large class.
+                   Set NATS_TEACHER and NATS_STUDENT in the environment, each as USER:PASSWORD
+  --room NAME      name of this class on the NATS server (default: random)
+  --open           open the teacher's page in a browser${open ? " (default)" : ""}
+  --no-open        print the URL without opening a browser${open ? "" : " (default)"}
+  -h, --help       show this help
+
+Examples:
+  ${command} --host 192.168.1.5
+  ${command} --address https://class.example.org
 `;
 
 const FLAGS = {
@@ -44,7 +51,7 @@ const FLAGS = {
   nats: { type: "string" },
   room: { type: "string" },
   open: { type: "boolean" },
-  help: { type: "boolean" },
+  help: { type: "boolean", short: "h" },
 } as const;
 
 const MAX_PORT = 65_534;
@@ -66,7 +73,7 @@ export function parseClassOptions(
       return err(`host must be an address of this machine, like 192.168.1.5, not ${host}`);
     const address = values.address === undefined ? undefined : originOf(values.address);
     if (values.address !== undefined && address === undefined)
-      return err("address must be like https://class.example.org, without a path");
+      return err("address must be a URL without a path, such as https://class.example.org");
     const nats = parseNats(values, environment);
     if (typeof nats === "string") return err(nats);
     return ok({
@@ -97,11 +104,11 @@ function parseNats(
   { nats, room }: { readonly nats?: string | undefined; readonly room?: string | undefined },
   environment: Readonly<Record<string, string | undefined>>,
 ): ClassNats | string | undefined {
-  if (nats === undefined) return room === undefined ? undefined : "--room is for --nats";
+  if (nats === undefined) return room === undefined ? undefined : "--room requires --nats";
   if (!URL.canParse(nats) || !/^wss?:$/.test(new URL(nats).protocol))
-    return "nats must be the address of its WebSocket, like ws://127.0.0.1:8443";
+    return "nats must be a WebSocket URL, such as ws://127.0.0.1:8443";
   if (room !== undefined && !NATS_NAME_PATTERN.test(room))
-    return "room must have letters, digits, - and _ only";
+    return "room may contain only letters, digits, - and _";
   const [teacher, student] = [parseUser(environment["NATS_TEACHER"]), parseUser(environment["NATS_STUDENT"])];
   if (!teacher || !student)
     return "NATS_TEACHER and NATS_STUDENT must be set in the environment, each as USER:PASSWORD";

@@ -9,8 +9,8 @@ it("reports the class's port when it is in use", async () => {
   const other = createServer();
   const port = await listen(other, 0, "127.0.0.1");
   const args = ["--port", String(port - 1), "--host", "127.0.0.1", "--no-open"];
-  const caller = { command: "kubarium", folder: tmpdir(), open: false };
+  const caller = { command: "kubarium", version: "", folder: tmpdir(), open: false };
   const error = await classProgram(args, "class", caller).catch((thrown: unknown) => thrown);
   other.close();
-  expect(problemOf(error)).toBe(`Port ${port} is taken: choose another one with --port.`);
+  expect(problemOf(error)).toBe(`Port ${port} is already in use. Choose another one with --port.`);
 });

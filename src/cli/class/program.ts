@@ -51,9 +51,9 @@ export async function classProgram(args: readonly string[], command: string, cal
   );
   console.log(`The class opens  ${classServer.offer.address}\n\n${qrCode(classServer.offer.address)}\n`);
   if (place.advice !== undefined) console.log(`${place.advice}\n`);
-  if (address !== undefined) console.log(`Your tunnel must lead to  ${classServer.url}\n`);
+  if (address !== undefined) console.log(`Point your tunnel to  ${classServer.url}\n`);
   console.log(`You open         ${bridge.address}  (Ctrl+C stops it)`);
-  console.log(`Your phone       ${classServer.offer.console}  (your console: do not show this)`);
+  console.log(`Your phone       ${classServer.offer.console}  (teacher's console: keep this URL private)`);
   console.log(`kubectl, Helm    ${bridge.commands.sh}`);
   if (open) openInBrowser(bridge.address);
   stopOnSignal({

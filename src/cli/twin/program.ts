@@ -8,15 +8,23 @@ import { printable, printableLines } from "../../cli-support/printable";
 import { selfCheck } from "../../check/program";
 import { fromContext, fromFiles } from "../../cli-support/twin-sources";
 
-const usage = (command: string): string => `usage: ${command} FILE|FOLDER… [options]
+const usage = (command: string): string => `Simulate your own cluster from a dump, and show it in the browser.
+
+Usage: ${command} FILE|FOLDER… [options]
        ${command} --context NAME [options]
 
-  --context NAME   read the cluster of this context of your kubeconfig, once, with your own kubectl
-  --rename         with made-up names
-  --port, --open, --no-open   as without "twin"
-  --help           this text
+Options:
+  --context NAME     read the cluster of this kubeconfig context once, using your kubectl
+  --rename           replace names with generated ones
+  --port N           port on 127.0.0.1; 0 selects a free port (default 4173)
+  --open, --no-open  open the page in a browser, or only print its URL
+  -h, --help         show this help
 
-Where there is no kubectl, this writes a file to bring here:
+Examples:
+  ${command} --context staging --rename
+  ${command} cluster.json
+
+To create a dump on another machine, run:
   ${DUMP_COMMAND}
 `;
 
@@ -25,7 +33,7 @@ const FLAGS = {
   rename: { type: "boolean" },
   port: { type: "string" },
   open: { type: "boolean" },
-  help: { type: "boolean" },
+  help: { type: "boolean", short: "h" },
 } as const;
 
 /** Serves the page, from its flags and a twin as JSON. */
@@ -78,7 +86,8 @@ export function parseTwinOptions(args: readonly string[]): Result<TwinOptions | 
     });
     const { context, rename: isRenamed = false, port, open, help } = values;
     if (help) return ok("help");
-    if ((context === undefined) === (files.length === 0)) return err("name files, or a context");
+    if ((context === undefined) === (files.length === 0))
+      return err("specify either dump files or --context");
     const flags = [
       ...(port === undefined ? [] : [`--port=${port}`]),
       ...(open === undefined ? [] : [open ? "--open" : "--no-open"]),

@@ -47,8 +47,8 @@ it("reads a dump folder, and explains why other inputs are not a cluster", async
   const twin = await fromFiles([inDir("dump")]);
   expect(twin.machines.map(({ name }) => name)).toEqual(["control-0", "node-0", "node-1"]);
   expect(twin.name).toBe("dump");
-  await expect(fromFiles([inDir("manifest.yaml")])).rejects.toThrow("this is no cluster");
-  await expect(fromFiles([inDir("broken.json")])).rejects.toThrow("broken.json, line 1: this is no JSON");
+  await expect(fromFiles([inDir("manifest.yaml")])).rejects.toThrow("not a cluster dump");
+  await expect(fromFiles([inDir("broken.json")])).rejects.toThrow("broken.json, line 1: invalid JSON");
   await expect(fromFiles([inDir("nothing")])).rejects.toThrow("no such file");
 });
 
@@ -98,8 +98,8 @@ describe.skipIf(process.platform === "win32")("listCluster", () => {
     [`${TIMEOUT}\n${FORBIDDEN}`, "process.exitCode = 1", TIMEOUT],
     [`${FORBIDDEN}\nsomething new`, "process.exitCode = 1", "something new"],
     [`unexpected EOF\n${FORBIDDEN}`, "process.exitCode = 1", "unexpected EOF"],
-    ["", "process.exitCode = 3", "ended with 3"],
-    [FORBIDDEN, "process.kill(process.pid)", "ended with SIGTERM"],
+    ["", "process.exitCode = 3", "exited with 3"],
+    [FORBIDDEN, "process.kill(process.pid)", "exited with SIGTERM"],
   ])("rejects a partial listing: %j, %s", async (stderr, end, why) => {
     const program = fakeKubectl(`console.log("{}"); console.error(${JSON.stringify(stderr)}); ${end}`);
     expect(await listCluster("x", program, quiet)).toEqual({

@@ -70,7 +70,7 @@ export async function serveBridge(
       else if (!ours || !relay.admit(request, socket, head)) {
         rejectUpgrade(
           socket,
-          forbidden({ group: "", resource: "" }, "", "only the page of this server may do this"),
+          forbidden({ group: "", resource: "" }, "", "only the page served by this server may connect"),
         );
       }
       return true;

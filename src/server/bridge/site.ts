@@ -53,7 +53,7 @@ export function site({
 }
 
 const NOTHING = { group: "", resource: "" } as const;
-const FOREIGN = "only the page of this server may ask for this";
+const FOREIGN = "only the page served by this server may send this request";
 
 const jsonOf = (value: unknown): string | undefined => JSON.stringify(value);
 
@@ -63,7 +63,7 @@ function respondWithKey({ headers }: Request, lookup: (key: string) => string | 
   if (headers.get("sec-fetch-site") !== "same-origin") return errorResponse(forbidden(NOTHING, "", FOREIGN));
   const found = lookup(headers.get(KEY_HEADER) ?? "");
   if (found === undefined)
-    return errorResponse(forbidden(NOTHING, "", "this key is wrong, or somebody has used it already"));
+    return errorResponse(forbidden(NOTHING, "", "this key is invalid or has already been used"));
   const type = { "content-type": "application/json", "cache-control": "no-store" };
   return new Response(found, { headers: { ...type, ...PAGE_HEADERS } });
 }

@@ -43,8 +43,8 @@ export class Tab {
 
   /** @returns an error message if the tab cannot accept the request */
   open(request: HttpRequestSpec, sink: StreamSink): Call | string {
-    if (this.#calls.size >= MAX_CALLS) return "the tab works on too many requests already";
-    if (this.#socket.bufferedAmount > MAX_BACKLOG_BYTES) return "the tab does not keep up";
+    if (this.#calls.size >= MAX_CALLS) return "the tab has too many requests in flight";
+    if (this.#socket.bufferedAmount > MAX_BACKLOG_BYTES) return "the tab is reading requests too slowly";
     const id = ++this.#count;
     this.#calls.set(id, { sink, talks: request.headers?.["upgrade"] !== undefined, answered: false });
     this.#send({ t: "open", id, request });

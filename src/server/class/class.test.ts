@@ -131,7 +131,7 @@ describe("the log of a class", () => {
     const first = teacher();
     const last = await first.class.append(BEGIN);
     const second = teacher();
-    await expect(second.class.append(BEGIN)).rejects.toThrow("somebody else leads this class");
+    await expect(second.class.append(BEGIN)).rejects.toThrow("another teacher is leading this class");
     await expect(second.class.append(history(0), 0)).rejects.toThrow(AppendRefusedError);
     expect(await first.class.append(history(0), last)).toBe(last + 1);
     first.close();
@@ -193,11 +193,11 @@ const appendMessage = (entry: unknown, log = "students"): object =>
 
 describe("a student", () => {
   it.each<[string, readonly unknown[], string]>([
-    ["write to the class", [appendMessage(BEGIN, "class")], "only the teacher writes this"],
+    ["write to the class", [appendMessage(BEGIN, "class")], "only the teacher may send this message"],
     [
       "write to the desk",
       [appendMessage({ t: "do", deed: "pause" }, "desk")],
-      "only the teacher writes this",
+      "only the teacher may send this message",
     ],
     ["read the desk", [{ t: "read", id: 1, log: "desk", from: 0 }], "1003"],
     ["read of the others", [{ t: "read", id: 1, log: "students", from: 0 }], "1003"],

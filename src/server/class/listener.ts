@@ -19,7 +19,7 @@ export function createListener(
   const safely = (request: Request): Promise<Response> =>
     handle(request).catch((error: unknown) => {
       if (!request.signal.aborted) console.error(error);
-      return new Response("the server failed\n", { status: 500 });
+      return new Response("internal server error\n", { status: 500 });
     });
   // The declared type also covers HTTP/2 requests.
   const turns = new PipelineQueue(toNodeHandler(safely) as RequestListener);

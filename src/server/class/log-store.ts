@@ -34,10 +34,11 @@ export class ClassLogStore {
     if (log === "class") {
       if (id === this.#newest.id) return ok(this.#newest.number);
       const other = this.#leader !== writer && this.#leader?.isConnected === true;
-      if (after === undefined ? other : after !== kept.last) return err("somebody else leads this class");
+      if (after === undefined ? other : after !== kept.last)
+        return err("another teacher is leading this class");
       const bytes = line.bytes.length + ENTRY_BYTES;
       if (line.word === "all") this.#bytes = 0;
-      else if (this.#bytes + bytes > MAX_BYTES) return err("this class has lasted too long: begin it again");
+      else if (this.#bytes + bytes > MAX_BYTES) return err("the class log is full: restart the class");
       if (line.word === undefined || line.word === "all") this.#bytes += bytes;
       this.#leader = writer;
       this.#newest = { id, number: kept.last + 1 };

@@ -47,7 +47,7 @@ export class Member {
       if (socket.readyState !== socket.OPEN) return;
       if (!this.#rateLimiter.take()) socket.close(POLICY, "too many messages");
       else if (isBinary || !this.#handleMessage(data.toString("utf8")))
-        socket.close(UNSUPPORTED, "not understood");
+        socket.close(UNSUPPORTED, "invalid message");
     });
     socket.on("close", () => this.#leave());
     socket.on("error", () => socket.terminate());
@@ -91,7 +91,8 @@ export class Member {
       this.#send({ t: "refused", id, why });
       return true;
     };
-    if (!PERMISSIONS[this.#role].append.includes(log)) return refuse("only the teacher writes this");
+    if (!PERMISSIONS[this.#role].append.includes(log))
+      return refuse("only the teacher may send this message");
     const line = this.#role === "student" ? this.#lineOfStudent(entry) : lineOf(log, entry);
     if (line === undefined) return false;
     const added = this.#store.add(log, line, id, this, after);

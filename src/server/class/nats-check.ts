@@ -17,18 +17,16 @@ export function natsProblem(server: string, { user, password }: NatsUser): Promi
       socket.terminate();
       resolve(problem);
     };
-    const timer = setTimeout(() => end(`${server} does not speak NATS`), 2 * TIMEOUT_MS);
-    socket.on("error", ({ message }) =>
-      end(`${server} does not answer as a NATS server's WebSocket: ${message}`),
-    );
-    socket.on("close", () => end(`${server} hung up`));
+    const timer = setTimeout(() => end(`${server} is not a NATS server`), 2 * TIMEOUT_MS);
+    socket.on("error", ({ message }) => end(`cannot connect to the NATS WebSocket at ${server}: ${message}`));
+    socket.on("close", () => end(`${server} closed the connection`));
     socket.on("message", (data: Buffer) => {
       const before = received;
       received += data.toString("utf8");
       // The first line (INFO) lists the server's capabilities.
       if (!before.includes("\r\n") && received.includes("\r\n")) {
         if (!/^INFO .*"jetstream":true/.test(received))
-          end(`${server} has no JetStream: its configuration needs a line jetstream`);
+          end(`${server} has no JetStream: add "jetstream" to its configuration`);
         else {
           const connect = {
             user,
@@ -41,7 +39,7 @@ export function natsProblem(server: string, { user, password }: NatsUser): Promi
           socket.send(`CONNECT ${JSON.stringify(connect)}\r\nPING\r\n`);
         }
       }
-      if (received.includes("-ERR")) end(`${server} does not let the user ${user} in`);
+      if (received.includes("-ERR")) end(`${server} rejected the credentials of user ${user}`);
       else if (received.includes("PONG")) end();
     });
   });

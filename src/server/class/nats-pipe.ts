@@ -47,7 +47,7 @@ export class NatsPipe {
     let isUpgraded = false;
     upstreamRequest.on("error", () => {
       if (!isUpgraded)
-        rejectUpgrade(socket, serviceUnavailable("the NATS server of this class does not answer"));
+        rejectUpgrade(socket, serviceUnavailable("the NATS server of this class does not respond"));
     });
     upstreamRequest.on("timeout", () => upstreamRequest.destroy(new Error("timeout")));
     upstreamRequest.on("response", () => upstreamRequest.destroy(new Error("no WebSocket")));

@@ -29,8 +29,8 @@ export function localNetworks(
 /** Reachable only from this machine or through a tunnel. */
 const LOOPBACK = "127.0.0.1";
 
-const WITHOUT_NETWORK = `This machine is in no local network, so only it can open that.
-Join one and start again, or give the address of this machine at which the class finds it: --host ADDRESS`;
+const WITHOUT_NETWORK = `This machine is not on a local network, so other devices cannot open this URL.
+Connect to a network and restart, or use --host ADDRESS to set an address that students can reach.`;
 
 /** Returns the address to listen on, with any advice for the teacher. */
 export function chooseListenHost(
@@ -42,7 +42,7 @@ export function chooseListenHost(
   if (chosen === undefined) return { host: LOOPBACK, advice: WITHOUT_NETWORK };
   if (others.length === 0) return { host: chosen.address };
   const all = others.map((other) => `${other.address} (${other.name})`).join(", ");
-  const advice = `That is in the network ${chosen.name}. This machine is in others, too: ${all}.
-If the class is in one of these, start again with --host ADDRESS.`;
+  const advice = `This URL is on the network ${chosen.name}. This machine is also on: ${all}.
+If your students use one of those networks, restart with --host ADDRESS.`;
   return { host: chosen.address, advice };
 }

@@ -115,7 +115,7 @@ export async function serveClass(options: ClassServerOptions): Promise<RunningCl
 const FORBIDDEN: Status = forbidden(
   { group: "", resource: "" },
   "",
-  "only the page of this class may do this",
+  "only the page of this class may connect",
 );
 const FULL: Status = serviceUnavailable("this class is full");
 

@@ -21,7 +21,7 @@ export function classSite(
   const files = pageFiles(dir, CLASS_META);
   return async (request) => {
     if (request.method !== "GET" && request.method !== "HEAD")
-      return textResponse(405, "this address can only be read");
+      return textResponse(405, "this endpoint is read-only");
     if (!names().allowsHost(request.headers.get("host")))
       return textResponse(403, `the address of this class is ${names().address}`);
     // Concatenate, since a relative URL with two leading slashes would name another host.
@@ -29,7 +29,7 @@ export function classSite(
     if (pathname === CLASS_PATH) {
       const found = offer(request.headers.get(CLASS_KEY_HEADER));
       if (found === undefined)
-        return textResponse(403, "this key is of another class: open the console's address again");
+        return textResponse(403, "this key belongs to another class: open the console's URL again");
       return Response.json(found, { headers: { "cache-control": "no-store", ...PAGE_HEADERS } });
     }
     return FILE.test(pathname) ? files(request, pathname) : textResponse(404, "not found");

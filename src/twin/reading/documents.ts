@@ -69,7 +69,7 @@ function* jsonIn(text: string, first: number, onError: OnParseError): Generator<
     const read = readJson(value) ?? readJson(value.replace(HIDDEN_IN_JSON, '$1"$2"'));
     if (read === undefined) {
       const { problem = "invalid", offset = 0 } = inspectJson(value);
-      onError(new UnreadableError(`this is no JSON: ${problem}`, lineAt(text, from + offset)));
+      onError(new UnreadableError(`invalid JSON: ${problem}`, lineAt(text, from + offset)));
       yield readJson(upToLastItem(value));
     } else yield read;
     next.lastIndex = end;
@@ -201,5 +201,5 @@ function parseFullYaml(text: string, linesBefore: () => number): unknown {
   const what = read.error
     .replace(/^yaml: (?:line \d+: )?/, "")
     .replace(/^(invalid map key|unknown anchor).*/s, "$1");
-  throw new UnreadableError(`this is no YAML: ${what}`, linesBefore() + line);
+  throw new UnreadableError(`invalid YAML: ${what}`, linesBefore() + line);
 }

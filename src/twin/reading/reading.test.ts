@@ -208,25 +208,17 @@ it("opens only files whose names suggest objects", async () => {
 describe("unreadable input is reported", () => {
   const whole = list(CLUSTER);
   it.each<[string, string | Uint8Array, RegExp]>([
-    ["a.json", whole.slice(0, 5000), /^a\.json, line \d+: this is no JSON: unexpected end/],
-    ["a.json", '{\n "a": 1,\n "b": oops\n}', /^a\.json, line 3: this is no JSON: invalid character 'o'/],
-    ["a.yaml", "a: 1\nb:\n  c: 1\n d: 2\n", /^a\.yaml, line 3: this is no YAML: did not find/],
-    ["a.yaml", "kind: List\nitems:\n- a: 1\n- b: [1,\n- c: 2\n", /^a\.yaml, line \d: this is no YAML: /],
+    ["a.json", whole.slice(0, 5000), /^a\.json, line \d+: invalid JSON: unexpected end/],
+    ["a.json", '{\n "a": 1,\n "b": oops\n}', /^a\.json, line 3: invalid JSON: invalid character 'o'/],
+    ["a.yaml", "a: 1\nb:\n  c: 1\n d: 2\n", /^a\.yaml, line 3: invalid YAML: did not find/],
+    ["a.yaml", "kind: List\nitems:\n- a: 1\n- b: [1,\n- c: 2\n", /^a\.yaml, line \d: invalid YAML: /],
     [
       "m.tar.xz",
       Uint8Array.of(0xfd, 0x37, 0x7a, 0x58, 0x5a, 0),
-      /^m\.tar\.xz: xz cannot be read here: unpack it first/,
+      /^m\.tar\.xz: xz is not supported: unpack it first/,
     ],
-    [
-      "a.json.gz",
-      gzipSync(strToU8(whole)).subarray(0, 900),
-      /^a\.json\.gz: the end of this archive is missing/m,
-    ],
-    [
-      "a.zip",
-      zipSync({ "a.json": strToU8(whole) }).subarray(0, 900),
-      /^a\.zip: the end of this archive is missing/,
-    ],
+    ["a.json.gz", gzipSync(strToU8(whole)).subarray(0, 900), /^a\.json\.gz: this archive is truncated/m],
+    ["a.zip", zipSync({ "a.json": strToU8(whole) }).subarray(0, 900), /^a\.zip: this archive is truncated/],
   ])("%s", async (path, content, sentence) => {
     const { problems } = await readDump([file(path, content)]);
     expect(problems.map(formatReadProblem).join("\n")).toMatch(sentence);
@@ -350,7 +342,7 @@ describe("an archive", () => {
   it("loses only a truncated nested archive", async () => {
     const bytes = zipSync({ "b.zip": zipSync(parts).subarray(0, 99), "pods.json": parts["pods.json"] });
     const dump = await readDump([file("a.zip", bytes)]);
-    expect(dump.problems.map(formatReadProblem)).toEqual(["b.zip: the end of this archive is missing"]);
+    expect(dump.problems.map(formatReadProblem)).toEqual(["b.zip: this archive is truncated"]);
     expect(names(dump)).toEqual(PODS);
   });
 
@@ -360,7 +352,7 @@ describe("an archive", () => {
     for (const at of [bytes.indexOf(ENTRY), bytes.lastIndexOf(ENTRY)]) bytes[at + 8] = 1;
     const { problems } = await readDump([file("a.zip", bytes)]);
     expect(problems.map(formatReadProblem)).toEqual([
-      "a.zip: this archive is encrypted: unpack it first, then take the folder",
+      "a.zip: this archive is encrypted: unpack it first, then open the folder",
     ]);
   });
 });

@@ -11,7 +11,7 @@ const MAX_UNPACKED_BYTES = 1024 * 1024 * 1024;
 const ENTRY_OVERHEAD = 1024;
 const MAX_NESTING = 4;
 
-const UNPACK_IT = "unpack it first, then take the folder";
+const UNPACK_IT = "unpack it first, then open the folder";
 const TOO_LARGE = `more than 1 GB when it is unpacked: ${UNPACK_IT}`;
 
 export interface UnpackedFile {
@@ -52,11 +52,11 @@ class Unpacker implements Contents {
     const form = detectFileFormat(file.bytes);
     if (form === undefined) this.files.push(file);
     if (form === undefined || form === "picture") return;
-    if (depth > MAX_NESTING) this.#report(file.path, "this is an archive in an archive, too many times");
+    if (depth > MAX_NESTING) this.#report(file.path, "the archives are nested too deeply");
     else if (form !== "gzip" && form !== "tar" && form !== "zip")
-      this.#report(file.path, `${form} cannot be read here: ${UNPACK_IT}`);
+      this.#report(file.path, `${form} is not supported: ${UNPACK_IT}`);
     else if (!this.#forEachEntry(file, form, (inner) => this.open(inner, depth + 1)))
-      this.#report(file.path, "the end of this archive is missing");
+      this.#report(file.path, "this archive is truncated");
   }
 
   /** @returns false if the archive is truncated */
@@ -80,7 +80,7 @@ class Unpacker implements Contents {
       if (entry.name.endsWith("/") || !this.#isUseful(entry.name)) return;
       if (entry.isEncrypted) this.#report(path, `this archive is encrypted: ${UNPACK_IT}`);
       else if (entry.method === undefined)
-        this.#report(path, `this archive is packed in a rare way: ${UNPACK_IT}`);
+        this.#report(path, `this archive uses an unsupported compression method: ${UNPACK_IT}`);
       else {
         const content = this.#unzipped(entry);
         if (content === undefined) this.#report(entry.name, `this file is damaged in ${path}`);

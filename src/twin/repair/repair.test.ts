@@ -261,7 +261,7 @@ it("preserves container states: crashed, not ready, image missing", async () => 
 });
 
 it("throws if the dump has no usable objects", async () => {
-  await expect(twinOf([])).rejects.toThrow("there are no objects of a cluster in it");
+  await expect(twinOf([])).rejects.toThrow("no Kubernetes objects were found");
   const files = [{ path: "a.json", bytes: () => strToU8("{") }];
   await expect(readTwin(files, "x")).rejects.toThrow(/^a\.json, line 1: /);
 });
