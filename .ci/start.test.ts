@@ -86,9 +86,11 @@ describe("from a git URL", () => {
     );
   });
 
-  it("runs with the commands in the README", () => {
+  it("runs with the commands in the README and the CI example", () => {
     const expected = `npx --allow-git=root ${address} try\n`;
-    expect(linesIn("README.md").map((line) => sh(`${line} try`))).toEqual([expected, expected]);
+    expect(
+      ["README.md", "docs/checking-manifests.md"].flatMap(linesIn).map((line) => sh(`${line} try`)),
+    ).toEqual([expected, expected]);
   });
 
   it("installs with the command in the manual", () => {

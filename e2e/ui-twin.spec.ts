@@ -188,9 +188,12 @@ test("a twin says which pods did not start, and gives no verdict on them", async
     /^kubarium try /,
     /^npm run -s try -- /,
   ]);
-  // It is the README's command, and then this question.
-  const readme = readFileSync(new URL("../README.md", import.meta.url), "utf8").replaceAll(/\s+/g, " ");
-  const command = /run: >- (npx .*?) - uses:/.exec(readme)?.[1] ?? "";
+  // The page shows the manual's CI command, followed by the flag for this scenario.
+  const manual = readFileSync(new URL("../docs/checking-manifests.md", import.meta.url), "utf8").replaceAll(
+    /\s+/g,
+    " ",
+  );
+  const command = /run: >- (npx .*?) - uses:/.exec(manual)?.[1] ?? "";
   await expect(page.locator("[data-ci-line] code").first()).toHaveText(`${command} --lose each-master`);
   expect(await faults(page)).toEqual([]);
 });

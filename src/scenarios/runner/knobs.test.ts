@@ -65,7 +65,7 @@ it.each(KNOBS)("%s changes the finding", (knob) => {
 
 it("documents every knob in the README", () => {
   const [, table = ""] = readFileSync("src/scenarios/README.md", "utf8").split(
-    "## Numbers that can be asked",
+    "## Settings that can be varied",
   );
   const [rows = ""] = table.split("## ");
   expect([...rows.matchAll(/`(\w+)`/g)].map(([, knob]) => knob)).toEqual(KNOBS);
