@@ -13,12 +13,12 @@ export const about = {
       "Rules in the node’s kernel that forward requests for a Service to one of its pods. " +
       "kube-proxy writes them, but no request passes through kube-proxy.",
     frame: "The nodes that run your pods.",
-    zone: "Machines that can fail together, for example because they share a data centre.",
+    zone: "Machines that can fail together, for example because they share a data center.",
     rack: "Up to 100 workers, drawn as one cell each. Click a cell to select its worker.",
     waiting: "Pending pods, which the scheduler has not assigned to a node.",
     network: "The network that connects clients to the API servers, through the API load balancer.",
     rail: "The members of etcd replicate each write over these connections.",
-    endpoint: "The lines lead from the clients to the ready pods that receive their requests.",
+    endpoint: "The lines connect clients to the ready pods that receive their requests.",
   } satisfies Record<SymbolType | "users" | "workstation" | "object", string>,
   titles: {
     network: (host: string) => `Network connection of ${host}`,
@@ -33,7 +33,7 @@ export const about = {
   completions: (done: number, desired: number) => `Completions: ${done} of ${desired}.`,
   reportedReady: (host: string) => `${host} is reported as Ready.`,
   nodes: (ready: number, total: number) => `Reported as Ready: ${ready} of ${plural(total, "machine")}.`,
-  poweredOff: (count: number) => `Without power: ${count}.`,
+  poweredOff: (count: number) => `Powered off: ${count}.`,
   pending: (count: number) => `${plural(count, "pod is", "pods are")} waiting.`,
   members: (up: number, total: number) => `etcd members that are up: ${up} of ${total}.`,
   backends: (healthy: number, total: number) =>
@@ -51,7 +51,7 @@ export const about = {
   rulesUpdated: "kube-proxy is running.",
   rulesStale: "kube-proxy is not running. The rules still apply, but they are not updated.",
   actualHidden: "The actual state is hidden. The View menu shows it again.",
-  presentOnly: "Its state is known only for the present.",
+  presentOnly: "The state is available only for the current time.",
 };
 
 export type AboutMessages = typeof about;

@@ -9,14 +9,14 @@ const goals: Readonly<Record<Goal, string>> = {
   scheduled: "A pod has a node",
   container: "Its container runs",
   rules: "The Service reaches a pod",
-  users: "Users get in from outside",
+  users: "Users reach the app",
 };
 
 export const checklist = {
   title: "Build a cluster",
   intro: "Start the components in any order.",
   allStarted: "All components are started.",
-  complete: "It works. Now stop a component: which lines stay true?",
+  complete: "It works. Now stop a component: which checks still pass?",
   goals,
   met: "done",
   open: "not yet",

@@ -65,13 +65,13 @@ const times = (count: number): string => (count === 1 ? "once" : `${count} times
 export const controllerTests: ControllerTestMessages = {
   titles: {
     "no-faults": "No faults",
-    quiet: "Quiet at rest",
+    quiet: "No writes when idle",
     "slow-watch": "Slow watch",
     crash: "Crash after each write",
     down: "Changes while it is down",
-    refused: "A write is refused",
+    refused: "A write is rejected",
     recreated: "Deleted and created again",
-    "two-copies": "Two copies run at once",
+    "two-copies": "Two replicas run at once",
   },
   publicBug: "Real operators have had this bug:",
   inputErrors: {
@@ -87,29 +87,29 @@ export const controllerTests: ControllerTestMessages = {
   successes: {
     reached: ({ changes }) => [
       `${plural(changes, "change")} handled`,
-      `The goal was reached after ${changes === 1 ? "the change" : `each of ${changes} changes`}, and it held.`,
+      `The goal was reached after ${changes === 1 ? "the change" : `each of ${changes} changes`}, and stayed stable.`,
     ],
     quiet: ({ requests }) =>
       requests === 0
-        ? ["no writes in 5 min", "The controller wrote nothing in 5 minutes at rest."]
+        ? ["no writes in 5 min", "The controller wrote nothing in 5 idle minutes."]
         : [
             "nothing changed in 5 min",
-            `Nothing changed in 5 minutes at rest, but the controller sent ${plural(requests, "needless request")}.`,
+            `Nothing changed in 5 idle minutes, but the controller sent ${plural(requests, "unnecessary request")}.`,
           ],
     "crash-points": ({ count }) => [
       `${count} of ${plural(count, "crash point")}`,
-      `The controller crashed in ${plural(count, "run")}, each time after another write, and reached the goal.`,
+      `The controller crashed in ${plural(count, "run")}, each time after a different write, and reached the goal.`,
     ],
     "refused-writes": ({ count }) => [
-      `${count} of ${plural(count, "refused write")}`,
-      `The controller reached the goal in ${plural(count, "run")}, in each of which another write was refused.`,
+      `${count} of ${plural(count, "rejected write")}`,
+      `The controller reached the goal in ${plural(count, "run")}, each with a different write rejected.`,
     ],
   },
   changes: {
     create: ({ objects }) => `The test created ${objects.join(", ")}.`,
     scale: ({ object, from, to }) => `The test scaled ${object} from ${from} to ${to}.`,
     edit: ({ object }) => `The test changed the data of ${object}.`,
-    label: ({ object }) => `The test gave ${object} the label.`,
+    label: ({ object }) => `The test labeled ${object}.`,
     delete: ({ object }) => `The test deleted ${object}.`,
     "delete-foreground": ({ object }) =>
       `The test deleted ${object} in the foreground, so it stays until its pods are gone.`,
@@ -124,24 +124,24 @@ export const controllerTests: ControllerTestMessages = {
     recreate: ({ object }) => `The test deleted ${object} and created it again.`,
   },
   faults: {
-    "slow-watch": ({ seconds }) => `The watch was ${seconds} s late.`,
-    crash: ({ write }) => `The controller was made to crash right after ${wrote(write)}.`,
+    "slow-watch": ({ seconds }) => `The watch was delayed by ${seconds} s.`,
+    crash: ({ write }) => `The test crashed the controller right after ${wrote(write)}.`,
     down: () => "The controller was stopped at that time, and then started again.",
-    refused: ({ write }) => `The write of ${write.object} was refused, up to five times in a row.`,
-    "two-copies": () => "Two copies of the controller ran.",
+    refused: ({ write }) => `The write of ${write.object} was rejected, up to five times in a row.`,
+    "two-copies": () => "Two replicas of the controller were running.",
   },
   violations: {
     "pod-count": ({ object, have, wanted }) => [
-      `${plural(have, "pod")}, ${wanted} wanted`,
+      `${plural(have, "pod")}, ${wanted} desired`,
       `${object} should own ${plural(wanted, "pod")}, but owned ${have} after 3 minutes.`,
     ],
     "too-many-pods": ({ object, have, wanted }) => [
-      `${plural(have, "pod")}, ${wanted} wanted`,
-      `${object} never asked for more than ${plural(wanted, "pod")}, but got ${have}.`,
+      `${plural(have, "pod")}, ${wanted} desired`,
+      `${object} never specified more than ${plural(wanted, "pod")}, but got ${have}.`,
     ],
     "pod-image": ({ object, image }) => [
       "a pod differs",
-      `${object} should be made from spec.pod of its Site, but lacks the image ${image}.`,
+      `${object} should be created from spec.pod of its Site, but lacks the image ${image}.`,
     ],
     "pod-while-deleting": ({ object }) => [
       "a pod for a deleted Site",
@@ -153,16 +153,14 @@ export const controllerTests: ControllerTestMessages = {
     ],
     "left-over": ({ objects }) => [
       `${objects.length} left over`,
-      `Nothing should be left, but ${objects.join(", ")} stayed.`,
+      `All objects should be deleted, but ${objects.join(", ")} remained.`,
     ],
     "not-deleted": ({ object, finalizers }) => [
       "deletion is stuck",
-      `${object} should be gone, but ` +
-        (finalizers.length > 0
-          ? `still waits for the finalizer ${finalizers.join(", ")}.`
-          : "is still there."),
+      `${object} should be deleted, but ` +
+        (finalizers.length > 0 ? `still waits for the finalizer ${finalizers.join(", ")}.` : "still exists."),
     ],
-    "sample-deleted": ({ object }) => ["wrong object deleted", `${object} should stay, but was deleted.`],
+    "sample-deleted": ({ object }) => ["wrong object deleted", `${object} should be kept, but was deleted.`],
     "sample-changed": ({ object }) => [
       "wrong object changed",
       `${object} is not a copy and should keep its data, but was overwritten.`,
@@ -173,8 +171,8 @@ export const controllerTests: ControllerTestMessages = {
     ],
     unbound: ({ object }) => ["a pod has no node", `${object} should run, but had no node after 3 minutes.`],
     "not-running": ({ object }) => [
-      "a pod does not run",
-      `${object} has a node, but did not run after 3 minutes.`,
+      "a pod is not running",
+      `${object} has a node, but was not running after 3 minutes.`,
     ],
     "wrong-node": ({ object, node, problem }) => [
       `${node} ${NODE_PROBLEMS[problem]}`,
@@ -182,11 +180,11 @@ export const controllerTests: ControllerTestMessages = {
     ],
     "foreign-pod": ({ object }) => [
       "not your pod",
-      `${object} has another schedulerName, and should be left alone.`,
+      `${object} has a different schedulerName, and should be ignored.`,
     ],
     "copy-missing": ({ object, namespace }) => [
       `no copy in ${namespace}`,
-      `There should be a copy named like its source, ${object}, but it was missing after 3 minutes.`,
+      `There should be a copy with its source's name, ${object}, but it was missing after 3 minutes.`,
     ],
     "copy-differs": ({ object }) => [
       "a copy differs",
@@ -205,11 +203,11 @@ export const controllerTests: ControllerTestMessages = {
       `The edit of the copy ${copy} should be undone, but spread to ${object}. Does the copy have the label?`,
     ],
     "count-differs": ({ kind, have, wanted }) => [
-      `${kind}: ${have}, ${wanted} wanted`,
+      `${kind}: ${have}, ${wanted} desired`,
       `The run without faults ended with ${plural(wanted, "object")} of kind ${kind}, and this run with ${have}.`,
     ],
     "spec-differs": ({ object }) => [
-      "another end state",
+      "different final state",
       `${object} ended up different from the run without faults.`,
     ],
     "no-effect": () => ["nothing written", "The controller should act on the samples, but wrote nothing."],
@@ -219,23 +217,23 @@ export const controllerTests: ControllerTestMessages = {
     ],
     "writes-at-rest": ({ count, duration }) => [
       `${plural(count, "write")} in ${span(duration)}`,
-      `Once the goal is reached the controller should rest, but it wrote ${times(count)} in ${span(duration)}.`,
+      `The controller should be idle once the goal is reached, but it wrote ${times(count)} in ${span(duration)}.`,
     ],
     runaway: ({ count, unit, duration }) => [
       `${count} ${unit} in ${span(duration)}`,
-      `The controller should come to rest, but was stopped after ${count} ${unit} in ${span(duration)}.`,
+      `The controller should become idle, but was stopped after ${count} ${unit} in ${span(duration)}.`,
     ],
     crashed: ({ line, message }) => [
       `error in ${place(line)}`,
-      `The controller ended with an error in ${place(line)}: ${message}`,
+      `The controller exited with an error in ${place(line)}: ${message}`,
     ],
-    "not-started": () => ["does not run", "The controller should run, but was not running after 3 minutes."],
+    "not-started": () => ["not running", "The controller was still not running after 3 minutes."],
   },
   causes: {
     "stale-read": ({ line, seen, stored, write }) =>
-      `The cache was behind: ${place(line)} still listed ${seen} of ${plural(stored, "pod")}, so ${wrote(write)}.`,
+      `The cache was stale: ${place(line)} still listed ${seen} of ${plural(stored, "pod")}, so ${wrote(write)}.`,
     "both-copies": ({ write, other }) =>
-      `One copy created ${other}. The other had not seen it, and its ${wrote(write)}.`,
+      `One replica created ${other}. The other had not seen it, and its ${wrote(write)}.`,
     "surplus-create": ({ write, stored, restarted }) =>
       capitalize(
         `${restarted ? `${EVENTS.restart}, ` : ""}${wrote(write)}, although the Site had ${stored} already.`,
@@ -250,12 +248,12 @@ export const controllerTests: ControllerTestMessages = {
     "finalizer-removed": ({ write }) =>
       `${capitalize(place(write.line))} removed the finalizer while copies still existed.`,
     "merge-patch": ({ write }) =>
-      `${call(write)} only merges, so keys that it leaves out stay. Use k8s.update, or set them to null.`,
+      `${call(write)} only merges, so omitted keys are kept. Use k8s.update, or set them to null.`,
     threw: ({ line, message }) => `${capitalize(place(line))} threw an error: ${message}`,
     swallowed: ({ write, error }) =>
-      `${call(write)} failed for ${write.object} (${error}), but reconcile did not throw. No retry was planned.`,
+      `${call(write)} failed for ${write.object} (${error}), but reconcile did not throw. No retry was queued.`,
     repeated: ({ write, count }) => `${call(write)} ran ${times(count)}, for example for ${write.object}.`,
-    requeued: ({ delay }) => `reconcile asks to run again after only ${span(delay)}.`,
+    requeued: ({ delay }) => `reconcile requeues after only ${span(delay)}.`,
     "not-called": () => "reconcile was not called for this change. Check the kinds in watch.",
     "copy-only": ({ object }) =>
       `reconcile ran for the copy ${object}, but not for its source. Add "ConfigMap" to watch.reads.`,
@@ -267,15 +265,16 @@ export const controllerTests: ControllerTestMessages = {
     write: ({ write }) => `${capitalize(wrote(write))}.`,
   },
   hints: {
-    "no-faults": "Each time, compare what is wanted with what exists, and fix the difference.",
+    "no-faults": "On each run, compare the desired state with the actual state, and fix the difference.",
     quiet: "Each write to a watched object starts reconcile again. Write only if something differs.",
     "slow-watch": "get and list read a cache, which may not show your own last write yet.",
     crash: "The controller can stop after any write. The next run must be able to finish the job.",
     down: "After a restart, variables are empty and past events are lost. Only the objects remain.",
     refused:
       "If reconcile throws, it runs again. Catch only the errors that you expect, and await every write.",
-    recreated: "A name can come back for a new object. Only metadata.uid is unique.",
-    "two-copies": "Both copies see the same state and do the same thing. Doing it twice must be harmless.",
+    recreated: "A new object can reuse a name. Only metadata.uid is unique.",
+    "two-copies":
+      "Both replicas see the same state and take the same action, so each action must be idempotent.",
   },
   exerciseHints: {
     site: {
@@ -286,18 +285,18 @@ export const controllerTests: ControllerTestMessages = {
       "slow-watch":
         'Give pods fixed names, such as name + "-" + i. Then a second create fails with AlreadyExists.',
       crash: "Create each pod with its owner in one write, and do not skip work because of a “done” mark.",
-      down: "List the Site's pods each time, and do not remember them.",
+      down: "List the Site's pods on each run instead of storing them in a variable.",
       refused: 'In a catch, throw the error again unless error.reason is "AlreadyExists" or "NotFound".',
-      recreated: "Remember nothing by name, and list pods with { owner: site }.",
+      recreated: "Keep no state by name, and list pods with { owner: site }.",
       "two-copies": 'Only fixed pod names help: use name: name + "-" + i in place of generateName.',
     },
     scheduler: {
       "no-faults":
-        "Bind only your own pods, in any namespace. List the nodes, and take a worker " +
+        "Bind only your own pods, in any namespace. List the nodes, and choose a worker " +
         'that is not cordoned and whose Ready condition is "True".',
-      quiet: "Return at once if the pod has spec.nodeName.",
+      quiet: "Return early if the pod has spec.nodeName.",
       "slow-watch": "A second bind of the same pod fails with Conflict, which does no harm.",
-      crash: "Do not mark a pod before you bind it: spec.nodeName is the mark.",
+      crash: "Do not mark a pod before you bind it: spec.nodeName already shows that it is bound.",
       down: "Bind every pod that has no node, however old it is.",
       refused: "Let a failed bind throw.",
       recreated: "Look at spec.nodeName, and keep no list of bound names.",
@@ -313,7 +312,7 @@ export const controllerTests: ControllerTestMessages = {
       down: "A finalizer keeps a deleted source until you have removed its copies.",
       refused:
         "If a write fails, the whole reconcile should fail. This includes each delete and the finalizer.",
-      recreated: "Look at the copies themselves, and do not remember what you have copied.",
+      recreated: "Read the existing copies on each run instead of tracking them in a variable.",
       "two-copies": "Give each copy the name of its source. NotFound on delete means that the job is done.",
     },
   },

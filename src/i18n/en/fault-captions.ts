@@ -3,19 +3,19 @@ export const faultCaptions = {
   "process-frozen": {
     mark: ["freeze %", "resume %"],
     began: "% is frozen.",
-    detail: "It is still there, but it answers nobody.",
+    detail: "The process still exists, but does not respond.",
     ended: "% is no longer frozen.",
   },
   "machine-frozen": {
     mark: ["freeze %", "resume %"],
     began: "% is frozen.",
-    detail: "Its programs are still there, but they answer nobody.",
+    detail: "Its processes still exist, but do not respond.",
     ended: "% is no longer frozen.",
   },
   shutdown: {
     mark: ["shut down %", "power on %"],
     began: "% shuts down.",
-    detail: "With a shutdownGracePeriod, its kubelet ends the pods first.",
+    detail: "With a shutdownGracePeriod, its kubelet terminates the pods first.",
     ended: "The shutdown of % is over.",
   },
   "disk-full": {
@@ -27,14 +27,14 @@ export const faultCaptions = {
   "etcd-full": {
     mark: ["fill etcd on %", "free etcd on %"],
     began: "etcd on % is full: NOSPACE.",
-    detail: "Reads work, but nothing new is saved.",
+    detail: "Reads work, but writes fail.",
     ended: "etcd on % is no longer full.",
   },
   "clock-skew": {
-    mark: ["wrong clock on %", "mend clock on %"],
+    mark: ["skew clock on %", "correct clock on %"],
     began: "The clock of % is wrong.",
     detail: "It checks tokens and certificates against the wrong date.",
-    ended: "The clock of % is right again.",
+    ended: "The clock of % is correct again.",
   },
   "certificate-expired": {
     mark: ["expire certificate of %", "renew certificate of %"],
@@ -44,14 +44,14 @@ export const faultCaptions = {
   },
   "zone-outage": {
     mark: ["power off zone %", "power on zone %"],
-    began: "% lost its power.",
-    detail: "All machines of this zone went off at once.",
+    began: "% lost power.",
+    detail: "All machines in this zone failed at once.",
     ended: "% has power again.",
   },
   "registry-outage": {
     mark: ["registry down", "registry up"],
     began: "The registry is down.",
-    detail: "No image can be pulled. Running programs keep running.",
-    ended: "The registry answers again.",
+    detail: "Image pulls fail. Running containers are not affected.",
+    ended: "The registry is available again.",
   },
 } as const;

@@ -32,8 +32,8 @@ function quorumText(members: number): string {
 }
 
 export const masterCaptions: MasterCaptions = {
-  "you-added-master": () => "You asked for another master.",
-  "you-removed-master": ({ host }) => `You asked to remove ${host}.`,
+  "you-added-master": () => "You started adding a master.",
+  "you-removed-master": ({ host }) => `You started removing ${host}.`,
   "master-step": ({ operation, host, step, line, isRollback }) => {
     const sentence =
       (isRollback ? "Rolling back: " : "") + STEPS[step](host, operation === "add" && !isRollback);

@@ -3,58 +3,58 @@ export const panels = {
   connect: {
     title: "Connect kubectl",
     shutOut: "Connect kubectl: this page is not connected",
-    none: "The server of this page cannot connect kubectl. Start the page with npm start to use kubectl and Helm.",
+    none: "This page's server does not support kubectl. Start the page with npm start to use kubectl and Helm.",
     locked:
-      "kubectl and a class cannot reach this page. " +
+      "kubectl and students cannot connect to this page. " +
       "Open the last address that npm start printed, with everything after the #.",
     connecting: "Not connected. Is npm start still running?",
     connected: "Connected. kubectl talks to the cluster in this tab.",
-    elsewhere: "kubectl talks to another tab at the moment: the one that you looked at last.",
+    elsewhere: "kubectl is connected to another tab: the one that was active most recently.",
     sh: "bash, zsh",
     powershell: "PowerShell",
-    copy: (shell: string) => `Copy the line for ${shell}`,
+    copy: (shell: string) => `Copy the command for ${shell}`,
     copied: "Copied",
-    hint: "Paste it where you use kubectl or Helm. In a paused cluster, time passes only until the answer is there.",
+    hint: "Paste it into your shell. While the cluster is paused, time advances only until each response arrives.",
   },
 
   drain: {
     title: (node: string) => `Draining ${node}`,
-    retried: (why: string, after: string) => `${why} It is tried again every ${after}.`,
+    retried: (why: string, after: string) => `${why} Retrying every ${after}.`,
   },
 
   images: {
-    before: "as it was before",
+    before: "the previous version",
     next: "the next version",
     slow: "takes 30 s to start",
-    crash: "crashes again and again",
+    crash: "crashes repeatedly",
     missing: "does not exist",
   },
 
   crash: {
-    title: "The simulation itself broke",
+    title: "The simulation crashed",
     text: "This is a bug in Kubarium, not in your cluster. You can restore your session up to here.",
-    before: "Go back to before what was done last",
-    again: "Try again from its history",
-    fresh: "Start afresh",
-    details: "What happened",
+    before: "Undo the last action and restore",
+    again: "Restore the session",
+    fresh: "Start over",
+    details: "Error details",
   },
 
   silence: {
-    title: "The simulation does not answer",
-    text: "It may come back by itself. You can also stop it: the page has saved what you did so far.",
-    before: "Stop it and go back to before what was done last",
-    again: "Stop it and try again from its history",
-    fresh: "Stop it and start afresh",
+    title: "The simulation is not responding",
+    text: "You can wait for it to recover, or stop it. Your actions are saved.",
+    before: "Stop and undo the last action",
+    again: "Stop and restore the session",
+    fresh: "Stop and start over",
   },
 
   /** Markdown. */
   meant: {
-    short: (wanted: string) => `The stage shows short names. Type the whole name: \`${wanted}\`.`,
+    short: (wanted: string) => `The stage shows short names. Type the full name: \`${wanted}\`.`,
     keeper: (name: string, wanted: string) =>
-      `The pods of **${name}** have names of their own. Type one of them: \`${wanted}\`.`,
-    /** It is in `is`, and was looked for elsewhere; or it should be in `wanted`. */
+      `Each pod of **${name}** has its own name. Type one of them: \`${wanted}\`.`,
+    /** `is` is the object's namespace; `wanted` is the expected one, if the two differ. */
     namespace: (name: string, is: string, wanted: string) =>
       `**${name}** is in the namespace **${is}**${wanted && `, not in **${wanted}**`}. ` +
-      `Type your line again, with \`-n ${wanted || is}\`.`,
+      `Run the command again with \`-n ${wanted || is}\`.`,
   },
 };

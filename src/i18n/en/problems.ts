@@ -74,7 +74,7 @@ export const problems: ProblemMessages = {
         ? `${name}: ${ready} of ${plural(want, "pod")} ready`
         : `${name} is updating its pods`,
   "pod-changing": ({ name, terminating }) => `pod ${name} is ${terminating ? "terminating" : "starting"}`,
-  "site-pods": ({ name, count, want }) => `Site ${name}: ${plural(count, "pod")}, ${want} wanted`,
+  "site-pods": ({ name, count, want }) => `Site ${name}: ${plural(count, "pod")}, ${want} desired`,
   "no-pods-selected": ({ name }) => `Service ${name} selects no pods`,
   "no-address": ({ name }) => `Service ${name} has no external IP`,
   "volume-lost": ({ name }) => `claim ${name} has lost its volume`,

@@ -7,17 +7,17 @@ import { plural } from "./plural";
 type Formatters<T> = { readonly [K in keyof T]: (values: T[K]) => string };
 
 /** "velero"; "velero and 2 others". */
-const who = (names: readonly string[]): string => {
+const summarize = (names: readonly string[]): string => {
   const first = names[0]?.split("/").at(-1) ?? "";
   const others = names.length - 1;
-  return others === 0 ? first : `${first} and ${others === 1 ? "another one" : `${others} others`}`;
+  return others === 0 ? first : `${first} and ${others === 1 ? "1 other" : `${others} others`}`;
 };
 const is = (names: readonly string[]): string => (names.length === 1 ? "is" : "are");
 const short = (missing: number): string => (missing === 1 ? "one replica" : `up to ${missing} replicas`);
 
 export const scenarios = {
   title: "What if…",
-  /** Stands before the questions. */
+  /** The prefix of each question. */
   whatIf: "What if",
   questions: {
     "lose worker": "one worker at a time loses power",
@@ -27,28 +27,28 @@ export const scenarios = {
     "fill-disk machine": "the disk of one machine at a time fills",
     "drain worker": "one worker at a time is drained",
     "lose-pod workload": "one workload at a time loses a pod",
-    "restart workload": "one workload at a time is rolled out anew",
+    "restart workload": "one workload at a time is restarted",
   } satisfies Record<Question, string>,
   knobs: {
-    replicas: "had another number of replicas",
-    tolerationSeconds: "left a dead node sooner or later",
-    maxUnavailable: "could miss more or fewer replicas at a time",
+    replicas: "had a different number of replicas",
+    tolerationSeconds: "were evicted from a failed node sooner or later",
+    maxUnavailable: "allowed more or fewer unavailable replicas",
     minAvailable: "had a looser or a tighter disruption budget",
-    periodSeconds: "had another probe interval",
+    periodSeconds: "had a different probe interval",
     terminationGracePeriodSeconds: "had more or less time to terminate",
     averageUtilization: "were scaled up earlier or later",
   } satisfies Record<Knob, string>,
-  /** What befalls it then. */
+  /** Describes the injected fault. */
   fates: {
-    lost: (workload: string) => `At the beginning, a machine with ${workload} loses its power.`,
-    renewed: (workload: string) => `At the beginning, all replicas of ${workload} are renewed.`,
+    lost: (workload: string) => `At the start, a node that runs ${workload} loses power.`,
+    renewed: (workload: string) => `At the start, a rolling restart of ${workload} begins.`,
     replaced: (workload: string) =>
-      `At the beginning, all machines with ${workload} are drained at once, and as many new ones start.`,
+      `At the start, all nodes that run ${workload} are drained at once, and replacement nodes are added.`,
     hung: (workload: string) =>
-      `At the beginning, one replica of ${workload} hangs: it runs, but answers nobody.`,
-    rushed: (workload: string) => `Every half minute, more users send requests to ${workload}.`,
+      `At the start, one replica of ${workload} hangs: it keeps running, but stops responding.`,
+    rushed: (workload: string) => `Traffic to ${workload} increases every 30 seconds.`,
   } satisfies Record<WorkloadFault, unknown>,
-  /** A value of such a number. */
+  /** Formats a value of each parameter. */
   values: {
     replicas: (value: number) => plural(value, "replica", "replicas"),
     tolerationSeconds: (value: number) => (value === 0 ? "at once" : span(value * 1e6)),
@@ -58,7 +58,7 @@ export const scenarios = {
     terminationGracePeriodSeconds: (value: number) => span(value * 1e6),
     averageUtilization: (value: number) => `${value} %`,
   } satisfies Record<Knob, unknown>,
-  /** Heads the values. */
+  /** Column headings for the values. */
   knobHeads: {
     replicas: "replicas",
     tolerationSeconds: "tolerationSeconds",
@@ -68,17 +68,17 @@ export const scenarios = {
     terminationGracePeriodSeconds: "terminationGracePeriodSeconds",
     averageUtilization: "averageUtilization",
   } satisfies Record<Knob, string>,
-  asNow: "as it is now",
-  byValue: "What follows",
+  asNow: "current value",
+  byValue: "Result",
   guess: (workload: string) =>
-    `First your guess: when does ${workload} have all its replicas again, as things are now?`,
+    `Predict first: with the current settings, when are all replicas of ${workload} available again?`,
   guessAnswers: (workload: string) =>
-    `First your guess: for how long do requests to ${workload} fail, as things are now?`,
+    `Predict first: with the current settings, how long do requests to ${workload} fail?`,
   guessHere: (time: string) => `after ${time}`,
   noGuess: "Show me",
-  guessed: (guess: string, real: string) => `You guessed ${guess}. It took ${real}.`,
+  guessed: (guess: string, real: string) => `You predicted ${guess}. It took ${real}.`,
   never: (length: string) => `more than ${length}`,
-  /** Heads the names of what is lost. */
+  /** Column headings for the faults' targets. */
   without: {
     "lose worker": "Without",
     "lose zone": "Without",
@@ -86,43 +86,45 @@ export const scenarios = {
     "freeze machine": "Frozen",
     "fill-disk machine": "Disk full",
     "drain worker": "Drained",
-    "lose-pod workload": "One pod less",
-    "restart workload": "Rolled out",
+    "lose-pod workload": "Pod lost",
+    "restart workload": "Restarted",
   } satisfies Record<Question, string>,
   from: (time: string, length: string) =>
-    `From ${time} on, ${length} each. Nothing happens to the cluster on the stage.`,
-  worstFirst: "The worst first",
+    `Each scenario starts at ${time} and runs for ${length}. Your cluster is not affected.`,
+  worstFirst: "Worst first",
   lived: (count: number, seconds: string) => `${plural(count, "run")} simulated in ${seconds} s`,
   living: (done: number, of: number) => `${done} of ${of} runs simulated`,
   waiting: "Simulating…",
-  none: "This question applies to nothing in this cluster.",
+  none: "This scenario does not apply to this cluster.",
   all: (count: number, time: string) => `Simulate all ${count}${time && ` (about ${time})`}`,
   chance: "Repeat with other seeds",
   chances: (same: number, runs: number, other: string) =>
-    other === "" ? `It is so in all ${runs} runs.` : `It is so in ${same} of ${runs} runs. Else: ${other}.`,
+    other === ""
+      ? `Same result in all ${runs} runs.`
+      : `Same result in ${same} of ${runs} runs. Otherwise: ${other}.`,
   stop: "Stop",
   close: "Back to the stage",
-  /** What a class has broken; or somebody alone. */
+  /** Headings for a class and for a single user. */
   survived: "Whose site survived?",
-  survives: "What does the site survive?",
+  survives: "Which failures does the site survive?",
   chosen: (count: number, all: number) => `${count} of ${all} ${count === 1 ? "has" : "have"} chosen`,
   yours: "your choice",
-  rest: (count: number) => (count === 1 ? "Show what nobody chose" : `Show the ${count} that nobody chose`),
-  seeIt: "Click a strip to see it happen.",
+  rest: (count: number) => `Show ${plural(count, "other scenario")}`,
+  seeIt: "Click a row to replay its scenario.",
   asTable: "As a table",
-  asStrips: "As strips",
+  asStrips: "As a chart",
   forCi: "For CI",
   ciHint:
-    "The same question for manifests, before they are merged. " +
+    "Run the same check on manifests before they are merged. " +
     "In GitHub Actions, with the address of Kubarium's repository:",
   installedHint:
-    "First write the baseline and commit it: then only what is new or worse fails. With Kubarium installed:",
+    "First write and commit a baseline, so that only new or worse findings fail. With Kubarium installed:",
   checkoutHint: "Or in a checkout of Kubarium:",
   copy: "Copy",
   copied: "Copied",
   goThere: (time: string) => `${time} · click to go there`,
   open: "Go to its worst moment",
-  columns: { what: "What", result: "What follows", least: "Fewest replicas" },
+  columns: { what: "Scenario", result: "Result", least: "Fewest replicas" },
   fares: {
     declared: "as desired",
     fewer: "fewer replicas than desired",
@@ -131,24 +133,22 @@ export const scenarios = {
   } satisfies Record<Availability, string>,
   findings: {
     "gone-for-good": ({ names, after }) =>
-      `${who(names)} ${is(names)} gone, and not back after ${span(after)}`,
-    gone: ({ names, time }) => `${who(names)} ${is(names)} gone for ${span(time)}`,
+      `${summarize(names)} ${is(names)} still unavailable after ${span(after)}`,
+    gone: ({ names, time }) => `${summarize(names)} ${is(names)} unavailable for ${span(time)}`,
     fails: ({ time, every, after }) =>
       (every < 2 ? "Most requests fail" : `One request in ${every} fails`) +
       (after === undefined ? ` for ${span(time)}` : `, even after ${span(after)}`),
     "short-for-good": ({ names, missing, after }) =>
-      `${who(names)} still ${names.length === 1 ? "lacks" : "lack"} ${short(missing)} after ${span(after)}`,
+      `${summarize(names)} ${is(names)} still missing ${short(missing)} after ${span(after)}`,
     short: ({ names, missing, time }) =>
-      `${who(names)} ${names.length === 1 ? "lacks" : "lack"} ${short(missing)} for ${span(time)}`,
-    stuck: () => "The drain does not end",
+      `${summarize(names)} ${is(names)} missing ${short(missing)} for ${span(time)}`,
+    stuck: () => "The drain does not finish",
     refused: () => "kubectl refuses to drain it",
-    halted: () => "The rollout does not end",
+    halted: () => "The rollout does not finish",
     frozen: ({ time }) =>
-      time === undefined
-        ? "Nobody can change anything any more"
-        : `Nobody can change anything for ${span(time)}`,
+      time === undefined ? "The API no longer accepts writes" : `The API accepts no writes for ${span(time)}`,
     "no-verdict": () => "No verdict",
-    "not-run": () => "Not tried",
+    "not-run": () => "Not run",
     nothing: () => "No workload is affected",
   } satisfies Formatters<Findings>,
   grounds: {
@@ -157,41 +157,46 @@ export const scenarios = {
       copies === 2 ? "Both replicas ran there." : `All ${copies} replicas ran there.`,
     "ended-first": ({ copies }) =>
       copies === 1
-        ? "Its only replica ended before the new one worked."
-        : `All ${copies} replicas ended before a new one worked.`,
-    "rolls-on": ({ length }) => `The rollout still goes on after ${span(length)}.`,
-    "drains-on": ({ length }) => `The drain still goes on after ${span(length)}: pods take long to end.`,
-    unkept: () => "It is a pod of its own: nobody replaces it.",
-    unled: () => "What led its pods is not simulated: nobody replaces them here.",
+        ? "Its only replica was terminated before the new one was available."
+        : `All ${copies} replicas were terminated before a new one was available.`,
+    "rolls-on": ({ length }) => `The rollout is still in progress after ${span(length)}.`,
+    "drains-on": ({ length }) =>
+      `The drain is still in progress after ${span(length)}: pods are slow to terminate.`,
+    unkept: () => "The pod has no controller, so it is not replaced.",
+    unled: () => "Its controller is not simulated, so its pods are not replaced.",
     others: ({ count }) =>
-      count === 1 ? "One more workload lacks replicas." : `${count} more workloads lack replicas.`,
+      count === 1
+        ? "One more workload is missing replicas."
+        : `${count} more workloads are missing replicas.`,
     helpers: ({ names, time }) =>
-      `${who(names)} of the cluster itself ${is(names)} gone${time === undefined ? "" : ` for ${span(time)}`}.`,
+      `Cluster add-ons: ${summarize(names)} ${is(names)} unavailable${time === undefined ? "" : ` for ${span(time)}`}.`,
     fails: ({ time, every }) =>
       `For ${span(time)} ${every < 2 ? "most requests fail" : `one request in ${every} fails`}.`,
     grown: ({ from, to }) =>
       from === to
         ? `It stays at ${plural(from, "replica", "replicas")}.`
-        : `It grows from ${from} to ${to} replicas.`,
+        : `It scales from ${from} to ${to} replicas.`,
     back: ({ time, length }) =>
       time === undefined
-        ? `That replica is not back after ${span(length)}.`
-        : `It has all its replicas again after ${span(time)}.`,
-    everywhere: () => "It ran only what every machine has.",
-    "other-masters": () => "The other masters go on: they are still a majority.",
+        ? `That replica has not recovered after ${span(length)}.`
+        : `All replicas are available again after ${span(time)}.`,
+    everywhere: () => "It ran only pods that run on every node.",
+    "other-masters": () => "The remaining masters still have quorum.",
     frozen: ({ time }) =>
       time === undefined
-        ? "Nobody can change anything any more."
-        : `Nobody can change anything for ${span(time)}.`,
+        ? "The API no longer accepts writes."
+        : `The API accepts no writes for ${span(time)}.`,
     "no-leader": () => "The control plane of this twin does not work.",
-    "not-started": ({ names }) => `Not judged: ${who(names)}, with pods that could not start in this twin.`,
-    "was-down": ({ names }) => `Not judged: ${who(names)}, with no working replica to begin with.`,
+    "not-started": ({ names }) =>
+      `Not evaluated: ${summarize(names)}, whose pods could not start in this twin.`,
+    "was-down": ({ names }) =>
+      `Not evaluated: ${summarize(names)}, which had no available replica at the start.`,
     "command-failed": ({ text }) => `The command failed: ${text}`,
-    "no-response": () => "The API server did not answer.",
-    "no-target": () => "Nothing was running that this could happen to.",
-    "already-so": () => "It was like this already.",
+    "no-response": () => "The API server did not respond.",
+    "no-target": () => "The fault had no running target.",
+    "already-so": () => "The target was already in this state.",
     paused: () => "The Deployment is paused, so no pod is replaced.",
-    "on-delete": () => "Its update strategy is OnDelete: a pod is replaced only when somebody deletes it.",
+    "on-delete": () => "Its update strategy is OnDelete: a pod is replaced only when it is deleted.",
     partition: ({ partition }) =>
       `Its partition is ${partition}, ` +
       `so its first ${partition === 1 ? "pod is" : `${partition} pods are`} not replaced.`,
@@ -199,9 +204,9 @@ export const scenarios = {
     "not-applied": () => "No pod was replaced, so the old value still applies.",
     rescaled: ({ replicas }) =>
       `An autoscaler or another controller changed it to ${plural(replicas, "replica")}.`,
-    "not-cordoned": () => "The node could not be cordoned, so pods can come back to it.",
+    "not-cordoned": () => "The node could not be cordoned, so pods can be scheduled on it again.",
     cordoned: ({ hosts }) =>
-      `Tried with ${hosts.join(", ")} cordoned, as a new pod may land on another machine.`,
+      `Tested with ${hosts.join(", ")} cordoned, because a new pod may be scheduled on another node.`,
     said: ({ text }) => text,
   } satisfies Formatters<Omit<FindingReasons, "why">>,
 };

@@ -2,7 +2,7 @@
 
 export const selected = {
   selection: {
-    label: "What can be done",
+    label: "Available actions",
     hint: "Select a machine, a pod or a workload to act on it.",
     more: "More",
     crash: "Crash",
@@ -30,14 +30,14 @@ export const selected = {
       why: "Why",
       network: "Network",
     },
-    loading: "Reading…",
-    gone: "This is gone.",
-    noYaml: "etcd has no object for this.",
+    loading: "Loading…",
+    gone: "This no longer exists.",
+    noYaml: "This item has no API object.",
     noEvents: "No events.",
     noConditions: "No conditions.",
     loops: "Controllers and their last decisions",
-    queue: (length: number) => `${length} to do`,
-    networkOf: (host: string) => `What ${host} can reach`,
+    queue: (length: number) => `${length} queued`,
+    networkOf: (host: string) => `Connectivity of ${host}`,
     directions: { both: "both ways", out: "only outgoing", in: "only incoming" },
     direction: "Direction of a cut",
     everyone: "every other machine",

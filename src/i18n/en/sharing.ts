@@ -1,39 +1,39 @@
-/** English messages for "Keep and share" and the starting situations. */
+/** English messages for "Save and share" and the starting situations. */
 
 export const sharing = {
-  title: "Keep and share",
-  sendFile: "Send others the file.",
+  title: "Save and share",
+  sendFile: "To share it, send the file.",
   onlyHere: "It opens on this computer only.",
   mayDiffer:
     "This session comes from another version of Kubarium. Pods may run on other nodes here, " +
-    "so it may go differently.",
-  stay: "Stay with the cluster that was there",
+    "so the results may differ.",
+  stay: "Keep the previous cluster",
 };
 
 export const situations = {
-  title: "What goes wrong?",
-  worker: { label: "A worker dies", about: "Who notices, and who replaces its pods?" },
-  leader: { label: "The leader dies", about: "The others must agree on a new one." },
-  quorum: { label: "Two of three masters die", about: "What still works, and what does not?" },
-  image: { label: "An image that does not exist", about: "The update stops half way. Do users notice?" },
-  crash: { label: "A version that crashes", about: "It starts, ends, and starts again." },
-  selector: { label: "A Service that finds no pods", about: "All pods are ready, but users get errors." },
-  room: { label: "Pods that fit nowhere", about: "They ask for more than any node has." },
+  title: "Common failures",
+  worker: { label: "A worker fails", about: "How is it detected, and what replaces its pods?" },
+  leader: { label: "The leader fails", about: "The other members must elect a new one." },
+  quorum: { label: "Two of three masters fail", about: "What still works, and what does not?" },
+  image: { label: "An image that does not exist", about: "The rollout stalls. Do users notice?" },
+  crash: { label: "A version that crashes", about: "The container keeps exiting and restarting." },
+  selector: { label: "A Service that selects no pods", about: "All pods are ready, but users get errors." },
+  room: { label: "Unschedulable pods", about: "They request more than any node has." },
 };
 
 export const compare = {
-  title: "What differs at this moment",
-  same: "Both are the same at this moment.",
-  ended: (time: string) => `goes no further than ${time}`,
-  take: "Go on with this",
-  close: "Back to one stage",
+  title: "Differences at this time",
+  same: "The branches are identical at this time.",
+  ended: (time: string) => `ends at ${time}`,
+  take: "Use this branch",
+  close: "Close comparison",
   writes: "writes",
   nodes: "nodes ready",
-  etcd: "leads etcd",
-  scheduler: "leads the scheduler",
-  controllers: "leads the controllers",
-  users: "requests answered",
-  nobody: "nobody",
+  etcd: "etcd leader",
+  scheduler: "scheduler leader",
+  controllers: "controllers' leader",
+  users: "requests served",
+  nobody: "no leader",
   none: "none",
   term: (host: string, term: number) => `${host}, term ${term}`,
   copies: (believed: number, really: number, want: number) =>

@@ -22,79 +22,75 @@ export type ComponentTexts = Readonly<
 const listed = nameList("and");
 
 const COMPONENTS: ComponentTexts = {
-  etcd: [
-    "etcd",
-    "It stores all that the cluster knows.",
-    "Nothing can be saved. Running containers keep running.",
-  ],
+  etcd: ["etcd", "It stores all cluster state.", "Writes fail. Existing containers keep running."],
   "kube-apiserver": [
     "the API server",
-    "All others read and write etcd through it.",
-    "Nobody can read or change objects. Running containers keep running.",
+    "All other components access cluster state through it.",
+    "Objects cannot be read or changed. Existing containers keep running.",
   ],
   "kube-controller-manager": [
     "the controllers",
-    "They look for what is desired and still missing.",
-    "Nobody creates missing pods or notices dead nodes. Running pods keep running.",
+    "They reconcile the actual state with the desired state.",
+    "Pods are not replaced, and node failures are not detected. Existing pods keep running.",
   ],
   "kube-scheduler": [
     "the scheduler",
-    "It looks for pods that have no node.",
-    "New pods get no node. Running pods keep running.",
+    "It assigns pending pods to nodes.",
+    "New pods stay Pending. Existing pods keep running.",
   ],
   "cloud-controller-manager": [
     "the cloud controller manager",
-    "It sets up nodes and load balancers with the cloud.",
+    "It sets up nodes and load balancers through the cloud API.",
     "New nodes and load balancers must wait. Existing ones keep working.",
   ],
   containerd: [
     "containerd",
     "The kubelet can start containers with it.",
-    "No container can start there. Running ones keep running.",
+    "No container can start on this node. Existing ones keep running.",
   ],
   kubelet: [
     "the kubelet",
-    "It reports its machine to the API server.",
-    "The machine sends no heartbeats and starts no pods. Running containers keep running.",
+    "It reports its node’s status to the API server.",
+    "The machine sends no heartbeats and starts no pods. Existing containers keep running.",
   ],
   "kube-proxy": [
     "kube-proxy",
-    "It writes the rules that lead from a Service to its pods.",
-    "Rules that it wrote stay and keep working. Nobody updates them.",
+    "It writes the rules that route traffic from a Service to its pods.",
+    "The existing rules still apply, but are no longer updated.",
   ],
 };
 
 const STARTS: Readonly<Record<Exclude<SimpleStartEffect, "works">, string>> = {
-  joins: "The others are a majority already. It copies their data.",
-  "no-etcd": "It cannot work yet: no etcd runs on its machine.",
-  "no-quorum": "It cannot work yet: etcd has no majority.",
+  joins: "The other members already have a quorum. It replicates their data.",
+  "no-etcd": "It cannot work yet: etcd is not running on its machine.",
+  "no-quorum": "It cannot work yet: etcd has no quorum.",
   "no-api": "Nothing changes yet: no API server is ready.",
-  "no-containerd": "It exits at once, because containerd does not run. systemd retries every 10 s.",
-  "no-kubelet": "It waits for a kubelet to ask for containers.",
+  "no-containerd": "It exits immediately, because containerd is not running. systemd retries every 10 s.",
+  "no-kubelet": "It is idle until a kubelet calls it.",
   "no-controllers": "So far it is only a DaemonSet: no controller creates its pods.",
-  "no-pod-cidr":
-    "It registers its machine. A new node is not Ready until the controllers give it pod addresses.",
-  "no-scheduler": "Its pods must wait: no scheduler gives them their nodes.",
-  "no-worker": "That does not help yet: no worker runs a kubelet.",
+  "no-pod-cidr": "It registers its node. A new node is not Ready until the controllers assign it a pod CIDR.",
+  "no-scheduler": "Its pods stay Pending, because no scheduler is running.",
+  "no-worker": "This has no effect yet: no worker runs a kubelet.",
 };
 
 const STOPS: Readonly<Record<Exclude<StopEffect, "outage">, string>> = {
-  failover: "Another master takes over when the lease is free. Running pods keep running.",
-  redundant: "Another master does this job, so the cluster keeps working.",
-  "majority-left": "The others are still a majority. An API server on this machine cannot work without it.",
+  failover: "Another master takes over when the lease is free. Existing pods keep running.",
+  redundant: "Another master runs this component, so the cluster keeps working.",
+  "majority-left":
+    "The other members still have a quorum. The API server on this machine needs its local etcd.",
 };
 
 const EXITS: Readonly<Record<ExitReason, readonly [string, string]>> = {
-  "no-etcd": ["exits: etcd did not answer for 20 s", "The kubelet restarts it."],
+  "no-etcd": ["exits: etcd did not respond for 20 s", "The kubelet restarts it."],
   "back-off": ["exits again without etcd", "CrashLoopBackOff: the kubelet waits longer before each restart."],
-  "no-containerd": ["exits: containerd does not run", "systemd retries every 10 s."],
+  "no-containerd": ["exits: containerd is not running", "systemd retries every 10 s."],
   lease: ["exits: it cannot renew its lease", "The kubelet restarts it."],
 };
 
 const FIRST_USERS: Readonly<Record<UserRoute, readonly [string, string]>> = {
   node: [
-    "The first user gets an answer.",
-    "The request reached a node, and kube-proxy’s rules led it to a pod.",
+    "The first user request succeeds.",
+    "The request reached a node, and kube-proxy’s rules routed it to a pod.",
   ],
   "load-balancer": [
     "Users reach web through its load balancer.",
@@ -103,8 +99,8 @@ const FIRST_USERS: Readonly<Record<UserRoute, readonly [string, string]>> = {
 };
 
 export const TAINTS = {
-  uninitialized: "Its taint “uninitialized” keeps pods away until the cloud controller manager removes it.",
-  "not-ready": "Its taint “not-ready” keeps pods away until the controllers remove it.",
+  uninitialized: "Its taint “uninitialized” blocks scheduling until the cloud controller manager removes it.",
+  "not-ready": "Its taint “not-ready” blocks scheduling until the controllers remove it.",
   "control-plane": "It runs the control plane.",
 } as const;
 
@@ -116,11 +112,11 @@ function startDetail(values: ComponentInstance & StartEffect): string {
     case "works":
       return COMPONENTS[values.component][1];
     case "minority":
-      return `${values.alive} of ${values.members} members: that is no majority, so no leader is elected.`;
+      return `${values.alive} of ${values.members} members is not a quorum, so no leader is elected.`;
     case "majority":
-      return `${values.alive} of ${values.members} members are a majority: they can elect a leader.`;
+      return `${values.alive} of ${values.members} members are a quorum: they can elect a leader.`;
     case "standby":
-      return `Only one may lead. ${values.leader} has the lease, so this one waits.`;
+      return `${values.leader} holds the leader lease, so this instance is on standby.`;
     default:
       return STARTS[values.effect];
   }
@@ -134,8 +130,8 @@ export const startStopCaptions: StartStopFormatters = {
   ],
   "kube-proxy-failed": ({ starts, status }) => [
     `kube-proxy was not ${starts ? "started" : "stopped"}: ` +
-      (status === 0 ? "no API server answered." : `the API server answered with error ${status}.`),
-    "It is a DaemonSet, an object in the API. Try again when the API works.",
+      (status === 0 ? "no API server responded." : `the API server returned error ${status}.`),
+    "It is a DaemonSet, an object in the API. Try again when the API is available.",
   ],
   "component-exited": ({ component, host, exit }) => [
     `${component} on ${host} ${EXITS[exit][0]}.`,
@@ -143,20 +139,20 @@ export const startStopCaptions: StartStopFormatters = {
   ],
   "component-recovered": ({ component, host, needs }) => [
     `${component} on ${host} is restarted.`,
-    `This time ${needs} is there.`,
+    `This time ${needs} is available.`,
   ],
   "addons-installed": ({ names }) => [
-    `The API server answers: the installer applies the add-ons` +
+    `The API server is ready: the installer applies the add-ons` +
       `${names.length > 0 ? ` and ${listed(names, "Deployments")}` : ""}.`,
-    "They begin as records in etcd.",
+    "At first, they are only objects in etcd.",
   ],
   "node-initialized": ({ hosts }) => [
     `The taint “uninitialized” is removed from ${listed(hosts, "nodes")}.`,
-    "It kept pods away.",
+    "It prevented pods from being scheduled.",
   ],
   "users-unserved": () => [
-    "Users try, but none gets in yet.",
-    "Without kube-proxy, no rule leads them to a pod.",
+    "Users cannot reach the application yet.",
+    "Without kube-proxy, no rule routes their requests to a pod.",
   ],
   "first-user-served": ({ through = "node" }) => FIRST_USERS[through],
 };

@@ -6,7 +6,7 @@ export const status = {
   services: {
     title: "Services",
     type: "Type",
-    reaches: "Reaches",
+    reaches: "Routes to",
     loadBalancer: "Load balancer",
     noMatch: "0 pods match",
     noneReady: "0 pods ready",
@@ -42,9 +42,9 @@ export const status = {
     writes: {
       ok: "accepts changes",
       electing: "etcd elects a leader",
-      "no-quorum": "no majority: nothing is saved",
-      "no-space": "etcd is full: nothing is saved",
-      "no-api": "no API server answers",
+      "no-quorum": "no quorum: writes fail",
+      "no-space": "etcd is full: writes fail",
+      "no-api": "the API is unavailable",
     },
     faults: { "registry-outage": "the registry is down", "certificate-expired": "a certificate has expired" },
     nodes: (ready: number, total: number) => `${ready} of ${total} nodes ready`,
@@ -60,18 +60,18 @@ export const status = {
     built: "The cluster was built.",
     welcome: (want: number, name: string) =>
       want === 1
-        ? `You asked for one replica of ${name}. Here it is.`
-        : `You asked for ${want} replicas of ${name}. Here they are.`,
+        ? `The desired state is one replica of ${name}.`
+        : `The desired state is ${want} replicas of ${name}.`,
     hint: "Each replica is a pod: a green box. Click any part to see what it does.",
     restored: (when: string) =>
-      `Your cluster, as it was${when && ` on ${when}`}. Every pod is where it stood.`,
+      `Your cluster, as it was${when && ` on ${when}`}. Every pod is on its original node.`,
     how: "How?",
     course: "Start the course",
     courseHint: "The parts of a cluster: nine short lessons",
-    offers: "What you could do now",
+    offers: "Suggested actions",
     addPod: "Add a pod",
     invite: (host: string) => `Power off ${host}`,
     differs: (time: string) =>
-      `This session comes from another version of Kubarium. From ${time} on it runs differently here.`,
+      `This session comes from another version of Kubarium. The replay differs from ${time} onward.`,
   },
 };

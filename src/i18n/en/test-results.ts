@@ -11,14 +11,14 @@ export const testResults = {
   again: "Test again",
   timedOut: (test: string, seconds: number) =>
     `“${test}” was stopped, because your code did not return for ${seconds} s. ` +
-    "Look for a loop around slow work, such as a regular expression, a huge text or a huge array.",
+    "Look for a loop around slow work, such as a regular expression, a huge string or a huge array.",
   broken: (error: string) => `Kubarium could not run the tests: ${error}`,
   show: "Show me",
   hint: "Hint",
-  wanted: "wanted",
+  wanted: "desired",
   chart: (highest: number, last: number, wanted: number) =>
-    `Count over time. Highest: ${highest}. At the end: ${last}. Wanted: ${wanted}.`,
-  allPassed: "This controller holds under every tested fault.",
+    `Count over time. Highest: ${highest}. At the end: ${last}. Desired: ${wanted}.`,
+  allPassed: "This controller handles every tested fault.",
   next: "Next exercise",
   own: "Write your own controller",
   ofTeacher: "Tests of your teacher's controller",

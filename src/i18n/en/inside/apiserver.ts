@@ -2,35 +2,35 @@
 import { markedCaption } from "../../marked-caption";
 import { plural } from "../plural";
 
-const PROOFS = { certificate: "by its certificate", token: "by its token", nothing: "with no proof" };
+const PROOFS = { certificate: "by certificate", token: "by token", nothing: "without credentials" };
 
 export const apiserver = {
   idle: markedCaption(
-    "*No request* has come here lately.",
-    "Heartbeats are left out. Send a request to see its way.",
+    "There are *no recent requests*.",
+    "Heartbeats are hidden. Send a request to see how it is handled.",
   ),
   you: "you",
   newest: "Newest requests",
   requests: "Requests",
-  leftOut: "routine traffic is left out",
+  leftOut: "routine traffic is hidden",
   send: "Send a request",
   samples: {
     pod: "Create a pod",
     list: "List the pods",
-    stranger: "With a wrong token",
-    guest: "As a user without rights",
+    stranger: "With an invalid token",
+    guest: "As an unauthorized user",
     invalid: "A pod with an invalid name",
   },
   gates: {
     authentication: "Who are you?",
-    authorization: "May you?",
-    mutation: "Fill in",
-    validation: "Is it well formed?",
+    authorization: "Is it permitted?",
+    mutation: "Set defaults",
+    validation: "Is it valid?",
     admission: "Is it allowed here?",
-    storage: "Write it down",
-    watch: "Tell who watches",
+    storage: "Store it",
+    watch: "Notify watchers",
   },
-  lookUp: "Look it up",
+  lookUp: "Read it",
   yes: "yes",
   skipped: "not reached",
   unneeded: "nothing to do",
@@ -41,7 +41,7 @@ export const apiserver = {
     group: (name: string) => `yes, as a member of ${name}`,
     role: (name: string) => `yes, by the role ${name}`,
     node: (_name: string) => "yes, a kubelet needs this for its node",
-    always: (_name: string) => "yes, everybody may",
+    always: (_name: string) => "yes, allowed for all users",
   },
   added: (fields: string) => (fields === "" ? "nothing to add" : `added: ${fields}`),
   stored: (revision: number) => `stored as revision ${revision}`,
@@ -53,122 +53,123 @@ export const apiserver = {
     itself: "not from etcd",
   },
   items: (count: number) => plural(count, "object"),
-  nobody: "nobody",
+  nobody: "no watchers",
   said: {
     authentication: (user: string) =>
       markedCaption(
         `The request comes from *${user}*.`,
-        "The API server first checks who sends it. It does so for components, too.",
+        "The API server authenticates every client, including components.",
       ),
     authorization: (verb: string, resource: string) =>
-      markedCaption(`This user *may ${verb} ${resource}*.`, "What no rule allows is forbidden."),
+      markedCaption(`This user *may ${verb} ${resource}*.`, "A request is denied unless a rule allows it."),
     mutation: (count: number) =>
       markedCaption(
-        count === 0
-          ? "There is *nothing to fill in*."
-          : `The API server fills in *${plural(count, "field")}*.`,
+        count === 0 ? "There are *no defaults to set*." : `The API server sets *${plural(count, "field")}*.`,
         "Missing fields get their defaults. Then plugins and webhooks may change the object.",
       ),
     validation: markedCaption(
-      "The object is *well formed*.",
+      "The object is *valid*.",
       "Its names, numbers and required fields follow the rules of its kind.",
     ),
     admission: markedCaption(
-      "*No rule of this cluster* is against it.",
-      "Quotas, Pod Security, policies and webhooks could say no here.",
+      "*Admission control* allows the request.",
+      "Quotas, Pod Security, policies and webhooks could reject it here.",
     ),
     watch: (count: number) =>
       markedCaption(
-        count === 0 ? "*No watcher* has been told." : `The change goes out to *${plural(count, "watcher")}*.`,
-        "API servers give no orders. Each component watches, and decides what to do.",
+        count === 0 ? "*No watcher* was notified." : `The change is sent to *${plural(count, "watcher")}*.`,
+        "Each component watches the API server and reacts to changes.",
       ),
   },
   storage: {
     written: markedCaption(
       "*etcd* has stored the change.",
-      "A majority of its members has it on disk. Only now does the sender get its answer.",
+      "A quorum of members has it on disk. Only now does the client get a response.",
     ),
     unwritten: markedCaption(
       "*Nothing is written* to etcd.",
-      "A dry run, a question or a write that changes nothing only gets an answer.",
+      "Dry runs, access reviews and writes that change nothing are not stored.",
     ),
     read: markedCaption(
-      "The answer is read *from etcd*.",
+      "The response is read *from etcd*.",
       "A read changes nothing, so it needs no admission and no validation.",
     ),
     cache: markedCaption(
-      "The answer comes *from the cache*.",
-      "etcd is not asked. So the answer may be a little old.",
+      "The response comes *from the cache*.",
+      "etcd is not queried, so the data may be slightly stale.",
     ),
     checked: markedCaption(
-      "The answer comes *from the cache*.",
-      "etcd only tells its newest revision, so that the cache is known to be up to date.",
+      "The response comes *from the cache*.",
+      "etcd returns only its latest revision, which confirms that the cache is up to date.",
     ),
     itself: markedCaption(
-      "This answer *does not come from etcd*.",
-      "The API server knows it, or passes the request on.",
+      "This response *does not come from etcd*.",
+      "The API server generates it, or proxies the request.",
     ),
   },
   waits: {
-    busy: markedCaption("The request *waits for its turn*.", "The API server works on too many others."),
-    webhook: markedCaption("The request *waits for a webhook*.", "Another program has to answer first."),
+    busy: markedCaption("The request *is queued*.", "The API server is at its concurrency limit."),
+    webhook: markedCaption("The request *waits for a webhook*.", "The webhook must respond first."),
     etcd: markedCaption(
       "The request *waits for etcd*.",
-      "etcd answers only when a majority of its members agrees.",
+      "etcd responds only after a quorum of its members agrees.",
     ),
-    other: markedCaption("The API server *still works on it*."),
+    other: markedCaption("The API server *is still processing the request*."),
   },
   byPlugin: (plugin: string) =>
-    markedCaption(`Refused by the plugin *${plugin}*.`, "The object was not written."),
+    markedCaption(`Rejected by the plugin *${plugin}*.`, "The object was not written."),
   refused: {
     stranger: markedCaption(
-      "Refused: the API server *does not know who asks*.",
-      "The sender has no valid token or certificate. Nothing else is checked.",
+      "Rejected: the client is *not authenticated*.",
+      "The client has no valid token or certificate. Nothing else is checked.",
     ),
     forbidden: markedCaption(
-      "Refused: this user *may not do that*.",
-      "The API server knows who asks, but no role allows it.",
+      "Rejected: this user is *not authorized*.",
+      "The user is authenticated, but no role allows the request.",
     ),
-    busy: markedCaption("Refused: the API server *cannot take it now*.", "The sender should try again soon."),
+    busy: markedCaption(
+      "Rejected: the API server is *temporarily unavailable*.",
+      "The client should retry shortly.",
+    ),
     invalid: markedCaption(
-      "Refused: the request is *not well formed*.",
-      "Nothing was written. For the rest of the cluster it never happened.",
+      "Rejected: the request is *invalid*.",
+      "Nothing was written, so no other component sees the request.",
     ),
     quota: markedCaption(
-      "Refused: *a quota* does not allow it.",
-      "Nothing was written. For the rest of the cluster it never happened.",
+      "Rejected: *a quota* does not allow it.",
+      "Nothing was written, so no other component sees the request.",
     ),
     webhook: markedCaption(
-      "Refused: *a webhook* has not agreed.",
-      "It said no, or it gave no answer. Nothing was written.",
+      "Rejected: *a webhook* did not allow it.",
+      "The webhook denied the request or did not respond. Nothing was written.",
     ),
     budget: markedCaption(
-      "Refused: *a disruption budget* protects this pod.",
-      "The eviction itself checks this. The sender may try again later.",
+      "Rejected: *a disruption budget* protects this pod.",
+      "The Eviction API enforces the budget. The client can retry later.",
     ),
     missing: markedCaption(
       "There is *no such object*.",
-      "The request was allowed, but nothing has this name.",
+      "The request was allowed, but no object has this name.",
     ),
     exists: markedCaption(
-      "Refused: *the name is taken*.",
-      "etcd has this key already. The object there stays as it is.",
+      "Rejected: *the name is taken*.",
+      "The key already exists in etcd. The existing object is unchanged.",
     ),
     owned: markedCaption(
-      "Refused: *another manager owns this field*.",
-      "Leave the field out, or take it over with --force-conflicts.",
+      "Rejected: *another manager owns this field*.",
+      "Omit the field, or take ownership with --force-conflicts.",
     ),
     conflict: markedCaption(
-      "Refused: *somebody else changed it first*.",
-      "The sender has to read the object again, and try once more.",
+      "Rejected: *another client changed it first*.",
+      "The client must read the object again and retry.",
     ),
     etcd: markedCaption(
       "The request fails: *etcd has not confirmed it*.",
-      "etcd has no majority, is too slow or cannot be reached. A write may still count later.",
+      "etcd has no quorum, is too slow or is unreachable. A write may still be committed later.",
     ),
     died: markedCaption(
-      "The API server *ended before it answered*.",
-      "The sender cannot know what became of its request.",
+      "The API server *exited before it responded*.",
+      "The client cannot know whether its request succeeded.",
     ),
     other: markedCaption("The request *fails* here."),
   },

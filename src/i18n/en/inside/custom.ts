@@ -13,23 +13,23 @@ const WRITES = {
 };
 const REASONS: Readonly<Record<string, string>> = {
   AlreadyExists: "That name is taken. The cache may not show the object yet.",
-  Conflict: "The object has changed since the cache saw it.",
+  Conflict: "The object has changed since it was cached.",
 };
-const FROM_CACHE = "It reads the cache, and does not ask the API server.";
-const RESTARTS = "The kubelet starts it again. Its variables and its queue are lost.";
+const FROM_CACHE = "The call reads from the cache, not from the API server.";
+const RESTARTS = "The kubelet restarts it. Its variables and its queue are lost.";
 
 export const custom = {
   name: "your controller",
-  cache: { title: "Cache", term: "its own copy; may be behind" },
+  cache: { title: "Cache", term: "local; may be stale" },
   earlierCache: "as it was during this run",
   queue: { title: "Queue", term: "one key at a time" },
   reconcile: { title: "Your reconcile()", term: "each call that it made, by line" },
   showCode: "Show the code",
   runs: "Runs",
   line: (line: number | undefined) => (line === undefined ? "Your code" : `Line ${line}`),
-  earlier: { attempt: "this process has ended", code: "your earlier code" },
-  replica: (pod: string, count: number) => `${pod}, one of ${count} copies`,
-  firstList: "list: all that exists",
+  earlier: { attempt: "this process has exited", code: "your earlier code" },
+  replica: (pod: string, count: number) => `${pod}, one of ${count} replicas`,
+  firstList: "list: all objects",
   noChange: "watch: nothing new",
   behind: (missed: number) => `watch: ${plural(missed, "change")} behind`,
   found: "found",
@@ -42,20 +42,23 @@ export const custom = {
     returned: "nothing",
     threw: "error",
     crashed: "crash",
-    killed: "cut short",
+    killed: "killed",
   },
   failedCall: "write failed",
   wrote: (method: string | undefined, count: number) =>
     `${{ create: "created", delete: "deleted", bind: "bound" }[method ?? ""] ?? "wrote"} ${count}`,
   states: {
     absent: markedCaption(
-      "Your controller *does not run yet*.",
+      "Your controller *is not running yet*.",
       "Press Run in the editor to start it as a pod.",
     ),
     starting: markedCaption("Your controller is *starting*.", "Its pod must start, and fill its cache."),
-    frozen: markedCaption("Your controller *hangs*.", "Its process is there, and does nothing."),
-    crashed: markedCaption("Your controller's container has *ended*.", RESTARTS),
-    stopped: markedCaption("Your controller is *stopped*.", "Changes wait in etcd until it runs again."),
+    frozen: markedCaption("Your controller *hangs*.", "Its process exists, but does not respond."),
+    crashed: markedCaption("Your controller's container has *exited*.", RESTARTS),
+    stopped: markedCaption(
+      "Your controller is *stopped*.",
+      "Changes are not reconciled until it runs again.",
+    ),
   },
   captions: {
     idle: (kind: string) =>
@@ -65,14 +68,14 @@ export const custom = {
       ),
     manyWrites: markedCaption(
       "Your controller has *written in many runs*.",
-      "This is the newest of them. Each write can trigger another run.",
+      "This is the latest run. Each write can trigger another run.",
     ),
-    cache: markedCaption("The watch keeps the *cache* up to date.", "get and list read only from there."),
+    cache: markedCaption("The watch keeps the *cache* up to date.", "get and list read only from the cache."),
     queue: (key: string) =>
-      markedCaption(`The queue hands *${key}* to reconcile().`, "It gets only the name, not what changed."),
+      markedCaption(`The queue passes *${key}* to reconcile().`, "It gets only the name, not what changed."),
     started: markedCaption(
-      "Your controller has started, and *lists what exists*.",
-      "Each object gets one run, changed or not.",
+      "Your controller has started, and *lists all objects*.",
+      "Each object is reconciled once, even if it has not changed.",
     ),
     requeued: markedCaption("Your code asked to *run again* now.", "An earlier run returned requeueAfter."),
     get: (line: string, object: string, isFound: boolean) =>
@@ -82,11 +85,11 @@ export const custom = {
     andMore: (object: string, count: number) => `${object} and ${count} more`,
     writes: (line: string, method: keyof typeof WRITES, object: string, node: string | undefined) =>
       markedCaption(`${line} ${WRITES[method]} *${object}*${node ? ` to ${node}` : ""}.`),
-    cacheLags: "The cache learns of it only when the watch reports it.",
-    notWatched: (kind: string) => `watch does not name ${kind}, so your controller hears nothing of it.`,
+    cacheLags: "The cache is updated only when the watch event arrives.",
+    notWatched: (kind: string) => `watch does not include ${kind}, so your controller is not notified.`,
     waits: (line: string) => markedCaption(`${line} *waits* for the API server.`),
     unanswered: (line: string) =>
-      markedCaption(`${line} gets *no answer*.`, "The write may have been stored, or not."),
+      markedCaption(`${line} gets *no response*.`, "The write may or may not have been stored."),
     fails: (line: string, reason: string, message: string) =>
       markedCaption(`${line} fails: *${reason}*.`, REASONS[reason] ?? message),
     refused: (line: string) =>
@@ -94,13 +97,13 @@ export const custom = {
     crashesAfter: (line: string) =>
       markedCaption(
         `${line} writes, and then the controller *crashes*.`,
-        "The test causes this crash. The write is stored, but your code never gets the answer.",
+        "The test causes this crash. The write is stored, but your code never gets the response.",
       ),
     throws: (line: string, message: string) => markedCaption(`${line} *throws an error*.`, message),
-    retries: (after: number) => `Next try in ${formatShortDuration(after)}.`,
+    retries: (after: number) => `Retrying in ${formatShortDuration(after)}.`,
     crashes: (line: string, message: string) => markedCaption(`${line} *crashes the container*.`, message),
     killed: markedCaption(
-      "The process ends *in the middle of this run*.",
+      "The process exits *in the middle of this run*.",
       "Its variables and its queue are lost.",
     ),
     requeues: (after: number) =>
@@ -109,12 +112,12 @@ export const custom = {
         "A change can start it sooner.",
       ),
     ignoresFailure: markedCaption(
-      "reconcile() ends *without an error*, though a write failed.",
-      "So there is no retry. Only the next change starts it again.",
+      "reconcile() returns *without an error*, though a write failed.",
+      "It is not retried until the next change.",
     ),
     returns: (writes: number) =>
       markedCaption(
-        `reconcile() ends *${writes === 0 ? "without a write" : `after ${plural(writes, "write")}`}*.`,
+        `reconcile() returns *${writes === 0 ? "without a write" : `after ${plural(writes, "write")}`}*.`,
         "It runs again when the watch reports a change.",
       ),
   },

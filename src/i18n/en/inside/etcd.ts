@@ -4,16 +4,16 @@ import { plural } from "../plural";
 
 export const etcd = {
   idle: markedCaption(
-    "*Nothing new* was written lately.",
-    "Heartbeats and Events are left out. Change something to see its entry.",
+    "There are *no recent writes*.",
+    "Heartbeats and Events are hidden. Change an object to see its log entry.",
   ),
-  title: (members: number) => `One log, ${plural(members, "copy", "copies")}`,
-  leftOut: "Raft · heartbeats and Events are left out",
+  title: (members: number) => `One log, ${plural(members, "member")}`,
+  leftOut: "Raft · heartbeats and Events are hidden",
   entries: "Entries",
   entry: (index: number) => `entry ${index}`,
   later: "Later entries",
   noneLater: "none yet",
-  stations: { append: "Leader writes", replicate: "Others copy", commit: "Majority", apply: "Keys change" },
+  stations: { append: "Append", replicate: "Replicate", commit: "Commit", apply: "Apply" },
   roles: {
     leader: "leader",
     follower: "follower",
@@ -28,70 +28,67 @@ export const etcd = {
   copies: { missing: "missing", writing: "writing", stored: "on disk", applied: "applied" },
   quorum: (needed: number) => `quorum: ${needed}`,
   count: (have: number, all: number) => `${have} of ${all}`,
-  states: { committed: "✓ counts", waiting: "not yet", late: "no majority", lost: "dropped" },
-  keeps: "What it keeps now",
+  states: { committed: "committed", waiting: "pending", late: "no quorum", lost: "dropped" },
+  keeps: "Stored keys",
   size: (keys: number, revision: number) =>
     `${plural(keys, "key")}, revision ${revision} (counts only entries that change keys)`,
-  noKeys: "Keys can be read only in the present, on a member that runs.",
-  up: "One folder up",
+  noKeys: "Keys can be read only at the current time, from a running member.",
+  up: "Up one level",
   close: "Back to the log",
   encrypted: "encrypted",
   plain: "not encrypted; shown as YAML, without managedFields",
   said: {
     seeksLeader: markedCaption(
-      "The write *waits for a leader* to take it.",
-      "Only a leader adds to the log. To elect one takes a majority.",
+      "The write *waits for a leader*.",
+      "Only the leader appends to the log. An election requires a quorum.",
     ),
     noLeader: markedCaption(
-      "*No leader* has taken this write.",
-      "It is in no log. Without a majority there is no leader, and nothing can change.",
+      "*No leader* has accepted this write.",
+      "It is not in any log. Without a quorum there is no leader, so writes fail.",
     ),
     append: (leader: string, index: number, what: string) =>
       markedCaption(
         `The leader ${leader} adds *entry ${index}* to its log.`,
-        `${what}. It does not count yet.`,
+        `${what}. It is not committed yet.`,
       ),
     sends: markedCaption(
-      "The leader *sends the entry* to the others.",
-      "None of them has it on disk yet. The writer waits.",
+      "The leader *sends the entry* to the followers.",
+      "No follower has stored it yet. The client is waiting.",
     ),
     copied: (count: number, lacking: string) =>
       markedCaption(
-        `*${plural(count, "other member has", "other members have")}* copied it.`,
+        `*${plural(count, "other member has", "other members have")}* stored the entry.`,
         lacking === ""
-          ? "Each writes it to its disk, then tells the leader."
+          ? "Each writes it to disk, then acknowledges it to the leader."
           : `Not on disk yet: ${lacking}.`,
       ),
     committed: (have: number, all: number, needed: number) =>
       markedCaption(
-        `It is on ${have} of ${plural(all, "disk")}: *the entry counts*.`,
-        `The majority is ${needed}. Nobody waits for more.`,
+        `The entry is on ${have} of ${plural(all, "disk")}: *it is committed*.`,
+        `The quorum is ${needed}. The leader does not wait for more members.`,
       ),
     waiting: (needed: number, all: number) =>
       markedCaption(
-        "The entry *waits for its majority*.",
-        `It counts when the leader knows that ${needed} of ${all} have it on disk.`,
+        "The entry *waits for a quorum*.",
+        `It is committed once ${needed} of ${all} members have confirmed that it is on disk.`,
       ),
     late: markedCaption(
-      "*No majority* has confirmed the entry.",
-      "The writer got an error. A later leader may still keep the entry, or drop it.",
+      "*No quorum* has confirmed the entry.",
+      "The client got an error. A later leader may still commit or discard the entry.",
     ),
     lost: markedCaption(
       "The entry was *dropped*.",
-      "It never counted. A new leader has put another in its place.",
+      "It was never committed, and a new leader has overwritten it.",
     ),
     applied: (name: string, index: number) =>
       markedCaption(
-        `etcd applies entry ${index}: the change of *${name}* is saved.`,
-        "All members apply the same entries in the same order. Now the API servers hear of it.",
+        `etcd applies entry ${index}: the change to *${name}* is saved.`,
+        "All members apply the same entries in the same order. The API servers are then notified.",
       ),
     inVain: markedCaption(
       "The entry *changes no key*.",
-      "The key was not as its writer expected. Somebody else was first.",
+      "The transaction's condition failed: another client changed the key first.",
     ),
-    leaderless: markedCaption(
-      "etcd has *no leader* now.",
-      "Nothing can be written until a majority elects one.",
-    ),
+    leaderless: markedCaption("etcd has *no leader* now.", "Writes fail until a quorum elects one."),
   },
 };

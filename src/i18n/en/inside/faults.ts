@@ -5,25 +5,25 @@ import { plural } from "../plural";
 export const faults = {
   frozenFor: (name: string, seconds: number) => `${name}: frozen for ${seconds} s`,
   oldCopy: (seconds: number, missed: number) =>
-    `Its own copy is ${seconds} s out of date and lacks ${plural(missed, "change")}.`,
+    `Its cache is ${seconds} s out of date and is missing ${plural(missed, "change")}.`,
   behind: (revisions: number) => `Its data is ${plural(revisions, "revision")} behind.`,
   unread: (count: number) => plural(count, "unread message"),
-  nothingArrives: "Nothing reaches this machine. To the others it looks like a cut.",
+  nothingArrives: "This machine receives no traffic. To other machines, this looks like a partition.",
   frozen: (name: string) =>
     markedCaption(
       `${name} *is frozen*.`,
-      "It reads nothing and answers nobody. When it goes on, it starts from what it knew.",
+      "It does not process or respond to messages. It resumes with its old state.",
     ),
-  watchWaits: "watch: nobody reads it",
+  watchWaits: "watch: events are not read",
   partner: (name: string) =>
-    markedCaption(`*${name}* on this machine is frozen.`, "All work that needs it has to wait."),
+    markedCaption(`*${name}* on this machine is frozen.`, "All work that depends on it is blocked."),
   felt: {
     shutdown: markedCaption(
-      "The machine shuts down.",
-      "If it has a grace period, the kubelet ends its pods first.",
+      "The machine is shutting down.",
+      "If it has a grace period, the kubelet terminates its pods first.",
     ),
     "disk-full": markedCaption(
-      "The disk is short of space.",
+      "The disk is low on space.",
       "The kubelet removes unused images, and then evicts pods.",
     ),
     "registry-outage": markedCaption(
@@ -32,21 +32,21 @@ export const faults = {
     ),
     "etcd-full": markedCaption(
       "etcd is full (NOSPACE).",
-      "It still reads and deletes keys, but writes none.",
+      "It still serves reads and deletes, but rejects other writes.",
     ),
-    "slow-disk": markedCaption("etcd's disk is slow here.", "This member waits for it with every write."),
+    "slow-disk": markedCaption("This etcd member's disk is slow.", "Every write on this member is delayed."),
     "certificate-expired": markedCaption(
       "Its certificate has expired.",
-      "Clients that check it hang up before they ask.",
+      "Clients that verify it abort the TLS handshake.",
     ),
     "clock-skew": markedCaption(
       "This machine's clock is wrong.",
-      "Tokens and certificates are checked by it. Timers run as usual.",
+      "This affects the validation of tokens and certificates, but not timers.",
     ),
-    "slow-link": markedCaption("This machine's network is slow.", "Messages to and from it come late."),
+    "slow-link": markedCaption("This machine's network is slow.", "Messages to and from it are delayed."),
     "lossy-link": markedCaption(
       "This machine's network loses packets.",
-      "They are sent again, which takes time.",
+      "They are retransmitted, which adds latency.",
     ),
   },
 };

@@ -16,39 +16,39 @@ export const frame = {
   atStart: "at start",
   more: (count: number) => `${count} more`,
   details: "Details",
-  allFromHere: "all that it knows of the cluster comes from here",
+  allFromHere: "its only source of cluster state",
   standby: (leader: string) =>
     markedCaption(
-      "This one is a *standby*. It only asks for the lease.",
+      "This instance is on *standby*, waiting for the lease.",
       leader === ""
-        ? "Nobody leads now. The first to get the lease starts to work."
-        : `The lease names ${leader}. Only its holder works.`,
+        ? "There is no leader. The first instance to acquire the lease becomes active."
+        : `${leader} holds the lease. Only the holder is active.`,
     ),
   stopped: (component: string, _host: string) =>
-    markedCaption(`${component} *does not run*.`, "The picture shows what it did last."),
+    markedCaption(`${component} *is not running*.`, "The view shows its last activity."),
   "no-power": (_component: string, host: string) =>
-    markedCaption(`${host} has *no power*.`, "The picture shows what happened here last."),
+    markedCaption(`${host} has *no power*.`, "The view shows its last activity."),
   frozen: (component: string, _host: string) =>
-    markedCaption(`${component} *hangs*.`, "Its process is there, and does nothing."),
+    markedCaption(`${component} *hangs*.`, "Its process exists, but does not respond."),
   absent: (component: string, host: string) => markedCaption(`There is *no ${component}* on ${host}.`),
   stale: (seconds: number, missed: number) =>
     markedCaption(
-      `Its own copy of the cluster is *${seconds} s out of date*.`,
-      `Its watch has missed ${plural(missed, "change")} since then. It goes on with what it heard last.`,
+      `Its cache is *${seconds} s out of date*.`,
+      `Its watch has missed ${plural(missed, "change")} since then. It keeps using the stale data.`,
     ),
   forgotten: markedCaption(
-    "This round is *not kept* any more.",
-    "Each loop keeps its newest 64 rounds. Go to that moment to see it again.",
+    "This round is *no longer recorded*.",
+    "Only the last 64 rounds of each loop are kept. Rewind to see this one again.",
   ),
   awaits: (component: string) =>
     markedCaption(
-      `This is *${component}* from the inside.`,
-      "Its steps fill in as soon as your action reaches it.",
+      `This is the inside view of *${component}*.`,
+      "Its steps appear as soon as your action reaches it.",
     ),
-  meanwhile: "Its work is done. Now the other components do theirs…",
+  meanwhile: "This component has finished. Waiting for the others…",
   noRound: markedCaption(
-    "*No single round* is behind that sentence.",
-    "It tells what happened around the loops. Their own work is in the list.",
+    "This event *does not belong to a single round*.",
+    "It happened outside the control loops. The list shows their recent work.",
   ),
   noTrail: "No component has acted on it yet.",
 };

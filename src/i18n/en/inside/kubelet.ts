@@ -4,21 +4,21 @@ import { markedCaption } from "../../marked-caption";
 
 export const kubelet = {
   stations: {
-    should: { title: "Should run here", term: "pods bound to it" },
-    runs: { title: "Runs here", term: "containerd" },
+    should: { title: "Desired state", term: "pods bound to it" },
+    runs: { title: "Actual state", term: "containerd" },
     report: { title: "Report", term: "status, lease" },
   },
-  gap: { title: "Close the gap", term: "one loop for each pod" },
+  gap: { title: "Sync", term: "one loop per pod" },
   steps: {
     admit: "check that it fits",
     runtime: "reach containerd",
     network: "wait for the network",
     volumes: "mount its volumes",
-    sandbox: "make a sandbox",
+    sandbox: "create a sandbox",
     backoff: "wait before a restart",
-    image: "fetch the image",
+    image: "pull the image",
     container: "start the container",
-    probes: "ask if it is ready",
+    probes: "check readiness",
     hook: "run its hook",
     signal: "stop the container",
     teardown: "stop the sandbox",
@@ -27,8 +27,8 @@ export const kubelet = {
     bound: "start",
     static: "start",
     found: "found",
-    refuse: "refused",
-    exit: "ended",
+    refuse: "rejected",
+    exit: "exited",
     kill: "restart",
     deleted: "stop",
     ended: "stop",
@@ -37,162 +37,168 @@ export const kubelet = {
   watch: (node: string) => `watch: pods with nodeName ${node}`,
   none: "none",
   noGap: "nothing to start or stop",
-  running: "runs",
+  running: "running",
   empty: "empty",
   sandbox: "sandbox",
   noSandbox: "no sandbox",
-  down: "containerd does not run",
+  down: "containerd is stopped",
   ready: "ready",
   unready: "not ready",
-  unsent: "does not get through",
-  alive: "“I am alive”",
+  unsent: "cannot be sent",
+  alive: "heartbeat",
   ago: (seconds: number) => `${seconds} s ago`,
   idle: markedCaption(
     "The kubelet *waits* for work.",
-    "It acts when a pod of its machine comes, goes or fails.",
+    "It acts when a pod on its node is added, is deleted or fails.",
   ),
   runtimeDown: markedCaption(
-    "*containerd* does not answer. Its containers go on.",
-    "The kubelet can start and stop nothing until it is back.",
+    "*containerd* is down. Its containers keep running.",
+    "The kubelet cannot start or stop containers until containerd responds.",
   ),
   leaseLate: (seconds: number) =>
     markedCaption(
-      `Its heartbeat has not got through for *${seconds} s*.`,
-      "The pods here go on. The control plane cannot know that.",
+      `The kubelet has not renewed its lease for *${seconds} s*.`,
+      "Its pods keep running, but the control plane cannot confirm that.",
     ),
   should: {
     bound: (pod: string) =>
       markedCaption(
-        `It is notified: *${pod}* should run here.`,
-        "Nobody orders the start. The kubelet sees its machine's name in the pod.",
+        `The watch reports that *${pod}* should run here.`,
+        "The kubelet watches for pods whose nodeName is its own node.",
       ),
     static: (pod: string) =>
       markedCaption(
-        `A file says: *${pod}* should run here.`,
+        `A manifest file on this node defines *${pod}*.`,
         "A static pod needs no API server and no scheduler.",
       ),
     found: (pod: string) =>
       markedCaption(
-        `*${pod}* should run here, and runs already.`,
-        "Containers go on while the kubelet is away.",
+        `*${pod}* should run here, and is already running.`,
+        "Containers keep running while the kubelet is down.",
       ),
     refuse: (pod: string) =>
       markedCaption(
-        `*${pod}* was bound to this machine.`,
-        "The kubelet checks each new pod, whoever bound it.",
+        `*${pod}* was bound to this node.`,
+        "The kubelet checks each new pod, regardless of how it was bound.",
       ),
     exit: (pod: string, cause: string) =>
       markedCaption(
-        `A container of *${pod}* has ended.`,
-        `containerd says: ${cause}. The pod's restartPolicy decides what follows.`,
+        `A container of *${pod}* has exited.`,
+        `containerd reports: ${cause}. The pod's restartPolicy determines whether it restarts.`,
       ),
     kill: (pod: string, cause: string) => markedCaption(`A container of *${pod}* has to stop.`, cause),
     deleted: (pod: string) =>
       markedCaption(
-        `*${pod}* should not run here any more.`,
+        `*${pod}* should no longer run here.`,
         "It was deleted. It is Terminating until the kubelet has stopped it.",
       ),
     ended: (pod: string, cause: string) =>
-      markedCaption(
-        `*${pod}* should not run here any more.`,
-        cause || "It has run to its end, or was taken away.",
-      ),
+      markedCaption(`*${pod}* should no longer run here.`, cause || "It has completed or was removed."),
     status: (pod: string) =>
-      markedCaption(`The status of *${pod}* has changed.`, "The kubelet keeps checking each pod that runs."),
+      markedCaption(`The status of *${pod}* has changed.`, "The kubelet monitors every running pod."),
   },
   said: {
     refused: (reason: string, message: string) =>
-      markedCaption(`The kubelet refuses the pod: *${reason}*.`, message),
+      markedCaption(`The kubelet rejects the pod: *${reason}*.`, message),
     failed: (reason: string, left: number | undefined, message: string) =>
       markedCaption(
-        `That fails: *${reason}*. It tries again${left === undefined ? "" : ` in ${formatShortDuration(left)}`}.`,
+        `This step fails: *${reason}*. Retrying${left === undefined ? "" : ` in ${formatShortDuration(left)}`}.`,
         message,
       ),
     network: markedCaption(
-      "This machine has *no network for pods* yet.",
-      "Without it a sandbox gets no address.",
+      "This node has *no pod network* yet.",
+      "Without it, a sandbox cannot get an IP address.",
     ),
     volumes: (has: boolean) =>
       markedCaption(
-        has ? "It gets the pod's *volumes* ready." : "This pod has *no volumes*.",
-        "Files and disks must be there before a container starts.",
+        has ? "The kubelet mounts the pod's *volumes*." : "This pod has *no volumes*.",
+        "Volumes must be mounted before a container starts.",
       ),
     volumeWaits: (message: string) =>
-      markedCaption("It waits for a *volume*.", message || "No container starts until all are mounted."),
+      markedCaption(
+        "The kubelet waits for a *volume*.",
+        message || "No container starts until all are mounted.",
+      ),
     sandbox: markedCaption(
-      "It asks containerd for a *sandbox*.",
-      "A small pause container holds one address for all containers of the pod.",
+      "The kubelet asks containerd for a *sandbox*.",
+      "A small pause container holds the IP address that the pod's containers share.",
     ),
     backoff: (left: number | undefined) =>
       markedCaption(
-        `The container keeps ending. ` +
+        `The container keeps exiting. ` +
           `It has to *wait${left === undefined ? "" : ` ${formatShortDuration(left)} more`}*.`,
-        "That is CrashLoopBackOff, even if STATUS says Error. The wait doubles, up to 5 minutes.",
+        "This is CrashLoopBackOff, even if STATUS shows Error. The delay doubles, up to 5 minutes.",
       ),
     noBackoff: markedCaption(
-      "It may start again *at once*.",
-      "Only a container that keeps ending has to wait.",
+      "The container restarts *immediately*.",
+      "Back-off applies only after repeated exits.",
     ),
     pull: (image: string) =>
       markedCaption(
-        `It asks containerd to fetch the image *${image}*.`,
-        "The image comes from a registry, and then stays on this machine.",
+        `It asks containerd to pull the image *${image}*.`,
+        "The image is downloaded from a registry and cached on this node.",
       ),
     present: (image: string) =>
-      markedCaption(`The image *${image}* is on this machine already.`, "containerd has nothing to fetch."),
+      markedCaption(`The image *${image}* is already on this node.`, "No pull is needed."),
     container: (name: string) =>
       markedCaption(
         `It asks containerd to start the container *${name}*.`,
-        "The kubelet starts nothing itself. It tells the runtime what is missing.",
+        "The kubelet does not run containers itself. It calls the container runtime.",
       ),
     init: (name: string) =>
-      markedCaption(`It waits for the init container *${name}*.`, "The other containers start after it."),
-    probing: (complaint: string) =>
       markedCaption(
-        "It keeps asking the container: *are you ready?*",
-        complaint || "Until it is, a Service sends it no requests.",
+        `The kubelet waits for the init container *${name}*.`,
+        "The other containers start after it.",
+      ),
+    probing: (failure: string) =>
+      markedCaption(
+        "The kubelet *probes the container* until it is ready.",
+        failure || "Until then, Services send it no requests.",
       ),
     probed: markedCaption(
-      "It asks the container, and the answer is: *ready*.",
-      "That is a probe. A container can run and not be ready.",
+      "The probe succeeds: the container is *ready*.",
+      "A container can be running without being ready.",
     ),
     noProbe: markedCaption(
       "This pod has *no readiness probe*.",
-      "It counts as ready as soon as the kubelet sees it run.",
+      "It is considered ready as soon as its containers are running.",
     ),
     hook: markedCaption(
-      "First it runs the container's *preStop hook*.",
+      "The kubelet first runs the container's *preStop hook*.",
       "That time is part of the grace period.",
     ),
     signal: (name: string, left: number | undefined) =>
       markedCaption(
         `It asks containerd to stop the container *${name}*.`,
-        `First comes SIGTERM. If it does not end, SIGKILL follows ` +
+        "The container receives SIGTERM. If it does not exit, SIGKILL follows " +
           `${left === undefined ? "after the grace period" : `in ${formatShortDuration(left)}`}.`,
       ),
-    teardown: markedCaption("It asks containerd to *stop the sandbox*.", "That frees the pod's address."),
+    teardown: markedCaption(
+      "It asks containerd to *stop the sandbox*.",
+      "This releases the pod's IP address.",
+    ),
     runs: (pod: string, ip: string) =>
       markedCaption(
-        `*${pod}* runs, at ${ip}.`,
-        "A pod is a sandbox with containers in it. containerd holds them.",
+        `*${pod}* is running at ${ip}.`,
+        "A pod is a sandbox with containers in it, managed by containerd.",
       ),
     runsNot: (pod: string) =>
       markedCaption(
         `*No container* of ${pod} runs here.`,
-        "The kubelet learns what runs by asking containerd.",
+        "The kubelet queries containerd for the state of its containers.",
       ),
     reports: (pod: string, status: string) =>
       markedCaption(
-        `It reports ${pod}: *${status}*.`,
-        "Only by this report does the cluster learn what runs here.",
+        `The kubelet reports ${pod}: *${status}*.`,
+        "The control plane knows a pod's state only from these status updates.",
       ),
     unsent: markedCaption(
-      "Its report *does not get through*.",
-      "The API server keeps the old status. The pods here do not depend on it.",
+      "The status update *does not reach the API server*.",
+      "The API server keeps the old status. Running pods are not affected.",
     ),
     deleted: (pod: string) =>
       markedCaption(
-        `It reports the end, and *deletes ${pod}* for good.`,
+        `The kubelet reports the final status and *deletes ${pod}*.`,
         "Until now, the pod was still listed.",
       ),
   },

@@ -4,100 +4,100 @@ import { plural } from "../plural";
 
 export const proxy = {
   stations: {
-    watch: { title: "Hear of changes", term: "watch" },
-    copy: { title: "Its own copy", term: "Service, EndpointSlice" },
+    watch: { title: "Watch", term: "events" },
+    copy: { title: "Cache", term: "Service, EndpointSlice" },
     rules: { title: "Rules", term: "in the kernel" },
-    address: { title: "A request", term: "of a user" },
+    address: { title: "A request", term: "from a user" },
     rule: { title: "Rules", term: "in the kernel" },
-    pod: { title: "The pods", term: "as they actually are" },
+    pod: { title: "The pods", term: "actual state" },
   },
   send: "Send one request",
   fromHere: "from this machine",
   nodePort: "node port",
   clusterIp: "cluster IP",
   writes: "writes the rules; no request passes through it",
-  orphaned: "kube-proxy has ended; its rules stay and still work",
+  orphaned: "kube-proxy has stopped; its rules still apply",
   ready: (ready: number, known: number) => `${ready} of ${known} ready`,
   share: (total: number) => (total === 1 ? "all" : `1 in ${total}`),
   count: (rules: number) => plural(rules, "rule"),
-  noTarget: "no pod to lead to",
-  believed: (node: string) => ({ title: `${node} is Ready`, term: "the API still says" }),
+  noTarget: "no endpoints",
+  believed: (node: string) => ({ title: `${node} is Ready`, term: "as last reported" }),
   on: (node: string) => `on ${node}`,
   troubles: {
     "no-power": (node: string) => `${node} has no power`,
-    cut: (node: string) => `no way to ${node}`,
-    gone: () => "it is gone",
-    closed: () => "nothing listens there",
-    hangs: () => "it hangs",
+    cut: (node: string) => `no route to ${node}`,
+    gone: () => "not running",
+    closed: () => "the port is closed",
+    hangs: () => "not responding",
   },
-  outcomes: { waiting: "waits…", answered: "answered", refused: "refused", silent: "no answer" },
+  outcomes: { waiting: "waiting…", answered: "responded", refused: "refused", silent: "no response" },
   idle: markedCaption(
-    "On each machine, a Service is *a list of rules*.",
-    "kube-proxy changes them when it is notified.",
+    "On each node, a Service is *a list of rules*.",
+    "kube-proxy updates them when a Service or its endpoints change.",
   ),
   dead: (dead: number, total: number) =>
     markedCaption(
-      `${dead} of ${plural(total, "rule")} ${dead === 1 ? "leads" : "lead"} to *a pod that cannot answer*.`,
-      "The rules follow what the cluster believes, not what runs.",
+      `${dead} of ${plural(total, "rule")} ${dead === 1 ? "routes" : "route"} to *an unavailable pod*.`,
+      "The rules reflect the reported state, which can lag behind the actual state.",
     ),
   since: (service: string, total: number) =>
     markedCaption(
-      `By now ${service} has *${plural(total, "rule")}* here.`,
+      `${service} now has *${plural(total, "rule")}* here.`,
       "The rules have changed since that round.",
     ),
   said: {
     watch: (kind: string, service: string) =>
       markedCaption(
-        `It is notified about the *${kind}* ${kind === "Service" ? "" : "of "}${service}.`,
-        "The kube-proxy of every machine watches the same objects.",
+        `kube-proxy sees a change to the *${kind}* ${kind === "Service" ? "" : "of "}${service}.`,
+        "On every node, kube-proxy watches the same objects.",
       ),
     copy: (service: string, ready: number) =>
       markedCaption(
-        `In its own copy, ${service} has *${plural(ready, "ready address", "ready addresses")}*.`,
-        "It checks no pod itself. It believes the EndpointSlice.",
+        `In the cache, ${service} has *${plural(ready, "ready address", "ready addresses")}*.`,
+        "kube-proxy does not probe pods. It relies on the EndpointSlice.",
       ),
     rules: (total: number, before: number, isLocal: boolean) =>
       markedCaption(
-        `It writes *${plural(total, "rule")}* into the kernel` +
-          `${before === total || before === 0 ? "" : `, in place of ${before}`}.`,
+        `kube-proxy writes *${plural(total, "rule")}* into the kernel` +
+          `${before === total || before === 0 ? "" : `, replacing ${before}`}.`,
         isLocal
-          ? "The traffic policy is Local: only pods on this machine get a rule."
-          : "Each rule turns the address of the Service into the address of one pod.",
+          ? "The traffic policy is Local: only pods on this node get a rule."
+          : "Each rule translates the Service's address to the address of one pod.",
       ),
     removed: (service: string) =>
       markedCaption(
-        `It *removes the rules* that led to pods of ${service}.`,
+        `kube-proxy *removes the rules* for the pods of ${service}.`,
         "New requests to that address fail.",
       ),
     address: (address: string, isUser: boolean) =>
       markedCaption(
         `${isUser ? "A user" : "This machine"} sends a request to *${address}*.`,
-        "No program listens at the address of a Service. There are only rules.",
+        "No process listens on a Service's address. It exists only in the rules.",
       ),
-    lost: markedCaption("The request *does not reach* these rules.", "It is stopped on its way to them."),
+    lost: markedCaption("The request *does not reach* these rules.", "It is dropped earlier on its path."),
     rule: (ip: string, total: number, isSticky: boolean) =>
       markedCaption(
-        `A rule changes its address to *${ip}*.`,
+        `A rule rewrites the destination to *${ip}*.`,
         isSticky
-          ? "Session affinity keeps each client with the pod that it got first."
-          : `The kernel ${total === 1 ? "has only this one" : `picks one of ${total} by chance`}. ` +
-              "kube-proxy takes no part.",
+          ? "Session affinity routes each client to the same pod every time."
+          : `The kernel ${total === 1 ? "has only one endpoint" : `picks one of ${total} at random`}. ` +
+              "kube-proxy is not involved.",
       ),
     noRule: (isLocal: boolean) =>
       markedCaption(
-        "*No rule* leads to a pod.",
-        `The Service has no ready pod${isLocal ? " on this machine" : ""}, so requests fail.`,
+        "*No rule* routes to a pod.",
+        `The Service has no ready pod${isLocal ? " on this node" : ""}, so requests fail.`,
       ),
     waiting: (pod: string) =>
-      markedCaption(`The request *waits* for ${pod}.`, "Its sender gives up after 2 s."),
+      markedCaption(`The request *waits* for ${pod}.`, "The client times out after 2 s."),
     answered: (pod: string, status: number) =>
       markedCaption(
-        `*${pod}* answers${status > 0 ? ` with ${status}` : ""}.`,
-        "The sender sees only the address of the Service.",
+        `*${pod}* responds${status > 0 ? ` with ${status}` : ""}.`,
+        "The client sees only the address of the Service.",
       ),
     refused: (pod: string) =>
-      markedCaption(`At ${pod} the request is *refused*.`, "A rule does not try another pod."),
+      markedCaption(`${pod} *refuses* the connection.`, "The rules do not retry with another pod."),
     silent: (pod: string) =>
-      markedCaption(`*No answer* comes from ${pod}.`, "A rule does not check whether its pod is alive."),
+      markedCaption(`${pod} *does not respond*.`, "The rules do not check whether a pod is healthy."),
   },
 };

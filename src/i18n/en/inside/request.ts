@@ -9,7 +9,7 @@ export const request = {
   none: "none",
   missing: "This request is no longer recorded.",
   chosen: (name: string) => `${name} (chosen)`,
-  omitted: (count: number) => `Hops left out before this one: ${count}`,
+  omitted: (count: number) => `Hops omitted before this one: ${count}`,
   outdated: markedCaption(
     "*Send the request again* to test your change.",
     "The card still shows the earlier request.",
@@ -76,7 +76,7 @@ export const request = {
         "A headless Service has no cluster IP and no rules. The client connects straight to a pod.",
       ),
     "hosts-file": (name: string, address: string) =>
-      markedCaption(`The file /etc/hosts maps ${name} to *${address}*.`, "No DNS server is asked."),
+      markedCaption(`The file /etc/hosts maps ${name} to *${address}*.`, "No DNS server is queried."),
     external: (name: string, address: string) =>
       markedCaption(
         `Public DNS resolves ${name} to *${address}*.`,
@@ -87,7 +87,7 @@ export const request = {
     onlyInPods:
       "Service names resolve only in pods. The host of an Ingress or Gateway needs an external address.",
     noReadyPod: "A headless Service has DNS records only for its ready pods.",
-    otherNamespace: (name: string) => `The Service is in another namespace. Call it as ${name}.`,
+    otherNamespace: (name: string) => `The Service is in another namespace. Use the name ${name}.`,
     unreachable: (name: string, reason: string) =>
       markedCaption(`*No DNS server answers* the query for ${name}.`, reason),
     checkServer: "Check the CoreDNS pods in kube-system.",
@@ -99,7 +99,7 @@ export const request = {
     picks: (node: string) =>
       markedCaption(
         `The load balancer forwards the request to *${node}*.`,
-        "It runs outside the cluster, and picks a node that passes its health check. It knows no pods.",
+        "It runs outside the cluster, and picks a node that passes its health check. It is not aware of pods.",
       ),
     noNode: markedCaption(
       "The load balancer has *no node to forward to*.",
@@ -109,11 +109,11 @@ export const request = {
   ingress: {
     matches: (api: string, service: string) =>
       markedCaption(
-        `The ${api} rule for this host and path names *Service ${service}*.`,
+        `The ${api} rule for this host and path routes to *Service ${service}*.`,
         "The proxy opens a new connection, straight to one of the Service's ready pods.",
       ),
     respondsItself: markedCaption(
-      "The proxy *responds by itself*.",
+      "The proxy *responds directly*.",
       "It calls no Service, as with a redirect.",
     ),
     noRule: (api: string, site: string) =>
@@ -206,7 +206,7 @@ export const request = {
       frozen: (to: string) =>
         markedCaption(
           `The packet gets no reply: *${to} is frozen*.`,
-          "The machine has power, but runs nothing.",
+          "The machine is powered on, but its processes are suspended.",
         ),
       "link-cut": (to: string) =>
         markedCaption(
@@ -216,7 +216,7 @@ export const request = {
       "slow-link": (to: string) =>
         markedCaption(
           `The link to ${to} is *too slow, or loses packets*.`,
-          "The client gives up before a reply arrives.",
+          "The client times out before a reply arrives.",
         ),
       "no-route": (_to: string, address: string) =>
         markedCaption(
@@ -231,7 +231,7 @@ export const request = {
       "no-pod": (to: string, address: string) =>
         markedCaption(
           `*No pod on ${to}* has the address ${address}.`,
-          "A pod's IP goes away with the pod. Its replacement gets a new one.",
+          "A pod's IP is released with the pod. Its replacement gets a new one.",
         ),
       firewall: (to: string) =>
         markedCaption(`*A firewall drops the packet* on its way to ${to}.`, "The client gets no reply."),
@@ -353,7 +353,7 @@ export const request = {
       timeout: "a timeout",
       reset: "connection reset",
       tls: "a TLS error",
-      cancelled: "no response (cancelled)",
+      cancelled: "no response (canceled)",
     },
   },
 };

@@ -4,15 +4,15 @@ import { plural } from "../plural";
 
 type ByPlugin<T> = Readonly<Record<string, T>>;
 
-/** Each plugin that scores: its short name, and why its favourite wins. */
+/** For each scoring plugin: its short name, and the reason that it prefers a node. */
 const scores: ByPlugin<readonly [string, string]> = {
-  TaintToleration: ["taints", "it has fewer taints that the pod avoids"],
+  TaintToleration: ["taints", "it has fewer untolerated taints"],
   NodeAffinity: ["labels", "it has labels that the pod prefers"],
-  NodeResourcesFit: ["room", "it has more room left"],
-  PodTopologySpread: ["spread", "the workload's pods are spread better that way"],
-  InterPodAffinity: ["neighbours", "the pod prefers the neighbours there"],
-  NodeResourcesBalancedAllocation: ["balance", "CPU and memory fill more evenly there"],
-  ImageLocality: ["image", "it has the image already"],
+  NodeResourcesFit: ["capacity", "it has more free capacity"],
+  PodTopologySpread: ["spread", "it spreads the workload's pods more evenly"],
+  InterPodAffinity: ["affinity", "it best matches the pod affinity rules"],
+  NodeResourcesBalancedAllocation: ["balance", "its CPU and memory are better balanced"],
+  ImageLocality: ["image", "it already has the image"],
 };
 
 const filters: ByPlugin<string> = {
@@ -23,7 +23,7 @@ const filters: ByPlugin<string> = {
   TaintToleration: "taint",
   NodeAffinity: "affinity",
   NodePorts: "port",
-  NodeResourcesFit: "room",
+  NodeResourcesFit: "capacity",
   VolumeRestrictions: "volume",
   NodeVolumeLimits: "volume",
   VolumeBinding: "volume",
@@ -38,11 +38,11 @@ export const scheduler = {
     queue: { title: "Waiting", term: "active queue" },
     filter: { title: "Filter", term: "does it fit?" },
     score: { title: "Score", term: "which is best?" },
-    bind: { title: "Bind", term: "write it" },
+    bind: { title: "Bind", term: "assign it" },
   },
   queues: {
-    backoff: { title: "Again soon", term: "back-off" },
-    unschedulable: { title: "Fits nowhere", term: "unschedulable" },
+    backoff: { title: "Retry soon", term: "back-off" },
+    unschedulable: { title: "No node fits", term: "unschedulable" },
   },
   scores,
   filters,
@@ -50,11 +50,11 @@ export const scheduler = {
   fits: "fits",
   chosen: "chosen",
   nominated: "nominated",
-  allEqual: "the same points as the others",
-  onlyOne: "the only one: no points needed",
+  allEqual: "the same score as the others",
+  onlyOne: "the only candidate: not scored",
   nodes: (count: number, areMasters: boolean) => plural(count, areMasters ? "master" : "node"),
   moreNodes: (count: number) => plural(count, "more node"),
-  asks: (what: string) => (what === "" ? "asks for nothing" : `asks for ${what}`),
+  asks: (what: string) => (what === "" ? "no requests" : `requests ${what}`),
   free: (free: string, all: string, isOne: boolean) =>
     isOne ? `${free} of ${all} free` : `at most ${free} free`,
   rounds: "Decisions",
@@ -62,52 +62,52 @@ export const scheduler = {
   said: {
     idle: markedCaption(
       "The scheduler *waits for a pod* without a node.",
-      "Scale a workload up to give it one.",
+      "Scale up a workload to create one.",
     ),
     queue: (pod: string, attempt: number) =>
       markedCaption(
-        attempt === 1 ? `*${pod}* has no node yet.` : `*${pod}* still has no node. This is try ${attempt}.`,
+        attempt === 1
+          ? `*${pod}* has no node yet.`
+          : `*${pod}* still has no node. This is attempt ${attempt}.`,
         "The scheduler takes one pod at a time, the highest priority first.",
       ),
     filter: (fit: number, all: number, hint: string) =>
       markedCaption(
-        fit === 0
-          ? "The pod fits *no node*."
-          : `It finds *${fit} of ${plural(all, "node")}* where the pod fits.`,
+        fit === 0 ? "The pod fits *no node*." : `The pod fits on *${fit} of ${plural(all, "node")}*.`,
         hint,
       ),
     hints: {
-      requests: "The scheduler adds up what pods ask for. It never looks at what they use.",
-      masters: "A taint keeps ordinary pods off the masters, so that the control plane has room.",
-      other: "A node is out as soon as one filter says no.",
+      requests: "The scheduler adds up resource requests. It does not consider actual usage.",
+      masters: "A taint keeps ordinary pods off the masters, to reserve them for the control plane.",
+      other: "A node is excluded as soon as one filter rejects it.",
     },
     wins: (node: string, why: string) =>
       markedCaption(
         `*${node}* wins: ${why}.`,
-        "Each rule gives up to 100 points, times its weight. Rules that rate all nodes alike are hidden.",
+        "Each plugin scores up to 100, times its weight. Plugins that score all nodes equally are hidden.",
       ),
     tie: (node: string) =>
-      markedCaption(`The best nodes are equal. Chance picks *${node}*.`, "They have the same points."),
-    volumes: markedCaption("The pod *waits for its volumes*.", "It is bound once they are there."),
+      markedCaption(`The best nodes are tied. *${node}* is picked at random.`, "They have the same score."),
+    volumes: markedCaption("The pod *waits for its volumes*.", "It is bound once they are available."),
     sent: markedCaption(
       "The binding *waits for the API server*.",
-      "The scheduler already counts the pod on that node.",
+      "The scheduler has already reserved the pod's resources on that node.",
     ),
     written: (node: string) =>
       markedCaption(
-        `It writes *${node}* into the pod, and is done.`,
-        "The scheduler starts nothing. That node's kubelet does.",
+        `The scheduler binds the pod to *${node}*.`,
+        "The kubelet on that node then starts the containers.",
       ),
     failed: (error: string) => markedCaption("The binding *failed*. The pod has no node yet.", error),
     preempts: (node: string, victims: number, names: string) =>
       markedCaption(
-        `It *makes room* on ${node}: ${plural(victims, "pod")} must go.`,
-        `Lower priority: ${names}. This is preemption.`,
+        `The scheduler *preempts* ${plural(victims, "pod")} on ${node}.`,
+        `Pods with a lower priority are evicted: ${names}.`,
       ),
     waits: (pod: string) =>
       markedCaption(
         `${pod} stays *Pending*.`,
-        "It is tried again when something changes that may help, such as a new node.",
+        "The scheduler retries after a relevant change, such as a new node.",
       ),
   },
 };

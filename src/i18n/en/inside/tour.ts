@@ -18,8 +18,8 @@ export const tour = {
     gets: "gets",
     sees: "sees",
     checks: "checks",
-    answers: "answers",
-    wants: "wants",
+    answers: "returns",
+    wants: "desired",
     counts: "counts",
     finds: "finds",
     does: "does",
@@ -30,40 +30,40 @@ export const tour = {
   },
   fits: (fit: number, all: number) => `it fits ${fit} of ${plural(all, "node")}`,
   unbound: (pod: string) => `${pod}, without a node`,
-  request: markedCaption("You send *a request* to the API server.", "You talk to no other component."),
+  request: markedCaption(
+    "You send *a request* to the API server.",
+    "You never contact the other components directly.",
+  ),
   action: (action: string) =>
-    markedCaption(
-      `It starts with you: *${action}*.`,
-      "The next stops show what the components did after that.",
-    ),
+    markedCaption(`Your action: *${action}*.`, "The next stops show what the components did after that."),
   accepted: markedCaption(
     "The API server checks the request, and *accepts it*.",
-    "It starts nothing. It has etcd store the change.",
+    "It stores the change in etcd, but does not start any pods.",
   ),
   stored: (have: number, all: number) =>
     markedCaption(
       `etcd *stores the change* on ${have} of ${plural(all, "disk")}.`,
-      "That is a majority, so the change counts.",
+      "That is a quorum, so the change is committed.",
     ),
   creates: (who: string, missing: number, created: number) =>
     markedCaption(
       `The ${who} counts ${plural(missing, "pod")} too few, and *creates ${created}*.`,
-      "So far a new pod is only a record in etcd.",
+      "At this point, a new pod is only an object in etcd.",
     ),
   deletes: (who: string, extra: number, deleted: number) =>
     markedCaption(
       `The ${who} counts ${plural(extra, "pod")} too many, and *deletes ${deleted}*.`,
-      "It only marks the record. Stopping a pod is the kubelet's job.",
+      "It only marks the object for deletion. The kubelet stops the containers.",
     ),
   resizes: (want: number) =>
     markedCaption(
-      `The Deployment controller *asks its ReplicaSet for ${plural(want, "pod")}*.`,
-      "It makes no pods itself.",
+      `The Deployment controller *scales its ReplicaSet to ${plural(want, "pod")}*.`,
+      "It does not create pods itself.",
     ),
   lists: (who: string, count: number) =>
     markedCaption(
       `The ${who} now lists *${plural(count, "ready address", "ready addresses")}*.`,
-      "A Service sends requests only to those.",
+      "A Service sends requests only to ready endpoints.",
     ),
   removes: (who: string, object: string) => markedCaption(`The ${who} *deletes ${object}*.`),
   marks: (who: string, node: string) => markedCaption(`The ${who} marks ${node} as *NotReady*.`),
@@ -73,11 +73,14 @@ export const tour = {
     markedCaption(`The kubelet has containerd *start ${pod}*.`, "Then it reports to the API server."),
   stops: (pod: string) => markedCaption(`The kubelet has containerd *stop ${pod}*.`),
   routes: (service: string, count: number) =>
-    markedCaption(`kube-proxy's rules now lead ${service} to *${plural(count, "pod")}*.`),
-  waiting: markedCaption("Now *time has to pass*.", "The next stop appears as soon as a component acts."),
-  over: markedCaption("*No other component* has acted on it so far.", "The map shows how things stand now."),
+    markedCaption(`kube-proxy's rules now route ${service} to *${plural(count, "pod")}*.`),
+  waiting: markedCaption(
+    "*Waiting* for the next component.",
+    "The next stop appears as soon as a component acts.",
+  ),
+  over: markedCaption("*No other component* has acted on it so far.", "The map shows the current state."),
   cut: markedCaption(
-    "That was *the beginning*.",
-    "More followed. Look inside a component to see its recent work.",
+    "The tour shows only *the first steps*.",
+    "Look inside a component to see its later work.",
   ),
 };
