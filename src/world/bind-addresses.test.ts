@@ -64,7 +64,7 @@ it.each<[image: string, port: number, command: string | readonly string[]]>([
   expect(start(image, command, "0.0.0.0").get(`:${port}/`)).not.toBe("refused");
 });
 
-it("serves a loopback port to its own pod, and the other ports to all", () => {
+it("exposes a loopback port only within the pod, and other ports to all clients", () => {
   const web = start("nginx", nginx("server { listen 127.0.0.1:81; listen 80; return 200 ok; }"), "");
   expect(web.exec("curl", "-s", "localhost:81").output).toBe("ok");
   expect(web.get(":81/")).toBe("refused");
@@ -78,7 +78,7 @@ it("selects nginx's server by the address of the connection", () => {
   expect(web.get("/")).toBe("200 shop");
 });
 
-it("exits if it is to listen on another machine's address", () => {
+it("exits if configured to listen on a non-local address", () => {
   const web = start("nginx", nginx("server { listen 192.168.7.7:80; }"), "");
   expect(web.exitCode).toBe(1);
   expect(web.log).toContain("bind() to 192.168.7.7:80 failed (99: Cannot assign requested address)");

@@ -10,9 +10,9 @@ import { ClusterHarness } from "../sim/testing/cluster-harness";
 
 interface Part {
   readonly image: string;
-  /** Where it listens. */
+  /** The container port. */
   readonly port?: number;
-  /** Where its Service does; default: there too. */
+  /** The Service port. Defaults to `port`. */
   readonly service?: number;
   readonly replicas?: number;
   readonly env?: Readonly<Record<string, string>>;
@@ -22,7 +22,7 @@ interface Part {
 
 type Application = Readonly<Record<string, Part>>;
 
-/** Neither root, nor with files that can be written. */
+/** Runs as non-root with a read-only root filesystem. */
 const locked = {
   securityContext: { runAsNonRoot: true, runAsUser: 1000, readOnlyRootFilesystem: true },
 } as const;
@@ -169,7 +169,7 @@ function install(world: ClusterHarness, namespace: string, parts: Application): 
   }
 }
 
-/** What a pod finds at some addresses. */
+/** Fetches URLs from a pod and returns the output. */
 function visit(world: ClusterHarness, urls: readonly string[]): string {
   const command = ["sh", "-c", urls.map((url) => `wget -q -O - '${url}'; echo`).join("\n")];
   const spec = { restartPolicy: "Never", containers: [{ name: "main", image: "busybox:1.37", command }] };
@@ -184,7 +184,7 @@ function visit(world: ClusterHarness, urls: readonly string[]): string {
   return String(world.get(`${path}/visitor/log`).body);
 }
 
-it("famous applications run from their manifests", () => {
+it("runs popular demo applications from their manifests", () => {
   const world = new ClusterHarness({ masters: 1, workers: 3, workload: "none" });
   for (const [namespace, parts] of Object.entries(APPLICATIONS)) install(world, namespace, parts);
   const waiting = (): readonly string[] =>

@@ -5,7 +5,7 @@ import { ClusterHarness } from "../sim/testing/cluster-harness";
 
 const operator = new Operator(new ClusterHarness({ masters: 1, workers: 1 }));
 
-/** Lines with flags that the real programs have. */
+/** Command lines that the real programs accept. */
 const LINES = [
   "argo logs -f -p --no-color -n=argo",
   "argocd --grpc-web app list -o wide -p default",
@@ -48,14 +48,14 @@ const ON_NODES = [
 /** Tools that are not written in Go or have no flag parser (kubectx). opa reports unknown flags as not modeled. */
 const OTHERS = /^(?:amqp-|falco|sysdig|mongo|redis-|mysql|psql|kubectx|kubens|opa)/;
 
-it("leaves no tool out: one without a line here must refuse a mistyped flag by itself", () => {
+it("rejects an unknown flag in every tool that has no sample command line", () => {
   const tools = products.flatMap(({ TOOLS = {} }) => Object.keys(TOOLS)).filter((name) => !OTHERS.test(name));
   const others = tools.filter((name) => !LINES.some((line) => line.split(" ")[0] === name));
   expect(others.filter((name) => operator.type(`${name} --outptu=x`).code === 0)).toEqual([]);
 });
 
 it.each([...LINES, ...ON_NODES.map((line) => `ssh master-1 ${line}`)])(
-  "takes `%s`, but no mistyped flag",
+  "accepts `%s` and rejects a mistyped flag",
   (line) => {
     expect(operator.type(line).screen).not.toMatch(
       /unknown (?:shorthand )?flag|not defined|needs an argument|panic/,
@@ -67,17 +67,17 @@ it.each([...LINES, ...ON_NODES.map((line) => `ssh master-1 ${line}`)])(
 );
 
 it.each(["kustomize create -A", "docker run -R nginx", "flux install -E", "kubeseal -F"])(
-  "gives no long flag a letter that it lacks: %s",
+  "rejects a nonexistent shorthand flag: %s",
   (line) => expect(operator.type(line).screen).toContain("unknown shorthand flag"),
 );
 
-it.each([...LINES, "cilium install"])("does not run `%s` when help is asked for", (line) =>
+it.each([...LINES, "cilium install"])("does not run `%s` with --help", (line) =>
   expect(operator.type(`${line} --help`).screen).toMatch(
     /Here|Usage|unknown flag: --help|not defined: -help/,
   ),
 );
 
-it("deletes nothing when help is asked for", () => {
+it("does not delete a kind cluster when -h is passed", () => {
   operator.type("kind create cluster --name kept");
   expect(operator.type("kind delete cluster --name kept -h | grep Here").code).toBe(0);
   expect(operator.type("kind get clusters").screen).toContain("kept");
@@ -91,6 +91,6 @@ it("lists the newest containers of all states with `crictl ps -n`", () => {
   expect(ps("-n etcd")).toContain('invalid value "etcd"');
 });
 
-it.each(["argo submit a.yaml", "tkn task start a"])("does not really run `%s --dry-run`", (line) => {
+it.each(["argo submit a.yaml", "tkn task start a"])("does not execute `%s --dry-run`", (line) => {
   expect(operator.type(`${line} --dry-run`).screen).toContain("a dry run is not modelled");
 });

@@ -25,7 +25,7 @@ it.each([
     /^nginx is running\.\n2 1\n\/root$/,
   ],
   ["httpd", "apachectl configtest; httpd -v", /^Syntax OK\nServer version: Apache/],
-])("%s can be asked: %s", (image, line, answer) => {
+])("%s responds to its client: %s", (image, line, answer) => {
   const server = machine.run(image, { env });
   machine.wait(10);
   expect(server.exec("sh", "-c", line)).toMatchObject({ exitCode: 0, output: expect.stringMatching(answer) });
@@ -35,7 +35,7 @@ it.each([
   ["rabbitmq:4", "rabbitmq-diagnostics ping", 69],
   ["mariadb:11", "healthcheck.sh --connect", 1],
   ["nginx", "service nginx status", 3],
-])("%s says when its server does not run: %s", (image, line, code) => {
+])("%s reports that its server is not running: %s", (image, line, code) => {
   expect(machine.run(image, { command: ["sleep", "1d"] }).exec("sh", "-c", line).exitCode).toBe(code);
 });
 
@@ -50,13 +50,13 @@ it.each([
   ["wordpress", ["docker-entrypoint.sh", "apache2-foreground"]],
   ["httpd", ["apachectl", "-D", "FOREGROUND"]],
   ["redis:7", ["redis-sentinel", "/etc/sentinel.conf"]],
-])("%s starts by %j", (image, command) => {
+])("starts %s with the command %j", (image, command) => {
   const server = machine.run(image, { command, env });
   machine.wait(10);
   expect(server.exitCode).toBeUndefined();
 });
 
-it("packages bring the clients of databases", () => {
+it("installs database clients from packages", () => {
   const { ip } = machine.run("redis:7");
   const line = `which redis-cli; apk add redis postgresql17-client > /dev/null; redis-cli -h ${ip} ping; psql -V`;
   const client = machine.run("alpine:3.22", { command: ["sh", "-c", line] });
@@ -64,7 +64,7 @@ it("packages bring the clients of databases", () => {
   expect(client.log).toBe("PONG\npsql (PostgreSQL) 18.1\n");
 });
 
-it("packages bring programs without a model, which say so", () => {
+it("installs unmodeled programs that identify themselves as stand-ins", () => {
   const line =
     "which rsync; apk add rsync ipset iproute2 iptables > /dev/null; rsync a b && ipset list && tc qdisc";
   const job = machine.run("alpine:3.22", { command: ["sh", "-c", `${line} && which iptables`] });
@@ -79,7 +79,7 @@ const packaged = Object.keys(PACKAGES)
   .flatMap(toolsIn)
   .filter((tool) => traitOf("packaged", tool) !== undefined);
 
-it.each([...new Set(packaged)])("a package brings %s, which an image lends", (tool) => {
+it.each([...new Set(packaged)])("installs %s from a package, using an image's model", (tool) => {
   const name = Object.keys(PACKAGES).find((one) => toolsIn(one).includes(tool));
   const client = machine.run("alpine:3.22", {
     command: ["sh", "-c", `apk add ${name} && ${tool} --version`],
@@ -98,7 +98,7 @@ it("inotifywait waits for a change", () => {
   expect(watcher.log).toBe("/c/a MODIFY \n/c/ CREATE b\n2\n");
 });
 
-it("bc reckons thousands of digits, and refuses what has no end", () => {
+it("bc computes thousands of digits and rejects unbounded computations", () => {
   const line =
     "echo 'scale=2000; 4*a(1)' | BC_LINE_LENGTH=0 bc -l | cut -c764-769; echo '9^9^9; 1' | bc; echo 'while (1) 1' | bc";
   const job = machine.run("alpine", { command: ["sh", "-c", line] });
@@ -106,7 +106,7 @@ it("bc reckons thousands of digits, and refuses what has no end", () => {
   expect(job.log).toMatch(/^999999\n.*exponent too large.*\n.*not: while\n$/);
 });
 
-it("lets scripts do with files what they do in real containers", () => {
+it("supports common file operations in container scripts", () => {
   const line =
     "cd /tmp; echo 'echo ran' > a; chmod +x a; cp a b; ./b; sed -i '1i #!/usr/bin/env bash' b; ./b; " +
     " chown $(id -u):$(id -g) b && echo kept; chown 0 b; " +
@@ -115,7 +115,7 @@ it("lets scripts do with files what they do in real containers", () => {
   expect(log).toMatch(/^ran\nran\nkept\nchown: .*Operation not permitted\n33\n$/);
 });
 
-it("lets a probe see how old a heartbeat is", () => {
+it("lets a probe check the age of a heartbeat file", () => {
   const worker = machine.run("busybox", {
     command: ["sh", "-c", "cd /tmp; touch old beat; sleep 100; touch beat; sleep 1d"],
   });
@@ -132,7 +132,7 @@ it("lets a probe see how old a heartbeat is", () => {
   );
 });
 
-it("lets bash ask a port by /dev/tcp", () => {
+it("lets bash connect to a port through /dev/tcp", () => {
   const { ip } = machine.run("nginx");
   const client = machine.run("debian", { command: ["sleep", "1d"] });
   const bash = (line: string) => client.exec("bash", "-c", line);
@@ -145,7 +145,7 @@ it("lets bash ask a port by /dev/tcp", () => {
   expect(asked.output).toContain("200 OK");
 });
 
-it("has what scripts need to set a container up, and to report on a page", () => {
+it("provides the tools that setup and HTTP check scripts need", () => {
   const { ip } = machine.run("nginx");
   const line =
     "apk upgrade && apk add --virtual .deps curl=8.1 jq > /dev/null && apk del jq; which jq; " +
@@ -156,7 +156,7 @@ it("has what scripts need to set a container up, and to report on a page", () =>
   expect(client.log).toMatch(/^1000\n\d+\n404 text\/html 22\n$/);
 });
 
-it("ends a program that is given more than there is room for", () => {
+it("terminates a program whose input exceeds the size limit", () => {
   const words = ["python", "-c", "import sys; sys.stdin.read()"];
   const { code, err } = run(words, { image: "python:3.13", input: "a\n".repeat(9_000_000) });
   expect([code, err]).toEqual([1, "python: memory exhausted\n"]);

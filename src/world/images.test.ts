@@ -23,12 +23,12 @@ it.each([
   ["pbitty/hello-from", "/", "200 Hello from POD (IP)"],
   ["ghost:5", ":2368/", "200 POD ghost:5\n"],
   ["k8s.gcr.io/serve_hostname", ":9376/", "200 POD"],
-])("%s answers on %s", (image, address, answer) => {
+])("%s responds on %s", (image, address, answer) => {
   const web = machine.run(image);
   expect(web.get(address)).toBe(answer.replace("POD", web.name).replace("IP", web.ip));
 });
 
-it("agnhost is many programs", () => {
+it("agnhost runs its subcommands", () => {
   const agnhost = (...args: readonly string[]) =>
     machine.run("registry.k8s.io/e2e-test-images/agnhost:2.53", { args });
   const web = machine.run("registry.k8s.io/e2e-test-images/agnhost:2.53", {
@@ -46,13 +46,13 @@ it("agnhost is many programs", () => {
   expect(live.get(":8080/healthz")).toMatch(/^500 error: /);
 });
 
-it("systems end at once when they have nothing to do", () => {
+it("base images exit immediately without a command", () => {
   for (const image of ["busybox", "alpine:3.20", "debian:12", "ubuntu:24.04", "python:3.12", "bash:5"])
     expect(machine.run(image).exitCode).toBe(0);
   expect(machine.run("registry.k8s.io/pause:3.10").exitCode).toBeUndefined();
 });
 
-it("databases want a password, and are then ready", () => {
+it("databases require a password to become ready", () => {
   const bare = machine.run("mysql:8.4");
   expect(bare.exitCode).toBe(1);
   expect(bare.log).toContain("Database is uninitialized and password option is not specified\n");
@@ -65,7 +65,7 @@ it("databases want a password, and are then ready", () => {
   expect(machine.run("mongo:7").exec("mongosh", "--eval", "db.runCommand('ping')").exitCode).toBe(0);
 });
 
-it("wordpress asks for its database", () => {
+it("wordpress connects to its database", () => {
   const mysql = machine.run(
     "mysql:8.0",
     variables({ MYSQL_ROOT_PASSWORD: "secret", MYSQL_DATABASE: "wordpress" }),
@@ -79,7 +79,7 @@ it("wordpress asks for its database", () => {
   expect(site("nobody").get("/")).toBe("500 <h1>Error establishing a database connection</h1>\n");
 });
 
-it("redis keeps what it is told, and reads its configuration", () => {
+it("redis stores values and reads its configuration", () => {
   const redis = machine.run("redis:8", { args: ["--maxmemory", "2mb", "--appendonly", "yes"] });
   expect(redis.log).toContain("Ready to accept connections tcp\n");
   expect(machine.run("redis:6.0.5").log).toContain("Ready to accept connections\n");
@@ -96,14 +96,14 @@ it("redis keeps what it is told, and reads its configuration", () => {
   expect(other.exec("redis-cli", "-h", "nobody", "ping").exitCode).toBe(1);
 });
 
-it("has the tools of Alpine Linux where the tag says that it is made of that", () => {
+it("provides Alpine's tools in images with an alpine tag", () => {
   const web = machine.run("nginx:1.28-alpine");
   expect(web.exec("cat", "/etc/os-release").output).toContain("Alpine");
   expect(web.exec("wget", "-qO-", "localhost").output).toContain("Welcome to nginx!");
   expect(() => machine.run("nginx:1.28").exec("wget", "localhost")).toThrow("not found");
 });
 
-it("redis follows another, and knows what that knew when it is gone", () => {
+it("a redis replica keeps its data after the primary stops", () => {
   const leader = machine.run("redis:8");
   const follower = machine.run(
     "redis:8",
@@ -128,7 +128,7 @@ it("redis follows another, and knows what that knew when it is gone", () => {
   expect([cli(follower, "incr a"), cli(follower, "role")]).toEqual(["2", expect.stringMatching(/^master\n/)]);
 });
 
-it("redis answers while it follows itself, another that follows it, or what is no redis", () => {
+it("redis stays responsive when replicating from itself, in a cycle or from another server type", () => {
   const [one, two] = [machine.run("redis:8"), machine.run("redis:8")];
   const web = machine.run("registry.k8s.io/e2e-test-images/agnhost:2.53", { args: ["serve-hostname"] });
   const cli = (of: typeof one, line: string) => of.exec("redis-cli", ...line.split(" ")).output;
@@ -149,7 +149,7 @@ it("redis answers while it follows itself, another that follows it, or what is n
   expect(one.exec("redis-cli", "-h", web.ip, "-p", "9376", "ping").exitCode).toBe(1);
 });
 
-it("redis tells nobody anything without its password", () => {
+it("redis requires the configured password", () => {
   const leader = machine.run("redis:8", { args: ["--requirepass", "a"] });
   const args = ["--requirepass", "b", "--masterauth", "a", "--replicaof", leader.ip, "6379"];
   const follower = machine.run("redis:8", { args });
@@ -159,7 +159,7 @@ it("redis tells nobody anything without its password", () => {
   expect(follower.exec("redis-cli", "-a", "b", "get", "x").output).toBe("1");
 });
 
-it("stress takes what it is told to, under its limits", () => {
+it("stress consumes the requested resources, up to its limits", () => {
   const busy = machine.run("polinux/stress", {
     command: ["stress"],
     args: ["--cpu", "2"],
@@ -180,13 +180,13 @@ it("stress takes what it is told to, under its limits", () => {
   expect(small.memoryBytes).toBeGreaterThan(50 * MIB);
 });
 
-it("perl reckons pi", () => {
+it("perl computes pi", () => {
   const pi = machine.run("perl:5.34", { command: ["perl", "-Mbignum=bpi", "-wle", "print bpi(2000)"] });
   expect(pi.log).toHaveLength(2002);
   expect(pi.log).toMatch(/^3\.14159265358979323846/);
 });
 
-it("something stands in for what nobody knows", () => {
+it("runs a stand-in for an unknown image", () => {
   const container = { name: "shop", ports: [{ containerPort: 8080 }, { containerPort: 9090 }] };
   const shop = machine.run("myteam/shop:7", { spec: { container, pod: { containers: [container] } } });
   expect(shop.get(":9090/any")).toBe(`200 ${shop.name} myteam/shop:7\n`);
@@ -198,7 +198,7 @@ it("something stands in for what nobody knows", () => {
   expect(job.exitCode).toBe(0);
 });
 
-it("the programs of books fail as their chapters say", () => {
+it("sample apps fail as their books describe", () => {
   const probe = machine.run("gcr.io/kuar-demo/kuard-amd64:blue");
   expect(probe.get(":8080/ready")).toBe("200 ok");
   expect(probe.exec("wget", "-qO-", "localhost:8080/ready/api").output).toContain('"failNext":0');
@@ -221,7 +221,7 @@ it("the programs of books fail as their chapters say", () => {
   expect(machine.run("luksa/kubia").get(":8080/")).toMatch(/^200 You've hit pod-/);
 });
 
-it("Kiada asks for its parts, and tells which of them are not there", () => {
+it("Kiada calls its services and reports those that are unavailable", () => {
   const mongo = machine.run("mongo:7");
   const insert = 'db.questions.insertOne({ id: 7, text: "Who?", answers: ["I"], correctAnswerIndex: 0 })';
   mongo.exec("mongosh", "kiada", "--eval", insert);
@@ -239,21 +239,21 @@ it("Kiada asks for its parts, and tells which of them are not there", () => {
   expect(proxy.get(":9901/ready")).toMatch(/^503/);
 });
 
-it("an image that nobody knows has the clients of known databases", () => {
+it("provides database clients in unknown images", () => {
   const redis = machine.run("redis:8");
   const tools = machine.run("myteam/tools:1", { command: ["sleep", "1000"] });
   expect(tools.exec("redis-cli", "-h", redis.ip, "PING").output).toBe("PONG");
   expect(tools.exec("mysql", "-h", redis.ip, "-e", "select 1").exitCode).toBe(1);
 });
 
-it("a program that may not write says so, and ends", () => {
+it("a program reports an error and exits on a read-only filesystem", () => {
   const generator = machine.run("k8spatterns/random-generator:1.0", { readOnlyRoot: true });
   machine.wait(5);
   expect(generator.log).toBe("java: /tmp/random-generator-ready: Read-only file system\n");
   expect(generator.exitCode).toBe(1);
 });
 
-it("what stands in fits its pod", () => {
+it("a stand-in adapts to its pod's limits and ports", () => {
   const tight = machine.run("myteam/shop:7", {
     resources: { ...limits, memoryLimit: 8 * MIB },
     spec: { container: { name: "shop" }, pod: { containers: [], securityContext: { runAsNonRoot: true } } },
@@ -269,12 +269,12 @@ it("what stands in fits its pod", () => {
       })
       .get(":3000/"),
   ).toContain("refused");
-  // In the host's network it takes no port from others.
+  // With hostNetwork, stand-ins must not cause port conflicts.
   const agents = ["a", "b"].map((name) => machine.run(`myteam/${name}:1`, {}, { hostNetwork: true }));
   expect(agents.map(({ exitCode }) => exitCode)).toEqual([undefined, undefined]);
 });
 
-it("programs run under the names that their images have", () => {
+it("runs programs under their real binary names", () => {
   const podinfo = machine.run("ghcr.io/stefanprodan/podinfo:6.14.1", {
     command: ["./podinfo", "--port=3306"],
   });
@@ -283,7 +283,7 @@ it("programs run under the names that their images have", () => {
   expect(podinfo.exec("podcli", "check", "http", "localhost:1/readyz").exitCode).toBe(1);
 });
 
-it("what a script copies out of an unknown image is there, and runs elsewhere", () => {
+it("copies a program out of an unknown image and runs it from another location", () => {
   const script = (image: string, text: string) => machine.run(image, { command: ["sh", "-c", text] });
   const copied = script(
     "myteam/agent",
@@ -294,7 +294,7 @@ it("what a script copies out of an unknown image is there, and runs elsewhere", 
   expect(script("busybox", "echo a > a; echo b > b; cp -n a b; cat b").log).toBe("b\n");
 });
 
-it("jenkins says its first password, and takes plugins", () => {
+it("jenkins logs its initial password and installs plugins", () => {
   const jenkins = machine.run("jenkins/jenkins:lts-jdk21");
   const below = machine.run("jenkins/jenkins", variables({ JENKINS_OPTS: "--prefix=/ci" }));
   machine.wait(20);
@@ -305,14 +305,14 @@ it("jenkins says its first password, and takes plugins", () => {
   expect(below.get(":8080/ci/login")).toMatch(/^200 /);
 });
 
-it("python lives what is short, and something stands in for the rest", () => {
+it("python runs simple scripts and uses a stand-in for others", () => {
   const script = (text: string) => machine.run("python:3", { command: ["python3", "-c", text] });
   const failed = script("import sys\nprint('no')\nsys.exit(3)");
   expect([failed.log, failed.exitCode]).toEqual(["no\n", 3]);
   expect(script("import flask; flask.run()").exitCode).toBeUndefined();
 });
 
-it("settings of the kernel are their machine's, and for the privileged to change", () => {
+it("sysctls are per machine and writable only by privileged containers", () => {
   const set = ["sysctl", "-w", "vm.max_map_count=262144"];
   const plain = machine.run("busybox", { command: set });
   expect([plain.exitCode, plain.log]).toEqual([
@@ -330,7 +330,7 @@ it("settings of the kernel are their machine's, and for the privileged to change
   );
 });
 
-it("vault is sealed until it has been given its keys", () => {
+it("vault stays sealed until it receives the unseal keys", () => {
   expect(machine.run("hashicorp/vault:1.21").exec("vault", "status").exitCode).toBe(0);
   const vault = machine.run("hashicorp/vault:1.21", {
     command: ["sh", "-c", "/usr/local/bin/docker-entrypoint.sh vault server -config=/tmp/storageconfig.hcl"],
@@ -353,7 +353,7 @@ it("vault is sealed until it has been given its keys", () => {
   expect(vault.exec("vault", "status").exitCode).toBe(0);
 });
 
-it("elasticsearch 7 wants to know whether it is alone", () => {
+it("elasticsearch 7 requires discovery settings", () => {
   const run = (tag: string, env: Readonly<Record<string, string>>) => {
     const search = machine.run(`elasticsearch:${tag}`, variables(env));
     machine.wait(15);

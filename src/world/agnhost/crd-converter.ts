@@ -1,4 +1,6 @@
-/** `agnhost crd-conversion-webhook`: `hostPort` of stable.example.com/v1 is `host` and `port` of v2. */
+/**
+ * `agnhost crd-conversion-webhook`: converts between `hostPort` in stable.example.com/v1 and `host` and `port` in v2.
+ */
 import { bodyOf, json, plain } from "../kit/responses";
 import { klogLine } from "../kit/api";
 import { keyPairAt } from "../kit/certificates";
@@ -9,7 +11,7 @@ import { at, readJson, recordsIn, textIn } from "../kit/shared";
 
 const [V1, V2] = ["stable.example.com/v1", "stable.example.com/v2"];
 
-/** A text: why it cannot be done. */
+/** Returns the converted object or an error message. */
 function converted(object: Record<string, unknown>, apiVersion: string): object | string {
   const from = textIn(object, "apiVersion");
   if (from !== V1 && from !== V2) return `unexpected conversion version "${from}"`;

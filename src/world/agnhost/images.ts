@@ -33,7 +33,7 @@ function serves(
   return behave(behaviorWith({ startup: 50 * MS, memoryBytes: 10 * MIB, serving, ...more }), call);
 }
 
-/** A server for all that a test may want to know. */
+/** An HTTP server with diagnostic endpoints for tests. */
 function* netexec(call: Call): Task<number> {
   const port = portFlag(call.words, "http-port", 8080);
   const udp = portFlag(call.words, "udp-port", 8081);
@@ -76,7 +76,7 @@ function* netexec(call: Call): Task<number> {
   return yield* serves(call, [port], answer, { voice });
 }
 
-/** It is well for ten seconds, and ill from then on. */
+/** Reports healthy for ten seconds, then unhealthy. */
 export function* liveness(call: Call): Task<number> {
   const begun = call.process.now;
   return yield* serves(call, [8080], ({ path }) => {
@@ -101,7 +101,7 @@ function* porter(call: Call): Task<number> {
   return yield* serves(call, [...texts.keys()], ({ port }) => plain(texts.get(port) ?? ""));
 }
 
-/** A web server for its files. */
+/** Serves the container's files over HTTP. */
 export function* testWebserver(call: Call): Task<number> {
   const port = portFlag(call.words, "port", 80);
   return yield* serves(call, [port], ({ path }) => {
@@ -180,7 +180,7 @@ const agnhost: Executable = function* (call) {
   return 1;
 };
 
-/** Images that have one of its programs alone. */
+/** An image that contains a single agnhost subcommand. */
 const single = (names: string, tags: string, program: Executable): Entry => ({
   names,
   tags,

@@ -3,7 +3,7 @@ import { alpine, type Entry } from "../kit/entry";
 import { isCapable, MIB, type Executable } from "../kit/runtime";
 import { CAPABILITIES } from "../kit/shell";
 
-/** Calls that fail for want of a capability, and those that the runtime's own filter forbids beside them. */
+/** Syscalls blocked by a missing capability, and those also blocked by the runtime's default seccomp profile. */
 const NEED_RIGHTS: Readonly<Record<string, string>> = {
   SYS_ADMIN: "PIVOT_ROOT UMOUNT2 SWAPON SWAPOFF SETHOSTNAME SETDOMAINNAME FANOTIFY_INIT BPF",
   SYS_BOOT: "REBOOT KEXEC_LOAD KEXEC_FILE_LOAD",

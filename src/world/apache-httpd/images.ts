@@ -1,4 +1,4 @@
-/** Apache's web server. */
+/** The Apache HTTP Server. */
 import { html, withServerHeaders } from "../kit/responses";
 import { debian, behaviorWith, type Entry } from "../kit/entry";
 import { MS } from "../kit/kernel";
@@ -100,7 +100,7 @@ const httpd = (listeners: Pick<Serving, "ports" | "addresses">, folder: string):
 const CONFIG = "/usr/local/apache2/conf/httpd.conf";
 const PID_FILE = "/usr/local/apache2/logs/httpd.pid";
 
-/** It does not begin where it cannot note its number. */
+/** Fails to start if the PID file cannot be written. */
 const begun = (port: number, folder: string): Executable =>
   function* begin(call) {
     const asked = call.words.slice(1).join(" ");

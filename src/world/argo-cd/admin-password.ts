@@ -8,12 +8,12 @@ const hashOf = (password: string): string => apr1(password, "argocd");
 
 export const hashIn = (secret: unknown): string => decodeBase64(textIn(at(secret, "data"), KEY)) ?? "";
 
-/** What is merged into the Secret. */
+/** The merge patch that sets the password in the Secret. */
 export const withPassword = (password: string): object => ({
   data: { [KEY]: encodeBase64(hashOf(password)) },
 });
 
-/** Why somebody is not let in; undefined: they are. */
+/** Returns the reason why a login is rejected, or undefined if it succeeds. */
 export function refusal(secret: unknown, user: string, password: string): string | undefined {
   const hash = hashIn(secret);
   if (hash.startsWith("$2"))

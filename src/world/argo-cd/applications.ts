@@ -17,7 +17,7 @@ const TRACKING = "argocd.argoproj.io/tracking-id";
 const REFRESH = "argocd.argoproj.io/refresh";
 const FINALIZER = "resources-finalizer.argocd.argoproj.io";
 
-/** How often it looks at the cluster, and at a repository. */
+/** Poll intervals for the cluster and for repositories. */
 const INTERVAL = 3 * SECOND;
 const POLL = 3 * MINUTE;
 
@@ -77,7 +77,7 @@ export class Applications {
     const isSynced = parts.every((part) => part.isSynced);
     const automated = at(spec, "syncPolicy.automated");
     const last = textIn(at(app, "status.operationState.syncResult"), "revision");
-    // What was synced once is synced again only when somebody wants that.
+    // A revision that was already synced is synced again only on request or with `selfHeal`.
     const isDue = !isSynced && isRecord(automated) && (last !== revision || automated["selfHeal"] === true);
     const operationState = isRecord(operation) || isDue ? yield* this.#sync(app, parts, revision) : undefined;
     const now = operationState === undefined ? parts : yield* this.#compare(app, wanted);
@@ -119,7 +119,7 @@ export class Applications {
     return found;
   }
 
-  /** What is there of all that is wanted. */
+  /** Compares the desired objects with their actual state. */
   *#compare(app: Custom, wanted: readonly ApiObject[]): Task<readonly Part[]> {
     const parts: Part[] = [];
     for (const object of wanted) {

@@ -6,7 +6,7 @@ import { standIn } from "../kit/stand-in";
 import { Applications } from "./applications";
 import { argocdServer } from "./server";
 
-/** One image has all of Argo CD's programs: the others only have to be there. */
+/** All Argo CD components share one image. Those that are not simulated run as stubs. */
 const applications: Executable = function* (call) {
   const isServer = call.context.isMain && call.words.some((word) => word.endsWith("argocd-server"));
   const own = isServer ? podClient(call, "argocd-server") : undefined;

@@ -28,7 +28,7 @@ const withToken = (token: string): ProgramResponse => ({
   headers: { location: "/applications", "set-cookie": `argocd.token=${token}; path=/; httpOnly` },
 });
 
-/** Where admin has no password, it makes one, and leaves it to be read. @returns what went wrong */
+/** Generates and publishes the initial admin password if none is set. @returns an error message, if any */
 function* firstPassword(client: RestClient, call: Call): Task<string | undefined> {
   const { namespace } = call.context.sandbox;
   const kept = yield* client.get(secrets, namespace, SECRET);
@@ -42,7 +42,7 @@ function* firstPassword(client: RestClient, call: Call): Task<string | undefined
     type: "Opaque",
     data,
   };
-  // Of several servers one is first.
+  // The resourceVersion precondition lets only one replica win.
   const metadata = kept.ok ? { resourceVersion: kept.value.metadata.resourceVersion } : {};
   const patch = { type: "merge", body: { ...withPassword(first), metadata } } as const;
   const set = kept.ok ? yield* client.patch(secrets, namespace, SECRET, patch) : undefined;

@@ -128,7 +128,7 @@ function show(io: ShellIo, app: unknown): void {
     io.out(`\n${table([["GROUP", "KIND", "NAMESPACE", "NAME", "STATUS", "HEALTH"], ...parts])}`);
 }
 
-/** Waits until an Application is as it is to be. */
+/** Polls an Application until `isDone` returns true. */
 function* settle(io: ShellIo, name: string, isDone: (app: unknown) => boolean): Task<number> {
   for (let turn = 0; turn < 100; turn++) {
     yield* io.runLine("sleep 3");

@@ -102,7 +102,7 @@ class Rollout {
     if (set !== undefined) yield* patchObject(this.#client, replicaSets, set, { spec: { replicas } });
   }
 
-  /** All pods are of the version that is wanted. @returns its status */
+  /** Runs all replicas at the desired revision. @returns the Rollout's status */
   *#settle(sets: readonly ReplicaSet[], own: ReplicaSet): Task<object> {
     yield* this.#scale(own, this.#wanted);
     const isReady = (own.status.availableReplicas ?? 0) >= this.#wanted;
@@ -119,7 +119,7 @@ class Rollout {
     };
   }
 
-  /** Goes on by one step, if that is done which came before. @returns its status */
+  /** Advances to the next step once the current one is complete. @returns the Rollout's status */
   *#advance(own: ReplicaSet, stable: ReplicaSet | undefined): Task<object> {
     const isNew = textIn(this.#status, "currentPodHash") !== this.#hash;
     const steps: readonly Step[] =
@@ -150,7 +150,7 @@ class Rollout {
       : going;
     if (!isThere || isNew) return begun;
     if (isLast) {
-      // From now on it is the stable one, and the other goes.
+      // Mark the new ReplicaSet as stable, so that the old one is scaled down.
       return { ...going, stableRS: this.#hash, currentStepIndex: steps.length };
     }
     const next = { ...going, currentStepIndex: index + 1, pauseConditions: null, controllerPause: null };
@@ -167,7 +167,7 @@ class Rollout {
     return { phase: "Paused", message: reason, pauseConditions, controllerPause: true };
   }
 
-  /** Where there are two Services, the active one leads to the stable pods. */
+  /** Points the active Service of a blue-green Rollout at the stable pods. */
   *#switchService(): Task {
     const name = textAt(this.#it.spec, "strategy.blueGreen.activeService", "");
     if (name === "") return;

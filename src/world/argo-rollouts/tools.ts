@@ -27,7 +27,7 @@ function* read(io: ShellIo, what: string): Task<Known> {
 
 const count = (value: unknown, path: string): number => Number(at(value, path) ?? 0);
 
-/** Of whom an object is a part. */
+/** Whether `object` has an owner reference to `owner`. */
 const isOf = (object: unknown, owner: unknown): boolean =>
   recordsIn(at(object, "metadata.ownerReferences")).some((one) => one["uid"] === at(owner, "metadata.uid"));
 
@@ -142,7 +142,7 @@ function* patched(io: ShellIo, name: string, where: string, body: object, said: 
   return code;
 }
 
-/** The template of the version before, or of the revision that is named. */
+/** Rolls back to the specified revision, by default the previous one. */
 function* undone(io: ShellIo, name: string, where: string, wanted?: string): Task<number> {
   const rollout = yield* read(io, `rollout ${name}${where}`);
   const sets = recordsIn((yield* read(io, `replicasets${where}`))["items"])

@@ -20,7 +20,7 @@ const GLOBAL = /\{\{workflow\.parameters\.([\w-]+)\}\}/g;
 const filled = (part: unknown, inputs: Values, workflow: Values): unknown =>
   substitute(substitute(part, INPUT, inputs), GLOBAL, workflow);
 
-/** How all of several are, if one after the other or side by side. */
+/** Aggregates the phases of sequential or parallel steps. */
 const together = (all: readonly Phase[]): Phase =>
   all.includes("Failed") ? "Failed" : all.every((one) => one === "Succeeded") ? "Succeeded" : "Running";
 
@@ -86,7 +86,7 @@ class Workflow {
     return together(phases);
   }
 
-  /** The pod of a template; the first one has the workflow's own name. */
+  /** Runs a template as a pod. The entrypoint's pod is named after the workflow. */
   *#pod(template: Template, path: string, inputs: Values): Task<Phase> {
     const { namespace = "", name } = this.#it.metadata;
     const own = path === name ? name : `${name}-${textIn(template, "name")}-${longHash(path, 2).slice(0, 9)}`;

@@ -18,7 +18,7 @@ import { queryRedis } from "../redis/images";
 
 const FAILED = html("<h1>Internal Server Error</h1>\n", 500);
 
-/** It makes its counters once: when redis has lost them, it fails until it starts anew. */
+/** Counters are initialized once per process. If Redis loses them, the app fails until it restarts. */
 const counting = new WeakSet<Process>();
 
 function* vote(asked: ProgramRequest, call: Call): Task<ProgramResponse> {
@@ -44,7 +44,7 @@ function* vote(asked: ProgramRequest, call: Call): Task<ProgramResponse> {
   return sheet(set("TITLE", "Azure Voting App"), `${form("/", buttons.join(" "))}\n${results}`);
 }
 
-/** The first of the ten that the real shop has. */
+/** A subset of the real store's ten products. */
 const PRODUCTS = Object.entries({
   "Contoso Catnip's Friend": 9.99,
   "Salty Sailor's Squeaky Squid": 6.99,
@@ -79,7 +79,7 @@ function orders(asked: ProgramRequest, { variables }: Call): ProgramResponse {
   return tell(["declare", set("NAME")], tell(["publish", set("NAME"), bodyOf(asked)], plain("", 201)));
 }
 
-/** The real page is a script with a cart; here a button orders one piece. */
+/** The real page has a JavaScript cart. Here, each button orders one item. */
 function store(asked: ProgramRequest): ProgramResponse {
   const [catalogue, desk] = ["http://product-service:3002/", "http://order-service:3000/"];
   const gone = html("<h1>502 Bad Gateway</h1>\n", 502);
@@ -102,7 +102,7 @@ function store(asked: ProgramRequest): ProgramResponse {
   return passing({ url: catalogue, read }, page("<p>The products could not be fetched.</p>"));
 }
 
-/** Their manifests give them very little: one has a millicore, and 7 MiB. */
+/** The manifests set very small resource values, down to 1m of CPU and 7 MiB of memory. */
 function part(
   name: string,
   port: number,

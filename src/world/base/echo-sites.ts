@@ -2,7 +2,7 @@
 import { own } from "../kit/shared";
 import type { SiteResponse } from "../kit/shell";
 
-/** The address that the whole cluster has outside (RFC 5737). */
+/** The cluster's public IP address, from the documentation range (RFC 5737). */
 const WE = "192.0.2.1";
 
 const MIRRORS_OF_US = ["api.ipify.org", "checkip.amazonaws.com", "icanhazip.com", "ifconfig.me", "ipinfo.io"];
@@ -39,10 +39,10 @@ const PAGES: Readonly<Record<string, SiteResponse>> = {
   "/robots.txt": siteResponse(200, "text/plain", "User-agent: *\nDisallow: /deny\n"),
 };
 
-/** A file that an application reads. Among the texts it would make a repository that has nothing else. */
+/** A file that a sample app downloads. Under `sites/`, it would appear as a repository with a single file. */
 const NUMBER = "raw.githubusercontent.com/sixeyed/kiamol/master/ch03/numbers/rng";
 
-/** undefined: it is none of these. */
+/** Returns undefined for URLs that this module does not serve. */
 export function served(host: string, path: string, login: string): SiteResponse | undefined {
   if (host + path === NUMBER) return siteResponse(200, "text/plain; charset=utf-8", "42\n");
   if (MIRRORS_OF_US.includes(host))

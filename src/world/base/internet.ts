@@ -4,7 +4,7 @@ import { compareText, firstPart, own } from "../kit/shared";
 import type { SiteResponse, Sites } from "../kit/shell";
 import { served, SERVICE_HOSTS } from "./echo-sites";
 
-/** Names that send to others. */
+/** URL prefixes and their redirect targets. */
 const REDIRECTS: readonly (readonly [string, string])[] = [
   ["k8s.io/", "kubernetes.io/"],
   ["www.kubernetes.io/", "kubernetes.io/"],
@@ -12,7 +12,7 @@ const REDIRECTS: readonly (readonly [string, string])[] = [
   ...["google.de/", "www.google.de/"].map((name) => [name, "www.google.com/"] as const),
   ["www.example.com/", "example.com/"],
 ];
-/** Branches and versions are left out of GitHub's addresses, and one text stands for all of them. */
+/** Strips branches and versions from GitHub URLs, so that one file serves all of them. */
 const MIRRORS: readonly Mirror[] = [
   [/^(raw\.githubusercontent\.com\/[^/]+\/[^/]+\/)(?:refs\/(?:heads|tags)\/)?[^/]+\//, "$1"],
   [/^(github\.com\/[^/]+\/[^/]+\/releases\/)(?:latest\/download|download\/[^/]+)\//, "$1"],
@@ -21,16 +21,16 @@ const MIRRORS: readonly Mirror[] = [
   [/^raw\.githubusercontent\.com\/kubernetes\/website\/content\/en\//, "kubernetes.io/"],
 ];
 
-/** What learners read when an address leads nowhere. */
+/** The hint shown when a URL is not simulated. */
 export const BEYOND = [
   "Of the internet Kubarium has the examples of kubernetes.io (list them: curl -L k8s.io/examples/), and little else.",
   "Bring a file of your own: drop it on the page, or paste it into `vi NAME`.",
 ].join("\n");
 
-/** By their addresses, without `https://`. */
+/** File contents by URL, without `https://`. */
 type Texts = Readonly<Record<string, string>>;
 
-/** What the products have put onto the internet. */
+/** The content that products publish on the simulated internet. */
 interface Published {
   readonly texts: Texts;
   readonly releases: readonly Release[];
@@ -63,13 +63,13 @@ function visit(
     : { status: 200, headers, body: found };
 }
 
-/** Some have others in them, as projects publish them. */
+/** Expands `#include` lines, to build the combined manifests that projects publish. */
 const whole = (texts: Texts, text: string): string =>
   text.replaceAll(/^#include (\S+)\n/gm, (_, other: string) => whole(texts, own(texts, other) ?? ""));
 
-/** A text, or what lies in a folder. */
+/** Returns a file's content or a directory listing. */
 function textAt(texts: Texts, address: string): string | undefined {
-  // GitHub shows files as they are, and a folder has no page there.
+  // GitHub's raw host does not serve index pages for directories.
   const index = address.startsWith("raw.") ? "" : `${address.replace(/\/$/, "")}/index.html`;
   const found = own(texts, address) ?? own(texts, index);
   const text = found === undefined ? undefined : whole(texts, found);

@@ -4,13 +4,13 @@ import { flagOf } from "../kit/flags";
 import { behave, MIB, type Executable } from "../kit/runtime";
 import { standIn } from "../kit/stand-in";
 
-/** Whatever is no program of the image is a URL or an option of curl's. */
+/** Passes the arguments to curl unless the first one names a program in the image. */
 const curl: Executable = function* (call) {
   const [, first = "", ...rest] = call.words;
   return yield* call.run(/^-|^https?:|\./.test(first) ? ["curl", first, ...rest] : [first, ...rest]);
 };
 
-/** What Alpine's busybox has, also where bash is the shell. */
+/** Alpine's BusyBox applets, which are available even when the shell is bash. */
 const APPLETS = [
   "nc",
   "netstat",
@@ -25,7 +25,7 @@ const APPLETS = [
   "wget",
 ];
 
-/** Fetches a repository, and stays to look for what is new; nothing ever is. */
+/** Clones a repository and keeps running. Updates are not simulated. */
 const gitSync: Executable = function* (call) {
   const set = (name: string, usual: string): string =>
     flagOf(call.words, name) ?? call.variables.get(`GIT_SYNC_${name.toUpperCase()}`) ?? usual;
@@ -126,7 +126,7 @@ export const LINUX_IMAGES: readonly Entry[] = [
     programs: { "entrypoint.sh": curl },
   },
   {
-    // Boxes of more tools than anybody has listed.
+    // Toolbox images, whose tools are too many to list.
     names: "nicolaka/netshoot bretfisher/netshoot giantswarm/tiny-tools arunvelsriram/utils",
     tags: "*",
     base: [alpine],

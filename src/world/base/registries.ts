@@ -27,7 +27,7 @@ const withRegistry = (name: string): string => {
   return name.slice(0, slash).includes(".") ? name : `docker.io/${name}`;
 };
 
-/** Names that call themselves private, and registries that let nobody in without one. */
+/** Images that require credentials: names containing "private", and registries without anonymous access. */
 const IS_PRIVATE =
   /\bprivate\b|privateregistry|^[\w-]+\.azurecr\.io\/|^\d+\.dkr\.ecr\.[\w-]+\.amazonaws\.com\//;
 const HOSTS = (
@@ -41,7 +41,9 @@ const NOTHINGS =
 const IS_NOTHING = new RegExp(`\\b(?:${NOTHINGS})(?:-?(?:image|repo|tag|app|name))?(?=[/:]|$)`);
 const IS_ANYBODY =
   /^docker\.io\/(?:my|your|some)-?(?:docker-?(?:hub)?-?)?(?:account|company|id|name|org|repo|user(?:-?name)?)\//;
-/** Accounts of Docker Hub without images: Microsoft took its own away in 2021, and no name has a hyphen. */
+/**
+ * Docker Hub accounts without images: Microsoft removed its images in 2021, and account names cannot contain hyphens.
+ */
 const IS_EMPTY = /^docker\.io\/(?:microsoft|[^/-]*-[^/]*)\//;
 
 /** A product's `images.ts`. */
@@ -51,9 +53,9 @@ export interface ImagesModule {
 }
 
 interface Catalogue {
-  /** Several entries of one product share a name where old versions are another thing. */
+  /** A name has several entries if older versions behave differently. */
   readonly byName: ReadonlyMap<string, readonly Entry[]>;
-  /** What is behind a name without a model. */
+  /** The fallback for images that are not modeled. */
   readonly unknown: Image;
 }
 
@@ -108,10 +110,10 @@ function variant(image: Image, tag: string): Image {
   return { ...image, base: [alpine], tools: image.tools === "debian" ? "alpine" : "alpine with curl" };
 }
 
-/** Tags that people expect, and the official images that have none such. */
+/** Commonly assumed tags, and the official images that do not have them. */
 const LACKING: readonly (readonly [tag: RegExp, names: string])[] = [
   [/\balpine/, "busybox cassandra centos debian mariadb mongo mysql ubuntu"],
-  // Their tags name the release: `bookworm`.
+  // These images are tagged by release name instead, such as `bookworm`.
   [/\b(?:debian|ubuntu)\b/, "golang httpd memcached mongo nginx node php postgres python redis ruby"],
   [/^latest$/, "consul elasticsearch jenkins kibana logstash vault"],
 ];
@@ -121,7 +123,7 @@ const lacks = (name: string, tag: string): boolean =>
 
 const NIXERY = "nixery.dev/";
 
-/** Nixery makes an image of the packages in its name: `nixery.dev/shell/curl/kubectl`. */
+/** Nixery builds an image from the packages listed in its name, e.g. `nixery.dev/shell/curl/kubectl`. */
 const nixery = (packages: readonly string[]): Image => ({
   base: [],
   size: 20 * MIB * packages.length,
@@ -150,6 +152,6 @@ function lookUp({ byName, unknown }: Catalogue, { repository, tag, full }: Image
   if (!HOSTS.includes(host) && HOSTS.some((other) => isHostTypo(other, host))) return "no host";
   const known = [...byName.keys(), ...namesOfCluster];
   if (known.some((other) => isTypoOf(other, name))) return "no repository";
-  // Whoever calls an image so has put that program into it.
+  // Assume that any image named kubectl contains kubectl.
   return (name.endsWith("/kubectl") ? byName.get(withRegistry("alpine/kubectl"))?.[0] : undefined) ?? unknown;
 }

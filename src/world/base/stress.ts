@@ -17,7 +17,7 @@ import {
 import { textIn } from "../kit/shared";
 import { hello } from "../kit/web-app";
 
-/** `250M` as stress reads it; `150Mi` as a quantity. */
+/** Parse sizes in stress syntax (`250M`) or as quantities (`150Mi`). */
 const bytesOf = (text: string): number => (quantityProblem(text) === undefined ? value(text) : 0);
 const binary = (text: string): number =>
   bytesOf(/^\d+[KMG]$/i.test(text) ? `${text.toUpperCase().replace("K", "k")}i`.replace("ki", "Ki") : text);
@@ -39,7 +39,7 @@ const stress: Executable = function* (call) {
     return 0;
   }
   call.out(`stress: info: [1] dispatching hogs: ${cpu} cpu, 0 io, ${workers} vm, 0 hdd\n`);
-  // Who holds memory without touching it again needs no processor for it.
+  // With --vm-hang, memory workers are idle and use no CPU.
   const busy = cpu + (flagOf(call.words, "vm-hang") === undefined ? workers : 0);
   const ends = seconds > 0 ? { ends: { after: seconds * SECOND, code: 0 } } : {};
   const behaviour = behaviorWith({
@@ -73,7 +73,7 @@ const consume: Executable = function* (call) {
   );
 };
 
-/** Takes memory piece by piece, a second's worth at a time. */
+/** Allocates memory incrementally, once per second. */
 function* allocate({ process, context }: Call, total: number, step: number, seconds: number): Task {
   const rate = seconds > 0 ? step / seconds : total;
   for (let held = 0; held < total;) {

@@ -38,7 +38,7 @@ const workload = (
   containers,
 });
 
-/** What the pod on each node may read. */
+/** RBAC objects for calico-node. */
 const RIGHTS: DesiredState["others"] = [
   ["v1", "ServiceAccount", "calico-node", {}],
   [

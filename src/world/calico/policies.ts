@@ -13,7 +13,7 @@ import { at, compareText, listIn, recordsIn, textIn, textsIn } from "../kit/shar
 import { calicoSelector } from "./selector";
 
 const PREFIX = "projectcalico.org";
-/** The order that Kubernetes' own policies have among Calico's. */
+/** The `order` that Calico assigns to Kubernetes NetworkPolicies. */
 const OF_KUBERNETES = 1000;
 
 /** Builds a pod predicate from the selectors of a policy or rule endpoint. `home` is the policy's namespace. */
@@ -55,7 +55,7 @@ function rulesOf(
         : ["0.0.0.0/0"];
     const ports = listIn(at(destination, "ports"));
     return {
-      // What is passed on meets the profile of its namespace, which allows all.
+      // `Pass` falls through to the namespace's profile, which allows all traffic.
       allows: action !== "Deny",
       peers: [{ within, except: textsIn(at(far, "notNets")) }],
       protocol: textIn(rule, "protocol") || undefined,

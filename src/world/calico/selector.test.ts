@@ -22,6 +22,6 @@ it.each([
   ["has(app) has(tier)", undefined],
   ["app in {'a',", undefined],
   ["(".repeat(5000), undefined],
-])("reads selector %#", (text, expected) => {
+])("evaluates selector %#", (text, expected) => {
   expect(calicoSelector(text)?.({ app: "web", "example.com/zone": "a" })).toBe(expected);
 });

@@ -5,7 +5,7 @@ type Labels = Readonly<Record<string, string>>;
 type Test = (labels: Labels) => boolean;
 
 const TOKEN = /'[^']*'|"[^"]*"|[\w./-]+|==|!=|&&|\|\||\S/g;
-/** More than anybody writes, and less than the stack holds. */
+/** High enough for real selectors, and low enough to prevent a stack overflow. */
 const MAX_TOKENS = 1000;
 
 const COMPARISONS: Readonly<Record<string, (value: string | undefined, given: string) => boolean>> = {
@@ -16,7 +16,7 @@ const COMPARISONS: Readonly<Record<string, (value: string | undefined, given: st
   ends: (value, given) => value?.endsWith(given) === true,
 };
 
-/** @returns undefined for a text that is no selector */
+/** @returns undefined if the selector is invalid */
 export function calicoSelector(text: string): Test | undefined {
   const tokens = [...(text.match(TOKEN) ?? [])];
   if (tokens.length === 0) return () => true;

@@ -13,7 +13,7 @@ const ready: Executable = function* ready(call) {
   return (yield* isOpen(call, "localhost", CQL)) ? 0 : 1;
 };
 
-/** The ring: all whom the Service of the StatefulSet leads to. */
+/** Reports the endpoints of the StatefulSet's Service as the ring's members. */
 const nodetool: Executable = function* nodetool(call) {
   if (call.words[1] !== "status") return yield* doesNothing(call);
   const { name, fullName = name, dns } = call.context.sandbox;

@@ -87,7 +87,7 @@ const ISSUERS = [
   defineResource<Issuer>({ ...CUSTOM, namespaced: false, kind: "ClusterIssuer", resource: "clusterissuers" }),
 ] as const;
 
-/** The parts of a subject by their names here. */
+/** Maps subject fields to X.509 attribute types. */
 const PARTS: readonly (readonly [field: string, type: string])[] = [
   ["countries", "C"],
   ["organizations", "O"],
@@ -97,7 +97,7 @@ const PARTS: readonly (readonly [field: string, type: string])[] = [
   ["streetAddresses", "street"],
   ["serialNumber", "serialNumber"],
 ];
-/** Keys by the number of their bits; each size is of one algorithm. */
+/** Key types by size in bits. The size determines the algorithm. */
 const KEYS: Readonly<Record<string, KeyKind>> = {
   256: "ec:prime256v1",
   384: "ec:secp384r1",
@@ -125,7 +125,10 @@ function subjectOf({ subject = {}, commonName }: Wanted["spec"]): Subject {
   return commonName === undefined ? parts : [...parts, ["CN", commonName]];
 }
 
-/** Who signs: an authority's certificate, or nobody else. Undefined: it cannot sign here. */
+/**
+ * `authority` is the CA certificate, or undefined if self-signed. The signer is undefined if the Issuer cannot sign in
+ * the simulation.
+ */
 type Signer = { readonly authority: string | undefined } | undefined;
 
 export class CertManager {
@@ -252,7 +255,7 @@ export class CertManager {
   }
 }
 
-/** What the Secret holds. */
+/** Builds the data of the certificate's Secret. */
 function secretData(
   { spec }: Wanted,
   { authority }: NonNullable<Signer>,

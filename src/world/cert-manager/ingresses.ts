@@ -4,7 +4,7 @@ import type { RestClient } from "../kit/client";
 import type { Task } from "../kit/kernel";
 import { ApiError, orRetry, ownedBy, patchObject } from "../kit/objects";
 
-/** A Certificate that somebody else has made stays as it is. */
+/** Leaves Certificates that the Ingress does not own unchanged. */
 export function* syncIngress(client: RestClient, def: ResourceDefinition, ingress: Ingress): Task {
   const { namespace, annotations = {} } = ingress.metadata;
   const wide = annotations["cert-manager.io/cluster-issuer"];

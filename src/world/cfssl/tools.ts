@@ -64,7 +64,7 @@ class CfsslInvocation {
     this.io.err(`[INFO] ${text}\n`);
   }
 
-  /** A file by its name, or what is piped in for `-`. */
+  /** Reads a file, or stdin for `-`. */
   *read(name: string | undefined): Task<string> {
     if (name === undefined || name === "-") return yield* this.io.input.rest();
     const text = this.io.files.read(resolvePath(this.io.cwd, name));
@@ -144,7 +144,7 @@ function* profileOf(invocation: CfsslInvocation): Task<Profile> {
   };
 }
 
-/** Signs a request with the authority that the flags name. */
+/** Signs a CSR with the CA specified by the flags. */
 function* signed(invocation: CfsslInvocation, csr: string): Task<string> {
   const request = readRequest(csr);
   if (request === undefined) throw new Refusal("failed to decode the certificate request");
@@ -262,7 +262,7 @@ export const cfssl: ShellProgram = function* cfssl(io) {
   }
 };
 
-/** `cfssljson -bare server`: what is piped in becomes files. */
+/** `cfssljson -bare server`: splits the JSON on stdin into files. */
 export const cfssljson: ShellProgram = function* cfssljson(io) {
   const usage = "Here: cfssl ... | cfssljson -bare NAME";
   const name = goFlags(io.args, "bare f= stdout version", { oneDash: true }, usage).rest.at(-1) ?? "cert";
@@ -271,7 +271,7 @@ export const cfssljson: ShellProgram = function* cfssljson(io) {
   try {
     parts = parseJson(text);
   } catch {
-    // Nothing came, or no JSON.
+    // Empty or invalid input is reported below.
   }
   if (!isRecord(parts)) return io.complain("Failed to parse input: unexpected end of JSON input");
   for (const [part, end] of Object.entries({ cert: ".pem", key: "-key.pem", csr: ".csr" }))

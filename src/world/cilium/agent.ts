@@ -25,7 +25,7 @@ export function* ciliumOperator(client: RestClient): Task {
     yield* define(client, def, { shortNames: [def.namespaced ? "cnp" : "ccnp"] });
 }
 
-/** An expression that makes no sense fits nothing. */
+/** An invalid regular expression matches nothing. */
 function isWholly(expression: string, text: string): boolean {
   try {
     return compileExpression(`^(?:${expression})$`).test(text);
@@ -35,7 +35,7 @@ function isWholly(expression: string, text: string): boolean {
   }
 }
 
-/** Refuses a request when all rules that let its connection in name other requests. */
+/** Denies a request if every rule that allows its connection has L7 rules that do not match it. */
 function refusal(
   policies: readonly PluginPolicy[],
   asked: ProgramRequest,
@@ -54,7 +54,7 @@ function refusal(
   return isLetIn || fitting.length === 0 ? undefined : plain("Access denied\r\n", 403);
 }
 
-/** Each agent counts the changes of policies that it has seen. */
+/** Each agent's policy revision counter. */
 const revisions = new WeakMap<Host, number>();
 
 export function ciliumAgent(client: RestClient): Task {
@@ -72,7 +72,7 @@ export function ciliumAgent(client: RestClient): Task {
   );
 }
 
-/** A number that is the same for the same text. */
+/** Hashes a string to a number in the specified range. */
 const numberOf = (text: string, first: number, count: number): string =>
   String(first + (Number.parseInt(longHash(text, 1), 16) % count));
 

@@ -5,7 +5,7 @@ import { isOfNamespaces, NAMESPACE } from "./policies";
 
 const sourced = (key: string): string => (key.includes(":") ? key : `any:${key}`);
 
-/** @param home the namespace of its policy */
+/** @param home the policy's namespace */
 function selectorOf(selector: unknown, home: string | undefined): object {
   const equal = at(selector, "matchLabels");
   const labels = Object.entries(isRecord(equal) ? equal : {}).map(

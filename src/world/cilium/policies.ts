@@ -27,7 +27,7 @@ export const isOfNamespaces = (key: string): boolean => key === NAMESPACE || key
 
 type InputFields = Readonly<Record<string, unknown>>;
 
-/** The labels that make a pod's identity. */
+/** The labels that determine a pod's identity. */
 export function identityOf(pod: Pod, world: PolicyInputs): ReadonlyMap<string, string> {
   return new Map([
     ...Object.entries(pod.metadata.labels ?? {}),
@@ -40,7 +40,7 @@ export function identityOf(pod: Pod, world: PolicyInputs): ReadonlyMap<string, s
   ]);
 }
 
-/** A selector means pods of the policy's namespace, `home`, unless it speaks of namespaces. */
+/** A selector is scoped to the policy's namespace, `home`, unless it selects on namespaces. */
 function selects(selector: unknown, home: string | undefined, pod: Pod, world: PolicyInputs): boolean {
   const equal = at(selector, "matchLabels");
   const terms = [
@@ -66,7 +66,7 @@ function selects(selector: unknown, home: string | undefined, pod: Pod, world: P
 const addressesOfNodes = (nodes: readonly Node[]): readonly string[] =>
   nodes.flatMap(({ status }) => (status.addresses ?? []).map(({ address }) => address));
 
-/** Whom a rule means; undefined: it names nobody, and so all. */
+/** Returns a rule's peers, or undefined if it lists none and therefore matches all. */
 function peersOf(
   rule: InputFields,
   word: string,
@@ -91,7 +91,7 @@ function peersOf(
   return [
     { within: addressesOf(meant) },
     ...textsIn(rule[`${word}Entities`]).flatMap((name) => entities.get(name) ?? []),
-    // Blocks never mean what Cilium knows by its identity.
+    // CIDR rules never match endpoints that have a Cilium identity.
     { within: textsIn(rule[`${word}CIDR`]), except: cluster },
     ...recordsIn(rule[`${word}CIDRSet`]).map((set) => ({
       within: [textIn(set, "cidr")],
@@ -112,7 +112,7 @@ function rulesOf(
     const isPing = types.some((type) => type === 8 || type === "EchoRequest");
     return isPing ? [{ allows, peers, ports: [[ECHO_PORT, ECHO_PORT]] }] : [];
   }
-  // An empty rule allows nothing: it is there to isolate.
+  // An empty rule allows nothing and only enables default deny.
   if (toPorts.length === 0) return peers === undefined ? [] : [{ allows, peers }];
   return toPorts.flatMap((portRule) => {
     const requests = recordsIn(at(portRule, "rules.http"));

@@ -4,7 +4,7 @@ import { archiveAtGitHub, type Release } from "../kit/releases";
 import { at, goFlags, readJson, recordsIn, textIn } from "../kit/shared";
 import { reportToolError, quotedForShell, type ShellIo, type Tool } from "../kit/shell";
 
-/** What the real program takes with these commands. Those of `install` go to Helm. */
+/** The real CLI's flags for these commands. The flags of `install` are passed to Helm. */
 const FLAGS = `as= as-group= client context= helm-release-name= ignore-warnings interactive kubeconfig= namespace,n=
   output,o= test-namespace= timeout= verbose wait wait-duration= worker-count=`;
 

@@ -23,7 +23,7 @@ function parsed(text: string | undefined): unknown {
   }
 }
 
-/** So many for each step that the cluster is up: `[[1, 1], [64, 3]]`. */
+/** Looks up the replica count for a cluster size in a ladder such as `[[1, 1], [64, 3]]`. */
 function step(steps: unknown, size: number): number {
   return listIn(steps).reduce<number>((most, one) => {
     const [from, replicas] = listIn(one).map(Number);
@@ -50,7 +50,7 @@ function desiredReplicas(
   return Math.max(step(ladder["coresToReplicas"], cores), step(ladder["nodesToReplicas"], nodes));
 }
 
-/** Reads a scale, or writes it; undefined: it may not, or there is none. */
+/** Gets or updates a scale subresource. Returns undefined if it is forbidden or not found. */
 function* requestApi(client: RestClient, path: string, body?: object): Task<unknown> {
   const method = body === undefined ? "GET" : "PUT";
   const headers = { accept: "application/json", "content-type": "application/json" };

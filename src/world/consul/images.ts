@@ -51,7 +51,7 @@ class Agent {
       Name: flagOf(words, "node") ?? context.sandbox.name,
       Addr: process.ip,
       Status: "alive",
-      // What is configured by files is taken for a server.
+      // An agent that is configured through files is assumed to be a server.
       Type: words.includes("-server") || this.#joins().length === 0 ? "server" : "client",
       Build: versionOf(context, "1.22.0"),
     };
@@ -68,12 +68,12 @@ class Agent {
     this.#call.out(`${formatTime(this.#call.process.wallTime)} [${level}] ${text}\n`);
   }
 
-  /** Itself first. */
+  /** All members, starting with this agent. */
   #all(): readonly Member[] {
     return [this.#self, ...this.#others.values()];
   }
 
-  /** An agent's word counts for itself, and for those that were not known. */
+  /** Accepts the sender's own state and any previously unknown members. */
   #mergeMembers([speaker, ...known]: readonly Member[]): void {
     for (const one of known) if (!this.#others.has(one.Name)) this.#note(one);
     if (speaker !== undefined) this.#note(speaker);
@@ -120,7 +120,7 @@ class Agent {
   }
 
   *run(): Task {
-    // What stands in for the rest of it has opened the ports that its pod names.
+    // The stand-in has opened the pod's declared ports, so release the gossip port first.
     yield SECOND;
     this.#call.process.unlisten(GOSSIP);
     this.#call.process.listen(GOSSIP, (exchange) => {

@@ -13,7 +13,7 @@ import { dotnet, page, serve, settingsIn } from "../kubernetes-in-a-month-of-lun
 const SOURCES = ["appsettings.json", "config/override.json", "secrets/secret.json", "env"];
 const DEFAULTS = { Configurable: { Release: "21.04", Environment: "DEV" }, Features: { Caching: false } };
 
-/** Each setting under the source that has the last word on it. Files are read anew for each request. */
+/** Lists each setting under the source that takes precedence. Files are reread on every request. */
 function settingsPage(call: Call): ProgramResponse {
   const last = new Map<string, { readonly source: string; readonly line: string }>();
   for (const source of SOURCES)
@@ -83,7 +83,7 @@ function* explore(call: Call, client: RestClient, { path, query }: ProgramReques
   }
 }
 
-/** Lists and deletes pods with the rights of its own. */
+/** Lists and deletes pods using its own ServiceAccount. */
 const explorer: Executable = (call) => {
   const client = podClient(call, "kube-explorer");
   return serve(call, (asked) =>

@@ -23,7 +23,7 @@ import { POSTGRES } from "../sql-databases/psql";
 import { sendStatement } from "../sql-databases/client";
 import { FIBONACCI } from "./fibonacci";
 
-/** A program of Express with one page. */
+/** An Express app that serves one page. */
 function express(call: Call, page: () => ProgramResponse): Task<number> {
   const answer = ({ path }: ProgramRequest): ProgramResponse =>
     path === "/" ? page() : html(`Cannot GET ${path}\n`, 404);
@@ -32,7 +32,7 @@ function express(call: Call, page: () => ProgramResponse): Task<number> {
   return behave(behaviorWith({ startup: SECOND / 5, memoryBytes: 30 * MIB, serving, voice }), call);
 }
 
-/** Counts its visitors in MySQL. It connects once: if nobody is there then, the first visitor is its end. */
+/** Counts visitors in MySQL. Connects only at startup; if that fails, it crashes on the first request. */
 function* visitors(call: Call): Task<number> {
   const [host = "localhost", user = "", password, database = ""] = [
     "HOST",
@@ -106,7 +106,7 @@ const sentence = ({ path }: ProgramRequest): ProgramResponse =>
     ? { ...plain(""), passes: { url: `http://words:8080${path.slice("/words".length)}` } }
     : html("<html>\n<head><title>Wordsmith</title></head>\n</html>\n");
 
-/** Begins only when it reaches its MongoDB. */
+/** Starts only if MongoDB is reachable. */
 const goDemo: Executable = function* (call) {
   const hosts = (call.variables.get("DB") ?? "localhost").split(",");
   const end = call.process.now + 10 * SECOND;
@@ -131,7 +131,7 @@ const greeting = ({ path, query }: ProgramRequest): ProgramResponse =>
 
 const MOSQUITTO_CONF = "/mosquitto/config/mosquitto.conf";
 
-/** A broker that is there, and reads where it listens: it passes no messages. */
+/** A stub broker that listens on the configured port but delivers no messages. */
 const mosquitto: Executable = function* (call) {
   const path = call.words.find((_, i) => call.words[i - 1] === "-c");
   const settings = path === undefined ? "" : call.files.read(path);

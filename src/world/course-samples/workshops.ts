@@ -31,7 +31,7 @@ function appStateOf({ process }: Call): AppState {
   return known;
 }
 
-/** More than its pod may take: its virtual machine counts by the memory of the whole node. */
+/** Exceeds the pod's limit, because the JVM sizes its heap from the node's memory. */
 const CONSUMED = 1024 * MIB;
 const GREETINGS: Readonly<Record<string, string>> = { 1: "Aloha", 2: "Bonjour" };
 
@@ -94,7 +94,7 @@ function myboot({ path }: ProgramRequest, call: Call): ProgramResponse {
   }
 }
 
-/** Names of an image at the accounts of those who teach with it. */
+/** The image's name in each of the course authors' repositories. */
 const burr = (name: string): string =>
   ["quay.io/rhdevelopers", "quay.io/burrsutter", "burrsutter", "9stepsawesome"]
     .map((account) => `${account}/${name}`)
@@ -111,7 +111,7 @@ const java = {
   },
 } as const;
 
-/** A page of the shop, or the health of the one who shows it. */
+/** Serves the shop's pages and health endpoint. */
 const shop =
   (answers: Readonly<Record<string, () => ProgramResponse>>) =>
   ({ path }: ProgramRequest): ProgramResponse => {

@@ -7,7 +7,7 @@ import { behave, MIB, type ProgramResponse, type ProgramRequest, type Call } fro
 import { compareText } from "../kit/shared";
 import { FileError } from "../kit/shell";
 
-/** A file for each image, called `REPOSITORY:TAG`. */
+/** Contains one file per image, named `REPOSITORY:TAG`. */
 const FOLDER = "/var/lib/registry/manifests";
 
 const json = (value: object, status = 200): ProgramResponse => ({

@@ -1,4 +1,7 @@
-/** Docker's voting app: a page puts votes into redis, a worker takes them to PostgreSQL, another page counts them. */
+/**
+ * Docker's voting app: a frontend queues votes in Redis, a worker stores them in PostgreSQL, and a second frontend
+ * shows the results.
+ */
 import { bodyOf, html, deferredResponse, newId } from "../kit/responses";
 import { runs, type Entry } from "../kit/entry";
 import { button } from "../kit/forms";
@@ -18,7 +21,7 @@ const TABLE =
 const namesOf = (part: string): string =>
   ["dockersamples", "kodekloud"].map((owner) => `${owner}/examplevotingapp_${part}`).join(" ");
 
-/** undefined: no database lets it in. Its name and password are the same everywhere. */
+/** Returns undefined if the connection or login fails. The credentials are hard-coded. */
 function* sql(call: Call, statement: string): Task<Reply | undefined> {
   const login = { host: "db", port: POSTGRES, user: "postgres", password: "postgres", database: "postgres" };
   const reply = yield* sendStatement(call, login, statement);
@@ -43,7 +46,7 @@ function vote(asked: ProgramRequest, { context, process, variables }: Call): Pro
   return { ...answer, passes: { ...command("redis", words), read } };
 }
 
-/** The page has at once what its script would be sent. */
+/** Renders the results on the server. The real page loads them with JavaScript. */
 function* result(call: Call): Task<ProgramResponse> {
   const votes = ((yield* sql(call, "SELECT vote FROM votes"))?.rows ?? []).flat();
   const share = (option: string): string =>

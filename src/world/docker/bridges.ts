@@ -15,9 +15,9 @@ const RESOLVER_PORT = 41_053;
 export interface Bridge {
   readonly name: string;
   readonly driver: string;
-  /** `172.18.0.0/16`; empty: it gives no addresses. */
+  /** A CIDR such as `172.18.0.0/16`, or empty if the network assigns no addresses. */
   readonly subnet: string;
-  /** Nothing leaves it. */
+  /** Whether outbound traffic is blocked. */
   readonly isInternal?: boolean;
 }
 
@@ -50,14 +50,14 @@ export const keepBridges = ({ disk }: Host, all: readonly Bridge[]): void =>
 export const addressIn = ({ subnet }: Bridge, last: number): string =>
   subnet.replace(/\d+\/\d+$/, String(last));
 
-/** Takes the lowest address that nobody has. @returns undefined: there is none left */
+/** Allocates the lowest free address. @returns undefined if the subnet is exhausted */
 export function linkTo(host: Host, bridge: Bridge, aliases: readonly string[]): Link | undefined {
   if (bridge.name !== "bridge" && !host.units.includes(DAEMON)) {
     host.addUnit({ name: DAEMON, program: daemon, restartDelay: SECOND });
     host.startUnit(DAEMON);
   }
   if (bridge.driver === "host") return { network: bridge.name, ip: "", aliases };
-  // One without a network has an address that leads nowhere.
+  // A container without a network gets an unroutable address.
   const block = bridge.subnet === "" ? { ...bridge, subnet: "169.254.0.0/16" } : bridge;
   const all = Array.from({ length: 253 }, (_, i) => addressIn(block, i + 2));
   const ip = all.find((one) => host.addressName(one) === undefined);
@@ -66,7 +66,7 @@ export function linkTo(host: Host, bridge: Bridge, aliases: readonly string[]): 
   return { network: bridge.name, ip, aliases };
 }
 
-/** Only networks of one's own have a name server. */
+/** Only user-defined networks have an embedded DNS server. */
 export const dnsFor = (links: readonly Link[]): Names["dns"] =>
   links.every(({ network }) => isBuiltIn(network))
     ? { servers: [], searches: [], ndots: 1 }
@@ -77,14 +77,14 @@ export const isRunning = (host: Host, { id }: DockerContainer): boolean => {
   return shim !== undefined && shim.exit === undefined;
 };
 
-/** A container's programs listen at the address that it began with; those that it got later lead there. */
+/** Processes listen on the container's initial address. Addresses added later are forwarded to it. */
 const homeOf = (host: Host, known: DockerContainer): string | undefined =>
   shimsOf(host).sandboxes.get(known.sandboxId)?.ip;
 
 const at = (host: Host, ip: string): DockerContainer | undefined =>
   ip === host.ip ? undefined : loadDockerContainers(host).find((one) => homeOf(host, one) === ip);
 
-/** Of the second one's links, those to networks that the first has too. */
+/** The links of `other` to networks that it shares with `one`. */
 const shared = (one: DockerContainer | undefined, other: DockerContainer): readonly Link[] =>
   other.links.filter(
     ({ network }) => network !== "none" && one?.links.some((link) => link.network === network),
@@ -117,7 +117,7 @@ function* handleDnsQuery(process: Process, exchange: Exchange): Task {
 function* daemon(process: Process): Task {
   const { host } = process;
   host.packetRules = ({ ip, port }, _, source) => {
-    // All of 127.0.0.0/8 is the sender's own address by now.
+    // Addresses in 127.0.0.0/8 have already been translated to the sender's address.
     if (port === DNS && ip === source && dnsFor(at(host, ip)?.links ?? []).servers.length > 0)
       return { ip: host.ip, port: RESOLVER_PORT };
     const owner = loadDockerContainers(host).find(({ links }) => links.some((link) => link.ip === ip));

@@ -1,4 +1,4 @@
-/** `docker build`: an image from a Dockerfile and a folder. */
+/** `docker build`: builds an image from a Dockerfile and a build context. */
 import { loadImage } from "../kit/containerd";
 import type { Task } from "../kit/kernel";
 import {
@@ -82,7 +82,7 @@ export function* build(io: ShellIo, args: readonly string[]): Task<number> {
     const record = made.record(whole, io.process.kernel);
     records.push(record);
     loadImage(io.process.host, record);
-    // After `eval $(minikube docker-env)` it is built where pods run.
+    // After `eval $(minikube docker-env)`, built images are available on the nodes.
     if (io.env.has("MINIKUBE_ACTIVE_DOCKERD")) loadOnNodes(io, [record.reference]);
     told.err(
       io.name === "podman"
@@ -102,13 +102,13 @@ export function* build(io: ShellIo, args: readonly string[]): Task<number> {
   return 0;
 }
 
-/** The folder that a build is about. */
+/** The build context. */
 interface Context {
   readonly files: Source;
   readonly folder: string;
 }
 
-/** @returns the last stage, or what goes wrong */
+/** @returns the final stage or an error */
 function* follow(
   io: ShellIo,
   instructions: readonly Instruction[],
@@ -120,7 +120,7 @@ function* follow(
   const stages = new Map<string, Stage>();
   let stage: Stage | undefined;
   let count = 0;
-  /** Variables from before the first stage. */
+  /** Build arguments declared before the first `FROM`. */
   const globals = new Map<string, string>();
   const steps = instructions.length;
   for (const [i, { name, flags, text }] of instructions.entries()) {
@@ -161,13 +161,13 @@ function* follow(
       const other = from === undefined ? undefined : (stages.get(from.toLowerCase()) ?? begun(io, from));
       if (typeof other === "string") return other;
       const isForeign = words.some((word) => /^https?:|\.(?:jar|tgz|tar\.gz)$/.test(word));
-      // What unknown programs have made in another stage, or lies elsewhere, nobody here knows.
+      // Remote sources and the output of unmodeled programs in other stages have unknown content.
       if (isForeign || other?.isStrange === true) stage.isStrange = true;
       if (/^https?:/.test(words[0] ?? "")) continue;
       const { files, folder } = other === undefined ? context : { files: filesOfStage(other), folder: "/" };
       const missing = copyStep(files, stage, folder, words, flags.get("chmod"));
       if (missing === undefined || other?.isStrange === true) continue;
-      // Of programs an image has no texts.
+      // Images do not store binaries as files.
       if (other === undefined || !PROGRAMS.test(missing))
         return (
           "failed to compute cache key: failed to calculate checksum of ref: " +
@@ -181,10 +181,10 @@ function* follow(
   return stage ?? "file with no instructions";
 }
 
-/** Where programs and their libraries lie. */
+/** Directories that contain binaries and libraries. */
 const PROGRAMS = /^\/?(?:usr\/(?:local\/)?)?(?:s?bin|lib\w*)(?:\/|$)/;
 
-/** What `RUN` has a shell do: of a list each word is one, and a shell's own script is that script. */
+/** Converts a `RUN` instruction to a shell script. In exec form, each element is one word and `sh -c` is unwrapped. */
 function scriptOf(text: string): string {
   const words = listIn(text);
   if (words === undefined) return text;
@@ -226,7 +226,7 @@ function settle(stage: Stage, name: string, text: string, values: ReadonlyMap<st
   }
 }
 
-/** The first stage from an image: one on this machine, or of a registry. */
+/** Starts a stage from a local or remote base image. */
 function begun(io: ShellIo, from: string): Stage | string {
   if (from === "scratch") return new Stage(from);
   const reference = parseImageReference(from);

@@ -1,4 +1,4 @@
-/** Compose files, as `docker compose` and kompose read them. */
+/** Parses Compose files for `docker compose` and kompose. */
 import { at, isRecord, listIn, quotedWords, resolvePath, textIn } from "../kit/shared";
 import { programs, type ShellIo } from "../kit/shell";
 
@@ -9,7 +9,7 @@ const LISTS = new Set(["ports", "expose", "volumes", "networks", "depends_on"]);
 type Fields = Readonly<Record<string, unknown>>;
 
 export interface ComposeFile {
-  /** The first file, as it was named, and its folder. */
+  /** The first file's path as specified, and its directory. */
   readonly first: string;
   readonly folder: string;
   readonly services: ReadonlyMap<string, Fields>;
@@ -20,7 +20,7 @@ export interface ComposeFile {
 export const plain = (value: unknown): string =>
   typeof value === "string" ? value : (JSON.stringify(value ?? undefined) ?? "");
 
-/** Compose takes `NAME=VALUE` in a list as well as a map. A name alone has no value. */
+/** Accepts a map or a list of `NAME=VALUE` entries. A bare name has an undefined value. */
 export const pairsOf = (given: unknown): readonly (readonly [string, string | undefined])[] =>
   isRecord(given)
     ? Object.entries(given).map(([key, value]) => [key, value === null ? undefined : plain(value)])
@@ -36,7 +36,7 @@ export const portTexts = (service: unknown, fields = ["ports", "expose"]): reado
     .flatMap((field) => listIn(at(service, field)))
     .map((one) => (isRecord(one) ? `${plain(one["published"])}:${plain(one["target"])}` : plain(one)));
 
-/** `8080:80/tcp`, `80`, `8000-8001:80-81`; none if the text names no ports. */
+/** Parses `8080:80/tcp`, `80` or `8000-8001:80-81`. Returns no ports for other input. */
 export function portsOf(
   text: string,
 ): readonly { outer: number | undefined; target: number; protocol: string }[] {
@@ -50,7 +50,7 @@ export function portsOf(
   }));
 }
 
-/** A volume without a source is one of the container's own. */
+/** A volume without a source is anonymous. */
 export const mountsOf = (service: unknown): readonly { source: string; target: string; mode: string }[] =>
   listIn(at(service, "volumes")).map((one) => {
     const [source = "", target, mode = "rw"] = isRecord(one)
@@ -59,7 +59,7 @@ export const mountsOf = (service: unknown): readonly { source: string; target: s
     return target === undefined ? { source: "", target: source, mode } : { source, target, mode };
   });
 
-/** With `$NAME`, `${NAME:-usual}` and `${NAME:?why}` filled in, and with what `<<` brings. */
+/** Interpolates `$NAME`, `${NAME:-default}` and `${NAME:?error}`, and resolves `<<` merge keys. */
 function filled(value: unknown, lookUp: (name: string) => string | undefined, missing: string[]): unknown {
   if (Array.isArray(value)) return value.map((one) => filled(one, lookUp, missing));
   if (isRecord(value)) {

@@ -5,7 +5,7 @@ import { mountsOf, pairsOf, plain, portsOf, portTexts, wordsOf, type ComposeFile
 export const PROJECT = "com.docker.compose.project";
 export const SERVICE = "com.docker.compose.service";
 
-/** Fields that are one flag each. */
+/** Fields that map directly to a flag. */
 const FLAGS = {
   working_dir: "-w",
   user: "-u",
@@ -29,11 +29,11 @@ export function projectOf(file: ComposeFile, wanted: string | undefined): Projec
   return { ...file, name: name.toLowerCase().replaceAll(/[^\w-]/g, "") };
 }
 
-/** Of a list of names, or of a map by names. */
+/** Returns the items of a list or the keys of a map. */
 export const namesIn = (given: unknown): readonly string[] =>
   isRecord(given) ? Object.keys(given) : listIn(given).map(plain);
 
-/** What a map has under a name, which may have dots. */
+/** Looks up a key, which may contain dots. */
 export const under = (map: unknown, name: string): unknown => (isRecord(map) ? map[name] : undefined);
 
 export function unheededIn(service: object): readonly string[] {
@@ -46,7 +46,7 @@ export function unheededIn(service: object): readonly string[] {
 
 type Kind = "networks" | "volumes";
 
-/** A network or a volume, under the name that the engine has for it. */
+/** Resolves a project's network or volume to its name in the engine. */
 export function shared({ name, top }: Project, kind: Kind, key: string) {
   const said = under(top[kind], key);
   const isExternal = Boolean(at(said, "external"));
@@ -54,7 +54,7 @@ export function shared({ name, top }: Project, kind: Kind, key: string) {
   return { name: textIn(said, "name") || (isExternal ? key : `${name}_${key}`), isExternal, isInternal };
 }
 
-/** The networks or volumes that a service names. */
+/** The networks or volumes that a service references. */
 export function used(service: unknown, kind: Kind): readonly string[] {
   if (kind === "volumes")
     return mountsOf(service).flatMap(({ source }) => (/^\w/.test(source) ? [source] : []));
@@ -65,7 +65,7 @@ export function used(service: unknown, kind: Kind): readonly string[] {
 export const imageFor = (project: Project, name: string): string =>
   textIn(project.services.get(name), "image") || `${project.name}-${name}`;
 
-/** Services with all that they depend on, these first. @returns a text: what is wrong with the project */
+/** Returns the services and their dependencies in startup order, or an error message. */
 export function ordered(project: Project, wanted: readonly string[]): readonly string[] | string {
   const done = new Set<string>();
   const visit = (name: string, path: readonly string[]): string | undefined => {

@@ -1,4 +1,4 @@
-/** `docker compose`: the containers, networks and volumes of a project, made with the engine's other commands. */
+/** `docker compose`: manages a project's containers, networks and volumes through the other docker commands. */
 import type { CriClient } from "../kit/containerd";
 import { MS, SECOND, type Future, type Task } from "../kit/kernel";
 import { shimsOf } from "../kit/runtime";
@@ -17,14 +17,14 @@ import { printTable } from "./table";
 import { volume } from "./volumes";
 import * as plan from "./compose-plan";
 
-/** What it was made of: when that changes, it is made anew. */
+/** The label with the configuration hash. A container is recreated when the hash changes. */
 const HASH = "com.docker.compose.config-hash";
-/** So many seconds a service may take to be healthy. */
+/** Maximum time to wait for a service to become healthy. */
 const HEALTH_TIMEOUT_SECONDS = 120;
 
 interface Job {
   readonly io: ShellIo;
-  /** For the engine's commands: they run in the project's folder, and print no names or ids. */
+  /** I/O for nested docker commands, which run in the project directory and print no names or IDs. */
   readonly quiet: ShellIo;
   readonly cri: CriClient;
   readonly project: plan.Project;
@@ -33,7 +33,7 @@ interface Job {
 
 const fail = (io: ShellIo, why: string): number => (io.err(`${why}\n`), 1);
 
-/** The project's containers, oldest first; of all services unless some are named. */
+/** The project's containers, oldest first, optionally filtered by service. */
 const containersOf = ({ io, project, given }: Job, names = given.rest): readonly DockerContainer[] =>
   loadDockerContainers(io.process.host).filter(
     ({ labels }) =>
@@ -41,7 +41,7 @@ const containersOf = ({ io, project, given }: Job, names = given.rest): readonly
       (names.length === 0 || names.includes(labels[plan.SERVICE] ?? "")),
   );
 
-/** Its service is not in the file any more. */
+/** Whether a container's service has been removed from the Compose file. */
 const isOrphan = ({ project }: Job, { labels }: DockerContainer): boolean =>
   !project.services.has(labels[plan.SERVICE] ?? "");
 
@@ -60,7 +60,7 @@ function* built({ quiet, project, given }: Job, names: readonly string[], always
   return 0;
 }
 
-/** Waits until a service is as another one wants it. @returns why it will not be */
+/** Waits for a `depends_on` condition. @returns an error message if it cannot be met */
 function* awaited(job: Job, name: string, condition: string): Task<string | undefined> {
   const [known] = containersOf(job, [name]);
   if (known === undefined || !/healthy|completed/.test(condition)) return undefined;
@@ -116,7 +116,7 @@ function* up(job: Job): Task<number> {
   for (const known of given.has("remove-orphans") ? containersOf(job, []) : [])
     if (isOrphan(job, known)) yield* gone(job, known, "Removed");
   if ((yield* built(job, names, false)) !== 0) return 1;
-  // All images are there before the first container starts: it may not wait long for the next.
+  // Pull all images first, because a container may time out while waiting for the next one.
   for (const image of names.map((name) => plan.imageFor(project, name))) {
     const found = imageNamed(host, image) ?? (yield* pulled(job.quiet, job.cri, image));
     if (typeof found === "string") return fail(io, found);
@@ -221,7 +221,7 @@ function* inside(job: Job): Task<number> {
   return yield* exec(io, cri, [given.has("no-tty") || !io.isTerminal ? "-i" : "-it", known.name, ...command]);
 }
 
-/** Each with its flags. */
+/** Flags and handler for each subcommand. */
 const VERBS: Readonly<Record<string, readonly [string, (job: Job) => Task<number>]>> = {
   up: ["detach,d build force-recreate remove-orphans", up],
   down: ["volumes,v remove-orphans", down],

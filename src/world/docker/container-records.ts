@@ -5,11 +5,11 @@ import { isRecord } from "../kit/shared";
 
 const CONTAINERS = "docker/containers";
 
-/** A container's place in a network. */
+/** A container's attachment to a network. */
 export interface Link {
   readonly network: string;
   readonly ip: string;
-  /** What it is found by there, beside its name. */
+  /** Additional DNS names on this network. */
   readonly aliases: readonly string[];
 }
 
@@ -20,9 +20,9 @@ export interface Port {
 
 /** User settings for a container beyond its runtime configuration. */
 export interface DockerContainer {
-  /** The runtime's: another after each start. */
+  /** The runtime's container ID, which changes on every start. */
   readonly id: string;
-  /** The one that people see. It stays. */
+  /** The stable ID shown to users. */
   readonly shown: string;
   readonly name: string;
   readonly sandboxId: string;
@@ -30,9 +30,9 @@ export interface DockerContainer {
   readonly links: readonly Link[];
   readonly labels: Readonly<Record<string, string>>;
   readonly command: string;
-  /** Nobody waits for its end, and then it is to go. */
+  /** Whether the container is detached and must be removed when it exits. */
   readonly passing: boolean;
-  /** Of one that was made without being started. */
+  /** Set if the container was created but not started. */
   readonly config?: ContainerConfig;
 }
 
@@ -44,7 +44,7 @@ export function loadDockerContainers({ disk }: Host): readonly DockerContainer[]
   return Array.isArray(known) ? known.filter(isKnown) : [];
 }
 
-/** Keeps what is known of containers. */
+/** Persists the container records. */
 export function saveDockerContainers(host: Host, known: readonly DockerContainer[]): void {
   host.disk.write(CONTAINERS, known);
 }

@@ -13,7 +13,7 @@ import { idOf, kindNodesOf, NODE_IMAGE } from "./kind-nodes";
 import { saveDockerContainers, loadDockerContainers, type DockerContainer } from "./container-records";
 import { printTable } from "./table";
 
-/** What docker or podman take. */
+/** Flags accepted by docker or podman. */
 const PS_FLAGS = `all,a external filter,f= format= last,n= latest,l namespace,ns no-trunc noheading pod,p quiet,q
   size,s sort= sync watch,w=`;
 const LOGS_FLAGS = "color details follow,f latest,l names since= tail,n= timestamps,t until=";
@@ -21,7 +21,7 @@ const STOP_FLAGS = `all,a attach checkpoint= checkpoint-dir= cidfile= detach-key
   latest,l running sig-proxy signal,s= timeout,time,t=`;
 const RM_FLAGS = "all,a cidfile= depend filter= force,f ignore,i latest link,l time,t= volumes,v";
 
-/** The container that a name or an id stands for. */
+/** Finds a container by name or ID. */
 export function knownNamed(io: ShellIo, name: string): DockerContainer | undefined {
   const all = loadDockerContainers(io.process.host);
   const found =
@@ -30,7 +30,7 @@ export function knownNamed(io: ShellIo, name: string): DockerContainer | undefin
   return found;
 }
 
-/** Shows what it has written from a line on, and on request what follows until it ends. */
+/** Prints a container's log from a line offset, optionally following it until the container exits. */
 function* written(
   io: ShellIo,
   cri: CriClient,
@@ -116,7 +116,7 @@ export function* list(io: ShellIo, cri: CriClient, args: readonly string[]): Tas
   return 0;
 }
 
-/** A container as `docker ps` shows it. */
+/** Formats a container as a `docker ps` row. */
 export function rowOf(known: DockerContainer, status: ContainerStatus, now: number): string[] {
   const ended =
     status.state === "CREATED"
@@ -157,7 +157,7 @@ export function* logs(io: ShellIo, cri: CriClient, args: readonly string[]): Tas
   return yield* written(io, cri, known, first, given.has("follow"));
 }
 
-/** `stop`, `start`, `restart`, `kill`: each container that is named. */
+/** Runs `stop`, `start`, `restart` or `kill` on each specified container. */
 export function* turn(io: ShellIo, cri: CriClient, verb: string, args: readonly string[]): Task<number> {
   const given = goFlags(args, STOP_FLAGS);
   let code = 0;
@@ -182,10 +182,7 @@ export function* turn(io: ShellIo, cri: CriClient, verb: string, args: readonly 
   return code;
 }
 
-/**
- * A runtime starts each container once: what starts again is another one of the same kind.
- * @returns why it does not
- */
+/** Restarts a container by recreating it, because CRI containers start only once. @returns an error message, if any */
 function* again(io: ShellIo, cri: CriClient, known: DockerContainer): Task<string | undefined> {
   const { host } = io.process;
   const config = configOf(host, known);
@@ -235,7 +232,7 @@ export function* remove(io: ShellIo, cri: CriClient, args: readonly string[]): T
 export const stateOf = (status: ContainerStatus | undefined): string =>
   status?.state === "RUNNING" ? "running" : status?.state === "CREATED" ? "created" : "exited";
 
-/** Folders that a kernel fills. */
+/** Mount points of kernel pseudo-filesystems. */
 const NO_FILES = new Set(["dev/", "proc/", "sys/"]);
 
 function entriesIn(files: Folders, folder: string): TarEntry[] {
@@ -247,7 +244,7 @@ function entriesIn(files: Folders, folder: string): TarEntry[] {
   });
 }
 
-/** `docker export`: the files of a container, as an archive. */
+/** `docker export`: archives a container's filesystem. */
 export function exported(io: ShellIo, args: readonly string[]): number {
   const given = goFlags(args, "output,o=");
   const known = knownNamed(io, given.rest[0] ?? "");

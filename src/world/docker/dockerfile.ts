@@ -1,14 +1,14 @@
 /** Parses Dockerfile instructions and expands their variables. */
 
 export interface Instruction {
-  /** In capitals: FROM, RUN, … */
+  /** The uppercase keyword, such as FROM or RUN. */
   readonly name: string;
-  /** Flags such as `--from=build`, by their names. */
+  /** Flags by name, such as `--from=build`. */
   readonly flags: ReadonlyMap<string, string>;
   readonly text: string;
 }
 
-/** @returns the instructions, or the line that is none */
+/** @returns the instructions, or the invalid line */
 export function readDockerfile(text: string): readonly Instruction[] | string {
   const found: Instruction[] = [];
   const lines = text.split("\n").filter((line) => !/^\s*#/.test(line));
@@ -36,7 +36,7 @@ const KNOWN: ReadonlySet<string> = new Set(
   ).split(" "),
 );
 
-/** `["a", "b"]` as words; undefined: it is written as a shell reads it. */
+/** Parses the exec form, `["a", "b"]`. Returns undefined for the shell form. */
 export function listIn(text: string): readonly string[] | undefined {
   if (!text.trimStart().startsWith("[")) return undefined;
   try {
@@ -47,12 +47,12 @@ export function listIn(text: string): readonly string[] | undefined {
   }
 }
 
-/** `CMD` and `ENTRYPOINT`: a text is run by a shell. */
+/** Parses `CMD` or `ENTRYPOINT`, wrapping the shell form in `/bin/sh -c`. */
 export const commandIn = (text: string): readonly string[] => listIn(text) ?? ["/bin/sh", "-c", text];
 
 type Values = ReadonlyMap<string, string>;
 
-/** `$NAME`, `${NAME}`, `${NAME:-else}` and `${NAME:+instead}`; a backslash keeps a `$` as it is. */
+/** Expands `$NAME`, `${NAME}`, `${NAME:-default}` and `${NAME:+alternative}`. A backslash escapes `$`. */
 export const filledIn = (text: string, values: Values): string =>
   text.replaceAll(
     /\\(["\\$])|\$(?:(\w+)|\{(\w+)(?::([-+])([^}]*))?\})/g,
@@ -63,12 +63,12 @@ export const filledIn = (text: string, values: Values): string =>
     },
   );
 
-/** A part of a word: in quotes, or without. */
+/** A quoted or unquoted segment of a word. */
 const PIECE = String.raw`(?:"(?:[^"\\]|\\.)*"|'[^']*'|\\.|\$\{[^}]*\}|[^\s\\"'])`;
 const WORD = new RegExp(`${PIECE}+`, "gs");
 const PAIR = new RegExp(`([\\w.-]+)(?:=(${PIECE}*))?`, "gs");
 
-/** A word without its quotes, and with its variables: single quotes keep these as they are. */
+/** Removes quotes and expands variables, except inside single quotes. */
 const plainWord = (word: string, values: Values): string =>
   word.replaceAll(
     /'([^']*)'|"((?:[^"\\]|\\.)*)"|\\(.)|[^'"\\]+/gs,
@@ -79,14 +79,14 @@ const plainWord = (word: string, values: Values): string =>
 export const wordsIn = (text: string, values: Values): readonly string[] =>
   [...text.matchAll(WORD)].map(([word]) => plainWord(word, values));
 
-/** `A=1 B="two words" C`: what has no value has none. */
+/** Parses `A=1 B="two words" C`. A bare name has an undefined value. */
 export const argumentsIn = (
   text: string,
   values: Values,
 ): readonly (readonly [string, string | undefined])[] =>
   [...text.matchAll(PAIR)].map(([, name = "", value]) => [name, value && plainWord(value, values)]);
 
-/** `A=1 B="two words"`, or the old `A one value`. */
+/** Parses `A=1 B="two words"` or the legacy form `A one value`. */
 export function pairsIn(text: string, values: Values): readonly (readonly [string, string])[] {
   if (/^\S+=/.test(text)) return argumentsIn(text, values).map(([name, value = ""]) => [name, value]);
   const [, name = "", value = ""] = /^(\S+)\s*(.*)$/s.exec(text) ?? [];

@@ -13,7 +13,7 @@ import {
 } from "./container-records";
 
 const RUNTIME = "containerd";
-/** For the steps of builds; `bridges` has the addresses of other containers. */
+/** The subnet for build containers. `bridges` allocates addresses for all other containers. */
 const NETWORK = "172.17.1.0/24";
 const NODE_PORTS = "docker/nodes";
 const NAMESPACE = "docker";
@@ -44,11 +44,11 @@ export const VOLUMES = "/var/lib/docker/volumes";
 
 export const pathOfVolume = (name: string): string => `${VOLUMES}/${name}/_data`;
 
-/** The name of the volume that a folder is. */
+/** Returns the name of the volume stored at a path. */
 export const volumeAt = (path: string): string | undefined =>
   path.startsWith(`${VOLUMES}/`) ? /\/([^/]+)\/_data$/.exec(path)?.[1] : undefined;
 
-/** A port of this machine that leads to one of a node: kind's nodes are containers to it. */
+/** A host port forwarded to a node, because kind nodes are containers on the host. */
 export interface NodePort extends Port {
   readonly node: string;
 }
@@ -63,7 +63,7 @@ function nodePortsOf({ disk }: Host): readonly NodePort[] {
 export const keepNodePorts = ({ disk }: Host, ports: readonly NodePort[]): void =>
   disk.write(NODE_PORTS, ports);
 
-/** Requests for a port of the machine go to the container that has it. */
+/** Forwards published host ports to their containers. */
 export function openPorts(host: Host, statuses: ReadonlyMap<string, string>): void {
   host.forwards.clear();
   for (const { sandboxId, ports } of loadDockerContainers(host)) {
@@ -75,7 +75,7 @@ export function openPorts(host: Host, statuses: ReadonlyMap<string, string>): vo
     host.forwards.set(port, { ip: node, port: container });
 }
 
-/** Opens what those containers have of ports that run. */
+/** Publishes the ports of running containers. */
 export function* refreshPorts(io: ShellIo, cri: CriClient): Task {
   const listed = yield* cri.call("ListPodSandbox", { podUids: undefined });
   const running = (listed.ok ? listed.value : []).flatMap(({ sandboxes, containers }) =>
@@ -86,7 +86,7 @@ export function* refreshPorts(io: ShellIo, cri: CriClient): Task {
   openPorts(io.process.host, new Map(running));
 }
 
-/** Why ports of the machine cannot be had: a container that runs has one of them. */
+/** Returns an error message if a running container already publishes one of the host ports. */
 export function* portProblem(cri: CriClient, host: Host, ports: readonly Port[]): Task<string | undefined> {
   for (const known of loadDockerContainers(host)) {
     const taken = ports.find((port) => known.ports.some((other) => other.host === port.host));
@@ -96,7 +96,7 @@ export function* portProblem(cri: CriClient, host: Host, ports: readonly Port[])
   return undefined;
 }
 
-/** Forgets those that were to go with their end, and have ended. */
+/** Removes exited containers that were started with `--rm`. */
 export function* swept(io: ShellIo, cri: CriClient): Task {
   for (const known of loadDockerContainers(io.process.host))
     if (known.passing && (yield* statusOf(cri, known))?.state === "EXITED") yield* removed(io, cri, known);
@@ -155,7 +155,7 @@ export function* statusOf(
   return found.ok ? found.value : undefined;
 }
 
-/** Forgets a container, and all that it had. */
+/** Removes a container and releases its resources. */
 export function* removed(io: ShellIo, cri: CriClient, known: DockerContainer): Task {
   yield* cri.call("RemoveContainer", { containerId: known.id });
   yield* cri.call("StopPodSandbox", { sandboxId: known.sandboxId });

@@ -5,8 +5,8 @@ import { matchesWildcards, parseWildcards } from "../kit/shared";
 type Tests<T> = Readonly<Record<string, (thing: T, wanted: string) => boolean>>;
 
 /**
- * Of filters with one name any may fit; of several names each must.
- * @returns whether a thing is shown, or what is wrong with the filters
+ * Filters with the same name are ORed, and different names are ANDed.
+ * @returns a predicate or an error message
  */
 export function filterOf<T>(filters: readonly string[], tests: Tests<T>): ((thing: T) => boolean) | string {
   const wanted = new Map<string, string[]>();
@@ -21,7 +21,7 @@ export function filterOf<T>(filters: readonly string[], tests: Tests<T>): ((thin
     [...wanted].every(([name, values]) => values.some((value) => tests[name]?.(thing, value) === true));
 }
 
-/** Is it this path, or does it lie below? `*` and `?` stand within one name, `**` for any folders. */
+/** Whether a glob matches a path or one of its parents. `*` and `?` match within a segment, `**` across segments. */
 export function covers([first, ...rest]: readonly string[], path: readonly string[]): boolean {
   if (first === undefined) return true;
   const [name, ...others] = path;

@@ -34,7 +34,7 @@ import { requestLocalManifest, isLocal, isLoopback, refusalAt } from "./local-re
 import { keepLogin, loginAt } from "./logins";
 import { printTable } from "./table";
 
-/** What docker or podman take. */
+/** Flags accepted by docker or podman. */
 const LIST_FLAGS = "all,a digests filter,f= format= history no-trunc noheading,n quiet,q sort= tree";
 const LOGIN_FLAGS = `authfile= cert-dir= compat-auth-file= get-login password,p= password-stdin secret= tls-verify
   username,u= verbose,v`;
@@ -43,7 +43,7 @@ const PULL_PUSH_FLAGS = `all-tags,a arch= authfile= cert-dir= compress compressi
   platform= policy= quiet,q remove-signatures retry-delay= retry= sign-by-sigstore-private-key= sign-by-sigstore=
   sign-by-sq-fingerprint= sign-by= sign-passphrase-file= tls-verify variant=`;
 
-/** What an image is called that was built without a name. */
+/** The placeholder name of an image built without a tag. */
 export const UNNAMED = "untagged";
 export const isDangling = ({ reference }: ImageRecord): boolean => reference.endsWith(`/${UNNAMED}:latest`);
 
@@ -51,7 +51,7 @@ export const isDangling = ({ reference }: ImageRecord): boolean => reference.end
 export const shortName = (reference: string): string => reference.replace(/^docker\.io\/(?:library\/)?/, "");
 export const shortId = ({ id }: Pick<ImageRecord, "id">): string => id.replace(/^.*sha256:/, "").slice(0, 12);
 
-/** The image that a name or an id stands for; podman knows its own without `localhost/`, too. */
+/** Finds an image by name or ID. podman's `localhost/` prefix is optional. */
 export function imageNamed(host: Host, name: string): ImageRecord | undefined {
   const images = imagesOn(host);
   const names = new Set([name, `localhost/${name}`].map((one) => parseImageReference(one)?.full));
@@ -61,7 +61,7 @@ export function imageNamed(host: Host, name: string): ImageRecord | undefined {
   );
 }
 
-/** Is an image that one, or made from it? */
+/** Whether an image is `other` or is derived from it. */
 export function isMadeOf(host: Host, name: string, other: string): boolean {
   const [image, origin] = [imageNamed(host, name), imageNamed(host, other)];
   return (
@@ -69,7 +69,7 @@ export function isMadeOf(host: Host, name: string, other: string): boolean {
   );
 }
 
-/** An archive of images; what is in their layers stays here. */
+/** Writes an image archive. Layer contents are not included. */
 export function saveImages(
   io: Pick<ShellIo, "files" | "cwd" | "out" | "process">,
   path: string | undefined,
@@ -133,7 +133,7 @@ export function list(io: ShellIo, args: readonly string[]): number {
 export const sizeText = (bytes: number): string =>
   bytes >= 1e9 ? `${(bytes / 1e9).toPrecision(3)}GB` : `${Number((bytes / 1e6).toPrecision(3))}MB`;
 
-/** `podman image tree`: its layers, the lowest first. */
+/** `podman image tree`: lists an image's layers, base layer first. */
 export function tree(io: ShellIo, [name = ""]: readonly string[]): number {
   const image = imageNamed(io.process.host, name);
   if (image === undefined) return unknown(io, name);
@@ -161,7 +161,7 @@ export function tag(io: ShellIo, [name = "", other = ""]: readonly string[]): nu
   return 0;
 }
 
-/** A container that needs an image under this name; `running`: only those count that run. */
+/** Finds a container that uses this image name. With `running`, stopped containers are ignored. */
 export function* userOf(
   host: Host,
   cri: CriClient,
@@ -202,7 +202,7 @@ export function* remove(io: ShellIo, cri: CriClient, args: readonly string[]): T
   return code;
 }
 
-/** @returns the image, or why there is none */
+/** @returns the image or an error message */
 export function* pulled(io: ShellIo, cri: CriClient, name: string): Task<ImageRecord | string> {
   if (isLocal(io, name)) {
     const found = yield* requestLocalManifest(io, name);
@@ -226,7 +226,7 @@ export function* pull(io: ShellIo, cri: CriClient, args: readonly string[]): Tas
   return 0;
 }
 
-/** Pushing requires a login, except that a local registry decides for itself. */
+/** Pushing requires a login, except to a local registry, which does its own authentication. */
 export function* push(io: ShellIo, args: readonly string[]): Task<number> {
   const [name = ""] = goFlags(args, PULL_PUSH_FLAGS).rest;
   const { host } = io.process;
@@ -317,7 +317,7 @@ export function load(io: ShellIo, args: readonly string[]): number {
   return 0;
 }
 
-/** `kind load docker-image`, `minikube image load`: onto each machine of the cluster, without a registry. */
+/** `kind load docker-image` and `minikube image load`: copy images directly to every node. */
 export function loadOnNodes(io: ShellIo, names: readonly string[]): number {
   const { host, kernel } = io.process;
   for (const name of names) {

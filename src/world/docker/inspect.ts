@@ -10,7 +10,7 @@ import { configOf, statusOf, volumeAt } from "./engine";
 import { imageNamed, inspected, settingsOf, shortName } from "./image-commands";
 import { loadDockerContainers, type DockerContainer } from "./container-records";
 
-/** What docker's templates have beside Go's own. */
+/** Go's template functions plus those that docker adds. */
 const DOCKERS: Readonly<Record<string, Fn>> = {
   ...FUNCTIONS,
   json: ([value]) => JSON.stringify(value ?? null),

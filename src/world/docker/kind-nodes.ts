@@ -10,7 +10,7 @@ export interface KindNode {
   /** `kind-control-plane`, `kind-worker2` */
   readonly name: string;
   readonly cluster: string;
-  /** What the cluster calls it. */
+  /** The node's name in the cluster. */
   readonly machine: string;
   readonly since: number;
 }
@@ -26,7 +26,7 @@ export const keepKindNodes = ({ disk }: Host, nodes: readonly KindNode[]): void 
 
 export const idOf = ({ name }: KindNode): string => longHash(name, 2).slice(0, 12);
 
-/** People also use the name that `kubectl get nodes` shows. */
+/** Also accepts the name shown by `kubectl get nodes`. */
 const machineOf = ({ process }: ShellIo, wanted: string): string | undefined =>
   kindNodesOf(process.host).find(
     (node) =>

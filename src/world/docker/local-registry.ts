@@ -7,7 +7,7 @@ import { loginAt } from "./logins";
 
 const LOCAL = /^(?<host>localhost|[\d.]+):(?<port>\d+)\/(?<name>[^:]+)(?::(?<tag>.+))?$/;
 
-/** Is it a name by which each machine means itself? */
+/** Whether an image reference has a loopback host. */
 export const isLoopback = (reference: string): boolean => /^(?:localhost:|127\.)/.test(reference);
 
 export const isLocal = (io: ShellIo, reference: string): boolean =>
@@ -37,7 +37,7 @@ function* requestRegistry(
         `dial tcp ${host === "localhost" ? "127.0.0.1" : host}: connect: connection refused`;
 }
 
-/** Why a registry does not take a login. */
+/** Returns an error message if the registry rejects the credentials. */
 export function* refusalAt(io: ShellIo, registry: string, auth: string): Task<string | undefined> {
   const answer = yield* requestRegistry(io, registry, "/v2/", auth);
   if (typeof answer === "string") return answer;

@@ -2,12 +2,12 @@
 import { at, isRecord, readJson, textIn } from "../kit/shared";
 import type { ShellIo } from "../kit/shell";
 
-/** Where each of the two keeps its logins. */
+/** The path of docker's or podman's credentials file. */
 const loginsOf = ({ name, env }: ShellIo): string =>
   name === "podman" ? `${env.get("XDG_RUNTIME_DIR") ?? "/run"}/containers/auth.json` : DOCKERS_LOGINS;
 const DOCKERS_LOGINS = "/root/.docker/config.json";
 
-/** Docker Hub goes by an old name among the logins. */
+/** Docker Hub credentials are stored under a legacy URL. */
 const loginName = (registry: string): string =>
   registry === "docker.io" ? "https://index.docker.io/v1/" : registry;
 

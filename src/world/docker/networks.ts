@@ -31,7 +31,7 @@ const membersOf = (host: Host, { name }: Bridge): readonly DockerContainer[] =>
 
 const PRIVATE = /^(?:172\.(?:1[6-9]|2\d|3[01])|192\.168)\.\d{1,3}\.0\/(?:1[6-9]|2[0-4])$/;
 
-/** Its first address, and how many it has. */
+/** A subnet's first address and size. */
 function blockOf(subnet: string): readonly [first: number, size: number] {
   const [ip = "", length] = subnet.split("/");
   return [ipNumber(ip), 1 << (32 - Number(length))];
@@ -47,7 +47,7 @@ function overlap(a: string, b: string): boolean {
   return first < other + itsSize && other < first + size;
 }
 
-/** @returns why not */
+/** @returns an error message, if any */
 export function createBridge(
   host: Host,
   name: string,
@@ -70,7 +70,7 @@ export function createBridge(
   return undefined;
 }
 
-/** @returns why not */
+/** @returns an error message, if any */
 export function removeBridge(host: Host, bridge: Bridge): string | undefined {
   if (isBuiltIn(bridge.name)) return `${bridge.name} is a pre-defined network and cannot be removed`;
   if (membersOf(host, bridge).length > 0 || (bridge.name === "kind" && bridge.isInternal === undefined))
@@ -82,7 +82,7 @@ export function removeBridge(host: Host, bridge: Bridge): string | undefined {
   return undefined;
 }
 
-/** @param aliases undefined: it leaves. @returns why not */
+/** Disconnects the container if `aliases` is undefined. @returns an error message, if any */
 function connect(
   host: Host,
   bridge: Bridge,

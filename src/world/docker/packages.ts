@@ -33,7 +33,7 @@ function nginxFiles({ [SITE]: site = "", ...texts }: Texts, isAlpine: boolean): 
   };
 }
 
-/** The programs of a package: its tools, or the one of its own name that an image lends. */
+/** The programs that a package installs: its tools, or the program of the same name from a modeled image. */
 export function programsIn(name: string): readonly string[] {
   if (name === "nginx") return [name, "service"];
   return toolsIn(name).length === 0 && packagedImage(name) !== undefined ? [name] : toolsIn(name);

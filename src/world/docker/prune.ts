@@ -33,7 +33,7 @@ function* containers(io: ShellIo, cri: CriClient): Task {
   if (gone.length > 0) io.out(`Deleted Containers:\n${gone.join("")}\n`);
 }
 
-/** @returns the bytes that are free now */
+/** @returns the number of bytes reclaimed */
 function* images(io: ShellIo, cri: CriClient, all: boolean): Task<number> {
   const { host } = io.process;
   let [said, freed] = ["", 0];
@@ -41,7 +41,7 @@ function* images(io: ShellIo, cri: CriClient, all: boolean): Task<number> {
     if (!(all || isDangling(image)) || (yield* userOf(host, cri, image, false)) !== undefined) continue;
     yield* cri.call("RemoveImage", { image: image.reference });
     if (!isDangling(image)) said += `untagged: ${shortName(image.reference)}\n`;
-    // It may have a second name.
+    // The image may still have another tag.
     if (imagesOn(host).some(({ id }) => id === image.id)) continue;
     said += `deleted: ${image.id.replace(/^.*(?=sha256:)/, "")}\n`;
     freed += image.size;

@@ -32,7 +32,7 @@ const NAMES =
     " ",
   );
 
-/** @param starts false: `docker create` */
+/** @param starts false for `docker create` */
 export function* run(io: ShellIo, cri: CriClient, args: readonly string[], starts = true): Task<number> {
   const given = tryGoFlags(args, FLAGS, { stopsAtFirstArgument: true });
   if (given.problem !== undefined) return io.complain(`${io.name}: ${given.problem}`, 125);
@@ -102,7 +102,7 @@ export function* run(io: ShellIo, cri: CriClient, args: readonly string[], start
   return ended?.state === "EXITED" ? ended.exitCode : code;
 }
 
-/** The first name that no container has. */
+/** Generates an unused container name. */
 function freeName(taken: ReadonlySet<string>): string {
   for (let round = 0; ; round++) {
     const found = NAMES.map((name) => name + (round || "")).find((name) => !taken.has(name));
@@ -110,7 +110,7 @@ function freeName(taken: ReadonlySet<string>): string {
   }
 }
 
-/** `--network NAME`, or `--network name=NAME,alias=OTHER`. @returns a text: why it cannot be in them */
+/** Parses `--network NAME` or `--network name=NAME,alias=OTHER`. @returns the links or an error message */
 function linksOf(host: Host, given: GoFlags): readonly Link[] | string {
   const wanted = [];
   for (const text of given.has("network") ? given.all("network") : ["bridge"]) {
@@ -127,7 +127,7 @@ function linksOf(host: Host, given: GoFlags): readonly Link[] | string {
   return links.length === wanted.length ? links : "no available IPv4 addresses on this network";
 }
 
-/** `8080:80`, `127.0.0.1:8080:80/tcp`; for `80` alone the machine takes a free one. */
+/** Parses `8080:80` or `127.0.0.1:8080:80/tcp`. A bare `80` gets a free host port. */
 function portIn(text: string, taken: readonly Port[]): Port {
   const [container = "", host = ""] = text
     .replace(/\/\w+$/, "")

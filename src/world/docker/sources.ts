@@ -15,7 +15,7 @@ export const filesOfStage = ({ files, scripts }: Stage): Source => inTree(imageR
 
 const namesIn = (path: string): readonly string[] => path.split("/").filter((name) => name !== "");
 
-/** The folder of a build, without what its `.dockerignore` names: the last line that fits a path decides. */
+/** The build context, filtered by `.dockerignore`. The last matching pattern wins. */
 export function filesOfContext(files: Folders, folder: string): Source {
   const rules = (files.read(`${folder}/.dockerignore`) ?? "")
     .split("\n")
@@ -34,7 +34,7 @@ export function filesOfContext(files: Folders, folder: string): Source {
     list: (path) => files.list(path),
     stat: (path) => files.stat(path),
     isFile: (path) => files.isFile(path) && !isIgnored(path),
-    // Something in it may be kept.
+    // A negated pattern may re-include files in an ignored directory.
     isFolder: (path) => files.isFolder(path) && (!isIgnored(path) || rules.some(({ keeps }) => keeps)),
   };
 }

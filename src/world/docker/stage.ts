@@ -4,7 +4,7 @@ import { imageOf, keepBuilt, standInRecord, textsOf, type Image, type ImageRecor
 import { longHash, parseImageReference } from "../kit/shared";
 import { filesIn, programsIn, withLinkedSite } from "./packages";
 
-/** An image of which nobody knows more than that it is there: what it runs stands in for all unknown programs. */
+/** An unmodeled image, whose stand-in is used for all unknown programs. */
 const STRANGE = "docker.io/somebody/something:latest";
 const MIB = 1024 * 1024;
 
@@ -13,26 +13,26 @@ const FIRST_USER = 1000;
 
 const EMPTY: Image = { base: [], size: 0, tools: "none" };
 
-/** Options of `useradd` and its like that take a value. */
+/** Options of `useradd` and similar commands that take a value. */
 const VALUED = /^(?:-[cdgGhsu]|--(?:comment|gecos|gid|groups|home|home-dir|ingroup|shell|uid))$/;
 
-/** The name that such a command is about, and the number that an option gives it. */
+/** Extracts the account name and its numeric ID from the arguments. */
 function accountIn(args: readonly string[], option: RegExp): readonly [string, string | undefined] {
   const name = args.find((arg, i) => !arg.startsWith("-") && !VALUED.test(args[i - 1] ?? ""));
   return [name ?? "", args.find((arg, i) => /^\d+$/.test(arg) && option.test(args[i - 1] ?? ""))];
 }
 
 export class Stage {
-  /** As it stands behind FROM. */
+  /** The argument of `FROM`. */
   readonly from: string;
   readonly #base: Image;
-  /** Its texts: its own, and those of what it was made from. */
+  /** File contents, including those inherited from the base image. */
   files: Readonly<Record<string, string>>;
-  /** Those of them that can be run. */
+  /** Paths of the executable files. */
   scripts: ReadonlySet<string>;
   folder: string;
   env: ReadonlyMap<string, string>;
-  /** Variables of the build alone. */
+  /** Build-time variables (`ARG`). */
   args: ReadonlyMap<string, string> = new Map();
   entrypoint: readonly string[] | undefined;
   cmd: readonly string[] | undefined;
@@ -41,9 +41,9 @@ export class Stage {
   user: string | undefined;
   exposes: readonly number[];
   labels: Readonly<Record<string, string>>;
-  /** It holds programs of which nobody here knows what they do. */
+  /** Whether the stage contains unmodeled programs. */
   isStrange = false;
-  /** Programs that have been installed beside those of its base. */
+  /** Programs installed on top of the base image. */
   installed: readonly string[] = [];
 
   constructor(from: string, base: Image = EMPTY) {
@@ -60,7 +60,7 @@ export class Stage {
     this.labels = base.labels ?? {};
   }
 
-  /** A stage that goes on from this one. */
+  /** Creates a stage based on this one. */
   next(): Stage {
     const stage = new Stage(this.from, this.#image());
     stage.isStrange = this.isStrange;
@@ -69,13 +69,13 @@ export class Stage {
     return stage;
   }
 
-  /** Brings the programs of a package. */
+  /** Installs a package's programs. */
   install(name: string): void {
     this.installed = [...this.installed, ...programsIn(name)];
     this.files = { ...filesIn(name, this.#isAlpine), ...this.files };
   }
 
-  /** Whom its programs can run as, by the arguments of `useradd` or `adduser`. */
+  /** Adds a user from the arguments of `useradd` or `adduser`. */
   addUser(args: readonly string[]): void {
     const [name, wanted] = accountIn(args, /^(?:-u|--uid)$/);
     const group = args.find((_, i) => /^(?:-g|-G|--gid|--ingroup)$/.test(args[i - 1] ?? ""));
@@ -83,12 +83,12 @@ export class Stage {
     this.#add("/etc/passwd", name, wanted, `${gid}::/home/${name}:/bin/sh`);
   }
 
-  /** By the arguments of `groupadd` or `addgroup`. */
+  /** Adds a group from the arguments of `groupadd` or `addgroup`. */
   addGroup(args: readonly string[]): void {
     this.#add("/etc/group", ...accountIn(args, /^(?:-g|--gid)$/));
   }
 
-  /** Writes a line for a name that has none. @returns its number */
+  /** Adds a passwd or group entry unless it exists. @returns its numeric ID */
   #add(path: string, name: string, wanted: string | undefined, rest = ""): string {
     const text = this.files[path] ?? (path === "/etc/passwd" ? ROOT : "root:x:0:\n");
     const lines = text.split("\n").map((line) => line.split(":"));
@@ -135,7 +135,7 @@ export class Stage {
     };
   }
 
-  /** The image under a name. */
+  /** Creates the image record with the specified name. */
   record(name: string, kernel: Kernel): ImageRecord {
     const reference = parseImageReference(name)?.full ?? name;
     const image = this.#image();

@@ -10,30 +10,30 @@ import { programsIn } from "./packages";
 import type { Source } from "./sources";
 import type { Stage } from "./stage";
 
-/** What these do to texts is all that they do. */
+/** Commands whose only effect is on text files. */
 const SIMPLE: ReadonlySet<string> = new Set(
   (
     ": [ cat cd chmod cp echo exit export false grep ln ls mkdir mv printf rm sed set sleep sort test touch tr " +
     "true"
   ).split(" "),
 );
-/** They are about people, of whom only the names matter. */
+/** User and group commands. Only the account names are modeled. */
 const PEOPLE: readonly string[] = ["addgroup", "adduser", "chgrp", "chown", "groupadd", "useradd"];
-/** They install what others have made. */
+/** Package managers. */
 const INSTALLERS: readonly string[] = ["apk", "apt", "apt-get"];
-/** Does an image have the programs of a package from then on? */
+/** Whether a package provides any modeled programs. */
 const isBringing = (name: string): boolean => programsIn(name).length > 0;
-/** Words of an installer, and packages without which an image does the same here. */
+/** Package manager arguments, and packages that have no effect in the simulation. */
 const IDLE = /^(?:-.*|add|install|update|upgrade|clean|ca-certificates|tzdata)$/;
-/** Images of systems alone, and what these lack before somebody installs it. */
+/** Base OS images, and the programs that they do not include by default. */
 const SYSTEM = /^(?:docker\.io\/)?(?:library\/)?(?:alpine|busybox|debian|ubuntu)(?:[:@]|$)/;
 const LACKING: ReadonlySet<string> = new Set(
   "cargo cmake gcc git go gradle java make mvn node npm php pip pip3 python python3 ruby yarn".split(" "),
 );
-/** What a container has of these is its own machine's. */
+/** Paths provided by the runtime rather than by the image. */
 const NOT_OF_IMAGE = /^\/(?:proc|sys|dev|etc\/(?:hosts|hostname|resolv\.conf)$)/;
 
-/** The words of each command that a step runs; undefined: it is no script. */
+/** Returns the argv of each command in a step, or undefined if the script cannot be parsed. */
 function callsIn(text: string): readonly (readonly string[])[] | undefined {
   const script = parseScript(text);
   if (!script.ok) return undefined;
@@ -44,7 +44,7 @@ function callsIn(text: string): readonly (readonly string[])[] | undefined {
   );
 }
 
-/** @returns the exit code of what a step runs */
+/** @returns the step's exit code */
 export function* runStep(io: ShellIo, cri: CriClient, stage: Stage, text: string): Task<number> {
   const calls = callsIn(text) ?? [["this script"]];
   const unknown: string[] = [];
@@ -58,7 +58,7 @@ export function* runStep(io: ShellIo, cri: CriClient, stage: Stage, text: string
       if (!wanted.every(isBringing)) unknown.push([name, ...args].join(" "));
     } else if (!SIMPLE.has(name) && !PEOPLE.includes(name)) unknown.push(name);
   }
-  // Whether Python came with pip, or under its other name too, is not known.
+  // An installed Python package may also provide pip or an alias for the interpreter.
   const hasPython = stage.installed.some((one) => one.startsWith("python"));
   const isLacking = (name: string): boolean =>
     LACKING.has(name) && !stage.installed.includes(name) && !(hasPython && /^(?:pip|python)/.test(name));
@@ -112,7 +112,7 @@ export function* runStep(io: ShellIo, cri: CriClient, stage: Stage, text: string
 const canRun = (files: Pick<Source, "stat">, path: string): boolean =>
   ((files.stat(path)?.mode ?? 0) & 0o111) !== 0;
 
-/** The texts that an image has after a step. */
+/** The image's files after a step. */
 function changedFiles(io: ShellIo, stage: Stage, files: Folders): Readonly<Record<string, string>> {
   const found = Object.fromEntries(Object.entries(stage.files).filter(([path]) => NOT_OF_IMAGE.test(path)));
   for (const path of below({ ...io, files }, "/")) {
@@ -151,7 +151,7 @@ export function copyStep(
   };
   for (const source of sources) {
     const from = resolvePath(context, source.replace(/^\/+/, "./"));
-    // A pattern may fit nothing: `COPY package-lock.json* ./` is for those who have one.
+    // A glob may match nothing, as in `COPY package-lock.json* ./` for an optional file.
     const matching = /[*?]/.test(source) ? namesLike(files, context, source) : [from];
     if (matching.some((path) => !files.isFile(path) && !files.isFolder(path))) return source;
     for (const path of matching) {

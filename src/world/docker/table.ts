@@ -1,6 +1,6 @@
 import { inColumns, type ShellIo } from "../kit/shell";
 
-/** What docker's templates call otherwise than its columns. */
+/** Template fields whose column headers have different names. */
 const TITLES: Readonly<Record<string, string>> = {
   ID: "IMAGE ID",
   ContainerID: "CONTAINER ID",

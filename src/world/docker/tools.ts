@@ -17,7 +17,7 @@ import * as images from "./image-commands";
 
 type Verb = (io: ShellIo, cri: CriClient, args: readonly string[]) => Task<number>;
 
-/** Something that is done at once. */
+/** Wraps a synchronous command. */
 const atOnce = (verb: (io: ShellIo, args: readonly string[]) => number): Verb =>
   function* run(io, _, args) {
     return verb(io, args);

@@ -1,4 +1,4 @@
-/** `docker volume`: folders with names, which outlive containers. */
+/** `docker volume`: named directories that outlive containers. */
 import { longHash, tryGoFlags, type GoFlags } from "../kit/shared";
 import type { ShellIo } from "../kit/shell";
 import { configOf, pathOfVolume, VOLUMES } from "./engine";

@@ -18,13 +18,13 @@ import { CONNECT_TIMEOUT, fetchUrl, unixTime } from "../kit/shell";
 import { hello } from "../kit/web-app";
 import { queryRedis, command } from "../redis/images";
 
-/** What each of the three takes for its part. */
+/** The processing delay in each of the three services. */
 const PAUSE = 100 * MS;
-/** The course rolls out v0.2 to show what a bad version does: its worker rests eleven times as long. */
+/** The course uses v0.2 to demonstrate a bad release: its worker sleeps eleven times as long. */
 const SLOW_PAUSE = 11 * PAUSE;
 const MAX_BYTES = 4096;
 
-/** rng does one request after the other: that is the bottleneck which learners are to find. */
+/** rng handles requests serially, which is the bottleneck that students must find. */
 const busyUntil = new WeakMap<Process, Micros>();
 
 function rng({ path }: ProgramRequest, { process, context }: Call): ProgramResponse {
@@ -43,7 +43,7 @@ const hasher = (asked: ProgramRequest, { context }: Call): ProgramResponse =>
     ? { ...plain(sha256(utf8(bodyOf(asked)))), wait: PAUSE }
     : plain(`HASHER running on ${context.sandbox.name}\n`);
 
-/** The counter of hashes as webui has read it in the last minute. The real page's script does that. */
+/** The last minute's samples of the hash counter. The real webui collects them in the browser. */
 const readings = new WeakMap<Process, readonly (readonly [at: Micros, hashes: number])[]>();
 const STEP = 10 * SECOND;
 
@@ -139,7 +139,7 @@ export const IMAGES: readonly Entry[] = [
   { ...WEBUI, programs: Object.fromEntries(watching) },
   {
     names: "dockercoins/worker",
-    // The course rolls out v0.3 because there is none.
+    // v0.3 is omitted on purpose: the course uses it to demonstrate a missing image.
     tags: "=latest v0.1 v0.2",
     base: [alpine],
     size: 50 * MIB,

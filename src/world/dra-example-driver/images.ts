@@ -9,7 +9,7 @@ import { at, longHash, recordsIn, textIn } from "../kit/shared";
 import { FileError } from "../kit/shell";
 
 const DRIVER = "gpu.example.com";
-/** As many as one slice can hold. */
+/** The maximum number of devices in a ResourceSlice. */
 const MAX_DEVICES = 128;
 
 function handleRequest(request: unknown, log: (line: string) => void): DeviceResponse {

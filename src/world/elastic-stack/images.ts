@@ -21,7 +21,7 @@ import { SHIPPERS } from "./shippers";
 const CONFIG = "/usr/share/elasticsearch/config/elasticsearch.yml";
 const SETTINGS = /discovery\.(?:type|seed_hosts|seed_providers)|cluster\.initial_master_nodes/;
 
-/** Marks what one node has passed to another. */
+/** The header that marks requests forwarded between nodes. */
 const PASSED = "x-elastic-passed";
 
 /** The cluster's node addresses, resolved from the seed hosts. The first holds all documents. */
@@ -61,7 +61,7 @@ function* handleRequest(asked: ProgramRequest, call: Call, indices: Indices): Ta
   };
 }
 
-/** As people want it with `?pretty`. */
+/** Indents a JSON response for `?pretty`. */
 const indented = (given: ProgramResponse): ProgramResponse =>
   given.headers === JSON_TYPE
     ? { ...given, body: `${JSON.stringify(jsonOrText(String(given.body)), null, 2)}\n` }
@@ -80,7 +80,7 @@ const served: Executable = (call) => {
   );
 };
 
-/** Version 7 wants to know whether it is alone. */
+/** Version 7 requires discovery settings or single-node mode. */
 const checked: Executable = function* (call) {
   const { variables, words, files, context } = call;
   const said = [...variables.keys(), ...words, files.read(CONFIG) ?? ""];

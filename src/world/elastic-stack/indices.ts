@@ -14,7 +14,7 @@ import {
 import { FileError, inColumns, type Files } from "../kit/shell";
 
 const DATA = "/usr/share/elasticsearch/data";
-/** An index keeps so many documents, the newest. */
+/** Maximum documents per index. The oldest are dropped. */
 const KEPT = 500;
 const NAME = /^[a-z\d.][a-z\d._+-]*$/;
 
@@ -37,12 +37,12 @@ export const refusal = (status: number, type: string, reason: string): ProgramRe
 const beyond = (what: string): ProgramResponse =>
   refusal(400, "illegal_argument_exception", `${what} is not simulated`);
 
-/** Parameters that are obeyed, or change nothing here. */
+/** Query parameters that are supported or safe to ignore. */
 const PARAMETERS = /^(?:q|size|from|sort|format|v|pretty|refresh|timeout)$/;
 
 const wordsOf = (text: string): readonly string[] => text.toLowerCase().match(/[\p{L}\d_]+/gu) ?? [];
 
-/** The plain values of a field, also in lists and under names with dots; "": of all fields. */
+/** A field's scalar values, including those in arrays and under dotted keys. An empty name selects all fields. */
 function valuesOf(value: unknown, field: string): readonly unknown[] {
   if (Array.isArray(value)) return value.flatMap((one) => valuesOf(one, field));
   if (!isRecord(value)) return field === "" && value !== null ? [value] : [];
@@ -51,7 +51,7 @@ function valuesOf(value: unknown, field: string): readonly unknown[] {
   );
 }
 
-/** A text must have one of the words. Numbers, ids and `FIELD.keyword` must be the same as a whole. */
+/** Text fields match any of the words. Numbers, IDs and `FIELD.keyword` require an exact match. */
 function having(field: string, text: string): (hit: Hit) => boolean {
   const [words, bare] = [new Set(wordsOf(text)), field.replace(/\.keyword$/, "")];
   const isIt = (value: unknown): boolean =>
@@ -75,7 +75,7 @@ function soughtIn(q: string | undefined, query: unknown): ((hit: Hit) => boolean
   return field === undefined || typeof text === "object" ? undefined : having(field, textOrJson(text));
 }
 
-/** A table of `/_cat`. */
+/** Formats a `/_cat` table. */
 export function columns(
   head: readonly string[],
   rows: readonly (readonly string[])[],
@@ -156,7 +156,7 @@ export class Indices {
     );
   }
 
-  /** undefined: that is no document. */
+  /** Returns undefined if the document is invalid. */
   #put(
     name: string,
     id: string | undefined,
@@ -182,7 +182,7 @@ export class Indices {
       if (index === undefined) this.#files.remove(`${DATA}/${name}.index`);
       else this.#files.write(`${DATA}/${name}.index`, JSON.stringify(index));
     } catch (e) {
-      // Where it cannot write, it has them as long as it runs.
+      // If the write fails, the documents remain in memory only.
       if (!(e instanceof FileError)) throw e;
     }
   }

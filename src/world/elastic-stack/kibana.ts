@@ -1,4 +1,4 @@
-/** Kibana as one plain page: the indices of its Elasticsearch, and their newest documents. */
+/** A single-page Kibana that lists Elasticsearch indices and their latest documents. */
 import { html, json, deferredResponse, plain } from "../kit/responses";
 import { debian, type Entry } from "../kit/entry";
 import { SECOND, type Task } from "../kit/kernel";
@@ -14,7 +14,7 @@ import { at, escapeMarkup, isRecord, jsonOrText, recordsIn, textIn } from "../ki
 import { fetchUrl, parseUrl } from "../kit/shell";
 import { standIn, UNKNOWN } from "../kit/stand-in";
 
-/** From a variable, or from kibana.yml. */
+/** Reads the Elasticsearch URL from the environment or kibana.yml. */
 function serverOf({ variables, files }: Call): string | undefined {
   const text = (files.read("/usr/share/kibana/config/kibana.yml") ?? "")
     .replaceAll(/#.*/g, "")

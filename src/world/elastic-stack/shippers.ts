@@ -1,4 +1,4 @@
-/** Filebeat and Fluentd: they follow files, and send each new line to Elasticsearch. */
+/** Filebeat and Fluentd: tail files and send each new line to Elasticsearch. */
 import { formatTime } from "../kit/api";
 import { debian, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
@@ -11,16 +11,16 @@ import { standIn, UNKNOWN } from "../kit/stand-in";
 const EVERY = 5 * SECOND;
 
 interface Shipping {
-  /** Their last part may have one `*`. */
+  /** The last path segment may contain one `*`. */
   readonly paths: readonly string[];
   readonly server: string;
-  /** The index, without its day. */
+  /** The index name without its date suffix. */
   readonly index: string;
-  /** undefined: the line is left out. */
+  /** Returns undefined to drop the line. */
   readonly documentOf: (line: string, path: string) => object | undefined;
 }
 
-/** The files that a path means, with their texts. */
+/** The paths and contents of the files that match a pattern. */
 function filesAt(files: Files, pattern: string): readonly (readonly [string, string])[] {
   const [, folder = "", start = "", end] = /^(.*)\/([^*]*)(?:\*(.*))?$/.exec(pattern) ?? [];
   try {
@@ -39,7 +39,9 @@ function filesAt(files: Files, pattern: string): readonly (readonly [string, str
   }
 }
 
-/** How far a file has been sent, and the line that ended there: a file may lose its start. */
+/**
+ * The offset and content of the last line sent. The content is needed because old lines may be removed from the file.
+ */
 type Mark = readonly [end: number, line: string];
 
 function linesAfter(text: string, [end, line]: Mark = [0, ""]): readonly string[] {
@@ -50,7 +52,7 @@ function linesAfter(text: string, [end, line]: Mark = [0, ""]): readonly string[
     .slice(0, -1);
 }
 
-/** What could not be sent is read again. */
+/** Lines that fail to send are retried. */
 function* ship(call: Call, { paths, server, index, documentOf }: Shipping): Task {
   const { process, files } = call;
   const url = parseUrl(`${/:\d+$/.test(server) ? server : `${server}:9200`}/_bulk`);
@@ -90,11 +92,11 @@ function* ship(call: Call, { paths, server, index, documentOf }: Shipping): Task
 
 function shipping(call: Call, how: Shipping): Task<number> {
   call.process.spawn("ship", ship(call, how));
-  // Its ports for probes and metrics are a stand-in's.
+  // A stand-in serves the probe and metrics ports.
   return standIn(call);
 }
 
-/** Settings by their whole names: `output.elasticsearch.hosts`. */
+/** Flattens settings to dotted keys, such as `output.elasticsearch.hosts`. */
 const flat = (value: unknown, name = ""): readonly (readonly [string, unknown])[] =>
   isRecord(value)
     ? Object.entries(value).flatMap(([key, one]) => flat(one, name === "" ? key : `${name}.${key}`))
@@ -102,7 +104,7 @@ const flat = (value: unknown, name = ""): readonly (readonly [string, unknown])[
 
 const CONFIG = "/usr/share/filebeat/filebeat.yml";
 
-/** It knows files of lines and one Elasticsearch; for other settings a stand-in runs. */
+/** Supports log file inputs and one Elasticsearch output. Other configurations run a stand-in. */
 const filebeat: Executable = (call) => {
   const text = (call.files.read(flagOf(call.words, "c") ?? CONFIG) ?? "").replaceAll(
     /\$\{(\w+)(?::([^}]*))?\}/g,

@@ -29,11 +29,11 @@ import { writeClassStatus, writeGatewayStatus, writeRouteStatus } from "./status
 import type { PortTable } from "./table";
 import { translate, type RouteResult, type Translation } from "./translate";
 
-/** Changes that come together are taken in together. */
+/** Debounce delay for batching changes. */
 const PAUSE = 200 * MS;
 const AGAIN = 5 * SECOND;
 
-/** Makes the main program of such a controller. */
+/** Creates the controller's main program for an implementation. */
 export const gatewayMaker = (maker: GatewayImplementation): Executable =>
   function* (call) {
     const { process, variables, context } = call;
@@ -61,7 +61,7 @@ export class GatewayController {
   readonly #maker: GatewayImplementation;
   readonly #process: Process;
   readonly #namespace: string;
-  /** The Service of a proxy in its own pod: NGINX's first version has that one alone, for the oldest Gateway. */
+  /** The Service of the in-pod proxy. NGINX Gateway Fabric 1.x has only this proxy, which serves the oldest Gateway. */
   readonly #front: string | undefined;
   readonly #informers: InformerFactory;
   readonly #changed: Signal;
@@ -104,7 +104,7 @@ export class GatewayController {
     yield* all.waitForSync();
     for (;;) {
       const next = this.#changed.wait();
-      // What could not be written is tried again, whether something changes or not.
+      // Retry failed writes even if nothing changes.
       const isDone = yield* this.#reconcile();
       yield isDone ? PAUSE : AGAIN;
       if (isDone) yield* next;
@@ -121,7 +121,7 @@ export class GatewayController {
     if (table !== undefined) exchange.push(table);
   }
 
-  /** @returns whether all could be written */
+  /** @returns whether all writes succeeded */
   *#reconcile(): Task<boolean> {
     let isDone = true;
     const client = this.#client;
@@ -183,7 +183,7 @@ export class GatewayController {
     return isDone;
   }
 
-  /** How many of a Gateway's proxies are ready. */
+  /** The number of ready proxies for a Gateway. */
   #ready(service: Service): number {
     const { namespace, name } = service.metadata;
     const all = this.#informers;

@@ -78,7 +78,7 @@ class Envoy {
     const { words } = this.#call;
     const gateway = flagOf(words, "service-cluster") ?? "";
     const server = flagOf(words, "xds-server") ?? `127.0.0.1:${XDS_PORT}`;
-    // Its controller sends nothing else.
+    // The controller sends only this type.
     return subscribe(this.#call, server, { gateway }, (item) => this.#take(item as readonly PortTable[]));
   }
 
@@ -87,13 +87,13 @@ class Envoy {
     this.#openAll();
   }
 
-  /** It can open ports from now on. */
+  /** Registers the callback that opens a port. */
   opensWith(open: (port: number) => void): void {
     this.#openPort = open;
     this.#openAll();
   }
 
-  /** A proxy beside its controller listens on the Gateway's own ports. */
+  /** A proxy in the controller's pod listens directly on the Gateway's ports. */
   #inside(port: number): number {
     return flagOf(this.#call.words, "xds-server") === undefined ? port : portInside(port);
   }
@@ -173,7 +173,7 @@ class Envoy {
     };
   }
 
-  /** A line of JSON for each request. */
+  /** Logs one JSON line per request. */
   readonly voice: LogFormat = {
     access: (asked, { status, bytes, at, took, tries }) => {
       if (asked.port === READY_PORT) return undefined;

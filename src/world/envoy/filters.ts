@@ -18,7 +18,7 @@ function changed(headers: Headers, { set = [], add = [], remove = [] }: Change):
   return next;
 }
 
-/** The whole path, or only what the rule had matched of it. */
+/** Replaces the full path or only the matched prefix. */
 function changedPath(
   { match }: Entry,
   path: string,
@@ -32,7 +32,7 @@ function changedPath(
   return `${start}${rest}` || "/";
 }
 
-/** What is passed on, by the filters of a rule. */
+/** Applies a rule's filters to the upstream request. */
 export function filtered(entry: Entry, { text, path, headers }: Request): { text: string; headers: Headers } {
   const query = text.slice(path.length);
   let passed = path;

@@ -30,12 +30,12 @@ spec:
   listeners: [{name: http, protocol: HTTP, port: 8080}]
 `;
 
-describe("a controller of the Gateway API", () => {
+describe("Gateway API controller", () => {
   const world = new ClusterHarness({ masters: 1, workers: 2 });
   const operator = new Operator(world);
   const run = (line: string): string => operator.type(line).screen;
 
-  it("is installed as its first steps say, and makes a proxy for each Gateway", () => {
+  it("installs from the quickstart manifests and creates a proxy for each Gateway", () => {
     expect(Object.keys(texts)).toContain("github.com/envoyproxy/gateway/releases/quickstart.yaml");
     expect(operator.type(`kubectl apply --server-side -f ${EG}/install.yaml`)).toMatchObject({ code: 0 });
     run(
@@ -49,7 +49,7 @@ describe("a controller of the Gateway API", () => {
     expect(run("kubectl get pods -n envoy-gateway-system")).toMatch(/envoy-default-eg-\S+ +1\/1 +Running/);
   });
 
-  it("answers by host, path and headers", () => {
+  it("routes by host, path and headers", () => {
     run("export GATEWAY_HOST=$(kubectl get gateway/eg -o jsonpath='{.status.addresses[0].value}')");
     const ask = (host: string, path: string, more = ""): string =>
       run(`curl -s ${more} -w '%{http_code}' -H 'Host: ${host}' http://$GATEWAY_HOST${path}`);
@@ -64,7 +64,7 @@ describe("a controller of the Gateway API", () => {
     expect(run("kubectl describe httproute split")).toMatch(/Reason: +BackendNotFound/);
   });
 
-  it("tries again what it could not write", () => {
+  it("retries failed writes", () => {
     run("kubectl delete clusterrolebinding eg-gateway-helm-envoy-gateway-rolebinding");
     operator.apply(SECOND_GATEWAY);
     world.run(20_000_000);
@@ -73,7 +73,7 @@ describe("a controller of the Gateway API", () => {
     operator.until("kubectl get gateway second", "True");
   });
 
-  it("clears away with the Gateway", () => {
+  it("deletes the proxy when its Gateway is deleted", () => {
     run("kubectl delete gateway eg second");
     const left = operator.until("kubectl get svc -n envoy-gateway-system -o name | wc -l", "1");
     expect(left.trim()).toBe("1");

@@ -14,7 +14,7 @@ function pathOf({ type, service, method }: NonNullable<GrpcMatch["method"]> = {}
     : { type: "Exact", value: `/${service}/${method}` };
 }
 
-/** It keeps its kind, by which listeners and grants let it in. */
+/** Preserves `kind`, which listeners and ReferenceGrants match on. */
 export const asHttpRoute = (route: GrpcRoute): HttpRoute => ({
   ...route,
   kind: "GRPCRoute",
@@ -44,7 +44,7 @@ function echo({ path, request }: ProgramRequest): ProgramResponse {
     : { status: 404, body: "" };
 }
 
-/** The server of gRPC that guides route to. */
+/** The gRPC echo server used in routing guides. */
 export const yages: Executable = (call) => {
   const serving = { ports: [9000], latency: [300, 2000], cpuPerRequest: 300, answer: echo } as const;
   return behave(behaviorWith({ serving, memoryBytes: 8 * MIB }), call);

@@ -1,15 +1,15 @@
-/** Names of hosts in Gateways and their routes: `shop.example`, `*.example`, or `*` for all. */
+/** Hostname matching for Gateways and routes: `shop.example`, `*.example`, or `*` for any host. */
 
 const ANY = "*";
 
-/** Which names a listener and a route have in common; undefined: none. */
+/** The intersection of a listener's and a route's hostnames, or undefined if it is empty. */
 export function commonHost(listener: string | undefined, route: string | undefined): string | undefined {
   const [a, b] = [listener || ANY, route || ANY];
   if (covers(a, b)) return b;
   return covers(b, a) ? a : undefined;
 }
 
-/** Is a name, or all that a wildcard stands for, among those of another? */
+/** Whether `pattern` fully covers `name`, which may itself be a wildcard. */
 export function covers(pattern: string, name: string): boolean {
   if (pattern === ANY || pattern === name) return true;
   return pattern.startsWith("*.") && name.endsWith(pattern.slice(1)) && name !== pattern.slice(2);

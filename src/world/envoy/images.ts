@@ -17,7 +17,7 @@ import { yages } from "./grpc";
 import { ENVOY } from "./implementations";
 import { configOf, envoyByFile } from "./static-config";
 
-/** What arrived, and at whom: the back end of Gateway API's own examples. */
+/** The backend from the Gateway API examples. Echoes the request and the pod's identity. */
 const echoBasic: Executable = function* (call: Call) {
   const { variables } = call;
   const answer = ({ path, method, headers, query }: ProgramRequest): ProgramResponse => {

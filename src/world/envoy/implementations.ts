@@ -2,21 +2,26 @@
 import { digest, type ApiObject, type Container, type Gateway, type Service } from "../kit/api";
 
 export interface GatewayImplementation {
-  /** As GatewayClasses name it. */
+  /** The value of a GatewayClass's `spec.controllerName`. */
   readonly controllerName: string;
-  /** What it calls itself when it starts. */
+  /** The name logged at startup. */
   readonly title: string;
   /** The controller's Service, to which proxies connect. */
   readonly service: string;
   readonly container: string;
   readonly image: string;
   readonly nameOf: (gateway: Gateway) => string;
-  /** The namespace of a Gateway's proxy; `own`: that of its maker. */
+  /** The namespace of a Gateway's proxy. `own` is the controller's namespace. */
   readonly placeOf: (gateway: Gateway, own: string) => string;
   readonly labelsOf: (gateway: Gateway) => Readonly<Record<string, string>>;
-  /** Whose proxy a Service belongs to, as `namespace/name`; undefined: to none of this maker's. */
+  /**
+   * The `namespace/name` of the Gateway that owns a proxy Service, or undefined if this controller does not manage it.
+   */
   readonly ownerOf: (service: ApiObject) => string | undefined;
-  /** Its proxies are unlike Envoy Gateway's: each has an account, and this in its pod, container and its Service. */
+  /**
+   * Pod, container and Service settings that differ from Envoy Gateway's. If set, each proxy also gets a
+   * ServiceAccount.
+   */
   readonly ownOf?: (gateway: Gateway) => {
     readonly annotations: Readonly<Record<string, string>>;
     readonly container: Partial<Container>;

@@ -1,4 +1,4 @@
-/** The proxy that each Gateway gets: a Deployment, and a Service with the ports of its listeners. */
+/** Provisions each Gateway's proxy: a Deployment, and a Service that exposes the listener ports. */
 import {
   deployments,
   serviceAccounts,
@@ -16,7 +16,7 @@ import type { GatewayImplementation } from "./implementations";
 /** The port from which proxies fetch their configuration. */
 export const XDS_PORT = 18_000;
 
-/** Ports below 1024 are another one inside the pod, which runs without rights. */
+/** Remaps ports below 1024, because the proxy runs unprivileged. */
 export const portInside = (port: number): number => (port < 1024 ? port + 10_000 : port);
 
 function deploymentOf(maker: GatewayImplementation, gateway: Gateway, own: string): ApiObject {
@@ -81,11 +81,11 @@ function serviceOf(
   };
 }
 
-/** Has been done what was wanted? What is there already, or gone already, is no failure. */
+/** Treats AlreadyExists and NotFound as success. */
 const isDone = (result: Result<unknown, Status>): boolean =>
   result.ok || isNotFound(result.error) || isAlreadyExists(result.error);
 
-/** Makes what a Gateway lacks of these, and keeps the ports of its Service. @returns whether all could be written */
+/** Creates a Gateway's missing objects and syncs its Service's ports. @returns whether all writes succeeded */
 export function* provide(
   client: RestClient,
   maker: GatewayImplementation,
@@ -109,7 +109,7 @@ export function* provide(
   return isDone(yield* client.patch(services, namespace, known.metadata.name, { type: "merge", body }));
 }
 
-/** Takes away what was made for a Gateway that is no more. @returns whether it could */
+/** Deletes the objects of a deleted Gateway. @returns whether it succeeded */
 export function* remove(
   client: RestClient,
   maker: GatewayImplementation,

@@ -16,7 +16,7 @@ import {
 } from "../kit/runtime";
 import { at, isRecord, listIn, own, recordsIn, textIn } from "../kit/shared";
 
-/** The first member of this name, wherever below it lies. */
+/** Recursively finds the first field with this name. */
 function find(value: unknown, name: string): unknown {
   if (Array.isArray(value)) return listIn(value).reduce((found, one) => found ?? find(one, name), undefined);
   if (!isRecord(value)) return undefined;
@@ -30,9 +30,9 @@ function textAt(value: unknown, name: string): string {
 
 interface Listener {
   readonly port: number;
-  /** The file with its certificate; "": it speaks no TLS. */
+  /** The certificate path, or empty if the listener does not use TLS. */
   readonly certificate: string;
-  /** Prefixes of paths, each with the address of who serves them. */
+  /** Path prefixes and their upstream addresses. */
   readonly routes: readonly { readonly prefix: string; readonly to: string }[];
 }
 
@@ -66,7 +66,7 @@ function setupOf(text: string): Setup {
       prefix: textAt(route["match"], "prefix") || textAt(route["match"], "path") || "/",
       to: clusters.get(textAt(route["route"], "cluster")) ?? "",
     }));
-    // What is no HTTP has no routes: all of it goes to one cluster.
+    // Non-HTTP listeners have no routes and forward everything to one cluster.
     const all = { prefix: "/", to: clusters.get(textAt(one["filter_chains"], "cluster")) ?? "" };
     const chain = find(one["filter_chains"], "certificate_chain");
     return {
@@ -104,7 +104,7 @@ const KEPT = 50;
 
 const CONFIG = "/etc/envoy/envoy.yaml";
 
-/** The file with its configuration. */
+/** The path of the configuration file. */
 export const configOf = ({ words }: Call): string =>
   flagOf(words, "c") ?? flagOf(words, "config-path") ?? CONFIG;
 
@@ -165,7 +165,7 @@ export const envoyByFile: Executable = function* (call: Call) {
   return yield* behave(behaviorWith({ startup: 200 * MS, memoryBytes: 20 * MIB, serving, voice }), call);
 };
 
-/** The image, and those that others have made of it with a configuration of their own. */
+/** An Envoy image, optionally with a built-in configuration. */
 export const envoyWith = (names: string, files: Readonly<Record<string, string>>): Entry => ({
   names,
   tags: "*",

@@ -24,7 +24,7 @@ import type { ListenerResult, RouteResult, Verdict } from "./translate";
 
 type Whole = ApiObject & { readonly status?: unknown };
 
-/** The conditions that verdicts make of those that were there. */
+/** Merges verdicts into the existing conditions. */
 function conditions(
   before: readonly Condition[] | undefined,
   verdicts: readonly Verdict[],
@@ -46,7 +46,7 @@ function conditions(
   );
 }
 
-/** What holds, in a maker's own words. */
+/** Applies the implementation's messages to true conditions. */
 const worded = (
   { words }: GatewayImplementation,
   of: string,

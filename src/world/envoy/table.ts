@@ -5,39 +5,39 @@ import type { ProgramRequest } from "../kit/runtime";
 import { compareCodePoints, compileExpression, ExpressionError, own } from "../kit/shared";
 import { bestHost } from "./hosts";
 
-/** Where a part of the requests goes. */
+/** A weighted backend. */
 export interface Target {
   readonly weight: number;
   /** The Service as `namespace/name` and its port, for traces. */
   readonly backend?: { readonly service: string; readonly servicePort: number | undefined };
-  /** `ip:port`; undefined: what the route names cannot be used. */
+  /** Endpoints as `ip:port`, or undefined if the backend reference is invalid. */
   readonly addresses: readonly string[] | undefined;
 }
 
-/** One way in which a rule matches. */
+/** One match of a route rule. */
 export interface Entry {
   readonly host: string;
   readonly match: RouteMatch;
   readonly filters: readonly Filter[];
   readonly targets: readonly Target[];
-  /** How long a request may take, in microseconds; 0: any time. */
+  /** The request timeout in microseconds, or 0 for none. */
   readonly timeout?: number | undefined;
-  /** `httproute/default/shop/rule/0`, as logs name it. */
+  /** The name used in logs, such as `httproute/default/shop/rule/0`. */
   readonly name: string;
-  /** When its route was made: of two alike the older has it. */
+  /** The route's creation timestamp. The older route wins a tie. */
   readonly since: string;
 }
 
 /** One port of a Gateway. */
 export interface PortTable {
-  /** As the Gateway has it. */
+  /** The port declared in the Gateway. */
   readonly port: number;
   readonly entries: readonly Entry[];
-  /** Texts of certificates by host; undefined: it speaks no TLS. */
+  /** PEM certificates by host, or undefined if the port does not use TLS. */
   readonly certificates: readonly { readonly host: string; readonly text: string }[] | undefined;
 }
 
-/** Entries in the order in which they are tried. */
+/** Sorts entries by match precedence. */
 export const inOrder = (entries: readonly Entry[]): readonly Entry[] => [...entries].sort(byPrecedence);
 
 const KINDS = { Exact: 2, RegularExpression: 1, PathPrefix: 0 } as const;
@@ -61,7 +61,7 @@ function byPrecedence(a: Entry, b: Entry): number {
 
 type Request = Pick<ProgramRequest, "path" | "query" | "headers" | "method">;
 
-/** The first entry that a request meets; undefined: nobody has a route for it. */
+/** Returns the first entry that matches a request, if any. */
 export function entryFor<E extends Entry>(
   { entries }: { readonly entries: readonly E[] },
   request: Request,
@@ -105,7 +105,7 @@ function matches(expression: string, text: string): boolean {
   }
 }
 
-/** One of the targets, by their weights. */
+/** Picks a target by weight. */
 export function targetOf<T extends Target>(
   { targets }: { readonly targets: readonly T[] },
   luck: RandomDraw,

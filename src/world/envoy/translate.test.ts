@@ -55,7 +55,7 @@ const path = (value: string, type: "Exact" | "PathPrefix" | "RegularExpression" 
   path: { type, value },
 });
 
-/** The address that a request goes to. */
+/** Returns the address that a request is routed to. */
 function ask(
   given: GatewayInputs,
   host: string,
@@ -86,7 +86,7 @@ it.each([
   ["*.example", "example", undefined],
   ["a.example", "b.example", undefined],
   ["*.example", undefined, "*.example"],
-])("a listener of %s and a route of %s share %s", (listener, route, expected) => {
+])("intersects listener hostname %s and route hostname %s as %s", (listener, route, expected) => {
   expect(commonHost(listener, route)).toBe(expected);
 });
 
@@ -118,7 +118,7 @@ describe("routes", () => {
     ["other", "/", {}, 404],
   ])("%s%s %j → %s", (host, text, more, expected) => expect(ask(given, host, text, more)).toBe(expected));
 
-  it("share requests by weight", () => {
+  it("splits requests by weight", () => {
     const split = world([{ rules: [{ backendRefs: [to("a", { weight: 9 }), to("b", { weight: 1 })] }] }]);
     expect([0, 8, 9].map((luck) => ask(split, "x", "/", { luck }))).toEqual([
       "10.0.0.1:8080",
@@ -128,7 +128,7 @@ describe("routes", () => {
   });
 });
 
-describe("what is wrong", () => {
+describe("error conditions", () => {
   const one = (
     spec: HttpRoute["spec"],
     more: Partial<GatewayInputs> = {},
@@ -186,7 +186,7 @@ describe("what is wrong", () => {
     ],
   ])("%s", (_, found, expected) => expect(found).toEqual(expected));
 
-  it("of a listener whose certificate is not there", () => {
+  it("reports a listener's missing certificate", () => {
     const tls = { certificateRefs: [{ name: "cert" }] };
     const [result] =
       translate(world([], {}, [{ ...http, protocol: "HTTPS", tls }])).listeners.get("default/gw") ?? [];
@@ -204,7 +204,7 @@ describe("filters", () => {
   const entry = (filters: object[]) =>
     ({ match: { path: { type: "PathPrefix", value: "/old" } }, filters }) as never;
 
-  it("change headers and paths", () => {
+  it("modifies headers and rewrites paths", () => {
     const change = { set: [{ name: "Env", value: "x" }], remove: ["drop"] };
     const rewrite = { path: { type: "ReplacePrefixMatch", replacePrefixMatch: "/" } };
     expect(filtered(entry([{ requestHeaderModifier: change }, { urlRewrite: rewrite }]), asked)).toEqual({
@@ -213,7 +213,7 @@ describe("filters", () => {
     });
   });
 
-  it("send elsewhere", () => {
+  it("redirects requests", () => {
     expect(
       redirection(entry([{ requestRedirect: { scheme: "https", statusCode: 301 } }]), asked, "http"),
     ).toEqual({

@@ -40,11 +40,11 @@ export interface RouteResult {
 }
 
 export interface Translation {
-  /** By `namespace/name` of the Gateway. */
+  /** Keyed by the Gateway's `namespace/name`. */
   readonly tables: ReadonlyMap<string, readonly PortTable[]>;
   readonly listeners: ReadonlyMap<string, readonly ListenerResult[]>;
   readonly routes: readonly RouteResult[];
-  /** What the proxies of a mesh do with requests to a Service, by `namespace/name:port`. */
+  /** Mesh routes for Services, keyed by `namespace/name:port`. */
   readonly ofServices: ReadonlyMap<string, readonly Entry[]>;
 }
 
@@ -52,7 +52,7 @@ export interface GatewayInputs extends Backends {
   readonly gateways: readonly Gateway[];
   readonly routes: readonly HttpRoute[];
   readonly grants: readonly ReferenceGrant[];
-  /** Can a Service be the parent of a route? */
+  /** Whether a Service can be a route's parent. */
   readonly isMesh?: boolean;
   namespace(name: string): Namespace | undefined;
   secret(key: string): Secret | undefined;
@@ -121,7 +121,7 @@ const kindOf = ({ kind }: HttpRoute): string => kind ?? "HTTPRoute";
 
 const SPOKEN = new Set(["HTTP", "HTTPS"]);
 
-/** A listener, and what its certificate is. */
+/** Initializes a listener's state and resolves its certificate. */
 function opened(inputs: GatewayInputs, gateway: Gateway, listener: Listener): Open {
   const made = { gateway, listener, entries: [], attached: 0 };
   const { protocol, tls, hostname = "*" } = listener;
@@ -169,7 +169,7 @@ function isGranted(
   );
 }
 
-/** Where the requests of a rule go, and the first thing that is wrong with that. */
+/** Resolves a rule's backends and reports the first error. */
 function targetsOf(
   inputs: GatewayInputs,
   route: HttpRoute,
@@ -271,7 +271,7 @@ function entriesOf(
   );
 }
 
-/** Listeners of one port are one port of the proxy. */
+/** Merges listeners that share a port into one table. */
 function portsOf(all: readonly Open[]): readonly PortTable[] {
   const ports = new Map<number, Open[]>();
   for (const one of all) {

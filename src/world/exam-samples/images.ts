@@ -29,7 +29,7 @@ const onNode = (
 
 const runningAt = (port: number): string => `Server running at http://0.0.0.0:${port}/`;
 
-/** Why Python on Alpine Linux gets no connection. */
+/** Connection errors as reported by Python on Alpine Linux. */
 const ERRNOS: Readonly<Partial<Record<HttpFailure, string>>> = {
   "unknown-host": "-2 Name does not resolve",
   "no-dns": "-3 Try again",
@@ -57,7 +57,7 @@ function webApp(_: ProgramRequest, call: Call): ProgramResponse {
   const [host = "localhost", user = "", password = ""] = ["HOST", "USER", "PASSWORD"].map((name) =>
     call.variables.get(`DB_${name}`),
   );
-  // The numbers are those of Python's client.
+  // The error codes match Python's MySQL client.
   return loggingIn(call, host, { user, password, database: "" }, (wrong) =>
     wrong === undefined
       ? plain("Successfully connected to database!")
@@ -92,7 +92,7 @@ function podDashboard(asked: ProgramRequest, { files, variables }: Call): Progra
     ? queryOf(bodyOf(asked)).query["token"]?.trim()
     : textIn(readJson(bodyOf(asked)), "token");
   const token = given || (files.read(TOKEN) ?? "None");
-  // The page has at once what its script would fetch.
+  // Render on the server the data that the real page loads with JavaScript.
   const page = (body: string): ProgramResponse => {
     const said = readJson(body);
     const pods = recordsIn(within(said, "items")).map(
@@ -123,7 +123,7 @@ function readConfig(_: ProgramRequest, { files }: Call): ProgramResponse {
 }
 
 const [ALLOWED, WINDOW] = [5, 15 * MINUTE];
-/** When an ambassador has let requests pass. */
+/** Timestamps of the requests that each ambassador has allowed. */
 const passed = new WeakMap<Process, readonly Micros[]>();
 
 /** Simulates proxying to an echo site. */
@@ -138,13 +138,13 @@ function ambassador({ path }: ProgramRequest, { process }: Call): ProgramRespons
 }
 
 const USER_EVENTS = ["logged in", "logged out", "is viewing page1", "is viewing page2", "is viewing page3"];
-/** Every so many lines. */
+/** Failure messages and their intervals, in lines. */
 const FAILURE_EVENTS = [
   [5, "USER5 Failed to Login as the account is locked due to MANY FAILED ATTEMPTS."],
   [8, "USER30 Order failed as the item is OUT OF STOCK."],
 ] as const;
 
-/** Writes what users do, a line each second: to its output, and into `/log/app.log` if that folder is there. */
+/** Logs one user event per second to stdout, and to `/log/app.log` if the directory exists. */
 function* simulateEvents({ process, files, variables, out }: Call): Task<number> {
   const rng = process.kernel.rng("event-simulator");
   const say = (level: string, text: string): void => {
@@ -166,7 +166,7 @@ function* simulateEvents({ process, files, variables, out }: Call): Task<number>
   }
 }
 
-/** Ends well when it has thrown a six: Jobs try it again and again. */
+/** Succeeds only on rolling a six, to demonstrate Job retries. */
 function* throwDice({ process, out }: Call): Task<number> {
   yield SECOND;
   const thrown = 1 + process.kernel.rng("dice").below(6);
@@ -187,7 +187,7 @@ function delayed({ path }: ProgramRequest, { process, variables, context }: Call
     : plain(`${from} I am ${path === "/live" ? "live" : "ready"}!`);
 }
 
-/** Why no connection comes about, in Python's words; undefined: one does. */
+/** Returns Python's connection error, or undefined if the connection succeeds. */
 function* obstacleTo(call: Call, host: string, port: number): Task<string | undefined> {
   const found = yield* resolve(call.process, host, namesOf(call));
   if (!found.ok)

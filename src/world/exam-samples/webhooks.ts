@@ -81,7 +81,7 @@ const demo: Executable = function* (call) {
 
 const NO_NAME = "error while parsing image name";
 
-/** What is wrong with the first image that is not let in. @param registries undefined: any will do */
+/** Returns the error for the first rejected image. @param registries the allowlist, or undefined to allow all */
 function objection(asked: unknown, registries?: readonly string[]): string | undefined {
   for (const container of recordsIn(at(asked, "spec.containers"))) {
     const image = parseImageReference(textIn(container, "image"));
@@ -93,7 +93,7 @@ function objection(asked: unknown, registries?: readonly string[]): string | und
   return undefined;
 }
 
-/** The list of registries counts where it is a validating webhook, and not for ImagePolicyWebhook. */
+/** The registry allowlist applies to the validating webhook, but not to ImagePolicyWebhook. */
 function bounce(asked: ProgramRequest, registries: readonly string[] | undefined): ProgramResponse {
   if (asked.path !== "/" && asked.path !== "/image_policy") return json({ message: "Not Found" }, 404);
   if (asked.method !== "POST") return json({ message: "Method Not Allowed" }, 405);

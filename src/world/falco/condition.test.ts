@@ -34,6 +34,6 @@ it.each([
   ["(container", "a ')' is missing"],
   ["container or", "unexpected end"],
   ["endless", "without end"],
-])("refuses %s", (text, why) => {
+])("rejects %s", (text, why) => {
   expect(() => readCondition(text, known)).toThrow(why);
 });

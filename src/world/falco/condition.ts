@@ -1,10 +1,10 @@
 /** Conditions of Falco's rules: `container and proc.name in (shell_binaries) and not fd.name startswith /tmp`. */
 
-/** What an event has under a field's name; undefined: nothing. */
+/** Returns the value of an event field, or undefined if it is unset. */
 export type Fields = (name: string) => string | undefined;
 export type Condition = (fields: Fields) => boolean;
 
-/** What else there is by name. */
+/** Named definitions that a condition can reference. */
 export interface Definitions {
   readonly macros: ReadonlyMap<string, string>;
   readonly lists: ReadonlyMap<string, readonly string[]>;
@@ -16,7 +16,7 @@ export class ConditionError extends Error {}
 type Token = { readonly text: string; readonly quoted: boolean };
 
 const TOKEN = /\s*(?:([(),]|!=|<=|>=|[=<>])|"([^"]*)"|'([^']*)'|([^\s(),=!<>"']+))/y;
-/** So deep macros may name macros. */
+/** Maximum depth of macro expansion. */
 const DEEPEST = 20;
 
 const COMPARISONS: Readonly<Record<string, (value: string, wanted: string) => boolean>> = {
@@ -132,7 +132,7 @@ class Reader {
     };
   }
 
-  /** `(bash, shell_binaries)`: what a list has stands for its name. */
+  /** Parses a list such as `(bash, shell_binaries)`, expanding references to named lists. */
   #list(): readonly string[] {
     const { lists } = this.#known;
     const itemsOf = ({ text, quoted }: Token): readonly string[] =>

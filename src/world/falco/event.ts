@@ -5,15 +5,15 @@ import { dateText, unixTime } from "../kit/shell";
 
 export interface FalcoEvent {
   readonly syscall: Syscall;
-  /** The container's, as crictl has it. */
+  /** The container ID, as shown by crictl. */
   readonly id: string;
   readonly now: number;
-  /** The command line of who did it. */
+  /** The command line of the calling process. */
   readonly command: string;
   readonly tty: boolean;
 }
 
-/** `docker.io/library/nginx`, `latest` */
+/** Splits the image into repository and tag, e.g. `docker.io/library/nginx` and `latest`. */
 function imageOf({ syscall: { container } }: FalcoEvent): readonly [string, string] {
   const [, name = "", tag = "latest"] = /^(.*?)(?::([^/:]+))?(?:@.*)?$/.exec(container.image) ?? [];
   const parts = name.split("/");
@@ -66,7 +66,7 @@ export const isField = (name: string): boolean =>
 export const fieldOf = (seen: FalcoEvent, name: string): string | undefined =>
   Object.hasOwn(FIELDS, name) ? FIELDS[name]?.(seen) : undefined;
 
-/** An output with its fields filled in. */
+/** Substitutes event fields in a rule's output template. */
 export const formatOutput = (seen: FalcoEvent, output: string): string =>
   output
     .replaceAll("%container.info", "container_id=%container.id container_name=%container.name")

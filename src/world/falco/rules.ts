@@ -8,7 +8,7 @@ export interface Rule {
   readonly name: string;
   readonly holds: Condition;
   readonly output: string;
-  /** `Warning` */
+  /** For example, `Warning`. */
   readonly priority: string;
 }
 
@@ -20,7 +20,7 @@ function itemsOf(value: unknown, lists: ReadonlyMap<string, readonly string[]>):
   return Array.isArray(value) ? value.flatMap((item) => lists.get(String(item)) ?? [String(item)]) : [];
 }
 
-/** The files, and those of folders. */
+/** Expands directories to the files that they contain. */
 function pathsOf(files: Files, names: readonly string[]): readonly string[] {
   return names.flatMap((name) =>
     files.read(name) === undefined

@@ -59,19 +59,19 @@ function lineOf(seen: FalcoEvent, { name, output, priority }: Rule, isJson: bool
   return JSON.stringify({ output: text, priority, rule: name, source: "syscall", hostname: "" });
 }
 
-/** The files that rules come from, as one text: another one when somebody has changed them. */
+/** Concatenates the configuration and rule files, for change detection. */
 const stateOf = (files: Files, { rulesFiles }: Settings): string =>
   [CONFIGURATION, ...rulesFiles].map((path) => files.read(path) ?? "").join("\0");
 
 type LineWriter = (line: string) => void;
 
-/** Rules and settings as the files have them: read anew when somebody has changed these. */
+/** Holds the rules and settings, and reloads them when their files change. */
 class RuleEngine {
   readonly #files: Files;
   readonly #cri: CriClient;
   readonly #own: readonly string[] | undefined;
   readonly #writeLine: LineWriter;
-  /** What was started in each container. */
+  /** The programs started in each container. */
   readonly #running = new Map<string, readonly Syscall[]>();
   #settings: Settings;
   #state: string;
@@ -90,7 +90,7 @@ class RuleEngine {
     return this.#own ?? this.#settings.rulesFiles;
   }
 
-  /** @returns what is wrong with them */
+  /** @returns an error message if the rules are invalid */
   load(): string | undefined {
     const read = readRules(this.#files, this.sources);
     if (!read.ok) return read.error;
@@ -106,7 +106,7 @@ class RuleEngine {
     if (wrong !== undefined) this.#writeLine(wrong);
   }
 
-  /** Who does it, at this instant: the newest program that still runs, else the container's own. */
+  /** Attributes a syscall to the newest running program, or else to the container's main process. */
   see(syscall: Syscall, now: Micros): FalcoEvent {
     const { sandbox, container } = syscall;
     const key = `${sandbox.podUid} ${container.name}`;
@@ -133,7 +133,7 @@ class RuleEngine {
   }
 }
 
-/** Watches until it is ended, or for so long. @returns what is wrong with its rules */
+/** Watches events until terminated or timed out. @returns an error message if the rules are invalid */
 function* watch(
   process: Process,
   files: Files,
@@ -152,7 +152,7 @@ function* watch(
   const arrived = new Signal(process.kernel);
   const waiting: FalcoEvent[] = [];
   const stop = watchSyscalls(process.host, (syscall) => {
-    // A file is opened once, however often it is written then.
+    // Report one open event for repeated writes to a file.
     const isAgain = ({ syscall: one, now }: FalcoEvent): boolean =>
       now === process.now &&
       one.container === syscall.container &&
@@ -177,7 +177,7 @@ function* watch(
   return undefined;
 }
 
-/** The service. */
+/** The systemd service. */
 export const falcoService: Program = function* falcoService(process) {
   process.memoryBytes = 60 * 1024 * 1024;
   const wrong = yield* watch(process, diskFiles(process.host.disk), (line) => process.print(line));

@@ -10,7 +10,7 @@ export const UNITS: readonly InstalledUnit[] = [
   {
     name: "falco",
     description: "Falco: Container Native Runtime Security",
-    // Its package has a service for each of its drivers: here they are one.
+    // The real package has one unit per driver. Here they are aliases.
     aliases: ["falco-modern-bpf", "falco-bpf", "falco-kmod"],
     program: (process) => service.get().program(process),
     files: {

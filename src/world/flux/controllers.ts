@@ -29,7 +29,7 @@ function remoteOf({ spec }: Custom): { repoURL: string; targetRevision: string; 
   return { repoURL, targetRevision, top: `/tmp/${longHash(repoURL, 2)}` };
 }
 
-/** An entry of an inventory: `NAMESPACE_NAME_GROUP_KIND`. */
+/** An inventory entry ID: `NAMESPACE_NAME_GROUP_KIND`. */
 const idOf = ({ group, kind }: ResourceDefinition, { metadata }: ApiObject): string =>
   [metadata.namespace ?? "", metadata.name, group, kind].join("_");
 
@@ -48,7 +48,7 @@ class Flux {
   *git(source: Custom): Task<FluxSyncResult> {
     const remote = remoteOf(source);
     const problem = yield* fetched(this.#call, remote, remote.top);
-    // The simulated GitHub has one commit of each repository, as `git clone` names it.
+    // Each simulated repository has one commit, with the same hash as in `git clone`.
     if (problem === undefined) return stored(`${remote.targetRevision}@sha1:${longHash(remote.repoURL, 5)}`);
     const what = `failed to checkout and determine revision: unable to clone '${remote.repoURL}'`;
     return failure("GitOperationFailed", `${what}: ${problem}`);
@@ -63,7 +63,7 @@ class Flux {
     return failure("Failed", `failed to fetch Helm repository index: failed to fetch ${address} : ${why}`);
   }
 
-  /** The source that an object names, once that has something to give. */
+  /** Returns the referenced source once it has an artifact. */
   *#source(
     def: ResourceDefinition<Custom>,
     { metadata }: Custom,
@@ -76,7 +76,7 @@ class Flux {
     return { ...failure("ArtifactFailed", why), waits: true };
   }
 
-  /** The objects of a kustomization: those of its path, as its own fields change them. */
+  /** Builds a Kustomization's path and applies the overrides in its spec. */
   *#built({ spec }: Custom, source: Custom): Task<readonly ApiObject[] | FluxSyncResult> {
     const { files } = this.#call;
     const remote = remoteOf(source);
@@ -234,7 +234,7 @@ function releaseOf({ spec, metadata }: Custom): readonly [name: string, namespac
   return [name, target || (metadata.namespace ?? "")];
 }
 
-/** The controller that an image has. */
+/** Starts the controller that corresponds to the container's image. */
 export function fluxController(client: RestClient, call: Call): void {
   const flux = new Flux(client, call);
   const { image } = call.context.container;

@@ -3,19 +3,19 @@ import { formatGoDuration, parseGoDuration } from "../kit/api";
 import type { GoFlags } from "../kit/shared";
 
 export interface Kind {
-  /** As it is typed. */
+  /** Matches the kind's name on the command line. */
   readonly typed: RegExp;
   readonly apiVersion: string;
   readonly kind: string;
-  /** As messages have it. */
+  /** The name used in messages. */
   readonly words: string;
-  /** Where its status has a revision, and what was done with that. */
+  /** The status path of the revision, and the verb used to report it. */
   readonly revision: readonly [path: string, verb: "fetched" | "applied"];
-  /** The spec; a text: which flag is missing. */
+  /** Builds the spec, or returns an error message for a missing flag. */
   readonly spec: (given: GoFlags, values: unknown) => object | string;
 }
 
-/** As Go prints it: `30m0s`. */
+/** Normalizes a duration to Go's format, e.g. `30m0s`. */
 function duration(text: string | undefined): string | undefined {
   const length = parseGoDuration(text ?? "");
   return typeof length === "number" ? formatGoDuration(length) : text;
@@ -23,7 +23,7 @@ function duration(text: string | undefined): string | undefined {
 
 const interval = (given: GoFlags): string | undefined => duration(given.value("interval") ?? "1m");
 
-/** `KIND/NAME.NAMESPACE`, of which the name is enough. */
+/** Parses `KIND/NAME.NAMESPACE`. Only the name is required. */
 function sourceRef(given: GoFlags, usual: string): object | undefined {
   const [, kind = usual, name, namespace] =
     /^(?:(\w+)\/)?([^.]+)(?:\.(.+))?$/.exec(given.value("source") ?? "") ?? [];

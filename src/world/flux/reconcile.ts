@@ -18,7 +18,7 @@ export interface FluxSyncResult {
   readonly reason: string;
   readonly message: string;
   readonly status?: object;
-  /** It waits for somebody else, and is tried again before its interval is over. */
+  /** The object is waiting for a dependency and is retried before its interval elapses. */
   readonly waits?: true;
 }
 
@@ -33,9 +33,9 @@ export const durationAt = ({ spec }: Custom, field: string, usual: Micros): Micr
 
 interface FluxKind {
   readonly def: ResourceDefinition<Custom>;
-  /** @param since when the syncs began that have ended with "Unknown" so far */
+  /** @param since the start of the current series of syncs that returned "Unknown" */
   readonly sync: (object: Custom, since: Micros) => Task<FluxSyncResult>;
-  /** Clears away what an object has made. */
+  /** Deletes the resources that the object created. */
   readonly finalize?: (object: Custom) => Task;
 }
 
@@ -50,7 +50,7 @@ export function startReconciler(client: RestClient, call: Call, { def, sync, fin
       if (finalize && finalizers.includes(FINALIZER) && !isSuspended) yield* finalize(object);
       return yield* patchObject(client, def, object, { metadata: { finalizers: others } });
     }
-    // That change queues it again.
+    // The patch requeues the object.
     if (!finalizers.includes(FINALIZER))
       return yield* patchObject(client, def, object, { metadata: { finalizers: [...others, FINALIZER] } });
     if (isSuspended) return;

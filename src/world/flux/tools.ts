@@ -20,7 +20,7 @@ const HERE =
 
 type Found = Readonly<Record<string, unknown>>;
 
-/** One object, as it was named. */
+/** An object specified on the command line. */
 interface Named {
   readonly io: ShellIo;
   readonly of: Kind;
@@ -193,7 +193,7 @@ function* install(io: ShellIo, isExport: boolean): Task<number> {
   return 0;
 }
 
-/** What Flux has applied stays: its controllers go first, and nobody heeds the finalizers. */
+/** Applied objects are not pruned, because the controllers are deleted before they can process finalizers. */
 function* uninstall(io: ShellIo): Task<number> {
   logLines(io, `► deleting components in ${HOME} namespace`);
   if (

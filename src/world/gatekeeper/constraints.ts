@@ -16,12 +16,12 @@ import { readModule } from "../open-policy-agent/rego/reader";
 import { RegoSyntaxError, type Module } from "../open-policy-agent/rego/syntax";
 import { partsOf } from "../open-policy-agent/rego/values";
 
-/** What a template has its constraints go by. */
+/** The compiled policy of a ConstraintTemplate. */
 export type Template =
   | { readonly language: "Rego"; readonly modules: readonly Module[] }
   | { readonly language: "CEL"; readonly policy: CelPolicy };
 
-/** Reads a template; a text: what is wrong with it. */
+/** Parses a template, or returns an error message. */
 export function readTemplate(spec: unknown): Template | string {
   const [target] = recordsIn(at(spec, "targets"));
   const codes = recordsIn(target?.["code"]);
@@ -40,7 +40,7 @@ export function readTemplate(spec: unknown): Template | string {
 
 const isPolicy = (value: unknown): value is CelPolicy => isRecord(value);
 
-/** Why a constraint refuses an object: a text for each reason. */
+/** Returns one message for each violation of a constraint. */
 export function violationsOf(
   template: Template,
   constraint: Custom,
@@ -78,7 +78,7 @@ const selects = (selector: unknown, labels: Labels | undefined): boolean =>
 const isOneOf = (name: string, patterns: readonly string[]): boolean =>
   patterns.some((pattern) => matchesWildcards(name, parseWildcards(pattern, "*")));
 
-/** Is an object one of those that a constraint is about? */
+/** Whether an object meets a constraint's match criteria. */
 export function isAbout(
   constraint: Custom,
   { kind, object, oldObject }: Review,

@@ -25,7 +25,7 @@ import { isAbout, readTemplate, violationsOf, type Template } from "./constraint
 import { mutated } from "./mutators";
 
 const TEMPLATES = definitionOf("templates.gatekeeper.sh/v1", "ConstraintTemplate", "constrainttemplates");
-/** Before 3.6 there was no other version. */
+/** Gatekeeper before 3.6 does not serve v1. */
 const OLD_TEMPLATES = definitionOf(`${TEMPLATES.group}/v1beta1`, TEMPLATES.kind, TEMPLATES.resource);
 const CONFIGS = definitionOf("config.gatekeeper.sh/v1alpha1", "Config", "configs", true);
 const MUTATORS = ["Assign", "AssignMetadata", "ModifySet"].map((kind) =>
@@ -34,13 +34,13 @@ const MUTATORS = ["Assign", "AssignMetadata", "ModifySet"].map((kind) =>
 const GROUP = "constraints.gatekeeper.sh";
 const IGNORE = "admission.gatekeeper.sh/ignore";
 
-/** How often it looks for new templates, and for what is there although it may not be. */
+/** Intervals for template polling and for audits. */
 const INTERVAL = SECOND;
 const AUDIT = 60 * SECOND;
-/** How many violations a constraint lists. */
+/** Maximum number of violations in a constraint's status. */
 const MAX_LISTED = 20;
 
-/** A template that is in force, and the constraints of its kind. */
+/** An enforced template and its constraints. */
 interface Kind {
   readonly made: string;
   readonly template: Template;
@@ -63,7 +63,7 @@ export class Gatekeeper implements PolicyEngine {
   readonly #namespaces: Informer<Namespace>;
   readonly #mutators: readonly Informer<Custom>[];
   readonly #kinds = new Map<string, Kind>();
-  /** Objects that templates may look at, by group, version and kind. */
+  /** Synced objects available to templates, by group, version and kind. */
   readonly #synced = new Map<string, Informer<ApiObject>>();
 
   constructor(client: RestClient, call: Call) {
@@ -103,7 +103,7 @@ export class Gatekeeper implements PolicyEngine {
     }
   }
 
-  /** Has a template in force as it is now. */
+  /** Loads the current generation of a template. */
   *#load(template: Custom): Task {
     const { name, uid, generation } = template.metadata;
     const made = `${uid}/${generation}`;
@@ -138,7 +138,7 @@ export class Gatekeeper implements PolicyEngine {
     return yield* patchStatus(this.#client, this.#templates.def, template, { byPod, created: true });
   }
 
-  /** Follows what its configuration has it know. */
+  /** Starts informers for the kinds that the Config syncs. */
   #sync(): void {
     for (const { spec } of this.#configs.values())
       for (const wanted of recordsIn(at(spec, "sync.syncOnly"))) {
@@ -148,7 +148,7 @@ export class Gatekeeper implements PolicyEngine {
       }
   }
 
-  /** `data.inventory`, as templates find it. */
+  /** Builds `data.inventory` for templates. */
   #inventory(): unknown {
     type Tree = Record<string, Record<string, Record<string, ApiObject>>>;
     const cluster: Tree = {};
@@ -208,7 +208,7 @@ export class Gatekeeper implements PolicyEngine {
     return this.#call.words.some((word) => word === flag + namespace);
   }
 
-  /** Does its configuration leave a namespace alone? */
+  /** Whether the Config excludes a namespace. */
   #isExcluded(namespace: string, process: string): boolean {
     return [...this.#configs.values()].some(({ spec }) =>
       recordsIn(at(spec, "match")).some(({ processes, excludedNamespaces }) => {
@@ -239,7 +239,7 @@ export class Gatekeeper implements PolicyEngine {
     );
   }
 
-  /** Writes into each constraint what is there although it forbids that. */
+  /** Records violations by existing objects in each constraint's status. */
   *#audit(): Task {
     const found = new Map<Custom, object[]>();
     const asked = new Map<ResourceDefinition, readonly ApiObject[]>();
@@ -278,7 +278,7 @@ export class Gatekeeper implements PolicyEngine {
   }
 }
 
-/** The kinds that a constraint names; without any: those that people make. */
+/** The kinds that a constraint matches. Defaults to kinds that users typically create. */
 function concernedBy(constraint: Custom): readonly ResourceDefinition[] {
   const wanted = recordsIn(at(constraint.spec, "match.kinds"));
   return resources.filter(
@@ -292,7 +292,7 @@ function concernedBy(constraint: Custom): readonly ResourceDefinition[] {
 
 const isSchema = (value: unknown): value is Schema => isRecord(value);
 
-/** The kind of a template's constraints. */
+/** Builds the CRD for a template's constraints. */
 function constraintKind(template: Custom, kind: string) {
   const name = kind.toLowerCase();
   const validation = at(template.spec, "crd.spec.validation");

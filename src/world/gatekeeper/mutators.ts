@@ -5,10 +5,10 @@ import type { Custom } from "../kit/operands";
 import { isAmong } from "../kit/policy-engine";
 import { at, isRecord, listIn, own, recordsIn, textIn } from "../kit/shared";
 
-/** A field, or those members of a list that have a key: `containers[name: *]` is one of each. */
+/** A path segment: a field, or list items selected by key. `containers[name: *]` consists of one of each. */
 type Step = { readonly field: string } | { readonly key: string; readonly value: string };
 
-/** No field of an object lies at the end of a longer way. */
+/** Maximum length of a location path. */
 const LONGEST = 256;
 
 function stepsOf(location: string): readonly Step[] {
@@ -19,14 +19,14 @@ function stepsOf(location: string): readonly Step[] {
   );
 }
 
-/** What is to be at the end of a way, and what must or must not be there after so many steps. */
+/** A mutation: its path, the new value, and path tests by depth. */
 interface Wish {
   readonly steps: readonly Step[];
   readonly tests: ReadonlyMap<number, boolean>;
   readonly make: (old: unknown) => unknown;
 }
 
-/** A value after the change; what is missing on the way is made, unless nothing comes to lie in it. */
+/** Applies a mutation. Missing parents are created unless they would be empty. */
 function changed(value: unknown, wish: Wish, depth: number): unknown {
   if (wish.tests.get(depth) === (value === undefined)) return value;
   const step = wish.steps[depth];
@@ -58,7 +58,7 @@ function makerOf(kind: string, parameters: unknown, { name, namespace }: Review)
   return kind === "AssignMetadata" ? (old) => old ?? value : () => value;
 }
 
-/** An object as a mutator leaves it that is about it. */
+/** Applies a matching mutator to an object. */
 export function mutated(object: unknown, kind: string, { spec }: Custom, review: Review): unknown {
   const { group, version, kind: asked } = review.kind;
   const applies = recordsIn(at(spec, "applyTo")).some(

@@ -49,7 +49,7 @@ export class Dashboards {
   readonly #folders: readonly string[];
   #posted: readonly Board[];
 
-  /** @param data, provisioning Grafana's folders of these names @throws Refusal */
+  /** @param data, provisioning Grafana's data and provisioning directories @throws Refusal */
   constructor({ files }: Call, data: string, provisioning: string) {
     [this.#files, this.#file] = [files, `${data}/dashboards.json`];
     this.#posted = recordsIn(readJson(files.read(this.#file) ?? ""));
@@ -86,13 +86,13 @@ export class Dashboards {
     try {
       this.#files.write(this.#file, JSON.stringify(this.#posted));
     } catch (e) {
-      // Without a folder to write to, they last as long as the program.
+      // Without a writable directory, dashboards are kept in memory only.
       if (!(e instanceof FileError)) throw e;
     }
     return json({ status: "success", uid: board["uid"], url: urlOf(board), version: board["version"] });
   }
 
-  /** undefined: a request that is not known here. */
+  /** Returns undefined for unsupported requests. */
   api(asked: ProgramRequest): ProgramResponse | undefined {
     if (asked.path === "/api/dashboards/db" && asked.method === "POST")
       return this.#save(readJson(bodyOf(asked)));
@@ -104,7 +104,7 @@ export class Dashboards {
     return json(hits.map((one) => ({ uid: one["uid"], title: one["title"], url: urlOf(one), type })));
   }
 
-  /** One dashboard under `/d/`, and else their list. */
+  /** Renders a dashboard for paths under `/d/`, and the dashboard list otherwise. */
   *page({ path }: ProgramRequest, query: Query): Task<readonly string[]> {
     const board = this.#all().find((one) => `${path}/`.startsWith(`${urlOf(one)}/`));
     if (path.startsWith("/d/"))

@@ -47,7 +47,7 @@ const digestOf = (text: string): string => sha256(utf8(text));
 const messageResponse = (message: string, status = 200): ProgramResponse => json({ message }, status);
 const shown = (...parts: readonly string[]): ProgramResponse => page("Grafana", LINKS, parts);
 
-/** From a variable, the file that one names, or grafana.ini. */
+/** Reads a setting from an environment variable, the file that a variable points to, or grafana.ini. */
 function settingOf({ variables, files }: Call, section: string, key: string, usual = ""): string {
   const name = `GF_${section}_${key}`.replaceAll(".", "_").toUpperCase();
   const ini = files.read(variables.get("GF_PATHS_CONFIG") ?? "/etc/grafana/grafana.ini") ?? "";
@@ -73,7 +73,7 @@ class Grafana {
     const provisioning = settingOf(call, "paths", "provisioning", "/etc/grafana/provisioning");
     this.#database = `${data}/grafana.db`;
     this.#dashboards = new Dashboards(call, data, provisioning);
-    // The settings count for a new database alone.
+    // These settings apply only when the database is first created.
     const kept = jsonOrText(files.read(this.#database) ?? "");
     const first = (key: string): string => settingOf(call, "security", key, "admin");
     this.#admin = [
@@ -99,12 +99,12 @@ class Grafana {
     try {
       this.#call.files.write(this.#database, JSON.stringify({ user, digest, sources }));
     } catch (e) {
-      // Where its image's own folder would be open to it, it may not be here: then all lasts as long as the program.
+      // The data directory may not be writable here, unlike in the real image. Fall back to memory.
       if (!(e instanceof FileError)) throw e;
     }
   }
 
-  /** Takes the place of one with its name. */
+  /** Adds a data source, replacing any with the same name. */
   #add(
     { name = "", type = "", url = "", access = "proxy", uid, isDefault }: Labels,
     readOnly: boolean,

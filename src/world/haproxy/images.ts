@@ -7,7 +7,7 @@ import { resolve } from "../kit/shell";
 
 const CONFIG = "/usr/local/etc/haproxy/haproxy.cfg";
 
-/** `frontend`, `backend` or `listen`, with the words of each of its lines. */
+/** A `frontend`, `backend` or `listen` section, with its tokenized lines. */
 interface Section {
   readonly name: string;
   readonly lines: (readonly string[])[];

@@ -19,7 +19,7 @@ import { hello, type Hello } from "../kit/web-app";
 
 const nameOf = ({ context }: Call): string => context.sandbox.name;
 
-/** The request as a text, as those programs write it that show people what arrived. */
+/** Formats request headers for echo servers. */
 const headerLines = ({ headers }: ProgramRequest, line: (name: string, value: string) => string): string =>
   Object.entries(headers)
     .map(([name, value]) => `${line(name, value)}\n`)
@@ -54,7 +54,7 @@ function echo(asked: ProgramRequest, call: Call): ProgramResponse {
   );
 }
 
-/** JSON as Python writes it. */
+/** Formats JSON like Python's `json.dumps`. */
 const spaced = (value: object): string =>
   `{${Object.entries(value)
     .map(([key, item]) => `${JSON.stringify(key)}: ${JSON.stringify(item)}`)
@@ -69,7 +69,7 @@ const COLOURS: Readonly<Record<string, string>> = {
   darkblue: "#130f40",
 };
 
-/** What the tutorial has people read: our own words for what `bootcamp` does. */
+/** The source file that the tutorial displays, rewritten to match `bootcamp`. */
 const BOOTCAMP = `const http = require("http");
 
 const pod = process.env.HOSTNAME;
@@ -164,7 +164,7 @@ const httpEcho: Executable = (call) => {
   return behave(behaviorWith({ memoryBytes: 4 * MIB, serving, voice }), call);
 };
 
-/** How many requests each podinfo has had. */
+/** Request count per podinfo process. */
 const served = new WeakMap<object, number>();
 
 /** `podcli check http localhost:9898/healthz`: podinfo's health check client. */
@@ -182,7 +182,7 @@ export const IMAGES: readonly Entry[] = [
     "=1.0 2.0 latest",
     {
       port: 8080,
-      // The newest builds have no shell; the documentation has people look about in them.
+      // Recent builds have no shell, but the documentation's exercises need one.
       tools: "alpine",
       portVariable: "PORT",
       answer: (_, call) =>
@@ -297,7 +297,7 @@ export const IMAGES: readonly Entry[] = [
     },
     image: { programs: { podcli } },
   }),
-  // Reckons for a while with each request: what autoscalers are shown with.
+  // Uses CPU on every request, to demonstrate autoscaling.
   hello("registry.k8s.io/hpa-example", "*", {
     port: 80,
     size: 150,

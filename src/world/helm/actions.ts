@@ -20,7 +20,7 @@ import type { Values } from "./values";
 
 export type Event = "install" | "upgrade" | "rollback";
 
-/** What a chart comes to with its values. */
+/** The result of rendering a chart with its values. */
 export interface Rendered {
   readonly manifests: readonly Manifest[];
   readonly hooks: readonly Hook[];
@@ -49,7 +49,7 @@ function* clusterOf(context: Context): Task<ClusterCapabilities> {
 
 /** Thrown when a template looks up an object that has not been fetched yet. */
 class PendingLookup extends Error {}
-/** No chart that somebody means looks up more. */
+/** Maximum number of `lookup` calls, well above what real charts need. */
 const MAX_LOOKUPS = 200;
 
 function* lookUp(
@@ -63,7 +63,7 @@ function* lookUp(
   throw found;
 }
 
-/** Renders for the cluster. Templates cannot wait: they begin anew after each thing that they look up. */
+/** Renders against the cluster. Templates are synchronous, so rendering restarts after each `lookup`. */
 export function* renderFor(
   context: Context,
   chart: Chart,
@@ -93,17 +93,17 @@ export function* renderFor(
   throw fail(`a chart may look up ${MAX_LOOKUPS} things here`);
 }
 
-/** With `--debug`, where pages go that are no YAML. */
+/** With `--debug`, returns a writer for output that is not valid YAML. */
 export const debugOf = (context: Context): ((text: string) => void) | undefined =>
   context.flags.bool("debug") ? (text) => context.out(text) : undefined;
 
-/** The charts that one names and has not fetched. */
+/** Dependencies that are declared but have not been fetched. */
 export const missingIn = (chart: Chart): readonly unknown[] =>
   recordsIn(chart.metadata["dependencies"])
     .map((one) => one["name"])
     .filter((wanted) => !chart.charts.some((inner) => nameOf(inner) === wanted));
 
-/** @throws Failure for a template that cannot be carried out, or that makes no YAML */
+/** @throws Failure if a template fails or produces invalid YAML */
 export function renderRelease(
   chart: Chart,
   values: Values,
@@ -137,7 +137,7 @@ export function renderRelease(
   }
 }
 
-/** A revision as it begins. */
+/** Creates the initial record of a revision. */
 export function newRelease(
   context: Context,
   about: Pick<Release, "name" | "version" | "chart" | "config" | "manifest" | "hooks"> & {
@@ -186,7 +186,7 @@ export function releaseOf(
   return newRelease(context, parts, event, first);
 }
 
-/** Makes the definitions of a chart's own kinds, before anything is of these kinds. */
+/** Installs a chart's CRDs before any of its custom resources. */
 export function* makeKinds(context: Context, chart: Chart): Task {
   const manifests = chart.kinds.flatMap(({ name, text }) => readManifests(name, text));
   if (manifests.length === 0) return;
@@ -199,11 +199,11 @@ export function* makeKinds(context: Context, chart: Chart): Task {
   context.discovery.invalidate();
 }
 
-/** Is what fails to be taken back? */
+/** Whether to roll back on failure. */
 export const isAtomic = ({ flags }: Context): boolean =>
   ["rollback-on-failure", "atomic"].some((name) => flags.has(name) && flags.bool(name));
 
-/** `--wait` alone, or with the name of a way to wait. */
+/** Whether `--wait` is enabled, with or without a strategy. */
 export const isWaiting = ({ flags }: Context): boolean =>
   !["false", "hookOnly"].includes(flags.string("wait"));
 

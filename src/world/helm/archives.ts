@@ -1,11 +1,11 @@
-/** Packed charts: `helm package shop` makes `shop-0.1.0.tgz`, and such a file can be installed. */
+/** Chart archives: `helm package shop` creates an installable `shop-0.1.0.tgz`. */
 import { fail, resolvePath } from "../kit/kubectl";
 import { longHash, readTar, writeTar } from "../kit/shared";
 import type { ProgramIo } from "../kit/shell";
 import { glob, textOf } from "./functions/text";
 import { readValues } from "./values";
 
-/** Virtual time begins in 2026: in seconds since 1970. */
+/** The start of virtual time (2026), in Unix seconds. */
 const TIME = 1_767_225_600;
 const UNPACKED = "~/.cache/helm/unpacked";
 
@@ -15,13 +15,13 @@ function filesBelow(io: ProgramIo, folder: string): readonly string[] {
   );
 }
 
-/** The files of a chart, but for those that its `.helmignore` names. */
+/** Lists a chart's files, excluding those matched by `.helmignore`. */
 export function filesOf(io: ProgramIo, folder: string): readonly string[] {
   const lines = (io.files.read(`${folder}/.helmignore`) ?? "").split("\n").map((line) => line.trim());
   const ignored = lines
     .filter((line) => /^[^#!]/.test(line))
     .map((line) => {
-      // Without a folder before it, a name counts in all folders; with a slash after it, only folders have it.
+      // A pattern without a directory matches at any depth. A trailing slash matches only directories.
       const from = /\/./.test(line) ? line.replace(/^\//, "") : `{,**/}${line}`;
       return glob(line.endsWith("/") ? `${from}**` : `${from}{,/**}`);
     });
@@ -63,12 +63,12 @@ export function pack(
   return path;
 }
 
-/** Puts what is in an archive on the disk. @returns the chart's folder; undefined: it is no chart */
+/** Extracts an archive. @returns the chart's directory, or undefined if the archive is not a chart */
 export function unpacked(io: ProgramIo, path: string): string | undefined {
   const entries = readTar(io.files.read(path) ?? "") ?? [];
   const chart = entries.find(({ name }) => /^[^/]+\/Chart\.yaml$/.test(name))?.name.replace(/\/.*$/, "");
   if (chart === undefined) return undefined;
-  // Nothing of another archive of this chart may lie there.
+  // Key the directory by content, so that files from different archives never mix.
   const to = resolvePath(io, `${UNPACKED}/${longHash(io.files.read(path) ?? "", 2)}`);
   for (const { kind, name, text } of entries) if (kind === "file") io.files.write(`${to}/${name}`, text);
   return `${to}/${chart}`;

@@ -235,10 +235,10 @@ function* upgradeRelease(
   return 0;
 }
 
-/** The values of the revision that follows these. Those of one that has failed count only where none is deployed. */
+/** Computes the next revision's values. A failed revision's values are used only if no revision is deployed. */
 export function* valuesAfter(context: Context, before: readonly Release[]): Task<Values> {
   const given = yield* readUserValues(context);
-  // Without any new ones, those of the last revision stay.
+  // If no new values are specified, reuse the previous revision's.
   const { flags } = context;
   const isReused = flags.bool("reuse-values") || flags.bool("reset-then-reuse-values");
   const stays = !flags.bool("reset-values") && (isReused || Object.keys(given).length === 0);
@@ -251,7 +251,7 @@ function checkIdle({ info }: Release): void {
     throw fail("another operation (install/upgrade/rollback) is in progress");
 }
 
-/** Makes a new revision that is as an earlier one. */
+/** Creates a new revision from an earlier one. */
 function* rollBack(context: Context, target: Release, before: readonly Release[]): Task {
   const about = { ...target, notes: target.info.notes ?? "", version: (before.at(-1)?.version ?? 0) + 1 };
   const release = newRelease(context, about, "rollback", before[0]);

@@ -9,7 +9,7 @@ import { unpack } from "./repositories";
 import { readValues, type Values } from "./values";
 
 export interface ChartFile {
-  /** In the chart: `templates/service.yaml`. */
+  /** The path within the chart, e.g. `templates/service.yaml`. */
   readonly name: string;
   readonly text: string;
 }
@@ -21,7 +21,7 @@ export interface Chart {
   /** `values.schema.json`. */
   readonly schema?: string | undefined;
   readonly templates: readonly ChartFile[];
-  /** Definitions of kinds, which are made before all else and are no templates. */
+  /** CRDs, which are installed first and are not templated. */
   readonly kinds: readonly ChartFile[];
   readonly files: readonly ChartFile[];
   readonly charts: readonly Chart[];
@@ -35,11 +35,11 @@ const NO_REPOSITORIES =
   "Your own Helm works with this cluster: click the plug in the top bar, paste the line that it shows into your\n" +
   "own shell, and run helm there. Here, helm knows the charts on this disk: try helm create shop";
 
-/** Finds the chart that an argument names. @throws Failure when there is none */
+/** Loads the chart specified by an argument. @throws Failure if it is not found */
 export const loadChart = (io: ProgramIo, argument: string, version = ""): Chart =>
   readChart(io, chartFolder(io, argument, version));
 
-/** Where on the disk the chart lies; one of a repository is put there first. */
+/** Returns a chart's directory, unpacking it first if it comes from a repository. */
 export function chartFolder(io: ProgramIo, argument: string, version = ""): string {
   const folder = resolvePath(io, argument);
   if (io.files.list(folder) !== undefined) return folder;

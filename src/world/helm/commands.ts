@@ -24,7 +24,7 @@ import { coalesce, readUserValues } from "./values";
 
 const REVISION_FLAG: Flag = { name: "revision", type: "int", help: "Which revision; 0: the newest." };
 
-/** @throws Failure in Helm's words for too few arguments or too many */
+/** @throws Failure with Helm's message if the argument count is wrong */
 export function count(context: Context, least: number, most = least): readonly string[] {
   const { args, commandPath, path } = context;
   if (args.length >= least && args.length <= most) return args;
@@ -53,14 +53,14 @@ export const create: Command = {
         context.err(`WARNING: File "${at}" already exists. Overwriting.\n`);
       context.io.files.write(at, file.text);
     }
-    // Writing makes folders, and this one is to be empty.
+    // Create an empty directory by writing and removing a file.
     context.io.files.write(`${folder}/charts/.new`, "");
     context.io.files.remove(`${folder}/charts/.new`);
     return 0;
   },
 };
 
-/** A cluster as flags describe it. */
+/** Builds the cluster capabilities from flags. */
 function capabilitiesFromFlags({ flags }: Context): typeof DEFAULT_CAPABILITIES {
   const version = flags
     .string("kube-version")
@@ -266,7 +266,7 @@ export const status: Command = {
   },
 };
 
-/** `helm get PART`: something that a release remembers. */
+/** Defines `helm get PART`, which prints one part of a stored release. */
 function part(
   name: string,
   summary: string,

@@ -17,7 +17,7 @@ function wantedBy({ io }: Context, path: string) {
   }));
 }
 
-/** Fetches what the chart in a folder depends on. */
+/** Fetches the dependencies of the chart in a directory. */
 export function* fetchDependencies(context: Context, path: string): Task {
   const { io } = context;
   const folder = resolvePath(io, path);

@@ -1,4 +1,4 @@
-/** The plugin `diff`: what an upgrade or a rollback would change, object by object. */
+/** The `diff` plugin: previews the per-object changes of an upgrade or rollback. */
 import { diffLines } from "diff";
 import { fail, type Command, type Context, type Flag } from "../kit/kubectl";
 import { compareText } from "../kit/shared";
@@ -18,7 +18,7 @@ const FLAGS: readonly Flag[] = [
   { name: "show-secrets", type: "bool", help: "Also what is in Secrets." },
 ];
 
-/** The texts of a release's objects, by what they are. */
+/** A release's manifests, keyed by object identity. */
 function byTitle({ namespace }: Context, manifest: string): ReadonlyMap<string, string> {
   return new Map(
     readManifests("", manifest).map(({ text, object: { apiVersion = "", kind, metadata } }) => [
@@ -28,7 +28,7 @@ function byTitle({ namespace }: Context, manifest: string): ReadonlyMap<string, 
   );
 }
 
-/** Where more lines differ, all are shown as changed: to find the fewest would take long. */
+/** Above this edit count, a minimal diff is too slow, so all lines are shown as changed. */
 const MAX_EDITS = 1000;
 
 function changedLines(from: string, to: string, round: number): string {

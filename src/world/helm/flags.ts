@@ -1,4 +1,4 @@
-/** Flags that several commands of Helm take. */
+/** Flags shared by several Helm commands. */
 import type { Flag } from "../kit/kubectl";
 
 export const VALUE_FLAGS: readonly Flag[] = [
@@ -26,7 +26,7 @@ export const PLAIN_HTTP: Flag = {
   type: "bool",
   help: "Makes no difference: no TLS is asked for.",
 };
-/** Which chart of a repository. */
+/** Flags that select a chart from a repository. */
 export const SOURCE_FLAGS: readonly Flag[] = [
   { name: "version", type: "string", help: "Which version of the chart; the newest one without it." },
   { name: "repo", type: "string", help: "Address of a repository that was not added." },

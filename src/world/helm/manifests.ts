@@ -4,7 +4,7 @@ import { fail, type AnyObject } from "../kit/kubectl";
 import { isRecord } from "../kit/shared";
 
 export interface Manifest {
-  /** The template that it comes from. */
+  /** The path of the source template. */
   readonly path: string;
   readonly text: string;
   readonly object: AnyObject;
@@ -14,11 +14,11 @@ export interface Hook extends Manifest {
   /** `pre-install`, `test`. */
   readonly events: readonly string[];
   readonly weight: number;
-  /** When it is taken away: `before-hook-creation`, `hook-succeeded`, `hook-failed`. */
+  /** Deletion policies: `before-hook-creation`, `hook-succeeded` or `hook-failed`. */
   readonly goes: readonly string[];
 }
 
-/** What others need comes first. */
+/** Helm's install order, with dependencies first. */
 const ORDER =
   "PriorityClass Namespace NetworkPolicy ResourceQuota LimitRange PodSecurityPolicy PodDisruptionBudget " +
   "ServiceAccount Secret SecretList ConfigMap StorageClass PersistentVolume PersistentVolumeClaim " +
@@ -42,12 +42,12 @@ export function readManifests(path: string, text: string): Manifest[] {
       const read = readYaml(trimmed);
       if (!read.ok)
         throw fail(`YAML parse error on ${path}: error converting YAML to JSON: ${read.error}${DEBUG}`);
-      // Comments alone are nothing.
+      // Skip documents that contain only comments.
       return isObject(read.value) ? [{ path, text: trimmed, object: read.value }] : [];
     });
 }
 
-/** Follows whatever a chart has wrong in its templates. */
+/** The hint appended to template errors. */
 export const DEBUG = "\n\nUse --debug flag to render out invalid YAML";
 
 export function sortManifests(pages: ReadonlyMap<string, string>): {
@@ -76,7 +76,7 @@ function hookOf(manifest: Manifest): Hook | undefined {
   };
 }
 
-/** Hooks as a release remembers them. */
+/** Parses the hooks stored in a release. */
 export const readHooks = (
   stored: readonly { readonly path: string; readonly manifest: string }[],
 ): readonly Hook[] =>

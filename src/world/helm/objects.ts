@@ -37,7 +37,7 @@ export function* look(context: Context, { mapping, namespace, name }: Info): Tas
   throw found;
 }
 
-/** What is there already has to belong to the release. @throws Failure when it does not */
+/** @throws Failure if an existing object does not belong to the release */
 export function* checkOwners(context: Context, infos: readonly Info[], release: string, what: string): Task {
   for (const info of infos) {
     const live = yield* look(context, info);
@@ -90,7 +90,7 @@ export function* applyAll(context: Context, infos: readonly Info[], release: str
   }
 }
 
-/** Helm before its version 4 wrote objects without applying them: what is its own it takes over. */
+/** Detects conflicts with Helm's own field manager, which can be forced. Helm 3 did not use server-side apply. */
 function isWithItself({ status }: Failure): boolean {
   const causes = status?.details?.causes ?? [];
   return (
@@ -98,7 +98,7 @@ function isWithItself({ status }: Failure): boolean {
   );
 }
 
-/** Removes objects, the last made first, but those that are to stay. @returns what stays */
+/** Deletes objects in reverse install order, except those marked to be kept. @returns the kept objects */
 export function* removeAll(context: Context, infos: readonly Info[]): Task<readonly Info[]> {
   const kept = infos.filter(
     ({ object }) => object?.metadata?.annotations?.["helm.sh/resource-policy"] === "keep",
@@ -116,14 +116,14 @@ function* remove(context: Context, { mapping, namespace, name }: Info): Task {
 const statusOf = (object: AnyObject | undefined): Readonly<Record<string, unknown>> =>
   isRecord(object?.["status"]) ? object["status"] : {};
 
-/** Is a condition of an object true? */
+/** Whether an object's condition is True. */
 export function holds(object: AnyObject | undefined, type: string): boolean {
   const { conditions } = statusOf(object);
   if (!Array.isArray(conditions)) return false;
   return conditions.some((one) => isRecord(one) && one["type"] === type && one["status"] === "True");
 }
 
-/** Has a Job or a pod come to its end? Other objects are done once they are there. @throws Failure when it failed */
+/** Whether a Job or pod has completed. Other kinds are complete once they exist. @throws Failure if it failed */
 function isOver(kind: string, name: string, object: AnyObject | undefined): boolean {
   const { phase } = statusOf(object);
   if (kind === "Job" && holds(object, "Failed")) throw fail(`job ${name} failed`);
@@ -146,7 +146,7 @@ export function* waitForAll(context: Context, infos: readonly Info[], deadline: 
   }
 }
 
-/** Runs the hooks of an event one after the other. @throws Failure when one fails */
+/** Runs an event's hooks sequentially. @throws Failure if one fails */
 export function* runHooks(
   context: Context,
   hooks: readonly Hook[],

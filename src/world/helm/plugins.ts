@@ -1,4 +1,4 @@
-/** Plugins: folders with a `plugin.yaml`, each of which gives Helm one more command. */
+/** Helm plugins: directories with a `plugin.yaml` that each add a subcommand. */
 import type { Task } from "../kit/kernel";
 import { fail, resolvePath, type Command } from "../kit/kubectl";
 import { at, recordsIn, textIn, textsIn } from "../kit/shared";
@@ -13,11 +13,11 @@ export const PLUGINS = "~/.local/share/helm/plugins";
 /** Built-in models of downloadable plugins, by the name that `plugin.yaml` has in place of a command. */
 const MODELLED: Readonly<Record<string, Command>> = { diff };
 const FILE = "plugin.yaml";
-/** Plugins may call Helm, and so each other. This variable counts how deep they stand. */
+/** Tracks the nesting depth, because plugins can invoke each other through Helm. */
 const DEPTH = "HELM_PLUGIN_DEPTH";
 const DEEPEST = 10;
 
-/** Plugins are programs of others: Helm has to start them. */
+/** Adds the ability to run external programs, which plugins need. */
 export interface HelmIo extends ProgramIo {
   run(words: readonly string[], options: { readonly env: ReadonlyMap<string, string> }): Task<number>;
 }
@@ -25,7 +25,7 @@ export interface HelmIo extends ProgramIo {
 export interface Plugin {
   readonly name: string;
   readonly folder: string;
-  /** Its `plugin.yaml`. */
+  /** The parsed `plugin.yaml`. */
   readonly about: Values;
 }
 
@@ -39,11 +39,11 @@ export function pluginsOf(io: ProgramIo): readonly Plugin[] {
   });
 }
 
-/** The commands of those plugins whose programs are modelled. */
+/** The commands of installed plugins that have a built-in model. */
 export const modelledOf = (io: ProgramIo): readonly Command[] =>
   Object.values(MODELLED).filter(({ name }) => pluginsOf(io).some(({ about }) => about["modelled"] === name));
 
-/** Starts the command that a plugin names for Linux, with Helm's settings as variables. */
+/** Runs a plugin's Linux command, passing Helm's settings as environment variables. */
 export function* runPlugin(
   io: HelmIo,
   { name, folder, about }: Plugin,
@@ -63,14 +63,14 @@ export function* runPlugin(
     word.replace(/\$\{?(\w+)\}?/g, (_, key: string) => env.get(key) ?? io.env.get(key) ?? ""),
   );
   if (words[0] === "") throw fail("no plugin command is applicable");
-  // Files that were copied here have lost their modes.
+  // Installing a plugin does not preserve file modes.
   const isScript = io.files.read(words[0] ?? "")?.startsWith("#!") === true;
   const code = yield* io.run([...(isScript ? ["bash"] : []), ...words, ...io.args.slice(1)], { env });
   if (code !== 0) io.err(`Error: plugin "${name}" exited with error\n`);
   return code;
 }
 
-/** The files of a plugin in a folder, or the one that describes it at GitHub. */
+/** Reads a plugin's files from a directory, or its `plugin.yaml` from GitHub. */
 function* filesAt(io: ProgramIo, source: string, verifies: boolean): Task<ReadonlyMap<string, string>> {
   if (!/^https?:/.test(source)) {
     const folder = resolvePath(io, source);
@@ -124,7 +124,7 @@ const list: Command = {
   },
 };
 
-/** A command that does something to each plugin that is named. */
+/** Defines a command that acts on each specified plugin. */
 const forEach = (
   name: string,
   summary: string,

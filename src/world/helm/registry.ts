@@ -12,7 +12,7 @@ const LOCAL = /^oci:\/\/((?:localhost|127\.[\d.]+):\d+)((?:\/[\w.-]+)*)\/?$/;
 
 export const isInLocalRegistry = (address: string): boolean => LOCAL.test(address);
 
-/** Fetches a version, or the last that the registry lists. @returns where its archive lies now */
+/** Pulls a version, by default the last that the registry lists. @returns the archive's path */
 export function* fromRegistry(io: ProgramIo, address: string, version: string): Task<string> {
   const [, host, name = ""] = LOCAL.exec(address) ?? [];
   const url = `http://${host}/v2${name}`;

@@ -8,7 +8,7 @@ const secret = (bytes: Buffer): AnyObject => ({
   data: { release: Buffer.from(bytes.toString("base64")).toString("base64") },
 });
 
-it("reads releases packed, as other Helms write them, and not packed", () => {
+it("reads both gzipped and uncompressed releases", () => {
   const json = Buffer.from(JSON.stringify(RELEASE));
   const whole = { ...RELEASE, config: {}, hooks: [] };
   expect(readRelease(secret(gzipSync(json)))).toEqual(whole);

@@ -8,7 +8,7 @@ import { textOf } from "./functions/text";
 import type { Hook } from "./manifests";
 import type { Values } from "./values";
 
-/** More is not unpacked of a release, in bytes. */
+/** Maximum decompressed size of a release, in bytes. */
 const LARGEST = 16_000_000;
 
 export type Status =
@@ -31,7 +31,7 @@ export interface StoredHook {
   readonly delete_policies: readonly string[];
 }
 
-/** The fields that Helm writes, by its names. */
+/** A release record, with Helm's field names. */
 export interface Release {
   readonly name: string;
   readonly namespace: string;
@@ -61,7 +61,7 @@ export interface Release {
 const TYPE = "helm.sh/release.v1";
 const NEVER = "0001-01-01T00:00:00Z";
 
-/** Release names are names in DNS of at most 53 characters. */
+/** A release name must be a DNS name of at most 53 characters. */
 export function checkName(name: string): void {
   if (/^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/.test(name) && name.length <= 53)
     return;
@@ -94,7 +94,7 @@ export const storedHook = ({ path, text, object, events, weight, goes }: Hook): 
   delete_policies: goes,
 });
 
-/** The releases of a namespace, or of all (`""`), the oldest revision first. */
+/** Lists the releases in a namespace (`""` for all), oldest revision first. */
 export function* releasesIn(context: Context, namespace: string, name?: string): Task<Release[]> {
   const path = namespace === "" ? "/api/v1/secrets" : `/api/v1/namespaces/${namespace}/secrets`;
   const labelSelector = name === undefined ? "owner=helm" : `name=${name},owner=helm`;
@@ -105,7 +105,7 @@ export function* releasesIn(context: Context, namespace: string, name?: string):
   return found.sort((a, b) => a.version - b.version);
 }
 
-/** Anybody can write a Secret. */
+/** Validates the shape, because Secret data is untrusted. */
 const isRelease = (value: unknown): value is Release =>
   isRecord(value) &&
   typeof value["name"] === "string" &&
@@ -116,19 +116,19 @@ const isRelease = (value: unknown): value is Release =>
   isRecord(value["chart"]["metadata"]) &&
   Array.isArray(value["hooks"]);
 
-/** The release that a Secret holds, packed or not; undefined: it holds none. */
+/** Decodes the optionally gzipped release in a Secret. Returns undefined if it is invalid. */
 export function readRelease({ data }: AnyObject): Release | undefined {
   const text = isRecord(data) ? decodeBase64(textOf(data["release"] ?? "")) : undefined;
   const bytes = text === undefined ? undefined : decodeBytes(text);
   const unpacked = bytes && gunzip(Uint8Array.from(bytes), LARGEST);
   const json = bytes && fromUtf8(unpacked?.isWhole === true ? [...unpacked.bytes] : bytes);
   const release = json === undefined ? undefined : readJson(json);
-  // Go leaves out what is empty.
+  // Go omits empty fields.
   const whole = isRecord(release) ? { config: {}, hooks: [], ...release } : undefined;
   return isRelease(whole) ? whole : undefined;
 }
 
-/** @throws Failure when there is none of that name */
+/** @throws Failure if the release does not exist */
 export function* historyOf(context: Context, name: string): Task<readonly [Release, ...Release[]]> {
   checkName(name);
   const [first, ...others] = yield* releasesIn(context, context.namespace, name);
@@ -146,7 +146,7 @@ export function* findRelease(context: Context, name: string, revision = 0): Task
 
 const secretName = ({ name, version }: Release): string => `sh.helm.release.v1.${name}.v${version}`;
 
-/** Writes a release, or what has become of it. */
+/** Creates or updates a release record. */
 export function* keep(context: Context, release: Release, isNew = false): Task {
   const { name, namespace, version, info } = release;
   const seconds = String(EPOCH_SECONDS + Math.floor(context.io.process.wallTime / SECOND));

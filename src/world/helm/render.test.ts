@@ -50,8 +50,8 @@ const attempt = (text: string): unknown => renderRelease(chartOf(text), {}, DEFA
 const at = (place: string, what: string, name = "t/templates/a.yaml"): string =>
   `t/templates/a.yaml:${place}\n  executing "${name}" at <${what}>:\n`;
 
-/** Each as Helm prints it. */
-describe("templates of charts", () => {
+/** The expected values match Helm's output. */
+describe("chart templates", () => {
   it.each([
     ["[{{ .Values.zip }}] [{{ .Values.zip | quote }}] {{ .Values.s | squote }}", "[] [] 'x'"],
     ["{{ .Values.l }} {{ .Values.m }} {{ toJson .Values.m }}", '[1 2] map[a:two b:1] {"a":"two","b":1}'],
@@ -148,7 +148,7 @@ describe("templates of charts", () => {
       "YAML parse error on t/templates/a.yaml: error converting YAML to JSON: yaml: " +
         "mapping values are not allowed in this context",
     ],
-  ])("says what is wrong in %s", (template, message) => {
+  ])("reports the error in %s", (template, message) => {
     expect(() => attempt(template)).toThrow(fail(message + DEBUG));
   });
 
@@ -163,12 +163,12 @@ describe("templates of charts", () => {
     "uniq (list $m $n)",
     "without (list $m) $n",
     "merge $m $n",
-  ])("refuses to go through a map that holds itself: %s", (use) => {
+  ])("rejects traversal of a cyclic map: %s", (use) => {
     const made = (name: string): string => `{{ ${name} := dict }}{{ $_ := set ${name} "self" ${name} }}`;
     expect(() => attempt(`${made("$m")}${made("$n")}a: {{ ${use} }}`)).toThrow("holds itself");
   });
 
-  it("lets charts keep such a map, and refuses one that only doubles", () => {
+  it("allows storing a cyclic map, and rejects one that expands exponentially", () => {
     const kept = '{{ $_ := set . "root" . }}a: {{ (merge (dict "b" 1) .).root.root.Values.s }}';
     expect(rendered(chartOf(kept))).toBe("a: x");
     const doubled = "{{ $l := list }}{{ range until 40 }}{{ $l = list $l $l }}{{ end }}a: {{ toJson $l }}";
@@ -186,11 +186,11 @@ describe("templates of charts", () => {
     '{{ regexReplaceAll "\\n" $s $s }}',
     "{{ indent 1000 $s }}",
     '{{ printf "%2000000000d" 1 }}',
-  ])("stops %s", (template) => {
+  ])("enforces resource limits on %s", (template) => {
     expect(() => attempt(`{{ $s := repeat 999999 "\\n" }}${template}`)).toThrow(/too (?:much|long)/);
   });
 
-  it("ends what would never end", () => {
+  it("stops infinite recursion", () => {
     expect(() => attempt('{{ define "y" }}{{ include "y" . }}{{ end }}{{ include "y" . }}')).toThrow(
       "nested reference name: y",
     );
@@ -210,7 +210,7 @@ it.each([
   ["conf/{a,x}.???", "a.txt"],
   ["conf/[!a].json", "b.json"],
   ["conf/a+txt", ""],
-])("files named %s are %s", (pattern, names) => {
+])("matches glob %s to files %s", (pattern, names) => {
   const files = ["conf/a.txt", "conf/b.json", "conf/in/c.txt"].map((name) => ({ name, text: "" }));
   const found = rendered({ ...chartOf(`{{ (.Files.Glob "${pattern}").AsConfig }}`), files }) ?? "";
   expect(found.match(/\w+\.\w+/g) ?? []).toEqual(names.split(" ").filter(Boolean));
@@ -226,9 +226,9 @@ it.each([
   ["1.x || >=3, <4", "3.5.1", true],
   ["1.2 - 1.4", "1.3.0", true],
   ["<1.21.0", "1.21.0", false],
-])("version range %s holds %s: %s", (range, version, fits) => expect(inRange(range, version)).toBe(fits));
+])("version range %s includes %s: %s", (range, version, fits) => expect(inRange(range, version)).toBe(fits));
 
-it("reads what --set says", () => {
+it("parses --set values", () => {
   const text = String.raw`a.b=1,c[1]=x,e={1,y},f\.g=a\,b,h=true,i=null,j=007`;
   expect(setValues({ a: { z: 0 } }, text, "set")).toEqual({
     a: { z: 0, b: 1n },

@@ -22,7 +22,7 @@ import { resolveSubcharts } from "./subcharts";
 import type { Values } from "./values";
 import { HELM_BUILD } from "./version";
 
-/** What templates know beside their chart. */
+/** Template inputs other than the chart. */
 export interface RenderContext {
   readonly release: {
     readonly Name: string;
@@ -32,11 +32,11 @@ export interface RenderContext {
     readonly IsUpgrade: boolean;
     readonly Service: "Helm";
   };
-  /** Of the cluster. */
+  /** The Kubernetes version. */
   readonly version: string;
-  /** `apps/v1`, `apps/v1/Deployment`: does the cluster have it? */
+  /** Whether the cluster serves an API, such as `apps/v1` or `apps/v1/Deployment`. */
   readonly serves: (api: string) => boolean;
-  /** Whose time and chance it is. */
+  /** The source of time and randomness. */
   readonly process?: Process;
   /** Looks up objects by version, kind, namespace and name. Absent when rendering offline. */
   readonly lookUp?: (wanted: readonly string[]) => unknown;
@@ -58,12 +58,12 @@ function withMust(known: Readonly<Record<string, Fn>>): Readonly<Record<string, 
   return { ...known, ...Object.fromEntries(twice) };
 }
 
-/** Marks the words with which a chart refuses: they are shown without the way to them. */
+/** Marks failure messages raised by the chart, which are shown without the template stack. */
 const REFUSAL = /\{refused: (.*) :refused\}/s;
 
 const refuse = (message: string): TemplateError => new TemplateError(`{refused: ${message} :refused}`);
 
-/** Templates by their paths, as what they became. @throws TemplateError in Helm's words */
+/** Returns the rendered templates by path. @throws TemplateError with Helm's message */
 export function render(chart: Chart, given: Values, situation: RenderContext): ReadonlyMap<string, string> {
   try {
     return new Renderer(situation).render(chart, given);
@@ -106,7 +106,7 @@ class Renderer {
     return new Map(pages.map(({ name, data }) => [name, this.#run(name, data).replaceAll("<no value>", "")]));
   }
 
-  /** Charts within a chart come first: what the outer one defines anew is what counts. */
+  /** Subcharts are parsed first, so that the parent's definitions override theirs. */
   #read(chart: Chart, path: string, values: unknown, pages: { name: string; data: Values }[]): Values {
     const within = chart.charts.map((inner): [string, Values] => {
       const name = nameOf(inner);
@@ -140,7 +140,7 @@ class Renderer {
     return runTemplate(name, data, { functions, templates, missing: "zero", spent });
   }
 
-  /** A text that is a template itself: it knows all others, and they do not know it. */
+  /** Renders a string as a template. It can use other templates, but its own definitions stay local. */
   #inline(text: string, data: unknown): string {
     const templates = new Map(this.#templates);
     for (const template of parseTemplates(text, this.#names, "gotpl")) templates.set(template.name, template);
@@ -156,7 +156,7 @@ class Renderer {
   }
 }
 
-/** Templates know the fields of `Chart.yaml` by the names of Go's struct. */
+/** Exposes the fields of `Chart.yaml` under their Go struct names. */
 function chartFields({ metadata }: Chart): Values {
   const fields = Object.entries(metadata).map(([key, value]): [string, unknown] => [
     key === "apiVersion" ? "APIVersion" : key.charAt(0).toUpperCase() + key.slice(1),
@@ -190,7 +190,7 @@ function fileMethods(files: readonly ChartFile[]): Values {
     AsConfig: () => named((text) => text),
     AsSecrets: () => named(encodeBase64),
   };
-  // It is a map of files for `range`, which does not meet the methods.
+  // The methods are non-enumerable, so that `range` iterates only over files.
   const made: Values = Object.fromEntries(files.map(({ name, text }) => [name, text]));
   for (const [name, value] of Object.entries(methods))
     Object.defineProperty(made, name, { value, enumerable: false });

@@ -23,7 +23,7 @@ const chartOf = ({ chart }: Release): string =>
   `${String(chart.metadata["name"])}-${String(chart.metadata["version"])}`;
 const appOf = ({ chart }: Release): string => textOf(chart.metadata["appVersion"] ?? "");
 
-/** Columns as wide as what stands in them, parted by tabs. */
+/** Formats padded, tab-separated columns. */
 function table(rows: readonly (readonly string[])[]): string {
   const widths = rows[0]?.map((_, i) => Math.max(...rows.map((row) => row[i]?.length ?? 0))) ?? [];
   return rows.map((row) => `${row.map((cell, i) => cell.padEnd(widths[i] ?? 0)).join("\t")}\n`).join("");
@@ -31,7 +31,7 @@ function table(rows: readonly (readonly string[])[]): string {
 
 const LIST = ["name", "namespace", "revision", "updated", "status", "chart", "app_version"] as const;
 
-/** As a table, or in the format that `-o` names. */
+/** Prints rows as a table or in the `-o` format. */
 export function printRows(
   context: Context,
   rows: readonly Readonly<Record<string, unknown>>[],
@@ -45,12 +45,12 @@ export function printRows(
   );
 }
 
-/** @throws Failure for a format that is none */
+/** @throws Failure if the format is invalid */
 export function printValue(context: Context, value: unknown): void {
   context.out(formatOf(context) === "json" ? `${compactJson(value)}\n` : toYaml(value));
 }
 
-/** What `-o` names; empty: a table. */
+/** The `-o` format, or empty for a table. */
 export function formatOf({ flags }: Context): string {
   const format = flags.has("output") ? flags.string("output") : "";
   if (["", "table", "json", "yaml"].includes(format)) return format === "table" ? "" : format;
@@ -92,7 +92,7 @@ export const valuesText = ({ chart, config }: Release): string =>
 export const objectsText = ({ hooks, manifest }: Release): string =>
   `HOOKS:\n${manifestText(readHooks(hooks))}MANIFEST:\n${manifest}\n`;
 
-/** `more`: what stands between the release and its notes. */
+/** `more` is printed between the release summary and its notes. */
 export function printStatus(context: Context, release: Release, more = ""): void {
   const { info } = release;
   if (formatOf(context) !== "") {

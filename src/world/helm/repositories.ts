@@ -11,26 +11,26 @@ import { fetched, overlay, readValues, type Values } from "./values";
 
 export const CACHE = "~/.cache/helm/repository";
 export const ADDRESSES = "~/.config/helm/repositories.yaml";
-/** By this name a repository is kept that only `--repo` names. */
+/** The cache name of a repository specified only by `--repo`. */
 export const UNNAMED = "repo";
 
 const OWN =
   "\nThis chart is Kubarium's own and smaller than the one of its name: `helm show values` lists all its values.\n";
 
-/** What charts of repositories have beyond a new one, at the end of their Service's port. */
+/** Repository charts append this to the scaffold's Service port. */
 const NODE_PORT = `      {{- with (.Values.service.nodePorts | default dict).http }}
       nodePort: {{ . }}
       {{- end }}
   selector:`;
 
-/** After this the manifest has definitions of kinds: the chart's of this name, which are made before all else. */
+/** Marks the start of the named chart's CRDs, which are installed first. */
 const KINDS_OF = /\n---\n# crds of (\S+)\n---\n/;
 
 const indexAt = (io: ProgramIo, name: string): string => resolvePath(io, `${CACHE}/${name}-index.yaml`);
-/** What the addresses in that index begin at. */
+/** The file that stores the base URL of a repository's index. */
 const addressAt = (io: ProgramIo, name: string): string => resolvePath(io, `${CACHE}/${name}-url.txt`);
 
-/** Takes away what was fetched of a repository. */
+/** Deletes a repository's cached files. */
 export function forget(io: ProgramIo, name: string): void {
   for (const path of [indexAt(io, name), addressAt(io, name)]) io.files.remove(path);
 }
@@ -44,7 +44,7 @@ export function keep(io: ProgramIo, repositories: readonly Values[]): void {
   io.files.write(resolvePath(io, ADDRESSES), toYaml({ apiVersion: "", generated: null, repositories }));
 }
 
-/** The index of a repository, and after it the manifest of charts that have no values. */
+/** Fetches a repository's index, which is followed by the manifest for charts without values. */
 export function* fetchIndex(io: ProgramIo, name: string, url: string): Task<void> {
   const address = `${url.replace(/\/$/, "")}/index.yaml`;
   const answer = yield* io.download(address);
@@ -64,7 +64,7 @@ export function* fetchIndex(io: ProgramIo, name: string, url: string): Task<void
   );
 }
 
-/** All versions of all charts of a repository, the newest first; undefined: nobody has added it. */
+/** Lists all chart versions in a repository, newest first. Returns undefined if it has not been added. */
 export function chartsOf(io: ProgramIo, name: string): readonly Values[] | undefined {
   const [index] = io.files.read(indexAt(io, name))?.split("\n---\n") ?? [];
   if (index === undefined) return undefined;
@@ -112,14 +112,14 @@ const notFound = (repository: string, name: string, version: string): Error =>
       "(try 'helm repo update'): no chart name found",
   );
 
-/** The argument that finds a chart of the repository at an address, or of one that was added: `@name`. */
+/** Builds a chart reference from a repository URL or an `@name` alias. */
 export function* fromAddress(io: ProgramIo, url: string, name: string): Task<string> {
   if (url.startsWith("@")) return `${url.slice(1)}/${name}`;
   yield* fetchIndex(io, UNNAMED, url.replace(/^oci:/, "https:"));
   return `${UNNAMED}/${name}`;
 }
 
-/** The versions that a repository has of `REPOSITORY/NAME`, the newest first. */
+/** Lists the versions of `REPOSITORY/NAME`, newest first. */
 export function versionsOf(io: ProgramIo, argument: string): readonly string[] {
   const [repository = "", name] = argument.split("/");
   return (chartsOf(io, repository) ?? [])
@@ -130,7 +130,7 @@ export function versionsOf(io: ProgramIo, argument: string): readonly string[] {
 const defaultPort = ({ service }: Values): string =>
   textOf((isRecord(service) ? service["port"] : undefined) ?? 80);
 
-/** Puts a chart of a repository on the disk. @returns its folder */
+/** Writes a repository chart to disk. @returns its directory */
 export function unpack(io: ProgramIo, argument: string, version: string, into = CACHE): string {
   const [repository = "", name = ""] = argument.split("/");
   const charts = chartsOf(io, repository);
@@ -149,7 +149,7 @@ export function unpack(io: ProgramIo, argument: string, version: string, into = 
         write(file.name, toYaml(overlay(readValues(file.text, file.name), values)));
       else if (file.name.endsWith("/service.yaml"))
         write(file.name, file.text.replace("  selector:", NODE_PORT));
-      // Its program listens where it does, whatever port its Service gets.
+      // The container port is fixed, regardless of the Service's port.
       else if (file.name.endsWith("/deployment.yaml"))
         write(
           file.name,
@@ -170,8 +170,8 @@ export function unpack(io: ProgramIo, argument: string, version: string, into = 
 }
 
 /**
- * One manifest stands for all versions of its chart, as it does at GitHub's addresses. A chart with values also stands
- * for the versions before it, which tutorials name.
+ * One manifest serves all versions of its chart, as with GitHub URLs. A chart with values also serves the earlier
+ * versions that tutorials pin.
  */
 function inVersion(charts: readonly Values[], version: string): Values | undefined {
   const chart = charts.findLast(
@@ -180,7 +180,7 @@ function inVersion(charts: readonly Values[], version: string): Values | undefin
   return chart === undefined || !/^v?\d+\.\d+\.\d+$/.test(version) ? undefined : { ...chart, version };
 }
 
-/** Kinds whose objects lie in no namespace, of those that charts have. */
+/** The cluster-scoped kinds that these charts use. */
 const CLUSTER_WIDE = /^kind: (?:Cluster|CustomResourceDefinition|IngressClass|\w+WebhookConfiguration)/m;
 
 /** Adapts a manifest, which has its own namespace or kubectl's, to the release's namespace. */

@@ -143,7 +143,7 @@ const VERSIONS: Flag = { name: "versions", short: "l", type: "bool", help: "Not 
 
 const ABOUT = ["chart_version", "app_version", "description"];
 
-/** Those charts of a repository that have all words which are looked for; `all`: also older versions. */
+/** Finds the charts that match all search terms. `all` includes older versions. */
 function found({ args }: Context, of: string, charts: readonly Values[], all: boolean): readonly Values[] {
   return charts.flatMap(({ name, version, appVersion, description }, i) => {
     const full = `${of}/${textOf(name)}`;

@@ -117,7 +117,7 @@ metadata:
     {{- include "CHART.labels" . | nindent 4 }}
 `;
 
-/** A field that is there if its value holds something. */
+/** A template snippet that emits a field only if its value is non-empty. */
 const ifAny = (field: string, indent: number, value = field): string => {
   const space = " ".repeat(indent);
   return `${space}{{- with .Values.${value} }}

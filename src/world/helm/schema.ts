@@ -6,9 +6,9 @@ import { nameOf, type Chart } from "./chart";
 import { expression } from "./functions/text";
 import type { Values } from "./values";
 
-/** References that lead further lead round in a circle. */
+/** Deeper references are assumed to be cyclic. */
 const DEEPEST = 50;
-/** No schema that somebody means has more to look at. */
+/** Maximum number of validation steps, well above what real schemas need. */
 const MAX_STEPS = 100_000;
 
 const kindOf = (value: unknown): string =>
@@ -17,14 +17,14 @@ const shown = (value: unknown): string => (typeof value === "string" ? `'${value
 const properties = (names: readonly string[]): string =>
   `propert${names.length === 1 ? "y" : "ies"} ${names.map(shown).join(", ")}`;
 
-/** What is measured of a value, and the words of a schema that bound it. */
+/** A value's size, and the schema keywords that bound it. */
 function measure(value: unknown): readonly [size: number, least: string, most: string] | undefined {
   if (typeof value === "number") return [value, "minimum", "maximum"];
   if (typeof value === "string") return [Array.from(value).length, "minLength", "maxLength"];
   return Array.isArray(value) ? [value.length, "minItems", "maxItems"] : undefined;
 }
 
-/** The schemas that name a member of an object, by its name or by a pattern. */
+/** The schemas that apply to a property, by name or by pattern. */
 function schemasNaming(name: string, { properties: known, patternProperties: patterns }: Values): unknown[] {
   const fitting = Object.entries(isRecord(patterns) ? patterns : {}).filter(([pattern]) =>
     expression(pattern).test(name),
@@ -33,7 +33,7 @@ function schemasNaming(name: string, { properties: known, patternProperties: pat
   return [...named, ...fitting.map(([, schema]) => schema)];
 }
 
-/** What is wrong with a value itself, whatever is in it. */
+/** Validates a value without descending into its children. */
 function ownProblems(value: unknown, schema: Values): string[] {
   const { type, pattern, required, additionalProperties } = schema;
   const allowed = "const" in schema ? [schema["const"]] : schema["enum"];
@@ -100,7 +100,7 @@ function validationErrors(chart: Chart, values: unknown): string {
   return (found.length === 0 ? "" : `${nameOf(chart)}:\n${found.join("")}`) + inner.join("");
 }
 
-/** @throws Failure that lists what does not fit, chart by chart */
+/** @throws Failure listing the validation errors of each chart */
 export function checkValues(chart: Chart, values: Values): void {
   const text = validationErrors(chart, values);
   if (text !== "")

@@ -6,7 +6,7 @@ import { nameOf, type Chart } from "./chart";
 import { textOf } from "./functions/text";
 import { coalesce, overlay, type Values } from "./values";
 
-/** Each alias at each level multiplies them. */
+/** Limits the subchart count, which nested aliases can increase exponentially. */
 const MAX_CHARTS = 1000;
 
 const mapOf = (value: unknown): Values => (isGoMap(value) ? value : {});
@@ -14,7 +14,7 @@ const keysOf = (path: unknown): string[] => textOf(path).trim().split(".").filte
 const valueAt = (values: Values, path: unknown): unknown =>
   keysOf(path).reduce((at: unknown, key) => own(mapOf(at), key), values);
 
-/** `condition: a.b,c.d`: the first that the values know decides. Without one, any of its tags that is on does. */
+/** With `condition: a.b,c.d`, the first path that is set decides. Otherwise, any true tag enables the subchart. */
 function isWanted(dependency: Values, values: Values, tags: Values): boolean {
   const said = (all: readonly unknown[]): boolean[] => all.filter((one) => typeof one === "boolean");
   const paths = textOf(dependency["condition"]).split(",");
@@ -24,7 +24,7 @@ function isWanted(dependency: Values, values: Values, tags: Values): boolean {
   );
 }
 
-/** What `import-values` takes from an inner chart: all under a name of its `exports`, or from one path to another. */
+/** Resolves `import-values`: keys of the subchart's `exports`, or child-to-parent path mappings. */
 function imported({ "import-values": wishes }: Values, values: Values): Values {
   return (Array.isArray(wishes) ? wishes : []).reduce((made: Values, wish: unknown) => {
     const { child, parent } = isGoMap(wish) ? wish : { child: `exports.${textOf(wish)}`, parent: "" };

@@ -136,7 +136,7 @@ export function* helm(io: HelmIo): Task<number> {
       return 0;
     }
     const chosen = flags.string("kube-context");
-    // kubectl's parts know it by another name.
+    // The shared kubectl code calls this flag `context`.
     const name = GLOBAL_FLAGS.find((flag) => flag.name === "context");
     if (chosen !== "" && name !== undefined) flags.set(name, chosen);
     const context = new Context(io, parsed);
@@ -150,7 +150,7 @@ export function* helm(io: HelmIo): Task<number> {
   }
 }
 
-/** Where kubectl sends people to its help, Helm does so at other places. */
+/** Replaces kubectl's usage hints with Helm's. */
 function inHelmsWords(message: string): string {
   if (message.startsWith("unknown command")) return `${message}\nRun 'helm --help' for usage.`;
   return message.replace(/\nSee '[^']*' for usage\.$/, "");

@@ -7,7 +7,7 @@ import type { ProgramIo } from "../kit/shell";
 
 export type Values = Record<string, unknown>;
 
-/** Maps grow together; of two other values the upper one is taken. */
+/** Merges maps recursively. For other values, `upper` wins. */
 export function overlay(lower: Values, upper: Values): Values {
   const made = new Map(Object.entries(lower));
   for (const [key, value] of Object.entries(upper)) {
@@ -28,13 +28,13 @@ export function coalesce(defaults: Values, overrides: Values): Values {
   return Object.fromEntries(made);
 }
 
-/** `a.b[0]=x,c={d,e}`: a key and its value each, cut at commas that stand in no braces. */
+/** Splits `a.b[0]=x,c={d,e}` into key-value pairs at commas outside braces. */
 const PAIR = /((?:\\.|[^\\=,])+)(=?)(\{(?:\\.|[^}\\])*\}|(?:\\.|[^,\\])*),?/gsy;
 const KEY = /((?:\\.|[^.[\]\\])+)|\[(\d{1,4})\]/gs;
 
 const plain = (text: string): string => text.replace(/\\(.)/gs, "$1");
 
-/** Numbers, true, false and null are more than texts. Numbers are whole, unlike those of files. */
+/** Parses numbers, booleans and null. Numbers are integers, unlike those in values files. */
 function typed(text: string): unknown {
   if (text === "true" || text === "false") return text === "true";
   if (text === "null") return null;
@@ -47,7 +47,7 @@ function read(text: string, one: (text: string) => unknown): unknown {
   return inner === "" ? [] : inner.split(/(?<!\\),/).map(one);
 }
 
-/** Sets what lies at a path in lists and maps. */
+/** Sets the value at a path through nested lists and maps. */
 function put(into: unknown, path: readonly (string | number)[], value: unknown): unknown {
   const [first, ...rest] = path;
   if (first === undefined) return value;
@@ -65,7 +65,7 @@ function put(into: unknown, path: readonly (string | number)[], value: unknown):
 const pathOf = (key: string): readonly (string | number)[] =>
   [...key.matchAll(KEY)].map(([, name, place]) => (name === undefined ? Number(place) : plain(name)));
 
-/** `--set-json` and `--set-literal`: all that follows the key is its value. */
+/** For `--set-json` and `--set-literal`, everything after the key is the value. */
 function setOne(values: Values, text: string, flag: string): Values {
   const [key = "", written] = text.split(/=(.*)/s);
   const value = flag === "set-json" ? readJson(written ?? "") : written;
@@ -74,7 +74,7 @@ function setOne(values: Values, text: string, flag: string): Values {
   return isGoMap(made) ? made : {};
 }
 
-/** @throws Failure for what is no list of `key=value` */
+/** @throws Failure if the input is not a list of `key=value` pairs */
 export function setValues(
   values: Values,
   text: string,
@@ -92,7 +92,7 @@ export function setValues(
   return isGoMap(made) ? made : {};
 }
 
-/** @throws Failure when nothing is at the address */
+/** @throws Failure if the download fails */
 export function* fetched(io: ProgramIo, url: string): Task<string> {
   const answer = yield* io.download(url);
   if ("problem" in answer) throw fail(`Get "${url}": ${answer.problem}`);
@@ -121,7 +121,7 @@ export function* readUserValues({ io, flags }: Context): Task<Values> {
   return values;
 }
 
-/** @throws Failure for a text that is no map in YAML */
+/** @throws Failure if the text is not a YAML map */
 export function readValues(text: string, file: string): Values {
   const found = readYaml(text);
   if (!found.ok) throw fail(`failed to parse ${file}: error converting YAML to JSON: ${found.error}`);

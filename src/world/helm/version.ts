@@ -7,7 +7,7 @@ export const HELM_BUILD = {
   KubeClientVersion: "v1.36",
 } as const;
 
-/** What `helm version` prints. */
+/** The output of `helm version`. */
 export function versionText(short: boolean): string {
   const { Version: version, GitCommit: commit } = HELM_BUILD;
   if (short) return `${version}+g${commit.slice(0, 7)}`;

@@ -5,7 +5,7 @@ import type { ProgramRequest } from "../kit/runtime";
 import { at } from "../kit/shared";
 import type { Location } from "./servers";
 
-/** More addresses are not remembered. */
+/** Maximum number of client addresses tracked for rate limiting. */
 const MAX_BUCKETS = 10_000;
 
 const isIn = (ip: string, networks: readonly string[]): boolean =>
@@ -15,10 +15,10 @@ const isIn = (ip: string, networks: readonly string[]): boolean =>
   });
 
 export class AccessControl {
-  /** By how many requests each address is ahead of its rate. */
+  /** The number of requests by which each client exceeds its rate. */
   readonly #buckets = new Map<string, { readonly ahead: number; readonly at: Micros }>();
 
-  /** The status that a request is refused with. `passwords`: those of the place; undefined: it has none. */
+  /** Returns the status code if a request is denied. `passwords` is the location's htpasswd data, if any. */
   refusal(
     asked: ProgramRequest,
     location: Location,

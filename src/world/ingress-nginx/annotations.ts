@@ -1,36 +1,36 @@
 /** nginx settings parsed from an Ingress's annotations. */
 
 export interface Rules {
-  /** Are its paths regular expressions? */
+  /** Whether paths are regular expressions. */
   readonly regex: boolean;
-  /** What a path becomes before it is passed on; `$1` is what its first group found. */
+  /** The rewrite target. `$1` refers to the first capture group. */
   readonly rewrite: string | undefined;
-  /** To HTTPS: `tls` where the host has a certificate, `always`, or `never`. */
+  /** When to redirect to HTTPS: `always`, `never`, or `tls` if the host has a certificate. */
   readonly toHttps: "tls" | "always" | "never";
   readonly redirect: { readonly to: string; readonly status: number } | undefined;
-  /** Where the root of the site is. */
+  /** The redirect target for `/`. */
   readonly appRoot: string | undefined;
   readonly upstreamHost: string | undefined;
   /** The Secret name and realm for basic authentication. */
   readonly auth: { readonly secret: string; readonly realm: string } | undefined;
   /** URL of an external authorization service. */
   readonly authUrl: string | undefined;
-  /** Networks; none that are allowed: all are. */
+  /** Source CIDRs. An empty allowlist allows all clients. */
   readonly allowed: readonly string[];
   readonly denied: readonly string[];
-  /** Requests a second from one address; 0: any number. */
+  /** Requests per second per client address, or 0 for no limit. */
   readonly rate: number;
   readonly burst: number;
-  /** In bytes; 0: any. */
+  /** In bytes, or 0 for no limit. */
   readonly largestBody: number;
-  /** The cookie that keeps somebody with one pod. */
+  /** The session affinity cookie. */
   readonly sticky: { readonly name: string; readonly age: number } | undefined;
   /** CORS response headers. */
   readonly cors: Readonly<Record<string, string>> | undefined;
   readonly backendScheme: "http" | "https";
   /** In seconds. */
   readonly readTimeout: number;
-  /** For canaries: whom they take. */
+  /** Settings that select requests for a canary. */
   readonly weight: number;
   readonly weightTotal: number;
   readonly header: string | undefined;
@@ -50,7 +50,7 @@ const CORS: Readonly<Record<string, string>> = {
   "max-age": "1728000",
 };
 
-/** Is a path with these rules read as a regular expression? */
+/** Whether a path is treated as a regular expression. */
 export const isPattern = ({ regex, rewrite }: Rules, path: string): boolean =>
   regex || (rewrite !== undefined && rewrite !== path);
 

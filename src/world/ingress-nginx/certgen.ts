@@ -43,7 +43,7 @@ function fatal(call: Call, text: string): number {
 
 const flag = ({ words }: Call, name: string, usual = ""): string => flagOf(words, name) ?? usual;
 
-/** Makes the Secret with the webhook's certificate, unless it is there. */
+/** Creates the Secret with the webhook's certificate unless it exists. */
 function* create(call: Call, client: RestClient): Task<number> {
   const [namespace, name] = [flag(call, "namespace"), flag(call, "secret-name")];
   const known = yield* client.get(secrets, namespace, name);

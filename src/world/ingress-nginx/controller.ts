@@ -31,15 +31,15 @@ import { MS, Signal, type Process, type Task } from "../kit/kernel";
 import { firstPart } from "../kit/shared";
 import { ANY_HOST, serversOf, type Backend, type Server } from "./servers";
 
-/** `--sync-rate-limit` 0.3: no more than one change of the configuration in this time. */
+/** Minimum interval between configuration syncs (`--sync-rate-limit` 0.3). */
 const SYNC_INTERVAL = 3333 * MS;
 
-/** What nginx runs with: servers, and the addresses behind each port of a Service that they name. */
+/** nginx's configuration: servers, and the endpoints of each Service port that they reference. */
 export interface Configuration {
   readonly servers: readonly Server[];
   /** Addresses by `upstreamName`. */
   readonly upstreams: ReadonlyMap<string, readonly string[]>;
-  /** By host; those that have none get the controller's own. */
+  /** Keyed by host. Other hosts use the default certificate. */
   readonly certificates: ReadonlyMap<string, ServerCertificate>;
   /** `NAME:HASH` lines, by Ingress. */
   readonly passwords: ReadonlyMap<string, string>;
@@ -48,7 +48,7 @@ export interface Configuration {
   readonly toClients: Readonly<Record<string, string>>;
 }
 
-/** `default-web-80`, as logs name what requests are passed to. */
+/** The upstream name used in logs, e.g. `default-web-80`. */
 export const upstreamName = ({ namespace, service, port }: Backend): string =>
   `${namespace}-${service}-${port}`;
 
@@ -61,9 +61,9 @@ export interface ControllerOptions extends ClassOptions {
   readonly uid: string;
   /** `namespace/name` of its ConfigMap. */
   readonly settings?: string | undefined;
-  /** `namespace/name` of the Service for what nobody has a rule for. */
+  /** `namespace/name` of the default backend Service. */
   readonly fallback?: string | undefined;
-  /** Not EndpointSlices: the rights that came with it do not cover those. */
+  /** Watch Endpoints, because older RBAC rules do not cover EndpointSlices. */
   readonly readsEndpoints?: boolean;
   /** Called whenever the servers change. */
   readonly reloaded?: (servers: readonly Server[]) => void;
@@ -71,7 +71,7 @@ export interface ControllerOptions extends ClassOptions {
   readonly other?: { readonly read: (ingress: Ingress) => Ingress; readonly more: () => readonly Ingress[] };
 }
 
-/** Watches what concerns it, and keeps the configuration up with that. */
+/** Watches the relevant objects and keeps the configuration in sync. */
 export class Controller {
   configuration: Configuration | undefined;
   readonly #secrets: Informer<Secret>;
@@ -84,7 +84,7 @@ export class Controller {
   readonly #informers: readonly Pick<Informer<Ingress>, "start" | "synced">[];
   readonly #recorder: EventRecorder;
   readonly #changed: Signal;
-  /** What is in force but for the addresses: these change without a reload. */
+  /** The active configuration, excluding endpoints, which change without a reload. */
   #loaded = "";
   /** Each warning is logged once, until it changes. */
   #warnings: Warnings = new Map();
@@ -124,7 +124,7 @@ export class Controller {
     this.#informers = [this.#classes, this.#secrets, services, old ?? slices, this.#ingresses];
   }
 
-  /** The Ingresses that are its own. */
+  /** The Ingresses that this controller serves. */
   mine(): readonly Ingress[] {
     return this.#ingresses.list().filter((ingress) => this.#problem(ingress) === undefined);
   }
@@ -147,7 +147,7 @@ export class Controller {
     return classProblem(ingress, (name) => this.#classes.get(name), this.#options);
   }
 
-  /** Something that it obeys beside Ingresses is different. */
+  /** Triggers a sync after a change to an object other than an Ingress. */
   touch(): void {
     this.#changed.notify();
   }
@@ -202,7 +202,7 @@ export class Controller {
     return { namespace, service, port: String(found.spec.ports?.[0]?.port) };
   }
 
-  /** The ConfigMap that a key of its own names, as headers. */
+  /** Reads headers from the ConfigMap that a setting references. */
   #headers(key: string): Readonly<Record<string, string>> {
     const name = this.#maps.get(this.#options.settings ?? "")?.data?.[key] ?? "";
     const given = Object.entries(this.#maps.get(name)?.data ?? {});

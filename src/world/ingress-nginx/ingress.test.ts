@@ -15,7 +15,7 @@ describe("an ingress controller", () => {
   const operator = new Operator(world);
   const kubectl = (line: string): string => operator.type(`kubectl ${line}`).screen;
 
-  it("is a pod like others; nothing answers before it is installed", () => {
+  it("serves Ingresses only after it is installed", () => {
     kubectl("create ingress shop --class=nginx --rule=shop.example/*=web:80 --rule=shop.example/api=api:80");
     expect(kubectl("get ingress shop")).toMatch(/shop +nginx +shop\.example +80 /);
     operator.apply(readFileSync(CONTROLLER, "utf8"));
@@ -23,7 +23,7 @@ describe("an ingress controller", () => {
     operator.until("kubectl get ingress shop", "203.0.");
   });
 
-  it("answers by host and path", () => {
+  it("routes by host and path", () => {
     const ip = /\d+\.\d+\.\d+\.\d+/.exec(kubectl("get ingress shop"))?.[0] ?? "";
     const ask = (path: string, more = ""): string =>
       operator.type(`curl -s ${more} http://${ip}${path}`).screen;
@@ -36,7 +36,7 @@ describe("an ingress controller", () => {
     expect(kubectl("describe ingress shop")).toContain("nginx-ingress-controller  Scheduled for sync");
   });
 
-  it("proves what the Secret says, or makes a certificate for itself", () => {
+  it("serves the certificate from the Secret, or a self-signed default", () => {
     const ip = /\d+\.\d+\.\d+\.\d+/.exec(kubectl("get ingress shop"))?.[0] ?? "";
     const at = `--resolve safe.example:443:${ip} https://safe.example/`;
     kubectl("create ingress safe --class=nginx --rule=safe.example/*=web:80,tls=cert");
@@ -59,7 +59,7 @@ describe("an ingress controller", () => {
     expect(operator.type(`curl --cacert tls.ca ${at}`).out).toMatch(/^web-/);
   });
 
-  it("takes its routes along when its pods die", () => {
+  it("stops routing when scaled to zero", () => {
     const ip = /\d+\.\d+\.\d+\.\d+/.exec(kubectl("get ingress shop"))?.[0] ?? "";
     kubectl("scale -n ingress-nginx deploy/ingress-nginx-controller --replicas=0");
     world.run(60 * SECOND);
@@ -67,7 +67,7 @@ describe("an ingress controller", () => {
   });
 });
 
-it("DNS has records for Services of every kind", () => {
+it("serves DNS records for every type of Service", () => {
   const world = new ClusterHarness({ masters: 1, workers: 1, workload: "none" });
   const operator = new Operator(world);
   const run = (line: string): string => operator.type(line).screen;

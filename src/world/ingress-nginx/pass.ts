@@ -12,11 +12,11 @@ import { ANY_HOST, type Backend } from "./servers";
 const TRIES = 3;
 const CONNECT: number = 5 * SECOND;
 
-/** In what one proxy differs from another. */
+/** Settings that differ between proxy implementations. */
 export interface Look {
-  /** What it proves to be where a host has no certificate. */
+  /** The default certificate, for hosts without their own. */
   readonly certificate: ServerCertificate;
-  /** Ports that speak TLS. */
+  /** Ports that serve TLS. */
   readonly secure: readonly number[];
   readonly error: (status: number) => ProgramResponse;
 }
@@ -28,12 +28,12 @@ export class IngressProxy {
   readonly #look: Look;
   /** Routing decisions of requests in flight. */
   readonly choices = new WeakMap<ProgramRequest, RoutingDecision>();
-  /** Whose turn it is behind each port of a Service. */
+  /** Round-robin position for each Service port. */
   readonly #turns = new Map<string, number>();
 
   readonly #accessControl = new AccessControl();
 
-  /** What it proves to be: its own certificate where a host has none. */
+  /** Serves each host's certificate, falling back to the default. */
   readonly certificate: ServerCertificate;
 
   constructor(call: Call, controller: Controller, look: Look) {
@@ -121,7 +121,7 @@ export class IngressProxy {
     scheme: "http" | "https",
   ): ProgramResponse {
     const own = upstreams.get(upstreamName(backend)) ?? [];
-    // A canary that has no pods takes nothing.
+    // A canary without endpoints receives no traffic.
     const name = own.length === 0 && instead !== undefined ? upstreamName(instead) : upstreamName(backend);
     const addresses = upstreams.get(name) ?? [];
     this.#trace(asked, own.length === 0 ? (instead ?? backend) : backend, addresses.length);

@@ -29,13 +29,13 @@ import { CONTROLLER_NAME } from "./traits";
 const HTTP = 80;
 const HTTPS = 443;
 const HEALTH = 10_254;
-/** Whom the certificate names that it makes for itself. */
+/** The subject of the self-signed default certificate. */
 const FAKE = [
   ["O", "Acme Co"],
   ["CN", "Kubernetes Ingress Controller Fake Certificate"],
 ] as const;
 const NEWEST = "1.14.1";
-/** Versions that courses bring along, with rights that fit them alone. */
+/** Older versions used in courses, whose RBAC rules lack Leases or EndpointSlices. */
 const BEFORE_LEASES = /^(?:0|1\.[0-2])\b/;
 const BEFORE_SLICES = /^(?:0|1\.[0-3])\b/;
 const NGINX = "nginx";
@@ -106,7 +106,7 @@ export const ingressController: Executable = function* (call) {
   );
 };
 
-/** What it goes by, for people to read: the parts of nginx's configuration that follow from Ingresses. */
+/** Writes the Ingress-derived parts of nginx.conf, for users to inspect. */
 function writeConfiguration({ files }: Call, servers: readonly Server[]): void {
   const SIGNS = { exact: "= ", prefix: "", regex: "~* ^" };
   const place = ({ kind, path, backend, ingress, rules }: Location): readonly string[] => [
@@ -174,7 +174,7 @@ const voiceOf = (proxy: IngressProxy): LogFormat => ({
 
 const hostAndPort = (url: string): string => /\/\/([^/]+)/.exec(url)?.[1] ?? url;
 
-/** 32 hexadecimal digits, as each request has them. */
+/** Generates a request ID of 32 hex digits. */
 function requestId(at: number, ip: string): string {
   let hash = at;
   for (const c of ip) hash = (Math.imul(hash, 31) + c.charCodeAt(0)) >>> 0;

@@ -61,7 +61,7 @@ function routeRequest(
   return `${upstreamName(choice.backend).replace(/^default-(.*)-80$/, "$1")} ${choice.path}`;
 }
 
-describe("an exact path goes before the same one as a prefix", () => {
+describe("precedence of an Exact path over an identical Prefix path", () => {
   const exact: Path = ["/foo", "exact", "Exact"];
   const prefix: Path = ["/foo", "prefix"];
   it.each([
@@ -135,7 +135,7 @@ describe("annotations", () => {
     expect(routeRequest(rules, url)).toBe(expected);
   });
 
-  it("sends to HTTPS where a host has TLS, unless told otherwise", () => {
+  it("redirects TLS hosts to HTTPS unless disabled", () => {
     const rules = (annotations: Given["annotations"] = {}) => [
       ingress("s", [["/", "web"]], { annotations, tls: ["s"] }),
     ];
@@ -146,7 +146,7 @@ describe("annotations", () => {
     expect(routeRequest(forced, "s/")).toBe("308 https://s/");
   });
 
-  it("gives canaries what their weight, a header or a cookie says", () => {
+  it("routes to canaries by weight, header or cookie", () => {
     const canary = (annotations: Given["annotations"]) => [
       ingress("s", [["/", "old"]]),
       ingress("s", [["/", "new"]], { annotations: { canary: "true", ...annotations } }),
@@ -168,8 +168,8 @@ describe("annotations", () => {
   });
 });
 
-describe("what nobody has a rule for", () => {
-  it("goes to an Ingress's own default backend", () => {
+describe("unmatched requests", () => {
+  it("uses the Ingress's default backend", () => {
     expect(routeRequest([ingress("", [], { fallback: "all" })], "x/y")).toBe("all /y");
     const rules = [ingress("s", [["/a", "a"]], { fallback: "rest" })];
     expect([routeRequest(rules, "s/a"), routeRequest(rules, "s/b"), routeRequest(rules, "t/b")]).toEqual([
@@ -179,7 +179,7 @@ describe("what nobody has a rule for", () => {
     ]);
   });
 
-  it("of two that want one place the older has it", () => {
+  it("prefers the older of two Ingresses with the same host and path", () => {
     expect(routeRequest([ingress("s", [["/", "first"]]), ingress("s", [["/", "second"]])], "s")).toBe(
       "first /",
     );

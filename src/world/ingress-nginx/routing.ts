@@ -6,13 +6,13 @@ import { ANY_HOST, type Backend, type Canary, type Location, type Server } from 
 
 export type RoutingDecision =
   | { readonly kind: "redirect"; readonly status: number; readonly to: string }
-  /** Nobody has a rule for it. */
+  /** No rule matches. */
   | { readonly kind: "nobody" }
   | {
       readonly kind: "pass";
       readonly location: Location;
       readonly backend: Backend;
-      /** A canary has it, in whose stead the place's own backend would. */
+      /** The location's primary backend, if a canary was selected. */
       readonly instead: Backend | undefined;
       /** Path and query. */
       readonly path: string;
@@ -21,11 +21,11 @@ export type RoutingDecision =
 type Request = Pick<ProgramRequest, "path" | "text" | "headers">;
 
 export interface RandomDraw {
-  /** A number from 0 to below `limit`. */
+  /** Returns a number in [0, limit). */
   below(limit: number): number;
 }
 
-/** The server for a host name; a wildcard stands for one label. */
+/** Finds the server for a hostname. A wildcard matches one label. */
 export function serverFor(servers: readonly Server[], host: string): Server | undefined {
   const name = hostOf(host);
   const wildcard = name.includes(".") ? `*${name.slice(name.indexOf("."))}` : name;
@@ -35,10 +35,10 @@ export function serverFor(servers: readonly Server[], host: string): Server | un
   );
 }
 
-/** `Shop.example:8080` is `shop.example`. */
+/** Normalizes a Host header: `Shop.example:8080` becomes `shop.example`. */
 export const hostOf = (header: string): string => header.replace(/:\d+$/, "").toLowerCase();
 
-/** As nginx looks: the very path, else the longest beginning, or the first regular expression that fits. */
+/** Matches like nginx: an exact path, else the longest prefix or the first matching regular expression. */
 export function locationFor({ locations }: Server, path: string): Location | undefined {
   return (
     locations.find((l) => l.kind === "exact" && l.path === path) ??
@@ -49,7 +49,7 @@ export function locationFor({ locations }: Server, path: string): Location | und
 const fits = ({ kind, path: wanted }: Location, path: string): boolean =>
   kind === "regex" ? expressionOf(wanted)?.test(path) === true : path.startsWith(wanted);
 
-/** Expressions are read once; one that makes no sense fits nothing. */
+/** Cache of compiled expressions. An invalid expression matches nothing. */
 const expressions = new Map<string, Expression | undefined>();
 const MAX_EXPRESSIONS = 1000;
 

@@ -3,7 +3,7 @@ import { objectKey, type Ingress, type IngressBackend } from "../kit/api";
 import { compareCodePoints } from "../kit/shared";
 import { isPattern, rulesOf, type Rules } from "./annotations";
 
-/** A port of a Service, which requests go to. */
+/** A Service port that receives requests. */
 export interface Backend {
   readonly namespace: string;
   readonly service: string;
@@ -19,19 +19,19 @@ export interface Canary {
 export interface Location {
   readonly kind: "exact" | "prefix" | "regex";
   readonly path: string;
-  /** undefined: what nobody has a rule for. */
+  /** Undefined for the catch-all location. */
   readonly backend: Backend | undefined;
   readonly rules: Rules;
-  /** `namespace/name`; "" for what nobody has a rule for. */
+  /** `namespace/name`, or empty for the catch-all location. */
   readonly ingress: string;
   readonly canaries: readonly Canary[];
 }
 
 export interface Server {
-  /** A name, `*.example.com`, or `_` for all that no other has. */
+  /** A hostname, a wildcard such as `*.example.com`, or `_` for the default server. */
   readonly host: string;
   readonly locations: readonly Location[];
-  /** Key of the Secret with its certificate, "" for the controller's own; undefined: it has no TLS of its own. */
+  /** The key of the TLS Secret, empty for the default certificate, or undefined if TLS is not configured. */
   readonly tls: string | undefined;
 }
 
@@ -47,8 +47,8 @@ export const ANY_HOST = "_";
 const NO_RULES = rulesOf({});
 
 /**
- * The configuration that some Ingresses make together; of two that want the same place the older has it.
- * @param fallback where what nobody has a rule for goes
+ * Merges Ingresses into servers. The older Ingress wins a conflict.
+ * @param fallback the backend for unmatched requests
  */
 export function serversOf(ingresses: readonly Ingress[], fallback?: Backend): readonly Server[] {
   const sorted = [...ingresses].sort(byAge);
@@ -110,7 +110,9 @@ function addTo(locations: Location[], one: Location): void {
 
 type Place = Pick<Location, "kind" | "path">;
 
-/** `/shop` as a Prefix is all below `/shop/`, and that path itself; as nginx's own kind it is how a path begins. */
+/**
+ * As a Prefix, `/shop` matches itself and everything under `/shop/`. As ImplementationSpecific, it is a string prefix.
+ */
 function placesFor(
   path: string,
   kind: "exact" | "prefix" | "literal",
@@ -126,7 +128,7 @@ function placesFor(
   ];
 }
 
-/** The Secret whose certificate a host gets: that of the entry which names it. */
+/** The Secret of the TLS entry that lists a host. */
 function secretFor(host: string, { metadata, spec }: Ingress): string {
   const entry = (spec.tls ?? []).find(({ hosts }) =>
     hosts?.some((name) => name.toLowerCase() === host.toLowerCase()),
@@ -136,7 +138,7 @@ function secretFor(host: string, { metadata, spec }: Ingress): string {
   return name ? `${metadata.namespace}/${name}` : "";
 }
 
-/** A canary has no place of its own: it takes requests from the place of the same host and path. */
+/** Attaches canaries to the existing locations with the same host and path. */
 function addCanaries(ingress: Ingress, servers: ReadonlyMap<string, Draft>): void {
   const rules = rulesOf(ingress.metadata.annotations ?? {});
   for (const { host = "", http } of ingress.spec.rules ?? []) {
@@ -156,8 +158,8 @@ function addCanaries(ingress: Ingress, servers: ReadonlyMap<string, Draft>): voi
 }
 
 /**
- * One place that is a regular expression makes all places of its host such ones. The longest path comes first; what
- * nobody has a rule for comes last.
+ * If any location of a host is a regular expression, all of them are treated as such. Longer paths come first, and the
+ * catch-all location last.
  */
 function finished({ host, locations, tls }: Draft, fallback: Backend | undefined): Server {
   const regex = locations.some(({ kind }) => kind === "regex");

@@ -22,14 +22,14 @@ type Address = NonNullable<NonNullable<Ingress["status"]["loadBalancer"]>["ingre
 export interface StatusOptions {
   readonly namespace: string;
   readonly pod: string;
-  /** The Lease that its pods contend for; without one each of them writes. */
+  /** The leader election Lease. Without one, every replica writes the status. */
   readonly electionId: string | undefined;
   /** `namespace/name` of the Service whose address is written; default: the addresses of the pods' nodes. */
   readonly publishService: string | undefined;
   readonly mine: () => readonly Ingress[];
 }
 
-/** Runs for leader again and again, and keeps the addresses while it leads. */
+/** Runs leader election in a loop, and syncs the addresses while leading. */
 export function* keepStatus(client: RestClient, options: StatusOptions): Task {
   const { process } = client;
   const { namespace, pod, electionId } = options;
@@ -62,7 +62,7 @@ function* whileLeading(client: RestClient, options: StatusOptions, leads: () => 
   }
 }
 
-/** Writes the address into those Ingresses that do not have it. */
+/** Updates the Ingresses whose status address is out of date. */
 export function* updateStatus(
   client: RestClient,
   options: Pick<StatusOptions, "namespace" | "pod" | "publishService" | "mine">,

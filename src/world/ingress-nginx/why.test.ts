@@ -11,7 +11,7 @@ import { SceneBuilder } from "../../scene/scene-builder";
 const DEPLOY =
   "https://raw.githubusercontent.com/kubernetes/ingress-nginx/main/deploy/static/provider/cloud/deploy.yaml";
 
-it("says why an Ingress leads nowhere, and users come through it once it leads to the site", () => {
+it("diagnoses a broken Ingress, and routes user traffic through it once it is fixed", () => {
   const world = new ClusterHarness({ masters: 1, workers: 2, traffic: 5 });
   const station = new KubectlStation(world);
   const builder = new SceneBuilder(world.cluster);
@@ -39,7 +39,7 @@ it("says why an Ingress leads nowhere, and users come through it once it leads t
   expect(why()).toMatchObject([{ key: "no-controller" }]);
 });
 
-it("shows a Gateway whose definition asks for nothing", () => {
+it("shows a Gateway that has no spec", () => {
   const gateways = new Map([["a/b", { metadata: { namespace: "a", name: "b" } }]]);
   const views = ingressViews({
     ingresses: new Map(),
@@ -56,7 +56,7 @@ it.each([
     "traefik",
   ],
   ["contour", "kubectl apply -f https://projectcontour.io/quickstart/contour.yaml", "projectcontour"],
-])("knows which Ingresses %s serves", (name, install, namespace) => {
+])("identifies the Ingresses that %s serves", (name, install, namespace) => {
   const { cluster } = new ClusterHarness({ masters: 1, workers: 1, cloud: true, traffic: 0 });
   const terminal = new PageTerminal(cluster, "test");
   const type = (line: string) => terminal.type(line).finish(400);

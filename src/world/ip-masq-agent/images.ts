@@ -48,7 +48,7 @@ function configOf({ files, words }: Call): Result<Config, string> {
   return ok({ spared, interval: Math.max(interval, SECOND) });
 }
 
-/** From now on new connections go by this chain. */
+/** Installs the chain, which applies to new connections. */
 function masquerade(host: Host, chain: string, spared: readonly string[]): void {
   const blocks = spared.flatMap((cidr) => parseCidr(cidr) ?? []);
   const masks = (ip: string): boolean => !blocks.some((block) => isWithin(addressBits(ip) ?? "", block));

@@ -25,7 +25,7 @@ describe("modeOf", () => {
       [of("shop", "STRICT", { ...web, portLevelMtls: { 80: { mode: "DISABLE" } } })],
       "DISABLE",
     ],
-  ])("goes by %s", (_, all, mode) => expect(modeOf(all, pod, 80)).toBe(mode));
+  ])("resolves the mode from %s", (_, all, mode) => expect(modeOf(all, pod, 80)).toBe(mode));
 });
 
 describe("denial", () => {
@@ -51,7 +51,7 @@ describe("denial", () => {
     ],
     ["ALLOW of a method without HTTP", [get], { request: undefined }, "none"],
     ["DENY of a method without HTTP", [{ ...get, action: "DENY" }], { request: undefined }, DENIED],
-  ])("judges %s", (_, specs, more, said) => {
+  ])("evaluates %s", (_, specs, more, said) => {
     const policies = specs.map((spec) => ({ name: "p", namespace: "shop", spec }));
     expect(denial(policies, { ...asks, ...more })).toBe(said);
   });
@@ -63,7 +63,7 @@ it.each([
   ["VirtualService", { http: [{ match: [{ withoutHeaders: {} }] }] }, "withoutHeaders is unknown"],
   ["PeerAuthentication", { mtls: { mode: "strict" } }, "UNSET, DISABLE, PERMISSIVE, STRICT"],
   ["AuthorizationPolicy", { rules: [{ when: [{ key: "request.auth.claims[iss]" }] }] }, "not simulated"],
-] as const)("refuses a %s with %j", (kind, spec, problem) => {
+] as const)("rejects a %s with %j", (kind, spec, problem) => {
   const object = { apiVersion: "v1", kind, metadata: { name: "a" }, spec };
   expect(read(kind, object).problems.join()).toContain(problem);
 });
@@ -72,7 +72,7 @@ it.each([
   ["/a/../%61dmin", "/admin"],
   ["/../a/./b/%2e%2E", "/a/"],
   ["//a%2Fb/", "//a%2Fb/"],
-])("takes the path %s for %s", (path, normal) => expect(normalPath(path)).toBe(normal));
+])("normalizes the path %s to %s", (path, normal) => expect(normalPath(path)).toBe(normal));
 
 it.each<[Kind, object, string]>([
   ["AuthorizationPolicy", { rules: [{ to: [{ operation: { notPaths: ["/a/{*}"] } }] }] }, "not simulated"],
@@ -84,7 +84,7 @@ it.each<[Kind, object, string]>([
   ["VirtualService", { http: [{ match: [{ uri: { regex: "*" } }] }] }, "regular expression"],
   ["VirtualService", { http: [{ route: [{ weight: -5 }] }] }, "whole number"],
   ["VirtualService", { http: [{ route: [{}, {}] }] }, "total destination weight = 0"],
-])("refuses a %s with %j", (kind, spec, why) => {
+])("rejects a %s with %j", (kind, spec, why) => {
   const object = { apiVersion: "v1", kind, metadata: { name: "a" }, spec };
   expect(read(kind, object).problems.join()).toContain(why);
 });

@@ -6,7 +6,7 @@ import type { Config, Spec } from "./kinds";
 /** Policies in this namespace apply mesh-wide. */
 export const ROOT = "istio-system";
 
-/** A pod, as policies and routes choose it. */
+/** The pod attributes that policies and routes select on. */
 export interface Workload {
   readonly namespace: string;
   readonly labels: Readonly<Record<string, string>>;
@@ -45,17 +45,17 @@ export const policiesOf = (all: readonly Policy[], pod: Workload): readonly Poli
       [ROOT, pod.namespace].includes(namespace) && selects(spec.selector?.matchLabels, pod),
   );
 
-/** Who wants in, and with what. */
+/** The source and request attributes to authorize. */
 export interface Attempt {
-  /** `cluster.local/ns/shop/sa/web`; "": it has proved nothing. */
+  /** For example, `cluster.local/ns/shop/sa/web`. Empty if unauthenticated. */
   readonly principal: string;
   readonly ip: string;
   readonly port: number;
-  /** undefined: it speaks no HTTP. */
+  /** Undefined for non-HTTP traffic. */
   readonly request: Pick<ApiRequest, "method" | "path" | "headers"> | undefined;
 }
 
-/** A path as routes and policies see it: without needless escapes, `.` and `..`. */
+/** Normalizes a path for routes and policies by resolving unnecessary escapes, `.` and `..`. */
 export function normalPath(path: string): string {
   const plain = path.replace(/%[\da-f]{2}/gi, (escape) => {
     const one = String.fromCharCode(Number.parseInt(escape.slice(1), 16));
@@ -122,7 +122,7 @@ function fits({ from = [], to = [], when = [] }: Rule, attempt: Attempt, policy:
   return (from.length === 0 || from.some(isFrom)) && (to.length === 0 || to.some(isTo)) && when.every(holds);
 }
 
-/** The rule that keeps somebody out, as logs name it; `none`: no rule lets them in; undefined: they may. */
+/** Returns the log name of the denying rule, `none` if no ALLOW rule matches, or undefined if access is allowed. */
 export function denial(policies: readonly Policy[], attempt: Attempt): string | undefined {
   const ruleOf = (policy: Policy): number =>
     (policy.spec.rules ?? []).findIndex((rule) => fits(rule, attempt, policy));

@@ -140,7 +140,7 @@ const about =
       : json({ error: "please provide numeric product id" }, 400);
   };
 
-/** With black stars it waits ten seconds for ratings, with others two and a half. */
+/** The timeout for ratings is 10 s in the version with black stars, and 2.5 s otherwise. */
 const reviews = about("Reviews", (id, { headers }, call) =>
   deferredResponse(function* () {
     const color = call.variables.get("STAR_COLOR") ?? "black";

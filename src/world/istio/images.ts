@@ -1,4 +1,4 @@
-/** The images of Istio. */
+/** Istio's images. */
 import { admissionResponse, reviewIn, type AdmissionDecision, type Review } from "../kit/admission-review";
 import { plain } from "../kit/responses";
 import { debian, behaviorWith, type Entry } from "../kit/entry";
@@ -21,7 +21,7 @@ import { injectSidecar, XDS_PORT } from "./sidecar";
 const proxyImage = ({ context }: Call): string =>
   context.container.image.replace(/\/pilot(?=[:@]|$)/, "/proxyv2");
 
-/** The Service of an istiod has the name of its revision. */
+/** istiod's Service is named after its revision. */
 function addressOf({ variables, context }: Call): string {
   const revision = variables.get("REVISION") || "default";
   return `istiod${revision === "default" ? "" : `-${revision}`}.${context.sandbox.namespace}.svc:${XDS_PORT}`;

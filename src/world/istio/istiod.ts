@@ -24,11 +24,11 @@ import { read, type Config, type Kind } from "./kinds";
 import { GATEWAY_NAME, proxyConfigFor, peerOf, type MeshState } from "./proxy-config";
 import { READY, SCRAPE_ANNOTATIONS, XDS_PORT } from "./sidecar";
 
-/** Changes that come together are taken in together. */
+/** Debounce delay for batching changes. */
 const PAUSE = 100 * MS;
 const MANAGED = "gateway.istio.io/managed";
 
-/** How it makes the proxies for Gateways of the Gateway API. */
+/** Istio's Gateway API implementation. */
 const makerOf = (image: string): GatewayImplementation => ({
   controllerName: "istio.io/gateway-controller",
   title: "istiod",
@@ -85,10 +85,10 @@ export class Istiod {
     this.#changed = new Signal(client.process.kernel);
   }
 
-  /** `image`: that of its proxies. */
+  /** @param image the proxy image */
   *run(image: string): Task {
     const { process } = this.#client;
-    // The first look begins all watches.
+    // The first read starts all watches.
     this.#world();
     process.spawn("gateways", this.#makeGateways(image));
     yield* this.#informers.waitForSync();
@@ -164,7 +164,7 @@ export class Istiod {
     }
   }
 
-  /** From when somebody has installed the Gateway API. */
+  /** Runs the Gateway controller once the Gateway API CRDs are installed. */
   *#makeGateways(image: string): Task {
     const client = this.#client;
     const kinds = this.#watched(customResourceDefinitions);

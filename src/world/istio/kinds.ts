@@ -2,7 +2,7 @@
 import { addressBits, parseCidr, parseGoDuration, type ApiObject } from "../kit/api";
 import { at, compileExpression, ExpressionError, isRecord, own, recordsIn } from "../kit/shared";
 
-/** One of `PLAIN`, or `ONE|OF|THESE`; a list; fields, where `*` is any name. */
+/** A `PLAIN` type, an enum such as `A|B|C`, a list, or an object in which `*` matches any key. */
 type Shape = string | readonly [Shape] | { readonly [field: string]: Shape };
 
 type Of<S> = S extends string
@@ -123,14 +123,14 @@ export type HttpRule = Of<typeof HTTP>;
 export type Match = Of<typeof MATCH>;
 export type TextMatch = Of<typeof TEXT>;
 
-/** An object as istiod goes by it. */
+/** A parsed Istio configuration object. */
 export interface Config<K extends Kind> {
   readonly name: string;
   readonly namespace: string;
   readonly spec: Spec<K>;
 }
 
-/** What is against an object, and which of its fields are left aside. */
+/** An object's validation errors and ignored fields. */
 export interface Remarks {
   readonly problems: string[];
   readonly unheeded: string[];
@@ -172,7 +172,7 @@ const isBeyond = (path: string, text: string): boolean =>
 
 const isList = (shape: Shape): shape is readonly [Shape] => Array.isArray(shape);
 
-/** What fits the shape of a value. */
+/** Prunes a value to its shape, recording errors and ignored fields. */
 function fitted(value: unknown, shape: Shape, path: string, remarks: Remarks): unknown {
   const wrong = (wanted: string): undefined => void remarks.problems.push(`${path} must be ${wanted}`);
   if (typeof shape === "string") {
@@ -198,11 +198,11 @@ function fitted(value: unknown, shape: Shape, path: string, remarks: Remarks): u
 
 export const isKind = (kind: string): kind is Kind => Object.hasOwn(SHAPES, kind);
 
-/** Reads an object. Without a part of a condition it would mean something else: then there is a problem. */
+/** Parses an object. An unsupported field in a condition is an error, because ignoring it would change the meaning. */
 export function read<K extends Kind>(kind: K, object: ApiObject): Config<K> & Remarks {
   const remarks: Remarks = { problems: [], unheeded: [] };
   const given = "spec" in object ? object.spec : undefined;
-  // Where there is no problem it has that shape.
+  // The value has this shape unless an error was recorded.
   const spec = fitted(given ?? {}, SHAPES[kind], "spec", remarks) as Spec<K>;
   const isGuard = kind === "PeerAuthentication" || kind === "AuthorizationPolicy";
   for (const path of remarks.unheeded)

@@ -10,7 +10,7 @@ import { plainRoute, routeOf, type UpstreamCluster, type Route } from "./routes"
 
 export const GATEWAY_NAME = "gateway.networking.k8s.io/gateway-name";
 
-/** A pod, as proxies know each other. */
+/** A pod's identity in the mesh. */
 export interface Peer extends Workload {
   /** `reviews-v1` */
   readonly workload: string;
@@ -22,7 +22,7 @@ export interface Listener extends PortTable {
   readonly entries: readonly Route[];
 }
 
-/** A port of a Service: its routes if HTTP is spoken, and else its pods. */
+/** A Service port: routes for HTTP, or endpoints for other protocols. */
 export interface Outbound {
   readonly entries: readonly Route[];
   readonly cluster: UpstreamCluster;
@@ -36,7 +36,7 @@ export interface ProxyConfig {
   readonly outbound: Readonly<Record<string, Outbound>>;
   /** Protocols of Service and pod ports, by `ip:port`. Others are detected from the first request. */
   readonly protocols: Readonly<Record<string, "http" | "tcp">>;
-  /** Of a gateway. */
+  /** Set for gateways only. */
   readonly listeners: readonly Listener[];
   readonly authentications: readonly Config<"PeerAuthentication">[];
   readonly policies: readonly Policy[];
@@ -46,7 +46,7 @@ export interface ProxyConfig {
 export interface MeshState extends Pick<Backends, "slices"> {
   readonly services: readonly Service[];
   readonly peers: ProxyConfig["peers"];
-  /** The oldest first. */
+  /** Sorted oldest first. */
   readonly configs: { readonly [K in Kind]: readonly Config<K>[] };
   /** The translated Gateway API objects. */
   readonly found: Translation | undefined;
@@ -67,14 +67,14 @@ export function peerOf({ metadata, spec }: Pod): Peer {
   };
 }
 
-/** A name without a dot is that of a Service beside the object that has it. */
+/** Qualifies a short Service name with the referring object's namespace. */
 export const fullName = (host: string, namespace: string): string =>
   host === "*" || host.includes(".") ? host : `${host}.${namespace}.svc.cluster.local`;
 
 const hostOf = ({ metadata }: Service): string => fullName(metadata.name, metadata.namespace ?? "");
 export const ipOf = (address: string): string => address.slice(0, address.lastIndexOf(":"));
 
-/** Those that name a host, or else those with the narrowest wildcard for it. */
+/** Returns the exact matches for a host, or else the most specific wildcard matches. */
 function bestHostMatch<T extends { readonly namespace: string }>(
   all: readonly T[],
   host: string,
@@ -85,7 +85,7 @@ function bestHostMatch<T extends { readonly namespace: string }>(
   return best === undefined ? [] : all.filter((one) => namesOf(one).includes(best));
 }
 
-/** The pods behind a port of a Service, or those of a subset; no addresses: there is no such thing. */
+/** The endpoints of a Service port or subset. `addresses` is undefined if it does not exist. */
 function clusterOf(world: MeshState, self: Peer, host: string, port: number, subset = ""): UpstreamCluster {
   const service = world.services.find((one) => hostOf(one) === host);
   const rules = world.configs.DestinationRule.filter((one) =>
@@ -112,7 +112,7 @@ function clusterOf(world: MeshState, self: Peer, host: string, port: number, sub
   };
 }
 
-/** Where routes are wanted: at `mesh`, or at a Gateway (`namespace/name`). */
+/** The scope of a route: `mesh` or a Gateway's `namespace/name`. */
 interface Place {
   readonly gateway: string;
   readonly port: number;
@@ -166,7 +166,7 @@ function protocolOf({
   return /^(?:tcp|tls|https|mongo|mysql|redis)(?:-|$)/i.test(appProtocol) ? "tcp" : undefined;
 }
 
-/** What a proxy does with connections to Services. */
+/** Builds a proxy's outbound configuration for Services. */
 function outboundOf(world: MeshState, self: Peer): Pick<ProxyConfig, "outbound" | "protocols"> {
   const outbound: Record<string, Outbound> = {};
   const protocols: Record<string, "http" | "tcp"> = {};
@@ -204,7 +204,7 @@ function outboundOf(world: MeshState, self: Peer): Pick<ProxyConfig, "outbound" 
   return { outbound, protocols };
 }
 
-/** The ports that Istio's own Gateways open on a proxy. A port of its Service means the one behind that. */
+/** The listeners that Istio Gateways define on a proxy. Service ports are mapped to their target ports. */
 function listenersOf(world: MeshState, self: Peer): readonly Listener[] {
   const isOwn = ({ metadata, spec }: Service): boolean =>
     metadata.namespace === self.namespace && spec.selector !== undefined && selects(spec.selector, self);

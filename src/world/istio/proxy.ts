@@ -27,11 +27,11 @@ import { CONNECT, local, Upstream, type Dialer, type UpstreamResult } from "./up
 
 const [OUTBOUND, INBOUND] = [15_001, 15_006];
 const OWN_PORTS = [READY.httpGet.port, METRICS.port, 15_090];
-/** Whom a pod's programs see when the proxy passes something in. */
+/** The source address that applications see on proxied inbound connections. */
 const INSIDE = "127.0.0.6";
 const DNS_PORT = 53;
 
-/** What one proxy proves to another. `inner`: what the program behind it has proved, in TLS of its own. */
+/** A proxy's mTLS identity. `inner` is the application's identity if it also uses TLS. */
 class Mutual {
   readonly principal: string;
   readonly inner: unknown;
@@ -45,7 +45,7 @@ class Mutual {
 /** The original destination ports of redirected inbound connections. */
 const originalPorts = new WeakMap<Connection, number>();
 
-/** istio-init: from now on the pod's connections end at the proxy, whether that runs or not. */
+/** istio-init: redirects the pod's connections to the proxy, even when the proxy is not running. */
 export function divert({ process: { host, ip } }: Call): void {
   host.redirects.set(ip, (connection, port, incoming) => {
     const { client, source, protocol } = connection;
@@ -61,7 +61,7 @@ export function divert({ process: { host, ip } }: Call): void {
   });
 }
 
-/** Where what comes over a connection goes. */
+/** The routing state of a connection. */
 interface Way extends Outbound {
   readonly side: "outbound" | "inbound" | "gateway";
   /** `ip:port` */
@@ -75,9 +75,9 @@ export class Proxy {
   readonly #process: Process;
   readonly #upstream: Upstream;
   #orders: ProxyConfig | undefined;
-  /** A gateway's ports, and whether they speak TLS. */
+  /** A gateway's open ports, and whether each uses TLS. */
   readonly #open = new Map<number, boolean>();
-  /** Connections over which the ends speak TLS with each other. */
+  /** Connections that carry end-to-end TLS. */
   readonly #sealed = new WeakSet<Connection>();
   readonly #counts = new Map<string, number>();
 
@@ -92,7 +92,7 @@ export class Proxy {
     const { namespace, name } = this.#call.context.sandbox;
     if (role === "sidecar") for (const port of [OUTBOUND, INBOUND]) this.#intercept(port);
     const who = { pod: `${namespace}/${name}`, role };
-    // istiod sends nothing else.
+    // istiod sends only this type.
     process.spawn(
       "xds",
       subscribe(this.#call, this.#call.variables.get("CA_ADDR") ?? ISTIOD, who, (item) =>
@@ -154,7 +154,10 @@ export class Proxy {
     }
   }
 
-  /** Takes each connection, even one that leads nowhere. Unless it is known to carry HTTP, it is made on at once. */
+  /**
+   * Accepts every connection, even to an unreachable destination. Dials upstream immediately unless the port is known
+   * to carry HTTP.
+   */
   #intercept(port: number): void {
     const process = this.#process;
     const wayOf = (near: Connection): Way => (port === INBOUND ? this.#wayIn(near) : this.#wayOut(near));
@@ -176,7 +179,7 @@ export class Proxy {
     answer(far?.certificate);
   }
 
-  /** To pods that have a proxy it proves who it is, unless they or a DestinationRule do not want that. */
+  /** Uses mTLS to pods with a proxy, unless the peer or a DestinationRule disables it. */
   #outward(inner: unknown): Dialer {
     return (address, { tls }, dialTimeout) => {
       const [ip, port] = [ipOf(address), Number(address.split(":").at(-1))];
@@ -239,7 +242,7 @@ export class Proxy {
     }
     const isPlain = !this.#sealed.has(connection) && orders.protocols[meant] !== "tcp";
     const path = isPlain && isHttp(exchange.request) ? normalPath(textIn(exchange.request, "path")) : "";
-    // It has the fields of one.
+    // The value has the fields of an HTTP request.
     const request =
       path === ""
         ? undefined

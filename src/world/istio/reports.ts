@@ -4,7 +4,7 @@ import { MS, type Micros } from "../kit/kernel";
 import { ipOf, type ProxyConfig, type Peer } from "./proxy-config";
 import type { UpstreamResult } from "./upstream";
 
-/** A request that is over. */
+/** A completed request. */
 export interface Done extends UpstreamResult {
   readonly request: ApiRequest;
   readonly from: Micros;
@@ -15,7 +15,7 @@ export interface Done extends UpstreamResult {
   readonly route: string;
 }
 
-/** Istio's own format. Connections have no ports at their near ends here. */
+/** Formats a line in Istio's default access log format. Source ports are not simulated. */
 export function lineOf({
   request,
   response,
@@ -41,7 +41,7 @@ export function lineOf({
   ].join(" ");
 }
 
-/** The labels under which a request that a proxy has sent out is counted. */
+/** The metric labels of an outbound request. */
 export function seriesOf({ address = "", cluster, response }: Done, { self, peers }: ProxyConfig): string {
   const of = (side: string, peer: Peer | undefined): readonly (readonly [string, string | undefined])[] => [
     [`${side}_workload`, peer?.workload],

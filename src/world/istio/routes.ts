@@ -3,11 +3,11 @@ import type { Entry, Target } from "../envoy/table";
 import { parseGoDuration, type Filter, type RouteMatch } from "../kit/api";
 import type { HttpRule, Match, TextMatch } from "./kinds";
 
-/** Some pods of a Service, and how they are spoken to. */
+/** A set of Service endpoints and their traffic policy. */
 export interface UpstreamCluster extends Target {
   /** `outbound|9080|v1|reviews.default.svc.cluster.local` */
   readonly name?: string;
-  /** `DISABLE` or `ISTIO_MUTUAL`; undefined: as each pod can. */
+  /** `DISABLE`, `ISTIO_MUTUAL`, or undefined for auto mTLS. */
   readonly tls?: string | undefined;
   /** Balance round-robin instead of randomly. */
   readonly inTurn?: boolean;
@@ -15,7 +15,7 @@ export interface UpstreamCluster extends Target {
 
 export interface Route extends Entry, Pick<HttpRule, "fault" | "retries"> {
   readonly targets: readonly UpstreamCluster[];
-  /** So many characters at the start of the path are replaced; undefined: all. */
+  /** Replaces the first `length` characters of the path, or the whole path if `length` is undefined. */
   readonly rewrite?: { readonly length: number | undefined; readonly to: string } | undefined;
 }
 
@@ -97,7 +97,7 @@ export function routeOf(
   };
 }
 
-/** All requests go to the same pods. */
+/** A route that sends all requests to one cluster. */
 export const plainRoute = (target: UpstreamCluster, name: string): Route => ({
   host: "*",
   name,

@@ -13,7 +13,7 @@ webhooks:
   rules: [{operations: [CREATE], apiGroups: [""], apiVersions: [v1], resources: [pods]}]
   namespaceSelector: {matchLabels: {istio-injection: enabled}}`;
 
-it("Istio puts its proxy beside pods of the namespaces that want it", () => {
+it("injects the sidecar only in namespaces that enable injection", () => {
   const ask = smallTerminal();
   ask("kubectl create namespace istio-system");
   ask(

@@ -15,7 +15,7 @@ export const SCRAPE_ANNOTATIONS = {
   "prometheus.io/port": String(METRICS.port),
 };
 
-/** The proxy runs beside the pod's containers from before the first of them starts. */
+/** The proxy is a native sidecar, so it starts before the application containers. */
 function proxy(image: string, env: readonly object[]): readonly object[] {
   const resources = { requests: { cpu: "100m", memory: "128Mi" }, limits: { cpu: "2", memory: "1Gi" } };
   return [

@@ -18,7 +18,7 @@ const FLAGS = `address= all-namespaces,A analyzer= as-group= as-uid= as= authori
 const ISTIO = "1.28.1";
 const ABSENT = 'Istio is not present in the cluster: no running Istio pods in namespace "istio-system"';
 
-/** The settings of an installation that are acted on. */
+/** The supported installation settings. */
 const HEEDED =
   /^(?:profile|meshConfig\.accessLogFile|components\.(?:in|e)gressGateways(?:\[0\]\.(?:enabled|name))?)$/;
 const STDOUT = "/dev/stdout";
@@ -75,7 +75,7 @@ function* installed(io: ShellIo, flags: GoFlags): Task<number> {
   return 0;
 }
 
-/** Shows a manifest with a proxy in each of its pods. */
+/** Prints a manifest with the sidecar injected into each pod spec. */
 function* withProxies(io: ShellIo, flags: GoFlags): Task<number> {
   const file = flags.value("filename");
   if (file === undefined) return reportToolError(io, "Error: filename not specified (see --filename or -f)");
@@ -109,7 +109,7 @@ function* dashboard(io: ShellIo, flags: GoFlags): Task<number> {
   io.out(`${url}\n`);
   const open = flags.value("browser") === "false" ? "" : `read -r _ && xdg-open ${url} 2> /dev/null; `;
   const line = `kubectl port-forward -n istio-system deployment/${name} ${port} | { ${open}cat > /dev/null; }`;
-  // What ends it ends these, too.
+  // These child processes are terminated with the command.
   const running: Child[] = [];
   if (io.child !== undefined)
     io.child.onSignal = (signal) => {

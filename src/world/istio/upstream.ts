@@ -14,9 +14,9 @@ import {
 import type { UpstreamCluster, Route } from "./routes";
 
 export const CONNECT: Micros = 10 * SECOND;
-/** So many requests are under way at once, at most: that ends a route which leads back to its own gateway. */
+/** Maximum number of requests in flight. This breaks routing loops through a gateway. */
 const MAX_OPEN = 1024;
-/** Between two tries it waits so long, and up to ten times as long between later ones. */
+/** The base retry backoff, which grows to at most ten times this value. */
 const BACK_OFF: Micros = 25 * MS;
 const BROKEN = "upstream connect error or disconnect/reset before headers.";
 const FAILURES = {
@@ -28,10 +28,10 @@ const FAILURES = {
   reset: "connection termination",
 } as const;
 
-/** What came of a request. */
+/** The outcome of a request. */
 export interface UpstreamResult {
   readonly response: ApiResponse;
-  /** Flags and details, as the log has them. */
+  /** Response flags and details for the access log. */
   readonly why: string;
   readonly cluster?: UpstreamCluster;
   /** The last endpoint tried. */
@@ -49,7 +49,7 @@ export const local = (status: number, body: string, why: string): UpstreamResult
 
 const TIMEOUT_RESULT = local(504, "upstream request timeout", "UT response_timeout");
 
-/** Makes the connection to one of a cluster's pods; undefined: TLS is wanted, and that one speaks none. */
+/** Connects to an endpoint. Returns undefined if TLS is required but the endpoint does not support it. */
 export type Dialer = (address: string, cluster: UpstreamCluster, limit: Micros) => Connection | undefined;
 
 function isTriedAgain(
@@ -74,7 +74,7 @@ export class Upstream {
     this.#process = process;
   }
 
-  /** One of a cluster's pods; another than the last, if there is one. */
+  /** Picks an endpoint, avoiding the previous one if possible. */
   choose({ name, addresses = [], inTurn }: UpstreamCluster, last?: string): string | undefined {
     const some = addresses.length > 1 ? addresses.filter((one) => one !== last) : addresses;
     if (some.length < 2) return some[0];
@@ -110,7 +110,7 @@ export class Upstream {
         why: "- direct_response",
       };
     const cluster = targetOf(route, luck);
-    // Of a route of the Gateway API clusters have no names.
+    // Clusters of Gateway API routes are unnamed.
     if (cluster?.addresses === undefined)
       return local(cluster?.name === undefined ? 500 : 503, "", "NC cluster_not_found");
     const { text, headers } = filtered(route, { ...asked, text: path });

@@ -62,7 +62,7 @@ function tryWrite({ files, err }: Call, path: string, text: string): boolean {
   }
 }
 
-/** Fetches plugins: they lie in the folder from which Jenkins takes them. */
+/** Installs plugins into Jenkins's plugin directory. */
 const pluginCli: Executable = function* (call) {
   const { words, files, out } = call;
   if (words.includes("--version")) {

@@ -27,14 +27,14 @@ const LABEL = "scaledobject.keda.sh/name";
 
 type InputFields = Readonly<Record<string, unknown>>;
 
-/** What is known of a ScaledObject. */
+/** The observed state of a ScaledObject. */
 interface Reading {
-  /** By the names of metrics, in small letters. */
+  /** Keyed by lowercase metric name. */
   readonly values: ReadonlyMap<string, Result<number, string>>;
   readonly problem: string | undefined;
   readonly isActive: boolean;
   readonly lastActive: Micros | undefined;
-  /** When it was last decided whether anything has to run. */
+  /** The time of the last activation check. */
   readonly polled: Micros;
 }
 
@@ -181,7 +181,7 @@ export class Keda {
     return reading;
   }
 
-  /** The settings that a trigger has from Secrets. */
+  /** Reads a trigger's authentication settings from Secrets. */
   *#login(trigger: InputFields, namespace: string): Task<Settings> {
     const name = textAt(trigger, "authenticationRef.name", "");
     const login = name === "" ? undefined : yield* this.#client.get(LOGINS, namespace, name, { quiet: true });
@@ -194,7 +194,7 @@ export class Keda {
     return settings;
   }
 
-  /** What no autoscaler does: starts the first replica, and takes the last one away. */
+  /** Scales from and to zero, which the HPA does not handle. */
   *#switch(scaled: Custom, { isActive, lastActive, polled }: Reading): Task {
     const { apiVersion, kind, name } = targetOf(scaled);
     const { namespace } = scaled.metadata;

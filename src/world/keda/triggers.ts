@@ -8,7 +8,7 @@ import { fetchUrl } from "../kit/shell";
 import { AMQP, AMQP_PORT } from "../rabbitmq/tools";
 import { queryRedis } from "../redis/images";
 
-/** A trigger's metadata, and what its authentication adds. */
+/** A trigger's metadata, merged with its authentication parameters. */
 export type Settings = Readonly<Record<string, string>>;
 
 interface Place {
@@ -19,7 +19,7 @@ interface Place {
 
 interface Trigger {
   readonly name: (settings: Settings, namespace: string) => string;
-  /** How much one replica is to have. */
+  /** The target value per replica. */
   readonly target: (settings: Settings) => string;
   /** Name of the activation threshold setting. */
   readonly activation?: string;

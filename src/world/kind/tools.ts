@@ -23,13 +23,13 @@ const FLAGS = `all,all-clusters,A config= image= internal kubeconfig= loglevel= 
 
 const CONTEXTS = "kubectl config get-contexts -o name";
 
-/** Clusters of kind's, by their contexts. */
+/** Lists kind clusters from the kubeconfig contexts. */
 function* clusters(io: ShellIo): Task<readonly string[]> {
   const names = (yield* io.output(CONTEXTS)).split("\n");
   return names.filter((name) => name.startsWith("kind-")).map((name) => name.slice("kind-".length));
 }
 
-/** `node-labels: "a=b,c=d"` in a patch for kubeadm, and kind's own `labels`. */
+/** Reads labels from kind's `labels` and from `node-labels: "a=b,c=d"` in kubeadm patches. */
 function labelsOf(node: unknown): readonly string[] {
   const patches = textsIn(at(node, "kubeadmConfigPatches")).join("\n");
   const given = /node-labels:\s*["']?([^"'\n]+)/.exec(patches)?.[1]?.split(",") ?? [];
@@ -39,7 +39,7 @@ function labelsOf(node: unknown): readonly string[] {
   ];
 }
 
-/** What patches give the kubelet of a node as flags, as a map or as a list. Its labels are set by the API. */
+/** Reads kubelet flags from patches, in map or list form. Labels are set through the API instead. */
 function kubeletFlagsOf(node: unknown): readonly string[] {
   const kind = textIn(node, "role") === "worker" ? "JoinConfiguration" : "InitConfiguration";
   return patchesOf(node)
@@ -68,7 +68,7 @@ const isMaster = (node: unknown): boolean =>
 const withRole = <T>(nodes: readonly T[], role: string): readonly T[] =>
   nodes.filter((node) => isMaster(node) === (role === "control-plane"));
 
-/** What `extraMounts` names is copied to a machine, once. */
+/** Copies the `extraMounts` paths to a machine once. */
 function* mount(io: ShellIo, wanted: unknown, node: unknown): Task {
   for (const one of recordsIn(at(wanted, "extraMounts")))
     if (io.files.stat(resolvePath(io.cwd, textIn(one, "hostPath"))) !== undefined)
@@ -89,7 +89,7 @@ function* configureKubelet(io: ShellIo, wanted: unknown, node: unknown): Task {
     });
 }
 
-/** What `kubeadm init phase control-plane` calls the parts of a ClusterConfiguration. */
+/** Maps ClusterConfiguration fields to `kubeadm init phase control-plane` component names. */
 const COMPONENTS = {
   apiServer: "apiserver",
   controllerManager: "controller-manager",
@@ -131,7 +131,7 @@ function* configure(io: ShellIo, file: string, config: unknown): Task<string> {
   for (const role of ROLES) {
     const there = withRole(nodes, role);
     const described = wanted.filter((node) => textIn(node, "role") === role);
-    // Pods run on all machines here: those that it does not describe need the files, too.
+    // Pods can run on any machine, so machines that the configuration omits also need the files.
     for (const [i, node] of there.entries()) {
       yield* mount(io, described[i] ?? wanted.at(-1), node);
       yield* configureKubelet(io, described[i] ?? (role === "worker" ? described.at(-1) : undefined), node);
@@ -173,7 +173,7 @@ function* configure(io: ShellIo, file: string, config: unknown): Task<string> {
   return `Labels and ports are as ${file} says; there are ${nodes.length} machines${others}.\n${copied}`;
 }
 
-/** `kind create cluster --name psa`: what is there gets one more name. */
+/** `kind create cluster --name psa`: adds a context for the existing cluster. */
 function* create(io: ShellIo, given: string | undefined, file: string | undefined): Task<number> {
   const text = file === undefined ? "" : file === "-" ? yield* io.input.rest() : readNamed(io, file);
   const config = programs.get().yaml.read(text ?? "");
@@ -218,7 +218,7 @@ function* create(io: ShellIo, given: string | undefined, file: string | undefine
   return 0;
 }
 
-/** Takes the name away; what is in the cluster stays. */
+/** Deletes the context and leaves the cluster's objects intact. */
 function* remove(io: ShellIo, name: string): Task<number> {
   io.out(`Deleting cluster "${name}" ...\n`);
   if (!(yield* clusters(io)).includes(name)) return 0;
@@ -235,7 +235,7 @@ function* remove(io: ShellIo, name: string): Task<number> {
   return 0;
 }
 
-/** `kind export logs`: what each machine's journal has of its two services. */
+/** `kind export logs`: exports each machine's kubelet and containerd journals. */
 function* exportLogs(io: ShellIo, cluster: string, folder: string): Task<number> {
   const nodes = kindNodesOf(io.process.host).filter((node) => node.cluster === cluster);
   if (nodes.length === 0) return reportToolError(io, `unknown cluster "${cluster}"`);

@@ -17,7 +17,7 @@ export interface Review {
   readonly oldObject: ApiObject | null;
 }
 
-/** A change of an object, as JSON Patch has it. */
+/** A JSON Patch operation. */
 export interface Change {
   readonly op: "add" | "replace" | "remove";
   readonly path: string;
@@ -25,7 +25,7 @@ export interface Change {
 }
 
 export interface AdmissionDecision {
-  /** Why the write is refused. */
+  /** Set if the request is denied. */
   readonly refused?: { readonly message: string; readonly code: number; readonly reason?: string };
   readonly warnings?: readonly string[];
   readonly changes?: readonly Change[];

@@ -18,16 +18,16 @@ import type { Files } from "./shell";
 const ONE = /-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g;
 const YEAR = 365 * 86_400;
 
-/** undefined: the text holds no certificate. */
+/** Returns undefined if the text contains no certificate. */
 export function certificateFrom(text: string): ServerCertificate | undefined {
   const read = readCertificate(text);
   if (read === undefined) return undefined;
   const { dns, ips } = read.names;
-  // Only where there are no other names does the common one count.
+  // The common name is used only if there are no SANs.
   const common = read.subject.filter(([type]) => type === "CN").map(([, value]) => value);
   return {
     issuer: text,
-    // Those that real programs have made begin later than virtual time does.
+    // Certificates from real tools may have been issued after the start of virtual time.
     notBefore: Math.min(read.notBefore, EPOCH_SECONDS),
     notAfter: read.notAfter,
     text: () => text,
@@ -42,7 +42,7 @@ export function certificateFrom(text: string): ServerCertificate | undefined {
   };
 }
 
-/** What a program in Go makes of the files of a certificate and its key; a text: why it cannot use them. */
+/** Loads a certificate and its key from files, or returns Go's error message. */
 export function keyPairAt(
   files: Files,
   certificate: string,
@@ -57,7 +57,7 @@ export function keyPairAt(
 
 const known = new WeakMap<Secret, { readonly certificate: ServerCertificate | undefined }>();
 
-/** The certificate in a Secret of type `kubernetes.io/tls`; undefined: there is none that can be read. */
+/** The certificate in a `kubernetes.io/tls` Secret, or undefined if it is missing or invalid. */
 export function certificateIn(secret: Secret): ServerCertificate | undefined {
   let found = known.get(secret);
   if (found === undefined) {
@@ -67,7 +67,7 @@ export function certificateIn(secret: Secret): ServerCertificate | undefined {
   return found.certificate;
 }
 
-/** One that nobody but its holder has signed. */
+/** Generates a self-signed certificate. */
 export function selfSigned(subject: Subject, names: readonly string[], seed: string): ServerCertificate {
   const { publicKey } = newKey("rsa:2048", seed);
   const text = writeCertificate(

@@ -6,7 +6,7 @@ import { podClient } from "./pod-client";
 import { MIB, type Call, type Executable } from "./runtime";
 import { standIn, UNKNOWN } from "./stand-in";
 
-/** What a controller does, in the name of its pod's account. A task that it returns is run. */
+/** A controller that runs with its pod's ServiceAccount. If it returns a task, the task is run. */
 export type Controller = (client: RestClient, call: Call) => Task | void;
 
 export function startController(call: Call, controller: Controller, userAgent = "operator"): void {
@@ -15,7 +15,7 @@ export function startController(call: Call, controller: Controller, userAgent = 
   if (task) call.process.spawn("operator", task);
 }
 
-/** An image that runs one program, by whatever name it is called. */
+/** An image that runs the same program for any command. */
 export const imageRunning = (names: string, mebibytes: number, anything: Executable): Entry => ({
   ...UNKNOWN,
   names,

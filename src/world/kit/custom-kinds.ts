@@ -14,7 +14,7 @@ export function definitionOf(
   return defineResource<Custom>({ group, version, kind, resource, namespaced });
 }
 
-/** Follows objects of a kind from now on. */
+/** Starts an informer for a kind. */
 export function follow<T extends ApiObject>(client: RestClient, def: ResourceDefinition<T>): Informer<T> {
   const informer = new Informer<T>(client, def);
   informer.start(client.process);
@@ -26,7 +26,7 @@ interface Shown {
   readonly columns?: readonly { readonly name: string; readonly type: string; readonly jsonPath: string }[];
 }
 
-/** Installs a kind whose objects may have any fields, unless it is there, or that is not for us to do. */
+/** Creates a schemaless CRD, unless it already exists or creation is forbidden. */
 export function* define(
   client: RestClient,
   def: ResourceDefinition<Custom>,

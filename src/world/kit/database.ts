@@ -23,14 +23,14 @@ export interface Database {
   /** Reads the bind addresses from the server's flags and configuration. */
   readonly addresses?: (call: Call) => BindAddresses;
   readonly program: string;
-  /** Until it serves; the first time it takes as long again. */
+  /** The startup time, which doubles on the first start. */
   readonly startup: Micros;
   /** Path of the file that marks it as initialized. Absent if no initialization is needed. */
   readonly mark?: (call: Call) => string;
   /** Initialization requires one of these variables. Otherwise it prints the error and exits. */
   readonly needs?: { readonly variables: readonly string[]; readonly complaint: (call: Call) => string };
   readonly voice: LogFormat;
-  /** It takes no UDP. */
+  /** True if the server does not listen on UDP. */
   readonly onlyTcp?: boolean;
   /** Runs the init scripts on first start. Returns false if one fails. */
   readonly runScripts?: (call: Call) => Task<boolean>;
@@ -38,11 +38,11 @@ export interface Database {
   readonly first?: (call: Call) => void;
   readonly answer?: Serving["answer"];
   readonly clients?: Readonly<Record<string, Executable>>;
-  /** Other names of its server. */
+  /** Other names for the server binary. */
   readonly aliases?: readonly string[];
   /** The latest version, and the formatter for its programs' version output. */
   readonly version: readonly [newest: string, line: (name: string, version: string) => string];
-  /** What else is in it. */
+  /** Other programs in the image. */
   readonly others?: string;
   readonly image?: Partial<Entry>;
 }
@@ -50,7 +50,7 @@ export interface Database {
 const isVariableSet = ({ variables }: Call, name: string): boolean =>
   (variables.get(name) ?? "") !== "" || (variables.get(`${name}_FILE`) ?? "") !== "";
 
-/** Sets it up, if nobody has; false: it cannot be. */
+/** Initializes the database if necessary. Returns false on failure. */
 function* setUp({ mark, needs, startup, runScripts, first }: Database, call: Call): Task<boolean> {
   const path = mark?.(call);
   if (path === undefined || call.files.isFile(path)) return true;
@@ -64,7 +64,7 @@ function* setUp({ mark, needs, startup, runScripts, first }: Database, call: Cal
     first?.(call);
     return runScripts === undefined || (yield* runScripts(call));
   } catch (e) {
-    // The image keeps its data in a volume of its own where the pod has none.
+    // The real image declares a volume for its data, so a read-only root filesystem is not an error.
     if (!(e instanceof FileError) || e.message !== "Read-only file system") throw e;
   }
   return true;
@@ -122,7 +122,7 @@ export function database(given: Database): Entry {
   };
 }
 
-/** A client as a program of machines. Of a container it reads the name servers and the image alone. */
+/** Adapts a client to run on a machine. It may use only the DNS settings and image of the container context. */
 export const onMachine =
   (client: Executable): ShellProgram =>
   ({ env: variables, args, name, ...io }) => {

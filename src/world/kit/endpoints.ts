@@ -4,7 +4,7 @@ import type { Informer } from "./client";
 
 type Slice = Pick<EndpointSlice, "ports" | "endpoints">;
 
-/** What is known of Services and of what stands behind them. */
+/** Lookups for Services and their endpoints. */
 export interface Backends {
   service(key: string): Service | undefined;
   slices(key: string): readonly Slice[];
@@ -18,7 +18,7 @@ export const backendsFrom = (services: Informer<Service>, slices: Informer<Endpo
   };
 };
 
-/** For programs that are older than EndpointSlices. */
+/** Uses Endpoints, for programs that predate EndpointSlices. */
 export const backendsOfOld = (services: Informer<Service>, all: Informer<Endpoints>): Backends => ({
   service: (key) => services.get(key),
   slices: (key) =>
@@ -31,8 +31,8 @@ export const backendsOfOld = (services: Informer<Service>, all: Informer<Endpoin
 type ServicePort = NonNullable<Service["spec"]["ports"]>[number];
 
 /**
- * The addresses behind a port, as `ip:port`: those of ready pods, or of an ExternalName the name. A port is called by
- * its number, its name, or what it is in the pods; undefined: the Service has no such port.
+ * Returns a Service port's ready endpoints as `ip:port`, or the hostname for an ExternalName Service. The port is
+ * matched by number, name or target port. Returns undefined if it does not exist.
  */
 export function endpointsOf(
   service: Service,

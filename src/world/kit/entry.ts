@@ -1,16 +1,16 @@
 import { MIB, DEFAULT_BEHAVIOR, type Behaviour, type Executable, type Image, type Layer } from "./runtime";
 
-/** An image in the catalogue. */
+/** An image in the catalog. */
 export interface Entry extends Image {
-  /** Repositories that hold it, separated by blanks; without a registry: Docker Hub's. */
+  /** Space-separated repository names. The registry defaults to Docker Hub. */
   readonly names: string;
-  /** Its versions, as `versions.ts` reads them. */
+  /** The available tags, in the syntax of `versions.ts`. */
   readonly tags: string;
 }
 
 const KIB = 1024;
 
-/** Layers that many images begin with. */
+/** Base layers shared by many images. */
 export const debian: Layer = { id: "debian:trixie-slim", size: 29 * MIB };
 export const alpine: Layer = { id: "alpine:3.22", size: 3686 * KIB };
 export const busybox: Layer = { id: "busybox:1.37", size: 2150 * KIB };
@@ -18,10 +18,10 @@ export const busybox: Layer = { id: "busybox:1.37", size: 2150 * KIB };
 /** The default program behavior, with overrides. */
 export const behaviorWith = (more: Partial<Behaviour>): Behaviour => ({ ...DEFAULT_BEHAVIOR, ...more });
 
-/** An image's first process, as `tini` and `dumb-init` are: starts what follows `--`. */
+/** An init process like `tini` or `dumb-init`: runs the command after `--`. */
 export const init: Executable = (call) => call.run(call.words.slice(call.words.indexOf("--") + 1));
 
-/** An image of one program. */
+/** An image that contains a single program. */
 export const runs = (names: string, tags: string, program: string, executable: Executable): Entry => ({
   names,
   tags,
@@ -32,7 +32,7 @@ export const runs = (names: string, tags: string, program: string, executable: E
   programs: { [program]: executable },
 });
 
-/** An image of a tool that machines have, too. */
+/** An image for a tool that is also available on machines. */
 export const toolImage = (names: string, tool: string): Entry => ({
   names,
   tags: "any",
@@ -44,5 +44,5 @@ export const toolImage = (names: string, tool: string): Entry => ({
   cmd: [],
 });
 
-/** What a product adds to all images without a model: people bring such images for a database's client. */
+/** Programs that a product adds to all unmodeled images, which are often used for their database clients. */
 export type InUnknownImages = Pick<Image, "programs" | "anything">;

@@ -10,7 +10,7 @@ export function flagOf(words: readonly string[], name: string): string | undefin
   return undefined;
 }
 
-/** A tool's `--namespace`, for the end of a line of kubectl. */
+/** Converts a tool's `--namespace` to a suffix for a kubectl command line. */
 export function namespaceOption(flags: GoFlags): string {
   const namespace = flags.value("namespace");
   return namespace === undefined ? "" : ` -n ${shellWord(namespace)}`;

@@ -10,7 +10,7 @@ const isForm = ({ headers }: ProgramRequest): boolean => /urlencoded/.test(heade
 export const postedFields = (asked: ProgramRequest): Readonly<Record<string, string>> =>
   asked.method === "POST" ? queryOf(bodyOf(asked)).query : {};
 
-/** What a request brings, from a form or as JSON. */
+/** Parses a form-encoded or JSON request body. */
 export function fieldsOf(asked: ProgramRequest): Readonly<Record<string, unknown>> {
   const fields = isForm(asked) ? queryOf(bodyOf(asked)).query : readJson(bodyOf(asked));
   return isRecord(fields) ? fields : {};

@@ -29,7 +29,7 @@ function dayFirst(at: Micros): string {
   return `${text.slice(8, 10)} ${month} ${text.slice(0, 4)} ${text.slice(11, 19)}.${millis}`;
 }
 
-/** A line of the common log format, with what follows it. */
+/** Formats a Common Log Format line with a custom suffix. */
 const access =
   (tail: (agent: string) => string) =>
   ({ ip, method, text, headers }: ProgramRequest, { status, bytes, at }: ResponseRecord) =>
@@ -73,7 +73,7 @@ export const FLASK: LogFormat = {
 
 export const REDIS: LogFormat = {
   start({ process, context }) {
-    // Since version 7 it names the kind of connection.
+    // Since version 7, Redis logs the connection type.
     const kind = Number.parseFloat(versionOf(context, "8")) < 7 ? "" : " tcp";
     return [`1:M ${dayFirst(process.now)} * Ready to accept connections${kind}`];
   },

@@ -3,7 +3,7 @@ import type { Task } from "./kernel";
 import { isRecord } from "./shared";
 import { reportToolError, programs, readNamed, type ShellIo } from "./shell";
 
-/** Shows a manifest that lies in the world outside. */
+/** Downloads and prints a manifest. */
 export function* manifest(io: ShellIo, address: string): Task<number> {
   const found = yield* io.download(`https://${address}`);
   if (!("body" in found)) return reportToolError(io, found.problem);
@@ -11,7 +11,7 @@ export function* manifest(io: ShellIo, address: string): Task<number> {
   return 0;
 }
 
-/** The objects in a file; undefined: it cannot be read. */
+/** Parses the objects in a file. Returns undefined if it cannot be read. */
 export function* readObjects(
   io: ShellIo,
   file: string,
@@ -26,6 +26,6 @@ export function* readObjects(
   return parts?.flatMap((found) => (found.ok && isRecord(found.value) ? [found.value] : []));
 }
 
-/** The line of a shell that waits for all Deployments of a namespace. */
+/** A shell command that waits for all Deployments in a namespace. */
 export const readyIn = (namespace: string): string =>
   `kubectl wait --for=condition=Available deployment --all -n ${namespace} --timeout=90s`;

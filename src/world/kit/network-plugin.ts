@@ -20,9 +20,9 @@ import { MIB } from "./runtime";
 import { programText } from "./shared";
 import { UNKNOWN } from "./stand-in";
 
-/** What policies are about. */
+/** The objects that policies select. */
 export interface PolicyInputs {
-  /** Those with an address of their own. */
+  /** Pods that have their own IP address. */
   readonly pods: readonly Pod[];
   readonly namespaces: readonly Namespace[];
   readonly nodes: readonly Node[];
@@ -47,7 +47,7 @@ export const addressesOf = (some: readonly Pod[]): readonly string[] =>
 export const labelsOfNamespace = (pod: Pod, world: PolicyInputs): Readonly<Record<string, string>> =>
   world.namespaces.find(({ metadata }) => metadata.name === pod.metadata.namespace)?.metadata.labels ?? {};
 
-/** `80`, `8080:8090`, or the name of a port of these pods. */
+/** Resolves `80`, `8080:8090` or a named port of these pods. */
 export function rangesOf(port: unknown, among: readonly Pod[]): readonly (readonly [number, number])[] {
   const [, first, last = first] = /^(\d+)(?::(\d+))?$/.exec(String(port)) ?? [];
   if (first !== undefined) return [[Number(first), Number(last)]];

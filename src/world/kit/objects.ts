@@ -6,7 +6,7 @@ import { isRecord, type Result } from "./shared";
 
 export class ApiError extends Error {}
 
-/** undefined: it is not there. */
+/** Returns undefined if the object is not found. */
 export function orRetry<T>(result: Result<T, Status>): T | undefined {
   if (result.ok) return result.value;
   if (isNotFound(result.error)) return undefined;
@@ -36,7 +36,7 @@ export function* listPermitted<T extends ApiObject>(
   return [];
 }
 
-/** Would a merge patch leave a value as it is? */
+/** Whether a merge patch would be a no-op. */
 export const isUpToDate = (value: unknown, patch: unknown): boolean =>
   isRecord(patch)
     ? isRecord(value) && Object.entries(patch).every(([key, one]) => isUpToDate(value[key], one))
@@ -62,7 +62,7 @@ export const patchStatus = (
   status: object,
 ): Task => patchObject(client, def, of, { status }, "status");
 
-/** An object that lies beside its owner, and goes with it. */
+/** Builds a dependent object in its owner's namespace, with an owner reference. */
 export function ownedBy(
   owner: ApiObject,
   { apiVersion, kind }: Pick<ApiObject, "apiVersion" | "kind">,

@@ -14,38 +14,38 @@ export type Labels = Readonly<Record<string, string>>;
 /** A container: its name, image, and the ports that it listens on. */
 export type DesiredContainer = readonly [name: string, image: string, ...ports: readonly number[]];
 
-/** Pods that are alike. */
+/** A set of identical pods. */
 export interface Workload {
-  /** `Pod`: the operator makes them one by one, numbered from `first`. `DaemonSet`: in the nodes' own network. */
+  /** With `Pod`, the operator creates individual pods numbered from `first`. A `DaemonSet` uses the host network. */
   readonly kind: "StatefulSet" | "Deployment" | "DaemonSet" | "Pod";
   readonly name: string;
   readonly replicas: number;
   readonly first?: number;
   readonly labels: Labels;
-  /** What the first of those that are made one by one has beside these, and what the others. */
+  /** For individual pods, additional labels for the first pod and for the rest. */
   readonly roles?: readonly [Labels, Labels];
   readonly containers: readonly DesiredContainer[];
   readonly resources?: unknown;
   readonly account?: unknown;
   /** Additional pod spec fields. */
   readonly more?: object;
-  /** Each has a disk: its name, and how large it is. */
+  /** The name and size of each pod's persistent volume. */
   readonly disk?: readonly [name: string, size: string] | undefined;
 }
 
-/** A Service: its name, port, and whom it leads to. */
+/** A Service's name, port and selector. */
 export type DesiredService = readonly [name: string, port: number, to: Labels, headless?: "headless"];
 
 export interface DesiredState {
-  /** The namespace that all of it is in, made for that; default: that of the object. */
+  /** A dedicated namespace to create the objects in. Defaults to the custom resource's namespace. */
   readonly home?: string;
   readonly workloads?: readonly Workload[];
-  /** Other objects: their kind, with its group and version, their name, and what is in them. */
+  /** Additional objects to create. */
   readonly others?: readonly (readonly [apiVersion: string, kind: string, name: string, rest: object])[];
-  /** What the operator writes into its log, once. */
+  /** Warnings that the operator logs once. */
   readonly warnings?: readonly string[];
   readonly services?: readonly DesiredService[];
-  /** Secrets with a password under one key, and what stands beside it. */
+  /** Secrets with a generated password under `key`, plus optional extra data. */
   readonly secrets?: readonly (readonly [name: string, key: string, beside?: Labels])[];
 }
 
@@ -87,7 +87,7 @@ function podOf({ containers, resources, account, disk, more }: Workload, claim?:
   };
 }
 
-/** All objects that are to be there for one. */
+/** Builds all desired objects for a custom resource. */
 export function objectsOf(of: Custom, desired: DesiredState): readonly ApiObject[] {
   const { home } = desired;
   const all = objectsIn(of, desired);
@@ -136,7 +136,7 @@ function workloadObject(of: Custom, workload: Workload, services: readonly Desir
   return owned(of, "apps/v1", kind, name, labels, { spec: whole });
 }
 
-/** Pods that an operator makes itself, with their claims. */
+/** Builds the pods that an operator manages directly, and their claims. */
 function podsOf(of: Custom, workload: Workload): readonly ApiObject[] {
   const { replicas, first = 0, disk, roles = [{}, {}] } = workload;
   return Array.from({ length: replicas }, (_, i) => {
@@ -149,7 +149,7 @@ function podsOf(of: Custom, workload: Workload): readonly ApiObject[] {
   }).flat();
 }
 
-/** A condition as `kubectl wait` looks for it. */
+/** Builds a condition that `kubectl wait` can match. */
 export function condition(type: string, isTrue: boolean): object {
   const reason = isTrue ? "Ready" : "NotReady";
   return {

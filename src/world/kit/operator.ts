@@ -17,23 +17,23 @@ import { reconcile } from "./reconcile";
 import type { Call } from "./runtime";
 import { at } from "./shared";
 
-/** A kind of objects, and what its operator makes of each. */
+/** A custom resource kind and how its operator reconciles it. */
 export interface ManagedKind {
-  /** The names of the operator's image, separated by blanks. */
+  /** Space-separated names of the operator's image. */
   readonly image: string;
-  /** `GROUP/VERSION KIND RESOURCE`; those that are in no namespace have `cluster` behind that. */
+  /** `GROUP/VERSION KIND RESOURCE`, followed by `cluster` for cluster-scoped kinds. */
   readonly kind: string;
-  /** Other kinds that count for what is made. Its Secrets and ConfigMaps follow these. */
+  /** Other kinds that affect the desired state. Secrets and ConfigMaps are updated when they change. */
   readonly reads?: (custom: Custom) => readonly string[];
-  /** @param all those of its kind in its namespace */
+  /** @param all the objects of this kind in the same namespace */
   readonly desired: (custom: Custom, all: readonly Custom[], read: Read) => DesiredState;
-  /** @param ready how many pods are, of how many */
+  /** Builds the status from the ready and desired pod counts. */
   readonly status?: (custom: Custom, ready: number, wanted: number) => object;
-  /** What else it writes, once it knows whether all pods are ready. */
+  /** Performs additional writes once readiness is known. */
   readonly report?: (custom: Custom, isReady: boolean) => Task;
 }
 
-/** How often an operator checks what it has made. */
+/** The operator's resync interval. */
 const INTERVAL = 5 * SECOND;
 
 export function kindIn(text: string): ResourceDefinition<Custom> {
@@ -44,9 +44,9 @@ export function kindIn(text: string): ResourceDefinition<Custom> {
 export class Operator {
   readonly #client: RestClient;
   readonly #call: Call;
-  /** What was last written, by kind, namespace and name. */
+  /** The last written content, by kind, namespace and name. */
   readonly #written = new Map<string, string>();
-  /** What was last made of objects that others count for: that is too much work to do each time. */
+  /** Caches desired states that depend on other objects, because they are expensive to compute. */
   readonly #desired = new Map<string, DesiredState>();
 
   constructor(client: RestClient, call: Call) {
@@ -98,7 +98,7 @@ export class Operator {
     return true;
   }
 
-  /** Makes what is missing, and changes what is to be different. @returns how many pods of it are ready */
+  /** Creates or updates an object. @returns its number of ready pods */
   *#createOrUpdate(object: ApiObject, follows: boolean): Task<number> {
     const def = resources.find((one) => one.apiVersion === object.apiVersion && one.kind === object.kind);
     const { namespace, name = "" } = object.metadata;
@@ -116,14 +116,14 @@ export class Operator {
     if (patch && !(yield* this.#client.patch(def, namespace, name, patch)).ok) this.#written.delete(key);
     if (def === pods) return isPodReady(known.value) ? 1 : 0;
     if (def === daemonSets) {
-      // It counts as one, which is ready when all its pods are.
+      // A DaemonSet counts as one replica, which is ready when all its pods are.
       const wanted = numberAt(known.value, "status.desiredNumberScheduled", 0);
       return wanted > 0 && numberAt(known.value, "status.numberReady", 0) >= wanted ? 1 : 0;
     }
     return numberAt(known.value, "status.readyReplicas", 0);
   }
 
-  /** Lets the pod go that comes after the last which is wanted. */
+  /** Deletes the first pod beyond the desired replica count. */
   *#scaleDown(custom: Custom, workload: Workload): Task {
     const { namespace } = custom.metadata;
     const name = `${workload.name}-${(workload.first ?? 0) + workload.replicas}`;
@@ -132,7 +132,7 @@ export class Operator {
   }
 }
 
-/** What is changed of an object that is there already. */
+/** Builds the patch for an existing object. */
 function patchFor(object: ApiObject, follows: boolean): { type: "json" | "merge"; body: object } | undefined {
   const { kind } = object;
   if (follows && (kind === "Secret" || kind === "ConfigMap"))

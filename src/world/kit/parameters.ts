@@ -4,11 +4,11 @@ import { isRecord, own, recordsIn, textIn } from "./shared";
 
 export type Values = Readonly<Record<string, string>>;
 
-/** One field of each parameter in a list, by its name. */
+/** Maps each parameter's name to one of its fields. */
 export const valuesOf = (parameters: unknown, field = "value"): Values =>
   Object.fromEntries(recordsIn(parameters).map((one) => [textIn(one, "name"), goText(one[field] ?? "")]));
 
-/** Puts values wherever a pattern stands, whose group is a parameter's name. */
+/** Substitutes values for matches of `pattern`, which captures the parameter name. */
 export function substitute(part: unknown, pattern: RegExp, values: Values): unknown {
   if (typeof part === "string")
     return part.replaceAll(pattern, (whole, name: string) => own(values, name) ?? whole);

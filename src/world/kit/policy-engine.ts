@@ -18,17 +18,17 @@ export interface PolicyEngine {
   judge(path: string, review: Review): AdmissionDecision;
 }
 
-/** Is something in a list of names, of which `*` stands for all? */
+/** Whether a list contains the name or the wildcard `*`. */
 export const isAmong = (wanted: string, names: unknown): boolean =>
   textsIn(names).some((one) => one === "*" || one === wanted);
 
-/** A kind of the API itself that can be listed. @param group undefined: whichever has it */
+/** Finds a listable built-in kind. @param group undefined matches any group */
 export const definedAs = (group: string | undefined, kind: string): ResourceDefinition | undefined =>
   resources.find(
     (def) => (group === undefined || def.group === group) && def.kind === kind && def.verbs.includes("list"),
   );
 
-/** What is there already, as if somebody made it now. */
+/** Builds a CREATE review for an existing object. */
 export function reviewOf({ group, version, kind, resource }: ResourceDefinition, object: ApiObject): Review {
   const { uid = "", namespace = "", name = "" } = object.metadata;
   return {

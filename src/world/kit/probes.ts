@@ -3,7 +3,7 @@ import { SECOND, type Task } from "./kernel";
 import type { Call } from "./runtime";
 import { fetchUrl } from "./shell";
 
-/** Does anybody listen there? */
+/** Whether the port accepts connections. */
 export function* isOpen(call: Call, host: string, port: number): Task<boolean> {
   const names = { hosts: () => call.files.read("/etc/hosts"), dns: call.context.sandbox.dns };
   const url = { scheme: "http", host: host === "" ? "localhost" : host, port, path: "/" } as const;

@@ -5,20 +5,20 @@ import { MS, SECOND, type Micros, type Task } from "./kernel";
 import { ApiError, listPermitted, orRetry } from "./objects";
 import type { Call } from "./runtime";
 
-/** Changes that come this close together, as those of one manifest do, are reconciled once. */
+/** Changes within this interval, such as those from one manifest, are reconciled together. */
 const DEBOUNCE = 500 * MS;
 const MAX_BACKOFF = 10 * SECOND;
 const POLL = 2 * SECOND;
 
 interface Reconciler<T extends ApiObject> {
   readonly for: ResourceDefinition<T>;
-  /** A change of one of these queues its owner. */
+  /** A change to an object of these kinds enqueues its owner. */
   readonly owns?: readonly ResourceDefinition[];
-  /** A change of one of these queues all objects. */
+  /** A change to an object of these kinds enqueues all objects. */
   readonly watches?: readonly ResourceDefinition[];
-  /** A change of its status alone queues an object, too. */
+  /** Whether status-only changes also enqueue an object. */
   readonly watchesStatus?: boolean;
-  /** Gets the object as it is now. An `ApiError` has it retried. @returns after what time to requeue it */
+  /** Called with the latest object, and retried on `ApiError`. @returns the requeue delay */
   readonly reconcile: (object: T) => Task<Micros | void>;
   readonly onDelete?: (key: string) => void;
 }
@@ -29,7 +29,7 @@ const withoutStatus = (object: ApiObject): object => ({
   metadata: { ...object.metadata, resourceVersion: null, generation: null, managedFields: null },
 });
 
-/** Polls as long as the kind is not defined, or the account may not watch it in all namespaces. */
+/** Polls while the kind is not installed or a cluster-wide watch is forbidden. */
 function* startWhenAllowed(client: RestClient, informer: Informer<ApiObject>, home: string): Task {
   for (; ; yield POLL) {
     const probe = yield* client.watch(informer.def, undefined, { quiet: true });
@@ -72,7 +72,7 @@ export function reconcile<T extends ApiObject>(
     const { namespace, name } = cache.get(key)?.metadata ?? {};
     if (name === undefined) return true;
     try {
-      // The cache may lag behind what the last round wrote. A list needs no right that the cache does not.
+      // The cache may lag behind the previous round's writes. Listing needs no permission beyond the informer's.
       const found = yield* client.list(def, namespace, {
         fieldSelector: `metadata.name=${name}`,
         quiet: true,

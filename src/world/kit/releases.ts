@@ -3,21 +3,21 @@ import { KUBERNETES_VERSION } from "./api";
 import { baseName, bytesOfText, programText, sha256, sha512, writeTar } from "./shared";
 
 export interface Release {
-  /** The name in its address, unless a site has that already. */
+  /** The URL's host, unless a site already registers it. */
   readonly host?: string;
-  /** Groups: `version`, and `name` where the program is a file of its own. */
+  /** Captures `version`, and `name` for a standalone binary. */
   readonly address: RegExp;
-  /** Programs of an archive, and the folder that they lie in. To tar, `./x` and `x` are different names. */
+  /** The archive's programs and their directory. tar treats `./x` and `x` as different names. */
   readonly packed?: { readonly folder: string; readonly programs: string };
-  /** Its `.sha256` or `.sha512` names the file, as `sha512sum --check` wants it. */
+  /** Whether the checksum file includes the filename, as `sha512sum --check` requires. */
   readonly isSumNamed?: true;
-  /** Texts of an archive that has no programs, by their paths. */
+  /** File contents by path, for an archive without programs. */
   readonly texts?: (version: string) => Readonly<Record<string, string>>;
 }
 
 export const VERSION = String.raw`v[\d.]+(?:-(?:alpha|beta|rc)\.?\d+)?`;
 
-/** Of any project: its newest release, or one by its version. */
+/** Matches the latest or a specific release of any GitHub project. */
 export const GITHUB =
   String.raw`^github\.com/[^/]+/[^/]+/releases/` +
   `(?:latest/download|download/(?:kustomize(?:/|%2F))?(?<version>${VERSION}))/`;
@@ -31,14 +31,14 @@ export const archiveAtGitHub = (program: string): Release => ({
   packed: { folder: "", programs: program },
 });
 
-/** What lies at an address; undefined: no program. */
+/** Returns the content at a URL, or undefined if it is not a release download. */
 export function released(releases: readonly Release[], address: string): string | undefined {
   if (/^dl\.k8s\.io\/(?:release\/)?stable(?:-1(?:\.\d+)?)?\.txt$/.test(address)) return KUBERNETES_VERSION;
   const [, file = "", sum] = /^(.*?)(?:\.sha(256|512)(?:sum)?)?$/.exec(address) ?? [];
   const text = fileAt(releases, file);
   if (text === undefined || sum === undefined) return text;
   const digest = (sum === "256" ? sha256 : sha512)(bytesOfText(text));
-  // Those that are called as the program are written as that reads them.
+  // Files named after a checksum tool, such as `.sha256sum`, use that tool's format.
   const isNamed = address.endsWith("sum") || releases.some((one) => one.isSumNamed && one.address.test(file));
   return isNamed ? `${digest}  ${baseName(file)}\n` : digest;
 }
@@ -64,5 +64,5 @@ function fileAt(releases: readonly Release[], address: string): string | undefin
   return undefined;
 }
 
-/** Addresses that lead to the text at another one: a pattern, and what takes its place. */
+/** A URL rewrite rule: a pattern and its replacement. */
 export type Mirror = readonly [from: RegExp, to: string];

@@ -15,16 +15,16 @@ export interface Source {
   readonly repoURL: string;
   readonly path: string;
   readonly targetRevision: string;
-  /** A chart of a repository of charts, in place of a path. */
+  /** A chart in a Helm repository, used instead of a path. */
   readonly chart: string;
   /** Additional Helm options. */
   readonly helm: unknown;
-  /** The release: the Application's name, and the namespace that it leads to. */
+  /** The release name and namespace: the Application's name and destination. */
   readonly release: string;
   readonly namespace: string;
 }
 
-/** The objects that a source stands for; a text: why there are none. */
+/** Renders a source's objects, or returns an error message. */
 export function* manifestsOf(call: Call, source: Source): Task<readonly ApiObject[] | string> {
   const { repoURL, chart, targetRevision } = source;
   if (chart !== "") {
@@ -40,14 +40,14 @@ export function* manifestsOf(call: Call, source: Source): Task<readonly ApiObjec
   if (names.includes("Chart.yaml")) return yield* made(call, folder, ["helm", ...templateOf(source, ["."])]);
   if (KUSTOMIZATIONS.some((name) => names.includes(name)))
     return yield* made(call, folder, ["kubectl", "kustomize", "."]);
-  // A folder gives what lies in it, not what lies deeper.
+  // Directories are not read recursively.
   const texts = names
     .filter((name) => MANIFEST.test(name))
     .map((name) => call.files.read(`${folder}/${name}`));
   return objectsIn(texts.join("\n---\n"));
 }
 
-/** `helm template`, as an Application's source has it. */
+/** Builds the `helm template` command for an Application's source. */
 function templateOf({ helm, release, namespace }: Source, chart: readonly string[]): readonly string[] {
   const files = textsIn(at(helm, "valueFiles")).flatMap((file) => ["--values", file]);
   const parameters = recordsIn(at(helm, "parameters")).flatMap((one) => [
@@ -58,7 +58,7 @@ function templateOf({ helm, release, namespace }: Source, chart: readonly string
   return ["template", name, ...chart, "--namespace", namespace, ...files, ...parameters];
 }
 
-/** Brings the files of a repository to the disk. @returns why that cannot be */
+/** Downloads a repository to disk. @returns an error message, if any */
 export function* fetched(
   call: Call,
   { repoURL, targetRevision }: Pick<Source, "repoURL" | "targetRevision">,
@@ -80,7 +80,7 @@ export function* fetched(
   return undefined;
 }
 
-/** Runs a tool in a folder. @returns what it prints, or what it complains of */
+/** Runs a tool in a directory. @returns its output or its error message */
 export function* printed(call: Call, folder: string, words: readonly string[]): Task<Result<string, string>> {
   const [out, errors] = ["/tmp/_out", "/tmp/_err"];
   const script = `cd "$0" && "$@" > ${out} 2> ${errors}`;
@@ -88,7 +88,7 @@ export function* printed(call: Call, folder: string, words: readonly string[]): 
   return code === 0 ? ok(call.files.read(out) ?? "") : err((call.files.read(errors) ?? "").trim());
 }
 
-/** What a tool prints, as objects. */
+/** Runs a tool and parses its output as objects. */
 function* made(call: Call, folder: string, words: readonly string[]): Task<readonly ApiObject[] | string> {
   const said = yield* printed(call, folder, words);
   if (said.ok) return objectsIn(said.value);

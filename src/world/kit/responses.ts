@@ -22,13 +22,13 @@ export const deferredResponse = (task: () => Task<ProgramResponse>): ProgramResp
   later: task,
 });
 
-/** What somebody has sent, as text. */
+/** The request body as text. */
 export function bodyOf({ request }: ProgramRequest): string {
   const body = isRecord(request) ? request["body"] : undefined;
   return typeof body === "string" ? body : body === undefined ? "" : JSON.stringify(body);
 }
 
-/** A name that nobody else has: `8ca0ddb3-a51f-b05c-c751-5d994fd4f504`. */
+/** Generates a unique ID, such as `8ca0ddb3-a51f-b05c-c751-5d994fd4f504`. */
 export function newId({ kernel }: Process, use: string): string {
   const rng = kernel.rng(use);
   const part = (length: number): string => Array.from({ length }, () => rng.below(16).toString(16)).join("");
@@ -44,7 +44,7 @@ export function withServerHeaders(server: string, response: ProgramResponse): Pr
   return { ...response, headers: { server, ...response.headers, "content-length": length } };
 }
 
-/** The length of a text in UTF-8. */
+/** The length of a string in UTF-8 bytes. */
 function bytesIn(text: string): number {
   let bytes = 0;
   for (const character of text) {
@@ -54,7 +54,7 @@ function bytesIn(text: string): number {
   return bytes;
 }
 
-/** The reasons of HTTP, as servers print them. */
+/** HTTP reason phrases. */
 const REASONS: Readonly<Record<number, string>> = {
   301: "Moved Permanently",
   302: "Found",

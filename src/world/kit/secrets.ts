@@ -12,9 +12,9 @@ type Data = Readonly<Record<string, string>>;
 
 interface Maker {
   readonly names: string;
-  /** By a part of its command line: names of Secrets, and what is in them. */
+  /** The names and data of the Secrets to create, keyed by a substring of the command line. */
   readonly makes: Readonly<Record<string, Readonly<Record<string, (call: Call) => Data>>>>;
-  /** What it does then; default: a stand-in's nothing. */
+  /** The program to run afterwards. Defaults to a stand-in. */
   readonly program?: Executable;
 }
 
@@ -27,7 +27,7 @@ export const password =
     return { [key]: Array.from({ length: 16 }, () => LETTERS[rng.below(LETTERS.length)]).join("") };
   };
 
-/** A certificate for a name in its own namespace, and who has issued it. */
+/** Generates a certificate and its CA for a name in the pod's namespace. */
 export const certificate =
   (name: string) =>
   ({ context }: Call): Data => {
@@ -49,7 +49,7 @@ const maker = ({ makes, program = standIn }: Maker): Executable =>
     return yield* program(call);
   };
 
-/** Makes a Secret in the name of the pod's account, unless it is there. @returns whether it is */
+/** Creates a missing Secret using the pod's ServiceAccount. @returns whether it now exists */
 function* make(call: Call, name: string, dataOf: (call: Call) => Data): Task<boolean> {
   const { namespace } = call.context.sandbox;
   const client = podClient(call, call.words[0] ?? "");
@@ -64,7 +64,7 @@ function* make(call: Call, name: string, dataOf: (call: Call) => Data): Task<boo
   return false;
 }
 
-/** An image whose program first makes its Secrets. */
+/** An image that creates its Secrets at startup. */
 export const withSecrets = (given: Maker): Entry => ({
   ...imageRunning(given.names, 100, maker(given)),
   more: ["helm", "kubectl"],

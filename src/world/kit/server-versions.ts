@@ -9,7 +9,7 @@ export const NEWEST = {
   postgres: "18.1",
 } as const;
 
-/** The last patch of each release of nginx, from 1.7 on. */
+/** The final patch version of each nginx release since 1.7. */
 const NGINX_PATCHES = "12 1 15 3 13 2 12 2 12 1 10 0 10 2 6 1 4 0 5 3 5 1".split(" ");
 
 export const withNginxPatch = (tag: string): string =>
@@ -17,7 +17,7 @@ export const withNginxPatch = (tag: string): string =>
 
 type Contained = Pick<ContainerContext, "container">;
 
-/** How the web servers call themselves. */
+/** The version string in the `Server` header. */
 export function nginxVersion(context: Contained): string {
   // A distribution's tag does not give the version of its packages.
   const isPackage = imageOf(context.container)?.more?.includes("nginx") === true;

@@ -2,11 +2,11 @@
 import { percentDecode, resolvePath } from "./shared";
 import { FileError, type Folders } from "./shell";
 
-/** What lies at an address: a page, a folder without one, what may not be read, or nothing. */
+/** The result of resolving a URL path to a file. */
 export type Found =
   | { readonly kind: "page"; readonly path: string; readonly text: string; readonly type: string | undefined }
   | { readonly kind: "folder"; readonly path: string }
-  /** The address of a folder lacks its slash at the end. */
+  /** The path is a directory but has no trailing slash. */
   | { readonly kind: "slash" }
   | { readonly kind: "forbidden" }
   | { readonly kind: "nothing" };
@@ -25,7 +25,7 @@ export const TYPES: Readonly<Record<string, string>> = {
   ico: "image/x-icon",
 };
 
-/** Looks up the path of an address below a folder. */
+/** Resolves a URL path under a document root. */
 export function findPage(files: Folders, root: string, address: string, index: readonly string[]): Found {
   const path = resolvePath("/", root + resolvePath("/", percentDecode(address)));
   if (files.isFolder(path)) {

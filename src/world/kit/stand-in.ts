@@ -34,7 +34,7 @@ function fitting({ resources: { memoryLimit } }: ContainerConfig): number {
   return Math.min(PROGRAM.memoryBytes, memoryLimit === 0 ? Infinity : Math.floor(memoryLimit / 2));
 }
 
-/** Makes a file, unless it is there or cannot be. */
+/** Creates a file if it is missing, ignoring filesystem errors. */
 function make(files: Folders, path: string): void {
   try {
     if (!files.isFile(path)) files.write(path, "");
@@ -43,10 +43,10 @@ function make(files: Folders, path: string): void {
   }
 }
 
-/** How long after its start it looks at the others of its pod: all have been started by then, but for slow pulls. */
+/** Delays before inspecting the pod's other containers, which have started by then unless a pull is slow. */
 const LOOKS_AFTER = [2 * SECOND, 30 * SECOND];
 
-/** Makes the logs that containers beside it follow with `tail`, in volumes that it has, too. */
+/** Creates the log files that sidecars `tail` on shared volumes. */
 function* makeLogs(call: Call): Task {
   const { host, sandbox, container } = call.context;
   for (const pause of LOOKS_AFTER) {
@@ -65,18 +65,18 @@ function* makeLogs(call: Call): Task {
   }
 }
 
-/** A program that runs to its end takes this long. */
+/** The duration of a program that runs to completion. */
 const RUN = 2 * SECOND;
 
 const ENTRY = "app";
 const SHELL = /^(?:\/(?:usr\/)?bin\/)?(?:ba|a)?sh$/;
-/** What people start in an image to look around, or to keep it running. */
+/** Commands commonly used to debug a container or keep it running. */
 const BY_HAND = /^(?:\/(?:usr\/)?bin\/)?(?:(?:ba|a)?sh|curl|dig|nc|nslookup|ping|sleep|wget)$/;
 
-/** What is known of a program that has no model. In these it does not fit its pod: the pod must fit it. */
+/** Known requirements of an unmodeled program. These are fixed rather than adapted to the pod. */
 export interface Facts {
   readonly ports?: readonly number[];
-  /** It cannot do with less. */
+  /** The minimum memory required. */
   readonly memoryBytes?: number;
 }
 
@@ -101,7 +101,7 @@ export const standInResponse = (
 /** Runs a stand-in with an optional custom request handler. */
 export function* standInThat(call: Call, answer?: Serving["answer"], facts: Facts = {}): Task<number> {
   const { isMain, container } = call.context;
-  // Who has a shell at the container's own terminal types one command after the other.
+  // Commands typed into the container's interactive shell must return immediately.
   const isTyped = call.isTerminal && SHELL.test(argvOf(container, imageOf(container)).at(-1) ?? "");
   if (!isMain || isTyped) return yield* doesNothing(call);
   const { memoryBytes = fitting(container) } = facts;
@@ -125,7 +125,7 @@ export function* standInThat(call: Call, answer?: Serving["answer"], facts: Fact
   return yield* behave({ ...program, serving }, call);
 }
 
-/** What an image has of which nobody here knows more than that it is there. */
+/** Defaults for an unmodeled image. */
 export const UNKNOWN = {
   tools: "teaching",
   entrypoint: [ENTRY],

@@ -7,7 +7,7 @@ it.each([
   ["nginx", "ginx"],
   ["nginx", "nginy"],
   ["aab", "ab"],
-])("%s and %s are a slip apart", (a, b) => {
+])("treats %s and %s as one typo apart", (a, b) => {
   expect(isTypoOf(a, b)).toBe(true);
   expect(isTypoOf(b, a)).toBe(true);
 });
@@ -17,6 +17,6 @@ it.each([
   ["nginx", "nixgn"],
   ["redis", "reids-x"],
   ["", "ab"],
-])("%j and %j are not", (a, b) => {
+])("does not treat %j and %j as one typo apart", (a, b) => {
   expect(isTypoOf(a, b)).toBe(false);
 });

@@ -9,9 +9,9 @@
  */
 
 const PATCHES = 60;
-/** What stands for the newest of a kind. */
+/** Floating tags that track the latest version of a channel. */
 const CHANNELS = "latest release stable mainline current lts edge rolling master main nightly dev";
-/** What an image was built on or with; a version of that may follow. */
+/** Base image and variant names, optionally followed by a version. */
 const VARIANTS =
   "alpine slim bookworm bullseye buster stretch jessie trixie jammy noble focal bionic debian ubuntu apache fpm " +
   "cli zts perl otel musl glibc uclibc management jdk jre temurin openjdk openj9 windowsservercore nanoserver " +
@@ -22,7 +22,7 @@ const words = (text: string): ReadonlySet<string> => new Set(text.split(" "));
 const channels = words(CHANNELS);
 const variants = words(VARIANTS);
 
-/** Does a tag of this name exist? */
+/** Whether a tag exists. */
 export function hasTag(versions: string, tag: string): boolean {
   if (versions === "any") return true;
   if (versions.endsWith("+"))

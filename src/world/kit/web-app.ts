@@ -31,7 +31,7 @@ export interface Hello {
   readonly portOf?: (call: Call) => number | undefined;
   /** Reads the bind address, if the program takes one. */
   readonly addressOf?: (call: Call) => string | undefined;
-  /** What else manifests call to start it. */
+  /** Other commands that start the server. */
   readonly commands?: readonly string[];
 }
 
@@ -63,7 +63,7 @@ export function hello(names: string, tags: string, given: Hello): Entry {
     return behave(behaviorWith({ startup: 200 * MS, memoryBytes: 14 * MIB, serving, ...more }), call);
   };
   const base = tools === "none" ? [] : [tools.startsWith("debian") ? debian : alpine];
-  // Manifests call it by the image's name, too.
+  // Manifests also use the image's name as the command.
   const called = [...names.split(" ").map(baseName), ...commands].map((name) => [name, server] as const);
   const programs = { server, ...Object.fromEntries(called), ...image?.programs };
   return { names, tags, base, size: size * MIB, tools, entrypoint: ["/server"], ...image, programs };
@@ -73,7 +73,7 @@ interface Front {
   readonly port: number | ((call: Call) => Pick<Serving, "ports" | "addresses">);
   /** Environment variable that overrides the port. */
   readonly portVariable?: string;
-  /** What else manifests call to start it, and what else is in it. */
+  /** Other commands that start the server, and other programs in the image. */
   readonly commands?: readonly string[];
   readonly others?: string;
   readonly answer: (asked: ProgramRequest, call: Call) => ProgramResponse;

@@ -1,4 +1,4 @@
-/** kompose convert: manifests for the services of a compose file. */
+/** `kompose convert`: generates manifests from a Compose file. */
 import { mountsOf, pairsOf, portsOf, portTexts, readCompose, wordsOf } from "../docker/compose-file";
 import type { Task } from "../kit/kernel";
 import { binaryAtGitHub, type Release } from "../kit/releases";
@@ -9,15 +9,15 @@ const FLAGS = `file,f= out,o= json,j stdout chart,c controller= replicas= provid
   replication-controller`;
 
 const TYPES = ["ClusterIP", "NodePort", "LoadBalancer"];
-/** Containers that are not always started anew are pods of their own. */
+/** Services with these restart policies become bare pods. */
 const RESTARTS: ReadonlyMap<unknown, string> = new Map([
   ["no", "Never"],
   ["on-failure", "OnFailure"],
 ]);
 
-/** What it can make of a service. It still takes `replicationController`, and makes nothing of that. */
+/** Supported workload kinds. `replicationController` is still accepted, but generates nothing. */
 const CONTROLLERS = ["Deployment", "DaemonSet", "StatefulSet"];
-/** Flags of old, by their letters here. */
+/** Deprecated flags. */
 const DEPRECATED = ["deployment", "daemon-set", "replication-controller"];
 
 /** Flags that apply to all services. */
@@ -105,7 +105,7 @@ function manifestsOf(name: string, service: unknown, wishes: ConvertOptions): re
   ];
 }
 
-/** A text: what is wrong with the flags. */
+/** Parses the flags, or returns an error message. */
 function wishesOf(io: ShellIo, given: GoFlags): ConvertOptions | string {
   const old = DEPRECATED.filter(given.has);
   for (const name of old) io.err(`Flag --${name} has been deprecated, use --controller\n`);
@@ -129,7 +129,7 @@ function wishesOf(io: ShellIo, given: GoFlags): ConvertOptions | string {
   return { controller, replicas: count === undefined ? undefined : Number(count) };
 }
 
-/** What a chart has beside its templates. */
+/** Writes a chart's non-template files. */
 function writeChart(io: ShellIo, name: string): void {
   const folder = resolvePath(io.cwd, name);
   io.files.write(`${folder}/README.md`, "This chart was created by Kompose\n");
@@ -141,7 +141,7 @@ function writeChart(io: ShellIo, name: string): void {
   io.err(`INFO chart created in "${name}/"\n`);
 }
 
-/** @param first the compose file after which a chart is called */
+/** @param first the Compose file that the chart is named after */
 function write(io: ShellIo, given: GoFlags, all: readonly Manifest[], first: string): void {
   const { yaml } = programs.get();
   const textOf = (one: Manifest): string => {

@@ -7,7 +7,7 @@ import { reportToolError, type ShellIo, type Tool } from "../kit/shell";
 /** The real CLI's flags for these commands. Most are ignored. */
 const FLAGS = `archive= enable-netrc force manifest-url= manifest= netrc-file= no-update-index ${KLOG_FLAGS}`;
 
-/** What a plugin runs, and what it is for. */
+/** Each plugin's command and description. */
 const PLUGINS: Readonly<Record<string, readonly [line: string, about: string]>> = {
   ctx: ['kubectx "$@"', "Chooses among the contexts of a kubeconfig"],
   krew: ['krew "$@"', "Installs plugins of kubectl"],

@@ -153,7 +153,7 @@ const POLICIES = `
 5.6.1m | Create administrative boundaries between resources using namespaces
 5.6.4m | The default namespace should not be used`;
 
-/** What can be named with `--targets`, in kube-bench's order. */
+/** Valid `--targets` values, in kube-bench's order. */
 export const TARGETS: Readonly<Record<string, string>> = {
   master: MASTER,
   etcd: ETCD,
@@ -162,7 +162,7 @@ export const TARGETS: Readonly<Record<string, string>> = {
   policies: POLICIES,
 };
 
-/** Whose flags a group of checks looks at. */
+/** The component that each group of checks inspects. */
 export const PROGRAMS: Readonly<Record<string, string>> = {
   "1.2": "kube-apiserver",
   "1.3": "kube-controller-manager",
@@ -173,7 +173,7 @@ export const PROGRAMS: Readonly<Record<string, string>> = {
   "4.3": "kube-proxy",
 };
 
-/** What is known of the machine: a flag, or a field of the configuration in its place; a file's rights and owner. */
+/** Lookups on the machine: flags or their configuration fields, and file permissions and ownership. */
 export interface Facts {
   readonly flag: (program: string, name: string, field: string | undefined) => string | undefined;
   readonly file: (path: string) => { readonly mode: number; readonly owner: string } | undefined;
@@ -190,7 +190,7 @@ export interface Check {
 const LINE = /^(?<id>[\d.]+)(?<manual>m?) (?<asked>[^|]*?) ?(?:\| (?<called>.+))?$/;
 const FLAG = /^--(?<name>[\w-]+)(?::(?<field>[\w.]+))?(?:(?<how>[=?!+>])(?<value>.+))?$/;
 
-/** Goes through the checks of a target. */
+/** Runs a target's checks. */
 export function check(target: string, facts: Facts): readonly Check[] {
   return (TARGETS[target] ?? "")
     .trim()

@@ -14,7 +14,7 @@ const FLAGS = `asff benchmark= check,c= config-dir,D= config= exit-code= group,g
 const STATES = ["PASS", "FAIL", "WARN", "INFO"] as const;
 const CONFIG = "/var/lib/kubelet/config.yaml";
 
-/** What runs here, and what lies on the disk. */
+/** Reads the machine's processes and files. */
 function factsOf({ place: { system }, files }: ShellIo): Facts {
   const lines = system.processes.map(({ command }) => command.split(" "));
   const read = programs.get().yaml.read(files.read(CONFIG) ?? "");
@@ -38,7 +38,7 @@ function factsOf({ place: { system }, files }: ShellIo): Facts {
   };
 }
 
-/** Does a program run on this machine? */
+/** Whether a program is running on this machine. */
 const runs = ({ place }: ShellIo, name: string): boolean =>
   place.system.processes.some(({ command }) => (command.split(" ")[0] ?? "").split("/").at(-1) === name);
 
@@ -77,7 +77,7 @@ export function* kubeBench(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** Headings without a check below them are left out. */
+/** Omits headings that have no checks. */
 const headed = (all: readonly Check[]): readonly Check[] =>
   all.filter(
     ({ id, state }) =>

@@ -4,7 +4,7 @@ import { resolvePath } from "../kit/shared";
 import type { ShellIo, ShellProgram, Tool } from "../kit/shell";
 
 interface Choice {
-  /** What can be chosen, a name a line. */
+  /** The command that lists the choices, one per line. */
   readonly list: string;
   readonly current: string;
   readonly use: (name: string) => string;
@@ -42,7 +42,7 @@ const choose = (choice: Choice): ShellProgram =>
       io.out(names.map((name) => `${name}\n`).join(""));
       return names.length === 0 ? 1 : 0;
     }
-    // A dash is where one was before.
+    // A dash selects the previous value.
     const last = resolvePath(io.cwd, `/root/.kube/${io.name}`);
     const name = given === "-" ? (io.files.read(last) ?? "") : given;
     if (!names.includes(name)) {

@@ -5,10 +5,10 @@ import { at, textIn } from "../kit/shared";
 import { programs } from "../kit/shell";
 import { pathOf, type Api, type Fields } from "./markup";
 
-/** What is no number goes to the API as it was typed, and is refused there. */
+/** Non-numeric input is passed through for the API server to reject. */
 const numberIn = (text = ""): number | string => (/^\d+$/.test(text) ? Number(text) : text);
 
-/** What "Create from form" makes. */
+/** Builds the objects for "Create from form". */
 function appOf({ name = "", image, replicas, service, port, targetPort }: Fields): readonly object[] {
   const labels = { "k8s-app": name };
   const metadata = { name, labels };
@@ -37,7 +37,7 @@ function* create(api: Api, namespace: string, objects: readonly unknown[]): Task
   return undefined;
 }
 
-/** @returns why it was refused */
+/** @returns an error message if the change was rejected */
 export function* change(api: Api, query: Fields, fields: Fields): Task<string | undefined> {
   const { kind: named = "", namespace = "default", name = "" } = query;
   const objects: unknown[] = [];

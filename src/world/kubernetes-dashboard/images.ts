@@ -25,7 +25,7 @@ import { addressOf, notice, page, type Api } from "./markup";
 import { view } from "./views";
 
 const COOKIE = "jweToken";
-/** In the cookie of who has skipped the login. */
+/** The cookie value for users who skipped the login. */
 const SKIPPED = "skipped";
 
 const hasFlag = ({ words }: Call, name: string): boolean =>
@@ -64,7 +64,7 @@ const withCookie = (value: string): ProgramResponse => ({
   body: "",
 });
 
-/** undefined: they have to sign in. */
+/** Returns undefined if the user must sign in. */
 function tokenOf({ headers }: ProgramRequest, call: Call): string | undefined {
   const given =
     /^Bearer (.+)/.exec(headers["authorization"] ?? "")?.[1] ??
@@ -104,7 +104,7 @@ const dashboard: Executable = (call) => {
     latency: [1000, 4000],
     cpuPerRequest: 1000,
     certificate: () => (isSecure(call) ? certificate : undefined),
-    // The real one's first page is a file: a probe does not depend on the API.
+    // The real index page is static, so probes do not depend on the API server.
     answer: (asked: ProgramRequest) =>
       asked.headers["user-agent"]?.startsWith("kube-probe") === true
         ? loginPage(call)

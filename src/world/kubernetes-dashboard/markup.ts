@@ -5,7 +5,7 @@ import type { Task } from "../kit/kernel";
 import type { ProgramResponse } from "../kit/runtime";
 import { escapeMarkup } from "../kit/shared";
 
-/** The API, as whoever has signed in. `problem`: why it has refused. */
+/** Calls the API as the signed-in user. `problem` is the error message, if any. */
 export type Api = (
   method: string,
   path: string,
@@ -15,7 +15,7 @@ export type Api = (
 /** Query or form parameters. */
 export type Fields = Readonly<Record<string, string>>;
 
-/** In the place of a namespace. */
+/** The placeholder for all namespaces. */
 export const ALL = "_all";
 
 export function pathOf(
@@ -41,7 +41,7 @@ export const page = (nav: string, main: string): ProgramResponse =>
       `<h1>Kubernetes Dashboard</h1>\n${nav === "" ? "" : `<nav>${nav}</nav>\n`}<main>\n${main}\n</main>\n`,
   );
 
-/** Its pages differ in their query alone: so they work behind any path. */
+/** Page URLs differ only in the query string, so they work under any path prefix. */
 export const addressOf = (query: Fields): string =>
   `?${Object.entries(query)
     .map((pair) => pair.map(encodeURIComponent).join("="))

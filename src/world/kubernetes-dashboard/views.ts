@@ -16,13 +16,13 @@ const kindsOf = (names: string): readonly ResourceDefinition[] =>
   names.split(" ").flatMap((name) => findByName(name) ?? []);
 
 const TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io";
-/** Rows of a list, and lines of a log. */
+/** Maximum number of list rows or log lines. */
 const MAX_ITEMS = 100;
 
 const titleOf = ({ kind, resource }: ResourceDefinition): string =>
   kind.slice(0, -1).replace(/(?<=[a-z])(?=[A-Z])/g, " ") + resource.slice(kind.length - 1);
 
-/** @returns "" where there is none */
+/** @returns an empty string if there are no objects */
 function* list(api: Api, kind: ResourceDefinition, namespace: string): Task<string> {
   const { text, problem } = yield* api("GET", `${pathOf(kind, namespace)}?limit=${MAX_ITEMS}`, {
     accept: TABLE,
@@ -123,7 +123,7 @@ function navigation(kind: string, namespace: string, namespaces: readonly string
   );
 }
 
-/** @param problem why a change was refused */
+/** @param problem the error from a rejected change */
 export function* view(api: Api, query: Fields, problem: string | undefined): Task<ProgramResponse> {
   const { kind: asked = "", name = "" } = query;
   const namespace = query["namespace"] || "default";

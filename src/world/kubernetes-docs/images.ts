@@ -14,7 +14,9 @@ interface Book {
   add(messages: readonly string[], message: string): Task<unknown>;
 }
 
-/** A browser gets at once what the script would fetch. Others get the page alone, which does not wait for redis. */
+/**
+ * Browsers get the messages rendered on the server. Other clients get the static page, which does not wait for Redis.
+ */
 function frontPage(asked: ProgramRequest, book: Book): ProgramResponse {
   const form =
     '<form method="post"><input name="message" placeholder="Messages"> <button>Submit</button></form>';
@@ -33,7 +35,7 @@ function frontPage(asked: ProgramRequest, book: Book): ProgramResponse {
   });
 }
 
-/** The one in PHP keeps all messages in one text, with commas between them. */
+/** The PHP guestbook stores all messages in one comma-separated string. */
 function guestbook(asked: ProgramRequest, call: Call): ProgramResponse {
   const { path, query } = asked;
   const { cmd, key = "messages", value = "" } = query;
@@ -57,7 +59,7 @@ function guestbook(asked: ProgramRequest, call: Call): ProgramResponse {
   return { status: 200, body: "", passes: { ...command(host, words), read } };
 }
 
-/** The guestbook that is written in Go has its lists in the path: `/rpush/guestbook/hello`. */
+/** The Go guestbook takes list commands in the path, e.g. `/rpush/guestbook/hello`. */
 function guestbookOfGo(asked: ProgramRequest, call: Call): ProgramResponse {
   const [, verb, key = "", value = ""] = asked.path.split("/");
   const json = (body: unknown): ProgramResponse => ({

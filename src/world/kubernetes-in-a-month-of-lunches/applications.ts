@@ -17,13 +17,13 @@ import { FileError } from "../kit/shell";
 
 const PAGES = "/usr/share/nginx/html";
 const NUMBER = "/sixeyed/kiamol/master/ch03/numbers/rng";
-/** More places of pi are not worked out here, though the time for them passes. */
+/** Maximum digits of pi actually computed. The simulated time still reflects the requested number. */
 const MAX_DECIMAL_PLACES = 2000;
 
 export const page = (...lines: readonly string[]): string =>
   `<html>\n<body>\n${lines.join("\n")}\n</body>\n</html>\n`;
 
-/** Settings as .NET reads them from a file, or from `env`: nested names joined by `:`. */
+/** Reads .NET settings from a file or from `env`, joining nested keys with `:`. */
 export function settingsIn(
   { files, variables }: Call,
   source: string,
@@ -36,7 +36,7 @@ export function settingsIn(
   return flat("", readJson(files.read(source) ?? "") ?? {});
 }
 
-/** Settings by their names in lower case. Of `sources` the last counts. */
+/** Settings by lowercase key. Later sources take precedence. */
 export const settingsOf = (call: Call, ...sources: readonly string[]): ReadonlyMap<string, string> =>
   new Map(sources.flatMap((one) => settingsIn(call, one)).map(([key, value]) => [key.toLowerCase(), value]));
 
@@ -104,7 +104,7 @@ const numbersWeb: Executable = (call) => {
       otherwise,
     };
   };
-  // Behind an ExternalName a site knows only its own name: so it tries that, too.
+  // Behind an ExternalName Service, the site accepts only its real hostname, so retry with that.
   const again = (): ProgramResponse =>
     ask(call.variables.get("RngApi__RetryHost") ?? "", () => told("RNG service unavailable!"));
   return serve(call, ({ method }) =>
@@ -114,7 +114,7 @@ const numbersWeb: Executable = (call) => {
   );
 };
 
-/** By Machin's formula. */
+/** Computes pi with Machin's formula. */
 function piTo(wanted: number): string {
   const places = Math.min(wanted, MAX_DECIMAL_PLACES);
   const one = BigInt(`1${"0".repeat(places + 10)}`);
@@ -137,7 +137,7 @@ const pi: Executable = function* (call) {
   const answer = ({ path, query }: ProgramRequest): ProgramResponse => {
     if (!/^\/(?:pi(?:\/index)?\/?)?$/i.test(path)) return plain("", 404);
     const wanted = places(query["dp"], 6);
-    // 30,000 places take a processor about a second.
+    // 30,000 digits take about one CPU second.
     const cpu = Math.round((wanted * wanted) / 900);
     const head = `<h1>Pi to ${wanted} decimal places, from: ${call.context.sandbox.name}</h1>`;
     return { ...html(page(head, `<p>${piTo(wanted)}</p>`)), cpu };
@@ -145,7 +145,7 @@ const pi: Executable = function* (call) {
   return yield* serve(call, answer, ["Running in web mode..."]);
 };
 
-/** Writes to a file, and nothing to its log: the book puts a container beside it for that. */
+/** Logs only to a file. The book adds a sidecar to expose it. */
 const timecheck: Executable = function* (call) {
   const settings = settingsOf(call, "/app/appsettings.json", "/config/appsettings.json", "env");
   const [place, version] = ["environment", "version"].map((name) => settings.get(`application:${name}`));
@@ -188,7 +188,7 @@ export const APPLICATIONS: readonly Entry[] = [
     entrypoint: ["vweb"],
     programs: {
       ...vweb.programs,
-      // One entry stands for all tags, and the third is broken on purpose.
+      // One entry serves all tags. v3 is broken on purpose.
       *vweb(call) {
         const tag = call.context.container.image.replace(/^.*:/, "");
         if (tag === "v3") return yield* call.run(["sh", "-c", "this-will-fail"]);

@@ -17,16 +17,16 @@ import type { Executable } from "../kit/runtime";
 import { at, textIn } from "../kit/shared";
 import { dotnet } from "./applications";
 
-/** They look into this namespace alone. */
+/** The only namespace that these controllers watch. */
 const HOME = "default";
 const labels = { kiamol: "ch20" };
 
 type Draft = Pick<ApiObject, "metadata">;
 
-/** What is done for an object that has come or gone; it gives the lines for the log. */
+/** Handles an added or deleted object, and returns log lines. */
 type Handler = (client: RestClient, one: Custom) => Task<readonly string[]>;
 
-/** Ends when it cannot watch, as when its kind is not there. */
+/** Exits if the watch fails, for example because the CRD is missing. */
 function controller(kind: string, added: Handler, deleted: Handler): Executable {
   const def = definitionOf("ch20.kiamol.net/v1", kind, `${kind.toLowerCase()}s`, true);
   return function* control(call) {

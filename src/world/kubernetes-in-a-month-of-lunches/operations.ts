@@ -48,7 +48,7 @@ function repeating(call: Call, pause: number, act: (count: number) => Task | und
   return behave(behaviorWith({ memoryBytes: MIB }), call);
 }
 
-/** Takes more memory every few seconds. */
+/** Allocates more memory every few seconds. */
 const allocator: Executable = (call) => {
   const set = (name: string, usual: number): number => Number(call.variables.get(`KIAMOL_${name}`)) || usual;
   return repeating(call, Math.max(1, set("INTERVAL", 5)) * SECOND, (count) => {
@@ -122,7 +122,7 @@ const small = (name: string, main: Executable, env: Entry["env"] = {}): Entry =>
 const RULE = "echo ----------------";
 const WAIT = "while true; do sleep 1000; done";
 
-/** An image that is a script with openssl and kubectl. */
+/** An image that runs a script using openssl and kubectl. */
 const scripted = (name: string, env: Entry["env"], lines: readonly string[]): Entry => ({
   names: `kiamol/${name}`,
   tags: "*",

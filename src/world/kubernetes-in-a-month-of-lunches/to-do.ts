@@ -9,13 +9,13 @@ import { sendStatement } from "../sql-databases/client";
 import { dotnet, page, serve, settingsOf } from "./applications";
 
 type Settings = ReadonlyMap<string, string>;
-/** All items, or why there are none to be had. */
+/** The items or an error message. */
 type Items = Result<readonly string[], string>;
 
 const FILES = ["config/logging", "config/config", "secrets/secrets"].map((name) => `/app/${name}.json`);
 const FORM = '<form method="post" action="/new"><input name="ToDo.Item"><input type="submit"></form>';
 
-/** A part of `Server=db;Database=todo`. */
+/** Reads a field of a connection string such as `Server=db;Database=todo`. */
 function partOf(settings: Settings, name: string): string | undefined {
   const isReadOnly = settings.get("database:readonly")?.toLowerCase() === "true";
   const text = settings.get(`connectionstrings:tododb${isReadOnly ? "-readonly" : ""}`) ?? "";
@@ -34,7 +34,7 @@ function inFile({ files }: Call, settings: Settings, added: string | undefined):
   }
 }
 
-/** Makes its database and its table when they are missing. */
+/** Creates the database and table if they are missing. */
 function* inPostgres(call: Call, settings: Settings, added: string | undefined): Task<Items> {
   const part = (name: string): string => partOf(settings, name) ?? "";
   const [host, database] = [part("Server|Host"), part("Database")];
@@ -78,7 +78,7 @@ function* listed(call: Call, settings: Settings, asked: ProgramRequest): Task<Pr
   return html(page("<h1>To-do list</h1>", "<table>", ...rows, "</table>"));
 }
 
-/** Reads its settings anew for each request. */
+/** Reloads the settings on every request. */
 function handleRequest(call: Call, asked: ProgramRequest): ProgramResponse {
   const settings = settingsOf(call, "env", ...FILES);
   if (/^\/(?:list|new)?$/.test(asked.path)) return deferredResponse(() => listed(call, settings, asked));

@@ -38,13 +38,13 @@ const kubia = (names: string, answer: (request: ProgramRequest, call: Call) => P
     port: 8080,
     size: 250,
     tools: "debian with curl",
-    // node is its first process, and does not listen for the signal.
+    // Node.js runs as PID 1 and has no SIGTERM handler.
     more: { voice: kubiaVoice, onTerm: { kind: "ignore" } },
     image: { more: ["ping", "ps", "wget"], title: "node app.js" },
     answer,
   });
 
-/** Its third version fails from its fifth request on: the one whose rollout has to be stopped. */
+/** v3 fails from the fifth request onward, to demonstrate a bad rollout. */
 function versioned(_: ProgramRequest, call: Call): ProgramResponse {
   const version = versionOf(call.context, "").replace(/^v/, "");
   if (!/^[1-4]$/.test(version)) return plain(`You've hit ${podOf(call)}\n`);

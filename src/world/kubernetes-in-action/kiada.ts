@@ -1,4 +1,6 @@
-/** Kiada, the application that "Kubernetes in Action" (second edition) builds up: page, quotes, quiz, helpers. */
+/**
+ * Kiada, the sample app from "Kubernetes in Action" (second edition): frontend, quote and quiz services, and helpers.
+ */
 import { envoyWith } from "../envoy/static-config";
 import { html, JSON_TYPE, plain } from "../kit/responses";
 import { formatTime } from "../kit/api";
@@ -23,16 +25,16 @@ import { documentsIn, METHOD, MONGO } from "../mongodb/server";
 const podOf = ({ context }: Call): string => context.sandbox.name;
 const set = ({ variables }: Call, name: string, usual: string): string => variables.get(name) || usual;
 
-/** What somebody has typed into each of them. */
+/** The input that each process has read from stdin. */
 const typed = new WeakMap<Process, string>();
 
-/** `0.2`: from this version on it does something. */
+/** Whether the image's minor version is at least `version`, e.g. 2 for `0.2`. */
 const since = (call: Call, version: number): boolean =>
   Number(versionOf(call.context, "0.1").slice(2, 3)) >= version;
 
 const statusOf = (call: Call): string => typed.get(call.process) ?? set(call, "INITIAL_STATUS_MESSAGE", "");
 
-/** The page for those who have no browser. */
+/** The plain-text page for non-browser clients. */
 function text(asked: ProgramRequest, call: Call, quote = "", quiz = ""): string {
   const version = versionOf(call.context, "0.1").split(".").slice(0, 2).join(".");
   const message = statusOf(call);
@@ -88,7 +90,7 @@ function whole(asked: ProgramRequest, call: Call): ProgramResponse {
 
 function page(asked: ProgramRequest, call: Call, startedAt: number): ProgramResponse {
   const { path, headers, method } = asked;
-  // One version fails after a while: the one whose rollout has to stop.
+  // Version 0.8 fails after a delay, to demonstrate a bad rollout.
   const fails = Number(set(call, "FAIL_AFTER_SECONDS", "30"));
   if (versionOf(call.context, "0.1").startsWith("0.8") && call.process.now > startedAt + fails * SECOND)
     return plain(`This version of the app is configured to fail after ${fails}s.`, 500);
@@ -156,7 +158,7 @@ const kiada: Executable = function* (call) {
     answer,
   } as const;
   if (since(call, 2)) process.spawn("input", listen());
-  // Before its third version it had no handler for the signal to end.
+  // Versions before 0.3 have no SIGTERM handler.
   const onTerm = since(call, 3) ? ({ kind: "drain", code: 0 } as const) : ({ kind: "ignore" } as const);
   return yield* behave(
     behaviorWith({ startup: 300 * MS, memoryBytes: 30 * MIB, serving, voice, onTerm }),
@@ -164,7 +166,7 @@ const kiada: Executable = function* (call) {
   );
 };
 
-/** Questions lie in MongoDB. */
+/** Serves questions from MongoDB. */
 const quiz: Executable = function* (call) {
   const { process } = call;
   const mongo = /\/\/([^/:,]+)(?::(\d+))?/.exec(flagOf(call.words, "mongo-address") ?? "") ?? [];

@@ -31,7 +31,7 @@ function idOf(process: Process): string {
 const random = ({ kernel }: Process): number =>
   kernel.rng("random generator").below(4_294_967_296) - 2_147_483_648;
 
-/** A setting: from a variable, or from the file that one names. */
+/** Reads a setting from the environment or the Spring properties file. */
 function setting({ variables, files }: Call, name: string): string | undefined {
   const text = files.read(variables.get("SPRING_CONFIG_LOCATION") ?? "/application.properties") ?? "";
   const line = text.split("\n").find((one) => one.startsWith(`${name}=`));
@@ -91,7 +91,7 @@ function handleRequest(asked: ProgramRequest, call: Call): ProgramResponse {
 
 const end = (process: Process): void => process.kill({ code: 0, reason: "Completed" });
 
-/** `java RandomRunner /logs/random.log 10000 30`: writes so many numbers, and again after so many seconds. */
+/** `java RandomRunner /logs/random.log 10000 30`: writes 10,000 numbers every 30 seconds. */
 const runner: Executable = function* (call) {
   const { process, files, words } = call;
   const [file = "-", count = "10000", pause = "0"] = words.slice(words.indexOf("RandomRunner") + 1);
@@ -132,7 +132,7 @@ const java: Executable = function* (call) {
   return yield* behave(behaviorWith({ startup, memoryBytes: 90 * MIB, serving, voice, onTerm }), call);
 };
 
-/** What its sidecars make of the same log. */
+/** A sidecar that derives metrics from the shared log. */
 const exporter = (_: ProgramRequest, { files, variables }: Call): ProgramResponse => {
   const lines = (files.read(variables.get("LOG_FILE") ?? "") ?? "").split("\n").length - 1;
   return plain(`# TYPE random_total counter\nrandom_total ${lines}\n`);

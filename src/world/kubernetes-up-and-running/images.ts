@@ -36,11 +36,11 @@ interface Queue {
   drained: number;
 }
 
-/** What a kuard keeps in mind. */
+/** The in-memory state of a kuard process. */
 interface State {
-  /** Of each probe, how many requests are still to fail; fewer than none: all. */
+  /** The remaining failures for each probe. A negative count fails indefinitely. */
   readonly failing: Map<string, number>;
-  /** Of each probe, the last requests: the newest first. */
+  /** Each probe's recent requests, newest first. */
   readonly history: Map<string, readonly { id: number; when: string; code: number }[]>;
   readonly queues: Map<string, Queue>;
 }
@@ -53,7 +53,7 @@ function stateOf(process: Process): State {
 }
 
 const MEMORY = 14 * MIB;
-/** So many requests of a probe are remembered. */
+/** The number of requests retained per probe. */
 const HISTORY = 20;
 const NOTHING: ProgramResponse = { status: 200, body: "" };
 const MISSING = plain("404 page not found\n", 404);
@@ -93,7 +93,7 @@ function probe({ failing, history }: State, name: string, { now }: Process): Pro
   return plain(`fail, ${left - 1} left`, code);
 }
 
-/** Takes memory and gives it back, to show what a limit does. */
+/** Allocates and frees memory, to demonstrate limits. */
 function memory({ method, path, query }: ProgramRequest, { process, context }: Call): ProgramResponse {
   if (path === "/mem/api")
     return json({ memStats: { Alloc: process.memoryBytes, Sys: process.memoryBytes } });
@@ -124,7 +124,7 @@ function* lookUp(wanted: unknown, { process, context }: Call): Task<ProgramRespo
   return json({ result });
 }
 
-/** Its queue in memory, from which other kuards take their work. */
+/** The in-memory work queue that other kuard instances consume. */
 function memq({ queues }: State, asked: ProgramRequest, process: Process): ProgramResponse {
   const { method, path } = asked;
   if (path.endsWith("/stats"))

@@ -31,7 +31,7 @@ const probe = (path: string): Tab =>
     );
   };
 
-/** By their paths. */
+/** Tabs by URL path. */
 const TABS: Readonly<Record<string, readonly [title: string, tab: Tab]>> = {
   "/": [
     "Request Details",

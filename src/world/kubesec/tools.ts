@@ -13,7 +13,7 @@ interface Rule {
   readonly selector: string;
   readonly reason: string;
   readonly points: number;
-  /** Of a pod, or of one of its containers. */
+  /** Tests the pod spec or one of its containers. */
   readonly holds: (spec: unknown, container: unknown) => boolean;
 }
 
@@ -166,7 +166,7 @@ const RULES: readonly Rule[] = [
   ),
 ];
 
-/** Where kinds keep the pods that they make. */
+/** Paths to the pod spec in different kinds. */
 const PLACES = ["spec.jobTemplate.spec.template.spec", "spec.template.spec", "spec"];
 
 const shown = ({ id, selector, reason, points }: Rule): object => ({ id, selector, reason, points });

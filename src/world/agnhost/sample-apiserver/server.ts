@@ -25,14 +25,14 @@ import { GROUP, RESOURCES, Store, VERSION } from "./store";
 
 const AUTHENTICATION = "extension-apiserver-authentication";
 
-/** @param proxies whose headers it believes; none: those of all with a certificate */
+/** @param proxies the trusted front proxies; if there are none, any client with a certificate is trusted */
 function* handleRequest(
   client: RestClient,
   store: Store,
   proxies: readonly string[],
   exchange: Exchange,
 ): Task<unknown> {
-  // Nothing else is let through to here.
+  // Only API requests reach this handler.
   const request = exchange.request as ApiRequest;
   if (/^\/(?:healthz|livez|readyz)$/.test(request.path)) return "ok";
   const [peer] = textsIn([at(exchange.connection.identity, "commonName")]);

@@ -32,7 +32,7 @@ export const RESOURCES = {
   resources: KINDS,
 };
 
-/** What Go's types keep of an object, with their defaults. */
+/** Drops fields that the Go types do not have, and applies defaults. */
 function contentOf(kind: string, body: unknown): object {
   const disallowedFlunders = textsIn(at(body, "disallowedFlunders"));
   if (kind === "Fischer") return disallowedFlunders.length > 0 ? { disallowedFlunders } : {};

@@ -9,7 +9,7 @@ import type { Directive } from "./conf";
 const SECONDS = { m: 60, h: 3600, d: 86_400, w: 604_800, M: 2_592_000, y: 31_536_000 };
 const DEFAULT_CACHED_CODES = ["200", "301", "302"];
 
-/** The place of one request in a cache. */
+/** The cache entry for a request. */
 export interface Slot {
   /** `$upstream_cache_status`. */
   readonly status: "HIT" | "MISS" | "EXPIRED";
@@ -18,7 +18,7 @@ export interface Slot {
   readonly keep: (response: ProgramResponse, valid: readonly Directive[]) => void;
 }
 
-/** undefined: there is no such zone. */
+/** Returns undefined if the zone does not exist. */
 export function slotOf(call: Call, http: readonly Directive[], zone: string, key: string): Slot | undefined {
   const { files, process } = call;
   const cache = http.find(
@@ -44,7 +44,7 @@ export function slotOf(call: Call, http: readonly Directive[], zone: string, key
   return { status: kept ? "HIT" : until === undefined ? "MISS" : "EXPIRED", kept, keep };
 }
 
-/** `levels=1:2` makes folders of the last digit of the sum, and of the two before it. */
+/** With `levels=1:2`, directories are named after the last digit of the hash and the two digits before it. */
 function pathOf({ args }: Directive, sum: string): string {
   const levels = args.find((arg) => arg.startsWith("levels="))?.match(/\d/g) ?? [];
   let end = sum.length;
@@ -68,7 +68,7 @@ function ttlOf(status: number, valid: readonly Directive[]): Micros {
   );
 }
 
-/** Anybody may have written into the file. */
+/** Validates the content, because other processes can modify cache files. */
 function parseCachedResponse(text: string): ProgramResponse | undefined {
   const read = jsonOrText(text);
   if (!isRecord(read) || typeof read["status"] !== "number" || !isRecord(read["headers"])) return undefined;

@@ -11,10 +11,10 @@ export interface Directive {
   readonly at: string;
 }
 
-/** Why nginx does not start, in its words. */
+/** A startup error, with nginx's error message. */
 export class ConfError extends Error {}
 
-/** Where a directive may stand (m: outside of all blocks), how many arguments it takes, and whether a block follows. */
+/** Each directive's allowed contexts (m is the main context), argument count, and whether it takes a block. */
 const RULES: Readonly<Record<string, readonly [places: string, least: number, most: number, block?: true]>> =
   {
     events: ["m", 0, 0, true],
@@ -50,7 +50,7 @@ const RULES: Readonly<Record<string, readonly [places: string, least: number, mo
     sendfile: ["hsli", 1, 1],
     keepalive_timeout: ["hsl", 1, 2],
   };
-/** The letters of blocks in these rules. */
+/** The context abbreviations used in `RULES`. */
 const BLOCKS: Readonly<Record<string, string>> = {
   events: "e",
   http: "h",
@@ -59,7 +59,7 @@ const BLOCKS: Readonly<Record<string, string>> = {
   upstream: "u",
   if: "i",
 };
-/** Others that exist, and how others begin. */
+/** Names and prefixes of other valid directives. */
 const OTHERS = new Set(
   (
     "include load_module env log_format log_not_found expires etag set internal satisfy least_conn ip_hash " +
@@ -82,16 +82,16 @@ const FAMILIES =
 const MORE_FAMILIES =
   /^(?:send|large_client|resolver|ignore|underscores|lingering|http[23]|autoindex|error|access)_/;
 
-/** Blocks in each other. */
+/** Maximum nesting depth of blocks. */
 const DEEPEST = 20;
 
 type Token = { readonly text: string; readonly line: number; readonly mark: boolean };
 
 const ESCAPES: Readonly<Record<string, string>> = { n: "\n", t: "\t", r: "\r" };
 
-/** Words, and the marks `;`, `{` and `}` between them. */
+/** Splits the text into words and the delimiters `;`, `{` and `}`. */
 function* tokens(text: string): Generator<Token> {
-  // A quoted word, a comment, a mark, or anything up to the next blank or mark; `${name}` is part of a word.
+  // Matches a comment, quoted word, delimiter or bare word. `${name}` is part of a word.
   const shapes =
     /(\s+|#[^\n]*)|"((?:[^"\\]|\\[^])*)"|'((?:[^'\\]|\\[^])*)'|([;{}])|((?:\$\{\w+\}|\\[^]|[^\s;{}])+)/gy;
   let line = 1;
@@ -105,10 +105,10 @@ function* tokens(text: string): Generator<Token> {
   }
 }
 
-/** Files that may be open at a time: those that include each other are never done. */
+/** Limit on opened files, which stops include cycles. */
 const MAX_FILES = 200;
 
-/** Reads a configuration with all that it includes. */
+/** Parses a configuration file and its includes. */
 export function readConf(files: Folders, path: string): readonly Directive[] {
   return readFile(files, path, "m", { opened: 0 });
 }
@@ -169,7 +169,7 @@ function readFile(
 }
 
 function check(name: string, args: readonly string[], opens: boolean, inside: string, at: string): void {
-  // `server` is a block of sites, and a line of an upstream.
+  // `server` is a block, except inside `upstream`, where it is a simple directive.
   const isSite = name === "server" && inside !== "u";
   const rule = isSite ? (["h", 0, 0, true] as const) : own(RULES, name);
   if (rule === undefined) {

@@ -2,7 +2,7 @@
 import { TYPES } from "../../kit/site";
 import { ACCESS_LOG, ERROR_LOG } from "./logs";
 
-/** An image for everybody keeps what it needs in `/tmp`, where any user may write. */
+/** The unprivileged image keeps its runtime files in `/tmp`, which is world-writable. */
 const configuration = (anybody: boolean): string => `${anybody ? "" : "user  nginx;\n"}worker_processes  auto;
 
 error_log  /var/log/nginx/error.log notice;

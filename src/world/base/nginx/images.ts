@@ -6,12 +6,12 @@ import { own } from "../../kit/shared";
 import { nginxFiles } from "./files";
 import { dockerEntrypoint, nginx } from "./program";
 
-/** `service nginx reload`, as probes and hooks have it. */
+/** Supports commands such as `service nginx reload`, which probes and hooks use. */
 const service: Executable = function* (call) {
   const [, name, verb = ""] = call.words;
   if (name !== "nginx") return (call.err(`${name ?? ""}: unrecognized service\n`), 1);
   const runs = call.files.isFile("/var/run/nginx.pid");
-  // Where nginx is the container's first process, the container ends with it.
+  // If nginx is PID 1, stopping it terminates the container.
   if (verb === "restart" && runs) {
     yield* call.run(["nginx", ...VERBS.stop]);
     yield SECOND;

@@ -9,12 +9,12 @@ const isLink = (call: Call, path: string): boolean =>
   path.startsWith("/dev/std") ||
   ((path === ACCESS_LOG || path === ERROR_LOG) && !isMounted(call.context.container, path));
 
-/** Makes a log that is a file, as nginx does before it serves anything. May throw a `FileError`. */
+/** Creates a regular log file at startup, like nginx. May throw a `FileError`. */
 export function openLog(call: Call, path: string): void {
   if (path !== "off" && !isLink(call, path) && !call.files.isFile(path)) call.files.write(path, "");
 }
 
-/** Writes a line into a log, or what makes one when somebody reads it. */
+/** Appends a line to a log. Pass a function to format the line lazily. */
 export function writeLog(call: Call, path: string, line: string | (() => string)): void {
   if (path === "off" || path === "/dev/null") return;
   if (isLink(call, path)) {
@@ -25,7 +25,7 @@ export function writeLog(call: Call, path: string, line: string | (() => string)
   try {
     call.files.write(path, `${call.files.read(path) ?? ""}${typeof line === "string" ? line : line()}\n`);
   } catch (e) {
-    // It serves on when its disk is full.
+    // nginx keeps serving when the disk is full.
     if (!(e instanceof FileError)) throw e;
   }
 }

@@ -4,7 +4,7 @@ import { ContainerMachine } from "../../../sim/testing/containers";
 
 const machine = new ContainerMachine();
 
-/** nginx with a site of its own, written by a shell before it starts. */
+/** Starts nginx with a custom site configuration. */
 const withSite = (text: string, hosts: readonly string[] = []) =>
   machine.run(
     "nginx:1.27",
@@ -15,7 +15,7 @@ const withSite = (text: string, hosts: readonly string[] = []) =>
     { hosts },
   );
 
-it("welcomes, shows what lies in its folder, and nothing else", () => {
+it("serves the welcome page and only files under the document root", () => {
   const web = machine.run("nginx:1.28.1");
   expect(web.get("/")).toContain("200 <!DOCTYPE html>\n<html>\n<head>\n<title>Welcome to nginx!</title>");
   expect(web.headers("/")).toMatchObject({ server: "nginx/1.28.1", "content-type": "text/html" });
@@ -30,7 +30,7 @@ it("welcomes, shows what lies in its folder, and nothing else", () => {
   expect(web.exitCode).toBe(0);
 });
 
-it("reads its configuration: ports, names, places, answers", () => {
+it("applies the configured ports, server names, locations and responses", () => {
   const site = `
     server {
       listen 8080 default_server;
@@ -64,7 +64,7 @@ it("reads its configuration: ports, names, places, answers", () => {
   expect(web.get("/")).toBe("refused");
 });
 
-it("passes requests on, and says when nobody answers them", () => {
+it("proxies requests, and reports an unreachable upstream", () => {
   const backend = machine.run("hashicorp/http-echo:1.0", { args: ["-text=from behind"] });
   const conf = (port: number): string =>
     `upstream app { server behind:${port}; } server { location / { proxy_pass http://app; } }`;
@@ -112,31 +112,31 @@ it("tests and reloads its configuration", () => {
   });
 });
 
-it("needs folders of its own", () => {
+it("fails to start if it cannot create its cache directories", () => {
   expect(machine.run("nginx", { user: { uid: 1000 } }).log).toContain(
     'nginx: [emerg] mkdir() "/var/cache/nginx/client_temp" failed (13: Permission denied)',
   );
   expect(machine.run("nginx", { readOnlyRoot: true }).log).toContain("failed (30: Read-only file system)");
 });
 
-it("runs as anybody, on a port of its own, where its image is made for that", () => {
+it("runs the unprivileged image as a non-root user on port 8080", () => {
   const web = machine.run("nginxinc/nginx-unprivileged", { user: { uid: 1000 } });
   expect(web.get(":8080/")).toContain("200 <!DOCTYPE html>");
   expect(machine.run("bitnami/nginx").get(":8080/")).toContain("200 <!DOCTYPE html>");
 });
 
-it("ends its container when it goes to the background", () => {
+it("terminates the container when it daemonizes", () => {
   expect(machine.run("nginx", { command: ["nginx"] }).exitCode).toBe(0);
 });
 
-it("is run by its script, as is whatever else is asked for", () => {
+it("runs other commands through the entrypoint script", () => {
   const env = machine.run("nginx", { args: ["env"], env: [{ name: "A", value: "b" }] });
   expect(env.log).toMatch(/^A=b$/m);
   expect(env.log).not.toContain("docker-entrypoint");
   expect(env.exitCode).toBe(0);
 });
 
-it("writes its logs into the container's, and into files where a volume lies over them", () => {
+it("logs to the container's output, or to files if the log directory is a volume", () => {
   const mounts = [{ containerPath: "/var/log/nginx", hostPath: "/logs" }];
   mountsOf(machine.host).set("/logs", fileTree({ mode: 0o777, uid: 0, gid: 0 }));
   const [plain, shared] = [machine.run("nginx:1.27"), machine.run("nginx:1.27", { mounts })];
@@ -149,7 +149,7 @@ it("writes its logs into the container's, and into files where a volume lies ove
   expect(shared.log).not.toMatch(`${access}|${notice}`);
 });
 
-it("keeps quiet about what it is told to", () => {
+it("honors access_log off", () => {
   const web = withSite("server { location /healthz { access_log off; return 200 ok; } }");
   web.get("/healthz");
   web.get("/else");
@@ -157,7 +157,7 @@ it("keeps quiet about what it is told to", () => {
   expect(web.log).not.toContain("GET /healthz");
 });
 
-it("does not read files without end that include each other", () => {
+it("terminates on an include cycle", () => {
   const script =
     "cd /etc/nginx/conf.d; for n in 1 2 3; do echo 'include conf.d/*;' > $n.conf; done; exec nginx -g 'daemon off;'";
   const web = machine.run("nginx:1.27", { command: ["sh", "-c", script] });

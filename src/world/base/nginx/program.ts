@@ -22,7 +22,7 @@ import {
 const CONFIGURATION = "/etc/nginx/nginx.conf";
 const PID_FILE = "/run/nginx.pid";
 const WORKERS = 101;
-/** Numbers of the system's errors. */
+/** errno values by message. */
 const ERRORS: Readonly<Record<string, number>> = {
   "Operation not permitted": 1,
   "No such file or directory": 2,
@@ -30,7 +30,7 @@ const ERRORS: Readonly<Record<string, number>> = {
   "Read-only file system": 30,
 };
 
-/** The configuration that each nginx runs with: `nginx -s reload` gives it another. */
+/** The active configuration of an nginx process. `nginx -s reload` replaces it. */
 interface Running {
   site: Site;
   /** Listens on one more port. */
@@ -39,7 +39,7 @@ interface Running {
 
 const running = new WeakMap<Process, Running>();
 
-/** Reads the configuration and finds those that it passes requests to. */
+/** Loads the configuration and resolves its upstreams. */
 function* load(call: Call, path: string): Task<Site> {
   const top = readConf(call.files, path);
   if (!top.some(({ name }) => name === "events")) throw new ConfError('no "events" section in configuration');
@@ -81,7 +81,7 @@ const passesOf = (directive: Directive): readonly Directive[] =>
     ? [directive]
     : (directive.block ?? []).flatMap(passesOf);
 
-/** Names are looked up once, before anything is served. */
+/** Hostnames are resolved once, at startup. */
 function* addressOf(call: Call, host: string, { at }: Directive): Task<string> {
   const [name = "", port] = host.split(":");
   const names = { hosts: () => call.files.read("/etc/hosts"), dns: call.context.sandbox.dns };
@@ -90,7 +90,7 @@ function* addressOf(call: Call, host: string, { at }: Directive): Task<string> {
   return port === undefined ? found.value.address : `${found.value.address}:${port}`;
 }
 
-/** It needs folders of its own: whoever runs as another user, or on files that cannot be written, has none. */
+/** Creates nginx's runtime directories. Fails without write permission or on a read-only filesystem. */
 function prepare(call: Call, { http, errorLog, pidFile }: Site): void {
   const { files } = call;
   const need = (what: string, make: () => void): void => {
@@ -111,14 +111,14 @@ function prepare(call: Call, { http, errorLog, pidFile }: Site): void {
     args: [cache = ""],
   } of http) {
     if (name !== "proxy_cache_path") continue;
-    // It makes the last folder alone.
+    // nginx does not create parent directories.
     const path = resolvePath("/etc/nginx", cache);
     need(`mkdir() "${path}"`, () => {
       if (!files.isFolder(resolvePath(path, ".."))) throw new FileError(path, "No such file or directory");
       files.mkdir(path);
     });
   }
-  // Root gives it to the user of its workers.
+  // When running as root, nginx makes the worker user the owner.
   if (call.context.user.uid === 0)
     need(`chown("${bodies}", ${WORKERS})`, () => files.chown?.(bodies, WORKERS, undefined));
   need(`open() "${pidFile}"`, () => {
@@ -126,13 +126,13 @@ function prepare(call: Call, { http, errorLog, pidFile }: Site): void {
       files.write(pidFile, "1\n");
     } catch (e) {
       if (!(e instanceof FileError) || pidFile !== PID_FILE || !files.isFolder("/var/run")) throw e;
-      // Both names are one folder in the image.
+      // /run and /var/run are the same directory in the real image.
       files.write("/var/run/nginx.pid", "1\n");
     }
   });
 }
 
-/** What follows an option; `-g` gives directives. */
+/** Returns an option's value, such as the directives after `-g`. */
 function optionOf(words: readonly string[], option: string): string | undefined {
   const at = words.indexOf(option);
   return at < 0 ? undefined : words[at + 1];
@@ -191,7 +191,7 @@ export const nginx: Executable = function* (call) {
       { ...call, out: (text) => writeLog(call, site.errorLog, text.replace(/\n$/, "")) },
     );
     if (site.stays || /\bdaemon\s+off\b/.test(optionOf(words, "-g") ?? "")) return yield* serves;
-    // Left to itself it goes on in the background, and whoever started it ends.
+    // By default, nginx daemonizes and the parent process exits.
     process.spawn("nginx", serves);
     yield 200 * MS;
     return 0;
@@ -239,7 +239,7 @@ export const dockerEntrypoint: Executable = function* (call) {
   return yield* call.run(words);
 };
 
-/** Variables of the environment take their places in templates. */
+/** Substitutes environment variables in the configuration templates. */
 function fillTemplates({ files, variables, err }: Call): void {
   for (const name of files.list(TEMPLATES) ?? []) {
     const text = name.endsWith(".template") ? files.read(`${TEMPLATES}/${name}`) : undefined;

@@ -8,20 +8,20 @@ import { slotOf } from "./cache";
 import type { Directive } from "./conf";
 import { ACCESS_LOG } from "./logs";
 
-/** A configuration that is in force. */
+/** A loaded configuration. */
 export interface Site {
   readonly servers: readonly Directive[];
   readonly http: readonly Directive[];
-  /** Addresses of those that are passed to, by name: found once, at the start. */
+  /** Upstream addresses by name, resolved once at startup. */
   readonly upstreams: ReadonlyMap<string, readonly string[]>;
   readonly version: string;
   readonly errorLog: string;
   readonly pidFile: string;
-  /** Does it stay in the foreground? */
+  /** Whether nginx runs in the foreground. */
   readonly stays: boolean;
-  /** Has it neither `stream` nor QUIC, which may take UDP? */
+  /** True if neither `stream` nor QUIC is configured. Both can use UDP. */
   readonly onlyTcp: boolean;
-  /** Counts what is passed on, to take turns. */
+  /** Round-robin counter for proxied requests. */
   turn: number;
 }
 
@@ -31,10 +31,10 @@ type Chain = readonly (readonly Directive[])[];
 const named = (block: readonly Directive[], name: string): readonly Directive[] =>
   block.filter((directive) => directive.name === name);
 
-/** The innermost word on something. */
+/** The arguments of a directive's innermost occurrence. */
 const argsOf = (chain: Chain, name: string): readonly string[] | undefined => allOf(chain, name)[0]?.args;
 
-/** All words on something, of the innermost block that has any. */
+/** All occurrences of a directive in the innermost block that contains it. */
 const allOf = (chain: Chain, name: string): readonly Directive[] =>
   chain.map((block) => named(block, name)).find((found) => found.length > 0) ?? [];
 
@@ -57,14 +57,14 @@ function tlsSetting({ http, servers }: Site, port: number, name: string): readon
   return server && [...named(server.block ?? [], name), ...named(http, name)][0]?.args;
 }
 
-/** The file with the certificate that a port shows; undefined: it speaks no TLS. */
+/** The certificate file for a port, or undefined if the port does not use TLS. */
 export const certificateFile = (site: Site, port: number): string | undefined =>
   tlsSetting(site, port, "ssl_certificate")?.[0];
 
 export const refusesOldTls = (site: Site, port: number): boolean =>
   tlsSetting(site, port, "ssl_protocols")?.includes("TLSv1.2") === false;
 
-/** nginx's own page for what went wrong. */
+/** nginx's default error page. */
 export function errorPage(status: number, version: string): ProgramResponse {
   const title = `${status} ${reasonOf(status)}`;
   const lines = [
@@ -99,14 +99,14 @@ function route(site: Site, asked: ProgramRequest, call: Call): ProgramResponse {
   );
 }
 
-/** The log that a request goes into. */
+/** The path of the access log for a request. */
 export function accessLogOf(site: Site, asked: ProgramRequest): string {
   const own = serverOf(site, asked)?.block ?? [];
   const location = locationOf(own, asked.path)?.block ?? [];
   return argsOf([location, own, site.http], "access_log")?.[0] ?? ACCESS_LOG;
 }
 
-/** A request, and the server that it came to. */
+/** A request and the server block that handles it. */
 interface Request {
   readonly asked: ProgramRequest;
   readonly call: Call;
@@ -163,7 +163,10 @@ function matches(pattern: string, text: string, ignoreCase = false): boolean {
   }
 }
 
-/** An exact location, else the longest beginning, unless an expression fits and that beginning does not forbid it. */
+/**
+ * Selects a location: an exact match, else a matching regex (unless the longest prefix has `^~`), else the longest
+ * prefix.
+ */
 function locationOf(block: readonly Directive[], path: string): Directive | undefined {
   const all = named(block, "location");
   let longest: Directive | undefined;
@@ -263,7 +266,7 @@ function scriptOf(request: Request, chain: Chain): string {
   );
 }
 
-/** A header without a value is left out. */
+/** Headers with empty values are omitted. */
 const addedHeaders = (chain: Chain, request: Request): Readonly<Record<string, string>> =>
   Object.fromEntries(
     allOf(chain, "add_header")
@@ -325,7 +328,7 @@ function passed(
   };
 }
 
-/** Puts the values of `$name` and `${name}` into a text. */
+/** Expands `$name` and `${name}` variables. */
 function expand(text: string, { asked, call, server, cacheStatus = "" }: Request): string {
   return text.replaceAll(/\$(?:\{(\w+)\}|(\w+))/g, (all, a?: string, b?: string) => {
     const name = a ?? b ?? "";

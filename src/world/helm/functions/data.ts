@@ -17,7 +17,7 @@ import { overlay, type Values } from "../values";
 import { joined, numberOf, textOf } from "./text";
 import { inRange, versionFields } from "./versions";
 
-/** More numbers than anybody counts in a chart. */
+/** Maximum length of a generated sequence. */
 const MAX_ITEMS = 10_000;
 
 function listOf(value: unknown): unknown[] {
@@ -26,7 +26,7 @@ function listOf(value: unknown): unknown[] {
   return value;
 }
 
-/** Keys or entries of a map, which cost more than items of a list. */
+/** Charges the execution budget for map keys or entries, which cost more than list items. */
 function paidFor<T>(fields: T[]): T[] {
   spend(50 * fields.length);
   return fields;
@@ -38,13 +38,13 @@ const entriesOf = (map: unknown, keep: (key: string) => boolean): Values =>
 
 const isSame = (a: unknown, b: unknown): boolean => deepEqual(finite(a), b);
 
-/** A function of numbers; what is no number counts as 0. */
+/** Wraps a numeric function. Non-numeric arguments are treated as 0. */
 const numbers =
   (make: (...given: readonly number[]) => number): Fn =>
   (args) =>
     make(...args.map(numberOf));
 
-/** As `numbers`; what comes of it is a float. */
+/** Like `numbers`, but returns a float. */
 const floats =
   (make: (...given: readonly number[]) => number): Fn =>
   (args) =>
@@ -92,9 +92,9 @@ function dig(args: readonly unknown[]): unknown {
 function merged(args: readonly unknown[], overwrites: boolean): unknown {
   const [first, ...others] = args.map(mapOf);
   if (first === undefined) return {};
-  // The first one is changed, and charts count on it.
+  // Charts rely on the first map being modified in place.
   for (const other of others) {
-    // It goes as deep as both do.
+    // The merge recurses infinitely only if both maps are cyclic.
     if (whyEndless(first) !== undefined) finite(other);
     Object.assign(first, overwrites ? overlay(first, other) : overlay(other, first));
   }
@@ -111,7 +111,7 @@ function sorted(list: unknown): string[] {
 }
 
 const yaml: Fn = ([value]) => {
-  // A text of several lines stands further right than what it is the value of.
+  // A multiline string must be indented relative to its key.
   if (typeof value === "string") return toYaml({ a: value }).slice("a: ".length).replace(/\n$/, "");
   return toYaml(withoutFloats(finite(value ?? null))).replace(/\n$/, "");
 };
@@ -236,7 +236,7 @@ function chunks(size: number, list: readonly unknown[]): unknown[][] {
   return made;
 }
 
-/** `seq 3`, `seq 2 4`, `seq 0 2 10`: the last one is among them. */
+/** Supports `seq 3`, `seq 2 4` and `seq 0 2 10`. The end is inclusive. */
 function sequence([first = 1, second, third]: readonly number[]): number[] {
   const [from, to] = second === undefined ? [1, first] : [first, third ?? second];
   const step = third === undefined ? (to < from ? -1 : 1) : (second ?? 1);

@@ -42,7 +42,7 @@ const tomlKey = (key: string): string => (/^[\w-]+$/.test(key) ? key : compactJs
 const tomlValue = (value: unknown): string =>
   Array.isArray(value) ? `[${value.map(tomlValue).join(", ")}]` : compactJson(withoutFloats(value));
 
-/** Plain values first, then tables, each further to the right than what it is in. */
+/** Writes scalars first, then tables, indented by nesting depth. */
 function toml(map: Values, path: readonly string[] = []): string {
   const space = "  ".repeat(path.length);
   let [plain, tables] = ["", ""];

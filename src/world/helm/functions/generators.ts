@@ -20,7 +20,7 @@ import { numberOf, textOf } from "./text";
 const DIGITS = "0123456789";
 const LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
 const ASCII = Array.from({ length: 95 }, (_, i) => String.fromCodePoint(32 + i)).join("");
-/** Longer than any password. */
+/** Maximum length of a random string. */
 const LONGEST = 10_000;
 
 interface Pair {
@@ -28,7 +28,7 @@ interface Pair {
   readonly Key: string;
 }
 
-/** @param process whose time and chance they are; without one it is always the same */
+/** @param process the source of time and randomness; without it, the output is constant */
 export function generatorFunctions(process: Process | undefined): Readonly<Record<string, Fn>> {
   const rng = process?.kernel.rng("helm") ?? new Rng(1, "helm");
   const letters =
@@ -40,7 +40,7 @@ export function generatorFunctions(process: Process | undefined): Readonly<Recor
       ).join("");
   const hex = letters("0123456789abcdef");
   const now = (): string => formatTime(process?.now ?? 0);
-  /** By their certificates: what signs others is handed over as one. */
+  /** CAs keyed by certificate, because templates pass a CA as its certificate. */
   const authorities = new Map<string, Authority>();
   const authority = (name: string): Pair => {
     const made = makeAuthority(`${name}/${hex([8])}`);
@@ -83,7 +83,7 @@ export function generatorFunctions(process: Process | undefined): Readonly<Recor
   };
 }
 
-/** A time as Go writes it in the layout `2006-01-02T15:04:05Z07:00`. */
+/** Formats a time with a Go layout such as `2006-01-02T15:04:05Z07:00`. */
 function goDate(layout: string, time: string): string {
   const [year = "", month = "", day = "", hour = "", minute = "", second = ""] = time.split(/[-T:.Z]/);
   const parts: Readonly<Record<string, string>> = {

@@ -14,7 +14,7 @@ import {
   type Expression,
 } from "../../kit/shared";
 
-/** No text that a template makes gets longer. */
+/** Maximum length of a generated string. */
 const LONGEST = 1_000_000;
 
 export function textOf(value: unknown): string {
@@ -29,7 +29,7 @@ export function numberOf(value: unknown): number {
   return Number.isNaN(number) ? 0 : number;
 }
 
-/** A function of texts alone. */
+/** Wraps a function that takes only strings. */
 export const texts =
   (make: (...given: readonly string[]) => unknown): Fn =>
   (args) =>
@@ -40,7 +40,7 @@ export function joined(parts: readonly string[], sign: string): string {
   return parts.join(sign);
 }
 
-/** `fooBar baz` in parts: `foo`, `Bar`, `baz`. */
+/** Splits `fooBar baz` into `foo`, `Bar` and `baz`. */
 const words = (text: string): string[] =>
   text
     .replace(/([a-z\d])([A-Z])/g, "$1 $2")
@@ -73,7 +73,7 @@ export function expression(source: unknown): Expression {
   }
 }
 
-/** What the signs of a pattern of files are in an expression. Only `**` goes into folders. */
+/** Regex equivalents of glob tokens. Only `**` matches across directories. */
 const WILD: Readonly<Record<string, string>> = {
   "**": ".*",
   "*": "[^/]*",

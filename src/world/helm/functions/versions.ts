@@ -20,7 +20,7 @@ function readVersion(text: string): Version | undefined {
   return { numbers: [major, minor, patch], given: given < 0 ? 3 : given, pre: parts[3] ?? "" };
 }
 
-/** A version as templates know it: `(semver "1.2.3").Major`. */
+/** The version fields available to templates, as in `(semver "1.2.3").Major`. */
 export function versionFields(text: string): Readonly<Record<string, unknown>> | undefined {
   const read = readVersion(text);
   if (read === undefined) return undefined;
@@ -39,7 +39,7 @@ function compare(a: Version, b: Version): number {
     if (difference !== 0) return difference;
   }
   if (a.pre === b.pre) return 0;
-  // What comes before a release is older than the release.
+  // A prerelease sorts before its release.
   if (a.pre === "" || b.pre === "") return a.pre === "" ? 1 : -1;
   return comparePre(a.pre.split("."), b.pre.split("."));
 }
@@ -56,7 +56,7 @@ function comparePre(a: readonly string[], b: readonly string[]): number {
   return a.length - b.length;
 }
 
-/** The first version after all that begin with so many numbers of this one. */
+/** The exclusive upper bound of versions that share the first `kept` components. */
 function after({ numbers }: Version, kept: number): Version {
   const [major, minor, patch] = numbers;
   const next = [
@@ -68,7 +68,7 @@ function after({ numbers }: Version, kept: number): Version {
   return { numbers: next[kept] ?? next[0], given: 3, pre: "" };
 }
 
-/** Of how many numbers `^` lets none change: up to the first that is not zero. */
+/** The number of components that `^` pins, up to the first nonzero one. */
 function firstNonZero({ numbers, given }: Version): number {
   const at = numbers.findIndex((n) => n > 0);
   return at < 0 || at >= given ? Math.max(given, 1) : at + 1;
@@ -104,7 +104,7 @@ function fits(version: Version, operator: string, bound: Version): boolean {
 
 const PART = /(>=|=>|<=|=<|!=|[<>=~^])?\s*([vV]?[\dxX*][\w.*+-]*)/g;
 
-/** Is a version in a range? undefined: one of the two makes no sense. */
+/** Whether a version satisfies a range. Returns undefined if either is invalid. */
 export function inRange(range: string, text: string): boolean | undefined {
   const version = readVersion(text);
   if (version === undefined) return undefined;
