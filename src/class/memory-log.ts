@@ -41,7 +41,7 @@ export class MemoryLog<Entry> implements Log<Entry> {
   // oxlint-disable-next-line typescript/promise-function-async
   append(entry: Entry, after?: number): Promise<number> {
     if (after !== undefined && after !== this.#last)
-      return Promise.reject(new AppendRefusedError("somebody else leads this class"));
+      return Promise.reject(new AppendRefusedError("another teacher is leading this class"));
     const key = this.#keyOf(entry);
     this.#last++;
     if (key === "all") {

@@ -102,7 +102,7 @@ export class NatsClient {
         if (code === WRONG_LAST_SEQUENCE || missed === MAX_MISSED) {
           this.#leaderSubscription?.unsubscribe();
           this.#leaderSubscription = undefined;
-          throw new AppendRefusedError("somebody else leads this class", { cause: error });
+          throw new AppendRefusedError("another teacher is leading this class", { cause: error });
         }
         // Not retryable: the entry is too large, for example.
         if (name === "JetStreamApiError" || name === "InvalidArgumentError") throw error;
@@ -215,7 +215,8 @@ export class NatsClient {
   async #takeLead(): Promise<void> {
     if (this.#leaderSubscription) return;
     const subject = `${this.#subject}.lead`;
-    if (await this.#hasResponder(subject)) throw new AppendRefusedError("somebody else leads this class");
+    if (await this.#hasResponder(subject))
+      throw new AppendRefusedError("another teacher is leading this class");
     await (
       await this.#manager()
     ).streams.add({

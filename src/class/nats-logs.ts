@@ -16,7 +16,7 @@ const RETRY_MS = 1000;
 const RETRY_MAX_MS = 10_000;
 
 const NO_CONSOLE_LOG: ClassLogs["desk"] = {
-  append: async () => Promise.reject(new AppendRefusedError("only the teacher writes this")),
+  append: async () => Promise.reject(new AppendRefusedError("only the teacher can write to this log")),
   read: () => () => {},
 };
 

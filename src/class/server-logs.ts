@@ -148,7 +148,7 @@ export class ServerLogs implements ClassLogs {
     for (const waiting of Object.values(this.#pending))
       for (const pending of waiting.filter(({ word }) => word === "passing")) {
         waiting.splice(waiting.indexOf(pending), 1);
-        pending.failed(new Error("the connection to the class broke"));
+        pending.failed(new Error("the connection to the class was lost"));
       }
     // Jitter keeps a whole class from reconnecting at once.
     this.#retry = setTimeout(() => this.#connect(), this.#retryDelay * (0.5 + Math.random() / 2));

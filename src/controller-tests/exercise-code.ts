@@ -55,7 +55,7 @@ const STARTERS: Readonly<Record<ExerciseId, Template>> = {
   const nodes = await k8s.list("Node");
   console.log(name, pod.spec.nodeName ?? "${t("waits", "wartet")}");
 
-  // 1. ${t("Stop if the pod has a node already.", "Höre auf, wenn der Pod schon einen Node hat.")}
+  // 1. ${t("Return if the pod already has a node.", "Höre auf, wenn der Pod schon einen Node hat.")}
 
   // 2. ${t("Choose one of the nodes. Look at:", "Wähle einen der Nodes. Achte auf:")}
   //    MASTER in node.metadata.labels
@@ -78,7 +78,7 @@ const STARTERS: Readonly<Record<ExerciseId, Template>> = {
   //   data: source.data,
   // });
 
-  // 2. ${t("A finalizer makes a deletion wait for you:", "Mit einem Finalizer wartet das Löschen auf dich:")}
+  // 2. ${t("A finalizer blocks deletion until cleanup:", "Mit einem Finalizer wartet das Löschen auf dich:")}
   // const all = source.metadata.finalizers ?? [];
   // source.metadata.finalizers = [...all, FINALIZER];
   // await k8s.update(source);

@@ -57,19 +57,17 @@ describe("caption text", () => {
 
   it("attributes automatic scaling to the autoscaler, not the user", () => {
     const scaled = { key: "deployment-scaled", values: { name: "web", want: 4, before: 1 } } as const;
-    expect(captionToString(scaled)).toBe("You now want 4 pods of web instead of 1.");
+    expect(captionToString(scaled)).toBe("You scaled web from 1 to 4 replicas.");
     const automatic = { ...scaled, compared: { by: "horizontal-pod-autoscaler-controller" } };
-    expect(captionToString(automatic)).toBe("The autoscaler now wants 4 pods of web instead of 1.");
+    expect(captionToString(automatic)).toBe("The autoscaler scaled web from 1 to 4 replicas.");
     expect(rootCauseText({ ...automatic, id: 1, at: 0 } as CaptionView, 60_000_000)).toMatch(
-      /^Because the autoscaler asked for 4 pods of web/,
+      /^Because the autoscaler scaled web to 4 replicas/,
     );
   });
 
   it("explains OOMKilled", () => {
     const values = { pod: "hog", host: "worker-1", reason: "OOMKilled", code: 137 };
-    expect(formatCaption({ key: "container-died", values }).more).toBe(
-      "OOMKilled: it took more memory than it could have.",
-    );
+    expect(formatCaption({ key: "container-died", values }).more).toBe("OOMKilled: it ran out of memory.");
   });
 
   it("names the pod that substitutes for a missing one", () => {
@@ -79,7 +77,7 @@ describe("caption text", () => {
       insteadOf: [["web-a", "web-b"]],
     });
     expect(text).toBe(
-      "You killed the container of web-b. web-a is not in this cluster; web-b stands in for it.",
+      "You killed the container of web-b. web-a is not in this cluster; web-b is used instead.",
     );
   });
 

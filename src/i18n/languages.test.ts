@@ -383,7 +383,7 @@ describe.each(Object.entries(LANGUAGES))("%s", (_, { text, views, phrases, story
       ...textsIn(desk),
       ...textsIn(others),
       ...textsIn(things),
-      ...textsIn(phrases.sayings ?? {}),
+      ...textsIn(phrases.sayings),
       ...textsIn(phrases.compared),
       ...Object.entries(PHRASES).map(([key, values]): readonly [string, string] => [
         key,
@@ -421,7 +421,7 @@ describe("German", () => {
       "Ausschalten",
       "worker-2 hat keinen Strom mehr.",
     ]);
-    expect(formatCaption(lost, story).sentence).toBe("worker-2 lost its power.");
+    expect(formatCaption(lost, story).sentence).toBe("worker-2 lost power.");
     await activateLanguage("en");
     expect(text.menu.powerOff).toBe("Power off");
   });

@@ -16,7 +16,7 @@ export function phraseText(
   phrase: Phrase,
   { sayings, phrases }: PhraseMessages = activeTranslations?.phrases ?? englishPhrases,
 ): string {
-  if (typeof phrase === "string") return sayings?.[phrase] ?? phrase;
+  if (typeof phrase === "string") return sayings[phrase] ?? phrase;
   const [key, ...values] = phrase;
   return (phrases[key] as (...values: unknown[]) => string)(...values);
 }

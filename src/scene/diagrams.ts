@@ -11,4 +11,4 @@ interface Diagrams {
   readonly trafficOf: typeof trafficOf;
 }
 
-export const diagrams = new Lazy<Diagrams>("what makes the diagrams");
+export const diagrams = new Lazy<Diagrams>("the diagram builders");

@@ -12,4 +12,4 @@ export interface TwinFault {
   readonly reasons: readonly Reason[];
 }
 
-export const twinFaults = new Lazy<(cluster: Cluster) => readonly TwinFault[]>("what a twin's check found");
+export const twinFaults = new Lazy<(cluster: Cluster) => readonly TwinFault[]>("the twin's self-check");

@@ -57,7 +57,7 @@ describe("other solutions", SLOW, () => {
 
   it.each(TEST_IDS)("fails an empty reconcile in %s", (test) => {
     const source = `export const watch = { for: "Site" };\nexport function reconcile() {}`;
-    expect(testSummary(failureOf({ exercise: "site", test, source }))).toBe("0 pods, 3 wanted");
+    expect(testSummary(failureOf({ exercise: "site", test, source }))).toBe("0 pods, 3 desired");
   });
 
   it("replays a failure's history to the same write", () => {
@@ -93,7 +93,7 @@ describe("sample manifests in place of an exercise", SLOW, () => {
   it("fails a run that ends with more objects than the run without faults", () => {
     const neverDeletes = COUNTING_SITE.replace("await k8s.delete(pods[0])", "return");
     expect(verdictOf({ manifests, test: "slow-watch", source: neverDeletes })).toMatch(
-      /ended with 2 objects of kind Pod.*cache was behind/,
+      /ended with 2 objects of kind Pod.*cache was stale/,
     );
   });
 

@@ -20,7 +20,7 @@ export const gap: GapMessages = {
     surplus: () => ["es laufen mehr Replicas als gewünscht", "zu viele"],
   },
   marks: {
-    "quorum-lost": "keine Mehrheit",
+    "quorum-lost": "kein Quorum",
     "api-gone": "keine API",
     "node-silent": "NotReady",
     "node-unready": "NotReady",
@@ -29,7 +29,7 @@ export const gap: GapMessages = {
     "pods-evicted": "geräumt",
     "pods-moved-on": "geräumt",
     "pods-preempted": "verdrängt",
-    "quorum-back": "Mehrheit zurück",
+    "quorum-back": "Quorum zurück",
     "api-back": "API zurück",
     "node-ready": "Node Ready",
     "deployment-scaled": "skaliert",

@@ -23,7 +23,7 @@ export const legend: LegendMessages = {
     terminating: "Terminating: Er wird beendet",
     succeeded: "Fertig",
     unknown: "Schraffiert: unbekannt oder verwaist (gelöscht, läuft aber noch)",
-    believed: "Weg, aber der Cluster glaubt, dass er läuft",
+    believed: "Läuft nicht, wird aber noch als laufend gemeldet",
     letter: "Pods mit demselben Buchstaben gehören zu einem Workload",
     oldRevision: "Spitze Ecken: während eines Rollouts ein Pod einer alten Revision",
     newRevision: "Eine gefüllte Ecke: während eines Rollouts ein Pod der neuen Revision",
@@ -43,7 +43,7 @@ export const legend: LegendMessages = {
     learner: "Ein neues etcd-Mitglied. Es kopiert das Log und zählt erst nach der Beförderung zum Quorum.",
     version:
       "Die Version von kubelet oder API-Server, solange es verschiedene gibt. Die neueste ist gefüllt.",
-    log: "Einträge im Log von etcd. Gefüllt: von der Mehrheit bestätigt. Gestrichelt: noch nicht.",
+    log: "Einträge im Log von etcd. Gefüllt: vom Quorum bestätigt. Gestrichelt: noch nicht.",
     lease:
       "Die Lease des Nodes, die sein kubelet erneuert. Gold: Sie ist überfällig, oder Pods werden bald geräumt.",
     rules:
@@ -90,7 +90,7 @@ export const legend: LegendMessages = {
     term: { name: "Term", means: "Zählt die Wahlen in etcd" },
     follower: { name: "Follower", means: "Ein Mitglied von etcd, das das Log des Leaders übernimmt" },
     log: { name: "Log", means: "Die Nummer des letzten Eintrags dieses Mitglieds" },
-    commit: { name: "Commit", means: "Der letzte Eintrag, den eine Mehrheit bestätigt hat" },
+    commit: { name: "Commit", means: "Der letzte Eintrag, den ein Quorum bestätigt hat" },
     rev: { name: "Rev.", means: "Revision: zählt die Änderungen an den Daten in etcd" },
     watches: { name: "Watches", means: "Offene Anfragen, die jede Änderung gemeldet bekommen" },
   },

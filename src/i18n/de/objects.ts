@@ -4,8 +4,8 @@ import { plural } from "./plural";
 export const objects: ObjectsMessages = {
   graph: (namespace) => `Objekte im Namespace ${namespace}`,
   namespace: "Namespace",
-  owning: "Wer besitzt wen",
-  finding: "Wer findet wen",
+  owning: "Besitzer",
+  finding: "Verweise",
   labels: "Labels",
   empty: "In diesem Namespace gibt es keine Workloads und keine Services.",
   forgotten: "Was vor so langer Zeit aufgezeichnet wurde, ist nicht mehr da.",

@@ -1,5 +1,5 @@
 /** German phrases for controllers' comparisons and actions. */
-import type { Noun } from "../../scene/narration/phrases";
+import type { FixedPhrase, Noun } from "../../scene/narration/phrases";
 import type { Translations } from "../text";
 import { plural } from "./plural";
 
@@ -64,7 +64,7 @@ export const phrases: Translations["phrases"] = {
     "wait for old pods to end": "auf das Ende der alten Pods warten",
     "wait to see its pods": "warten, bis die Pods zu sehen sind",
     "wait after a failure": "nach einem Fehler warten",
-  },
+  } satisfies Record<FixedPhrase, string>,
   phrases: {
     data: (text) => text,
     balancer: (nodes) => `Load Balancer für ${plural(nodes, "Node", "Nodes")}`,

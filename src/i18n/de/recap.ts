@@ -8,7 +8,7 @@ export const recap: typeof english = {
   points: {
     "The parts of a cluster": [
       "Master entscheiden. Auf Workern laufen deine Pods.",
-      "Der API-Server prüft jede Änderung. etcd speichert sie mit Mehrheit.",
+      "Der API-Server prüft jede Änderung. etcd speichert sie.",
       "Controller stellen den Sollzustand her.",
       "Der Scheduler wählt den Node. Das Kubelet lässt die Runtime Container starten.",
       "kube-proxy schreibt die Regeln, die zu Pods führen.",
@@ -20,14 +20,14 @@ export const recap: typeof english = {
       "Ein Kubelet meldet seinen Node an und braucht eine Runtime.",
       "In der Cloud wartet ein neuer Node auf den Cloud-Controller.",
       "Nutzer brauchen die Regeln von kube-proxy.",
-      "etcd braucht die Mehrheit, ein Scheduler die Lease.",
+      "etcd braucht ein Quorum, ein Scheduler die Lease.",
     ],
     "45 minutes": [
       "Ein gelöschter Pod wird ersetzt. Ein abgestürzter Container startet im selben Pod neu.",
       "Die Teile arbeiten über den API-Server zusammen.",
       "Ein Rolling Update wartet, bis neue Pods bereit sind.",
       "Die Pods eines toten Workers werden nach fast sechs Minuten ersetzt.",
-      "Ohne Mehrheit in etcd laufen Pods weiter, aber du kannst nichts ändern.",
+      "Ohne Quorum in etcd laufen Pods weiter, aber du kannst nichts ändern.",
     ],
     "a day": [
       "Du sagst, was du willst. Controller arbeiten darauf hin.",
@@ -67,7 +67,7 @@ export const recap: typeof english = {
     ],
     "distributed systems": [
       "Eine stille Maschine kann tot sein oder nur abgeschnitten.",
-      "etcd braucht eine Mehrheit. Vier Mitglieder überstehen nicht mehr Ausfälle als drei.",
+      "etcd braucht ein Quorum. Vier Mitglieder überstehen nicht mehr Ausfälle als drei.",
       "Ein abgeschnittener Leader kann nichts festschreiben.",
       "Eine Änderung an einer alten Version wird abgelehnt.",
       "Ein Backup von etcd enthält Objekte, nicht die Daten deiner Apps.",
@@ -75,7 +75,7 @@ export const recap: typeof english = {
     "towards the CKA": [
       "Events und Conditions sagen, warum ein Pod oder Node hängt.",
       "401 fragt, wer du bist. 403 sagt, dass du nicht darfst.",
-      "Ein Drain achtet Budgets. etcd braucht eine Mehrheit und ein Backup.",
+      "Ein Drain achtet Budgets. etcd braucht ein Quorum und ein Backup.",
       "Services brauchen passende Labels, Ingresses und Gateways einen Controller.",
       "Requests, Taints und Volumes entscheiden, wo ein Pod laufen kann.",
     ],

@@ -171,7 +171,7 @@ export const scenarios: ScenarioMessages = {
         ? `Diese Replica ist nach ${span(length)} noch nicht zurück.`
         : `Nach ${span(time)} sind wieder alle Replicas da.`,
     everywhere: () => "Dort lief nur, was auf jeder Maschine läuft.",
-    "other-masters": () => "Die anderen Master machen weiter: Sie sind noch die Mehrheit.",
+    "other-masters": () => "Die übrigen Master haben noch das Quorum.",
     frozen: ({ time }) =>
       time === undefined
         ? "Niemand kann mehr etwas ändern."

@@ -55,7 +55,7 @@ export const sequence: SequenceMessages = {
     request: ({ from, to, what }) => [`${from} fragt, ${to} soll antworten.`, what],
     answer: ({ from, what }) => [`${from} antwortet.`, what],
     watch: ({ to, what }) => [
-      `${to} hört: ${what}.`,
+      `${to} erfährt: ${what}.`,
       "Über einen offenen Watch kommt jede Änderung von selbst.",
     ],
     note: ({ what }) => [what, ""],
@@ -108,7 +108,7 @@ export const sequence: SequenceMessages = {
     ],
     append: ({ from }) => [
       `${from} schickt neue Einträge seines Logs.`,
-      "Ein Eintrag gilt, sobald eine Mehrheit ihn auf der Platte hat.",
+      "Ein Eintrag gilt, sobald ein Quorum ihn auf der Platte hat.",
     ],
     commit: ({ from }) => [
       `${from} sagt, wie weit das Log gilt.`,
@@ -139,7 +139,7 @@ export const sequence: SequenceMessages = {
     shutdown: ({ value }) => [`${value} vergehen, bis der Pod beendet ist.`, ""],
     time: ({ value }) => [`${value} vergehen.`, "Zeilen sind Schritte, keine Sekunden."],
   },
-  title: "Wer es wem gesagt hat",
+  title: "Sequenzdiagramm",
   depth: "Wie viel zu sehen ist",
   depths: { decisions: "Entscheidungen", writes: "Schreibzugriffe", messages: "Nachrichten" },
   since: (what) => `seit: ${what}`,
@@ -163,7 +163,7 @@ export const sequence: SequenceMessages = {
   isLost: (to) => `Diese Nachricht bekommt ${to} nie.`,
   legend: {
     request: "fragt oder schreibt",
-    watch: "hört per Watch",
+    watch: "Watch-Event",
     answer: "antwortet",
     write: "steht in etcd",
   },
@@ -171,7 +171,7 @@ export const sequence: SequenceMessages = {
   quiet: "Heartbeats, Probes und die Anfragen der Nutzer sind weggelassen.",
   cut: (rows) => `Das sind die ersten ${rows} Zeilen. Es folgten mehr.`,
   forgotten: "Die Aufzeichnung hat einen Teil davon vergessen.",
-  replay: "Noch einmal durchleben",
+  replay: "Erneut abspielen",
   replaying: "Es wird neben deinem Cluster noch einmal durchlebt …",
   request: "Anfrage",
   answer: "Antwort",

@@ -72,6 +72,7 @@ export const stage: Pick<
     cordoned: "gesperrt",
     zone: (name) => (/^zone/i.test(name) ? name : `Zone ${name}`),
     you: "du",
+    workstation: "Workstation (du)",
     kubectl: "kubectl",
     cloud: "Cloud",
     cloudDown: "API aus",
@@ -100,8 +101,8 @@ export const stage: Pick<
 
   masters: {
     add: "Einen Master hinzufügen",
-    remove: "Diesen Master entfernen",
-    replace: "Diesen Master ersetzen",
+    remove: "Master entfernen",
+    replace: "Master ersetzen",
     removeNamed: (host: string) => `${host} entfernen`,
     replaceNamed: (host: string) => `${host} ersetzen`,
     last: "Ein Cluster braucht mindestens einen Master.",

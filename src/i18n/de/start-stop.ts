@@ -50,9 +50,9 @@ const COMPONENTS: ComponentTexts = {
 };
 
 const STARTS = {
-  joins: "Die anderen sind schon eine Mehrheit. Es kopiert ihre Daten.",
+  joins: "Die anderen sind schon ein Quorum. Es kopiert ihre Daten.",
   "no-etcd": "Er kann noch nicht arbeiten: Auf seiner Maschine läuft kein etcd.",
-  "no-quorum": "Er kann noch nicht arbeiten: etcd hat keine Mehrheit.",
+  "no-quorum": "Er kann noch nicht arbeiten: etcd hat kein Quorum.",
   "no-api": "Noch ändert sich nichts: Kein API-Server ist bereit.",
   "no-containerd": "Es endet sofort, weil containerd nicht läuft. systemd versucht es alle 10 s neu.",
   "no-kubelet": "Es wartet, bis ein Kubelet Container verlangt.",
@@ -67,7 +67,7 @@ const STOPS = {
   failover: "Ein anderer Master übernimmt, sobald der Lease frei ist. Laufende Pods laufen weiter.",
   redundant: "Ein anderer Master erledigt diese Aufgabe, darum arbeitet der Cluster weiter.",
   "majority-left":
-    "Die anderen sind noch eine Mehrheit. Ein API-Server auf dieser Maschine kann so nicht arbeiten.",
+    "Die anderen sind noch ein Quorum. Ein API-Server auf dieser Maschine kann so nicht arbeiten.",
 } as const;
 
 const EXITS = {
@@ -100,9 +100,9 @@ export const instanceName = ({ component, host }: ComponentInstance): string =>
 function startDetail(values: ComponentInstance & StartEffect): string {
   switch (values.effect) {
     case "minority":
-      return `${values.alive} von ${values.members} Mitgliedern: Ohne Mehrheit wird kein Leader gewählt.`;
+      return `${values.alive} von ${values.members} Mitgliedern: Ohne Quorum wird kein Leader gewählt.`;
     case "majority":
-      return `${values.alive} von ${values.members} Mitgliedern sind eine Mehrheit: Sie können einen Leader wählen.`;
+      return `${values.alive} von ${values.members} Mitgliedern sind ein Quorum: Sie können einen Leader wählen.`;
     case "standby":
       return `Nur einer darf führen. ${values.leader} hat den Lease, darum wartet dieser.`;
     case "works":

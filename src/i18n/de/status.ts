@@ -38,7 +38,7 @@ export const status: Pick<Translations["text"], "services" | "revisions" | "heal
     writes: {
       ok: "nimmt Änderungen an",
       electing: "etcd wählt einen Leader",
-      "no-quorum": "keine Mehrheit: nichts wird gespeichert",
+      "no-quorum": "kein Quorum: nichts wird gespeichert",
       "no-space": "etcd ist voll: nichts wird gespeichert",
       "no-api": "kein API-Server antwortet",
     },

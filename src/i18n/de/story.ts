@@ -86,9 +86,9 @@ const REFUSALS: Readonly<Record<RefusalReason, string>> = {
   failed: "konnte deine Anfrage nicht ausführen",
   other: "lehnt deine Anfrage ab",
 };
-const NO_MAJORITY = "Deine Anfrage ist gescheitert: etcd hat keine Mehrheit.";
+const NO_MAJORITY = "Deine Anfrage ist gescheitert: etcd hat kein Quorum.";
 const waiting = (said: string, noMajority = false): string | [string, string] =>
-  noMajority ? [said, "etcd hat keine Mehrheit. Anfragen warten darauf und scheitern dann."] : said;
+  noMajority ? [said, "etcd hat kein Quorum. Anfragen warten darauf und scheitern dann."] : said;
 
 const ofFault = ({ fault, target }: CaptionMessages["fault-began"], phase: "began" | "ended"): string =>
   faultCaptions[fault][phase].replace("%", target.replace(/(.*?)\/(.*)/, "$2 auf $1"));
@@ -96,7 +96,7 @@ const ofFault = ({ fault, target }: CaptionMessages["fault-began"], phase: "bega
 const captionMessages: StoryMessages["tellings"] = {
   ...startStopCaptions,
   ...masterCaptions,
-  "you-cut-power": ({ host }) => `Du hast den Stecker von ${host} gezogen.`,
+  "you-cut-power": ({ host }) => `Du hast ${host} ausgeschaltet.`,
   "you-gave-power": ({ host }) => `Du hast ${host} wieder Strom gegeben.`,
   "you-killed-process": ({ host, process }) => `Du hast ${process} auf ${host} beendet.`,
   "you-killed-container": ({ pod, hangs }) =>
@@ -148,9 +148,9 @@ const captionMessages: StoryMessages["tellings"] = {
     shutDown ? `${host} ist jetzt aus.` : `${host} hat keinen Strom mehr.`,
     known
       ? "Für den Cluster ist die Maschine schon nicht mehr bereit."
-      : "Der Cluster weiß es noch nicht. Er glaubt, dass dort noch alles läuft.",
+      : "Die Control Plane hat das noch nicht erkannt und meldet die Pods weiter als laufend.",
   ],
-  "power-back": ({ host }) => `${host} startet.`,
+  "power-back": ({ host }) => (host === "users" ? "Nutzer senden jetzt Anfragen." : `${host} startet.`),
   "container-died": ({ pod, host, reason, code, isFault }) => {
     const sentence = `Ein Container von ${pod} auf ${host} hat sich beendet, mit Exit-Code ${code}.`;
     return reason === "OOMKilled"
@@ -221,11 +221,11 @@ const captionMessages: StoryMessages["tellings"] = {
   "etcd-restored": ({ host, revision }) =>
     `Die Daten von etcd auf ${host} wurden aus einem Snapshot der Revision ${revision} wiederhergestellt.`,
   "quorum-lost": ({ alive, members }) => [
-    `${alive} von ${members} etcd-Mitgliedern ${alive === 1 ? "ist" : "sind"} keine Mehrheit: Niemand kann schreiben.`,
-    "Was läuft, läuft weiter. Nichts Neues kann starten, und niemand ersetzt, was ausfällt.",
+    `etcd hat kein Quorum mehr: ${alive} von ${members} Mitgliedern ${alive === 1 ? "läuft" : "laufen"}.`,
+    "Schreibzugriffe scheitern. Pods laufen weiter, aber keiner wird erstellt oder ersetzt.",
   ],
   "quorum-back": ({ alive, members }) => [
-    `${alive} von ${members} etcd-Mitgliedern sind wieder eine Mehrheit.`,
+    `etcd hat wieder ein Quorum: ${alive} von ${members} Mitgliedern ${alive === 1 ? "läuft" : "laufen"}.`,
     "Sie wählen einen Leader, und der Cluster kann wieder schreiben.",
   ],
   "backend-back": ({ host }) => `Der Load Balancer schickt wieder Anfragen an ${host}.`,

@@ -77,8 +77,8 @@ export const text: Translations["text"] = {
     list: "Als Liste zeigen",
     toLight: "Helles Design",
     toDark: "Dunkles Design",
-    truth: "Die Wahrheit zeigen",
-    truthHint: "Verbirgt, was die Control Plane nicht wissen kann",
+    truth: "Ist-Zustand",
+    truthHint: "Ausgeschaltet siehst du nur den gemeldeten Zustand",
     density: "Nachrichten",
     densities: { follow: "Einer folgen", important: "Wichtige Nachrichten", everything: "Alle Nachrichten" },
     cut: "Leitungen trennen",
@@ -117,24 +117,24 @@ export const text: Translations["text"] = {
 
   past: {
     title: (time) => `Rückblick auf ${time}`,
-    hint: "Der Cluster wartet. Was du hier tust, beginnt eine neue Variante.",
+    hint: "Der Cluster wartet. Was du hier tust, beginnt einen neuen Branch.",
     now: "Zurück zu jetzt",
   },
 
   branches: {
     compare: (name) => `Mit „${name}“ vergleichen`,
-    open: (count) => `Varianten: ${count}`,
-    title: "Varianten",
+    open: (count) => `Branches: ${count}`,
+    title: "Branches",
     hint:
-      "Gehst du zurück und tust etwas anderes, bleibt das Bisherige hier erhalten. " +
-      "Werden es zu viele, verschwindet die älteste ohne Namen.",
-    nothing: "nichts getan",
+      "Gehst du zurück und tust etwas anderes, bleibt das Bisherige als Branch erhalten. " +
+      "Werden es zu viele, wird der älteste ohne Namen gelöscht.",
+    nothing: "keine Aktionen",
     until: (from, to) => `${from} – ${to}`,
-    current: "auf der Bühne",
-    switchTo: (name) => `Mit „${name}“ weitermachen`,
+    current: "aktuell",
+    switchTo: (name) => `Zu „${name}“ wechseln`,
     rename: (name) => `„${name}“ umbenennen`,
     drop: (name) => `„${name}“ löschen`,
-    ask: "Wie heißt diese Variante?",
+    ask: "Name des Branches",
   },
 
   dock: {
@@ -220,9 +220,9 @@ export const text: Translations["text"] = {
     singleKeysOff: "Einzelne Buchstaben als Tasten ausschalten",
     singleKeysOn: "Einzelne Buchstaben als Tasten einschalten",
     close: "Schließen",
-    words: "Wörter",
-    findWord: "Ein Wort suchen",
-    noWord: "Dieses Wort steht hier nicht.",
+    words: "Glossar",
+    findWord: "Im Glossar suchen",
+    noWord: "Kein passender Begriff.",
     wordLesson: "In einer Lektion ansehen",
   },
 

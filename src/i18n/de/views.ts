@@ -55,9 +55,9 @@ export const views: Translations["views"] = {
   },
   held: {
     paused: () => "Der Rollout ist angehalten",
-    both: (max, min) => `Mindestens ${min} hält die alten Pods, höchstens ${max} stoppt neue`,
-    new: (max) => `Höchstens ${max} stoppt neue Pods`,
-    old: (_, min) => `Mindestens ${min} hält die alten Pods`,
+    both: (max, min) => `Grenzen: maxUnavailable (min. ${min}), maxSurge (max. ${max})`,
+    new: (max) => `Grenze: maxSurge (max. ${max} Pods)`,
+    old: (_, min) => `Grenze: maxUnavailable (min. ${min})`,
   },
   on: (process, host) => `${process} auf ${host}`,
   rows: {

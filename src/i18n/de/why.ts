@@ -63,7 +63,7 @@ const reasons: WhyMessages["reasons"] = {
 
   "component-missing": ({ component }) => MISSING[component],
   "no-quorum": ({ alive, members }) =>
-    `Keine Mehrheit in etcd (${alive} von ${members}): Nichts kann geschrieben und kaum etwas gelesen werden.`,
+    `Kein Quorum in etcd (${alive} von ${members}): Nichts kann geschrieben und kaum etwas gelesen werden.`,
   "master-joining": ({ host }) => `${host} tritt der Control Plane bei. kubeadm startet die Komponenten.`,
   "master-leaving": ({ host }) => `${host} wird aus dem Cluster entfernt.`,
   "etcd-learner": ({ percent }) =>
@@ -141,8 +141,8 @@ const reasons: WhyMessages["reasons"] = {
 
   paused: () => "Der Rollout ist angehalten.",
   rolling: ({ held, minAvailable, maxTotal }) => {
-    const keeps = `Mindestens ${minAvailable} müssen verfügbar sein: Deshalb bleiben die alten Pods.`;
-    const stops = `Höchstens ${maxTotal} darf es geben: Deshalb warten die neuen.`;
+    const keeps = `Mindestens ${minAvailable} müssen verfügbar sein (maxUnavailable): Deshalb bleiben die alten Pods.`;
+    const stops = `Höchstens ${maxTotal} darf es geben (maxSurge): Deshalb warten die neuen.`;
     return held === "both" ? `${keeps} ${stops}` : held === "old" ? keeps : stops;
   },
   "not-made": ({ message }) => `Die Pods können nicht erstellt werden${because(message)}`,
@@ -283,7 +283,7 @@ export const why: WhyMessages = {
   ofPod: (sentence, pod) => sentence.replace(/\b[Dd]e[rn] Pod\b/, pod),
   beginnings: {
     "you-stopped": (values) => `du ${instanceName(values)} gestoppt hast`,
-    "you-cut-power": ({ host }) => `du den Stecker von ${host} gezogen hast`,
+    "you-cut-power": ({ host }) => `du ${host} ausgeschaltet hast`,
     "you-removed-master": ({ host }) => `du ${host} entfernt hast`,
     "you-removed-worker": ({ host }) => `du ${host} aufgegeben hast`,
     "power-lost": ({ host }) => `${host} keinen Strom mehr hatte`,

@@ -3,8 +3,8 @@ import type { Noun, Phrases, FixedPhrase } from "../../scene/narration/phrases";
 import { plural } from "./plural";
 
 export interface PhraseMessages {
-  /** Short ones are their own key in English. */
-  readonly sayings: Readonly<Record<FixedPhrase, string>> | null;
+  /** A phrase without an entry is shown as its key, which is English. */
+  readonly sayings: Readonly<Partial<Record<FixedPhrase, string>>>;
   readonly phrases: { readonly [K in keyof Phrases]: (...values: Phrases[K]) => string };
   readonly wanted: (want: string, have: string) => string;
   readonly compared: (want: string, have: string, action: string) => string;
@@ -16,7 +16,22 @@ const counted = (count: number, noun: Noun): string => {
 };
 
 export const phrases: PhraseMessages = {
-  sayings: null,
+  sayings: {
+    "not here": "not on this node",
+    "one that waits for us": "an owner in foreground deletion",
+    "a block of addresses": "a pod CIDR",
+    "its toleration has run out": "its toleration has expired",
+    "its turn to be tainted": "due to be tainted",
+    "write it again": "update it",
+    "write what is used": "update the usage",
+    "forget the lost ones": "remove dangling owner references",
+    "cut them loose": "orphan them",
+    "let it go": "release it",
+    "wait until nobody uses it": "wait until it is unused",
+    "keep it with its data": "retain it",
+    "judge each pod's tolerations": "check each pod's tolerations",
+    "wait for old pods to end": "wait for old pods to terminate",
+  },
   phrases: {
     data: (text) => text,
     balancer: (nodes) => `a load balancer for ${plural(nodes, "node")}`,

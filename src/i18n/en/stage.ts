@@ -62,6 +62,7 @@ export const stage = {
     cordoned: "cordoned",
     zone: (name: string): string => (/^zone/i.test(name) ? name : `zone ${name}`),
     you: "you",
+    workstation: "workstation (you)",
     kubectl: "kubectl",
     cloud: "cloud",
     cloudDown: "API down",

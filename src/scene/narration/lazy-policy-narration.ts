@@ -13,7 +13,7 @@ export interface PolicyNarration {
   readonly whyStopped: typeof whyStopped;
 }
 
-export const lazyPolicyNarration = new Lazy<PolicyNarration>("what is told of NetworkPolicies");
+export const lazyPolicyNarration = new Lazy<PolicyNarration>("the NetworkPolicy captions");
 
 /** undefined while there are no NetworkPolicies. */
 export const policyNarrationOf = ({ recorded }: Cluster): PolicyNarration | undefined =>

@@ -7,7 +7,7 @@ describe("error messages of kubectl drain", () => {
     ["", undefined],
     [
       `error when evicting pods/"web-1" -n "default" (will retry after 5s): It would violate its budget.`,
-      "It would violate its budget. It is tried again every 5s.",
+      "It would violate its budget. Retrying every 5s.",
     ],
     ["error: unable to drain node", "unable to drain node"],
   ])("%#", (line, expected) => expect(drainErrorText(line)).toBe(expected));

@@ -66,7 +66,7 @@ describe("scaling from the stage", () => {
     scaleTo(web(3), MAX_STAGE_REPLICAS + 1);
     expect(requested).toEqual([]);
     expect(useUi.getState().toasts).toMatchObject([
-      { tone: "info", title: "1001 is too many for the stage" },
+      { tone: "info", title: "1001 replicas exceed the limit" },
     ]);
   });
 

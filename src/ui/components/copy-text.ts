@@ -16,5 +16,5 @@ export async function copyText(text: string): Promise<void> {
   document.addEventListener("copy", onCopy);
   const copied = document.execCommand("copy");
   document.removeEventListener("copy", onCopy);
-  if (!copied) throw new Error("this browser does not let pages copy");
+  if (!copied) throw new Error("this browser denied access to the clipboard");
 }

@@ -69,7 +69,7 @@ export async function readLink(link: string): Promise<{ readonly text: string; r
   const [version = "", data = ""] = (values.get("s") ?? "").split(".");
   if (version !== VERSION && /^\d+$/.test(version))
     throw new Error(
-      `This link is of format ${version}; this Kubarium reads format ${VERSION}. Is there a newer one?`,
+      `This link uses format ${version}, but this Kubarium reads format ${VERSION}. Try a newer version.`,
     );
   const text = await unpack(data, MAX_INFLATED_BYTES);
   const at = Number(values.get("at") ?? Number.NaN);

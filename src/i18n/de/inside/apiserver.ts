@@ -86,7 +86,7 @@ export const apiserver: InsideMessages["apiserver"] = {
   storage: {
     written: markedCaption(
       "*etcd* hat die Änderung gespeichert.",
-      "Die Mehrheit der Mitglieder hat sie auf der Platte. Erst jetzt kommt die Antwort.",
+      "Ein Quorum der Mitglieder hat sie auf der Platte. Erst jetzt kommt die Antwort.",
     ),
     unwritten: markedCaption(
       "In etcd wird *nichts geschrieben*.",
@@ -120,7 +120,7 @@ export const apiserver: InsideMessages["apiserver"] = {
     ),
     etcd: markedCaption(
       "Die Anfrage *wartet auf etcd*.",
-      "etcd antwortet erst, wenn die Mehrheit seiner Mitglieder zustimmt.",
+      "etcd antwortet erst, wenn ein Quorum seiner Mitglieder zustimmt.",
     ),
     other: markedCaption("Der API-Server *arbeitet noch daran*."),
   },
@@ -173,7 +173,7 @@ export const apiserver: InsideMessages["apiserver"] = {
     ),
     etcd: markedCaption(
       "Die Anfrage scheitert: *etcd bestätigt sie nicht*.",
-      "etcd hat keine Mehrheit, ist zu langsam oder nicht erreichbar. Eine Änderung kann später noch gelten.",
+      "etcd hat kein Quorum, ist zu langsam oder nicht erreichbar. Eine Änderung kann später noch gelten.",
     ),
     died: markedCaption(
       "Der API-Server *endete vor seiner Antwort*.",

@@ -7,9 +7,9 @@ const CHANGES = { added: "ist neu", changed: "ist geändert", deleted: "ist weg"
 
 export const controller: InsideMessages["controller"] = {
   stations: {
-    watch: { title: "Von Änderungen hören", term: "Watch" },
-    copy: { title: "Eigene Kopie", term: "Informer" },
-    queue: { title: "Zu tun", term: "Work Queue" },
+    watch: { title: "Watch", term: "Events" },
+    copy: { title: "Cache", term: "Informer" },
+    queue: { title: "Queue", term: "Work Queue" },
     compare: { title: "Vergleichen", term: "Reconcile" },
     act: { title: "Handeln", term: "Write" },
   },
@@ -56,7 +56,7 @@ export const controller: InsideMessages["controller"] = {
     watch: (kind, name, change) =>
       markedCaption(
         `Er wird benachrichtigt: ${kind} *${name}* ${CHANGES[change]}.`,
-        "Niemand gibt einem Controller Befehle. Er hört nur, was sich geändert hat.",
+        "Controller werden nicht direkt aufgerufen. Sie reagieren auf Watch-Events.",
       ),
     monitors: markedCaption(
       "Alle 5 s prüft er den *Heartbeat* jedes Nodes.",
@@ -72,8 +72,8 @@ export const controller: InsideMessages["controller"] = {
     ),
     copy: (kind, name, isThere) =>
       markedCaption(
-        `In seiner Kopie ${isThere ? "steht" : "fehlt"} ${kind} *${name}*.`,
-        "Der Watch hält die Kopie aktuell. Ein Controller liest nie in etcd.",
+        `In seinem Cache ${isThere ? "steht" : "fehlt"} ${kind} *${name}*.`,
+        "Der Watch hält den Cache aktuell. Ein Controller liest nie in etcd.",
       ),
     queue: (name) =>
       markedCaption(
@@ -84,7 +84,7 @@ export const controller: InsideMessages["controller"] = {
       const gap = `${plural(Math.abs(want - have), "Pod", "Pods")} zu ${want > have ? "wenig" : "viel"}`;
       return markedCaption(
         `Der ${who}-Controller zählt: *${want === have ? "Alle Pods sind da" : gap}*.`,
-        "Er zählt in seiner Kopie. Eine Maschine hat er nie gesehen.",
+        "Er zählt in seinem Cache. Eine Maschine hat er nie gesehen.",
       );
     },
     replicas: (_who, want, have) =>

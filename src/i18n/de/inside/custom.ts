@@ -20,7 +20,7 @@ const LOST = "Seine Variablen und seine Queue sind verloren.";
 
 export const custom: InsideMessages["custom"] = {
   name: "dein Controller",
-  cache: { title: "Cache", term: "eigene Kopie; kann veraltet sein" },
+  cache: { title: "Cache", term: "lokal; kann veraltet sein" },
   earlierCache: "Stand während dieses Laufs",
   queue: { title: "Queue", term: "ein Name nach dem anderen" },
   reconcile: { title: "Dein reconcile()", term: "jeder Aufruf, mit seiner Zeile" },
@@ -28,7 +28,7 @@ export const custom: InsideMessages["custom"] = {
   runs: "Läufe",
   line: (line) => (line === undefined ? "Dein Code" : `Zeile ${line}`),
   earlier: { attempt: "dieser Prozess ist beendet", code: "dein früherer Code" },
-  replica: (pod, count) => `${pod}, eine von ${count} Kopien`,
+  replica: (pod, count) => `${pod}, eine von ${count} Replicas`,
   firstList: "List: alles, was es gibt",
   noChange: "Watch: nichts Neues",
   behind: (missed) => `Watch: ${plural(missed, "Änderung fehlt", "Änderungen fehlen")}`,

@@ -7,13 +7,13 @@ export const etcd: InsideMessages["etcd"] = {
     "Zuletzt wurde *nichts Neues* geschrieben.",
     "Heartbeats und Events sind ausgelassen. Ändere etwas, um den Eintrag zu sehen.",
   ),
-  title: (members) => `Ein Log, ${plural(members, "Kopie", "Kopien")}`,
+  title: (members) => `Ein Log, ${plural(members, "Mitglied", "Mitglieder")}`,
   leftOut: "Raft · ohne Heartbeats und Events",
   entries: "Einträge",
   entry: (index) => `Eintrag ${index}`,
   later: "Spätere Einträge",
   noneLater: "noch keine",
-  stations: { append: "Eintragen", replicate: "Kopieren", commit: "Mehrheit", apply: "Anwenden" },
+  stations: { append: "Eintragen", replicate: "Kopieren", commit: "Commit", apply: "Anwenden" },
   roles: {
     leader: "Leader",
     follower: "Follower",
@@ -28,7 +28,7 @@ export const etcd: InsideMessages["etcd"] = {
   copies: { missing: "fehlt", writing: "schreibt", stored: "auf Platte", applied: "angewandt" },
   quorum: (needed) => `Quorum: ${needed}`,
   count: (have, all) => `${have} von ${all}`,
-  states: { committed: "✓ gilt", waiting: "noch nicht", late: "keine Mehrheit", lost: "verworfen" },
+  states: { committed: "✓ gilt", waiting: "noch nicht", late: "kein Quorum", lost: "verworfen" },
   keeps: "Was es jetzt speichert",
   size: (keys, revision) =>
     `${keys} Schlüssel, Revision ${revision} (zählt nur Einträge, die Schlüssel ändern)`,
@@ -40,11 +40,11 @@ export const etcd: InsideMessages["etcd"] = {
   said: {
     seeksLeader: markedCaption(
       "Die Änderung *wartet auf einen Leader*.",
-      "Nur ein Leader trägt ins Log ein. Seine Wahl braucht eine Mehrheit.",
+      "Nur ein Leader trägt ins Log ein. Seine Wahl braucht ein Quorum.",
     ),
     noLeader: markedCaption(
       "*Kein Leader* hat die Änderung angenommen.",
-      "Sie steht in keinem Log. Ohne Mehrheit gibt es keinen Leader, und nichts ändert sich.",
+      "Sie steht in keinem Log. Ohne Quorum gibt es keinen Leader, und nichts ändert sich.",
     ),
     append: (leader, index, what) =>
       markedCaption(
@@ -65,15 +65,15 @@ export const etcd: InsideMessages["etcd"] = {
     committed: (have, all, needed) =>
       markedCaption(
         `Er steht auf ${have} von ${plural(all, "Platte", "Platten")}: *Der Eintrag gilt*.`,
-        `Die Mehrheit ist ${needed}. Auf mehr wartet niemand.`,
+        `Das Quorum ist ${needed}. Auf weitere Mitglieder wartet der Leader nicht.`,
       ),
     waiting: (needed, all) =>
       markedCaption(
-        "Der Eintrag *wartet auf seine Mehrheit*.",
+        "Der Eintrag *wartet auf ein Quorum*.",
         `Er gilt, sobald der Leader weiß, dass ihn ${needed} von ${all} auf der Platte haben.`,
       ),
     late: markedCaption(
-      "*Keine Mehrheit* hat den Eintrag bestätigt.",
+      "*Kein Quorum* hat den Eintrag bestätigt.",
       "Der Absender bekam einen Fehler. Ein späterer Leader kann den Eintrag behalten oder verwerfen.",
     ),
     lost: markedCaption(
@@ -91,7 +91,7 @@ export const etcd: InsideMessages["etcd"] = {
     ),
     leaderless: markedCaption(
       "etcd hat jetzt *keinen Leader*.",
-      "Nichts lässt sich schreiben, bis eine Mehrheit einen wählt.",
+      "Nichts lässt sich schreiben, bis ein Quorum einen wählt.",
     ),
   },
 };

@@ -32,7 +32,7 @@ export const frame: InsideMessages["frame"] = {
   absent: (component, host) => markedCaption(`Auf ${host} gibt es *${component} nicht*.`),
   stale: (seconds, missed) =>
     markedCaption(
-      `Die eigene Kopie ist *seit ${seconds} s veraltet*.`,
+      `Der Cache ist *seit ${seconds} s veraltet*.`,
       `Vom Watch verpasst: ${plural(missed, "Änderung", "Änderungen")}. Es gilt, was zuletzt ankam.`,
     ),
   forgotten: markedCaption(

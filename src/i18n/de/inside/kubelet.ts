@@ -4,11 +4,11 @@ import { markedCaption } from "../../marked-caption";
 
 export const kubelet: InsideMessages["kubelet"] = {
   stations: {
-    should: { title: "Soll hier laufen", term: "gebundene Pods" },
-    runs: { title: "Läuft hier", term: "containerd" },
+    should: { title: "Soll-Zustand", term: "gebundene Pods" },
+    runs: { title: "Ist-Zustand", term: "containerd" },
     report: { title: "Melden", term: "Status, Lease" },
   },
-  gap: { title: "Lücke schließen", term: "eine Schleife je Pod" },
+  gap: { title: "Abgleichen", term: "eine Schleife je Pod" },
   steps: {
     admit: "prüfen, ob er passt",
     runtime: "containerd rufen",

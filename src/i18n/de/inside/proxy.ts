@@ -6,8 +6,8 @@ const count = (rules: number): string => plural(rules, "Regel", "Regeln");
 
 export const proxy: InsideMessages["proxy"] = {
   stations: {
-    watch: { title: "Von Änderungen hören", term: "Watch" },
-    copy: { title: "Eigene Kopie", term: "Service, EndpointSlice" },
+    watch: { title: "Watch", term: "Events" },
+    copy: { title: "Cache", term: "Service, EndpointSlice" },
     rules: { title: "Regeln", term: "im Kernel" },
     address: { title: "Anfrage", term: "eines Nutzers" },
     rule: { title: "Regeln", term: "im Kernel" },
@@ -40,7 +40,7 @@ export const proxy: InsideMessages["proxy"] = {
   dead: (dead, total) =>
     markedCaption(
       `${dead} von ${count(total)} ${dead === 1 ? "führt" : "führen"} zu *einem Pod, der nicht antworten kann*.`,
-      "Die Regeln folgen dem, was der Cluster glaubt, nicht dem, was läuft.",
+      "Die Regeln folgen dem gemeldeten Zustand, nicht dem Ist-Zustand.",
     ),
   since: (service, total) =>
     markedCaption(
@@ -55,8 +55,8 @@ export const proxy: InsideMessages["proxy"] = {
       ),
     copy: (service, ready) =>
       markedCaption(
-        `In seiner Kopie hat ${service} *${plural(ready, "bereite Adresse", "bereite Adressen")}*.`,
-        "Er prüft keinen Pod selbst. Er glaubt dem EndpointSlice.",
+        `Im Cache hat ${service} *${plural(ready, "bereite Adresse", "bereite Adressen")}*.`,
+        "Er prüft keinen Pod selbst. Er folgt dem EndpointSlice.",
       ),
     rules: (total, before, isLocal) =>
       markedCaption(

@@ -48,7 +48,7 @@ export const tour: InsideMessages["tour"] = {
   stored: (have, all) =>
     markedCaption(
       `etcd *speichert die Änderung* auf ${have} von ${all} ${all === 1 ? "Maschine" : "Maschinen"}.`,
-      "Das ist die Mehrheit, also gilt die Änderung.",
+      "Das ist ein Quorum, also gilt die Änderung.",
     ),
   creates: (who, missing, created) =>
     markedCaption(

@@ -79,7 +79,9 @@ export function RequestForm(initial: TraceRequest): ReactNode {
             {groups.map(([group, sources]) => (
               <optgroup key={group} label={form[group]}>
                 {sources.map((source) => (
-                  <option key={source}>{source}</option>
+                  <option key={source} value={source}>
+                    {source === "workstation" ? text.stage.workstation : source}
+                  </option>
                 ))}
               </optgroup>
             ))}

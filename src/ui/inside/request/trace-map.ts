@@ -44,8 +44,11 @@ export class TraceMap {
     this.#pods = new Map(Object.values(pods).map((pod) => [`${pod.namespace}/${pod.name}`, pod]));
   }
 
-  readonly nameOf: NameOf = (source) =>
-    source === "users" ? text.stage.users : (this.#pods.get(source)?.shortName ?? baseName(source));
+  readonly nameOf: NameOf = (source) => {
+    if (source === "users") return text.stage.users;
+    if (source === "workstation") return text.stage.workstation;
+    return this.#pods.get(source)?.shortName ?? baseName(source);
+  };
 
   /** The place of a hop. The stop after the last hop is the response, at the client. */
   placeAt(index: number): Place {

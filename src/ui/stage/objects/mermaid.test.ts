@@ -20,7 +20,7 @@ it("stays within Mermaid's edge limit and notes the omitted objects", () => {
   );
   const text = objectsMermaid({ cards, edges, omitted: 1 });
   expect(text.match(/-\.->/g)).toHaveLength(22 * 22);
-  expect(text).toContain("9 more objects not drawn");
+  expect(text).toContain("9 more objects not shown");
 });
 
 it.each(['a"] --> b["c', "a\nend", "<b>`a`</b>", "%%{a}%% (b)|c;"])("escapes the name %j", (name) => {
