@@ -59,7 +59,7 @@ test("a terminal opens before the parts are there, and its first line waits for 
   await page.keyboard.press("Enter");
   await asked;
   // The waiting line blocks no action on the stage.
-  await page.getByRole("button", { name: "One more web" }).click();
+  await page.getByRole("button", { name: "Scale web up" }).click();
   await expect(page.locator('[data-pod^="default/web-"]')).toHaveCount(4);
   await expect(row(/^worker-2/)).toHaveCount(0);
   letThrough();
@@ -90,7 +90,7 @@ test("the stage's actions and views work while the simulation parts are held bac
   await page.goto("/");
   await page.evaluate(() => window.kubarium.ready.then(() => window.kubarium.pause()));
   const pods = page.locator('[data-pod^="default/web-"]');
-  await page.getByRole("button", { name: "One more web" }).click();
+  await page.getByRole("button", { name: "Scale web up" }).click();
   await pass(page, 20);
   await expect(pods).toHaveCount(4);
 

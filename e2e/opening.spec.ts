@@ -69,7 +69,7 @@ test("early actions wait visibly, then run in order", async ({ page }) => {
   const release = await hold(page, WORKER);
   await page.goto("/");
   await onHost(page, "worker-2", /Power off/);
-  await page.getByRole("button", { name: "One more web" }).click({ clickCount: 2 });
+  await page.getByRole("button", { name: "Scale web up" }).click({ clickCount: 2 });
   await onHost(page, "worker-1", /Power off/);
   await expect(page.locator("[data-queued]")).toBeVisible();
   release("continue");

@@ -149,13 +149,13 @@ test("restores a saved session without a question only if it ended well", async 
   await expectCodeToRun(page);
   await runFor(page, 1);
   await page.reload();
-  await click(page, "Go on");
+  await click(page, "Resume");
   await expect.poll(async () => (await historyOf(page)).history.entries.length).toBeGreaterThan(1);
   await expectCodeToRun(page);
 
   await hangInBuiltIn(page);
   await page.reload();
-  await click(page, "Go on");
+  await click(page, "Resume");
   await expect(question(page)).toBeVisible();
 });
 
@@ -170,7 +170,7 @@ test("recovers from a hang in a built-in to before that code", async ({ page }) 
   await expectCodeToRun(page);
   const before = await historyOf(page);
   await hangInBuiltIn(page);
-  await click(page, /before the controller's newest code/);
+  await click(page, /undo the controller's last code change/);
   expect((await historyOf(page)).history.entries).toEqual(before.history.entries);
   await expectCodeToRun(page);
 });

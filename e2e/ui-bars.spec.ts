@@ -126,7 +126,7 @@ test("an invalid machine list is reported at its field", async ({ page }) => {
   await page.getByRole("menuitem", { name: /^New cluster/ }).click();
   const dialog = page.getByRole("dialog");
   await dialog.locator("summary").click();
-  const field = dialog.getByRole("textbox", { name: "Machines that differ" });
+  const field = dialog.getByRole("textbox", { name: "Mixed machines" });
   await field.fill("- { name: gpu-1, cores: 16 }");
   await dialog.locator("[type=submit]").click();
   await expect(field).toHaveAttribute("aria-invalid", "true");

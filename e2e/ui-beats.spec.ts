@@ -13,7 +13,7 @@ const spoken = (page: Page): Locator => page.locator("[aria-live=polite]");
 test("the death of a worker reads like a comic, from one click on", async ({ page }) => {
   await page.goto("/");
   await page.getByRole("button", { name: /^Power off worker-/ }).click();
-  await expect(captionFor(page, "power-lost")).toContainText("lost its power");
+  await expect(captionFor(page, "power-lost")).toContainText("lost power");
   // Who is away is lit, and the others are not.
   await expect(page.locator("section[data-lit]")).toHaveCount(1);
   // The Service still sends to the dead pod.
@@ -52,16 +52,16 @@ test("on a phone the same is told, and a thumb is enough", async ({ page }) => {
   const worker = page.locator("section[data-host=worker-2]");
   await worker.getByRole("button", { name: /^worker-2/ }).click();
   await page.getByRole("button", { name: "Power off", exact: true }).click();
-  await expect(captionFor(page, "power-lost")).toContainText("worker-2 lost its power");
+  await expect(captionFor(page, "power-lost")).toContainText("worker-2 lost power");
   await expect(worker).toHaveAttribute("data-actual", "off");
   await expect(worker).toHaveAttribute("data-lit", "");
   for (const key of ["node-silent", "pods-evicted", "pods-created", "pods-placed"])
     await expect(captionFor(page, key)).toBeVisible();
   await chooseFromMenu(page, "view", "Timeline");
-  await expect(page.getByRole("tabpanel", { name: "Timeline" })).toContainText("worker-2 lost its power");
+  await expect(page.getByRole("tabpanel", { name: "Timeline" })).toContainText("worker-2 lost power");
   await page.getByRole("button", { name: /^Undo: / }).click();
   await expect(worker).toHaveAttribute("data-actual", "on");
-  await expect(captionFor(page, "")).toContainText("You asked for 3 replicas of web");
+  await expect(captionFor(page, "")).toContainText("The desired state is 3 replicas of web");
 });
 
 test("a situation begins with what goes wrong, says who decided it, and opens its controllers", async ({
@@ -69,15 +69,13 @@ test("a situation begins with what goes wrong, says who decided it, and opens it
 }) => {
   await page.goto("/");
   await page.evaluate(() => window.kubarium.ready);
-  await chooseFromMenu(page, "cluster", "A Service that finds no pods");
-  await expect(captionFor(page, "service-empty")).toContainText(
-    "The Service web has no pod for its requests",
-  );
+  await chooseFromMenu(page, "cluster", "A Service that selects no pods");
+  await expect(captionFor(page, "service-empty")).toContainText("The Service web has no ready endpoints");
   await expect(page.locator(".compared")).toContainText(/want 0 \w+.* have 3 \w+/);
   await page.locator("[data-process$=kube-controller-manager][data-role=leading]").click();
   await page.keyboard.press("i");
   const loop = page.locator('[data-loop="endpointslice-controller"]');
-  await expect(loop).toContainText("want 0 endpoints · have 3 endpoints");
+  await expect(loop).toContainText("desired 0 endpoints · actual 3 endpoints");
   await page.keyboard.press("z");
   await expect(loop).not.toContainText("want 0 endpoints");
 });

@@ -95,8 +95,8 @@ test("the dashboard warns of its certificate, takes a token, and scales a Deploy
   await browser.getByRole("button", { name: /kubernetes-dashboard https:/ }).waitFor();
   expect(await faults(page, ".browser")).toEqual([]);
   await browser.getByRole("button", { name: /kubernetes-dashboard https:/ }).click();
-  await browser.getByRole("button", { name: "Go on anyway" }).click();
-  await expect(browser.getByRole("alert")).toContainText("Type no real password");
+  await browser.getByRole("button", { name: "Continue anyway" }).click();
+  await expect(browser.getByRole("alert")).toContainText("Do not enter a real password");
   await browser.getByLabel("Enter token").fill(token);
   await browser.getByRole("button", { name: "Sign in" }).click();
   await browser.getByRole("link", { name: "web", exact: true }).click();
@@ -106,6 +106,6 @@ test("the dashboard warns of its certificate, takes a token, and scales a Deploy
   await runFor(page, 5);
   await expect(page.locator('[data-pod^="default/web-"]')).toHaveCount(5);
   expect(await page.evaluate(() => window.kubarium.save())).toContain("# with a password");
-  await chooseFromMenu(page, "share", "Keep and share");
-  await expect(page.getByRole("dialog").getByRole("alert")).toContainText("passwords too");
+  await chooseFromMenu(page, "share", "Save and share");
+  await expect(page.getByRole("dialog").getByRole("alert")).toContainText("including passwords");
 });

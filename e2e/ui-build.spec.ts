@@ -45,13 +45,13 @@ test("the worst order is explained and ends complete; a link restores it, and Cl
   const cause = page.locator("[data-goal] [data-cause]");
   await start("worker-1/kube-proxy", "worker-1/kubelet", "worker-2/kubelet");
   await start("master-1/kube-scheduler", "master-1/kube-controller-manager", "master-1/kube-apiserver");
-  await expect(cause).toContainText("No etcd");
+  await expect(cause).toContainText("etcd is not running, so");
   await start("master-1/etcd");
   await expect(cause).toHaveAttribute("data-cause", "exits-without");
   await start("worker-1/containerd", "worker-2/containerd");
   await expect(cause).toHaveAttribute("data-cause", "uninitialized");
   await start("master-1/cloud-controller-manager");
-  await expect(cause).toContainText("No kube-proxy");
+  await expect(cause).toContainText("kube-proxy is not running, so");
   await start("worker-1/kube-proxy");
   await expect(metLines(page)).toHaveCount(8);
 

@@ -30,7 +30,7 @@ const STORIES: Readonly<Record<string, Story>> = {
     begin: async (page: Page) => {
       for (const host of ["master-1", "master-2"])
         await page.evaluate((one) => window.kubarium.run({ type: "power-off", host: one }), host);
-      await expect(told(page, "quorum-lost")).toContainText("1 of 3 etcd members is left");
+      await expect(told(page, "quorum-lost")).toContainText("1 of 3 members is up");
     },
     beats: ["quorum-lost"],
     end: async (page: Page) => {

@@ -10,7 +10,7 @@ test("the console foretells what the stage then shows, and acts on it", async ({
   const opening = context.waitForEvent("page");
   await chooseFromMenu(stage, "share", "Teacher's console");
   const desk = await opening;
-  const controls = desk.getByRole("contentinfo", { name: "Controls of the stage" });
+  const controls = desk.getByRole("contentinfo", { name: "Stage controls" });
 
   await controls.getByRole("button", { name: "Pause" }).click();
   await expect(stage.getByRole("button", { name: /^Play/ })).toBeVisible();
@@ -27,7 +27,7 @@ test("the console foretells what the stage then shows, and acts on it", async ({
   await expect(stage.locator(".caption")).toContainText(sentence ?? "");
   await expect(desk.locator("[aria-current=step]")).toContainText(sentence ?? "");
 
-  const dark = stage.getByRole("button", { name: "A click or a key brings the picture back" });
+  const dark = stage.getByRole("button", { name: "Click or press a key to show the screen again" });
   await controls.getByRole("button", { name: "Dark screen" }).click();
   await dark.click();
   await expect(dark).toBeHidden();
@@ -61,6 +61,6 @@ test("a console controls the stage that opened it", async ({ context, page }) =>
   const opened = other.waitForEvent("popup");
   await other.keyboard.press("n");
   await opened;
-  await expect(page.getByText("Another window leads the class.")).toBeVisible();
-  await expect(other.getByText("Another window leads the class.")).toBeHidden();
+  await expect(page.getByText("Another window is leading the class.")).toBeVisible();
+  await expect(other.getByText("Another window is leading the class.")).toBeHidden();
 });

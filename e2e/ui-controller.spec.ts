@@ -30,12 +30,12 @@ test("runs the user's code, shows errors at their line, and keeps the text", asy
   await page.locator("[data-station=end]").waitFor();
   await expect(pane.locator("[data-controller-state=running]")).toBeVisible();
   await expect(pane.getByRole("log")).toContainText("<b>$HOME</b> 3");
-  await expect(pane.locator("[data-goal-met=false]")).toContainText("Site shop: 0 pods, 3 wanted");
+  await expect(pane.locator("[data-goal-met=false]")).toContainText("Site shop: 0 pods, 3 desired");
   await code.press("Escape");
   await page.keyboard.press("Tab");
   await expect(code).not.toBeFocused();
 
-  await press("One replica more");
+  await press("Add a replica");
   await expect(pane.locator("[data-problem=throw]")).toContainText("Line 5:");
   await expect(pane.locator(".error-line")).toContainText("too many");
   await press("API");
@@ -64,13 +64,13 @@ export async function reconcile({ name }, k8s) {
     await k8s.create({ kind: "Pod", metadata, spec: site.spec.pod });
 }`);
   await press("Run");
-  await expect(pane.locator("[data-goal-met=false]")).toContainText(/Site shop: 1\d pods, 3 wanted/);
+  await expect(pane.locator("[data-goal-met=false]")).toContainText(/Site shop: 1\d pods, 3 desired/);
   await expect(page.locator("[data-station=copy]")).toContainText("Pod: 11 found");
 
   await expect(pane.locator("[data-controller-state=running]")).toBeVisible();
   await press("Show a solution");
   await press("Run");
-  await expect(pane.locator("[data-goal-met=true]")).toContainText("Site shop: 3 pods, 3 wanted");
+  await expect(pane.locator("[data-goal-met=true]")).toContainText("Site shop: 3 pods, 3 desired");
   await expect(pane.locator("[data-controller-state=running]")).toBeVisible();
   expect(await faults(page, ".controller-pane")).toEqual([]);
 

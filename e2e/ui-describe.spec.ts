@@ -47,7 +47,7 @@ test("a click describes each part of the stage", async ({ page }) => {
   await open(page);
   for (const [target, definition, state] of [
     ...ON_EVERY_STAGE,
-    ["[data-host=workstation]", "kubectl", "No problem"],
+    ["[data-host=workstation]", "kubectl", "No known problems"],
     ["[data-host=load-balancer]", "Provides one address", "3 of 3"],
     ['[data-wire="rail"]', "replicate", "3 of 3"],
     ["[data-rules=worker-1]", "no request passes through kube-proxy", "kube-proxy is running"],
@@ -79,7 +79,7 @@ test("a workload's bar and the inspector leave counts and buttons uncovered", as
   await expect(page.locator("[data-definition]")).not.toBeEmpty();
   await expect.poll(() => overlaps(page.locator(".doings-at"), page.locator(".ledger-row"))).toBe(false);
 
-  await page.getByRole("button", { name: "One more web" }).click();
+  await page.getByRole("button", { name: "Scale web up" }).click();
   await runFor(page, 20);
   await page.locator(POD).first().click();
   await page.keyboard.press("i");
@@ -109,7 +109,7 @@ test("on a phone, Show me covers no goal, and a branch leaves the bottom bar on 
   await expect(page.locator(".dock")).toBeHidden();
 
   await open(page);
-  for (const name of ["One more web", "One more web", /^Undo/, "One web fewer"]) {
+  for (const name of ["Scale web up", "One more web", /^Undo/, "Scale web down"]) {
     await page.getByRole("button", { name }).click();
     await runFor(page, 5);
   }

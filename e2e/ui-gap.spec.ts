@@ -19,7 +19,7 @@ test("a dead worker can be read in the gap, from the last row and by keyboard", 
   );
   await page.getByRole("button", { name: "Show desired vs actual" }).press("Enter");
   const gap = page.getByRole("tabpanel", { name: "Desired vs actual" });
-  await expect(gap.locator("[data-stretch]")).toHaveText([/unnoticed/, /Kubernetes waits 300 s/]);
+  await expect(gap.locator("[data-stretch]")).toHaveText([/undetected/, /Kubernetes waits 300 s/]);
   await expect(gap.locator("[data-gap-mark]")).toContainText(["power off worker-2", "NotReady", "evicted"]);
   await expect(gap.locator("[data-outage]").first()).toHaveText(/\d+ % failed/);
   await expect(gap.getByRole("row")).toHaveText([/running$/, /333$/, /332$/, /322$/, /323$/, /333$/]);

@@ -6,7 +6,7 @@ import { test } from "./fixtures/tab";
 test("opens from the controller's pod, and marks the line of each call", async ({ page }) => {
   await page.goto("/?controller=site&inside=my-controller");
   const caption = page.locator("[data-inside-caption]");
-  await expect(caption).toContainText("does not run yet");
+  await expect(caption).toContainText("is not running yet");
   const run = page.getByRole("button", { name: "Run", exact: true });
   await run.click();
   await page.locator("[data-station=end]").waitFor();

@@ -156,7 +156,7 @@ test("a part opens by its button, Enter, How? and the address; Esc and Back lead
   const standby = page.locator("[data-process$=kube-scheduler][data-role=standby]").first();
   await standby.click();
   await page.getByRole("button", { name: "Look inside" }).click();
-  await expect(view).toContainText("It only asks for the lease.");
+  await expect(view).toContainText("waiting for the lease.");
   await expect(page).toHaveURL(/inside=master-\d\/kube-scheduler/);
   await page.goBack();
   await expect(standby).toBeFocused();

@@ -26,7 +26,7 @@ async function kill(page: Page, host: string, seconds: number): Promise<void> {
 
 /** Until the browser has it. */
 async function kept(page: Page): Promise<void> {
-  await chooseFromMenu(page, "share", "Keep and share");
+  await chooseFromMenu(page, "share", "Save and share");
   await expect(page.locator("[data-kept]").first()).toBeVisible();
   expect(await faults(page, "[role=dialog]")).toEqual([]);
   await page.keyboard.press("Escape");
@@ -43,18 +43,18 @@ test("a reload in mid-failure offers to go on, and a second tab goes on with a c
   await kept(page);
   await page.reload();
   await expect(offer(page)).toContainText("1 thing done");
-  await offer(page).getByRole("button", { name: "Go on" }).click();
+  await offer(page).getByRole("button", { name: "Resume" }).click();
   await expect.poll(() => hash(page)).toBe(before);
 
   const other = await context.newPage();
   await open(other);
   // A session that is open in another tab is not offered for resuming, but can be opened as a copy.
-  await chooseFromMenu(other, "share", "Keep and share");
+  await chooseFromMenu(other, "share", "Save and share");
   await other.locator("[data-kept]").getByRole("button", { name: "Open" }).click();
   await expect.poll(() => hash(other)).toBe(before);
   await kill(other, "worker-3", 1);
   await kept(other);
-  await chooseFromMenu(other, "share", "Keep and share");
+  await chooseFromMenu(other, "share", "Save and share");
   await expect(other.locator("[data-kept]")).toHaveCount(2);
 });
 
@@ -94,7 +94,7 @@ test("a link opens the same pods on the same nodes, elsewhere; a broken one says
 test("a file opens as editors save it; anything else is refused in a sentence", async ({ page }) => {
   await open(page);
   await kill(page, "worker-2", 5);
-  await chooseFromMenu(page, "share", "Keep and share");
+  await chooseFromMenu(page, "share", "Save and share");
   await expect(page.getByText("It opens on this computer only.")).toBeVisible();
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Save as a file" }).click();
@@ -103,7 +103,7 @@ test("a file opens as editors save it; anything else is refused in a sentence", 
   const saved = await page.evaluate(() => window.kubarium.save());
   const before = await hash(page);
   const choose = async (buffer: Buffer): Promise<void> => {
-    await chooseFromMenu(page, "share", "Keep and share");
+    await chooseFromMenu(page, "share", "Save and share");
     await page
       .locator("input[type=file]")
       .setInputFiles({ name: "class.json", mimeType: "text/plain", buffer });
@@ -117,7 +117,7 @@ test("a file opens as editors save it; anything else is refused in a sentence", 
     await expect.poll(() => hash(page)).toBe(before);
   }
   await choose(Buffer.from([0x89, 0x50, 0x4e, 0x47, 0xff, 0xfe]));
-  await expect(page.getByText("class.json was not opened")).toBeVisible();
+  await expect(page.getByText("class.json could not be opened")).toBeVisible();
   expect(await hash(page)).toBe(before);
 });
 
@@ -140,7 +140,7 @@ test("the folder of a course lies on the workstation as a clone would, chosen or
     await expect(rows.filter({ hasText: `configmap/${name} created` })).toHaveCount(1);
   };
   await open(page);
-  await chooseFromMenu(page, "share", "Keep and share");
+  await chooseFromMenu(page, "share", "Save and share");
   const chooser = page.waitForEvent("filechooser");
   await page.getByRole("button", { name: "Open a folder…" }).click();
   await (await chooser).setFiles(course("chosen"));
@@ -157,7 +157,7 @@ test("manifests that are opened lie on the workstation, are shown and applied; w
 }) => {
   await open(page);
   const choose = async (files: { name: string; buffer: Buffer }[]): Promise<void> => {
-    await chooseFromMenu(page, "share", "Keep and share");
+    await chooseFromMenu(page, "share", "Save and share");
     const chosen = files.map((file) => ({ ...file, mimeType: "" }));
     await page.locator("input[type=file]").setInputFiles(chosen);
   };
@@ -227,15 +227,15 @@ for (const [address, width, height] of [
     await open(page, address);
     // The picture has no bars.
     await page.locator(".view-bar").evaluate((bar) => (bar.style.visibility = "hidden"));
-    await page.getByRole("button", { name: "One more web" }).click();
+    await page.getByRole("button", { name: "Scale web up" }).click();
     await expect(page.locator('[data-pod^="default/web-"]')).toHaveCount(4);
     await page.evaluate(() => window.kubarium.runUntil(window.kubarium.scene().time + 3e5));
     // Until all has come to rest.
     await expect(async () => {
       await page.keyboard.press("Control+k");
-      await page.getByRole("option", { name: "Keep and share" }).click();
+      await page.getByRole("option", { name: "Save and share" }).click();
       const download = page.waitForEvent("download");
-      await page.getByRole("button", { name: "Picture" }).click();
+      await page.getByRole("button", { name: "Screenshot" }).click();
       await page.mouse.move(0, 0);
       await (await download).saveAs(info.outputPath("picture.png"));
       const screen = await page.locator("main").screenshot({ path: info.outputPath("screen.png") });
@@ -248,8 +248,8 @@ test("an untouched cluster offers its picture, and time waits for the dialog", a
   await open(page);
   const pause = page.getByRole("button", { name: /^Pause/, includeHidden: true });
   await expect(pause).toHaveCount(1);
-  await chooseFromMenu(page, "share", "Keep and share");
-  await expect(page.getByRole("button", { name: "Picture" })).toBeEnabled();
+  await chooseFromMenu(page, "share", "Save and share");
+  await expect(page.getByRole("button", { name: "Screenshot" })).toBeEnabled();
   await expect(pause).toHaveCount(0);
   await page.keyboard.press("Escape");
   await expect(pause).toHaveCount(1);

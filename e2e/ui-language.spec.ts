@@ -36,7 +36,7 @@ test("German from the address, and back to English by keyboard, with the same cl
   await expect(page.getByRole("dialog", { name: "Help" })).toBeVisible();
   await expect(page.getByRole("button", { name: "English" })).toBeFocused();
   await page.keyboard.press("Escape");
-  await expect(page.locator("[data-caption=power-lost]")).toContainText("worker-2 lost its power.");
+  await expect(page.locator("[data-caption=power-lost]")).toContainText("worker-2 lost power.");
   await expect(page.locator("html")).toHaveAttribute("lang", "en");
   expect(await hash(page)).toBe(before);
 

@@ -40,7 +40,7 @@ const action =
 const lookInside: Step = (page) => page.locator('[data-process="master-1/etcd"]').press("Enter");
 const openPod: Step = (page) => page.locator("[data-host=worker-2] [data-pod*=web-]").first().press("Enter");
 async function compare(page: Page): Promise<void> {
-  await page.getByRole("button", { name: /^(Futures|Varianten)/ }).click();
+  await page.getByRole("button", { name: /^Branches/ }).click();
   await page.getByRole("button", { name: /^Compare|vergleichen$/, disabled: false }).click();
 }
 async function editWorker(page: Page): Promise<void> {

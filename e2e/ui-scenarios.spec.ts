@@ -7,12 +7,12 @@ test("whoever asks a number guesses the end, sees all values, and opens one", as
   await page.evaluate(() => window.kubarium.ready);
   await page.keyboard.press("q");
   await page.getByRole("button", { name: "one worker at a time loses power?" }).click();
-  await page.getByRole("menuitemradio", { name: "web had another number of replicas" }).click();
-  await page.getByRole("button", { name: /^First your guess/ }).press("Enter");
+  await page.getByRole("menuitemradio", { name: "web had a different number of replicas" }).click();
+  await page.getByRole("button", { name: /^Predict first/ }).press("Enter");
 
   const futures = page.locator("[data-future]");
   await expect(futures).toHaveCount(6);
-  await expect(page.getByText(/^You guessed 5 min\. It took/)).toBeVisible();
+  await expect(page.getByText(/^You predicted 5 min\. It took/)).toBeVisible();
   await expect(futures.first()).toContainText("It has one replica.");
   await futures.first().getByRole("button").press("Enter");
   await expect(page.locator("section[data-actual=off]")).toHaveCount(1);
@@ -44,6 +44,8 @@ test("a number is asked where the inspector shows it", async ({ page }) => {
   const inspector = page.locator("[data-inspector]");
   await inspector.getByRole("tab", { name: "YAML" }).click();
   await inspector.locator("[data-yaml] button", { hasText: /^5$/ }).click();
-  await expect(page.getByRole("heading", { name: "What if web had another probe interval" })).toBeVisible();
+  await expect(
+    page.getByRole("heading", { name: "What if web had a different probe interval" }),
+  ).toBeVisible();
   await expect(page.getByText("one replica of web hangs")).toBeVisible();
 });

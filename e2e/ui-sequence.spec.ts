@@ -23,10 +23,10 @@ test("a scale is walked row by row, and an arrow shows its request", async ({ pa
   await expect(arrows.nth(6)).toHaveAccessibleName(/Scheduler .* to API server .* bind web-/);
   await page.keyboard.press("Enter");
   await expect(page.getByRole("region", { name: "Request" })).toContainText(/POST \S+\/binding/);
-  await expect(page.getByRole("region", { name: "Answer" })).toContainText("201");
+  await expect(page.getByRole("region", { name: "Response" })).toContainText("201");
   expect(await faults(page, "#stage")).toEqual([]);
   await page.keyboard.press("Escape");
-  await expect(page.getByRole("region", { name: "Answer" })).toBeHidden();
+  await expect(page.getByRole("region", { name: "Response" })).toBeHidden();
 
   await page.locator("[data-lane^=kube-scheduler]").press("Enter");
   await expect(page.locator("[data-component$=kube-scheduler]")).toBeVisible();

@@ -40,7 +40,7 @@ test("the menu opens an empty cluster, which stays in the address until it is re
 
   await chooseFromMenu(page, "cluster", "New cluster");
   await page.getByRole("checkbox", { name: /^Empty/ }).uncheck();
-  await page.getByRole("button", { name: "Build it" }).click();
+  await page.getByRole("button", { name: "Create", exact: true }).click();
   await expect(page).not.toHaveURL(/build/);
   await expect(page.locator("[data-slot]")).toHaveCount(0);
 });

@@ -113,7 +113,7 @@ test("a menu heeds the keys that it shows, and asks before harm", async ({ page 
 
 test("offers what is mostly done beside what is selected", async ({ page }) => {
   await open(page);
-  const bar = page.getByRole("region", { name: "What can be done" });
+  const bar = page.getByRole("region", { name: "Available actions" });
   await expect(bar).toBeHidden();
   await page.locator("section[data-host=worker-3] .name").click();
   await bar.getByRole("button", { name: "Drain" }).click();
@@ -150,11 +150,11 @@ test("scales with a button, a number and a key, and tells what the API refused",
       t: "request",
       request: expect.objectContaining({ body: { spec: { replicas } } }),
     });
-  await page.getByRole("button", { name: "One more web" }).click();
+  await page.getByRole("button", { name: "Scale web up" }).click();
   await expect(page.locator("[data-toast]")).toContainText("deployments.apps is forbidden (403)");
   expect(await sent(page)).toContainEqual(scaleTo(4));
 
-  await page.getByRole("textbox", { name: "How many web" }).fill("17");
+  await page.getByRole("textbox", { name: "Desired replicas of web" }).fill("17");
   await page.keyboard.press("Enter");
   await expect.poll(() => sent(page)).toContainEqual(scaleTo(17));
 });
@@ -168,7 +168,7 @@ test("keys move time, and not while typing", async ({ page }) => {
   const kinds = async (): Promise<readonly string[]> =>
     (await sent(page)).map(({ t }) => t).filter((t) => t !== "linger" && t !== "save");
   expect(await kinds()).toEqual(["init", "play", "pause", "step", "undo"]);
-  await page.getByRole("textbox", { name: "How many web" }).focus();
+  await page.getByRole("textbox", { name: "Desired replicas of web" }).focus();
   await page.keyboard.press("z");
   await page.keyboard.press("Space");
   expect(await kinds()).toHaveLength(5);
@@ -177,7 +177,7 @@ test("keys move time, and not while typing", async ({ page }) => {
 test("a double click on what is done to a machine does it once", async ({ page }) => {
   await open(page);
   await page.locator("section[data-host=worker-3] .name").click();
-  const bar = page.getByRole("region", { name: "What can be done" });
+  const bar = page.getByRole("region", { name: "Available actions" });
   await bar.getByRole("button", { name: "Power off" }).dblclick();
   const commands = (await sent(page)).filter(({ t }) => t === "command");
   expect(commands).toEqual([{ t: "command", command: { type: "power-off", host: "worker-3" } }]);
@@ -186,19 +186,19 @@ test("a double click on what is done to a machine does it once", async ({ page }
 test("single-letter keys are switched off in Help, and stay off", async ({ page }) => {
   await open(page);
   await page.keyboard.press("?");
-  await page.getByRole("tab", { name: "Keys" }).click();
-  await page.getByRole("checkbox", { name: /Single-letter keys/ }).click();
+  await page.getByRole("tab", { name: "Shortcuts" }).click();
+  await page.getByRole("checkbox", { name: /Single-key shortcuts/ }).click();
   await page.keyboard.press("Escape");
   await page.reload();
   await page.locator("section[data-host=master-1]").waitFor();
   await page.keyboard.press("h");
-  await expect(await menuItem(page, "view", /^Show the truth$/)).toBeChecked();
+  await expect(await menuItem(page, "view", /^Actual state$/)).toBeChecked();
   await page.keyboard.press("Escape");
   await page.keyboard.press("Control+k");
-  await page.getByRole("combobox").fill("letter keys on");
+  await page.getByRole("combobox").fill("turn on single-key");
   await page.keyboard.press("Enter");
   await page.keyboard.press("h");
-  await expect(await menuItem(page, "view", /^Show the truthH$/)).not.toBeChecked();
+  await expect(await menuItem(page, "view", /^Actual stateH$/)).not.toBeChecked();
 });
 
 test("a stroke across a wire cuts it", async ({ page }) => {
@@ -268,16 +268,16 @@ for (const [width, height, theme] of [
     );
     // On one line.
     expect(new Set(middles.filter((middle) => middle > 0)).size).toBe(1);
-    const bar = page.getByRole("region", { name: "What can be done" });
+    const bar = page.getByRole("region", { name: "Available actions" });
     for (const button of [
       ...(await bar.getByRole("button").all()),
       ...(await time.all()),
-      page.getByRole("button", { name: "One more web" }),
+      page.getByRole("button", { name: "Scale web up" }),
     ]) {
       const box = await button.boundingBox();
       expect(Math.min(box?.width ?? 44, box?.height ?? 44)).toBeGreaterThanOrEqual(44);
     }
-    await page.getByRole("button", { name: "One more web" }).click();
+    await page.getByRole("button", { name: "Scale web up" }).click();
     await expect.poll(() => sent(page)).toContainEqual(expect.objectContaining({ t: "request" }));
   });
 }
@@ -363,8 +363,8 @@ test("a broken simulation offers the way back", async ({ page }) => {
     };
     Worker.last.onmessage({ data: { t: "fatal", error: "assertion failed: a bug" } });
   });
-  await expect(page.getByRole("alert")).toContainText("The simulation itself broke");
-  await page.getByRole("button", { name: /Try again/ }).click();
+  await expect(page.getByRole("alert")).toContainText("The simulation crashed");
+  await page.getByRole("button", { name: /Restore the session/ }).click();
   await expect(page.getByRole("alert")).toBeHidden();
   await expect(page.locator("section[data-host=master-1]")).toBeVisible();
 });
@@ -374,7 +374,7 @@ test("a part of the page that cannot be loaded is said, and takes no other with 
   await page.goto("/");
   await page.evaluate(() => window.kubarium.ready);
   await page.keyboard.press("?");
-  await expect(page.getByText("A part of the page could not be loaded")).toBeVisible();
+  await expect(page.getByText("Part of the page could not be loaded")).toBeVisible();
   await page.keyboard.press("Control+k");
   await expect(page.getByRole("dialog")).toBeVisible();
 });

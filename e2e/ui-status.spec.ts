@@ -21,7 +21,7 @@ test("the status lists problems, and each selects its subject", async ({ page })
 
 test("without the actual state, the status uses only what the API reports", async ({ page }) => {
   await open(page);
-  await chooseFromMenu(page, "view", "Show the truth");
+  await chooseFromMenu(page, "view", "Actual state");
   await page.keyboard.press("Escape");
   await onHost(page, "worker-2", /Power off/);
   await runFor(page, 5);

@@ -113,14 +113,14 @@ test("two masters lose their power: no writes, but the pods live on", async ({ p
   await runFor(page, 30);
   await expect(health(page)).toContainText("etcd 2 of 3");
   await expect(page.locator("[data-process$='/etcd'][data-role=leading], .role.lead")).not.toHaveCount(0);
-  await page.getByRole("button", { name: "One more web" }).click();
+  await page.getByRole("button", { name: "Scale web up" }).click();
   await runFor(page, 20);
   await expect(readyWeb(page)).toHaveCount(4);
 
   await onHost(page, "master-2", /Power off/);
   await runFor(page, 10);
-  await expect(health(page)).toContainText("no majority");
-  await page.getByRole("button", { name: "One more web" }).click();
+  await expect(health(page)).toContainText("no quorum");
+  await page.getByRole("button", { name: "Scale web up" }).click();
   await runFor(page, 60);
   await expect(page.locator("[data-toast]").first()).toContainText("failed");
   await expect(readyWeb(page)).toHaveCount(4);
@@ -163,16 +163,16 @@ test("a crashed process is restarted, a deleted pod replaced", async ({ page }) 
 
 test("scales by button, number and key", async ({ page }) => {
   await open(page);
-  await page.getByRole("button", { name: "One more web" }).click();
-  await page.getByRole("button", { name: "One more web" }).click();
+  await page.getByRole("button", { name: "Scale web up" }).click();
+  await page.getByRole("button", { name: "Scale web up" }).click();
   await runFor(page, 20);
   await expect(readyWeb(page)).toHaveCount(5);
-  await page.getByRole("textbox", { name: "How many web" }).fill("12");
+  await page.getByRole("textbox", { name: "Desired replicas of web" }).fill("12");
   await page.keyboard.press("Enter");
   await runFor(page, 40);
   await expect(readyWeb(page)).toHaveCount(12);
   expect((await get<Deployment>(page, WEB)).status.readyReplicas).toBe(12);
-  await page.getByRole("textbox", { name: "How many web" }).fill("0");
+  await page.getByRole("textbox", { name: "Desired replicas of web" }).fill("0");
   await page.keyboard.press("Enter");
   await runFor(page, 60);
   await expect(page.locator('[data-pod^="default/web-"]')).toHaveCount(0);
@@ -256,7 +256,7 @@ test("another cluster: one master, on-premises", async ({ page }) => {
   await chooseFromMenu(page, "cluster", "New cluster");
   await page.getByText("1", { exact: true }).click();
   await page.getByText("On-premises").click();
-  await page.getByRole("button", { name: "Build it" }).click();
+  await page.getByRole("button", { name: "Create", exact: true }).click();
   await expect(health(page)).toContainText("etcd 1 of 1");
   await expect(card(page, "master-2")).toHaveCount(0);
   await expect(page.locator("[data-host=cloud]")).toHaveCount(0);
@@ -268,6 +268,6 @@ test("what is told can be read where its animations did not arrive", async ({ pa
   await open(page);
   await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-2" }));
   await runFor(page, 1);
-  const caption = page.locator(".caption", { hasText: "worker-2 lost its power." });
+  const caption = page.locator(".caption", { hasText: "worker-2 lost power." });
   await expect(caption).toHaveCSS("opacity", "1");
 });

@@ -55,9 +55,9 @@ test("the short name of a pod is answered with its whole name", async ({ page })
   const pods = page.locator('[data-pod^="default/web-"]');
   const whole = (await pods.first().getAttribute("data-pod"))?.split("/")[1] ?? "";
   await run(page, `kubectl delete pod ${whole.replace(/-[^-]+(-[^-]+)$/, "$1")}`);
-  await expect(row(page, `The stage shows short names. Type the whole name: ${whole}.`)).toHaveCount(1);
+  await expect(row(page, `The stage shows short names. Type the full name: ${whole}.`)).toHaveCount(1);
   await run(page, "clear; kubectl logs web");
-  await expect(row(page, "The pods of web have names of their own. Type one of them: web-")).toHaveCount(1);
+  await expect(row(page, "Each pod of web has its own name. Type one of them: web-")).toHaveCount(1);
   await run(page, `clear; kubectl delete pod ${whole}`);
   await expect(row(page, `pod "${whole}" deleted`)).toHaveCount(1);
   await expect(row(page, "Type ")).toHaveCount(0);
@@ -175,7 +175,7 @@ test("a watch goes on until Ctrl+C, and the ledger's button says what it is with
   await run(page, "kubectl get pods -w");
   await expect(row(page, /^web-\S+\s+1\/1/)).toHaveCount(3);
   await expect(page.getByText("Time is paused.")).toBeVisible();
-  await page.getByRole("button", { name: "One more web" }).click();
+  await page.getByRole("button", { name: "Scale web up" }).click();
   await page.evaluate(() => window.kubarium.runUntil(window.kubarium.scene().time + 5e6));
   await expect(row(page, /^web-\S+\s+0\/1\s+Pending/).first()).toBeVisible();
   await expect(row(page, "kubectl scale deployment/web --replicas=4")).toHaveCount(1);
@@ -218,7 +218,7 @@ test("vi opens the editor; saved text is in the file, unsaved changes can be bro
   await page.keyboard.press("Enter");
   await page.keyboard.press("Escape");
   await expect(editor).toHaveCount(0);
-  await page.getByRole("button", { name: "Open again with my changes" }).click();
+  await page.getByRole("button", { name: "Reopen with my changes" }).click();
   await expect(editor.getByText("# mine")).toBeVisible();
   await page.keyboard.press("Control+s");
   await expect(editor).toHaveCount(0);
@@ -246,7 +246,7 @@ for (const where of ["on the workstation", "in a pod"]) {
     await expect(editor).toHaveCount(0);
     await run(page, ":wq");
     await expect(row(page, /:wq: .*not found/)).toHaveCount(1);
-    await page.getByRole("button", { name: "Open again with my changes" }).click();
+    await page.getByRole("button", { name: "Reopen with my changes" }).click();
     await expect(editor.getByRole("textbox")).toHaveText("mine");
   });
 }

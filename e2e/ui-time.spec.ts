@@ -52,10 +52,10 @@ test("go back to before a kill, do something else, and switch between both futur
   expect(other.stage).not.toEqual(killed.stage);
 
   const switchTo = async (name: string): Promise<void> => {
-    await page.getByRole("button", { name: /^Futures/ }).click();
+    await page.getByRole("button", { name: /^Branches/ }).click();
     await page
       .getByRole("dialog")
-      .getByRole("button", { name: `Go on with “${name}”` })
+      .getByRole("button", { name: `Switch to “${name}”` })
       .click();
     await expect(page.getByRole("dialog")).toBeHidden();
   };
@@ -103,7 +103,7 @@ test("undo in the middle of anything, and all buttons live", async ({ page }) =>
   await open(page);
   const wanted = (): Promise<number | undefined> =>
     page.evaluate(() => window.kubarium.scene().workloads["Deployment/default/web"]?.want);
-  const more = page.getByRole("button", { name: "One more web" });
+  const more = page.getByRole("button", { name: "Scale web up" });
   await page.keyboard.press("Space");
   await more.click();
   await page
@@ -158,7 +158,8 @@ test("a history of the first version opens, and the page says from when on it go
   await page.evaluate((one) => window.kubarium.open(one), text);
   const { history } = await page.evaluate(() => window.kubarium.history());
   expect(history.entries).toHaveLength(JSON.parse(text).history.entries.length);
-  const note = /This session comes from another version of Kubarium\. From \d\d:\d\d\.\d on/;
+  const note =
+    /This session comes from another version of Kubarium\. The replay differs from \d\d:\d\d\.\d on/;
   await expect(page.getByText(note).first()).toBeVisible();
   await page.getByRole("button", { name: "Timeline" }).click();
   await expect(page.getByRole("region", { name: "Timeline" })).toContainText(note);
@@ -173,7 +174,7 @@ test("two futures stand side by side, and say where they differ", async ({ page 
     if (host === "worker-2") await page.evaluate(() => window.kubarium.undo());
   }
   const end = await hash(page);
-  await page.getByRole("button", { name: /^Futures/ }).click();
+  await page.getByRole("button", { name: /^Branches/ }).click();
   await page.getByRole("button", { name: "Compare with “power off worker-2”" }).click();
   const [here, there] = [page.locator(".half").first(), page.locator(".half").last()];
   await expect(here.locator('[data-host="master-3"]')).toHaveAttribute("data-actual", "off");

@@ -70,7 +70,7 @@ const items = [
 async function openDump(page: Page, items: readonly object[]): Promise<void> {
   await page.goto("/");
   await page.evaluate(() => window.kubarium.ready);
-  await chooseFromMenu(page, "share", "Keep and share");
+  await chooseFromMenu(page, "share", "Save and share");
   await page.locator("input[type=file]").setInputFiles({
     name: "prod.json",
     mimeType: "application/json",
@@ -100,7 +100,7 @@ cold(
     await expect(page.locator(`section[data-host="${WORKERS[0]}"] .name`)).toHaveText("10-0-1-17");
     await expect(page.locator("[data-zone]")).toHaveText(["zone eu-west-1a", "zone eu-west-1b"]);
     await mark.click();
-    await expect(page.getByText("Nothing leaves this tab.")).toBeVisible();
+    await expect(page.getByText("No data leaves this tab.")).toBeVisible();
     expect(await faults(page, "[role=dialog]")).toEqual([]);
     await page.keyboard.press("Escape");
 
@@ -109,7 +109,7 @@ cold(
     const worst = page.locator("[data-future]").first();
     await expect(page.locator(".futures:not([data-busy])")).toContainText("2 runs simulated in");
     await expect(worst).toHaveAttribute("data-future", `lose ${WORKERS[1]}`);
-    await expect(worst).toContainText("cart-0 and another one are gone");
+    await expect(worst).toContainText(/cart-0 and 1 other are (still )?unavailable/);
     expect(await faults(page, ".futures")).toEqual([]);
     // A time stands above its place on the strips.
     const strip = await worst.locator(".future-strip").boundingBox();
@@ -119,7 +119,7 @@ cold(
     await worst.locator(".future-strip").press("Enter");
     const machine = page.locator(`section[data-host="${WORKERS[1]}"]`);
     await expect(machine).toHaveAttribute("data-actual", "off");
-    await expect(page.locator(".caption")).toContainText("10-0-2-8 lost its power.");
+    await expect(page.locator(".caption")).toContainText("10-0-2-8 lost power.");
     await page.evaluate((host) => window.kubarium.run({ type: "power-on", host }), WORKERS[1] ?? "");
     await expect(machine).toHaveAttribute("data-actual", "on");
 
@@ -128,7 +128,7 @@ cold(
       await page.getByRole("button", { name: new RegExp(`^Undo: ${deed}`) }).click();
     await expect(page.getByRole("button", { name: /^Undo: / })).toBeHidden();
     expect(await places()).toEqual(placed);
-    await expect(page.locator(".caption")).not.toContainText("lost its power");
+    await expect(page.locator(".caption")).not.toContainText("lost power");
   },
 );
 
@@ -152,7 +152,7 @@ test("a phone says what was guessed of a twin, and asks what if", async ({ page 
   await page.setViewportSize({ width: 375, height: 667 });
   await openDump(page, items);
   await page.locator("[data-twin]").click();
-  await expect(page.getByText("Nothing leaves this tab.")).toBeInViewport({ ratio: 1 });
+  await expect(page.getByText("No data leaves this tab.")).toBeInViewport({ ratio: 1 });
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: "What if…" }).click();
   await expect(page.locator(".futures:not([data-busy])")).toContainText("2 runs simulated in");

@@ -16,7 +16,7 @@ test("the address names the view, and a handout opens the run in it", async ({ p
   const stage = page.locator("#stage");
   await expect(stage).toContainText("ReplicaSet");
   expect(String(await exported(page, "Save as Mermaid text"))).toMatch(/^flowchart[^]*ReplicaSet/);
-  expect((await exported(page, "Save the picture")).toString("latin1", 1, 4)).toBe("PNG");
+  expect((await exported(page, "Save as an image")).toString("latin1", 1, 4)).toBe("PNG");
   await page.keyboard.press("m");
   await expect(stage).toHaveAttribute("data-view", "machines");
   await expect(page).not.toHaveURL(/view=/);
@@ -29,8 +29,8 @@ test("the address names the view, and a handout opens the run in it", async ({ p
 
   const handout = await page.context().newPage();
   await page.bringToFront();
-  await handout.setContent(String(await exported(page, "Save the story as a handout")));
-  await expect(handout.getByRole("listitem").first()).toContainText("worker-1 lost its power.");
+  await handout.setContent(String(await exported(page, "Save as a handout")));
+  await expect(handout.getByRole("listitem").first()).toContainText("worker-1 lost power.");
   await expect(handout.locator("li", { hasText: "NotReady" }).locator("img").first()).toBeVisible();
   await handout.getByRole("link", { name: "Open this run" }).click();
   await expect(handout.locator("[data-view=sequence] [data-arrow]").first()).toBeAttached();

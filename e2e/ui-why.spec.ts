@@ -20,9 +20,9 @@ test("why a pod is not served leads back to the plug that was pulled", async ({ 
   await page.getByRole("menuitem", { name: "Why?" }).click();
   const panel = page.locator("[data-inspector]");
   await expect(panel).toContainText("worker-2 has no power.");
-  await expect(panel).toContainText(/If it does not come back within \d+ s/);
-  const hops = panel.getByRole("list", { name: "How it came to this" }).getByRole("button");
-  await expect(hops).toContainText(["lost its power", "silent for too long", "tainted"]);
+  await expect(panel).toContainText(/If it does not recover within \d+ s/);
+  const hops = panel.getByRole("list", { name: "Chain of events" }).getByRole("button");
+  await expect(hops).toContainText(["lost power", "stopped sending heartbeats", "tainted"]);
   await expect(page.locator(".beat-path circle")).toHaveCount(3);
   expect(await faults(page, "[data-inspector]")).toEqual([]);
 
@@ -41,5 +41,5 @@ test("why a pod is not served leads back to the plug that was pulled", async ({ 
   await page.getByRole("button", { name: "Back to now" }).click();
   await worker.locator(".name").first().click();
   await page.keyboard.press("w");
-  await expect(panel).toContainText("worker-2 has sent no heartbeat");
+  await expect(panel).toContainText("worker-2 is not sending heartbeats");
 });

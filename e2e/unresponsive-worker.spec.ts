@@ -24,16 +24,16 @@ test("a simulation that hangs can be stopped, and nothing that was done is lost"
   await page.evaluate(() => kubarium.run({ type: "power-off", host: "worker-2" }));
   const before = await page.evaluate(() => kubarium.history());
   await hangs(page);
-  const note = page.getByRole("alert").filter({ hasText: "does not answer" });
+  const note = page.getByRole("alert").filter({ hasText: "is not responding" });
   await expect(note).toBeVisible();
-  await note.getByRole("button", { name: /try again from its history/ }).click();
+  await note.getByRole("button", { name: /restore the session/ }).click();
   await expect(page.getByRole("alert")).toBeHidden();
   await expect(page.locator("section[data-host=worker-2]")).toHaveAttribute("data-actual", "off");
   const again = await page.evaluate(() => kubarium.history());
   expect(again).toEqual(before);
 
   await hangs(page);
-  await note.getByRole("button", { name: /before what was done last/ }).click();
+  await note.getByRole("button", { name: /undo the last action/ }).click();
   await expect(page.getByRole("alert")).toBeHidden();
   await expect(page.locator("section[data-host=worker-2]")).not.toHaveAttribute("data-actual", "off");
   const { history } = await page.evaluate(() => kubarium.history());
