@@ -71,11 +71,11 @@ test("a situation begins with what goes wrong, says who decided it, and opens it
   await page.evaluate(() => window.kubarium.ready);
   await chooseFromMenu(page, "cluster", "A Service that selects no pods");
   await expect(captionFor(page, "service-empty")).toContainText("The Service web has no ready endpoints");
-  await expect(page.locator(".compared")).toContainText(/want 0 \w+.* have 3 \w+/);
+  await expect(page.locator(".compared")).toContainText(/desired 0 \w+.* actual 3 \w+/);
   await page.locator("[data-process$=kube-controller-manager][data-role=leading]").click();
   await page.keyboard.press("i");
   const loop = page.locator('[data-loop="endpointslice-controller"]');
   await expect(loop).toContainText("desired 0 endpoints · actual 3 endpoints");
   await page.keyboard.press("z");
-  await expect(loop).not.toContainText("want 0 endpoints");
+  await expect(loop).not.toContainText("desired 0 endpoints");
 });

@@ -109,7 +109,7 @@ test("on a phone, Show me covers no goal, and a branch leaves the bottom bar on 
   await expect(page.locator(".dock")).toBeHidden();
 
   await open(page);
-  for (const name of ["Scale web up", "One more web", /^Undo/, "Scale web down"]) {
+  for (const name of ["Scale web up", "Scale web up", /^Undo/, "Scale web down"]) {
     await page.getByRole("button", { name }).click();
     await runFor(page, 5);
   }

@@ -169,7 +169,7 @@ test("a part opens by its button, Enter, How? and the address; Esc and Back lead
   await page.locator(".waiting [data-pod]").dragTo(page.locator("section[data-host=worker-2]"));
   await pass(page, 2);
   await page.getByRole("button", { name: "Timeline" }).click();
-  await page.locator("li", { hasText: "refuses huge" }).getByRole("button", { name: "How?" }).click();
+  await page.locator("li", { hasText: "rejects huge" }).getByRole("button", { name: "How?" }).click();
   await expect(view).toHaveAttribute("data-component", "worker-2/kubelet");
   await expect(view).toContainText("OutOfcpu");
 });

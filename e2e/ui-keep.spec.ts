@@ -42,7 +42,7 @@ test("a reload in mid-failure offers to go on, and a second tab goes on with a c
   const before = await hash(page);
   await kept(page);
   await page.reload();
-  await expect(offer(page)).toContainText("1 thing done");
+  await expect(offer(page)).toContainText("1 action");
   await offer(page).getByRole("button", { name: "Resume" }).click();
   await expect.poll(() => hash(page)).toBe(before);
 
@@ -187,7 +187,7 @@ test("a reload right after an action keeps it", async ({ page }) => {
   // Wait until the worker has responded to all earlier requests.
   await hash(page);
   await page.reload();
-  await expect(offer(page)).toContainText("2 things done");
+  await expect(offer(page)).toContainText("2 actions");
 });
 
 /** The largest colour difference (0 to 255) among all 16-pixel squares. */

@@ -29,7 +29,7 @@ test("a running scale takes one press per stop, and Look inside leads back", asy
   await page.getByRole("button", { name: "3 etcd" }).click();
   await expect(pods).toHaveCount(3);
   await page.getByRole("button", { name: "5 ReplicaSet" }).click();
-  await expect(page.locator(".tour-card")).toContainText(/wants4counts3writesPod web-/);
+  await expect(page.locator(".tour-card")).toContainText(/desired4counts3writesPod web-/);
   await expect(page.locator("[data-process$=kube-controller-manager][data-lit]")).toHaveCount(1);
   expect(await faults(page, ".tour")).toEqual([]);
 
