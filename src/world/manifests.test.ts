@@ -8,10 +8,11 @@ const world = new ClusterHarness({ seed: 1, masters: 1, workers: 1, workload: "n
 const station = new KubectlStation(world);
 const MANIFEST = /\.(?:ya?ml|json)$/;
 /**
- * Templates, lists of charts, what is there already, what brings the namespace that the rest of it is in, what has a
- * version in its address, what gets its name from the server, what wants an account of its own, what is warned of,
- * files for nodes, kind, cfssl and `kubectl debug`, what wants IPv6 or a driver of devices, and what wants resources
- * for a pod as a whole, which nothing here acts on.
+ * Files that do not pass a standalone dry run cleanly:
+ * - templates, chart indexes, and files for nodes, kind, cfssl and `kubectl debug`
+ * - manifests that are already installed, create their own namespace, or have a versioned URL
+ * - objects that use `generateName`, need their own ServiceAccount, or trigger warnings
+ * - objects that need IPv6, a device driver, or pod-level resources, which are not simulated
  */
 const INCOMPLETE = new RegExp(
   String.raw`job-tmpl|replicas-only|envoyproxy|metrics-server|index|cert-manager|kyverno|^raw\.github|` +
@@ -28,7 +29,7 @@ station.run("apply -f https://k8s.io/examples/customresourcedefinition/shirt-res
 station.run("wait --for=condition=Established crd shirts.stable.example.com");
 
 it.each(Object.keys(texts).filter((name) => MANIFEST.test(name) && !INCOMPLETE.test(name)))(
-  "the API server takes %s",
+  "the API server accepts %s",
   (name) => {
     const run = station.run(`apply --dry-run=server -f https://${name}`);
     expect(run.err).toBe("");
@@ -36,13 +37,13 @@ it.each(Object.keys(texts).filter((name) => MANIFEST.test(name) && !INCOMPLETE.t
   },
 );
 
-it("has metrics-server as the cluster has it", () => {
+it("serves a metrics-server manifest that matches the installed one", () => {
   const address =
     "https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml";
   expect(station.run(`diff -f ${address}`)).toMatchObject({ out: "", err: "", code: 0 });
 });
 
-it("takes several addresses at once, and follows where they send it", () => {
+it("accepts multiple URLs and follows redirects", () => {
   const guestbook = "https://k8s.io/examples/application/guestbook";
   const run = station.run(
     `apply -f ${guestbook}/frontend-deployment.yaml -f ${guestbook}/frontend-service.yaml`,
@@ -54,7 +55,7 @@ it("takes several addresses at once, and follows where they send it", () => {
   );
 });
 
-it("says what it reaches when there is nothing at an address", () => {
+it("explains which URLs are available when one is not found", () => {
   const missing = station.run("apply -f https://k8s.io/examples/no.yaml");
   expect(missing).toMatchObject({ code: 1, out: "" });
   expect(missing.err).toContain(

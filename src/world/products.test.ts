@@ -8,7 +8,7 @@ import { registriesOf } from "./base/registries";
 
 const FOLDERS = readdirSync(import.meta.dirname).filter((name) => !name.includes(".") && name !== "kit");
 
-it.each(FOLDERS)("%s is declared, needs no more than it imports, and runs its exercises", (name) => {
+it.each(FOLDERS)("%s has a valid product.yaml, no unused dependencies, and runs its exercises", (name) => {
   const folder = `${import.meta.dirname}/${name}`;
   const code = readdirSync(folder, { recursive: true, encoding: "utf8" })
     .filter((file) => /(?<!\.test)\.ts$/.test(file))
@@ -23,7 +23,7 @@ it.each(FOLDERS)("%s is declared, needs no more than it imports, and runs its ex
   expect(existsSync(`${folder}/exercises.test.ts`)).toBe(existsSync(`${folder}/exercises`));
 });
 
-it("gives each name of a tool or an image to one product", () => {
+it("defines each tool and image name in only one product", () => {
   const names = [
     ...products.flatMap(({ TOOLS = {} }) => Object.keys(TOOLS)),
     ...[programs.get().programs, machinePrograms.get(), workshopPrograms.get()].flatMap((some) => [

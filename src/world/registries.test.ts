@@ -79,7 +79,7 @@ describe("registries", () => {
     ["someorg/shop:2", "no repository"],
     ["team/nonexistent-image", "no repository"],
     ["team/shop:doesnotexist", "no tag"],
-  ])("%s is a mistake: %s", (name, expected) => {
+  ])("rejects %s: %s", (name, expected) => {
     expect(lookupResult(name)).toBe(expected);
   });
 });

@@ -17,7 +17,7 @@ function found(image: string) {
   return reference && findImage(reference);
 }
 
-/** With a tag that it has. */
+/** Returns an image reference with a valid tag. */
 function imageOf(entry: Entry): string {
   const tag = /^=(\S+)|^(\d+(?:\.\d+)?)/.exec(entry.tags)?.slice(1).join("") ?? "latest";
   const image = `${firstName(entry)}:${tag}`;

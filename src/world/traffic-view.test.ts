@@ -39,7 +39,7 @@ describe("the three-tier sample", () => {
     expect(trafficOf(cluster, { namespace: "kube-system" }).edges).toEqual([]);
   });
 
-  it("traces the users' errors to db when its node dies, and shows the same in the past and in a replay", () => {
+  it("traces user errors to db when its node fails, both live and when rewound or replayed", () => {
     const world = threeTier();
     world.do({
       type: "power-off",
@@ -110,7 +110,7 @@ it("attributes calls from another namespace, and limits the number of series", (
   expect(world.cluster.callCounter.series.size).toBe(MAX_SERIES);
 });
 
-it("leads from users through the ingress controller to the backend Service", () => {
+it("shows the path from users through the ingress controller to the backend Service", () => {
   const world = new ClusterHarness({ masters: 1, traffic: 5 });
   viewAfter(world, 60, `kubectl apply -f ${INGRESS_NGINX}`);
   const { nodes, edges } = viewAfter(

@@ -17,7 +17,7 @@ type Fields = Readonly<Record<string, unknown>>;
 /** Returns the changed fields or an error message. */
 type Edit = (old: Fields, words: readonly string[], given: GoFlags) => Fields | string;
 
-/** Entries of a list, with these in the place of those that have their names. */
+/** Adds entries to a list, replacing those with the same name. */
 const replaced = (list: unknown, fresh: readonly Fields[]): readonly Fields[] => [
   ...recordsIn(list).filter(({ name }) => !fresh.some((one) => one["name"] === name)),
   ...fresh,

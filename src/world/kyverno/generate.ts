@@ -11,7 +11,7 @@ import { filledIn, VariableError } from "./variables";
 
 const TRIGGER = "generate.kyverno.io/trigger-uid";
 
-/** Sees that there is what a policy wants for each object that it is about and that is younger than it. */
+/** Generates a policy's objects for each matching trigger created after the policy. */
 export function* generateFor(client: RestClient, policy: Custom, namespaces: Informer<Namespace>): Task {
   for (const rule of recordsIn(at(policy.spec, "rules"))) {
     const generate = rule["generate"];

@@ -42,7 +42,7 @@ export class Kyverno implements PolicyEngine {
   readonly #mutating: Informer<Custom>;
   readonly #namespaces: Informer<Namespace>;
   readonly #written = new Map<string, unknown>();
-  /** Objects that expressions know as `params`, by their kinds. */
+  /** Informers for the objects that expressions use as `params`, by kind. */
   readonly #params = new Map<string, Informer<ApiObject>>();
 
   constructor(client: RestClient, call: Call) {
@@ -150,7 +150,7 @@ export class Kyverno implements PolicyEngine {
   *#register(def: ResourceDefinition, name: string, hooks: readonly Hook[]): Task {
     if (deepEqual(this.#written.get(name), hooks)) return;
     const home = this.#call.context.sandbox.namespace;
-    // What it has registered goes with its rights.
+    // The ClusterRole owns the webhook configurations, so they are garbage collected with it.
     const role = yield* this.#client.get(clusterRoles, undefined, "kyverno:admission-controller", {
       quiet: true,
     });
@@ -225,7 +225,7 @@ export class Kyverno implements PolicyEngine {
   }
 }
 
-/** The kinds that a policy speaks of; whoever means pods means what makes them. */
+/** The kinds that a policy matches. Matching pods also matches their controllers. */
 function kindsOf({ spec }: Custom): readonly string[] {
   const rules = recordsIn(at(spec, "rules"));
   const named = rules
@@ -261,7 +261,7 @@ function rulesFor(kinds: readonly string[]): readonly object[] {
 const pluralOf = (kind: string): string =>
   kind === "*" ? "*" : `${kind.toLowerCase().replace(/y$/, "ie")}s`;
 
-/** What has to be written anew, by the members of the whole. */
+/** Builds a JSON Patch for the top-level fields that changed. */
 function changesTo(old: ApiObject | null, next: ApiObject | null): readonly Change[] {
   if (old === null || next === null) return [];
   const [before, after] = [old, next].map((object) => Object.fromEntries(Object.entries(object)));
@@ -270,7 +270,7 @@ function changesTo(old: ApiObject | null, next: ApiObject | null): readonly Chan
   );
 }
 
-/** As YAML prints a text. */
+/** Quotes a string if YAML requires it. */
 const quoted = (text: string): string =>
   /: |^[\s'"!&*[{|>@`%#-]| #|:$/.test(text) ? `'${text.replaceAll("'", "''")}'` : text;
 

@@ -13,10 +13,10 @@ export const CONTROLLERS = [
   "CronJob",
 ];
 
-/** A write as a rule sees it: as it is, or the pods that it would lead to. */
+/** The input of a rule: the original request, or one derived from its pod template. */
 export interface View {
   readonly review: Review;
-  /** What stands before the rule's name, and where the pod is in the object. */
+  /** The rule name's prefix, and the path to the pod template. */
   readonly prefix: string;
   readonly path: readonly string[];
 }
@@ -30,7 +30,7 @@ const podIn = (object: ApiObject | null, path: readonly string[]): ApiObject | n
   return { apiVersion: "v1", kind: "Pod", ...template, metadata: { name, ...metadata } };
 };
 
-/** The pods that a controller would make, as if somebody made one. */
+/** Presents a workload's pod template as a request for a pod. */
 export function podView(review: Review): View | undefined {
   const { kind } = review.kind;
   if (!CONTROLLERS.includes(kind)) return undefined;
@@ -50,7 +50,7 @@ export function podView(review: Review): View | undefined {
   };
 }
 
-/** Its filters, whatever form they have; `all`: each has to fit. */
+/** Normalizes a match block to a list of filters. If `all` is set, every filter must match. */
 function filtersIn(match: unknown): { readonly all: boolean; readonly filters: readonly unknown[] } {
   const [any, all] = [recordsIn(at(match, "any")), recordsIn(at(match, "all"))];
   if (any.length > 0) return { all: false, filters: any };
@@ -62,7 +62,7 @@ function filtersIn(match: unknown): { readonly all: boolean; readonly filters: r
 export const kindsIn = (rule: unknown): readonly string[] =>
   filtersIn(at(rule, "match")).filters.flatMap((filter) => textsIn(at(filter, "resources.kinds")));
 
-/** Do rules for pods hold for what makes pods, too? Not where they choose by names or labels. */
+/** Whether pod rules also apply to pod controllers. They do not if they select by name or label. */
 export function isForControllers(rules: readonly unknown[]): boolean {
   return rules.every((rule) => {
     const { filters } = filtersIn(at(rule, "match"));
@@ -124,7 +124,7 @@ function isFiltered(
       : matchesWildcards(username, parseWildcards(its, "*?"));
   });
   const roles = textsIn(at(filter, "clusterRoles"));
-  // Of roles, an engine here knows only who has all rights.
+  // Role matching supports only cluster administrators.
   const isAdmin = groups.some((group) => group === "system:masters" || group === "kubeadm:cluster-admins");
   return (
     (subjects.length === 0 || isUser) && (roles.length === 0 || (roles.includes("cluster-admin") && isAdmin))

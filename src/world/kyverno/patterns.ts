@@ -2,7 +2,7 @@
 import { compareQuantities, parseGoDuration, quantityProblem } from "../kit/api";
 import { matchesWildcards, isRecord, listIn, own, parseWildcards } from "../kit/shared";
 
-/** Where an object is not as it has to be; `skips`: the rule does not concern it. */
+/** The location of a pattern mismatch. `skips` means that the rule does not apply. */
 export interface Mismatch {
   readonly path: string;
   readonly skips: boolean;
@@ -10,8 +10,7 @@ export interface Mismatch {
 
 export interface Anchor {
   /**
-   * `(`: only if it is so; `<(`: the same for the whole rule; `=(`: if it is there; `^(`: at least one; `X(`: never;
-   * `+(`: if it is missing.
+   * The anchor type: `(` conditional, `<(` global, `=(` equality, `^(` existence, `X(` negation, or `+(` add if absent.
    */
   readonly sign: string;
   readonly key: string;
@@ -22,7 +21,7 @@ export function anchorOf(key: string): Anchor {
   return { sign: sign ?? "", key: name ?? key };
 }
 
-/** Is a value as one of a pattern's alternatives wants it? `!x`, `>=1Gi`, `a* | b?`, `1-5`. */
+/** Whether a value matches a pattern such as `!x`, `>=1Gi`, `a* | b?` or `1-5`. */
 export function isLike(value: unknown, pattern: unknown): boolean {
   if (typeof pattern !== "string")
     return value === pattern || (pattern === null && !value) || String(value) === String(pattern);
@@ -45,7 +44,7 @@ function isOne(value: unknown, pattern: string): boolean {
   return matchesWildcards(String(value), parseWildcards(wanted, "*?")) === (sign === "");
 }
 
-/** Two durations or quantities; undefined: they are neither. */
+/** Compares two durations or quantities. Returns undefined for other values. */
 function compared(value: unknown, wanted: string): number | undefined {
   const given =
     value === undefined || value === null ? "0" : typeof value === "number" ? String(value) : value;
@@ -56,7 +55,7 @@ function compared(value: unknown, wanted: string): number | undefined {
   return compareQuantities(given, wanted);
 }
 
-/** Undefined: the object is as it has to be. */
+/** Returns undefined if the object matches the pattern. */
 export function mismatch(object: unknown, pattern: unknown, path = "/"): Mismatch | undefined {
   const wrong = { path, skips: false };
   if (isRecord(pattern)) return isRecord(object) ? mapMismatch(object, pattern, path) : wrong;
@@ -96,7 +95,7 @@ function mapMismatch(object: Values, pattern: Values, path: string): Mismatch | 
   return undefined;
 }
 
-/** At least one of a list has to be like each pattern. */
+/** Each pattern must match at least one list item. */
 function noneLike(value: unknown, wanted: unknown, path: string): Mismatch | undefined {
   const isThere = listIn(wanted).every((one) =>
     listIn(value).some((item) => mismatch(item, one, path) === undefined),
@@ -122,7 +121,7 @@ function listMismatch(
   return found.length > 0 && found.every((one) => one !== undefined) ? { path, skips: true } : undefined;
 }
 
-/** An object with what a policy has it be (`mutate.patchStrategicMerge`); undefined: the policy does not concern it. */
+/** Applies `mutate.patchStrategicMerge`. Returns undefined if the patch's conditions do not match. */
 export function merged(object: unknown, patch: unknown): unknown {
   if (isRecord(patch)) return mergedMap(isRecord(object) ? object : {}, patch);
   if (!Array.isArray(patch)) return patch;

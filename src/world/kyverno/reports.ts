@@ -11,7 +11,7 @@ const GROUP = "wgpolicyk8s.io/v1alpha2";
 const REPORTS = definitionOf(GROUP, "PolicyReport", "policyreports", true);
 const CLUSTER_REPORTS = definitionOf(GROUP, "ClusterPolicyReport", "clusterpolicyreports");
 const RESULTS = ["pass", "fail", "warn", "error", "skip"] as const;
-/** Kyverno leaves alone what is in these. */
+/** Namespaces that Kyverno ignores. */
 const SYSTEM = new Set(["kube-system", "kube-public", "kube-node-lease", "kyverno"]);
 
 export class Reports {

@@ -20,13 +20,13 @@ export interface Finding {
   readonly rule: string;
   readonly result: "pass" | "fail" | "error" | "skip";
   readonly message: string;
-  /** Is the write refused for it? */
+  /** Whether a failure denies the request. */
   readonly enforced: boolean;
 }
 
 type Rule = Readonly<Record<string, unknown>>;
 
-/** The rules of a policy that are about a write, each with what it sees. */
+/** Yields the rules that match a request, each with its view of the request. */
 function* concerned(
   policy: Custom,
   review: Review,
@@ -44,7 +44,7 @@ function* concerned(
   }
 }
 
-/** What variables stand for. */
+/** Builds the context for variable substitution. */
 function knownTo(rule: Rule, review: Review): Readonly<Record<string, unknown>> {
   const { userInfo, object, operation } = review;
   const [, , account = "", name = ""] = /^system:(serviceaccount):(.*):(.*)$/.exec(userInfo.username) ?? [];
@@ -105,7 +105,7 @@ function holds(condition: Rule, known: unknown): boolean {
   }
 }
 
-/** `any` and `all`, or a list of which all have to hold. */
+/** Evaluates `any` and `all` conditions. A plain list is treated as `all`. */
 function allHold(conditions: unknown, known: unknown): boolean {
   const each = (list: unknown): readonly boolean[] => recordsIn(list).map((one) => holds(one, known));
   if (Array.isArray(conditions)) return each(conditions).every(Boolean);
@@ -115,7 +115,7 @@ function allHold(conditions: unknown, known: unknown): boolean {
 
 const isPolicy = (value: unknown): value is CelPolicy => isRecord(value);
 
-/** Finds the object that an expression knows as `params`. */
+/** Finds the object to bind to `params` in an expression. */
 export type ParamFinder = (paramKind: unknown, reference: unknown, namespace: string) => unknown;
 
 /** Validates a write against a policy. */
@@ -155,7 +155,7 @@ export function findingsOf(
   });
 }
 
-/** Why a rule refuses what it sees. */
+/** Returns the rule's failure message, if any. */
 function failure(
   rule: Rule & { readonly name: string },
   validate: Rule,
@@ -163,7 +163,7 @@ function failure(
   known: Readonly<Record<string, unknown>>,
   namespace: ApiObject | undefined,
 ): string | undefined {
-  // Of what is to be deleted there is nothing to look at.
+  // A DELETE request has no object to validate.
   if (review.object === null && validate["deny"] === undefined) return undefined;
   const said = String(filledIn(textIn(validate, "message"), known));
   const message = said === "" ? "" : `${said.replace(/\.$/, "")}. `;
@@ -227,12 +227,12 @@ function failure(
   return undefined;
 }
 
-/** An object as a policy has it be. */
+/** Applies a policy's mutate rules to the object. */
 export function mutated(policy: Custom, review: Review, namespace: ApiObject | undefined): ApiObject | null {
   let { object } = review;
   for (const [rule, { path, review: seen }] of concerned(policy, review, namespace)) {
     const mutate = rule["mutate"];
-    // What is to change other objects is nothing for this one.
+    // Rules with `targets` mutate other objects.
     if (!isRecord(mutate) || mutate["targets"] !== undefined) continue;
     try {
       const known = knownTo(rule, seen);

@@ -1,4 +1,4 @@
-/** Kyverno's ValidatingPolicies and MutatingPolicies: expressions in CEL. */
+/** Kyverno's CEL-based ValidatingPolicies and MutatingPolicies. */
 import type { Review } from "../kit/admission-review";
 import {
   applyJsonPatch,
@@ -37,7 +37,7 @@ const namesOf = (
   namespaceObject: () => namespace ?? null,
 });
 
-/** An object as a MutatingPolicy has it be. */
+/** Applies a MutatingPolicy to the object. */
 export function celMutated(
   { spec }: Custom,
   review: Review,
@@ -62,7 +62,7 @@ export function celMutated(
   }, review.object);
 }
 
-/** They hold for pods, and for what makes them. */
+/** Policies for pods also apply to pod controllers. */
 export function celFindings(
   { metadata, spec }: Custom,
   review: Review,

@@ -1,7 +1,7 @@
 /** Evaluates `{{ … }}` in Kyverno policies, with the commonly used subset of JMESPath. */
 import { isRecord, jsonOrText, listIn, own } from "../kit/shared";
 
-/** An expression that cannot be worked out. */
+/** Thrown when an expression cannot be evaluated. */
 export class VariableError extends Error {}
 
 const TOKEN =
@@ -27,7 +27,7 @@ const FUNCTIONS: Readonly<Record<string, (...args: readonly unknown[]) => unknow
   not_null: (...values) => values.find((value) => value !== null && value !== undefined),
 };
 
-/** What an expression finds in what is known; undefined: nothing. */
+/** Evaluates an expression against a context. Returns undefined if nothing matches. */
 export function search(expression: string, known: unknown): unknown {
   return new Search(expression, known).whole();
 }
@@ -133,7 +133,7 @@ class Search {
 
 const VARIABLE = /\{\{(.*?)\}\}/g;
 
-/** A part of a policy with all that its variables stand for. */
+/** Recursively substitutes variables in part of a policy. */
 export function filledIn(value: unknown, known: unknown): unknown {
   if (Array.isArray(value)) return listIn(value).map((one) => filledIn(one, known));
   if (isRecord(value))

@@ -22,10 +22,10 @@ interface Item {
   readonly completed: boolean;
 }
 
-/** Where items are kept. Both throw a `Failure`. */
+/** Item storage. Both methods may throw a `Failure`. */
 interface TodoStore {
   readonly all: () => Task<readonly Item[]>;
-  /** Adds, changes or (undefined) removes one. */
+  /** Adds or updates an item, or deletes it if `item` is undefined. */
   readonly put: (id: string, item: Item | undefined, isNew: boolean) => Task;
 }
 
@@ -90,7 +90,7 @@ function* inMysql(call: Call, host: string): Task<TodoStore> {
   };
 }
 
-/** The page has the words of its script, which the workshop has people change. */
+/** Takes the page's text from its script, which users edit in the workshop. */
 function page(items: readonly Item[], script: string): ProgramResponse {
   const empty = /<p className="text-center">(.*?)<\/p>/.exec(script)?.[1] ?? "";
   const add = /submitting \? ['"].*?['"] : ['"](.*?)['"]/.exec(script)?.[1] ?? "";
@@ -147,7 +147,7 @@ function* handleRequest(
   }
 }
 
-/** What fails ends the program. */
+/** Reports a failure, after which the program exits. */
 function* orEnd<T>({ err }: Call, task: Task<T>): Task<T | undefined> {
   try {
     return yield* task;
@@ -158,7 +158,7 @@ function* orEnd<T>({ err }: Call, task: Task<T>): Task<T | undefined> {
   }
 }
 
-/** @param path of its `index.js` */
+/** @param path the path of the app's `index.js` */
 export function* gettingStarted(call: Call, path: string): Task<number> {
   function* opened(): Task<TodoStore> {
     const host = call.variables.get("MYSQL_HOST") ?? "";

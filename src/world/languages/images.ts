@@ -21,7 +21,7 @@ import { NEWEST_NODE } from "./interpreter/node";
 import { compiled, runOwn } from "./interpreter/program";
 import { queueOf, workThrough } from "./redis-worker";
 
-/** Without a program it reads one from its input, of which there is none; else something stands in for that. */
+/** Without a script, the interpreter reads empty stdin and exits. Otherwise, a stand-in runs. */
 const runner = (name: string, newest: string): Executable =>
   function* (call) {
     const [, first] = call.words;
@@ -32,7 +32,7 @@ const runner = (name: string, newest: string): Executable =>
     return first === undefined ? 0 : yield* standIn(call);
   };
 
-/** `python -m http.server 8000`: shows the files of the folder that it is started in. */
+/** `python -m http.server 8000`: serves the working directory. */
 function* pythonServer(call: Call): Task<number> {
   const at = call.words.indexOf("http.server");
   const port = Number(call.words.slice(at + 1).find((word) => /^\d+$/.test(word)) ?? 8000);
@@ -64,7 +64,7 @@ function* pythonServer(call: Call): Task<number> {
     answer,
   } as const;
   const voice = { start: () => [`Serving HTTP on ${address} port ${port} (http://${address}:${port}/) ...`] };
-  // As the first process of a container it has no handler for the signal to end.
+  // As PID 1 without a handler, the process ignores SIGTERM.
   const onTerm = { kind: "ignore" } as const;
   return yield* behave(
     behaviorWith({ startup: 100 * MS, memoryBytes: 15 * MIB, serving, voice, onTerm }),
@@ -72,7 +72,7 @@ function* pythonServer(call: Call): Task<number> {
   );
 }
 
-/** `flask run` and `gunicorn app:app`: servers that load a file, and run the application in it. */
+/** `flask run` and `gunicorn app:app`: load a module and serve its application. */
 const application: Executable = (call) => {
   const { words, variables } = call;
   const said = (name: string): string | undefined => flagOf(words, name) ?? flagOf(words, name.charAt(0));
@@ -108,7 +108,7 @@ const python: Executable = function* (call) {
   return yield* runOwn(call, { text: script, path, language: "Python", isWhole });
 };
 
-/** Digits of π, by Machin's formula in whole numbers. */
+/** Computes digits of π with Machin's formula and integer arithmetic. */
 function digitsOfPi(digits: number): string {
   const one = BigInt(`1${"0".repeat(digits + 10)}`);
   const arctan = (inverse: bigint): bigint => {
@@ -127,7 +127,7 @@ function digitsOfPi(digits: number): string {
 /** Well above the 2000 digits that the Jobs lesson computes. */
 const MAX_DIGITS = 10_000;
 
-/** The one program that everybody runs in it, in the lesson on Jobs, reckons π. */
+/** Supports the π one-liner from the Jobs lesson. */
 const perl: Executable = function* (call) {
   const digits = Number(/\bbpi\((\d+)\)/.exec(call.words.join(" "))?.[1] ?? 0);
   if (digits === 0 || digits > MAX_DIGITS) return yield* runner("This is perl 5, version ", "5.42.0")(call);
@@ -234,7 +234,7 @@ export const IMAGES: readonly Entry[] = [
     gem: installed,
     ...standInPrograms("bundle rake"),
   }),
-  // Nothing but the language: no shell, and no tools.
+  // Distroless runtimes, without a shell or tools.
   ...Object.entries({
     node: [
       "nodejs",
@@ -250,7 +250,7 @@ export const IMAGES: readonly Entry[] = [
     entrypoint: [program],
     programs: { [program]: program === "node" ? node : python },
   })),
-  // Nothing at all, but for busybox in the variants for debugging.
+  // Empty base images. Only the debug variants include BusyBox.
   { names: BARE, tags: "=latest nonroot", base: [], size: 2 * MIB, tools: "none" },
   {
     names: BARE,

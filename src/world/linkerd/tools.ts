@@ -19,7 +19,7 @@ const FLAGS = `admin-port= api-addr= as-group= as= cli-version-override= client 
   skip-inbound-ports= skip-outbound-ports= values,f= verbose viz-namespace= wait-before-exit-seconds= wait=`;
 
 const LINKERD = "edge-25.12.1";
-/** What is looked at: the words for it, and the line of a shell that ends well when it is so. */
+/** A check's description, and a shell command that succeeds if the check passes. */
 type Look = readonly [words: string, line: string];
 
 const REACHES: readonly [string, readonly Look[]] = [
@@ -72,7 +72,7 @@ const VIZ: readonly [string, readonly Look[]] = [
   ],
 ];
 
-/** Goes through what there is to look at, up to the first thing that is not so. */
+/** Runs the checks, stopping at the first failure. */
 function* check(io: ShellIo, all: readonly (readonly [string, readonly Look[]])[]): Task<number> {
   for (const [name, looks] of all) {
     io.out(`${name}\n${"-".repeat(name.length)}\n`);
@@ -89,7 +89,7 @@ function* check(io: ShellIo, all: readonly (readonly [string, readonly Look[]])[
   return 0;
 }
 
-/** Marks the pods of a manifest as those that want a proxy. */
+/** Annotates a manifest's pods for proxy injection. */
 function marked(object: Readonly<Record<string, unknown>>, io: ShellIo): Readonly<Record<string, unknown>> {
   const items = object["items"];
   if (Array.isArray(items)) return { ...object, items: recordsIn(items).map((one) => marked(one, io)) };

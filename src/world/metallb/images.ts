@@ -19,9 +19,9 @@ import { password, withSecrets } from "../kit/secrets";
 import { compareText, ipNumber, ipText } from "../kit/shared";
 import { UNKNOWN } from "../kit/stand-in";
 
-/** How often both look for what has changed. */
+/** The poll interval of the controller and the speaker. */
 const INTERVAL = 2 * SECOND;
-/** More addresses of a pool are not looked at. */
+/** Maximum number of addresses considered per pool. */
 const MAX_ADDRESSES = 1024;
 
 type Pool = ApiObject & {
@@ -41,7 +41,7 @@ const ADVERTISEMENTS = defineResource<Advertisement>({
   resource: "l2advertisements",
 });
 
-/** `192.168.1.240-192.168.1.250` or `192.168.10.0/28`: all its addresses. */
+/** Expands a range such as `192.168.1.240-192.168.1.250` or `192.168.10.0/28`. */
 function addressesIn(range: string): readonly string[] {
   const block = parseCidr(range);
   const [from = "", to = from] = range.split(/\s*-\s*/);
@@ -58,7 +58,7 @@ const assignedIp = ({ status }: Service): string | undefined => status.loadBalan
 const OF_CLOUD =
   "Kubarium: this address is from no pool. In a cloud, the cloud gives it. For MetalLB, choose a cluster on-premises.";
 
-/** Gives addresses to those that have none. A cloud that gives them, too, is quicker. */
+/** Assigns addresses to Services that have none. A cloud provider, if present, assigns them first. */
 function* assign(client: RestClient): Task {
   const recorder = new EventRecorder(client, "metallb-controller");
   const waiting = new Set<string>();

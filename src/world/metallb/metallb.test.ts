@@ -6,7 +6,7 @@ const object = (kind: string, spec: string): string =>
   `kubectl apply -f - <<EOF\n{apiVersion: metallb.io/v1beta1, kind: ${kind}, metadata: {name: a, ` +
   `namespace: metallb-system}, spec: ${spec}}\nEOF`;
 
-it("gives Services addresses of its pools, and answers for those that are announced", () => {
+it("assigns pool addresses to Services, and makes advertised addresses reachable", () => {
   const ask = smallTerminal({ cloud: false });
   ask(`kubectl apply -f ${SITE}`);
   ask("kubectl wait -n metallb-system --for=condition=ready pod --selector=app=metallb --timeout=90s");

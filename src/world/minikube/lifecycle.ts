@@ -19,7 +19,7 @@ const haltedAt = ({ env }: ShellIo): string => `${env.get("HOME")}/.minikube/hal
 const haltedOf = (io: ShellIo): readonly string[] => io.files.read(haltedAt(io))?.split(" ") ?? [];
 const counted = (n: number, what: string): string => `${n} ${what}${n === 1 ? "" : "s"}`;
 
-/** `pause` halts the control plane, `stop` all machines: their kubelets end, and then their containers. */
+/** `pause` halts the control plane and `stop` halts all machines. Both stop the kubelets, then the containers. */
 export function* halt(io: ShellIo, state: "Paused" | "Stopped"): Task<number> {
   if (haltedOf(io)[0] !== state) yield* resume(io);
   const asked = `${state === "Paused" ? MASTERS : "kubectl get nodes"} ${NAMES}`;
@@ -35,7 +35,7 @@ export function* halt(io: ShellIo, state: "Paused" | "Stopped"): Task<number> {
   return 0;
 }
 
-/** Starts what was halted, and waits for the API. */
+/** Restarts the halted machines and waits for the API server. */
 export function* resume(io: ShellIo): Task<number> {
   const machines = haltedOf(io).slice(1);
   if (machines.length === 0) return 0;
@@ -61,7 +61,7 @@ export function* status(io: ShellIo): Task<number> {
   return isUp ? 0 : state === "Stopped" ? 7 : 2;
 }
 
-/** Takes minikube's names away; what is in the cluster stays. */
+/** Removes minikube's names and leaves the cluster's objects intact. */
 export function* remove(io: ShellIo): Task<number> {
   yield* resume(io);
   const current = yield* io.output("kubectl config current-context");
@@ -75,7 +75,7 @@ export function* remove(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** `minikube config set memory 9001`: it is kept for a cluster that is never made here. */
+/** `minikube config set memory 9001`: settings are stored but have no effect, because no cluster is created. */
 export function* config(io: ShellIo): Task<number> {
   const path = `${io.env.get("HOME")}/.minikube/config/config.json`;
   const read = readJson(io.files.read(path) ?? "");

@@ -36,7 +36,7 @@ const START_FLAGS = `addons= apiserver-ips= apiserver-name= apiserver-names= api
   preload-source= qemu-firmware-path= registry-mirror= rosetta service-cluster-ip-range= socket-vmnet-client-path=
   socket-vmnet-path= ssh-ip-address= ssh-key= ssh-port= ssh-user= static-ip= subnet= trace= uuid= vm vm-driver=
   vmnet-offloading wait-timeout= wait=`;
-/** Where a letter means something else than in `FLAGS`, or a command has many more. */
+/** Per-command flags that override shorthands in `FLAGS` or extend it. */
 const OWN_FLAGS: Readonly<Record<string, string>> = {
   start: START_FLAGS,
   logs: "follow,f",
@@ -46,16 +46,16 @@ const OWN_FLAGS: Readonly<Record<string, string>> = {
 
 const THERE =
   "There is a cluster already, which is none of minikube's. What it would do, kubectl does here.\n";
-/** The release that it is like. */
+/** The modeled minikube release. */
 const VERSION = "v1.37.0";
-/** The machine that stands for minikube's. */
+/** Selects the machine that acts as the minikube node. */
 const NODE = "kubectl get nodes -l '!node-role.kubernetes.io/control-plane' -o jsonpath=";
 const ADDRESS = `${NODE}'{.items[0].status.addresses[0].address}'`;
 const GITHUB = "https://raw.githubusercontent.com/kubernetes";
-/** Where the dashboard is shown. */
+/** The dashboard's local port. */
 const PROXY = 8001;
 const DASHBOARD = "-n kubernetes-dashboard deployment/kubernetes-dashboard";
-/** What addons are, by their addresses; "": every cluster here has it. */
+/** Manifest URLs by addon. An empty string means that the addon is built in. */
 const ADDONS: Readonly<Record<string, string>> = {
   "default-storageclass": "",
   "metrics-server":
@@ -65,7 +65,7 @@ const ADDONS: Readonly<Record<string, string>> = {
   ingress: `${GITHUB}/ingress-nginx/main/deploy/static/provider/cloud/deploy.yaml`,
 };
 
-/** What installs the plugin that `--cni` names. */
+/** The install command for each `--cni` plugin. */
 const NETWORKS: Readonly<Record<string, string>> = {
   calico:
     "kubectl apply -f https://raw.githubusercontent.com/projectcalico/calico/master/manifests/calico.yaml",
@@ -73,14 +73,14 @@ const NETWORKS: Readonly<Record<string, string>> = {
   flannel: "kubectl apply -f https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml",
 };
 
-/** What `minikube logs` shows of a master, by titles. */
+/** The commands that `minikube logs` runs on a master, by section title. */
 const LOGS: Readonly<Record<string, string>> = {
   containerd: "journalctl --no-pager -u containerd -n 60",
   "container status": "crictl ps -a",
   kubelet: "journalctl --no-pager -u kubelet -n 60",
 };
 
-/** Their `args` are without the flags. */
+/** Subcommand handlers. Their `args` exclude flags. */
 const COMMANDS: Readonly<Record<string, (io: ShellIo, flags: GoFlags) => Task<number>>> = {
   start,
   *version(io, flags) {
@@ -163,7 +163,7 @@ const withoutProfile = (args: readonly string[]): readonly string[] =>
     (arg, i) => !/^(?:-p|--profile)(?:=|$)/.test(arg) && !/^(?:-p|--profile)$/.test(args[i - 1] ?? ""),
   );
 
-/** The name that `-p` gives the cluster. */
+/** The profile name from `-p`. */
 function profileOf({ args }: ShellIo): string {
   const name = /(?:^| )(?:-p|--profile)[ =]([\w.-]+)/.exec(
     args.slice(0, args.includes("--") ? args.indexOf("--") : undefined).join(" "),
@@ -188,7 +188,7 @@ export function* minikube(io: ShellIo): Task<number> {
   return verb === "" ? 0 : 1;
 }
 
-/** What tutorials name by minikube's names, `--cluster=minikube --user=minikube`, is there under these, too. */
+/** Adds the kubeconfig aliases that tutorials use, as in `--cluster=minikube --user=minikube`. */
 const naming = (name: string): string =>
   [
     "kubectl config view --raw --minify --flatten > /tmp/minikube.yaml",
@@ -219,7 +219,7 @@ function framed(rows: readonly (readonly string[])[]): string {
   return line + head + line + others.join("") + line;
 }
 
-/** Images are built and pulled on the workstation, and then brought to all machines. */
+/** Images are built or pulled on the workstation, then loaded onto all machines. */
 function* image(io: ShellIo, { all, value }: GoFlags): Task<number> {
   const [verb = "", ...rest] = io.args;
   const load = (names: readonly string[]): Task<number> => io.run(["kind", "load", "docker-image", ...names]);
@@ -259,7 +259,7 @@ function* services(io: ShellIo, namespace: string | undefined): Task<number> {
   return 0;
 }
 
-/** `minikube service web --url`: where a Service is reached from outside. */
+/** `minikube service web --url`: prints a Service's external URL. */
 function* service(io: ShellIo, { rest, has, value }: GoFlags): Task<number> {
   if (rest[0] === "list" || has("all")) return yield* services(io, value("namespace"));
   if (rest.length === 0) return reportToolError(io, "You must specify a service name");
@@ -278,10 +278,10 @@ function* service(io: ShellIo, { rest, has, value }: GoFlags): Task<number> {
   return 0;
 }
 
-/** Where an addon's Deployment is, by a part of its name. */
+/** Lists Deployments, to find an addon's by a substring of its name. */
 const DEPLOYMENTS = "kubectl get deployments -A -o name";
 
-/** minikube's own way in is a port of its machine, beside the Service. Ingresses without a class get its class. */
+/** minikube's ingress addon uses host ports in addition to the Service, and is the default IngressClass. */
 function* openPorts(io: ShellIo): Task<void> {
   const node = yield* io.output(`${NODE}'{.items[0].metadata.name}'`);
   const ports = [80, 443].map((port) => ({ containerPort: port, hostPort: port }));

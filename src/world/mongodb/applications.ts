@@ -32,7 +32,7 @@ function clientOf(address: string, failed: (why: string) => ProgramResponse) {
 
 const NAME = /^[\w-][\w.-]*$/;
 
-/** Shows and makes databases, collections and documents, for those who know its own name and password. */
+/** Lists and creates databases, collections and documents. Requires mongo-express's own credentials. */
 export function mongoExpress(asked: ProgramRequest, { variables }: Call): ProgramResponse {
   const set = (name: string, usual = ""): string => variables.get(`ME_CONFIG_${name}`) ?? usual;
   const login = `${set("BASICAUTH_USERNAME", "admin")}:${set("BASICAUTH_PASSWORD", "pass")}`;
@@ -58,7 +58,7 @@ export function mongoExpress(asked: ProgramRequest, { variables }: Call): Progra
     if (kind === "Document") return ask(database, `${documents}.insertOne(${wanted})`, done);
     if (!NAME.test(wanted) || (kind === "Database" && wanted.includes(".")))
       return plain(`That ${kind.toLowerCase()} name is invalid.\n`, 400);
-    // A database is there once it has a collection.
+    // A database exists once it has a collection.
     return ask(
       database || wanted,
       `db.createCollection(${quoted(database === "" ? "delete_me" : wanted)})`,
@@ -107,7 +107,7 @@ export function profile(asked: ProgramRequest, { variables, process, err }: Call
       form("/update-profile?page", `\n${rows.join("")}<button>Update Profile</button>`),
     );
   };
-  // Only a browser runs the script: the page itself is there without a database.
+  // Only browsers run the script. The page itself is served without a database.
   const read = clientOf(`${user}:${password}@${host}`, () => page({}));
   const isBrowser = /html/.test(asked.headers["accept"] ?? "");
   return (isBrowser ? ask : read)("my-db", find, (reply) => page(documentsIn(reply)[0]));

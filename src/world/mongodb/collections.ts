@@ -3,7 +3,7 @@ import { compareText, isRecord, listIn, own, readJson, recordsIn } from "../kit/
 import type { Folders } from "../kit/shell";
 import { MongoError, type Document, type Value } from "./values";
 
-/** The parts of a path such as `address.city`. */
+/** Looks up a dotted path such as `address.city`. */
 const at = (document: Value, path: string): Value =>
   path
     .split(".")

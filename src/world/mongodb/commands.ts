@@ -6,7 +6,7 @@ import { matches, projected, sorted, updated, type Store } from "./collections";
 import { Nested, objectId, type Chain, type Link } from "./reader";
 import { MongoError, type Document, type Value } from "./values";
 
-/** Documents that a search has found; shown one by one. */
+/** The results of a query, which are printed individually. */
 export class Cursor {
   readonly documents: readonly Document[];
   readonly #fields: Value;
@@ -16,12 +16,12 @@ export class Cursor {
     this.#fields = fields;
   }
 
-  /** Others of them, of which the same is wanted. */
+  /** Returns a cursor over other documents with the same projection. */
   with(documents: readonly Document[]): Cursor {
     return new Cursor(documents, this.#fields);
   }
 
-  /** What is wanted of them. */
+  /** The projected documents. */
   get wanted(): readonly Document[] {
     return this.documents.map((one) => projected(one, this.#fields));
   }
@@ -52,7 +52,7 @@ export interface Place {
   readonly version: string;
   readonly host: string;
   database: string;
-  /** undefined: it was started on its own; without members: nobody has made it part of a set yet. */
+  /** Undefined for a standalone server. Has no members until the replica set is initiated. */
   readonly replicas: Replicas | undefined;
   readonly setReplicas: (members: readonly string[]) => void;
   /** Notifies the other members that a collection changed. */
@@ -147,7 +147,7 @@ const find: Method<Cursor> = ({ store }, { database, name }, [filter, fields]) =
 
 const count: Method = (place, at, args) => find(place, at, args).documents.length;
 
-/** Steps of a pipeline that examples use. */
+/** Supports the pipeline stages that tutorials use. */
 const aggregate: Method = (place, at, [steps]) => {
   let documents = place.store.read(at.database, at.name);
   for (const step of recordsIn(steps))
@@ -162,7 +162,7 @@ const aggregate: Method = (place, at, [steps]) => {
   return new Cursor(documents);
 };
 
-/** A list as an object, with a number for each. */
+/** Converts a list to an object keyed by index. */
 const numbered = (list: readonly Value[]): Document => Object.fromEntries(list.entries());
 
 const METHODS: Readonly<Record<string, Method>> = {
@@ -338,7 +338,7 @@ function ofReplicas(place: Place, { name, args = [] }: Link): Value {
   }
 }
 
-/** Follows a chain from left to right. */
+/** Evaluates a call chain from left to right. */
 export function follow(place: Place, chain: Chain): Value {
   const known = (value: Value): Value => (value instanceof Nested ? follow(place, value.chain) : value);
   const [first, ...rest] = chain.map(({ name, args }) =>

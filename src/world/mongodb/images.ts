@@ -35,7 +35,7 @@ export const IMAGES: readonly Entry[] = [
     first: firstDocuments,
     version: ["8.2.3", (name, version) => (name === "mongosh" ? "2.5.10" : `db version v${version}`)],
     others: "mongodump mongoexport mongoimport mongorestore mongos mongostat mongotop",
-    // Its old versions were built on a Debian that had ping; all have the tools of procps.
+    // Older images were based on a Debian release that included ping. All versions include procps.
     image: { more: ["ping", "pgrep", "pkill", "ps"] },
     answer: handleMongoRequest,
     voice: {

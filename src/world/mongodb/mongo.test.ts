@@ -6,7 +6,7 @@ const mongo = machine.run("mongo:8");
 const ask = (text: string, ...more: readonly string[]): string =>
   mongo.exec("mongosh", "--quiet", ...more, "--eval", text).output.trimEnd();
 
-it("keeps documents, finds them, and prints them as mongosh does", () => {
+it("stores and queries documents, and prints them in mongosh's format", () => {
   expect(ask("db.pets.insertOne({ name: 'Ada', age: 3 })", "zoo")).toMatch(
     /^\{\n {2}acknowledged: true,\n {2}insertedId: ObjectId\('[\da-f]{24}'\)\n\}$/,
   );
@@ -31,11 +31,11 @@ it.each([
   ["db.pets.find({", "SyntaxError: Unexpected end of input"],
   ["frob", "ReferenceError: frob is not defined"],
   ["rs.initiate()", "MongoServerError: not running with --replSet"],
-])("refuses %s", (text, error) => {
+])("rejects %s", (text, error) => {
   expect(ask(text)).toContain(error);
 });
 
-it("asks for a password once the image has made an account", () => {
+it("requires authentication once a root user is configured", () => {
   const env = ["USERNAME", "PASSWORD"].map((name) => ({ name: `MONGO_INITDB_ROOT_${name}`, value: "root" }));
   const shut = machine.run("mongo:7", { env });
   const tell = (...words: readonly string[]): string =>
@@ -46,7 +46,7 @@ it("asks for a password once the image has made an account", () => {
   expect(tell("mongodb://r%6Fot:ro%6Ft@127.0.0.1/")).toBe("0");
 });
 
-it("copies all to the others of its set, which take no writes", () => {
+it("replicates to secondaries, which reject writes", () => {
   const args = ["--replSet", "rs0", "--bind_ip_all"];
   const second = machine.run("mongo:8", { args });
   const first = machine.run("mongo:8", { args }, { hosts: [`${second.ip}\t${second.name}`] });

@@ -51,7 +51,7 @@ function* sendCommand(call: Call, to: Login, text: string, old: boolean): Task<R
   return reply;
 }
 
-/** @param old the shell that came before mongosh */
+/** @param old true for the legacy `mongo` shell */
 export const mongosh = (old: boolean): Executable =>
   function* (call) {
     const given = options(call.words.slice(1), RULES);

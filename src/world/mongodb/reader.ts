@@ -10,7 +10,7 @@ export interface Link {
 }
 export type Chain = readonly Link[];
 
-/** A chain among the arguments of another, which is followed first. */
+/** A call chain used as an argument, which is evaluated first. */
 export class Nested {
   readonly chain: Chain;
 
@@ -25,7 +25,7 @@ const NUMBER = /-?\d+(?:\.\d+)?(?:e[-+]?\d+)?/iy;
 const ESCAPES: Readonly<Record<string, string>> = { n: "\n", t: "\t", r: "\r" };
 const WORDS: Readonly<Record<string, Value>> = { true: true, false: false, null: null, undefined: null };
 
-/** A new identifier: when it was made, and a number that nobody else has. */
+/** Generates an ObjectId from a timestamp and a unique suffix. */
 export function objectId(process: Process): Value {
   const hex = (length: number): string => {
     const rng = process.kernel.rng("mongo");
@@ -45,7 +45,7 @@ export class Reader {
     this.#process = process;
   }
 
-  /** All statements. */
+  /** Parses all statements. */
   chains(): readonly Chain[] {
     const chains: Chain[] = [];
     for (;;) {
@@ -169,7 +169,7 @@ export class Reader {
   }
 }
 
-/** Does more have to be typed before this means something? */
+/** Whether the input is incomplete and needs a continuation line. */
 export function isOpen(text: string): boolean {
   const bare = text.replaceAll(/"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`(?:[^`\\]|\\.)*`/g, "");
   return (bare.match(/[([{]/g) ?? []).length > (bare.match(/[)\]}]/g) ?? []).length;

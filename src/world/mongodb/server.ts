@@ -11,7 +11,7 @@ import { Reader } from "./reader";
 import { MongoError, shown, shownOld, type Value } from "./values";
 
 export const MONGO = 27_017;
-/** The method of requests that are lines of its shell: MongoDB does not speak HTTP. */
+/** The pseudo-method for shell commands, because MongoDB does not use HTTP. */
 export const METHOD = "MONGO";
 
 export interface Reply {
@@ -19,12 +19,12 @@ export interface Reply {
   readonly error?: string;
   readonly value?: Value;
   readonly database?: string;
-  /** What it is in its set, for the prompt. */
+  /** The server's replica set role, shown in the prompt. */
   readonly role?: string;
   readonly version?: string;
 }
 
-/** As many documents as are shown at once. */
+/** The number of documents printed per batch. */
 const PAGE = 20;
 
 const storeOf = ({ words, files }: Call): Store => new Store(files, flagOf(words, "dbpath") ?? "/data/db");
@@ -36,7 +36,7 @@ function replicasOf(call: Call): Replicas | undefined {
   return { name, members: textsIn(readJson(call.files.read(setFile(call)) ?? "")) };
 }
 
-/** Gives the other members a file of this one. */
+/** Replicates a file to the other members. */
 function* share(call: Call, members: readonly string[], path: string, text: string | undefined) {
   const names = { hosts: () => call.files.read("/etc/hosts"), dns: call.context.sandbox.dns };
   const body = JSON.stringify({ path, text });
@@ -58,7 +58,7 @@ function run(call: Call, text: string, given: string, isOld: boolean): Reply {
   const store = storeOf(call);
   const show = (value: Value): string => {
     if (!isOld) return shown(value);
-    // What is short stands on one line.
+    // Short values are printed on one line.
     const text = shownOld(value, "");
     return text.length < 80 ? text.replaceAll(/[\t\n]+/g, " ") : text;
   };
@@ -114,7 +114,7 @@ function run(call: Call, text: string, given: string, isOld: boolean): Reply {
   return reply(typeof value === "string" ? value : show(value), given, value);
 }
 
-/** Those that the image makes, and those that somebody has made since. */
+/** Checks the image's root account and any users created later. */
 function checkCredentials(call: Call, user: string, password: string): boolean | undefined {
   const root = call.variables.get("MONGO_INITDB_ROOT_USERNAME") ?? "";
   if (root === "") return true;
@@ -159,7 +159,7 @@ export function handleMongoRequest({ method, request }: ProgramRequest, call: Ca
 
 const SCRIPTS = "/docker-entrypoint-initdb.d";
 
-/** Runs what the image runs before it serves for the first time. */
+/** Runs the init scripts on first start. */
 export function firstDocuments(call: Call): void {
   const database = call.variables.get("MONGO_INITDB_DATABASE") ?? "test";
   for (const file of (call.files.list(SCRIPTS) ?? []).filter((name) => name.endsWith(".js"))) {
@@ -173,7 +173,7 @@ export function firstDocuments(call: Call): void {
   }
 }
 
-/** Documents that a program has found, as values. */
+/** Parses the documents in a query response. */
 export const documentsIn = (body: string): readonly Record<string, unknown>[] => {
   const reply = readJson(body);
   const value = isRecord(reply) ? reply["value"] : undefined;

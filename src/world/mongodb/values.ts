@@ -26,7 +26,7 @@ const quoted = (text: string): string => {
 
 const keyOf = (key: string): string => (/^[A-Za-z_$][\w$]*$/.test(key) ? key : quoted(key));
 
-/** How many levels are below a value. */
+/** The nesting depth of a value. */
 function depth(value: Value): number {
   if (typeof value !== "object" || value === null || special(value) !== undefined) return 0;
   return 1 + Math.max(0, ...Object.values(value).map(depth));
@@ -36,7 +36,7 @@ function depth(value: Value): number {
 const WIDTH = 80;
 const LEVELS = 3;
 
-/** As mongosh prints a value, which is how Node does. */
+/** Formats a value like mongosh, which uses Node's format. */
 export function shown(value: Value, indent = 0): string {
   if (typeof value === "string") return quoted(value);
   const own = special(value);
@@ -54,7 +54,7 @@ export function shown(value: Value, indent = 0): string {
   return `${open}\n${parts.map((part) => `${space}  ${part}`).join(",\n")}\n${space}${close}`;
 }
 
-/** As the old shell prints it, on one line or on several. */
+/** Formats a value like the legacy shell, on one or more lines. */
 export function shownOld(value: Value, indent: string | undefined): string {
   if (typeof value === "string") return JSON.stringify(value);
   const own = special(value)?.replaceAll("'", '"');

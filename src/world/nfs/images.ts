@@ -20,7 +20,7 @@ import { makeFolders } from "./provisioner";
 
 const ROOT = { uid: 0, gid: 0, groups: [] };
 
-/** What lies in a folder of the container: a volume, or files of its own that others can be shown, too. */
+/** The file tree to export for a directory: its mounted volume, or the container's own files. */
 function shared({ context, files }: Call, folder: string): FileTree {
   const { host, container } = context;
   const mount = container.mounts.find(({ containerPath }) => containerPath.replace(/\/+$/, "") === folder);

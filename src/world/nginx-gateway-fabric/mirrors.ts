@@ -2,6 +2,6 @@ import type { Mirror } from "../kit/releases";
 
 export const MIRRORS: readonly Mirror[] = [
   [/\/nginxinc\/(?=nginx-gateway-fabric\/)/, "/nginx/"],
-  // Its first version is built in another way than later ones.
+  // Version 1 has a different architecture from later versions.
   [/(\/nginx-gateway-fabric\/v1\.[\d.]+\/deploy\/)(?=nodeport\/)/, "$1v1/"],
 ];

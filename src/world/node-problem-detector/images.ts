@@ -10,10 +10,10 @@ import { monitorAt, type Condition, type Monitor } from "./monitor";
 const KERNEL_MONITOR = "/config/kernel-monitor.json";
 const HEARTBEAT = 5 * MINUTE;
 const RESYNC = 10 * SECOND;
-/** So long it waits to be shown its Node before it begins without. */
+/** How long to wait for the Node object before starting without it. */
 const API_TIMEOUT = 5 * MINUTE;
 
-/** Reasons, their patterns, and the condition of those that last. */
+/** Each rule's reason, pattern and, for permanent problems, condition. */
 const RULES: readonly (readonly [string, string, string?])[] = [
   ["OOMKilling", String.raw`Killed process \d+ (.+) total-vm:\d+kB, anon-rss:\d+kB, file-rss:\d+kB.*`],
   ["TaskHung", String.raw`task [\S ]+:\w+ blocked for more than \w+ seconds\.`],

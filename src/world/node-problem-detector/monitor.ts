@@ -22,7 +22,7 @@ export interface Condition {
   readonly message: string;
 }
 
-/** What a line has shown; with a `condition` it lasts. */
+/** A problem found in a log line. It is permanent if `condition` is set. */
 export interface Problem {
   readonly condition: string | undefined;
   readonly reason: string;
@@ -30,15 +30,15 @@ export interface Problem {
 }
 
 export interface Monitor {
-  /** In whose name its Events are. */
+  /** The source of the monitor's Events. */
   readonly source: string;
-  /** As they are while all is well. */
+  /** The default conditions of a healthy node. */
   readonly conditions: readonly Condition[];
-  /** What has been written since it last looked. */
+  /** Returns the problems logged since the previous call. */
   readonly look: () => readonly Problem[];
 }
 
-/** Linux cuts longer lines of its log. */
+/** The kernel truncates longer log lines. */
 const LONGEST_LINE = 1024;
 
 type Lines = () => readonly string[];
@@ -53,7 +53,7 @@ function journalLines({ context: { host }, process }: Call, unit: string, lookba
   };
 }
 
-/** What is added to a file from now on, whole line by whole line. */
+/** Tails a file from its current end, returning complete lines only. */
 function fileLines({ files }: Call, path: string): Lines {
   const read = (): readonly string[] => (files.read(path) ?? "").split("\n").slice(0, -1);
   let seen = read().length;
@@ -65,7 +65,7 @@ function fileLines({ files }: Call, path: string): Lines {
   };
 }
 
-/** The first versions had no plugins, and read the kernel's log. */
+/** Early versions had no plugins and always read the kernel log. */
 function linesOf(call: Call, config: object): Lines | string {
   const [plugin, path] = [textIn(config, "plugin") || "kmsg", textIn(config, "logPath")];
   const lookback = parseGoDuration(textIn(config, "lookback")) ?? 0;
@@ -79,7 +79,7 @@ function linesOf(call: Call, config: object): Lines | string {
     : "failed to create kmsg parser: open /dev/kmsg: no such file or directory";
 }
 
-/** A rule fits a line that ends with its pattern. @throws ExpressionError */
+/** A rule's pattern must match the end of a line. @throws ExpressionError */
 function rulesOf(config: object): (line: string) => readonly Problem[] {
   const rules = recordsIn(at(config, "rules")).map((rule) => ({
     pattern: compileExpression(`(?:${textIn(rule, "pattern")})$`),
@@ -92,7 +92,9 @@ function rulesOf(config: object): (line: string) => readonly Problem[] {
   };
 }
 
-/** The monitor that a file describes, or why that cannot begin; an error ends the detector. */
+/**
+ * Loads a monitor from a file, or returns the reason that it cannot start. An error result is fatal to the detector.
+ */
 export function monitorAt(call: Call, path: string): Result<Monitor | string, string> {
   const text = call.files.read(path);
   if (text === undefined)

@@ -11,11 +11,11 @@ import { standIn, UNKNOWN } from "../kit/stand-in";
 
 const KEY_BYTES = new Set([16, 24, 32]);
 
-/** A flag, or else its variable. */
+/** Reads a flag, falling back to its environment variable. */
 const settingOf = ({ words, variables }: Call, name: string): string | undefined =>
   flagOf(words, name) ?? variables.get(`OAUTH2_PROXY_${name.toUpperCase().replaceAll("-", "_")}`);
 
-/** It is a key for AES: as it stands, or in the base64 of URLs. */
+/** The cookie secret must be a raw or base64url-encoded AES key. */
 function secretProblem(secret: string): string | undefined {
   if (secret === "") return "missing setting: cookie-secret or cookie-secret-file";
   const { length } = utf8(secret);
@@ -43,7 +43,7 @@ function* issuerProblem(call: Call): Task<string | undefined> {
 }
 
 function* proxy(call: Call): Task<number> {
-  // Its files of settings are not read, so nothing is known of what they have.
+  // Configuration files are not parsed, so their settings cannot be validated.
   const hasFile = ["config", "alpha-config", "cookie-secret-file"].some(
     (one) => settingOf(call, one) !== undefined,
   );

@@ -10,7 +10,7 @@ const microservices = (name: string): string =>
     .map((registry) => `${registry}/google-samples/microservices-demo/${name}`)
     .join(" ");
 
-/** The services behind Online Boutique: their ports, and the MiB that their languages take at least. */
+/** Backend services, with their ports and their runtimes' minimum memory in MiB. */
 const BOUTIQUE: readonly (readonly [name: string, port: number, memory: number, answer?: typeof cart])[] = [
   ["adservice", 9555, 80],
   ["cartservice", 7070, 30, cart],

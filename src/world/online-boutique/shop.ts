@@ -18,10 +18,10 @@ const PRODUCTS = [
 export const catalogue = (asked: ProgramRequest, call: Call): ProgramResponse =>
   asked.method === METHOD ? json(PRODUCTS) : standInResponse(asked, call);
 
-/** Where no redis is named. */
+/** Cart storage used when Redis is not configured. */
 const inMemory = new WeakMap<Process, Map<string, readonly string[]>>();
 
-/** A cart is a list with a product's id for each piece. */
+/** A cart is a list with one product ID per item. */
 function* stored(
   call: Call,
   method: string,

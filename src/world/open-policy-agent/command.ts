@@ -77,7 +77,7 @@ export function* opa(
   return verb === "run" ? yield* serve(io, store, given, isOld ? ":8181" : "localhost:8181", end) : 0;
 }
 
-/** On a machine it is of the version that was downloaded. */
+/** On a machine, the version is that of the downloaded binary. */
 export const downloadedOpa: ShellProgram = function* (io) {
   const called = io.process.commandLine?.().split(" ")[0] ?? "";
   const file = io.files.read(resolvePath("/usr/local/bin", called)) ?? "";

@@ -6,7 +6,7 @@ import { standIn } from "../kit/stand-in";
 import { opa } from "./command";
 import { manage } from "./kube-mgmt";
 
-/** With what is not modelled, as bundles are, a stand-in runs. */
+/** Runs a stand-in for unmodeled features, such as bundles. */
 const agent: Executable = function* (call) {
   const { words, context } = call;
   const code = yield* opa(call, words.slice(1), versionOf(context, ""), context.term);

@@ -17,7 +17,7 @@ const listed = ({ words }: Call, flag: string): readonly string[] =>
   );
 
 export function* manage(client: RestClient, call: Call): Task {
-  // Old ones take each ConfigMap of their namespaces, and those with the label from anywhere.
+  // Older versions load all ConfigMaps in the configured namespaces, plus labeled ones from any namespace.
   const isNew = Number.parseInt(versionOf(call.context, "9.0.0")) >= 7;
   const named = listed(call, isNew ? "namespaces" : "policies");
   const namespaces = isNew || named.length > 0 ? named : ["opa"];

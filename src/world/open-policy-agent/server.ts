@@ -9,11 +9,11 @@ import { isTooLarge, partOf, withPart } from "./rego/values";
 export interface Store {
   readonly policies: Map<string, { readonly raw: string; readonly module: Module }>;
   data: unknown;
-  /** It reads Rego of version 1 alone. */
+  /** Whether only Rego v1 is accepted. */
   readonly isStrict: boolean;
 }
 
-/** How many parts a path may have. */
+/** Maximum number of path segments. */
 const DEEPEST = 100;
 
 type OpaResponse = readonly [status: number, body?: unknown];
@@ -29,7 +29,7 @@ export function addPolicy(store: Store, id: string, raw: string): RegoSyntaxErro
   }
 }
 
-/** What lies at a path below `data`, with what the rules there come to. Policies of one package are one module. */
+/** Evaluates the document at a path under `data`, including its rules. Policies in the same package are merged. */
 function documentAt({ policies, data }: Store, path: readonly string[], input: unknown): unknown {
   const modules = new Map<string, Module>();
   for (const { module } of policies.values()) {

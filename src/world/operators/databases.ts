@@ -6,11 +6,11 @@ import { at, recordsIn } from "../kit/shared";
 const nameOf = ({ metadata }: Custom): string => metadata.name;
 const state = (ready: number, wanted: number, yes: string, no: string): string => (ready < wanted ? no : yes);
 
-/** `size` of a claim that is written out, wherever it begins. */
+/** The storage request of the embedded claim spec at `path`. */
 const sizeAt = (value: unknown, path: string): string =>
   textAt(value, `${path}.resources.requests.storage`, "1Gi");
 
-/** The pods of a replica set of Percona's MongoDB. */
+/** The workload for a Percona MongoDB replica set. */
 function replicaSet(custom: Custom, set: unknown, name: string, component: string): Workload {
   return {
     kind: "StatefulSet",

@@ -9,7 +9,7 @@ import { SCALED_OBJECT } from "../keda/keda";
 
 const KINDS = [...CALICO_OPERATORS, ...DATABASE_OPERATORS, ...MONITORING_KINDS, ...OTHER_OPERATORS];
 
-/** A kind, as small as can be. */
+/** Builds a minimal CRD. */
 function definition(text: string): string {
   const [, group = "", version = "", kind = "", plural = ""] = /^(.*)\/(\S+) (\S+) (\S+)/.exec(text) ?? [];
   const scope = text.endsWith(" cluster") ? "Cluster" : "Namespaced";
@@ -42,7 +42,7 @@ const apply = (...texts: readonly string[]): string =>
   `kubectl apply -f - <<'EOF'\n${texts.join("\n---\n")}\nEOF`;
 const kindOf = (name: string): string => KINDS.find(({ kind }) => kind.includes(` ${name} `))?.kind ?? "";
 
-it("an operator makes the pods of its clusters, keeps their number, and says how they fare", () => {
+it("creates a cluster's pods, maintains the replica count and reports status", () => {
   const ask = smallTerminal({ workers: 3 });
   const cluster = (instances: number): string =>
     "{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: db}, " +
@@ -63,7 +63,7 @@ it("an operator makes the pods of its clusters, keeps their number, and says how
   expect(ask("sleep 40; kubectl get pods -l cnpg.io/cluster=db")).toContain("No resources found");
 });
 
-it("numbers the nodes of Kafka over all pools", () => {
+it("assigns Kafka node IDs across all pools", () => {
   const ask = smallTerminal({ workers: 3 });
   const pool = (name: string, replicas: number): string =>
     "{apiVersion: kafka.strimzi.io/v1, kind: KafkaNodePool, " +
@@ -75,7 +75,7 @@ it("numbers the nodes of Kafka over all pools", () => {
   );
 });
 
-it("a Rollout replaces its pods, and a ScaledObject has its target scaled", () => {
+it("a Rollout replaces its pods, and a ScaledObject scales its target", () => {
   const ask = smallTerminal({ workers: 3 });
   const rollout = (image: string): string => `
 apiVersion: argoproj.io/v1alpha1
@@ -110,7 +110,7 @@ spec: {scaleTargetRef: {name: api}, maxReplicaCount: 5, triggers: [{type: cpu, m
   expect(ask("kubectl get hpa --no-headers")).toMatch(/^keda-hpa-api +Deployment\/api .* 1 +5 /);
 });
 
-it("every kind has its operator, which makes pods of it that the API takes", () => {
+it("creates valid pods for every managed kind", () => {
   const ask = smallTerminal({ workers: 3 });
   const all = KINDS.filter((row) => !row.kind.startsWith("kafka.strimzi.io/v1beta2"));
   ask(apply(...all.map(({ kind }) => definition(kind))));
@@ -136,7 +136,7 @@ it.each([
   ["ghcr.io/cloudnative-pg/cloudnative-pg:1.28.0", kindOf("Cluster")],
   ["bitnami/sealed-secrets-controller:0.33.1", "bitnami.com/v1alpha1 SealedSecret sealedsecrets"],
   ["ghcr.io/fluxcd/source-controller:v1.7.4", "source.toolkit.fluxcd.io/v1 GitRepository gitrepositories"],
-])("%s retries a refused status, with a late kind, one namespace and no right to watch", (image, text) => {
+])("%s retries a rejected status update with a late CRD and namespaced, watch-less RBAC", (image, text) => {
   const ask = smallTerminal({ workers: 3 });
   const [api, kind, plural] = text.split(" ");
   const role = (resources: string): string =>

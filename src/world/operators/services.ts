@@ -5,7 +5,7 @@ import { at, baseName, recordsIn } from "../kit/shared";
 import { AMQP_PORT } from "../rabbitmq/tools";
 
 const KAFKA = "quay.io/strimzi/kafka:0.49.1-kafka-4.1.1";
-/** One Deployment with a Service of its name, as small programs are run. */
+/** A Deployment and a Service of the same name, for simple applications. */
 const page = (
   operator: string,
   kind: string,
@@ -26,7 +26,7 @@ const page = (
   },
 });
 
-/** Nodes of Kafka are numbered over all pools of a cluster, by the names of the pools. */
+/** Kafka node IDs are assigned across a cluster's pools, in pool name order. */
 function firstId(custom: Custom, all: readonly Custom[]): number {
   const cluster = clusterOf(custom);
   return all

@@ -39,7 +39,7 @@ const serving = (
 
 const INDEX = ["index.php", "index.html"];
 
-/** A web server that runs what ends with `.php`. */
+/** A web server that executes `.php` files. */
 const site =
   (server: string, root: string): Executable =>
   (call) =>

@@ -10,14 +10,14 @@ import { Beyond, isTrue, Partly, runPage, textOf, type Run, type Value } from ".
 const NEWEST = "8.5.1";
 const LONGEST_PAGE = 1_000_000;
 
-/** Thrown where a page ends itself. */
+/** Thrown when a script exits explicitly. */
 class Died extends Error {}
 
-/** Why a server of MySQL does not let somebody in; null: it does. */
+/** Returns the MySQL login error, or null on success. */
 function* refusalOf(call: Call, args: readonly Value[]): Task<string | null> {
   const [given = "", user = "", password = "", database = "", port] = args.map(textOf);
   const [host = "", at = port] = given.split(":");
-  // That name stands for a socket, which no container shares with another.
+  // `localhost` selects a Unix socket, which containers do not share.
   if (host === "" || host === "localhost") return "No such file or directory";
   const reply = yield* sendStatement(call, { host, port: Number(at) || MYSQL, user, password, database }, "");
   if (reply === "unknown") return `php_network_getaddresses: getaddrinfo for ${host} failed`;
@@ -89,7 +89,7 @@ class Page implements Run {
       "->close": () => true,
       mysqli_connect_errno: () => Number(this.#refusal !== null),
       mysqli_connect_error: () => this.#refusal,
-      // Without a link it fails, and first exercises go on.
+      // Without a connection, the query fails and the script continues, as introductory exercises expect.
       mysqli_query: () => (typeof first === "string" ? null : beyond()),
       php_uname: () => (first === "n" ? hostnameOf(context) : beyond()),
       phpinfo: () => this.#information(),

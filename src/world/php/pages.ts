@@ -5,14 +5,14 @@ import { own } from "../kit/shared";
 /** Arrays and objects are both maps. */
 export type Value = string | number | boolean | null | ReadonlyMap<string, Value>;
 
-/** Thrown where a page is more than is understood here. */
+/** Thrown when a script uses an unsupported feature. */
 export class Beyond extends Error {}
 
-/** What a page has round it. */
+/** A script's execution environment. */
 export interface Run {
   readonly variables: Map<string, Value>;
   echo(text: string): void;
-  /** A function, or `new NAME`, or `->NAME` with its object first. @throws Beyond */
+  /** Calls a function, `new NAME`, or `->NAME` with the receiver as the first argument. @throws Beyond */
   call(name: string, args: readonly Value[]): Task<Value>;
 }
 
@@ -27,7 +27,7 @@ export function textOf(value: Value = null): string {
   return value === true ? "1" : typeof value === "string" || typeof value === "number" ? String(value) : "";
 }
 
-/** An array or an object of which only some members are modelled. */
+/** A partially modeled array or object. */
 export class Partly extends Map<string, Value> {}
 
 export const isTrue = (value: Value): boolean =>
@@ -57,7 +57,7 @@ function isLike(a: Value, b: Value): boolean {
   return isNumeric(a) && isNumeric(b) ? numberOf(a) === numberOf(b) : textOf(a) === textOf(b);
 }
 
-/** How tightly each binds, what comes of both sides, and whether its left side alone decides. */
+/** An operator's precedence, implementation and short-circuit test. */
 type Operator = readonly [
   binds: number,
   apply: (a: Value, b: Value) => Value,
@@ -69,7 +69,7 @@ const numeric = (binds: number, apply: (a: number, b: number) => Value): Operato
   binds,
   (a, b) => apply(numberOf(a), numberOf(b)),
 ];
-/** What is assigned binds so. */
+/** The precedence of assignment. */
 const ASSIGNED = 3;
 const OPERATORS: Readonly<Record<string, Operator>> = {
   or: either(1),
@@ -98,7 +98,7 @@ const CODE = new RegExp(
 );
 const ESCAPES: Readonly<Record<string, string>> = { n: "\n", t: "\t", r: "\r", $: "$", '"': '"', "\\": "\\" };
 
-/** The words of a page. What stands outside of `<?php … ?>` becomes an `echo`. */
+/** Tokenizes a script. Text outside `<?php … ?>` becomes an `echo`. */
 function tokensOf(text: string): string[] {
   if (text.length > LONGEST) throw new Beyond();
   const tokens: string[] = [];
@@ -151,7 +151,7 @@ const chosen = (test: Code, yes: Code, no: Code): Code =>
     return yield* (isTrue(yield* test(run)) ? yes : no)(run);
   };
 
-/** A text in double quotes. */
+/** Compiles a double-quoted string with interpolation. */
 function filled(text: string): Code {
   if (/\{\$(?!\w+\})|\$\w+(?:\[|->)/.test(text)) throw new Beyond();
   const parts = text.split(/(\\[^]|\{\$\w+\}|\$[A-Za-z_]\w*)/).map((part, i) => {
@@ -166,7 +166,7 @@ function filled(text: string): Code {
 const CONSTANTS: Readonly<Record<string, Value>> = { true: true, false: false, null: null, php_eol: "\n" };
 
 class Reader {
-  /** The last one first. */
+  /** In reverse order. */
   readonly #tokens: string[];
 
   constructor(text: string) {
@@ -218,7 +218,7 @@ class Reader {
 
   #expression(least: number, from: number): Code {
     let left = this.#operand(from + 1);
-    // Each operator nests what stands before it once more.
+    // Each operator adds a level of nesting to its left operand.
     for (let depth = from + 1; ; depth += 0.1) {
       if (least <= ASSIGNED && this.#takes("?")) {
         const yes = this.#expression(ASSIGNED, depth);

@@ -34,17 +34,17 @@ it.each([
   [`<?php echo ${"(".repeat(500)}1${")".repeat(500)};`, /is not modelled/],
   [`<?php echo 1${" + 1".repeat(4000)};`, /is not modelled/],
   [`<?php $a = 'a'; ${"$a .= $a;".repeat(40)}`, /is not modelled/],
-])("answers with the page %#", (text, answer) => {
+])("renders page %#", (text, answer) => {
   if (typeof answer === "string") expect(page(text)).toBe(answer);
   else expect(page(text)).toMatch(answer);
 });
 
-it("keeps what people send as text where it is told to, and has no page without a file", () => {
+it("escapes input with htmlspecialchars, and returns 403 without an index file", () => {
   expect(page("<?php echo htmlspecialchars($_GET['a']);", "?a=%3Cb%3E")).toBe("200 &lt;b&gt;");
   expect(machine.run("php:apache").get("/")).toMatch(/^403/);
 });
 
-it("is let in by MySQL, or is told why not", () => {
+it("connects to MySQL and reports login errors", () => {
   const { ip } = machine.run("mysql:8", { env: variables({ MYSQL_ROOT_PASSWORD: "right" }) });
   machine.wait(10);
   const login = (password: string): string =>
@@ -56,7 +56,7 @@ it("is let in by MySQL, or is told why not", () => {
   );
 });
 
-it("runs at a command line", () => {
+it("runs code from the command line", () => {
   const { log, exitCode } = machine.run("php:8.2", { args: ["php", "-r", "echo 6 * 7; exit(3);"] });
   expect([log.trim(), exitCode]).toEqual(["42", 3]);
 });

@@ -30,7 +30,7 @@ interface Sample {
   readonly at: Micros;
   /** Scraped values, summed over labels. */
   readonly said: ReadonlyMap<string, number>;
-  /** As they are served. */
+  /** The values exposed through the metrics API. */
   readonly values: ReadonlyMap<string, number>;
 }
 

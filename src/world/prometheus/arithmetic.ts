@@ -19,7 +19,7 @@ export const FOLDS: Table<Fold> = {
 
 type OverTime = (points: readonly Point[], from: Micros, to: Micros) => number | undefined;
 
-/** How much a series has grown, drawn on to the ends of the range where its samples come near them. */
+/** The increase of a series, extrapolated to the range boundaries if samples are close to them. */
 const growth =
   (isCounter: boolean): OverTime =>
   (points, from, to) => {
@@ -67,7 +67,7 @@ const OPERATORS: Table<(a: number, b: number) => number | boolean> = {
   "/": (a, b) => a / b,
   "%": (a, b) => a % b,
   "^"(a, b) {
-    // Other powers are not the same on every engine.
+    // Other exponents are not deterministic across JavaScript engines.
     if (!Number.isInteger(b) || b < 0 || b > 64) throw new Beyond("powers other than 0, 1, 2 to 64");
     return Array.from({ length: b }).reduce<number>((product) => product * a, 1);
   },
@@ -81,17 +81,17 @@ const OPERATORS: Table<(a: number, b: number) => number | boolean> = {
 
 export const nameless = (labels: Labels): Labels => tidy(labels, (name) => name !== "__name__");
 
-/** The labels that count: those named, or all but those. */
+/** Keeps only the named labels, or all others if `only` is false. */
 export const chosen = (labels: Labels, names: readonly string[], only: boolean): Labels =>
   tidy(labels, (name) => (only ? names.includes(name) : !names.includes(name) && name !== "__name__"));
 
 export interface Operation {
   readonly sign: string;
   readonly isBool: boolean;
-  /** `on`, or else `ignoring`. */
+  /** True for `on`, false for `ignoring`. */
   readonly isOn: boolean;
   readonly names: readonly string[];
-  /** The side that may have many for one, and what these take from the other. */
+  /** The "many" side of the match, and the labels that it copies from the other side. */
   readonly many: "left" | "right" | undefined;
   readonly taken: readonly string[];
 }

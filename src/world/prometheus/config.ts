@@ -5,12 +5,12 @@ import { at, isRecord, listIn, own, recordsIn, textsIn } from "../kit/shared";
 import { durationOf, patternOf } from "./notation";
 import { Beyond, bounded, Refusal, tidy, type Labels } from "./store";
 
-/** undefined: dropped. */
+/** Returns undefined to drop the target or sample. */
 type Relabel = (labels: Labels) => Labels | undefined;
 
 export interface Job {
   readonly name: string;
-  /** As it was written. */
+  /** The raw job configuration. */
   readonly said: Readonly<Record<string, unknown>>;
   /** Default labels for the job's targets. */
   readonly usual: Labels;
@@ -27,7 +27,7 @@ export interface Config {
   readonly unheeded: readonly string[];
 }
 
-/** By Go's type: the fields that are obeyed or change nothing here, and those that are not modelled. */
+/** For each Go type, the fields that are supported or safe to ignore, and those that are not modeled. */
 const FIELDS = {
   "config.plain": [
     "global|scrape_configs|rule_files|runtime|storage",
@@ -43,7 +43,7 @@ const FIELDS = {
   "relabel.plain": ["source_labels|separator|regex|target_label|replacement|action", "modulus"],
 } as const;
 
-/** @returns its fields that are not modelled */
+/** @returns the record's unmodeled fields */
 function check(record: object, type: keyof typeof FIELDS): readonly string[] {
   const others = Object.keys(record).filter((key) => patternOf(FIELDS[type][0])(key) === false);
   const wrong = others.find((key) => patternOf(FIELDS[type][1])(key) === false);
@@ -52,7 +52,7 @@ function check(record: object, type: keyof typeof FIELDS): readonly string[] {
   return others;
 }
 
-/** YAML's numbers and booleans are texts where texts are wanted. */
+/** Reads a string, coercing YAML numbers and booleans. */
 export function wordAt(value: unknown, path: string, usual = ""): string {
   const found = at(value, path);
   return typeof found === "string" || typeof found === "number" || typeof found === "boolean"

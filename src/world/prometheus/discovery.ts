@@ -17,7 +17,7 @@ import { at, recordsIn, textsIn } from "../kit/shared";
 import { labelName, labelsIn, wordAt, type Job } from "./config";
 import type { Labels } from "./store";
 
-/** Here labels go without their prefix, and the address is `address`. */
+/** Adds the meta label prefix, which this file omits elsewhere, and maps `address` to `__address__`. */
 const prefixed = ({ address = "", ...labels }: Labels): Labels => ({
   __address__: address,
   ...Object.fromEntries(Object.entries(labels).map(([name, value]) => [`__meta_kubernetes_${name}`, value])),
@@ -50,7 +50,7 @@ function ofPod(pod: Pod): Labels {
   });
 }
 
-/** One for each port of a pod's containers, and for each container without any. */
+/** One target per container port, and one per container without ports. */
 const portsOf = ({ spec, status }: Pod): readonly Labels[] =>
   [...spec.containers, ...(spec.initContainers ?? [])].flatMap(({ name, image, ports = [] }, i) =>
     (ports.length === 0 ? [undefined] : ports).map((port) =>
@@ -66,7 +66,7 @@ const portsOf = ({ spec, status }: Pod): readonly Labels[] =>
     ),
   );
 
-/** The targets of a Service's endpoints, and of the ports of their pods that these do not name. */
+/** Targets for a Service's endpoints, plus their pods' additional ports. */
 function behind(shared: Labels, found: readonly (readonly [Labels, Pod | undefined])[]): readonly Labels[] {
   const named = new Set(found.map(([{ address }]) => address));
   const others = [...new Set(found.map(([, pod]) => pod))].flatMap((pod) =>
@@ -171,7 +171,7 @@ const ROLES: Readonly<Record<string, (see: See) => readonly Labels[]>> = {
 };
 
 export class Discovery {
-  /** Has anything changed since somebody has cleared this? */
+  /** Set on any change, and cleared by the consumer. */
   isNew = true;
   readonly #call: Call;
   readonly #warn: (text: string) => void;
@@ -183,7 +183,7 @@ export class Discovery {
     this.#warn = warn;
   }
 
-  /** The targets of a job, before their labels are rewritten. */
+  /** A job's targets before relabeling. */
   targetsOf({ said }: Job, unheeded: Set<string>): readonly Labels[] {
     const listed = recordsIn(said["static_configs"]).flatMap(({ targets, labels }) =>
       textsIn(targets).map((__address__) => ({ ...labelsIn(labels), __address__ })),
@@ -218,7 +218,7 @@ export class Discovery {
       (key) => wordAt(selector, key) || undefined,
     );
     const key = [def.kind, namespace, labelSelector, fieldSelector].join("\n");
-    // Its key names its kind.
+    // The key determines the informer's type.
     const known = this.#informers.get(key) as Informer<T> | undefined;
     if (known !== undefined) return known;
     const logFailure = (type: string, why: string): void => this.#warn(`failed to list ${type}: ${why}`);

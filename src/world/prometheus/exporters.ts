@@ -29,7 +29,7 @@ export const nodeExporter: Executable = (call) => {
   const { host } = process;
   const [address = ""] = flagsOf(call, "web.listen-address");
   const port = portOf(address, 9100);
-  // A proxy beside it may have the same port at the pod's address. Here a port has one owner.
+  // A sidecar proxy may bind the same port on the pod IP, but a simulated port has only one listener.
   const isBehind =
     /^(?:127\.|localhost:)/.test(address) && expectedPorts(call.context.container)?.includes(port) === false;
   let idle = 0;
@@ -38,7 +38,7 @@ export const nodeExporter: Executable = (call) => {
     const cores = Math.ceil(host.cpuMilli / 1000);
     const busy = host.cpuTime / cores;
     idle = Math.max(idle, process.now - host.bootedAt - busy);
-    // The simulation knows neither which processor has worked, nor in which mode.
+    // The simulation does not track CPU time per core or mode.
     const times = Array.from({ length: cores }, (_, cpu) =>
       Object.entries({ idle, user: busy }).map(([mode, time]): Row => [
         { cpu: `${cpu}`, mode },
@@ -60,7 +60,7 @@ export const nodeExporter: Executable = (call) => {
   });
 };
 
-/** The series of one object, by their names without `kube_KIND_`. */
+/** One object's series, keyed by metric name without the `kube_KIND_` prefix. */
 type MetricValues = Readonly<Record<string, readonly Row[] | number>>;
 
 const count = (object: unknown, path: string): number => Number(at(object, path) ?? 0);
@@ -179,10 +179,10 @@ export const stateMetrics: Executable = function* (call) {
   });
 };
 
-/** prometheus-config-reloader: posts to an address when the files in its folders have changed. */
+/** prometheus-config-reloader: posts to the reload URL when files in the watched directories change. */
 export const reloader: Executable = (call) => {
   const { files, process } = call;
-  // As an init container it only makes a file, which is not modelled.
+  // As an init container, it only generates a file, which is not modeled.
   if (/^0s?$/.test(flagsOf(call, "watch-interval")[0] ?? "")) return standIn(call);
   const url = parseUrl(flagsOf(call, "reload-url")[0] ?? "");
   const read = (): string =>

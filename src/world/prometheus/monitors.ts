@@ -10,7 +10,7 @@ const GROUP = "monitoring.coreos.com";
 const META = "__meta_kubernetes_";
 const NAMESPACES = "/v1 Namespace namespaces cluster";
 const SECRETS = "/v1 Secret secrets";
-/** By the word with which their selectors begin. */
+/** Keyed by the prefix of the selector fields. */
 const KINDS = {
   serviceMonitor: `${GROUP}/v1 ServiceMonitor servicemonitors`,
   podMonitor: `${GROUP}/v1 PodMonitor podmonitors`,
@@ -23,7 +23,7 @@ const entriesAt = (value: unknown, path: string): readonly [string, unknown][] =
   return isRecord(found) ? Object.entries(found) : [];
 };
 
-/** The kinds that a Prometheus' configuration is made of. */
+/** The kinds that contribute to a Prometheus's configuration. */
 export const kindsFor = ({ spec }: Custom): readonly string[] => [
   ...Object.entries(KINDS).flatMap(([word, kind]) => {
     if (!at(spec, `${word}Selector`)) return [];
@@ -49,7 +49,7 @@ function selects(selector: unknown, object: Custom | undefined): boolean {
   }
 }
 
-/** Without a selector of namespaces it looks into its own alone. */
+/** Without a namespace selector, only the Prometheus's own namespace is searched. */
 function selected({ spec, metadata }: Custom, read: Read, word: keyof typeof KINDS): readonly Custom[] {
   const where = at(spec, `${word}NamespaceSelector`);
   return (read.get(KINDS[word]) ?? []).filter((one) => {
@@ -91,7 +91,7 @@ const common = (settings: unknown, first: readonly object[]): object => ({
   metric_relabel_configs: listIn(at(settings, "metricRelabelings")).map(snake),
 });
 
-/** A job for each endpoint of a monitor of Services or of pods. */
+/** Builds a scrape job for each endpoint of a ServiceMonitor or PodMonitor. */
 function jobsOf({ spec, metadata: { namespace, name } }: Custom, of: "service" | "pod"): readonly object[] {
   const label = (key: string): string => `${of}_label_${labelName(key)}`;
   const wishes = [
@@ -180,7 +180,7 @@ const faultOf = memoize(200, (text: string): string => {
   }
 });
 
-/** The Secret with its configuration, and the ConfigMap with its rules. What is wrong is left out. */
+/** Builds the configuration Secret and the rules ConfigMap, omitting invalid entries. */
 export function filesOf(custom: Custom, read: Read): DesiredState {
   const { spec, metadata } = custom;
   const interval = textAt(spec, "scrapeInterval", "30s");
@@ -225,7 +225,7 @@ export function filesOf(custom: Custom, read: Read): DesiredState {
   return { others, warnings };
 }
 
-/** The containers and volumes of its pods. */
+/** The containers and volumes of the Prometheus pods. */
 export function podOf({ spec, metadata: { name } }: Custom, image: string, reloader: string): object {
   const volumeMounts = ["config", "rules"].map((one) => ({ name: one, mountPath: `/etc/prometheus/${one}` }));
   const server = {

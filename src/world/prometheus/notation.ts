@@ -20,7 +20,7 @@ export const numberText = (value: number): string =>
     .replace(/^Infinity/, "+Inf")
     .replace("Infinity", "Inf");
 
-/** Gives the groups of a text that fits as a whole, and false for others. */
+/** Returns the capture groups of a full match, or false. */
 export type Pattern = (text: string) => readonly string[] | false;
 
 export const patternOf = memoize(200, (source: string): Pattern => {
@@ -40,7 +40,7 @@ const PAIR = /\s*([a-z_]\w*)\s*=\s*"((?:[^"\\]|\\.)*)"\s*(?:,|$)/giy;
 const unreadable = (line: string): Refusal =>
   new Refusal(`expected a metric and its value while parsing: ${JSON.stringify(line.slice(0, 80))}`);
 
-/** The samples of a page: what stands before each value, and the value. */
+/** Parses a metrics page into series identifiers and values. */
 export function readPage(text: string): readonly (readonly [head: string, value: number])[] {
   const lines = text.split("\n").map((line) => line.trim());
   return lines

@@ -11,7 +11,7 @@ import { filesOf, kindsFor, podOf } from "./monitors";
 const IMAGE = "quay.io/prometheus-operator/prometheus-operator";
 const RELOADER = "quay.io/prometheus-operator/prometheus-config-reloader:v0.93.1";
 
-/** Prometheus and Alertmanager are kept alike; the first has a configuration. */
+/** Prometheus and Alertmanager are managed the same way, but only Prometheus gets a configuration. */
 const monitoring = (kind: string, name: string, port: number): ManagedKind => ({
   image: IMAGE,
   kind: `monitoring.coreos.com/v1 ${kind} ${name}${name.endsWith("s") ? "es" : "s"}`,

@@ -9,7 +9,7 @@ import { follow, readRules, type Group } from "./rules";
 import { Beyond, Refusal, Store, tidy, type Labels } from "./store";
 import { Target } from "./target";
 
-/** Changes of the cluster are taken in so often. */
+/** The refresh interval for service discovery. */
 const DISCOVERY: Micros = 5 * SECOND;
 
 /** Calls `act` periodically while it returns true. The events are quiet, like heartbeats. */
@@ -49,7 +49,7 @@ export class Prometheus {
     );
   }
 
-  /** Reads its files. @returns what is wrong with them; all stays as it was then */
+  /** Loads the configuration. @returns an error message, in which case the previous configuration stays active */
   load(): string | undefined {
     const { files, process, cwd } = this.#call;
     let path = resolvePath(cwd, this.#file);
@@ -89,7 +89,7 @@ export class Prometheus {
     return undefined;
   }
 
-  /** Work is spread over its interval. */
+  /** A random offset that spreads work across the interval. */
   #offset(interval: Micros): Micros {
     return this.#call.process.kernel.rng("prometheus").below(Math.min(interval / MS, 3_600_000)) * MS + MS;
   }
@@ -123,7 +123,7 @@ export class Prometheus {
     }
   }
 
-  /** Begins to scrape a target, unless that goes on already. */
+  /** Starts scraping a target unless it is already active. */
   #keep(target: Target): Target {
     const [old, { process }] = [this.targets.get(target.key), this.#call];
     if (old?.job === target.job) return old;

@@ -6,7 +6,7 @@ import { evaluate, isMatrix } from "./promql";
 import { follow, readRules } from "./rules";
 import { Refusal, Store, textOf } from "./store";
 
-/** A page every 10 s. `hits` grows by 1 and by 2 a second; `falls` begins anew after 90 s; `gone` ends then. */
+/** Scrapes every 10 s. `hits` grows by 1 and 2 per second. After 90 s, `falls` resets and `gone` disappears. */
 function filled(seconds: number): Store {
   const store = new Store();
   for (let t = 10; t <= seconds; t += 10) {
@@ -70,7 +70,7 @@ it.each([
   ["-2 ^ 2 + 2 * 3", "2"],
   ["-falls ^ 2", "{} -900"],
   ["-1 / 0", "-Inf"],
-])("answers %s", (query, answer) => expect(ask(query)).toBe(answer));
+])("evaluates %s", (query, answer) => expect(ask(query)).toBe(answer));
 
 it.each([
   ["", "parse error"],
@@ -92,9 +92,9 @@ it.each([
   ["hits[5m:1m]", "not modelled"],
   ["hits @ 5", "not modelled"],
   ["hits[1m+1m]", "not modelled"],
-])("refuses %s", (query, why) => expect(ask(query)).toContain(why));
+])("rejects %s", (query, why) => expect(ask(query)).toContain(why));
 
-it("lives through deep queries", () => {
+it("does not crash on deeply nested queries", () => {
   for (const query of [
     `${"(".repeat(990)}1${")".repeat(990)}`,
     `${"-".repeat(1990)}1`,
@@ -103,7 +103,7 @@ it("lives through deep queries", () => {
     expect(ask(query)).toMatch(/^(?:1|991)$|parse error/);
 });
 
-it("keeps an hour, and refuses what lies before it", () => {
+it("retains one hour of samples, and rejects queries for older data", () => {
   const [store, now] = [filled(7200), 120 * MINUTE];
   expect(ask("count_over_time(info[1h]) * 1", store, now)).toContain(" 360");
   expect(ask("info[2h]", store, now)).toContain("older than an hour");
@@ -139,7 +139,7 @@ it.each([
   ["{action: kept}", 'unknown relabel action "kept"'],
   ["{sourceLabels: [a]}", "yaml: unmarshal errors: field sourceLabels not found in type relabel.plain"],
   ["{action: hashmod, target_label: a}", "the job j (hashmod)"],
-])("rewrites labels by %s", (rule, labels) => {
+])("relabels with %s", (rule, labels) => {
   const made = said(() => {
     const { jobs, unheeded } = readConfig(`scrape_configs: [{job_name: j, relabel_configs: [${rule}]}]`);
     const result = jobs[0]?.relabel({ a: "1", b: "2" });

@@ -26,7 +26,7 @@ const NOTHING: Node = { kind: "nothing", text: "", parts: [] };
 const part = (node: Node | undefined, kind: string): Node | undefined =>
   node?.parts.find((one) => one.kind === kind);
 
-/** The grammar gives what follows `a + b` to the sum; Prometheus gives it to `b`. */
+/** The grammar attaches a suffix after `a + b` to the sum, but Prometheus attaches it to `b`. */
 function rebound(node: Node): Node {
   const [first = NOTHING, ...rest] = node.parts;
   if (!/^(?:OffsetExpr|MatrixSelector)$/.test(node.kind) || !/^(?:Bi|U)naryExpr$/.test(first.kind))
@@ -35,7 +35,7 @@ function rebound(node: Node): Node {
   return { ...first, parts: [...first.parts.slice(0, -1), last] };
 }
 
-/** @throws Refusal when it is no PromQL */
+/** @throws Refusal if the query is not valid PromQL */
 export const readQuery = memoize(200, (query: string): Node => {
   if (query.length > LONGEST) throw new Beyond(`queries of more than ${LONGEST} characters`);
   const cursor = parser.parse(query).cursor();
@@ -91,7 +91,7 @@ function matchersOf(selector: Node): readonly Matcher[] {
   return name === undefined ? others : [["__name__", "=", name.text], ...others];
 }
 
-/** Which series a selector means. */
+/** Compiles a selector to a label predicate. */
 export function fitting(selector: Node): (labels: Labels) => boolean {
   if (selector.kind !== "VectorSelector")
     throw new Refusal("parse error: ranges and offsets are only allowed for vector selectors");
@@ -154,7 +154,7 @@ function valueOf(node: Node, store: Store, now: Micros): Value {
       return first.text === "+" ? of(last) : binary(NOTHING, "*", -1, of(last));
     case "BinaryExpr": {
       const [sign, left] = [node.parts[1]?.text.toLowerCase() ?? "", of(first)];
-      // A power comes before the sign of its base.
+      // `^` binds more tightly than unary minus.
       if (sign === "^" && typeof left === "number" && first.text.startsWith("-"))
         return binary(NOTHING, "*", -1, binary(node, sign, -left, of(last)));
       return binary(node, sign, left, of(last));

@@ -25,7 +25,7 @@ export interface Rule {
   readonly labels: Labels;
   readonly annotations: Labels;
   alerts: ReadonlyMap<string, Alert>;
-  /** undefined: it has not been tried yet. */
+  /** Undefined until the first evaluation. */
   error: string | undefined;
 }
 
@@ -68,7 +68,7 @@ export function readRules(file: string, text: string, usualInterval: string): re
   });
 }
 
-/** Puts in `$value` and `$labels.NAME`; other templates stay as they are written. */
+/** Substitutes `$value` and `$labels.NAME`. Other template expressions are left unchanged. */
 function filled(texts: Labels, { labels, value }: Sample): Labels {
   const fill = (text: string): string =>
     text.replace(/\{\{\s*(?:\$value|\$labels\.(\w+))\s*\}\}/g, (_, name?: string) =>

@@ -57,7 +57,7 @@ const STYLE =
   "body{font-family:sans-serif;margin:1em}nav a{margin-right:1em}table{border-collapse:collapse}" +
   "td,th{border:1px solid #bbb;padding:.3em .6em;text-align:left;overflow-wrap:anywhere}";
 
-/** @param links their texts, and where they lead */
+/** @param links URLs by link text */
 export function page(title: string, links: Labels, parts: readonly string[], status = 200): ProgramResponse {
   const nav = Object.entries(links).map(([text, to]) => `<a href="${escapeMarkup(to)}">${text}</a>`);
   const head = `<!DOCTYPE html>\n<html><head><title>${title}</title><style>${STYLE}</style></head>`;

@@ -16,9 +16,9 @@ export interface Series {
   readonly points: readonly Point[];
 }
 
-/** What is wrong with a query or a configuration. */
+/** An invalid query or configuration. */
 export class Refusal extends Error {}
-/** It may be right, and is not modelled. */
+/** Input that may be valid but is not modeled. */
 export class Beyond extends Refusal {
   readonly what: string;
 
@@ -28,17 +28,17 @@ export class Beyond extends Refusal {
   }
 }
 
-/** A label that rules have made: these can double one again and again. */
+/** Limits the length of generated labels, which rules can double on every evaluation. */
 export function bounded(text: string): string {
   if (text.length > 10_000) throw new Beyond("labels of more than 10000 characters");
   return text;
 }
 
 const WINDOW: Micros = 65 * MINUTE;
-/** A sample counts for so long. */
+/** The lookback delta for instant queries. */
 const LOOKBACK: Micros = 5 * MINUTE;
 
-/** In order, and without empty ones: these are as good as none. */
+/** Sorts labels and drops empty ones, which are equivalent to absent labels. */
 export const tidy = (labels: Labels, keeps: (name: string) => boolean = () => true): Labels =>
   Object.fromEntries(
     Object.entries(labels)
@@ -54,7 +54,7 @@ export function textOf({ __name__: name = "", ...labels }: Labels): string {
 
 interface Kept {
   readonly labels: Labels;
-  /** undefined: from then on it was not there. */
+  /** An undefined value is a staleness marker. */
   readonly changes: (readonly [at: Micros, value: number | undefined])[];
   seen: Micros;
 }
@@ -70,7 +70,7 @@ export class Store {
   readonly #keys = new WeakMap<Labels, string>();
   #forgottenUntil = -Infinity;
 
-  /** Notes all that a source has now; what it had before and does not name is stale. */
+  /** Records a source's samples, and marks its missing series as stale. */
   add(name: string, now: Micros, samples: readonly Sample[]): void {
     const source: Source = this.#sources.get(name) ?? { times: [], series: new Map() };
     this.#sources.set(name, source);
@@ -87,7 +87,7 @@ export class Store {
       if (seen !== now && changes.at(-1)?.[1] !== undefined) changes.push([now, undefined]);
   }
 
-  /** Forgets what has left the window. */
+  /** Drops samples outside the retention window. */
   trim(now: Micros): void {
     const limit = now - WINDOW;
     for (const [name, { times, series }] of this.#sources) {
@@ -114,7 +114,7 @@ export class Store {
     for (const { series } of this.#sources.values()) for (const { labels } of series.values()) yield labels;
   }
 
-  /** The samples of a span of time that ends at `to`; without a span, the one that counts then. */
+  /** Selects the samples in the range ending at `to`, or the latest sample if `span` is omitted. */
   select(fits: (labels: Labels) => boolean, to: Micros, span?: Micros): readonly Series[] {
     const from = to - (span ?? LOOKBACK);
     if (from < this.#forgottenUntil) throw new Beyond("samples older than an hour");

@@ -33,14 +33,14 @@ export function failureText(url: string, failure: HttpFailure): string {
 export class Target {
   readonly job: Job;
   readonly discovered: Labels;
-  /** All its labels, and those that its samples get. */
+  /** All target labels, and the subset attached to samples. */
   readonly all: Labels;
   readonly labels: Labels;
   readonly url: string;
   readonly key: string;
   last: { readonly at: Micros; readonly took: Micros; readonly error: string } | undefined;
   isGone = false;
-  /** The last page, and what was read in it. */
+  /** The last scrape response and its parsed samples. */
   #page: readonly [text: string, count: number, samples: readonly Sample[]] = ["", 0, []];
 
   constructor(job: Job, discovered: Labels, all: Labels) {

@@ -11,7 +11,7 @@ export const IMAGES: readonly Entry[] = [
     tags: "3.5-13 4.0-3",
     size: 100,
     memory: 130,
-    // The second one is that of its management pages.
+    // The second port serves the management UI.
     ports: [AMQP_PORT, 15_672],
     program: "rabbitmq-server",
     startup: 4 * SECOND,

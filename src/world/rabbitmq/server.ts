@@ -18,7 +18,7 @@ interface Message {
 interface Broker {
   readonly queues: readonly string[];
   readonly messages: readonly Message[];
-  /** Messages that there have been. */
+  /** The total number of messages published. */
   readonly count: number;
 }
 

@@ -12,7 +12,7 @@ import {
   type Tool,
 } from "../kit/shell";
 
-/** The method of requests to a broker, which does not speak HTTP. */
+/** The pseudo-method for broker requests, because AMQP does not use HTTP. */
 export const AMQP = "AMQP";
 /** Consumer heartbeat interval. Without heartbeats, the message is redelivered to another consumer. */
 export const HEARTBEAT = 10 * SECOND;
@@ -57,7 +57,7 @@ function* requestBroker(io: ShellIo, given: Options, words: readonly string[]): 
   return error === "" && isRecord(reply) ? reply : undefined;
 }
 
-/** A program that needs a queue, or whatever else `needs` names. */
+/** Defines a tool that requires the option in `needs`, such as a queue. */
 const program = (
   rules: Omit<OptionRules, "long">,
   needs: string,
@@ -100,7 +100,7 @@ const get = program({ flags: "", values: "usq" }, "q", function* (io, given) {
   return 0;
 });
 
-/** Gives each message to a command, and waits for more. */
+/** Runs a command for each message as it arrives. */
 const consume = program({ flags: "xAd", values: "userqcp", strict: true }, "q", function* (io, given) {
   if (given.rest.length === 0) return reportToolError(io, "consuming command not specified");
   const most = Number(given.value("c") ?? 0) || Infinity;
@@ -116,7 +116,7 @@ const consume = program({ flags: "xAd", values: "userqcp", strict: true }, "q", 
     const beat = io.process.spawn("heartbeat", heartbeats(io, given, tag));
     const code = yield* io.run(given.rest, { stdin: body });
     beat.cancel();
-    // What could not be worked on is for another one.
+    // Requeue a failed message for another consumer.
     yield* requestBroker(io, given, [code === 0 ? "done" : "back", tag]);
     if (code !== 0) return 1;
     count++;

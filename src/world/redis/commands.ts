@@ -10,17 +10,17 @@ export type Reply =
   | { readonly status: string }
   | { readonly error: string };
 
-/** A text, a list, or a hash. */
+/** A string, list or hash. */
 type Value = string | string[] | Readonly<Record<string, string>>;
 
 export interface Store {
   values: Map<string, Value>;
-  /** Subscribers, by their addresses, with what they have not fetched yet. */
+  /** Subscribers and their pending messages, by address. */
   readonly listeners: Map<string, { readonly channel: string; readonly at: Micros; readonly news: string[] }>;
   readonly settings: Map<string, string>;
-  /** Is there anything that its disk does not have? */
+  /** Whether there are unsaved changes. */
   changed: boolean;
-  /** Characters of the commands that have changed something. */
+  /** The replication offset: the total length of all write commands. */
   offset: number;
   /** Each follower's port and last sync time, by address. */
   readonly followers: Map<string, { readonly port: string; readonly at: Micros }>;
@@ -28,7 +28,7 @@ export interface Store {
   linked: boolean;
 }
 
-/** Whom it follows: `HOST PORT`. */
+/** The replication leader, as `HOST PORT`. */
 export const leaderOf = ({ settings }: Store): string | undefined =>
   settings.get("replicaof") ?? settings.get("slaveof");
 
@@ -40,7 +40,7 @@ export const READS = new Set("get llen lrange hgetall exists keys dbsize".split(
 
 const OK = { status: "OK" };
 const WRONG_TYPE = { error: "WRONGTYPE Operation against a key holding the wrong kind of value" };
-/** Characters that it keeps: a page's memory is not a machine's. */
+/** Maximum stored characters, to limit the browser's memory usage. */
 const MAX_SIZE = 4_000_000;
 
 type Command = (store: Store, args: readonly string[]) => Reply;
@@ -100,7 +100,7 @@ function pop(store: Store, key: string, atEnd: boolean): Reply {
   return item;
 }
 
-/** `2mb`, in bytes. */
+/** Converts a size such as `2mb` to bytes. */
 function bytes(text: string): string {
   const [, digits, unit = ""] = /^(\d+)(k|kb|m|mb|g|gb)$/i.exec(text) ?? [];
   if (digits === undefined) return text;
@@ -119,7 +119,7 @@ const SETTINGS: Readonly<Record<string, string>> = {
   requirepass: "",
 };
 
-/** Each with how many arguments it takes at least. */
+/** Each command's minimum argument count and handler. */
 const COMMANDS: Readonly<Record<string, readonly [least: number, command: Command]>> = {
   ping: [0, (_, [text]) => text ?? { status: "PONG" }],
   echo: [1, (_, [text = ""]) => text],

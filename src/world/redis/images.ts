@@ -19,10 +19,10 @@ import { fetchUrl, FileError } from "../kit/shell";
 import { leaderOf, READS, run, WRITES, type Reply, type Store } from "./commands";
 
 const PORT = 6379;
-/** The method of requests that are commands: redis does not speak HTTP. */
+/** The pseudo-method for commands, because Redis does not use HTTP. */
 const METHOD = "REDIS";
 
-/** `maxmemory 2mb` of a file, and `--maxmemory 2mb` of a command line. */
+/** Reads settings from a file (`maxmemory 2mb`) and from flags (`--maxmemory 2mb`). */
 function configured(text: string, words: readonly string[]): Map<string, string> {
   const found = new Map<string, string>();
   for (const line of text.split("\n")) {
@@ -37,7 +37,7 @@ function configured(text: string, words: readonly string[]): Map<string, string>
   return found;
 }
 
-/** What a client sends, as a request to pass on to another server. */
+/** Builds the upstream request for a Redis command. */
 export const command = (host: string, words: readonly string[], password = "") => ({
   url: `http://${host}:${PORT}/`,
   method: METHOD,
@@ -133,7 +133,7 @@ function* server(call: Call): Task<number> {
 /** A follower's poll interval (repl-ping-replica-period). */
 const PERIOD = 10 * SECOND;
 
-/** What a text means that anybody may have written; undefined: nothing. */
+/** Parses untrusted JSON. Returns undefined if it is invalid. */
 function parsed(text: unknown): unknown {
   try {
     return JSON.parse(String(text));
@@ -144,7 +144,7 @@ function parsed(text: unknown): unknown {
 
 function replyTo(call: Call, store: Store, { ip }: ProgramRequest, words: readonly string[]): Reply {
   const [name = "", port = ""] = words;
-  // Ours, for SUBSCRIBE: a subscriber fetches its messages each second.
+  // A simulator-only command that implements SUBSCRIBE: subscribers poll for messages every second.
   if (name === "NEWS") {
     const news = store.listeners.get(ip)?.news ?? [];
     store.listeners.set(ip, { channel: words[1] ?? "", at: call.process.now, news: [] });
@@ -227,7 +227,7 @@ function wordsOf(body: unknown): readonly string[] | undefined {
   return isTexts(words) ? words : undefined;
 }
 
-/** What it knew when it last wrote that down; undefined: the file is none of its own. */
+/** Loads the last saved data. Returns undefined if the file is invalid. */
 function load({ files }: Call, path: string): Store["values"] | undefined {
   return files.isFile(path) ? valuesIn(files.read(path)) : new Map();
 }
@@ -244,7 +244,7 @@ function valuesIn(text: unknown): Store["values"] | undefined {
   return values;
 }
 
-/** As the client prints it for people, and for programs. */
+/** Formats a reply like redis-cli, for a terminal or as raw output. */
 function printed(reply: Reply, tty: boolean): string {
   if (typeof reply === "string") return tty ? JSON.stringify(reply) : reply;
   if (typeof reply === "number") return tty ? `(integer) ${reply}` : String(reply);
@@ -332,7 +332,7 @@ function* send(
   return [null, `Could not connect to Redis at ${host}:${port}: ${why}`];
 }
 
-/** Whatever it is called with that is an option, or a file, is the server's. */
+/** Arguments that start with an option or a configuration file are passed to redis-server. */
 const entrypoint: Executable = function* (call) {
   const [, first = "", ...rest] = call.words;
   const isServers = first.startsWith("-") || first.endsWith(".conf");

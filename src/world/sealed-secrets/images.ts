@@ -25,7 +25,7 @@ import { SEALED, unseal } from "./sealed";
 const KIND = definitionOf("bitnami.com/v1alpha1", "SealedSecret", "sealedsecrets", true);
 const KEY = `${SEALED}/sealed-secrets-key`;
 
-/** The certificates of all its keys; the first key is made now. */
+/** Returns the certificates of all sealing keys, generating a key if there is none. */
 function* keysIn(client: RestClient, namespace: string, seed: string): Task<readonly string[]> {
   for (; ; yield SECOND) {
     const found = yield* client.list(secrets, namespace, { labelSelector: KEY });
@@ -40,7 +40,7 @@ function* keysIn(client: RestClient, namespace: string, seed: string): Task<read
   }
 }
 
-/** @returns why there is no Secret of it */
+/** @returns an error message if unsealing fails */
 function* open(
   client: RestClient,
   sealed: Custom,

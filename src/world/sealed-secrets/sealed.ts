@@ -6,7 +6,7 @@ export const SEALED = "sealedsecrets.bitnami.com";
 /** Zero padding that gives a realistic length and verifies unsealing. */
 const HEAD = 96;
 
-/** What a value is bound to, by the metadata of its object. */
+/** Derives a value's sealing scope from its object's metadata. */
 function labelOf(metadata: {
   readonly name?: string;
   readonly namespace?: string;
@@ -29,7 +29,7 @@ function mixed(bytes: Uint8Array, certificate: string, metadata: Parameters<type
 export const seal = (text: string, certificate: string, metadata: Parameters<typeof labelOf>[0]): string =>
   `AgBy${encodeBytes([...mixed(bytesOfText("\0".repeat(HEAD) + text), certificate, metadata)])}`;
 
-/** @returns undefined: it was sealed for another key, or another name */
+/** @returns undefined if the value was sealed for a different key or name */
 export function unseal(
   sealed: string,
   certificate: string,

@@ -1,4 +1,4 @@
-/** kubeseal: makes a SealedSecret of a Secret, with the certificate of the cluster's controller. */
+/** kubeseal: converts a Secret to a SealedSecret using the controller's certificate. */
 import { encodeBase64 } from "../kit/api";
 import type { Task } from "../kit/kernel";
 import { archiveAtGitHub, type Release } from "../kit/releases";

@@ -4,11 +4,11 @@ import type { Reply } from "./place";
 export interface Account {
   readonly name: string;
   readonly password: string;
-  /** The only databases that it may use, separated by commas; "": all. */
+  /** The comma-separated databases that the account may use, or empty for all. */
   readonly only: string;
 }
 
-/** What every account of MySQL may look at. */
+/** The database that every MySQL account can read. */
 const OPEN = "information_schema";
 /** A statement names its account within this many characters. */
 const LONGEST_HEAD = 1000;
@@ -28,7 +28,7 @@ interface AccountStatementResult {
   readonly accounts?: readonly Account[];
 }
 
-/** `\du`, and `SELECT user, host FROM mysql.user`. The first account is the one that may do all. */
+/** Handles `\du` and `SELECT user, host FROM mysql.user`. The first account is the superuser. */
 function list(statement: string, all: readonly Account[], isMysql: boolean): Reply | undefined {
   if (!isMysql) {
     if (!/^\s*\\du\+?\s*$/.test(statement)) return undefined;
@@ -43,7 +43,7 @@ function list(statement: string, all: readonly Account[], isMysql: boolean): Rep
   return columns && { columns, rows };
 }
 
-/** What a statement makes of the accounts; undefined: it is about something else. */
+/** Executes an account management statement. Returns undefined for other statements. */
 export function administer(
   statement: string,
   all: readonly Account[],

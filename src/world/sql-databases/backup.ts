@@ -11,7 +11,7 @@ import { snapshotDataFiles, sourceOf } from "./replication";
 const DATA = "/var/lib/mysql";
 const BEGIN = "MASTER_LOG_FILE='mysql-bin.000003', MASTER_LOG_POS=154";
 
-/** `--backup` writes all files to its output, `--prepare` makes them fit to be used. */
+/** `--backup` streams all files to stdout. `--prepare` readies them for use. */
 const xtrabackup: Executable = function* (call) {
   yield SECOND;
   if (call.words.includes("--backup")) {
@@ -26,7 +26,7 @@ const xtrabackup: Executable = function* (call) {
   return 0;
 };
 
-/** `xbstream -x -C FOLDER`: lays the files of a stream there. */
+/** `xbstream -x -C FOLDER`: extracts a stream into a directory. */
 const xbstream: Executable = function* ({ words, files, input, err }) {
   const folder = options(words.slice(1), { flags: "xcv", values: "C" }).value("C") ?? DATA;
   const given = readJson((yield* input.line()) ?? "");

@@ -10,7 +10,7 @@ const FOLDERS =
   "base global pg_commit_ts pg_dynshmem pg_logical pg_multixact pg_notify pg_replslot pg_serial pg_snapshots " +
   "pg_stat pg_stat_tmp pg_subtrans pg_tblspc pg_twophase pg_wal pg_xact";
 
-/** Makes the folders that each server has among its data. Only `base` is ever filled here. */
+/** Creates the standard subdirectories of the data directory. Only `base` is populated. */
 export function layOut(files: Folders, data: string): void {
   for (const name of FOLDERS.split(" "))
     if (!files.isFolder(`${data}/${name}`)) files.mkdir(`${data}/${name}`);

@@ -55,17 +55,17 @@ export const widthsOf = (
 ): readonly number[] =>
   minWidths.map((width, i) => rows.reduce((max, row) => Math.max(max, row[i]?.length ?? 0), width));
 
-/** What a client does with what is typed, or comes in a file. */
+/** A client's handlers for interactive or file input. */
 export interface SqlSessionHandlers {
-  /** What it shows before a line; `begun`: a statement goes on. */
+  /** Returns the prompt. `begun` is true on a continuation line. */
   readonly prompt: (begun: boolean) => string;
-  /** A line that is no SQL: the statement that it stands for; "end": the client ends. */
+  /** Translates a client meta-command to a statement, or returns "end" to quit. */
   readonly command: (line: string) => string | undefined;
-  /** Does a statement; false: it failed, and nothing more is done. */
+  /** Executes a statement. Returns false to abort after a failure. */
   readonly act: (statement: Statement) => Task<boolean>;
 }
 
-/** Reads statements until there are no more; false: one failed. */
+/** Executes statements until the end of input. Returns false if one fails. */
 export function* runSqlSession(call: Call, { prompt, command, act }: SqlSessionHandlers): Task<boolean> {
   const isTyped = call.isTerminal && !call.input.piped;
   let begun = "";

@@ -1,11 +1,11 @@
-/** `CREATE`: databases, and tables with their columns. */
+/** `CREATE DATABASE` and `CREATE TABLE`. */
 import { expression } from "./expression";
 import { tableName, type Place, type Reply } from "./place";
 import type { Reader } from "./reader";
 import type { Column, Table } from "./tables";
 import { SqlError } from "./errors";
 
-/** Names of types that are short for others: in MySQL, and in PostgreSQL. */
+/** Type aliases in MySQL and PostgreSQL. */
 const MYSQL: Readonly<Record<string, string>> = {
   integer: "int",
   bool: "tinyint(1)",
@@ -46,7 +46,7 @@ interface Key {
   readonly columns: readonly string[];
 }
 
-/** What stands behind a column's type. */
+/** Parses a column definition, including the constraints after its type. */
 function column(place: Place, table: string, keys: Key[]): Column {
   const { reader } = place;
   const name = reader.name();
@@ -70,7 +70,7 @@ function column(place: Place, table: string, keys: Key[]): Column {
       [counts, nullable] = [true, false];
     else if (reader.takes("default")) {
       const { at } = reader.next;
-      // Above the operators, so that `NOT NULL` may follow.
+      // Parse above operator precedence, so that a following `NOT NULL` is not consumed.
       expression(reader, place, 3);
       usual = reader.since(at);
     } else if (reader.takes("comment")) reader.take();
@@ -85,7 +85,7 @@ function columnsOf(reader: Reader): readonly string[] {
   return columns;
 }
 
-/** `PRIMARY KEY (a, b)`, or one that is only unique. */
+/** Parses `PRIMARY KEY (a, b)` or a unique key. */
 function keyOf(reader: Reader, table: string): Key | undefined {
   const isPrimary = reader.takes("primary key");
   if (!isPrimary && !reader.takes("unique")) return undefined;
@@ -101,7 +101,7 @@ export function create(place: Place): Reply {
   if (reader.takes("database") || reader.takes("schema")) {
     const isCareful = reader.takes("if not exists");
     const name = reader.name();
-    // Character sets and owners change nothing here.
+    // Character sets and owners are ignored.
     while (reader.next.kind !== "end") reader.take();
     if (!tables.has(name)) tables.make(name);
     else if (!isCareful) throw new SqlError("database exists", [name]);
@@ -113,7 +113,7 @@ export function create(place: Place): Reply {
   const keys: Key[] = [];
   reader.needs("(");
   const columns = reader.list(() => {
-    // An index makes nothing but haste.
+    // Indexes affect only performance and are ignored.
     if (reader.isMysql && (reader.takes("key") || reader.takes("index"))) {
       if (reader.next.text !== "(") reader.name();
       columnsOf(reader);
@@ -124,7 +124,7 @@ export function create(place: Place): Reply {
     return key === undefined ? [column(place, name, keys)] : [];
   });
   reader.needs(")");
-  // Engines and character sets neither.
+  // Storage engines and character sets are ignored.
   while (reader.isMysql && reader.next.kind !== "end") reader.take();
   reader.end();
   const reply = { changed: 0, tag: "CREATE TABLE" };

@@ -9,7 +9,7 @@ import type { Reply } from "./place";
 import { loginToPostgres, noPostgres, psql } from "./psql";
 import { sendStatement, type Login } from "./client";
 
-/** Why nothing more can be read, in the program's own words. */
+/** Aborts a dump with the tool's error message. */
 class Unreadable {
   readonly why: string;
 
@@ -33,7 +33,7 @@ function* queryOrThrow(call: Call, login: Login, statement: string, { refusal }:
   return reply;
 }
 
-/** A database, or some of its tables. */
+/** Dumps a database or selected tables. */
 function* dumped(
   call: Call,
   login: Login,
@@ -136,7 +136,7 @@ const mysqlWords = (program: string): Dialect => ({
   },
 });
 
-/** What belongs to the server itself is not copied. */
+/** System databases, which are not dumped. */
 const OWN = new Set(["information_schema", "mysql", "performance_schema", "sys"]);
 
 export const mysqldump = (isMaria: boolean): Executable =>
@@ -204,7 +204,7 @@ const POSTGRES_RULES: OptionRules = {
   },
 };
 
-/** Without them PostgreSQL takes all letters for small ones. */
+/** PostgreSQL folds unquoted identifiers to lowercase. */
 const inQuotes = (name: string): string =>
   /^[a-z_]\w*$/.test(name) && name === name.toLowerCase() ? name : `"${name}"`;
 

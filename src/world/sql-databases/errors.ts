@@ -76,9 +76,9 @@ const ERROR_MESSAGES = {
   ],
 } satisfies Readonly<Record<string, readonly [mysql: ErrorFormatter, postgres: ErrorFormatter]>>;
 
-/** A statement cannot be carried out. */
+/** Thrown when a statement fails. */
 export class SqlError extends Error {
-  /** Where in the statement the reason stands. */
+  /** The error's offset in the statement. */
   readonly at: number | undefined;
   readonly #words: readonly [ErrorFormatter, ErrorFormatter];
   readonly #names: readonly string[];
@@ -90,7 +90,7 @@ export class SqlError extends Error {
     this.#names = names;
   }
 
-  /** In the words of a server. */
+  /** Formats the error for MySQL or PostgreSQL. */
   in(isMysql: boolean): string {
     const [one = "", two = "", three = ""] = this.#names;
     return this.#words[isMysql ? 0 : 1](one, two, three);

@@ -4,19 +4,19 @@ import type { Reader } from "./reader";
 import { SqlError } from "./errors";
 
 export type Value = string | number | boolean | null;
-/** Values by their columns' names, in lower case. */
+/** Values by lowercase column name. */
 export type Row = ReadonlyMap<string, Value>;
-/** Gives its value for a row; sums and the like look at all rows. */
+/** Evaluates an expression for a row. Aggregates use all rows. */
 export type Expression = (row: Row, rows: readonly Row[]) => Value;
 
-/** What is known where a statement runs. */
+/** The context in which expressions are compiled. */
 export interface ExpressionContext {
   readonly database: string;
   /** Variables, and functions without arguments (`now()`). */
   readonly constants: Readonly<Record<string, Value>>;
-  /** Names of columns that have been read, and where. */
+  /** The referenced columns and their offsets in the statement. */
   readonly used: Map<string, number>;
-  /** Has anything been read that makes one row of all? */
+  /** Whether the statement contains an aggregate. */
   gathers: boolean;
 }
 
@@ -66,7 +66,7 @@ const COMPARISON = 2;
 
 const sum = (values: readonly Value[]): number => values.reduce<number>((all, one) => all + Number(one), 0);
 
-/** Of the values of all rows that have one. */
+/** Aggregate functions over non-null values. */
 const GATHERING: Readonly<Record<string, (values: readonly Value[], isMysql: boolean) => Value>> = {
   count: (values) => values.length,
   sum: (values) => (values.length === 0 ? null : sum(values)),
@@ -83,7 +83,7 @@ const FUNCTIONS: Readonly<Record<string, (values: readonly Value[]) => Value>> =
   coalesce: (values) => values.find((value) => value !== null) ?? null,
 };
 
-/** Reads one; `level`: operators that bind less end it. */
+/** Parses an expression, stopping at operators with a precedence below `level`. */
 export function expression(reader: Reader, context: ExpressionContext, level = 0): Expression {
   reader.parts = 0;
   return joined(reader, context, level);

@@ -92,7 +92,7 @@ const STANDBY = [
   "started streaming WAL from primary at 0/3000000 on timeline 1",
 ];
 
-/** The user that an image has for its server. */
+/** The OS account that the server runs as. */
 const accountOf = (name: string): Readonly<Record<string, string>> => ({
   "/etc/passwd": `root:x:0:0:root:/root:/bin/bash\n${name}:x:999:999::/var/lib/${name}:/bin/bash\n`,
   "/etc/group": `root:x:0:\n${name}:x:999:\n`,
@@ -171,7 +171,7 @@ export const IMAGES: readonly Entry[] = [
     startup: 1 * SECOND,
     mark: (call) => `${dataOf(call, "postgres")}/PG_VERSION`,
     first: (call) => layOut(call.files, dataOf(call, "postgres")),
-    // Also those that are made of Alpine Linux have bash.
+    // The Alpine variants also include bash.
     image: {
       more: ["bash", "su"],
       env: { PGDATA: "/var/lib/postgresql/data" },

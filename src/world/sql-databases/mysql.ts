@@ -1,4 +1,4 @@
-/** The client of MySQL and MariaDB. */
+/** The MySQL and MariaDB client. */
 import { SECOND, type Task } from "../kit/kernel";
 import type { Call, Executable } from "../kit/runtime";
 import { options, type Options } from "../kit/shell";
@@ -35,14 +35,14 @@ const RULES = {
   },
 } as const;
 
-/** For programs: a line a row, tabs between columns. */
+/** Batch output: one tab-separated line per row. */
 function plainRows({ columns = [], rows = [] }: Reply, isNamed: boolean): string {
   const text = (cell: string | null): string =>
     (cell ?? "NULL").replaceAll("\\", "\\\\").replaceAll("\n", "\\n").replaceAll("\t", "\\t");
   return [...(isNamed ? [columns] : []), ...rows].map((row) => `${row.map(text).join("\t")}\n`).join("");
 }
 
-/** For people. */
+/** Interactive output: a bordered table. */
 function boxed({ columns = [], rows = [], right = [], nullable = [] }: Reply, isNamed: boolean): string {
   const cells = rows.map((row) => row.map((cell) => cell ?? "NULL"));
   const least = columns.map((name, i) => Math.max(isNamed ? name.length : 0, nullable[i] === true ? 4 : 0));

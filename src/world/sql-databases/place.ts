@@ -4,38 +4,38 @@ import type { Reader } from "./reader";
 import type { Table, Tables } from "./tables";
 import { SqlError } from "./errors";
 
-/** What came of a statement, as it goes over the network. */
+/** A statement's result, as sent to the client. */
 export interface Reply {
   readonly error?: string;
-  /** The server let nobody in. */
+  /** Whether the login was rejected. */
   readonly refused?: boolean;
-  /** Where in the statement the error is. */
+  /** The error's offset in the statement. */
   readonly at?: number | undefined;
   readonly columns?: readonly string[];
   readonly rows?: readonly (readonly (string | null)[])[];
-  /** Columns of numbers. */
+  /** Which columns are numeric and therefore right-aligned. */
   readonly right?: readonly boolean[];
-  /** Columns that may have nothing in them. */
+  /** Which columns allow NULL. */
   readonly nullable?: readonly boolean[];
-  /** What stands above and below it. */
+  /** Text printed above and below the table. */
   readonly title?: string;
   readonly footer?: string;
-  /** PostgreSQL's word for what was done. */
+  /** PostgreSQL's command tag. */
   readonly tag?: string;
   /** The number of affected rows, and MySQL's additional info line. */
   readonly changed?: number;
   readonly more?: string;
-  /** The database that is used from now on. */
+  /** The session's new current database. */
   readonly database?: string;
 }
 
-/** Where a statement is carried out. */
+/** A statement's execution context. */
 export interface Place extends ExpressionContext {
   readonly tables: Tables;
   readonly reader: Reader;
 }
 
-/** The name of a table, and the database that it is in. */
+/** Parses a table name and resolves its database. */
 export function tableName({ reader, database }: Place): { readonly database: string; readonly name: string } {
   const name = reader.name();
   if (reader.isMysql) {

@@ -1,4 +1,4 @@
-/** psql, the client of PostgreSQL. */
+/** psql, the PostgreSQL client. */
 import type { Task } from "../kit/kernel";
 import { versionOf, type Call, type Executable } from "../kit/runtime";
 import { NEWEST } from "../kit/server-versions";
@@ -30,7 +30,7 @@ const RULES = {
   },
 } as const;
 
-/** A table with its head in the middle of each column. */
+/** Formats a table with centered column headers. */
 function aligned(
   { columns = [], rows = [], right = [], title = "", footer }: Reply,
   isBare: boolean,
@@ -73,7 +73,7 @@ function printed(reply: Reply, given: Options): string {
   return given.has("t") ? text : `${text}(${rows.length} row${rows.length === 1 ? "" : "s"})\n`;
 }
 
-/** An error, and the line with a mark below where it is. */
+/** Formats an error with the offending line and a caret. */
 function formatError(statement: string, { error = "", at }: Reply): string {
   if (at === undefined) return `ERROR:  ${error}\n`;
   const before = statement.slice(0, at).split("\n");
@@ -82,7 +82,7 @@ function formatError(statement: string, { error = "", at }: Reply): string {
   return `ERROR:  ${error}\n${head}${statement.split("\n")[before.length - 1] ?? ""}\n${mark}^\n`;
 }
 
-/** Who wants to be let in, and where: by options, variables, or an address (`postgresql://me:secret@db/shop`). */
+/** Reads connection settings from options, environment variables or a URI (`postgresql://me:secret@db/shop`). */
 export function loginToPostgres({ variables }: Call, given: Options): Login {
   const named = given.value("d") ?? given.rest[0] ?? variables.get("PGDATABASE");
   const address = /^postgres(?:ql)?:\/\/(?:([^:@/]*)(?::([^@/]*))?@)?([^:/?]*)(?::(\d+))?(?:\/([^?]*))?/.exec(
@@ -171,7 +171,7 @@ export const psql: Executable = function* psql(call) {
   return isWell ? 0 : 3;
 };
 
-/** `createdb NAME` and its like: one statement, by psql. */
+/** Defines a tool such as `createdb NAME`, which runs one statement through psql. */
 const wrapper = (statement: string): Executable =>
   function* (call) {
     const given = options(call.words.slice(1), { ...RULES, values: "hpUOE" });

@@ -13,10 +13,10 @@ const TOKENS = new RegExp(
   String.raw`\s+|${COMMENT}|${QUOTED}|\d+(?:\.\d+)?|@{0,2}[\p{L}_][\p{L}\d_$]*|<>|<=|>=|!=|\|\||[^]`,
   "gu",
 );
-/** What a statement may have before it ends; a text without its end goes on. */
+/** Tokens for splitting statements. An unterminated string extends to the end of the input. */
 const PARTS = new RegExp(String.raw`${COMMENT}|${QUOTED}|['"\x60][^]*|;|\\[gG]|[^]`, "gu");
 
-/** Words of SQL that have a meaning, but not here; the first ones cannot be names. */
+/** Unsupported SQL keywords. The reserved ones cannot be identifiers. */
 const RESERVED =
   "case cast distinct exists grant group having inner join left natural right union with".split(" ");
 const UNSUPPORTED = new Set([
@@ -29,16 +29,16 @@ const UNSUPPORTED = new Set([
 
 export interface Statement {
   readonly text: string;
-  /** The line that it begins in, from 1. */
+  /** The 1-based starting line. */
   readonly line: number;
-  /** It ends with `\G`: columns below each other. */
+  /** Whether the statement ends with `\G`, which selects vertical output. */
   readonly vertical: boolean;
 }
 
-/** Nothing, or comments alone. */
+/** Whether the text contains only whitespace and comments. */
 const isBlank = (text: string): boolean => text.replaceAll(new RegExp(COMMENT, "g"), "").trim() === "";
 
-/** The statements of a text, and what follows them without an end. */
+/** Splits text into complete statements and an unterminated remainder. */
 export function statementsIn(source: string): {
   readonly whole: readonly Statement[];
   readonly rest: string;
@@ -66,12 +66,12 @@ function unquoted(text: string, isMysql: boolean): string {
   return isMysql ? inner.replaceAll(/\\([^])/g, (_, c: string) => ESCAPES[c] ?? c) : inner;
 }
 
-/** Operators and brackets of one value: a deeper one would not end well. */
+/** Maximum operators and parentheses per expression, to prevent a stack overflow. */
 const MAX_PARTS = 300;
 
 export class Reader {
   readonly isMysql: boolean;
-  /** How many of them the value has that is being read. */
+  /** The number of operators and parentheses in the current expression. */
   parts = 0;
   readonly #text: string;
   readonly #tokens: readonly Token[];
@@ -103,12 +103,12 @@ export class Reader {
     return next;
   }
 
-  /** What has been written since a place. */
+  /** The source text from an offset to the current token. */
   since(at: number): string {
     return this.#text.slice(at, this.next.at).trim();
   }
 
-  /** Takes these words if they come next, all of them. */
+  /** Consumes these words if all of them come next. */
   takes(words: string): boolean {
     const wanted = words.split(" ");
     const isNext = wanted.every((word, i) => {

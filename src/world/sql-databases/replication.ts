@@ -37,7 +37,7 @@ export function noteSource(files: Folders, folder: string, source: Source): void
   files.write(`${folder}/${NOTE}`, JSON.stringify(source));
 }
 
-/** All files of a server's data, but for what is its own. */
+/** Reads all data files except server-specific ones. */
 export function snapshotDataFiles(files: Folders, folder: string): Record<string, string> {
   const made: Record<string, string> = {};
   const look = (path: string): void => {
@@ -52,7 +52,7 @@ export function snapshotDataFiles(files: Folders, folder: string): Record<string
 
 const TABLES = /\.table$/;
 
-/** Takes over what another has; tables that it has no more go, too. */
+/** Restores another server's snapshot, deleting tables that it no longer contains. */
 export function restoreDataFiles(files: Folders, folder: string, text: string): void {
   const given = readJson(text);
   if (!isRecord(given) || given["refused"] === true) return;
@@ -79,7 +79,7 @@ export function standBy({ files }: Call, folder: string, statement: string): Rep
   return WRITES.test(statement) ? { error } : undefined;
 }
 
-/** What a server of MySQL does about copying; undefined: the statement is about something else. */
+/** Executes a MySQL replication statement. Returns undefined for other statements. */
 export function replicate(call: Call, folder: string, statement: string): Reply | undefined {
   const { files } = call;
   const known = sourceOf(files, folder);

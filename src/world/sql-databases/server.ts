@@ -17,7 +17,7 @@ import { SqlError } from "./errors";
 
 export type Product = "mysql" | "mariadb" | "postgres";
 
-/** The method of requests that are statements: SQL servers do not speak HTTP. */
+/** The pseudo-method for statements, because SQL servers do not use HTTP. */
 export const METHOD = "SQL";
 
 export const dataOf = ({ variables }: Call, product: Product): string =>
@@ -26,7 +26,7 @@ export const dataOf = ({ variables }: Call, product: Product): string =>
 const tablesOf = (call: Call, product: Product): Tables =>
   new Tables(call.files, dataOf(call, product) + (product === "postgres" ? "/base" : ""));
 
-/** A setting of the image: a variable, or a file that one names. */
+/** Reads a setting from an environment variable or its `_FILE` variant. */
 function setting({ variables, files }: Call, product: Product, name: string): string | undefined {
   const prefixes = { mysql: ["MYSQL"], mariadb: ["MARIADB", "MYSQL"], postgres: ["POSTGRES"] }[product];
   for (const prefix of prefixes) {
@@ -71,7 +71,7 @@ const SCRIPTS = "/docker-entrypoint-initdb.d";
 /** An initializing server serves only its init scripts. */
 export const beingSetUp = new WeakMap<Process, (wish: unknown) => Reply>();
 
-/** Makes what is there at first: accounts, a database, and what scripts make; false: one of these fails. */
+/** Creates the initial accounts and database, and runs the init scripts. Returns false on failure. */
 export function* firstData(call: Call, product: Product): Task<boolean> {
   const accounts = accountsFrom(call, product);
   const user = accounts[0]?.name ?? "";
@@ -178,7 +178,7 @@ function carryOut(call: Call, product: Product, wish: Wish): Reply {
   });
 }
 
-/** What comes of it, or what is wrong in the server's own words. */
+/** Runs `act`, converting errors to the server's error format. */
 function attempt(product: Product, act: () => Reply): Reply {
   try {
     return act();
@@ -190,7 +190,7 @@ function attempt(product: Product, act: () => Reply): Reply {
   }
 }
 
-/** Why somebody is not let in. */
+/** Returns an error message if a login is rejected. */
 function refusal(call: Call, product: Product, wish: Wish, password: string | undefined): string | undefined {
   const { user, database, ip } = wish;
   const account = accountsOf(call, product).find(({ name }) => name === user);
@@ -224,7 +224,7 @@ function replyTo(call: Call, product: Product, asked: unknown, ip: string): Repl
   });
 }
 
-/** What looks at tables. */
+/** Matches statements that read tables. */
 const READS = /\b(?:from|show|describe|desc|use)\b|^\\/i;
 
 /** Runs one statement, or sends all data files to a replica. */
@@ -239,7 +239,7 @@ export const sqlHandler =
     if (asked["copies"] === true)
       return said().refused === true ? reply() : plain(JSON.stringify(snapshotDataFiles(call.files, folder)));
     const statement = textIn(asked, "statement");
-    // A client of PostgreSQL names its database as it comes in.
+    // A PostgreSQL client selects its database when it connects.
     const looks = READS.test(statement) || (product === "postgres" && statement === "");
     const source = looks ? sourceOf(call.files, folder) : undefined;
     if (source?.runs !== true) return reply();

@@ -9,7 +9,7 @@ const listed = (columns: string, rows: readonly (readonly (string | null)[])[]):
   rows,
 });
 
-/** What MySQL always has. */
+/** MySQL's system databases. */
 const SYSTEM = ["information_schema", "mysql", "performance_schema", "sys"];
 
 export function show(place: Place): Reply {
@@ -35,10 +35,10 @@ export function show(place: Place): Reply {
   );
 }
 
-/** How a column begins when it is nothing else: as a text, but for what is reckoned. */
+/** Formats a column default. Literals are quoted, but expressions are not. */
 const asText = (usual: string): string => (/^[\d.]+$/.test(usual) ? `'${usual}'` : usual);
 
-/** The statement that makes a table as it is, without what is in it. */
+/** Builds a table's `CREATE TABLE` statement. */
 function definition(place: Place): Reply {
   const { table, name } = open(place);
   const { isMysql } = place.reader;
@@ -89,7 +89,7 @@ export function describe(place: Place): Reply {
   );
 }
 
-/** What PostgreSQL always has. */
+/** PostgreSQL's template databases. */
 const TEMPLATES = ["template0", "template1"];
 
 export function meta(place: Place): Reply {

@@ -15,7 +15,7 @@ const postgres = machine.run("postgres:17", variables({ POSTGRES_PASSWORD: "secr
 const tell = (text: string, ...more: readonly string[]) =>
   postgres.exec("psql", "-U", "postgres", "-d", "shop", ...more, "-c", text).output.trimEnd();
 
-it("mysql keeps tables", () => {
+it("mysql stores and queries tables", () => {
   ask("CREATE TABLE pets (id INT AUTO_INCREMENT PRIMARY KEY, name VARCHAR(20) NOT NULL, age INT DEFAULT 1)");
   ask(
     "INSERT INTO pets (name, age) VALUES ('Ada', 3), ('Bob; \\'B\\'', NULL); INSERT INTO pets (name) VALUES ('Cy')",
@@ -47,16 +47,16 @@ it.each([
   ["select name from pets group by name", "ERROR 1235 (42000) at line 1:"],
   ["use nowhere", "ERROR 1049 (42000) at line 1: Unknown database 'nowhere'"],
   ["select frob(1)", "FUNCTION shop.frob does not exist"],
-])("mysql refuses %s", (text, error) => {
+])("mysql rejects %s", (text, error) => {
   expect(ask(text)).toContain(error);
 });
 
-it("mysql refuses what nobody can have meant", () => {
+it("mysql rejects expressions that are nested too deeply", () => {
   for (const text of [`select ${"(".repeat(9999)}`, `select 1${" is null".repeat(9999)}`])
     expect(ask(text)).toContain("ERROR 1436 (HY000) at line 1: Thread stack overrun");
 });
 
-it("mysql lets in who knows a password, over the network too", () => {
+it("mysql authenticates by password, including over the network", () => {
   const client = machine.run("mysql:8", { command: ["sleep", "1000"] }, { hosts: [`${mysql.ip}\tdb`] });
   expect(
     client.exec("mysql", "-hdb", "-uroot", "-psecret", "-Nse", "select database() is null, 1 + 2 * 3").output,
@@ -70,7 +70,7 @@ it("mysql lets in who knows a password, over the network too", () => {
   expect(client.exec("mysql", "-e", "select 1").output).toContain("ERROR 2002 (HY000)");
 });
 
-it("psql prints tables of its own", () => {
+it("psql prints results in its own table format", () => {
   expect(tell("create table pets (id serial primary key, name varchar(20) not null, tame boolean)")).toBe(
     "CREATE TABLE",
   );
@@ -97,7 +97,7 @@ it("psql prints tables of its own", () => {
   });
 });
 
-it("reads statements over several lines, and what comes from a file", () => {
+it("reads multiline statements and statements from a file", () => {
   expect(statementsIn("select ';' -- a; b\n;\n\n insert\nx; rest")).toEqual({
     whole: [
       { text: "select ';' -- a; b", line: 1, vertical: false },
@@ -111,7 +111,7 @@ it("reads statements over several lines, and what comes from a file", () => {
   expect(mysql.exec("sh", "-c", shell).output).toMatch(/text\nhi\nERROR 1064 \(42000\) at line 6: /);
 });
 
-it("makes the users and tables at first that a pod names, and keeps to them", () => {
+it("initializes the users and tables that a pod specifies, and retains them", () => {
   const { disk } = machine.host;
   disk.write("/init/a.sql", "create table notes (text varchar(9)); insert into notes values ('hi');");
   const mounts = [
@@ -133,7 +133,7 @@ it("makes the users and tables at first that a pod names, and keeps to them", ()
   expect(read(second, "new")).toContain("ERROR 1045 (28000): Access denied for user 'ada'@'localhost'");
 });
 
-it("dumps hold what makes a database again", () => {
+it("restores a database from its dump", () => {
   const made = "create table toys (id serial primary key, name varchar(9) default 'x', price decimal(5,2))";
   const filled = "insert into toys (name, price) values ('a''b; c', 1.5), (null, null)";
   tell(`${made}; ${filled}`);
@@ -151,7 +151,7 @@ it("dumps hold what makes a database again", () => {
   expect(ask("select * from copy.toys", "-N")).toBe("1\ta'b; c\t1.5\n2\tNULL\tNULL");
 });
 
-it("dumps say why there is nothing to be had", () => {
+it("reports why a dump failed", () => {
   const { exitCode, output } = postgres.exec("pg_dump", "-h", "nobody", "-U", "postgres", "shop");
   expect(exitCode).toBe(1);
   expect(output).toBe(

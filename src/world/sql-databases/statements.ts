@@ -16,7 +16,7 @@ import { describe, meta, show } from "./show";
 import { isNumeric, put, rowOf, type Table } from "./tables";
 import { SqlError } from "./errors";
 
-/** There must be all columns that have been read. */
+/** Verifies that all referenced columns exist. */
 function check({ used }: ExpressionContext, table: Table | undefined, titles: readonly string[] = []): void {
   const names = new Set([...(table?.columns ?? []).map(({ name }) => name.toLowerCase()), ...titles]);
   for (const [name, at] of used) if (!names.has(name)) throw new SqlError("no column", [name], at);
@@ -36,7 +36,7 @@ interface Item {
   readonly run: Expression;
 }
 
-/** How a column is called that is reckoned. */
+/** The header of a computed column. */
 function titleOf(source: string, isMysql: boolean): string {
   const name = /^(?:\w+\.)?[`"]?([a-z_]\w*)[`"]?(\(.*\))?$/is.exec(source);
   if (isMysql)
@@ -97,7 +97,7 @@ function select(place: Place): Reply {
   const whole = place.gathers ? [found[0] ?? new Map<string, Value>()] : found;
   const made = whole.map((row) => {
     const values = items.map(({ run }) => run(row, found));
-    // What a column was named can be sorted by, too.
+    // `ORDER BY` can also use column aliases.
     const named: Row = new Map([
       ...items.map(({ title }, i) => [title.toLowerCase(), values[i] ?? null] as const),
       ...row,
@@ -123,7 +123,7 @@ function select(place: Place): Reply {
   };
 }
 
-/** `LIMIT 5`, `LIMIT 5 OFFSET 10` or `LIMIT 10, 5`: how many are left out, and how many there may be. */
+/** Parses `LIMIT 5`, `LIMIT 5 OFFSET 10` or `LIMIT 10, 5` into an offset and a count. */
 function limits(reader: Reader): readonly [from: number, count: number] {
   if (!reader.takes("limit")) return [0, Infinity];
   const number = (): number => (reader.next.kind === "number" ? Number(reader.take().text) : reader.fail());
@@ -267,7 +267,7 @@ const MYSQL: Readonly<Record<string, (place: Place) => Reply>> = {
 };
 const POSTGRES: Readonly<Record<string, (place: Place) => Reply>> = { ...BOTH, "\\": meta };
 
-/** Carries a statement out; what is wrong with it is thrown. */
+/** Executes a statement, and throws if it fails. */
 export function run(
   text: string,
   isMysql: boolean,

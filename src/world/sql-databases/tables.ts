@@ -8,7 +8,7 @@ export interface Column {
   readonly name: string;
   readonly type: string;
   readonly nullable: boolean;
-  /** It counts by itself. */
+  /** Whether the column auto-increments. */
   readonly counts: boolean;
   /** The default value, as SQL. */
   readonly usual?: string | undefined;
@@ -16,17 +16,17 @@ export interface Column {
 
 export interface Table {
   readonly columns: readonly Column[];
-  /** What no two rows have in common, by the key's name. */
+  /** Primary and unique keys. */
   readonly keys: readonly { readonly name: string; readonly columns: readonly string[] }[];
   rows: (readonly Value[])[];
-  /** The next number of a column that counts. */
+  /** The next auto-increment value. */
   next: number;
 }
 
-/** Characters of a table: a page's memory is not a machine's. */
+/** Maximum characters per table, to limit the browser's memory usage. */
 const MAX_SIZE = 2_000_000;
 
-/** Names as MySQL writes them on a disk. */
+/** Encodes an identifier as a MySQL filename. */
 const fileOf = (name: string): string =>
   name.replaceAll(/[^\w$-]/g, (c) => `@${c.charCodeAt(0).toString(16).padStart(4, "0")}`);
 const nameOf = (file: string): string =>
@@ -98,7 +98,7 @@ export const rowOf = ({ columns }: Table, values: readonly Value[]): Row =>
 const NUMBERS = /^(?:(?:tiny|small|medium|big)?int|integer|serial|decimal|numeric|float|double|real)/;
 export const isNumeric = ({ type }: Column): boolean => NUMBERS.test(type);
 
-/** A value as its column keeps it. */
+/** Coerces a value to its column's type. */
 function fitted(value: Value, column: Column, table: string): Value {
   const { name, type, nullable } = column;
   if (value === null && !nullable) throw new SqlError("null", [name, table]);
@@ -115,7 +115,7 @@ function fitted(value: Value, column: Column, table: string): Value {
   return String(value);
 }
 
-/** Puts a row into a table, in the place of another or at the end, if it may be there. */
+/** Replaces or appends a row, enforcing the table's constraints. */
 export function put(
   name: string,
   table: Table,

@@ -9,7 +9,7 @@ import { certificate, withSecrets } from "../kit/secrets";
 import { standIn, standInResponse, UNKNOWN } from "../kit/stand-in";
 import { front, page } from "../kit/web-app";
 
-/** By names: its port, the title, and where `/` leads. */
+/** The port, page title and landing path, by image name. */
 const PRODUCTS: Readonly<Record<string, readonly [port: number, title: string, path: string]>> = {
   drupal: [80, "Choose language | Drupal", "/core/install.php"],
   "phpmyadmin phpmyadmin/phpmyadmin": [80, "phpMyAdmin", "/"],

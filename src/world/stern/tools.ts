@@ -5,7 +5,7 @@ import { reportToolError, type ShellIo, type Tool } from "../kit/shell";
 
 const FLAGS = "namespace,n= all-namespaces,A container,c= selector,l= since,s= tail= context= no-follow";
 
-/** Seconds after which it looks for new pods. */
+/** The poll interval for new pods, in seconds. */
 const LOOKS_AFTER = 2;
 
 export function* stern(io: ShellIo): Task<number> {
@@ -31,7 +31,7 @@ export function* stern(io: ShellIo): Task<number> {
   const script = given.has("no-follow")
     ? `${round}; wait`
     : `trap 'kill $(jobs -p) 2> /dev/null; exit' INT; while :; do ${round}; sleep ${LOOKS_AFTER}; done`;
-  // `[pod/web/nginx] GET /` is `web nginx GET /` to it.
+  // Convert `[pod/web/nginx] GET /` to stern's format, `web nginx GET /`.
   return yield* io.runLine(`sh -c ${shellWord(script)} | sed -E 's#^\\[pod/([^/]*)/([^]]*)\\]#\\1 \\2#'`);
 }
 

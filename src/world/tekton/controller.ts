@@ -16,13 +16,13 @@ const TASK_RUNS = definitionOf(API, "TaskRun", "taskruns", true);
 const PIPELINES = definitionOf(API, "Pipeline", "pipelines", true);
 const PIPELINE_RUNS = definitionOf(API, "PipelineRun", "pipelineruns", true);
 
-/** A part of a Task or Pipeline with the parameters of a run, or else their defaults. */
+/** Substitutes a run's parameters, or their defaults, in part of a Task or Pipeline. */
 function filled(spec: unknown, part: string, run: Custom): readonly Readonly<Record<string, unknown>>[] {
   const values = { ...valuesOf(at(spec, "params"), "default"), ...valuesOf(at(run.spec, "params")) };
   return recordsIn(substitute(at(spec, part), /\$\(params\.([\w-]+)\)/g, values));
 }
 
-/** A step as a container: a script is run by the shell that its first line names. */
+/** Converts a step to a container. A script runs with the interpreter in its shebang. */
 function containerOf(step: Readonly<Record<string, unknown>>, i: number): Readonly<Record<string, unknown>> {
   const { script: _script, name = `unnamed-${i}`, ...rest } = step;
   const script = textIn(step, "script");
@@ -59,7 +59,7 @@ export const tekton: Controller = (client, call) => {
     });
 };
 
-/** What is written out, or what stands under a name. */
+/** Returns the inline spec, or fetches the referenced one. */
 function* specOf(
   client: RestClient,
   run: Custom,

@@ -21,7 +21,7 @@ const KINDS: Readonly<Record<string, string>> = {
   pr: "pipelinerun",
 };
 
-/** What each step has written, once it is over: `[hello : echo] Hello World`. */
+/** Waits for completion, then prints each step's log, e.g. `[hello : echo] Hello World`. */
 function* logs(io: ShellIo, kind: string, name: string, where: string): Task<number> {
   const wait = `kubectl wait --for=jsonpath='{.status.completionTime}' ${kind}/${name}${where} --timeout=300s`;
   if ((yield* io.runLine(`${wait} > /dev/null`)) !== 0) return 1;

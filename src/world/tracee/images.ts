@@ -52,9 +52,9 @@ const tracee: Executable = function* ({ process, context, words, out, err }) {
   if (context.container.privileged !== true) return (err("tracee: insufficient privileges to run\n"), 1);
   const allows = (scope: RegExp, name: string): boolean =>
     scopes.every((one) => !scope.test(one) || one.replace(scope, "").split(",").includes(name));
-  /** Of each container: the program that was started last, and what it did last. */
+  /** Each container's most recent program and syscall. */
   const seen = new WeakMap<ContainerConfig, { readonly program: string; readonly syscall: Syscall }>();
-  /** Lines are made later: a container's process has no number yet as it starts. */
+  /** Lines are formatted lazily, because a starting container has no PID yet. */
   const lines: (() => string)[] = [];
   /** Newest first. Each callback reports its program's exit, if it has exited. */
   let running: (() => boolean)[] = [];
@@ -66,7 +66,7 @@ const tracee: Executable = function* ({ process, context, words, out, err }) {
     if (shim.startedAt < process.startedAt && scopes.includes("container=new")) return;
     const last = seen.get(container);
     const program = command === undefined ? last?.program : baseName(command.split(" ")[0] ?? "");
-    // What is read before its start and after its end, the runtime reads.
+    // Reads before the container starts or after it exits come from the runtime.
     if (program === undefined || shim.exit !== undefined) return;
     seen.set(container, { program, syscall });
     // Calls such as mkdir are also reported as a write. Skip the duplicate.

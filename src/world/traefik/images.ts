@@ -32,7 +32,7 @@ const ROUTES = defineResource<Route>({
   namespaced: true,
 });
 
-/** `--entryPoints.web.address=:8000/tcp`: ports by name, which may be written as anybody likes. */
+/** Parses flags such as `--entryPoints.web.address=:8000/tcp` into ports by name, ignoring case. */
 function entryPoints(words: readonly string[]): ReadonlyMap<string, number> {
   const found = words.flatMap((word) => {
     const [, name = "", port] = /^--entrypoints\.(\w+)\.address=[^:]*:(\d+)/i.exec(word) ?? [];
@@ -73,7 +73,7 @@ export const read = (ingress: Ingress): Ingress => ({
   metadata: { ...ingress.metadata, annotations: { "nginx.ingress.kubernetes.io/ssl-redirect": "false" } },
 });
 
-/** Writes the address of a Service into the Ingresses that it obeys. */
+/** Publishes a Service's address in the status of the Ingresses that Traefik serves. */
 export function* publish(
   client: RestClient,
   call: Call,

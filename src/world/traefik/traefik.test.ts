@@ -6,7 +6,7 @@ const route = (match: string, name: string): string => `
     kind: Rule
     services: [{name: ${name}, port: 80}]`;
 
-it("Traefik passes requests on, as Ingresses and IngressRoutes say", () => {
+it("Traefik routes requests according to Ingresses and IngressRoutes", () => {
   const ask = smallTerminal();
   ask("helm repo add traefik https://traefik.github.io/charts; helm install traefik traefik/traefik --wait");
   for (const name of ["one", "two"])

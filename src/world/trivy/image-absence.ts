@@ -5,7 +5,7 @@ import { lookUpInRegistry, type Absent } from "../kit/runtime";
 import { parseImageReference, type ImageReference } from "../kit/shared";
 
 export const absenceOf = (host: Host, reference: ImageReference, name: string): Absent | undefined => {
-  // podman keeps what it builds under `localhost/`.
+  // podman prefixes locally built images with `localhost/`.
   const names = new Set([reference.full, parseImageReference(`localhost/${name}`)?.full]);
   if (imagesOn(host).some((one) => names.has(one.reference)) || isPushed(host, reference)) return undefined;
   const found = lookUpInRegistry(reference);

@@ -111,7 +111,7 @@ const asJson = (name: string, scanned: Scanned | undefined, found: readonly Vuln
       : [{ Target: scanned.target, Class: "os-pkgs", Type: scanned.family, Vulnerabilities: found }],
 });
 
-/** What an image consists of, as far as it is known, in the words of CycloneDX or SPDX. */
+/** Builds a CycloneDX or SPDX SBOM from an image's known packages. */
 function billOf(image: string, format: string): object {
   const packages = scan(image)?.packages ?? [];
   if (format.startsWith("spdx"))
@@ -143,7 +143,7 @@ function billOf(image: string, format: string): object {
   };
 }
 
-/** Writes it into a file if one was named. The notice that it holds reaches the screen, wherever the text goes. */
+/** Writes a report to the output file, if specified. The notice is always shown on the terminal. */
 function give(io: ShellIo, text: string, flags: GoFlags, notice: string): void {
   const file = flags.value("output");
   if (file !== undefined || !io.isTerminal) io.err(`WARN\t${notice}\n`);
@@ -175,7 +175,7 @@ function scanOne(io: ShellIo, image: string, flags: GoFlags): number {
   return scanned === undefined || found.length > 0 ? Number(flags.value("exit-code") ?? 0) : 0;
 }
 
-/** The image that a file is about: one that `docker save` wrote, or a bill of materials. */
+/** Reads the image name from a `docker save` archive or an SBOM. */
 function* imageIn(io: ShellIo, file: string): Task<string | undefined> {
   const text = readNamed(io, file);
   if (text === undefined) return undefined;
@@ -189,7 +189,7 @@ function* imageIn(io: ShellIo, file: string): Task<string | undefined> {
   return undefined;
 }
 
-/** In trivy's words. */
+/** Returns trivy's error message for an unavailable image. */
 function whyAbsent({ process: { host } }: ShellIo, image: string): string | undefined {
   const reference = parseImageReference(image);
   if (reference === undefined) return `could not parse reference: ${image}`;
@@ -224,7 +224,7 @@ function imagesIn(pod: unknown): readonly string[] {
   );
 }
 
-/** Who has made a pod, as trivy names it: the workload, not its ReplicaSet. */
+/** A pod's owner as trivy reports it: the workload rather than its ReplicaSet. */
 function ownerOf(pod: unknown): string {
   const [owner] = recordsIn(at(pod, "metadata.ownerReferences"));
   const name = textIn(owner ?? at(pod, "metadata"), "name");
@@ -286,14 +286,14 @@ export function* trivy(io: ShellIo): Task<number> {
   if (verb === "") return io.complain("Here: trivy image, sbom, k8s");
   const name = { i: "image", kubernetes: "k8s" }[verb] ?? verb;
   const command = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
-  // Older ones knew images alone, and had no word for it.
+  // Older versions scanned only images and had no subcommands.
   if (command === undefined && /[:/]/.test(verb)) return scanNamed(io, verb, flags);
   if (command === undefined)
     return io.complain(`FATAL\tunknown command "${verb}": here trivy knows image, sbom and k8s`);
   return yield* command(io, { ...flags, rest });
 }
 
-/** The packages of a document of SPDX, in JSON or in tags. */
+/** Lists the packages in an SPDX document in JSON or tag-value format. */
 function outline(io: ShellIo, path: string): number {
   const text = readNamed(io, path);
   if (text === undefined) return 1;
@@ -310,7 +310,7 @@ function outline(io: ShellIo, path: string): number {
   return 0;
 }
 
-/** `bom generate --image IMAGE`: the same from the makers of Kubernetes. */
+/** `bom generate --image IMAGE`: the Kubernetes project's SBOM tool. */
 export function* bom(io: ShellIo): Task<number> {
   const flags = goFlags(io.args, BOM_FLAGS);
   const image = flags.value("image");

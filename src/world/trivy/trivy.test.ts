@@ -22,7 +22,7 @@ it.each([
   "registry.k8s.io/etcd:3.3.10",
   "aquasec/kube-bench",
   "constructor:1",
-])("does not know %s", (image) => {
+])("has no data for %s", (image) => {
   expect(scan(image)).toBeUndefined();
 });
 
@@ -40,7 +40,7 @@ it.each([
   "trivy image -f spdx-json",
   "bom generate --image",
   "bom generate --format json --image",
-])("%s says that it is a sample, on the screen and in its file", (command) => {
+])("%s labels its output as a sample, both on the terminal and in the file", (command) => {
   expect(ask(`${command} nginx:1.19 -o report`).err).toContain("teaching sample");
   expect(ask("cat report").out).toContain("teaching sample");
   const { out } = ask(`${command} centos:7`);
@@ -48,7 +48,7 @@ it.each([
   expect(out).not.toMatch(/debian|libc6|Clean|│ +0 /);
 });
 
-it("lets no unknown image pass for clean", () => {
+it("never reports an unknown image as clean", () => {
   expect(ask("trivy image -s CRITICAL --exit-code 3 centos:7 > report; echo $?").out).toBe("3\n");
   const { out } = ask("kubectl run old --image=centos:7; trivy k8s --report summary");
   expect(out).toMatch(/Pod\/old +│ +\? /);

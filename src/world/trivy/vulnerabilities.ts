@@ -4,7 +4,7 @@
  */
 import { own, parseImageReference } from "../kit/shared";
 
-/** `CVE severity library installed fixed month title`; a month is when it was mended; `-`: nobody will. */
+/** Rows of `CVE severity library installed fixed month title`. `month` is the fix date, and `-` means won't fix. */
 const KNOWN: Readonly<Record<string, string>> = {
   alpine: `
 CVE-2019-14697 CRITICAL musl 1.1.20-r4 1.1.20-r5 1908 musl: x87 floating-point stack adjustment imbalance
@@ -58,7 +58,7 @@ CVE-2025-22871 CRITICAL stdlib 1.23.6 1.23.8 2504 net/http: request smuggling th
 CVE-2025-47907 HIGH stdlib 1.24.5 1.24.6 2508 database/sql: Postgres Scan race condition`,
 };
 
-/** When an image was last built, by the last part of its name: its versions, each with a month. */
+/** The month of each version's last build, keyed by the last segment of the image name. */
 const BUILT: Readonly<Record<string, string>> = {
   nginx:
     "0 1712 1.14 1904 1.16 2003 1.17 2005 1.18 2104 1.19 2105 1.20 2205 1.21 2206 1.22 2304 " +
@@ -93,7 +93,7 @@ const ABANDONED_REPOSITORIES: readonly (readonly [RegExp, number])[] = [
   [/^(?:docker\.io\/)?kodekloud\/(?:simple-)?webapp/, 1912],
 ];
 
-/** Programs in Go with nothing round them, and what they began as. */
+/** Name prefixes of images that contain only a Go binary. */
 const COMPONENT = /^(?:kube-|etcd|coredns|pause|metrics-server|prometheus|controller)/;
 
 export interface Vulnerability {
@@ -110,7 +110,7 @@ export interface Scanned {
   /** `nginx:1.19 (debian 10.13)` */
   readonly target: string;
   readonly family: string;
-  /** What is in it, and in which version. */
+  /** Package versions by name. */
   readonly packages: ReadonlyMap<string, string>;
   readonly found: readonly Vulnerability[];
 }
@@ -124,7 +124,7 @@ const SYSTEMS: Readonly<Record<string, string>> = {
 
 const numbers = (version: string): readonly number[] => version.split(".").map(Number);
 
-/** `3.20` is the newest of its patches. */
+/** A version without a patch number, such as `3.20`, means its latest patch. */
 function isAtLeast(version: string, other: string): boolean {
   const [mine, its] = [numbers(version), numbers(other)];
   const differs = its.findIndex((part, i) => mine[i] !== part);
@@ -134,7 +134,7 @@ function isAtLeast(version: string, other: string): boolean {
 /** Packages that older systems do not have. */
 const SINCE: Readonly<Record<string, number>> = { libcrypto3: 2211 };
 
-/** Where the images of `BUILT` and of Kubernetes come from. Anybody else may put anything under such a name. */
+/** Publishers of the `BUILT` and Kubernetes images. Images of the same name from other publishers may differ. */
 const MAKERS = new Set([
   ...["library", "weaveworks", "bmuschko"].map((account) => `docker.io/${account}`),
   ...["elasticsearch", "kibana", "logstash"].map((name) => `docker.elastic.co/${name}`),
@@ -145,11 +145,11 @@ const MAKERS = new Set([
 const OF_KUBERNETES = /^kube-(?:apiserver|controller-manager|scheduler|proxy)$/;
 const NEWEST = /^(?:latest|stable|mainline|lts|alpine|slim)(?:-alpine|-slim)?$/;
 
-/** Months are compared as numbers: 2104 is April 2021. Infinity: not known. */
+/** Returns the build month as YYMM (2104 is April 2021), or Infinity if unknown. */
 function builtAt(name: string, tag: string, version: string | undefined): number {
   const rows = own(BUILT, name)?.split(" ") ?? [];
   if (version === undefined) return rows.length > 0 && NEWEST.test(tag) ? Number(rows.at(-1)) : Infinity;
-  // A minor version of Kubernetes every four months, with patches for a year.
+  // Kubernetes releases a minor version every four months and patches it for a year.
   const [, minor] = /^1\.(\d+)/.exec(version) ?? [];
   if (OF_KUBERNETES.test(name) && minor !== undefined) {
     const months = 2020 * 12 + 2 + (Number(minor) - 18) * 4;
@@ -161,13 +161,13 @@ function builtAt(name: string, tag: string, version: string | undefined): number
   return built;
 }
 
-/** What the sample has for an image; undefined: the image is not known. */
+/** Returns the sample data for an image, or undefined if the image is unknown. */
 export function scan(image: string): Scanned | undefined {
   const [, name = "", tag = image.includes("@") ? "" : "latest"] =
     /([^/:@]+)(?::([^/@]+))?(?:@.*)?$/.exec(image) ?? [];
   const isOfMakers = MAKERS.has(parseImageReference(image)?.repository.replace(/\/[^/]+$/, "") ?? "");
   const version = /^v?(\d+(?:\.\d+)*)/.exec(tag)?.[1];
-  // What comes before a release is up to a year older.
+  // A prerelease is up to a year older than its release.
   const byTag = builtAt(name, tag, version) - (/^[\d.]+(?:a|b|rc)\d/.test(tag) ? 100 : 0);
   const built = Math.min(
     isOfMakers ? byTag : Infinity,

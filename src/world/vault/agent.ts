@@ -7,7 +7,7 @@ import { requestVault, dataOf, isSuccessful, type Data } from "./client";
 
 const TOKEN = "/var/run/secrets/kubernetes.io/serviceaccount/token";
 const RETRY = 5 * SECOND;
-/** How often it looks for what has changed. */
+/** The poll interval for secret changes. */
 const REFRESH = 30 * SECOND;
 const SECRET = /\bsecret\s+"([^"]+)"/g;
 
@@ -40,7 +40,7 @@ export function* agent(io: ShellIo): Task<number> {
   }
 }
 
-/** Writes all files. @returns whether all secrets were there */
+/** Renders all files. @returns whether all secrets were found */
 function* render(
   io: ShellIo,
   templates: readonly Data[],

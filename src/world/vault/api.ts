@@ -1,4 +1,4 @@
-/** Vault's API under `/v1`: secrets, policies, and logins by ServiceAccounts. */
+/** Vault's `/v1` API: secrets, policies and Kubernetes authentication. */
 import { JSON_TYPE } from "../kit/responses";
 import { decodeBase64Url, formatMicroTime } from "../kit/api";
 import { versionOf, type ProgramResponse, type ProgramRequest, type Call } from "../kit/runtime";
@@ -95,7 +95,7 @@ function mayDo(
     );
 }
 
-/** Who a token of a ServiceAccount speaks for: `system:serviceaccount:NAMESPACE:NAME`. */
+/** Parses a ServiceAccount token's subject, `system:serviceaccount:NAMESPACE:NAME`. */
 function accountIn(jwt: string): readonly [string, string] {
   const claims = readJson(decodeBase64Url(jwt.split(".")[1] ?? "") ?? "");
   const [, , namespace = "", name = ""] = textIn(claims, "sub").split(":");
@@ -152,7 +152,7 @@ interface Wish {
   readonly body: Data;
 }
 
-/** Mounts, ways to log in, and policies. */
+/** Handles mounts, auth methods and policies. */
 function system({ path, method, body }: Wish, call: Call): ProgramResponse {
   const state = stateOf(call);
   const [, kind = "", name = ""] = /^sys\/(mounts|auth|policies\/acl)\/?(.*)$/.exec(path) ?? [];

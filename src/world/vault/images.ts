@@ -28,7 +28,7 @@ const server: Executable = function* (call) {
   return yield* behave(behaviorWith({ memoryBytes: 60 * MIB, cpuMilli: 3, serving }), call);
 };
 
-/** `server -dev` is `vault server -dev`. */
+/** Runs `server -dev` as `vault server -dev`. */
 const entrypoint: Executable = (call) => {
   const [, ...words] = call.words;
   return call.run(words[0] === "vault" || words[0]?.includes("/") === true ? words : ["vault", ...words]);

@@ -11,7 +11,7 @@ const CONFIG = "/home/vault/config.json";
 
 type Annotations = Readonly<Record<string, unknown>>;
 
-/** What the agent is to do: one file for each `agent-inject-secret-NAME`. */
+/** Builds the agent's configuration, with one file per `agent-inject-secret-NAME` annotation. */
 function configOf(annotations: Annotations, address: string, isFirst: boolean): object {
   const text = (name: string): string => goText(annotations[PREFIX + name] ?? "");
   const secret = `${PREFIX}agent-inject-secret-`;

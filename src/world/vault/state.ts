@@ -7,7 +7,7 @@ const DISK = "/vault/data/core/_state";
 const MEMORY = "/tmp/.vault-dev";
 const UNSEAL_KEYS_FILE = "/tmp/.vault-unseal";
 
-/** A version of a secret of the second kind; of others the data alone. */
+/** A version of a KV v2 secret. Other secrets store only their data. */
 export interface Version {
   readonly data: Readonly<Record<string, unknown>> | null;
   readonly metadata: Readonly<Record<string, unknown>>;
@@ -16,11 +16,11 @@ export interface Version {
 export interface State {
   readonly keys: readonly string[];
   readonly threshold: number;
-  /** By their paths, which end in a slash: `kv-v2`, `kubernetes`. */
+  /** Mount types, such as `kv-v2` or `kubernetes`, keyed by path with a trailing slash. */
   readonly mounts: Readonly<Record<string, string>>;
   readonly auth: Readonly<Record<string, string>>;
   readonly policies: Readonly<Record<string, string>>;
-  /** Whatever else was written, by path. */
+  /** All other stored data, by path. */
   readonly data: Readonly<Record<string, Readonly<Record<string, unknown>>>>;
   readonly versions: Readonly<Record<string, readonly Version[]>>;
   /** The policies of each token. */
@@ -69,7 +69,7 @@ export const newToken = (call: Call): string => {
   return `hvs.${longHash(`${call.context.sandbox.podUid}/token-${count}`, 3)}`;
 };
 
-/** Makes the keys. @returns the first token */
+/** Generates the unseal keys. @returns the root token */
 export function initialize(call: Call, shares: number, threshold: number): string {
   const token = newToken(call);
   const keys = Array.from({ length: shares }, (_, i) => secret(call, `key-${i}`));
@@ -77,7 +77,7 @@ export function initialize(call: Call, shares: number, threshold: number): strin
   return token;
 }
 
-/** A Vault to try things with: open, in memory, and with a place for secrets. @returns its token */
+/** Starts in dev mode: unsealed, in memory and with a KV mount. @returns the root token */
 export function begin(call: Call, root: string | undefined): string {
   const token = root ?? newToken(call);
   const mounts = { ...EMPTY.mounts, "secret/": "kv-v2" };

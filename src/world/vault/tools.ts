@@ -1,4 +1,4 @@
-/** vault: the client of HashiCorp's Vault, on the workstation and in its pods. */
+/** The HashiCorp Vault CLI, on the workstation and in Vault's pods. */
 import { goText } from "../kit/api";
 import type { Task } from "../kit/kernel";
 import { sortedKeys } from "../kit/kubectl";
@@ -25,7 +25,7 @@ const keyed = (all: Data): string =>
     4,
   );
 
-/** `== Data ==`, as wide as what stands below it. */
+/** Formats a heading such as `== Data ==` to the table's width. */
 function heading(text: string, width: number): string {
   const line = "=".repeat(Math.max(2, Math.ceil((width - text.length - 2) / 2)));
   return `${line} ${text} ${line}\n`;
@@ -113,7 +113,7 @@ const KV: Readonly<Record<string, (io: ShellIo, flags: GoFlags) => Task<number>>
   },
 };
 
-/** `-mount=secret hello` is `secret/hello`. */
+/** Resolves `-mount=secret hello` to `secret/hello`. */
 const placed = ({ value, rest }: GoFlags): readonly string[] => {
   const mount = value("mount");
   return mount === undefined ? rest : [`${mount.replace(/\/$/, "")}/${rest[0] ?? ""}`, ...rest.slice(1)];
@@ -122,7 +122,7 @@ const placed = ({ value, rest }: GoFlags): readonly string[] => {
 const tidy = (metadata: Data): Data =>
   Object.fromEntries(Object.entries(metadata).map(([key, value]) => [key, value === "" ? "n/a" : value]));
 
-/** Secrets of the second kind lie under `data/` of their mount. */
+/** KV v2 secrets are stored under their mount's `data/` path. */
 function* pathOf(io: ShellIo, name: string): Task<string> {
   const mounts = dataOf(yield* requestVault(io, "sys/mounts"));
   const isSecond = (mount: string): boolean => textIn(mounts[mount], "type") === "kv-v2";
@@ -142,7 +142,7 @@ function* listAt(io: ShellIo, flags: GoFlags, path: string): Task<number> {
   return show(io, flags, {}, keys, `Keys\n----\n${keys.map((key) => `${key}\n`).join("")}`);
 }
 
-/** `vault secrets` and `vault auth` alike. */
+/** Shared implementation of `vault secrets` and `vault auth`. */
 const mounting = (what: "secrets engine" | "auth method", place: string) =>
   function* run(io: ShellIo, flags: GoFlags): Task<number> {
     const [verb = "", type = ""] = flags.rest;

@@ -32,10 +32,10 @@ const METRICS = definitionOf("metrics.k8s.io/v1beta1", "PodMetrics", "pods", tru
 const WORKLOADS: readonly ResourceDefinition[] = [deployments, statefulSets, daemonSets, replicaSets];
 /** Safety margin over observed usage. */
 const MARGIN = 1.15;
-/** Samples of a day: no more are kept. */
+/** The number of samples retained, which covers one day. */
 const DAY = 1440;
 
-/** `least`: of a whole pod. */
+/** `least` is the minimum recommendation per pod. */
 const RESOURCES = [
   { name: "cpu", least: 25, read: milliValue, write: formatMilli },
   { name: "memory", least: 250 * MIB, read: value, write: formatBytes },
@@ -59,7 +59,7 @@ const adviceFor = (vpa: Custom, container: unknown): unknown =>
     (one) => one["containerName"] === textIn(container, "name"),
   );
 
-/** The autoscalers, and whose pods are whose. */
+/** Tracks autoscalers and matches pods to them. */
 class Targets {
   readonly vpas: Informer<Custom>;
   readonly #workloads: readonly Informer<Custom>[];
@@ -88,7 +88,7 @@ class Targets {
   }
 }
 
-/** What is recommended for a container, of its samples by resource. Few samples give wide bounds. */
+/** Computes a container's recommendation from its samples. Fewer samples give wider bounds. */
 function advice(
   vpa: Custom,
   container: string,
@@ -159,7 +159,7 @@ function* recommend(client: RestClient, targets: Targets): Task {
   }
 }
 
-/** What a container is to have; its limits keep their proportion. undefined: nothing is recommended for it. */
+/** A container's recommended resources, with limits scaled proportionally. Undefined if there is no recommendation. */
 function resourcesFor(vpa: Custom, container: unknown): object | undefined {
   const advised = adviceFor(vpa, container);
   if (advised === undefined) return undefined;
@@ -190,7 +190,7 @@ const isOutOfBounds = (vpa: Custom, container: unknown): boolean =>
     return min !== undefined && (asked < min || asked > max);
   });
 
-/** Resizes a pod where the mode allows that and the API server takes it; else evicts it. */
+/** Resizes a pod in place if the mode and the API server allow it, and evicts it otherwise. */
 function* renew(client: RestClient, vpa: Custom, pod: Pod): Task {
   const { namespace, name } = pod.metadata;
   const about = { pod: `${namespace}/${name}` };
@@ -243,7 +243,7 @@ function* update(client: RestClient, targets: Targets): Task {
   }
 }
 
-/** What each admission controller knows. */
+/** The state of each admission controller process. */
 const admitting = new WeakMap<Process, Targets>();
 
 export function* scaleVertically(client: RestClient, image: string): Task {
@@ -253,7 +253,7 @@ export function* scaleVertically(client: RestClient, image: string): Task {
   else admitting.set(client.process, targets);
 }
 
-/** What is to be changed in a new pod. */
+/** Builds the resource patch for a new pod. */
 export function resized(process: Process, { namespace, object }: Review): readonly Change[] {
   const targets = admitting.get(process);
   const vpa = targets?.vpas

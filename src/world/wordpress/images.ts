@@ -27,7 +27,7 @@ function serverOf(call: Call): { readonly host: string; readonly port: number } 
 }
 
 function* site(asked: ProgramRequest, call: Call): Task<ProgramResponse> {
-  // Until 5.7 the image logs in as root, and makes its database.
+  // Before 5.7, the image logs in as root and creates the database.
   const [major = 0, minor = Infinity] = versionOf(call.context, "6").split(".").map(Number);
   const isOld = major < 5 || (major === 5 && minor < 7);
   const login = {
@@ -45,7 +45,7 @@ function* site(asked: ProgramRequest, call: Call): Task<ProgramResponse> {
   const kept = yield* sendStatement(call, login, "SELECT option_value FROM wp_options");
   // A server on that port that does not speak SQL counts as a stand-in database.
   if (typeof kept !== "string" && kept.refused === true) return NO_DATABASE;
-  // With this variable Bitnami's chart has it installed from the start.
+  // Bitnami's chart sets this variable to preinstall the site.
   const title =
     (typeof kept === "string" ? undefined : kept.rows?.[0]?.[0]) ?? call.variables.get("WORDPRESS_BLOG_NAME");
   if (typeof title === "string")

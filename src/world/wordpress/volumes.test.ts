@@ -5,7 +5,7 @@ import { ClusterHarness } from "../../sim/testing/cluster-harness";
 import { inspect } from "../../scene/inspection/inspect";
 import { SceneBuilder } from "../../scene/scene-builder";
 
-/** WordPress and its database as the documentation has them: each with a claim, one pod each. */
+/** WordPress or its database, as in the Kubernetes tutorial: one replica with a claim. */
 const part = (name: string, image: string, folder: string, env: object[], port: number): object[] => [
   {
     apiVersion: "v1",
@@ -37,7 +37,7 @@ const part = (name: string, image: string, folder: string, env: object[], port: 
   },
 ];
 
-it("follows WordPress and its database from a machine that died to another one", () => {
+it("moves the volumes of WordPress and its database off a failed node", () => {
   const world = new ClusterHarness({ masters: 1, workload: "none" });
   const kubectl = new KubectlStation(world);
   const scene = new SceneBuilder(world.cluster);

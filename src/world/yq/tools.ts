@@ -11,7 +11,7 @@ const FLAGS = `inplace,i null-input,n unwrapScalar,r prettyPrint,P no-colors,M c
 export function* yq(io: ShellIo): Task<number> {
   const given = tryGoFlags(io.args, FLAGS);
   const words = given.rest[0] === "e" || given.rest[0] === "eval" ? given.rest.slice(1) : given.rest;
-  // A file alone is printed as it is.
+  // Given only a file, print it unchanged.
   const isFile =
     words.length === 1 && (words[0] === "-" || io.files.isFile(resolvePath(io.state.cwd, words[0] ?? "")));
   const [expression = ".", ...names] = isFile ? [".", ...words] : words;
@@ -28,7 +28,7 @@ export function* yq(io: ShellIo): Task<number> {
     if (text === undefined) return 1;
     const made: string[] = [];
     for (const [i, one] of splitDocuments(text).entries()) {
-      // Nothing stands before the line that the first document begins with.
+      // Skip the empty text before the first document separator.
       if (i === 0 && one.trim() === "") continue;
       const read = readYaml(one);
       if (!read.ok) return reportToolError(io, `bad file '${name}': ${read.error}`);
@@ -51,7 +51,7 @@ function* runJq(io: ShellIo, expression: string, value: unknown): Task<readonly 
   const out = (text: string): void => void (found += text);
   const err = (text: string): void => void (problem += text);
   const code = yield* jq({ ...io, args: ["-c", expression], input, out, err });
-  // To yq a list that is not there is empty.
+  // yq treats a missing list as empty.
   if (code === 0 || problem.includes("Cannot iterate over null")) return found.split("\n").slice(0, -1);
   io.err(problem);
   return undefined;

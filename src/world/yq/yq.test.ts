@@ -16,7 +16,7 @@ it.each([
   expect(terminal.run(line)).toBe(shown);
 });
 
-it("leaves a file as it is when the expression is wrong", () => {
+it("leaves the file unchanged if the expression is invalid", () => {
   terminal.run("yq -i '.kind = ' all.yaml");
   expect(terminal.code).toBe(1);
   expect(terminal.run("head -2 all.yaml; ls /tmp")).toBe("---\nkind: A\n");

@@ -22,7 +22,7 @@ const CLIENTS = 2181;
 const HOME = "/opt/zookeeper";
 const PROGRAMS = `${HOME}/bin`;
 const MAIN_CLASS = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
-/** It does not speak HTTP: the method of requests that are its own. */
+/** The pseudo-method for commands, because ZooKeeper does not use HTTP. */
 const METHOD = "ZOOKEEPER";
 const LOGGING =
   "zookeeper.root.logger=CONSOLE\nzookeeper.console.threshold=INFO\nlog4j.rootLogger=${zookeeper.root.logger}\n";
@@ -31,7 +31,7 @@ interface Wish {
   readonly verb: string;
   readonly path: string;
   readonly data: string;
-  /** Another server passes it on. */
+  /** Whether a peer forwarded the request. */
   readonly passedOn?: boolean;
 }
 
@@ -65,7 +65,7 @@ const ready: Executable = function* ready(call) {
   return (yield* isOpen(call, "localhost", CLIENTS)) ? 0 : 1;
 };
 
-/** Flags of `start-zookeeper`, their names in zoo.cfg, and what these are by default. */
+/** The flags of `start-zookeeper`, with their zoo.cfg names and defaults. */
 const SETTINGS = [
   ["client_port", "clientPort", String(CLIENTS)],
   ["data_dir", "dataDir", "/var/lib/zookeeper/data"],
@@ -82,7 +82,7 @@ interface Place {
   /** The names of all servers. */
   readonly peers: readonly string[];
   readonly self: string;
-  /** The file with what it knows. */
+  /** The path of the data file. */
   readonly file: string;
 }
 
@@ -97,14 +97,14 @@ function settled({ words, files, context }: Call): Place {
   const lines = SETTINGS.map(([flag, key, usual]) => `${key}=${given(flag, usual)}\n`);
   const members = peers.map((peer, i) => `server.${i + 1}=${peer}:2888:3888\n`);
   files.write(`${given("conf_dir", `${HOME}/conf`)}/zoo.cfg`, [...lines, ...members].join(""));
-  // A file of its own: who takes it away sees what becomes of a server that nobody finds well.
+  // A separate file, so that users can delete it to make the probes fail.
   files.put(`${PROGRAMS}/zookeeper-ready`, new PortableProgram(ready));
   const folder = given("data_dir", "/var/lib/zookeeper/data");
   files.write(`${folder}/myid`, `${Number(ordinal) + 1}\n`);
   return { peers, self, file: `${folder}/nodes.json` };
 }
 
-/** What one server knows. */
+/** One server's znodes. */
 class Nodes {
   readonly #call: Call;
   readonly #place: Place;

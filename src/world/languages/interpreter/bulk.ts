@@ -1,17 +1,17 @@
 /** Large values that programs allocate to fill memory. Only their size is stored. */
 import { UNSUPPORTED, isList, Thing, type Scope, type Value } from "./values";
 
-/** From so many bytes on a text is not made. */
+/** Strings of this size or larger are not materialized. */
 const LARGE = 100_000;
-/** So deep is looked into lists and objects. */
+/** Maximum depth when measuring lists and objects. */
 const DEEPEST = 4;
-/** An item of a list takes so many bytes. */
+/** Bytes per list item. */
 const POINTER = 8;
 
-/** A large text, list or buffer. */
+/** A large string, list or buffer. */
 export class Bulk extends Thing {
   readonly length: number;
-  /** The bytes of one item. */
+  /** Bytes per item. */
   readonly each: number;
 
   constructor(length: Value, each = 1) {
@@ -32,7 +32,7 @@ export function repeated(what: Value, times: Value): Value {
   return what.length * times < LARGE ? what.repeat(times) : new Bulk(what.length * times);
 }
 
-/** How many bytes all takes that has a name where a program stands. What two names mean counts once. */
+/** The total bytes reachable from a scope. Shared values are counted once. */
 export function weightIn(scope: Scope | undefined, seen = new Set<Value>()): number {
   if (scope === undefined) return 0;
   const weigh = (value: Value, depth: number): number => {

@@ -6,7 +6,7 @@ import { resolvePath } from "../../kit/shared";
 import { FileError } from "../../kit/shell";
 import { UNSUPPORTED, invoke, textOf, type Value } from "./values";
 
-/** Thrown where a program ends itself. */
+/** Thrown when the program exits explicitly. */
 export class Exit extends Error {
   readonly code: number;
 
@@ -16,7 +16,7 @@ export class Exit extends Error {
   }
 }
 
-/** Thrown where a program begins to serve, or a loop without end: it does not get past that line. */
+/** Thrown to stop top-level execution when the program starts a server or an infinite loop. */
 export const SERVES = new Error("the program serves");
 
 /** In seconds. */
@@ -25,9 +25,9 @@ const LONGEST_SLEEP = 1e8;
 export class ProgramEnvironment {
   readonly call: Call;
   readonly begun: Micros;
-  /** Where what is printed goes. */
+  /** Writes to stdout. */
   out: (text: string) => void;
-  /** Where it listens, once it does. */
+  /** Set once the program is listening. */
   server:
     | {
         readonly port: number;
@@ -35,17 +35,17 @@ export class ProgramEnvironment {
         readonly answer: (asked: ProgramRequest) => ProgramResponse;
       }
     | undefined;
-  /** What it does once its last line is done. */
+  /** Callbacks to run after the top-level code finishes. */
   readonly soon: Value[] = [];
-  /** What it does again and again; each gives the pause before the next time, in seconds. */
+  /** Recurring tasks. Each returns the delay before its next run, in seconds. */
   readonly turns: { readonly first: number; readonly turn: () => number }[] = [];
   /** The stop signal handler. */
   onTerm: Value;
-  /** Makes a pause on the way to its last line; undefined: that is done. */
+  /** Records a sleep in top-level code. Undefined once that code has finished. */
   pause: ((length: Micros) => void) | undefined;
-  /** Its lines are all done at one instant: so long are the pauses between those that were. */
+  /** The total sleep time so far in top-level code, which is evaluated in a single instant. */
   ahead: Micros = 0;
-  /** How long it has slept in this turn of its loop; undefined: it is in none. */
+  /** The time slept in the current loop iteration, or undefined outside a loop. */
   #slept: number | undefined;
 
   constructor(call: Call, out: (text: string) => void) {
@@ -75,7 +75,7 @@ export class ProgramEnvironment {
     return null;
   }
 
-  /** Begins a loop without an end, which pauses as long as each turn sleeps. */
+  /** Starts an infinite loop. Each iteration's sleep time determines the delay before the next. */
   forever(body: Value): never {
     if (this.#slept !== undefined) throw UNSUPPORTED;
     const turn = (): number => {
@@ -94,7 +94,7 @@ export class ProgramEnvironment {
   }
 
   path(name: Value): string {
-    // Files would be read and written before their time.
+    // After a sleep, file access would happen too early in virtual time.
     if (this.ahead > 0) throw UNSUPPORTED;
     return resolvePath(this.call.cwd, textOf(name));
   }
@@ -122,14 +122,14 @@ export class ProgramEnvironment {
 }
 
 export interface Route {
-  /** In capitals; none: all. */
+  /** Uppercase HTTP methods. An empty list matches all. */
   readonly methods: readonly string[];
-  /** With `:name` or `<name>` for a part that may be anything. */
+  /** May contain `:name` or `<name>` parameters. */
   readonly path: string;
   readonly handler: Value;
 }
 
-/** The first route for a request, and the parts of its path that have names. */
+/** Returns the first matching route and its path parameters. */
 export function routeFor(
   routes: readonly Route[],
   { method, path }: ProgramRequest,

@@ -21,12 +21,12 @@ import {
   type Value,
 } from "./values";
 
-/** An expression; `set` is there if something can be assigned to it. */
+/** A compiled expression. `set` is present if it is assignable. */
 export interface Code {
   (scope: Scope): Value;
   readonly set?: (scope: Scope, value: Value) => void;
 }
-/** A statement gives something when its function returns. */
+/** A compiled statement. It produces a result only when it executes `return`. */
 export type Statement = (scope: Scope) => { readonly value: Value } | undefined;
 
 export interface Parameter {
@@ -53,7 +53,7 @@ export const functionOf =
       return value;
     });
 
-/** What is declared within a block ends with it. */
+/** Runs a block in its own scope. */
 export const scoped =
   (block: Statement): Statement =>
   (outer) =>
@@ -69,11 +69,11 @@ export const inOrder =
     return undefined;
   };
 
-/** Operators by how fast they bind. */
+/** Operators by ascending precedence. */
 const LEVELS = ["|| ?? or", "&& and", "== != === !== < > <= >= is", "+ -", "* / // %", "**"].map((one) =>
   one.split(" "),
 );
-/** By multiplying, so that all engines agree. */
+/** Uses repeated multiplication, which is deterministic across JavaScript engines. */
 function power(base: number, exponent: number): number {
   if (!Number.isInteger(exponent) || exponent < 0 || exponent > 64) throw UNSUPPORTED;
   return Array.from({ length: exponent }).reduce<number>((made) => made * base, 1);
@@ -91,7 +91,7 @@ const NUMERIC: Readonly<Record<string, (a: number, b: number) => Value>> = {
   "<=": (a, b) => a <= b,
   ">=": (a, b) => a >= b,
 };
-/** Python divides towards the lower number, not towards zero. */
+/** Python uses floor division rather than truncation. */
 const ROUNDED_DOWN: typeof NUMERIC = {
   "//": (a, b) => Math.floor(a / b),
   "%": (a, b) => (a % b) + (a % b !== 0 && a < 0 !== b < 0 ? b : 0),
@@ -120,12 +120,12 @@ function combined(sign: string, a: Value, b: Value, isPython: boolean): Value {
   const made = reckon(x, y);
   if (!isPython || typeof made !== "number") return made;
   if (sign === "/" || a instanceof Float || b instanceof Float) return new Float(made);
-  // Python's integers have no end.
+  // Python's integers have arbitrary precision.
   if (!Number.isSafeInteger(made)) throw UNSUPPORTED;
   return made;
 }
 
-/** `all[key]` of Python. */
+/** Python's subscript operator, `all[key]`. */
 function itemOf(all: Value, key: string): Value {
   if (all instanceof Thing && all.isData && !all.fields.has(key)) throw new Raised(`KeyError: '${key}'`);
   if (isList(all) && Number(key) >= all.length) throw new Raised("IndexError: list index out of range");
@@ -137,7 +137,7 @@ export class Expressions {
   /** Reads the statements between `{` and `}`. */
   readonly #block: (() => Statement) | undefined;
 
-  /** Reads what a third language has of its own, if such a thing is next. */
+  /** A hook that parses Go-specific syntax at the current position. */
   readonly #foreign: (() => Code | undefined) | undefined;
 
   constructor(tokens: Tokens, block?: () => Statement, foreign?: () => Code | undefined) {
@@ -150,7 +150,7 @@ export class Expressions {
     return this.#tokens.nested(() => this.#assignment());
   }
 
-  /** What follows the name of a function, up to the closing bracket. */
+  /** Parses a parameter list up to the closing parenthesis. */
   parameters(): readonly Parameter[] {
     const tokens = this.#tokens;
     tokens.needs("(");
@@ -198,9 +198,9 @@ export class Expressions {
     const rest: (readonly [string, Code])[] = [];
     while (signs.some((sign) => tokens.sees(sign))) {
       const sign = tokens.take();
-      // Powers bind from the right, and more than a minus before them.
+      // `**` is right-associative and binds more tightly than unary minus.
       if (sign === "**" && (rest.length > 0 || isSigned)) throw UNSUPPORTED;
-      // Go divides by the types of its numbers, which nothing here knows.
+      // Division in Go depends on the operand types, which are not tracked.
       if (sign === "/" && this.#foreign !== undefined) throw UNSUPPORTED;
       rest.push([sign === "is" && tokens.takes("not") ? "!==" : sign, this.#binary(level + 1)]);
     }
@@ -232,7 +232,7 @@ export class Expressions {
         return value;
       };
     }
-    // What makes objects here does so with or without it.
+    // The modeled constructors work with or without `new`.
     tokens.takes("new");
     return this.#after(this.#primary());
   }
@@ -317,7 +317,7 @@ export class Expressions {
       if (inner.ahead().kind !== "end") throw UNSUPPORTED;
       return code;
     });
-    // Python joins texts that stand side by side.
+    // Python concatenates adjacent string literals.
     if (isPython && /text|template/.test(this.#tokens.ahead().kind))
       codes.push(this.#tokens.nested(() => this.#primary()));
     return (scope) => codes.reduce((all, code) => bounded(all + textOf(code(scope), isPython)), "");
@@ -332,7 +332,7 @@ export class Expressions {
     return (scope) => data(fields.map(([name, code]) => [name, code(scope)]));
   }
 
-  /** A function of JavaScript, if one is next. */
+  /** Parses a JavaScript function, if present. */
   #function(): Code | undefined {
     const tokens = this.#tokens;
     const block = this.#block;

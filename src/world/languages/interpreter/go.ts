@@ -29,7 +29,7 @@ class Go {
     const tokens = new Tokens(source, false);
     this.#tokens = tokens;
     this.#expressions = new Expressions(tokens, undefined, () => {
-      // `[]byte(text)` is a call like others.
+      // Treat `[]byte(text)` as an ordinary call.
       if (tokens.sees("[") && tokens.sees("byte", 2)) for (const sign of "[]") tokens.needs(sign);
       return tokens.takes("func") ? this.#function() : undefined;
     });
@@ -52,7 +52,7 @@ class Go {
     return naming(baseName(name), loading(name));
   }
 
-  /** One, or several in brackets. */
+  /** Parses a single declaration or a parenthesized group. */
   #group(read: () => Statement): Statement {
     if (!this.#tokens.takes("(")) return read();
     const all: Statement[] = [];
@@ -116,7 +116,7 @@ class Go {
     return naming(name, () => (type === "int" ? 0 : ""));
   }
 
-  /** `name := …` or `name, err := …`, if that is next. */
+  /** Parses `name := …` or `name, err := …`, if present. */
   #short(): Statement | undefined {
     const tokens = this.#tokens;
     const count = tokens.sees(",", 1) ? 2 : 1;
@@ -132,10 +132,12 @@ class Go {
   }
 }
 
-/** @throws BEYOND when it is more than a small program */
+/** @throws UNSUPPORTED if the program is outside the supported subset */
 export const readGo = (source: string): Statement => new Go(source).all();
 
-/** `Print`, `Println` and `Printf`, under a name, for whoever takes the text and the first argument. */
+/**
+ * Builds a family of functions like `Print`, `Println` and `Printf`. The sink receives the text and the first argument.
+ */
 function printers(
   name: string,
   skipped: number,
@@ -159,7 +161,7 @@ const write = (text: string, to: Value): Value =>
 
 function handle(routes: ReadonlyMap<string, Value>, asked: ProgramRequest): ProgramResponse {
   const { path, method, headers: sent, query } = asked;
-  // The longest that fits; one that ends with a slash stands for all below it.
+  // The longest pattern wins. A trailing slash matches the whole subtree.
   const [pattern] = [...routes.keys()]
     .filter((one) => (one.endsWith("/") ? path.startsWith(one) : path === one))
     .toSorted((a, b) => b.length - a.length);
@@ -213,7 +215,7 @@ function packageOf(world: ProgramEnvironment, name: string): Thing {
         ...printers("Fprint", 1, write),
       }),
     log: () =>
-      // Both of a container's streams go to its log.
+      // stdout and stderr both go to the container's log.
       thing({
         SetOutput: () => null,
         ...printers("Print", 0, log),
@@ -228,7 +230,7 @@ function packageOf(world: ProgramEnvironment, name: string): Thing {
         Exit: ([code]) => exit(code),
       }),
     "net/http": () => http(world),
-    // Its durations count seconds here.
+    // Durations are represented in seconds.
     time: () =>
       thing({ Millisecond: 0.001, Second: 1, Minute: 60, Sleep: ([seconds]) => world.sleep(seconds) }),
     "math/rand": () =>
@@ -244,7 +246,7 @@ function packageOf(world: ProgramEnvironment, name: string): Thing {
   return make();
 }
 
-/** The names that a program begins with. */
+/** The predeclared identifiers. */
 export const goNames = (world: ProgramEnvironment): Thing =>
   thing({
     true: true,

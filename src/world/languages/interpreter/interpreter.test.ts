@@ -6,7 +6,7 @@ const env = [{ name: "WHO", value: "World" }];
 const node = (text: string) => machine.run("node:22", { command: ["node", "-e", text], env });
 const python = (text: string) => machine.run("python:3.13", { command: ["python", "-c", text], env });
 
-/** Lays files into the folder /app, and runs a line of a shell there. */
+/** Writes files to /app and runs a shell command there. */
 function project(image: string, files: Readonly<Record<string, string>>, line: string) {
   const writes = Object.keys(files).map((name, i) => `printf %s "$${i + 1}" > ${name}`);
   const script = `mkdir -p /app/public /app/templates && cd /app && ${writes.join(" && ")} && ${line}`;
@@ -14,7 +14,7 @@ function project(image: string, files: Readonly<Record<string, string>>, line: s
 }
 
 describe("JavaScript", () => {
-  it("serves what a handler writes, and keeps its variables", () => {
+  it("serves a handler's response and keeps state between requests", () => {
     const server = node(`
       const http = require('http'), { hostname } = require("node:os");
       let count = 0 // so far
@@ -32,7 +32,7 @@ describe("JavaScript", () => {
     expect(server.get(":8080/health")).toContain("500");
   });
 
-  it("has the routes and the folders of Express, after npm start", () => {
+  it("serves Express routes and static files after npm start", () => {
     const app = `import express from "express";
       const app = express();
       app.use(express.static(__dirname + "/public"));
@@ -55,7 +55,7 @@ describe("JavaScript", () => {
     expect(server.exitCode).toBe(3);
   });
 
-  it("ends when it has nothing to wait for, or lacks a file", () => {
+  it("exits when the event loop is empty or a file is missing", () => {
     const short = node("console.log(1 + 2 * 3, '1' + 1)");
     expect([short.log, short.exitCode]).toEqual(["7 11\n", 0]);
     expect(node("require('fs').readFileSync('/etc/app.conf')").exitCode).toBe(1);
@@ -65,8 +65,8 @@ describe("JavaScript", () => {
   });
 });
 
-describe("JavaScript with files that call back", () => {
-  it("hears what went wrong in Node's words, and can spin afterwards", () => {
+describe("JavaScript file callbacks", () => {
+  it("passes Node's error to the callback, and supports a busy loop afterwards", () => {
     const run = node(`require("fs").writeFile("/root/no/such", Date.now().toString(), (err) => {
       if (err) console.error(err);
       while (true) {}
@@ -77,7 +77,7 @@ describe("JavaScript with files that call back", () => {
     expect(run.exitCode).toBeUndefined();
   });
 
-  it("reads what it has written", () => {
+  it("reads back a written file", () => {
     const run = node(`const fs = require("fs");
       fs.writeFile("/tmp/a", "one", () => fs.readFile("/tmp/a", "utf8", (err, text) => console.log(err, text)));
       fs.readFile("/tmp/b", (err) => console.log(err.code))`);
@@ -117,7 +117,7 @@ if __name__ == "__main__":
     "flask run --host=0.0.0.0",
     "python -m flask --app app run -h 0.0.0.0",
     "gunicorn -b :5000 app:app",
-  ])("has the routes of Flask: %s", (line) => {
+  ])("serves Flask routes: %s", (line) => {
     const server = project("python:3.13", files, line);
     expect(server.get(":5000/")).toBe(`200 Hello World 1 on ${server.name}`);
     expect(server.get(":5000/pets/ada")).toContain('{"name":"ada","age":null}');
@@ -126,13 +126,13 @@ if __name__ == "__main__":
     expect(server.log).toContain('"GET /pets/cy HTTP/1.1" 404 -');
   });
 
-  it("answers its own pod alone unless it is told otherwise", () => {
+  it("binds Flask to loopback by default", () => {
     const server = project("python:3.13", files, "python app.py");
     expect(server.get(":5000/")).not.toContain("Hello");
     expect(server.exec("curl", "-s", "localhost:5000").output).toContain("Hello World 1");
   });
 
-  it("has a server of its own", () => {
+  it("supports http.server", () => {
     const server = python(`from http.server import HTTPServer, BaseHTTPRequestHandler
 from datetime import datetime
 class Handler(BaseHTTPRequestHandler):
@@ -148,7 +148,7 @@ except KeyboardInterrupt:
   });
 });
 
-describe("a short script of Python", () => {
+describe("short Python scripts", () => {
   it.each([
     ["print(6/2, 7/2, 7//2, 1.5 + 1.5, 2 * 3, -2.0, 7.0 // 2)", "3.0 3.5 3 3.0 6 -2.0 3.0\n", 0],
     [
@@ -184,14 +184,14 @@ describe("a short script of Python", () => {
     expect([ran.log.replace(/^Traceback.*\n/, ""), ran.exitCode]).toEqual([log, code]);
   });
 
-  it("says each thing at its time", () => {
+  it("delays output that follows a sleep", () => {
     const slow = python("import time; print('begun'); time.sleep(14.5); print('done')");
     expect([slow.log, slow.exitCode]).toEqual(["begun\n", undefined]);
     machine.wait(5);
     expect([slow.log, slow.exitCode]).toEqual(["begun\ndone\n", 0]);
   });
 
-  it("reads what is piped into it", () => {
+  it("reads piped stdin", () => {
     const line = `printf 'a\\nb' | python -c 'import sys; print(sys.stdin.readlines()[0] + "!")'`;
     expect(project("python:3.13", { none: "" }, line).log).toBe("a\n!\n");
     const counts = "python -c 'import sys; print(len(sys.stdin.read()))'";
@@ -202,7 +202,7 @@ describe("a short script of Python", () => {
     "timeout 2 python -c 'while True: pass'",
     `python -c 'x = "a" * 10 ** 8'`,
     `timeout 2 python -c 'import time\nx = "a" * 10 ** 8\nwhile True: time.sleep(1)'`,
-  ])("gives back the processor and the memory at its end: %s", (line) => {
+  ])("releases CPU and memory on exit: %s", (line) => {
     const after = project("python:3.13", { none: "" }, `${line}; sleep 999`);
     expect(after.cpuMilli).toBeLessThan(10);
     expect(after.memoryBytes).toBeLessThan(2_000_000);
@@ -213,22 +213,22 @@ describe("a short script of Python", () => {
     "import time; time.sleep(5); open('/tmp/ready', 'w')",
     'print("open',
     "if True:\n  x = 1\n    y = 2",
-  ])("is not taken for one that is understood: %s", (text) => {
+  ])("falls back to a stand-in for unsupported code: %s", (text) => {
     expect(python(text).log).toBe("listening\n");
   });
 });
 
-it("fails where a program says that it does", () => {
+it("fails when a program exits with an error", () => {
   const python3 = python('import socket, sys\nprint("a", 1, sep="-", end="!\\n")\nsys.exit("no DB")');
   expect([python3.log, python3.exitCode]).toEqual(["a-1!\nno DB\n", 1]);
   expect(node("console.log('failing'); process.exitCode = 3").exitCode).toBe(3);
 });
 
-it("keeps what a block declares to that block, and tells null from undefined", () => {
+it("supports block scope, and distinguishes null from undefined", () => {
   expect(node("let x = 1; if (true) { let x = 2 } console.log(x, null === undefined)").log).toBe("1 false\n");
 });
 
-it("gives no answer where the languages differ", () => {
+it("does not evaluate constructs whose semantics differ between languages", () => {
   for (const line of [
     'if []: print("full")',
     "print(9007199254740991 * 3)",
@@ -238,19 +238,19 @@ it("gives no answer where the languages differ", () => {
     expect(python(`import socket\nh = socket.gethostname()\n${line}`).log).toBe("listening\n");
 });
 
-it("repeats texts, raises to powers and lets lists grow", () => {
+it("supports string repetition, exponentiation and appending to lists", () => {
   const done = python('a = [1]\na.append("ab" * 2)\nprint(len(a), a[1], 2 * 3 ** 2, len("x" * 10 ** 6))');
   expect([done.log, done.exitCode]).toEqual(["2 abab 18 1000000\n", 0]);
 });
 
-it("survives a response that is its own text", () => {
+it("does not crash on a response with a recursive toString", () => {
   const server = node(
     'require("http").createServer((q, r) => { r.toString = r.end; r.end("" + r) }).listen(80)',
   );
   expect(server.get(":80/")).toContain("is not modelled");
 });
 
-it("does things again and again", () => {
+it("runs recurring tasks", () => {
   const ticks = node(
     "let n = -1; setInterval(() => { console.log(++n); if (n === 2) process.exit(4) }, 1000)",
   );
@@ -273,7 +273,7 @@ it.each([
   `console.log(1)${".a".repeat(5000)}`,
   `s = "aaaaaaaaaaaaaaa"; ${"s = s + s;".repeat(16)} console.log(${"s,".repeat(600)} s)`,
   "const a = {}; a.a = a; console.log(JSON.stringify(a))",
-])("something stands in for what is more than a small program: %#", (text) => {
+])("runs a stand-in for an unsupported program: %#", (text) => {
   const { log, exitCode } = node(text);
   expect([log, exitCode]).toEqual(["listening\n", undefined]);
 });

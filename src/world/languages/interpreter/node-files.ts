@@ -1,10 +1,10 @@
-/** Node's module `fs`. */
+/** Node's `fs` module. */
 import { own } from "../../kit/shared";
 import { FileError } from "../../kit/shell";
 import { action, UNSUPPORTED, invoke, thing, type Act, type Thing, type Value } from "./values";
 import type { ProgramEnvironment } from "./environment";
 
-/** Names and numbers of errors, by the system's words. */
+/** Error codes and errno values by message. */
 const ERRORS: Readonly<Record<string, readonly [string, number]>> = {
   "No such file or directory": ["ENOENT", -2],
   "Permission denied": ["EACCES", -13],
@@ -12,7 +12,7 @@ const ERRORS: Readonly<Record<string, readonly [string, number]>> = {
   "Read-only file system": ["EROFS", -30],
 };
 
-/** The name of what `console.log` shows of an object in place of its text. */
+/** The key of an object's custom `console.log` representation. */
 export const INSPECT = "[inspect]";
 
 function errorOf({ message: why, path }: FileError): Thing {
@@ -41,7 +41,7 @@ export function nodeFiles(world: ProgramEnvironment): Thing {
         outcome = [errorOf(e)];
       }
       const callBack = (): undefined => void invoke(args.at(-1), outcome);
-      // Once a program is past its last line, nothing waits for its turn.
+      // Once the top-level code has finished, callbacks run immediately.
       if (world.pause === undefined) return callBack();
       return void world.soon.push(action(callBack));
     };

@@ -124,7 +124,7 @@ function express(world: ProgramEnvironment): Thing {
   return thing({
     ...Object.fromEntries(["get", "post", "put", "delete"].map((name) => [name, route(name.toUpperCase())])),
     all: route(),
-    // Of what stands between a request and its route, only folders of pages and readers of bodies are known.
+    // The only supported middleware is static file serving and body parsing.
     use([what]) {
       if (typeof what !== "string" && what !== null) throw UNSUPPORTED;
       return void (what === null || folders.push(what));
@@ -182,7 +182,7 @@ function moduleOf(world: ProgramEnvironment, name: string): Thing {
   return make();
 }
 
-/** The names that a program begins with. @param folder where its file lies */
+/** The global variables. @param folder the script's directory */
 export function nodeNames(world: ProgramEnvironment, folder: string): Thing {
   const { variables, words } = world.call;
   const log: Act = (args) => {

@@ -30,16 +30,16 @@ export interface Source {
   readonly language: "JavaScript" | "Python" | "Go";
   /** True if the source is the complete program, even if it prints nothing. */
   readonly isWhole?: boolean;
-  /** A server loads it, and runs the application that it has under this name. */
+  /** Set if a server loads the module and serves the named application. */
   readonly served?: { readonly name: string; readonly host: string; readonly port: number };
 }
 
-/** Calls of its own functions that a program may make at one instant. */
+/** Maximum number of user function calls per instant of virtual time. */
 const MAX_CALLS = 200;
 
 const isFault = (e: unknown): e is FileError | Raised => e instanceof FileError || e instanceof Raised;
 
-/** Does something of a program. @returns what came of it, or what was thrown that is the program's own doing */
+/** Runs user code. @returns its result, or the error that it caused */
 function attempt<T>({ effort }: Scope, act: () => T): T | Error {
   Object.assign(effort, { left: MAX_CALLS, depth: 0 });
   try {
@@ -64,25 +64,25 @@ function* isStoppedIn({ context }: Call, length: Micros): Task<boolean> {
   return false;
 }
 
-/** The memory of a language itself. */
+/** The runtime's baseline memory usage. */
 const OWN = 10 * MIB;
 
-/** Until Python has come to its first line. */
+/** Python's startup time. */
 const PYTHON_BEGINS: Micros = 100 * MS;
 
-/** No turn follows another sooner, in seconds. */
+/** Minimum interval between loop iterations, in seconds. */
 const SHORTEST_PAUSE = 0.1;
 
-/** While one that never waits turns once here, a real one turns so often at least. */
+/** The minimum number of real iterations that one simulated busy-loop iteration represents. */
 const SPINS = 1000;
 
-/** What a program has of its process, which goes on without it where a shell has started it. */
+/** The resources that a program holds. If a shell started it, the process outlives it. */
 interface Run extends Call {
   bytes: number;
   readonly timers: Thread[];
 }
 
-/** Takes the memory of the language itself, and of all that the program holds. */
+/** Updates memory usage to the runtime's baseline plus the program's data. */
 function weighIn(run: Run, bytes: number): void {
   const more = OWN + bytes - run.bytes;
   run.bytes += more;
@@ -97,7 +97,7 @@ function* repeat(call: Run, scope: Scope, { first, turn }: ProgramEnvironment["t
   for (; typeof pause === "number"; pause = attempt(scope, turn)) {
     const weight = weightIn(scope.effort.here);
     weighIn(call, pause === 0 ? weight + Math.max(0, weight - atFirst) * SPINS : weight);
-    // Who never waits keeps a processor busy.
+    // A loop that never sleeps uses a full CPU.
     if (pause === 0) yield* labour(SHORTEST_PAUSE * SECOND);
     else yield Math.round(Math.min(Math.max(pause || 0, SHORTEST_PAUSE), 1e6) * SECOND);
   }
@@ -107,7 +107,7 @@ function* repeat(call: Run, scope: Scope, { first, turn }: ProgramEnvironment["t
   process.exit(code, code === 0 ? "Completed" : "Error");
 }
 
-/** @param weight what the program held when it began to serve */
+/** @param weight the program's memory usage when it started serving */
 function createHandler(
   call: Run,
   scope: Scope,
@@ -128,7 +128,7 @@ function createHandler(
   };
 }
 
-/** Something stands in for what is not understood. */
+/** Runs a program, falling back to a stand-in if it is unsupported. */
 export function* runOwn(call: Call, source: Source): Task<number> {
   const run: Run = { ...call, bytes: 0, timers: [] };
   try {
@@ -206,7 +206,7 @@ function* interpret(call: Run, { text, path, language, isWhole = false, served }
   );
 }
 
-/** What runs under a name that nobody knows: a program that somebody has compiled here, or a stand-in. */
+/** Runs an unknown command as a user-compiled program, or else as a stand-in. */
 export function compiled(call: Call): Task<number> {
   const name = call.words[baseName(call.words[0] ?? "") === baseName(GO_LOADER) ? 1 : 0] ?? "";
   const folders = [call.cwd, ...(name.includes("/") ? [] : `${PATH}:/go/bin:/`.split(":"))];

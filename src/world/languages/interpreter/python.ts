@@ -30,7 +30,7 @@ const LONGEST_RANGE = 200;
 const DECIMAL = /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$/i;
 const text = (value: Value): string => textOf(value, true);
 
-/** The line that both kinds of server log for a request. */
+/** The access log line for Flask and http.server. */
 function logged(
   world: ProgramEnvironment,
   { ip, method, text: path }: ProgramRequest,
@@ -45,7 +45,7 @@ function logged(
 const clock = (world: ProgramEnvironment, format: Value): string =>
   dateText(unixTime(world.now), text(format));
 
-/** What a function of Flask has returned: a text or data, and perhaps a status. */
+/** Converts a Flask view's return value: a string or data, with an optional status. */
 function toResponse(returned: Value): ProgramResponse {
   const [body, code = 200] = isList(returned) && typeof returned[1] === "number" ? returned : [returned];
   const status = Number(text(code));
@@ -128,7 +128,7 @@ const exit =
     throw new Exit(isSaid || code === true ? 1 : code);
   };
 
-/** `int(…)` and `float(…)`: a number, or a text of this form. */
+/** Converts the argument of `int(…)` or `float(…)`: a number, or a string that matches `form`. */
 function numberIn(value: Value, form: RegExp, complaint: string): number {
   if (typeof value === "string" && !form.test(value.trim()))
     throw new Raised(`ValueError: ${complaint}: '${value}'`);
@@ -191,9 +191,9 @@ function lengthOf(value: Value): number {
 }
 
 /**
- * The names that a program begins with.
- * @param name `__main__`, or that of a module which a server loads
- * @param input the lines that are piped into it
+ * The built-in and global names.
+ * @param name `__main__`, or the name of a module loaded by a server
+ * @param input the lines of stdin
  */
 export function pythonNames(world: ProgramEnvironment, name: string, input: readonly string[]): Thing {
   const loaded = new Map<string, Thing>();

@@ -17,9 +17,9 @@ import {
   type Value,
 } from "./values";
 
-/** The name under which a program finds what loads modules. */
+/** The global name of the module loader. */
 export const LOAD = "require";
-/** And what does something again and again, with the pauses that it makes. */
+/** The global name of the infinite-loop runner. */
 export const FOREVER = "while True";
 
 export const NOTHING: Statement = () => undefined;
@@ -55,12 +55,12 @@ export const counted = (first: Statement, test: Code, step: Code, body: Statemen
     return undefined;
   });
 
-/** Classes of Python's exceptions that stand for others. */
+/** Python exception base classes. */
 const WIDE = /^(?:(?:Base)?Exception|(?:Lookup|Arithmetic|OS|IO)Error)$/;
 
 /**
- * Of all that can go wrong, small programs catch a file that is missing and what Python raises.
- * @param named the words behind `except`
+ * Only missing-file errors and Python exceptions can be caught.
+ * @param named the tokens after `except`
  */
 const trying =
   (body: Statement, instead: Statement, named: readonly string[] = []): Statement =>
@@ -86,7 +86,7 @@ class JavaScript {
     this.#expressions = new Expressions(this.#tokens, () => this.#statement());
   }
 
-  /** Statements up to a `}` or the end; functions are there from the beginning. */
+  /** Parses statements up to `}` or the end of input. Functions are hoisted. */
   all(isInner = false): Statement {
     const tokens = this.#tokens;
     const [functions, others]: [Statement[], Statement[]] = [[], []];
@@ -162,7 +162,7 @@ class JavaScript {
   }
 }
 
-/** What nobody models can be imported; only its use is more than is understood. */
+/** Unmodeled names can be imported. Only using them is unsupported. */
 function partOf(module: Value, name: string): Value {
   return module instanceof Thing && module.fields.has(name) ? module.fields.get(name) : thing({});
 }
@@ -197,7 +197,7 @@ class Python {
     return inOrder(all);
   }
 
-  /** What follows a colon. */
+  /** Parses the suite after a colon. */
   #suite(indentation: string): Statement {
     this.#tokens.needs(":");
     const { kind, text } = this.#tokens.ahead();
@@ -206,7 +206,7 @@ class Python {
     return this.#lines(text);
   }
 
-  /** Does the next line go on with this word? */
+  /** Whether the next line continues the statement with this keyword. */
   #goesOn(indentation: string, word: string): boolean {
     if (!this.#isAt(indentation) || !this.#tokens.sees(word, 1)) return false;
     this.#tokens.take();
@@ -308,7 +308,7 @@ class Python {
     );
   }
 
-  /** A class is the list of its functions: only a server makes objects of one. */
+  /** A class is represented by its methods. Only servers instantiate classes. */
   #class(indentation: string): Statement {
     const tokens = this.#tokens;
     const name = tokens.take("name");
@@ -348,6 +348,6 @@ class Python {
   }
 }
 
-/** @throws BEYOND when it is more than a small program */
+/** @throws UNSUPPORTED if the program is outside the supported subset */
 export const readProgram = (source: string, isPython: boolean): Statement =>
   (isPython ? new Python(source) : new JavaScript(source)).all();

@@ -3,7 +3,7 @@ import { own } from "../../kit/shared";
 import { UNSUPPORTED } from "./values";
 
 export interface Token {
-  /** `template`: a text with places to fill in. `line`: one of Python begins; its text is the indentation. */
+  /** `template` is an interpolated string. `line` starts a Python line, and its text is the indentation. */
   readonly kind: "name" | "number" | "text" | "template" | "sign" | "line" | "end";
   readonly text: string;
 }
@@ -16,7 +16,7 @@ const JAVASCRIPT = String.raw`\s+|//.*|^#!.*|/\*[^]*?\*/|(?<text>${QUOTED}|\x60(
 const PYTHON = String.raw`\n(?<line>[ \t]*)|[ \t\r]+|#.*|\\\n|(?<mark>[bf]?)(?<text>${LONG}|${QUOTED})${REST}`;
 const ESCAPES: Readonly<Record<string, string>> = { n: "\n", t: "\t", r: "\r", "\n": "" };
 const END: Token = { kind: "end", text: "" };
-/** No small program is longer. */
+/** Maximum program length. */
 const LONGEST = 20_000;
 
 function unescaped(letter: string): string {
@@ -48,7 +48,7 @@ function tokensOf(source: string, isPython: boolean): readonly Token[] {
   return tokens.at(-1)?.kind === "line" ? tokens.slice(0, -1) : tokens;
 }
 
-/** What stands deeper than this in brackets and blocks is no small program. */
+/** Maximum nesting depth of brackets and blocks. */
 const DEEPEST = 40;
 
 export class Tokens {
@@ -66,7 +66,7 @@ export class Tokens {
     return this.#all[this.#at + by] ?? END;
   }
 
-  /** Is this word or sign next? */
+  /** Whether the next token is this word or symbol. */
   sees(word: string, by = 0): boolean {
     const { kind, text } = this.ahead(by);
     return text === word && (kind === "name" || kind === "sign");
@@ -87,7 +87,7 @@ export class Tokens {
     if (!this.takes(word)) throw UNSUPPORTED;
   }
 
-  /** What stands between commas, up to a closing sign. */
+  /** Parses a comma-separated list up to the closing token. */
   list<T>(end: string, read: () => T): T[] {
     const all: T[] = [];
     while (!this.takes(end)) {
@@ -97,7 +97,7 @@ export class Tokens {
     return all;
   }
 
-  /** Reads something that may have its like in it. */
+  /** Parses a recursive construct, enforcing the depth limit. */
   nested<T>(read: () => T): T {
     if (++this.#depth > DEEPEST) throw UNSUPPORTED;
     const made = read();

@@ -1,16 +1,16 @@
 /** Runtime values of interpreted programs. None gives access to the page's own objects. */
 
-/** Thrown where a program is more than is understood here: then something stands in for it. */
+/** Thrown when a program uses an unsupported feature. A stand-in then runs instead. */
 export const UNSUPPORTED = new Error("more than a small program");
 
 export type Value = string | number | boolean | null | undefined | readonly Value[] | Thing;
-/** @param named Python's arguments by name */
+/** @param named Python's keyword arguments */
 export type Act = (args: readonly Value[], named: ReadonlyMap<string, Value>) => Value;
 
 /** An object, a function or a module. */
 export class Thing {
   readonly fields: Map<string, Value>;
-  /** It is plain data: what it lacks is nothing, and not what nobody has modelled. */
+  /** True for plain data, where a missing field is absent rather than unmodeled. */
   readonly isData: boolean;
   readonly act: Act | undefined;
 
@@ -21,7 +21,7 @@ export class Thing {
   }
 }
 
-/** A number of Python that is no integer, whatever its value: 3.0 is one. */
+/** A Python float, including whole values such as 3.0. */
 export class Float extends Thing {
   readonly number: number;
 
@@ -39,10 +39,10 @@ export class Float extends Thing {
   }
 }
 
-/** A float as a number like any other; all else as it is. */
+/** Unwraps a `Float`, and returns other values unchanged. */
 export const bare = (value: Value): Value => (value instanceof Float ? value.number : value);
 
-/** An exception of Python; its message begins with its class. */
+/** A Python exception. The message starts with the class name. */
 export class Raised extends Error {
   override readonly name = "Raised";
 }
@@ -50,7 +50,7 @@ export class Raised extends Error {
 export const data = (fields: Iterable<readonly [string, Value]>): Thing => new Thing(fields, true);
 export const action = (act: Act): Thing => new Thing([], false, act);
 
-/** A module, or an object of one. */
+/** Creates a built-in module or object. */
 export function thing(fields: Readonly<Record<string, Value | Act>>, act?: Act): Thing {
   const made = Object.entries(fields).map(
     ([name, one]) => [name, typeof one === "function" ? action(one) : one] as const,
@@ -69,7 +69,7 @@ export function invoke(
   return what.act(args, named);
 }
 
-/** Longer texts, and data that lies deeper, no small program makes. */
+/** Limits on the size and depth of values. */
 const LONGEST = 1_000_000;
 const LONGEST_LIST = 10_000;
 const DEEPEST = 8;
@@ -79,13 +79,13 @@ export function bounded(text: string): string {
   return text;
 }
 
-/** It is refused before it is made. */
+/** Checks the length limit before allocating the result. */
 export function joined(texts: readonly string[], between: string): string {
   if (texts.reduce((sum, { length }) => sum + length + between.length, 0) > LONGEST) throw UNSUPPORTED;
   return texts.join(between);
 }
 
-/** A text with something else in the places that a pattern, which has one group, finds. */
+/** Replaces the matches of a pattern, which must have one capture group. */
 export const replaced = (text: string, places: RegExp, by: (found: string) => string): string =>
   joined(
     text.split(places).map((part, i) => (i % 2 === 0 ? part : by(part))),
@@ -115,7 +115,7 @@ export function jsonOf(value: Value, depth = 0): string {
   return `{${fields.map(([name, one]) => `${JSON.stringify(name)}:${inner(one)}`).join(",")}}`;
 }
 
-/** A value as it is printed. Python has `null` for its None, and JavaScript's `undefined` is its own. */
+/** Formats a value for printing. `null` represents Python's None; `undefined` occurs only in JavaScript. */
 export function textOf(value: Value, isPython = false): string {
   if (value instanceof Float) return value.text;
   const said = value instanceof Thing && invoke(value.fields.get("toString"), []);
@@ -125,7 +125,7 @@ export function textOf(value: Value, isPython = false): string {
   return isPython && (value ?? null) === null ? "None" : String(value);
 }
 
-/** Fills in `%s` and `%d`, and leaves in the list what was not used. */
+/** Substitutes `%s` and `%d`, leaving unused arguments in `rest`. */
 export const filled = (text: string, rest: Value[], isPython: boolean): string =>
   replaced(text, /(%[sd])/, (place) => {
     if (rest.length === 0) return place;
@@ -170,7 +170,7 @@ export function fieldOf(value: Value, name: string, isPython: boolean): Value {
   if (isList(value) && name === (isPython ? "append" : "push"))
     return action((more) => {
       if (value.length >= LONGEST_LIST) throw UNSUPPORTED;
-      // Lists are read-only for those who model a module; a program's own are its to change.
+      // Lists are read-only for module implementations, but programs may mutate their own.
       (value as Value[]).push(...more);
       return isPython ? null : value.length;
     });
@@ -181,13 +181,13 @@ export function fieldOf(value: Value, name: string, isPython: boolean): Value {
   throw UNSUPPORTED;
 }
 
-/** Names, and what they stand for. */
+/** A lexical scope. */
 export class Scope {
   readonly names = new Map<string, Value>();
-  /** Those that Python's `global` has named. */
+  /** Names declared with Python's `global`. */
   readonly shared = new Set<string>();
   readonly outer: Scope | undefined;
-  /** How many calls may still be made at this instant, how deep they stand, and the names of the innermost. */
+  /** The remaining call budget for this instant, the call depth, and the innermost scope. */
   readonly effort: { left: number; depth: number; here: Scope };
 
   constructor(outer?: Scope) {
@@ -195,7 +195,7 @@ export class Scope {
     this.effort = outer?.effort ?? { left: 0, depth: 0, here: this };
   }
 
-  /** The scope that has a name. */
+  /** Finds the scope that defines a name. */
   holder(name: string): Scope | undefined {
     return this.names.has(name) ? this : this.outer?.holder(name);
   }

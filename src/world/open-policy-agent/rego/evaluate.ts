@@ -4,25 +4,25 @@ import { FUNCTIONS, SIGNS } from "./functions";
 import { pathOf, type Body, type Line, type Module, type Rule, type Term } from "./syntax";
 import { isSame, isTooLarge, partOf, partsOf, RegoSet } from "./values";
 
-/** What names stand for, the newest first. */
+/** A linked list of variable bindings, newest first. */
 interface Scope {
   readonly name: string;
-  /** Undefined: nothing yet. */
+  /** Undefined while the variable is unbound. */
   readonly value: unknown;
   readonly rest: Scope | undefined;
 }
 type Known = Scope | undefined;
 
-/** Why a policy cannot be carried out. */
+/** A policy evaluation error. */
 export class RegoError extends Error {}
-/** A name that means nothing yet: what comes later may give it a meaning. */
+/** Thrown for an unbound variable, which a later expression may bind. */
 class Unsafe extends RegoError {}
 
-/** Steps that one question may take. */
+/** Maximum evaluation steps per query. */
 const MAX_STEPS = 200_000;
 const DEEPEST = 100;
 const MAX_WORK = 50_000_000;
-/** The work of trying one part of a value. */
+/** The budget cost of trying one element of a collection. */
 const TRY = 150;
 
 const cancelled = (): RegoError => new RegoError("eval_cancel_error: caller cancelled query execution");
@@ -47,26 +47,26 @@ export class Policy {
   readonly #modules: ReadonlyMap<string, Module>;
   readonly #input: unknown;
   readonly #data: unknown;
-  /** What rules without parameters came to. */
+  /** Cached values of rules without parameters. */
   readonly #values = new Map<Rule, unknown>();
   readonly #budget = new WorkBudget(MAX_WORK, cancelled);
   #steps = 0;
   #depth = 0;
 
-  /** @param data what `data` holds beside the modules */
+  /** @param data the base documents under `data` */
   constructor(modules: readonly Module[], input: unknown, data: unknown) {
     this.#modules = new Map(modules.map((module) => [module.name, module]));
     this.#input = input;
     this.#data = data;
   }
 
-  /** What a rule comes to; undefined: it does not hold. */
+  /** Returns a rule's value, or undefined if the rule is not satisfied. */
   evaluateRule(module: string, rule: string): unknown {
     const found = this.#modules.get(module);
     try {
       return found === undefined ? undefined : withBudget(this.#budget, () => this.#valueOf(found, rule));
     } catch (e) {
-      // Long rules that call each other, each within the limits, may still fill the stack.
+      // Long rules that call each other can overflow the stack even within the individual limits.
       if (e instanceof RangeError) throw new RegoError("eval_cancel_error: these rules go too deep");
       throw e;
     }
@@ -98,7 +98,7 @@ export class Policy {
     return usual && this.#first(module, usual, undefined);
   }
 
-  /** The value of a rule, or of what is tried instead of it. */
+  /** The value of a rule or of its `else` branch. */
   #first(module: Module, rule: Rule, scope: Known): unknown {
     for (const inner of this.#solve(module, rule.body, scope)) {
       if (rule.value === undefined) return true;
@@ -119,7 +119,7 @@ export class Policy {
     return new RegoSet(entries.map(([at]) => at));
   }
 
-  /** Every way in which all lines hold. @param waiting how many of them have been put off */
+  /** Yields every solution of a body. @param waiting the number of deferred expressions */
   *#solve(module: Module, lines: Body, scope: Known, waiting = 0): Generator<Known> {
     const [line, ...rest] = lines;
     if (line === undefined) {
@@ -131,7 +131,7 @@ export class Policy {
     try {
       way = ways.next();
     } catch (e) {
-      // A line may speak of what a later one finds.
+      // An expression may use a variable that a later one binds.
       if (!(e instanceof Unsafe) || waiting >= rest.length) throw e;
       yield* this.#solve(module, [...rest, line], scope, waiting + 1);
       return;
@@ -165,7 +165,7 @@ export class Policy {
     }
   }
 
-  /** What is handed to a function has to be there also where that must not hold: OPA looks for it first. */
+  /** Function arguments must be defined even under `not`, because OPA evaluates them first. */
   *#denied(module: Module, term: Term, scope: Known): Generator<Known> {
     const args = argumentsOf(term);
     if (args === undefined) {
@@ -182,7 +182,7 @@ export class Policy {
     return this.#solve(module, body, scope).next().done !== true;
   }
 
-  /** Every value of a term, and what is known then. */
+  /** Yields each value of a term with the resulting bindings. */
   *#terms(module: Module, term: Term, scope: Known): Generator<readonly [unknown, Known]> {
     switch (term.kind) {
       case "value":
@@ -259,7 +259,7 @@ export class Policy {
     }
   }
 
-  /** Every list of values of some terms. */
+  /** Yields every combination of the terms' values. */
   *#all(
     module: Module,
     terms: readonly Term[],
@@ -293,14 +293,14 @@ export class Policy {
     }
   }
 
-  /** Has a term a name in it that means nothing yet? */
+  /** Whether a term contains an unbound variable. */
   #isOpen(module: Module, term: Term, scope: Known): boolean {
     if (term.kind === "name") return !isBound(scope, term.name) && !this.#isGlobal(module, term.name, scope);
     if (term.kind === "array") return term.items.some((item) => this.#isOpen(module, item, scope));
     return term.kind === "object" && term.entries.some(([, value]) => this.#isOpen(module, value, scope));
   }
 
-  /** What is known once a value has the form of a term. @param isNew do its names mean something new? */
+  /** Unifies a pattern with a value and yields the bindings. @param isNew whether the pattern declares new variables */
   *#match(module: Module, pattern: Term, value: unknown, scope: Known, isNew: boolean): Generator<Known> {
     if (pattern.kind === "name" && (isNew || this.#isOpen(module, pattern, scope))) {
       yield bind(scope, pattern.name, value);
@@ -329,7 +329,7 @@ export class Policy {
   }
 
   #isGlobal(module: Module, name: string, scope: Known): boolean {
-    // `some x` hides what x was outside.
+    // `some x` shadows the outer x.
     if (find(scope, name) !== undefined) return false;
     return name === "input" || name === "data" || module.rules.has(name) || module.imports.has(name);
   }
@@ -347,7 +347,7 @@ export class Policy {
     throw new Unsafe(`rego_unsafe_var_error: var ${name} is unsafe`);
   }
 
-  /** What lies at `data.lib.rule` or `input.parameters`. Undefined: no module and no value of that name. */
+  /** Resolves a path such as `data.lib.rule` or `input.parameters`. Returns undefined if no module or value matches. */
   #far(path: string): { readonly value: unknown } | undefined {
     const [root, ...parts] = path.split(".");
     if (root === "input") return { value: parts.reduce(partOf, this.#input) };
@@ -363,7 +363,7 @@ export class Policy {
     return [this.#modules.get(parts.slice(0, -1).join(".")), parts.at(-1) ?? ""];
   }
 
-  /** A rule of another module by its whole name, or by the short one of that module. */
+  /** Resolves a rule in another module by its full path or import alias. */
   #direct(module: Module, term: Term, scope: Known): { readonly value: unknown } | undefined {
     const path = pathOf(term);
     if (path === undefined || find(scope, path[0] ?? "") !== undefined) return undefined;

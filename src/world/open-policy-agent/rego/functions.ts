@@ -21,7 +21,7 @@ const texts =
   (of: (a: string, b: string) => Value): Called =>
   (a, b) =>
     isText(a) && isText(b) ? of(a, b) : undefined;
-/** Does it hold for one of the first and one of the others? Each may be a text alone. */
+/** Whether the predicate holds for any pair from the two arguments. Each may be a collection or a single string. */
 const some =
   (of: (a: string, b: string) => boolean): Called =>
   (a, b) => {
@@ -58,7 +58,7 @@ function trimmed(value: string, signs: string, ends: "left" | "right" | "both"):
   return value.slice(start, end);
 }
 
-/** Go's verbs: what is a text stands without quotes. */
+/** Formats with Go's verbs. Strings are not quoted. */
 function printed(format: string, values: readonly Value[]): string {
   let next = 0;
   return format.replaceAll(/%(?:%|[-+# 0]*[\d.]*([a-zA-Z]))/g, (all, verb: string | undefined) => {
@@ -81,7 +81,7 @@ function partAt(value: Value, path: readonly Value[], usual: Value): Value {
   return found;
 }
 
-/** `1Gi`, `500m`: as Kubernetes counts. */
+/** Parses a Kubernetes quantity such as `1Gi` or `500m`. */
 function units(value: string): Value {
   return quantityProblem(value) === undefined ? milliValue(value) / 1000 : undefined;
 }

@@ -5,11 +5,11 @@ interface Token {
   readonly kind: "name" | "number" | "text" | "sign" | "end";
   readonly text: string;
   readonly row: number;
-  /** Does it stand apart from the one before? `a[b]` is a part of a, `a [b]` is not. */
+  /** Whether whitespace precedes the token. `a[b]` is an index expression, but `a [b]` is not. */
   readonly apart: boolean;
 }
 
-/** How far terms may lie in each other. */
+/** Maximum nesting depth of terms. */
 const DEEPEST = 100;
 /** Limit on the items, lines and operators before a term, since each uses stack space during evaluation. */
 const LONGEST = 500;
@@ -25,7 +25,7 @@ const TOKEN = new RegExp(
   "y",
 );
 
-/** How closely signs bind; those of one row alike. */
+/** Operators grouped by ascending precedence. */
 const SIGNS: readonly (readonly string[])[] = [
   [":=", "="],
   ["in"],
@@ -65,7 +65,7 @@ function tokensOf(text: string): readonly Token[] {
   return [...tokens, { ...END, row }];
 }
 
-/** @param isStrict as OPA 1 does, which takes no older ones */
+/** @param isStrict rejects pre-v1 syntax, like OPA 1 */
 export function readModule(text: string, isStrict = false): Module {
   return new Reader(tokensOf(text), isStrict).module();
 }
@@ -124,7 +124,7 @@ class Reader {
     return text;
   }
 
-  /** Things with commas between them, up to a bracket. */
+  /** Parses a comma-separated list up to the closing bracket. */
   #list<T>(end: string, one: () => T): readonly T[] {
     return this.#row((more) => {
       const found: T[] = [];
@@ -170,7 +170,7 @@ class Reader {
     return path;
   }
 
-  /** A rule; with several bodies it is as many rules. */
+  /** Parses a rule, returning one rule per body. */
   #rule(): readonly Rule[] {
     const { row } = this.#next;
     const isDefault = this.#take("default");
@@ -223,7 +223,7 @@ class Reader {
     return { ...head, body, ...(value && { value }), ...(otherwise && { otherwise }) };
   }
 
-  /** A body in braces; behind `if` also a single line. */
+  /** Parses a body in braces, or a single expression after `if`. */
   #guard(mayBeLine: boolean): Body {
     if (mayBeLine && !this.#is("{")) return this.#line();
     this.#must("{");
@@ -273,7 +273,7 @@ class Reader {
     return { kind: "name", name: `_${++this.#wildcards}` };
   }
 
-  /** @param bars may it be a union? */
+  /** @param bars whether `|` is parsed as the union operator */
   #term(level = 0, bars = true): Term {
     const signs = SIGNS[level];
     if (signs === undefined) return this.#operand();
@@ -357,10 +357,10 @@ class Reader {
     return { kind: "name", name };
   }
 
-  /** A list in brackets, or what is collected there: `[x | x := y[_]]`. */
+  /** Parses a collection literal or a comprehension such as `[x | x := y[_]]`. */
   #brackets(end: "]" | "}", kind: "array" | "set"): Term {
     if (this.#take(end)) return kind === "array" ? { kind, items: [] } : { kind: "object", entries: [] };
-    // Behind the first one a bar opens the body; whoever wants a union there needs parentheses.
+    // After the first term, `|` starts a comprehension body. A union there needs parentheses.
     const first = this.#term(0, false);
     if (this.#take("|")) return { kind: "each", makes: kind, value: first, body: this.#body(end) };
     if (kind === "set" && this.#take(":")) {
@@ -383,14 +383,14 @@ class Reader {
   }
 }
 
-/** `regex.match` of the parts that it was read as. */
+/** Reassembles a dotted name such as `regex.match`. */
 function dotted(term: Term): string {
   if (term.kind === "name") return term.name;
   if (term.kind !== "part" || term.at.kind !== "value") return "?";
   return `${dotted(term.of)}.${term.at.value}`;
 }
 
-/** Names that a pattern gives a meaning to. */
+/** The variables that a pattern binds. */
 function namesIn(term: Term): readonly string[] {
   if (term.kind === "name") return [term.name];
   if (term.kind === "array" || term.kind === "set") return term.items.flatMap(namesIn);

@@ -8,7 +8,7 @@ const LIBRARY = `package lib.texts
 is_short(text) { count(text) < limit }
 limit = 4`;
 
-/** What `answer` comes to, as policies print it; `-`: nothing. */
+/** Evaluates and formats the `answer` rule. Returns `-` if it is undefined. */
 function answer(rules: string, input: unknown = {}): string {
   const modules = [`package test\nimport data.lib.texts\n${rules}`, LIBRARY].map((text) => readModule(text));
   const value = new Policy(modules, input, { inventory: { a: 1 } }).evaluateRule("test", "answer");
@@ -69,7 +69,7 @@ describe("Rego", () => {
     expect(answer(rules, POD)).toBe(expected);
   });
 
-  it("says where a text is wrong, and what nobody knows", () => {
+  it("reports the location of syntax errors, and unknown names", () => {
     const wrong = (): unknown => readModule("package a\n\nb { c = }");
     expect(wrong).toThrow(RegoSyntaxError);
     expect(wrong).toThrow("unexpected } token");
@@ -81,7 +81,7 @@ describe("Rego", () => {
   });
 });
 
-it("refuses terms that lie too deep in each other", () => {
+it("rejects terms that are nested too deeply", () => {
   expect(() => readModule(`package a x = ${"[".repeat(5000)}`)).toThrow(RegoSyntaxError);
 });
 
@@ -91,12 +91,12 @@ it.each([
   `a := [${"1, ".repeat(3000)}]`,
   `a := input${".b".repeat(20_000)}`,
   `import data${".b".repeat(20_000)}`,
-])("refuses what is too long to be evaluated: %#", (rules) => {
+])("rejects rules that are too long to evaluate: %#", (rules) => {
   expect(() => readModule(`package a\n${rules}`)).toThrow(RegoSyntaxError);
 });
 
 it.each(["[$, $]", '{"a": $, "b": $}', 'concat("", [$, $])', "[x | [1, 2][_]; x := $]"])(
-  "refuses a value that doubles: %s",
+  "rejects a value that grows exponentially: %s",
   (twice) => {
     const rules = Array.from({ length: 40 }, (_, i) => `a${i + 1} := ${twice.replaceAll("$", `a${i}`)}`);
     expect(() => answer(`a0 := "x"\n${rules.join("\n")}\nanswer := a40`)).toThrow("no values as large");

@@ -8,7 +8,7 @@ export type Term =
   | { readonly kind: "pair"; readonly sign: string; readonly left: Term; readonly right: Term }
   | { readonly kind: "array" | "set"; readonly items: readonly Term[] }
   | { readonly kind: "object"; readonly entries: readonly (readonly [key: Term, value: Term])[] }
-  /** A comprehension: what it makes of each way in which its body holds. */
+  /** A comprehension, which produces one element per solution of its body. */
   | {
       readonly kind: "each";
       readonly makes: "array" | "set" | "object";
@@ -17,7 +17,7 @@ export type Term =
       readonly body: Body;
     };
 
-/** One of the things that have to hold. */
+/** An expression in a rule body. */
 export type Line =
   | { readonly kind: "holds" | "not"; readonly term: Term }
   /** Declares local variables that shadow outer ones. */
@@ -32,29 +32,29 @@ export type Line =
 
 export type Body = readonly Line[];
 
-/** One way in which a rule can hold. */
+/** One definition of a rule. */
 export interface Rule {
   readonly name: string;
-  /** Of a function. */
+  /** Set for functions. */
   readonly params?: readonly Term[];
-  /** Of a rule that collects: each key that it finds. */
+  /** The key of a partial set or object rule. */
   readonly key?: Term;
   readonly value?: Term;
   readonly body: Body;
   readonly isDefault: boolean;
-  /** What is tried when this one does not hold. */
+  /** The `else` branch. */
   readonly otherwise?: Rule;
 }
 
 export interface Module {
   /** `lib.exempt_container` */
   readonly name: string;
-  /** What short names stand for. */
+  /** Import paths by alias. */
   readonly imports: ReadonlyMap<string, string>;
   readonly rules: ReadonlyMap<string, readonly Rule[]>;
 }
 
-/** A fault in a text; `row` counts from 1. */
+/** A syntax error. `row` is 1-based. */
 export class RegoSyntaxError extends Error {
   readonly row: number;
 
@@ -64,7 +64,7 @@ export class RegoSyntaxError extends Error {
   }
 }
 
-/** `data.lib.rule` in its parts; undefined: there is more to it than names. */
+/** Splits a reference such as `data.lib.rule`. Returns undefined if it is not a static path. */
 export function pathOf(term: Term): readonly string[] | undefined {
   if (term.kind === "name") return [term.name];
   if (term.kind !== "part" || term.at.kind !== "value" || typeof term.at.value !== "string") return undefined;

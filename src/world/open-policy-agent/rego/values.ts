@@ -1,4 +1,4 @@
-/** Values of Rego: those of JSON, and sets. */
+/** Rego values: JSON values and sets. */
 import { compareText, isRecord, lengthOf, listIn, own, spend } from "../../kit/shared";
 
 export class RegoSet {
@@ -12,13 +12,13 @@ export class RegoSet {
     return this.#items.has(textOf(item));
   }
 
-  /** In the order of their texts. */
+  /** Sorted by string representation. */
   get items(): readonly unknown[] {
     return [...this.#items].sort(([a], [b]) => compareText(a, b)).map(([, item]) => item);
   }
 }
 
-/** As policies print it: `{"a", "b"}`, `["a", 1]`, `{"key": "value"}`. The same for what is the same. */
+/** The canonical string form of a value, e.g. `{"a", "b"}`, `["a", 1]` or `{"key": "value"}`. */
 export function textOf(value: unknown): string {
   spend(10 + lengthOf(value));
   if (value instanceof RegoSet) {
@@ -33,7 +33,7 @@ export function textOf(value: unknown): string {
 
 export const isSame = (a: unknown, b: unknown): boolean => a === b || textOf(a) === textOf(b);
 
-/** Keys and values of whatever has parts. */
+/** Iterates over a collection's keys and values. */
 export function* partsOf(value: unknown): Generator<readonly [key: unknown, part: unknown]> {
   if (value instanceof RegoSet) for (const item of value.items) yield [item, item];
   else if (Array.isArray(value)) yield* value.entries();
@@ -50,7 +50,7 @@ export function typeOf(value: unknown): (typeof RANKS)[number] {
   return type === "boolean" || type === "number" || type === "string" ? type : "object";
 }
 
-/** Below 0: a comes first. */
+/** Returns a negative number if `a` sorts first. */
 export function compare(a: unknown, b: unknown): number {
   const ranks = RANKS.indexOf(typeOf(a)) - RANKS.indexOf(typeOf(b));
   if (ranks !== 0) return ranks;
@@ -80,13 +80,13 @@ export function withPart(whole: unknown, [key, ...rest]: readonly string[], valu
   return Object.fromEntries(part === undefined ? others : [...others, [key, part]]);
 }
 
-/** As JSON, where sets are lists. */
+/** Serializes to JSON, with sets as arrays. */
 export const jsonOf = (value: unknown, indent = 0): string =>
   JSON.stringify(value, (_key, part: unknown) => (part instanceof RegoSet ? part.items : part), indent);
 
 const LARGEST = 1_000_000;
 const DEEPEST = 200;
-/** Of each value with parts: how much it has in all, and how deep. Parts may be shared, so that is remembered. */
+/** The total size and depth of each collection, cached because elements may be shared. */
 const extents = new WeakMap<object, readonly [size: number, depth: number]>();
 
 function extentOf(value: unknown, room: number): readonly [size: number, depth: number] {
