@@ -1,4 +1,4 @@
 name: amicontained
 checkedAgainst: memory
-en: Says what the kernel lets a container do.
+en: Reports a container’s kernel privileges.
 de: Sagt, was der Kernel einem Container erlaubt.

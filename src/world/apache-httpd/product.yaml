@@ -1,4 +1,4 @@
 name: Apache httpd
 checkedAgainst: memory
-en: The image httpd serves pages.
+en: The httpd image serves web pages.
 de: Das Image httpd liefert Seiten aus.

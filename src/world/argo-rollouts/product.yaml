@@ -1,4 +1,4 @@
 name: Argo Rollouts
 checkedAgainst: documentation
-en: Canaries, and kubectl argo rollouts. It runs no analyses.
+en: Supports canary rollouts and kubectl argo rollouts. Analysis runs are not simulated.
 de: Canaries und kubectl argo rollouts. Es macht keine Analysen.

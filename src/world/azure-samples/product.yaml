@@ -1,5 +1,5 @@
 name: Azure Samples
 needs: [rabbitmq, redis]
 checkedAgainst: documentation
-en: azure-vote-front and the AKS store.
+en: Includes azure-vote-front and the AKS store demo.
 de: azure-vote-front und der AKS-Shop.

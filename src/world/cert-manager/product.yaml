@@ -1,6 +1,6 @@
 name: cert-manager
 checkedAgainst: documentation
-en: cert-manager signs for Issuers of the types selfSigned and ca, also for Ingresses, without CertificateRequests or
-  webhook.
+en: Issues certificates from selfSigned and ca Issuers, including for Ingresses. CertificateRequests and the webhook
+  are not simulated.
 de: cert-manager signiert für Issuer der Arten selfSigned und ca, auch für Ingresses, ohne CertificateRequests und
   Webhook.

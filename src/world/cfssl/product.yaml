@@ -1,4 +1,4 @@
 name: cfssl, cfssljson
 checkedAgainst: memory
-en: They make and sign certificates.
+en: These tools generate and sign certificates.
 de: Sie erzeugen und signieren Zertifikate.

@@ -1,4 +1,4 @@
 name: cluster-proportional-autoscaler
 checkedAgainst: memory
-en: Scales by the size of the cluster.
+en: Scales a workload in proportion to the cluster’s size.
 de: Skaliert nach der Größe des Clusters.

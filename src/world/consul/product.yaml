@@ -1,4 +1,4 @@
 name: Consul
 checkedAgainst: memory
-en: Consul knows its members and whether most servers are there; it keeps no keys and no services.
+en: Tracks membership and server quorum. The key-value store and service catalog are not simulated.
 de: Consul kennt seine Mitglieder und weiß, ob die meisten Server da sind; Schlüssel und Dienste hat es nicht.

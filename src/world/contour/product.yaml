@@ -1,5 +1,5 @@
 name: Contour
 needs: [envoy, ingress-nginx, traefik]
 checkedAgainst: memory
-en: "Its quickstart, for Ingresses: no HTTPProxies."
+en: The quickstart installation serves Ingresses. HTTPProxies are not supported.
 de: "Sein Schnellstart, für Ingresses: keine HTTPProxies."

@@ -1,5 +1,5 @@
 name: Kubernetes by Example, EKS Workshop, Stack Simplify
 needs: [base, mongodb, redis, sql-databases]
 checkedAgainst: memory
-en: Sample apps of these and other courses.
+en: Includes sample apps from these and other courses.
 de: Beispiele dieser und anderer Kurse.

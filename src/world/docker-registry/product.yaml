@@ -1,4 +1,4 @@
 name: Docker Registry
 checkedAgainst: memory
-en: Keeps and lists pushed manifests.
+en: Stores and lists pushed image manifests.
 de: Behält und listet gepushte Manifeste.

@@ -1,5 +1,5 @@
 name: Docker Voting App
 needs: [redis, sql-databases]
 checkedAgainst: memory
-en: vote, worker and result count votes.
+en: The vote, worker and result services collect and count votes.
 de: vote, worker und result zählen Stimmen.

@@ -1,11 +1,12 @@
 name: Docker, Podman
 checkedAgainst: memory
-en: docker and podman on the workstation build images, run them, save them, and push them to where the cluster finds
-  them (a registry at the workstation’s address, too, without TLS); kind load brings them to its machines. Steps that
-  call unknown programs are taken as done, and a stand-in runs for what they made. Docker’s networks are bridges.
-  Compose starts one container for each service, and names the fields that it passes over; nothing restarts a
-  container. A registry on the workstation checks logins by htpasswd, but not those of nodes; others with a port take
-  pushes without one. A model runs in place of the code of Docker’s workshop.
+en: On the workstation, docker and podman build, run, save and push images. The cluster can pull pushed images,
+  including from a registry on the workstation without TLS, and kind load copies images to the nodes. Build steps that
+  call unknown programs are assumed to succeed, and a stand-in replaces their output. Docker networks are bridges.
+  Compose starts one container per service and reports the fields that it ignores. Containers are not restarted
+  automatically. A registry on the workstation authenticates users with htpasswd, but does not authenticate nodes.
+  Other registries with an explicit port accept pushes without a login. The Docker workshop app is modeled; its code
+  does not run.
 de: docker und podman auf der Workstation bauen Images, führen sie aus, speichern sie und laden sie dahin hoch, wo der
   Cluster sie findet (auch in eine Registry an der Adresse der Workstation, ohne TLS); kind load bringt sie auf seine
   Maschinen. Schritte, die unbekannte Programme aufrufen, gelten als getan, und ein Ersatz läuft für das, was sie

@@ -1,5 +1,5 @@
 name: DockerCoins
 needs: [redis]
 checkedAgainst: documentation
-en: Measures its speed every 10 seconds.
+en: Measures the hash rate every 10 seconds.
 de: Misst sein Tempo alle 10 Sekunden.

@@ -1,4 +1,4 @@
 name: DRA Example Driver
 checkedAgainst: documentation
-en: Offers made-up GPUs. Its ResourceSlices stay when it goes.
+en: Advertises simulated GPUs. Its ResourceSlices remain after the driver is removed.
 de: Bietet erfundene GPUs an. Seine ResourceSlices bleiben, wenn er geht.

@@ -1,5 +1,5 @@
 name: KodeKloud, CKAD Exercises
 needs: [sql-databases]
 checkedAgainst: memory
-en: Images of labs for CKA, CKAD and CKS.
+en: Includes images from CKA, CKAD and CKS labs.
 de: Images aus Labs für CKA, CKAD und CKS.

@@ -1,6 +1,6 @@
 name: Falco
 checkedAgainst: documentation
-en: Falco has five of its rules, and sees which programs containers start and which files they open; sysdig sees the
-  same.
+en: Includes five of Falco’s rules. Falco and sysdig detect the programs that containers start and the files that they
+  open.
 de: Falco hat fünf seiner Regeln und sieht, welche Programme Container starten und welche Dateien sie öffnen; sysdig
   sieht dasselbe.

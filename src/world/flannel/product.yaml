@@ -1,4 +1,4 @@
 name: Flannel
 checkedAgainst: memory
-en: Adds only its files to the network.
+en: Only installs its files. The existing network does not change.
 de: Fügt dem Netz nur seine Dateien hinzu.

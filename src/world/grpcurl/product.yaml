@@ -1,4 +1,4 @@
 name: grpcurl
 checkedAgainst: memory
-en: Calls of gRPC travel as JSON.
+en: gRPC calls are sent as JSON.
 de: Aufrufe von gRPC reisen als JSON.

@@ -1,4 +1,4 @@
 name: HAProxy
 checkedAgainst: memory
-en: Passes requests to servers in turn.
+en: Balances requests across servers in round-robin order.
 de: Gibt Anfragen reihum an Server weiter.

@@ -1,4 +1,4 @@
 name: hello-app, hello-world, http-echo, kubernetes-bootcamp, whoami
 checkedAgainst: memory
-en: Small images that greet or echo.
+en: These small images return a greeting or echo the request.
 de: Kleine Images, die grüßen oder antworten.

@@ -1,4 +1,4 @@
 name: ip-masq-agent
 checkedAgainst: memory
-en: ip-masq-agent hides addresses only between machines of the cluster.
+en: Masquerading applies only to traffic between the cluster’s machines.
 de: ip-masq-agent verbirgt Adressen nur zwischen Maschinen des Clusters.

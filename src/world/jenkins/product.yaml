@@ -1,4 +1,4 @@
 name: Jenkins
 checkedAgainst: memory
-en: Its first password, pages and plugins.
+en: Simulates the initial admin password, web pages and plugin installation.
 de: Sein erstes Passwort, Seiten und Plugins.

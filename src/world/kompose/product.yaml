@@ -1,5 +1,5 @@
 name: Kompose
 needs: [docker]
 checkedAgainst: memory
-en: Converts Compose files. It writes no Ingresses and nothing for OpenShift.
+en: Converts Compose files. It does not generate Ingresses or OpenShift resources.
 de: Wandelt Compose-Dateien um. Es schreibt keine Ingresses und nichts für OpenShift.

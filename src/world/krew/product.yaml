@@ -1,4 +1,4 @@
 name: Krew
 checkedAgainst: memory
-en: A few plugins, such as ctx, ns, neat.
+en: Installs a few plugins, such as ctx, ns and neat.
 de: Wenige Plugins, etwa ctx, ns, neat.

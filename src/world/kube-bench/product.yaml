@@ -1,4 +1,4 @@
 name: kube-bench
 checkedAgainst: documentation
-en: CIS 1.12 checks of flags and files.
+en: Checks flags and files against the CIS Benchmark 1.12.
 de: Prüft Flags und Dateien nach CIS 1.12.

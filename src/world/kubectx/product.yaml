@@ -1,4 +1,4 @@
 name: kubectx, kubens
 checkedAgainst: memory
-en: They choose a context or a namespace.
+en: These tools switch the current context or namespace.
 de: Sie wählen Kontext oder Namespace.

@@ -1,5 +1,5 @@
 name: kubernetes.io
 needs: [redis]
 checkedAgainst: documentation
-en: k8s.io/examples, such as the guestbook.
+en: Includes manifests from k8s.io/examples, such as the guestbook.
 de: k8s.io/examples, etwa das Guestbook.

@@ -1,5 +1,5 @@
 name: Kubernetes in Action
 needs: [envoy, mongodb]
 checkedAgainst: documentation
-en: The book’s luksa/kubia and kiada.
+en: Simulates the book’s luksa/kubia and kiada images.
 de: luksa/kubia und kiada aus dem Buch.

@@ -1,4 +1,4 @@
 name: Kubernetes Patterns
 checkedAgainst: documentation
-en: Models of the k8spatterns images.
+en: Simulates the k8spatterns images.
 de: Modelle der k8spatterns-Images.

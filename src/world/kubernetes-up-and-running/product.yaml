@@ -1,4 +1,4 @@
 name: "Kubernetes: Up and Running"
 checkedAgainst: documentation
-en: A model of the book’s kuard.
+en: Simulates the book’s kuard image.
 de: Ein Modell von kuard aus dem Buch.

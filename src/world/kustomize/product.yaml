@@ -1,4 +1,4 @@
 name: Kustomize
 checkedAgainst: real program
-en: Knows no plugins of others. Only what it builds is compared, with the real kubectl kustomize.
+en: Third-party plugins are not supported. Only the build output is tested against the real kubectl kustomize.
 de: Kennt keine fremden Plugins. Verglichen ist nur, was es baut, mit dem echten kubectl kustomize.

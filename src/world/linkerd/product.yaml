@@ -1,4 +1,4 @@
 name: Linkerd
 checkedAgainst: documentation
-en: Linkerd puts proxies beside pods, which changes no traffic.
+en: Injects sidecar proxies, which do not affect traffic.
 de: Linkerd stellt Proxys neben Pods, was am Verkehr nichts ändert.

@@ -1,4 +1,4 @@
 name: MetalLB
 checkedAgainst: memory
-en: MetalLB answers for its pools on one node, and speaks no BGP.
+en: Announces pool addresses from one node. BGP is not supported.
 de: MetalLB antwortet auf einem Node für seine Adressen und spricht kein BGP.

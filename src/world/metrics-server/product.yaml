@@ -1,4 +1,4 @@
 name: metrics-server
 checkedAgainst: documentation
-en: It is installed from the start.
+en: Installed by default.
 de: Er ist von Anfang an installiert.

@@ -1,4 +1,4 @@
 name: minikube
 checkedAgainst: documentation
-en: "Makes no clusters: it works on the one that is there, and deleting takes only its name away."
+en: Uses the existing cluster instead of creating one. Deleting a cluster removes only its name.
 de: "Erzeugt keine Cluster: Es wirkt auf den vorhandenen, und Löschen nimmt ihm nur den Namen."

@@ -1,4 +1,4 @@
 name: NFS, nfs-subdir-external-provisioner
 checkedAgainst: documentation
-en: Only servers that run in the cluster.
+en: Supports only NFS servers that run in the cluster.
 de: Nur Server, die im Cluster laufen.

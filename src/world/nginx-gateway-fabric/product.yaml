@@ -1,5 +1,5 @@
 name: NGINX Gateway Fabric
 needs: [envoy]
 checkedAgainst: memory
-en: Envoy Gateway under other names.
+en: Uses the Envoy Gateway simulation with different names.
 de: Envoy Gateway unter anderen Namen.

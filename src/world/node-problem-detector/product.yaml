@@ -1,4 +1,4 @@
 name: Node Problem Detector
 checkedAgainst: memory
-en: Runs no plugins and has no metrics.
+en: Does not run plugins or expose metrics.
 de: Hat weder Plugins noch Metriken.

@@ -1,5 +1,5 @@
 name: Online Boutique
 needs: [redis]
 checkedAgainst: memory
-en: Online Boutique has three products of our own and a cart, but no checkout.
+en: Has three sample products and a cart. Checkout is not simulated.
 de: Online Boutique hat drei eigene Produkte und einen Warenkorb, aber keine Kasse.

@@ -1,12 +1,12 @@
 name: Prometheus
 checkedAgainst: documentation
-en: Prometheus scrapes listed targets and those that it finds in the cluster, and keeps an hour of samples, in memory.
-  It knows the common parts of PromQL and refuses the rest. It draws no graphs and sends alerts to nobody. In alerts
-  only $value and $labels are filled in. Where another program would write its configuration, a stand-in runs. Its
-  operator obeys ServiceMonitors, PodMonitors, ScrapeConfigs and PrometheusRules, without logins from Secrets; the
-  stack’s chart brings no rules. node-exporter (CPU, memory), kube-state-metrics (pods, Deployments, nodes) and
-  kubelets have a few of their metrics; stand-ins have none. Prometheus’ adapter asks marked pods itself, and serves
-  their metrics to autoscalers for pods and Services, by no rules of one’s own.
+en: Scrapes static and discovered targets, and keeps one hour of samples in memory. It supports a common subset of
+  PromQL and rejects other queries. It does not draw graphs or send alerts. Alert templates expand only $value and
+  $labels. If another program would generate the configuration, a stand-in runs instead. The operator supports
+  ServiceMonitors, PodMonitors, ScrapeConfigs and PrometheusRules, but not credentials from Secrets. The
+  kube-prometheus-stack chart includes no rules. node-exporter (CPU, memory), kube-state-metrics (pods, Deployments,
+  nodes) and kubelets expose a subset of their metrics; stand-ins expose none. The Prometheus adapter scrapes
+  annotated pods directly and serves pod and Service metrics to autoscalers. Custom adapter rules are not supported.
 de: Prometheus fragt aufgezählte und im Cluster gefundene Ziele ab und behält die Messwerte einer Stunde, im
   Arbeitsspeicher. Es kennt die üblichen Teile von PromQL und lehnt den Rest ab. Es zeichnet keine Graphen und schickt
   Alarme an niemanden. In Alarmen werden nur $value und $labels eingesetzt. Wo ein anderes Programm seine

@@ -1,4 +1,4 @@
 name: RabbitMQ
 checkedAgainst: memory
-en: Queues, and the amqp-tools.
+en: Supports queues and amqp-tools.
 de: Warteschlangen und die amqp-tools.

@@ -1,4 +1,4 @@
 name: Reloader
 checkedAgainst: memory
-en: Rolls a workload out anew when its ConfigMap or Secret changes.
+en: Triggers a rollout when a workload’s ConfigMap or Secret changes.
 de: Rollt einen Workload neu aus, wenn sich seine ConfigMap oder sein Secret ändert.

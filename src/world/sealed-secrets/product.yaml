@@ -1,4 +1,4 @@
 name: Sealed Secrets, kubeseal
 checkedAgainst: memory
-en: Seals without real encryption.
+en: Seals Secrets without real encryption.
 de: Versiegelt ohne echte Verschlüsselung.

@@ -1,4 +1,4 @@
 name: Drupal, Memcached, phpMyAdmin, Sock Shop, Volcano
 checkedAgainst: memory
-en: They start, and do little more.
+en: These applications start, but most of their behavior is not simulated.
 de: Sie starten und tun kaum mehr.

@@ -1,4 +1,4 @@
 name: Tekton
 checkedAgainst: documentation
-en: TaskRuns, PipelineRuns and tkn.
+en: Supports TaskRuns, PipelineRuns and the tkn CLI.
 de: TaskRuns, PipelineRuns und tkn.

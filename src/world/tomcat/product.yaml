@@ -1,4 +1,4 @@
 name: Tomcat
 checkedAgainst: memory
-en: Serves static pages alone.
+en: Serves only static pages.
 de: Liefert nur statische Seiten aus.

@@ -1,4 +1,4 @@
 name: Tracee
 checkedAgainst: memory
-en: Tracee sees what strace sees, in the pods of its node.
+en: Reports the same system calls as strace, for the pods on its node.
 de: Tracee sieht, was strace sieht, in den Pods seines Nodes.

@@ -1,5 +1,5 @@
 name: Traefik
 needs: [ingress-nginx]
 checkedAgainst: memory
-en: Traefik obeys Ingresses, and IngressRoutes without their middlewares.
+en: Supports Ingresses and IngressRoutes, but not middlewares.
 de: Traefik befolgt Ingresses, und IngressRoutes ohne ihre Middlewares.

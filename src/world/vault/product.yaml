@@ -1,4 +1,4 @@
 name: Vault
 checkedAgainst: documentation
-en: Keeps secrets. No token expires.
+en: Stores secrets. Tokens do not expire.
 de: Behält Geheimnisse. Kein Token läuft ab.

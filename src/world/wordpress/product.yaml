@@ -1,5 +1,5 @@
 name: WordPress
 needs: [apache-httpd, sql-databases]
 checkedAgainst: memory
-en: Keeps its title alone.
+en: Stores only the site title.
 de: Merkt sich nur seinen Titel.

@@ -1,4 +1,4 @@
 name: yq
 checkedAgainst: memory
-en: Knows only the functions of jq.
+en: Supports only jq’s functions.
 de: Kennt nur die Funktionen von jq.

@@ -1,4 +1,4 @@
 name: ZooKeeper
 checkedAgainst: memory
-en: Its servers share what one is told.
+en: Writes are replicated to all servers.
 de: Seine Server teilen, was einer erfährt.
