@@ -34,8 +34,8 @@ const answer = (page: Page, name: string) => page.locator(".class-board").getByL
 /** A device waits until the class begins. */
 async function begin(device: Device, teacher: Page, server: ClassServer, lesson: string): Promise<Page> {
   const early = await device(server.address);
-  await expect(early.getByText("The class has not begun yet.")).toBeVisible();
-  const comes = early.getByRole("progressbar", { name: "The cluster is on its way" }).waitFor();
+  await expect(early.getByText("The cluster appears here when the class starts.")).toBeVisible();
+  const comes = early.getByRole("progressbar", { name: "Loading the cluster" }).waitFor();
   await teacher.goto(server.teacher.replace("/#", `/?lesson=${lesson}#`));
   await comes;
   return early;
@@ -99,7 +99,7 @@ async function playClass(device: Device, teacher: Page, server: ClassServer): Pr
 
   await other.locator('[data-pod^="default/web-"]').first().click();
   await other.getByRole("button", { name: "Delete" }).click();
-  await expect(other.locator("[data-toast]")).toContainText("You are trying it yourself now");
+  await expect(other.locator("[data-toast]")).toContainText("You are now working on your own");
   await other.getByRole("button", { name: "Back to the class" }).click();
   await expect(other.locator("[data-toast]")).toHaveCount(0);
   await expect(other.getByRole("button", { name: "Delete" })).toBeHidden();
@@ -217,13 +217,13 @@ test("a class goes on when its server is started again, in another room", async 
     await withClass(words, async (server) => {
       await page.goto(server.teacher);
       await device(server.address);
-      await expect(page.getByRole("button", { name: "1 follows" })).toBeVisible();
+      await expect(page.getByRole("button", { name: "1 following" })).toBeVisible();
     });
     await withClass(words, async (server) => {
       await page.reload();
-      await expect(page.getByText("open the address that its terminal shows now").first()).toBeVisible();
+      await expect(page.getByText("open the new address from its terminal").first()).toBeVisible();
       await page.goto(server.teacher);
-      await expect(page.getByRole("button", { name: "1 follows" })).toBeVisible();
+      await expect(page.getByRole("button", { name: "1 following" })).toBeVisible();
     });
   });
 });
@@ -241,7 +241,7 @@ test("a class with two servers over NATS comes together, and is led from either"
         const other = await device(two.teacher);
         await other.getByRole("button", { name: "Lead from here" }).click();
         await expect(other.getByRole("button", { name: "2 follow" })).toBeVisible();
-        await expect(page.getByText("Another window leads the class.")).toBeVisible();
+        await expect(page.getByText("Another window is leading the class.")).toBeVisible();
         const opened = page.waitForEvent("popup");
         await page.keyboard.press("n");
         await expect((await opened).getByText("press “Lead from here” below it")).toBeVisible();

@@ -79,7 +79,7 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
       station("compare", /desired 4 actual 3/),
       station("act", /create 1 pod/),
     ],
-    ["removes its address", ["[data-address=removed]", 1], station("act", /write/)],
+    ["removes its address", ["[data-address=removed]", 1], station("act", /update/)],
     [
       "The new one had none",
       station("compare", /ServiceAccount default actual none/),
@@ -92,14 +92,14 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
       station("compare", /5\d s ago/),
       station("act", /NotReady/),
     ],
-    ["no pod is created", stopped("kube-controller-manager"), [WEB_PODS, 3], [".caption", /want 4 pods/]],
+    ["no pod is created", stopped("kube-controller-manager"), [WEB_PODS, 3], [".caption", /to 4 replicas/]],
     ["reconcile it", slots(0), running(4)],
   ],
   "46-the-scheduler": [
     [
       "The master is excluded",
       ["[data-node=master-1]", /✕ taint/],
-      station("score", /^Score room ?spread/),
+      station("score", /^Score capacity ?spread/),
       ["[data-node][data-chosen=true]", /chosen/],
     ],
     ["It stays Pending", stopped("kube-scheduler"), [`${WEB_PODS}[data-believed=Pending]`, 1], running(5)],
@@ -142,10 +142,10 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
     ["starts the missing container", slots(0), running(4)],
   ],
   "49-kube-proxy": [
-    ["pick a random pod", [".packet-way [data-lit=true]", /1 in 3/], [".sender", /answered/]],
+    ["pick a random pod", [".packet-way [data-lit=true]", /1 in 3/], [".sender", /responded/]],
     ["one request in four", ['.rule-box:has-text("1 in 4")', 4], [".target[data-target=up]", 4]],
     ["Requests still succeed", ['[data-slot="worker-1/kube-proxy"]', 1], USERS_SERVED],
-    ["the deleted pod", [".target[data-target=dead]", /it is gone/], [".target[data-target=up]", 3]],
+    ["the deleted pod", [".target[data-target=dead]", /not running/], [".target[data-target=up]", 3]],
     ["rewrites its rules", slots(0), USERS_SERVED],
   ],
   "50-the-cloud-controller-manager": [
@@ -178,7 +178,7 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
       running(0),
     ],
     ["no scheduler is running", stopped("kube-scheduler"), [".startup-taint", 0], PENDING, running(0)],
-    ["Requests still fail", running(3), ["#stage", /no way in|\b0 % ok/]],
+    ["Requests still fail", running(3), ["#stage", /no route|\b0 % ok/]],
     ["Users now reach web", slots(0), USERS_SERVED],
   ],
   "59-three-masters": [

@@ -43,7 +43,7 @@ test("the story waits for those who ask for one of its words", async ({ page }) 
   await expect(page.getByRole("dialog")).toContainText("Keeps a specified number of identical pods running.");
   expect(await faults(page, ".caption")).toEqual([]);
   // The cluster goes on.
-  const desired = await page.getByRole("textbox", { name: "How many web" }).inputValue();
+  const desired = await page.getByRole("textbox", { name: "Desired replicas of web" }).inputValue();
   await expect(page.locator("[data-count=actual]").first()).toHaveText(desired);
   await expect(caption).toHaveText(told ?? "");
   await page.keyboard.press("Escape");
@@ -72,11 +72,11 @@ test("all words are in Help, and the palette finds them", async ({ page }) => {
   await expect(page.locator("#stage")).toBeVisible();
   await page.keyboard.press("Control+k");
   await page.getByRole("combobox").fill("lease");
-  await page.getByRole("option", { name: "Wörter: Lease" }).click();
+  await page.getByRole("option", { name: "Glossar: Lease" }).click();
   const help = page.getByRole("dialog", { name: "Hilfe" });
   await expect(help.getByRole("term").first()).toHaveText("Lease");
   await help.getByRole("searchbox").fill("gibtesnicht");
-  await expect(help.getByRole("status")).toHaveText("Dieses Wort steht hier nicht.");
+  await expect(help.getByRole("status")).toHaveText("Kein passender Begriff.");
   await help.getByRole("searchbox").fill("");
   await help.getByRole("button", { name: "English" }).click();
   await expect(page.getByRole("dialog", { name: "Help" }).getByRole("term")).toContainText(["quorum"]);

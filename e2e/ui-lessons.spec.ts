@@ -73,7 +73,7 @@ test("a step stops at its goal, and the terminal follows the steps", async ({ pa
 test("a course ends with a recap that offers the next course", async ({ page }) => {
   await page.goto("/?present=1&lesson=50-the-cloud-controller-manager&step=99");
   await panel(page).getByRole("button", { name: "Skip" }).click();
-  await expect(panel(page)).toContainText("Masters decide.");
+  await expect(panel(page)).toContainText("Masters run the control plane.");
   const next = panel(page).getByRole("button", { name: "Next course: Pods" });
   await expect(next).toBeInViewport({ ratio: 1 });
   await next.click();
@@ -102,7 +102,7 @@ test("a lesson fits on a phone", async ({ page }) => {
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
   // It names the button, and that is at hand.
   await expect(panel(page)).toContainText("press − beside web");
-  await expect(page.getByRole("button", { name: "One web fewer" })).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole("button", { name: "Scale web down" })).toBeInViewport({ ratio: 1 });
 });
 
 test("goals stay in view on a tablet while more is declared below them", async ({ page }) => {
@@ -241,7 +241,7 @@ test("steps can be skipped and gone back to; where one was is offered again", as
   await page.goto("/");
   await chooseFromMenu(page, "learn", "All lessons");
   await panel(page)
-    .getByRole("button", { name: /^Go on: .*step 2/ })
+    .getByRole("button", { name: /^Resume: .*step 2/ })
     .click();
   await expect(heading).toHaveText("Without controllers");
 });
@@ -288,12 +288,12 @@ test("a teacher's own file is told what is wrong with it, played, and sent as a 
   // Files are taken a moment after the stage has opened.
   await expect(async () => {
     await drop(lesson("web.redy is 3"));
-    await expect(panel(page)).toContainText(/line 13.*there is no "redy"; did you mean "ready"/, {
+    await expect(panel(page)).toContainText(/line 13.*unknown property "redy"; did you mean "ready"/, {
       timeout: 2000,
     });
   }).toPass();
   await drop(lesson("wbe.ready is 3"));
-  await expect(panel(page)).toContainText('there is no "wbe" now; did you mean "web"?');
+  await expect(panel(page)).toContainText('"wbe" does not exist now; did you mean "web"?');
   await drop(lesson("web.ready is 3"));
   await expect(panel(page)).toContainText("<b>Look.</b>");
   await page.evaluate(() => {

@@ -18,8 +18,8 @@ export const lessons: LessonMessages = {
   courseNames: {
     "The parts of a cluster": "Die Teile eines Clusters",
     "Build a cluster": "Einen Cluster bauen",
-    "45 minutes": "Kubernetes in 45 Minuten",
-    "a day": "Kubernetes an einem Tag",
+    "45 minutes": "In 45 Minuten",
+    "a day": "An einem Tag",
     Networking: "Netzwerk",
     "Maintain a cluster": "Einen Cluster warten",
     "Extend Kubernetes": "Kubernetes erweitern",

@@ -28,7 +28,7 @@ export const lessons = {
   plan: "Print the course plan",
   /** Display names, where they differ from the names in lesson files and URLs. */
   courseNames: {
-    "45 minutes": "Kubernetes in 45 minutes",
+    "45 minutes": "Intro in 45 minutes",
     "a day": "Kubernetes in a day",
     "distributed systems": "Distributed systems",
     "towards the CKA": "CKA preparation",

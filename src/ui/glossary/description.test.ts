@@ -106,5 +106,5 @@ it("reports an undetected power cut only while the actual state is shown", () =>
   expect(stateOf("workload", "Deployment/default/web")).toContain("Actually running");
   expect(stateOf("workload", "Deployment/default/web", false)).toBe("3 desired, 3 reported ready.");
   expect(stateOf("symbol", `rules/${node}`)).toContain("no rules");
-  expect(stateOf("symbol", "frame/workers")).toContain("Without power: 1");
+  expect(stateOf("symbol", "frame/workers")).toContain("Powered off: 1");
 });

@@ -58,7 +58,8 @@ it("ignores step events in a recap, and leaves it when a lesson opens", () => {
 });
 
 it("has a recap for every course in both languages", () => {
-  for (const { points } of [english, german]) expect(Object.keys(points)).toEqual(courses());
+  for (const { points } of [english, german])
+    expect(new Set(Object.keys(points))).toEqual(new Set(courses()));
 });
 
 it("offers the next course that has an unfinished lesson", () => {

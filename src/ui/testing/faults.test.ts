@@ -78,7 +78,7 @@ const STORIES: Readonly<Record<keyof FaultMessages, Story>> = {
   "process-frozen": [
     "worker-1",
     210,
-    /frozen.*containerd does not answer.*cannot see/s,
+    /frozen.*containerd does not respond.*can no longer list/s,
     "frozen",
     "no longer frozen",
   ],
@@ -92,13 +92,13 @@ const STORIES: Readonly<Record<keyof FaultMessages, Story>> = {
     "space again",
   ],
   "etcd-full": ["master-1", 30, /NOSPACE/, "NOSPACE", "no longer full"],
-  "clock-skew": ["worker-1", 2, /clock of worker-1 is wrong/, "ahead", "right again"],
+  "clock-skew": ["worker-1", 2, /clock of worker-1 is wrong/, "ahead", "correct again"],
   "certificate-expired": ["master-1", 20, /has expired/, "has expired", "valid again"],
-  "zone-outage": ["worker-1", 1, /^zone-a lost its power(?!.*lost its power)/s, "this zone", "power again"],
-  "registry-outage": ["worker-1", 1, /registry is down/, "registry is down", "answers again"],
+  "zone-outage": ["worker-1", 1, /^zone-a lost power(?!.*lost power)/s, "this zone", "power again"],
+  "registry-outage": ["worker-1", 1, /registry is down/, "registry is down", "available again"],
   "slow-disk": ["master-1", 1, /50 times/, "50 times", "fast again"],
   "very-slow-disk": ["master-1", 1, /5000 times/, "5000 times", "fast again"],
-  "slow-link": ["worker-1", 1, /^.*500 ms longer.$/, "500 ms", "fast again"],
+  "slow-link": ["worker-1", 1, /^.*500 ms of latency.$/, "500 ms", "fast again"],
   "lossy-link": ["worker-1", 1, /^.*30 % of its packets.$/, "30 %", "fast again"],
 };
 
@@ -164,8 +164,8 @@ it("does not draw the pods of a frozen machine as Ready until it resumes", () =>
 
 it("does not caption a shutdown as power loss, or its pods as completed or crashed", () => {
   const captions = new FaultHarness().break("shutdown", "worker-1", 45);
-  expect(captions).toMatch(/for the shutdown.*is off now/s);
-  expect(captions).not.toMatch(/lost its power|done its work|exit code/);
+  expect(captions).toMatch(/for the shutdown.*has shut down/s);
+  expect(captions).not.toMatch(/lost power|has completed|exited with code/);
 });
 
 it("captions a leader that resumes after losing leadership", () => {
@@ -174,12 +174,12 @@ it("captions a leader that resumes after losing leadership", () => {
     .flatMap(({ processes }) => processes)
     .find(({ name, role }) => name === "kube-scheduler" && role === "leading");
   expect(harness.break("process-frozen", leader?.id ?? "", 25)).toContain("leads now");
-  expect(harness.repair(20)).toContain("woke up too late");
+  expect(harness.repair(20)).toContain("resumed too late");
 });
 
 it.each([
   ["certificate-expired", "certificate is not valid"],
-  ["etcd-full", "cannot save that"],
+  ["etcd-full", "cannot store the change"],
 ])("explains why a request fails: %s", (fault, words) => {
   const harness = new FaultHarness(1);
   harness.break(fault, "master-1", 30);

@@ -147,7 +147,7 @@ describe("workloads", () => {
     };
     for (const manifest of [definition, site])
       shell(`sleep 2; echo '${JSON.stringify(manifest)}' | kubectl apply -f -`);
-    expect(statusesFor(10)).toEqual(["Updating", "Site shop: 0 pods, 3 wanted"]);
+    expect(statusesFor(10)).toEqual(["Updating", "Site shop: 0 pods, 3 desired"]);
     shell(`kubectl patch site shop --type merge -p '{"spec":{"replicas":0}}'`);
     expect(statusesFor(2)).toEqual(["Healthy"]);
   });

@@ -21,12 +21,12 @@ const typing = (line: string) => (world: ClusterHarness) =>
   world.do({ type: "shell", id: "a", session: "a", line, width: 80 });
 
 it.each([
-  ["not valid", typing("kubectl create deployment Bad_Name --image=nginx")],
+  ["as invalid", typing("kubectl create deployment Bad_Name --image=nginx")],
   ["name is taken", typing("kubectl create deployment web --image=nginx; kubectl nonsense")],
-  ["no permission", typing("kubectl get pods --as=eve")],
+  ["not authorized", typing("kubectl get pods --as=eve")],
   ["cannot find", typing("kubectl run a --image=nginx -n nowhere")],
   ["quota", typing("kubectl create quota q --hard=pods=1; sleep 1; kubectl run a --image=nginx")],
-  ["not valid", (world: ClusterHarness) => world.scale("web", -1)],
+  ["as invalid", (world: ClusterHarness) => world.scale("web", -1)],
 ])("captions a rejection, with a path that ends at the API server: %s", (words, act) => {
   const captions = failures(act);
   expect(captions.map((one) => formatCaption(one).sentence)).toEqual([expect.stringContaining(words)]);
@@ -46,7 +46,7 @@ it.each([typing("kubectl create ns a"), (world: ClusterHarness) => world.scale("
       act(world);
     }, 70);
     expect(captions.map((one) => formatCaption(one).sentence)).toEqual([
-      "Your request failed: etcd has no majority.",
+      "Your request failed: etcd has no quorum.",
     ]);
   },
 );
@@ -60,7 +60,7 @@ it("immediately explains why a request hangs", () => {
   typing("kubectl get pods")(world);
   world.run(SECOND);
   const typed = builder.snapshot().captions.filter(({ key }) => key === "you-typed");
-  expect(JSON.stringify(typed.map((one) => formatCaption(one)))).toContain("etcd has no majority");
+  expect(JSON.stringify(typed.map((one) => formatCaption(one)))).toContain("etcd has no quorum");
 });
 
 it("captions a manual binding and the kubelet's rejection of the pod", () => {
@@ -81,5 +81,5 @@ it("captions a manual binding and the kubelet's rejection of the pod", () => {
       .snapshot()
       .captions.slice(-2)
       .map((one) => formatCaption(one).sentence),
-  ).toEqual(["You chose worker-1 for huge.", "The kubelet of worker-1 refuses huge."]);
+  ).toEqual(["You chose worker-1 for huge.", "The kubelet on worker-1 rejects huge."]);
 });

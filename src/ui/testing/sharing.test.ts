@@ -41,6 +41,6 @@ it("requires confirmation before a saved password is sent to the class", async (
   const { session } = useCluster.getState();
   // Only the presence of an offer matters.
   useClasses.setState({ offer: {} as never });
-  await expect(openWithConsent(saved)).rejects.toThrow("did not go to the class");
+  await expect(openWithConsent(saved)).rejects.toThrow("was not sent to the class");
   expect(useCluster.getState().session).toBe(session);
 });
