@@ -26,10 +26,10 @@ beforeEach(() => {
   world = new ClusterHarness({ masters: 1, workers: 2, cloud: false, workload: "none" });
 });
 
-// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- who asks knows what comes
+// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the caller specifies the response type
 function read<T>(path: string): T | undefined {
-  const answer = world.get(path);
-  return answer.status === 200 ? (answer.body as T) : undefined;
+  const response = world.get(path);
+  return response.status === 200 ? (response.body as T) : undefined;
 }
 
 function list<T>(path: string): T[] {
@@ -83,7 +83,7 @@ const setImage = (image: string): void => {
 };
 
 describe("Deployments", () => {
-  it("roll out, roll back and keep their history, never below what they promise", () => {
+  it("roll out and roll back, keeping their history and minimum availability", () => {
     deploy(4);
     settle(4);
     const [first] = sets();
@@ -126,7 +126,7 @@ describe("Deployments", () => {
 });
 
 describe("deletion", () => {
-  it("takes everything that was owned along, dependents first in the foreground", () => {
+  it("removes dependents first with the Foreground policy", () => {
     deploy(2);
     settle(2);
     const body = { kind: "DeleteOptions", apiVersion: "v1", propagationPolicy: "Foreground" };
@@ -137,7 +137,7 @@ describe("deletion", () => {
     expect(pods()).toEqual([]);
   });
 
-  it("orphans when asked to, and a new Deployment adopts what it left", () => {
+  it("orphans dependents on request, and a new Deployment adopts them", () => {
     deploy(2);
     settle(2);
     const names = new Set(pods().map((p) => p.metadata.name));
@@ -179,7 +179,7 @@ it("fills in token secrets with tokens that the server accepts", () => {
   const token = globalThis.atob(data["token"] ?? "");
   const claims: unknown = JSON.parse(globalThis.atob(token.split(".")[1] ?? ""));
   const about = "kubernetes.io/serviceaccount";
-  // No time in it: it never ends.
+  // Legacy tokens have no expiry.
   expect(claims).toEqual({
     iss: "kubernetes/serviceaccount",
     sub: "system:serviceaccount:default:default",
@@ -207,7 +207,7 @@ it("fills in token secrets with tokens that the server accepts", () => {
   });
 });
 
-it("hands over to another manager when the leader dies, and goes on where it was", () => {
+it("fails over to another manager and resumes reconciling", () => {
   world = new ClusterHarness({ masters: 3, workers: 2, cloud: false, workload: "none" });
   const views = () =>
     [...world.cluster.kernel.network.hosts.values()].flatMap((host) => {
@@ -226,7 +226,7 @@ it("hands over to another manager when the leader dies, and goes on where it was
   world.until("four pods run", () => web()?.status.availableReplicas === 4, 60 * SECOND);
 });
 
-it("has nothing to tell while nothing happens: heartbeats, polls and renewals are quiet", () => {
+it("traces no heartbeats, polls or renewals while idle", () => {
   world = new ClusterHarness({ masters: 3, workers: 2, cloud: false });
   world.run(120 * SECOND);
   const { trace } = world.cluster.kernel;
@@ -240,7 +240,7 @@ it("has nothing to tell while nothing happens: heartbeats, polls and renewals ar
   expect(loud).toEqual([]);
 });
 
-it("lets every pod be traced back to the request that wanted it", () => {
+it("traces every pod back to the request that caused it", () => {
   deploy(1);
   settle(1);
   world.run(10 * SECOND);

@@ -3,7 +3,7 @@ import type { CronJob, Job, Pod } from "../api/types";
 import { MINUTE, SECOND } from "../kernel/time";
 import { ClusterHarness } from "../testing/cluster-harness";
 
-/** Jobs and CronJobs in a whole cluster: their pods really run, end and fail. */
+/** Integration tests of Jobs and CronJobs in a full cluster. */
 const BATCH = "/apis/batch/v1/namespaces/default";
 
 function boot(workers = 2): ClusterHarness {
@@ -17,8 +17,8 @@ function podSpec(command: readonly string[], more: object = {}): object {
 
 function create(world: ClusterHarness, plural: string, kind: string, name: string, spec: object): void {
   const body = { apiVersion: "batch/v1", kind, metadata: { name }, spec };
-  const answer = world.request({ method: "POST", path: `${BATCH}/${plural}`, body });
-  if (answer.status !== 201) throw new Error(JSON.stringify(answer.body));
+  const response = world.request({ method: "POST", path: `${BATCH}/${plural}`, body });
+  if (response.status !== 201) throw new Error(JSON.stringify(response.body));
 }
 
 const job = (world: ClusterHarness, name: string): Job =>
@@ -43,7 +43,7 @@ function ended(world: ClusterHarness, name: string, limit = 5 * MINUTE): void {
 }
 
 describe("a Job", () => {
-  it("that is deleted without its pods leaves pods that can be deleted, too", () => {
+  it("leaves deletable pods after orphan deletion", () => {
     const world = boot();
     create(world, "jobs", "Job", "left", { template: { spec: podSpec(["sleep", "1000"]) } });
     const isRunning = (): boolean => pods(world, "left")[0]?.status.phase === "Running";
@@ -58,7 +58,7 @@ describe("a Job", () => {
     world.until("its pod is gone", () => pods(world, "left").length === 0, MINUTE);
   });
 
-  it("completes, fails, or tries again in place, as its pods' commands end", () => {
+  it("completes, fails or restarts containers depending on exit codes", () => {
     const world = boot();
     const template = (spec: object): object => ({ template: { spec } });
     const sleeps = ["sh", "-c", "sleep 5; echo done"];
@@ -102,7 +102,7 @@ describe("a Job", () => {
     world.until("another pod runs elsewhere", () => elsewhere() !== undefined, 10 * MINUTE);
     const met = (): boolean => condition(world, "long") === "SuccessCriteriaMet CompletionsReached";
     world.until("it has succeeded", met, 4 * MINUTE);
-    // The pod on the silent node may still run, for all anybody knows: the Job is not over while it may.
+    // The pod on the unreachable node may still be running, so the Job cannot complete.
     world.run(2 * MINUTE);
     expect(job(world, "long").status).toMatchObject({ succeeded: 1, failed: 1, terminating: 1 });
     world.do({ type: "power-on", host: nodeName });
@@ -110,7 +110,7 @@ describe("a Job", () => {
     expect(condition(world, "long")).toBe("Complete CompletionsReached");
   });
 
-  it("goes with its namespace, its pods too", () => {
+  it("is deleted with its namespace, along with its pods", () => {
     const world = boot(1);
     const v1 = "/api/v1/namespaces";
     const metadata = { name: "lab" };
@@ -127,12 +127,12 @@ describe("a Job", () => {
     expect(pods(world, "long")).toEqual([]);
   });
 
-  it("leaves its pods behind when it is deleted without a word on them, and the answer warns of that", () => {
+  it("orphans its pods, with a warning, if deleted without a propagation policy", () => {
     const world = boot(1);
     create(world, "jobs", "Job", "brief", { template: { spec: podSpec(["sh", "-c", "exit 0"]) } });
     ended(world, "brief");
-    const answer = world.request({ method: "DELETE", path: `${BATCH}/jobs/brief` });
-    expect(answer.headers["warning"]).toMatch(
+    const response = world.request({ method: "DELETE", path: `${BATCH}/jobs/brief` });
+    expect(response.headers["warning"]).toMatch(
       /^299 - "child pods are preserved by default when jobs are deleted;/,
     );
     world.run(30 * SECOND);
@@ -143,7 +143,7 @@ describe("a Job", () => {
     expect(left?.metadata.finalizers ?? []).toEqual([]);
   });
 
-  it("is cleared away with its pods when its time is over", () => {
+  it("is deleted with its pods when its TTL expires", () => {
     const world = boot(1);
     const spec = { template: { spec: podSpec(["sh", "-c", "exit 0"]) }, ttlSecondsAfterFinished: 20 };
     create(world, "jobs", "Job", "brief", spec);
@@ -155,7 +155,7 @@ describe("a Job", () => {
 });
 
 describe("a CronJob", () => {
-  it("runs over hours, keeps its history short, and takes its Jobs along when it goes", () => {
+  it("runs for hours, prunes its history, and cascades deletion to its Jobs", () => {
     const world = boot(1);
     const jobTemplate = { spec: { template: { spec: podSpec(["sh", "-c", "sleep 5"]) } } };
     create(world, "cronjobs", "CronJob", "tick", { schedule: "*/15 * * * *", jobTemplate });

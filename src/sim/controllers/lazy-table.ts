@@ -15,7 +15,7 @@ import { policyStatusController } from "./policies/policy-status";
 import { serviceCidrController } from "./services/service-cidrs";
 import type { ControllerEntry } from "./table";
 
-/** The code of the controllers that begin `late`, by name. */
+/** Factories of the lazily started controllers, by name. */
 export const LAZY_CONTROLLERS: Readonly<Record<string, ControllerEntry["make"]>> = {
   "bootstrap-signer-controller": bootstrapSigner,
   "token-cleaner-controller": tokenCleaner,

@@ -13,7 +13,7 @@ import type { Controller, ControllerEntry } from "./table";
 
 type Maker = ControllerEntry["make"];
 
-/** The code of the controllers, by name. */
+/** Controller factories by name. */
 export const lazyControllers = new Lazy<Readonly<Record<string, Maker>>>("the controllers of rare kinds");
 
 /** A kind whose objects start a controller. `when` filters the objects on add and update. */
@@ -22,7 +22,7 @@ export interface Trigger<T extends ApiObject = ApiObject> {
   when?(obj: T): boolean;
 }
 
-/** The entry of a controller that begins when an object of one of these kinds is there. */
+/** Defines a controller that starts when an object matches one of the triggers. */
 export function lazyController(name: string, ...triggers: readonly Trigger[]): ControllerEntry {
   return { name, make: (context) => new LazyController(name, triggers, context) };
 }
@@ -31,7 +31,7 @@ class LazyController implements Controller {
   readonly #name: string;
   readonly #context: ControllerContext;
   #made = false;
-  /** What it shows of itself: before it is made, that it has nothing to do. */
+  /** An idle placeholder until the controller is created. */
   engine: Controller["engine"];
 
   constructor(name: string, triggers: readonly Trigger[], context: ControllerContext) {
@@ -46,7 +46,7 @@ class LazyController implements Controller {
     }
   }
 
-  /** It begins by itself, when there is something to do. */
+  /** No-op: a trigger starts the controller. */
   start(): void {}
 
   #begin(): void {

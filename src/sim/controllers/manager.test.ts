@@ -30,7 +30,7 @@ function setup() {
   return { world, kubelet, manager, view, program, deploy };
 }
 
-it("leads, then runs every controller and shows them", () => {
+it("starts and exposes all controllers after acquiring leadership", () => {
   const { world, kubelet, view, deploy } = setup();
   world.run(5);
   expect(view().leading).toBe(true);
@@ -49,7 +49,7 @@ it("leads, then runs every controller and shows them", () => {
   expect(world.api.get("serviceaccounts", "default", "default")).toBeDefined();
 });
 
-it("does nothing while another leads, and takes over when that one is gone", () => {
+it("stays on standby until the leader fails", () => {
   const { world, kubelet, manager, deploy, program } = setup();
   world.run(5);
   const second = world.master.start("kube-controller-manager", program);
@@ -66,7 +66,7 @@ it("does nothing while another leads, and takes over when that one is gone", () 
   expect(world.api.all<Pod>("pods")).toHaveLength(2);
 });
 
-it("ends its process when it cannot keep the lease", () => {
+it("exits when it cannot renew its lease", () => {
   const { world, manager } = setup();
   world.run(20);
   world.stopServer();

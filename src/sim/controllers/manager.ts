@@ -35,13 +35,13 @@ export interface ControllerManagerOptions extends ContextOptions {
   readonly isLocal?: boolean;
 }
 
-/** What the manager shows of itself (`process.view`). */
+/** The manager's observable state (`process.view`). */
 export class ControllerManagerView {
   readonly #elector: LeaderElector;
   readonly #running: readonly Controller[];
-  /** Its name among the candidates. */
+  /** The leader election identity. */
   readonly identity: string;
-  /** Undefined: it runs no node lifecycle controller. */
+  /** Undefined if the node lifecycle controller is disabled. */
   readonly nodeMonitorGrace: Micros | undefined;
 
   constructor(
@@ -61,7 +61,7 @@ export class ControllerManagerView {
     return this.#elector.leading;
   }
 
-  /** Who leads, as far as it knows; `""`: not known. */
+  /** The last observed leader, or `""` if unknown. */
   get leader(): string {
     return this.#elector.leader;
   }

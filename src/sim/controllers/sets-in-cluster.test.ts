@@ -19,8 +19,8 @@ function create(plural: string, kind: string, name: string, spec: object): void 
     metadata: { name },
     spec: { selector: { matchLabels: { app: name } }, template: template(name), ...spec },
   };
-  const answer = world.request({ method: "POST", path: `${SETS}/${plural}`, body });
-  if (answer.status !== 201) throw new Error(JSON.stringify(answer.body));
+  const response = world.request({ method: "POST", path: `${SETS}/${plural}`, body });
+  if (response.status !== 201) throw new Error(JSON.stringify(response.body));
 }
 
 function pods(app: string): Pod[] {
@@ -42,7 +42,7 @@ beforeEach(() => {
 });
 
 describe("a StatefulSet", () => {
-  it("keeps the place of a pod whose node is silent, until the pod object is gone", () => {
+  it("does not replace a pod on an unreachable node until the Pod is deleted", () => {
     create("statefulsets", "StatefulSet", "db", { replicas: 2, serviceName: "db" });
     world.until("two pods", () => ready("db").length === 2);
     const first = pods("db").find((p) => p.metadata.name === "db-0")!;
@@ -63,7 +63,7 @@ describe("a StatefulSet", () => {
     expect(now()?.spec.nodeName).not.toBe(first.spec.nodeName);
   });
 
-  it("rolls out from the highest number down, and keeps both revisions", () => {
+  it("updates in descending ordinal order, and keeps both revisions", () => {
     create("statefulsets", "StatefulSet", "db", { replicas: 3, serviceName: "db" });
     world.until("three pods", () => ready("db").length === 3);
     const image = { spec: { template: template("db", "nginx:1.28") } };

@@ -37,20 +37,20 @@ import { ttlAfterFinishedController } from "./garbage/ttl-after-finished";
 import { ttlController } from "./ttl/ttl";
 import { volumeAttributesClasses } from "../api/kinds/volume-attributes-class";
 
-/** A controller that the manager runs: made when it begins to lead, then started once informers run. */
+/** A controller is created when the manager becomes leader, and started once the informers are running. */
 export interface Controller {
-  /** Queue, workers and what it shows of itself; controllers with several loops have several. */
+  /** One view per reconcile loop. */
   readonly engine: ControllerView | readonly ControllerView[];
   start(): void;
 }
 
-/** A controller's name, as `--controllers` knows it, and how to make it. */
+/** A controller's `--controllers` name and factory. */
 export interface ControllerEntry {
   readonly name: string;
   readonly make: (context: ControllerContext) => Controller;
 }
 
-/** Every controller of the manager. A new one is one line here. */
+/** The controller registry. Add new controllers here. */
 export const CONTROLLERS: readonly ControllerEntry[] = [
   { name: "serviceaccount-token-controller", make: serviceAccountTokenController },
   { name: "serviceaccount-controller", make: serviceAccountController },
@@ -102,7 +102,7 @@ export const CONTROLLERS: readonly ControllerEntry[] = [
   lazyController("endpointslice-mirroring-controller", { def: services, when: hasManualEndpoints }),
 ];
 
-/** Makes folders on nodes into volumes, for classes that want that. */
+/** Provisions volumes backed by node-local directories. */
 export const FOLDER_PROVISIONER: ControllerEntry = lazyController(
   "local-path-provisioner",
   { def: persistentVolumeClaims },

@@ -8,7 +8,7 @@ import { ClusterHarness } from "../../testing/cluster-harness";
 
 const SECRETS = "/api/v1/namespaces/kube-system/secrets";
 
-it("signs cluster-info with each token, until its time is over", () => {
+it("signs cluster-info with each token until it expires", () => {
   const world = new ClusterHarness({ masters: 1, workers: 1, workload: "none" });
   const info = () =>
     (world.get("/api/v1/namespaces/kube-public/configmaps/cluster-info").body as unknown as ConfigMap).data ??

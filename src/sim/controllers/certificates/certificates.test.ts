@@ -21,7 +21,7 @@ beforeAll(() => {
   station = new KubectlStation(world);
 });
 
-function ask(name: string, subject: Subject, spec: object = {}, names: AltNames = NO_NAMES) {
+function createCsr(name: string, subject: Subject, spec: object = {}, names: AltNames = NO_NAMES) {
   const request = encodeBase64(requestText({ subject, names }, KEY));
   const body = {
     metadata: { name },
@@ -34,9 +34,9 @@ const csr = (name: string) => world.get(`${PATH}/${name}`).body as unknown as Ce
 const failureOf = (name: string) =>
   csr(name).status.conditions?.find(({ type }) => type === "Failed")?.message;
 
-describe("a request for a certificate", () => {
-  it("makes a user whom the cluster knows, for as long as it was asked for", () => {
-    ask(
+describe("a CertificateSigningRequest", () => {
+  it("yields a certificate that authenticates for the requested duration", () => {
+    createCsr(
       "jane",
       [
         ["O", "dev"],
@@ -76,18 +76,18 @@ describe("a request for a certificate", () => {
     expect(world.get(`${PATH}/jane`).status).toBe(404);
   });
 
-  it("is nothing for the group that may do everything", () => {
-    const answer = ask("root", [
+  it("is rejected for system:masters", () => {
+    const response = createCsr("root", [
       ["O", "system:masters"],
       ["CN", "me"],
     ]);
-    expect(answer.status).toBe(403);
-    expect((answer.body as unknown as Status).message).toContain(
+    expect(response.status).toBe(403);
+    expect((response.body as unknown as Status).message).toContain(
       "use of kubernetes.io/kube-apiserver-client signer with system:masters group is not allowed",
     );
   });
 
-  it("fails when its signer has something against it, and stays when nobody is its signer", () => {
+  it("fails if its signer rejects it, and stays unsigned with an unknown signer", () => {
     const serving = {
       signerName: "kubernetes.io/kubelet-serving",
       usages: ["digital signature", "server auth"],
@@ -96,10 +96,10 @@ describe("a request for a certificate", () => {
       ["O", "system:nodes"],
       ["CN", "system:node:worker-1"],
     ];
-    ask("usage", [["CN", "x"]], { usages: ["client auth", "server auth"] });
-    ask("nameless", node, serving);
-    ask("node", node, serving, { ...NO_NAMES, dns: ["worker-1"] });
-    ask("foreign", [["CN", "x"]], { signerName: "example.com/mine" });
+    createCsr("usage", [["CN", "x"]], { usages: ["client auth", "server auth"] });
+    createCsr("nameless", node, serving);
+    createCsr("node", node, serving, { ...NO_NAMES, dns: ["worker-1"] });
+    createCsr("foreign", [["CN", "x"]], { signerName: "example.com/mine" });
     station.run("certificate approve usage nameless node foreign");
     world.run(5 * SECOND);
     expect(failureOf("usage")).toBe("invalid usage for client certificate: server auth");

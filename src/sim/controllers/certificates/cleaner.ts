@@ -53,7 +53,7 @@ class Cleaner implements Controller {
   }
 }
 
-/** When its time is over. */
+/** Returns the time at which the CSR is deleted. */
 function endOf({ metadata, status }: CertificateSigningRequest): Micros {
   const made = parseTime(metadata.creationTimestamp);
   const [decision] = status.conditions ?? [];

@@ -28,14 +28,14 @@ const MINUTE = 60;
 /** The default `--cluster-signing-duration`, and the minimum that can be requested. */
 const MAX_DURATION = 365 * 86_400;
 const MIN_DURATION = 10 * MINUTE;
-/** Below this, that little is not taken from the end. */
+/** Backdating does not move the expiry of certificates shorter than this. */
 const SHORT = 8 * 3600;
 
 const OPTIONAL_USAGES = ["digital signature", "key encipherment"];
 
 export const KUBELET_CLIENT = "kubernetes.io/kube-apiserver-client-kubelet";
 
-/** What each signer has against a request; undefined: nothing. */
+/** Validators by signer name. Each returns an error message, or undefined. */
 export const SIGNERS: Readonly<
   Record<string, (request: CertificateRequest, usages: readonly string[]) => string | undefined>
 > = {
@@ -79,7 +79,7 @@ const nodeName = ({ subject }: CertificateRequest): string | undefined =>
 
 function exactUsages(usages: readonly string[], needed: string): string | undefined {
   const allowed = [...OPTIONAL_USAGES, needed].sort(compareText);
-  // Keys that cannot encrypt do without that use.
+  // Key encipherment is optional, because not all key types support it.
   const isRight =
     usages.includes(needed) &&
     usages.includes("digital signature") &&
@@ -151,7 +151,7 @@ class Signer implements Controller {
     const text = writeCertificate(
       {
         ...request,
-        // Never negative, and never with zeros in front.
+        // The prefix keeps the serial positive and free of leading zeros.
         serial: `5${`${digest(metadata.uid)}${digest(metadata.name)}`.toLowerCase().slice(1)}`,
         issuer: KUBERNETES.subject,
         notBefore: now - BACKDATE,

@@ -54,7 +54,6 @@ class CronJobController implements Controller {
   }
 }
 
-/** The controller of CronJobs. */
 export function cronJobController(context: ControllerContext): Controller {
   return new CronJobController(context);
 }

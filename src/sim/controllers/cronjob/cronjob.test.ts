@@ -49,7 +49,7 @@ function finish(name: string, type: "Complete" | "Failed"): void {
 }
 
 describe("CronJob controller", () => {
-  it("makes a Job when it is due, named after the minute", () => {
+  it("creates a Job on schedule, named after the scheduled minute", () => {
     make();
     world.run(58);
     expect(names()).toEqual([]);
@@ -71,7 +71,7 @@ describe("CronJob controller", () => {
     expect(cron().status.active).toHaveLength(2);
   });
 
-  it("learns that a Job has ended", () => {
+  it("updates its status when a Job finishes", () => {
     make();
     world.run(61);
     finish(nameAt(1), "Complete");
@@ -83,7 +83,7 @@ describe("CronJob controller", () => {
     );
   });
 
-  it("starts none beside another with Forbid, and replaces with Replace", () => {
+  it("honors the Forbid and Replace concurrency policies", () => {
     make({ concurrencyPolicy: "Forbid" });
     world.run(121);
     expect(names()).toEqual([nameAt(1)]);
@@ -98,7 +98,7 @@ describe("CronJob controller", () => {
     expect(cron().status.active?.map((ref) => ref.name)).toEqual(names());
   });
 
-  it("keeps so many Jobs that ended, each kind by its limit", () => {
+  it("applies the successful and failed history limits", () => {
     make({ successfulJobsHistoryLimit: 2, failedJobsHistoryLimit: 1 });
     for (let minute = 1; minute <= 6; minute++) {
       world.run(60);
@@ -109,7 +109,7 @@ describe("CronJob controller", () => {
     expect(events()).toContain(`Normal SuccessfulDelete Deleted job ${nameAt(1)}`);
   });
 
-  it("makes nothing while suspended, and then only the last that was missed", () => {
+  it("creates no Jobs while suspended, then only the latest missed one", () => {
     make({ suspend: true });
     world.run(300);
     expect(names()).toEqual([]);
@@ -118,7 +118,7 @@ describe("CronJob controller", () => {
     expect(names()).toEqual([nameAt(5)]);
   });
 
-  it("says when it has missed far too many, and starts the last all the same", () => {
+  it("warns about too many missed starts and still runs the latest", () => {
     make({ suspend: true });
     world.run(150 * 60);
     change({ suspend: false });
@@ -127,7 +127,7 @@ describe("CronJob controller", () => {
     expect(events()[0]).toMatch(/^Warning TooManyMissedTimes too many missed start times/);
   });
 
-  it("lets a start go that is past its deadline", () => {
+  it("skips a run that is past its starting deadline", () => {
     make({ suspend: true, schedule: "0 * * * *", startingDeadlineSeconds: 20 });
     world.run(3600 + 30);
     change({ suspend: false });
@@ -137,7 +137,7 @@ describe("CronJob controller", () => {
     expect(names()).toEqual([nameAt(120)]);
   });
 
-  it("goes by the clocks of its time zone", () => {
+  it("evaluates the schedule in its time zone", () => {
     make({ schedule: "0 10 * * *", timeZone: "Asia/Tokyo" });
     world.run(3600 + 2);
     expect(all().map((j) => j.metadata.annotations)).toEqual([
@@ -145,7 +145,7 @@ describe("CronJob controller", () => {
     ]);
   });
 
-  it("tells of Jobs that it did not make, and of those that went missing", () => {
+  it("reports unexpected and missing Jobs", () => {
     make({ schedule: "@hourly" });
     world.run(1);
     const owner = { apiVersion: "batch/v1", kind: "CronJob", name: "tick", uid: cron().metadata.uid };
@@ -168,7 +168,7 @@ describe("CronJob controller", () => {
     expect(cron().status.active).toBeUndefined();
   });
 
-  it("makes each Job once, though it cannot write it down at first", () => {
+  it("creates no duplicate Job when a status update fails", () => {
     make();
     const no: Status = {
       kind: "Status",
@@ -187,13 +187,13 @@ describe("CronJob controller", () => {
     expect(cron().status.active?.map((ref) => ref.name)).toEqual([nameAt(1)]);
   });
 
-  it("writes times as mail does", () => {
+  it("formats times as RFC 1123", () => {
     expect(mailTime(300_000_000)).toBe("Thu, 01 Jan 2026 00:05:00 +0000");
   });
 });
 
 describe("TTL after finished", () => {
-  it("deletes a Job so long after its end, with its pods first", () => {
+  it("deletes a Job and its pods once the TTL expires", () => {
     make({ schedule: "1 0 1 1 *" }, { ttlSecondsAfterFinished: 30 });
     world.run(62);
     finish(nameAt(1), "Complete");

@@ -1,6 +1,4 @@
-/**
- * When a CronJob was and will be due (`pkg/controller/cronjob/utils.go`).
- */
+/** Computes a CronJob's previous and next schedule times (`pkg/controller/cronjob/utils.go`). */
 import { parseSchedule, type Schedule } from "../../api/notation/cron";
 import { formatTime, parseTime } from "../../api/notation/time";
 import { DAY_NAMES, MONTH_NAMES, weekday } from "../../api/notation/civil";
@@ -15,14 +13,14 @@ const MANY_MISSED = 100;
 const EPOCH = 20_454 * 86_400;
 
 export interface Due {
-  /** The newest time at which it was due and did not start yet; undefined: none. */
+  /** The most recent unmet schedule time, if any. */
   readonly at: Micros | undefined;
   readonly tooMany: boolean;
 }
 
 const NOT_DUE: Due = { at: undefined, tooMany: false };
 
-/** The CronJob's clock; the error names the zone that is not known. */
+/** Returns the CronJob's time zone, or an error naming the unknown zone. */
 export function zoneOf(cronJob: CronJob): Result<TimeZone, string> {
   const name = cronJob.spec.timeZone;
   if (name === undefined) return ok(UTC);
@@ -34,7 +32,7 @@ export function scheduleOf(cronJob: CronJob, zone: TimeZone): Result<Schedule, s
   return parseSchedule(cronJob.spec.schedule, zone);
 }
 
-/** What has fallen due since the last start, or since the CronJob was made, and is not older than the deadline. */
+/** Finds the latest unmet schedule time since the last run (or creation) that is within the deadline. */
 export function dueTime(cronJob: CronJob, schedule: Schedule, now: Micros): Due {
   const { startingDeadlineSeconds: deadline } = cronJob.spec;
   const { lastScheduleTime } = cronJob.status;
@@ -44,7 +42,7 @@ export function dueTime(cronJob: CronJob, schedule: Schedule, now: Micros): Due 
   if (first === undefined || first > now) return NOT_DUE;
   const second = schedule.next(first);
   if (second === undefined || second > now) return { at: first, tooMany: false };
-  // A guess from the first two spares walking over years of minutes.
+  // Extrapolate from the first two times, to avoid iterating over years.
   const between = Math.max(SECOND, second - first);
   const missed = Math.floor((now - first) / between) + 1;
   let newest = second;
@@ -69,7 +67,7 @@ export function mailTime(at: Micros): string {
   return `${day}, ${text.slice(8, 10)} ${month} ${text.slice(0, 4)} ${text.slice(11, 19)} +0000`;
 }
 
-/** RFC 3339 by the clocks of a zone, e.g. `2026-01-01T09:00:00+09:00`. */
+/** Formats RFC 3339 in a time zone, e.g. `2026-01-01T09:00:00+09:00`. */
 export function zonedTime(at: Micros, zone: TimeZone): string {
   const offset = zone.offsetAt(unixSeconds(at));
   if (offset === 0) return formatTime(at);

@@ -18,11 +18,11 @@ import { isFinished } from "../job/job-outcome";
 import { dueTime, mailTime, scheduleOf, unixSeconds, zonedTime, zoneOf } from "./schedule";
 import type { Phrase } from "../../client/phrases";
 
-/** A little later than due, so that clocks that differ a little do no harm. */
+/** Added to the requeue delay to tolerate clock skew. */
 const DELTA: Micros = 100 * MS;
 const SCHEDULED_AT = "batch.kubernetes.io/cronjob-scheduled-timestamp";
 
-/** What all looks work with. */
+/** Dependencies shared by all syncs. */
 export interface CronTools {
   readonly process: Process;
   readonly client: RestClient;
@@ -79,7 +79,7 @@ export class CronJobSync {
     this.#status = left.length === 0 ? rest : { ...rest, active: left };
   }
 
-  /** Learns which of its Jobs have ended since, and which are not there any more. */
+  /** Removes finished and missing Jobs from the active list. */
   *#followActive(): Task<SyncError> {
     for (const job of this.#children) this.#follow(job);
     const seen = new Set(this.#children.map((job) => job.metadata.uid));
@@ -175,7 +175,7 @@ export class CronJobSync {
     const draft = this.#draft(name, due, zone);
     let made = yield* this.#tools.client.create(jobs, namespace, draft);
     const exists = !made.ok && isAlreadyExists(made.error);
-    // Made by us before, and we died or failed before we could write it down.
+    // An earlier sync created the Job but did not update the status.
     if (exists) made = yield* this.#tools.client.get(jobs, namespace, name);
     if (!made.ok) {
       if (isNamespaceTerminating(made.error)) return made.error;
@@ -224,7 +224,7 @@ export class CronJobSync {
     return undefined;
   }
 
-  /** Deletes the oldest of the Jobs that have ended, beyond what the history keeps. */
+  /** Deletes the oldest finished Jobs beyond the history limits. */
   *#cleanUp(): Task<SyncError> {
     const { successfulJobsHistoryLimit, failedJobsHistoryLimit } = this.#cronJob.spec;
     for (const [type, limit] of [

@@ -1,6 +1,4 @@
-/**
- * One pod on every node that should have one (`pkg/controller/daemon/daemon_controller.go`).
- */
+/** Runs one pod on every eligible node (`pkg/controller/daemon/daemon_controller.go`). */
 import { deepEqual } from "../../api/deep-equal";
 import { daemonSets } from "../../api/kinds/daemon-set";
 import { nodes } from "../../api/kinds/node";
@@ -72,7 +70,7 @@ class DaemonSetController implements Controller {
       onUpdate: (_old, set) => enqueue(set),
       onDelete: (set) => backoff.forget(set.metadata.uid),
     });
-    // As upstream, a node that is deleted wakes nobody: it counts until its pod is collected.
+    // As upstream, node deletion enqueues nothing: the node counts until its pod is garbage collected.
     machines.addHandler({
       onAdd: (node) => this.#nodeChanged(undefined, node),
       onUpdate: (old, node) => this.#nodeChanged(old, node),
@@ -84,7 +82,7 @@ class DaemonSetController implements Controller {
     revisions.addHandler({ onUpdate: (_old, r) => wake(r), onDelete: wake });
   }
 
-  /** Wakes the sets to which the change of a node makes a difference; heartbeats make none. */
+  /** Enqueues the DaemonSets affected by a node change. Ignores heartbeats. */
   #nodeChanged(old: Node | undefined, node: Node): void {
     const { owners } = this.#tools.managed;
     if (owners.size === 0) return;
@@ -111,7 +109,6 @@ class DaemonSetController implements Controller {
   }
 }
 
-/** The controller of DaemonSets. */
 export function daemonSetController(context: ControllerContext): Controller {
   return new DaemonSetController(context);
 }

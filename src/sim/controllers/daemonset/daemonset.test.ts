@@ -53,7 +53,7 @@ const images = (): string =>
     .join(" ");
 
 describe("DaemonSet controller", () => {
-  it("gives each node a pod that the scheduler can put nowhere else", () => {
+  it("creates one pod per node, pinned by node affinity", () => {
     make();
     kubelet.run(5);
     expect(on()).toEqual(["n1", "n2", "n3"]);
@@ -78,7 +78,7 @@ describe("DaemonSet controller", () => {
     ]);
   });
 
-  it("follows nodes that come, go, and change their labels", () => {
+  it("reacts to added, removed and relabeled nodes", () => {
     make({ template: template("nginx:1", { nodeSelector: { disk: "ssd" } }) });
     kubelet.run(5);
     expect(on()).toEqual([]);
@@ -95,7 +95,7 @@ describe("DaemonSet controller", () => {
     expect(set().status).toMatchObject({ desiredNumberScheduled: 1, numberMisscheduled: 0 });
   });
 
-  it("starts nothing on a node that repels, and leaves what runs unless it evicts", () => {
+  it("skips tainted nodes, and removes running pods only for NoExecute", () => {
     make();
     kubelet.run(5);
     const taint = (effect: string): void =>
@@ -109,7 +109,7 @@ describe("DaemonSet controller", () => {
     expect(on()).toEqual(["n1", "n3"]);
   });
 
-  it("bears a node that is cordoned, not ready or unreachable", () => {
+  it("tolerates cordoned, not-ready and unreachable nodes", () => {
     for (const [i, key] of ["unschedulable", "not-ready", "unreachable"].entries()) {
       const effect = i === 0 ? "NoSchedule" : "NoExecute";
       const taints = [{ key: `node.kubernetes.io/${key}`, effect }];
@@ -136,14 +136,14 @@ describe("DaemonSet controller", () => {
     expect(set().status.updatedNumberScheduled).toBe(3);
   });
 
-  it("starts the new pod before the old one goes when it may surge", () => {
+  it("starts the new pod before deleting the old one with maxSurge", () => {
     make({ updateStrategy: { type: "RollingUpdate", rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } } });
     kubelet.run(5);
     change({ template: template("nginx:2") });
-    let most = 0;
+    let peak = 0;
     kubelet.run(20, () => {
       const staying = pods().filter((p) => p.metadata.deletionTimestamp === undefined);
-      most = Math.max(most, staying.length);
+      peak = Math.max(peak, staying.length);
       const ready = new Set(
         pods()
           .filter((p) => p.status.phase === "Running" && p.metadata.deletionTimestamp === undefined)
@@ -151,11 +151,11 @@ describe("DaemonSet controller", () => {
       );
       expect(ready.size).toBe(3);
     });
-    expect(most).toBe(4);
+    expect(peak).toBe(4);
     expect(images()).toBe("n1=nginx:2 n2=nginx:2 n3=nginx:2");
   });
 
-  it("never has two pods on a node, however late its copy is", () => {
+  it("never runs two pods on a node, even with a stale cache", () => {
     world.kernel.network.setFault(world.master, world.node, { delay: 800_000 });
     make();
     for (const tag of ["nginx:2", "nginx:3"]) {
@@ -181,7 +181,7 @@ describe("DaemonSet controller", () => {
     expect(images()).toBe("n1=nginx:2 n2=nginx:1 n3=nginx:1");
   });
 
-  it("replaces failed pods, later each time", () => {
+  it("replaces failed pods with exponential backoff", () => {
     make();
     kubelet.run(5);
     const births: number[] = [];

@@ -12,11 +12,11 @@ import type { Placement } from "./placement";
 /** The pod label that identifies the template revision. */
 export const REVISION_HASH = "controller-revision-hash";
 
-/** What the plans of all nodes are made by. */
+/** Inputs shared by all node plans. */
 export interface PlanBasis {
   /** Hash of the current template. */
   readonly hash: string;
-  /** Whether updates start the new pod before the old one goes. */
+  /** Whether updates start the new pod before deleting the old one. */
   readonly surges: boolean;
   readonly minReadySeconds: number;
   readonly now: Micros;
@@ -27,7 +27,7 @@ export interface PlanBasis {
 export interface NodePlan {
   readonly create: boolean;
   readonly remove: readonly Pod[];
-  /** Those of the removed that ended by themselves, for Events. */
+  /** The removed pods that had already terminated, reported in Events. */
   readonly ended: readonly Pod[];
 }
 
@@ -46,14 +46,14 @@ export function byCreation(a: Pod, b: Pod): number {
   return compareText(a.metadata.name, b.metadata.name);
 }
 
-/** `pods`: those that the set has for the node, terminating ones included. */
+/** `pods` are the DaemonSet's pods on the node, including terminating ones. */
 export function planNode({ run, stay }: Placement, pods: readonly Pod[], basis: PlanBasis): NodePlan {
   if (run && pods.length === 0) return { ...NOTHING, create: true };
-  const living = pods.filter((pod) => pod.metadata.deletionTimestamp === undefined);
-  if (!stay) return { ...NOTHING, remove: living };
+  const active = pods.filter((pod) => pod.metadata.deletionTimestamp === undefined);
+  if (!stay) return { ...NOTHING, remove: active };
   const ended: Pod[] = [];
   const running: Pod[] = [];
-  for (const pod of living) {
+  for (const pod of active) {
     const { phase } = pod.status;
     if (phase === "Succeeded" || (phase === "Failed" && basis.backOff(pod) === undefined)) ended.push(pod);
     else if (phase !== "Failed") running.push(pod);
@@ -61,7 +61,7 @@ export function planNode({ run, stay }: Placement, pods: readonly Pod[], basis: 
   return { create: false, remove: [...ended, ...surplus(running, basis)], ended };
 }
 
-/** More than one pod on a node: without surge the oldest stays, with it the oldest of each template. */
+/** Returns a node's excess pods. Keeps the oldest, or with surge the oldest of each template. */
 function surplus(running: readonly Pod[], basis: PlanBasis): Pod[] {
   if (running.length <= 1) return [];
   const sorted = [...running].sort(byCreation);

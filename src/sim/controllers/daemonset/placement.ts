@@ -1,5 +1,5 @@
 /**
- * On which nodes a DaemonSet runs, and the pod that it wants there (`pkg/controller/daemon/daemon_controller.go`
+ * Selects a DaemonSet's nodes and builds their pod specs (`pkg/controller/daemon/daemon_controller.go`
  * NodeShouldRunDaemonPod, `util/daemonset_util.go`).
  */
 import { matchesRequiredNodeAffinity } from "../../api/objects/node-affinity";
@@ -10,7 +10,7 @@ function toleration(key: string, effect: string): Toleration {
   return { key, operator: "Exists", effect };
 }
 
-/** What every daemon bears; the last one only those that do not need the pod network. */
+/** Tolerations added to every daemon pod. */
 const ALWAYS: readonly Toleration[] = [
   toleration("node.kubernetes.io/not-ready", "NoExecute"),
   toleration("node.kubernetes.io/unreachable", "NoExecute"),
@@ -21,7 +21,7 @@ const ALWAYS: readonly Toleration[] = [
 ];
 const ON_HOST_NETWORK = toleration("node.kubernetes.io/network-unavailable", "NoSchedule");
 
-/** The tolerations of a daemon's pod: those of the template, and in their places those that it always has. */
+/** Merges the default daemon tolerations into the template's. */
 export function daemonTolerations(spec: PodSpec): Toleration[] {
   const added = spec.hostNetwork === true ? [...ALWAYS, ON_HOST_NETWORK] : ALWAYS;
   const kept = (spec.tolerations ?? []).filter(
@@ -30,7 +30,7 @@ export function daemonTolerations(spec: PodSpec): Toleration[] {
   return [...kept, ...added];
 }
 
-/** The spec of the pod for one node: the scheduler binds it, but has only that node to choose from. */
+/** Builds a pod spec pinned to one node by affinity. The scheduler still binds it. */
 export function daemonPodSpec(spec: PodSpec, node: string): PodSpec {
   const only = { matchFields: [{ key: "metadata.name", operator: "In", values: [node] }] };
   const required = { nodeSelectorTerms: [only] };
@@ -53,7 +53,7 @@ export function targetNode(pod: Pod): string {
   return "";
 }
 
-/** Whether a pod is to be started on a node, and whether one that is there may stay. */
+/** Whether a daemon pod should be scheduled to a node, and whether it should continue running there. */
 export interface Placement {
   readonly run: boolean;
   readonly stay: boolean;

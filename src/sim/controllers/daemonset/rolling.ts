@@ -6,18 +6,18 @@ import type { DaemonSet, Pod } from "../../api/types";
 import type { Micros } from "../../kernel/time";
 import { isUpdated } from "./node-plan";
 
-/** How far an update may go at once, in nodes. */
+/** Rolling update limits, in nodes. */
 export interface Bounds {
   readonly surge: number;
   readonly unavailable: number;
 }
 
-/** `desired`: on how many nodes the set should run. */
+/** `desired` is the number of eligible nodes. */
 export function updateBounds(set: DaemonSet, desired: number): Bounds {
   const rolling = set.spec.updateStrategy?.rollingUpdate;
   const surge = resolveIntOrPercent(rolling?.maxSurge, desired, "up") ?? 0;
   const unavailable = resolveIntOrPercent(rolling?.maxUnavailable, desired, "up") ?? 0;
-  // With neither nothing would ever move.
+  // If both were zero, the update could not progress.
   return surge === 0 && unavailable === 0 ? { surge, unavailable: 1 } : { surge, unavailable };
 }
 
@@ -27,7 +27,7 @@ export interface Step {
   readonly createOn: readonly string[];
 }
 
-/** The pod of the current template on a node and the one of an older; undefined: too many, others tidy up first. */
+/** Returns a node's new and old pod, or undefined if excess pods must be removed first. */
 function pairOn(
   pods: readonly Pod[],
   hash: string,
@@ -47,7 +47,7 @@ function pairOn(
   return { fresh, old };
 }
 
-/** The next step of an update; `byNode`: the set's pods by the node that they are for. */
+/** Plans the next update step. `byNode` groups the pods by target node. */
 export function rollingStep(
   set: DaemonSet,
   byNode: ReadonlyMap<string, readonly Pod[]>,
@@ -65,7 +65,7 @@ export function rollingStep(
 function replaceStep(
   byNode: ReadonlyMap<string, readonly Pod[]>,
   hash: string,
-  most: number,
+  limit: number,
   available: (pod: Pod) => boolean,
 ): Step {
   let unavailable = 0;
@@ -73,19 +73,19 @@ function replaceStep(
   const candidates: Pod[] = [];
   for (const pods of byNode.values()) {
     const pair = pairOn(pods, hash);
-    // Two, or none: others mend that, and until then the node has no daemon to count on.
+    // A node with two pods or none counts as unavailable until the manage loop fixes it.
     if (pair === undefined || (pair.old === undefined) === (pair.fresh === undefined)) unavailable++;
     else if (pair.fresh !== undefined) unavailable += Number(!available(pair.fresh));
     else if (pair.old !== undefined) (available(pair.old) ? candidates : broken).push(pair.old);
   }
-  const room = Math.max(0, most - unavailable);
-  return { remove: [...broken, ...candidates.slice(0, room)], createOn: [] };
+  const remaining = Math.max(0, limit - unavailable);
+  return { remove: [...broken, ...candidates.slice(0, remaining)], createOn: [] };
 }
 
 function surgeStep(
   byNode: ReadonlyMap<string, readonly Pod[]>,
   hash: string,
-  most: number,
+  limit: number,
   available: (pod: Pod) => boolean,
 ): Step {
   let surging = 0;
@@ -100,6 +100,6 @@ function surgeStep(
     else if (!available(pair.old) || available(pair.fresh)) remove.push(pair.old);
     else surging++;
   }
-  const room = Math.max(0, most - surging);
-  return { remove, createOn: [...needed, ...candidates.slice(0, room)] };
+  const remaining = Math.max(0, limit - surging);
+  return { remove, createOn: [...needed, ...candidates.slice(0, remaining)] };
 }

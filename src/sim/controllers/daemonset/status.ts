@@ -6,7 +6,7 @@ import type { Placement } from "./placement";
 
 type Status = DaemonSet["status"];
 
-/** Counts node by node; of several pods on one the oldest counts. */
+/** Computes the status from the oldest pod on each node. */
 export function daemonStatus(
   set: DaemonSet,
   places: ReadonlyMap<string, Placement>,
@@ -41,7 +41,7 @@ export function daemonStatus(
   }
   const unavailable = status.desiredNumberScheduled - available;
   status.observedGeneration = set.metadata.generation ?? 0;
-  // Zeros are left out, as everywhere.
+  // Zero counts are omitted.
   if (updated > 0) status.updatedNumberScheduled = updated;
   if (available > 0) status.numberAvailable = available;
   if (unavailable > 0) status.numberUnavailable = unavailable;

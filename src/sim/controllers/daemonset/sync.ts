@@ -24,13 +24,13 @@ import { daemonPodSpec, placement, targetNode, type Placement } from "./placemen
 import { rollingStep, updateBounds } from "./rolling";
 import { daemonStatus } from "./status";
 
-/** At most so many pods are created or deleted at once. */
+/** Maximum pod creations or deletions per sync. */
 const BURST = 250;
 const GENERATION_LABEL = "pod-template-generation";
 
 type ByNode = ReadonlyMap<string, readonly Pod[]>;
 
-/** What all looks work with. */
+/** Dependencies shared by all syncs. */
 export interface DaemonTools {
   readonly process: Process;
   readonly client: RestClient;
@@ -44,13 +44,13 @@ export interface DaemonTools {
   readonly backoff: ItemBackoff;
 }
 
-/** The pods of the set, and where it is to run, worked out once. */
+/** The DaemonSet's pods and placements, computed once per sync. */
 interface Seen {
   readonly owned: PodSet;
   /** Hash of the current template. */
   readonly hash: string;
   readonly places: ReadonlyMap<string, Placement>;
-  /** On how many nodes it should run. */
+  /** The number of eligible nodes. */
   readonly desired: number;
 }
 
@@ -145,14 +145,14 @@ export class DaemonSetSync {
       for (const pod of plan.ended) this.#recordPodEnded(pod, name);
       remove.push(...plan.remove);
     }
-    // Never bound, and the node that they were for is gone.
+    // Remove unscheduled pods whose target node no longer exists.
     for (const pod of owned.active.values()) {
       if (!pod.spec.nodeName && !seen.places.has(targetNode(pod))) remove.push(pod);
     }
     return yield* this.#apply(seen, { createOn, remove });
   }
 
-  /** How long a failed pod has to wait; undefined: it goes now, and its successor waits longer. */
+  /** Returns a failed pod's remaining backoff. If there is none, increases the next one and returns undefined. */
   #backOff(pod: Pod): number | undefined {
     const entry = `${this.#set.metadata.uid}/${targetNode(pod)}`;
     const { now } = this.#tools.process;

@@ -8,7 +8,7 @@ export const DESIRED_REPLICAS = "deployment.kubernetes.io/desired-replicas";
 export const MAX_REPLICAS = "deployment.kubernetes.io/max-replicas";
 export const ROLLBACK_TO = "deprecated.deployment.rollback.to";
 
-/** A Deployment's annotations that are its own business. */
+/** Deployment annotations that are not copied to ReplicaSets. */
 const NOT_COPIED = new Set([
   "kubectl.kubernetes.io/last-applied-configuration",
   REVISION,
@@ -31,14 +31,13 @@ export function revisionOf(rs: ReplicaSet): number {
   return integer(rs.metadata.annotations?.[REVISION]) ?? 0;
 }
 
-/** The largest revision of all. */
 export function maxRevision(sets: readonly ReplicaSet[]): number {
   let max = 0;
   for (const rs of sets) max = Math.max(max, revisionOf(rs));
   return max;
 }
 
-/** The replicas that the Deployment wanted when it last scaled this ReplicaSet. */
+/** The Deployment's desired replicas when it last scaled this ReplicaSet. */
 export function desiredAnnotation(rs: ReplicaSet): number | undefined {
   return integer(rs.metadata.annotations?.[DESIRED_REPLICAS]);
 }
@@ -47,7 +46,7 @@ export function maxReplicasAnnotation(rs: ReplicaSet): number | undefined {
   return integer(rs.metadata.annotations?.[MAX_REPLICAS]);
 }
 
-/** The annotations with what scaling needs to remember; the same object if they have it already. */
+/** Sets the desired-replicas and max-replicas annotations. Returns the same object if unchanged. */
 export function withReplicasAnnotations(rs: ReplicaSet, deployment: Deployment): Annotations | undefined {
   const wanted = deployment.spec.replicas ?? 1;
   const desired = String(wanted);
@@ -58,9 +57,8 @@ export function withReplicasAnnotations(rs: ReplicaSet, deployment: Deployment):
 }
 
 /**
- * The annotations of the newest ReplicaSet: the Deployment's own and the revision. A ReplicaSet that
- * becomes the newest again, by a rollback, remembers the revisions that it had. The same object if nothing
- * changes.
+ * Builds the new ReplicaSet's annotations from the Deployment's and the revision. After a rollback, records earlier
+ * revisions in the history annotation. Returns the same object if unchanged.
  */
 export function newestAnnotations(
   before: Annotations | undefined,

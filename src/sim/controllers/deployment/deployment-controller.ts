@@ -125,7 +125,7 @@ class DeploymentController implements Controller {
     return yield* rolloutRecreate(rollout, podsOf);
   }
 
-  /** A selector of everything would swallow the namespace. */
+  /** Rejects an empty selector, which would match every pod in the namespace. */
   *#refuse(deployment: Deployment): Task<SyncError> {
     const message = "This deployment is selecting all pods. A non-empty selector is required.";
     this.#tools.recorder.event(deployment, "Warning", "SelectingAll", message);
@@ -144,7 +144,7 @@ class DeploymentController implements Controller {
     return (yield* syncRevision(rollout, false)) ?? (yield* rollout.finishStatus());
   }
 
-  /** Follows a change of size, or of anything while paused: no new ReplicaSet is made. */
+  /** Handles scaling events and paused Deployments. Never creates a ReplicaSet. */
   *#resize(rollout: Rollout): Task<SyncError> {
     const error = (yield* syncRevision(rollout, false)) ?? (yield* rollout.resize());
     if (error !== undefined) return error;
@@ -183,7 +183,7 @@ function selectorOf(deployment: Deployment): Selector {
   return compileLabelSelector(deployment.spec.selector);
 }
 
-/** Whether the Deployment wants another size than when its ReplicaSets were last scaled. */
+/** Whether the desired replicas changed since the ReplicaSets were last scaled. */
 function wasResized(rollout: Rollout): boolean {
   for (const rs of activeOnes(rollout.old)) {
     const desired = desiredAnnotation(rs);
@@ -192,7 +192,7 @@ function wasResized(rollout: Rollout): boolean {
   return false;
 }
 
-/** Notes in the Progressing condition that a rollout was paused or goes on: neither counts as being stuck. */
+/** Records a pause or resume in the Progressing condition, so that paused time does not count toward the deadline. */
 function* markPaused(rollout: Rollout): Task<SyncError> {
   const { deployment } = rollout;
   if (!hasProgressDeadline(deployment)) return undefined;
@@ -208,7 +208,6 @@ function* markPaused(rollout: Rollout): Task<SyncError> {
   return yield* rollout.writeStatus({ ...deployment, status: { ...deployment.status, conditions } });
 }
 
-/** The controller of Deployments. */
 export function deploymentController(context: ControllerContext): Controller {
   return new DeploymentController(context);
 }

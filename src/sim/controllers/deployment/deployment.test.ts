@@ -48,18 +48,18 @@ function edit(change: (spec: any) => object): void {
 
 const web = (): Deployment => world.api.get<Deployment>("deployments", "default", "web")!;
 const sets = (): ReplicaSet[] => world.api.all<ReplicaSet>("replicasets");
-const live = (): Pod[] =>
+const activePods = (): Pod[] =>
   world.api.all<Pod>("pods").filter((p) => p.metadata.deletionTimestamp === undefined);
 const images = (): Record<string, number> => {
   const count: Record<string, number> = {};
-  for (const p of live()) {
+  for (const p of activePods()) {
     const name = p.spec.containers[0]!.image!;
     count[name] = (count[name] ?? 0) + 1;
   }
   return count;
 };
 const ready = (): number =>
-  live().filter((p) => p.status.conditions?.some((c) => c.status === "True")).length;
+  activePods().filter((p) => p.status.conditions?.some((c) => c.status === "True")).length;
 const conditionOf = (type: string) => web().status.conditions?.find((c) => c.type === type);
 const scalings = (): string[] =>
   world.api
@@ -99,7 +99,7 @@ describe("a new Deployment", () => {
     expect(engine.lastDecision).toMatchObject({ key: "default/web", action: "nothing" });
   });
 
-  it("tells why it cannot make a ReplicaSet", () => {
+  it("reports a failure to create the ReplicaSet", () => {
     world.api.refuse = (r, path) =>
       r.method === "POST" && path.resource === "replicasets"
         ? forbidden({ group: "apps", resource: "replicasets" }, "x", "no")
@@ -112,7 +112,7 @@ describe("a new Deployment", () => {
     expect(web().status.availableReplicas).toBe(3);
   });
 
-  it("takes another name when the hash is taken", () => {
+  it("picks another name after a hash collision", () => {
     const hash = podTemplateHash(deployments.applyDefaults(draft()).spec.template);
     world.api.create(replicaSets, {
       apiVersion: "apps/v1",
@@ -137,7 +137,7 @@ const draft = () =>
     status: {},
   }) as unknown as Deployment;
 
-/** What a rolling update promises. */
+/** The pod count limits of a rolling update. */
 function boundsOf(replicas: number, surge: number, unavailable: number): { most: number; fewest: number } {
   return { most: replicas + surge, fewest: replicas - unavailable };
 }
@@ -162,7 +162,7 @@ describe("a rolling update", () => {
       const bounds = boundsOf(replicas, surge, unavailable);
       edit(() => ({ template: image("v2") }));
       kubelet.run(60, () => {
-        expect(live().length).toBeLessThanOrEqual(bounds.most);
+        expect(activePods().length).toBeLessThanOrEqual(bounds.most);
         expect(ready()).toBeGreaterThanOrEqual(bounds.fewest);
       });
       expect(images()).toEqual({ v2: replicas });
@@ -171,7 +171,7 @@ describe("a rolling update", () => {
     },
   );
 
-  it("makes upstream's steps", () => {
+  it("scales in the same steps as upstream", () => {
     make(4);
     kubelet.run(8);
     edit(() => ({ template: image("v2") }));
@@ -185,7 +185,7 @@ describe("a rolling update", () => {
     ]);
   });
 
-  it("stops when new pods do not come up, and says so after the deadline", () => {
+  it("stalls on unready pods and reports the exceeded deadline", () => {
     make(4, { progressDeadlineSeconds: 60 });
     kubelet.run(8);
     kubelet.healthy = (pod) => pod.spec.containers[0]!.image !== "bad";
@@ -198,7 +198,7 @@ describe("a rolling update", () => {
     expect(conditionOf("Available")?.status).toBe("True");
   });
 
-  it("goes back when the old template returns: the old ReplicaSet is the newest again", () => {
+  it("reuses the old ReplicaSet when the template is reverted", () => {
     make(4);
     kubelet.run(8);
     const first = sets()[0]!.metadata.name;
@@ -216,7 +216,7 @@ describe("a rolling update", () => {
     });
   });
 
-  it("obeys the old rollback annotation", () => {
+  it("honors the deprecated rollback annotation", () => {
     make(2);
     kubelet.run(8);
     edit(() => ({ template: image("v2") }));
@@ -233,7 +233,7 @@ describe("a rolling update", () => {
     expect(web().metadata.annotations).not.toHaveProperty("deprecated.deployment.rollback.to");
   });
 
-  it("keeps as many old ReplicaSets as history allows, the newest ones", () => {
+  it("prunes the oldest ReplicaSets beyond revisionHistoryLimit", () => {
     make(1, { revisionHistoryLimit: 2 });
     kubelet.run(8);
     for (let i = 2; i <= 6; i++) {
@@ -246,7 +246,7 @@ describe("a rolling update", () => {
 });
 
 describe("scaling", () => {
-  it("touches only the newest ReplicaSet when nothing rolls", () => {
+  it("changes only the newest ReplicaSet outside a rollout", () => {
     make(2);
     kubelet.run(8);
     edit(() => ({ replicas: 5 }));
@@ -259,7 +259,7 @@ describe("scaling", () => {
     expect(web().status.replicas ?? 0).toBe(0);
   });
 
-  it("is shared out in the middle of an update", () => {
+  it("is proportional during a rollout", () => {
     make(10, { strategy: { type: "RollingUpdate", rollingUpdate: { maxSurge: 3, maxUnavailable: 2 } } });
     kubelet.run(8);
     kubelet.healthy = (pod) => pod.spec.containers[0]!.image !== "bad";
@@ -292,7 +292,7 @@ it("recreates: no new pod before the last old one is gone", () => {
   kubelet.reap = false;
   edit(() => ({ template: image("v2") }));
   kubelet.run(10);
-  expect(live()).toHaveLength(0);
+  expect(activePods()).toHaveLength(0);
   expect(engine.lastDecision?.action).toBe("wait for old pods to end");
   kubelet.reap = true;
   kubelet.run(10);

@@ -9,8 +9,8 @@ export interface Fenceposts {
 }
 
 /**
- * Turns `maxSurge` and `maxUnavailable` into pods: the surge is rounded up, the unavailable down. If both
- * come to nothing one pod may be unavailable, or no step could ever be made.
+ * Resolves `maxSurge` (rounded up) and `maxUnavailable` (rounded down) to pod counts. If both are zero, allows one
+ * unavailable pod so that the rollout can progress.
  */
 export function resolveFenceposts(
   maxSurge: IntOrString | undefined,
@@ -31,12 +31,12 @@ function fencepostsOf(deployment: Deployment): Fenceposts {
   return resolveFenceposts(rolling?.maxSurge, rolling?.maxUnavailable, deployment.spec.replicas ?? 1);
 }
 
-/** Pods that may be there beyond the wanted ones. */
+/** The number of pods allowed above the desired count. */
 export function maxSurge(deployment: Deployment): number {
   return isRolling(deployment) ? fencepostsOf(deployment).surge : 0;
 }
 
-/** Pods that may be missing from the wanted ones. */
+/** The number of desired pods that may be unavailable. */
 export function maxUnavailable(deployment: Deployment): number {
   const replicas = deployment.spec.replicas ?? 1;
   if (!isRolling(deployment) || replicas === 0) return 0;

@@ -27,7 +27,7 @@ export function* syncRevision(rollout: Rollout, create: boolean): Task<SyncError
   return create ? yield* make(rollout, revision) : undefined;
 }
 
-/** An existing ReplicaSet is, or becomes again, the newest. */
+/** Updates an existing ReplicaSet to be the latest revision. */
 function* refresh(rollout: Rollout, rs: ReplicaSet, revision: number): Task<SyncError> {
   const { deployment } = rollout;
   const annotations = newestAnnotations(rs.metadata.annotations, deployment, revision, true);
@@ -122,7 +122,7 @@ function draftOf(rollout: Rollout, revision: number): Draft<ReplicaSet> {
   };
 }
 
-/** The name is taken by another template's ReplicaSet: the next try hashes to another name. */
+/** Increments the collision count, so that the retry hashes to a different name. */
 function* collision(rollout: Rollout, error: Status): Task<SyncError> {
   const { deployment } = rollout;
   const collisionCount = (deployment.status.collisionCount ?? 0) + 1;

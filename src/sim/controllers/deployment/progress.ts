@@ -49,7 +49,7 @@ export function progressing(status: DeploymentStatus): DeploymentCondition | und
   return findCondition(status.conditions, "Progressing");
 }
 
-/** Status by the counts of all ReplicaSets; conditions other than Available are taken over. */
+/** Aggregates the ReplicaSets' counts. Conditions other than Available are preserved. */
 export function calculateStatus(
   deployment: Deployment,
   all: readonly ReplicaSet[],
@@ -87,7 +87,7 @@ export function calculateStatus(
   return status;
 }
 
-/** Whether anything got better since the status that is stored. */
+/** Whether the rollout has progressed since the stored status. */
 export function hasProgressed(deployment: Deployment, next: DeploymentStatus): boolean {
   const old = deployment.status;
   const updated = next.updatedReplicas ?? 0;
@@ -159,7 +159,7 @@ function progressConditions(
     if (current?.status === "True" && current.lastTransitionTime !== undefined) {
       next.lastTransitionTime = current.lastTransitionTime;
     }
-    // Removed first, so that its lastUpdateTime moves on: the deadline counts from there.
+    // Remove the condition first to refresh lastUpdateTime, from which the deadline is measured.
     return withCondition(removeCondition(status.conditions, "Progressing"), next);
   }
   if (hasTimedOut(deployment, status, now)) {
@@ -194,9 +194,8 @@ function replicaFailure(
 }
 
 /**
- * How long until a rollout that makes no progress must be looked at for its deadline; undefined: need not
- * be. Upstream looks ten times a second at a Deployment that was complete and has lost pods since: nothing
- * that time alone changes is to be found there.
+ * Returns the requeue delay for checking the progress deadline, or undefined if no check is needed. Upstream requeues a
+ * completed Deployment that has lost pods ten times a second; that has no effect, so it is skipped here.
  */
 export function untilDeadline(
   deployment: Deployment,

@@ -26,7 +26,7 @@ describe("newReplicaSetSize", () => {
     [10, 0, 10, 0, 0],
     [10, 3, 0, 9, 10],
     [4, 1, 0, 0, 4],
-  ])("wanted %i, surge %i, old %i, new %i gives %i", (wanted, surge, old, current, next) => {
+  ])("desired %i, surge %i, old %i, new %i returns %i", (wanted, surge, old, current, next) => {
     const all = [rs("old", old), rs("new", current)];
     expect(newReplicaSetSize(deployment(wanted, surge), all, current)).toBe(next);
   });
@@ -35,11 +35,11 @@ describe("newReplicaSetSize", () => {
 describe("proportionalSizes", () => {
   it.each([
     // Upstream's own example: 10 → 15 in the middle of an update.
-    ["grows by shares", 15, 3, [8, 5], 13, [11, 7]],
-    ["shrinks by shares", 5, 3, [8, 5], 13, [5, 3]],
-    ["gives the rest to the largest", 11, 0, [4, 3, 3], 10, [5, 3, 3]],
-    ["goes to nothing", 0, 3, [8, 5], 13, [0, 0]],
-    ["leaves as it is what fits", 10, 3, [8, 5], 13, [8, 5]],
+    ["scales up proportionally", 15, 3, [8, 5], 13, [11, 7]],
+    ["scales down proportionally", 5, 3, [8, 5], 13, [5, 3]],
+    ["adds the remainder to the largest", 11, 0, [4, 3, 3], 10, [5, 3, 3]],
+    ["scales to zero", 0, 3, [8, 5], 13, [0, 0]],
+    ["keeps sizes that already match", 10, 3, [8, 5], 13, [8, 5]],
   ])("%s", (_name, wanted, surge, before, max, after) => {
     const sets = before.map((n, i) => rs(`rs-${i}`, n, max));
     const sizes = proportionalSizes(deployment(wanted, surge), sets);
@@ -47,7 +47,7 @@ describe("proportionalSizes", () => {
     expect(byName.map((s) => s.size)).toEqual(after);
   });
 
-  it("always comes to exactly what is allowed", () => {
+  it("always sums to the allowed total", () => {
     for (let wanted = 1; wanted < 40; wanted++) {
       for (const before of [
         [1, 1],
@@ -75,7 +75,7 @@ it("finds the one ReplicaSet to scale, unless several are active", () => {
   expect(findActiveOrLatest(a, [rs("x", 0)])).toBe(a);
 });
 
-it("sees through the hash when it compares templates", () => {
+it("ignores the hash label when comparing templates", () => {
   const spec = { containers: [{ name: "c", image: "nginx" }] };
   const plain = { metadata: { labels: { app: "web" } }, spec };
   const hashed = { metadata: { labels: { app: "web", "pod-template-hash": "abc" } }, spec };

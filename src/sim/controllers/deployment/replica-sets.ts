@@ -24,12 +24,12 @@ export function byRevision(a: ReplicaSet, b: ReplicaSet): number {
   return revisionOf(a) - revisionOf(b) || byAge(a, b);
 }
 
-/** Largest first, of equal ones the newer. */
+/** Sorts by size descending, then newest first. */
 function bySizeNewer(a: ReplicaSet, b: ReplicaSet): number {
   return replicasOf(b) - replicasOf(a) || byAge(b, a);
 }
 
-/** Largest first, of equal ones the older. */
+/** Sorts by size descending, then oldest first. */
 function bySizeOlder(a: ReplicaSet, b: ReplicaSet): number {
   return replicasOf(b) - replicasOf(a) || byAge(a, b);
 }
@@ -39,19 +39,19 @@ export function findNew(deployment: Deployment, sets: readonly ReplicaSet[]): Re
   return [...sets].sort(byAge).find((rs) => sameTemplate(rs.spec.template, deployment.spec.template));
 }
 
-/** Those that want pods. */
+/** Returns the ReplicaSets with desired replicas. */
 export function activeOnes(sets: readonly ReplicaSet[]): ReplicaSet[] {
   return sets.filter((rs) => replicasOf(rs) > 0);
 }
 
-/** Replicas that all of them want. */
+/** Sums `spec.replicas`. */
 export function totalReplicas(sets: readonly ReplicaSet[]): number {
   let sum = 0;
   for (const rs of sets) sum += replicasOf(rs);
   return sum;
 }
 
-/** Pods that all of them have, by their status. */
+/** Sums `status.replicas`. */
 export function actualReplicas(sets: readonly ReplicaSet[]): number {
   let sum = 0;
   for (const rs of sets) sum += rs.status.replicas;
@@ -84,7 +84,7 @@ export function findActiveOrLatest(
   return newest ?? [...old].sort(byAge).at(-1);
 }
 
-/** Whether the newest ReplicaSet has everything that the Deployment wants. */
+/** Whether the ReplicaSet provides all of the Deployment's desired replicas. */
 export function isSaturated(deployment: Deployment, rs: ReplicaSet | undefined): boolean {
   if (rs === undefined) return false;
   const wanted = deployment.spec.replicas ?? 1;
@@ -100,9 +100,9 @@ export function newReplicaSetSize(
 ): number {
   const wanted = deployment.spec.replicas ?? 1;
   if (!isRolling(deployment)) return wanted;
-  const room = wanted + maxSurge(deployment) - totalReplicas(all);
-  if (room <= 0) return current;
-  return current + Math.min(room, wanted - current);
+  const headroom = wanted + maxSurge(deployment) - totalReplicas(all);
+  if (headroom <= 0) return current;
+  return current + Math.min(headroom, wanted - current);
 }
 
 /** Rounds half away from zero. */
@@ -110,7 +110,7 @@ function round(x: number): number {
   return x < 0 ? Math.trunc(x - 0.5) : Math.trunc(x + 0.5);
 }
 
-/** What a ReplicaSet gains or loses when its share of the pods is kept. */
+/** The replica delta that preserves a ReplicaSet's proportion. */
 function fraction(rs: ReplicaSet, deployment: Deployment): number {
   const wanted = deployment.spec.replicas ?? 1;
   if (wanted === 0) return -replicasOf(rs);
@@ -120,10 +120,7 @@ function fraction(rs: ReplicaSet, deployment: Deployment): number {
   return round(size) - replicasOf(rs);
 }
 
-/**
- * Sizes for the active ReplicaSets when a Deployment is resized in the middle of an update: each keeps its
- * share, the largest takes what rounding leaves.
- */
+/** Scales the active ReplicaSets proportionally during a rollout. The largest gets the rounding remainder. */
 export function proportionalSizes(
   deployment: Deployment,
   sets: readonly ReplicaSet[],

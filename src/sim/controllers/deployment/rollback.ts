@@ -19,7 +19,7 @@ export function* rollbackDeployment(rollout: Rollout, toRevision: number): Task<
   const revision = toRevision === 0 ? revisionBefore(sets) : toRevision;
   const target = revision === 0 ? undefined : sets.find((rs) => revisionOf(rs) === revision);
   const { deployment } = rollout;
-  const { [ROLLBACK_TO]: _asked, ...annotations } = deployment.metadata.annotations ?? {};
+  const { [ROLLBACK_TO]: _rollbackTo, ...annotations } = deployment.metadata.annotations ?? {};
   const metadata = { ...deployment.metadata, annotations };
   let next: Deployment = { ...deployment, metadata };
   if (target?.spec.template === undefined) {

@@ -40,16 +40,16 @@ function* scaleNewest(rollout: Rollout, newest: ReplicaSet): Task<Result<boolean
 function* scaleOld(rollout: Rollout): Task<Result<boolean, Status>> {
   const old = activeOnes(rollout.old);
   if (old.length === 0) return ok(false);
-  const most = removable(rollout);
-  if (most <= 0) return ok(false);
-  const unhealthy = yield* removeUnhealthy(rollout, most);
+  const limit = removable(rollout);
+  if (limit <= 0) return ok(false);
+  const unhealthy = yield* removeUnhealthy(rollout, limit);
   if (!unhealthy.ok) return unhealthy;
   const healthy = yield* removeHealthy(rollout);
   if (!healthy.ok) return healthy;
   return ok(unhealthy.value + healthy.value > 0);
 }
 
-/** How many old replicas may go, if all of them were fine: what the newest lacks must stay. */
+/** The maximum number of old replicas to remove, allowing for the new ReplicaSet's unavailable ones. */
 function removable(rollout: Rollout): number {
   const { newest } = rollout;
   const minAvailable = rollout.wanted - maxUnavailable(rollout.deployment);
@@ -57,13 +57,13 @@ function removable(rollout: Rollout): number {
   return totalReplicas(rollout.all) - minAvailable - lacking;
 }
 
-/** Replicas that are not available can go without any loss of availability. Gives how many went. */
-function* removeUnhealthy(rollout: Rollout, most: number): Task<Result<number, Status>> {
+/** Scales down unavailable replicas, which does not reduce availability. Returns the number removed. */
+function* removeUnhealthy(rollout: Rollout, limit: number): Task<Result<number, Status>> {
   let removed = 0;
   for (const rs of activeOnes(rollout.old).sort(byAge)) {
-    if (removed >= most) break;
+    if (removed >= limit) break;
     const unavailable = replicasOf(rs) - (rs.status.availableReplicas ?? 0);
-    const count = Math.min(most - removed, unavailable);
+    const count = Math.min(limit - removed, unavailable);
     if (count <= 0) continue;
     const scaled = yield* rollout.scale(rs, replicasOf(rs) - count);
     if (!scaled.ok) return scaled;
@@ -72,14 +72,14 @@ function* removeUnhealthy(rollout: Rollout, most: number): Task<Result<number, S
   return ok(removed);
 }
 
-/** Available replicas may go as far as enough others are available. Gives how many went. */
+/** Scales down available replicas to the minimum availability. Returns the number removed. */
 function* removeHealthy(rollout: Rollout): Task<Result<number, Status>> {
   const minAvailable = rollout.wanted - maxUnavailable(rollout.deployment);
-  const most = availableReplicas(rollout.all) - minAvailable;
+  const limit = availableReplicas(rollout.all) - minAvailable;
   let removed = 0;
   for (const rs of activeOnes(rollout.old).sort(byAge)) {
-    if (removed >= most) break;
-    const count = Math.min(replicasOf(rs), most - removed);
+    if (removed >= limit) break;
+    const count = Math.min(replicasOf(rs), limit - removed);
     const scaled = yield* rollout.scale(rs, replicasOf(rs) - count);
     if (!scaled.ok) return scaled;
     removed += count;

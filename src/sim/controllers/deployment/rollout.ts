@@ -27,7 +27,7 @@ import {
 import { isRolling } from "./fenceposts";
 import type { Phrase } from "../../client/phrases";
 
-/** What rollouts work with; the same for all. */
+/** Dependencies shared by all rollouts. */
 export interface RolloutTools {
   readonly client: RestClient;
   readonly recorder: EventRecorder;
@@ -65,7 +65,7 @@ export class Rollout {
     return this.newest === undefined ? this.old : [...this.old, this.newest];
   }
 
-  /** Notes for the stage what this sync decided. */
+  /** Records this sync's decision for the stage. */
   decide(action: Phrase): void {
     const have = this.all
       .filter((rs) => replicasOf(rs) > 0)
@@ -82,7 +82,7 @@ export class Rollout {
     return undefined;
   }
 
-  /** Writes a ReplicaSet; gives it as stored. */
+  /** Updates a ReplicaSet and returns the stored object. */
   *writeSet(next: ReplicaSet): Task<Result<ReplicaSet, Status>> {
     const written = yield* this.tools.client.update(replicaSets, next);
     if (written.ok) this.#replaceSet(written.value);
@@ -94,7 +94,7 @@ export class Rollout {
     this.old = this.old.map((o) => (o.metadata.uid === rs.metadata.uid ? rs : o));
   }
 
-  /** Sets the size of a ReplicaSet, with an Event; gives whether it changed. */
+  /** Scales a ReplicaSet and records an Event. Returns whether the size changed. */
   *scale(rs: ReplicaSet, size: number): Task<Result<boolean, Status>> {
     const before = replicasOf(rs);
     const annotations = withReplicasAnnotations(rs, this.deployment);
@@ -113,7 +113,7 @@ export class Rollout {
     this.tools.recorder.event(this.deployment, "Normal", "ScalingReplicaSet", message);
   }
 
-  /** Brings the ReplicaSets to a new size of the Deployment, without rolling anything out. */
+  /** Scales the ReplicaSets without advancing the rollout. */
   *resize(): Task<SyncError> {
     const single = findActiveOrLatest(this.newest, this.old);
     if (single !== undefined) return errorOf(yield* this.scale(single, this.wanted));
@@ -132,7 +132,7 @@ export class Rollout {
     return undefined;
   }
 
-  /** Deletes old ReplicaSets beyond the history that is to be kept. */
+  /** Deletes old ReplicaSets beyond the revision history limit. */
   *cleanUp(): Task<SyncError> {
     const limit = this.deployment.spec.revisionHistoryLimit ?? UNLIMITED_HISTORY;
     if (limit === UNLIMITED_HISTORY) return undefined;
@@ -150,7 +150,7 @@ export class Rollout {
     return undefined;
   }
 
-  /** Ends a sync of a Deployment that is rolling out: status and progress. */
+  /** Updates the status and progress of an ongoing rollout. */
   *finish(): Task<SyncError> {
     const now = this.tools.now();
     const status = rolloutStatus(this.deployment, this.all, this.newest, now);
@@ -163,7 +163,7 @@ export class Rollout {
     return undefined;
   }
 
-  /** Ends a sync that rolls nothing out: status only. */
+  /** Updates the status without evaluating progress. */
   *finishStatus(): Task<SyncError> {
     const status = calculateStatus(this.deployment, this.all, this.newest, this.tools.now());
     if (sameStatus(status, this.deployment.status)) return undefined;

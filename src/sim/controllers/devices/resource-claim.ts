@@ -28,7 +28,7 @@ import type { Controller } from "../table";
 const NAME = "resourceclaim-controller";
 const POD_CLAIM_NAME = "resource.kubernetes.io/pod-claim-name";
 
-/** Will nothing of it run any more? */
+/** Whether none of the pod's containers will run again. */
 const isDone = (pod: Pod): boolean =>
   isPodTerminal(pod) || (isDeleting(pod) && (pod.spec.nodeName ?? "") === "");
 
@@ -36,8 +36,8 @@ export function resourceClaimController(context: ControllerContext): Controller 
   const users = context.informers.informer(pods);
   const claims = context.informers.informer(resourceClaims);
   const templates = context.informers.informer(resourceClaimTemplates);
-  const keeper = new ClaimReconciler(context);
-  // A pod and a claim may have one name: both are looked at then.
+  const reconciler = new ClaimReconciler(context);
+  // Pods and claims share the queue. If their keys collide, both are synced.
   const engine = new Engine(context.process, { name: NAME, workers: 1, sync });
   const podChanged = (pod: Pod): void => {
     if (!claimsDevices(pod)) return;
@@ -55,9 +55,10 @@ export function resourceClaimController(context: ControllerContext): Controller 
 
   function* sync(key: string): Task<SyncError> {
     const [pod, claim] = [users.get(key), claims.get(key)];
-    const failed = claim === undefined ? undefined : yield* keeper.free(claim);
+    const failed = claim === undefined ? undefined : yield* reconciler.free(claim);
     return (
-      failed ?? (pod === undefined || isDeleting(pod) || isDone(pod) ? undefined : yield* keeper.provide(pod))
+      failed ??
+      (pod === undefined || isDeleting(pod) || isDone(pod) ? undefined : yield* reconciler.provide(pod))
     );
   }
 
@@ -70,7 +71,7 @@ class ClaimReconciler {
   readonly #templates: Informer<ResourceClaimTemplate>;
   readonly #client: RestClient;
   readonly #recorder: EventRecorder;
-  /** Claims that the informer may not know yet, by their pod's uid and what that calls them. */
+  /** Created claims that may not be cached yet, keyed by pod UID and pod claim name. */
   readonly #made = new Map<string, string>();
 
   constructor(context: ControllerContext) {
@@ -122,7 +123,7 @@ class ClaimReconciler {
     const known = deviceClaimsOf(pod);
     for (const { name: called, resourceClaimTemplateName = "" } of pod.spec.resourceClaims ?? []) {
       const claim = this.#claims.get(joinKey(namespace, known.get(called) ?? ""));
-      // Whoever has put a pod on its node without the scheduler has not reserved anything.
+      // A pod that bypassed the scheduler has no reservation yet.
       if (claim?.status.allocation !== undefined && pod.spec.nodeName && !isReservedFor(claim, pod)) {
         const written = yield* this.#client.update(resourceClaims, reservedFor(claim, pod), {
           subresource: "status",
@@ -157,7 +158,7 @@ class ClaimReconciler {
     return undefined;
   }
 
-  /** Is a pod gone, or done? One that the informer lacks may be too new for it. */
+  /** Whether a pod is deleted or finished. A cache miss is inconclusive, because the pod may be new. */
   *#hasLeft(namespace: string, { name, uid }: { name: string; uid: string }): Task<boolean> {
     const known = this.#users.get(joinKey(namespace, name));
     if (known?.metadata.uid === uid) return isDone(known);
@@ -181,7 +182,7 @@ class ClaimReconciler {
       if (!written.ok) return written.error;
       claim = written.value;
     }
-    // The scheduler puts it on just before it allocates.
+    // The scheduler adds the finalizer just before allocating.
     const isFreed = claim.status.allocation === undefined && (allocation !== undefined || isDeleting(claim));
     if (isFreed && finalizers.includes(DELETE_PROTECTION)) {
       const metadata = {
@@ -191,7 +192,7 @@ class ClaimReconciler {
       const written = yield* this.#client.update(resourceClaims, { ...claim, metadata });
       if (!written.ok) return written.error;
     }
-    // Of pods that are gone the garbage collector takes the claims.
+    // The garbage collector handles the claims of deleted pods.
     const owner = this.#users.get(
       objectKey({ ...claim, metadata: { namespace, name: ownerReferences[0]?.name ?? "" } }),
     );

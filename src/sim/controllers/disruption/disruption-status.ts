@@ -15,11 +15,10 @@ import type { OwnerScale } from "./owner-scale";
 type BudgetStatus = PodDisruptionBudget["status"];
 type Condition = NonNullable<BudgetStatus["conditions"]>[number];
 
-/** A pod that was evicted must be on its way out within this time, or it counts again. */
+/** An evicted pod that is not marked for deletion within this time counts as healthy again. */
 export const DELETION_TIMEOUT: Micros = 2 * MINUTE;
 const DISRUPTION_ALLOWED = "DisruptionAllowed";
 
-/** What a budget expects of its pods. */
 export interface Expectation {
   readonly expected: number;
   readonly desired: number;
@@ -27,7 +26,7 @@ export interface Expectation {
   readonly unmanaged: readonly string[];
 }
 
-/** How many pods there should be, and how many of them have to be well. */
+/** Computes the expected and the desired healthy pod counts. */
 export function* expectation(
   budget: PodDisruptionBudget,
   pods: readonly Pod[],
@@ -50,11 +49,11 @@ export function* expectation(
 }
 
 export interface Disrupted {
-  /** When each pod was evicted, for those that are not yet on their way out. */
+  /** Eviction times of pods that are not yet terminating. */
   readonly pods: Readonly<Record<string, string>>;
-  /** Pods that should have gone long ago. */
+  /** Pods that exceeded the deletion timeout. */
   readonly overdue: readonly Pod[];
-  /** When the next of them is overdue. */
+  /** The next deletion timeout. */
   readonly recheckAt: Micros | undefined;
 }
 
@@ -78,7 +77,7 @@ export function stillDisrupted(budget: PodDisruptionBudget, pods: readonly Pod[]
   return { pods: kept, overdue, recheckAt };
 }
 
-/** Pods that are ready and neither going nor about to. */
+/** Counts ready pods that are neither terminating nor evicted. */
 export function countHealthy(
   pods: readonly Pod[],
   disrupted: Readonly<Record<string, string>>,
@@ -100,7 +99,7 @@ export interface Counted extends Expectation {
   readonly disrupted: Readonly<Record<string, string>>;
 }
 
-/** The budget with its new status; the same object if that is what it has. */
+/** Returns the budget with its new status, or the same object if unchanged. */
 export function nextStatus(budget: PodDisruptionBudget, counted: Counted, now: Micros): PodDisruptionBudget {
   const { expected, desired, healthy, disrupted } = counted;
   // A budget without pods allows nothing, so that its first pods are safe until they have been counted.

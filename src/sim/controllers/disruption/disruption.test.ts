@@ -58,11 +58,15 @@ function evict(name: string): WorkstationResponse {
 
 describe("the status of a budget", () => {
   it.each<[string, object, Partial<PodDisruptionBudget["status"]>]>([
-    ["a number of pods", { minAvailable: 3 }, { desiredHealthy: 3, expectedPods: 4, disruptionsAllowed: 1 }],
-    ["a share of pods", { minAvailable: "60%" }, { desiredHealthy: 3, disruptionsAllowed: 1 }],
-    ["a number that may fail", { maxUnavailable: 3 }, { desiredHealthy: 1, disruptionsAllowed: 3 }],
+    [
+      "an integer minAvailable",
+      { minAvailable: 3 },
+      { desiredHealthy: 3, expectedPods: 4, disruptionsAllowed: 1 },
+    ],
+    ["a percentage minAvailable", { minAvailable: "60%" }, { desiredHealthy: 3, disruptionsAllowed: 1 }],
+    ["an integer maxUnavailable", { maxUnavailable: 3 }, { desiredHealthy: 1, disruptionsAllowed: 3 }],
     // 30 % of 4 is 1.2: rounded up.
-    ["a share that may fail", { maxUnavailable: "30%" }, { desiredHealthy: 2, disruptionsAllowed: 2 }],
+    ["a percentage maxUnavailable", { maxUnavailable: "30%" }, { desiredHealthy: 2, disruptionsAllowed: 2 }],
   ])("counts %s", (_what, spec, wanted) => {
     deploy(4);
     budget(spec);
@@ -73,7 +77,7 @@ describe("the status of a budget", () => {
     expect(status()).toMatchObject({ conditions });
   });
 
-  it("allows nothing where no pod matches", () => {
+  it("allows no disruptions if no pod matches", () => {
     budget({ minAvailable: 0 });
     world.run(5 * SECOND);
     expect(status()).toMatchObject({ expectedPods: 0, disruptionsAllowed: 0, observedGeneration: 1 });
@@ -81,7 +85,7 @@ describe("the status of a budget", () => {
 });
 
 describe("evictions", () => {
-  it("spend what the budget allows, and get it back when a replacement is ready", () => {
+  it("consume the budget until a replacement is ready", () => {
     deploy(2);
     budget({ minAvailable: 1 });
     world.until("two ready pods", () => running().length === 2);
@@ -97,7 +101,7 @@ describe("evictions", () => {
     expect(evict(second as string).status).toBe(201);
   });
 
-  it("cannot be counted for pods that nobody owns", () => {
+  it("cannot be budgeted for unmanaged pods", () => {
     const containers = [{ name: "web", image: "kubarium/web:1.0" }];
     const metadata = { name: "alone", labels: { app: "web" } };
     post(`${CORE}/pods`, { apiVersion: "v1", kind: "Pod", metadata, spec: { containers } });

@@ -53,7 +53,7 @@ class DisruptionController implements Controller {
     this.engine.start([this.#budgets.synced, this.#tools.pods.synced, ...this.#tools.scale.synced]);
   }
 
-  /** Looks again at the budgets of a pod. */
+  /** Enqueues the budgets that select a pod. */
   #wake(pod: Pod): void {
     const { namespace, labels } = pod.metadata;
     const bucket = this.#budgets.bucket(BY_NAMESPACE, namespace);

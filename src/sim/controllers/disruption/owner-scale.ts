@@ -45,7 +45,7 @@ export class OwnerScale {
     return [this.#deployments.synced, this.#sets.synced];
   }
 
-  /** The sum of what all different owners of the pods want. */
+  /** Sums the desired replicas of the pods' distinct owners. */
   *expectedOf(pods: readonly Pod[]): Task<Result<ExpectedPods, Status>> {
     const counted = new Map<string, number>();
     const unmanaged: string[] = [];

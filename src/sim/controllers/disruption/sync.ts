@@ -14,7 +14,7 @@ import { countHealthy, expectation, nextStatus, stillDisrupted, syncFailed } fro
 import type { OwnerScale } from "./owner-scale";
 import { selectorOf } from "./selector";
 
-/** What all looks work with. */
+/** Dependencies shared by all syncs. */
 export interface BudgetTools {
   readonly process: Process;
   readonly client: RestClient;
@@ -38,7 +38,7 @@ export class BudgetSync {
   *run(): Task<SyncError> {
     const error = yield* this.#count();
     if (error === undefined) return undefined;
-    // When in doubt nothing may go.
+    // Fail safe: allow no disruptions.
     yield* this.#write(syncFailed(this.#budget, error.message ?? "", this.#tools.process.wallTime));
     return error;
   }

@@ -4,13 +4,13 @@ import type { Endpoints, Pod, Service } from "../../api/types";
 import { isListed } from "./service-members";
 import { endpointPorts, portsKey, type EndpointPort } from "./service-ports";
 
-/** More addresses than this are cut off. */
+/** Endpoints are truncated to this many addresses. */
 export const MAX_ADDRESSES = 1000;
 
 export type Subset = NonNullable<Endpoints["subsets"]>[number];
 type Address = NonNullable<Subset["addresses"]>[number];
 
-/** Addresses in order of their text, then of the pod's uid. */
+/** Addresses sorted by IP string, then by pod UID. */
 class SortedAddresses {
   readonly list: Address[] = [];
 
@@ -46,7 +46,7 @@ interface Placed {
   readonly list: SortedAddresses;
 }
 
-/** The addresses that one Service's Endpoints should have, changed pod by pod. */
+/** The desired addresses of a Service's Endpoints, updated incrementally. */
 export class EndpointAddresses {
   readonly #groups = new Map<string, Group>();
   readonly #byPod = new Map<string, Placed>();
@@ -63,12 +63,12 @@ export class EndpointAddresses {
     this.changed = true;
   }
 
-  /** What is wanted now is recorded. */
+  /** Marks the desired state as written. */
   settle(): void {
     this.changed = false;
   }
 
-  /** Takes in one pod; undefined: the Service does not select it (any more). */
+  /** Updates one pod's address. Pass undefined if the Service does not select the pod. */
   set(key: string, service: Service, pod: Pod | undefined): void {
     const publishAll = service.spec.publishNotReadyAddresses === true;
     const before = this.#byPod.get(key);
@@ -98,7 +98,7 @@ export class EndpointAddresses {
     this.changed = true;
   }
 
-  /** As an object holds them. */
+  /** Builds the `subsets` field. */
   subsets(): Subset[] {
     const keys = [...this.#groups.keys()].sort(compareText);
     let left = MAX_ADDRESSES;
@@ -106,7 +106,7 @@ export class EndpointAddresses {
     for (const key of keys) {
       const { ports, ready, notReady } = this.#groups.get(key)!;
       const subset: Subset = {};
-      // Those that are ready are kept first.
+      // Truncation prefers ready addresses.
       const addresses = ready.list.slice(0, left);
       left -= addresses.length;
       const others = notReady.list.slice(0, left);

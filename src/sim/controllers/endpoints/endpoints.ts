@@ -1,7 +1,4 @@
-/**
- * Lists the addresses of each Service's pods in its Endpoints object, the older of the two lists
- * (`pkg/controller/endpoint/endpoints_controller.go`).
- */
+/** Maintains the legacy Endpoints object of each Service (`pkg/controller/endpoint/endpoints_controller.go`). */
 import { diffAddresses } from "../../../shared/contracts/address-diff";
 import { endpoints } from "../../api/kinds/endpoints";
 import { deepEqual } from "../../api/deep-equal";
@@ -27,7 +24,7 @@ const OVER_CAPACITY = "endpoints.kubernetes.io/over-capacity";
 const MANAGED_BY = "endpoints.kubernetes.io/managed-by";
 const MANAGER = "endpoint-controller";
 
-/** Are its endpoints left to people? Those of the API servers write their own slice. */
+/** Whether the user manages the Service's endpoints. The API servers write their own slice. */
 export const hasManualEndpoints = (service: Service): boolean =>
   service.spec.selector === undefined &&
   service.spec.type !== "ExternalName" &&
@@ -41,13 +38,13 @@ export function endpointsController(context: ControllerContext): Controller {
 interface State {
   readonly wanted: EndpointAddresses;
   readonly trigger: TriggerTime;
-  /** Revision of the object whose content is known to be what was wanted then. */
+  /** The last resourceVersion known to match the desired state. */
   revision: string;
-  /** What was written last: the watch may not show it yet. */
+  /** The last written object, which the cache may not have yet. */
   written: Endpoints | undefined;
 }
 
-/** What is wanted is recorded, as this object. */
+/** Records that `object` matches the desired state. */
 function wrote(state: State, object: Endpoints): void {
   state.revision = object.metadata.resourceVersion;
   state.written = object;
@@ -110,7 +107,7 @@ class EndpointsController {
     const { wanted } = state;
     const current = newest(this.#endpoints.get(key), state.written);
     const metadata = metadataOf(service, current, wanted.size);
-    // Content that was written here need not be compared: what changed since is known.
+    // Skip the comparison for our own write, because changes since then are tracked.
     const ours = current !== undefined && current.metadata.resourceVersion === state.revision;
     if (ours && !wanted.changed && sameMetadata(current, metadata)) return undefined;
     const subsets = wanted.subsets();
@@ -135,7 +132,7 @@ class EndpointsController {
     return written.error;
   }
 
-  /** Brings what is wanted up to date with the pods that changed. */
+  /** Applies pod changes to the desired addresses. */
   #refresh(key: string, service: Service, members: ReadonlyMap<string, Pod>): State {
     let state = this.#states.get(key);
     if (state === undefined) {

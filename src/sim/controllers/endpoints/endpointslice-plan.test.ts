@@ -48,37 +48,37 @@ describe("slices", () => {
       { created: [10, 10, 5], updated: [], deleted: [] },
     ],
     [
-      "that are as they should be are left alone",
+      "are not written when up to date",
       [group(list(0, 15))],
       [slice("a", list(0, 10)), slice("b", list(10, 15))],
       { created: [], updated: [], deleted: [] },
     ],
     [
-      "that lose one are filled again first",
+      "that lost an endpoint are refilled first",
       [group(list(1, 12))],
       [slice("a", list(0, 10)), slice("b", list(10, 11))],
       { created: [], updated: ["a:10"], deleted: [] },
     ],
     [
-      "take a newcomer where there is least room left",
+      "add a new endpoint to the fullest slice that fits",
       [group(list(0, 12))],
       [slice("a", list(0, 5)), slice("b", list(5, 11))],
       { created: [], updated: ["b:7"], deleted: [] },
     ],
     [
-      "are created when what is left fits nowhere",
+      "are created when no slice has capacity",
       [group(list(0, 20))],
       [slice("a", list(0, 8)), slice("b", list(8, 16))],
       { created: [4], updated: [], deleted: [] },
     ],
     [
-      "that are empty go",
+      "are deleted when empty",
       [group(list(0, 3))],
       [slice("a", list(0, 3)), slice("b", list(3, 6))],
       { created: [], updated: [], deleted: ["b"] },
     ],
     [
-      "stay one and empty without endpoints",
+      "keep one placeholder without endpoints",
       [],
       [slice("a", list(0, 3))],
       { created: [0], updated: [], deleted: ["a"] },
@@ -90,13 +90,13 @@ describe("slices", () => {
       { created: [], updated: [], deleted: [] },
     ],
     [
-      "of other ports go",
+      "with obsolete ports are deleted",
       [group(list(0, 2), ADMIN)],
       [slice("a", list(0, 2))],
       { created: [2], updated: [], deleted: ["a"] },
     ],
     [
-      "are kept apart by ports",
+      "are grouped by ports",
       [group(list(0, 2)), group(list(2, 4), ADMIN)],
       [slice("a", list(0, 2))],
       { created: [2], updated: [], deleted: [] },
@@ -108,7 +108,7 @@ describe("slices", () => {
       { created: [], updated: ["a:2"], deleted: [] },
     ],
     [
-      "lose what is listed twice",
+      "drop duplicate endpoints",
       [group(list(0, 2))],
       [slice("a", list(0, 2)), slice("b", list(1, 2))],
       { created: [], updated: [], deleted: ["b"] },
@@ -117,7 +117,7 @@ describe("slices", () => {
     expect(summary(planSlices(groups, existing, 10))).toEqual(expected);
   });
 
-  it("hold exactly what is wanted after any change, within the limit", () => {
+  it("contain exactly the desired endpoints after any change, within the limit", () => {
     const rng = new Kernel({ seed: 9 }).rng("slices");
     let slices: EndpointSlice[] = [];
     let made = 0;

@@ -32,7 +32,7 @@ export interface SliceCreation {
   readonly endpoints: readonly Endpoint[];
 }
 
-/** What is to be written. */
+/** The writes needed to reach the desired state. */
 export interface SlicePlan {
   readonly creations: readonly SliceCreation[];
   readonly updates: readonly SliceUpdate[];
@@ -61,7 +61,7 @@ export function sameEndpoint(a: Endpoint, b: Endpoint): boolean {
 interface Draft {
   readonly slice: EndpointSlice;
   endpoints: Endpoint[];
-  /** Endpoints left or came: it is written in any case. */
+  /** Endpoints were added or removed, so the slice needs an update anyway. */
   changed: boolean;
 }
 
@@ -88,8 +88,8 @@ export function planSlices(
   }
   for (const slices of byPorts.values()) deletions.push(...slices);
   if (existing.length === deletions.length && creations.length === 0) {
-    const spare = deletions.findIndex((s) => (s.ports ?? []).length === 0 && s.endpoints.length === 0);
-    if (spare >= 0) deletions.splice(spare, 1);
+    const placeholder = deletions.findIndex((s) => (s.ports ?? []).length === 0 && s.endpoints.length === 0);
+    if (placeholder >= 0) deletions.splice(placeholder, 1);
     else creations.push({ ports: [], endpoints: [] });
   }
   return { creations, updates, deletions };
@@ -119,7 +119,7 @@ function planGroup(
 
 let plans = 0;
 
-/** Drops what is no longer wanted from the slices; gives what is in none of them. */
+/** Removes stale endpoints from the slices, and returns the desired ones that are missing. */
 function keepWhatFits(
   { endpoints }: EndpointGroup,
   slices: readonly EndpointSlice[],
@@ -155,9 +155,9 @@ function keepWhatFits(
 }
 
 function fill(draft: Draft, missing: Endpoint[], limit: number): void {
-  const room = limit - draft.endpoints.length;
-  if (room <= 0 || missing.length === 0) return;
-  draft.endpoints.push(...missing.splice(0, room));
+  const capacity = limit - draft.endpoints.length;
+  if (capacity <= 0 || missing.length === 0) return;
+  draft.endpoints.push(...missing.splice(0, capacity));
   draft.changed = true;
 }
 

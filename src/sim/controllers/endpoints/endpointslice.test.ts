@@ -89,7 +89,7 @@ it("lists ready and unready pods with their port, node and zone", () => {
   expect([names(subset!.addresses), names(subset!.notReadyAddresses)]).toEqual([["p"], ["q"]]);
 });
 
-it("has no Endpoints where no pod has a port of that name, but a slice without ports", () => {
+it("writes no Endpoints and a portless slice if no pod has the named port", () => {
   service("web", { ports: [{ port: 80, targetPort: "web" }] });
   service("headless", { clusterIP: "None", ports: undefined });
   pod("p");
@@ -102,7 +102,7 @@ it("has no Endpoints where no pod has a port of that name, but a slice without p
   ]);
 });
 
-it("follows a pod from ready through its end", () => {
+it("tracks a pod from readiness through termination", () => {
   service("web");
   pod("p", false);
   pod("q");
@@ -142,7 +142,7 @@ describe("pods", () => {
   });
 });
 
-it("publishes pods that are not ready if it is told to", () => {
+it("honors publishNotReadyAddresses", () => {
   service("web", { publishNotReadyAddresses: true });
   pod("p", false);
   world.run(1);
@@ -157,7 +157,7 @@ it("leaves Services without a selector alone", () => {
   expect([slices(), world.api.all("endpoints")]).toEqual([[], []]);
 });
 
-it("follows a Service's selector and ports", () => {
+it("reacts to selector and port changes", () => {
   service("web");
   pod("p");
   pod("db", true, { labels: { app: "db" } });
@@ -171,7 +171,7 @@ it("follows a Service's selector and ports", () => {
   expect(slices().map((s) => s.ports?.[0]?.port)).toEqual([99]);
 });
 
-it("undoes what others do to its slices", () => {
+it("reverts external changes to its slices", () => {
   service("web");
   pod("p");
   world.run(2);
@@ -184,7 +184,7 @@ it("undoes what others do to its slices", () => {
   expect(conditions()).toEqual({ p: "ready serving" });
 });
 
-it("spreads many pods over slices of a hundred and writes no more than it must", () => {
+it("packs pods into slices of 100 with minimal writes", () => {
   service("web");
   for (let i = 0; i < 250; i++) pod(`p${i}`);
   world.run(60);
@@ -201,7 +201,7 @@ it("spreads many pods over slices of a hundred and writes no more than it must",
   expect(writes.map((r) => r.method)).toEqual(["PUT", "PUT"]);
 });
 
-it("writes nothing when a Service changes in other ways", () => {
+it("writes nothing on unrelated Service changes", () => {
   service("web");
   pod("p");
   world.run(3);

@@ -26,7 +26,7 @@ import type { Controller } from "../table";
 import { EXPECTATION_TIMEOUT, WrittenSlices } from "./written-slices";
 
 const NAME = "endpointslice-controller";
-/** Changes that others make to slices are undone no sooner than this. */
+/** The delay before reverting an external change to a slice. */
 const FOREIGN_CHANGE_DELAY = 1 * SECOND;
 const ENDPOINTS_PER_SLICE = 100;
 
@@ -91,7 +91,7 @@ class EndpointSlices {
   *#sync(key: string): Task<SyncError> {
     const service = this.#members.services.get(key);
     if (service === undefined) {
-      // The slices go with their owner.
+      // The garbage collector deletes the slices.
       this.#wanted.delete(key);
       this.#changed.take(key);
       this.#written.forget(key);
@@ -100,7 +100,7 @@ class EndpointSlices {
     const members = this.#members.of(key);
     if (members === undefined || service.spec.type === "ExternalName") return undefined;
     this.engine.round?.count(members.values(), members.size);
-    // What was written last has not come back yet: to compare with what was before would undo it.
+    // Wait until the cache has our last write. Syncing from stale slices would undo it.
     if (this.#written.waits(key)) {
       this.engine.queue.addAfter(key, EXPECTATION_TIMEOUT);
       return undefined;
@@ -116,7 +116,7 @@ class EndpointSlices {
     return failed;
   }
 
-  /** Brings the wanted endpoints up to date with the pods that changed. */
+  /** Applies pod changes to the desired endpoints. */
   #refresh(key: string, service: Service, members: ReadonlyMap<string, Pod>): SliceEndpoints {
     let wanted = this.#wanted.get(key);
     if (wanted === undefined) this.#wanted.set(key, (wanted = new SliceEndpoints()));
@@ -202,7 +202,7 @@ function serviceOf(slice: EndpointSlice): string | undefined {
   return `${namespace}/${service}`;
 }
 
-/** The Service's own labels, but for those that are the controller's. */
+/** Copies the Service's labels, except the reserved ones. */
 function sliceLabels(service: Service): Labels {
   const labels: Record<string, string> = {};
   for (const [key, value] of Object.entries(service.metadata.labels ?? {})) {

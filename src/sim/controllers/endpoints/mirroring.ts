@@ -29,7 +29,7 @@ function sourceOf({ metadata: { labels, namespace } }: EndpointSlice): string | 
   return labels?.[MANAGED_BY_LABEL] === MANAGER ? `${namespace}/${labels[SERVICE_NAME_LABEL]}` : undefined;
 }
 
-/** One for each subset and family of addresses. Their names follow from that, so none is ever made twice. */
+/** Builds one slice per subset and address family. Deterministic names prevent duplicates. */
 function slicesOf(source: Endpoints): readonly Draft<EndpointSlice>[] {
   const { name, namespace, uid } = source.metadata;
   const labels = { ...source.metadata.labels, [SERVICE_NAME_LABEL]: name, [MANAGED_BY_LABEL]: MANAGER };

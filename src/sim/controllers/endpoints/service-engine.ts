@@ -7,14 +7,14 @@ import type { EngineName } from "../framework/failures";
 
 const WORKERS = 5;
 const MAX_RETRIES = 15;
-/** After its first failure a Service waits for so long. */
+/** The initial retry backoff. */
 export const FIRST_RETRY = 1 * SECOND;
 const LAST_RETRY = 1000 * SECOND;
 
-/** On what lists the addresses of a Service without an address of its own. */
+/** Marks the Endpoints and EndpointSlices of headless Services. */
 export const HEADLESS_LABEL = "service.kubernetes.io/headless";
 
-/** The engine of a controller that lists the addresses behind Services; both give up and wait alike. */
+/** Creates an engine with the retry policy shared by both endpoint controllers. */
 export function serviceEngine(
   process: Process,
   name: EngineName,

@@ -10,7 +10,7 @@ import { indexByNamespace, BY_NAMESPACE } from "../../client/lister";
 interface Entry {
   service: Service;
   selector: Selector;
-  /** The pair of the selector under which it is found. */
+  /** The selector label under which it is indexed. */
   pair: string;
   readonly members: Map<string, Pod>;
 }
@@ -20,10 +20,7 @@ export type MemberListener = (service: string, pod: string | undefined) => void;
 
 const made = new WeakMap<InformerFactory, ServiceMembers>();
 
-/**
- * Which pods each Service selects, kept up to date change by change: to find out anew would mean to walk all pods of
- * a namespace whenever one of a thousand becomes ready.
- */
+/** An incremental index of the pods that each Service selects. Avoids scanning the namespace on every pod update. */
 export class ServiceMembers {
   readonly services: Informer<Service>;
   readonly pods: Informer<Pod>;
@@ -51,7 +48,7 @@ export class ServiceMembers {
     });
   }
 
-  /** The one of a process: controllers share it. */
+  /** Returns the instance shared by a process's controllers. */
   static of(informers: InformerFactory): ServiceMembers {
     let members = made.get(informers);
     if (members === undefined) made.set(informers, (members = new ServiceMembers(informers)));

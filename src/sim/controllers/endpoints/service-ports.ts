@@ -9,7 +9,7 @@ export interface EndpointPort {
   appProtocol?: string;
 }
 
-/** The number behind a Service's port on a pod; undefined if the pod has no port of that name (`podutil.FindPort`). */
+/** Resolves a Service's target port on a pod; undefined if the named port is missing (`podutil.FindPort`). */
 export function findPort(pod: Pod, { targetPort, port, protocol = "TCP" }: ServicePort): number | undefined {
   if (targetPort === undefined) return port;
   if (typeof targetPort === "number") return targetPort;
@@ -22,7 +22,7 @@ export function findPort(pod: Pod, { targetPort, port, protocol = "TCP" }: Servi
   return undefined;
 }
 
-/** The ports on which a pod serves a Service; ports that it has not are left out. */
+/** Resolves a Service's ports on a pod, skipping missing ones. */
 export function endpointPorts(service: Service, pod: Pod): EndpointPort[] {
   const ports: EndpointPort[] = [];
   for (const servicePort of service.spec.ports ?? []) {
@@ -34,7 +34,7 @@ export function endpointPorts(service: Service, pod: Pod): EndpointPort[] {
   return ports;
 }
 
-/** The same for equal lists of ports. */
+/** A canonical key for a list of ports. */
 export function portsKey(ports: readonly Partial<EndpointPort>[]): string {
   const texts = ports.map(
     (p) => `${p.name ?? ""}:${p.port ?? ""}:${p.protocol ?? ""}:${p.appProtocol ?? ""}`,

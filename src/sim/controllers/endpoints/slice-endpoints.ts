@@ -14,7 +14,7 @@ interface Group {
 /** A pod's zone; undefined while its node is unknown. */
 export type ZoneOf = (pod: Pod) => { readonly zone: string | undefined } | undefined;
 
-/** The endpoints that one Service should have, changed pod by pod: nothing here walks all of them. */
+/** The desired endpoints of one Service, updated incrementally. */
 export class SliceEndpoints {
   readonly trigger = new TriggerTime();
   readonly #groups = new Map<string, Group>();
@@ -24,18 +24,17 @@ export class SliceEndpoints {
     return this.#byPod.size;
   }
 
-  /** Endpoints by ports; groups without any are left out. */
+  /** Returns the non-empty groups. */
   groups(): EndpointGroup[] {
     return [...this.#groups.values()].filter(({ endpoints }) => endpoints.size > 0);
   }
 
-  /** Starts over. */
   clear(): void {
     this.#groups.clear();
     this.#byPod.clear();
   }
 
-  /** Takes in one pod; undefined: the Service does not select it (any more). False if its node is not known yet. */
+  /** Updates a pod's endpoint, or removes it if `pod` is undefined. Returns false if its node is not cached yet. */
   set(key: string, service: Service, pod: Pod | undefined, zoneOf: ZoneOf): boolean {
     const place = pod === undefined || !isListed(pod) ? undefined : zoneOf(pod);
     if (pod === undefined || place === undefined) {

@@ -4,14 +4,14 @@ import type { Labels, Pod, Service } from "../../api/types";
 
 const TRIGGER_TIME = "endpoints.kubernetes.io/last-change-trigger-time";
 
-/** Of one Service. */
+/** Tracks the trigger time of one Service. */
 export class TriggerTime {
-  /** By pod: when it last became ready, or ceased to be. */
+  /** The last readiness transition of each pod. */
   readonly #seen = new Map<string, string>();
   #isNew = true;
   #time: string | undefined;
 
-  /** Begins a sync. Its time is the earliest change of readiness since the last; at first the Service's creation. */
+  /** Computes the earliest readiness change since the last sync. The first sync uses the Service's creation time. */
   observe(
     service: Service,
     members: ReadonlyMap<string, Pod>,
@@ -30,7 +30,7 @@ export class TriggerTime {
     this.#isNew = false;
   }
 
-  /** Annotations with this sync's time, or with none if it has another cause. */
+  /** Sets the trigger time annotation, or removes it if this sync has no trigger time. */
   annotate({ [TRIGGER_TIME]: _before, ...others }: Labels = {}): Record<string, string> {
     return this.#time === undefined ? others : { ...others, [TRIGGER_TIME]: this.#time };
   }

@@ -2,24 +2,24 @@ import type { EndpointSlice } from "../../api/types";
 import type { Kernel } from "../../kernel/kernel";
 import { SECOND, type Micros } from "../../kernel/time";
 
-/** A slice that has not come back within this time will not come back: it is gone again. */
+/** A written slice that is not observed within this time is assumed deleted. */
 export const EXPECTATION_TIMEOUT = 10 * SECOND;
 
 interface Writes {
   /** Slice → the revision that was written, and when. */
   readonly expected: Map<string, { readonly revision: number; readonly at: Micros }>;
-  /** Slices that were deleted here. */
+  /** Slices deleted by this controller. */
   readonly deleted: Set<string>;
-  /** A sync came too early and is owed. */
+  /** A sync was deferred until the cache catches up. */
   owed: boolean;
 }
 
-/** What a slice's coming back means: nothing new, all is back that a sync waits for, or somebody else wrote it. */
+/** Classifies a watch event: our own write, the last write that a sync awaits, or an external write. */
 export type Seen = "known" | "caught-up" | "foreign";
 
 /**
- * Remembers what was written until the watch shows it, so that a sync does not compare with the past
- * (upstream `endpointslice/util/endpointslice_tracker.go`).
+ * Tracks writes until the watch delivers them, so that no sync uses stale slices (upstream
+ * `endpointslice/util/endpointslice_tracker.go`).
  */
 export class WrittenSlices {
   readonly #kernel: Kernel;
@@ -52,7 +52,7 @@ export class WrittenSlices {
     return writes.owed;
   }
 
-  /** The watch shows a slice. */
+  /** Handles an add or update event. */
   seen(service: string, slice: EndpointSlice): Seen {
     const writes = this.#byService.get(service);
     const expected = writes?.expected.get(slice.metadata.name);
@@ -66,7 +66,7 @@ export class WrittenSlices {
     return "caught-up";
   }
 
-  /** The watch shows that a slice is gone; true if it was deleted here. */
+  /** Handles a delete event. Returns true if this controller deleted the slice. */
   gone(service: string, slice: EndpointSlice): boolean {
     const writes = this.#byService.get(service);
     writes?.expected.delete(slice.metadata.name);

@@ -6,7 +6,7 @@ import type { Process } from "../../kernel/process";
 import type { Micros } from "../../kernel/time";
 import { ServedKinds } from "./served-kinds";
 
-/** Requests a second and at once that each controller's client may send. */
+/** Rate limits of each controller's client. */
 export const CONTROLLER_QPS = 20;
 export const CONTROLLER_BURST = 30;
 
@@ -20,20 +20,19 @@ interface NodeConfig {
   readonly terminatedPodThreshold: number | undefined;
 }
 
-/** What a controller gets to work with. */
+/** Dependencies passed to every controller. */
 export interface ControllerContext {
   readonly process: Process;
   /** One cache per collection, shared by all controllers. */
   readonly informers: InformerFactory;
-  /** What the API serves. */
   readonly kinds: ServedKinds;
-  /** A client of the controller's own; factors raise its limits for the talkative. */
+  /** Creates a client for one controller. The factors scale its rate limits. */
   client(name: string, qpsFactor?: number, burstFactor?: number): RestClient;
-  /** Writes Events in the name of a component, e.g. `deployment-controller`. */
+  /** Creates an event recorder for a component, e.g. `deployment-controller`. */
   recorder(component: string): EventRecorder;
-  /** The cluster's certificate authority, as text. */
+  /** The cluster's CA certificate. */
   readonly rootCa: string;
-  /** Addresses of pods, e.g. `10.244.0.0/16`. */
+  /** The pod address range, e.g. `10.244.0.0/16`. */
   readonly clusterCidr: string;
   /** `--service-account-private-key-file`; default: the key that the cluster was created with. */
   readonly tokenKey?: string | undefined;

@@ -17,42 +17,42 @@ import type { Phrase } from "../../client/phrases";
 
 const DECISIONS_KEPT = 64;
 
-/** What a controller last saw, compared and did: the loop that a class is to watch. */
+/** The outcome of a reconciliation, for display. */
 export interface Decision {
   readonly key: string;
-  /** What the spec wants, e.g. 3 pods. */
+  /** The desired state, e.g. 3 pods. */
   readonly want: Phrase;
   /** The state observed in the controller's caches. */
   readonly have: Phrase;
-  /** What it does about it, e.g. create 2 pods; `nothing` when they agree. */
+  /** The action taken, e.g. create 2 pods; `nothing` if the states match. */
   readonly action: Phrase;
   readonly at: Micros;
 }
 
 /** A controller as the read model sees it. */
 export interface ControllerView {
-  /** The name that `--controllers` knows. */
+  /** The name used in `--controllers`. */
   readonly name: string;
   readonly queueLength: number;
-  /** Keys that its workers have in hand. */
+  /** Keys currently being synced. */
   readonly processing: readonly string[];
   readonly lastDecision: Decision | undefined;
-  /** The newest ones, oldest first. */
+  /** Recent decisions, oldest first. */
   readonly decisions: readonly Decision[];
 }
 
-/** What went wrong in a sync; undefined: all is well. */
+/** A sync's error, or undefined on success. */
 export type SyncError = Status | undefined;
 
 export interface EngineOptions {
   readonly name: EngineName;
   readonly workers: number;
-  /** How the log names what a key stands for; default: by the key. */
+  /** Formats a key for the log. Defaults to the key itself. */
   readonly describe?: (key: string) => string;
-  /** Looks at one key and acts. Reads only from informers, writes through the API. */
+  /** Reconciles one key. Reads only from informers, and writes through the API. */
   readonly sync: (key: string) => Task<SyncError>;
   readonly limiter?: RateLimiter | undefined;
-  /** Give a key up after so many retries in a row; default: never. */
+  /** Drops a key after this many consecutive retries. Unlimited by default. */
   readonly maxRetries?: number | undefined;
 }
 
@@ -83,7 +83,7 @@ export class Engine implements ControllerView {
     return this.decisions.at(-1);
   }
 
-  /** Of the sync that runs, where rounds are noted. */
+  /** The current sync's round, if rounds are being recorded. */
   get round(): SyncRound | undefined {
     return syncRound(this.#process);
   }
@@ -93,12 +93,11 @@ export class Engine implements ControllerView {
     return this.#syncs;
   }
 
-  /** Puts an object's key into the queue. */
   readonly enqueue = (obj: ApiObject): void => {
     this.queue.add(objectKey(obj));
   };
 
-  /** Notes what the controller decided, for those who watch it. */
+  /** Records a decision for display. */
   decide(key: string, want: Phrase, have: Phrase, action: Phrase): void {
     this.round?.compare(want, have, action);
     this.decisions.push({ key, want, have, action, at: this.#process.now });

@@ -4,10 +4,7 @@ import type { RestClient } from "../../client/rest-client";
 import { isAlreadyExists, isNamespaceTerminating } from "../../client/transport-error";
 import type { Task } from "../../kernel/task";
 
-/**
- * Creates an object that ought to be there. That it is there already, or that its namespace goes, is no
- * error.
- */
+/** Creates an object, ignoring AlreadyExists and terminating namespace errors. */
 export function* ensureCreated<T extends ApiObject>(
   client: RestClient,
   def: ResourceDefinition<T>,

@@ -7,7 +7,7 @@ import { klogS, type LogTarget, type Severity } from "../../api/klog";
  */
 type LogFormat = readonly [where: string, text: string, key?: string, severity?: Severity];
 
-/** By the name of the engine: each has its line. */
+/** Log formats by engine name. */
 const WORDS = {
   "bootstrap-signer-controller": ["bootstrapsigner.go:182", "Unable to sign %k: %e"],
   "certificatesigningrequest-approving-controller": [
@@ -105,7 +105,6 @@ const WORDS = {
   ],
 } satisfies Readonly<Record<string, LogFormat>>;
 
-/** The loops of all controllers. */
 export type EngineName = keyof typeof WORDS;
 
 export function logFailure(to: LogTarget, name: EngineName, key: string, error: string): void {

@@ -2,7 +2,7 @@ import type { Process } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
 import type { Thread } from "../../kernel/thread";
 
-/** Runs tasks side by side as threads of a process and waits for all; results in the order of the tasks. */
+/** Runs tasks concurrently as threads, and returns their results in task order. */
 export function* parallel<T>(process: Process, name: string, tasks: readonly Task<T>[]): Task<T[]> {
   const first = tasks[0];
   if (first === undefined) return [];
@@ -13,16 +13,15 @@ export function* parallel<T>(process: Process, name: string, tasks: readonly Tas
   return results;
 }
 
-/** What became of a slow start. */
+/** The result of `slowStart`. */
 export interface SlowStart<E> {
   readonly successes: number;
   readonly error: E | undefined;
 }
 
 /**
- * Does something `count` times in batches of 1, 2, 4, 8 …: if it fails it fails early, before the server
- * has been flooded with requests that fail alike (`pkg/controller/replicaset/replica_set.go`,
- * slowStartBatch). `act` gives undefined or an error. A batch with any error is the last.
+ * Calls `act` `count` times in batches of 1, 2, 4, 8 …, stopping after the first batch with an error. This avoids
+ * flooding the server with failing requests (`pkg/controller/replicaset/replica_set.go`, slowStartBatch).
  */
 export function* slowStart<E>(
   process: Process,

@@ -19,7 +19,7 @@ export interface KindListener {
 
 export class ServedKinds {
   readonly synced: Future<void>;
-  /** The served versions of each custom kind, the stored one first, by name of the definition. */
+  /** Served versions by CRD name, with the storage version first. */
   readonly #custom = new Map<string, readonly ResourceDefinition[]>();
   readonly #listeners: KindListener[] = [];
 
@@ -51,7 +51,7 @@ export class ServedKinds {
     return undefined;
   }
 
-  /** Every kind that is served now; custom ones in the version that is stored. */
+  /** Returns all served kinds, with custom kinds in their storage version. */
   all(): readonly ResourceDefinition[] {
     const custom = [...this.#custom.values()].flatMap((versions) => versions.slice(0, 1));
     return custom.length === 0 ? resources : [...resources, ...custom];

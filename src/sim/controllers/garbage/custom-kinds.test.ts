@@ -1,4 +1,4 @@
-/** Controllers and kinds that are defined while they run. */
+/** Tests controllers with CRDs created at runtime. */
 import { beforeEach, describe, expect, it } from "vitest";
 import type { ApiList, ApiObject } from "../../api/types";
 import type { WorkstationResponse } from "../../cluster/machines/workstation";
@@ -51,7 +51,7 @@ describe("a custom kind", () => {
     world.request({ method: "DELETE", path, headers, ...(body === undefined ? {} : { body }) });
   };
 
-  it("takes what its objects own along", () => {
+  it("cascades deletion to dependents", () => {
     makeOwned(makeWidget("default"), "default");
     world.run(2 * SECOND);
     expect(owned()).toBe(200);
@@ -67,7 +67,7 @@ describe("a custom kind", () => {
     expect(owned()).toBe(404);
   });
 
-  it("loses its owner when that is deleted with orphans", () => {
+  it("loses its owner reference on orphan deletion", () => {
     const parent = post("/api/v1/namespaces/default/configmaps", { metadata: { name: "parent" } })
       .body as ApiObject;
     const { uid } = parent.metadata;
@@ -82,7 +82,7 @@ describe("a custom kind", () => {
     expect(child.metadata.ownerReferences ?? []).toEqual([]);
   });
 
-  it("goes with its namespace", () => {
+  it("is deleted with its namespace", () => {
     post("/api/v1/namespaces", { metadata: { name: "team" } });
     makeWidget("team");
     remove("/api/v1/namespaces/team");
@@ -94,7 +94,7 @@ describe("a custom kind", () => {
     expect((world.get("/apis/example.com/v1/widgets").body as ApiList).items).toEqual([]);
   });
 
-  it("goes with its definition, whatever its objects own", () => {
+  it("is deleted with its CRD, along with its dependents", () => {
     makeOwned(makeWidget("default"), "default");
     world.run(2 * SECOND);
     remove(CRD);

@@ -5,7 +5,7 @@ function isIgnored(def: ResourceDefinition): boolean {
   return def.resource === "events" && def.custom === undefined;
 }
 
-/** Every kind whose objects can be listed, watched and deleted, but for Events. */
+/** Returns the kinds that support list, watch and delete, except Events. */
 export function collectableKinds(resources: readonly ResourceDefinition[]): ResourceDefinition[] {
   return resources.filter((def) => isStored(def) && !isIgnored(def) && def.verbs.includes("watch"));
 }

@@ -55,7 +55,7 @@ describe("garbage collector", () => {
     return { d, rs, pod: make(pods, "web-1-a", [rs]) };
   };
 
-  it("collects down the chain of owners in the background", () => {
+  it("cascades background deletion through the ownership chain", () => {
     family();
     make(pods, "bystander");
     startCollector();
@@ -91,7 +91,7 @@ describe("garbage collector", () => {
     expect(order).toEqual(["Pod", "ReplicaSet", "Deployment"]);
   });
 
-  it("collects what takes the place of another one while their owner is looked for", () => {
+  it("collects a dependent that is replaced during the owner lookup", () => {
     startCollector();
     for (let time = 0; time < 0.002; time += 0.0001) {
       const owner = { apiVersion: "v1", kind: "Node", name: "gone", uid: `gone-${time}` };
@@ -104,7 +104,7 @@ describe("garbage collector", () => {
     expect(left()).toEqual([]);
   });
 
-  it("leaves dependents alive when told to orphan them", () => {
+  it("keeps dependents with the Orphan policy", () => {
     family();
     startCollector();
     remove("deployments", "web", "Orphan");
@@ -113,7 +113,7 @@ describe("garbage collector", () => {
     expect(world.api.get("replicasets", "default", "web-1").metadata.ownerReferences).toEqual([]);
   });
 
-  it("lets an owner go that waited for its dependents, when told to orphan them after all", () => {
+  it("releases an owner when foreground deletion changes to Orphan", () => {
     const { rs } = family();
     make(pods, "held", [rs]);
     finalizedBy("pods", "held", "example.com/hold");
@@ -126,14 +126,14 @@ describe("garbage collector", () => {
     expect(left()).not.toContain("replicasets web-1");
   });
 
-  it("collects what was orphaned while it did not run", () => {
+  it("collects dependents whose owner was deleted before startup", () => {
     const { d } = family();
     world.api.remove("deployments", "default", d.metadata.name);
     startCollector();
     expect(left()).toEqual([]);
   });
 
-  it("takes an owner of another uid for no owner", () => {
+  it("treats an owner with a different UID as absent", () => {
     make(replicaSets, "web-1");
     const ref = { apiVersion: "apps/v1", kind: "ReplicaSet", name: "web-1", uid: "somebody-else" };
     make(pods, "web-1-a", [ref]);
@@ -141,7 +141,7 @@ describe("garbage collector", () => {
     expect(left()).toEqual(["replicasets web-1"]);
   });
 
-  it("keeps what still has one living owner, and forgets the dead one", () => {
+  it("keeps an object with a remaining owner, and removes the dangling reference", () => {
     const [a, b] = [make(configMaps, "a"), make(configMaps, "b")];
     const ref = (o: any) => ({
       apiVersion: "v1",
@@ -159,7 +159,7 @@ describe("garbage collector", () => {
     expect(left()).toEqual([]);
   });
 
-  it("lets objects in namespaces be owned by objects without, not by those of other namespaces", () => {
+  it("allows cluster-scoped owners but not cross-namespace owners", () => {
     const node = make(nodes, "worker-1");
     make(leases, "worker-1", [node], "kube-node-lease");
     const stranger = make(configMaps, "a", [], "other");
@@ -174,7 +174,7 @@ describe("garbage collector", () => {
     expect(left()).toEqual(["configmaps/other/a"]);
   });
 
-  it("has nothing to do with changes of status", () => {
+  it("ignores status updates", () => {
     const { pod } = family();
     startCollector();
     world.api.requests.length = 0;
@@ -191,7 +191,7 @@ describe.each([
   ["name", { name: "wrong" }, "default"],
   ["kind", { kind: "Secret" }, "default"],
 ])("an owner reference with the right uid and the wrong %s", (_field, override, namespace) => {
-  it.each(["before", "after"])("costs only its own object when seen %s the owner", (order) => {
+  it.each(["before", "after"])("deletes only the referring object when seen %s the owner", (order) => {
     if (order === "after") startCollector();
     const [owner, second] = [make(configMaps, "owner"), make(configMaps, "second")];
     world.run(1);

@@ -24,7 +24,7 @@ const NAME = "garbage-collector-controller";
 const WORKERS = 20;
 const ABSENT_CACHE = 500;
 
-/** How the owners of an object are doing. */
+/** An object's owner references, classified by owner state. */
 interface Owners {
   readonly solid: OwnerReference[];
   readonly dangling: OwnerReference[];
@@ -117,10 +117,10 @@ class GarbageCollector implements Controller {
   *#attemptToDelete(uid: string): Task<SyncError> {
     const node = this.#graph.get(uid);
     if (node === undefined) return undefined;
-    // What is on its way out needs no push, unless it waits for its dependents.
+    // Skip terminating objects, unless they are waiting for dependents.
     if (node.beingDeleted && !node.deletingDependents) return undefined;
     const def = this.#kinds.find(node.apiVersion, node.kind);
-    // A kind that nobody serves: nothing can be known of it.
+    // A kind that is not served cannot be looked up.
     if (def === undefined) return undefined;
     // A cluster-scoped dependent gives no namespace in which to look for a namespaced owner.
     if (def.namespaced && node.namespace === "") return undefined;
@@ -139,7 +139,7 @@ class GarbageCollector implements Controller {
     return refs.length === 0 ? undefined : yield* this.#judge(def, node, live.value, refs);
   }
 
-  /** Lets an owner go that waited for its dependents, if none of them blocks it any more. */
+  /** Removes the foreground finalizer once no dependent blocks deletion. */
   *#finishForeground(def: ResourceDefinition, node: GraphNode, live: ApiObject): Task<SyncError> {
     let blocking = 0;
     for (const dependent of node.dependents) {
@@ -237,7 +237,7 @@ class GarbageCollector implements Controller {
     return owners;
   }
 
-  /** Cuts the dependents of a deleted owner loose, then lets the owner go. */
+  /** Orphans a deleted owner's dependents, then removes its finalizer. */
   *#attemptToOrphan(uid: string): Task<SyncError> {
     const node = this.#graph.get(uid);
     const def = node === undefined ? undefined : this.#kinds.find(node.apiVersion, node.kind);
@@ -275,7 +275,7 @@ class GarbageCollector implements Controller {
     return patched.ok || isNotFound(patched.error) ? undefined : patched.error;
   }
 
-  /** Custom kinds know no strategic merge patch: the whole list is written, if nobody was faster. */
+  /** Custom resources lack strategic merge patch, so this replaces the whole list with optimistic locking. */
   *#removeCustomOwners(
     def: ResourceDefinition,
     { metadata: { namespace, name = "", uid } }: ApiObject,
@@ -320,12 +320,11 @@ function keyOf(node: GraphNode): string {
   return node.namespace === "" ? `${node.kind} ${node.name}` : `${node.kind} ${node.namespace}/${node.name}`;
 }
 
-/** The controller that collects garbage. */
 export function garbageCollector(context: ControllerContext): Controller {
   return new GarbageCollector(context);
 }
 
-/** How messages name an object. */
+/** Formats an object reference for messages. */
 function identityOf({ apiVersion, kind, name, uid }: OwnerReference, namespace: string): string {
   return `[${apiVersion}/${kind}, namespace: ${namespace}, name: ${name}, uid: ${uid}]`;
 }

@@ -17,14 +17,13 @@ interface ObjectIdentity {
   name: string;
 }
 
-/** An object of the graph. */
 export interface GraphNode extends ObjectIdentity {
   owners: readonly OwnerReference[];
   readonly dependents: Set<GraphNode>;
   beingDeleted: boolean;
   /** Being deleted in the foreground: it waits for its dependents. */
   deletingDependents: boolean;
-  /** Being deleted, and its dependents are to stay. */
+  /** Being deleted with the Orphan policy. */
   orphaning: boolean;
   /** Known only from a reference to it; perhaps it does not exist. */
   virtual: boolean;
@@ -32,11 +31,11 @@ export interface GraphNode extends ObjectIdentity {
 
 /** Receives the work that the graph detects. */
 export interface GraphListener {
-  /** Its owners may be gone, or it may be free to go. */
+  /** The object's owners may be gone, or its deletion may be unblocked. */
   attemptToDelete(node: GraphNode): void;
-  /** It was deleted, leaving its dependents alive. */
+  /** The object was deleted with the Orphan policy. */
   attemptToOrphan(node: GraphNode): void;
-  /** A reference leads to an owner in another namespace, where it cannot be. */
+  /** An owner reference crosses namespaces, which is invalid. */
   invalidNamespace(dependent: GraphNode, owner: GraphNode): void;
 }
 
@@ -56,7 +55,7 @@ export class OwnerGraph {
     return this.#nodes.get(uid);
   }
 
-  /** An object appeared, or changed. `old`: what it was, if it is known. */
+  /** Handles an add or update event. */
   upsert(obj: ApiObject, old?: ApiObject): void {
     const { metadata } = obj;
     // Most updates change only status or lease times, which the graph does not track.
@@ -82,7 +81,7 @@ export class OwnerGraph {
     this.#transition(node, metadata);
   }
 
-  /** An object is gone. */
+  /** Handles a delete event. */
   remove(obj: ApiObject): void {
     const node = this.#nodes.get(obj.metadata.uid ?? "");
     if (node !== undefined) this.#removeNode(node);
@@ -114,7 +113,7 @@ export class OwnerGraph {
     for (const dependent of node.dependents) this.#listener.attemptToDelete(dependent);
   }
 
-  /** A deletion begins, or goes another way from now on: dependents first, or without them. */
+  /** Handles the start of a deletion, or a change of its propagation policy. */
   #transition(node: GraphNode, metadata: ApiObject["metadata"]): void {
     if (metadata.deletionTimestamp === undefined) return;
     const finalizers = metadata.finalizers ?? [];
@@ -134,7 +133,7 @@ export class OwnerGraph {
       if (owner === undefined) {
         owner = virtualNode(ref, node.namespace);
         this.#nodes.set(ref.uid, owner);
-        // Somebody has to find out whether it exists.
+        // Enqueue the virtual owner to verify that it exists.
         this.#listener.attemptToDelete(owner);
       } else this.#checkReference(node, owner);
       owner.dependents.add(node);

@@ -18,7 +18,7 @@ import type { Controller } from "../table";
 const NAME = "ttl-after-finished-controller";
 const WORKERS = 5;
 
-/** When a Job may go; undefined: not while it runs, or never. */
+/** Returns when a Job expires, or undefined if it is unfinished, terminating or has no TTL. */
 export function expiry(job: Job): Micros | undefined {
   const ttl = job.spec.ttlSecondsAfterFinished;
   if (ttl === undefined || job.metadata.deletionTimestamp !== undefined) return undefined;
@@ -79,7 +79,6 @@ class TtlAfterFinishedController implements Controller {
   }
 }
 
-/** The controller that clears finished Jobs away. */
 export function ttlAfterFinishedController(context: ControllerContext): Controller {
   return new TtlAfterFinishedController(context);
 }

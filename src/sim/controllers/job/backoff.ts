@@ -6,7 +6,7 @@ import { MINUTE, SECOND, type Micros } from "../../kernel/time";
 export const POD_FAILURE_BACKOFF: Micros = 10 * SECOND;
 export const MAX_POD_FAILURE_BACKOFF: Micros = 10 * MINUTE;
 
-/** Failures in a row since the last success, and when the last of them was. */
+/** The number of failures since the last success, and the time of the latest. */
 export interface FailureRecord {
   readonly failures: number;
   readonly lastFailure: Micros;
@@ -31,7 +31,7 @@ export function addEnds(
   return { failures, lastFailure };
 }
 
-/** How long is left to wait; the delay doubles with each failure. */
+/** Returns the remaining backoff, which doubles with each failure. */
 export function remaining(record: FailureRecord | undefined, now: Micros): Micros {
   if (record === undefined || record.failures === 0) return 0;
   let delay: Micros = POD_FAILURE_BACKOFF;

@@ -15,7 +15,7 @@ type Policy = NonNullable<Job["spec"]["podFailurePolicy"]>;
 type Rule = Policy["rules"][number];
 type ExitCodes = NonNullable<Rule["onExitCodes"]>;
 
-/** The first rule that matches decides; without any the failure counts. */
+/** Returns the first matching rule's action. By default, the failure is counted. */
 export function matchFailurePolicy(job: Job, pod: Pod): FailurePolicyMatch {
   for (const [i, rule] of (job.spec.podFailurePolicy?.rules ?? []).entries()) {
     const why = matches(rule, pod);

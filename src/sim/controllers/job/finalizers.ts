@@ -6,12 +6,12 @@ import type { Task } from "../../kernel/task";
 import type { SyncError } from "../framework/engine";
 import { TRACKING } from "../../api/objects/job-tracking";
 
-/** Takes the finalizer off a pod that has been counted, or that nobody will count; one that is gone is as good. */
+/** Removes a pod's tracking finalizer. NotFound counts as success. */
 export function* releasePod(client: RestClient, pod: Pod): Task<SyncError> {
   const { namespace, name, uid } = pod.metadata;
   const body = { metadata: { uid, "$deleteFromPrimitiveList/finalizers": [TRACKING] } };
   const patched = yield* client.patch(pods, namespace, name, { type: "strategic", body });
-  // Another pod of that name by now: ours is gone.
+  // A conflict means that the pod was replaced by another with the same name.
   if (patched.ok || isNotFound(patched.error) || patched.error.code === 409) return undefined;
   return patched.error;
 }

@@ -23,7 +23,7 @@ import { isTracked } from "../../api/objects/job-tracking";
 
 const NAME = "job-controller";
 const WORKERS = 5;
-/** What pods report is gathered for so long, so that many of them make one write. */
+/** Pod updates are batched for this period to reduce status writes. */
 const BATCH = SECOND;
 const RETRY = SECOND;
 const MAX_RETRY = MINUTE;
@@ -95,7 +95,7 @@ class JobController implements Controller {
     this.#managed.owners.addHandler({
       onAdd: enqueue,
       onUpdate: (old, job) => {
-        // A change of the status alone is our own, or can wait.
+        // Status-only updates are our own or not urgent.
         if (old.metadata.generation !== job.metadata.generation || isDeleting(job)) enqueue(job);
         else queue.addAfter(objectKey(job), BATCH);
       },
@@ -116,7 +116,7 @@ class JobController implements Controller {
     }
   }
 
-  /** Follows the finalizers of pods: are they off by now, and is there still a Job to take them off? */
+  /** Observes finalizer removals, and enqueues tracked pods that have no Job. */
   #podSeen(pod: Pod): void {
     if (!isTracked(pod)) this.#released.delete(pod.metadata.uid);
     else if (
@@ -132,7 +132,7 @@ class JobController implements Controller {
     if (job === undefined) return undefined;
     const { managedBy } = job.spec;
     if (managedBy !== undefined && managedBy !== MANAGER) return undefined;
-    // The watch has yet to show what we wrote; it will wake us.
+    // The cache is stale. The watch event for our write will requeue the Job.
     if (Number(job.metadata.resourceVersion) < (this.#written.get(job.metadata.uid) ?? 0)) return undefined;
     const owned = this.#managed.of(job);
     const { isFinished, JobLook } = lazyWork.get();
@@ -155,7 +155,7 @@ class JobController implements Controller {
     return undefined;
   }
 
-  /** A pod whose Job is gone: nobody will count it any more. */
+  /** Removes the tracking finalizer from an orphaned pod. */
   *#syncOrphan(key: string): Task<SyncError> {
     const pod = this.#managed.pods.get(key);
     if (pod === undefined || !isTracked(pod)) return undefined;
@@ -164,7 +164,6 @@ class JobController implements Controller {
   }
 }
 
-/** The controller of Jobs. */
 export function jobController(context: ControllerContext): Controller {
   return new JobController(context);
 }

@@ -7,7 +7,7 @@ import { SECOND, type Micros } from "../../kernel/time";
 import { matchFailurePolicy } from "./failure-policy";
 import { hasFailed, isIndexed } from "./pods";
 
-/** An end: success, or failure with its reason. */
+/** A Job's terminal outcome and its reason. */
 export interface JobOutcome {
   readonly success: boolean;
   readonly reason: string;
@@ -21,7 +21,7 @@ export function isFinished(job: Job): boolean {
   );
 }
 
-/** What has been counted of a Job, this look included. */
+/** A Job's pod counts, including the current sync. */
 export interface Tally {
   readonly pods: readonly Pod[];
   readonly active: readonly Pod[];
@@ -31,7 +31,7 @@ export interface Tally {
   readonly failedIndexes: ReadonlySet<number>;
 }
 
-/** The end that was announced before and waits for the last pods to go. */
+/** Returns the outcome already recorded in an interim condition. */
 export function announced({ status }: Job): JobOutcome | undefined {
   for (const [type, success] of [
     ["FailureTarget", false],
@@ -44,7 +44,7 @@ export function announced({ status }: Job): JobOutcome | undefined {
   return undefined;
 }
 
-/** A failure that the Job's limits or policy call for. */
+/** Checks the Job's limits and pod failure policy. */
 export function failureOf(job: Job, tally: Tally, now: Micros): JobOutcome | undefined {
   const fail = (reason: string, message: string): JobOutcome => ({ success: false, reason, message });
   for (const pod of tally.pods) {
@@ -60,8 +60,8 @@ export function failureOf(job: Job, tally: Tally, now: Micros): JobOutcome | und
     return fail("DeadlineExceeded", "Job was active longer than specified deadline");
   }
   if (!isIndexed(job) || job.spec.backoffLimitPerIndex === undefined) return undefined;
-  const most = job.spec.maxFailedIndexes;
-  if (most !== undefined && tally.failedIndexes.size > most) {
+  const maxFailed = job.spec.maxFailedIndexes;
+  if (maxFailed !== undefined && tally.failedIndexes.size > maxFailed) {
     return fail(
       "MaxFailedIndexesExceeded",
       "Job has exceeded the specified maximal number of failed indexes",
@@ -72,7 +72,7 @@ export function failureOf(job: Job, tally: Tally, now: Micros): JobOutcome | und
   return tally.failedIndexes.size > 0 && over ? fail("FailedIndexes", "Job has failed indexes") : undefined;
 }
 
-/** Containers that restart in place count too, where the kubelet restarts them. */
+/** With restartPolicy OnFailure, container restarts count toward the backoff limit. */
 function pastRestarts(job: Job, active: readonly Pod[], limit: number): boolean {
   if (job.spec.template.spec?.restartPolicy !== "OnFailure") return false;
   let restarts = 0;
@@ -93,7 +93,7 @@ export function deadlineLeft(job: Job, now: Micros): Micros | undefined {
   return Math.max(0, parseTime(startTime) + seconds * SECOND - now);
 }
 
-/** A success by the Job's policy: enough of the indexes that matter have succeeded. */
+/** Checks the Job's success policy. */
 export function successByPolicy(job: Job, { succeededIndexes }: Tally): JobOutcome | undefined {
   for (const [i, rule] of (job.spec.successPolicy?.rules ?? []).entries()) {
     const wanted =
@@ -110,7 +110,7 @@ export function successByPolicy(job: Job, { succeededIndexes }: Tally): JobOutco
   return undefined;
 }
 
-/** All completions are there, or the work queue is empty. `active`: pods that still run. */
+/** Checks whether all completions are reached or the work queue is done. `active` counts running pods. */
 export function completion(job: Job, tally: Tally, active: number): JobOutcome | undefined {
   const { completions } = job.spec;
   const enough =

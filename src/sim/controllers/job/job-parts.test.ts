@@ -39,7 +39,7 @@ function pod(name: string, { phase, index, deleted, tracked = true, code }: Sket
 
 const names = (pods: readonly Pod[]): string[] => pods.map((p) => p.metadata.name);
 
-describe("the delay after failures", () => {
+describe("failure backoff", () => {
   it.each([
     [1, 10],
     [2, 20],
@@ -47,11 +47,11 @@ describe("the delay after failures", () => {
     [6, 320],
     [7, 600],
     [60, 600],
-  ])("is after %i failures %i s", (failures, seconds) => {
+  ])("after %i failures is %i s", (failures, seconds) => {
     expect(remaining({ failures, lastFailure: 5 * S }, 5 * S)).toBe(seconds * S);
   });
 
-  it("starts over with a success, and counts what failed after it", () => {
+  it("resets on success, and counts only later failures", () => {
     const before = { failures: 3, lastFailure: 10 * S };
     expect(addEnds(before, [20 * S], [])).toMatchObject({ failures: 0 });
     expect(addEnds(before, [20 * S], [15 * S, 25 * S])).toEqual({ failures: 1, lastFailure: 25 * S });
@@ -70,7 +70,7 @@ describe("counting", () => {
     pod("released", { phase: "Succeeded" }),
   ];
 
-  it("takes each pod once: those that bear the finalizer and are not listed", () => {
+  it("adds only pods that have the finalizer and are not yet listed", () => {
     const uncountedTerminatedPods = { failed: ["bad"] };
     const count = countPods(job({}, { succeeded: 4, uncountedTerminatedPods }), pods, new Set(["released"]));
     expect(names(count.newlySucceeded)).toEqual(["ok"]);
@@ -81,7 +81,7 @@ describe("counting", () => {
     expect(names(count.ended)).toEqual(["ok", "bad", "killed"]);
   });
 
-  it("waits for the end of a deleted pod where only failed ones are replaced", () => {
+  it("waits for a terminating pod with podReplacementPolicy Failed", () => {
     const count = countPods(job({ podReplacementPolicy: "Failed" }), pods, new Set());
     expect(names(count.newlyFailed)).toEqual(["bad"]);
   });
@@ -116,11 +116,11 @@ describe("plans", () => {
     [{ completions: 5, parallelism: 2 }, 6, 0, 0],
     [{ completions: undefined, parallelism: 3 }, 0, 1, 3],
     [{ completions: undefined, parallelism: 3 }, 1, 2, 2],
-  ])("%j with %i succeeded and %i active wants %i", (spec, succeeded, active, wanted) => {
+  ])("%j with %i succeeded and %i active needs %i pods", (spec, succeeded, active, wanted) => {
     expect(wantedActive(job(spec), tally(succeeded, active))).toBe(wanted);
   });
 
-  it("removes pods with an index that is taken, done, or no more", () => {
+  it("removes pods with duplicate, completed or out-of-range indexes", () => {
     const indexed = job({ completionMode: "Indexed", completions: 2 }, { completedIndexes: "1" });
     const active = [0, 0, 1, 7].map((index, i) => pod(`p${i}`, { phase: "Running", index }));
     expect(names(superfluous(indexed, active, countPods(indexed, active, new Set())))).toEqual([
@@ -143,7 +143,7 @@ describe("failure policies", () => {
     expect(matchFailurePolicy(policy(rule), pod("p", { phase: "Failed", code })).action).toBe(action);
   });
 
-  it("takes the first rule that matches, and looks at conditions", () => {
+  it("uses the first matching rule, and matches pod conditions", () => {
     const disrupted = { action: "Ignore", onPodConditions: [{ type: "DisruptionTarget", status: "True" }] };
     const failed = pod("p", { phase: "Failed", code: 1 });
     failed.status.conditions = [{ type: "DisruptionTarget", status: "True" }];

@@ -27,7 +27,7 @@ const conditions = (): string[] =>
 const events = (): string[] =>
   world.api.all<Event>("events").map((e) => `${e.type} ${e.reason} ${e.message}`.replace(/pi-\S+/, "pi-*"));
 
-/** Ends a pod's container. */
+/** Terminates a pod's container. */
 function end(pod: Pod, exitCode: number): void {
   const finishedAt = formatTime(world.kernel.now);
   const phase = exitCode === 0 ? "Succeeded" : "Failed";
@@ -52,7 +52,7 @@ const indexes = (list: readonly Pod[]): string[] =>
     .toSorted(compareText);
 
 describe("Job controller", () => {
-  it("runs one pod, counts it once, lets it go, and is complete", () => {
+  it("runs one pod, counts it once, removes its finalizer, and completes", () => {
     make();
     kubelet.run(4);
     expect(job().status).toMatchObject({ active: 1, ready: 1, terminating: 0, uncountedTerminatedPods: {} });
@@ -70,7 +70,7 @@ describe("Job controller", () => {
     expect(events()).toEqual(["Normal SuccessfulCreate Created pod: pi-*", "Normal Completed Job completed"]);
   });
 
-  it("keeps to parallelism until the completions are there", () => {
+  it("respects parallelism until all completions are reached", () => {
     make({ completions: 5, parallelism: 2 });
     for (let i = 0; i < 12; i++) {
       kubelet.run(2);
@@ -83,7 +83,7 @@ describe("Job controller", () => {
     expect(conditions().at(-1)).toBe("Complete=True CompletionsReached");
   });
 
-  it("takes the first success of a work queue as the end of the work", () => {
+  it("creates no more work queue pods after the first success", () => {
     make({ parallelism: 3 });
     kubelet.run(4);
     end(running()[0]!, 0);
@@ -108,9 +108,9 @@ describe("Job controller", () => {
     });
     const gaps = births.slice(1).map((at, i) => at - births[i]!);
     expect(gaps).toHaveLength(3);
-    for (const [i, least] of [10, 20, 40].entries()) {
-      expect(gaps[i]).toBeGreaterThanOrEqual(least);
-      expect(gaps[i]).toBeLessThan(least + 5);
+    for (const [i, minDelay] of [10, 20, 40].entries()) {
+      expect(gaps[i]).toBeGreaterThanOrEqual(minDelay);
+      expect(gaps[i]).toBeLessThan(minDelay + 5);
     }
     expect(job().status.failed).toBe(4);
     expect(conditions()).toEqual([
@@ -120,7 +120,7 @@ describe("Job controller", () => {
     expect(events().at(-1)).toBe("Warning BackoffLimitExceeded Job has reached the specified backoff limit");
   });
 
-  it("stops its pods at the deadline, and has failed when they are gone", () => {
+  it("deletes its pods at the deadline, and fails once they are gone", () => {
     make({ activeDeadlineSeconds: 10, parallelism: 2 });
     kubelet.reap = false;
     kubelet.run(15);
@@ -132,7 +132,7 @@ describe("Job controller", () => {
     expect(job().status).toMatchObject({ failed: 2 });
   });
 
-  it("suspends and resumes; the pods that it stops are no failures", () => {
+  it("suspends and resumes without counting stopped pods as failures", () => {
     make({ suspend: true });
     kubelet.run(4);
     expect(pods()).toEqual([]);
@@ -149,7 +149,7 @@ describe("Job controller", () => {
     expect(events()).toContain("Normal Resumed Job resumed");
   });
 
-  it("gives each pod of an indexed Job its index, and writes down which are done", () => {
+  it("assigns completion indexes and records the completed ones", () => {
     make({ completionMode: "Indexed", completions: 4, parallelism: 3 });
     kubelet.run(4);
     expect(indexes(running())).toEqual(["0", "1", "2"]);
@@ -179,7 +179,7 @@ describe("Job controller", () => {
     expect(job().status).toMatchObject({ succeeded: 4, failed: 1, completedIndexes: "0-3" });
   });
 
-  it("gives up an index that failed too often, and goes on with the others", () => {
+  it("fails an index at backoffLimitPerIndex and continues with the others", () => {
     make({ completionMode: "Indexed", completions: 2, parallelism: 2, backoffLimitPerIndex: 1 });
     kubelet.run(60, () => {
       for (const pod of running()) end(pod, pod.metadata.name.startsWith("pi-0-") ? 1 : 0);
@@ -193,7 +193,7 @@ describe("Job controller", () => {
     expect(conditions().at(-1)).toBe("Failed=True FailedIndexes");
   });
 
-  it("judges failures by its policy", () => {
+  it("applies the pod failure policy", () => {
     const values = [42];
     const podFailurePolicy = {
       rules: [
@@ -216,7 +216,7 @@ describe("Job controller", () => {
     });
   });
 
-  it("is done when its success policy says so, and stops the rest", () => {
+  it("completes when the success policy is met, and deletes remaining pods", () => {
     const successPolicy = { rules: [{ succeededIndexes: "0-1", succeededCount: 1 }] };
     make({ completionMode: "Indexed", completions: 3, parallelism: 3, successPolicy });
     kubelet.run(4);
@@ -239,7 +239,7 @@ describe("Job controller", () => {
     expect(running()[0]?.metadata.uid).not.toBe(uid);
   });
 
-  it("counts nobody twice, however late its copies are", () => {
+  it("never counts a pod twice, even with a stale cache", () => {
     make({ completions: 6, parallelism: 3 });
     world.kernel.network.setFault(world.master, world.node, { delay: 900_000 });
     let succeeded = 0;
@@ -252,7 +252,7 @@ describe("Job controller", () => {
     expect(succeeded).toBe(6);
   });
 
-  it("lets its pods go when it is deleted", () => {
+  it("removes pod finalizers when the Job is deleted", () => {
     make();
     kubelet.run(4);
     world.api.delete("jobs", "default", "pi");

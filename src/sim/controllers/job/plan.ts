@@ -1,6 +1,4 @@
-/**
- * How many pods a Job wants now, and with which indexes (`pkg/controller/job/job_controller.go` manageJob).
- */
+/** Computes a Job's desired pod count and indexes (`pkg/controller/job/job_controller.go` manageJob). */
 import type { Job, Pod } from "../../api/types";
 import type { Tally } from "./job-outcome";
 import { hasFailed, indexFailures, indexOf, isIndexed } from "./pods";
@@ -14,7 +12,7 @@ export function wantedActive(job: Job, tally: Tally): number {
   return Math.max(0, Math.min(completions - done, parallelism));
 }
 
-/** The lowest indexes that neither succeeded nor failed nor run, so many of them. */
+/** Returns the lowest `count` indexes that are not succeeded, failed or running. */
 export function nextIndexes(job: Job, tally: Tally, count: number, busy: readonly Pod[]): number[] {
   const taken = new Set(busy.map((pod) => indexOf(job, pod)));
   const found: number[] = [];
@@ -24,7 +22,7 @@ export function nextIndexes(job: Job, tally: Tally, count: number, busy: readonl
   return found;
 }
 
-/** Pods that have an index which another has, or which the Job has no more: they go first. */
+/** Returns pods with duplicate, completed or out-of-range indexes. These are deleted first. */
 export function superfluous(job: Job, active: readonly Pod[], tally: Tally): Pod[] {
   if (!isIndexed(job)) return [];
   const seen = new Set<number>();
@@ -36,7 +34,7 @@ export function superfluous(job: Job, active: readonly Pod[], tally: Tally): Pod
   });
 }
 
-/** For each index how often its pods have failed, by the newest of those that ended. */
+/** Returns each index's failure count, taken from its latest finished pod. */
 export function failuresByIndex(job: Job, pods: readonly Pod[]): Map<number, { count: number; pod: Pod }> {
   const found = new Map<number, { count: number; pod: Pod }>();
   for (const pod of pods) {

@@ -6,7 +6,7 @@ import { TRACKING } from "../../api/objects/job-tracking";
 const INDEX_VARIABLE = "JOB_COMPLETION_INDEX";
 const FINALIZERS = [TRACKING];
 
-/** What a pod of a Job has beyond the template; `index` undefined: it has none. */
+/** Fields added to a Job's pod template. `index` is undefined for non-indexed Jobs. */
 export function jobPodExtras(job: Job, index: number | undefined, failures: number): PodExtras {
   if (index === undefined) return { finalizers: FINALIZERS };
   const { name } = job.metadata;

@@ -5,14 +5,14 @@ import type { Job, Pod } from "../../api/types";
 import type { Micros } from "../../kernel/time";
 
 export const COMPLETION_INDEX = "batch.kubernetes.io/job-completion-index";
-/** How often the pods of an index have failed before, where each index has a limit of its own. */
+/** An index's previous failure count, used with `backoffLimitPerIndex`. */
 export const INDEX_FAILURES = "batch.kubernetes.io/job-index-failure-count";
 
 export function isIndexed(job: Job): boolean {
   return job.spec.completionMode === "Indexed";
 }
 
-/** The index of a pod; undefined for one that has none, or one that the Job does not have. */
+/** Returns a pod's completion index, or undefined if it is missing or out of range. */
 export function indexOf(job: Job, pod: Pod): number | undefined {
   const text = pod.metadata.annotations?.[COMPLETION_INDEX];
   const index = text === undefined || text === "" ? NaN : Number(text);
@@ -24,7 +24,7 @@ export function indexFailures(pod: Pod): number {
   return Number.isInteger(count) && count >= 0 ? count : 0;
 }
 
-/** Whether only pods that have failed are replaced, rather than those on their way out too. */
+/** Whether terminating pods are replaced only once they have failed. */
 export function replacesFailedOnly(job: Job): boolean {
   return job.spec.podReplacementPolicy === "Failed";
 }
@@ -33,14 +33,14 @@ export function hasSucceeded(pod: Pod): boolean {
   return pod.status.phase === "Succeeded";
 }
 
-/** Failed, or deleted before it could end: unless only failed ones are replaced, then it must have failed. */
+/** Terminating pods also count as failed, unless podReplacementPolicy is Failed. */
 export function hasFailed(job: Job, pod: Pod): boolean {
   if (pod.status.phase === "Failed") return true;
   if (replacesFailedOnly(job)) return false;
   return pod.metadata.deletionTimestamp !== undefined && !hasSucceeded(pod);
 }
 
-/** On its way out, and not at its end yet. */
+/** Whether a pod is being deleted and is not yet in a terminal phase. */
 export function isTerminating(pod: Pod): boolean {
   const { phase } = pod.status;
   return phase !== "Succeeded" && phase !== "Failed" && pod.metadata.deletionTimestamp !== undefined;

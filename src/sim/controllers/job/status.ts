@@ -4,7 +4,7 @@ import type { Job, JobCondition, JobStatus } from "../../api/types";
 import type { Micros } from "../../kernel/time";
 import type { JobOutcome } from "./job-outcome";
 
-/** A list of uids as the status has it: nothing when it is empty. */
+/** Builds `uncountedTerminatedPods`, omitting empty lists. */
 export function uncountedStatus(
   succeeded: readonly string[],
   failed: readonly string[],
@@ -15,7 +15,7 @@ export function uncountedStatus(
   return lists;
 }
 
-/** The status with a number, or without it when it is zero. */
+/** Sets a status counter, omitting it when zero. */
 export function withCount(
   status: JobStatus,
   key: "active" | "succeeded" | "failed",
@@ -41,7 +41,7 @@ export function withCondition(
   return known === undefined ? [...list, made] : list.map((c) => (c === known ? made : c));
 }
 
-/** Suspended, resumed, or neither before nor now. */
+/** Updates the Suspended condition. */
 export function withSuspension(job: Job, status: JobStatus, now: Micros): JobStatus {
   const known = findCondition(status.conditions, "Suspended");
   if (job.spec.suspend === true) {
@@ -58,7 +58,7 @@ export function withSuspension(job: Job, status: JobStatus, now: Micros): JobSta
   return { ...status, startTime: formatTime(now), conditions };
 }
 
-/** The status with what is certain of its end: the interim condition, and once all pods are gone the final one. */
+/** Sets the interim condition, and the terminal one once all pods have terminated. */
 export function withOutcome(
   status: JobStatus,
   outcome: JobOutcome | undefined,

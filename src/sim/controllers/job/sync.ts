@@ -35,10 +35,10 @@ import { uncountedStatus, withCount, withOutcome, withSuspension } from "./statu
 import { countPods, indexTexts, type Count } from "./tally";
 import type { Phrase } from "../../client/phrases";
 
-/** At most so many pods are created or deleted in one look. */
+/** Maximum pod creations or deletions per sync. */
 const MAX_PODS = 500;
 
-/** What all looks work with. */
+/** Dependencies shared by all syncs. */
 export interface JobSyncTools {
   readonly process: Process;
   readonly name: string;
@@ -92,7 +92,7 @@ export class JobSync {
       }
     } else if (settled && !isDeleting(job)) failure = yield* this.#manage();
     else if (!settled) this.#decide("wait to see its pods");
-    // A suspended Job is not complete, whatever has succeeded before.
+    // A suspended Job never completes.
     if (job.spec.suspend !== true) outcome ??= completion(job, this.#count, this.#active);
     const written = yield* this.#writeDown(outcome);
     const left = deadlineLeft(this.#job, this.#now);
@@ -141,7 +141,7 @@ export class JobSync {
     return undefined;
   }
 
-  /** Indexes without a pod; where each has its own limit, those that failed wait, each for itself. */
+  /** Returns the indexes that need a pod, skipping those in per-index backoff. */
   #indexesToAdd(count: number): number[] {
     const busy = replacesFailedOnly(this.#job)
       ? [...this.#count.active, ...this.#count.pods.filter(isTerminating)]
@@ -196,7 +196,7 @@ export class JobSync {
     return errors.find((e) => e !== undefined);
   }
 
-  /** Pods that a Job has too many of lose the finalizer first: they are nobody's failure. */
+  /** Removes the finalizer before deleting an excess pod, so that it does not count as a failure. */
   *#removeOne(pod: Pod, counted: boolean): Task<SyncError> {
     const { client, control, released } = this.#tools;
     if (!counted && isTracked(pod)) {
@@ -210,7 +210,7 @@ export class JobSync {
     return yield* control.deleteOne(pod, this.#job);
   }
 
-  /** First who is being counted, then the finalizers, then the sums: whoever dies in between, none is counted twice. */
+  /** Records UIDs, removes finalizers, then updates counters. This order prevents double counting after a crash. */
   *#writeDown(outcome: JobOutcome | undefined): Task<SyncError> {
     const before = this.#job.status;
     const { uncounted, ended } = this.#count;
@@ -245,7 +245,7 @@ export class JobSync {
     return errors.find((e) => e !== undefined);
   }
 
-  /** Counts the pods that bear no finalizer any more; with the last of them a Job that is over is finished. */
+  /** Counts the pods whose finalizer is removed, and finishes the Job once none is uncounted. */
   *#sumUp(outcome: JobOutcome | undefined): Task<SyncError> {
     const { status } = this.#job;
     const { succeeded = [], failed = [] } = status.uncountedTerminatedPods ?? {};

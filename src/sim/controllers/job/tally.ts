@@ -11,16 +11,16 @@ import { failuresByIndex } from "./plan";
 import { activePods, hasFailed, hasSucceeded, indexOf, isIndexed } from "./pods";
 import { isTracked } from "../../api/objects/job-tracking";
 
-/** At most so many pods are counted in one look. */
+/** Maximum pods counted per sync. */
 const MAX_UNCOUNTED = 500;
 
 export interface Count extends Tally {
-  /** Ended pods that still bear the finalizer. */
+  /** Finished pods that still have the finalizer. */
   readonly ended: readonly Pod[];
-  /** Of those the ones that the status does not know yet, by what became of them. */
+  /** Finished pods that are not yet in the status. */
   readonly newlySucceeded: readonly Pod[];
   readonly newlyFailed: readonly Pod[];
-  /** uids that the status is to keep until the finalizers are gone. */
+  /** UIDs kept in the status until the finalizers are removed. */
   readonly uncounted: { readonly succeeded: readonly string[]; readonly failed: readonly string[] };
 }
 
@@ -68,7 +68,7 @@ function uidOf(pod: Pod): string {
   return pod.metadata.uid;
 }
 
-/** A failure that the policy ignores is none; an indexed Job counts only pods of its indexes. */
+/** Excludes failures that the policy ignores, and pods with invalid indexes. */
 function counts(job: Job, pod: Pod): boolean {
   if (isIndexed(job) && indexOf(job, pod) === undefined) return false;
   return job.spec.podFailurePolicy === undefined || matchFailurePolicy(job, pod).action !== "Ignore";
@@ -89,8 +89,8 @@ function failedOf(job: Job, pods: readonly Pod[], succeeded: ReadonlySet<number>
   if (!isIndexed(job) || limit === undefined) return new Set();
   const indexes = readIndexes(job.status.failedIndexes, job.spec.completions ?? 0);
   for (const [index, { count, pod }] of failuresByIndex(job, pods)) {
-    const given = count > limit || matchFailurePolicy(job, pod).action === "FailIndex";
-    if (given && !succeeded.has(index)) indexes.add(index);
+    const indexFailed = count > limit || matchFailurePolicy(job, pod).action === "FailIndex";
+    if (indexFailed && !succeeded.has(index)) indexes.add(index);
   }
   return indexes;
 }

@@ -6,7 +6,7 @@ import { ClusterHarness } from "../../testing/cluster-harness";
 const ROLES = "/apis/rbac.authorization.k8s.io/v1/clusterroles";
 const RULE = { apiGroups: ["example.com"], resources: ["widgets"], verbs: ["get"] };
 
-it("gives roles that are made of others their rules, and again when those change", () => {
+it("aggregates rules and updates them when the source roles change", () => {
   const world = new ClusterHarness({ masters: 1, workers: 0, cloud: false, workload: "none" });
   const role = (name: string) => world.get(`${ROLES}/${name}`).body as ClusterRole;
   const count = (name: string) => role(name).rules?.length ?? 0;

@@ -15,7 +15,7 @@ import type { Controller } from "../table";
 const NAME = "clusterrole-aggregation-controller";
 const WORKERS = 5;
 
-/** The rules of all roles that one of its selectors selects, each once. */
+/** Returns the deduplicated rules of all selected roles. */
 export function aggregatedRules(role: ClusterRole, all: readonly ClusterRole[]): PolicyRule[] {
   const rules: PolicyRule[] = [];
   const others = all
@@ -33,7 +33,7 @@ export function aggregatedRules(role: ClusterRole, all: readonly ClusterRole[]):
   return rules;
 }
 
-/** The controller that keeps `admin`, `edit`, `view` and their like up to date. */
+/** Maintains aggregated roles such as `admin`, `edit` and `view`. */
 export function clusterRoleAggregation(context: ControllerContext): Controller {
   const client = context.client(NAME);
   const roles = context.informers.informer(clusterRoles);

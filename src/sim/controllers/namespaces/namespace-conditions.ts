@@ -11,10 +11,7 @@ interface ContentCondition {
   message: string;
 }
 
-/**
- * How far the deletion of a namespace's content is
- * (`pkg/controller/namespace/deletion/status_condition_utils.go`).
- */
+/** Builds the deletion progress conditions (`pkg/controller/namespace/deletion/status_condition_utils.go`). */
 export function contentConditions(
   remaining: Remaining,
   error: Status | undefined,

@@ -14,13 +14,13 @@ export interface Remaining {
   readonly kinds: readonly { readonly resource: string; readonly group: string; readonly count: number }[];
   /** How many objects wait for each finalizer. */
   readonly finalizers: ReadonlyMap<string, number>;
-  /** How long it may take until the rest is gone; 0: nothing is left to wait for. */
+  /** Estimated time until the remaining objects are deleted; 0 if there are none. */
   readonly estimateSeconds: number;
   /** Set if objects of undiscovered kinds may remain. */
   readonly discoveryFailure: DiscoveryFailure | undefined;
 }
 
-/** Objects with finalizers take somebody else's time: nobody knows how much. */
+/** A fixed estimate, because finalizers take an unknown time. */
 const FINALIZER_ESTIMATE_SECONDS = 15;
 
 interface Left {
@@ -29,8 +29,8 @@ interface Left {
 }
 
 /**
- * Deletes everything in a namespace: pods first, the rest once no pod is left, so that nothing that pods
- * still need goes before them (`pkg/controller/namespace/deletion/namespaced_resources_deleter.go`).
+ * Deletes a namespace's content. Pods are deleted first, so that their dependencies outlive them
+ * (`pkg/controller/namespace/deletion/namespaced_resources_deleter.go`).
  */
 export function* deleteContent(
   client: RestClient,
@@ -63,7 +63,7 @@ export function* deleteContent(
       if (def !== podKind) take(def, yield* deleteKind(client, def, name));
     }
   }
-  // What is left without any reason to wait for is looked at again soon all the same.
+  // Retry soon if objects remain without an estimate.
   if (kinds.length > 0 && estimateSeconds === 0) estimateSeconds = 1;
   return { remaining: { kinds, finalizers, estimateSeconds, discoveryFailure }, error };
 }
@@ -83,7 +83,7 @@ function* deleteKind(client: RestClient, def: ResourceDefinition, name: string):
   return ok({ items, estimate: held ? FINALIZER_ESTIMATE_SECONDS : 0 });
 }
 
-/** The longest time that any of the pods may take to end. */
+/** The pods' longest termination grace period. */
 function longestGrace(items: readonly Pod[]): number {
   let longest = 0;
   for (const pod of items) {

@@ -41,7 +41,7 @@ const inShop = (): string[] => [...world.api.objects.keys()].filter((k) => k.inc
 const conditionsOf = (): Record<string, string> =>
   Object.fromEntries((shop()?.status.conditions ?? []).map((c) => [c.type, `${c.status} ${c.reason}`]));
 
-it("gives every namespace a ServiceAccount and the cluster's certificate, again if they are deleted", () => {
+it("creates and recreates the default ServiceAccount and root CA ConfigMap", () => {
   expect(inShop()).toEqual(["serviceaccounts/shop/default", `configmaps/shop/${ROOT_CA_CONFIG_MAP}`]);
   expect(world.api.get("configmaps", "shop", ROOT_CA_CONFIG_MAP).data).toEqual({ "ca.crt": "CA" });
   world.api.remove("serviceaccounts", "shop", "default");
@@ -51,7 +51,7 @@ it("gives every namespace a ServiceAccount and the cluster's certificate, again 
   expect(world.api.get("configmaps", "shop", ROOT_CA_CONFIG_MAP).data).toEqual({ "ca.crt": "CA" });
 });
 
-it("empties a namespace that is being deleted, then lets it go", () => {
+it("empties and then finalizes a terminating namespace", () => {
   make(configMaps, "a");
   make(secrets, "b");
   world.api.delete("namespaces", "", "shop");
@@ -63,7 +63,7 @@ it("empties a namespace that is being deleted, then lets it go", () => {
   expect(shop()).toBeUndefined();
 });
 
-it("waits for pods to end, and tells what is left", () => {
+it("waits for pods to terminate, and reports remaining content", () => {
   make(pods, "p", { spec: { nodeName: "n1", terminationGracePeriodSeconds: 30, containers: [] } });
   make(configMaps, "needed-by-pod");
   world.api.delete("namespaces", "", "shop");
@@ -82,7 +82,7 @@ it("waits for pods to end, and tells what is left", () => {
   expect(shop()).toBeUndefined();
 });
 
-it("waits for whoever holds a finalizer", () => {
+it("waits for objects with finalizers", () => {
   const metadata = { name: "held", namespace: "shop", finalizers: ["example.com/hold"] };
   world.api.create(configMaps, { apiVersion: "v1", kind: "ConfigMap", metadata });
   world.api.delete("namespaces", "", "shop");

@@ -1,6 +1,4 @@
-/**
- * Empties namespaces that are being deleted, then lets them go (`pkg/controller/namespace`).
- */
+/** Empties and finalizes terminating namespaces (`pkg/controller/namespace`). */
 import { NAMESPACE_FINALIZER, namespaces } from "../../api/kinds/namespace";
 import { setCondition } from "../../api/objects/meta";
 import { formatTime } from "../../api/notation/time";
@@ -20,7 +18,7 @@ import { lazyWork } from "../work";
 
 const NAME = "namespace-controller";
 const WORKERS = 10;
-/** Caches of API servers get this long to learn that nothing may be created there any more. */
+/** Gives the API servers' caches time to observe the deletion and reject new objects. */
 const GRACE: Micros = 5 * SECOND;
 const MAX_BACKOFF: Micros = 60 * SECOND;
 
@@ -33,7 +31,7 @@ class NamespaceController implements Controller {
 
   constructor(context: ControllerContext) {
     this.#process = context.process;
-    // It talks a great deal: two requests for each kind, again and again.
+    // Raise the rate limits: every pass sends two requests per kind.
     this.#client = context.client(NAME, 20, 100);
     this.#informer = context.informers.informer(namespaces);
     this.#kinds = context.kinds;
@@ -61,7 +59,7 @@ class NamespaceController implements Controller {
     const namespace = live.value;
     if (namespace.metadata.deletionTimestamp === undefined || isFinalized(namespace)) return undefined;
     const { remaining, error } = yield* lazyWork.get().deleteContent(this.#client, this.#kinds, namespace);
-    const told = yield* this.#writeConditions(namespace, remaining, error);
+    const updated = yield* this.#writeConditions(namespace, remaining, error);
     if (error !== undefined) return error;
     if (remaining.discoveryFailure !== undefined) return remaining.discoveryFailure.error;
     if (remaining.estimateSeconds > 0) {
@@ -75,9 +73,9 @@ class NamespaceController implements Controller {
       this.engine.queue.addAfter(name, (Math.floor(remaining.estimateSeconds / 2) + 1) * SECOND);
       return undefined;
     }
-    if (told.error !== undefined) return told.error;
+    if (updated.error !== undefined) return updated.error;
     this.engine.decide(name, "an empty namespace", "an empty namespace", "let it go");
-    return yield* this.#finalize(told.namespace);
+    return yield* this.#finalize(updated.namespace);
   }
 
   *#writeConditions(
@@ -115,7 +113,6 @@ function isFinalized(namespace: Namespace): boolean {
   return (namespace.spec.finalizers ?? []).length === 0;
 }
 
-/** The controller that empties and releases namespaces. */
 export function namespaceController(context: ControllerContext): Controller {
   return new NamespaceController(context);
 }

@@ -5,7 +5,7 @@ import type { ApiObject, ResourceQuota } from "../../api/types";
 import type { Informer } from "../../client/informer";
 import type { Micros } from "../../kernel/time";
 
-/** What the namespace of a quota uses of what the quota limits. */
+/** Computes the namespace's usage of the quota's resources. */
 export function usedOf(
   quota: ResourceQuota,
   counted: ReadonlyMap<ResourceDefinition, Informer<ApiObject>>,
@@ -23,7 +23,7 @@ export function usedOf(
   return used;
 }
 
-/** Whether objects of a kind can use any of these; all but core kinds are only counted. */
+/** Whether a kind can consume any of these resources. Non-core kinds only have object counts. */
 function concerns(def: ResourceDefinition, names: readonly string[]): boolean {
   return def.group === "" || names.includes(countName(def));
 }

@@ -40,12 +40,12 @@ function pod(name: string, resources: object = {}, spec: object = {}): Workstati
 const phase = (name: string): string | undefined =>
   (world.get(`${CORE}/pods/${name}`).body as Pod).status.phase;
 
-function message(answer: WorkstationResponse): string {
-  return (answer.body as Status).message ?? "";
+function message(response: WorkstationResponse): string {
+  return (response.body as Status).message ?? "";
 }
 
 describe("a quota", () => {
-  it("lets no more pods in than it says, and counts those that go", () => {
+  it("enforces the pod limit, and releases usage on deletion", () => {
     quota({ pods: "2" });
     expect(pod("a").status).toBe(201);
     expect(pod("b").status).toBe(201);
@@ -60,7 +60,7 @@ describe("a quota", () => {
     expect(pod("c").status).toBe(201);
   });
 
-  it("does not count a pod that is long overdue, because its machine cannot say that it is gone", () => {
+  it("does not count a pod stuck terminating on an unreachable node", () => {
     quota({ pods: "1" });
     expect(pod("a").status).toBe(201);
     world.until("it runs", () => phase("a") === "Running", 30 * SECOND);
@@ -71,7 +71,7 @@ describe("a quota", () => {
     expect(pod("b").status).toBe(201);
   });
 
-  it("is told of by the ReplicaSet that it stops", () => {
+  it("is reported by the ReplicaSet that it blocks", () => {
     quota({ pods: "1" });
     const labels = { app: "web" };
     const template = {
@@ -92,7 +92,7 @@ describe("a quota", () => {
     ).toBe(true);
   });
 
-  it("counts what pods ask for, and wants them to say it", () => {
+  it("requires and counts resource requests and limits", () => {
     quota({ "requests.cpu": "1", "limits.memory": "1Gi" });
     expect(message(pod("a"))).toBe(
       'pods "a" is forbidden: failed quota: q: must specify limits.memory for: web; requests.cpu for: web',
@@ -106,7 +106,7 @@ describe("a quota", () => {
     );
   });
 
-  it("counts objects of any kind by their names", () => {
+  it("limits object counts of any kind", () => {
     quota({ "count/deployments.apps": "0", configmaps: "10", "services.nodeports": "1" });
     const before = Number(status().used?.["configmaps"]);
     post(`${CORE}/configmaps`, { metadata: { name: "x" } });
@@ -127,7 +127,7 @@ describe("a quota", () => {
     ).toContain("services.nodeports=2");
   });
 
-  it("of a scope is for pods in it", () => {
+  it("applies only to pods in its scope", () => {
     quota({ pods: "0" }, { scopes: ["BestEffort"] });
     expect(pod("a").status).toBe(403);
     expect(pod("b", { requests: { cpu: "1m" } }).status).toBe(201);
@@ -147,13 +147,13 @@ describe("a quota", () => {
   });
 });
 
-describe("limits", () => {
+describe("LimitRanges", () => {
   const range = (limits: object[]): void => {
     expect(post(`${CORE}/limitranges`, { metadata: { name: "l" }, spec: { limits } }).status).toBe(201);
     world.run(1 * SECOND);
   };
 
-  it("give containers what they do not say", () => {
+  it("apply default requests and limits", () => {
     range([{ type: "Container", default: { cpu: "500m" }, defaultRequest: { cpu: "100m", memory: "64Mi" } }]);
     const made = pod("a").body as Pod;
     expect(made.spec.containers[0]?.resources).toEqual({
@@ -193,7 +193,7 @@ describe("limits", () => {
   });
 });
 
-it("classes are filled in", () => {
+it("applies the default StorageClass, and rejects an unknown RuntimeClass", () => {
   const metadata = { name: "fast", annotations: { "storageclass.kubernetes.io/is-default-class": "true" } };
   post("/apis/storage.k8s.io/v1/storageclasses", { metadata, provisioner: "example.com/disk" });
   world.run(1 * SECOND);

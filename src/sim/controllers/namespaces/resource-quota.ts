@@ -77,7 +77,7 @@ class ResourceQuotaController implements Controller {
     });
   }
 
-  /** Updates that give something back: pods that ended, Services of another type. */
+  /** Whether an update can release quota: a pod terminated, or a Service changed type. */
   #usesLess(def: ResourceDefinition, old: ApiObject, obj: ApiObject): boolean {
     if (def === pods) return !isPodTerminal(old as Pod) && isPodTerminal(obj as Pod);
     if (def !== services) return false;

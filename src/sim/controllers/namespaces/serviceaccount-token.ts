@@ -90,7 +90,7 @@ function accountName(secret: Secret): string | undefined {
   return secret.type === TYPE ? secret.metadata.annotations?.[ACCOUNT_NAME] : undefined;
 }
 
-/** Claims as they were before tokens could end (`pkg/serviceaccount/legacy.go`). */
+/** Builds the claims of a legacy, non-expiring token (`pkg/serviceaccount/legacy.go`). */
 function claimsOf(secret: Secret, { metadata }: ServiceAccount): object {
   const { namespace, name, uid } = metadata;
   return {

@@ -28,13 +28,12 @@ const MIRRORS: ReadonlySet<string> = new Set([
 const MAX_ATTEMPTS = 5;
 const BETWEEN_TRIES = 100 * MS;
 
-/** Taints to put on a node and to take off. */
 export interface TaintChange {
   readonly add: readonly Taint[];
   readonly remove: readonly Taint[];
 }
 
-/** What is missing for a node's NoSchedule taints to mirror its conditions and cordon; undefined if nothing. */
+/** Returns the change, if any, that makes a node's NoSchedule taints mirror its conditions and cordon. */
 export function noScheduleChange(node: Node): TaintChange | undefined {
   const wanted: Taint[] = [];
   for (const { type, status } of node.status.conditions ?? []) {
@@ -48,7 +47,7 @@ export function noScheduleChange(node: Node): TaintChange | undefined {
   return add.length === 0 && remove.length === 0 ? undefined : { add, remove };
 }
 
-/** The taints with a change made; the same list if there was nothing to change. */
+/** Applies a change. Returns the same list if it has no effect. */
 export function changeTaints(taints: Taint[], change: TaintChange): Taint[] {
   let list = taints;
   for (const taint of change.add) list = addTaint(list, taint);
@@ -56,7 +55,7 @@ export function changeTaints(taints: Taint[], change: TaintChange): Taint[] {
   return list;
 }
 
-/** Changes a node's taints; tries again when somebody else was faster. Gives why it failed, if it did. */
+/** Updates a node's taints, retrying on conflict. Returns the error, if any. */
 export function* writeTaintChange(
   client: RestClient,
   node: Node,

@@ -8,25 +8,25 @@ import { MONITOR_GRACE, NodeHealths, silencedConditions, STARTUP_GRACE } from ".
 const beat = (second: number): Lease =>
   ({ spec: { renewTime: `2026-01-01T00:00:${String(second).padStart(2, "0")}.000000Z` } }) as Lease;
 
-describe("signs of life", () => {
-  it("are fresh leases, by this controller's clock", () => {
+describe("heartbeats", () => {
+  it("include lease renewals, timed by the controller's clock", () => {
     const healths = new NodeHealths();
     const node = makeNode("a");
-    const late = 1000 * SECOND;
-    healths.observe(node, beat(1), late);
-    expect(healths.observe(node, beat(1), late + MONITOR_GRACE - 1).silent).toBe(false);
-    expect(healths.observe(node, beat(1), late + MONITOR_GRACE).silent).toBe(true);
-    expect(healths.observe(node, beat(2), late + MONITOR_GRACE + 2).silent).toBe(false);
+    const later = 1000 * SECOND;
+    healths.observe(node, beat(1), later);
+    expect(healths.observe(node, beat(1), later + MONITOR_GRACE - 1).silent).toBe(false);
+    expect(healths.observe(node, beat(1), later + MONITOR_GRACE).silent).toBe(true);
+    expect(healths.observe(node, beat(2), later + MONITOR_GRACE + 2).silent).toBe(false);
   });
 
-  it("are not leases that were written again without being renewed", () => {
+  it("exclude lease updates without a renewal", () => {
     const healths = new NodeHealths();
     const node = makeNode("a");
     healths.observe(node, beat(5), 0);
     expect(healths.observe(node, beat(4), MONITOR_GRACE).silent).toBe(true);
   });
 
-  it("are new heartbeats of the Ready condition", () => {
+  it("include Ready condition updates", () => {
     const healths = new NodeHealths();
     const at = (lastHeartbeatTime: string) =>
       makeNode("a", { status: { conditions: [{ type: "Ready", status: "True", lastHeartbeatTime }] } });
@@ -36,7 +36,7 @@ describe("signs of life", () => {
     expect(healths.observe(at("y"), undefined, MONITOR_GRACE + 2).silent).toBe(false);
   });
 
-  it("give a node that has never reported more time, from its creation on", () => {
+  it("use the startup grace period for a node that has never reported", () => {
     const healths = new NodeHealths();
     const node = makeNode("a", { status: { conditions: [] } });
     expect(healths.observe(node, undefined, STARTUP_GRACE - 1)).toEqual({
@@ -47,8 +47,8 @@ describe("signs of life", () => {
   });
 });
 
-describe("conditions of a silent node", () => {
-  it("become Unknown, but for the network's", () => {
+describe("conditions of an unresponsive node", () => {
+  it("become Unknown, except NetworkUnavailable", () => {
     const node = makeNode("a", {
       status: {
         conditions: [

@@ -23,11 +23,11 @@ export interface NodeHealth {
   probeAt: Micros;
 }
 
-/** What a look at a node found. */
+/** The result of a node health check. */
 export interface Observation {
-  /** The Ready condition's status as the node's object has it; Unknown without one. */
+  /** The status of the Ready condition, or Unknown if it is missing. */
   readonly observed: ReadyStatus;
-  /** It has been silent for the whole grace period. */
+  /** No heartbeat arrived within the grace period. */
   readonly silent: boolean;
 }
 
@@ -46,13 +46,13 @@ export class NodeHealths {
     return this.#healths.get(name);
   }
 
-  /** How long a node has been silent, and how long it may be. */
+  /** Returns the age of a node's last heartbeat, and its grace period. */
   silence(name: string, now: Micros): { readonly age: Micros; readonly limit: Micros } {
     const { probeAt = now, ready } = this.#healths.get(name) ?? {};
     return { age: now - probeAt, limit: ready === undefined ? STARTUP_GRACE : this.#monitorGrace };
   }
 
-  /** The node that has been silent longest. */
+  /** The node with the oldest heartbeat. */
   quietest(): Node | undefined {
     let found: NodeHealth | undefined;
     for (const health of this.#healths.values())
@@ -64,7 +64,7 @@ export class NodeHealths {
     this.#healths.delete(name);
   }
 
-  /** Resets every node's probe time: if all were silent, the fault was probably not theirs. */
+  /** Resets all probe times after a full disruption, which the nodes probably did not cause. */
   renewAll(now: Micros): void {
     for (const health of this.#healths.values()) health.probeAt = now;
   }
@@ -79,7 +79,7 @@ export class NodeHealths {
     }
     const { ready } = health;
     const grace = ready === undefined ? STARTUP_GRACE : this.#monitorGrace;
-    // Real passes take a little time, so the one that is due at the very limit comes after it.
+    // Inclusive, because a real monitor pass due exactly at the limit runs slightly after it.
     const silent = now >= health.probeAt + grace;
     if (!silent && ready?.status === "True") return HEALTHY;
     return { observed: (ready?.status as ReadyStatus | undefined) ?? "Unknown", silent };
@@ -114,11 +114,11 @@ function isRenewed(before: Lease | undefined, lease: Lease): boolean {
   const old = before?.spec.renewTime;
   const next = lease.spec.renewTime;
   if (next === undefined) return false;
-  // The form is the same, so texts compare as times do.
+  // Timestamps in the same format compare lexicographically.
   return old === undefined || old < next;
 }
 
-/** The node's conditions, Unknown where a silent kubelet cannot vouch for them; the same list if they are. */
+/** Sets the kubelet-owned conditions to Unknown. Returns the same list if they already are. */
 export function silencedConditions(node: Node, now: Micros): readonly NodeCondition[] {
   const conditions = node.status.conditions ?? [];
   if (findCondition(conditions, "Ready")?.status === "Unknown") return conditions;

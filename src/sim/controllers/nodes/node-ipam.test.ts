@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { CidrSet } from "./node-ipam";
 
 describe("CidrSet", () => {
-  it("hands out /24 blocks, lowest first, and gives back what was released", () => {
+  it("allocates the lowest free /24, and reuses released blocks", () => {
     const set = new CidrSet("10.244.0.0/16");
     expect([set.allocate(), set.allocate(), set.allocate()]).toEqual([
       "10.244.0.0/24",
@@ -13,7 +13,7 @@ describe("CidrSet", () => {
     expect([set.allocate(), set.allocate()]).toEqual(["10.244.1.0/24", "10.244.3.0/24"]);
   });
 
-  it("skips what is taken and ends when all is", () => {
+  it("skips occupied blocks and reports exhaustion", () => {
     const set = new CidrSet("192.168.252.0/22");
     set.occupy("192.168.253.0/24");
     set.occupy("10.0.0.0/24");

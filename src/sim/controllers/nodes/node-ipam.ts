@@ -34,7 +34,7 @@ export class CidrSet {
     return this.#format(this.#next);
   }
 
-  /** Notes that a block is taken. */
+  /** Marks a block as allocated. */
   occupy(cidr: string): void {
     const i = this.#index(cidr);
     if (i >= 0) this.#used.add(i);

@@ -63,7 +63,7 @@ function* names(count: number, prefix = "n"): Generator<string> {
   for (let i = 0; i < count; i++) yield `${prefix}${i}`;
 }
 
-it("welcomes nodes and says goodbye", () => {
+it("records events for registered and removed nodes", () => {
   join("a");
   world.run(6);
   expect(world.api.all<Event>("events").map((e) => e.message)).toEqual([
@@ -74,7 +74,7 @@ it("welcomes nodes and says goodbye", () => {
   expect(reasons()).toEqual(["RegisteredNode", "RemovingNode"]);
 });
 
-it("follows a node that falls silent, step by step, and back", () => {
+it("handles a node that stops heartbeating and then recovers", () => {
   join("dead");
   join("fine");
   const status = { conditions: [{ type: "Ready", status: "True" }], podIP: "10.244.1.2" };
@@ -108,7 +108,7 @@ it("follows a node that falls silent, step by step, and back", () => {
   expect(ready("dead")).toBe("True");
 });
 
-it("gives up a node 50 to 55 s after its last heartbeat, and taints it at once", () => {
+it("marks a node Unknown and taints it 50 to 55 s after its last heartbeat", () => {
   join("dead");
   join("fine");
   world.run(21);
@@ -121,7 +121,7 @@ it("gives up a node 50 to 55 s after its last heartbeat, and taints it at once",
   expect(noExecute()).toEqual(["dead"]);
 });
 
-it("swaps the taints when a node that reports trouble falls silent", () => {
+it("swaps the taints when a NotReady node becomes unreachable", () => {
   join("a");
   join("b");
   world.run(6);
@@ -136,7 +136,7 @@ it("swaps the taints when a node that reports trouble falls silent", () => {
   expect(taints("a").toSorted(compareText)).toEqual(["unreachable:NoExecute", "unreachable:NoSchedule"]);
 });
 
-describe("many silent nodes", () => {
+describe("many unreachable nodes", () => {
   it("are tainted one every ten seconds", () => {
     for (const name of names(10)) join(name);
     world.run(15);
@@ -149,7 +149,7 @@ describe("many silent nodes", () => {
     expect(noExecute()).toHaveLength(3);
   });
 
-  it("of a small zone that is mostly down are spared, but for one that is tainted before the zone is judged", () => {
+  it("are not tainted in a small, mostly down zone, except one before the zone is evaluated", () => {
     for (const name of names(10)) join(name);
     world.run(15);
     for (const name of names(6)) alive.delete(name);
@@ -158,7 +158,7 @@ describe("many silent nodes", () => {
     expect(noExecute()).toHaveLength(1);
   });
 
-  it("are spared when every zone is down, and judged anew when one is back", () => {
+  it("are not tainted when all zones are down, until one recovers", () => {
     for (const name of names(2, "a")) join(name, "a");
     for (const name of names(2, "b")) join(name, "b");
     world.run(15);
@@ -166,7 +166,7 @@ describe("many silent nodes", () => {
     alive.clear();
     world.run(120);
     expect(everybody.map(ready)).toEqual(["Unknown", "Unknown", "Unknown", "Unknown"]);
-    // A taint that is on its way while all are taken off stays, as in a real cluster.
+    // As in a real cluster, an in-flight taint survives the removal of all taints.
     expect(noExecute().length).toBeLessThanOrEqual(1);
     for (const name of names(2, "a")) {
       alive.add(name);
@@ -180,7 +180,7 @@ describe("many silent nodes", () => {
   });
 });
 
-it("marks pods that come to a node in trouble", () => {
+it("marks pods not ready when they are bound to an unhealthy node", () => {
   join("a");
   join("b");
   alive.delete("a");

@@ -31,14 +31,14 @@ import { EVICTION_RATE, evaluateZones, zoneKey, type ZoneCount, type ZoneState }
 
 const NAME = "node-lifecycle-controller";
 const MONITOR_PERIOD = 5 * SECOND;
-/** How often the queues of nodes to be tainted are looked at, and how long one that failed waits. */
+/** The polling period and retry delay of the taint queues. */
 const TAINT_PERIOD = 100 * MS;
 const TAINT_RETRY = 50 * MS;
 const STATUS_TRIES = 5;
 const STATUS_RETRY = 20 * MS;
 const NODE_WORKERS = 8;
 const POD_WORKERS = 4;
-/** Nodes that need writing are worked on this many at a time. */
+/** Limits concurrent node updates. */
 const MONITOR_WORKERS = 8;
 const EXCLUDED = "node.kubernetes.io/exclude-disruption";
 
@@ -60,13 +60,13 @@ class NodeLifecycle {
   readonly #pods: Informer<Pod>;
   readonly #healths: NodeHealths;
   readonly #config: ControllerContext["nodeConfig"];
-  /** Nodes that have been welcomed. */
+  /** Nodes whose registration has been recorded. */
   readonly #known = new Map<string, Node>();
-  /** Nodes whose pods could not all be marked: next time again. */
+  /** Nodes for which marking pods not ready must be retried. */
   readonly #retry = new Set<string>();
   readonly #queues = new Map<string, ZoneQueue>();
   #zoneStates: ReadonlyMap<string, ZoneState> = new Map();
-  /** What last changed a node's Ready condition: taints follow in its name. */
+  /** The event that last changed each node's Ready condition, recorded as the cause of its taints. */
   readonly #causes = new Map<string, KernelEvent>();
   readonly #queued: Signal;
 
@@ -132,7 +132,7 @@ class NodeLifecycle {
     this.#causes.set(node.metadata.name, this.#process.kernel.context);
   }
 
-  /** A pod came to a node: if that node is not Ready, the pod cannot be either. */
+  /** Marks a newly bound pod not ready if its node is not Ready. */
   #podBound(old: Pod | undefined, pod: Pod): void {
     const { nodeName } = pod.spec;
     if (nodeName === undefined || nodeName === "" || old?.spec.nodeName === nodeName) return;
@@ -175,12 +175,12 @@ class NodeLifecycle {
     return yield* this.#markPodNotReady(pod);
   }
 
-  /** One look at all nodes. Those about which nothing is to be done cost next to nothing. */
+  /** Runs one monitor pass. Healthy nodes take a fast path. */
   *#monitor(): Task {
     this.#greet();
     const { now } = this.#process;
     const zones = new Map<string, ZoneCount>();
-    const troubled: Node[] = [];
+    const unhealthy: Node[] = [];
     for (const node of this.#nodes.values()) {
       const { name } = node.metadata;
       const { observed, silent } = this.#healths.observe(
@@ -190,19 +190,19 @@ class NodeLifecycle {
         this.#process.wallTime,
       );
       if (observed === "True" && !silent && !this.#isMarked(node)) this.#count(zones, node, true);
-      else troubled.push(node);
+      else unhealthy.push(node);
     }
-    // For who looks inside, the node that is nearest to the limit stands for all.
+    // Record a round only for the node with the oldest heartbeat.
     const { rounds } = this.#process.kernel;
     const quietest = rounds && this.#healths.quietest();
     if (quietest)
       rounds.end(
         this.#noteLook(rounds.sample(new SyncRound(this.#process, NAME, quietest.metadata.name)), quietest),
       );
-    if (troubled.length > 0) {
-      const workers = Math.min(MONITOR_WORKERS, troubled.length);
+    if (unhealthy.length > 0) {
+      const workers = Math.min(MONITOR_WORKERS, unhealthy.length);
       const threads = Array.from({ length: workers }, () =>
-        this.#process.spawn(`${NAME} monitor`, this.#lookAfter(troubled, zones)),
+        this.#process.spawn(`${NAME} monitor`, this.#lookAfter(unhealthy, zones)),
       );
       for (const thread of threads) yield* thread.done;
     }
@@ -250,7 +250,7 @@ class NodeLifecycle {
     return queue;
   }
 
-  /** Does it carry a NoExecute taint of ours, or wait for one? */
+  /** Whether the node has, or is queued for, one of this controller's NoExecute taints. */
   #isMarked(node: Node): boolean {
     const { name } = node.metadata;
     return hasNoExecute(node) || this.#queue(this.#zone(node)).has(name) || this.#retry.has(name);
@@ -269,8 +269,8 @@ class NodeLifecycle {
     else count.notReady++;
   }
 
-  *#lookAfter(troubled: Node[], zones: Map<string, ZoneCount>): Task {
-    for (let node = troubled.pop(); node !== undefined; node = troubled.pop()) {
+  *#lookAfter(unhealthy: Node[], zones: Map<string, ZoneCount>): Task {
+    for (let node = unhealthy.pop(); node !== undefined; node = unhealthy.pop()) {
       yield* inRound(this.#process, NAME, node.metadata.name, this.#lookAfterOne(node, zones));
     }
   }
@@ -300,7 +300,7 @@ class NodeLifecycle {
     this.#retry.delete(name);
   }
 
-  /** Sets the conditions of a silent node to Unknown. Gives Ready before and after; undefined if it could not. */
+  /** Marks an unresponsive node Unknown. Returns the old and new Ready status, or undefined on failure. */
   *#updateHealth(
     listed: Node,
   ): Task<{ node: Node; observed: ReadyStatus; current: ReadyStatus } | undefined> {
@@ -332,7 +332,7 @@ class NodeLifecycle {
     return undefined;
   }
 
-  /** Has a node that is not Ready tainted NoExecute in its turn; takes the taints off one that is. */
+  /** Queues an unready node for a NoExecute taint, or untaints a ready one. */
   *#markForEviction(node: Node, ready: ReadyStatus): Task {
     const queue = this.#queue(this.#zone(node));
     const { name, uid } = node.metadata;
@@ -357,7 +357,7 @@ class NodeLifecycle {
     yield* writeTaintChange(this.#client, node, { add: [], remove });
   }
 
-  /** True if the taint is on. */
+  /** Returns true if the taint was applied. */
   *#swap(node: Node, wanted: string, other: string): Task<boolean> {
     this.#actFor(node.metadata.name);
     const change = {
@@ -367,7 +367,7 @@ class NodeLifecycle {
     return (yield* writeTaintChange(this.#client, node, change)) === undefined;
   }
 
-  /** Goes on in the name of what changed the node. */
+  /** Adopts the node's last change as the current cause. */
   #actFor(name: string): void {
     const cause = this.#causes.get(name);
     if (cause !== undefined) this.#process.kernel.adopt(cause);
@@ -389,15 +389,15 @@ class NodeLifecycle {
   }
 
   #logZones(states: ReadonlyMap<string, ZoneState>, stopsAll: boolean, resumes: boolean): void {
-    const say = (line: number, message: string, values: LogValues = {}): void =>
+    const log = (line: number, message: string, values: LogValues = {}): void =>
       klogS(this.#process, "I", `node_lifecycle_controller.go:${line}`, message, values);
     if (stopsAll)
-      say(1026, "Controller detected that all Nodes are not-Ready. Entering master disruption mode");
-    if (resumes) say(1041, "Controller detected that some Nodes are Ready. Exiting master disruption mode");
+      log(1026, "Controller detected that all Nodes are not-Ready. Entering master disruption mode");
+    if (resumes) log(1041, "Controller detected that some Nodes are Ready. Exiting master disruption mode");
     if (stopsAll || resumes) return;
     for (const [zone, newState] of states) {
       if (this.#zoneStates.get(zone) === newState) continue;
-      say(1080, "Controller detected that zone is now in new state", { zone, newState });
+      log(1080, "Controller detected that zone is now in new state", { zone, newState });
     }
   }
 
@@ -411,7 +411,7 @@ class NodeLifecycle {
         continue;
       }
       const delay = Math.max(0, at - this.#process.now);
-      // Looked at every so often, not at the very instant.
+      // Round up to the next polling tick.
       const rest = (this.#process.now + delay) % TAINT_PERIOD;
       yield* within(this.#queued.wait(), delay + (rest === 0 ? 0 : TAINT_PERIOD - rest));
       for (const queue of this.#queues.values()) yield* this.#taintZone(queue);
@@ -434,7 +434,7 @@ class NodeLifecycle {
     }
   }
 
-  /** False if it has to be tried again. */
+  /** Returns false to retry. */
   *#taint(name: string): Task<boolean> {
     const node = this.#nodes.get(name);
     const ready = conditionStatus(node?.status.conditions, "Ready");
@@ -444,7 +444,7 @@ class NodeLifecycle {
     return yield* this.#swap(node, wanted, other);
   }
 
-  /** True if some could not be marked. */
+  /** Returns true if any update failed. */
   *#markPodsNotReady(nodeName: string): Task<boolean> {
     let failed = false;
     for (const pod of this.#pods.byIndex(PODS_BY_NODE, nodeName)) {

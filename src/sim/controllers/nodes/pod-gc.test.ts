@@ -20,7 +20,7 @@ it.each<[string, Node[], string | undefined, string[]]>([
     [],
   ],
   ["whose node is gone", [], "a", GONE],
-])("says that a deleted pod %s has failed, as whoever counts it waits for that", (_, known, node, told) => {
+])("marks a deleted pod %s as Failed, so that its controller can count it", (_, known, node, expected) => {
   const world = fakeWorld();
   runControllers(world, [podGarbageCollector]);
   for (const one of known) world.api.create(nodes, one);
@@ -30,5 +30,5 @@ it.each<[string, Node[], string | undefined, string[]]>([
   world.run(90);
   const { status } = world.api.get<Pod>("pods", "default", "p")!;
   expect(status.phase).toBe("Failed");
-  expect((status.conditions ?? []).map(({ type, message }) => `${type}: ${message}`)).toEqual(told);
+  expect((status.conditions ?? []).map(({ type, message }) => `${type}: ${message}`)).toEqual(expected);
 });

@@ -20,7 +20,7 @@ import type { Controller } from "../table";
 
 const NAME = "pod-garbage-collector-controller";
 export const CHECK_PERIOD = 20 * SECOND;
-/** A pod whose node is gone is looked at again after this long before it is deleted. */
+/** The delay before rechecking a missing node and deleting its pods. */
 export const QUARANTINE = 40 * SECOND;
 export const TERMINATED_THRESHOLD = 12_500;
 const OUT_OF_SERVICE = "node.kubernetes.io/out-of-service";
@@ -35,7 +35,7 @@ export function podGarbageCollector(context: ControllerContext): Controller {
   const engine = new Engine(process, { name: NAME, workers: 1, sync });
   /** When a pod's node was first found to be missing, by the node's name. */
   const missing = new Map<string, Micros>();
-  /** What took a node away: its pods go in that name. */
+  /** Node deletion events, recorded as the cause of their pods' deletion. */
   const causes = new Map<string, KernelEvent>();
   nodeInformer.addHandler({
     onAdd: (node) => causes.delete(node.metadata.name),
@@ -71,7 +71,7 @@ export function podGarbageCollector(context: ControllerContext): Controller {
     yield* remove(pod, NODE_GONE);
   }
 
-  /** Deletes for good. That it has ended is recorded first: a Job may wait for that before it lets go of its pod. */
+  /** Force-deletes a pod. Marks it Failed first, because a Job may keep its finalizer until then. */
   function* remove(pod: Pod, disruption?: string): Task {
     const { namespace, name, uid } = pod.metadata;
     engine.decide(
@@ -92,7 +92,7 @@ export function podGarbageCollector(context: ControllerContext): Controller {
   return { engine, start: begin };
 }
 
-/** The oldest of the pods that have ended, as many as there are beyond the threshold. */
+/** Returns the oldest terminated pods beyond the threshold. */
 function excess(all: readonly Pod[], threshold: number): Pod[] {
   const ended = all.filter((p) => isPodTerminal(p) && p.metadata.deletionTimestamp === undefined);
   if (threshold <= 0 || ended.length <= threshold) return [];
@@ -105,7 +105,7 @@ function outOfService(node: Node): boolean {
   return !ready && node.spec.taints?.some(({ key }) => key === OUT_OF_SERVICE) === true;
 }
 
-/** `disruption`: what has put an end to it, if that was a disruption. */
+/** `disruption` describes the disruption that terminated the pod, if any. */
 function* markFailed(client: RestClient, pod: Pod, now: Micros, disruption?: string): Task<boolean> {
   const { namespace, name, uid, generation } = pod.metadata;
   const { conditions } = pod.status;

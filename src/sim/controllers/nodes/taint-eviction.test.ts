@@ -17,19 +17,19 @@ const tolerate = (key: string, tolerationSeconds?: number): Toleration =>
 
 it.each<[string, Taint[], Toleration[], Stay]>([
   ["no toleration", [DOWN], [], "not-at-all"],
-  ["a toleration without end", [DOWN], [tolerate("down")], "forever"],
-  ["a toleration with an end", [DOWN], [tolerate("down", 300)], { seconds: 300 }],
+  ["an unlimited toleration", [DOWN], [tolerate("down")], "forever"],
+  ["tolerationSeconds", [DOWN], [tolerate("down", 300)], { seconds: 300 }],
   [
-    "the shortest of those used",
+    "several matching tolerations",
     [DOWN, GONE],
     [tolerate("down", 300), tolerate("gone", 20)],
     { seconds: 20 },
   ],
-  ["one that is not used", [DOWN], [tolerate("down", 300), tolerate("gone", 20)], { seconds: 300 }],
+  ["an unrelated toleration", [DOWN], [tolerate("down", 300), tolerate("gone", 20)], { seconds: 300 }],
   ["one of two taints", [DOWN, GONE], [tolerate("down", 300)], "not-at-all"],
-  ["the first that fits counts", [DOWN], [tolerate("down"), tolerate("down", 5)], "forever"],
-  ["less than nothing", [DOWN], [tolerate("down", -3)], { seconds: 0 }],
-])("stay with %s", (_, taints, tolerations, stay) => {
+  ["two tolerations for one taint", [DOWN], [tolerate("down"), tolerate("down", 5)], "forever"],
+  ["negative tolerationSeconds", [DOWN], [tolerate("down", -3)], { seconds: 0 }],
+])("toleration time with %s", (_, taints, tolerations, stay) => {
   expect(allowedStay(taints, tolerations)).toEqual(stay);
 });
 
@@ -54,7 +54,7 @@ describe("the controller", () => {
       .map((p) => p.metadata.name);
   const messages = (): (string | undefined)[] => world.api.all<Event>("events").map((e) => e.message);
 
-  it("evicts each pod when its time is up", () => {
+  it("evicts each pod when its toleration expires", () => {
     pod("now");
     pod("later", [tolerate("down", 300)]);
     pod("never", [tolerate("down")]);
@@ -74,7 +74,7 @@ describe("the controller", () => {
     ]);
   });
 
-  it("takes it back when the taint goes", () => {
+  it("cancels the eviction when the taint is removed", () => {
     pod("p", [tolerate("down", 300)]);
     taint(DOWN);
     world.run(100);
@@ -84,7 +84,7 @@ describe("the controller", () => {
     expect(messages()).toEqual(["Cancelling deletion of Pod default/p"]);
   });
 
-  it("counts from the first taint when another one comes", () => {
+  it("keeps the original deadline when another taint is added", () => {
     pod("p", [tolerate("down", 300), tolerate("gone", 300)]);
     taint(DOWN);
     world.run(100);
@@ -93,7 +93,7 @@ describe("the controller", () => {
     expect(leaving()).toEqual(["p"]);
   });
 
-  it("evicts pods that come to a tainted node", () => {
+  it("evicts pods that are bound to an already tainted node", () => {
     taint(DOWN);
     world.run(1);
     pod("p", [tolerate("down", 10)]);
@@ -110,7 +110,7 @@ describe("the controller", () => {
     expect(leaving()).toEqual([]);
   });
 
-  it("tries again when it fails, and evicts once", () => {
+  it("retries on failure, and evicts only once", () => {
     let refused = 0;
     world.api.refuse = (request) => {
       if (request.method !== "DELETE" || refused >= 2) return undefined;

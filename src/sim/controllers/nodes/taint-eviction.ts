@@ -33,7 +33,7 @@ const DELETE_RETRY = 10 * MS;
 /** How long a pod may stay on a node with these NoExecute taints. */
 export type Stay = "forever" | "not-at-all" | { readonly seconds: number };
 
-/** What a pod's tolerations allow: the shortest of those that are used. */
+/** Returns the shortest duration among the matching tolerations. */
 export function allowedStay(taints: readonly Taint[], tolerations: readonly Toleration[] | undefined): Stay {
   let shortest: number | undefined;
   for (const taint of taints) {
@@ -46,12 +46,12 @@ export function allowedStay(taints: readonly Taint[], tolerations: readonly Tole
   return shortest === undefined ? "forever" : { seconds: shortest };
 }
 
-/** An eviction that is to come. */
+/** A scheduled eviction. */
 interface Scheduled {
   readonly uid: string;
   readonly createdAt: Micros;
   readonly thread: Thread<void>;
-  /** It has begun: there is no way back. Kept until the pod is gone, so that it is not done twice. */
+  /** A started eviction cannot be canceled. It is kept until the pod is gone, to avoid duplicates. */
   begun: boolean;
 }
 
@@ -68,7 +68,7 @@ class TaintEviction {
   readonly #recorder: EventRecorder;
   readonly #nodes: Informer<Node>;
   readonly #pods: Informer<Pod>;
-  /** Nodes with NoExecute taints, and these. */
+  /** NoExecute taints by node. */
   readonly #tainted = new Map<string, readonly Taint[]>();
   readonly #evictions = new Map<string, Scheduled>();
 
@@ -155,7 +155,7 @@ class TaintEviction {
     return undefined;
   }
 
-  /** Plans a pod's eviction, or takes it back. */
+  /** Schedules or cancels a pod's eviction. */
   #judge(pod: Pod, taints: readonly Taint[]): void {
     const key = objectKey(pod);
     const stay = taints.length === 0 ? "forever" : allowedStay(taints, pod.spec.tolerations);
@@ -172,7 +172,7 @@ class TaintEviction {
       return;
     }
     const dueAt = now + stay.seconds * SECOND;
-    // One that was planned before counts from its own beginning.
+    // An already scheduled eviction keeps its start time.
     if (planned !== undefined && planned.createdAt + stay.seconds * SECOND < dueAt) return;
     this.#cancel(key, true);
     this.#plan(pod, now, dueAt);
@@ -185,14 +185,14 @@ class TaintEviction {
     this.#evictions.set(key, { uid, createdAt, thread, begun: false });
   }
 
-  #cancel(key: string, tell: boolean): void {
+  #cancel(key: string, recordEvent: boolean): void {
     const planned = this.#evictions.get(key);
     if (planned === undefined) return;
-    if (planned.begun && tell) return;
+    if (planned.begun && recordEvent) return;
     this.#evictions.delete(key);
     if (planned.begun) return;
     planned.thread.cancel();
-    if (tell) this.#recordEvent(key, planned.uid, `Cancelling deletion of Pod ${key}`);
+    if (recordEvent) this.#recordEvent(key, planned.uid, `Cancelling deletion of Pod ${key}`);
   }
 
   *#evict(pod: Pod, delay: Micros): Task {

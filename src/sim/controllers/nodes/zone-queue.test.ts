@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { SECOND } from "../../kernel/time";
 import { ZoneQueue } from "./zone-queue";
 
-it("gives one node at once and then one every ten seconds", () => {
+it("yields one node immediately, then one every ten seconds", () => {
   const queue = new ZoneQueue(0.1);
   for (const node of ["a", "b", "c"]) expect(queue.add(node, "u", 0)).toBe(true);
   expect(queue.take(0)?.node).toBe("a");
@@ -23,7 +23,7 @@ it("does not queue a node again until it was removed", () => {
   expect(queue.add("a", "u", 2)).toBe(true);
 });
 
-it("stands still at rate 0, and begins with a wait after it", () => {
+it("pauses at rate 0, and waits one interval on resuming", () => {
   const queue = new ZoneQueue(0.1);
   queue.setRate(0, 0);
   queue.add("a", "u", 0);
@@ -33,7 +33,7 @@ it("stands still at rate 0, and begins with a wait after it", () => {
   expect(queue.nextTime()).toBe(60 * SECOND);
 });
 
-it("lets others go first when one has failed", () => {
+it("moves a failed node behind the others", () => {
   const queue = new ZoneQueue(1);
   queue.add("a", "u", 0);
   queue.add("b", "u", 0);

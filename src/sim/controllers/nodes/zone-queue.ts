@@ -3,23 +3,23 @@ import { SECOND, type Micros } from "../../kernel/time";
 interface Entry {
   readonly node: string;
   readonly uid: string;
-  /** Not before this time; later after a failure. */
+  /** The earliest processing time, postponed after a failure. */
   processAt: Micros;
 }
 
 /**
- * The nodes of a zone that are to be tainted NoExecute, a few at a time
- * (`pkg/controller/nodelifecycle/scheduler/rate_limited_queue.go`). A node that was tainted is remembered until it is
- * removed, so that it is not queued again.
+ * A zone's rate-limited queue of nodes to taint NoExecute
+ * (`pkg/controller/nodelifecycle/scheduler/rate_limited_queue.go`). A processed node cannot be queued again until it is
+ * removed.
  */
 export class ZoneQueue {
   readonly #entries = new Map<string, Entry>();
   readonly #known = new Set<string>();
   #rate: number;
-  /** When the next token is there; tokens are not saved up. */
+  /** When the next token is available. Tokens do not accumulate. */
   #tokenAt: Micros = 0;
 
-  /** `rate`: nodes a second; 0: none at all. */
+  /** `rate` is in nodes per second; 0 pauses the queue. */
   constructor(rate: number) {
     this.#rate = rate;
   }
@@ -50,7 +50,7 @@ export class ZoneQueue {
     return this.#known.has(node);
   }
 
-  /** Changes the rate. If the old one had the queue wait, the new one begins with a wait. */
+  /** Changes the rate. A throttled queue starts without a token. */
   setRate(rate: number, now: Micros): void {
     if (rate === this.#rate) return;
     const waiting = this.#rate === 0 || this.#tokenAt > now;
@@ -65,7 +65,7 @@ export class ZoneQueue {
     return head === undefined ? undefined : Math.max(head.processAt, this.#tokenAt);
   }
 
-  /** Takes a token and gives the node whose turn it is; undefined if it is nobody's yet. */
+  /** Consumes a token and returns the next node, or undefined if none is due. */
   take(now: Micros): { readonly node: string; readonly uid: string } | undefined {
     const at = this.nextTime();
     if (at === undefined || at > now) return undefined;
@@ -73,12 +73,12 @@ export class ZoneQueue {
     return this.#head();
   }
 
-  /** The node that was taken is done. */
+  /** Marks a node as processed. */
   done(node: string): void {
     this.#entries.delete(node);
   }
 
-  /** The node that was taken is to be tried again at a time. */
+  /** Schedules a retry. */
   retry(node: string, at: Micros): void {
     const entry = this.#entries.get(node);
     if (entry === undefined) return;
@@ -87,7 +87,7 @@ export class ZoneQueue {
     this.#entries.set(node, entry);
   }
 
-  /** Entries are in order of time but for those that are retried. */
+  /** Returns the earliest entry. Retried entries can be out of order. */
   #head(): Entry | undefined {
     let head: Entry | undefined;
     for (const entry of this.#entries.values()) {

@@ -22,12 +22,12 @@ describe("the state of a zone", () => {
     ["PartialDisruption", 50, 0],
     ["PartialDisruption", 51, 0.01],
     ["FullDisruption", 10, 0.1],
-  ])("%s with %i nodes evicts %d a second", (state, nodes, rate) => {
+  ])("%s with %i nodes evicts %d per second", (state, nodes, rate) => {
     expect(evictionRate(state, nodes)).toBe(rate);
   });
 });
 
-describe("zones together", () => {
+describe("evaluateZones", () => {
   const up = { ready: 3, notReady: 0 };
   const down = { ready: 0, notReady: 3 };
   const states = (a: ZoneState, b: ZoneState) =>
@@ -43,31 +43,31 @@ describe("zones together", () => {
 
   it.each<[string, Map<string, typeof up>, Map<string, ZoneState>, object]>([
     [
-      "begin with rates of their own",
+      "sets an initial rate per zone",
       counts(up, down),
       states("Initial", "Initial"),
       { stopsAll: false, resumes: false, rates: { a: 0.1, b: 0.1 } },
     ],
     [
-      "keep them while nothing changes",
+      "keeps the rates if nothing changes",
       counts(up, down),
       states("Normal", "FullDisruption"),
       { stopsAll: false, resumes: false, rates: {} },
     ],
     [
-      "stop when the last one is down",
+      "stops evictions when all zones fail",
       counts(down, down),
       states("Normal", "FullDisruption"),
       { stopsAll: true, resumes: false, rates: { a: 0, b: 0 } },
     ],
     [
-      "stay stopped while all are down",
+      "stays stopped while all zones are down",
       counts(down, down),
       states("FullDisruption", "FullDisruption"),
       { stopsAll: false, resumes: false, rates: {} },
     ],
     [
-      "start over when one is back",
+      "resumes when one zone recovers",
       counts(up, down),
       states("FullDisruption", "FullDisruption"),
       { stopsAll: false, resumes: true, rates: { a: 0.1, b: 0.1 } },

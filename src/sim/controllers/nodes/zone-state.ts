@@ -1,6 +1,6 @@
 import type { Node } from "../../api/types";
 
-/** Node eviction, from flags of the manager (`cmd/kube-controller-manager/app/options/nodelifecyclecontroller.go`). */
+/** Default node eviction rates (`cmd/kube-controller-manager/app/options/nodelifecyclecontroller.go`). */
 export const EVICTION_RATE = 0.1;
 export const SECONDARY_EVICTION_RATE = 0.01;
 /** Zones up to this size are not evicted at all while they are partly disrupted. */
@@ -15,20 +15,20 @@ export interface ZoneCount {
   notReady: number;
 }
 
-/** Judges a zone by its nodes (`ComputeZoneState`). */
+/** Computes a zone's state from its node counts (`ComputeZoneState`). */
 export function zoneState({ ready, notReady }: ZoneCount): ZoneState {
   if (ready === 0 && notReady > 0) return "FullDisruption";
   const share = notReady * 100 >= UNHEALTHY_PERCENT * (ready + notReady);
   return notReady > 2 && share ? "PartialDisruption" : "Normal";
 }
 
-/** Nodes a second that may be tainted NoExecute in a zone, if not all zones are down. */
+/** A zone's NoExecute taint rate in nodes per second, unless all zones are down. */
 export function evictionRate(state: ZoneState, nodes: number): number {
   if (state !== "PartialDisruption") return EVICTION_RATE;
   return nodes > LARGE_ZONE ? SECONDARY_EVICTION_RATE : 0;
 }
 
-/** Region and zone of a node as one text; nodes without are one zone (`component-helpers/node/topology`). */
+/** Builds a key from region and zone. Unlabeled nodes share one zone (`component-helpers/node/topology`). */
 export function zoneKey(node: Node): string {
   const labels = node.metadata.labels;
   const region =
@@ -38,19 +38,19 @@ export function zoneKey(node: Node): string {
   return region === "" && zone === "" ? "" : `${region}:\u0000:${zone}`;
 }
 
-/** What the states of all zones together lead to. */
+/** The result of evaluating all zones. */
 export interface Disruption {
   /** New states, for each zone that has nodes. */
   readonly states: ReadonlyMap<string, ZoneState>;
   /** Rates that change, by zone. */
   readonly rates: ReadonlyMap<string, number>;
-  /** All zones are down: it may well be us who are cut off, so nobody is evicted any more. */
+  /** All zones are down. The control plane itself may be partitioned, so evictions stop. */
   readonly stopsAll: boolean;
-  /** The way back from that: nodes get a fresh start. */
+  /** A full disruption has ended, so probe times are reset. */
   readonly resumes: boolean;
 }
 
-/** Compares the zones with what they were before (`handleDisruption`). */
+/** Detects zone state transitions (`handleDisruption`). */
 export function evaluateZones(
   counts: ReadonlyMap<string, ZoneCount>,
   before: ReadonlyMap<string, ZoneState>,

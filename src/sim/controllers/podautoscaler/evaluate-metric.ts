@@ -26,12 +26,12 @@ interface MetricContext {
   /** The pods of the autoscaler's namespace. */
   readonly pods: readonly Pod[];
   readonly selector: string;
-  /** Those that there are. */
+  /** The current replica count. */
   readonly replicas: number;
   readonly now: Micros;
 }
 
-/** What goes before the reason why its value is missed. */
+/** The prefix of a metric's error message. */
 export function metricWords({ type, resource, containerResource, external }: HpaMetric): string {
   const failed = (what: string): string => `failed to get ${what} metric value: `;
   if (resource !== undefined) return failed(`${resource.name} resource`);
@@ -97,7 +97,7 @@ export function* evaluateMetric(
   return ok({ replicas: proposal.value.replicas, name, status });
 }
 
-/** Newer than the types' package: a tolerance of the rules' own, as a quantity. */
+/** Reads the per-rule tolerance, which the types package does not declare yet. */
 function toleranceOf(rules: object | undefined): number {
   const own = (rules as { readonly tolerance?: string } | undefined)?.tolerance;
   return own === undefined ? TOLERANCE : milliValue(own) / 1000;

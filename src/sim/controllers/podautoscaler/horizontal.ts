@@ -69,7 +69,6 @@ class Autoscaling implements Controller {
   }
 }
 
-/** Scales what its autoscalers name. */
 export function horizontalPodAutoscalerController(context: ControllerContext): Controller {
   return new Autoscaling(context);
 }

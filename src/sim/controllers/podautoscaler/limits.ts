@@ -10,18 +10,18 @@ const DOWNSCALE_WINDOW: Micros = 5 * MINUTE;
 const SCALE_UP_FACTOR = 2;
 const SCALE_UP_MINIMUM = 4;
 
-/** What is remembered of one autoscaler. */
+/** An autoscaler's recent recommendations and scale events. */
 export interface ScaleHistory {
-  /** Of its target's pods, once it has been looked at. */
+  /** The target's pod selector, known after the first sync. */
   selector?: string;
   /** Earlier replica counts proposed by the metrics. */
   recommendations: { readonly at: Micros; readonly replicas: number }[];
-  /** Replicas that were added, and taken away. */
+  /** Scale-up and scale-down events. */
   ups: { readonly at: Micros; readonly change: number }[];
   downs: { readonly at: Micros; readonly change: number }[];
 }
 
-/** A condition that is to be set. */
+/** A status condition to set. */
 export interface Finding {
   readonly type: "AbleToScale" | "ScalingLimited";
   readonly status: "True" | "False";
@@ -56,7 +56,7 @@ const TOO_MANY = limited("TooManyReplicas", "more than the maximum replica count
 const UP_LIMIT = limited("ScaleUpLimit", "increasing faster than the maximum scale rate");
 const DOWN_LIMIT = limited("ScaleDownLimit", "decreasing faster than the maximum scale rate");
 
-/** What may be done of what is wanted, now. */
+/** Stabilizes and limits the desired replica count. */
 export function limit(
   { spec }: HorizontalPodAutoscaler,
   memory: ScaleHistory,
@@ -126,12 +126,14 @@ interface Bounds {
   readonly max: number;
 }
 
-/** Without a behaviour: at most twice as many at once, or four. */
+/** Without `behavior`, a scale-up is limited to max(2 × current, 4) replicas. */
 function plainBounds(current: number, wanted: number, { min, max }: Bounds): Step {
   if (wanted < min) return { replicas: min, finding: TOO_FEW };
-  const most = Math.max(SCALE_UP_FACTOR * current, SCALE_UP_MINIMUM);
-  if (wanted > Math.min(max, most)) {
-    return max > most ? { replicas: most, finding: UP_LIMIT } : { replicas: max, finding: TOO_MANY };
+  const upperLimit = Math.max(SCALE_UP_FACTOR * current, SCALE_UP_MINIMUM);
+  if (wanted > Math.min(max, upperLimit)) {
+    return max > upperLimit
+      ? { replicas: upperLimit, finding: UP_LIMIT }
+      : { replicas: max, finding: TOO_MANY };
   }
   return { replicas: wanted, finding: WITHIN };
 }
@@ -146,20 +148,24 @@ function behaviourBounds(
   down: HpaScalingRules,
 ): Step {
   if (wanted > current) {
-    const most = Math.max(current, speedLimit(memory, current, now, up, "up"));
-    if (wanted > Math.min(max, most)) {
-      return max > most ? { replicas: most, finding: UP_LIMIT } : { replicas: max, finding: TOO_MANY };
+    const upperLimit = Math.max(current, speedLimit(memory, current, now, up, "up"));
+    if (wanted > Math.min(max, upperLimit)) {
+      return max > upperLimit
+        ? { replicas: upperLimit, finding: UP_LIMIT }
+        : { replicas: max, finding: TOO_MANY };
     }
   } else if (wanted < current) {
-    const least = Math.min(current, speedLimit(memory, current, now, down, "down"));
-    if (wanted < Math.max(min, least)) {
-      return min < least ? { replicas: least, finding: DOWN_LIMIT } : { replicas: min, finding: TOO_FEW };
+    const lowerLimit = Math.min(current, speedLimit(memory, current, now, down, "down"));
+    if (wanted < Math.max(min, lowerLimit)) {
+      return min < lowerLimit
+        ? { replicas: lowerLimit, finding: DOWN_LIMIT }
+        : { replicas: min, finding: TOO_FEW };
     }
   }
   return { replicas: wanted, finding: WITHIN };
 }
 
-/** How far the policies let it go by now. */
+/** The replica limit that the scaling policies currently allow. */
 function speedLimit(
   memory: ScaleHistory,
   current: number,

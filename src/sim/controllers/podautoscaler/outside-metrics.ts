@@ -59,7 +59,7 @@ export function* evaluateExternalMetric(
   });
 }
 
-/** The values that custom.metrics.k8s.io has of some objects, by their names. */
+/** Fetches values from custom.metrics.k8s.io, keyed by object name. */
 export function* customValues(
   client: RestClient,
   namespace: string,
@@ -109,7 +109,7 @@ function proposalForTotal(total: number, target: HpaMetricTarget, { replicas, re
   return { current, wanted: isWithin(tolerance, ratio) ? replicas : wanted };
 }
 
-/** A metric's selector in a request. The API takes any: nobody has looked at it before. */
+/** Serializes a metric selector. This can fail, because the API does not validate it. */
 function queryOf(selector: LabelSelector | undefined): Result<string, string> {
   try {
     return ok(selector === undefined ? "" : compileLabelSelector(selector).toString());

@@ -48,7 +48,7 @@ function pod(
   };
 }
 
-function question(specs: readonly PodSpec[], extra: Partial<CalculatorInput> = {}): CalculatorInput {
+function makeInput(specs: readonly PodSpec[], extra: Partial<CalculatorInput> = {}): CalculatorInput {
   const uses = new Map<string, PodUse>();
   for (const [i, { use }] of specs.entries()) {
     if (use !== undefined) uses.set(`p${i}`, { milli: use, at: NOW - 5 * SECOND, window: 15 * SECOND });
@@ -77,60 +77,60 @@ describe("replicas by utilization", () => {
     ["below", many(4, { use: 10 }), 1, 10],
     ["a deleted pod does not count", [...many(2, { use: 100 }), { use: 100, deleting: true }], 4, 100],
     ["a failed pod does not count", [...many(2, { use: 100 }), { use: 100, phase: "Failed" }], 4, 100],
-    ["one without metrics counts as idle when adding", [...many(2, { use: 100 }), {}], 4, 100],
-    ["and as fully used when taking away", [...many(2, { use: 10 }), {}], 3, 10],
-    ["a pending pod counts as idle when adding", [...many(2, { use: 100 }), { phase: "Pending" }], 4, 100],
-    ["never turns round: then nothing is done", [...many(1, { use: 60 }), ...many(3, {})], 4, 60],
+    ["missing metrics count as 0% on scale-up", [...many(2, { use: 100 }), {}], 4, 100],
+    ["missing metrics count as 100% on scale-down", [...many(2, { use: 10 }), {}], 3, 10],
+    ["a pending pod counts as idle on scale-up", [...many(2, { use: 100 }), { phase: "Pending" }], 4, 100],
+    ["does not scale if the direction would reverse", [...many(1, { use: 60 }), ...many(3, {})], 4, 60],
     [
-      "one that starts up does not count",
+      "a starting pod does not count",
       [...many(2, { use: 50 }), { use: 500, started: 1, ready: false }],
       3,
       50,
     ],
     [
-      "nor one that has just become ready",
+      "a newly ready pod does not count",
       [...many(2, { use: 50 }), { use: 500, started: 1, changed: 10 }],
       3,
       50,
     ],
     [
-      "one that was ready once counts although it is not",
+      "an unready pod counts if it was ready before",
       [...many(2, { use: 50 }), { use: 350, ready: false }],
       9,
       150,
     ],
   ])("%s", (_what, specs, replicas, utilization) => {
-    expect(calculate(question(specs))).toMatchObject({ ok: true, value: { replicas, utilization } });
+    expect(calculate(makeInput(specs))).toMatchObject({ ok: true, value: { replicas, utilization } });
   });
 
-  it("leaves out what pods use that are not the target's", () => {
-    const asked = question(many(3, { use: 50 }));
-    const uses = new Map([...asked.uses, ["stranger", { milli: 900, at: NOW, window: 15 * SECOND }]]);
-    expect(calculate({ ...asked, uses })).toMatchObject({ value: { replicas: 3, utilization: 50 } });
+  it("ignores metrics of pods outside the target", () => {
+    const input = makeInput(many(3, { use: 50 }));
+    const uses = new Map([...input.uses, ["stranger", { milli: 900, at: NOW, window: 15 * SECOND }]]);
+    expect(calculate({ ...input, uses })).toMatchObject({ value: { replicas: 3, utilization: 50 } });
   });
 
   it.each<[string, CalculatorInput, string]>([
-    ["no pods", question([]), "no pods returned by selector while calculating replica count"],
+    ["no pods", makeInput([]), "no pods returned by selector while calculating replica count"],
     [
-      "none that counts",
-      question([{ use: 5, started: 1, ready: false }]),
+      "no ready pods",
+      makeInput([{ use: 5, started: 1, ready: false }]),
       "did not receive metrics for targeted pods (pods might be unready)",
     ],
     [
       "no request",
-      question(many(1, { use: 5 }), { resource: "memory" }),
+      makeInput(many(1, { use: 5 }), { resource: "memory" }),
       "missing request for memory in container c of Pod p0",
     ],
-  ])("has no answer: %s", (_what, asked, error) => {
-    expect(calculate(asked)).toEqual({ ok: false, error });
+  ])("returns an error: %s", (_what, input, error) => {
+    expect(calculate(input)).toEqual({ ok: false, error });
   });
 
-  it("knows amounts and tolerances of their own", () => {
-    const asked = question(many(2, { use: 150 }), { goal: { averageMilli: 100 } });
-    expect(calculate(asked)).toMatchObject({
+  it("supports average value targets and custom tolerances", () => {
+    const input = makeInput(many(2, { use: 150 }), { goal: { averageMilli: 100 } });
+    expect(calculate(input)).toMatchObject({
       value: { replicas: 3, utilization: undefined, averageMilli: 150 },
     });
-    const tolerant = question(many(4, { use: 60 }), { tolerance: { up: 0.25, down: 0 } });
+    const tolerant = makeInput(many(4, { use: 60 }), { tolerance: { up: 0.25, down: 0 } });
     expect(calculate(tolerant)).toMatchObject({ value: { replicas: 4 } });
     expect(calculate({ ...tolerant, tolerance: { up: 0.05, down: 0 } })).toMatchObject({
       value: { replicas: 5 },
@@ -153,10 +153,10 @@ const fresh = (): ScaleHistory => ({ recommendations: [], ups: [], downs: [] });
 
 describe("limits", () => {
   it.each<[string, number, number, number, string, string]>([
-    ["as it is", 3, 3, 3, "ReadyForNewScale", "DesiredWithinRange"],
+    ["unchanged", 3, 3, 3, "ReadyForNewScale", "DesiredWithinRange"],
     ["up", 3, 5, 5, "ReadyForNewScale", "DesiredWithinRange"],
-    ["no faster than double", 3, 9, 6, "ReadyForNewScale", "ScaleUpLimit"],
-    ["but to four at once", 1, 9, 4, "ReadyForNewScale", "ScaleUpLimit"],
+    ["at most doubles", 3, 9, 6, "ReadyForNewScale", "ScaleUpLimit"],
+    ["always allows up to four", 1, 9, 4, "ReadyForNewScale", "ScaleUpLimit"],
     ["not above the maximum", 8, 20, 10, "ReadyForNewScale", "TooManyReplicas"],
     ["not below the minimum", 3, 1, 2, "ReadyForNewScale", "TooFewReplicas"],
   ])("%s", (_what, current, wanted, replicas, able, bounded) => {
@@ -165,14 +165,14 @@ describe("limits", () => {
     expect(result.findings.map((f) => f.reason)).toEqual([able, bounded]);
   });
 
-  it("take nothing away before five minutes of less", () => {
+  it("delay scale-down for the five-minute stabilization window", () => {
     const memory = fresh();
     const at = (seconds: number, wanted: number): number =>
       limit(hpa(1, 10), memory, 6, wanted, NOW + seconds * SECOND).replicas;
     expect([at(0, 6), at(15, 2), at(285, 2), at(299, 3), at(301, 2)]).toEqual([6, 6, 6, 6, 3]);
   });
 
-  it("keep to policies: so many in so much time, the furthest or the nearest, or not at all", () => {
+  it("apply rate policies with selectPolicy Max, Min and Disabled", () => {
     const policies = [
       { type: "Pods", value: 2, periodSeconds: 60 },
       { type: "Percent", value: 50, periodSeconds: 60 },

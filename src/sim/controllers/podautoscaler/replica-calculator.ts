@@ -14,14 +14,14 @@ import { MINUTE, SECOND, type Micros } from "../../kernel/time";
 const CPU_INITIALIZATION: Micros = 5 * MINUTE;
 const READINESS_DELAY: Micros = 30 * SECOND;
 
-/** What one pod uses of the resource in question. */
+/** One pod's usage of a resource. */
 export interface PodUse {
   readonly milli: number;
   readonly at: Micros;
   readonly window: Micros;
 }
 
-/** What is wanted: a share of what the pods request in percent, or an amount for each pod. */
+/** The target: a percentage of requests, or an average value per pod. */
 export type Goal = { readonly utilization: number } | { readonly averageMilli: number };
 
 export interface CalculatorInput {
@@ -37,7 +37,7 @@ export interface CalculatorInput {
   readonly now: Micros;
 }
 
-/** How far from the goal nothing is done. */
+/** The deviation from the target that causes no scaling. */
 export interface Tolerance {
   readonly up: number;
   readonly down: number;
@@ -45,7 +45,7 @@ export interface Tolerance {
 
 export interface Proposal {
   readonly replicas: number;
-  /** In percent of what is requested; undefined for goals that are amounts. */
+  /** A percentage of requests; undefined for average value targets. */
   readonly utilization: number | undefined;
   readonly averageMilli: number;
 }
@@ -57,23 +57,23 @@ interface Groups {
   readonly ignored: readonly string[];
 }
 
-/** The proposal, or why there is none. */
-export function calculate(question: CalculatorInput): Result<Proposal, string> {
-  const { pods, goal, replicas, tolerance } = question;
+/** Computes the proposed replica count, or returns an error. */
+export function calculate(input: CalculatorInput): Result<Proposal, string> {
+  const { pods, goal, replicas, tolerance } = input;
   if (pods.length === 0) return err("no pods returned by selector while calculating replica count");
-  const groups = groupPods(question);
-  const uses = new Map([...question.uses].map(([name, { milli }]) => [name, milli]));
+  const groups = groupPods(input);
+  const uses = new Map([...input.uses].map(([name, { milli }]) => [name, milli]));
   for (const name of [...groups.ignored, ...groups.unready]) uses.delete(name);
   if (uses.size === 0) return err("did not receive metrics for targeted pods (pods might be unready)");
-  const requests = "utilization" in goal ? requestsOf(question) : ok(new Map<string, number>());
+  const requests = "utilization" in goal ? requestsOf(input) : ok(new Map<string, number>());
   if (!requests.ok) return requests;
   const ratioOf = (): number => ratio(uses, requests.value, goal);
   const now = ratioOf();
   const measured = { utilization: utilizationOf(uses, requests.value, goal), averageMilli: average(uses) };
-  const answer = (n: number): Result<Proposal, string> => ok({ replicas: n, ...measured });
+  const propose = (n: number): Result<Proposal, string> => ok({ replicas: n, ...measured });
   const withUnready = groups.unready.length > 0 && now > 1;
   if (!withUnready && groups.missing.length === 0) {
-    return answer(isWithin(tolerance, now) ? replicas : Math.ceil(now * groups.ready));
+    return propose(isWithin(tolerance, now) ? replicas : Math.ceil(now * groups.ready));
   }
   if (groups.missing.length > 0 && now !== 1) {
     for (const name of groups.missing)
@@ -81,16 +81,16 @@ export function calculate(question: CalculatorInput): Result<Proposal, string> {
   }
   if (withUnready) for (const name of groups.unready) uses.set(name, 0);
   const then = ratioOf();
-  if (isWithin(tolerance, then) || (now < 1 && then > 1) || (now > 1 && then < 1)) return answer(replicas);
+  if (isWithin(tolerance, then) || (now < 1 && then > 1) || (now > 1 && then < 1)) return propose(replicas);
   const wanted = Math.ceil(then * uses.size);
-  return answer((then < 1 && wanted > replicas) || (then > 1 && wanted < replicas) ? replicas : wanted);
+  return propose((then < 1 && wanted > replicas) || (then > 1 && wanted < replicas) ? replicas : wanted);
 }
 
 export function isWithin({ up, down }: Tolerance, r: number): boolean {
   return r >= 1 - down && r <= 1 + up;
 }
 
-/** A pod without a measurement is taken to use all that it may, before anything is taken away. */
+/** On scale-down, a pod without metrics is assumed to use its full request or the target. */
 function assumed(request: number, goal: Goal): number {
   if ("averageMilli" in goal) return goal.averageMilli;
   return Math.floor((request * Math.max(100, goal.utilization)) / 100);
@@ -111,14 +111,14 @@ function ratio(uses: ReadonlyMap<string, number>, requests: ReadonlyMap<string, 
   return (utilizationOf(uses, requests, goal) ?? 0) / goal.utilization;
 }
 
-/** The pods' use in percent of their requests, whole. */
+/** Usage as an integer percentage of requests. */
 function utilizationOf(
   uses: ReadonlyMap<string, number>,
   requests: ReadonlyMap<string, number>,
   goal: Goal,
 ): number | undefined {
   if ("averageMilli" in goal) return undefined;
-  // What was measured of others is not theirs.
+  // Ignore metrics of unrelated pods.
   const own = [...uses].filter(([name]) => requests.has(name));
   const requested = sum(own.map(([name]) => requests.get(name) ?? 0));
   return requested === 0 ? 0 : Math.floor((sum(own.map(([, milli]) => milli)) * 100) / requested);
@@ -141,7 +141,7 @@ function requestsOf({ pods, resource, container }: CalculatorInput): Result<Map<
   return ok(requests);
 }
 
-/** Containers that run as long as the pod does: sidecars are init containers that always restart. */
+/** Returns the regular and sidecar containers. */
 function countedContainers({ spec }: Pod): readonly Container[] {
   const sidecars = (spec.initContainers ?? []).filter(
     (c) => (c as Container & { restartPolicy?: string }).restartPolicy === "Always",
@@ -166,7 +166,7 @@ function groupPods({ pods, uses, resource, now }: CalculatorInput): Groups {
   return { ready, unready, missing, ignored };
 }
 
-/** Is its CPU that of starting up, or of a time when it did no work? */
+/** Whether the CPU sample was taken while the pod was starting or unready. */
 function isUnready(pod: Pod, use: PodUse, now: Micros): boolean {
   const condition = podCondition(pod, "Ready");
   const { startTime } = pod.status;

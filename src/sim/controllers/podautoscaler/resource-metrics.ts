@@ -19,7 +19,7 @@ interface PodMetricsList {
   }[];
 }
 
-/** What the pods of a selector use (`pkg/controller/podautoscaler/metrics/client.go` GetResourceMetric). */
+/** Fetches the selected pods' usage (`pkg/controller/podautoscaler/metrics/client.go` GetResourceMetric). */
 export function* podUses(
   client: RestClient,
   namespace: string,
@@ -41,7 +41,7 @@ export function* podUses(
   return ok(uses);
 }
 
-/** A list from one of the APIs of metrics. */
+/** Fetches a list from a metrics API. */
 export function* fetchMetrics(
   client: RestClient,
   group: string,
@@ -52,13 +52,14 @@ export function* fetchMetrics(
   const path = `/apis/${group}/v1beta1/namespaces/${namespace}/${resource}`;
   const headers = { accept: "application/json", "user-agent": client.userAgent };
   const request = { method: "GET", path, query: { labelSelector }, headers, body: undefined } as const;
-  const answer = yield* client.raw(request, { quiet: true });
-  if (!answer.ok) return err(answer.error.message ?? "");
-  const { status, body } = answer.value;
+  const response = yield* client.raw(request, { quiet: true });
+  if (!response.ok) return err(response.error.message ?? "");
+  const { status, body } = response.value;
   if (status === 200) return ok(body);
-  const said = textIn(body, "message");
+  const message = textIn(body, "message");
   return err(
-    ((status === 500 || said.includes(" metric ")) && said) || why(status, `(get ${resource}.${group})`),
+    ((status === 500 || message.includes(" metric ")) && message) ||
+      why(status, `(get ${resource}.${group})`),
   );
 }
 

@@ -24,13 +24,13 @@ import { readScale, writeScale, type Target } from "./target";
 
 type Hpa = HorizontalPodAutoscaler;
 
-/** What a look works on: the status as it will be written. */
+/** The status being built by a sync. */
 interface Draft {
   readonly hpa: Hpa;
   status: Hpa["status"];
 }
 
-/** What the metrics of an autoscaler came to. */
+/** The combined result of an autoscaler's metrics. */
 interface Computed {
   readonly replicas: number;
   /** The metric that proposed this count. */
@@ -38,14 +38,14 @@ interface Computed {
   readonly statuses: HpaMetricStatus[];
 }
 
-/** What all looks work with. */
+/** Dependencies shared by all syncs. */
 export interface AutoscalerTools {
   readonly process: Process;
   readonly client: RestClient;
   readonly recorder: EventRecorder;
   readonly engine: Engine;
   readonly pods: Informer<Pod>;
-  /** Of all autoscalers, by their keys. */
+  /** Scale histories by autoscaler key. */
   readonly memories: ReadonlyMap<string, ScaleHistory>;
 }
 
@@ -95,7 +95,7 @@ export class AutoscalerSync {
     const current = scale.spec?.replicas ?? 0;
     const reached = "the HPA controller was able to get the target's current scale";
     this.#set(draft, "AbleToScale", "True", "SucceededGetScale", reached);
-    // What there is when it is first looked at counts as wanted: nothing is taken away at once.
+    // Seed the history with the current count, to prevent an immediate scale-down.
     if (memory.recommendations.length === 0)
       memory.recommendations.push({ at: this.#tools.process.now, replicas: current });
     const wanted = yield* this.#wantedReplicas(draft, memory, scale, current);
@@ -148,7 +148,7 @@ export class AutoscalerSync {
     return { replicas, reason };
   }
 
-  /** Of several autoscalers that select one pod, none goes by its metrics. */
+  /** Autoscalers whose selectors overlap do not scale on metrics. */
   #isAmbiguous(draft: Draft, selector: string): boolean {
     const { hpa } = draft;
     const { namespace } = hpa.metadata;
@@ -185,26 +185,26 @@ export class AutoscalerSync {
     const client = this.#tools.client;
     const now = this.#tools.process.wallTime;
     const mine = this.#tools.pods.byIndex(BY_NAMESPACE, hpa.metadata.namespace);
-    const asking = { client, hpa, pods: mine, selector, replicas: current, now };
-    const answers: MetricProposal[] = [];
-    // Each stands at the place of its metric.
+    const context = { client, hpa, pods: mine, selector, replicas: current, now };
+    const proposals: MetricProposal[] = [];
+    // Indexed like `spec.metrics`.
     const statuses: HpaMetricStatus[] = [];
     let failure: { reason: string; message: string; of: string } | undefined;
     for (const metric of metrics) {
-      const answer = yield* evaluateMetric(asking, metric);
-      statuses.push(answer.ok ? answer.value.status : { type: "" });
-      if (answer.ok) answers.push(answer.value);
+      const result = yield* evaluateMetric(context, metric);
+      statuses.push(result.ok ? result.value.status : { type: "" });
+      if (result.ok) proposals.push(result.value);
       else {
         const reason = `FailedGet${metric.type}Metric`;
-        this.#warn(hpa, reason, answer.error);
-        failure ??= { reason, message: answer.error, of: metricWords(metric) };
+        this.#warn(hpa, reason, result.error);
+        failure ??= { reason, message: result.error, of: metricWords(metric) };
       }
     }
-    const best = answers.reduce<MetricProposal | undefined>(
+    const best = proposals.reduce<MetricProposal | undefined>(
       (a, b) => (a !== undefined && a.replicas >= b.replicas ? a : b),
       undefined,
     );
-    const invalid = metrics.length - answers.length;
+    const invalid = metrics.length - proposals.length;
     if (failure !== undefined && (best === undefined || best.replicas < current)) {
       draft.status = { ...draft.status, currentMetrics: statuses };
       const first = failure.of + failure.message;
@@ -260,7 +260,7 @@ export class AutoscalerSync {
     const written = yield* this.#tools.client.update(horizontalPodAutoscalers, { ...hpa, status } as Hpa, {
       subresource: "status",
     });
-    // It is looked at again soon in any case.
+    // The next periodic sync retries anyway.
     return written.ok || written.error.code === 404 || written.error.code === 409 ? undefined : written.error;
   }
 }

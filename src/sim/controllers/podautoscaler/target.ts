@@ -5,7 +5,7 @@ import type { HorizontalPodAutoscaler, Scale, Status } from "../../api/types";
 import { resourcePath, type RestClient } from "../../client/rest-client";
 import type { Task } from "../../kernel/task";
 
-/** What an autoscaler scales. */
+/** An autoscaler's scale target. */
 export interface Target {
   readonly def: ResourceDefinition;
   readonly scale: Scale;
@@ -28,7 +28,7 @@ function scaleRequest(
   return { method, path, query: {}, headers, body };
 }
 
-/** The scale of an autoscaler's target, or why it cannot be had. */
+/** Reads the target's scale subresource. */
 export function* readScale(
   client: RestClient,
   { metadata, spec }: HorizontalPodAutoscaler,
@@ -38,13 +38,13 @@ export function* readScale(
   if (def === undefined)
     return err(`no matches for kind "${kind}" in group "${apiVersion.split("/", 1)[0]}"`);
   const request = scaleRequest(client, "GET", def, metadata.namespace, name);
-  const answer = yield* client.raw(request, { quiet: true });
-  if (!answer.ok) return err(answer.error.message ?? "");
-  const { status, body } = answer.value;
+  const response = yield* client.raw(request, { quiet: true });
+  if (!response.ok) return err(response.error.message ?? "");
+  const { status, body } = response.value;
   return status === 200 ? ok({ def, scale: body as Scale }) : err((body as Status).message ?? "");
 }
 
-/** Writes how many replicas there are to be. */
+/** Updates the target's scale subresource. */
 export function* writeScale(
   client: RestClient,
   { def, scale }: Target,
@@ -52,7 +52,9 @@ export function* writeScale(
 ): Task<Result<null, Status>> {
   const { namespace = "", name = "" } = scale.metadata;
   const body: Scale = { ...scale, spec: { replicas } };
-  const answer = yield* client.raw(scaleRequest(client, "PUT", def, namespace, name, body), { quiet: false });
-  if (!answer.ok) return answer;
-  return answer.value.status < 300 ? ok(null) : err(answer.value.body as Status);
+  const response = yield* client.raw(scaleRequest(client, "PUT", def, namespace, name, body), {
+    quiet: false,
+  });
+  if (!response.ok) return response;
+  return response.value.status < 300 ? ok(null) : err(response.value.body as Status);
 }

@@ -1,7 +1,7 @@
 import type { Engine } from "../framework/engine";
 import type { ServiceMembers } from "../endpoints/service-members";
 
-/** For each Service the pods that changed since it was last looked at, or all of them; has it looked at then. */
+/** Tracks each Service's changed pods since its last sync, and enqueues the Service. */
 export class ChangedPods {
   readonly #byService = new Map<string, Set<string> | "all">();
 
@@ -12,7 +12,7 @@ export class ChangedPods {
     });
   }
 
-  /** `pod` undefined: all of the Service's pods. */
+  /** An undefined `pod` marks all of the Service's pods as changed. */
   add(service: string, pod: string | undefined): void {
     const known = this.#byService.get(service);
     if (known === "all") return;
@@ -21,7 +21,7 @@ export class ChangedPods {
     else known.add(pod);
   }
 
-  /** What has changed since the last call; undefined for nothing. */
+  /** Returns and clears the pending changes, if any. */
   take(service: string): ReadonlySet<string> | "all" | undefined {
     const changed = this.#byService.get(service);
     this.#byService.delete(service);

@@ -10,7 +10,7 @@ import { isNotFound } from "../../client/transport-error";
 import type { Task } from "../../kernel/task";
 import type { SyncError } from "../framework/engine";
 
-/** Who claims: an owner, its kind, and the client that writes in its name. */
+/** An owner, with the client used to adopt and release its dependents. */
 export interface Claimant {
   readonly client: RestClient;
   readonly def: ResourceDefinition;
@@ -36,7 +36,7 @@ export function* adoptAll<T extends ApiObject>(
   return undefined;
 }
 
-/** Takes the claimant out of the owners of some objects. */
+/** Removes the claimant's owner reference from the objects. */
 export function* releaseAll<T extends ApiObject>(
   { client, owner }: Claimant,
   def: ResourceDefinition<T>,
@@ -62,7 +62,7 @@ function* adopt<T extends ApiObject>(
   return patched.error;
 }
 
-/** An object that is gone, or another by now, is as good as released. */
+/** A deleted or replaced object counts as released. */
 function* release<T extends ApiObject>(
   client: RestClient,
   def: ResourceDefinition<T>,

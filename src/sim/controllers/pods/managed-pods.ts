@@ -20,7 +20,7 @@ import type { Engine, SyncError } from "../framework/engine";
 import { OwnedPods, type PodSet } from "./owned-pods";
 import { ownerOf, wakeMatching } from "./owners";
 
-/** What has a template and pods made from it. */
+/** A workload with a pod template. */
 export interface PodOwner extends ApiObject {
   metadata: NamespacedMeta;
   spec: { minReadySeconds?: number; template?: PodTemplateSpec };
@@ -30,11 +30,11 @@ export interface ManagedPodsOptions<T extends PodOwner> {
   readonly def: ResourceDefinition<T>;
   readonly selectorOf: (owner: T) => Selector;
   readonly client: RestClient;
-  /** Whose queue the owners' keys go into. */
+  /** The engine that receives the owners' keys. */
   readonly engine: Engine;
   /** Notified of pod creations and deletions. */
   readonly expectations?: Expectations | undefined;
-  /** Changes of pods are gathered for so long, so that many of them make one sync; default: not at all. */
+  /** Batches pod changes into one sync for this period. Off by default. */
   readonly batch?: Micros | undefined;
 }
 
@@ -75,8 +75,8 @@ export class ManagedPods<T extends PodOwner> {
   }
 
   /**
-   * Has an owner release the pods that it does not match any more, and adopt those without owner that it does; `wants`
-   * may be choosier than the selector. One that is being deleted leaves all as it is.
+   * Releases pods that no longer match, and adopts matching orphans that pass `wants`. Does nothing for a terminating
+   * owner.
    */
   *claim(owner: T, wants: (pod: Pod) => boolean = () => true): Task<SyncError> {
     const { client, def, selectorOf } = this.#options;
@@ -100,7 +100,7 @@ export class ManagedPods<T extends PodOwner> {
       if (!isDeleting(pod) && selector.matches(pod.metadata.labels) && wants(pod)) found.push(pod);
     }
     return yield* adoptAll(claimant, pods, found, (pod) => {
-      // This very sync must count it.
+      // Count the adopted pod in the current sync.
       const key = objectKey(pod);
       if (controllerOf(this.pods.get(key) ?? pod) === undefined) set.add(key, pod);
     });
@@ -117,7 +117,7 @@ export class ManagedPods<T extends PodOwner> {
   }
 
   #ownedChanged(old: Pod | undefined, pod: Pod): void {
-    // A deletionTimestamp is as good as a deletion: the pod will not come back.
+    // Treat a deletionTimestamp as a deletion, because it cannot be unset.
     if (isDeleting(pod)) {
       this.#gone(pod);
       return;
@@ -129,7 +129,7 @@ export class ManagedPods<T extends PodOwner> {
     this.#wake(owner);
     const minReady = owner.spec.minReadySeconds ?? 0;
     if (old !== undefined && minReady > 0 && isPodReady(pod) && !isPodReady(old)) {
-      // One second more, as times in objects have no fractions.
+      // Add a second, because API timestamps are truncated to seconds.
       this.#options.engine.queue.addAfter(key, (minReady + 1) * SECOND);
     }
   }

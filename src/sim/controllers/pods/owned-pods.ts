@@ -3,10 +3,7 @@ import type { Selector } from "../../api/requests/selector";
 import type { Labels, Pod } from "../../api/types";
 import type { Informer } from "../../client/informer";
 
-/**
- * The pods that one owner manages, counted as they change: a status costs the same for one pod and for a
- * thousand.
- */
+/** One owner's pods, counted incrementally so that computing the status takes constant time. */
 export class PodSet {
   /** Neither finished nor being deleted. */
   readonly active = new Map<string, Pod>();
@@ -37,7 +34,7 @@ export class PodSet {
     return this.#members.values();
   }
 
-  /** Sets by what pods are judged; counts anew if that has changed. */
+  /** Sets the selector and template labels, and recounts if they changed. */
   judge(selector: Selector, templateLabels: Labels | undefined): void {
     if (this.#selector === selector && this.#templateLabels === templateLabels) return;
     this.#selector = selector;
@@ -51,7 +48,7 @@ export class PodSet {
     for (const [key, pod] of members) this.add(key, pod);
   }
 
-  /** Takes a pod in; one that is there already is replaced. */
+  /** Adds or replaces a pod. */
   add(key: string, pod: Pod): void {
     this.remove(key);
     this.#members.set(key, pod);
@@ -64,7 +61,7 @@ export class PodSet {
   }
 
   remove(key: string): void {
-    // What was counted counts: the state in which an object was deleted may be another.
+    // Subtract the stored version, which can differ from the one in the delete event.
     const pod = this.#members.get(key);
     if (pod === undefined) return;
     this.#members.delete(key);
@@ -128,7 +125,7 @@ export class OwnedPods {
     return set;
   }
 
-  /** Drops the books of an owner that is gone and has no pods left. */
+  /** Drops a deleted owner's entry if it has no pods left. */
   forget(uid: string): void {
     if (this.#sets.get(uid)?.empty) this.#sets.delete(uid);
   }

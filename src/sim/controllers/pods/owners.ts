@@ -8,7 +8,7 @@ import type { ApiObject, OwnerReference } from "../../api/types";
 import type { Informer } from "../../client/informer";
 import { BY_NAMESPACE } from "../../client/lister";
 
-/** The object that a reference means, if it is of the informer's kind and not another of the same name. */
+/** Resolves an owner reference from the cache, checking kind and UID. */
 export function resolveOwner<T extends ApiObject>(
   owners: Informer<T>,
   namespace: string | undefined,
@@ -19,7 +19,7 @@ export function resolveOwner<T extends ApiObject>(
   return owner?.metadata.uid === ref.uid ? owner : undefined;
 }
 
-/** The object of an informer that manages `obj`. */
+/** Looks up the controller of `obj` in the cache. */
 export function ownerOf<T extends ApiObject>(owners: Informer<T>, obj: ApiObject): T | undefined {
   return resolveOwner(owners, obj.metadata.namespace, controllerOf(obj));
 }

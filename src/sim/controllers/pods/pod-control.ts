@@ -11,11 +11,11 @@ import type { Task } from "../../kernel/task";
 import type { SyncError } from "../framework/engine";
 import { parallel, slowStart, type SlowStart } from "../framework/parallel";
 
-/** What a pod made from a template has beyond it. */
+/** Per-pod additions to a template. */
 export interface PodExtras {
   /** A fixed name; default: the owner's name, a dash and a random suffix. */
   readonly name?: string | undefined;
-  /** Another prefix of the name than that. */
+  /** Overrides the default name prefix. */
   readonly generateName?: string | undefined;
   readonly labels?: Labels | undefined;
   readonly annotations?: Labels | undefined;
@@ -23,7 +23,7 @@ export interface PodExtras {
   readonly spec?: PodTemplateSpec["spec"] | undefined;
 }
 
-/** A pod as a template wants it, managed by `owner`. */
+/** Builds a pod from a template, controlled by `owner`. */
 export function podFromTemplate(
   template: PodTemplateSpec,
   owner: ApiObject,
@@ -45,7 +45,7 @@ export function podFromTemplate(
   return { apiVersion: "v1", kind: "Pod", metadata, spec } as Draft<Pod>;
 }
 
-/** Makes and deletes pods for one controller, and knows what it has yet to see of that. */
+/** Creates and deletes pods for one controller, and tracks its expectations. */
 export class PodControl {
   readonly expectations = new Expectations();
   readonly #process: Process;
@@ -53,7 +53,7 @@ export class PodControl {
   readonly #client: RestClient;
   readonly #recorder: EventRecorder;
 
-  /** `name` is the controller's. */
+  /** `name` is the controller name. */
   constructor(process: Process, name: string, client: RestClient, recorder: EventRecorder) {
     this.#process = process;
     this.#name = name;
@@ -61,12 +61,12 @@ export class PodControl {
     this.#recorder = recorder;
   }
 
-  /** Whether all that was expected for an owner has been seen, or waited for long enough. */
+  /** Whether an owner's expectations are fulfilled or expired. */
   settled(owner: ApiObject): boolean {
     return this.expectations.satisfied(objectKey(owner), this.#process.now);
   }
 
-  /** How many pods of an owner have yet to show or to go. */
+  /** The number of unobserved creations and deletions. */
   awaited(owner: ApiObject): number {
     const { creations, deletions } = this.expectations.pending(objectKey(owner));
     return creations + deletions;
@@ -103,14 +103,14 @@ export class PodControl {
     return made.error;
   }
 
-  /** Deletes expected pods side by side; gives the first error. */
+  /** Deletes expected pods concurrently, and returns the first error. */
   *delete(victims: readonly Pod[], owner: ApiObject): Task<SyncError> {
     const tasks = victims.map((pod) => this.deleteOne(pod, owner));
     const errors = yield* parallel(this.#process, this.#name, tasks);
     return errors.find((e) => e !== undefined);
   }
 
-  /** Deletes an expected pod; one that is gone already is as good as deleted. */
+  /** Deletes an expected pod. NotFound counts as success. */
   *deleteOne(pod: Pod, owner: ApiObject): Task<SyncError> {
     const { namespace, name } = pod.metadata;
     const gone = yield* this.#client.delete(pods, namespace, name);

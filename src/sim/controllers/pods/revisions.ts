@@ -27,7 +27,7 @@ import type { Task } from "../../kernel/task";
 import { err, ok, type Result } from "../../../shared/result";
 import { adoptAll } from "./claim";
 
-/** What has revisions. */
+/** A workload with ControllerRevisions. */
 export interface Revised extends ApiObject {
   metadata: NamespacedMeta;
   spec: { selector: LabelSelector; template: PodTemplateSpec };
@@ -47,14 +47,14 @@ export interface History {
   readonly collisionCount: number | undefined;
 }
 
-/** The revisions of one kind's objects. */
+/** Manages the ControllerRevisions of one workload kind. */
 export class Revisions {
   readonly #informer: Informer<ControllerRevision>;
   readonly #client: RestClient;
   readonly #def: ResourceDefinition;
   readonly #hashLabel: string;
 
-  /** @param hashLabel the label of a revision that has the hash: it differs between the two kinds */
+  /** @param hashLabel the revision hash label, which differs between StatefulSets and DaemonSets */
   constructor(
     informer: Informer<ControllerRevision>,
     client: RestClient,
@@ -73,7 +73,7 @@ export class Revisions {
     return known.ok ? yield* this.#sync(owner, known.value) : known;
   }
 
-  /** The revisions that an object has, oldest first; takes over those that lost their owner and match. */
+  /** Lists an object's revisions, oldest first, adopting matching orphans. */
   *#known(owner: Revised): Task<Result<ControllerRevision[], Status>> {
     const own = [...(this.#informer.bucket(BY_CONTROLLER, owner.metadata.uid)?.values() ?? [])];
     const orphans = this.#informer.bucket(BY_CONTROLLER, orphansOf(owner.metadata.namespace));
@@ -94,7 +94,7 @@ export class Revisions {
     if (last === undefined) return yield* this.#create(owner, all, next, collisionCount);
     const old = all.filter((revision) => revision !== last);
     if (last === newest) return ok({ current: last, old, collisionCount });
-    // Back to a template of before: its revision becomes the newest.
+    // On rollback, the existing revision gets the next revision number.
     const raised = yield* this.#client.update(controllerRevisions, { ...last, revision: next });
     return raised.ok ? ok({ current: raised.value, old, collisionCount }) : raised;
   }
@@ -138,7 +138,7 @@ export class Revisions {
     return { apiVersion: "apps/v1", kind: "ControllerRevision", metadata, data, revision };
   }
 
-  /** Deletes the oldest revisions that nobody uses, beyond so many. */
+  /** Deletes the oldest unused revisions beyond `limit`. */
   *prune(
     old: readonly ControllerRevision[],
     limit: number,

@@ -54,7 +54,7 @@ describe("podsToDelete", () => {
     ["more restarts first", { restarts: 3, age: 5000 }, { restarts: 1, age: 10 }],
     ["much younger first", { age: 10 }, { age: 5000 }],
   ])("%s", (_name, first, second) => {
-    // The name decides ties: the one that should go has the worse one.
+    // Give the expected pod the name that would lose a tie.
     const a = pod("z", first);
     const b = pod("a", second);
     const chosen = podsToDelete([b, a], [], 1, NOW);
@@ -67,12 +67,12 @@ describe("podsToDelete", () => {
     expect(podsToDelete(candidates, related, 1, NOW)[0]!.metadata.name).toBe("z");
   });
 
-  it("treats about equally old pods alike: their ids decide", () => {
+  it("breaks ties between pods of similar age by UID", () => {
     const candidates = [pod("b", { age: 1000 }), pod("a", { age: 1020 })];
     expect(podsToDelete(candidates, [], 1, NOW)[0]!.metadata.name).toBe("a");
   });
 
-  it("takes all when all must go", () => {
+  it("returns all pods when scaling to zero", () => {
     expect(podsToDelete([pod("a"), pod("b")], [], 2, NOW)).toHaveLength(2);
   });
 });
@@ -84,7 +84,7 @@ it.each([
   ["1.5", 0],
   ["+ 1", 0],
   ["99999999999", 0],
-])("cost %s counts %i", (text, cost) => {
+])("parses cost %s as %i", (text, cost) => {
   expect(deletionCost(pod("a", text === undefined ? {} : { cost: text }))).toBe(cost);
 });
 
@@ -93,6 +93,6 @@ it.each([
   [1, 29],
   [2, 30],
   [1000, 39],
-])("an age of %i s is %i on the scale", (seconds, log) => {
+])("maps an age of %i s to rank %i", (seconds, log) => {
   expect(logAge(NOW - seconds * SECOND, NOW)).toBe(log);
 });

@@ -1,6 +1,4 @@
-/**
- * Which pods go first when there are too many (`pkg/controller/controller_utils.go`, ActivePodsWithRanks).
- */
+/** Ranks pods for scale-down (`pkg/controller/controller_utils.go`, ActivePodsWithRanks). */
 import { compareText } from "../../../shared/text/compare";
 import { isPodActive, podCondition } from "../../api/objects/meta";
 import { parseTime } from "../../api/notation/time";
@@ -10,7 +8,7 @@ import type { Micros } from "../../kernel/time";
 const DELETION_COST = "controller.kubernetes.io/pod-deletion-cost";
 const PHASE_RANK: Readonly<Record<string, number>> = { Pending: 0, Unknown: 1, Running: 2 };
 
-/** A pod with what decides its place, worked out once. */
+/** A pod with its precomputed sort keys. */
 interface Ranked {
   readonly pod: Pod;
   readonly assigned: number;
@@ -18,9 +16,7 @@ interface Ranked {
   readonly ready: number;
   readonly cost: number;
   readonly siblings: number;
-  /**
-   * Length of time as Ready, and since creation, on a scale of powers of two; times are only whole seconds.
-   */
+  /** Ages use a log2 scale. Timestamps have one-second resolution. */
   readonly readyAge: number;
   readonly readySince: number;
   readonly restarts: number;
@@ -41,7 +37,7 @@ export function logAge(since: Micros, now: Micros): number {
   return log;
 }
 
-/** The cost that a pod's annotation puts on its deletion; 0 when it has none or nonsense. */
+/** Parses the deletion cost annotation; 0 if it is missing or invalid. */
 export function deletionCost(pod: Pod): number {
   const text = pod.metadata.annotations?.[DELETION_COST];
   if (text === undefined || text === "" || text !== text.trim()) return 0;
@@ -81,7 +77,7 @@ function compare(a: Ranked, b: Ranked): number {
   if (a.ready !== b.ready) return a.ready - b.ready;
   if (a.cost !== b.cost) return a.cost - b.cost;
   if (a.siblings !== b.siblings) return b.siblings - a.siblings;
-  // The shorter, the sooner; who are about as long ready go in the order of their ids, which is no order.
+  // Prefer recently ready pods. Within a log2 bucket, UIDs give a pseudorandom order.
   if (a.ready === 1 && a.readySince !== b.readySince) {
     return a.readyAge === b.readyAge ? byUid(a, b) : a.readyAge - b.readyAge;
   }
@@ -95,8 +91,8 @@ function byUid(a: Ranked, b: Ranked): number {
 }
 
 /**
- * The `count` pods to delete, first one first. `related`: the pods of all ReplicaSets of the same owner;
- * pods that share their node with more of them go sooner.
+ * Returns `count` pods in deletion order. Prefers pods colocated with more `related` pods, which are those of all
+ * ReplicaSets with the same owner.
  */
 export function podsToDelete(
   candidates: readonly Pod[],

@@ -11,18 +11,18 @@ import type {
 } from "../../api/types";
 import type { EngineName } from "../framework/failures";
 
-/** What a ReplicaSet and a ReplicationController have in common. */
+/** Fields common to ReplicaSets and ReplicationControllers. */
 export interface ReplicaObject extends ApiObject {
   metadata: NamespacedMeta;
   spec: { replicas?: number; minReadySeconds?: number; template?: PodTemplateSpec };
   status: ReplicaSet["status"];
 }
 
-/** A kind that keeps a number of pods. */
+/** Adapts the controller to ReplicaSets or ReplicationControllers. */
 export interface ReplicaKind {
-  /** Name of its controller, as `--controllers` knows it. */
+  /** The name used in `--controllers`. */
   readonly controller: EngineName;
-  /** What its Events give as their source. */
+  /** The source component of its Events. */
   readonly component: string;
   readonly def: ResourceDefinition<ReplicaObject>;
   selector(obj: ReplicaObject): Selector;

@@ -15,7 +15,7 @@ export function countAvailable(pods: PodSet, minReadySeconds: number, now: Micro
   return available;
 }
 
-/** The numbers of a status, by what is known of the pods now. */
+/** Computes the status counters from the cached pods. */
 export function replicaCounts(owner: ReplicaObject, pods: PodSet, now: Micros): ReplicaStatus {
   const status: ReplicaStatus = { replicas: pods.active.size };
   if (pods.labeled > 0) status.fullyLabeledReplicas = pods.labeled;
@@ -27,7 +27,7 @@ export function replicaCounts(owner: ReplicaObject, pods: PodSet, now: Micros): 
   return status;
 }
 
-/** The status that an object should have by these numbers and by what went wrong in this sync. */
+/** Builds the status from the counters and this sync's error. */
 export function replicaStatus(
   owner: ReplicaObject,
   counts: ReplicaStatus,
@@ -41,7 +41,7 @@ export function replicaStatus(
 
 type Conditions = ReplicaStatus["conditions"];
 
-/** The condition ReplicaFailure stays as it first was, as long as something fails. */
+/** Keeps the first ReplicaFailure condition for as long as syncs fail. */
 function failureConditions(
   before: Conditions,
   failure: Status | undefined,

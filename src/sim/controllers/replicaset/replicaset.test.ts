@@ -34,7 +34,7 @@ function makeSet(name: string, replicas: number, more: object = {}): ReplicaSet 
 
 const set = (): ReplicaSet => world.api.get<ReplicaSet>("replicasets", "default", "web")!;
 const all = (): Pod[] => world.api.all<Pod>("pods");
-const live = (): Pod[] => all().filter((p) => p.metadata.deletionTimestamp === undefined);
+const activePods = (): Pod[] => all().filter((p) => p.metadata.deletionTimestamp === undefined);
 const scale = (replicas: number) =>
   world.api.change("replicasets", "default", "web", (rs) => ({
     ...rs,
@@ -48,22 +48,22 @@ describe("ReplicaSet controller", () => {
   it("leaves a pod alone that it has just released", () => {
     makeSet("web", 3);
     kubelet.run(5);
-    const { name } = live()[0]!.metadata;
+    const { name } = activePods()[0]!.metadata;
     const labels = { app: "astray" };
     world.api.change("pods", "default", name, (pod) => ({ ...pod, metadata: { ...pod.metadata, labels } }));
     scale(0);
     kubelet.run(5);
-    expect(live().map((pod) => pod.metadata.name)).toEqual([name]);
+    expect(activePods().map((pod) => pod.metadata.name)).toEqual([name]);
     scale(2);
     kubelet.run(5);
-    expect(live()).toHaveLength(3);
+    expect(activePods()).toHaveLength(3);
   });
 
-  it("makes as many pods as wanted, named and owned as upstream does", () => {
+  it("creates the desired pods with upstream's names and owner references", () => {
     makeSet("web", 3);
     kubelet.run(5);
-    expect(live()).toHaveLength(3);
-    for (const pod of live()) {
+    expect(activePods()).toHaveLength(3);
+    for (const pod of activePods()) {
       expect(pod.metadata.name).toMatch(/^web-[bcdfghjklmnpqrstvwxz2456789]{5}$/);
       expect(pod.metadata.ownerReferences).toEqual([
         {
@@ -97,42 +97,42 @@ describe("ReplicaSet controller", () => {
     makeSet("web", 3);
     kubelet.run(5);
     kubelet.reap = false;
-    world.api.delete("pods", "default", live()[0]!.metadata.name);
+    world.api.delete("pods", "default", activePods()[0]!.metadata.name);
     world.run(1);
     expect(all()).toHaveLength(4);
-    expect(live()).toHaveLength(3);
+    expect(activePods()).toHaveLength(3);
   });
 
-  it("replaces failed pods but leaves them lying", () => {
+  it("replaces failed pods without deleting them", () => {
     makeSet("web", 2);
     kubelet.run(5);
-    const { name } = live()[0]!.metadata;
+    const { name } = activePods()[0]!.metadata;
     world.api.change("pods", "default", name, (p) => ({ ...p, status: { phase: "Failed" } }));
     kubelet.run(5);
     expect(all()).toHaveLength(3);
     expect(set().status.replicas).toBe(2);
   });
 
-  it("deletes what is too much, pods that are not ready first", () => {
+  it("deletes excess pods, unready ones first", () => {
     makeSet("web", 4);
     kubelet.run(5);
-    const victim = live()[2]!;
+    const victim = activePods()[2]!;
     kubelet.setReady(victim, false);
     scale(3);
     kubelet.run(3);
-    expect(live()).toHaveLength(3);
-    expect(live().map((p) => p.metadata.name)).not.toContain(victim.metadata.name);
+    expect(activePods()).toHaveLength(3);
+    expect(activePods().map((p) => p.metadata.name)).not.toContain(victim.metadata.name);
     expect(messages().at(-1)).toBe("Normal SuccessfulDelete Deleted pod: ");
   });
 
-  it("never makes more than wanted, however late its copy is", () => {
+  it("never creates excess pods, even with a stale cache", () => {
     makeSet("web", 5);
     world.kernel.network.setFault(world.master, world.node, { delay: 800_000 });
     for (let i = 0; i < 40; i++) {
       kubelet.run(1);
-      expect(live().length).toBeLessThanOrEqual(5);
+      expect(activePods().length).toBeLessThanOrEqual(5);
     }
-    expect(live()).toHaveLength(5);
+    expect(activePods()).toHaveLength(5);
   });
 
   it("adopts pods without owner, and releases those whose labels change", () => {
@@ -144,7 +144,7 @@ describe("ReplicaSet controller", () => {
     });
     makeSet("web", 2);
     kubelet.run(5);
-    expect(live()).toHaveLength(2);
+    expect(activePods()).toHaveLength(2);
     const stray = () => world.api.get<Pod>("pods", "default", "stray")!;
     expect(stray().metadata.ownerReferences?.[0]?.name).toBe("web");
     expect(set().status.replicas).toBe(2);
@@ -154,7 +154,7 @@ describe("ReplicaSet controller", () => {
     }));
     kubelet.run(5);
     expect(stray().metadata.ownerReferences ?? []).toEqual([]);
-    expect(live()).toHaveLength(3);
+    expect(activePods()).toHaveLength(3);
     expect(set().status.replicas).toBe(2);
   });
 
@@ -167,7 +167,7 @@ describe("ReplicaSet controller", () => {
     expect(set().status.availableReplicas).toBe(2);
   });
 
-  it("starts slowly when creations fail, says why, and recovers", () => {
+  it("uses slow start, reports creation failures, and recovers", () => {
     let posts = 0;
     world.api.refuse = (request, path) => {
       if (request.method !== "POST" || path.resource !== "pods") return undefined;
@@ -185,11 +185,11 @@ describe("ReplicaSet controller", () => {
     expect(messages()[0]).toMatch(/^Warning FailedCreate Error creating: pods "$/);
     world.api.refuse = () => undefined;
     kubelet.run(30);
-    expect(live()).toHaveLength(100);
+    expect(activePods()).toHaveLength(100);
     expect(set().status.conditions ?? []).toEqual([]);
   });
 
-  it("says in its log that a sync failed, each time", () => {
+  it("logs every failed sync", () => {
     const log: string[] = [];
     const manager = world.node.processes.get("kcm")!;
     manager.output = (line) => void log.push(typeof line === "string" ? line : line());
@@ -208,7 +208,7 @@ describe("ReplicaSet controller", () => {
     expect(errors).toHaveLength(refused / 2);
   });
 
-  it("goes on after its process has lost the server for a while", () => {
+  it("recovers from an API server outage", () => {
     makeSet("web", 2);
     kubelet.run(5);
     world.stopServer();
@@ -216,17 +216,17 @@ describe("ReplicaSet controller", () => {
     scale(4);
     world.startServer();
     kubelet.run(60);
-    expect(live()).toHaveLength(4);
+    expect(activePods()).toHaveLength(4);
   });
 
-  it("waits for no pods of a set whose name another one has now", () => {
+  it("drops expectations when a ReplicaSet is recreated with the same name", () => {
     const busy = () => tooManyRequests("busy");
     world.api.refuse = (r) => (r.method === "GET" && r.path.endsWith("/pods") ? busy() : undefined);
     world.api.endWatches();
     world.run(2);
     makeSet("web", 3);
     world.run(3);
-    expect(live()).toHaveLength(3);
+    expect(activePods()).toHaveLength(3);
     world.api.refuse = busy;
     world.api.endWatches();
     for (const { metadata } of all()) world.api.remove("pods", "default", metadata.name);
@@ -235,10 +235,10 @@ describe("ReplicaSet controller", () => {
     world.api.oldest = world.api.revision;
     world.api.refuse = () => undefined;
     world.run(60);
-    expect(live()).toHaveLength(2);
+    expect(activePods()).toHaveLength(2);
   });
 
-  it("serves ReplicationControllers as well", () => {
+  it("also reconciles ReplicationControllers", () => {
     world.api.create(replicationControllers, {
       apiVersion: "v1",
       kind: "ReplicationController",
@@ -246,7 +246,7 @@ describe("ReplicaSet controller", () => {
       spec: { replicas: 2, selector: { app: "web" }, template },
     });
     kubelet.run(5);
-    expect(live().map((p) => p.metadata.ownerReferences?.[0]?.kind)).toEqual([
+    expect(activePods().map((p) => p.metadata.ownerReferences?.[0]?.kind)).toEqual([
       "ReplicationController",
       "ReplicationController",
     ]);
@@ -254,9 +254,9 @@ describe("ReplicaSet controller", () => {
   });
 });
 
-it("keeps a thousand pods", () => {
+it("scales to 1000 pods", () => {
   makeSet("web", 1000);
   kubelet.run(20);
-  expect(live()).toHaveLength(1000);
+  expect(activePods()).toHaveLength(1000);
   expect(set().status.readyReplicas).toBe(1000);
 });

@@ -18,7 +18,7 @@ import { REPLICA_SET, REPLICATION_CONTROLLER, type ReplicaKind, type ReplicaObje
 import { replicaCounts, replicaStatus, sameReplicaStatus, type ReplicaStatus } from "./replicaset-status";
 import type { Phrase } from "../../client/phrases";
 
-/** At most so many pods are created or deleted in one sync. */
+/** Maximum pod creations or deletions per sync. */
 export const BURST_REPLICAS = 500;
 const WORKERS = 5;
 const NO_TEMPLATE: PodTemplateSpec = {};
@@ -63,7 +63,7 @@ export class ReplicaSetController {
       return undefined;
     }
     const set = this.#managed.of(owner);
-    // Pods that have ended count for nothing, whoever owns them.
+    // Ignore terminated pods.
     const claimed = yield* this.#managed.claim(owner, isPodActive);
     if (claimed !== undefined) return claimed;
     // The status reflects the pods at the start of this sync; its changes show in the next.
@@ -151,7 +151,7 @@ export class ReplicaSetController {
     return yield* this.#client.update(def, again, { subresource: "status" });
   }
 
-  /** The last defence against clocks: pods that are Ready but not yet available will be looked at again. */
+  /** Requeues for pods that are ready but not yet available, as a safeguard against clock skew. */
   #awaitAvailability(key: string, owner: ReplicaObject, status: ReplicaObject["status"]): void {
     const minReady = owner.spec.minReadySeconds ?? 0;
     const wanted = owner.spec.replicas ?? 1;
@@ -160,12 +160,10 @@ export class ReplicaSetController {
   }
 }
 
-/** The controller of ReplicaSets. */
 export function replicaSetController(context: ControllerContext): ReplicaSetController {
   return new ReplicaSetController(context, REPLICA_SET);
 }
 
-/** The controller of ReplicationControllers. */
 export function replicationController(context: ControllerContext): ReplicaSetController {
   return new ReplicaSetController(context, REPLICATION_CONTROLLER);
 }

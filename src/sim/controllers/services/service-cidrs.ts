@@ -41,7 +41,7 @@ class ServiceCidrController implements Controller {
     this.#ranges = context.informers.informer(serviceCidrs);
     this.#addresses = context.informers.informer(ipAddresses);
     this.engine = new Engine(context.process, { name: NAME, workers: 1, sync: (key) => this.#sync(key) });
-    // A new range may take over what holds another one back, and so may the end of a Service.
+    // A new range or a deleted Service can unblock the deletion of any range.
     const all = (): void => {
       for (const range of this.#ranges.list()) this.engine.enqueue(range);
     };
@@ -74,7 +74,7 @@ class ServiceCidrController implements Controller {
     );
   }
 
-  /** Has an address that is taken no other range? */
+  /** Whether an allocated IP is covered only by this range. */
   #isNeeded(range: ServiceCidr): boolean {
     const others = this.#ranges.list().filter((one) => one !== range && !isDeleting(one));
     const [own, rest] = [blocksOf(range), others.flatMap(blocksOf)];

@@ -16,7 +16,7 @@ import { claimNameOf, ordinalOf } from "./identity";
 export class Claims {
   readonly #client: RestClient;
   readonly #recorder: EventRecorder;
-  /** The kind of claims, where it is served. */
+  /** Undefined if PersistentVolumeClaims are not served. */
   readonly #def: ResourceDefinition | undefined = findResource("", "v1", "persistentvolumeclaims");
 
   constructor(client: RestClient, recorder: EventRecorder) {
@@ -49,7 +49,7 @@ export class Claims {
     return undefined;
   }
 
-  /** Gives the claims of a pod the owners with which they are to go: the set, or a pod that is scaled away. */
+  /** Applies the retention policy by making the set, or a condemned pod, the owner of the pod's claims. */
   *retain(set: StatefulSet, pod: Pod, condemned: boolean): Task<SyncError> {
     const templates = set.spec.volumeClaimTemplates ?? [];
     if (this.#def === undefined || templates.length === 0) return undefined;

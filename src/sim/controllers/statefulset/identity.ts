@@ -9,12 +9,12 @@ import type { PodExtras } from "../pods/pod-control";
 
 const POD_NAME = "statefulset.kubernetes.io/pod-name";
 const POD_INDEX = "apps.kubernetes.io/pod-index";
-/** The name of the revision of which a pod is. */
+/** The label that holds a pod's revision name. */
 export const REVISION_LABEL = "controller-revision-hash";
 
 const NUMBERED = /^(.*)-([0-9]{1,10})$/;
 
-/** The number of a set's pod; -1 for a pod whose name is none of the set's. */
+/** Parses the ordinal from a pod name; -1 if the name does not belong to the set. */
 export function ordinalOf(set: StatefulSet, name: string): number {
   const match = NUMBERED.exec(name);
   return match !== null && match[1] === set.metadata.name ? Number(match[2]) : -1;
@@ -24,12 +24,11 @@ export function podNameOf(set: StatefulSet, ordinal: number): string {
   return `${set.metadata.name}-${ordinal}`;
 }
 
-/** The number of the first pod. */
 export function startOrdinal(set: StatefulSet): number {
   return set.spec.ordinals?.start ?? 0;
 }
 
-/** Name of the claim that a template becomes for one pod. */
+/** The claim name for a template and ordinal. */
 export function claimNameOf(set: StatefulSet, template: string, ordinal: number): string {
   return `${template}-${podNameOf(set, ordinal)}`;
 }
@@ -38,7 +37,7 @@ export function revisionOf(pod: Pod): string {
   return pod.metadata.labels?.[REVISION_LABEL] ?? "";
 }
 
-/** What makes a pod of the template the pod of that number. */
+/** Builds the identity fields for an ordinal. */
 export function podExtras(
   set: StatefulSet,
   template: PodTemplateSpec,
@@ -67,7 +66,7 @@ function identityLabels(name: string, ordinal: number): Record<string, string> {
   return { [POD_NAME]: name, [POD_INDEX]: String(ordinal) };
 }
 
-/** The pod with the labels that its name calls for; the same pod if it has them. */
+/** Restores the identity labels. Returns the same pod if they are correct. */
 export function withIdentity(set: StatefulSet, pod: Pod): Pod {
   const { name } = pod.metadata;
   const wanted = identityLabels(name, ordinalOf(set, name));
@@ -84,7 +83,7 @@ export function isRunningAndAvailable(pod: Pod, set: StatefulSet, now: Micros): 
   return isPodAvailable(pod, set.spec.minReadySeconds ?? 0, now);
 }
 
-/** Running, Ready, and to stay. */
+/** Running, Ready and not terminating. */
 export function isHealthy(pod: Pod): boolean {
   return isRunningAndReady(pod) && !isDeleting(pod);
 }

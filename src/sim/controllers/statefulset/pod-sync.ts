@@ -28,7 +28,7 @@ import {
 } from "./identity";
 import type { Phrase } from "../../client/phrases";
 
-/** What all turns work with. */
+/** Dependencies shared by all syncs. */
 export interface StatefulPodSyncTools {
   readonly process: Process;
   readonly client: RestClient;
@@ -43,7 +43,7 @@ type Step = { readonly stop: boolean; readonly error?: SyncError };
 const GO_ON: Step = { stop: false };
 const WAIT: Step = { stop: true };
 
-/** A place of the set: its number, and the pod that is there. */
+/** An ordinal and its pod, if any. */
 interface Place {
   readonly ordinal: number;
   readonly pod: Pod | undefined;
@@ -56,7 +56,7 @@ export class StatefulPodSync {
   readonly #current: ControllerRevision;
   readonly #update: ControllerRevision;
   readonly #places: readonly Place[];
-  /** Pods beyond the wanted number, the highest first. */
+  /** Pods outside the desired range, highest ordinal first. */
   readonly #condemned: readonly Pod[];
   readonly #inOrder: boolean;
 
@@ -87,7 +87,6 @@ export class StatefulPodSync {
       .map(([, pod]) => pod);
   }
 
-  /** Does what is to be done now. */
   *run(): Task<SyncError> {
     this.#decide("nothing");
     if (this.#set.metadata.deletionTimestamp !== undefined) return undefined;
@@ -109,7 +108,7 @@ export class StatefulPodSync {
     this.#tools.engine.decide(this.#key, ["have", this.#places.length, "pod"], ["have", have, "pod"], action);
   }
 
-  /** In order, until a step stops; or side by side, each for itself. */
+  /** Runs steps sequentially until one stops, or concurrently with the Parallel policy. */
   *#forAll<T>(items: readonly T[], act: (item: T) => Task<Step>): Task<Step> {
     if (this.#inOrder) {
       for (const item of items) {
@@ -127,7 +126,7 @@ export class StatefulPodSync {
     return { stop: error !== undefined, error };
   }
 
-  /** The pod with the lowest number that is not well; it alone may be deleted out of turn. */
+  /** The unhealthy pod with the lowest ordinal. Only this pod may be deleted while unhealthy. */
   #firstUnhealthy(): Pod | undefined {
     for (const { pod } of this.#places) if (pod !== undefined && !isHealthy(pod)) return pod;
     return this.#condemned.findLast((pod) => !isHealthy(pod));
@@ -154,13 +153,13 @@ export class StatefulPodSync {
     return !isDeleting(pod) && isRunningAndReady(pod) && isRunningAndAvailable(pod, this.#set, now);
   }
 
-  /** A pod that has ended goes; its successor is made when it is gone. */
+  /** Deletes a terminated pod. A later sync recreates it. */
   *#recreate(pod: Pod): Task<Step> {
     if (isDeleting(pod)) return WAIT;
     return { stop: true, error: yield* this.#delete(pod) };
   }
 
-  /** Labels that a user took away come back. */
+  /** Restores a pod's identity labels and claim owners. */
   *#mend(pod: Pod): Task<Step> {
     const kept = yield* this.#tools.claims.retain(this.#set, pod, false);
     if (kept !== undefined) return { stop: true, error: kept };
@@ -173,12 +172,12 @@ export class StatefulPodSync {
 
   *#thin(pod: Pod, firstUnhealthy: Pod | undefined): Task<Step> {
     if (isDeleting(pod)) return this.#inOrder ? WAIT : GO_ON;
-    // One after the other: while a lower one is unwell, no healthy one goes; the unwell may.
+    // With OrderedReady, wait for an unhealthy pod unless it is the first unhealthy one.
     if (this.#inOrder && !this.#isSettled(pod) && pod !== firstUnhealthy) return WAIT;
     return { stop: true, error: yield* this.#delete(pod) };
   }
 
-  /** Replaces the highest pod that is of an old template, once all above it are well. */
+  /** Replaces the outdated pod with the highest ordinal, once all higher ones are healthy. */
   *#rollingUpdate(): Task<SyncError> {
     const partition = this.#set.spec.updateStrategy?.rollingUpdate?.partition ?? 0;
     const now = this.#tools.process.wallTime;
@@ -196,7 +195,7 @@ export class StatefulPodSync {
     return undefined;
   }
 
-  /** Below the partition the old template still counts. */
+  /** Ordinals below the partition keep the current revision. */
   #revisionFor(ordinal: number): ControllerRevision {
     const strategy = this.#set.spec.updateStrategy;
     const partition = strategy?.type === "RollingUpdate" ? (strategy.rollingUpdate?.partition ?? 0) : 0;
@@ -213,7 +212,7 @@ export class StatefulPodSync {
     const extras = podExtras(this.#set, template, ordinal, revision.metadata.name);
     const draft = podFromTemplate(template, this.#set, extras);
     const made = yield* this.#tools.client.create(podKind, this.#set.metadata.namespace, draft);
-    // It is there and we have yet to see it, or its predecessor is not gone: try again later.
+    // The cache is stale or the previous pod still exists, so retry later.
     if (!made.ok && isAlreadyExists(made.error)) return made.error;
     this.#recordPodEvent("create", name, made.ok ? undefined : made.error);
     return made.ok || isNamespaceTerminating(made.error) ? undefined : made.error;

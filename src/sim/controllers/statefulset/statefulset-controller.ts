@@ -43,7 +43,6 @@ class StatefulSetController implements Controller {
   }
 }
 
-/** The controller of StatefulSets. */
 export function statefulSetController(context: ControllerContext): Controller {
   return new StatefulSetController(context);
 }

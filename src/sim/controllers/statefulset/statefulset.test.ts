@@ -45,7 +45,7 @@ const messages = (): string[] =>
   world.api.all<Event>("events").map((e) => `${e.type} ${e.reason} ${e.message}`);
 
 describe("StatefulSet controller", () => {
-  it("makes one pod after the other, each with its name, number and revision", () => {
+  it("creates pods in order, with name, ordinal and revision", () => {
     make(3);
     world.run(1);
     expect(names()).toEqual(["db-0"]);
@@ -75,13 +75,13 @@ describe("StatefulSet controller", () => {
     expect(messages()[0]).toBe("Normal SuccessfulCreate create Pod db-0 in StatefulSet db successful");
   });
 
-  it("makes all at once when its policy is Parallel", () => {
+  it("creates all pods at once with the Parallel policy", () => {
     make(3, { podManagementPolicy: "Parallel" });
     world.run(1);
     expect(names()).toEqual(["db-0", "db-1", "db-2"]);
   });
 
-  it("counts from where its ordinals start", () => {
+  it("honors ordinals.start", () => {
     make(2, { ordinals: { start: 5 } });
     kubelet.run(10);
     expect(names()).toEqual(["db-5", "db-6"]);
@@ -90,7 +90,7 @@ describe("StatefulSet controller", () => {
     expect(names().toSorted()).toEqual(["db-6", "db-7"]);
   });
 
-  it("scales down from the top, one pod after the other", () => {
+  it("scales down one pod at a time, highest ordinal first", () => {
     make(3);
     kubelet.run(10);
     kubelet.reap = false;
@@ -131,7 +131,7 @@ describe("StatefulSet controller", () => {
     expect(messages().filter((text) => text.startsWith("Warning"))).toEqual([]);
   });
 
-  it("rolls out from the top, waits for each, and stops at the partition", () => {
+  it("updates pods in descending order down to the partition", () => {
     make(3, { updateStrategy: { type: "RollingUpdate", rollingUpdate: { partition: 1 } } });
     kubelet.run(10);
     const before = set().status.currentRevision;
@@ -164,7 +164,7 @@ describe("StatefulSet controller", () => {
     expect([image(0), image(1)]).toEqual(["nginx:1", "nginx:2"]);
   });
 
-  it("raises the old revision when the old template returns, and forgets the oldest", () => {
+  it("reuses a revision on rollback, and prunes the oldest", () => {
     make(1, { revisionHistoryLimit: 1 });
     kubelet.run(5);
     for (const tag of ["nginx:2", "nginx:1", "nginx:3", "nginx:4"]) {
@@ -194,7 +194,7 @@ describe("StatefulSet controller", () => {
     expect(set().status.availableReplicas).toBe(1);
   });
 
-  it("takes over pods and history that were left behind, and touches none of them", () => {
+  it("adopts orphaned pods and revisions without recreating them", () => {
     make(2);
     kubelet.run(10);
     const before = pods().map((p) => p.metadata.uid);
@@ -217,7 +217,7 @@ describe("StatefulSet controller", () => {
     expect(set().status).toMatchObject({ readyReplicas: 2, updatedReplicas: 2 });
   });
 
-  it("never has more pods than it has numbers, however late its copy is", () => {
+  it("never exceeds its replicas, even with a stale cache", () => {
     world.kernel.network.setFault(world.master, world.node, { delay: 800_000 });
     make(3, { podManagementPolicy: "Parallel" });
     kubelet.run(30, () => expect(pods().length).toBeLessThanOrEqual(3));
@@ -229,7 +229,7 @@ describe("StatefulSet controller", () => {
     expect([image(0), image(1), image(2)]).toEqual(["nginx:2", "nginx:2", "nginx:2"]);
   });
 
-  it("gives back the labels that make a pod what it is", () => {
+  it("restores removed identity labels", () => {
     make(1);
     kubelet.run(5);
     world.api.change("pods", "default", "db-0", (p) => ({

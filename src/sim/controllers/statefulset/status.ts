@@ -3,7 +3,6 @@ import type { Pod, StatefulSet } from "../../api/types";
 import type { Micros } from "../../kernel/time";
 import { isRunningAndAvailable, isRunningAndReady, revisionOf } from "./identity";
 
-/** The names of the revisions between which a set is. */
 export interface RevisionNames {
   readonly current: string;
   readonly update: string;
@@ -45,7 +44,7 @@ export function statefulStatus(
     currentRevision: name,
     updateRevision: revisions.update,
   };
-  // Zeros are left out, as everywhere.
+  // Zero counts are omitted.
   if (ready > 0) status.readyReplicas = ready;
   if (current > 0) status.currentReplicas = current;
   if (updated > 0) status.updatedReplicas = updated;

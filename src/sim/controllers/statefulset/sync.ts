@@ -22,7 +22,7 @@ import { StatefulPodSync } from "./pod-sync";
 
 const HASH_LABEL = "controller.kubernetes.io/hash";
 
-/** What all looks work with. */
+/** Dependencies shared by all syncs. */
 export interface SetTools {
   readonly process: Process;
   readonly client: RestClient;
@@ -64,7 +64,7 @@ export class StatefulSetSync {
     return yield* this.#prune(revisions, old, members, names);
   }
 
-  /** Revisions that a pod or the status still names stay. */
+  /** Prunes the history, keeping revisions referenced by a pod or the status. */
   *#prune(
     revisions: Revisions,
     old: readonly ControllerRevision[],

@@ -13,7 +13,7 @@ import type { Controller } from "../table";
 const NAME = "ttl-controller";
 const TTL = "node.alpha.kubernetes.io/ttl";
 const SECONDS = ["0", "15", "30", "60", "300"];
-/** With more nodes than this the next step begins. It ends below nine tenths of that. */
+/** Node counts above which the next TTL applies. The TTL steps back down at 90% of each count. */
 const MAX_NODES = [100, 500, 1000, 2000];
 
 export function ttlController(context: ControllerContext): Controller {

@@ -1,7 +1,4 @@
-/**
- * Has volumes attached to the nodes whose pods need them, and detached again
- * (`pkg/controller/volume/attachdetach`).
- */
+/** Attaches and detaches volumes as pods need them (`pkg/controller/volume/attachdetach`). */
 import { compareText } from "../../../shared/text/compare";
 import { volumeAttachments } from "../../api/kinds/volume-attachment";
 import { deepEqual } from "../../api/deep-equal";
@@ -50,7 +47,7 @@ class AttachDetach implements Controller {
   readonly #pods: Informer<Pod>;
   readonly #nodes: Informer<Node>;
   readonly #attachments: Informer<VolumeAttachment>;
-  /** Since when an attachment is not wanted any more, by uid. */
+  /** When each attachment left the desired state, by UID. */
   readonly #unwanted = new Map<string, Micros>();
   /** Uids of attachments that this controller deleted; the cache can still show them as attached. */
   readonly #deleted = new Set<string>();
@@ -69,7 +66,7 @@ class AttachDetach implements Controller {
     this.#attachments = informers.informer(volumeAttachments);
     indexByClaim(this.#pods);
     indexAttachments(this.#attachments);
-    // One worker: what a node has attached is one list in its status.
+    // A single worker avoids conflicting writes to a node's `volumesAttached`.
     this.engine = new Engine(process, { name: NAME, workers: 1, sync: (key) => this.#sync(key) });
     this.#watch();
   }
@@ -239,7 +236,7 @@ class AttachDetach implements Controller {
     const { name, uid } = attachment.metadata;
     const { nodeName } = attachment.spec;
     this.engine.decide(volume, "none", ["data", nodeName], ["drop", name]);
-    // The kubelet must know before it is gone.
+    // Update the node status before detaching, so that the kubelet does not mount the volume.
     const error = yield* this.#publish(nodeName, attachment);
     if (error !== undefined) return error;
     const gone = yield* this.#client.delete(volumeAttachments, undefined, name);
@@ -252,7 +249,7 @@ class AttachDetach implements Controller {
     return isDeleting(attachment) || this.#deleted.has(attachment.metadata.uid);
   }
 
-  /** Writes into a node's status what it has; its kubelet waits for that. */
+  /** Writes a node's `status.volumesAttached`, which its kubelet waits for. */
   *#publish(nodeName: string, without?: VolumeAttachment): Task<SyncError> {
     const node = this.#nodes.get(nodeName);
     if (node === undefined) return undefined;
@@ -272,14 +269,13 @@ class AttachDetach implements Controller {
 
   #recordEventOnce(pod: Pod, volume: string, what: string, reason: string, message: string): void {
     const { uid } = pod.metadata;
-    const told = this.#lastEvents.get(uid) ?? new Map<string, string>();
-    if (told.get(volume) === what) return;
-    this.#lastEvents.set(uid, told.set(volume, what));
+    const recorded = this.#lastEvents.get(uid) ?? new Map<string, string>();
+    if (recorded.get(volume) === what) return;
+    this.#lastEvents.set(uid, recorded.set(volume, what));
     this.#recorder.event(pod, reason.startsWith("Failed") ? "Warning" : "Normal", reason, message);
   }
 }
 
-/** The controller that has volumes attached. */
 export function attachDetachController(context: ControllerContext): Controller {
   return new AttachDetach(context);
 }

@@ -11,7 +11,7 @@ const BY_NODE = "node";
 const OUT_OF_SERVICE = "node.kubernetes.io/out-of-service";
 const SHARED: ReadonlySet<string> = new Set(["ReadOnlyMany", "ReadWriteMany"]);
 
-/** Upstream finds its attachments by the names that it gives them, and so never touches one that was made by hand. */
+/** Upstream identifies its attachments by their generated names, and ignores manually created ones. */
 const isOwn = ({ metadata }: VolumeAttachment): boolean => /^csi-[\da-f]{64}$/.test(metadata.name);
 
 export function indexAttachments(attachments: Informer<VolumeAttachment>): void {
@@ -36,7 +36,7 @@ export function wantedOn(
   const wanted = new Map<string, Pod[]>();
   if (claimRef === undefined) return wanted;
   const key = joinKey(claimRef.namespace, claimRef.name ?? "");
-  // Another claim may have the name by now, and a volume of its own.
+  // The claim may have been recreated and bound to another volume.
   if (claims.get(key)?.spec.volumeName !== metadata.name) return wanted;
   for (const pod of podsOfClaim(pods, key)) {
     const node = pod.spec.nodeName ?? "";
@@ -48,12 +48,12 @@ export function wantedOn(
   return wanted;
 }
 
-/** A volume as nodes call it in their status. */
+/** The volume name used in node status. */
 export function uniqueName({ spec: { csi } }: PersistentVolume): string {
   return `kubernetes.io/csi/${csi?.driver ?? ""}^${csi?.volumeHandle ?? ""}`;
 }
 
-/** Whether only one node can have it at a time. */
+/** Whether the volume forbids multi-attach. */
 export function isExclusive({ spec }: PersistentVolume): boolean {
   return !(spec.accessModes ?? []).some((mode) => SHARED.has(mode));
 }
@@ -62,7 +62,7 @@ export function isReady(node: Node): boolean {
   return conditionStatus(node.status.conditions, "Ready") === "True";
 }
 
-/** Somebody vouches that nothing runs there any more. */
+/** Whether the node has the out-of-service taint. */
 export function isOutOfService({ spec }: Node): boolean {
   return (spec.taints ?? []).some(({ key }) => key === OUT_OF_SERVICE);
 }
@@ -78,7 +78,7 @@ export function attachmentFor(volume: PersistentVolume, nodeName: string): Volum
   } as VolumeAttachment;
 }
 
-/** Why a pod cannot have a volume that another node has. */
+/** Builds the Multi-Attach error message. */
 export function multiAttachError(volume: PersistentVolume, pod: Pod, rivals: readonly Pod[]): string {
   const start = `Multi-Attach error for volume "${volume.metadata.name}" Volume is already`;
   if (rivals.length === 0)

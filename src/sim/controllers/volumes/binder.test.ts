@@ -59,7 +59,7 @@ function setup() {
 }
 
 describe("a claim", () => {
-  it("gets the smallest volume that fits, and shows what it has", () => {
+  it("binds to the smallest matching volume, and reports its capacity", () => {
     const { world, volume, claim, pv, pvc } = setup();
     volume("large", "10Gi");
     volume("small", "1Gi");
@@ -80,7 +80,7 @@ describe("a claim", () => {
     });
   });
 
-  it("heeds selector, access modes and volume mode", () => {
+  it("honors selector, access modes and volume mode", () => {
     const { world, volume, claim, pvc } = setup();
     volume("plain", "1Gi");
     volume("marked", "2Gi", {}, { labels: { tier: "gold" } });
@@ -98,7 +98,7 @@ describe("a claim", () => {
     ]);
   });
 
-  it("that is too big waits, and takes a volume that comes later at the next look", () => {
+  it("stays pending until a resync finds a large enough volume", () => {
     const { world, volume, claim, pvc, told } = setup();
     volume("small", "1Gi");
     claim("big", "100Gi", { storageClassName: "" });
@@ -112,7 +112,7 @@ describe("a claim", () => {
     expect(pvc("big").status.phase).toBe("Bound");
   });
 
-  it("of two for one volume, one gets it and the other one waits", () => {
+  it("stays pending if another claim wins the only volume", () => {
     const { world, volume, claim, pvc } = setup();
     volume("only", "1Gi");
     world.run(1);
@@ -122,7 +122,7 @@ describe("a claim", () => {
     expect([pvc("a").status.phase, pvc("b").status.phase]).toEqual(["Bound", "Pending"]);
   });
 
-  it("says what is wrong with the volume that it names", () => {
+  it("reports why its requested volume cannot be bound", () => {
     const { world, volume, claim, pvc, told } = setup();
     volume("small", "1Gi");
     volume("gone", "1Gi", { claimRef: { namespace: "default", name: "somebody" } });
@@ -139,7 +139,7 @@ describe("a claim", () => {
     expect(pvc("late").status.phase).toBe("Pending");
   });
 
-  it("gets the volume that is kept for it, of whatever class", () => {
+  it("binds to a pre-bound volume regardless of class", () => {
     const { world, volume, claim, pvc, pv } = setup();
     volume("kept", "9Gi", { claimRef: { namespace: "default", name: "data" }, storageClassName: "x" });
     volume("better", "1Gi");
@@ -151,7 +151,7 @@ describe("a claim", () => {
     expect(pv("kept").metadata.annotations).toBeUndefined();
   });
 
-  it("is lost with its volume", () => {
+  it("becomes Lost when its volume is deleted", () => {
     const { world, api, volume, claim, pvc, told } = setup();
     volume("disk", "1Gi");
     world.run(1);
@@ -167,7 +167,7 @@ describe("a claim", () => {
 });
 
 describe("a class", () => {
-  it("that does not exist, or makes no volumes, is named", () => {
+  it("is reported if it is missing or has no provisioner", () => {
     const { world, claim, storageClass, told } = setup();
     storageClass("local", { provisioner: "kubernetes.io/no-provisioner" });
     claim("typo", "1Gi", { storageClassName: "fats" });
@@ -181,7 +181,7 @@ describe("a class", () => {
     ]);
   });
 
-  it("that waits for a consumer says for whom", () => {
+  it("with WaitForFirstConsumer reports the pod that it waits for", () => {
     const { world, api, claim, storageClass, told, pvc } = setup();
     storageClass("standard", { provisioner: "disks", volumeBindingMode: "WaitForFirstConsumer" });
     claim("data", "1Gi", { storageClassName: "standard" });
@@ -221,7 +221,7 @@ describe("a volume whose claim is deleted", () => {
     return made;
   };
 
-  it("is kept with its data, and for nobody else", () => {
+  it("is retained and not rebound", () => {
     const { world, claim, pv, pvc } = after({});
     expect(pv("disk").status.phase).toBe("Released");
     claim("data", "1Gi");
@@ -229,7 +229,7 @@ describe("a volume whose claim is deleted", () => {
     expect(pvc("data").status.phase).toBe("Pending");
   });
 
-  it("is deleted where that can be done, and fails where not", () => {
+  it("is deleted if supported, and otherwise fails", () => {
     expect(after({ persistentVolumeReclaimPolicy: "Delete", hostPath: { path: "/tmp/x" } }).pv("disk")).toBe(
       undefined,
     );
@@ -239,7 +239,7 @@ describe("a volume whose claim is deleted", () => {
     expect(told("disk")).toEqual([`Warning VolumeFailedDelete: ${why}`]);
   });
 
-  it("can be used again once nobody's name is on it", () => {
+  it("becomes available when its claimRef is cleared", () => {
     const { world, api, pv } = after({});
     api.change("persistentvolumes", "", "disk", (disk) => ({
       ...disk,

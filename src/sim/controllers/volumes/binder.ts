@@ -43,7 +43,7 @@ class VolumeBinder implements Controller {
     const recorder = context.recorder("persistentvolume-controller");
     const volumes = new AssumeCache(this.#volumes);
     const claims = new AssumeCache(this.#claims);
-    // One worker each: two claims must not look at the same volume at once.
+    // One worker each, so that two claims cannot race for a volume.
     const byClaim = new Engine(process, { name: NAME, workers: 1, sync: (key) => this.#syncClaim(key) });
     const byVolume = new Engine(process, {
       name: `${NAME}/volumes`,
@@ -118,7 +118,6 @@ class VolumeBinder implements Controller {
   }
 }
 
-/** The controller that binds volumes. */
 export function volumeBinder(context: ControllerContext): Controller {
   return new VolumeBinder(context);
 }

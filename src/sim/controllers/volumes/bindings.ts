@@ -62,7 +62,7 @@ export class Bindings {
     return written;
   }
 
-  /** Sets a claim's phase, and what it has of its volume. */
+  /** Sets a claim's phase, and the status fields derived from its volume. */
   *setClaimPhase(
     claim: PersistentVolumeClaim,
     phase: ClaimPhase,
@@ -76,7 +76,7 @@ export class Bindings {
       delete status.capacity;
     } else {
       if (volume.spec.accessModes !== undefined) status.accessModes = volume.spec.accessModes;
-      // Of a bound claim the size is that of its file system, which may have to grow after its volume.
+      // A bound claim reports its file system's size, which can lag behind a volume expansion.
       if (changes && volume.spec.capacity !== undefined) status.capacity = volume.spec.capacity;
     }
     if (deepEqual(status, claim.status)) return ok(claim);
@@ -85,10 +85,10 @@ export class Bindings {
     return written;
   }
 
-  /** Makes two belong to each other, the volume first. What is done already is left as it is. */
+  /** Binds a volume and a claim, volume first. Idempotent. */
   *bind(volume: PersistentVolume, claim: PersistentVolumeClaim): Task<SyncError> {
     const kept = boundVolume(volume, claim);
-    // What a periodic look found out is news.
+    // Resyncs are quiet, but a new binding is traced.
     if (kept !== volume) this.#client.process.kernel.setQuiet(false);
     const reserved = kept === volume ? ok(volume) : yield* this.writeVolume(kept);
     if (!reserved.ok) return reserved.error;
@@ -110,7 +110,7 @@ export class Bindings {
     return yield* this.writeClaim({ ...claim, metadata, spec: { ...claim.spec, volumeName } });
   }
 
-  /** Takes a binding back; a volume that a person keeps for a claim stays kept for whoever has its name. */
+  /** Unbinds a volume. A volume pre-bound by the user stays reserved for the claim's name. */
   *unbind(volume: PersistentVolume): Task<SyncError> {
     const spec = { ...volume.spec };
     const annotations = { ...volume.metadata.annotations };

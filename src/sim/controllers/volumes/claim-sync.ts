@@ -82,7 +82,7 @@ class ClaimSync {
     return yield* this.#tools.bindings.bind(volume, this.#claim);
   }
 
-  /** A claim from before there was a default class gets it now. */
+  /** Assigns the default StorageClass retroactively. */
   *#setClass(storageClassName: string): Task<SyncError> {
     const claim = this.#claim;
     const written = yield* this.#tools.bindings.writeClaim({
@@ -153,7 +153,7 @@ class ClaimSync {
     return yield* this.#stayPending();
   }
 
-  /** It had a volume once. */
+  /** Syncs a claim whose binding has completed. */
   *bound(): Task<SyncError> {
     const claim = this.#claim;
     const name = claim.spec.volumeName ?? "";

@@ -1,4 +1,4 @@
-/** Which pods use a claim. */
+/** Finds the pods that use a claim. */
 import { isControlledBy } from "../../api/objects/meta";
 import { claimKeysOf, claimNameOf } from "../../api/objects/pod-claims";
 import type { PersistentVolumeClaim, Pod } from "../../api/types";
@@ -6,17 +6,17 @@ import type { Informer } from "../../client/informer";
 
 const PODS_BY_CLAIM = "claim";
 
-/** Lets `podsOfClaim` find pods. */
+/** Adds the index used by `podsOfClaim`. */
 export function indexByClaim(pods: Informer<Pod>): void {
   pods.index(PODS_BY_CLAIM, claimKeysOf);
 }
 
-/** The pods that name a claim. */
+/** Returns the pods that reference a claim. */
 export function podsOfClaim(pods: Informer<Pod>, claimKey: string): Pod[] {
   return pods.byIndex(PODS_BY_CLAIM, claimKey);
 }
 
-/** Whether a pod that has a node holds on to a claim. One that has ended does, until it is deleted. */
+/** Whether a scheduled pod uses a claim. Terminated pods count until they are deleted. */
 export function usesClaim(pod: Pod, claim: PersistentVolumeClaim): boolean {
   if ((pod.spec.nodeName ?? "") === "") return false;
   const { deletionTimestamp, deletionGracePeriodSeconds } = pod.metadata;

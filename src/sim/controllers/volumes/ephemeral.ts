@@ -1,6 +1,4 @@
-/**
- * Makes the claims of ephemeral volumes; they go with their pods (`pkg/controller/volume/ephemeral`).
- */
+/** Creates pod-owned claims for generic ephemeral volumes (`pkg/controller/volume/ephemeral`). */
 import { persistentVolumeClaims } from "../../api/kinds/persistent-volume-claim";
 import { pods } from "../../api/kinds/pod";
 import { controllerRef, isDeleting, joinKey } from "../../api/objects/meta";

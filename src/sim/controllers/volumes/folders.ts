@@ -1,6 +1,6 @@
 /**
- * Volumes for clusters without a cloud: folders on the node where the first pod runs that uses them (Rancher's
- * local-path-provisioner, which kind and k3s install). Such a volume is never anywhere else.
+ * Provisions volumes without a cloud, as directories pinned to the first consumer's node (like Rancher's
+ * local-path-provisioner, which kind and k3s install).
  */
 import { FOLDERS, FOLDERS_HOME } from "../../api/kinds/storage-class";
 import { requestedStorage } from "../../api/objects/requested-storage";
@@ -37,7 +37,6 @@ const maker: VolumeBackend = {
   },
 };
 
-/** Makes the folders' volumes. */
 export function folderProvisioner(context: ControllerContext): Controller {
   const { process, informers } = context;
   const client = context.client(FOLDERS);

@@ -7,7 +7,7 @@ import { podWorld } from "../../testing/run-controllers";
 import { CONTROLLERS } from "../table";
 import { volumeAttributesClasses } from "../../api/kinds/volume-attributes-class";
 
-/** The controllers as the manager has them: they begin when there is something to protect. */
+/** Uses the manager's lazy entries, which start on the first claim or volume. */
 function setup() {
   const entries = CONTROLLERS.filter(({ name }) => name.includes("-protection-"));
   const { world, controllers } = podWorld(entries.map(({ make }) => make));
@@ -33,7 +33,7 @@ function setup() {
   return { world, api, controllers, claim, pod };
 }
 
-it("costs nothing until there is a claim, and shows itself all the same", () => {
+it("is listed but stays idle until a claim exists", () => {
   const { world, controllers, claim } = setup();
   const names = [
     "persistentvolumeclaim-protection-controller",
@@ -49,7 +49,7 @@ it("costs nothing until there is a claim, and shows itself all the same", () => 
   expect(controllers[1]!.engine).not.toHaveProperty("queue");
 });
 
-it("keeps a claim that is deleted as long as a pod with a node is there, even one that has ended", () => {
+it("protects a claim used by a scheduled pod, even a terminated one", () => {
   const { world, api, claim, pod } = setup();
   claim();
   pod("worker-1");
@@ -65,7 +65,7 @@ it("keeps a claim that is deleted as long as a pod with a node is there, even on
   expect(found()).toBeUndefined();
 });
 
-it("lets a claim go that only a pod without a node names", () => {
+it("releases a claim used only by an unscheduled pod", () => {
   const { world, api, claim, pod } = setup();
   claim([PROTECTION.claim]);
   pod("");
@@ -75,7 +75,7 @@ it("lets a claim go that only a pod without a node names", () => {
   expect(api.get("persistentvolumeclaims", "default", "data")).toBeUndefined();
 });
 
-it("keeps a volume that is bound", () => {
+it("protects a bound volume", () => {
   const { world, api } = setup();
   api.create(persistentVolumes, {
     apiVersion: "v1",
@@ -95,7 +95,7 @@ it("keeps a volume that is bound", () => {
   expect(api.get("persistentvolumes", "", "disk")).toBeUndefined();
 });
 
-it("keeps an attributes class that is deleted as long as a claim names it", () => {
+it("protects a VolumeAttributesClass while a claim references it", () => {
   const { world, api, claim } = setup();
   const { apiVersion, kind, resource } = volumeAttributesClasses;
   api.create(volumeAttributesClasses, { apiVersion, kind, metadata: { name: "fast" }, driverName: "a" });

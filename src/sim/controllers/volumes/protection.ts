@@ -21,7 +21,7 @@ import type { Controller } from "../table";
 import { indexByClaim, podsOfClaim, usesClaim } from "./claims-of-pods";
 import { volumeAttributesClasses } from "../../api/kinds/volume-attributes-class";
 
-/** What protects objects of one kind. */
+/** Manages the protection finalizer of one kind. */
 class Protection<T extends ApiObject> implements Controller {
   readonly engine: Engine;
   readonly #informer: Informer<T>;
@@ -89,7 +89,7 @@ export function claimProtection(context: ControllerContext): Controller {
   const isUsed = function* (claim: PersistentVolumeClaim): Task<boolean | Status> {
     const uses = (pod: Pod): boolean => usesClaim(pod, claim);
     if (podsOfClaim(informer, objectKey(claim)).some(uses)) return true;
-    // One that was made just now may not be known here.
+    // The cache may be missing a newly created pod.
     const live = yield* client.list(pods, claim.metadata.namespace);
     return live.ok ? live.value.items.some(uses) : live.error;
   };
@@ -109,13 +109,13 @@ export function claimProtection(context: ControllerContext): Controller {
 /** Protects volumes that are bound to claims. */
 export function volumeProtection(context: ControllerContext): Controller {
   const name = "persistentvolume-protection-controller";
-  // oxlint-disable-next-line require-yield -- the other one has to ask
+  // oxlint-disable-next-line require-yield -- the signature is shared with a check that calls the API
   return new Protection(name, context, persistentVolumes, PROTECTION.volume, function* (volume) {
     return volume.status.phase === "Bound";
   });
 }
 
-/** Protects attributes classes that claims or volumes name. */
+/** Protects VolumeAttributesClasses referenced by claims or volumes. */
 export function attributesClassProtection(context: ControllerContext): Controller {
   const name = "volumeattributesclass-protection-controller";
   const users = [

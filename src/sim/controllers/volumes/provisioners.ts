@@ -1,7 +1,7 @@
 import type { StorageClass } from "../../api/types";
 import { err, ok, type Result } from "../../../shared/result";
 
-/** Drivers that took over from provisioners which were part of Kubernetes once. */
+/** Maps in-tree provisioners to the CSI drivers that replaced them. */
 const SUCCESSORS: Readonly<Record<string, string>> = {
   "kubernetes.io/aws-ebs": "ebs.csi.aws.com",
   "kubernetes.io/azure-disk": "disk.csi.azure.com",
@@ -13,7 +13,7 @@ const SUCCESSORS: Readonly<Record<string, string>> = {
 };
 const BUILT_IN = "kubernetes.io/";
 
-/** Who makes the volumes of a class, or why nobody does. */
+/** Resolves a StorageClass's provisioner, or returns an error. */
 export function provisionerOf(name: string, storageClass: StorageClass | undefined): Result<string, string> {
   if (storageClass === undefined) return err(`storageclass.storage.k8s.io "${name}" not found`);
   const { provisioner } = storageClass;

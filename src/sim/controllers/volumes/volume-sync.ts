@@ -15,7 +15,7 @@ import type { BinderTools } from "./claim-sync";
 
 export interface VolumeTools extends BinderTools {
   readonly client: RestClient;
-  /** Has the claim looked at. */
+  /** Enqueues a claim. */
   readonly wake: (claimKey: string) => void;
 }
 
@@ -42,7 +42,7 @@ export function* syncVolume(tools: VolumeTools, engine: Engine, volume: Persiste
     return undefined;
   }
   if (bound === volume.metadata.name) return yield* setPhase(tools, volume, "Bound");
-  // The claim has another volume by now: one that was made for it is of no use any more.
+  // The claim is bound elsewhere, so a volume provisioned for it is no longer needed.
   const wasMade = annotationOf(volume, BINDING.provisionedBy) !== undefined;
   if (wasMade && volume.spec.persistentVolumeReclaimPolicy === "Delete")
     return yield* release(tools, engine, volume);
@@ -58,7 +58,7 @@ function* setPhase(
   return written.ok ? undefined : written.error;
 }
 
-/** The claim that a volume belongs to; undefined: it is gone. */
+/** Returns the volume's claim, or undefined if it was deleted. */
 function* claimOf(
   { claims, client }: VolumeTools,
   { spec: { claimRef = {} }, status }: PersistentVolume,
@@ -67,15 +67,15 @@ function* claimOf(
   const known = claims.get(joinKey(namespace, name));
   if (known?.metadata.uid === uid) return known;
   if (known === undefined && (status.phase === "Released" || status.phase === "Failed")) return undefined;
-  // It may be too new to be known here.
+  // The claim may not be cached yet.
   const live = yield* client.get(persistentVolumeClaims, namespace, name);
   if (!live.ok) return isNotFound(live.error) ? undefined : live.error;
   return live.value.metadata.uid === uid ? live.value : undefined;
 }
 
 /** Applies the reclaim policy to a volume whose claim is gone. */
-function* release(tools: VolumeTools, engine: Engine, given: PersistentVolume): Task<SyncError> {
-  let volume = given;
+function* release(tools: VolumeTools, engine: Engine, original: PersistentVolume): Task<SyncError> {
+  let volume = original;
   if (volume.status.phase !== "Failed") {
     const released = yield* tools.bindings.setPhase(volume, "Released");
     if (!released.ok) return released.error;
@@ -99,7 +99,7 @@ function* release(tools: VolumeTools, engine: Engine, given: PersistentVolume): 
 
 const NO_RECYCLER = "No recycler plugin found for the volume!";
 
-/** Folders of the machine that the controllers run on are all that they can delete themselves. */
+/** The controller itself can only delete hostPath volumes on its own machine. */
 function whyNotDeletable({ metadata, spec }: PersistentVolume): string | undefined {
   const path = spec.hostPath?.path;
   if (path === undefined) {
