@@ -15,11 +15,11 @@ it.each([
   [1000, 420],
   [5000, 500],
   [10_000, 500],
-])("looks among %i nodes for %i that fit", (nodes, wanted) => {
+])("with %i nodes, stops after %i feasible ones", (nodes, wanted) => {
   expect(feasibleNodesToFind(nodes)).toBe(wanted);
 });
 
-it("explains with numbers why nothing fits", () => {
+it("counts the rejection reasons when no node fits", () => {
   const taints = [{ key: "k", effect: "NoSchedule" }];
   const nodes = [makeNode("a"), makeNode("m1", { spec: { taints } }), makeNode("m2", { spec: { taints } })];
   const bench = new SchedulerBench(nodes, [makePod("b", { node: "a", cpu: "4" })]);
@@ -30,7 +30,7 @@ it("explains with numbers why nothing fits", () => {
 });
 
 describe("the search", () => {
-  it("takes nodes from the zones in turn and goes on where it stopped", () => {
+  it("interleaves zones and resumes where it last stopped", () => {
     const nodes = Array.from({ length: 300 }, (_, i) =>
       makeNode(`n${i}`, { labels: { "topology.kubernetes.io/zone": `z${i < 200 ? 0 : 1}` } }),
     );
@@ -43,28 +43,28 @@ describe("the search", () => {
     expect(second[0]).toBe(cache.nodes[wanted]);
   });
 
-  it("keeps room for a pod that was promised it", () => {
+  it("reserves capacity for a nominated pod", () => {
     const bench = new SchedulerBench([makeNode("a", { cpu: "2" }), makeNode("b", { cpu: "2" })]);
     bench.nominator.nominate(info("vip", { cpu: "2", priority: 9 }), "a");
     expect(bench.algorithm.schedule(info("p", { cpu: "1" })).feasible.map((n) => n.name)).toEqual(["b"]);
     expect(bench.algorithm.schedule(info("q", { cpu: "1", priority: 10 })).feasible).toHaveLength(2);
   });
 
-  it("tries the promised node first", () => {
+  it("tries the nominated node first", () => {
     const bench = new SchedulerBench([makeNode("a"), makeNode("b")]);
     const pod = info("vip", { status: { nominatedNodeName: "b" } });
     expect(bench.algorithm.schedule(pod).feasible.map((n) => n.name)).toEqual(["b"]);
   });
 });
 
-it("chooses among equals by chance, each as likely", () => {
+it("breaks ties uniformly at random", () => {
   const bench = new SchedulerBench([makeNode("a"), makeNode("b"), makeNode("c")]);
   const counts: Record<string, number> = { a: 0, b: 0, c: 0 };
   for (let i = 0; i < 600; i++) counts[bench.algorithm.schedule(info(`p${i}`)).chosen!.name]!++;
   for (const n of Object.values(counts)) expect(n).toBeGreaterThan(150);
 });
 
-it("records what each node got", () => {
+it("records each node's rejection or scores", () => {
   const cordoned = makeNode("cordoned", { spec: { unschedulable: true } });
   const bound = makePod("b", { node: "half", cpu: "2", memory: "4Gi" });
   const bench = new SchedulerBench([makeNode("half"), cordoned, makeNode("empty")], [bound]);
@@ -88,7 +88,7 @@ it("records what each node got", () => {
   expect(best!.score).toBe(sum);
 });
 
-it("records a summary of many nodes", () => {
+it("records only a summary in large clusters", () => {
   const nodes = Array.from({ length: 80 }, (_, i) =>
     makeNode(`n${i}`, { spec: { unschedulable: i % 2 === 0 } }),
   );

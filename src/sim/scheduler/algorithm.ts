@@ -8,12 +8,12 @@ import type { PodInfo } from "./pod-info";
 import type { Nominator } from "./queue/nominator";
 import type { Snapshot } from "./snapshot";
 
-/** What one attempt to find a node gave. */
+/** The result of a scheduling attempt. */
 export interface Attempt {
   readonly chosen: NodeInfo | undefined;
-  /** Nodes that the pod fits; with more than one they were scored. */
+  /** Nodes that passed the filters. They are scored only if there are several. */
   readonly feasible: readonly NodeInfo[];
-  /** Scores by plugin, and weighted sums; index as `feasible`. Empty when there was no choice. */
+  /** Per-plugin scores and weighted totals, indexed like `feasible`. Empty if scoring was skipped. */
   readonly scores: readonly PluginScores[];
   readonly totals: readonly number[];
   readonly diagnosis: Diagnosis;
@@ -25,13 +25,13 @@ type PreparedFilters = Extract<Prepared, { readonly rejection: undefined }>;
 
 const NO_SCORES: readonly PluginScores[] = [];
 
-/** Filters nodes, scores those that are left and chooses (upstream `pkg/scheduler/schedule_one.go`). */
+/** Filters, scores and selects nodes (upstream `pkg/scheduler/schedule_one.go`). */
 export class Algorithm {
   readonly #framework: Framework;
   readonly #snapshot: Snapshot;
   readonly #nominator: Nominator;
   readonly #seed: number;
-  /** Where the next search begins: each takes up where the last one stopped. */
+  /** The index at which the next search resumes. */
   #start = 0;
 
   constructor(framework: Framework, snapshot: Snapshot, nominator: Nominator, seed: number) {
@@ -41,7 +41,7 @@ export class Algorithm {
     this.#seed = seed;
   }
 
-  /** Looks for a node. Reads only; whoever calls it acts on the result within the same event. */
+  /** Selects a node without changing the cache. The caller must act on the result within the same event. */
   schedule(pod: PodInfo): Attempt {
     const nodes = this.#snapshot.nodes.length;
     const prepared = this.#framework.prepare(pod);
@@ -63,10 +63,7 @@ export class Algorithm {
     return { chosen, feasible, scores, totals, diagnosis, filters: prepared.filters };
   }
 
-  /**
-   * Whether a pod fits a node. Pods that are nominated for the node and at least as important count as there; but
-   * as they may never come, it must fit without them, too.
-   */
+  /** Runs the filters with and without nominated pods of equal or higher priority, which may never be bound. */
   check(pod: PodInfo, filters: FilterSet, node: NodeInfo): Rejection | undefined {
     const nominated = this.#nominator.on(node.name);
     if (nominated === undefined) return filters.check(node);
@@ -102,17 +99,17 @@ export class Algorithm {
     return { feasible, rejected };
   }
 
-  /** Each pod of a DaemonSet names one node: that is not looked for among all. */
+  /** Returns the candidate nodes, with a fast path for a single named node (DaemonSet pods). */
   #among(only: ReadonlySet<string> | undefined): readonly NodeInfo[] {
     if (only === undefined) return this.#snapshot.nodes;
     if (only.size > 1) return this.#snapshot.nodes.filter((node) => only.has(node.name));
     return [...only].flatMap((name) => this.#snapshot.node(name) ?? []);
   }
 
-  /** The node with the highest sum; each pod has an order of its own, which looks random, for those that are equal. */
+  /** Selects the highest-scoring node, breaking ties pseudorandomly per pod. */
   #best({ uid }: PodInfo, nodes: readonly NodeInfo[], totals: readonly number[]): NodeInfo | undefined {
-    const most = totals.reduce((a, b) => Math.max(a, b));
-    const equals = nodes.filter((_node, i) => totals[i] === most);
+    const maxScore = totals.reduce((a, b) => Math.max(a, b));
+    const equals = nodes.filter((_node, i) => totals[i] === maxScore);
     if (equals.length === 1) return equals[0];
     let best: NodeInfo | undefined;
     let highest = -1;

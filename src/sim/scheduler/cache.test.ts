@@ -18,7 +18,7 @@ it("counts an assumed pod once, before and after the watch shows it", () => {
   expect(cache.node("a")?.usedCpu).toBe(1000);
 });
 
-it("takes an assumption back, and follows a pod that went elsewhere", () => {
+it("forgets an assumed pod, and handles a binding to another node", () => {
   const cache = new Cache();
   for (const name of ["a", "b"]) cache.setNode(makeNode(name));
   cache.assume(new PodInfo(makePod("p", { cpu: "1" })), "a");
@@ -30,7 +30,7 @@ it("takes an assumption back, and follows a pod that went elsewhere", () => {
 });
 
 it.each(["containers", "initContainers"] as const)(
-  "follows a resize that only the status tells: %s",
+  "accounts for a resize reported only in the status: %s",
   (list) => {
     const cache = new Cache();
     cache.setNode(makeNode("a"));
@@ -51,7 +51,7 @@ it.each(["containers", "initContainers"] as const)(
   },
 );
 
-it("remembers pods of a node that it does not know (yet)", () => {
+it("keeps pods whose node is not yet known", () => {
   const cache = new Cache();
   cache.setPod(makePod("p", { cpu: "1", node: "a" }));
   expect(cache.nodes).toEqual([]);
@@ -64,7 +64,7 @@ it("remembers pods of a node that it does not know (yet)", () => {
   expect(cache.node("a")?.pods.size).toBe(0);
 });
 
-it("keeps counters right through any sequence of changes", () => {
+it("keeps counters consistent under random changes", () => {
   const rng = new Kernel({ seed: 5 }).rng("twin");
   const cache = new Cache();
   const matches = (pod: PodInfo) => pod.labels["app"] === "x";

@@ -8,7 +8,7 @@ import type { Snapshot } from "./snapshot";
 interface CachedPod {
   info: PodInfo;
   node: NodeInfo;
-  /** Decided here, but the watch has not shown the binding yet. */
+  /** Scheduled, but the binding has not been observed yet. */
   assumed: boolean;
 }
 
@@ -16,9 +16,8 @@ const NO_NODES: ReadonlySet<string> = new Set();
 const NO_LABELS: Labels = {};
 
 /**
- * What the scheduler believes runs where: nodes and the pods on them, those it has just placed itself included
- * (upstream `pkg/scheduler/backend/cache`). It is its own snapshot: a cycle runs in one event, during which
- * nothing changes, and only what did change since the last one is derived anew.
+ * Caches nodes with their bound and assumed pods (upstream `pkg/scheduler/backend/cache`). It doubles as the snapshot,
+ * because a cycle runs within one event. Derived data is updated incrementally.
  */
 export class Cache implements Snapshot {
   readonly counts: MatchCounts;
@@ -36,7 +35,7 @@ export class Cache implements Snapshot {
     this.counts = new MatchCounts(() => this.#nodes.values());
   }
 
-  /** The nodes, taken from the zones in turn, so that a search that stops early has seen all zones. */
+  /** Nodes interleaved by zone, so that a partial search covers all zones. */
   get nodes(): readonly NodeInfo[] {
     return (this.#order ??= interleaveZones(this.#nodes.values()));
   }
@@ -70,7 +69,7 @@ export class Cache implements Snapshot {
     this.#namespaces.delete(name);
   }
 
-  /** A node is there, or is different now. */
+  /** Adds or updates a node. */
   setNode(node: Node): void {
     const info = this.#nodeInfo(node.metadata.name);
     const before = info.node;
@@ -87,7 +86,7 @@ export class Cache implements Snapshot {
     }
   }
 
-  /** A node is gone. Pods that still name it are remembered until they go, too. */
+  /** Removes a node. Its pods stay cached until they are deleted. */
   removeNode(name: string): void {
     const info = this.#nodes.get(name);
     if (info?.node === undefined) return;
@@ -99,7 +98,7 @@ export class Cache implements Snapshot {
     this.#dropIfEmpty(info);
   }
 
-  /** A pod that the watch shows as bound: new, changed, or one that was assumed. */
+  /** Adds or updates a bound pod, or confirms an assumed one. */
   setPod(pod: Pod): void {
     const nodeName = pod.spec.nodeName ?? "";
     assert(nodeName !== "", "only bound pods are cached");
@@ -120,13 +119,13 @@ export class Cache implements Snapshot {
     this.#detach(cached);
   }
 
-  /** Counts a pod as on a node from now on, though the binding is still to be written. */
+  /** Adds a pod to a node optimistically, before it is bound. */
   assume(info: PodInfo, nodeName: string): void {
     assert(!this.#pods.has(info.key), () => `${info.key} is cached already`);
     this.#attach(info, nodeName, true);
   }
 
-  /** Takes an assumption back: the binding failed. */
+  /** Removes an assumed pod after a failed binding. */
   forget(key: string): void {
     if (this.isAssumed(key)) this.removePod(key);
   }
@@ -179,7 +178,7 @@ export class Cache implements Snapshot {
   }
 }
 
-/** Region and zone of a node as one text (upstream `component-helpers/node/topology`). */
+/** Builds a key from a node's region and zone (upstream `component-helpers/node/topology`). */
 export function zoneOf(node: Node): string {
   const labels = node.metadata.labels;
   const region = labels?.["topology.kubernetes.io/region"] ?? "";

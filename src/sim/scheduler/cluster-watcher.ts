@@ -41,8 +41,8 @@ export interface Destinations {
 }
 
 /**
- * Follows the API server and keeps cache and queue up to date (upstream `pkg/scheduler/eventhandlers.go`).
- * Pods with a node go to the cache, those without to the queue.
+ * Routes informer events: bound pods to the cache, and unscheduled pods to the queue (upstream
+ * `pkg/scheduler/eventhandlers.go`).
  */
 export class ClusterWatcher {
   readonly pods: Informer<Pod>;
@@ -71,7 +71,7 @@ export class ClusterWatcher {
     });
   }
 
-  /** Has the informers fill cache and queue from now on. */
+  /** Registers the event handlers. */
   connect(to: Destinations): void {
     this.#watchPods(to);
     this.#watchNodes(to);
@@ -108,7 +108,7 @@ export class ClusterWatcher {
       onUpdate: (old, pod) => {
         if (old.metadata.uid === pod.metadata.uid) this.#podChanged(to, old, pod);
         else {
-          // Deleted and created again between two looks.
+          // The pod was deleted and recreated between two events.
           this.#podChanged(to, old, undefined);
           this.#podChanged(to, undefined, pod);
         }
@@ -151,7 +151,7 @@ export class ClusterWatcher {
     else queue.update(pod, selfChanges(old, pod));
   }
 
-  /** The pod is deleted or has ended. */
+  /** Handles a deleted or terminated pod. */
   #podGone({ cache, nominator, queue }: Destinations, old: Pod): void {
     const key = objectKey(old);
     const held = isBound(old) || cache.isAssumed(key) || nominator.nodeOf(key) !== "";
@@ -196,13 +196,13 @@ function scaledDown(old: Pod, pod: Pod): boolean {
   return after.cpuMilli < before.cpuMilli || after.memoryBytes < before.memoryBytes;
 }
 
-/** What changed about a waiting pod that plugins may care about; 0 for nothing. */
+/** Returns the event bits for an update of a pending pod; 0 if it is irrelevant. */
 function selfChanges(old: Pod, pod: Pod): number {
   let kinds = scaledDown(old, pod) ? SELF_SCALED_DOWN : 0;
   if (old.metadata.labels !== pod.metadata.labels && !sameMap(old.metadata.labels, pod.metadata.labels)) {
     kinds |= SELF_LABELS;
   }
-  // Claims that are yet to be made hold a pod back as gates do.
+  // Missing ResourceClaims block a pod like scheduling gates.
   if (old.status.resourceClaimStatuses?.length !== pod.status.resourceClaimStatuses?.length)
     kinds |= SELF_GATES;
   if (old.spec === pod.spec) return kinds;

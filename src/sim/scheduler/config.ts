@@ -1,26 +1,26 @@
 import { MINUTE, MS, SECOND } from "../kernel/time";
 
-/** Figures of the scheduler (upstream `pkg/scheduler/apis/config/v1/defaults.go`, `pkg/scheduler/backend/queue`). */
+/** Scheduler defaults (upstream `pkg/scheduler/apis/config/v1/defaults.go`, `pkg/scheduler/backend/queue`). */
 
-/** How long a pod is kept back after failed attempts: doubling from the first to the last value. */
+/** The bounds of a pod's exponential backoff. */
 export const INITIAL_BACKOFF = 1 * SECOND;
 export const MAX_BACKOFF = 10 * SECOND;
 /** How often pods whose back-off is over enter the active queue; back-offs end at multiples of this. */
 export const BACKOFF_FLUSH_PERIOD = 1 * SECOND;
-/** How often, and from which age on, pods that no event concerned are tried again all the same. */
+/** How often unschedulable pods are flushed, and how long they wait before a retry without an event. */
 export const UNSCHEDULABLE_FLUSH_PERIOD = 30 * SECOND;
 export const UNSCHEDULABLE_TIMEOUT = 5 * MINUTE;
-/** Time that a cycle takes here: about what a few dozen nodes cost upstream. */
+/** The simulated cycle duration, roughly upstream's for a few dozen nodes. */
 export const CYCLE_TIME = 1 * MS;
 
 /** Never stop a search before this many feasible nodes. */
 export const MIN_FEASIBLE_NODES = 100;
 export const MIN_FEASIBLE_PERCENTAGE = 5;
-/** Nodes with which preemption is tried: at least this many, or this share. */
+/** The minimum number and percentage of preemption candidates. */
 export const MIN_PREEMPTION_CANDIDATES = 100;
 export const MIN_PREEMPTION_PERCENTAGE = 10;
 
-/** Requests a second of the client, and at once. */
+/** Client rate limits. */
 export const CLIENT_QPS = 50;
 export const CLIENT_BURST = 100;
 
@@ -31,8 +31,8 @@ export const DECISIONS_KEPT = 64;
 export const MAX_DETAILED_NODES = 50;
 
 /**
- * How many feasible nodes end the search: all below 100 nodes, else an adaptive share: 50 % less one point for each
- * 125 nodes, at least 5 %, and at least 100 nodes.
+ * The number of feasible nodes after which filtering stops. Below 100 nodes, all are checked. Otherwise it is 50% minus
+ * one point per 125 nodes, but at least 5% and 100 nodes.
  */
 export function feasibleNodesToFind(nodes: number): number {
   if (nodes < MIN_FEASIBLE_NODES) return nodes;

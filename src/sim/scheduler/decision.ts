@@ -8,33 +8,33 @@ import type { PodInfo } from "./pod-info";
 /** The result for one node: `failed` and `reason`, or scores. */
 export interface NodeVerdict {
   readonly node: string;
-  /** The plugin whose filter it did not pass. */
+  /** The plugin that rejected the node. */
   readonly failed?: string;
   readonly reason?: string;
-  /** The weighted sum of the scores; 0 when there was no choice and nothing was scored. */
+  /** The weighted total; 0 if scoring was skipped. */
   readonly score?: number;
-  /** Scores (0..100, not weighted), index as the decision's `plugins`. */
+  /** Unweighted scores (0..100), indexed like the decision's `plugins`. */
   readonly scores?: readonly number[];
 }
 
-/** A decision of the scheduler on one pod, as data. */
+/** A record of one scheduling decision. */
 export interface Decision {
   /** `namespace/name`. */
   readonly pod: string;
   readonly uid: string;
   readonly at: Micros;
-  /** Which attempt it was, from 1 on. */
+  /** The attempt number, starting at 1. */
   readonly attempt: number;
   /** The chosen node, or "". */
   readonly node: string;
-  /** Nodes of the cluster, and how many of them the pod fits among those looked at. */
+  /** The total node count, and the number of feasible nodes found. */
   readonly total: number;
   readonly feasible: number;
   /** Scoring plugins with their weights. */
   readonly plugins: readonly { readonly name: string; readonly weight: number }[];
-  /** Each node that was looked at, feasible ones first, the best on top; of many only the best ones. */
+  /** The evaluated nodes, feasible ones first, by descending score. Truncated in large clusters. */
   readonly nodes: readonly NodeVerdict[];
-  /** Why nodes fell out, with numbers. */
+  /** Rejection reasons with node counts. */
   readonly reasons: readonly ReasonCount[];
   /** The Event message if no node fits, else "". */
   readonly message: string;
@@ -45,7 +45,7 @@ export interface Decision {
 /** Number of nodes recorded when there are more than `MAX_DETAILED_NODES`. */
 const TOP_NODES_REPORTED = 10;
 
-/** Puts an attempt on record. */
+/** Converts an attempt to a decision record. */
 export function toDecision(
   pod: PodInfo,
   attempt: Attempt,
@@ -81,20 +81,20 @@ function verdicts({ chosen, diagnosis, feasible, scores, totals }: Attempt): Nod
   order.sort((a, b) => {
     const difference = (totals[b] ?? 0) - (totals[a] ?? 0);
     if (difference !== 0) return difference;
-    // The chosen one is on top of its equals.
+    // On a tie, the chosen node sorts first.
     return feasible[a] === chosen ? -1 : feasible[b] === chosen ? 1 : a - b;
   });
-  const told: NodeVerdict[] = [];
+  const results: NodeVerdict[] = [];
   for (const i of few ? order : order.slice(0, TOP_NODES_REPORTED)) {
-    told.push({
+    results.push({
       node: feasible[i]!.name,
       score: totals[i] ?? 0,
       scores: scores.map((plugin) => plugin.scores[i]!),
     });
   }
-  if (!few) return told;
+  if (!few) return results;
   for (const { node, rejection } of diagnosis.rejected) {
-    told.push({ node: node.name, failed: rejection.plugin, reason: rejection.reasons.join(", ") });
+    results.push({ node: node.name, failed: rejection.plugin, reason: rejection.reasons.join(", ") });
   }
-  return told;
+  return results;
 }

@@ -10,7 +10,7 @@ import type {
   StatefulSet,
 } from "../api/types";
 
-/** What the default selector is made of. */
+/** The listers from which the default selector is derived. */
 export interface WorkloadListers {
   servicesOf(namespace: string): readonly Service[];
   replicaSet(key: string): ReplicaSet | undefined;

@@ -10,17 +10,17 @@ export interface RejectedNode {
 
 /** Why a pod fits no node (upstream `framework.Diagnosis`). */
 export interface Diagnosis {
-  /** Nodes of the cluster. */
+  /** The total node count. */
   readonly nodes: number;
-  /** Nodes that were looked at, all in vain. */
+  /** Nodes rejected by a filter. */
   readonly rejected: readonly RejectedNode[];
   /** Applies to all nodes not in `rejected`. Undefined if there are none. */
   readonly others: Rejection | undefined;
-  /** A plugin found that no node can do; then the nodes were not looked at. */
+  /** Set if PreFilter rejected the pod, in which case no node was evaluated. */
   readonly preFilter: Rejection | undefined;
 }
 
-/** One reason and for how many nodes it holds. */
+/** A rejection reason and its node count. */
 export interface ReasonCount {
   readonly reason: string;
   readonly count: number;

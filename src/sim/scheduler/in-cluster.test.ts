@@ -4,7 +4,7 @@ import { SECOND } from "../kernel/time";
 import { ClusterHarness } from "../testing/cluster-harness";
 import type { Decision } from "./decision";
 
-/** The whole cluster: what scheduler, controllers and cloud do together with a real API server and real kubelets. */
+/** Sets up a full cluster with API server, scheduler, controllers, cloud and kubelets. */
 function setUp(config: ConstructorParameters<typeof ClusterHarness>[0] = {}) {
   const world = new ClusterHarness({ workload: "none", ...config });
   const list = <T>(path: string): T[] => (world.get(path).body as ApiList<T>).items;
@@ -21,8 +21,8 @@ function setUp(config: ConstructorParameters<typeof ClusterHarness>[0] = {}) {
         metadata: { name },
         spec: { containers: [container], terminationGracePeriodSeconds: 2, ...spec },
       };
-      const answer = world.request({ method: "POST", path: "/api/v1/namespaces/default/pods", body });
-      expect(answer.status).toBe(201);
+      const response = world.request({ method: "POST", path: "/api/v1/namespaces/default/pods", body });
+      expect(response.status).toBe(201);
     },
     decisions: (): Decision[] =>
       world.cluster.kernel.trace
@@ -33,7 +33,7 @@ function setUp(config: ConstructorParameters<typeof ClusterHarness>[0] = {}) {
 }
 
 describe("a pod of higher priority", () => {
-  it("takes the place of lesser ones", () => {
+  it("preempts lower-priority pods", () => {
     const { world, create, pod, events, decisions } = setUp({ workers: 1 });
     world.request({
       method: "POST",
@@ -59,8 +59,8 @@ describe("a pod of higher priority", () => {
   });
 });
 
-describe("a pod that fits nowhere", () => {
-  it("says why, and runs when a machine joins", () => {
+describe("an unschedulable pod", () => {
+  it("reports the reason, and runs when a node joins", () => {
     const { world, create, pod, events } = setUp({ workers: 1 });
     create("big", "3");
     create("second", "3");
@@ -85,7 +85,7 @@ describe("a pod that fits nowhere", () => {
   });
 });
 
-it("keeps pods off a cordoned node and lets those stay that are there", () => {
+it("avoids a cordoned node but keeps its existing pods", () => {
   const { world, create, pod, node } = setUp({ workers: 2 });
   create("before", "100m", { nodeSelector: { "kubernetes.io/hostname": "worker-1" } });
   world.until("it runs", () => pod("before").status.phase === "Running");
@@ -107,7 +107,7 @@ it("keeps pods off a cordoned node and lets those stay that are there", () => {
   expect(node("worker-1").spec.taints ?? []).toEqual([]);
 });
 
-it("evicts from a machine without power after 300 s, and not if it is back before", () => {
+it("evicts pods from a powered-off node after 300 s, unless it recovers first", () => {
   const { world, pods, node } = setUp({ workers: 3, workload: "web" });
   world.do({ type: "power-off", host: "worker-1" });
   world.until("the node is tainted", () =>
@@ -126,7 +126,7 @@ it("evicts from a machine without power after 300 s, and not if it is back befor
   expect(pods().filter((p) => p.metadata.deletionTimestamp === undefined)).toHaveLength(3);
 });
 
-it("frees a Node and its pods when the machine is given up", () => {
+it("deletes a Node and its pods when the machine is removed", () => {
   const { world, pods } = setUp({ workers: 3, workload: "web" });
   world.do({ type: "remove-worker", host: "worker-1" });
   world.until("the Node is gone", () => world.get("/api/v1/nodes/worker-1").status === 404, 90 * SECOND);
@@ -134,7 +134,7 @@ it("frees a Node and its pods when the machine is given up", () => {
   expect(pods()).toHaveLength(3);
 });
 
-it("rents a load balancer and gives it back", () => {
+it("provisions and releases a load balancer", () => {
   const { world } = setUp({ workers: 2, workload: "web" });
   const path = "/api/v1/namespaces/default/services/web";
   const service = () => world.get(path).body as Service;

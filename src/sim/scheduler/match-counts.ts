@@ -4,7 +4,7 @@ import type { PodInfo } from "./pod-info";
 /** Size of the LRU cache of counters. */
 const CAPACITY = 128;
 
-/** How many pods that a question matches each node has; index by `NodeInfo.slot`. */
+/** The matching pod counts of one query, indexed by `NodeInfo.slot`. */
 interface Counter {
   readonly matches: (pod: PodInfo) => boolean;
   readonly counts: number[];
@@ -51,7 +51,7 @@ export class MatchCounts {
     return counter.counts;
   }
 
-  /** A pod came to (+1) or left (-1) a node. */
+  /** Updates the counters when a pod is added to (+1) or removed from (-1) a node. */
   count(pod: PodInfo, node: NodeInfo, change: 1 | -1): void {
     for (const { matches, counts } of this.#counters.values()) {
       if (!matches(pod)) continue;
@@ -65,7 +65,7 @@ export class MatchCounts {
     this.#counters.clear();
   }
 
-  /** A slot is free again. */
+  /** Resets a removed node's slot. */
   release(slot: number): void {
     for (const { counts } of this.#counters.values()) if (slot < counts.length) counts[slot] = 0;
   }

@@ -5,8 +5,8 @@ const SQRT_2 = Math.SQRT2;
 const known: number[] = [];
 
 /**
- * The natural logarithm of an integer from 1 on, from basic operations only: `Math.log` may differ in its last bit
- * from engine to engine, and with it the scheduler's choice.
+ * Computes ln(n) for a positive integer with basic arithmetic. `Math.log` can differ in its last bit between engines,
+ * which would change scheduling decisions.
  */
 export function naturalLog(n: number): number {
   assert(Number.isInteger(n) && n >= 1, "the logarithm is for positive integers");

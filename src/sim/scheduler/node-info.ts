@@ -9,21 +9,18 @@ const NO_TAINTS: readonly Taint[] = [];
 const NO_IMAGES: ReadonlyMap<string, number> = new Map();
 const NOTHING: Resources = { cpuMilli: 0, memoryBytes: 0, ephemeralBytes: 0, extended: undefined };
 
-/**
- * A node with the sums that filters and scores read, kept up to date pod by pod (upstream
- * `framework.NodeInfo`). Amounts are millicores and bytes.
- */
+/** A node with incrementally updated totals, in millicores and bytes (upstream `framework.NodeInfo`). */
 export class NodeInfo {
   readonly name: string;
   /** Index into the counters of `MatchCounts`, unique among existing nodes. */
   readonly slot: number;
-  /** undefined while only pods that name this node are known, not the node itself. */
+  /** Undefined if the node is known only from its pods. */
   node: Node | undefined;
   labels: Labels = NO_LABELS;
   unschedulable = false;
-  /** Taints that keep pods away: NoSchedule and NoExecute. */
+  /** NoSchedule and NoExecute taints. */
   hardTaints: readonly Taint[] = NO_TAINTS;
-  /** Taints that are only avoided: PreferNoSchedule. */
+  /** PreferNoSchedule taints. */
   softTaints: readonly Taint[] = NO_TAINTS;
   allocatable: Resources = NOTHING;
   allowedPods = 0;
@@ -37,7 +34,7 @@ export class NodeInfo {
   scoredCpu = 0;
   scoredMemory = 0;
   readonly ports = new HostPorts();
-  /** Pods with any term about other pods, and those with a required anti-affinity. */
+  /** Pods with any inter-pod affinity term, and pods with required anti-affinity. */
   readonly withAffinity = new Set<PodInfo>();
   readonly withRequiredAntiAffinity = new Set<PodInfo>();
 
@@ -70,7 +67,7 @@ export class NodeInfo {
     if (pod.requiredAntiAffinity.length > 0) this.withRequiredAntiAffinity.add(pod);
   }
 
-  /** Takes out the pod with this key; gives what was there. */
+  /** Removes and returns a pod. */
   removePod(key: string): PodInfo | undefined {
     const pod = this.pods.get(key);
     if (pod === undefined) return undefined;

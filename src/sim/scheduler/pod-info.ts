@@ -6,17 +6,17 @@ import { specRequests, type Resources } from "../api/objects/pod-requests";
 import { milliValue, value } from "../api/notation/quantity";
 import type { Container, Labels, Pod, PodSpec } from "../api/types";
 
-/** What a container without requests counts as in scores (upstream `pkg/scheduler/util/pod_resources.go`). */
+/** Default requests used for scoring (upstream `pkg/scheduler/util/pod_resources.go`). */
 export const DEFAULT_MILLI_CPU = 100;
 export const DEFAULT_MEMORY_BYTES = 200 * 1024 * 1024;
 
-/** One term of a pod's (anti-)affinity to other pods, compiled. */
+/** A compiled pod affinity or anti-affinity term. */
 export interface AffinityTerm {
   readonly selector: Selector;
   readonly topologyKey: string;
-  /** Namespaces that it looks into by name. */
+  /** Namespaces selected by name. */
   readonly namespaces: ReadonlySet<string>;
-  /** Namespaces that it looks into by label; undefined for none. */
+  /** Selects additional namespaces by label. */
   readonly namespaceSelector: Selector | undefined;
 }
 
@@ -25,7 +25,7 @@ export interface WeightedAffinityTerm {
   readonly weight: number;
 }
 
-/** What follows from the spec alone, computed once a spec. */
+/** Data derived from a pod spec, computed once per spec. */
 interface SpecInfo {
   readonly requests: Resources;
   readonly scoredCpu: number;
@@ -50,7 +50,7 @@ export class PodInfo {
   readonly priority: number;
   readonly terminating: boolean;
   readonly requests: Resources;
-  /** Requests with defaults for containers that state none: only scores use them. */
+  /** Requests with defaults applied, used only for scoring. */
   readonly scoredCpu: number;
   readonly scoredMemory: number;
   readonly hostPorts: readonly HostPort[];
@@ -58,7 +58,7 @@ export class PodInfo {
   readonly requiredAntiAffinity: readonly AffinityTerm[];
   readonly preferredAffinity: readonly WeightedAffinityTerm[];
   readonly preferredAntiAffinity: readonly WeightedAffinityTerm[];
-  /** What it counts as while it is resized; else its spec. */
+  /** The spec with effective resources, which differ during a resize. */
   readonly #effective: PodSpec;
 
   constructor(pod: Pod) {
@@ -84,7 +84,7 @@ export class PodInfo {
     this.preferredAntiAffinity = weighted(ns, awayFrom?.preferredDuringSchedulingIgnoredDuringExecution);
   }
 
-  /** Takes over a newer object if nothing that matters here changed; false if a new PodInfo is needed. */
+  /** Updates the pod if the derived data is still valid. Returns false if a new PodInfo is needed. */
   refresh(pod: Pod): boolean {
     const same =
       pod.spec === this.pod.spec &&
@@ -102,7 +102,7 @@ export class PodInfo {
     return true;
   }
 
-  /** Whether it has any term about other pods. */
+  /** Whether the pod has any inter-pod affinity or anti-affinity term. */
   get hasAffinity(): boolean {
     return (
       this.requiredAffinity.length > 0 ||
@@ -160,7 +160,7 @@ type Preferred = NonNullable<
 
 const compiled = new WeakMap<Required[number], Map<string, AffinityTerm>>();
 
-/** Compiled once for each term and namespace: pods of one template share the term, and so the compiled one. */
+/** Memoized by term and namespace, so that pods from one template share the result. */
 function compile(namespace: string, term: Required[number]): AffinityTerm {
   let byNamespace = compiled.get(term);
   if (byNamespace === undefined) compiled.set(term, (byNamespace = new Map()));

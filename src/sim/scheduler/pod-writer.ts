@@ -11,10 +11,10 @@ import { SCHEDULER_NAME } from "./config";
 import type { Candidate } from "./preemption/victims";
 import type { Reservation } from "./volumes/pod-volumes";
 
-/** The longest text of an event (upstream `validation.NoteLengthLimit`). */
+/** The maximum Event message length (upstream `validation.NoteLengthLimit`). */
 const LONGEST_NOTE = 1024;
 
-/** What the scheduler writes about pods: bindings, conditions, nominations, evictions, events. */
+/** Writes the scheduler's bindings, conditions, nominations, evictions and events. */
 export class PodWriter {
   readonly #client: RestClient;
   readonly #recorder: EventRecorder;
@@ -73,8 +73,8 @@ export class PodWriter {
   }
 
   /**
-   * Pushes the victims aside, each with its time to end. Stops at the first that cannot be deleted. One that still
-   * waits for its volumes (`awaited`, by uid) only loses its place, and is scheduled again.
+   * Deletes the victims gracefully, stopping at the first error. Victims still waiting for volume binding (`awaited`,
+   * by UID) are rescheduled instead.
    */
   *evict(
     preemptor: Pod,

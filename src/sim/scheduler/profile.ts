@@ -15,13 +15,13 @@ import type { Snapshot } from "./snapshot";
 
 export interface WeightedPlugin {
   readonly plugin: Plugin;
-  /** What its score (0..100) is multiplied by; 0: it does not score. */
+  /** The score multiplier; 0 disables scoring. */
   readonly weight: number;
 }
 
 /**
- * The one table of order and weights (upstream `apis/config/v1/default_plugins.go`). Queue order is PrioritySort's,
- * preemption and binding are `preemption/` and `binding.ts`.
+ * Defines plugin order and weights (upstream `apis/config/v1/default_plugins.go`). Queue sorting, preemption and
+ * binding are in `plugins/priority-sort.ts`, `preemption/` and `pod-writer.ts`.
  */
 export function defaultProfile(
   snapshot: Snapshot,

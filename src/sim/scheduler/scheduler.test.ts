@@ -38,7 +38,7 @@ function setUp() {
   };
 }
 
-it("binds pods to nodes and says so", () => {
+it("binds pods and records events", () => {
   const world = setUp();
   world.node("a");
   world.node("b");
@@ -61,8 +61,8 @@ it("leaves pods of other schedulers alone", () => {
   expect(world.placeOf("p")).toBe("");
 });
 
-describe("a pod that fits nowhere", () => {
-  it("says why, and is bound as soon as there is room", () => {
+describe("an unschedulable pod", () => {
+  it("reports the reason, and is bound when capacity is available", () => {
     const world = setUp();
     world.node("a", { cpu: "1" });
     world.pod("p", { cpu: "2" });
@@ -80,7 +80,7 @@ describe("a pod that fits nowhere", () => {
     expect(world.placeOf("p")).toBe("b");
   });
 
-  it("waits for nodes to come", () => {
+  it("waits for nodes to register", () => {
     const world = setUp();
     world.pod("p");
     world.run(5);
@@ -91,7 +91,7 @@ describe("a pod that fits nowhere", () => {
   });
 });
 
-it("tries again when a binding is refused", () => {
+it("retries a rejected binding", () => {
   const world = setUp();
   world.node("a");
   let refusals = 0;
@@ -106,7 +106,7 @@ it("tries again when a binding is refused", () => {
   expect(world.events("FailedScheduling")[0]?.message).toContain('running Bind plugin "DefaultBinder"');
 });
 
-it("pushes less important pods aside and takes their place", () => {
+it("preempts lower-priority pods", () => {
   const world = setUp();
   world.node("a", { cpu: "4" });
   world.pod("low", { cpu: "3" });
@@ -129,7 +129,7 @@ it("pushes less important pods aside and takes their place", () => {
   expect(world.placeOf("vip")).toBe("a");
 });
 
-it("hands over when the leader dies, with the queue in order", () => {
+it("fails over to a standby with an up-to-date queue", () => {
   const world = setUp();
   world.run(5);
   const second = world.master.start("kube-scheduler", world.program);

@@ -45,11 +45,11 @@ export interface SchedulerOptions {
   readonly port?: number;
   readonly election?: ElectionConfig | undefined;
   readonly identity?: ClientCertificate;
-  /** What a pod shows in place of a certificate. */
+  /** A bearer token, used instead of a certificate when running in a pod. */
   readonly token?: () => string | undefined;
-  /** What pods call it; default: the cluster's own. */
+  /** The `schedulerName` to serve. Defaults to the default scheduler's. */
   readonly name?: string | undefined;
-  /** False: it works at once, without a lease. */
+  /** False disables leader election. */
   readonly leaderElect?: boolean;
   readonly leaseName?: string | undefined;
   /** Serve health checks on 127.0.0.1 only. */
@@ -60,12 +60,12 @@ const IDENTITY: ClientCertificate = { commonName: "system:kube-scheduler", organ
 
 /** A view of the scheduler's mutable state. Do not retain it. */
 export interface SchedulerView {
-  /** Does this one hold the lease? */
+  /** Whether this instance holds the lease. */
   readonly leading: boolean;
-  /** Who holds it as far as this one knows, or "". */
+  /** The last observed leader, or "". */
   readonly leader: string;
   readonly queue: { active: number; backoff: number; unschedulable: number; inFlight: number };
-  /** Pods that are kept back, and until when. */
+  /** Pods in backoff, with their expiry times. */
   readonly backoffs: readonly { readonly pod: string; readonly until: Micros }[];
   /** The newest decisions, oldest first. */
   readonly decisions: readonly Decision[];
@@ -74,8 +74,7 @@ export interface SchedulerView {
 const { port: HEALTH_PORT } = PORTS.scheduler;
 
 /**
- * kube-scheduler: finds a node for each pod that has none. Of several, one leads; the others follow the cluster,
- * too, so that they can take over with their queues filled. Exits when it loses its lease.
+ * Runs kube-scheduler. Standby instances keep their queues up to date for fast failover. Exits when it loses its lease.
  */
 export function schedulerProgram(options: SchedulerOptions = {}): Program {
   return function* scheduler(process) {
@@ -113,7 +112,7 @@ class Scheduler {
   readonly #volumeTools: VolumeTools;
   /** Pods with a preemption in progress, which must not be retried yet. */
   readonly #preempting = new Set<string>();
-  /** Volumes that pods wait for before they are bound, by the uids of the pods. */
+  /** Pending volume reservations by pod UID. */
   readonly #awaited = new Map<string, Reservation>();
   readonly #decisions: Decision[] = [];
 
@@ -195,11 +194,11 @@ class Scheduler {
     };
   }
 
-  /** Follows the cluster, waits to lead, leads; returns when the lease is lost. */
+  /** Starts the informers, and schedules while leading. Returns when the lease is lost. */
   *run(): Task {
     this.#watcher.connect({ cache: this.#cache, nominator: this.#nominator, queue: this.#queue });
     this.#informers.start(this.#process);
-    // Followers keep their queues in order as well, so that whoever takes over can begin at once.
+    // Standby instances also flush their queues, so that they can take over immediately.
     this.#process.spawn("flush back-off", this.#flush(BACKOFF_FLUSH_PERIOD));
     this.#process.spawn("flush unschedulable", this.#flush(UNSCHEDULABLE_FLUSH_PERIOD));
     yield* this.#informers.waitForSync();
@@ -222,7 +221,7 @@ class Scheduler {
     }
   }
 
-  /** One pod at a time. */
+  /** The scheduling loop, which handles one pod at a time. */
   *#schedule(): Task {
     for (;;) {
       const item = this.#queue.pop();
@@ -234,7 +233,7 @@ class Scheduler {
       yield CYCLE_TIME;
       this.#process.kernel.adopt(item.context);
       this.#scheduleOne(item);
-      // Its round goes on in the thread that writes.
+      // The round continues in the thread that writes the result.
       const { rounds } = this.#process.kernel;
       if (rounds) rounds.current = undefined;
     }
@@ -333,7 +332,7 @@ class Scheduler {
       if (!this.#volumeTools.isWanted(pod)) {
         this.#queue.done(item.key);
         this.#noteError(unbound);
-        // Another one of its name has come while it waited.
+        // The pod was recreated with the same name while it was waiting.
         if (item.pod.metadata.uid !== pod.metadata.uid) this.#queue.add(item.pod);
         return;
       }
@@ -377,7 +376,7 @@ class Scheduler {
     }
     const evicted = yield* this.#writer.evict(item.pod, candidate, this.#awaited);
     this.#preempting.delete(item.key);
-    // Otherwise the end of the victims is what brings the pod back.
+    // If victims remain, their deletion events requeue the pod.
     const victimsLeft = candidate.victims.some(({ key }) => this.#cache.has(key));
     if (!evicted.ok || !victimsLeft) this.#queue.activate(item.key);
   }

@@ -8,7 +8,7 @@ import type { NodeInfo } from "./node-info";
 import type { PodInfo } from "./pod-info";
 import type { QueuedKeys, SchedulingQueue } from "./queue/scheduling-queue";
 
-/** A node as the filter that dropped it saw it. */
+/** A rejected node's state at filter time. */
 export interface DroppedNode extends Pick<
   NodeInfo,
   "name" | "hardTaints" | "allocatable" | "usedCpu" | "usedMemory"
@@ -21,11 +21,11 @@ const MAX_NODES = 32;
 export class SchedulingRound extends Round {
   readonly pod: PodInfo;
   readonly decision: Decision;
-  /** What waited behind it. */
+  /** The pods still queued. */
   readonly queued: QueuedKeys;
-  /** The first of them. */
+  /** The first few rejected nodes. */
   readonly dropped: readonly DroppedNode[];
-  /** Why the remaining nodes were not even looked at, and how many those are. */
+  /** The rejection and count of the nodes that were not evaluated. */
   readonly others: { readonly rejection: Rejection; readonly count: number } | undefined;
   /** Why the binding failed. */
   error = "";

@@ -4,23 +4,23 @@ import { Quantity } from "../../api/cel/values";
 import { milliValue } from "../../api/notation/quantity";
 import type { Device, DeviceClass, DeviceResult, DeviceSubRequest, ResourceClaim } from "../../api/types";
 
-/** A device, and whose it is. */
+/** A device with its driver and pool. */
 export interface Offer {
   readonly driver: string;
   readonly pool: string;
   readonly device: Device;
 }
 
-/** So many choices are tried for one node: upstream gives up after ten seconds. */
+/** Bounds the search per node, in place of upstream's ten-second timeout. */
 const MAX_ATTEMPTS = 20_000;
 
 export const keyOf = ({ driver, pool, device }: Omit<DeviceResult, "request">): string =>
   `${driver}/${pool}/${device}`;
 
-/** By domain, then by name; a name without a domain is the driver's. */
-function byDomain<T>(driver: string, given: Readonly<Record<string, T>>, read: (one: T) => unknown): object {
+/** Groups values by domain. Unqualified names use the driver's domain. */
+function byDomain<T>(driver: string, values: Readonly<Record<string, T>>, read: (one: T) => unknown): object {
   const found = new Map<string, object>([[driver, {}]]);
-  for (const [key, one] of Object.entries(given)) {
+  for (const [key, one] of Object.entries(values)) {
     const [domain = "", name = ""] = key.includes("/") ? key.split("/") : [driver, key];
     found.set(domain, { ...found.get(domain), [name]: read(one) });
   }
@@ -38,14 +38,14 @@ function fits({ driver, device }: Offer, request: DeviceSubRequest, of: DeviceCl
     capacity: byDomain(driver, device.capacity ?? {}, ({ value = "0" }) => new Quantity(milliValue(value))),
   };
   return [...(of?.spec.selectors ?? []), ...(request.selectors ?? [])].every((selector) => {
-    const said = cel
+    const result = cel
       .get()
       .value(selector.cel?.expression ?? "true", (name) => (name === "device" ? seen : undefined));
-    return said.ok && said.value === true;
+    return result.ok && result.value === true;
   });
 }
 
-/** The ways in which each request of a claim can be met, the best first, with what results call them. */
+/** Lists each request's alternatives in priority order, with their result names. */
 export function choicesOf({ spec }: ResourceClaim): (readonly (readonly [string, DeviceSubRequest])[])[] {
   return (spec.devices?.requests ?? []).map(({ name = "", exactly, firstAvailable = [] }) =>
     exactly === undefined ? firstAvailable.map((one) => [`${name}/${one.name}`, one]) : [[name, exactly]],
@@ -58,7 +58,7 @@ interface Pick {
   readonly offer: Offer;
 }
 
-/** Do the devices that a claim has so far agree in the attributes that it names? */
+/** Whether the picked devices satisfy the claim's `matchAttribute` constraints. */
 function agree(claim: ResourceClaim, picks: readonly Pick[]): boolean {
   return (claim.spec.devices?.constraints ?? []).every(({ requests = [], matchAttribute: name }) => {
     if (name === undefined) return true;
@@ -77,14 +77,17 @@ function agree(claim: ResourceClaim, picks: readonly Pick[]): boolean {
   });
 }
 
-/** @param taken keys of the devices that others have @returns undefined: not all claims can be met */
+/**
+ * @param taken the keys of already allocated devices
+ * @returns undefined if any claim cannot be satisfied
+ */
 export function allocate(
   claims: readonly ResourceClaim[],
   offers: readonly Offer[],
   taken: ReadonlySet<string>,
   classOf: (name: string) => DeviceClass | undefined,
 ): ReadonlyMap<ResourceClaim, DeviceResult[]> | undefined {
-  const wishes = claims.flatMap((claim) =>
+  const requests = claims.flatMap((claim) =>
     choicesOf(claim).map((choices) =>
       choices.map(([request, wanted]) => {
         const fitting = offers.filter((offer) => fits(offer, wanted, classOf(wanted.deviceClassName ?? "")));
@@ -96,8 +99,8 @@ export function allocate(
   );
   let tries = 0;
   const meet = (i: number, picks: readonly Pick[]): readonly Pick[] | undefined => {
-    if (i === wishes.length) return picks;
-    for (const { count, candidates } of wishes[i] ?? []) {
+    if (i === requests.length) return picks;
+    for (const { count, candidates } of requests[i] ?? []) {
       const found = choose(i, picks, candidates, count);
       if (found !== undefined) return found;
     }

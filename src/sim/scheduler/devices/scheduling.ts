@@ -30,14 +30,14 @@ export class DeviceScheduling implements VolumeScheduling {
   readonly #classes: Informer<DeviceClass>;
 
   constructor({ client, informers, queue }: VolumeTools) {
-    const told = informers.informer(resourceClaims);
+    const claimInformer = informers.informer(resourceClaims);
     this.#client = client;
-    this.#claims = new AssumeCache(told);
+    this.#claims = new AssumeCache(claimInformer);
     this.#slices = informers.informer(resourceSlices);
     this.#classes = informers.informer(deviceClasses);
     const event = { kind: STORAGE, what: "storage" } as const;
     const changed = (): void => queue.moveAll(event);
-    for (const informer of [told, this.#slices, this.#classes])
+    for (const informer of [claimInformer, this.#slices, this.#classes])
       informer.addHandler({ onAdd: changed, onUpdate: changed, onDelete: changed });
   }
 
@@ -57,7 +57,7 @@ export class DeviceScheduling implements VolumeScheduling {
     return found;
   }
 
-  /** What those get on a node that have nothing yet. */
+  /** Plans allocations on a node for the unallocated claims. */
   #planned(
     own: readonly ResourceClaim[],
     node: Node,
@@ -89,7 +89,7 @@ export class DeviceScheduling implements VolumeScheduling {
     return { ...claim, status: { allocation: { devices: { results }, ...(isLocal && { nodeSelector }) } } };
   }
 
-  /** Writes what was assumed of a claim into it as it is by now. */
+  /** Writes an assumed allocation to the latest version of the claim. */
   *#write(
     { metadata: { namespace, name }, status: { allocation } }: ResourceClaim,
     pod: Pod,
@@ -138,7 +138,7 @@ export class DeviceScheduling implements VolumeScheduling {
     const open = own
       .filter((claim) => !isReservedFor(claim, pod))
       .map((claim) => this.#allocated(claim, plan.get(claim), node));
-    // What is planned counts as done at once, and for longer than the write of the finalizer.
+    // Assume the allocation immediately. The assumption must outlast the finalizer write.
     for (const claim of open)
       this.#claims.assume({
         ...claim,

@@ -1,13 +1,13 @@
 import type { Node, Pod } from "../../api/types";
 
-/** Kinds of changes in the cluster that may let a rejected pod be scheduled; bits, as plugins name several. */
+/** Bit flags for cluster events that can make a rejected pod schedulable. */
 export const NODE_ADDED = 1;
 export const NODE_DELETED = 2;
 export const NODE_ALLOCATABLE = 4;
 export const NODE_LABELS = 8;
 /** Taints, or `spec.unschedulable`. */
 export const NODE_TAINTS = 16;
-/** A bound pod appeared, changed its labels, or went. */
+/** A bound pod was added, relabeled or deleted. */
 export const POD_ADDED = 32;
 export const POD_LABELS = 64;
 export const POD_DELETED = 128;
@@ -21,7 +21,7 @@ export const SELF_SCALED_DOWN = 4096;
 /** A claim, a volume or a class appeared or changed. */
 export const STORAGE = 8192;
 
-/** A change, with the object before and after; one of them is undefined when it appeared or went. */
+/** An event with the old and new object. One of them is undefined on add or delete. */
 export type ClusterEvent =
   | {
       readonly kind: number;
@@ -38,19 +38,19 @@ export type ClusterEvent =
   | {
       readonly kind: number;
       readonly what: "storage";
-      /** Of a claim: whether a pod uses it. */
+      /** For claim events, tests whether a pod uses the claim. */
       readonly claim?: (pod: Pod) => boolean;
     };
 
 /** A plugin's interest in changes (upstream `ClusterEventWithHint`). */
 export interface EventInterest {
-  /** Kinds, or'ed together. */
+  /** A bitmask of event kinds. */
   readonly kinds: number;
   /** The queueing hint: whether the change may help this pod. Absent: always. */
   readonly helps?: (pod: Pod, event: ClusterEvent) => boolean;
 }
 
-/** Which kinds of change lie between two versions of a node; 0 for none that matters. */
+/** Returns the event bits for a node update; 0 if it is irrelevant. */
 export function nodeChanges(old: Node, next: Node): number {
   let kinds = 0;
   if (

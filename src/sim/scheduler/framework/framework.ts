@@ -7,7 +7,7 @@ import type { Snapshot } from "../snapshot";
 import type { EventInterest } from "./events";
 import { MAX_SCORE, Rejection, type NodeFilter } from "./plugin";
 
-/** The filters of one pod, in the table's order. */
+/** One pod's filters, in profile order. */
 export class FilterSet {
   readonly filters: readonly NodeFilter[];
 
@@ -15,7 +15,7 @@ export class FilterSet {
     this.filters = filters;
   }
 
-  /** The first no; undefined if the pod fits. */
+  /** Returns the first rejection, or undefined if the pod fits. */
   check(node: NodeInfo): Rejection | undefined {
     const { filters } = this;
     for (let i = 0; i < filters.length; i++) {
@@ -30,7 +30,7 @@ export class FilterSet {
     return new FilterSet(this.filters.map((filter) => filter.clone?.() ?? filter));
   }
 
-  /** What if the pod were on the node, too? Changes `node`, which must be a clone. */
+  /** Simulates adding a pod. Mutates `node`, which must be a clone. */
   addPod(pod: PodInfo, node: NodeInfo): void {
     node.addPod(pod);
     for (const filter of this.filters) filter.addPod?.(pod, node);
@@ -42,7 +42,7 @@ export class FilterSet {
   }
 }
 
-/** What the preparation of the filters gave. */
+/** The result of PreFilter. */
 export type Prepared =
   | { readonly rejection: Rejection }
   | {
@@ -53,7 +53,7 @@ export type Prepared =
       readonly onlyBy: readonly string[];
     };
 
-/** Scores of one plugin, index as the nodes. */
+/** One plugin's scores, indexed like the nodes. */
 export interface PluginScores {
   readonly plugin: string;
   readonly weight: number;
@@ -82,7 +82,7 @@ export class Framework {
     return undefined;
   }
 
-  /** What may make a pod schedulable that a plugin rejected; undefined for a plugin that is not known. */
+  /** The events that a plugin registered; undefined for an unknown plugin. */
   interests(plugin: string): readonly EventInterest[] | undefined {
     return this.#interests.get(plugin);
   }
@@ -105,7 +105,7 @@ export class Framework {
     return { rejection: undefined, filters: new FilterSet(filters), only, onlyBy };
   }
 
-  /** Scores the nodes that the pod fits: 0..100 from each plugin that has an opinion. */
+  /** Scores the feasible nodes from 0 to 100 with each applicable plugin. */
   score(pod: PodInfo, nodes: readonly NodeInfo[]): PluginScores[] {
     const all: PluginScores[] = [];
     for (const { plugin, weight } of this.#plugins) {
@@ -116,7 +116,7 @@ export class Framework {
       for (let i = 0; i < nodes.length; i++) scores.push(scorer.score(nodes[i]!));
       scorer.normalize?.(scores, nodes);
       for (const score of scores) {
-        // Written out: a closure for each score would cost more than the scores.
+        // Check inline, to avoid allocating a message closure per score.
         if (!(score >= 0 && score <= MAX_SCORE)) assert(false, `${plugin.name} gave the score ${score}`);
       }
       all.push({ plugin: plugin.name, weight, scores });

@@ -4,13 +4,10 @@ import type { PodInfo } from "../pod-info";
 import type { Snapshot } from "../snapshot";
 import type { EventInterest } from "./events";
 
-/**
- * Whether removing other pods could help: "Unschedulable" yes, "UnschedulableAndUnresolvable" no; so only nodes
- * with the former are candidates for preemption.
- */
+/** Preemption can resolve only "Unschedulable", so only those nodes are candidates. */
 export type RejectionCode = "Unschedulable" | "UnschedulableAndUnresolvable";
 
-/** A plugin's no. */
+/** A plugin's rejection of a pod. */
 export class Rejection {
   readonly plugin: string;
   readonly code: RejectionCode;
@@ -29,7 +26,7 @@ export class Rejection {
 
 /** A plugin's filter, prepared for one pod. */
 export interface NodeFilter {
-  /** undefined when the pod fits as far as this plugin is concerned. */
+  /** Returns undefined if the node passes. */
   check(node: NodeInfo): Rejection | undefined;
   /** Simulate adding or removing a pod. Not needed by filters that depend only on `node`. */
   addPod?(pod: PodInfo, node: NodeInfo): void;
@@ -41,28 +38,25 @@ export interface NodeFilter {
 /** A plugin's score, prepared for one pod and the nodes that it fits. */
 export interface NodeScorer {
   score(node: NodeInfo): number;
-  /** Brings the scores (index as `nodes`) into 0..100, in place. Absent: they are already. */
+  /** Normalizes the scores to 0..100 in place. Omit it if they are already in range. */
   normalize?(scores: number[], nodes: readonly NodeInfo[]): void;
 }
 
 /** The highest score that a plugin gives. */
 export const MAX_SCORE = 100;
 
-/**
- * One rule of the scheduler. Each method is an extension point; a plugin has those it needs
- * (upstream `pkg/scheduler/framework/interface.go`).
- */
+/** A scheduler plugin. Each optional method is an extension point (upstream `pkg/scheduler/framework/interface.go`). */
 export interface Plugin {
   readonly name: string;
-  /** Why the pod may not enter the active queue at all; undefined if it may. */
+  /** Returns a reason to keep the pod out of the active queue, if any. */
   preEnqueue?(pod: Pod): string | undefined;
-  /** Names of the only nodes worth looking at; undefined: all. */
+  /** Restricts the candidate nodes; undefined allows all. */
   onlyNodes?(pod: PodInfo): ReadonlySet<string> | undefined;
-  /** The filter for this pod; undefined if there is nothing to check; a rejection if no node can do. */
+  /** PreFilter: returns a filter, a rejection for all nodes, or undefined to skip. */
   prepareFilter?(pod: PodInfo, snapshot: Snapshot): NodeFilter | Rejection | undefined;
-  /** The score for this pod among `nodes`; undefined if it has no opinion. */
+  /** PreScore: returns a scorer, or undefined to skip. */
   prepareScore?(pod: PodInfo, nodes: readonly NodeInfo[], snapshot: Snapshot): NodeScorer | undefined;
-  /** What may make a pod schedulable that this plugin rejected. */
+  /** Events that can make a pod rejected by this plugin schedulable. */
   readonly events: readonly EventInterest[];
 }
 

@@ -2,7 +2,7 @@ import type { NodeInfo } from "../node-info";
 import type { AffinityTerm, PodInfo } from "../pod-info";
 import type { Snapshot } from "../snapshot";
 
-/** Whether a term of one pod is about another pod. */
+/** Whether an affinity term selects a pod. */
 export function termMatches(term: AffinityTerm, pod: PodInfo, snapshot: Snapshot): boolean {
   const inNamespace =
     term.namespaces.has(pod.namespace) ||
@@ -10,7 +10,7 @@ export function termMatches(term: AffinityTerm, pod: PodInfo, snapshot: Snapshot
   return inNamespace && term.selector.matches(pod.labels);
 }
 
-/** Whether all terms are about a pod; false without terms. */
+/** Whether all terms select a pod. False if there are no terms. */
 export function allTermsMatch(terms: readonly AffinityTerm[], pod: PodInfo, snapshot: Snapshot): boolean {
   if (terms.length === 0) return false;
   for (const term of terms) if (!termMatches(term, pod, snapshot)) return false;
@@ -32,16 +32,16 @@ export class IncomingMatch {
   }
 
   by(term: AffinityTerm): boolean {
-    let answer = this.#known.get(term);
-    if (answer === undefined) {
-      answer = termMatches(term, this.#pod, this.#snapshot);
-      this.#known.set(term, answer);
+    let matches = this.#known.get(term);
+    if (matches === undefined) {
+      matches = termMatches(term, this.#pod, this.#snapshot);
+      this.#known.set(term, matches);
     }
-    return answer;
+    return matches;
   }
 }
 
-/** Calls `visit` for every node with pods that all of the terms are about. */
+/** Calls `visit` for each node with pods that match all terms. */
 export function forMatchingNodes(
   terms: readonly AffinityTerm[],
   snapshot: Snapshot,

@@ -22,9 +22,9 @@ const PLAIN = makeNode("plain", { labels: { zone: "b" } });
 
 describe("taints and cordons", () => {
   it.each<[string, Pod, string[]]>([
-    ["keep a pod away that tolerates nothing", makePod("p"), ["plain"]],
+    ["reject a pod without tolerations", makePod("p"), ["plain"]],
     [
-      "let a pod in that tolerates the taint",
+      "admit a pod that tolerates the taint",
       makePod("p", { spec: { tolerations: [{ key: "gpu", operator: "Exists" }] } }),
       ["gpu", "plain"],
     ],
@@ -37,7 +37,7 @@ describe("taints and cordons", () => {
     expect(filter(pod, [GPU, PLAIN]).fits.toSorted(compareText)).toEqual(fits);
   });
 
-  it("names the reasons as upstream does", () => {
+  it("uses upstream's rejection reasons", () => {
     const cordoned = makeNode("cordoned", { spec: { unschedulable: true } });
     expect(filter(makePod("p"), [GPU, cordoned]).reasons).toEqual({
       gpu: "node(s) had untolerated taint(s)",
@@ -68,7 +68,7 @@ describe("node affinity", () => {
     expect(filter(makePod("p", { spec }), [A, PLAIN]).fits).toEqual(fits);
   });
 
-  it("looks only at nodes that are named", () => {
+  it("evaluates only the nodes named in matchFields", () => {
     const field = { key: "metadata.name", operator: "In", values: ["plain", "nowhere"] };
     const nodeAffinity = {
       requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [{ matchFields: [field] }] },
@@ -84,27 +84,27 @@ describe("resources", () => {
     ["CPU", makePod("p", { cpu: "3" }), "Insufficient cpu"],
     ["memory", makePod("p", { memory: "7Gi" }), "Insufficient memory"],
     ["both", makePod("p", { cpu: "3", memory: "7Gi" }), "Insufficient cpu,Insufficient memory"],
-  ])("%s that is taken", (_, pod, reason) => {
+  ])("rejects a node with insufficient %s", (_, pod, reason) => {
     const bound = makePod("b", { node: "plain", cpu: "2", memory: "2Gi" });
     const { reasons, resolvable } = filter(pod, [PLAIN], [bound]);
     expect(reasons).toEqual({ plain: reason });
     expect(resolvable).toEqual([true]);
   });
 
-  it("cannot be helped where the node is too small", () => {
+  it("is unresolvable if the request exceeds allocatable", () => {
     const { reasons, resolvable } = filter(makePod("p", { cpu: "5" }), [PLAIN]);
     expect(reasons).toEqual({ plain: "Insufficient cpu" });
     expect(resolvable).toEqual([false]);
   });
 
-  it("counts pods", () => {
+  it("enforces the pod limit", () => {
     const small = makeNode("small", { pods: "1" });
     expect(filter(makePod("p"), [small], [makePod("b", { node: "small" })]).reasons).toEqual({
       small: "Too many pods",
     });
   });
 
-  it("knows resources by name", () => {
+  it("checks extended resources", () => {
     const spec = { containers: [{ name: "c", image: "x", resources: { requests: { "x.io/gpu": "2" } } }] };
     const node = makeNode("n", {
       status: { allocatable: { cpu: "1", memory: "1Gi", pods: "9", "x.io/gpu": "1" } },
@@ -160,7 +160,7 @@ describe("topology spread", () => {
   const bound = [makePod("1", { node: "a1", labels }), makePod("2", { node: "a2", labels })];
 
   it.each<[string, number, object, string[]]>([
-    ["the fuller zone is closed", 1, {}, ["b1"]],
+    ["rejects the fuller zone", 1, {}, ["b1"]],
     ["a larger skew is allowed", 3, {}, ["a1", "a2", "b1"]],
     ["too few domains count as an empty one", 1, { minDomains: 3 }, ["b1"]],
   ])("%s", (_, maxSkew, extra, fits) => {
@@ -168,7 +168,7 @@ describe("topology spread", () => {
     expect(filter(pod, nodes, bound).fits.toSorted(compareText)).toEqual(fits);
   });
 
-  it("does not count pods that are on their way out", () => {
+  it("does not count terminating pods", () => {
     const going = bound.map((pod) => ({
       ...pod,
       metadata: { ...pod.metadata, deletionTimestamp: "2026-01-01T00:00:00Z" },
@@ -176,7 +176,7 @@ describe("topology spread", () => {
     expect(filter(makePod("p", { labels, spec: spread(1) }), nodes, going).fits).toHaveLength(3);
   });
 
-  it("rejects nodes without the label for good", () => {
+  it("rejects nodes without the topology label as unresolvable", () => {
     const bare = makeNode("bare");
     const { reasons } = filter(makePod("p", { labels, spec: spread(1) }), [...nodes, bare], bound);
     expect(reasons["bare"]).toBe(
@@ -186,7 +186,7 @@ describe("topology spread", () => {
   });
 });
 
-describe("affinity between pods", () => {
+describe("inter-pod affinity", () => {
   const nodes = ["a1", "a2", "b1"].map((name) => makeNode(name, { labels: { zone: name[0]! } }));
   const term = (app: string, topologyKey = "zone") => ({
     topologyKey,
@@ -210,14 +210,14 @@ describe("affinity between pods", () => {
     ],
     ["far", makePod("p", { spec: far("db") }), [db], ["b1"], "node(s) didn't match pod anti-affinity rules"],
     [
-      "not where others do not want it",
+      "existing pods' anti-affinity",
       makePod("p", { labels: { app: "noisy" } }),
       [makePod("calm", { node: "b1", spec: far("noisy") })],
       ["a1", "a2"],
       "node(s) didn't satisfy existing pods anti-affinity rules",
     ],
     [
-      "near nobody there",
+      "affinity without a matching pod",
       makePod("p", { spec: near("x") }),
       [db],
       [],
@@ -229,20 +229,22 @@ describe("affinity between pods", () => {
     expect(new Set(Object.values(result.reasons))).toEqual(new Set([reason]));
   });
 
-  it("lets the first of a group that wants to be together in anywhere", () => {
+  it("allows the first pod with self-affinity on any node", () => {
     expect(filter(makePod("p", { labels: { app: "x" }, spec: near("x") }), nodes, [db]).fits).toHaveLength(3);
   });
 
-  it("looks into its own namespace only, unless told", () => {
+  it("matches only the pod's namespace by default", () => {
     const other = makePod("p", { namespace: "other", spec: near("db") });
     expect(filter(other, nodes, [db]).fits).toEqual([]);
-    const told = {
+    const crossNamespace = {
       affinity: {
         podAffinity: {
           requiredDuringSchedulingIgnoredDuringExecution: [{ ...term("db"), namespaces: ["default"] }],
         },
       },
     };
-    expect(filter(makePod("p", { namespace: "other", spec: told }), nodes, [db]).fits).toHaveLength(2);
+    expect(filter(makePod("p", { namespace: "other", spec: crossNamespace }), nodes, [db]).fits).toHaveLength(
+      2,
+    );
   });
 });

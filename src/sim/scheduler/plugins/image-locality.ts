@@ -4,9 +4,9 @@ import type { Pod, Volume } from "../../api/types";
 import type { Snapshot } from "../snapshot";
 
 const MIB = 1024 * 1024;
-/** Below this an image's pull is not worth counting. */
+/** Total image sizes below this score 0. */
 const SMALLEST = 23 * MIB;
-/** Above this, for each container, more does not count. */
+/** The size per container at which the score saturates. */
 const LARGEST = 1000 * MIB;
 
 interface WantedImage {
@@ -29,12 +29,12 @@ class ImageScorer implements NodeScorer {
     let sum = 0;
     for (const { name, holders } of this.#images) {
       const size = node.images.get(name);
-      // An image that few nodes have counts less, so that a workload does not gather on the one that has it.
+      // Scale by the image's spread, to avoid concentrating pods on the few nodes that have it.
       if (size !== undefined) sum += Math.floor(size * (holders / this.#nodes));
     }
-    const most = LARGEST * this.#containers;
-    const clipped = sum < SMALLEST ? SMALLEST : sum > most ? most : sum;
-    return Math.floor((MAX_SCORE * (clipped - SMALLEST)) / (most - SMALLEST));
+    const maxSize = LARGEST * this.#containers;
+    const clipped = sum < SMALLEST ? SMALLEST : sum > maxSize ? maxSize : sum;
+    return Math.floor((MAX_SCORE * (clipped - SMALLEST)) / (maxSize - SMALLEST));
   }
 }
 
@@ -43,7 +43,7 @@ function normalized(image: string): string {
   return image.lastIndexOf(":") <= image.lastIndexOf("/") ? `${image}:latest` : image;
 }
 
-/** Images of volumes add to the sum; how much counts at most follows from the containers alone, as in v1.36. */
+/** As in v1.36, image volumes add to the sum, but the maximum depends only on the container count. */
 function wantedImages(pod: Pod, snapshot: Snapshot): { images: WantedImage[]; containers: number } {
   const containers = [...(pod.spec.initContainers ?? []), ...pod.spec.containers];
   const volumes: readonly Volume[] = pod.spec.volumes ?? [];

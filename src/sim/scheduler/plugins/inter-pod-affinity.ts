@@ -16,10 +16,10 @@ import { allTermsMatch, forMatchingNodes, IncomingMatch, termMatches } from "./a
 import { TopologyPairs } from "./topology-pairs";
 
 const NAME = "InterPodAffinity";
-/** What a required affinity of an existing pod counts in the score of a node near it. */
+/** The scoring weight of an existing pod's required affinity. */
 const HARD_AFFINITY_WEIGHT = 1;
 
-const NO_FRIENDS = new Rejection(
+const AFFINITY_MISMATCH = new Rejection(
   NAME,
   "UnschedulableAndUnresolvable",
   "node(s) didn't match pod affinity rules",
@@ -36,7 +36,7 @@ class AffinityFilter implements NodeFilter {
   readonly #pod: PodInfo;
   readonly #snapshot: Snapshot;
   readonly #incoming: IncomingMatch;
-  /** Pairs in which existing pods do not want this one; with pods it wants; with pods it does not want. */
+  /** Topology pairs matched by existing pods' anti-affinity, this pod's affinity, and its anti-affinity. */
   readonly #unwelcome: TopologyPairs;
   readonly #friends: TopologyPairs;
   readonly #foes: TopologyPairs;
@@ -54,7 +54,7 @@ class AffinityFilter implements NodeFilter {
   }
 
   check(node: NodeInfo): Rejection | undefined {
-    if (!this.#hasFriends(node)) return NO_FRIENDS;
+    if (!this.#hasFriends(node)) return AFFINITY_MISMATCH;
     for (const { topologyKey } of this.#pod.requiredAntiAffinity) {
       const value = node.labels[topologyKey];
       if (value !== undefined && this.#foes.get(topologyKey, value) > 0) return FOES_HERE;
@@ -87,7 +87,7 @@ class AffinityFilter implements NodeFilter {
       if (this.#friends.get(topologyKey, value) <= 0) everywhere = false;
     }
     if (everywhere) return true;
-    // The first pod of a group that wants to be together has nobody to join yet.
+    // Allow the first pod of a group with affinity to itself.
     return this.#friends.empty && allTermsMatch(terms, this.#pod, this.#snapshot);
   }
 
@@ -140,15 +140,15 @@ class AffinityScorer implements NodeScorer {
   }
 
   normalize(scores: number[]): void {
-    let least = Infinity;
-    let most = -Infinity;
+    let min = Infinity;
+    let max = -Infinity;
     for (const score of scores) {
-      if (score < least) least = score;
-      if (score > most) most = score;
+      if (score < min) min = score;
+      if (score > max) max = score;
     }
-    const span = most - least;
+    const span = max - min;
     for (let i = 0; i < scores.length; i++) {
-      scores[i] = span > 0 ? Math.floor(MAX_SCORE * ((scores[i]! - least) / span)) : 0;
+      scores[i] = span > 0 ? Math.floor(MAX_SCORE * ((scores[i]! - min) / span)) : 0;
     }
   }
 }
@@ -170,7 +170,7 @@ function prepareScore(pod: PodInfo, _nodes: readonly NodeInfo[], snapshot: Snaps
   return pairs.empty ? undefined : new AffinityScorer(pairs);
 }
 
-/** What an existing pod's own terms make of a node for the incoming pod. */
+/** Scores an existing pod's terms against the incoming pod. */
 function addExisting(pairs: TopologyPairs, node: NodeInfo, existing: PodInfo, incoming: IncomingMatch): void {
   for (const term of existing.requiredAffinity) {
     if (incoming.by(term)) pairs.add(node, term.topologyKey, HARD_AFFINITY_WEIGHT);
@@ -183,7 +183,7 @@ function addExisting(pairs: TopologyPairs, node: NodeInfo, existing: PodInfo, in
   }
 }
 
-/** A pod that came may be one it wants to be near; one that went may be one that kept it away. */
+/** Queueing hint: an added pod may satisfy affinity, and a deleted one may resolve anti-affinity. */
 function podHelps(snapshot: Snapshot, pod: Pod, event: ClusterEvent): boolean {
   if (event.what !== "pod") return false;
   const waiting = new PodInfo(pod);

@@ -62,7 +62,7 @@ export function hasNodeRequirements(pod: Pod): boolean {
   return requiredTerms(pod) !== undefined;
 }
 
-/** Nodes that the terms name outright (`metadata.name In [x]`), as DaemonSet pods do; undefined if any does not. */
+/** Nodes selected by `metadata.name In [x]`, as in DaemonSet pods. Undefined if any term lacks that field. */
 function namedNodes(pod: Pod): ReadonlySet<string> | undefined {
   const terms = requiredTerms(pod);
   if (terms === undefined || terms.length === 0) return undefined;

@@ -20,7 +20,7 @@ class NodeNameFilter implements NodeFilter {
   }
 }
 
-/** A pod that names its node fits nowhere else (upstream `plugins/nodename`). */
+/** Enforces `spec.nodeName` (upstream `plugins/nodename`). */
 export const nodeName: Plugin = {
   name: "NodeName",
   prepareFilter({ pod }) {

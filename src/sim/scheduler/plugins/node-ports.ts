@@ -19,7 +19,7 @@ class NodePortsFilter implements NodeFilter {
   }
 }
 
-/** Two pods cannot have one host port (upstream `plugins/nodeports`). */
+/** Rejects nodes with host port conflicts (upstream `plugins/nodeports`). */
 export const nodePorts: Plugin = {
   name: "NodePorts",
   prepareFilter: ({ hostPorts }) => (hostPorts.length === 0 ? undefined : new NodePortsFilter(hostPorts)),

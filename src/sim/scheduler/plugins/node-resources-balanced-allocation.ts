@@ -14,7 +14,7 @@ class BalancedScorer implements NodeScorer {
   score(node: NodeInfo): number {
     const after = balance(node, node.usedCpu + this.#cpu, node.usedMemory + this.#memory);
     const before = balance(node, node.usedCpu, node.usedMemory);
-    // Each is in 50..100, and so is what they make: 75 if the pod changes nothing.
+    // Both balances and the result are in 50..100. An unchanged balance scores 75.
     return MAX_SCORE / 2 + Math.floor((MAX_SCORE / 2 + after - before) / 2);
   }
 }
@@ -32,8 +32,7 @@ function balance({ allocatable }: NodeInfo, usedCpu: number, usedMemory: number)
 }
 
 /**
- * Prefers nodes on which the pod brings the shares of used CPU and memory closer together (upstream
- * `balanced_allocation.go`).
+ * Prefers nodes where the pod improves the balance of CPU and memory allocation (upstream `balanced_allocation.go`).
  */
 export const nodeResourcesBalancedAllocation: Plugin = {
   name: "NodeResourcesBalancedAllocation",

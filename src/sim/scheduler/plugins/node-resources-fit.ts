@@ -14,7 +14,7 @@ import type { PodInfo } from "../pod-info";
 
 const NAME = "NodeResourcesFit";
 
-/** Whether a node has enough of everything left. */
+/** Checks that a node has enough free resources. */
 class FitFilter implements NodeFilter {
   readonly #requests: Resources;
 
@@ -38,28 +38,28 @@ class FitFilter implements NodeFilter {
   }
 }
 
-/** All that is short on a node; undefined if nothing is after all. */
+/** Lists a node's insufficient resources, if any. */
 function explain(want: Resources, node: NodeInfo): Rejection | undefined {
   const reasons: string[] = [];
   let resolvable = true;
   if (node.pods.size + 1 > node.allowedPods) reasons.push("Too many pods");
-  const need = (name: string, asked: number, has: number, used: number) => {
-    if (asked === 0 || asked <= has - used) return;
+  const need = (name: string, requested: number, has: number, used: number) => {
+    if (requested === 0 || requested <= has - used) return;
     reasons.push(`Insufficient ${name}`);
-    if (asked > has) resolvable = false;
+    if (requested > has) resolvable = false;
   };
   const have = node.allocatable;
   need("cpu", want.cpuMilli, have.cpuMilli, node.usedCpu);
   need("memory", want.memoryBytes, have.memoryBytes, node.usedMemory);
   need("ephemeral-storage", want.ephemeralBytes, have.ephemeralBytes, node.usedEphemeral);
-  for (const [name, asked] of want.extended ?? []) {
-    need(name, asked, have.extended?.get(name) ?? 0, node.usedExtended?.get(name) ?? 0);
+  for (const [name, requested] of want.extended ?? []) {
+    need(name, requested, have.extended?.get(name) ?? 0, node.usedExtended?.get(name) ?? 0);
   }
   if (reasons.length === 0) return undefined;
   return new Rejection(NAME, resolvable ? "Unschedulable" : "UnschedulableAndUnresolvable", ...reasons);
 }
 
-/** The emptier, the better: spreads pods (upstream `least_allocated.go`; CPU and memory, weight 1 each). */
+/** Prefers the least allocated nodes, weighting CPU and memory equally (upstream `least_allocated.go`). */
 class LeastAllocatedScorer implements NodeScorer {
   readonly #cpu: number;
   readonly #memory: number;
@@ -89,7 +89,7 @@ function unusedShare(capacity: number, requested: number): number {
   return requested > capacity ? 0 : Math.floor(((capacity - requested) * MAX_SCORE) / capacity);
 }
 
-/** Whether a node, were it empty, would be large enough. */
+/** Whether the pod would fit on the node if it were empty. */
 function couldFit(pod: Pod, node: Node | undefined): boolean {
   if (node === undefined) return false;
   const have = toResources(node.status.allocatable);
@@ -102,7 +102,7 @@ function couldFit(pod: Pod, node: Node | undefined): boolean {
   return true;
 }
 
-/** Requests against what is left on the node (upstream `plugins/noderesources/fit.go`). */
+/** Compares pod requests with free node resources (upstream `plugins/noderesources/fit.go`). */
 export const nodeResourcesFit: Plugin = {
   name: NAME,
   prepareFilter: ({ requests }) => new FitFilter(requests),

@@ -17,7 +17,7 @@ function toleratesCordon(pod: Pod): boolean {
   return toleratesAny(pod.spec.tolerations, UNSCHEDULABLE);
 }
 
-/** Respects cordoned nodes, but for pods that tolerate it (upstream `plugins/nodeunschedulable`). */
+/** Rejects cordoned nodes unless the pod tolerates the taint (upstream `plugins/nodeunschedulable`). */
 export const nodeUnschedulable: Plugin = {
   name: "NodeUnschedulable",
   prepareFilter: ({ pod }) => (toleratesCordon(pod) ? undefined : filter),

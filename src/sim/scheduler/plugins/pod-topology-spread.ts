@@ -56,7 +56,7 @@ class Domains {
     return this.#counts.has(value);
   }
 
-  /** By how much the domain would exceed the least populated one with the pod in it. */
+  /** The skew that would result from placing the pod in this domain. */
   skew(value: string): number {
     return (this.#counts.get(value) ?? 0) + this.selfMatch - this.#minimum();
   }
@@ -68,9 +68,9 @@ class Domains {
   #minimum(): number {
     if (this.#counts.size < this.constraint.minDomains) return 0;
     if (this.#cachedMinimum !== undefined) return this.#cachedMinimum;
-    let least = Infinity;
-    for (const n of this.#counts.values()) if (n < least) least = n;
-    return (this.#cachedMinimum = least === Infinity ? 0 : least);
+    let min = Infinity;
+    for (const n of this.#counts.values()) if (n < min) min = n;
+    return (this.#cachedMinimum = min === Infinity ? 0 : min);
   }
 }
 
@@ -132,13 +132,13 @@ function prepareFilter(pod: PodInfo, snapshot: Snapshot): NodeFilter | undefined
   return new SpreadFilter(pod, domains);
 }
 
-/** One soft constraint with what its score needs. */
+/** The scoring state of one ScheduleAnyway constraint. */
 interface SoftDomain {
   readonly constraint: SpreadConstraint;
   readonly byNode: readonly (number | undefined)[];
-  /** Sums of each domain; undefined where a domain is a node (hostname). */
+  /** Pod counts by domain; undefined for the hostname topology. */
   readonly byValue: Map<string, number> | undefined;
-  /** The more domains, the more a pod in one of them counts. */
+  /** The normalizing weight, which grows with the number of domains. */
   readonly weight: number;
 }
 
@@ -151,7 +151,7 @@ class SpreadScorer implements NodeScorer {
     this.#ignored = ignored;
   }
 
-  /** The lower the better, until normalized. */
+  /** Lower is better before normalization. */
   score(node: NodeInfo): number {
     if (this.#ignored.size > 0 && this.#ignored.has(node)) return 0;
     let score = 0;
@@ -165,18 +165,18 @@ class SpreadScorer implements NodeScorer {
   }
 
   normalize(scores: number[], nodes: readonly NodeInfo[]): void {
-    let least = Infinity;
-    let most = 0;
+    let min = Infinity;
+    let max = 0;
     for (let i = 0; i < scores.length; i++) {
       if (this.#ignored.has(nodes[i]!)) continue;
       const score = scores[i]!;
-      if (score < least) least = score;
-      if (score > most) most = score;
+      if (score < min) min = score;
+      if (score > max) max = score;
     }
     for (let i = 0; i < scores.length; i++) {
       if (this.#ignored.has(nodes[i]!)) scores[i] = 0;
-      else if (most === 0) scores[i] = MAX_SCORE;
-      else scores[i] = Math.floor((MAX_SCORE * (most + least - scores[i]!)) / most);
+      else if (max === 0) scores[i] = MAX_SCORE;
+      else scores[i] = Math.floor((MAX_SCORE * (max + min - scores[i]!)) / max);
     }
   }
 }
@@ -202,7 +202,7 @@ function prepareScorer(
       const value = node.labels[key];
       if (value !== undefined && !ignored.has(node)) byValue.set(value, 0);
     }
-    // Nodes that the pod does not fit count as well, as long as one in their domain does fit.
+    // Also count pods on infeasible nodes, if their domain has a feasible node.
     if (byValue.size > 0) {
       for (const node of snapshot.nodes) {
         const count = byNode[node.slot] ?? 0;

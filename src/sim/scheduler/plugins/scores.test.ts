@@ -5,7 +5,7 @@ import { naturalLog } from "../natural-log";
 import { PodInfo } from "../pod-info";
 import { normalizeByMaximum } from "../framework/plugin";
 
-/** Scores of one plugin by node; undefined when it had no opinion. */
+/** Returns one plugin's scores by node, or undefined if it was skipped. */
 function scores(
   plugin: string,
   pod: Pod,
@@ -25,7 +25,7 @@ function scores(
   return Object.fromEntries(bench.cache.nodes.map(({ name }, i) => [name, own[i]]));
 }
 
-it("brings scores into 0..100", () => {
+it("normalizes scores to 0..100", () => {
   const list = [0, 5, 10];
   normalizeByMaximum(list, false);
   expect(list).toEqual([0, 50, 100]);
@@ -36,7 +36,7 @@ it("brings scores into 0..100", () => {
   expect(zeros).toEqual([100, 100]);
 });
 
-it("has the logarithm to the last bits", () => {
+it("computes logarithms within 4e-15 of Math.log", () => {
   for (let n = 1; n < 6000; n++) expect(Math.abs(naturalLog(n) - Math.log(n))).toBeLessThan(4e-15);
 });
 
@@ -45,12 +45,12 @@ describe("resources", () => {
   const nodes = [makeNode("empty"), makeNode("half")];
   const half = makePod("b", { node: "half", cpu: "2", memory: "4Gi" });
 
-  it("prefer what is least allocated", () => {
+  it("prefer the least allocated node", () => {
     const pod = makePod("p", { cpu: "1", memory: "2Gi" });
     expect(scores("NodeResourcesFit", pod, nodes, [half])).toEqual({ empty: 75, half: 25 });
   });
 
-  it("count defaults for containers that ask for nothing", () => {
+  it("use defaults for containers without requests", () => {
     // 100 of 4000 millicores and 200 MiB of 8 GiB: 97.5 and 97.56 rounded down.
     expect(scores("NodeResourcesFit", makePod("p"), nodes)).toEqual({ empty: 97, half: 97 });
   });
@@ -68,7 +68,7 @@ describe("resources", () => {
     { has: [6000, 10000], used: [3000, 5000], asks: [3000, 0], score: 62 },
     { has: [3500, 40000], used: [0, 0], asks: [3000, 5000], score: 56 },
     { has: [4000, 0], used: [0, 0], asks: [3000, 5000], score: 75 },
-  ])("prefer what the pod balances: $asks on $used of $has scores $score", ({ has, used, asks, score }) => {
+  ])("prefer balanced allocation: $asks on $used of $has scores $score", ({ has, used, asks, score }) => {
     const amounts = ([cpu, memory]: readonly number[]) => ({ cpu: `${cpu}m`, memory: `${memory}` });
     const node = makeNode("n", { status: { allocatable: amounts(has) } });
     const there = makePod("there", { node: "n", ...amounts(used) });
@@ -76,12 +76,12 @@ describe("resources", () => {
     expect(scores("NodeResourcesBalancedAllocation", pod, [node], [there])).toEqual({ n: score });
   });
 
-  it("have no opinion on the balance of a pod that asks for nothing", () => {
+  it("skip balance scoring for a pod without requests", () => {
     expect(scores("NodeResourcesBalancedAllocation", makePod("p"), nodes)).toBeUndefined();
   });
 });
 
-it("prefers nodes without taints to be avoided", () => {
+it("prefers nodes without PreferNoSchedule taints", () => {
   const soft = makeNode("soft", { spec: { taints: [{ key: "k", effect: "PreferNoSchedule" }] } });
   expect(scores("TaintToleration", makePod("p"), [soft, makeNode("free")])).toEqual({ soft: 0, free: 100 });
 });
@@ -133,7 +133,7 @@ describe("spreading", () => {
     .map((n) => makePod(n, { node: "a", labels }))
     .concat(makePod("3", { node: "b", labels }));
 
-  it("applies to pods of a ReplicaSet that say nothing", () => {
+  it("applies default constraints to ReplicaSet pods", () => {
     const pod = makePod("p", { labels, metadata });
     // Raw: count × ln(5) + 2, rounded: 5, 4, 2 of at most 5.
     expect(scores("PodTopologySpread", pod, nodes, bound, owner)).toEqual({ a: 40, b: 60, c: 100 });
@@ -159,7 +159,7 @@ describe("spreading", () => {
     expect(scores("PodTopologySpread", makePod("p", { labels }), nodes, bound)).toBeUndefined();
   });
 
-  it("follows pods as they come and go", () => {
+  it("updates as pods are added and removed", () => {
     const bench = new SchedulerBench(nodes, bound, {
       servicesOf: () => [],
       replicaSet: () => owner,

@@ -10,7 +10,7 @@ export const HOSTNAME_KEY = "kubernetes.io/hostname";
 export const ZONE_KEY = "topology.kubernetes.io/zone";
 
 type Spec = NonNullable<PodSpec["topologySpreadConstraints"]>[number] & {
-  // Newer than the package of types.
+  // Not yet declared in the types package.
   readonly nodeAffinityPolicy?: string;
   readonly nodeTaintsPolicy?: string;
   readonly matchLabelKeys?: readonly string[];
@@ -36,12 +36,12 @@ export class SpreadConstraint {
     this.#honorTaints = spec.nodeTaintsPolicy === "Honor";
   }
 
-  /** Whether a pod on a node counts. */
+  /** Whether an existing pod matches the constraint. */
   counts(pod: PodInfo): boolean {
     return !pod.terminating && pod.namespace === this.#namespace && this.selector.matches(pod.labels);
   }
 
-  /** The numbers of counting pods, by the nodes' slots. */
+  /** Matching pod counts by node slot. */
   countsByNode(snapshot: Snapshot): readonly (number | undefined)[] {
     const { selector } = this;
     const namespace = this.#namespace;
@@ -51,7 +51,7 @@ export class SpreadConstraint {
     );
   }
 
-  /** Whether a node takes part in the count at all. */
+  /** Applies the node inclusion policies. */
   includes({ pod }: PodInfo, node: NodeInfo): boolean {
     if (node.node === undefined) return false;
     if (this.#honorAffinity && !matchesRequiredNodeAffinity(pod.spec, node.node)) return false;
@@ -78,7 +78,7 @@ function selectorOf(pod: PodInfo, spec: Spec): Selector {
   return compileLabelSelector({ ...rest, matchExpressions: [...matchExpressions, ...own] });
 }
 
-/** What applies to pods without constraints of their own. */
+/** The system default constraints. */
 const DEFAULTS: readonly Spec[] = [
   { topologyKey: HOSTNAME_KEY, maxSkew: 3, whenUnsatisfiable: "ScheduleAnyway" },
   { topologyKey: ZONE_KEY, maxSkew: 5, whenUnsatisfiable: "ScheduleAnyway" },

@@ -32,7 +32,7 @@ class TaintFilter implements NodeFilter {
   }
 }
 
-/** Fewer PreferNoSchedule taints that the pod does not tolerate are better. */
+/** Prefers nodes with fewer untolerated PreferNoSchedule taints. */
 class TaintScorer implements NodeScorer {
   readonly #tolerations: readonly Toleration[];
 

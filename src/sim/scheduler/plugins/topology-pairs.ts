@@ -1,6 +1,6 @@
 import type { NodeInfo } from "../node-info";
 
-/** Numbers by topology pair, e.g. 3 for (zone, a). */
+/** Counts by topology pair, e.g. 3 for (zone, a). */
 export class TopologyPairs {
   readonly #byKey = new Map<string, Map<string, number>>();
 
@@ -8,7 +8,7 @@ export class TopologyPairs {
     return this.#byKey.size === 0;
   }
 
-  /** Adds to the pair that a node is in; nothing if it has no such label. A pair that reaches 0 is dropped. */
+  /** Adds `n` to the node's pair, if it has the label. Pairs that reach 0 are removed. */
   add(node: NodeInfo, key: string, n: number): void {
     const value = node.labels[key];
     if (value === undefined || n === 0) return;

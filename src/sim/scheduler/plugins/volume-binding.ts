@@ -4,7 +4,7 @@ import { claimsOf, planVolumes, type Stores } from "../volumes/volume-plan";
 
 const NAME = "VolumeBinding";
 
-/** Nodes on which a pod can have all its volumes (upstream `plugins/volumebinding`). */
+/** Selects nodes that can satisfy all of a pod's claims (upstream `plugins/volumebinding`). */
 export function volumeBinding({ pod }: PodInfo, stores: Stores): NodeFilter | Rejection {
   const claims = claimsOf(pod, stores);
   if (typeof claims === "string") return new Rejection(NAME, "UnschedulableAndUnresolvable", claims);

@@ -11,10 +11,7 @@ const IN_USE = new Rejection(
   "node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod",
 );
 
-/**
- * Keeps a pod waiting whose claim is missing, or is for one pod alone while another one has it
- * (upstream `plugins/volumerestrictions`).
- */
+/** Rejects a pod whose claim is missing, or is ReadWriteOncePod and in use (upstream `plugins/volumerestrictions`). */
 class OnePodFilter implements NodeFilter {
   readonly #claims: readonly string[];
   /** Uses of the claims in the whole cluster. */

@@ -23,7 +23,7 @@ export function volumeZone({ pod }: PodInfo, stores: Stores): NodeFilter | undef
   if (wanted.length === 0) return undefined;
   return {
     check({ labels }) {
-      // A node without zones can be anywhere.
+      // A node without zone labels matches any volume.
       if (ZONE_LABELS.every((key) => labels[key] === undefined)) return undefined;
       return wanted.every(({ key, values }) => values.includes(labels[key] ?? "")) ? undefined : ELSEWHERE;
     },

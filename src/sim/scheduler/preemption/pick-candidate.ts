@@ -1,6 +1,6 @@
 import { startTime, type Candidate } from "./victims";
 
-/** Priorities are 32-bit integers; shifted by this they are positive, so more victims never weigh less. */
+/** Offsets 32-bit priorities to be non-negative, so that an extra victim never lowers the sum. */
 const SHIFT = 2_147_483_648;
 
 function highestPriority({ victims }: Candidate): number {
@@ -23,7 +23,7 @@ function earliestStart(candidate: Candidate): number {
   return earliest;
 }
 
-/** What candidates are compared by, the lowest wins; each decides only among equals of those before. */
+/** Criteria in order of precedence. The lowest value wins. */
 const CRITERIA: readonly ((candidate: Candidate) => number)[] = [
   ({ violations }) => violations,
   highestPriority,
@@ -37,14 +37,14 @@ export function pickCandidate(candidates: readonly Candidate[]): Candidate | und
   let left = candidates;
   for (const criterion of CRITERIA) {
     if (left.length <= 1) break;
-    let least = Infinity;
+    let min = Infinity;
     let best: Candidate[] = [];
     for (const candidate of left) {
       const value = criterion(candidate);
-      if (value < least) {
-        least = value;
+      if (value < min) {
+        min = value;
         best = [candidate];
-      } else if (value === least) best.push(candidate);
+      } else if (value === min) best.push(candidate);
     }
     left = best.length > 0 ? best : left;
   }

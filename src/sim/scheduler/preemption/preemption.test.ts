@@ -42,7 +42,7 @@ const started = (minute: number) => ({ phase: "Running", startTime: `2026-01-01T
 describe("victims of a node", () => {
   it.each<[string, Pod[], PodDisruptionBudget[], string]>([
     [
-      "as few as possible, the least important",
+      "the fewest, lowest-priority pods",
       [
         makePod("low", { node: "one", cpu: "2", priority: 1 }),
         makePod("lower", { node: "one", cpu: "2", priority: 0 }),
@@ -51,7 +51,7 @@ describe("victims of a node", () => {
       "one: lower",
     ],
     [
-      "the one that has run for a shorter time",
+      "the most recently started pod",
       [
         makePod("old", { node: "one", cpu: "2", status: started(1) }),
         makePod("new", { node: "one", cpu: "2", status: started(2) }),
@@ -60,7 +60,7 @@ describe("victims of a node", () => {
       "one: new",
     ],
     [
-      "not the one under a budget, though it is less important",
+      "an unprotected pod before a lower-priority one with a budget",
       [
         makePod("kept", { node: "one", cpu: "2", priority: 0, labels: { app: "b" } }),
         makePod("free", { node: "one", cpu: "2", priority: 1 }),
@@ -87,7 +87,7 @@ describe("victims of a node", () => {
     expect(preempt(makePod("p", { cpu: "2", priority: 5 }), [ONE], bound, budgets)).toBe(expected);
   });
 
-  it("does not touch nodes that removing pods cannot help", () => {
+  it("skips nodes where preemption cannot help", () => {
     const cordoned = makeNode("cordoned", { spec: { unschedulable: true } });
     const bound = [makePod("v", { node: "cordoned", cpu: "4" })];
     expect(preempt(makePod("p", { cpu: "1", priority: 5 }), [cordoned], bound)).toBe(
@@ -95,7 +95,7 @@ describe("victims of a node", () => {
     );
   });
 
-  it("sees that affinity is gone with the victim", () => {
+  it("accounts for a victim's removal when checking affinity", () => {
     const labels = { app: "x" };
     const term = { topologyKey: "kubernetes.io/hostname", labelSelector: { matchLabels: labels } };
     const spec = {
@@ -106,15 +106,15 @@ describe("victims of a node", () => {
   });
 });
 
-describe("who may preempt", () => {
+describe("preemption eligibility", () => {
   const full = [makePod("v", { node: "one", cpu: "4" })];
 
-  it("not a pod whose policy forbids it", () => {
+  it("excludes pods with preemptionPolicy Never", () => {
     const pod = makePod("p", { cpu: "1", priority: 5, spec: { preemptionPolicy: "Never" } });
     expect(preempt(pod, [ONE], full)).toBe("preemption: not eligible due to preemptionPolicy=Never.");
   });
 
-  it("not a pod for which others are ending already", () => {
+  it("excludes pods whose victims are still terminating", () => {
     const ending = {
       ...full[0]!,
       metadata: { ...full[0]!.metadata, deletionTimestamp: "2026-01-01T00:00:00Z" },
@@ -127,14 +127,14 @@ describe("who may preempt", () => {
   });
 });
 
-it("counts a budget down pod by pod", () => {
+it("decrements a disruption budget for each victim", () => {
   const pods = ["1", "2", "3"].map((name) => new PodInfo(makePod(name, { labels: { app: "b" } })));
   const { violating, others } = splitByBudget(pods, [budget("b", 2)]);
   expect(others.map((p) => p.pod.metadata.name)).toEqual(["1", "2"]);
   expect(violating.map((p) => p.pod.metadata.name)).toEqual(["3"]);
 });
 
-describe("choice among nodes", () => {
+describe("candidate selection", () => {
   const candidate = (name: string, violations: number, ...victims: [priority: number, minute: number][]) => ({
     node: { name } as Candidate["node"],
     violations,

@@ -29,7 +29,7 @@ export type Verdict =
       readonly clearsNomination: boolean;
     };
 
-/** Decides whether a pod that fits nowhere may push others aside (upstream `pkg/scheduler/framework/preemption`). */
+/** Finds victims to preempt for an unschedulable pod (upstream `pkg/scheduler/framework/preemption`). */
 export class Preemption {
   readonly #algorithm: Algorithm;
   readonly #snapshot: Snapshot;
@@ -63,7 +63,7 @@ export class Preemption {
     return candidate === undefined ? none(explain(nodes, failures), true) : { candidate };
   }
 
-  /** Why the pod may not preempt at all; "" if it may. */
+  /** Returns the reason that the pod cannot preempt, or "". */
   #notEligible(pod: PodInfo, attempt: Attempt, nominated: string): string {
     if (pod.pod.spec.preemptionPolicy === "Never") return "not eligible due to preemptionPolicy=Never.";
     if (nominated === "") return "";

@@ -7,12 +7,12 @@ import { Rejection } from "../framework/plugin";
 import type { NodeInfo } from "../node-info";
 import type { PodInfo } from "../pod-info";
 
-/** Whom to remove from a node so that a pod fits. */
+/** A node and the victims to preempt on it. */
 export interface Candidate {
   readonly node: NodeInfo;
   /** Most important first; never empty. */
   readonly victims: readonly PodInfo[];
-  /** How many of them are protected by a disruption budget that has nothing left. */
+  /** The number of victims that violate a PodDisruptionBudget. */
   readonly violations: number;
 }
 
@@ -22,7 +22,7 @@ const NO_VICTIMS = new Rejection(
   "No preemption victims found for incoming pod",
 );
 
-/** When a pod was started, in virtual microseconds; one that has not counts as the latest. */
+/** A pod's start time in virtual microseconds; Infinity if it has not started. */
 export function startTime({ pod }: PodInfo): number {
   return pod.status.startTime === undefined ? Infinity : parseTime(pod.status.startTime);
 }
@@ -87,7 +87,7 @@ export function selectVictims(
   lesser.sort(byImportance);
   const { violating, others } = splitByBudget(lesser, budgets);
   const victims: PodInfo[] = [];
-  const spare = (p: PodInfo): boolean => {
+  const reprieve = (p: PodInfo): boolean => {
     trialFilters.addPod(p, trial);
     if (fits(trialFilters, trial) === undefined) return true;
     trialFilters.removePod(p, trial);
@@ -95,8 +95,8 @@ export function selectVictims(
     return false;
   };
   let violations = 0;
-  for (const p of violating) if (!spare(p)) violations++;
-  for (const p of others) spare(p);
+  for (const p of violating) if (!reprieve(p)) violations++;
+  for (const p of others) reprieve(p);
   victims.sort(byImportance);
   return { node, victims, violations };
 }

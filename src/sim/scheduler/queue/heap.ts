@@ -1,6 +1,6 @@
 import { assert } from "../../../shared/assert";
 
-/** A binary heap whose items can be found and taken out by key (upstream `backend/heap`). */
+/** A binary heap with lookup and removal by key (upstream `backend/heap`). */
 export class Heap<T extends { readonly key: string }> {
   readonly #before: (a: T, b: T) => boolean;
   readonly #items: T[] = [];
@@ -36,7 +36,6 @@ export class Heap<T extends { readonly key: string }> {
     return top;
   }
 
-  /** Takes an item out, wherever it is. */
   remove(key: string): T | undefined {
     const place = this.#places.get(key);
     if (place === undefined) return undefined;

@@ -8,7 +8,7 @@ export class Nominator {
   readonly #byNode = new Map<string, Map<string, PodInfo>>();
   readonly #nodeOf = new Map<string, string>();
 
-  /** Notes that a pod hopes for a node; replaces what it hoped for before. */
+  /** Nominates a pod for a node, replacing any earlier nomination. */
   nominate(pod: PodInfo, node: string): void {
     this.remove(pod.key);
     if (node === "") return;

@@ -11,18 +11,18 @@ export interface QueuedPod extends Sortable {
   priority: number;
   timestamp: Micros;
   sequence: number;
-  /** Times that it was taken from the queue. */
+  /** The number of scheduling attempts. */
   attempts: number;
-  /** Attempts that ended without a node, and those that ended with an error since the last other outcome. */
+  /** The number of unschedulable attempts, and of consecutive errors. */
   unschedulableCount: number;
   errorCount: number;
   readonly firstSeen: Micros;
-  /** Plugins that rejected it in the last attempt: only what they wait for can help. */
+  /** Plugins that rejected the last attempt. Only their events requeue the pod. */
   rejectedBy: ReadonlySet<string>;
   /** The plugin that keeps it out of the queue, or "". */
   gatedBy: string;
-  /** Until when it is kept back; 0 for not. */
+  /** The backoff expiry, or 0. */
   backoffUntil: Micros;
-  /** In whose name the next attempt is made: of what made the pod worth trying. */
+  /** The event that requeued the pod, recorded as the cause of the next attempt. */
   context: KernelEvent;
 }

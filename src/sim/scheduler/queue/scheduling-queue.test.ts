@@ -35,7 +35,7 @@ function setUp() {
   return { kernel, queue, fail, nodeAdded, wait: (us: number) => kernel.runUntil(kernel.now + us) };
 }
 
-it("gives higher priority first, then who came first", () => {
+it("pops by priority, then in arrival order", () => {
   const { queue, wait } = setUp();
   queue.add(makePod("early"));
   wait(1);
@@ -54,12 +54,12 @@ it.each([
   [4, 8],
   [5, 10],
   [50, 10],
-])("after %i failures keeps a pod back for %i s", (failures, seconds) => {
+])("after %i failures, backs off for %i s", (failures, seconds) => {
   expect(backoffAfter(failures)).toBe(seconds * SECOND);
 });
 
-describe("a pod that fits nowhere", () => {
-  it("waits until something happens that may help", () => {
+describe("an unschedulable pod", () => {
+  it("waits for a relevant cluster event", () => {
     const { queue, fail, nodeAdded } = setUp();
     queue.add(makePod("p"));
     fail("Fit");
@@ -71,7 +71,7 @@ describe("a pod that fits nowhere", () => {
     expect(queue.placeOf("default/p")).toBe("backoff");
   });
 
-  it("needs only one of the plugins that rejected it to be helped", () => {
+  it("is requeued by an event for any plugin that rejected it", () => {
     const { queue, fail } = setUp();
     queue.add(makePod("p"));
     fail("Fit", "Ports");
@@ -88,7 +88,7 @@ describe("a pod that fits nowhere", () => {
     expect(queue.placeOf("default/p")).toBe("active");
   });
 
-  it("leaves the back-off early when there is nothing else to do", () => {
+  it("is popped from backoff when the active queue is empty", () => {
     const { queue, fail, nodeAdded } = setUp();
     queue.add(makePod("p"));
     fail("Fit");
@@ -96,7 +96,7 @@ describe("a pod that fits nowhere", () => {
     expect(queue.pop()?.key).toBe("default/p");
   });
 
-  it("is tried again at once when help came while it was looked at", () => {
+  it("is requeued if a relevant event arrived while it was in flight", () => {
     const { queue, nodeAdded } = setUp();
     queue.add(makePod("p"));
     const item = queue.pop()!;
@@ -105,7 +105,7 @@ describe("a pod that fits nowhere", () => {
     expect(queue.placeOf("default/p")).toBe("backoff");
   });
 
-  it("ignores what happened before it was taken", () => {
+  it("ignores events from before it was popped", () => {
     const { queue, nodeAdded } = setUp();
     queue.add(makePod("first"));
     queue.add(makePod("second"));
@@ -118,7 +118,7 @@ describe("a pod that fits nowhere", () => {
     expect(queue.placeOf("default/first")).toBe("backoff");
   });
 
-  it("is tried again after five minutes in any case", () => {
+  it("is retried after five minutes without an event", () => {
     const { queue, fail, wait } = setUp();
     queue.add(makePod("p"));
     fail("Fit");
@@ -132,7 +132,7 @@ describe("a pod that fits nowhere", () => {
 });
 
 describe("back-off", () => {
-  it("ends on whole seconds, and the flush finds it", () => {
+  it("expires on a whole second and is flushed", () => {
     const { queue, fail, nodeAdded, wait } = setUp();
     wait(400_000);
     queue.add(makePod("p"));
@@ -160,7 +160,7 @@ describe("back-off", () => {
 describe("gates", () => {
   const gated = (): Pod => makePod("p", { spec: { schedulingGates: [{ name: "g" }] } });
 
-  it("keep a pod out until they are gone", () => {
+  it("block a pod until they are removed", () => {
     const { queue } = setUp();
     queue.add(gated());
     expect(queue.pop()).toBeUndefined();
@@ -171,7 +171,7 @@ describe("gates", () => {
   });
 });
 
-it("forgets a pod that is deleted, wherever it waits", () => {
+it("removes a deleted pod from every queue", () => {
   const { queue, fail, nodeAdded } = setUp();
   for (const name of ["active", "pool", "backoff"]) queue.add(makePod(name, { priority: name.length }));
   fail("Fit");

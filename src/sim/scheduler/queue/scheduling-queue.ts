@@ -30,17 +30,17 @@ function firstOf(items: Iterable<QueuedPod>, count: number): FirstKeys {
   return { keys, count };
 }
 
-/** A pod that is being scheduled or bound, and what has happened since it was taken. */
+/** A pod that is being scheduled or bound. */
 interface InFlight {
   readonly item: QueuedPod;
-  /** Number of the first event that came after it was taken. */
+  /** The sequence number of the first event after the pod was popped. */
   readonly since: number;
 }
 
 /**
- * Pods without a node (upstream `pkg/scheduler/backend/queue/scheduling_queue.go`). Those to be tried are in the
- * active queue; those that failed wait in the unschedulable pool until something happens that may help them, and
- * then, unless enough time has passed, in the back-off queue.
+ * Holds pending pods (upstream `pkg/scheduler/backend/queue/scheduling_queue.go`). Pods start in the active queue. A
+ * rejected pod stays in the unschedulable pool until a relevant event occurs, then waits out any remaining backoff in
+ * the backoff queue.
  */
 export class SchedulingQueue {
   readonly #kernel: Kernel;
@@ -108,7 +108,7 @@ export class SchedulingQueue {
     return this.#unschedulable.size > 0;
   }
 
-  /** A new pod without a node. */
+  /** Adds an unscheduled pod. */
   add(pod: Pod): void {
     const key = objectKey(pod);
     if (this.placeOf(key) !== undefined) {
@@ -134,7 +134,7 @@ export class SchedulingQueue {
     this.#enter(item);
   }
 
-  /** A waiting pod changed; `kinds`: in which ways that plugins may care about. */
+  /** Updates a pending pod. `kinds` holds the event bits of the change. */
   update(pod: Pod, kinds: number): void {
     const key = objectKey(pod);
     const flight = this.#inFlight.get(key);
@@ -166,7 +166,7 @@ export class SchedulingQueue {
     if (kinds !== 0 && this.#worthTrying(item, event)) this.#requeue(item, this.#kernel.context);
   }
 
-  /** The pod is gone, or has a node. */
+  /** Removes a deleted or bound pod. */
   delete(key: string): void {
     this.#active.remove(key);
     this.#backoff.remove(key);
@@ -177,7 +177,7 @@ export class SchedulingQueue {
 
   /** Takes the next pod to schedule; undefined if there is none. `done` or `addUnschedulable` must follow. */
   pop(): QueuedPod | undefined {
-    // With nothing else to do there is no reason to let a pod wait that may fit by now.
+    // Pop from the backoff queue when the active queue is empty.
     const item = this.#active.pop() ?? this.#backoff.pop();
     if (item === undefined) return undefined;
     item.attempts++;
@@ -186,7 +186,7 @@ export class SchedulingQueue {
     return item;
   }
 
-  /** A pod that was taken is bound or gone. */
+  /** Marks an in-flight pod as processed. */
   done(key: string): void {
     this.#inFlight.delete(key);
     let oldest = this.#firstEvent + this.#events.length;
@@ -201,8 +201,8 @@ export class SchedulingQueue {
   }
 
   /**
-   * Puts a pod back that could not be scheduled. `rejectedBy` empty: an error, worth another try after a while;
-   * else it waits for an event that helps, unless one came while it was being looked at.
+   * Requeues a pod after a failed attempt. An empty `rejectedBy` means an error, which is retried with backoff.
+   * Otherwise the pod waits for a relevant event, unless one arrived while it was in flight.
    */
   addUnschedulable(item: QueuedPod, rejectedBy: ReadonlySet<string>): void {
     const flight = this.#inFlight.get(item.key);
@@ -228,7 +228,7 @@ export class SchedulingQueue {
     else this.#enterPool(item);
   }
 
-  /** Something happened in the cluster: moves the pods that it may help. */
+  /** Requeues the pods that an event may make schedulable. */
   moveAll(event: ClusterEvent): void {
     this.#remember(event);
     if (this.#unschedulable.size === 0) return;
@@ -242,13 +242,13 @@ export class SchedulingQueue {
     for (const item of helped.values()) this.#requeue(item, this.#kernel.context);
   }
 
-  /** Tries a pod again if it waits: whatever kept it back is over. */
+  /** Requeues an unschedulable pod. */
   activate(key: string): void {
     const item = this.#unschedulable.get(key);
     if (item !== undefined) this.#requeue(item, this.#kernel.context);
   }
 
-  /** Pods whose back-off is over enter the active queue. */
+  /** Moves pods whose backoff has expired to the active queue. */
   flushBackoff(): void {
     for (const heap of [this.#backoff, this.#errorBackoff]) {
       for (let item = heap.peek(); item !== undefined && !this.#backsOff(item); item = heap.peek()) {
@@ -258,7 +258,7 @@ export class SchedulingQueue {
     }
   }
 
-  /** Pods that no event has concerned for long are tried again. */
+  /** Requeues pods that have been unschedulable for too long. */
   flushUnschedulable(): void {
     const now = this.#kernel.now;
     for (const item of [...this.#unschedulable.values()]) {
@@ -275,7 +275,7 @@ export class SchedulingQueue {
     item.priority = pod.spec.priority ?? 0;
   }
 
-  /** To the back-off queue or the active queue, from the pool or from flight. */
+  /** Moves a pod to the backoff or active queue. */
   #requeue(item: QueuedPod, context: KernelEvent): void {
     this.#leavePool(item);
     item.context = context;
@@ -290,7 +290,7 @@ export class SchedulingQueue {
     this.#changed.notify();
   }
 
-  /** To the active queue, unless a plugin keeps the pod out. */
+  /** Moves a pod to the active queue, unless it is gated. */
   #enter(item: QueuedPod): void {
     if (this.#gated(item)) {
       this.#enterPool(item);
@@ -351,7 +351,7 @@ export class SchedulingQueue {
   }
 }
 
-/** How long a pod is kept back after so many failures: 1, 2, 4, 8, 10, 10 … s. */
+/** The backoff for a failure count: 1, 2, 4, 8, 10, 10 … s. */
 export function backoffAfter(failures: number): Micros {
   let duration = INITIAL_BACKOFF;
   for (let i = 1; i < failures; i++) {

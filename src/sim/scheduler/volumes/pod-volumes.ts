@@ -22,9 +22,9 @@ import type { PodInfo } from "../pod-info";
 import type { SchedulingQueue } from "../queue/scheduling-queue";
 import type { Snapshot } from "../snapshot";
 
-/** The volumes of a pod that got a node: kept for it, and to be bound before the pod is. */
+/** Volumes reserved for an assumed pod. They must be bound before the pod is. */
 export interface Reservation {
-  /** Gives why it could not be done. */
+  /** Returns an error message on failure. */
   bind(): Task<string | undefined>;
   /** Stops waiting for volumes because the pod was preempted. */
   cancel(): void;
@@ -33,7 +33,7 @@ export interface Reservation {
 
 export interface VolumeScheduling {
   prepareFilter(plugin: string, pod: PodInfo, snapshot: Snapshot): NodeFilter | Rejection | undefined;
-  /** undefined: all its claims have their volumes already. */
+  /** Returns undefined if all claims are already bound. */
   reserve(pod: Pod, node: Node): Reservation | undefined;
 }
 
@@ -41,7 +41,7 @@ export interface VolumeTools {
   readonly client: RestClient;
   readonly informers: InformerFactory;
   readonly queue: SchedulingQueue;
-  /** Is the pod still there? */
+  /** Whether the pod still exists. */
   readonly isWanted: (pod: Pod) => boolean;
 }
 
@@ -55,7 +55,7 @@ export const deviceScheduling = new Lazy<(tools: VolumeTools) => VolumeSchedulin
 
 export const DEVICES = "DynamicResources";
 
-/** One after the other. */
+/** Combines two reservations, which are bound in order. */
 function both(first: Reservation | undefined, second: Reservation | undefined): Reservation | undefined {
   if (first === undefined || second === undefined) return first ?? second;
   return {
@@ -74,7 +74,7 @@ const STORAGE_CHANGED: EventInterest = {
   kinds: STORAGE,
   helps: (pod, event) => event.what === "storage" && (event.claim === undefined || event.claim(pod)),
 };
-/** One of the pod's claims appeared or changed, or another pod that had it went. */
+/** Matches a change to one of the pod's claims, or the deletion of another pod that used it. */
 const OWN_CLAIM: EventInterest = {
   kinds: STORAGE | POD_DELETED,
   helps(pod, event) {
@@ -86,7 +86,7 @@ const OWN_CLAIM: EventInterest = {
 const NODES_CHANGED: EventInterest = { kinds: NODE_ADDED | NODE_LABELS };
 
 export class PodVolumes {
-  /** For the profile, in its order. */
+  /** The plugins, in profile order. */
   readonly plugins: readonly Plugin[] = [
     this.#plugin("VolumeRestrictions", [OWN_CLAIM, { kinds: NODE_ADDED }]),
     this.#plugin("VolumeBinding", [STORAGE_CHANGED, NODES_CHANGED]),
@@ -114,7 +114,7 @@ export class PodVolumes {
     };
   }
 
-  /** To be waited for before a pod is scheduled. */
+  /** Initializes the plugins that a pod needs. Must complete before the pod is scheduled. */
   *prepare(pod: Pod, tools: VolumeTools): Task {
     const forVolumes = this.#made === undefined && hasClaims(pod);
     const forDevices = this.#devices === undefined && claimsDevices(pod);

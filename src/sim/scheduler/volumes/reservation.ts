@@ -21,11 +21,11 @@ export class VolumeReservation implements Reservation {
   readonly #node: Node;
   readonly #volumes: PersistentVolume[];
   readonly #claims: PersistentVolumeClaim[];
-  /** Those for which volumes are made. */
+  /** Claims that need dynamic provisioning. */
   readonly #provisioned: PersistentVolumeClaim[];
   readonly #cancelled: Future<void>;
 
-  /** What is planned counts as done at once, so that no other pod plans with the same volumes. */
+  /** Assumes the planned bindings immediately, so that no other pod selects the same volumes. */
   constructor(tools: VolumeTools, stores: Stores, pod: Pod, node: Node, plan: VolumePlan) {
     this.#tools = tools;
     this.#stores = stores;
@@ -80,7 +80,7 @@ export class VolumeReservation implements Reservation {
     return undefined;
   }
 
-  /** Whether all is bound; a text: why it never will be. */
+  /** Returns whether all claims are bound, or an error message on permanent failure. */
   #check(): boolean | string {
     const { metadata } = this.#pod;
     if (!this.#tools.isWanted(this.#pod))
@@ -97,7 +97,7 @@ export class VolumeReservation implements Reservation {
     for (const written of this.#provisioned) {
       const claim = claims.getObserved(objectKey(written));
       if (claim !== undefined && versionOf(claim) < versionOf(written)) return false;
-      // Whoever cannot make the volume takes the node's name off: another one is to be tried.
+      // The provisioner removes the selected-node annotation to request rescheduling.
       if (claim === undefined || annotationOf(claim, BINDING.selectedNode) !== this.#node.metadata.name) {
         return `provisioning failed for PVC "${written.metadata.name}"`;
       }
@@ -108,8 +108,8 @@ export class VolumeReservation implements Reservation {
       }
     }
     return [...this.#claims, ...this.#provisioned].every((claim) => {
-      const told = claims.getObserved(objectKey(claim));
-      return told !== undefined && isFullyBound(told);
+      const observed = claims.getObserved(objectKey(claim));
+      return observed !== undefined && isFullyBound(observed);
     });
   }
 }

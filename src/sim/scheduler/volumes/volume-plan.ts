@@ -25,18 +25,18 @@ export interface Stores {
   readonly classes: Informer<StorageClass>;
 }
 
-/** A pod's claims by what is to be done about them. */
+/** A pod's claims, grouped by binding state. */
 export interface PodClaims {
   readonly bound: readonly PersistentVolumeClaim[];
-  /** They wait for the pod to have a node. */
+  /** Unbound WaitForFirstConsumer claims. */
   readonly open: readonly PersistentVolumeClaim[];
 }
 
 export interface VolumePlan {
-  /** Why the node will not do; empty if it will. */
+  /** The reasons for rejecting the node; empty if it fits. */
   readonly reasons: readonly string[];
   readonly bindings: readonly (readonly [PersistentVolume, PersistentVolumeClaim])[];
-  /** Claims for which volumes are to be made. */
+  /** Claims that need dynamic provisioning. */
   readonly provisions: readonly PersistentVolumeClaim[];
 }
 
@@ -44,7 +44,7 @@ export function isFullyBound(claim: PersistentVolumeClaim): boolean {
   return (claim.spec.volumeName ?? "") !== "" && annotationOf(claim, BINDING.completed) !== undefined;
 }
 
-/** The claims of a pod, or why it cannot run anywhere. */
+/** Groups a pod's claims, or returns the reason that it is unschedulable on every node. */
 export function claimsOf(pod: Pod, { claims, classes }: Stores): PodClaims | string {
   const bound: PersistentVolumeClaim[] = [];
   const open: PersistentVolumeClaim[] = [];
@@ -91,7 +91,7 @@ export function planVolumes({ bound, open }: PodClaims, node: Node, stores: Stor
   return { reasons, ...(found ?? { bindings: [], provisions: [] }) };
 }
 
-/** Volumes for claims that have none, the smallest first; undefined if one of them cannot be had on this node. */
+/** Plans volumes for unbound claims, smallest first. Returns undefined if one cannot be satisfied on this node. */
 function planOpen(
   open: readonly PersistentVolumeClaim[],
   node: Node,
@@ -115,7 +115,7 @@ function planOpen(
   return { bindings, provisions };
 }
 
-/** Whether a class makes volumes that can be reached from a node. */
+/** Whether a StorageClass can provision a volume accessible from the node. */
 function canBeMade(storageClass: StorageClass | undefined, { metadata: { labels } }: Node): boolean {
   if (storageClass === undefined || storageClass.provisioner === NO_PROVISIONER) return false;
   const terms = storageClass.allowedTopologies ?? [];

@@ -13,7 +13,7 @@ import { schedulerProgram } from "../scheduler";
 
 const ZONE = "topology.kubernetes.io/zone";
 
-/** Two nodes in two zones, the scheduler, and the controller that binds. */
+/** Sets up two nodes in two zones, the scheduler and the volume binder. */
 function setup() {
   const world = fakeWorld();
   const { api } = world;
@@ -86,7 +86,7 @@ const only = (zone: string) => ({
 });
 
 describe("a pod with a claim", () => {
-  it("waits for a claim that does not exist, then goes on", () => {
+  it("waits until the claim exists", () => {
     const { world, volume, claim, pod, nodeOf, failures } = setup();
     pod("app", "data");
     world.run(5);
@@ -99,7 +99,7 @@ describe("a pod with a claim", () => {
     expect(nodeOf("app")).not.toBe("");
   });
 
-  it("waits for an immediate claim that has no volume", () => {
+  it("waits for an unbound Immediate claim", () => {
     const { world, claim, pod, failures } = setup();
     claim("data", { storageClassName: "" });
     pod("app", "data");
@@ -109,7 +109,7 @@ describe("a pod with a claim", () => {
     );
   });
 
-  it("goes where its volume is, and has it bound first", () => {
+  it("is scheduled to its volume's node after the claim is bound", () => {
     const { world, volume, claim, pod, nodeOf, pvc } = setup();
     volume("disk-b", only("b"));
     claim("data");
@@ -121,7 +121,7 @@ describe("a pod with a claim", () => {
     expect(pvc("data")).toMatchObject({ spec: { volumeName: "disk-b" }, status: { phase: "Bound" } });
   });
 
-  it("is told when there is no volume, or none where it may run", () => {
+  it("reports a missing or inaccessible volume", () => {
     const { world, volume, claim, pod, failures } = setup();
     claim("none");
     pod("first", "none");
@@ -139,7 +139,7 @@ describe("a pod with a claim", () => {
     );
   });
 
-  it("names its node to whoever makes the volume, and looks for another one if that fails", () => {
+  it("sets the selected node, and is rescheduled if provisioning fails", () => {
     const { world, api, claim, pod, nodeOf, pvc, failures } = setup();
     claim("data", { storageClassName: "made" });
     pod("app", "data");
@@ -159,7 +159,7 @@ describe("a pod with a claim", () => {
     expect(selected()).toMatch(/^node-/);
   });
 
-  it("waits while another one has a claim that is for one pod alone", () => {
+  it("waits while another pod uses its ReadWriteOncePod claim", () => {
     const { world, api, volume, claim, pod, nodeOf, failures } = setup();
     volume("disk", { accessModes: ["ReadWriteOncePod"] });
     claim("data", { accessModes: ["ReadWriteOncePod"] });
@@ -176,7 +176,7 @@ describe("a pod with a claim", () => {
     expect(nodeOf("second")).not.toBe("");
   });
 
-  it("goes to the zone that its volume names by label", () => {
+  it("is scheduled according to its volume's zone label", () => {
     const { world, volume, claim, pod, nodeOf } = setup();
     volume("disk", {}, { labels: { [ZONE]: "a" } });
     claim("data", { volumeName: "disk" });
@@ -186,7 +186,7 @@ describe("a pod with a claim", () => {
     expect(nodeOf("app")).toBe("node-a");
   });
 
-  it("only loses its place to a more important one while it waits for its volume", () => {
+  it("is requeued, not deleted, if preempted during volume binding", () => {
     const { world, api, claim, pod, nodeOf, pvc, failures } = setup();
     const containers = [{ name: "c", image: "c", resources: { requests: { cpu: "3" } } }];
     claim("data", { storageClassName: "made" });
@@ -198,14 +198,14 @@ describe("a pod with a claim", () => {
     world.run(3);
     expect(nodeOf("vip")).toBe(node);
     expect(api.get<Pod>("pods", "default", "app")?.metadata.deletionTimestamp).toBeUndefined();
-    const told = api.all<Event>("events").find(({ reason }) => reason === "Preempted");
-    expect(told?.message).toMatch(/^Preempted by pod \S+ on node \S+ \(in kube-scheduler memory\)\.$/);
+    const preempted = api.all<Event>("events").find(({ reason }) => reason === "Preempted");
+    expect(preempted?.message).toMatch(/^Preempted by pod \S+ on node \S+ \(in kube-scheduler memory\)\.$/);
     expect(failures("app")).toContain(
       'running PreBind plugin "VolumeBinding": binding volumes: context canceled',
     );
   });
 
-  it("has nothing to do with one of its name that was deleted while it waited", () => {
+  it("is not confused with a deleted pod of the same name", () => {
     const { world, api, claim, pod, nodeOf, pvc, failures } = setup();
     const containers = [{ name: "c", image: "c", resources: { requests: { cpu: "3" } } }];
     claim("data", { storageClassName: "made" });
@@ -223,7 +223,7 @@ describe("a pod with a claim", () => {
     expect(nodeOf("other")).toBe("");
   });
 
-  it("gets none of the volumes that another pod is just getting", () => {
+  it("does not use a volume reserved for another pod", () => {
     const { world, volume, claim, pod, nodeOf, failures } = setup();
     volume("disk");
     claim("one");
