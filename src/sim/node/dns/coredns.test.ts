@@ -19,42 +19,42 @@ function start(host: Host, corefile: () => string | undefined): { process: Proce
 it.each([
   [undefined, "open /etc/coredns/Corefile: no such file or directory"],
   [".:53 {\n  forwards\n}", "/etc/coredns/Corefile:2 - Error during parsing: Unknown directive 'forwards'"],
-])("does not start without a configuration that it understands", (text, why) => {
+])("exits on a missing or invalid Corefile", (text, why) => {
   const { process, printed } = start(createTestNetwork().a, () => text);
   expect(process.exited.value).toMatchObject({ code: 1 });
   expect(printed).toEqual([why]);
 });
 
-it("follows its configuration, but not into a mistake", () => {
+it("reloads a changed Corefile, and ignores an invalid one", () => {
   const { kernel, a } = createTestNetwork();
   let text = ".:53 {\n  hosts {\n    10.0.0.7 shop\n  }\n  reload\n}\n";
   const { printed } = start(a, () => text);
   const client = idle(a);
-  const ask = (): unknown => {
-    const asked = client.connect(a.ip, 53).start({ name: "shop" });
+  const query = (): unknown => {
+    const call = client.connect(a.ip, 53).start({ name: "shop" });
     kernel.runUntil(kernel.now + 1 * SECOND);
-    return asked.response.value;
+    return call.response.value;
   };
   kernel.runUntil(10 * SECOND);
-  expect(ask()).toMatchObject({ value: { addresses: ["10.0.0.7"] } });
+  expect(query()).toMatchObject({ value: { addresses: ["10.0.0.7"] } });
   text = text.replace("10.0.0.7", "10.0.0.8");
   kernel.runUntil(60 * SECOND);
-  expect(ask()).toMatchObject({ value: { addresses: ["10.0.0.8"] } });
+  expect(query()).toMatchObject({ value: { addresses: ["10.0.0.8"] } });
   expect(printed).toEqual(expect.arrayContaining(["[INFO] Reloading", "[INFO] Reloading complete"]));
   text = text.replace("hosts", "hostz");
   kernel.runUntil(120 * SECOND);
-  expect(ask()).toMatchObject({ value: { addresses: ["10.0.0.8"] } });
+  expect(query()).toMatchObject({ value: { addresses: ["10.0.0.8"] } });
   expect(printed.join("\n")).toMatch(/Corefile changed but reload failed: .*Unknown directive 'hostz'$/m);
 });
 
-it("ends a question that servers only hand to each other", () => {
+it("fails a query that two servers forward to each other", () => {
   const { kernel, a, b } = createTestNetwork();
   const { printed } = start(a, () => `. {\n  log\n  forward . ${b.ip}\n}`);
   start(b, () => `. {\n  forward . ${a.ip}\n}`);
   kernel.runUntil(10 * SECOND);
-  const asked = idle(a).connect(a.ip, 53).start({ name: "x" });
+  const call = idle(a).connect(a.ip, 53).start({ name: "x" });
   kernel.runUntil(20 * SECOND);
-  expect(asked.response.value).toMatchObject({ value: { code: "SERVFAIL" } });
+  expect(call.response.value).toMatchObject({ value: { code: "SERVFAIL" } });
   expect(printed.at(-1)).toContain('"A IN x. udp 19 false 512" SERVFAIL');
 });
 

@@ -29,13 +29,13 @@ const STARTUP_WAIT: Micros = 5 * SECOND;
 /** The interval between log lines during that wait. */
 const STARTUP_LOG: Micros = 500 * MS;
 const VERSION = [`CoreDNS-${COREDNS_VERSION}`, `linux/amd64, ${COREDNS_BUILD.go}, ${COREDNS_BUILD.revision}`];
-const ANSWER_TIME: readonly [Micros, Micros] = [80, 400];
+const RESPONSE_TIME: readonly [Micros, Micros] = [80, 400];
 /** Where kubeadm's Deployment mounts the ConfigMap `coredns`. */
 const COREFILE_PATH = "/etc/coredns/Corefile";
 /** `plugin/reload`: 30 s, and up to 15 s more. */
 const RELOAD_INTERVAL: readonly [Micros, Micros] = [30 * SECOND, 45 * SECOND];
 const FORWARD_TIMEOUT: Micros = 2 * SECOND;
-/** Servers that forward to each other stop after so many. */
+/** Bounds forwarding loops. */
 const MAX_HOPS = 8;
 const SERVFAIL: DnsAnswer = { code: "SERVFAIL", addresses: [] };
 
@@ -43,9 +43,9 @@ const SERVFAIL: DnsAnswer = { code: "SERVFAIL", addresses: [] };
 export const loopPlugin = new Lazy<typeof startLoopProbe>("loop plugin");
 
 export interface CoreDnsOptions {
-  /** Default: the Service `kubernetes`, as pods find the API server: through the node's packet rules. */
+  /** Defaults to the `kubernetes` Service, reached through the node's kube-proxy rules. */
   readonly apiServer?: { readonly ip: string; readonly port: number };
-  /** The text of its configuration as it is now; default: as kubeadm writes it. */
+  /** Reads the current Corefile. Defaults to kubeadm's. */
   readonly corefile?: () => string | undefined;
   readonly identity?: ClientCertificate;
   /** The listening port; default 53. */
@@ -168,8 +168,8 @@ class CoreDns implements ServiceLookup {
 
   #serveHealth(port: number, path: string, healthy: () => boolean): void {
     this.#process.listen(port, (exchange) => {
-      const asked = (exchange.request as { path?: string }).path;
-      const status = asked === path ? (healthy() ? 200 : 503) : 404;
+      const requestPath = (exchange.request as { path?: string }).path;
+      const status = requestPath === path ? (healthy() ? 200 : 503) : 404;
       exchange.respond({ status, headers: {}, body: status === 200 ? "OK" : "" } satisfies ApiResponse);
     });
   }
@@ -187,20 +187,20 @@ class CoreDns implements ServiceLookup {
     const block = blockFor(this.#blocks, query.name);
     const outcome = block && outcomeOf(block, query.name, this.#synced ? this : undefined, query.type);
     const from = process.now;
-    const answer = (found: DnsAnswer): void => {
+    const respond = (found: DnsAnswer): void => {
       this.#answers.set(found.code, (this.#answers.get(found.code) ?? 0) + 1);
       if (block?.directives.has("log") === true) process.print(logLine(exchange, found, process.now - from));
       exchange.respond(found);
     };
     if (outcome !== undefined && "servers" in outcome) {
-      process.spawn("forward", forward(process, outcome, query, answer));
+      process.spawn("forward", forward(process, outcome, query, respond));
       return;
     }
-    const wait = process.kernel.rng("coredns").between(ANSWER_TIME[0], ANSWER_TIME[1]);
-    process.after(wait, () => answer(outcome ?? SERVFAIL), undefined);
+    const wait = process.kernel.rng("coredns").between(RESPONSE_TIME[0], RESPONSE_TIME[1]);
+    process.after(wait, () => respond(outcome ?? SERVFAIL), undefined);
   }
 
-  /** Takes its configuration; the error is what is wrong with it. */
+  /** Loads a Corefile, and returns the error, if any. */
   #configure(text: string | undefined): string | undefined {
     if (text === undefined) return `open ${COREFILE_PATH}: no such file or directory`;
     const parsed = parseCorefile(text, COREFILE_PATH);
@@ -209,7 +209,7 @@ class CoreDns implements ServiceLookup {
     return undefined;
   }
 
-  /** Looks at its configuration again and again (`plugin/reload`). One that is wrong changes nothing. */
+  /** Polls the Corefile for changes, ignoring invalid ones (`plugin/reload`). */
   *#reload(text: string | undefined): Task {
     const process = this.#process;
     let last = text;
@@ -257,25 +257,25 @@ function* forward(
   process: Process,
   { servers, name, before }: ForwardedQuery,
   { type = "A", hops = 0 }: DnsQuery,
-  answer: (found: DnsAnswer) => void,
+  respond: (found: DnsAnswer) => void,
 ): Task {
   // In a loop that `plugin/loop` does not detect, real CoreDNS runs out of memory; here only the query fails.
   for (const server of hops < MAX_HOPS ? servers : []) {
     const found = yield* queryNameServer(process, server, { name, type, hops: hops + 1 }, FORWARD_TIMEOUT);
     if (found !== undefined) {
-      answer(before === undefined ? found : withBefore(found, before, name));
+      respond(before === undefined ? found : withBefore(found, before, name));
       return;
     }
   }
-  answer(SERVFAIL);
+  respond(SERVFAIL);
 }
 
-/** As `plugin/log` writes it, but for the numbers of port and question. */
+/** Formats a `plugin/log` line. The client port and query ID are synthetic. */
 function logLine(exchange: Exchange, { code, addresses }: DnsAnswer, took: Micros): string {
   const { name, type = "A" } = exchange.request as DnsQuery;
-  const asked = name.length + 18;
-  const size = asked + addresses.length * (name.length + 16);
+  const bytes = name.length + 18;
+  const size = bytes + addresses.length * (name.length + 16);
   const from = `${exchange.connection.client.ip}:${32_768 + (exchange.connection.client.pid % 28_000)}`;
   const flags = code === "NOERROR" ? "qr,aa,rd" : "qr,aa,rd,ra";
-  return `[INFO] ${from} - 1 "${type} IN ${name}. udp ${asked} false 512" ${code} ${flags} ${size} ${took / SECOND}s`;
+  return `[INFO] ${from} - 1 "${type} IN ${name}. udp ${bytes} false 512" ${code} ${flags} ${size} ${took / SECOND}s`;
 }

@@ -1,7 +1,7 @@
 /** The default Corefile and its parser (`caddyfile/parse.go`, `core/dnsserver/zdirectives.go`). */
 import { err, ok, type Result } from "../../../shared/result";
 
-/** What kubeadm configures (cmd/kubeadm/app/phases/addons/dns/manifests.go). */
+/** kubeadm's default Corefile (cmd/kubeadm/app/phases/addons/dns/manifests.go). */
 export const COREFILE = `.:53 {
     errors
     health {
@@ -30,14 +30,14 @@ export const COREFILE = `.:53 {
 export interface Directive {
   readonly name: string;
   readonly args: readonly string[];
-  /** The lines of its block, word by word. */
+  /** The tokenized lines of its block. */
   readonly lines: readonly (readonly string[])[];
 }
 
 export interface ServerBlock {
-  /** Without the final dot; "" is the root, and so every name. */
+  /** Without the trailing dot. "" is the root zone. */
   readonly zones: readonly string[];
-  /** As the text has them, by name. */
+  /** Directives by name, in source order. */
   readonly directives: ReadonlyMap<string, readonly Directive[]>;
 }
 
@@ -105,7 +105,7 @@ export function isWithin(name: string, zone: string): boolean {
   return zone === "" || name === zone || name.endsWith(`.${zone}`);
 }
 
-/** A line's words; a `#` at the beginning of one begins a comment. */
+/** Tokenizes a line. A token starting with `#` begins a comment. */
 function wordsOf(line: string): readonly string[] {
   const words = line.match(/"[^"]*"|\S+/g) ?? [];
   const comment = words.findIndex((word) => word.startsWith("#"));

@@ -3,15 +3,15 @@ import { COREDNS_BUILD, COREDNS_VERSION } from "./version";
 
 const SERVER = 'server="dns://:53"';
 
-/** How CoreDNS is used, as Prometheus reads it (`plugin/metrics`). */
-export function metricsText(answers: ReadonlyMap<DnsAnswer["code"], number>): string {
+/** Renders CoreDNS's Prometheus metrics (`plugin/metrics`). */
+export function metricsText(countsByCode: ReadonlyMap<DnsAnswer["code"], number>): string {
   const type = (name: string, kind: string, help: string): string[] => [
     `# HELP coredns_${name} ${help}`,
     `# TYPE coredns_${name} ${kind}`,
   ];
   const { go, revision } = COREDNS_BUILD;
-  const all = [...answers.values()].reduce((sum, count) => sum + count, 0);
-  const responses = [...answers].map(
+  const all = [...countsByCode.values()].reduce((sum, count) => sum + count, 0);
+  const responses = [...countsByCode].map(
     ([code, count]) => `coredns_dns_responses_total{rcode="${code}",${SERVER},view="",zone="."} ${count}`,
   );
   return [

@@ -8,20 +8,20 @@ import { lookUp, rareRecords, type ServiceLookup } from "./records";
 export interface ForwardedQuery {
   readonly servers: readonly string[];
   readonly name: string;
-  /** What led to that name. */
+  /** The CNAME records that led to this name. */
   readonly before?: readonly DnsRecord[];
 }
 
 export type DnsOutcome = DnsAnswer | ForwardedQuery;
 
-/** An ExternalName may lead to another one; longer chains go in circles. */
+/** Longer ExternalName chains are treated as loops. */
 const MAX_ALIASES = 8;
 const REVERSE = "in-addr.arpa";
 
 const SERVFAIL: DnsAnswer = { code: "SERVFAIL", addresses: [] };
 const NXDOMAIN: DnsAnswer = { code: "NXDOMAIN", addresses: [] };
 
-/** The block that is responsible for a name: that with the longest zone. */
+/** Returns the server block with the longest matching zone. */
 export function blockFor(blocks: readonly ServerBlock[], name: string): ServerBlock | undefined {
   let best: ServerBlock | undefined;
   let length = -1;
@@ -84,14 +84,14 @@ function answerOf(
     const servers = to.map((server) => server.replace(/^dns:\/\//, "").replace(/:53$/, ""));
     const reachable = servers.filter((server) => /^[\d.]+$/.test(server));
     if (reachable.length > 0) return { servers: reachable, name: sought };
-    // /etc/resolv.conf: the name servers of the machines know the world outside.
+    // Forwarding to /etc/resolv.conf resolves external names.
     const outside = outsideAddress(sought);
     return outside === undefined ? NXDOMAIN : { code: "NOERROR", addresses: [outside] };
   }
   return SERVFAIL;
 }
 
-/** `rewrite name [exact|prefix|suffix|substring] FROM TO`; undefined: it is not about this name. */
+/** Applies `rewrite name [exact|prefix|suffix|substring] FROM TO`; undefined if it does not match. */
 function rewritten({ args }: Directive, name: string): string | undefined {
   const words = args[0] === "stop" || args[0] === "continue" ? args.slice(1) : args;
   if (words[0] !== "name") return undefined;

@@ -2,7 +2,7 @@
 import type { DnsAnswer, DnsRecord } from "../../wire/dns";
 import { placesOf, type ServiceLookup, type Place } from "./records";
 
-/** Each port of each place, as SRV has it, and the addresses that belong to the names there. */
+/** Builds an SRV record for each target and port, plus the targets' address records. */
 export function servicesAt(name: string, places: readonly Place[]): DnsAnswer {
   const all = places.flatMap((place) => place.ports.map(({ port }) => ({ port, target: place.name })));
   const weight = Math.floor(100 / Math.max(1, all.length));
@@ -17,7 +17,7 @@ export function servicesAt(name: string, places: readonly Place[]): DnsAnswer {
   return { code: "NOERROR", addresses: [], records };
 }
 
-/** Whose an address is: `7.0.96.10.in-addr.arpa`. */
+/** Resolves a reverse lookup such as `7.0.96.10.in-addr.arpa`. */
 export function ownersOf(name: string, domain: string, known: ServiceLookup): DnsAnswer {
   const address = name
     .replace(/\.in-addr\.arpa$/, "")

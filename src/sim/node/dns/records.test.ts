@@ -77,6 +77,6 @@ it.each([
   ["7.0.96.10", "web.default.svc.cluster.local"],
   ["2.1.244.10", "db-0.db.default.svc.cluster.local"],
   ["9.9.9.9", undefined],
-])("whose is %s? %s", (address, name) => {
+])("reverse-resolves %s to %s", (address, name) => {
   expect(ownersOf(`${address}.in-addr.arpa`, "cluster.local", known).records?.[0]?.data).toBe(name);
 });

@@ -20,7 +20,7 @@ interface Port {
   readonly port: number;
 }
 
-/** What stands behind a name. */
+/** A target that a Service name resolves to. */
 export interface Place {
   readonly name: string;
   readonly address: string;
@@ -35,7 +35,7 @@ export const rareRecords = new Lazy<{
   readonly ownersOf: (name: string, domain: string, known: ServiceLookup) => DnsAnswer;
 }>("the rarer records of DNS");
 
-/** What a whole name means, `web.default.svc.cluster.local`; names of the world outside are unknown. */
+/** Resolves a fully qualified name such as `web.default.svc.cluster.local`. External names return NXDOMAIN. */
 export function lookUp(name: string, domain: string, known: ServiceLookup, type: DnsType = "A"): DnsAnswer {
   if (!name.endsWith(`.${domain}`)) return NXDOMAIN;
   const labels = name.slice(0, -domain.length - 1).split(".");
@@ -53,7 +53,7 @@ export function lookUp(name: string, domain: string, known: ServiceLookup, type:
     const data = externalName.toLowerCase().replace(/\.$/, "");
     return labels.length > 0 ? NXDOMAIN : { ...NOTHING, records: [{ name, type: "CNAME", data }] };
   }
-  // `_http._tcp` before a Service's name is one of its ports.
+  // A prefix such as `_http._tcp` selects a named port.
   const [portName, protocol] = labels[0]?.startsWith("_") === true ? labels.splice(0, 2) : [];
   const own = `${service}.${namespace}.svc.${domain}`;
   const places = placesOf(found, own, known.slices(namespace, service), labels.join("."))?.map((place) => ({
@@ -71,7 +71,7 @@ export function lookUp(name: string, domain: string, known: ServiceLookup, type:
 const isNamed = (port: Port, name: string, protocol = ""): boolean =>
   `_${port.name}` === name && `_${port.protocol.toLowerCase()}` === protocol;
 
-/** A Service's own address, or those of its pods where it has none; undefined: no pod is called so. */
+/** Returns the cluster IP, or the endpoints of a headless Service; undefined if no endpoint has the hostname. */
 export function placesOf(
   { spec }: Service,
   name: string,
@@ -98,7 +98,7 @@ export function placesOf(
   return places.length === 0 && host !== "" ? undefined : places;
 }
 
-/** `10-244-1-2.default.pod.cluster.local` is that address, whoever has it (`pods insecure`). */
+/** Resolves `10-244-1-2.default.pod.cluster.local` without checking that the pod exists (`pods insecure`). */
 function podAnswer(labels: readonly string[], inNamespace: boolean, type: DnsType): DnsAnswer {
   const address = labels.join(".").replaceAll("-", ".");
   const isAddress = labels.length === 1 && /^(?:\d{1,3}\.){3}\d{1,3}$/.test(address);

@@ -7,7 +7,7 @@ import type { Endpoint } from "./endpoints";
 import { isAmong, RuleTable } from "./rule-table";
 import type { ServicePortInfo, Spoken } from "./service-ports";
 
-/** One rule, as the arguments by which `iptables -A` adds it. */
+/** The `iptables -A` arguments of one rule. */
 export interface ChainRule {
   readonly chain: string;
   readonly source?: string | undefined;
@@ -111,7 +111,7 @@ const NAT: readonly ChainRule[] = [
   },
 ];
 
-/** The rules that a node goes by, as kube-proxy writes them; undefined: it has none. */
+/** Returns a node's kube-proxy rules, if it has any. */
 export function tablesOn(host: Host): Tables | undefined {
   const table = RuleTable.of(host);
   if (table === undefined) return undefined;

@@ -45,8 +45,8 @@ function parse(slice: EndpointSlice): ByPort {
 }
 
 /**
- * One for each address and port. A pod that ends may still be listed when its address is another one's already: then
- * it is the other one's that counts (`pkg/proxy/endpointslicecache.go`).
+ * Deduplicates by address and port. If a terminating pod's IP has been reused, the new pod wins
+ * (`pkg/proxy/endpointslicecache.go`).
  */
 export function distinct(endpoints: readonly Endpoint[]): readonly Endpoint[] {
   const found = new Map<string, Endpoint>();

@@ -19,7 +19,7 @@ export class HealthPorts {
     this.#process = process;
   }
 
-  /** @param endpoints how many of a Service are on this node */
+  /** @param endpoints the number of local endpoints */
   update(key: string, service: Service | undefined, endpoints: number): void {
     const port = service?.spec.healthCheckNodePort ?? 0;
     const before = this.#open.get(key);

@@ -71,7 +71,7 @@ describe("endpoint choice", () => {
       ["1:8080", "2:8080"],
     ],
     [
-      "ending ones when none is ready",
+      "terminating endpoints if none is ready",
       [
         ["1", "a", ENDING],
         ["2", "b", GONE],
@@ -86,7 +86,7 @@ describe("endpoint choice", () => {
     expect(all("10.96.0.5", 80)).toEqual(expected);
   });
 
-  it("lets only whom a Service names come in by its load balancer", () => {
+  it("enforces loadBalancerSourceRanges", () => {
     const of = service({ loadBalancerSourceRanges: ["198.51.100.0/24"] }, ["203.0.113.7"]);
     const { ask, node } = table(of, [slice([["1", "other"]])]);
     const from = (source: string): string => ask("203.0.113.7", 80, true, source);
@@ -95,7 +95,7 @@ describe("endpoint choice", () => {
   });
 
   it.each([
-    ["any node's by default", {}, [["1", "other"]], "1:8080"],
+    ["any endpoint by default", {}, [["1", "other"]], "1:8080"],
     [
       "Local: this node's",
       LOCAL,
@@ -131,13 +131,13 @@ describe("endpoint choice", () => {
     expect(all("203.0.113.7", 80, true)).toEqual([expected]);
   });
 
-  it("from inside, an outside address is served by the whole cluster, whatever its policy", () => {
+  it("ignores externalTrafficPolicy for traffic from inside the cluster", () => {
     const { all, node } = table(service(LOCAL, ["203.0.113.7"]), [slice([["1", "other"]])]);
     expect(all("203.0.113.7", 80)).toEqual(["1:8080"]);
     expect(all(node.ip, 30080)).toEqual(["1:8080"]);
   });
 
-  it("internal policy Local keeps to the node", () => {
+  it("uses only local endpoints with internalTrafficPolicy Local", () => {
     const of = service({ internalTrafficPolicy: "Local" });
     expect(
       table(of, [
@@ -150,7 +150,7 @@ describe("endpoint choice", () => {
     expect(table(of, [slice([["1", "other"]])]).all("10.96.0.5", 80)).toEqual(["drop"]);
   });
 
-  it("joins slices, and leaves other addresses and ports alone", () => {
+  it("merges slices, and ignores other addresses and ports", () => {
     const { all, ask } = table(service(), [slice([["1", "a"]]), slice([["2", "a"]], "web-b")]);
     expect(all("10.96.0.5", 80)).toEqual(["1:8080", "2:8080"]);
     expect(ask("10.96.0.5", 81)).toBe("undefined");
@@ -158,7 +158,7 @@ describe("endpoint choice", () => {
     expect(ask("10.0.0.12", 30081, true)).toBe("undefined");
   });
 
-  it("keeps a client with its endpoint until that is gone or the time is over", () => {
+  it("keeps session affinity until the endpoint is removed or the timeout expires", () => {
     const of = service({
       sessionAffinity: "ClientIP",
       sessionAffinityConfig: { clientIP: { timeoutSeconds: 60 } },
@@ -184,7 +184,7 @@ describe("endpoint choice", () => {
     expect(ask("10.96.0.5", 80)).not.toBe(mine);
   });
 
-  it("makes the rules of the same objects only once, and takes rules away without a trace", () => {
+  it("caches rules for identical objects, and removes rules completely", () => {
     const of = service({}, ["203.0.113.7"]);
     const slices = [slice([["1", "a"]])];
     expect(servicePorts(of, slices)).toBe(servicePorts(of, [...slices]));
@@ -200,7 +200,7 @@ describe("endpoint choice", () => {
     }
   });
 
-  it("leaves addresses and ports to the Service that has them now", () => {
+  it("keeps rules for addresses and ports reassigned to another Service", () => {
     const { rules, ask, node } = table(service({}, ["203.0.113.7"]), [slice([["1", "a"]])]);
     const next = service({ clusterIP: "10.96.0.6" }, ["203.0.113.7"]);
     const heir = { ...next, metadata: { ...next.metadata, name: "heir" } };
@@ -304,7 +304,7 @@ describe("kube-proxy", () => {
     return { ...w, start, to };
   }
 
-  it("follows services and endpoints, not more than once a second", () => {
+  it("syncs Service and endpoint changes at most once per second", () => {
     const w = proxy();
     const process = w.start();
     w.run(1);
@@ -330,7 +330,7 @@ describe("kube-proxy", () => {
     });
   });
 
-  it("leaves its rules behind when it dies; a new one brings them up to date", () => {
+  it("leaves its rules in place on exit, and updates them after a restart", () => {
     const w = proxy();
     const first = w.start();
     w.run(1);

@@ -24,7 +24,7 @@ import { RulesRound } from "./rounds";
 
 /** pkg/proxy/apis/config/v1alpha1/defaults.go: MinSyncPeriod. The full sync each 30 s would change nothing here. */
 const MIN_SYNC: Micros = 1 * SECOND;
-/** How long it takes to write rules: a base, and so much for each service that changed. */
+/** Sync duration: a base time, plus a cost per changed Service. */
 const SYNC_TIME: readonly [Micros, Micros] = [8 * MS, 40 * MS];
 const SYNC_TIME_PER_SERVICE: Micros = 200;
 
@@ -35,17 +35,17 @@ const IDENTITY = { commonName: "system:kube-proxy", organizations: [] };
 
 export interface KubeProxyOptions {
   readonly apiServer: { readonly ip: string; readonly port: number };
-  /** Where pods have their addresses. */
+  /** The pod address range. */
   readonly clusterCidr?: string;
-  /** The token that it shows, as it is now; default: a certificate of its own. */
+  /** Returns the current bearer token. Without it, a client certificate is used. */
   readonly token?: () => string | undefined;
   /** The reported proxy mode; default iptables. Does not affect the rules. */
   readonly mode?: string;
-  /** Name of its node; default the host's. */
+  /** Defaults to the host name. */
   readonly nodeName?: string;
 }
 
-/** What kube-proxy shows of itself (`process.view`). */
+/** kube-proxy's observable state (`process.view`). */
 export interface KubeProxyView {
   /** Services that have rules on this node. */
   readonly services: number;
@@ -55,8 +55,8 @@ export interface KubeProxyView {
 }
 
 /**
- * kube-proxy: turns Services and EndpointSlices into packet rules of its host. They stay when it dies, as they
- * were; a new one replaces them when it has seen everything once.
+ * Programs the host's packet rules from Services and EndpointSlices. The rules outlive the process, and a new process
+ * replaces them after its initial sync.
  */
 export function kubeProxyProgram(options: KubeProxyOptions): Program {
   return function* main(process) {
@@ -75,7 +75,7 @@ class KubeProxy implements KubeProxyView {
   readonly #checks: HealthPorts;
   readonly #services: Informer<Service>;
   readonly #slices: Informer<EndpointSlice>;
-  /** Keys of Services; where rounds are noted, with what the watch brought. */
+  /** Keys of changed Services, with the watch event if rounds are being recorded. */
   readonly #dirty = new Map<string, WatchChange | undefined>();
   readonly #mode: string;
   #syncing = false;
@@ -184,7 +184,7 @@ class KubeProxy implements KubeProxyView {
     this.#process.fact("rules", `nodes/${this.#process.host.name}`, { changed });
   }
 
-  /** A service's slices in order of name: every node makes the same of them. */
+  /** Returns a Service's slices sorted by name, so that all nodes compute the same rules. */
   #slicesOf(key: string): EndpointSlice[] {
     const slices = this.#slices.byIndex("service", key);
     return slices.length < 2 ? slices : slices.sort((a, b) => compareText(a.metadata.name, b.metadata.name));

@@ -12,11 +12,11 @@ export class RulesRound extends Round {
   ports: readonly ServicePortInfo[] = [];
 }
 
-/** One request through the rules. Its process wrote them, takes no part, and may be dead. */
+/** Traces one request through the rules. The kube-proxy process is not on the data path and may have exited. */
 export class RequestRound extends Round {
   port: ServicePortInfo | undefined;
   source = "";
-  /** When it met the rule, and the address that this chose. */
+  /** When the rule matched, and the endpoint it selected. */
   matchedAt: Micros | undefined;
   target: string | undefined;
   response: RpcResult | undefined;

@@ -8,7 +8,7 @@ import { usable, type Endpoint } from "./endpoints";
 import type { ServicePortInfo } from "./service-ports";
 import type { RequestRound } from "./rounds";
 
-/** What happens to a new connection. */
+/** A routing rule for new connections. */
 export interface Rule {
   readonly service: string;
   readonly port: ServicePortInfo;
@@ -41,7 +41,7 @@ function put(rules: Rules, ip: string, port: number, rule: Rule): void {
   ofIp.set(port, rule);
 }
 
-/** Takes the rule of a port away, unless another Service has that port by now. */
+/** Deletes a port's rule, unless the port was reassigned to another Service. */
 function drop(rules: Map<number, Rule> | undefined, port: number, { name }: ServicePortInfo): void {
   if (rules?.get(port)?.service === name) rules.delete(port);
 }
@@ -54,7 +54,7 @@ const installed = new WeakMap<Host, RuleTable>();
  */
 export class RuleTable {
   readonly pods: string;
-  /** For rounds alone: who wrote these rules, and the requests that somebody follows to them. */
+  /** Used only for rounds: the process that wrote the rules, and the traced requests. */
   writer: Process | undefined;
   readonly traced = new Set<RequestRound>();
   /** The time of each Service's last change, for traces. */
@@ -62,16 +62,16 @@ export class RuleTable {
   readonly #host: Host;
   readonly #nodeName: string;
   readonly #rng: Rng;
-  /** For connections from here: by cluster address, and by addresses outside. */
+  /** Rules for locally originated connections, by cluster IP or external IP. */
   readonly #internal: Rules = new Map();
-  /** For connections that come in to addresses outside the cluster. */
+  /** Rules for incoming connections to external IPs. */
   readonly #external: Rules = new Map();
   readonly #nodePortsInternal = new Map<number, Rule>();
   readonly #nodePortsExternal = new Map<number, Rule>();
   readonly #sticky = new Map<string, Sticky>();
   readonly #programmed = new Map<string, readonly ServicePortInfo[]>();
 
-  /** @param pods where the cluster's pods have their addresses */
+  /** @param pods the cluster's pod CIDR */
   constructor(host: Host, nodeName: string, pods = "10.244.0.0/16") {
     this.pods = pods;
     this.#host = host;
@@ -79,18 +79,18 @@ export class RuleTable {
     this.#rng = host.kernel.rng(`netfilter/${host.name}`);
   }
 
-  /** The table that a host goes by. */
+  /** Returns the table installed on a host. */
   static of(host: Host): RuleTable | undefined {
     return host.packetRules === undefined ? undefined : installed.get(host);
   }
 
-  /** Makes these rules the host's. */
+  /** Installs these rules on the host. */
   install(): void {
     installed.set(this.#host, this);
     this.#host.packetRules = (dst, incoming, source) => this.translate(dst, incoming, source);
   }
 
-  /** What there are rules for, by Service. */
+  /** The programmed ports, sorted by Service. */
   get ports(): readonly ServicePortInfo[] {
     return [...this.#programmed].sort(([a], [b]) => compareText(a, b)).flatMap(([, ports]) => ports);
   }
@@ -114,7 +114,7 @@ export class RuleTable {
     return this.#programmed.keys();
   }
 
-  /** Rules of a service by its key; an empty list takes them away. False: nothing had to be changed. */
+  /** Replaces a Service's rules; an empty list removes them. Returns false if nothing changed. */
   program(key: string, ports: readonly ServicePortInfo[]): boolean {
     const before = this.#programmed.get(key);
     if (before === ports || (before === undefined && ports.length === 0)) return false;
@@ -127,7 +127,7 @@ export class RuleTable {
     return true;
   }
 
-  /** Where a connection to an address goes; undefined: there is no rule for it. */
+  /** Translates a destination address. Returns undefined if no rule matches. */
   translate(dst: { ip: string; port: number }, incoming: boolean, source: string): Translation | undefined {
     const rule = this.ruleFor(dst, incoming);
     if (rule === undefined) return undefined;
@@ -178,7 +178,7 @@ export class RuleTable {
   #add(port: ServicePortInfo): void {
     const internal = this.#rule(port, port.internalLocal, false);
     for (const ip of port.clusterIps) put(this.#internal, ip, port.port, internal);
-    // From inside the cluster, addresses outside are short-cut, whatever the policy for outside traffic is.
+    // In-cluster traffic to external IPs is short-circuited, regardless of externalTrafficPolicy.
     const cluster = this.#rule(port, false, !port.externalLocal);
     const external = port.externalLocal ? this.#rule(port, true, false) : cluster;
     for (const ip of [...port.externalIps, ...port.loadBalancerIps]) {

@@ -1,6 +1,6 @@
 /**
- * The ports of Services with their endpoints, worked out once for each Service and its slices and shared by the
- * kube-proxies of all nodes (`pkg/proxy/serviceport.go`, `pkg/proxy/topology.go`).
+ * Computes Service ports and their endpoints. The results are cached and shared by all nodes
+ * (`pkg/proxy/serviceport.go`, `pkg/proxy/topology.go`).
  */
 import { sameItems } from "../../api/deep-equal";
 import type { EndpointSlice, Service } from "../../api/types";
@@ -8,7 +8,7 @@ import { parseCidr, type Block } from "../../api/notation/cidr";
 import { SECOND, type Micros } from "../../kernel/time";
 import { distinct, endpointsOf, usable, type Endpoint } from "./endpoints";
 
-/** `dns` over `UDP`; "": it has no name. */
+/** A port's name ("" if unnamed) and protocol. */
 export interface Spoken {
   readonly name: string;
   readonly protocol: string;
@@ -21,22 +21,22 @@ export interface ServicePortInfo {
   readonly clusterIps: readonly string[];
   readonly port: number;
   readonly targetPort: number | string;
-  /** By which names and protocols its Service has this port. */
+  /** The names and protocols that share this port number. */
   readonly spoken: readonly Spoken[];
-  /** 0: none. */
+  /** 0 if unset. */
   readonly nodePort: number;
-  /** 0: none. */
+  /** 0 if unset. */
   readonly healthCheckPort: number;
   readonly externalIps: readonly string[];
   readonly loadBalancerIps: readonly string[];
   /** The only sources that may reach `loadBalancerIps`; undefined: any. */
   readonly guarded: { readonly sources: readonly Block[]; readonly ranges: readonly string[] } | undefined;
   readonly all: readonly Endpoint[];
-  /** What cluster-wide traffic goes to. */
+  /** The endpoints for the Cluster traffic policy. */
   readonly cluster: readonly Endpoint[];
   readonly externalLocal: boolean;
   readonly internalLocal: boolean;
-  /** A client stays with its endpoint for this long; 0: it does not. */
+  /** The session affinity timeout; 0 if disabled. */
   readonly affinity: Micros;
 }
 
@@ -45,11 +45,11 @@ interface Made {
   readonly ports: readonly ServicePortInfo[];
 }
 
-/** Versions of one Service's endpoints that are remembered: nodes do not see a change at the same instant. */
+/** Cached versions per Service. Nodes observe a change at different times. */
 const REMEMBERED = 4;
 const known = new WeakMap<Service, Made[]>();
 
-/** `slices` in a fixed order. The same list for the same objects. */
+/** Memoized by object identity. `slices` must be in a stable order. */
 export function servicePorts(service: Service, slices: readonly EndpointSlice[]): readonly ServicePortInfo[] {
   const versions = known.get(service) ?? [];
   for (const made of versions) if (sameItems(made.slices, slices)) return made.ports;
@@ -73,7 +73,7 @@ export function computeServicePorts(service: Service, slices: readonly EndpointS
   const infos: ServicePortInfo[] = [];
   const seen = new Set<number>();
   for (const port of spec.ports ?? []) {
-    // The network here knows no protocols: DNS over UDP and over TCP is one port.
+    // The simulated network ignores protocols, so UDP and TCP share one port.
     if (seen.has(port.port)) continue;
     seen.add(port.port);
     const all = distinct(slices.flatMap((slice) => endpointsOf(slice).get(port.name ?? "") ?? []));

@@ -69,8 +69,8 @@ export function* keepClientCertificate(client: RestClient, node: string, rotates
     process.kernel.setQuiet(false);
     disk.write(KUBELET_PAIR, yield* requestCertificate(client, node, "client"));
     yield* disk.fsync();
-    const said =
+    const message =
       "Certificate rotation detected, shutting down client connections to start using new credentials";
-    klog(process, "I", "transport.go:147", said);
+    klog(process, "I", "transport.go:147", message);
   }
 }

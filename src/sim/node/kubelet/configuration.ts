@@ -40,7 +40,7 @@ const textOr = (value: unknown, other: string): string => (typeof value === "str
 
 const isEnabled = (part: unknown): boolean => isRecord(part) && part["enabled"] === true;
 
-/** The files `*.conf` of `--config-dir` go over the main one, in the order of their names. */
+/** Merges the `*.conf` files in `--config-dir` over the main file, in name order. */
 function withDropIns(main: unknown, disk: Disk, { readYaml }: KubeletOptions): unknown {
   const folder = textOr(flagged(disk)["configDir"], "");
   const paths = folder === "" ? [] : disk.list(folder.replace(/\/?$/, "/"));
@@ -53,7 +53,7 @@ function withDropIns(main: unknown, disk: Disk, { readYaml }: KubeletOptions): u
     }, main);
 }
 
-/** Options as the file has them; a text: why no kubelet can start with it. */
+/** Applies the configuration file to the options, or returns a startup error message. */
 export function configured({ host }: Process, options: KubeletOptions): KubeletOptions | string {
   const { configFile: path, readYaml } = options;
   if (path === undefined) return options;
@@ -93,7 +93,7 @@ export function configured({ host }: Process, options: KubeletOptions): KubeletO
     maxPods: typeof maxPods === "number" ? maxPods : MAX_PODS,
     clusterDns: textOr(Array.isArray(clusterDNS) ? clusterDNS[0] : undefined, clusterDnsOf(options)),
     clusterDomain: textOr(clusterDomain, clusterDomainOf(options)),
-    // Without a folder it has no static pods.
+    // An empty path disables static pods.
     manifestDirectory: textOr(staticPodPath, ""),
     reserved,
     asksForCertificate: found["serverTLSBootstrap"] === true,

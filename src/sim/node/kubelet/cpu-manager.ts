@@ -6,7 +6,7 @@ import { qosClass } from "../../api/objects/qos";
 import type { Host } from "../../kernel/host";
 import { allCpus, CPU_STATE, cpuList, cpusIn, cpuState, type CpuEntries } from "../runtime/cri/cpu-state";
 
-/** Where it keeps the list of those that no container gets for itself. */
+/** Stores the reserved CPUs, which are never assigned exclusively. */
 const RESERVED = "kubelet/reserved-cpus";
 
 function keep(host: Host, policyName: string, entries: CpuEntries): void {
@@ -20,7 +20,7 @@ function keep(host: Host, policyName: string, entries: CpuEntries): void {
   );
 }
 
-/** As a kubelet starts. @returns why it cannot */
+/** Runs at kubelet startup. Returns an error message on failure. */
 export function startCpuManager(host: Host, policy: string, reserved: readonly number[]): string | undefined {
   if (policy !== "none" && policy !== "static") return `failed to run Kubelet: unknown policy: "${policy}"`;
   if (policy === "static" && reserved.length === 0)
@@ -37,7 +37,7 @@ export function startCpuManager(host: Host, policy: string, reserved: readonly n
   return undefined;
 }
 
-/** Before a container is made. It keeps what it has until its pod's sandbox stops. */
+/** Assigns CPUs before a container is created. They are released when the sandbox stops. */
 export function takeCpus(host: Host, pod: Pod, { name, resources }: Container): void {
   const state = cpuState(host);
   if (state?.policy !== "static" || qosClass(pod.spec) !== "Guaranteed") return;

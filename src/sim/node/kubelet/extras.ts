@@ -13,13 +13,13 @@ import { flagFiles } from "./reserved";
 
 export interface Extras {
   readonly heartbeat?: HeartbeatConfig;
-  /** The kubelet's fatal log entry: upstream source location, message and error. */
+  /** Fetches registry credentials for an image from the credential providers. */
   readonly logins?: (image: string) => Task<readonly RegistryLogin[]>;
   /** With the `EventedPLEG` gate, called for each pod that has a runtime event. */
   readonly evented?: (podUid: string) => void;
 }
 
-/** What a kubelet logs as it gives up: the place in upstream's source, a message, and the error. */
+/** The kubelet's fatal log entry: upstream source location, message and error. */
 export type FatalLogEntry = readonly [where: string, message: string, err: string];
 
 export const commandFailed = (err: string): FatalLogEntry => ["run.go:72", "command failed", err];
@@ -45,6 +45,6 @@ export function extrasOf(process: Process, options: KubeletOptions): Result<Extr
   return files.some(isWritten) ? kubeletExtras.get().start(process, options) : ok({});
 }
 
-/** undefined: the machine's memory has no manager at work. */
+/** Returns undefined if the memory manager is not active on the host. */
 export const memoryManagerOn = ({ disk }: Host): ReturnType<typeof kubeletExtras.get> | undefined =>
   isWritten(disk.read(MEMORY_STATE)) ? kubeletExtras.get() : undefined;

@@ -4,7 +4,7 @@ import { SECOND } from "../../kernel/time";
 import { shell, testNode, web } from "../../testing/kubelet-world";
 
 describe("a node", () => {
-  it("registers, is Ready only with a network, and keeps its lease", () => {
+  it("registers, becomes Ready once it has a network, and renews its lease", () => {
     const n = testNode();
     n.host.powerOn();
     n.run(3);
@@ -20,7 +20,7 @@ describe("a node", () => {
     expect(renewed()).not.toBe(first);
   });
 
-  it("sends nothing but its lease when nothing happens, and few events", () => {
+  it("sends only lease renewals while idle", () => {
     const n = testNode();
     n.boot();
     n.run(30);
@@ -33,7 +33,7 @@ describe("a node", () => {
     expect((n.kernel.executed - events) / 60).toBeLessThan(5);
   });
 
-  it("turns NotReady 30 s after its runtime went, not before, and is Ready again with it", () => {
+  it("becomes NotReady 30 s after its runtime stops, and Ready when it returns", () => {
     const n = testNode();
     n.boot();
     n.create("web-1", { containers: [web()] });
@@ -51,7 +51,7 @@ describe("a node", () => {
 });
 
 describe("a pod", () => {
-  it("starts: sandbox, image, container, and is Running and Ready with the next relist", () => {
+  it("starts its sandbox and container, and is Running and Ready after the next relist", () => {
     const n = testNode();
     n.boot();
     n.create("web-1", { containers: [web()] });
@@ -81,7 +81,7 @@ describe("a pod", () => {
     expect(n.host.processes.has("web-1/web")).toBe(true);
   });
 
-  it("pulls what is not there, and says so", () => {
+  it("pulls a missing image and records events", () => {
     const n = testNode();
     n.boot();
     n.create("web-1", { containers: [web({ image: "nginx:1.29" })] });
@@ -93,7 +93,7 @@ describe("a pod", () => {
     );
   });
 
-  it("says that its sandbox is ready before it pulls", () => {
+  it("reports sandbox readiness before pulling images", () => {
     const n = testNode();
     n.boot();
     n.create("web-1", { containers: [web({ image: "nginx:1.29" })] });
@@ -102,7 +102,7 @@ describe("a pod", () => {
     expect(n.status("web-1")?.state?.waiting?.reason).toBe("ContainerCreating");
   });
 
-  it("corrects what another one writes into its status just before a report", () => {
+  it("has an external status write corrected when it races with a report", () => {
     const n = testNode();
     n.boot();
     n.create("web-1", { containers: [web()] });
@@ -151,7 +151,7 @@ describe("a pod", () => {
     );
   });
 
-  it("stays at InvalidImageName when its image's name is none; nothing is pulled", () => {
+  it("reports InvalidImageName without pulling", () => {
     const n = testNode();
     n.boot();
     n.create("p", { containers: [web({ image: "Nginx:1.29" })] });
@@ -181,7 +181,7 @@ describe("a pod", () => {
     expect((n.kernel.now - from) / 1e6).toBeLessThan(3);
   });
 
-  it("is Ready when somebody else has opened its readiness gate", () => {
+  it("becomes Ready when its readiness gate is set", () => {
     const n = testNode();
     n.boot();
     n.create("p", { containers: [web()], readinessGates: [{ conditionType: "example.com/gate" }] });
@@ -208,7 +208,7 @@ describe("a pod", () => {
     );
   });
 
-  it("whose time is up has failed when nothing of it runs any more, not before", () => {
+  it("past its active deadline fails only after its containers stop", () => {
     const n = testNode();
     n.boot();
     const sleeping = shell("sleep 1000");
@@ -224,7 +224,7 @@ describe("a pod", () => {
     expect(n.running()).toEqual([]);
   });
 
-  it("is reported again when somebody else has written into its status", () => {
+  it("has its status restored after an external write", () => {
     const n = testNode();
     n.boot();
     n.create("p", { containers: [web()] });
@@ -249,7 +249,7 @@ describe("a pod", () => {
     expect(n.api.requests.slice(requests).filter((r) => r.path.includes("/pods/"))).toEqual([]);
   });
 
-  it("ends gracefully: Killing, SIGTERM, then its object goes", () => {
+  it("terminates gracefully before its object is deleted", () => {
     const n = testNode();
     n.boot();
     n.create("web-1", { containers: [web()] });
@@ -266,15 +266,15 @@ describe("a pod", () => {
   });
 
   it.each([
-    ["its own grace", {}, undefined, 10],
-    ["a shorter one when it is deleted", {}, 4, 4],
+    ["from the spec", {}, undefined, 10],
+    ["shortened on deletion", {}, 4, 4],
     [
-      "its hook's time is taken from the grace",
+      "including the preStop hook",
       { lifecycle: { preStop: { exec: { command: ["sleep", "3"] } } } },
       undefined,
       10,
     ],
-  ])("that ignores SIGTERM is killed at the end of the grace: %s", (_what, extra, deletionGrace, seconds) => {
+  ])("that ignores SIGTERM is killed after the grace period: %s", (_what, extra, deletionGrace, seconds) => {
     const n = testNode();
     n.boot();
     n.create("p", { terminationGracePeriodSeconds: 10, containers: [shell("sleep 1000", extra)] });
@@ -291,7 +291,7 @@ describe("a pod", () => {
     n.until(() => !n.hasPod("p"), 3);
   });
 
-  it("takes its post-start hook with it", () => {
+  it("cancels its postStart hook on deletion", () => {
     const n = testNode();
     n.boot();
     const lifecycle = { postStart: { exec: { command: ["sleep", "300"] } } };
@@ -301,7 +301,7 @@ describe("a pod", () => {
     expect(n.until(() => n.running().length === 0, 30)).toBeLessThan(4 * SECOND);
   });
 
-  it("has no more time for its pre-stop hook when it is deleted again with less grace", () => {
+  it("cuts its preStop hook short when deleted again with a shorter grace period", () => {
     const n = testNode();
     n.boot();
     const lifecycle = { preStop: { sleep: { seconds: 50 } } };
@@ -316,7 +316,7 @@ describe("a pod", () => {
     expect(n.until(() => !n.hasPod("p"), 20)).toBeLessThan(8 * SECOND);
   });
 
-  it("that is removed at once runs on for a second or two, then is cleared away", () => {
+  it("keeps running briefly after a force deletion, then is cleaned up", () => {
     const n = testNode();
     n.boot();
     n.create("p", { containers: [shell("sleep 1000")] });
@@ -334,7 +334,7 @@ describe("a pod", () => {
     expect(n.host.disk.list("containerd/sandboxes/")).toEqual([]);
   });
 
-  it("runs init containers one by one, then a sidecar beside the rest", () => {
+  it("runs init containers in order, and a sidecar alongside the main containers", () => {
     const n = testNode();
     n.boot();
     n.create("p", {
@@ -359,9 +359,9 @@ describe("a pod", () => {
 
   it.each([
     ["that has to be killed", "sleep 1000"],
-    ["that ends when it is told to", "trap 'exit 0' TERM; while true; do sleep 1; done"],
-    ["that ends by itself at the same time", "sleep 5"],
-  ])("is over when its work is, whatever a sidecar does, such as one %s", (_what, script) => {
+    ["that exits on SIGTERM", "trap 'exit 0' TERM; while true; do sleep 1; done"],
+    ["that exits at the same time", "sleep 5"],
+  ])("completes with its main containers, despite a sidecar %s", (_what, script) => {
     for (const restartPolicy of ["Never", "OnFailure"] as const) {
       const n = testNode();
       n.boot();
@@ -395,7 +395,7 @@ describe("restarts", () => {
   it.each([
     ["liveness", web({ livenessProbe: { httpGet: { port: 9999 }, periodSeconds: 1, failureThreshold: 1 } })],
     ["startup", web({ startupProbe: { httpGet: { port: 9999 }, periodSeconds: 1, failureThreshold: 2 } })],
-  ])("that a failing %s probe asks for are held back as well", (_probe, container) => {
+  ])("caused by a failing %s probe also back off", (_probe, container) => {
     const n = testNode();
     n.boot();
     n.create("p", { containers: [container] });
@@ -404,7 +404,7 @@ describe("restarts", () => {
     expect(n.status("p")?.restartCount).toBeLessThan(8);
   });
 
-  it("after the kernel's out-of-memory killer says OOMKilled", () => {
+  it("after an OOM kill report OOMKilled", () => {
     const n = testNode();
     n.boot();
     const limits = { memory: "64Mi" };
@@ -414,8 +414,8 @@ describe("restarts", () => {
   });
 });
 
-describe("what survives", () => {
-  it("containers survive their kubelet, which takes them up again", () => {
+describe("recovery", () => {
+  it("keeps containers running across a kubelet restart", () => {
     const n = testNode();
     n.boot();
     n.create("p", { containers: [web()] });
@@ -429,7 +429,7 @@ describe("what survives", () => {
     n.until(() => n.status("p")?.restartCount === 1 && n.status("p")?.ready === true, 10);
   });
 
-  it("a kubelet that comes while its runtime is away invents nothing", () => {
+  it("reports no false status when the kubelet starts without its runtime", () => {
     const n = testNode();
     n.boot();
     n.create("p", { containers: [web()] });
@@ -447,7 +447,7 @@ describe("what survives", () => {
     n.until(() => n.status("p")?.restartCount === 1, 10);
   });
 
-  it("what was deleted while the kubelet was away is ended when it is back", () => {
+  it("terminates pods that were deleted while the kubelet was down", () => {
     const n = testNode();
     n.boot();
     n.create("gone", { containers: [web()] });
@@ -461,7 +461,7 @@ describe("what survives", () => {
     expect(n.running()).toEqual(["kept/web"]);
   });
 
-  it("restarts go on without an API server, and are reported when it is back", () => {
+  it("restarts containers during an API outage, and reports them afterwards", () => {
     const n = testNode();
     n.boot();
     n.create("p", { containers: [web()] });
@@ -475,7 +475,7 @@ describe("what survives", () => {
     n.until(() => n.status("p")?.restartCount === 1, 60);
   });
 
-  it("after a power cut pods get a new sandbox and go on", () => {
+  it("restarts pods in a new sandbox after a power failure", () => {
     const n = testNode();
     n.boot();
     n.create("p", { containers: [web()] });
@@ -511,7 +511,7 @@ describe("admission", () => {
     expect(n.hasPod("p")).toBe(false);
   });
 
-  it("counts pods: the one beyond the limit is refused", () => {
+  it("rejects pods beyond maxPods", () => {
     const n = testNode({ maxPods: 2 });
     n.boot();
     for (const name of ["a", "b", "c"]) n.create(name, { containers: [web()] });
@@ -519,7 +519,7 @@ describe("admission", () => {
     expect(["a", "b", "c"].map((p) => n.pod(p).status.reason)).toEqual([undefined, undefined, "OutOfpods"]);
   });
 
-  it("evicts the greediest pod when memory runs short, and says MemoryPressure for five minutes", () => {
+  it("evicts the pod furthest above its request, and reports MemoryPressure for five minutes", () => {
     const n = testNode();
     n.boot();
     n.create("small", { containers: [web({ resources: { requests: { memory: "64Mi" } } })] });

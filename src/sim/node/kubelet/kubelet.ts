@@ -288,11 +288,11 @@ export class Kubelet {
   #housekeepingSoon(): void {
     if (this.#housekeepingArmed) return;
     this.#housekeepingArmed = true;
-    const late = (this.#process.now - this.#process.startedAt) % HOUSEKEEPING_PERIOD;
-    this.#process.after(HOUSEKEEPING_PERIOD - late, () => this.#housekeep(), undefined);
+    const offset = (this.#process.now - this.#process.startedAt) % HOUSEKEEPING_PERIOD;
+    this.#process.after(HOUSEKEEPING_PERIOD - offset, () => this.#housekeep(), undefined);
   }
 
-  /** Ends what runs without being wanted, and clears away what has ended (`kubelet_pods.go` HandlePodCleanups). */
+  /** Stops orphaned pods and cleans up terminated ones (`kubelet_pods.go` HandlePodCleanups). */
   #housekeep(): void {
     this.#housekeepingArmed = false;
     for (const worker of [...this.#workers.values()]) {

@@ -10,10 +10,10 @@ import { commandFailed, MEMORY_STATE, type FatalLogEntry } from "./extras";
 import type { KubeletOptions } from "./options";
 import { NOTHING_RESERVED } from "./reserved";
 
-/** Blocks of memory by container, by the uid of its pod. */
+/** Memory blocks by pod UID and container. */
 type Entries = Readonly<Record<string, unknown>>;
 
-const recordOf = (given: unknown): Entries => (isRecord(given) ? given : {});
+const recordOf = (input: unknown): Entries => (isRecord(input) ? input : {});
 
 function stateOn({ disk }: Host): {
   readonly policy: string;
@@ -49,7 +49,7 @@ function keep(host: Host, policyName: string, systemReserved: number, entries: E
   );
 }
 
-/** The bytes of `reservedMemory`; a text: what is wrong with it. It has to be all that is kept from pods. */
+/** Sums `reservedMemory`, or returns an error. The sum must equal the node's total memory reservation. */
 function reservedMemory({ written, reserved = NOTHING_RESERVED }: KubeletOptions): number | string {
   let sum = 0;
   for (const { numaNode = 0, limits } of recordsIn(written?.["reservedMemory"])) {
@@ -58,8 +58,8 @@ function reservedMemory({ written, reserved = NOTHING_RESERVED }: KubeletOptions
         `the reserved memory configuration references a NUMA node ${Number(numaNode)} ` +
         "that does not exist on this machine"
       );
-    const given = at(limits, "memory") ?? 0;
-    const amount = typeof given === "number" ? String(given) : textIn(limits, "memory");
+    const quantity = at(limits, "memory") ?? 0;
+    const amount = typeof quantity === "number" ? String(quantity) : textIn(limits, "memory");
     const problem = quantityProblem(amount);
     if (problem !== undefined) return problem;
     sum += value(amount);
@@ -72,7 +72,7 @@ function reservedMemory({ written, reserved = NOTHING_RESERVED }: KubeletOptions
   );
 }
 
-/** As a kubelet starts. @returns why it cannot */
+/** Runs at kubelet startup. Returns a fatal log entry on failure. */
 export function startMemoryManager(host: Host, options: KubeletOptions): FatalLogEntry | undefined {
   const policy = textIn(options.written, "memoryManagerPolicy") || "None";
   const kept =
@@ -90,7 +90,7 @@ export function startMemoryManager(host: Host, options: KubeletOptions): FatalLo
   return ["kubelet.go:1643", "Failed to start ContainerManager", `start memory manager error: ${why}`];
 }
 
-/** Before a container is made. It keeps what it has until its pod's sandbox stops. */
+/** Assigns memory before a container is created. It is released when the sandbox stops. */
 export function takeMemory(host: Host, pod: Pod, { name, resources }: Container): void {
   const { policy, kept, entries } = stateOn(host);
   const isApp = pod.spec.containers.some((one) => one.name === name);

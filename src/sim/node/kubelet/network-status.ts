@@ -3,7 +3,7 @@ import type { Process } from "../../kernel/process";
 import { CNI_FOLDER } from "../runtime/cri/network";
 import type { RuntimeStatus } from "../runtime/cri/types";
 
-/** undefined: it is ready. */
+/** Returns undefined if the network is ready. */
 export const networkErrorOf = ({ network: { ready, reason, message } }: RuntimeStatus): string | undefined =>
   ready ? undefined : `NetworkReady=false reason:${reason} message:${message}`;
 

@@ -32,7 +32,7 @@ export class Pleg {
   readonly #reached: RuntimeReached;
   readonly #evented: Extras["evented"];
   readonly #cache = new Map<string, PodStatus>();
-  /** Pods that changed since the last relist, and in whose name. */
+  /** Pods that changed since the last relist, with the causing event. */
   #dirty = new Map<string, KernelEvent>();
   /** Pods covered by the relist in flight. */
   #relisting = new Map<string, KernelEvent>();
@@ -58,7 +58,7 @@ export class Pleg {
     this.#relisted = new Signal(process.kernel);
   }
 
-  /** Has everything been listed once? Before, nothing is known of any pod. */
+  /** Whether the initial relist has completed. */
   get listed(): boolean {
     return this.#listed;
   }
@@ -67,17 +67,17 @@ export class Pleg {
     return this.#up;
   }
 
-  /** What the runtime had of a pod at the last relist. */
+  /** A pod's runtime status as of the last relist. */
   get(uid: string): PodStatus | undefined {
     return this.#cache.get(uid);
   }
 
-  /** All pods that the runtime has something of. */
+  /** All pods known to the runtime. */
   pods(): IterableIterator<PodStatus> {
     return this.#cache.values();
   }
 
-  /** Waits until the cache is as new as what has been done to a pod so far. */
+  /** Waits until the cache reflects all of a pod's changes so far. */
   *fresh(uid: string): Task {
     while (this.#up && (this.#dirty.has(uid) || this.#relisting.has(uid))) yield* this.#relisted.wait();
   }
@@ -123,7 +123,7 @@ export class Pleg {
     );
   }
 
-  /** Called by its timer, at a full second. */
+  /** The relist timer's callback. */
   tick(): void {
     this.#armed = false;
     if (this.#dirty.size === 0) return;
@@ -131,22 +131,22 @@ export class Pleg {
   }
 
   *#relist(): Task {
-    const asked = this.#dirty;
+    const batch = this.#dirty;
     this.#dirty = new Map();
-    this.#relisting = asked;
-    const result = yield* this.#cri.call("ListPodSandbox", { podUids: [...asked.keys()] });
+    this.#relisting = batch;
+    const result = yield* this.#cri.call("ListPodSandbox", { podUids: [...batch.keys()] });
     this.#relisting = new Map();
     if (!result.ok) {
-      for (const [uid, context] of asked) if (!this.#dirty.has(uid)) this.#dirty.set(uid, context);
+      for (const [uid, context] of batch) if (!this.#dirty.has(uid)) this.#dirty.set(uid, context);
       // A hung runtime keeps its stream open, so nothing else would trigger a retry.
-      if (result.error.code === "DeadlineExceeded") for (const uid of asked.keys()) this.#mark(uid);
+      if (result.error.code === "DeadlineExceeded") for (const uid of batch.keys()) this.#mark(uid);
       this.#relisted.notify();
       return;
     }
     const found = new Map<string, PodStatus>();
     for (const status of result.value) found.set(status.uid, status);
     const updates: (() => void)[] = [];
-    for (const [uid, context] of asked) {
+    for (const [uid, context] of batch) {
       const update = this.#store(uid, found.get(uid));
       if (update === undefined) continue;
       updates.push(() => {

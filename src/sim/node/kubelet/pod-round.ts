@@ -9,7 +9,7 @@ import type { ContainerStatus, PodStatus as CriPod } from "../runtime/cri/types"
 import { newest } from "./status/container-statuses";
 import { isOver } from "./status/status-patch";
 
-/** `exit`: a container has ended by itself. `kill`: the kubelet ends one. `status`: there is only news to report. */
+/** `exit`: a container exited. `kill`: the kubelet killed one. `status`: only the status changed. */
 export type SyncReason = "start" | "refuse" | "exit" | "kill" | "stop" | "status";
 
 export type SyncStep =
@@ -26,13 +26,13 @@ export type SyncStep =
 
 export interface PodNote {
   readonly at: Micros;
-  /** `seen`: what the runtime has. `status`: what the kubelet makes of that. */
+  /** `seen` is the runtime's state, and `status` is the API status derived from it. */
   readonly step: SyncStep | "seen" | "status" | "report" | "delete";
   readonly state: "waiting" | "done" | "failed";
   readonly container?: string;
   readonly reason?: string | undefined;
   readonly message?: string | undefined;
-  /** When its waiting is over. */
+  /** The time of the next retry. */
   readonly retryAt?: Micros | undefined;
   readonly status?: PodStatus;
   readonly runtime?: CriPod | undefined;
@@ -53,9 +53,9 @@ export class PodRound extends Round {
   }
 }
 
-/** The rounds of one kubelet. Several threads work on each, so they are found by their pod. */
+/** One kubelet's rounds. They are keyed by pod, because each spans several threads. */
 class PodRounds {
-  /** By the uid of the pod. */
+  /** Keyed by pod UID. */
   readonly newest = new Map<string, PodRound>();
   readonly seen = new Map<string, CriPod | undefined>();
   wanted: ReadonlyMap<string, Pod> | undefined;
@@ -87,7 +87,7 @@ class PodRounds {
   note(pod: Pod | undefined, step: PodNote["step"], state: PodNote["state"], more?: Partial<PodNote>): void {
     const notes = pod && this.#open(pod)?.notes;
     if (!notes) return;
-    // What is tried again and again takes the place of its earlier attempts.
+    // A retry replaces the note of an earlier attempt.
     const old =
       notes.length < MAX_NOTES
         ? -1
@@ -96,7 +96,7 @@ class PodRounds {
     notes.push({ at: this.#process.now, step, state, ...more });
   }
 
-  /** A container that has ended is a new gap; not so an init container that has done its work. */
+  /** Starts a new round when a container exits, except for a successful init container. */
   see(pod: Pod, runtime: CriPod | undefined): void {
     const { uid } = pod.metadata;
     const round = this.newest.get(uid);
@@ -117,12 +117,12 @@ class PodRounds {
     this.note(pod, "status", "done", { status });
   }
 
-  /** The running thread's next requests are those of this pod's round. */
+  /** Attributes the current thread's next requests to this pod's round. */
   enter(pod: Pod): void {
     this.#log.current = this.#open(pod);
   }
 
-  /** The API server has this status. `isNewest`: no other waits to be sent. */
+  /** Records a successful status write. `isNewest` means that no newer status is pending. */
   reported(pod: Pod, status: PodStatus, isNewest: boolean): void {
     const round = this.#open(pod);
     if (!round || round !== this.#log.current) return;
@@ -142,7 +142,7 @@ class PodRounds {
 
 const all = new WeakMap<Process, PodRounds>();
 
-/** undefined where no rounds are noted. */
+/** Returns undefined if rounds are not being recorded. */
 export function podRounds(process: Process): PodRounds | undefined {
   const { rounds } = process.kernel;
   if (rounds && !all.has(process)) all.set(process, new PodRounds(process, rounds));

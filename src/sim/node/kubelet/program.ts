@@ -20,13 +20,13 @@ export function kubeletProgram(options: KubeletOptions): Program {
     const found = launched(process.host.disk, options);
     const { configFile } = typeof found === "string" ? options : found;
     if (configFile !== undefined) process.commandLine = () => commandLineOf(process.host.disk);
-    const told = typeof found === "string" ? found : configured(process, found);
-    if (typeof told === "string") return logAndExit(process, commandFailed(told));
+    const resolved = typeof found === "string" ? found : configured(process, found);
+    if (typeof resolved === "string") return logAndExit(process, commandFailed(resolved));
     if (process.host.listener(process.ip, PORTS.containerd.port) === undefined)
       return logAndExit(process, commandFailed(runtimeConnectionError()));
-    const extras = extrasOf(process, told);
+    const extras = extrasOf(process, resolved);
     return extras.ok
-      ? yield* new Kubelet(process, told, extras.value).run(extras.value)
+      ? yield* new Kubelet(process, resolved, extras.value).run(extras.value)
       : logAndExit(process, extras.error);
   };
 }

@@ -9,7 +9,7 @@ export interface Reserved {
   readonly cpuMilli: number;
   readonly memoryBytes: number;
   readonly diskBytes: number;
-  /** Memory that has to be free: pods are evicted for it. */
+  /** The `memory.available` eviction threshold. */
   readonly freeMemory: number;
 }
 
@@ -61,7 +61,7 @@ const FLAGS = new Map<string, readonly [field: string, read: (text: string) => u
 
 export const DROP_IN = "/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf";
 
-/** What the files hold that have the kubelet's flags: the drop-ins of its unit, and those that these name. */
+/** Reads the files that hold kubelet flags: the unit's drop-ins and their environment files. */
 export const flagFiles = (disk: Disk): readonly unknown[] =>
   [
     DROP_IN,
@@ -76,10 +76,10 @@ export function editedFlags(disk: Disk): ReadonlyMap<string, string> {
     .join("\n")
     .replaceAll(/^\s*#.*/gm, "");
   const found = text.matchAll(/(?<![\w-])(?:--|-(?=v\b))([^\s"'=]+)(?:[= ]["']?(?!--|-v|[$\\])([^\s"']+))?/g);
-  return new Map(Array.from(found, ([, name = "", given = ""]) => [name.replaceAll("_", "-"), given]));
+  return new Map(Array.from(found, ([, name = "", raw = ""]) => [name.replaceAll("_", "-"), raw]));
 }
 
-/** What somebody has written into the files of flags, as the fields that it stands for. */
+/** Converts user-edited flags to configuration fields. */
 export function flagged(disk: Disk): Settings {
   const found: Record<string, unknown> = {};
   for (const [name, text] of editedFlags(disk)) {
@@ -107,8 +107,8 @@ export function reservedBy(settings: Settings, { memoryBytes }: Host): Reserved 
 }
 
 export function textIn(list: unknown, name: string): string {
-  const given = isRecord(list) ? list[name] : undefined;
-  return typeof given === "string" || typeof given === "number" ? String(given) : "";
+  const raw = isRecord(list) ? list[name] : undefined;
+  return typeof raw === "string" || typeof raw === "number" ? String(raw) : "";
 }
 
 function amount(list: unknown, name: string, read: (text: string) => number): number {

@@ -20,11 +20,11 @@ function* awaitStatus({ process, cri }: KubeletControl, onResponse: () => void):
   }
 }
 
-/** Can the container runtime be reached, and has it a network? (`pkg/kubelet/runtime.go`) */
+/** Tracks the container runtime's health and network readiness (`pkg/kubelet/runtime.go`). */
 export class RuntimeState {
   #up = false;
   #isGcRunning = false;
-  /** When it was reached last. */
+  /** When the runtime was last reachable. */
   #lastUp: Micros;
   #network: string | undefined =
     "NetworkReady=false reason:NetworkPluginNotReady message:Network plugin not initialized";
@@ -37,7 +37,7 @@ export class RuntimeState {
     return this.#up;
   }
 
-  /** Why pods that need a network cannot run; undefined: they can. */
+  /** Undefined if the pod network is ready. */
   get networkError(): string | undefined {
     return this.#network;
   }
@@ -51,7 +51,7 @@ export class RuntimeState {
     this.#network = error;
   }
 
-  /** What keeps the node from being Ready. */
+  /** The errors that make the node NotReady. */
   errors(now: Micros, isShuttingDown: boolean): string[] {
     const errors = this.#runtimeErrors(now);
     if (this.#network !== undefined) errors.push(`container runtime network not ready: ${this.#network}`);

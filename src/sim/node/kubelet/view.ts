@@ -13,7 +13,7 @@ export interface KubeletTimer {
   readonly end: Micros;
 }
 
-/** What the kubelet has in mind for one pod. */
+/** The kubelet's internal state for one pod. */
 export interface KubeletPodView {
   readonly uid: string;
   readonly state: WorkerState;
@@ -23,9 +23,9 @@ export interface KubeletPodView {
   readonly waiting: Readonly<Record<string, string>>;
 }
 
-/** What the kubelet shows of itself (`process.view`). */
+/** The kubelet's observable state (`process.view`). */
 export interface KubeletView {
-  /** One pod by uid (a static pod's own); undefined: it has no worker. */
+  /** Looks up a pod by UID (not its mirror's). Returns undefined if it has no worker. */
   pod(uid: string): KubeletPodView | undefined;
   /** All pods that have a worker. */
   pods(): KubeletPodView[];

@@ -15,7 +15,7 @@ import { metricsApi } from "./lazy-api";
 import { UsageStore } from "./usage-store";
 import { METRICS_SERVER_VERSION } from "./version";
 
-/** `--metric-resolution`, and the limit of one scrape. */
+/** `--metric-resolution`, and the scrape timeout. */
 const RESOLUTION: Micros = 15 * SECOND;
 const SCRAPE_TIMEOUT: Micros = 10 * SECOND;
 /** `--secure-port` on the host network, where the kubelet occupies the default port. */
@@ -35,7 +35,7 @@ const SCRAPE: ApiRequest = {
 };
 
 export interface MetricsServerOptions {
-  /** Default: the Service `kubernetes`, as pods find the API server. */
+  /** Defaults to the `kubernetes` Service. */
   readonly apiServer?: { readonly ip: string; readonly port: number };
   /** `--secure-port` */
   readonly port?: number | undefined;
@@ -105,15 +105,15 @@ class MetricsServer {
 
   /** Scrapes all kubelets concurrently, omitting those that time out. */
   *#scrapeAll(): Task<ReadonlyMap<string, ResourceMetrics>> {
-    const asked = [...this.#nodes.list()].map((node) => ({ node, ...this.#scrape(node) }));
+    const scrapes = [...this.#nodes.list()].map((node) => ({ node, ...this.#scrape(node) }));
     const round = new Map<string, ResourceMetrics>();
-    for (const { node, channel, exchange } of asked) {
+    for (const { node, channel, exchange } of scrapes) {
       if (exchange === undefined) continue;
-      const answer = yield* exchange.response;
-      const response = answer.ok ? (answer.value as ApiResponse) : undefined;
+      const result = yield* exchange.response;
+      const response = result.ok ? (result.value as ApiResponse) : undefined;
       if (response?.status === 200) round.set(node.metadata.name, response.body as ResourceMetrics);
-      else if (!answer.ok) {
-        this.#logFailure(node, answer.error);
+      else if (!result.ok) {
+        this.#logFailure(node, result.error);
         channel.close();
       }
     }

@@ -1,13 +1,13 @@
 import type { ContainerUsage, ResourceMetrics } from "../../wire/resource-metrics";
 
-/** Use over a stretch of time that has passed. Times are virtual microseconds. */
+/** Resource usage over a window. Times are in virtual microseconds. */
 export interface Usage {
-  /** When the stretch ended. */
+  /** The end of the window. */
   readonly at: number;
   readonly window: number;
-  /** Billionths of a core, on average over it. */
+  /** Average CPU usage over the window. */
   readonly nanoCores: number;
-  /** At its end. */
+  /** Memory usage at the end of the window. */
   readonly memoryBytes: number;
 }
 
@@ -28,8 +28,8 @@ interface Pair {
 }
 
 /**
- * The newest two measurements of everything; use is what lies between them (metrics-server
- * `pkg/storage/{node,pod}.go`). What a round of scrapes does not bring, is forgotten.
+ * Computes usage from the last two samples (metrics-server `pkg/storage/{node,pod}.go`). Entries missing from a scrape
+ * are dropped.
  */
 export class UsageStore {
   #nodes = new Map<string, Pair>();
@@ -41,7 +41,7 @@ export class UsageStore {
     return [...this.#nodes.values()].some((pair) => pair.before !== undefined);
   }
 
-  /** Takes what one round of scrapes brought, by node. */
+  /** Stores the results of a scrape, keyed by node. */
   store(round: ReadonlyMap<string, ResourceMetrics>): void {
     const nodes = new Map<string, Pair>();
     const pods = new Map<string, Map<string, Pair>>();
@@ -63,7 +63,7 @@ export class UsageStore {
     return usageOf(this.#nodes.get(name));
   }
 
-  /** The use of each container of a pod; undefined: not known yet of one of them, or of the whole pod. */
+  /** Returns a pod's usage by container, or undefined if any container lacks data. */
   pod(namespace: string, name: string): ReadonlyMap<string, Usage> | undefined {
     const pairs = this.#pods.get(`${namespace}/${name}`);
     if (pairs === undefined) return undefined;
@@ -88,7 +88,7 @@ function follow(pair: Pair | undefined, last: Point): Pair {
   return { last, before: usable ? before : undefined };
 }
 
-/** What began within the last stretch is measured from its beginning, once that is long enough ago. */
+/** Uses a new container's start as its first sample, once it is old enough. */
 function fresh(pair: Pair): Pair {
   const { last, before } = pair;
   const age = last.at - last.startedAt;

@@ -15,8 +15,8 @@ const WRITING: readonly [Micros, Micros] = [10 * MS, 40 * MS];
 const WAYS: readonly PolicyDirection[] = ["Ingress", "Egress"];
 
 /**
- * Keeps the firewall of a node as NetworkPolicies want it; returns when there is none any more. Pods elsewhere and
- * namespaces are watched only once a policy speaks of them to a pod of this node.
+ * Syncs a node's firewall with the NetworkPolicies, and returns when none is left. Watches remote pods and namespaces
+ * only once a local pod's policy selects them.
  */
 export function* enforce({ process, client, policies, ofPlugin, changes }: Enforcing): Task {
   const { host } = process;

@@ -32,7 +32,7 @@ const CLIENT = pod({ app: "client" });
 const IN_PROD = pod({ app: "client" }, "prod");
 const OUTSIDE = "203.0.113.9";
 
-/** A connection between `web` and somebody: to `web`, or from it. */
+/** Builds a connection to or from `web`. */
 function contact(way: PolicyDirection, peer: Pod | undefined, parts: Partial<Contact> = {}): Contact {
   return { way, pod: WEB, peer, ip: peer ? "10.244.1.7" : OUTSIDE, protocol: "TCP", port: 8080, ...parts };
 }
@@ -46,14 +46,14 @@ const client = { podSelector: { matchLabels: { app: "client" } } };
 const prod = { namespaceSelector: { matchLabels: { stage: "prod" } } };
 const block = (cidr: string, ...except: string[]): object => ({ ipBlock: { cidr, except } });
 
-describe("who may come in", () => {
+describe("ingress", () => {
   it.each<[string, Partial<Spec>, boolean, boolean, boolean]>([
-    // From a pod of the namespace, one of another, and somebody outside.
-    ["nobody, without rules", {}, false, false, false],
-    ["nobody, with an empty list of rules", { ingress: [] }, false, false, false],
-    ["everybody, by an empty rule", { ingress: [{}] }, true, true, true],
-    ["everybody, by empty lists", { ingress: [{ from: [], ports: [] }] }, true, true, true],
-    ["pods by label, in this namespace alone", from(client), true, false, false],
+    // Expected results for a pod in the same namespace, a pod in another, and an external client.
+    ["denies all without rules", {}, false, false, false],
+    ["denies all with an empty rule list", { ingress: [] }, false, false, false],
+    ["allows all with an empty rule", { ingress: [{}] }, true, true, true],
+    ["allows all with empty lists", { ingress: [{ from: [], ports: [] }] }, true, true, true],
+    ["pods by label, in the same namespace", from(client), true, false, false],
     [
       "no pod that has other labels",
       from({ podSelector: { matchLabels: { app: "x" } } }),
@@ -67,9 +67,9 @@ describe("who may come in", () => {
     ["pods by both selectors in one entry", from({ ...client, ...prod }), false, true, false],
     ["pods by either of two entries", from(client, prod), true, true, false],
     ["addresses", from(block("203.0.113.0/24")), false, false, true],
-    ["addresses but for some", from(block("0.0.0.0/0", "10.0.0.0/8")), false, false, true],
-    ["addresses of pods as well", from(block("10.244.0.0/16")), true, true, false],
-    ["nobody by a block of the other family", from(block("::/0")), false, false, false],
+    ["an ipBlock with exceptions", from(block("0.0.0.0/0", "10.0.0.0/8")), false, false, true],
+    ["an ipBlock with pod IPs", from(block("10.244.0.0/16")), true, true, false],
+    ["an ipBlock of the other IP family", from(block("::/0")), false, false, false],
     [
       "expressions",
       from({ podSelector: { matchExpressions: [{ key: "app", operator: "In", values: ["client", "b"] }] } }),
@@ -87,35 +87,35 @@ describe("who may come in", () => {
   it.each<[string, Partial<Spec>, boolean]>([
     ["a port", ports({ port: 8080 }), true],
     ["another port", ports({ port: 80 }), false],
-    ["a port's name", ports({ port: "http" }), true],
+    ["a named port", ports({ port: "http" }), true],
     ["a name that the pod does not have", ports({ port: "https" }), false],
     ["a range", ports({ port: 8000, endPort: 8080 }), true],
-    ["a range that ends before", ports({ port: 8000, endPort: 8079 }), false],
+    ["a range below the port", ports({ port: 8000, endPort: 8079 }), false],
     ["a protocol without ports", ports({ protocol: "TCP" }), true],
     ["another protocol", ports({ protocol: "UDP", port: 8080 }), false],
     ["one of several", ports({ port: 1 }, { port: 8080 }), true],
-    ["a port, but not to them", { ingress: [{ ports: [{ port: 8080 }], from: [prod] }] }, false],
+    ["a port with a non-matching peer", { ingress: [{ ports: [{ port: 8080 }], from: [prod] }] }, false],
   ])("by %s", (_what, spec, expected) => {
     expect(passes([policy(spec)], contact("Ingress", CLIENT))).toBe(expected);
   });
 });
 
-describe("which pods are isolated", () => {
+describe("pod isolation", () => {
   it.each<[string, NetworkPolicy, boolean]>([
-    ["those that are selected", policy({ podSelector: { matchLabels: { app: "web" } } }), false],
-    ["no others", policy({ podSelector: { matchLabels: { app: "db" } } }), true],
-    ["none of other namespaces", policy({}, "prod"), true],
-    ["not in a direction that is not named", policy({ policyTypes: ["Egress"] }), true],
+    ["applies to selected pods", policy({ podSelector: { matchLabels: { app: "web" } } }), false],
+    ["skips unselected pods", policy({ podSelector: { matchLabels: { app: "db" } } }), true],
+    ["skips other namespaces", policy({}, "prod"), true],
+    ["applies only to listed policyTypes", policy({ policyTypes: ["Egress"] }), true],
   ])("%s", (_what, one, expected) => {
     expect(passes([one], contact("Ingress", CLIENT))).toBe(expected);
   });
 
-  it("none on the network of its node", () => {
+  it("does not apply to hostNetwork pods", () => {
     const inHost = pod({ app: "web" }, "default", { hostNetwork: true });
     expect(passes([policy({})], contact("Ingress", CLIENT, { pod: inHost }))).toBe(true);
   });
 
-  it("adds up what several policies allow, and names them all when none does", () => {
+  it("combines policies additively, and lists all of them on denial", () => {
     const deny = policy({}, "default", "deny");
     const allow = policy(from(client), "default", "allow");
     expect(passes([deny, allow], contact("Ingress", CLIENT))).toBe(true);
@@ -126,15 +126,15 @@ describe("which pods are isolated", () => {
   });
 });
 
-describe("who may go out", () => {
+describe("egress", () => {
   const egress = (rule: object): Partial<Spec> => ({ egress: [rule] }) as Partial<Spec>;
 
   it.each<[string, Partial<Spec>, Partial<Contact>, boolean]>([
-    ["nobody, without rules", {}, {}, false],
+    ["denies all without rules", {}, {}, false],
     ["to pods by label", egress({ to: [client] }), {}, true],
-    ["to a port that the other pod has a name for", egress({ ports: [{ port: "http" }] }), {}, true],
+    ["to a named port of the peer", egress({ ports: [{ port: "http" }] }), {}, true],
     [
-      "not to a name outside, where nobody has names",
+      "denies a named port on an external IP",
       egress({ ports: [{ port: "http" }] }),
       { peer: undefined },
       false,
@@ -146,7 +146,7 @@ describe("who may go out", () => {
       true,
     ],
     [
-      "not to name servers by TCP's port",
+      "denies DNS over UDP with a TCP rule",
       egress({ ports: [{ port: 53 }] }),
       { port: 53, protocol: "UDP" },
       false,

@@ -12,17 +12,17 @@ type Labels = Readonly<Record<string, string>>;
 export interface Contact {
   readonly way: PolicyDirection;
   readonly pod: Pod;
-  /** The other end: its address, and whose it is when it is a pod's own. */
+  /** The peer's IP, and its pod if it has one. */
   readonly ip: string;
   readonly peer: Pod | undefined;
   readonly protocol: string;
   readonly port: number;
 }
 
-/** The labels of a namespace; undefined: it is not known. */
+/** Returns a namespace's labels, or undefined if it is unknown. */
 export type LabelsOf = (namespace: string) => Labels | undefined;
 
-/** One rule of a policy: whom it lets through, on which ports. */
+/** The peers and ports that a rule allows. */
 export interface Rule {
   readonly peers: readonly NetworkPolicyPeer[];
   readonly ports: readonly NetworkPolicyPort[];

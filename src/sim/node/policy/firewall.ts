@@ -14,7 +14,7 @@ import {
 import type { Stopped } from "./stopped";
 import type { PolicyHop } from "../../../shared/contracts/request-trace";
 
-/** What a node's firewall goes by, beside pods elsewhere. */
+/** A firewall's inputs, except remote pods. */
 export interface Rules {
   readonly policies: readonly NetworkPolicy[];
   /** The pods of the node. */
@@ -40,17 +40,14 @@ const installed = new WeakMap<PacketFilter, Firewall>();
 const byKey = <T extends Pod | Namespace>(objects: readonly T[]): ReadonlyMap<string, T> =>
   new Map(objects.map((one) => [objectKey(one), one]));
 
-/**
- * The rules of one node's firewall that follow from NetworkPolicies: as kernel state they stay when the agent that
- * wrote them dies, and know then what they knew.
- */
+/** A node's NetworkPolicy rules. As kernel state, they remain in force, unchanged, if the agent exits. */
 export class Firewall {
   readonly #host: Host;
   #policies: readonly NetworkPolicy[] = [];
   #ofPlugin: readonly PluginPolicy[] = [];
   #here: ReadonlyMap<string, Pod> = new Map();
   #namespaces: ReadonlyMap<string, Namespace> = new Map();
-  /** Pods anywhere, by address. */
+  /** All pods by IP. */
   readonly #anywhere = new Map<string, Pod>();
 
   constructor(host: Host) {
@@ -62,7 +59,7 @@ export class Firewall {
     return packetFilter && installed.get(packetFilter);
   }
 
-  /** Puts these rules in the place of all that the host had. */
+  /** Replaces the host's rules. */
   write({ policies, pods, namespaces, ofPlugin }: Rules): void {
     this.#ofPlugin = ofPlugin;
     this.#policies = policies;
@@ -72,7 +69,7 @@ export class Firewall {
     installed.set(this.#host.packetFilter, this);
   }
 
-  /** A pod changed, came or went. One that has ended has no address any more. */
+  /** Updates the IP index for a pod event. Terminated pods are removed. */
   moved(before: Pod | undefined, pod: Pod | undefined): void {
     const old = before?.status.podIP;
     if (old !== undefined && this.#anywhere.get(old)?.metadata.uid === before?.metadata.uid)

@@ -16,7 +16,7 @@ export interface PolicyAgentOptions {
 /** The agents' API identity, and the group to which the operator granted permissions. */
 export const POLICY_AGENTS = "policy-agents";
 
-/** Counts what has changed, so that nobody misses what happens while they are at work. */
+/** A change counter, so that changes during a sync are not missed. */
 export class Changes {
   readonly handler: InformerHandler<unknown>;
   readonly #signal: Signal;
@@ -32,7 +32,7 @@ export class Changes {
     return this.#count;
   }
 
-  /** Waits until there are more than `seen`. */
+  /** Waits until the count exceeds `seen`. */
   *beyond(seen: number): Task {
     if (this.#count === seen) yield* this.#signal.wait();
   }
@@ -43,7 +43,7 @@ export class Changes {
   }
 }
 
-/** Notes for those who look on which policies a node's firewall goes by from now on. */
+/** Emits a fact that lists the policies enforced on a node. */
 export const reportRules = (process: Process, policies: readonly string[]): void =>
   process.fact("firewall", `nodes/${process.host.name}`, { policies });
 
@@ -70,7 +70,7 @@ function listenToPlugin(process: Process, changes: Changes): () => readonly Plug
   return () => received;
 }
 
-/** What enforcing needs of the agent. */
+/** Dependencies of the enforcement loop. */
 export interface Enforcing {
   readonly process: Process;
   readonly client: RestClient;
@@ -83,8 +83,8 @@ export interface Enforcing {
 export const enforcement = new Lazy<(agent: Enforcing) => Task>("what enforces NetworkPolicies");
 
 /**
- * The agent of a node's network plugin: turns NetworkPolicies into rules of the node's firewall. While there are none
- * it watches nothing else. Its rules stay when it dies, as they were; a new one replaces them when it has seen all.
+ * The network plugin's node agent, which turns NetworkPolicies into firewall rules. It watches only policies until one
+ * exists. The rules outlive the process, and a new process replaces them after its initial sync.
  */
 export function policyAgentProgram({ apiServer }: PolicyAgentOptions): Program {
   return function* main(process) {

@@ -2,11 +2,11 @@ import type { Protocol } from "../../kernel/host";
 
 /** Payload of the message that reports a blocked packet. */
 export interface Stopped {
-  /** Which way the pod was isolated that it did not reach, or leave. */
+  /** The direction in which the packet was blocked. */
   readonly way: "Ingress" | "Egress";
-  /** `namespace/name` of that pod. */
+  /** The isolated pod's `namespace/name`. */
   readonly pod: string;
-  /** The address at the other end, as translation has left it. */
+  /** The peer's IP after NAT. */
   readonly other: string;
   readonly protocol: Protocol;
   readonly port: number;

@@ -3,13 +3,13 @@ import type { Host } from "../../kernel/host";
 import { CNI_FOLDER } from "./cri/network";
 import { traitOf } from "../../world";
 
-/** Where the plugin has its block, as `10.244.3.`. */
+/** The file that stores the node's pod IP prefix, e.g. `10.244.3.`. */
 export const CNI_CONFIG = "cni/net.d/10-containerd-net.conflist";
 const BRIDGE = `${CNI_FOLDER}10-bridge.conflist`;
 const IS_CONFIGURATION = /^[^/]+\.(?:conf|conflist|json)$/;
 const LAST = "cni/networks/last_reserved_ip";
 
-/** Addresses of one node's pods: the host-local plugin on the node's block (a /24 of the cluster's). */
+/** Allocates pod IPs from the node's /24, like the host-local IPAM plugin. */
 export class Cni {
   readonly #host: Host;
   readonly #announces: boolean;
@@ -26,7 +26,7 @@ export class Cni {
     this.#announces = announces;
   }
 
-  /** The block as `10.244.3.`, or undefined while nobody has configured one. */
+  /** The pod IP prefix, e.g. `10.244.3.`; undefined until configured. */
   get prefix(): string | undefined {
     return this.#host.disk.read(CNI_CONFIG) as string | undefined;
   }
@@ -36,7 +36,7 @@ export class Cni {
     return this.prefix !== undefined && (!this.#needsFile || this.#file !== undefined);
   }
 
-  /** The configuration that counts: the first by name. That which machines come with is found without a search. */
+  /** The active config file: the first by name, with a fast path for the default one. */
   get #file(): string | undefined {
     const { disk } = this.#host;
     if (disk.read(BRIDGE) !== undefined) return BRIDGE;
@@ -53,7 +53,7 @@ export class Cni {
     return daemon === undefined || this.#host.processes.has(daemon.process) ? undefined : daemon.error;
   }
 
-  /** Writes the configuration; pods that run keep the addresses that they have. */
+  /** Writes the configuration. Running pods keep their IPs. */
   configure(podCidr: string): void {
     const address = podCidr.split("/")[0] as string;
     const prefix = address.slice(0, address.lastIndexOf(".") + 1);
@@ -61,7 +61,7 @@ export class Cni {
     if (this.#announces) this.#host.kernel.network.setRoute(prefix, this.#host);
   }
 
-  /** Marks an address of a pod from before a restart. */
+  /** Reserves an IP that was allocated before a restart. */
   keep(ip: string): void {
     this.#taken.add(ip);
   }

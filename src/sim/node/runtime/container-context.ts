@@ -7,41 +7,41 @@ import type { Pipe } from "../../userland/shell/pipe";
 import type { ContainerConfig, RunAs, SandboxConfig } from "./cri/types";
 import type { Terminal } from "./programs/shell/terminal";
 
-/** What a program inside a container knows of the world it was put in. */
+/** The environment of a program running in a container. */
 export interface ContainerContext {
   readonly host: Host;
   readonly sandbox: SandboxConfig;
-  /** As it is now: its resources can change. */
+  /** The current config, which changes on resize. */
   readonly container: ContainerConfig;
-  /** Its address: the pod's, or the host's. */
+  /** The pod IP, or the host IP with hostNetwork. */
   readonly ip: string;
-  /** Is it seen by the main program, or by what somebody execs? */
+  /** True for the main process, false for an exec. */
   readonly isMain: boolean;
   /** True for `kubectl exec`, as opposed to a probe or a hook. */
   readonly isSession?: boolean;
-  /** What its main program was started with. */
+  /** The main process's command line. */
   readonly commandLine: string;
-  /** Its files, as the user sees them whom it runs as. */
+  /** The file system, accessed with the container user's permissions. */
   readonly files: Folders;
   readonly user: RunAs;
   /** Settles when the container receives SIGTERM or the image's stop signal. */
   readonly term: Future<void>;
   /** The standard input of its main program. */
   readonly input: Pipe;
-  /** undefined: it has none. */
+  /** Undefined without a TTY. */
   readonly terminal: Terminal | undefined;
-  /** Writes text to its standard output: what has a whole line goes into the log. */
+  /** Writes to stdout. Complete lines are logged. */
   readonly write: (text: string) => void;
-  /** Writes to the container's log: lines, or how one reads when somebody looks at it. */
+  /** Writes to the container log. Pass a function to format the line lazily. */
   readonly log: (text: string | (() => string)) => void;
 }
 
-/** Makes the main program of a container: what an image is, seen from the host. */
+/** Creates a container's main program. */
 export type ImageProgram = (context: ContainerContext) => Program;
 
-/** What the stop signal does to a program that does not take care of it itself. */
+/** How a program reacts to the stop signal. */
 export type StopAction =
-  /** It takes care of it: `term` is all that it gets. */
+  /** The program handles `term` itself. */
   | { readonly kind: "handled" }
-  /** It ends, after a moment. */
+  /** The program exits after a delay. */
   | { readonly kind: "ends"; readonly after: Micros; readonly code: number };

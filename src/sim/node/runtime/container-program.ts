@@ -14,10 +14,10 @@ import { misfit } from "./files/mount-points";
 import { isMissing, obstacle } from "./programs/shell/launch";
 import { runCommand } from "./programs/shell/session";
 
-/** Programs of images that are components, by repository, e.g. `registry.k8s.io/etcd`. */
+/** Component programs by image repository, e.g. `registry.k8s.io/etcd`. */
 export type ImagePrograms = Readonly<Record<string, ImageProgram>>;
 
-/** How a container's main process is made. */
+/** A container's main program and its stop behavior. */
 export interface Entrypoint {
   readonly program: (context: ContainerContext) => Program;
   readonly stop: StopAction;
@@ -26,7 +26,7 @@ export interface Entrypoint {
 const HANDLED: StopAction = { kind: "handled" };
 const COMPONENT: StopAction = { kind: "ends", after: COMPONENT_STOP, code: 0 };
 
-/** What runs when a container of this configuration starts; the error is that of runc when nothing can. */
+/** Resolves a container's entrypoint, or returns runc's error. */
 export function entrypointOf(
   config: ContainerConfig,
   programs: ImagePrograms,
@@ -37,7 +37,7 @@ export function entrypointOf(
   const image = imageOf(config);
   if (reference === undefined || image === undefined) return err(`image "${config.image}": not found`);
   const component = programs[originOf(reference.repository)];
-  // Command lines of a dump are of programs that are not ours.
+  // Ignore commands from a dump, which refer to the real binaries.
   const [called = reference.repository] = isCast ? [] : config.command;
   if (component !== undefined && baseName(called) === baseName(reference.repository))
     return ok({ program: component, stop: COMPONENT });

@@ -40,14 +40,14 @@ import { podObserverOf } from "./cri/pod-observer";
 
 const CANCELED = { code: "Unknown", message: "context canceled" } as const;
 
-/** Containers: made, started, stopped, looked into. Their processes belong to the shims. */
+/** Implements the CRI container operations. The processes are owned by shims. */
 export class ContainerService {
   readonly #process: Process;
   readonly #store: Store;
   readonly #images: ImageStore;
   readonly #options: Pick<ContainerdOptions, "programs" | "cast">;
   readonly #rng: Rng;
-  /** Names of those that are being made. */
+  /** Names reserved by in-flight creations. */
   readonly #creating = new Set<string>();
 
   constructor(
@@ -196,7 +196,7 @@ export class ContainerService {
         message,
         finishedAt: now,
       } as const;
-      // Its log was opened before that.
+      // The log file exists even though the start failed.
       this.#process.host.disk.write(logPath(sandbox.config, config.name, config.attempt), new LogFile());
       this.#store.putContainer({ config, status: { ...status, ...failed } }, "STOPPED");
       return err({ code: "Unknown", message });
@@ -210,7 +210,7 @@ export class ContainerService {
     return ok(null);
   }
 
-  /** SIGTERM, and SIGKILL when it still runs after `timeout`. */
+  /** Sends SIGTERM, then SIGKILL after `timeout`. */
   *stop(id: string, timeout: Micros): Task<CriResult<"StopContainer">> {
     const shim = shimsOf(this.#process.host).containers.get(id);
     if (shim === undefined || !shim.alive) return ok(null);
@@ -228,7 +228,7 @@ export class ContainerService {
     return ok(null);
   }
 
-  /** Its limits are others from now on. */
+  /** Updates a container's resources. */
   *update(id: string, resources: ContainerResources): Task<CriResult<"UpdateContainerResources">> {
     yield this.#rng.between(...TIMES.updateContainer);
     const record = this.#store.containers.get(id);
@@ -246,7 +246,7 @@ export class ContainerService {
     return ok(null);
   }
 
-  /** Forgets a container, and kills what is left of it. */
+  /** Removes a container, killing it if necessary. */
   forget(id: string): void {
     const shims = shimsOf(this.#process.host);
     shims.containers.get(id)?.kill();
@@ -261,7 +261,7 @@ export class ContainerService {
     this.#store.removeContainer(id);
   }
 
-  /** Runs a command inside a container and waits for its end. */
+  /** Runs a command in a container and waits for it to exit. */
   *exec(id: string, command: readonly string[], timeout: Micros): Task<CriResult<"ExecSync">> {
     const record = this.#store.containers.get(id);
     const shims = shimsOf(this.#process.host);
@@ -292,7 +292,7 @@ export class ContainerService {
     return err({ code: "DeadlineExceeded", message });
   }
 
-  /** Runs a command for somebody who listens and types, or shows the main program to them. */
+  /** Serves a streaming exec or attach session. */
   *session(exchange: Exchange, request: CriExecRequest | CriAttachRequest): Task {
     const shim = shimsOf(this.#process.host).containers.get(request.containerId);
     const process = shim?.process;
@@ -329,13 +329,13 @@ export class ContainerService {
   }
 }
 
-/** Is it this attempt at this container? */
+/** Matches a container by name and attempt. */
 const isNamed =
   ({ name, attempt }: ContainerConfig) =>
   ({ config }: ContainerRecord): boolean =>
     config.name === name && config.attempt === attempt;
 
-/** As runc puts it. */
+/** Formats runc's exec error. */
 function cannotExec(why: string): string {
   return `OCI runtime exec failed: exec failed: unable to start container process: ${why}: unknown`;
 }

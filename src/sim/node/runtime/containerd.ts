@@ -29,21 +29,21 @@ import { shimsOf } from "./shims";
 import { Store } from "./store";
 
 export interface ContainerdOptions {
-  /** Images that are on the disk from the beginning. */
+  /** Images that are present at first boot. */
   readonly preloadedImages?: readonly string[];
   /** Programs of component images by repository. */
   readonly programs?: ImagePrograms;
   /** Whether the network plugin advertises pod routes. By default they are configured externally. */
   readonly announcesRoutes?: boolean;
-  /** Its network plugin needs a file in /etc/cni/net.d; default: it is built in. */
+  /** Requires a CNI config in /etc/cni/net.d. By default, the network is built in. */
   readonly needsNetworkFile?: boolean;
-  /** In a cluster that was read from a dump. */
+  /** Set in clusters imported from a dump. */
   readonly cast?: Cast;
 }
 
-/** What containerd shows of itself (`process.view`). */
+/** containerd's observable state (`process.view`). */
 export interface ContainerdView {
-  /** What it knows of each pod, newest sandboxes and containers first. */
+  /** The status of each pod, with the newest sandboxes and containers first. */
   pods(): readonly PodStatus[];
   /** Image pulls under way, by normalized reference. */
   readonly pulls: ReadonlyMap<string, Pull>;

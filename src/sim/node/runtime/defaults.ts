@@ -1,10 +1,10 @@
 import { MS, SECOND, type Micros } from "../../kernel/time";
 
-/** How long things take on a machine: at least, and at most. */
+/** Minimum and maximum durations of runtime operations. */
 export const TIMES = {
   /** pause container, network namespace, CNI ADD. */
   runSandbox: [200 * MS, 400 * MS],
-  /** Taking the pause container, the pod's address and its namespaces away. */
+  /** Removing the pause container, the pod IP and the namespaces. */
   stopSandbox: [400 * MS, 800 * MS],
   createContainer: [30 * MS, 80 * MS],
   startContainer: [70 * MS, 220 * MS],
@@ -19,20 +19,20 @@ export const TIMES = {
   resolveImage: [150 * MS, 500 * MS],
 } as const satisfies Record<string, readonly [Micros, Micros]>;
 
-/** What a registry and its line give: bytes a second, unpacking included. */
+/** Image pull throughput, including extraction. */
 export const PULL_BYTES_PER_SECOND = 24 * 1024 * 1024;
 /** A pull takes up to this much longer, in percent. */
 export const PULL_JITTER_PERCENT = 40;
 
-/** Metadata reaches the platter this long after it was written, several writes at once. */
+/** Metadata writes are batched and flushed to disk after this delay. */
 export const FLUSH_DELAY: Micros = 100 * MS;
 
-/** A component of the control plane ends this long after SIGTERM. */
+/** The time that a control plane component takes to exit after SIGTERM. */
 export const COMPONENT_STOP: Micros = 100 * MS;
 
 /**
- * How a container is reported that was running when its host went down (containerd
- * `internal/cri/server/restart.go`: unknownContainerStatus).
+ * The status of a container that was running when its host went down (containerd `internal/cri/server/restart.go`:
+ * unknownContainerStatus).
  */
 export const LOST_CONTAINER = { exitCode: 255, reason: "Unknown" } as const;
 

@@ -5,7 +5,7 @@ import { BLOCK, DISK_BYTES, diskSpaces, usedBy, type DiskSpace } from "../../ker
 import { imagesOn } from "./image-store";
 import { containersOn } from "./shims";
 
-/** With less than this a kubelet evicts by default, and the disk is shown as full. */
+/** The kubelet's default eviction threshold. Below it, the disk is shown as full. */
 const LOW = DISK_BYTES * 0.15;
 
 const inBlocks = (bytes: number): number => Math.ceil(bytes / BLOCK) * BLOCK;
@@ -21,7 +21,7 @@ export class RunawayLog {
 
 class DiskUsage implements DiskSpace {
   readonly #host: Host;
-  /** False: the last count left so much that no text can take it. */
+  /** False if the last count left more space than text files can consume. */
   #mayBeLow = false;
 
   constructor(host: Host) {
@@ -45,7 +45,7 @@ class DiskUsage implements DiskSpace {
     const log = files.find((file) => file instanceof RunawayLog);
     if (log !== undefined) log.size += Math.max(0, DISK_BYTES - used);
     const available = log === undefined ? Math.max(0, DISK_BYTES - used) : 0;
-    // The page writes its texts onto the workstation, however full that is.
+    // Writes from the page to the workstation must succeed even if its disk is full.
     this.#mayBeLow = this.#isNode && available < LOW;
     kernel.faults.note("disk-full", name, this.#mayBeLow);
     return available;
@@ -53,9 +53,9 @@ class DiskUsage implements DiskSpace {
 
   grant(before: number, wanted: number): number {
     if (wanted <= inBlocks(before) || (wanted <= FILE_LIMIT && !this.#mayBeLow)) return wanted;
-    const room = this.available() + inBlocks(before);
+    const capacity = this.available() + inBlocks(before);
     this.#mayBeLow = this.#isNode;
-    return Math.min(wanted, room);
+    return Math.min(wanted, capacity);
   }
 
   changed(): void {

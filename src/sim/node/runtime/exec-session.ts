@@ -15,20 +15,19 @@ import type { Output } from "./programs/shell/io";
 import { runCommand, type Streams } from "./programs/shell/session";
 import { Terminal } from "./programs/shell/terminal";
 
-/** What a session has of streams. */
 export interface SessionOptions {
   readonly stdin: boolean;
   readonly tty: boolean;
 }
 
-/** Where what is typed goes, and whence the program reads and writes. */
+/** Connects client input to the program's streams. */
 interface Wiring {
   readonly streams: Streams;
   type(data: string): void;
   closeInput(): void;
 }
 
-/** Runs a command in a container until it ends; its last word is how that was. The stream has not begun yet. */
+/** Opens the stream, runs a command in a container, and sends its exit status. */
 export function* runSession(
   runtime: Process,
   exchange: Exchange,
@@ -55,7 +54,7 @@ export function* runSession(
   }
 }
 
-/** Shows a container's output from now on, and gives its program what is typed, until it ends. */
+/** Forwards a container's output and the client's input until the container exits. */
 export function* attachSession(
   runtime: Process,
   exchange: Exchange,
@@ -63,40 +62,40 @@ export function* attachSession(
   terminal: Attachable,
 ): Task {
   exchange.begin({ ok: true, value: null });
-  const say: Output = (data) => exchange.push({ channel: CHANNEL.stdout, data } satisfies StreamOutput);
-  terminal.viewers.add(say);
+  const send: Output = (data) => exchange.push({ channel: CHANNEL.stdout, data } satisfies StreamOutput);
+  terminal.viewers.add(send);
   const wiring: Wiring = {
-    streams: { input: emptyPipe(process.kernel), out: say, err: say },
+    streams: { input: emptyPipe(process.kernel), out: send, err: send },
     type: (data) => terminal.type(data),
     closeInput: () => terminal.closeInput(),
   };
   const reader = runtime.spawn("attach input", readInput(exchange, wiring));
   yield* race(process.kernel, [process.exited as Future<unknown>, exchange.closed as Future<unknown>]);
   reader.cancel();
-  terminal.viewers.delete(say);
+  terminal.viewers.delete(send);
   finish(exchange, 0);
 }
 
-/** A container's main program, for whoever attaches to it. */
+/** A main process that clients can attach to. */
 export interface Attachable {
   readonly viewers: Set<Output>;
   type(data: string): void;
   closeInput(): void;
 }
 
-/** The last word of a session that could not begin. */
+/** Sends the error status of a session that failed to start. */
 export function failSession(exchange: Exchange, why: string): void {
   exchange.begin({ ok: true, value: null });
   endWith(exchange, internalError(`error executing command in container: ${why}`));
 }
 
 function wire(exchange: Exchange, { kernel }: Process, { stdin, tty }: SessionOptions): Wiring {
-  const say =
+  const writerFor =
     (channel: 1 | 2): Output =>
     (data) =>
       exchange.push({ channel, data } satisfies StreamOutput);
   if (tty) {
-    const terminal = new Terminal(kernel, say(CHANNEL.stdout));
+    const terminal = new Terminal(kernel, writerFor(CHANNEL.stdout));
     const write: Output = (text) => terminal.write(text);
     const { input } = terminal;
     const streams: Streams = { input: stdin ? input : emptyPipe(kernel), out: write, err: write, terminal };
@@ -105,8 +104,8 @@ function wire(exchange: Exchange, { kernel }: Process, { stdin, tty }: SessionOp
   const input = new Pipe(kernel, true);
   const streams: Streams = {
     input: stdin ? input : emptyPipe(kernel),
-    out: say(CHANNEL.stdout),
-    err: say(CHANNEL.stderr),
+    out: writerFor(CHANNEL.stdout),
+    err: writerFor(CHANNEL.stderr),
   };
   return { streams, type: (data) => input.write(data), closeInput: () => input.end() };
 }

@@ -3,7 +3,7 @@ import type { Exchange } from "../../kernel/connection";
 import type { Process } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
 
-/** Connects whoever is at the other end of an exchange to ports of a pod (`port-forward`). */
+/** The lazily loaded `port-forward` implementation. */
 export const portForwarding = new Lazy<(runtime: Process, exchange: Exchange, sandboxId: string) => Task>(
   "the forwarding of ports",
 );

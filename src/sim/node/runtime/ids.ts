@@ -1,7 +1,7 @@
 import type { Kernel } from "../../kernel/kernel";
 import { seededHash } from "../../kernel/seeded-hash";
 
-/** 64 hexadecimal digits that nobody had before; they follow from what they are for, and from how many it had. */
+/** Derives a unique 64-digit hex ID from the seed, the purpose and a counter. */
 export function newId({ seed, tally }: Pick<Kernel, "seed" | "tally">, what: string): string {
   const key = `containerd ${what}`;
   const nth = `${key} ${tally.add(key)}`;

@@ -23,7 +23,7 @@ export interface Layer {
   readonly size: number;
 }
 
-/** Families of images by what can be run in them; `none`: no shell at all; `old busybox`: before 1.29. */
+/** Image families by toolset. `none` has no shell, and `old busybox` predates 1.29. */
 export type Tools =
   | "none"
   | "busybox"
@@ -43,15 +43,15 @@ export interface Image {
   readonly size: number;
   /** The shell and the commands that it has (for `command: [sh, -c, …]`, exec, probes and hooks). */
   readonly tools: Tools;
-  /** Tools that it has beside those of its family. */
+  /** Tools in addition to the family's. */
   readonly more?: readonly string[];
   readonly entrypoint?: readonly string[];
   readonly cmd?: readonly string[];
-  /** What it can run beside its tools, by name. */
+  /** The image's own programs, by name. */
   readonly programs?: Readonly<Record<string, Behaviour | Executable>>;
-  /** Runs whatever name it does not know: nobody knows what is in it. */
+  /** Handles any unknown command, for images whose contents are not modeled. */
   readonly anything?: Executable;
-  /** Tools beside these that all its tags have but the slim ones. */
+  /** Additional tools that slim tags omit. */
   readonly unlessSlim?: readonly string[];
   /** The program calls the API even without a dedicated service account. */
   readonly asksApi?: boolean;
@@ -60,9 +60,9 @@ export interface Image {
   readonly labels?: Readonly<Record<string, string>>;
   /** Declared ports (`EXPOSE`). */
   readonly exposes?: readonly number[];
-  /** What it has of files, by path; texts alone. */
+  /** Text files by path. */
   readonly files?: Readonly<Record<string, string>>;
-  /** Those of them that can be run. */
+  /** The paths of executable files. */
   readonly scripts?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
   /** The version's environment variable, the latest version, and the last patch of older releases. */
@@ -73,16 +73,16 @@ export interface Image {
   };
   /** In a pod with this label its program needs custom resources, and a twin has none. */
   readonly gatewayLabel?: string;
-  /** What `ps` shows of its own program; default: how it is called. */
+  /** The process title in `ps`. Defaults to the command line. */
   readonly title?: string;
   /** A child process, restarted on SIGHUP: e.g. `nginx: worker process` as user `101`. */
   readonly worker?: { readonly title: string; readonly user: string };
-  /** Who its programs run as, and where; default: root, and `/`. */
+  /** The default user (root if unset) and working directory (`/` if unset). */
   readonly user?: string;
   readonly folder?: string;
-  /** A folder that belongs to that user. */
+  /** A directory owned by `user`. */
   readonly home?: string;
-  /** It is pulled with this registry's credentials alone. */
+  /** Pulling requires registry credentials. */
   readonly isPrivate?: boolean;
 }
 
@@ -122,12 +122,12 @@ const componentWithCli = (name: string, size: number): Image => ({
         out(help);
         return 0;
       }
-      const isAsked = words.includes("--version");
-      if (!isAsked) err(`${name}: it runs already; here it says its --version alone\n`);
+      const wantsVersion = words.includes("--version");
+      if (!wantsVersion) err(`${name}: it runs already; here it says its --version alone\n`);
       else if (name === "etcd")
         out(`etcd Version: ${version}\nGit SHA: Not provided (use ./build instead of go build)\n`);
       else out(`Kubernetes v${version}\n`);
-      return isAsked ? 0 : 1;
+      return wantsVersion ? 0 : 1;
     },
   },
 });
@@ -153,7 +153,7 @@ const SYSTEMS: Readonly<Record<string, readonly [string, string, string]>> = {
   debian: ["Debian GNU/Linux 13 (trixie)", "debian", "13"],
 };
 
-/** Those of Debian's that manifests name. */
+/** Debian accounts that manifests commonly use. */
 const DEBIAN_ACCOUNTS = {
   "/etc/passwd":
     "root:x:0:0:root:/root:/bin/sh\nwww-data:x:33:33:www-data:/var/www:/usr/sbin/nologin\n" +
@@ -168,14 +168,14 @@ export function textsOf(image: Image | undefined): Readonly<Record<string, strin
     .find((known) => known !== undefined);
   if (base === undefined) return image?.files ?? {};
   const [title, id, version] = base;
-  const said = [
+  const lines = [
     `PRETTY_NAME="${title}"`,
     `NAME="${title.replace(/ (?:v?\d.*)$/, "")}"`,
     `VERSION_ID="${version}"`,
     `ID=${id}`,
   ];
   return {
-    "/etc/os-release": `${said.join("\n")}\n`,
+    "/etc/os-release": `${lines.join("\n")}\n`,
     ...(id === "debian" && DEBIAN_ACCOUNTS),
     ...image?.files,
   };
@@ -207,13 +207,10 @@ const IMAGES: Readonly<Record<string, Image>> = {
 
 const VERSION = /^(?:latest|stable|alpine|v?\d+(?:[.-][0-9A-Za-z]+)*)$/;
 
-/**
- * Why there is no image: no registry of this name, none that listens on the machine itself, nothing of this name in it,
- * or nothing of this version.
- */
+/** The reason for a failed lookup: unknown host, no registry on localhost, unknown repository or unknown tag. */
 export type Absent = "no host" | "nobody there" | "no repository" | "no tag";
 
-/** All other images of the world. */
+/** Resolves all images outside this catalog. */
 export type Registries = (reference: ImageReference) => Image | Absent;
 
 export const namesOfCluster = Object.keys(IMAGES);
@@ -225,10 +222,10 @@ export function imageOfCluster(repository: string): Image | undefined {
 
 const BUILT = "localhost/built/";
 const scopes = new WeakMap<Kernel, object>();
-/** Images that people have built, by their scope and by what they are made of. They go with their cluster. */
+/** User-built images by scope and content hash. They are garbage collected with their cluster. */
 const built = new WeakMap<object, Map<string, Image>>();
 
-/** Stands for a cluster's builds where its kernel cannot be kept: on a disk. */
+/** An opaque key for a cluster's builds. Unlike the kernel, it can be stored on a disk. */
 export function buildScopeOf(kernel: Kernel): object {
   const scope = scopes.get(kernel) ?? {};
   scopes.set(kernel, scope);
@@ -247,7 +244,7 @@ export function keepBuilt(kernel: Kernel, image: Image, made: string, version: s
   return `${repository}:${version}`;
 }
 
-/** Kubernetes' own images have nothing behind their version but the number of a release to come. */
+/** Kubernetes image tags allow only alpha, beta and rc suffixes. */
 const UNRELEASED = /^registry\.k8s\.io\/kube-[\w-]+:v[\d.]+-(?!alpha|beta|rc)/;
 
 export function lookUpInRegistry(reference: ImageReference): Image | Absent {
@@ -258,7 +255,7 @@ export function lookUpInRegistry(reference: ImageReference): Image | Absent {
   return world.images.get()(reference);
 }
 
-/** The image behind a reference; undefined: the registry has no such repository or tag. */
+/** Resolves a reference. Returns undefined for an unknown repository or tag. */
 export function findImage(reference: ImageReference): Image | undefined {
   const found = lookUpInRegistry(reference);
   return typeof found === "string" ? undefined : found;
@@ -275,7 +272,7 @@ export function imageOf(config: Pick<ContainerConfig, "image" | "runs" | "buildS
 
 /** The layers of one tag of an image, lowest first. */
 export function layersOf(image: Image, reference: ImageReference): readonly Layer[] {
-  // What makes a language's image large is what its small tags leave out.
+  // Slim tags omit most of a language image's size.
   const share =
     image.unlessSlim === undefined
       ? 1

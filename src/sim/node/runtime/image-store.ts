@@ -25,7 +25,7 @@ import { standInRecord } from "./stand-in";
 
 const IMAGES = "containerd/images";
 
-/** A pull under way, for views: when it began and when it will be done. */
+/** The progress of an in-flight pull, for views. */
 export interface Pull {
   readonly image: string;
   readonly start: Micros;
@@ -41,7 +41,7 @@ function* nothing(): Task<number> {
   return 0;
 }
 
-/** What people have pushed to the registries of the world, by whole references. */
+/** User-pushed images by full reference. */
 const pushed = new WeakMap<Kernel, Map<string, ImageRecord>>();
 
 /** The worlds whose registries are down. */
@@ -59,7 +59,7 @@ export const isPushed = ({ kernel }: Host, { full }: ImageReference): boolean =>
 export const imagesOn = ({ disk }: Pick<Host, "disk">): readonly ImageRecord[] =>
   (disk.read(IMAGES) ?? []) as readonly ImageRecord[];
 
-/** Puts an image onto a host's disk that comes from no registry. */
+/** Imports an image without pulling it. */
 export function loadImage({ disk }: Pick<Host, "disk">, image: ImageRecord): void {
   const others = imagesOn({ disk }).filter(({ reference }) => reference !== image.reference);
   disk.write(IMAGES, [...others, image]);
@@ -67,7 +67,7 @@ export function loadImage({ disk }: Pick<Host, "disk">, image: ImageRecord): voi
 
 type PullResult = Result<ImageRecord, CriError>;
 
-/** The images on a node's disk, and how others get there. */
+/** Stores and pulls a node's images. */
 export class ImageStore {
   readonly #process: Process;
   readonly #host: Host;
@@ -209,7 +209,7 @@ export class ImageStore {
   }
 }
 
-/** Is a login for the registry of this image? */
+/** Whether the credentials apply to the image's registry. */
 function opens({ registry, username, password }: RegistryLogin, { repository }: ImageReference): boolean {
   return username !== "" && password !== "" && `${repository}/`.startsWith(`${registry}/`);
 }
@@ -251,11 +251,11 @@ function noSpace({ full }: ImageReference): CriError {
   return { code: "Unknown", message };
 }
 
-/** Far more than there are images on anybody's nodes. */
+/** The cache limit, far above any realistic image count. */
 const RECORDS_MAX = 10_000;
 const records = new Map<string, ImageRecord>();
 
-/** The record of an image: one object for all nodes. */
+/** Returns an image's record, shared by all nodes. */
 function recordOf(catalog: Image, reference: ImageReference): ImageRecord {
   const known = records.get(reference.full);
   if (known !== undefined) return known;

@@ -4,7 +4,7 @@ import type { ContainerContext } from "./container-context";
 export function versionOf({ container }: Pick<ContainerContext, "container">, newest: string): string {
   const tag = /:v?(\d+(?:\.\d+)*)[^/:@]*(?:@.*)?$/.exec(container.runs ?? container.image)?.[1];
   if (tag === undefined) return newest;
-  // `1.27` is the newest of its patches.
+  // A tag such as `1.27` resolves to its latest patch release.
   if (tag.split(".").length < newest.split(".").length && newest.startsWith(`${tag}.`)) return newest;
   return tag;
 }

@@ -7,7 +7,7 @@ import { shimsOf } from "./shims";
 
 export const PAUSE = { command: "/pause", user: "65535" } as const;
 
-/** A sandbox ends with it, and the kubelet makes a new one. */
+/** Stops a sandbox whose pause process was killed. The kubelet then recreates it. */
 function endSandbox(host: Host, sandboxId: string): void {
   const name = `sandbox-${sandboxId}`;
   if (host.processes.has(name)) return;

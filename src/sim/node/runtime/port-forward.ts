@@ -75,7 +75,7 @@ class PodPorts {
     const connection = this.#runtime.connect(LOCALHOST, port, { source: sandbox.ip });
     this.#open.set(id, { port, connection, calls: new Map() });
     const error = yield* connection.open();
-    // Its client may have left meanwhile.
+    // The client may have disconnected in the meantime.
     if (!this.#open.has(id)) return;
     if (error === undefined) {
       const { certificate } = connection;
@@ -93,32 +93,32 @@ class PodPorts {
   }
 
   *#forwardRequest(id: number, { connection, port, calls }: Forwarded, call: number, request: unknown): Task {
-    const asked = connection.start(request, { timeout: 0 });
-    calls.set(call, asked);
-    const answer = yield* asked.response;
-    if (!answer.ok) {
-      this.#broke(id, port, answer.error);
+    const forwarded = connection.start(request, { timeout: 0 });
+    calls.set(call, forwarded);
+    const response = yield* forwarded.response;
+    if (!response.ok) {
+      this.#broke(id, port, response.error);
       return;
     }
-    this.#send({ t: "answer", id, call, value: answer.value, more: asked.streaming });
-    while (asked.streaming) {
-      const item = yield* asked.inbox.receive();
+    this.#send({ t: "answer", id, call, value: response.value, more: forwarded.streaming });
+    while (forwarded.streaming) {
+      const item = yield* forwarded.inbox.receive();
       if (item === STREAM_END) break;
       this.#send({ t: "item", id, call, item });
     }
     calls.delete(call);
-    if (!asked.streaming) return;
-    if (asked.endError === undefined) this.#send({ t: "end", id, call });
-    else this.#broke(id, port, asked.endError);
+    if (!forwarded.streaming) return;
+    if (forwarded.endError === undefined) this.#send({ t: "end", id, call });
+    else this.#broke(id, port, forwarded.endError);
   }
 
   #broke(id: number, port: number, error: TransportError): void {
-    // It was hung up on from this side.
+    // The connection was closed locally.
     if (error === "closed") return;
     this.#fail(id, port, this.#namespaced(`read tcp4 ${LOCALHOST}:${port}: read: connection reset by peer`));
   }
 
-  /** As containerd begins what happened inside. */
+  /** Adds containerd's network namespace prefix to an error. */
   #namespaced(why: string): string {
     const hostNetwork = shimsOf(this.#runtime.host).sandboxes.get(this.#sandboxId)?.config.hostNetwork;
     const [, a, b, c, d, e] = /^(.{8})(.{4})(.{4})(.{4})(.{12})/.exec(this.#sandboxId) ?? [];

@@ -100,7 +100,7 @@ function podOf(host: Host): PodStatus | undefined {
 }
 
 describe("sandbox", () => {
-  it("needs a block of addresses, then gets one of them; the address comes back with the sandbox", () => {
+  it("requires a pod CIDR, allocates an IP from it, and releases the IP with the sandbox", () => {
     const { kernel, host } = machine();
     const results = run(kernel, host, function* (cri) {
       const early = yield* cri.call("RunPodSandbox", { config: sandbox() });
@@ -121,7 +121,7 @@ describe("sandbox", () => {
 });
 
 describe("container", () => {
-  it("is made once: its name is taken from the moment in which somebody asks for it", () => {
+  it("reserves its name while it is being created", () => {
     const { kernel, host } = machine();
     const { first, second } = run(kernel, host, function* (cri, process) {
       yield* cri.call("UpdateRuntimeConfig", { podCidr: "10.244.1.0/24" });
@@ -146,7 +146,7 @@ describe("container", () => {
       "Error",
       5,
     ],
-  ])("stops %s", (_name, config, exitCode, reason, atLeast) => {
+  ])("stops %s", (_name, config, exitCode, reason, minDuration) => {
     const { kernel, host } = machine();
     const { id } = run(kernel, host, (cri) => startPod(cri, sandbox(), config));
     const took = run(kernel, host, function* (cri, process) {
@@ -155,7 +155,7 @@ describe("container", () => {
       return process.now - from;
     });
     expect(podOf(host)?.containers[0]).toMatchObject({ state: "EXITED", exitCode, reason });
-    expect(Math.ceil(took / SECOND)).toBeGreaterThanOrEqual(atLeast);
+    expect(Math.ceil(took / SECOND)).toBeGreaterThanOrEqual(minDuration);
   });
 
   it.each([
@@ -164,13 +164,13 @@ describe("container", () => {
     [{ image: "busybox", command: ["sh", "-c", "touch /a && cat /a && false || exit 4"] }, 4, "Error"],
     [{ image: "busybox", command: ["frobnicate"] }, 128, "StartError"],
     [{ image: "kubarium/leak", resources: limit(32 * 1024 * 1024) }, 137, "OOMKilled"],
-  ])("%j ends with %i %s", (extra, exitCode, reason) => {
+  ])("%j exits with %i %s", (extra, exitCode, reason) => {
     const { kernel, host } = machine();
     run(kernel, host, (cri) => startPod(cri, sandbox(), container(extra)));
     expect(podOf(host)?.containers[0]).toMatchObject({ state: "EXITED", exitCode, reason });
   });
 
-  it("keeps its files for exec, and is gone for exec when it ended", () => {
+  it("shares its files with exec, and rejects exec after it exits", () => {
     const { kernel, host } = machine();
     const config = container({ image: "busybox", command: ["sh", "-c", "touch /tmp/healthy; sleep 5"] });
     const { id } = run(kernel, host, (cri) => startPod(cri, sandbox(), config), 2);
@@ -183,7 +183,7 @@ describe("container", () => {
 });
 
 describe("images", () => {
-  it("takes time to pull what is not there, and none the second time", () => {
+  it("takes time on the first pull, and uses the cache on the second", () => {
     const { kernel, host } = machine();
     const times = run(
       kernel,
@@ -229,18 +229,20 @@ describe("private images", () => {
 
   it.each([
     ["the registry's login", login, true],
-    ["the login of a part of it", { ...login, registry: "registry.example.com/private" }, true],
+    ["a login for a path prefix", { ...login, registry: "registry.example.com/private" }, true],
     ["another registry's login", { ...login, registry: "docker.io" }, false],
     ["a login without a password", { ...login, password: "" }, false],
-  ])("with %s", (_name, given, works) => {
+  ])("with %s", (_name, credentials, works) => {
     const { kernel, host } = machine();
-    const pulled = run(kernel, host, (cri) => cri.call("PullImage", { image, podUid: "u", logins: [given] }));
+    const pulled = run(kernel, host, (cri) =>
+      cri.call("PullImage", { image, podUid: "u", logins: [credentials] }),
+    );
     expect(pulled.ok).toBe(works);
   });
 });
 
 describe("crashes", () => {
-  it("containers outlive containerd, which finds them again, ended ones too", () => {
+  it("a restarted containerd recovers running and exited containers", () => {
     const { kernel, host } = machine();
     const first = run(kernel, host, (cri) => startPod(cri, sandbox(), container()));
     const second = run(kernel, host, (cri) =>
@@ -267,7 +269,7 @@ describe("crashes", () => {
     expect(after.map((p) => p.containers[0]?.state)).toEqual(["EXITED", "EXITED"]);
   });
 
-  it("a power cut ends everything; what was on the disk is listed as lost", () => {
+  it("a power failure stops all containers, which are then reported as lost", () => {
     const { kernel, host } = machine();
     run(kernel, host, (cri) => startPod(cri, sandbox(), container()));
     host.powerOff();
@@ -280,7 +282,7 @@ describe("crashes", () => {
     expect(host.ownsAddress("10.244.1.2")).toBe(false);
   });
 
-  it("starts no container for a caller that has died meanwhile", () => {
+  it("does not start a container if the caller has exited", () => {
     const { kernel, host } = machine();
     const kubelet = host.start("kubelet", function* (process) {
       yield* startPod(new CriClient(process), sandbox(), container());
@@ -292,7 +294,7 @@ describe("crashes", () => {
     expect(isMade()).toBe(true);
   });
 
-  it("makes none either, and keeps no name for it", () => {
+  it("does not create a container or reserve its name if the caller has exited", () => {
     const { kernel, host } = machine();
     const made = run(kernel, host, function* (cri) {
       yield* cri.call("UpdateRuntimeConfig", { podCidr: "10.244.1.0/24" });
@@ -309,7 +311,7 @@ describe("crashes", () => {
     expect(run(kernel, host, (cri) => cri.call("CreateContainer", request)).ok).toBe(true);
   });
 
-  it("tells a caller that it is not there", () => {
+  it("returns an error while containerd is down", () => {
     const { kernel, host } = machine();
     host.processes.get("containerd")?.kill();
     const result = run(kernel, host, (cri) => cri.call("Status", {}), 1);

@@ -29,7 +29,7 @@ export class SandboxService {
     this.#rng = process.kernel.rng(`containerd/${process.host.name}`);
   }
 
-  /** Makes a sandbox; its id. Fails while the node has no block of addresses, or none is left. */
+  /** Creates a sandbox and returns its ID. Fails without a pod CIDR or a free IP. */
   *run(config: SandboxConfig): Task<CriResult<"RunPodSandbox">> {
     yield this.#rng.between(...TIMES.runSandbox);
     const { runtimeHandler: handler } = config;
@@ -42,12 +42,12 @@ export class SandboxService {
     if (!config.hostNetwork) {
       const { obstacle } = this.#cni;
       if (obstacle !== undefined) return err(setupFailed(obstacle));
-      const given = config.address ?? this.#cni.add(`${config.namespace}/${config.name}`);
-      if (given === undefined)
+      const allocated = config.address ?? this.#cni.add(`${config.namespace}/${config.name}`);
+      if (allocated === undefined)
         return err(
           setupFailed('plugin type="host-local" failed (add): no IP addresses available in range set'),
         );
-      ip = given;
+      ip = allocated;
     }
     const { host, kernel } = this.#process;
     const id = newId(kernel, `${host.name} ${config.podUid}`);
@@ -57,7 +57,7 @@ export class SandboxService {
     return ok(id);
   }
 
-  /** Is a runtime in containerd's configuration? */
+  /** Whether containerd's configuration defines a runtime handler. */
   #knows(handler: string): boolean {
     const text = diskFiles(this.#process.host.disk).read(CONFIG) ?? "";
     return [...text.matchAll(/^\s*\[.*\.runtimes\.["']?([\w-]+)["']?\]/gm)].some(
@@ -65,7 +65,7 @@ export class SandboxService {
     );
   }
 
-  /** Ends what runs in it and gives its address back. Doing it again does nothing. */
+  /** Stops a sandbox's containers and releases its IP. Idempotent. */
   *stop(id: string): Task<CriResult<"StopPodSandbox">> {
     const before = this.#store.sandboxes.get(id);
     if (before === undefined) return ok(null);
@@ -85,7 +85,7 @@ export class SandboxService {
     return ok(null);
   }
 
-  /** Forgets it, with its containers; it must have been stopped. */
+  /** Removes a stopped sandbox and its containers. */
   *remove(id: string): Task<CriResult<"RemovePodSandbox">> {
     yield this.#rng.between(...TIMES.remove);
     const status = this.#store.sandboxes.get(id);

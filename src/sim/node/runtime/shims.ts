@@ -41,7 +41,7 @@ export interface SandboxShim {
   readonly ip: string;
 }
 
-/** A container that was started since the host has power. */
+/** A container started during the current boot. */
 export class ContainerShim {
   readonly id: string;
   readonly sandbox: SandboxShim;
@@ -51,7 +51,7 @@ export class ContainerShim {
   /** Settles with the stop signal. */
   readonly term: Future<void>;
   readonly logFile: LogFile;
-  /** Who has attached to its output. */
+  /** The outputs of attached clients. */
   readonly viewers = new Set<Output>();
   readonly terminal: Terminal | undefined;
   readonly #stdin: Pipe;
@@ -78,7 +78,7 @@ export class ContainerShim {
     this.#stop = stop;
   }
 
-  /** Its files: made when somebody first looks at them. Gone with the container. */
+  /** The container's file system, built on first access. */
   get files(): Folders {
     return (this.#files ??= containerFiles(this.#shims.host, this.sandbox, this.config));
   }
@@ -99,7 +99,7 @@ export class ContainerShim {
     return this.logFile.tail(LOG_LINES, LOG_LENGTH);
   }
 
-  /** The main process; alive or not. */
+  /** The main process, which may have exited. */
   get process(): Process | undefined {
     return this.#process;
   }
@@ -113,7 +113,7 @@ export class ContainerShim {
     return this.#exit;
   }
 
-  /** `pods/namespace/name`: what facts about it are about. */
+  /** The subject of its facts: `pods/namespace/name`. */
   get subject(): string {
     return `pods/${this.sandbox.config.namespace}/${this.sandbox.config.name}`;
   }
@@ -123,14 +123,14 @@ export class ContainerShim {
     return this.config.stdin ? this.#stdin : emptyPipe(this.#shims.host.kernel);
   }
 
-  /** What somebody who has attached types. */
+  /** Handles input from an attached client. */
   type(data: string): void {
     if (!this.config.stdin) return;
     if (this.terminal === undefined) this.#stdin.write(data);
     else this.terminal.type(data);
   }
 
-  /** Somebody who has attached will type no more. */
+  /** Handles EOF from an attached client. */
   closeInput(): void {
     if (this.config.stdinOnce === true) this.#stdin.end();
   }
@@ -155,7 +155,7 @@ export class ContainerShim {
   /** Starts the main process. Called once. */
   start(program: Program): void {
     const { host } = this.#shims;
-    // What of a volume is mounted is what has that name now.
+    // Resolve subPath mounts now, because they bind to the current file.
     if (this.config.mounts.some(({ subPath }) => subPath !== undefined)) void this.files;
     const tag = parseImageReference(this.config.image)?.tag ?? "";
     const main: Program = (started) => {
@@ -212,7 +212,7 @@ export class ContainerShim {
   }
 }
 
-/** The shims of one host since it has power. */
+/** A host's shims for the current boot. */
 export class Shims {
   readonly host: Host;
   readonly boot: number;
@@ -229,7 +229,7 @@ export class Shims {
 
 const byHost = new WeakMap<Host, Shims>();
 
-/** The shims of a host as it runs now. */
+/** Returns a host's shims, resetting them after a reboot. */
 export function shimsOf(host: Host): Shims {
   const known = byHost.get(host);
   if (known !== undefined && known.boot === host.boots) return known;
@@ -238,19 +238,19 @@ export function shimsOf(host: Host): Shims {
   return fresh;
 }
 
-/** What really runs or has run on a host since it has power, for views and for breaking things; read only. */
+/** The containers started during the current boot, for views and fault injection. Read-only. */
 export function containersOn(host: Host): readonly ContainerShim[] {
   return host.powered ? [...shimsOf(host).containers.values()] : [];
 }
 
 /**
- * The name of a container's process on its host: the container's own for pods in the host's network (that is what
- * the control plane's are known by), `pod/container` for others; made unique where names collide.
+ * Picks a unique host process name: the container name for hostNetwork pods, such as the control plane's, and
+ * `pod/container` otherwise.
  */
 function processName(host: Host, shim: ContainerShim): string {
   const { hostNetwork, namespace, name } = shim.sandbox.config;
   const plain = hostNetwork ? shim.config.name : `${name}/${shim.config.name}`;
-  // The end of a process with the name of a service would start that service.
+  // Avoid unit names, because the process's exit would restart that unit.
   if (!host.processes.has(plain) && !host.units.includes(plain)) return plain;
   const full = `${namespace}/${name}/${shim.config.name}`;
   return host.processes.has(full) ? `${full}/${shim.id.slice(0, 8)}` : full;

@@ -2,7 +2,7 @@
 import type { Container, Probe } from "../../api/types";
 import type { ContainerConfig, ImageRecord } from "./cri/types";
 
-/** Whom it runs as where it must not be root: the first user that somebody makes. */
+/** The UID used with `runAsNonRoot`: the first regular user. */
 export const STAND_IN_USER = 1000;
 
 /** Image record fields for a stand-in, with a note to users that the real program is not running. */
@@ -23,7 +23,7 @@ export function expectedPorts({ spec, name }: ContainerConfig): readonly number[
 
 const FILE_TEST = /(?:\b(?:cat|ls|stat|test -[ef])|\[ -[ef]) (\/[\w./-]+)/g;
 
-/** Files that its probes only want to be there: `cat /tmp/ready`, `sh -c 'test -f /tmp/ready'`. */
+/** Files whose existence the probes check, e.g. `cat /tmp/ready` or `sh -c 'test -f /tmp/ready'`. */
 export const expectedFiles = ({ spec }: ContainerConfig): readonly string[] =>
   (spec ? probesOf(spec.container) : [])
     .flatMap(({ exec }) => [...(exec?.command ?? []).join(" ").matchAll(FILE_TEST)])

@@ -8,21 +8,21 @@ import { shimsOf } from "./shims";
 const SANDBOXES = "containerd/sandboxes/";
 const CONTAINERS = "containerd/containers/";
 
-/** A container as the runtime remembers it. */
+/** A container's stored metadata. */
 export interface ContainerRecord {
   readonly config: ContainerConfig;
   readonly status: ContainerStatus;
 }
 
-/** What the runtime has of one pod; lists are newest first, as in its statuses. */
+/** A pod's sandbox and container IDs, newest first. */
 interface PodEntry {
   readonly sandboxes: string[];
   readonly containers: string[];
-  /** undefined: to be made again. */
+  /** The cached status; undefined when invalidated. */
   status: PodStatus | undefined;
 }
 
-/** The runtime's metadata: in memory, and on the disk (boltdb) so that it outlives the process and the power. */
+/** The runtime's metadata store (boltdb). It is persisted to survive crashes and power loss. */
 export class Store {
   readonly sandboxes = new Map<string, SandboxStatus>();
   readonly containers = new Map<string, ContainerRecord>();
@@ -140,7 +140,7 @@ export class Store {
     this.#host.kernel.schedule(FLUSH_DELAY, flushed, this as Store);
   }
 
-  /** Called by its timer. */
+  /** The flush timer's callback. */
   flushed(): void {
     this.#flushing = false;
     if (this.#process.alive) this.#host.disk.fsync();

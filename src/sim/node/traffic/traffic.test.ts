@@ -52,7 +52,7 @@ function site(requestsPerSecond = 20) {
 }
 
 describe("users", () => {
-  it("reach pods through the node port and the rules of the node", () => {
+  it("reach pods through a node port and kube-proxy's rules", () => {
     const s = site();
     s.create("web-1", { containers: [web()] });
     s.create("web-2", { containers: [web()] });
@@ -71,7 +71,7 @@ describe("users", () => {
   });
 
   it.each([
-    ["nobody behind the service", [], "connection refused"],
+    ["no endpoints", [], "connection refused"],
     ["an endpoint that is dead", ["10.244.1.2"], "connection refused"],
     ["an endpoint on a machine that is off", ["10.244.9.9"], "timed out"],
   ])("fail with %s", (_what, ips, error) => {
@@ -83,7 +83,7 @@ describe("users", () => {
     expect(outcome).toMatchObject({ ok: 0, lastError: error });
   });
 
-  it("stop and begin when they are told to", () => {
+  it("start and stop when the request rate changes", () => {
     const s = site(0);
     s.run(5);
     expect(s.users.total).toBe(0);
@@ -110,7 +110,7 @@ describe("calls by name", () => {
     return s;
   }
 
-  it("a page that needs another service finds it by its short name", () => {
+  it("a frontend resolves its backend by short name", () => {
     const s = withDns();
     s.create("back", { containers: [web()] });
     s.create("front", { containers: [web({ env: [{ name: "CALLS", value: "http://web/" }] })] });
@@ -160,7 +160,7 @@ describe("calls by name", () => {
     expect([ok, lastError]).toEqual([error === "" ? total : 0, error]);
   });
 
-  it("a page whose back end is gone answers 502", () => {
+  it("a frontend returns 502 if its backend is missing", () => {
     const s = withDns();
     s.create("front", { containers: [web({ env: [{ name: "CALLS", value: "http://nowhere/" }] })] });
     s.run(3);

@@ -4,11 +4,11 @@ import type { Process, Program } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
 import { SECOND, type Micros } from "../../kernel/time";
 
-/** A user waits no longer than this for a page. */
+/** The timeout of a user request. */
 const TIMEOUT: Micros = 2 * SECOND;
-/** While there is nothing to do, the program looks again after this long. */
+/** The polling period while there is no traffic to send. */
 const IDLE_CHECK: Micros = 1 * SECOND;
-/** Outcomes that are remembered. */
+/** The size of the outcome history. */
 const REMEMBERED = 20_000;
 
 /** The target of simulated user requests. */
@@ -20,18 +20,17 @@ export interface Site {
   readonly path?: string;
 }
 
-/** What users do; whoever composes the cluster may change it at any time. */
+/** Traffic settings, which may be changed at any time. */
 export interface TrafficControl {
   requestsPerSecond: number;
-  /** The address that users know for the site; undefined: none has been published. */
+  /** The site's published address, if any. */
   readonly target: () => Site | undefined;
   /** For a read model that counts every request. */
   onOutcome?: (outcome: UserRequestOutcome) => void;
 }
 
-/** How one request went. */
 export interface UserRequestOutcome {
-  /** When it ended. */
+  /** The completion time. */
   readonly at: Micros;
   readonly took: Micros;
   /** Empty on success, else `connection refused`, `timed out`, `HTTP 503`, … */
@@ -43,16 +42,16 @@ export interface UserRequestOutcome {
 export interface OutcomeCount {
   readonly total: number;
   readonly ok: number;
-  /** Of the newest request that failed; `""`: none did. */
+  /** The most recent error, or `""`. */
   readonly lastError: string;
 }
 
-/** What the users' program shows of itself (`process.view`). */
+/** The traffic generator's observable state (`process.view`). */
 export interface UsersView {
-  /** Requests since the beginning. */
+  /** The number of requests since startup. */
   readonly total: number;
   readonly succeeded: number;
-  /** The outcomes of the last `window` microseconds, counted. */
+  /** Counts the outcomes in the last `window` microseconds. */
   recent(window: Micros, skipsPremature?: boolean): OutcomeCount;
   /** The addresses at which a request has succeeded. */
   readonly reached: ReadonlySet<string>;
@@ -60,7 +59,7 @@ export interface UsersView {
   outcomes(): readonly UserRequestOutcome[];
 }
 
-/** Users outside the cluster, each request over a connection of its own, as from a different person each time. */
+/** Simulates external users. Each request uses a new connection. */
 export function usersProgram(control: TrafficControl): Program {
   return function* main(process) {
     const users = new Users(process, control);
@@ -81,19 +80,19 @@ function byName(host: string, path: string): ApiRequest {
   return { ...REQUEST, path, headers: { ...REQUEST.headers, host } };
 }
 
-/** One request over a connection of its own: what came back, and from whom. */
+/** Sends one request on a new connection, and returns the result and the responder. */
 export function* requestSite(
   process: Process,
   { ip, port, host, path = "/" }: Site,
   source = process.ip,
 ): Task<{ answer: RpcResult; server: Process | undefined }> {
   const connection = process.connect(ip, port, { dialTimeout: TIMEOUT, source });
-  const answer = yield* connection.call(host === undefined ? REQUEST : byName(host || ip, path), {
+  const response = yield* connection.call(host === undefined ? REQUEST : byName(host || ip, path), {
     timeout: TIMEOUT,
     quiet: true,
   });
   connection.close();
-  return { answer, server: connection.server };
+  return { answer: response, server: connection.server };
 }
 
 class Users implements UsersView {
@@ -137,7 +136,7 @@ class Users implements UsersView {
         yield IDLE_CHECK;
         continue;
       }
-      // People do not come in step: from half to one and a half times the mean distance.
+      // Jitter the interval to between 0.5 and 1.5 times the mean.
       const mean = SECOND / requestsPerSecond;
       yield Math.round(mean / 2) + rng.below(Math.max(1, Math.round(mean)));
       this.#process.kernel.setQuiet(false);

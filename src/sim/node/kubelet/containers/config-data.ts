@@ -10,14 +10,14 @@ import type { Task } from "../../../kernel/task";
 export type ConfigKind = "configmap" | "secret";
 export type Data = Readonly<Record<string, string>>;
 
-/** What a ConfigMap or Secret holds. */
+/** The contents of a ConfigMap or Secret. */
 export interface ConfigData {
   readonly data: Data;
-  /** Only volumes show these (`binaryData`). */
+  /** `binaryData`, which is exposed only in volumes. */
   readonly binary: Data;
 }
 
-/** Reads ConfigMaps and Secrets of one namespace, each once. */
+/** Reads and caches the ConfigMaps and Secrets of one namespace. */
 export class ConfigSources {
   readonly #client: RestClient;
   readonly #namespace: string;
@@ -30,7 +30,7 @@ export class ConfigSources {
     this.#quiet = quiet;
   }
 
-  /** The data of one; undefined: there is none of this name. */
+  /** Returns an object's data, or undefined if it does not exist. */
   *get(kind: ConfigKind, name: string): Task<Result<ConfigData | undefined, string>> {
     const key = `${kind}/${name}`;
     const known = this.#read.get(key);
@@ -54,7 +54,7 @@ function dataOf(kind: ConfigKind, { data, ...more }: ConfigMap | Secret): Config
   return { data: data ?? {}, binary: decode((more as ConfigMap).binaryData) };
 }
 
-/** What is no text becomes what a terminal makes of it. */
+/** Decodes base64 values. Binary data becomes the replacement character. */
 function decode(data: Data | undefined): Data {
   const decoded = Object.entries(data ?? {}).map(
     ([key, text]) => [key, decodeBase64(text) ?? "\uFFFD"] as const,

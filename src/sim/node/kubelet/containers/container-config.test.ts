@@ -16,7 +16,7 @@ function node() {
   n.boot();
   return {
     ...n,
-    /** Runs a container to its end: what it has written. */
+    /** Runs a container to completion and returns its output. */
     once(container: Partial<Container>, spec: Partial<PodSpec> = {}): string[] {
       n.create("once", { restartPolicy: "Never", containers: [shell("", container)], ...spec });
       n.until(() => ["Succeeded", "Failed"].includes(n.pod("once").status.phase ?? ""));
@@ -45,7 +45,7 @@ it.each([
   ["limits.memory", undefined, "2147483648"],
   ["limits.memory", "1Mi", "2048"],
   ["requests.memory", "1Mi", "1"],
-])("gives %s in units of %s as %s", (resource, divisor, text) => {
+])("formats %s with divisor %s as %s", (resource, divisor, text) => {
   const resources = { limits: { cpu: "500m" }, requests: { memory: "1000k" } };
   const place = { podIp: "", hostIp: "", allocatable: { memory: "2Gi" } };
   const reference = divisor === undefined ? { resource } : { resource, divisor };
@@ -58,7 +58,7 @@ describe("Services", () => {
     { port: 53, protocol: "UDP", name: "dns-x" },
   ];
 
-  it("are known to containers by these variables", () => {
+  it("are exposed as environment variables", () => {
     const service = { metadata: { name: "my-web" }, spec: { clusterIP: "10.96.1.1", ports } };
     const made = variablesOf(service as unknown as Parameters<typeof variablesOf>[0]);
     expect(made.map(({ name, value }) => `${name}=${value}`)).toEqual([
@@ -78,7 +78,7 @@ describe("Services", () => {
     ]);
   });
 
-  it("of the namespace are, if they were there first, and the API's always", () => {
+  it("are linked if they predate the pod in its namespace; `kubernetes` always is", () => {
     const n = node();
     const service = (name: string, clusterIP: string): void =>
       void n.api.create(services, {
@@ -105,7 +105,7 @@ describe("Services", () => {
   });
 });
 
-it("tells a pod its names", () => {
+it("sets a pod's hostname and /etc/hosts", () => {
   const n = node();
   const lines = n.once(
     { command: ["sh", "-c", "hostname; cat /etc/hostname; tail -n 4 /etc/hosts"] },
@@ -128,7 +128,7 @@ it("tells a pod its names", () => {
 describe("setHostnameAsFQDN", () => {
   const spec = { hostname: "a", subdomain: "b", setHostnameAsFQDN: true };
 
-  it("gives a pod its whole name", () => {
+  it("sets the hostname to the FQDN", () => {
     const lines = node().once(
       { command: ["sh", "-c", "hostname; cat /etc/hostname; tail -n 1 /etc/hosts"] },
       spec,
@@ -137,7 +137,7 @@ describe("setHostnameAsFQDN", () => {
     expect(lines).toEqual([name, name, `10.244.1.2\t${name}\ta`]);
   });
 
-  it("starts no pod whose whole name is longer than a kernel takes", () => {
+  it("does not start a pod whose FQDN exceeds the kernel limit", () => {
     const n = node();
     n.create("p", { ...spec, hostname: "a".repeat(40), containers: [web()] });
     n.run(3);
@@ -149,7 +149,7 @@ describe("setHostnameAsFQDN", () => {
   });
 });
 
-describe("variables out of files", () => {
+describe("fileKeyRef variables", () => {
   it.each([
     ["A='1'", "1"],
     ["# A='0'\n\n  A='1' # one\nA='2'", "1"],
@@ -167,7 +167,7 @@ describe("variables out of files", () => {
     expect(variableIn(text, "A")).toBe(value);
   });
 
-  const ask = (key: string, optional = false, path = "config.env"): Partial<Container> => {
+  const withFileKeyRef = (key: string, optional = false, path = "config.env"): Partial<Container> => {
     const fileKeyRef = { volumeName: "v", path, key, optional };
     const valueFrom: object = { fileKeyRef };
     return { command: ["sh", "-c", "echo ${DB-none}"], env: [{ name: "DB", valueFrom }] };
@@ -184,15 +184,15 @@ describe("variables out of files", () => {
     volumes: [{ name: "v", emptyDir: {} }],
   });
 
-  it("are those that an earlier container has written", () => {
-    expect(node().once({}, spec(ask("ADDRESS")))).toEqual(["address"]);
-    expect(node().once({}, spec(ask("OTHER", true)))).toEqual(["none"]);
+  it("are read from a file written by an init container", () => {
+    expect(node().once({}, spec(withFileKeyRef("ADDRESS")))).toEqual(["address"]);
+    expect(node().once({}, spec(withFileKeyRef("OTHER", true)))).toEqual(["none"]);
   });
 
   it.each([
-    [ask("OTHER"), /^environment variable key "OTHER" not found in file ".*config.env"$/],
-    [ask("ADDRESS", true, "other.env"), /^couldn't parse env file$/],
-  ])("keep a container from starting when they are not there", (container, message) => {
+    [withFileKeyRef("OTHER"), /^environment variable key "OTHER" not found in file ".*config.env"$/],
+    [withFileKeyRef("ADDRESS", true, "other.env"), /^couldn't parse env file$/],
+  ])("block the container's start if they are missing", (container, message) => {
     const n = node();
     n.create("p", spec(container));
     n.run(25);
@@ -203,7 +203,7 @@ describe("variables out of files", () => {
   });
 });
 
-it("lets the containers of a pod see each other's processes if it says so", () => {
+it("honors shareProcessNamespace", () => {
   const n = node();
   const look = shell("sleep 2; ps", { name: "main" });
   const other = shell("", { name: "other", command: ["sleep", "1000"] });
@@ -237,7 +237,7 @@ it("lets the containers of a pod see each other's processes if it says so", () =
   expect(lines?.slice(-2)).toEqual(["sh -c echo own > /x; sleep 1000 NAME=other", "own"]);
 });
 
-it("refuses pods that would change how their node's kernel works for others", () => {
+it("rejects pods with forbidden sysctls", () => {
   const n = node();
   const sysctls = [{ name: "vm.max_map_count", value: "262144" }];
   n.create("p", { securityContext: { sysctls }, containers: [web()] });
@@ -249,7 +249,7 @@ it("refuses pods that would change how their node's kernel works for others", ()
   });
 });
 
-describe("last words", () => {
+describe("termination messages", () => {
   const message = (container: Partial<Container>): string | undefined => {
     const n = node();
     n.once(container);
@@ -257,7 +257,7 @@ describe("last words", () => {
   };
   const fails = { command: ["sh", "-c", "echo one; echo two; exit 3"] };
 
-  it("are what the container has written for them", () => {
+  it("are read from terminationMessagePath", () => {
     expect(message({ command: ["sh", "-c", "echo bye > /dev/termination-log"] })).toBe("bye\n");
     const path = "/tmp/why";
     expect(message({ command: ["sh", "-c", `echo bye > ${path}`], terminationMessagePath: path })).toBe(
@@ -266,7 +266,7 @@ describe("last words", () => {
     expect(message(fails)).toBeUndefined();
   });
 
-  it("are the end of its log if it says so and has failed", () => {
+  it("use the log tail on failure with FallbackToLogsOnError", () => {
     const terminationMessagePolicy = "FallbackToLogsOnError";
     expect(message({ ...fails, terminationMessagePolicy })).toBe("one\ntwo\n");
     expect(message({ command: ["echo", "fine"], terminationMessagePolicy })).toBeUndefined();
@@ -280,10 +280,15 @@ it.each<[string, PodSpec["securityContext"], Container["securityContext"], strin
     {},
     "container has runAsNonRoot and image will run as root",
   ],
-  ["its own is", { runAsNonRoot: true }, { runAsUser: 0 }, "container's runAsUser breaks non-root policy"],
-  ["its pod gives it another", { runAsUser: 7 }, { runAsNonRoot: true }, undefined],
-  ["it may", { runAsNonRoot: true }, { runAsNonRoot: false }, undefined],
-])("starts nothing as root that must not be, when %s", (_when, securityContext, own, problem) => {
+  [
+    "the container's user is root",
+    { runAsNonRoot: true },
+    { runAsUser: 0 },
+    "container's runAsUser breaks non-root policy",
+  ],
+  ["the pod sets a non-root user", { runAsUser: 7 }, { runAsNonRoot: true }, undefined],
+  ["root is allowed", { runAsNonRoot: true }, { runAsNonRoot: false }, undefined],
+])("enforces runAsNonRoot when %s", (_when, securityContext, own, problem) => {
   const n = node();
   const container = web({ securityContext: own ?? {} });
   const { uid } = n.create("p", { securityContext: securityContext ?? {}, containers: [container] }).metadata;
@@ -297,7 +302,7 @@ it.each<[string, PodSpec["securityContext"], Container["securityContext"], strin
   }
 });
 
-it("lets unknown programs make the files that their probes look for", () => {
+it("assumes that unknown programs create the files that their probes check", () => {
   const n = node();
   const ready = (name: string, ...command: readonly string[]): void => {
     const readinessProbe = { exec: { command: [...command] }, periodSeconds: 1 };

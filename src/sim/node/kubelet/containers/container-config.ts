@@ -15,10 +15,9 @@ const MAX_HOSTNAME_LENGTH = 63;
 /** The kernel's limit for a hostname. */
 const MAX_FQDN_LENGTH = 64;
 
-/** What nearly all containers have. */
-const LAST_WORDS = { path: "/dev/termination-log", orLogs: false } as const;
+const DEFAULT_TERMINATION_LOG = { path: "/dev/termination-log", orLogs: false } as const;
 
-/** A pod's sandbox (`pkg/kubelet/kuberuntime/kuberuntime_sandbox.go` generatePodSandboxConfig). */
+/** Builds a sandbox config (`pkg/kubelet/kuberuntime/kuberuntime_sandbox.go` generatePodSandboxConfig). */
 export function sandboxConfig(
   { metadata, spec }: Pod,
   attempt: number,
@@ -71,10 +70,10 @@ export function sandboxConfig(
   return ok({ ...config, ...extras });
 }
 
-/** Each pod with users of its own has 65,536 of the machine's (`pkg/kubelet/userns`). */
+/** Each user namespace maps 65,536 host UIDs (`pkg/kubelet/userns`). */
 const firstUserOf = (uid: string): number => 65_536 * (1 + (Number.parseInt(uid.slice(0, 4), 16) % 110));
 
-/** A container (`pkg/kubelet/kuberuntime/kuberuntime_container.go` generateContainerConfig). */
+/** Builds a container config (`pkg/kubelet/kuberuntime/kuberuntime_container.go` generateContainerConfig). */
 export function containerConfig(
   pod: Pod,
   container: Container,
@@ -113,8 +112,9 @@ export function containerConfig(
   if (workingDir !== undefined && workingDir !== "") extras.workingDir = workingDir;
   if (securityContext?.readOnlyRootFilesystem === true) extras.readOnlyRoot = true;
   const orLogs = terminationMessagePolicy === "FallbackToLogsOnError";
-  const path = terminationMessagePath ?? LAST_WORDS.path;
-  extras.terminationMessage = path === LAST_WORDS.path && !orLogs ? LAST_WORDS : { path, orLogs };
+  const path = terminationMessagePath ?? DEFAULT_TERMINATION_LOG.path;
+  extras.terminationMessage =
+    path === DEFAULT_TERMINATION_LOG.path && !orLogs ? DEFAULT_TERMINATION_LOG : { path, orLogs };
   return ok({
     name: container.name,
     image: container.image ?? "",
@@ -133,7 +133,7 @@ export function containerConfig(
   });
 }
 
-/** The profile of its node that a container, or its pod, names; by an annotation, too, as older manifests do. */
+/** Returns the Localhost profile from the container, the pod or a legacy annotation. */
 function profileOf(
   { metadata, spec }: Pod,
   { name, securityContext: own }: Container,

@@ -12,18 +12,18 @@ import { fieldValue, resourceValue, type PodPlace } from "./pod-fields";
 
 type Source = NonNullable<NonNullable<Container["env"]>[number]["valueFrom"]>;
 
-/** Where values of variables come from. */
+/** The sources of environment variable values. */
 export interface EnvContext extends PodPlace {
   readonly client: RestClient;
   readonly pod: Pod;
-  /** Whose volumes have files with variables. */
+  /** Used to read env files from volumes. */
   readonly host: Host;
-  /** Those that Services give. */
+  /** Service environment variables. */
   readonly services: readonly EnvVar[];
 }
 
 /**
- * The environment of a container (`pkg/kubelet/kubelet_pods.go` makeEnvironmentVariables); the error is that of reason
+ * Builds a container's environment (`pkg/kubelet/kubelet_pods.go` makeEnvironmentVariables). Errors are reported as
  * CreateContainerConfigError.
  */
 export function* containerEnv(

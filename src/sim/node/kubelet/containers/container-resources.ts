@@ -34,13 +34,13 @@ function compare(container: Container, record: CriContainer): Comparison {
   const known = compared.get(record);
   if (known?.with === resources) return known;
   const wanted = desiredResources(container);
-  const given = record.resources;
+  const actual = record.resources;
   const equal =
-    wanted.cpuRequest === given.cpuRequest &&
-    wanted.cpuLimit === given.cpuLimit &&
-    wanted.memoryRequest === given.memoryRequest &&
-    wanted.memoryLimit === given.memoryLimit;
-  const made = { with: resources, equal, shown: equal ? resources : shownResources(resources, given) };
+    wanted.cpuRequest === actual.cpuRequest &&
+    wanted.cpuLimit === actual.cpuLimit &&
+    wanted.memoryRequest === actual.memoryRequest &&
+    wanted.memoryLimit === actual.memoryLimit;
+  const made = { with: resources, equal, shown: equal ? resources : shownResources(resources, actual) };
   compared.set(record, made);
   return made;
 }
@@ -58,12 +58,12 @@ export function statusResources(container: Container, record: CriContainer): Req
   return record.state === "RUNNING" ? compare(container, record).shown : (container.resources ?? NONE);
 }
 
-function shownResources(promised: Requirements, given: ContainerResources): Requirements {
-  const { limits, requests } = promised;
-  const made: Requirements = { ...promised };
-  if (limits !== undefined) made.limits = { ...limits, ...amounts(given.cpuLimit, given.memoryLimit) };
+function shownResources(allocated: Requirements, actual: ContainerResources): Requirements {
+  const { limits, requests } = allocated;
+  const made: Requirements = { ...allocated };
+  if (limits !== undefined) made.limits = { ...limits, ...amounts(actual.cpuLimit, actual.memoryLimit) };
   if (requests !== undefined) {
-    made.requests = { ...requests, ...amounts(given.cpuRequest, given.memoryRequest) };
+    made.requests = { ...requests, ...amounts(actual.cpuRequest, actual.memoryRequest) };
   }
   return made;
 }

@@ -14,12 +14,12 @@ import type { RegistryLogin } from "../../runtime/cri/types";
 
 type Provider = Readonly<Record<string, unknown>>;
 
-/** The machine, as a kubelet needs it for plugins. */
+/** Host operations needed to run plugins. */
 export interface PluginPlace {
   readonly stat: (path: string) => { readonly kind: string; readonly mode: number } | undefined;
   /** Reads and parses a YAML file. */
   readonly read: (path: string) => Result<unknown, string>;
-  /** Runs a program; what it has written, or how it has failed. */
+  /** Runs a program, and returns its output or error. */
   readonly run: (
     words: readonly string[],
     env: ReadonlyMap<string, string>,
@@ -29,7 +29,7 @@ export interface PluginPlace {
 
 const VERSIONS = /^credentialprovider\.kubelet\.k8s\.io\/v1(?:alpha1|beta1)?$/;
 
-/** `*` stands for any letters within one label. */
+/** Matches one DNS label against a glob. */
 function fits(glob: string, label: string): boolean {
   const [first = "", ...parts] = glob.split("*");
   const last = parts.pop();
@@ -40,7 +40,7 @@ function fits(glob: string, label: string): boolean {
   return from + last.length <= label.length && label.endsWith(last);
 }
 
-/** As many labels, each of which fits; the same port; and the pattern's path at the start of the image's. */
+/** The host labels and port must match, and the pattern's path must be a prefix of the image's. */
 export function matchesImage(pattern: string, image: string): boolean {
   const partsOf = (text: string): readonly [labels: readonly string[], port: string, path: string] => {
     const [, host = "", port = "", path = ""] = /^(?:https?:\/\/)?([^:/]*)(:[^/]*)?(.*)$/s.exec(text) ?? [];
@@ -65,7 +65,7 @@ function problemOf(provider: Provider): string | undefined {
     : undefined;
 }
 
-/** The providers of a file; a text: why no kubelet starts with it. */
+/** Parses a provider config file, or returns a startup error message. */
 export function providersIn(place: PluginPlace, file: string, folder: string): readonly Provider[] | string {
   if (folder === "" || place.stat(folder) === undefined)
     return `plugin binary directory ${folder} did not exist`;
@@ -102,14 +102,14 @@ function* execProvider(
   const ran = yield* place.run([`${folder}/${name}`, ...textsIn(provider["args"])], env, request);
   if (!ran.ok)
     return err(`error execing credential provider plugin ${name} for image ${image}: ${ran.error}`);
-  const answer = readJson(ran.value);
-  if (textIn(answer, "kind") !== "CredentialProviderResponse")
+  const response = readJson(ran.value);
+  if (textIn(response, "kind") !== "CredentialProviderResponse")
     return err("error decoding credential provider plugin response from stdout");
-  const given = textIn(answer, "apiVersion");
-  if (given === apiVersion) return ok(answer);
+  const responseVersion = textIn(response, "apiVersion");
+  if (responseVersion === apiVersion) return ok(response);
   return err(
     "apiVersion from credential plugin response did not match expected " +
-      `apiVersion:${apiVersion}, actual apiVersion:${given}`,
+      `apiVersion:${apiVersion}, actual apiVersion:${responseVersion}`,
   );
 }
 
@@ -121,25 +121,25 @@ export function loginsFrom(
   providers: readonly Provider[],
 ): (image: string) => Task<readonly RegistryLogin[]> {
   const kept = new Map<string, { readonly auth: unknown; readonly until: Micros }>();
-  const complain = (text: string): void => klog(process, "E", "plugin.go:416", text);
+  const logError = (text: string): void => klog(process, "E", "plugin.go:416", text);
   function* authOf(provider: Provider, image: string): Task<unknown> {
     const name = textIn(provider, "name");
     const keys = { Image: `${name} ${image}`, Registry: `${name} ${firstPart(image)}`, Global: name };
     const known = Object.values(keys).find((key) => (kept.get(key)?.until ?? 0) > process.now);
     if (known !== undefined) return kept.get(known)?.auth;
-    const answer = yield* execProvider(place, folder, provider, image);
-    if (!answer.ok)
-      return complain(
-        `Failed getting credential from external registry credential provider: ${answer.error}`,
+    const response = yield* execProvider(place, folder, provider, image);
+    if (!response.ok)
+      return logError(
+        `Failed getting credential from external registry credential provider: ${response.error}`,
       );
-    const type = textIn(answer.value, "cacheKeyType");
+    const type = textIn(response.value, "cacheKeyType");
     const key = own(keys, type);
     if (key === undefined)
-      return complain(`credential provider plugin did not return a valid cacheKeyType: "${type}"`);
+      return logError(`credential provider plugin did not return a valid cacheKeyType: "${type}"`);
     const lasts = parseGoDuration(
-      textIn(answer.value, "cacheDuration") || textIn(provider, "defaultCacheDuration"),
+      textIn(response.value, "cacheDuration") || textIn(provider, "defaultCacheDuration"),
     );
-    const auth = at(answer.value, "auth");
+    const auth = at(response.value, "auth");
     kept.set(key, { auth, until: process.now + (lasts ?? 0) });
     return auth;
   }

@@ -10,7 +10,7 @@ export function clusterDomainOf({ clusterDomain }: KubeletOptions): string {
   return clusterDomain ?? "cluster.local";
 }
 
-/** resolv.conf of a pod (`pkg/kubelet/network/dns/dns.go` GetPodDNS). No servers: those of its machine. */
+/** Builds a pod's resolv.conf (`pkg/kubelet/network/dns/dns.go` GetPodDNS). Without servers, the host's apply. */
 export function dnsConfigOf(pod: Pod, options: KubeletOptions): DnsConfig {
   const { dnsPolicy, dnsConfig, hostNetwork } = pod.spec;
   const policy = dnsPolicy ?? "ClusterFirst";

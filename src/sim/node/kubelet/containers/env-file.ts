@@ -8,7 +8,7 @@ import { volumePath } from "../volumes/volume-paths";
 /** Upstream gives no details, because the file may contain secrets. */
 const UNREADABLE = "couldn't parse env file";
 
-/** The value of a `fileKeyRef`; undefined: there is none, and there need not be (`pkg/kubelet/kubelet_pods.go`). */
+/** Resolves a `fileKeyRef`; undefined if an optional key is missing (`pkg/kubelet/kubelet_pods.go`). */
 export function fileValue(
   host: Host,
   pod: Pod,
@@ -28,13 +28,13 @@ export function fileValue(
   return err(`environment variable key "${key}" not found in file "${place}/${path}"`);
 }
 
-/** A blank or a comment, a variable without a value (a blank after its `=`), or one whose value stands in quotes. */
+/** Matches a blank line, a comment, an empty variable (whitespace after `=`), or a single-quoted value. */
 const ENTRY =
   /[ \t]*(?:(?:#[^\n]*)?|([^\s=#][^\s=]*)=(?:[ \t][^\n]*|'([^']*)'[ \t]*(?:#[^\n]*)?))(?:\r?\n|$)/y;
 
 /**
- * The value of a variable in a file of lines `NAME='value'`, the first one of this name; "": there is none. undefined:
- * something before it cannot be read (`pkg/kubelet/util/env/env_util.go`).
+ * Returns the first value of a variable in a `NAME='value'` file, "" if it is absent, or undefined on a parse error
+ * (`pkg/kubelet/util/env/env_util.go`).
  */
 export function variableIn(text: string, key: string): string | undefined {
   ENTRY.lastIndex = 0;

@@ -1,8 +1,8 @@
 import type { EnvVar } from "../../runtime/cri/types";
 
 /**
- * `$(NAME)` in commands, arguments and variables (`third_party/forked/golang/expansion/expand.go`): the value of a
- * variable, or itself where there is none. `$$` is one `$`, so that `$$(NAME)` stays as `$(NAME)`.
+ * Expands `$(NAME)` references, leaving undefined ones unchanged. `$$` escapes a `$`
+ * (`third_party/forked/golang/expansion/expand.go`).
  */
 export function expand(text: string, value: (name: string) => string | undefined): string {
   if (!text.includes("$")) return text;

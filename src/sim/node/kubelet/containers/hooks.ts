@@ -10,11 +10,10 @@ import { criErrorText, type CriClient } from "../../runtime/cri/client";
 import { fullName } from "../pods/pod-kind";
 
 type Handler = NonNullable<NonNullable<Container["lifecycle"]>["preStop"]> & {
-  /** Newer than the types' package. */
+  /** Not yet declared in the types package. */
   readonly sleep?: { readonly seconds: number };
 };
 
-/** What a hook is run on. */
 export interface HookTarget {
   readonly pod: Pod;
   readonly container: Container;
@@ -41,7 +40,7 @@ export function headersOf(
   return headers;
 }
 
-/** Runs a lifecycle hook for at most `limit`, and until `ended`; gives what went wrong, or undefined. */
+/** Runs a lifecycle hook until `limit` or `ended`. Returns the error, if any. */
 export function* runHook(
   process: Process,
   cri: CriClient,
@@ -109,9 +108,9 @@ function* runHttpGet(
     body: undefined,
   };
   const connection = process.connect(ip, port);
-  const answer = yield* connection.call(request, { timeout: limit });
+  const response = yield* connection.call(request, { timeout: limit });
   connection.close();
-  if (!answer.ok) return `Get "http://${ip}:${port}${request.path}": ${answer.error}`;
-  const { status } = answer.value as ApiResponse;
+  if (!response.ok) return `Get "http://${ip}:${port}${request.path}": ${response.error}`;
+  const { status } = response.value as ApiResponse;
   return status < 400 ? undefined : `unexpected HTTP status: ${status}`;
 }

@@ -18,10 +18,10 @@ import { pullSecrets } from "./pull-secrets";
 import { podRounds } from "../pod-round";
 import { podObserverOf } from "../../runtime/cri/pod-observer";
 
-/** Who needs an image: a container, or without a name a volume of the pod. */
+/** The consumer of an image: a container, or an image volume if the name is empty. */
 export type Needing = Pick<Container, "name" | "image" | "imagePullPolicy">;
 
-/** The images that a container wants to look into. */
+/** Returns the image volumes that a container mounts. */
 export function imagesMounted({ spec }: Pod, { volumeMounts = [] }: Container): readonly Needing[] {
   const volumes: readonly Volume[] = spec.volumes ?? [];
   return volumes.flatMap(({ name, image }) => {
@@ -39,11 +39,11 @@ interface PullRequest {
 
 interface Pulled {
   readonly result: CriResult<"PullImage">;
-  /** Without the time in the queue. */
+  /** The pull duration, excluding queue time. */
   readonly took: Micros;
 }
 
-/** Sees to it that an image is there before its container is created (`pkg/kubelet/images/image_manager.go`). */
+/** Ensures that an image is present before its container is created (`pkg/kubelet/images/image_manager.go`). */
 export class ImageManager {
   readonly #process: Process;
   readonly #cri: CriClient;
@@ -83,7 +83,7 @@ export class ImageManager {
     }
   }
 
-  /** Gives the image. `cancel` settles when the pod is to end: waiting for a pull is over then. */
+  /** Returns the image, pulling it if needed. Stops waiting when `cancel` settles on pod termination. */
   *ensure(pod: Pod, container: Needing, cancel: Future<void>): Task<Result<ImageRecord, StartError>> {
     const image = container.image ?? "";
     const present = yield* this.#cri.call("ImageStatus", { image });
@@ -166,7 +166,7 @@ export class ImageManager {
     return err({ reason: "ErrImagePull", message: text });
   }
 
-  /** Forgets a pod that is gone. */
+  /** Clears a deleted pod's backoff state. */
   forget(uid: string): void {
     this.#backoff.forget(`${uid}_`);
     for (const key of this.#lastError.keys()) if (key.startsWith(`${uid}_`)) this.#lastError.delete(key);

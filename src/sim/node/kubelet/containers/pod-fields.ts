@@ -3,11 +3,11 @@ import { metadataField } from "../../../api/field-path";
 import { milliValue, value } from "../../../api/notation/quantity";
 import type { Container, Pod } from "../../../api/types";
 
-/** What of a node its pods can learn. */
+/** Node information available to the downward API. */
 export interface PodPlace {
   readonly podIp: string;
   readonly hostIp: string;
-  /** What the node has for pods: the limits of those that have none of their own. */
+  /** The default for containers without limits. */
   readonly allocatable: Readonly<Record<string, string>>;
 }
 

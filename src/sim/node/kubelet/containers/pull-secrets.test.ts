@@ -6,7 +6,7 @@ import { testNode } from "../../../testing/kubelet-world";
 const image = "registry.example.com/private/shop:1";
 const containers = [{ name: "main", image }];
 
-/** A pod that names a secret with this login. */
+/** Creates a pod whose pull secret holds these credentials. */
 function podWith(auths: Readonly<Record<string, object>>) {
   const n = testNode();
   n.boot();
@@ -30,7 +30,7 @@ it.each([
   expect(n.reasons("shop")).toContain("Pulled");
 });
 
-it("without the right one it is refused, and the pod told why", () => {
+it("fails the pull and reports why if no credentials match", () => {
   const other = podWith({ "docker.io": { username: "ada", password: "secret" } });
   const n = testNode();
   n.boot();

@@ -12,7 +12,7 @@ export interface PullSecrets {
   readonly missing: readonly string[];
 }
 
-/** Reads the secrets that a pod names for pulling its images (`pkg/credentialprovider/secrets`). */
+/** Reads a pod's `imagePullSecrets` (`pkg/credentialprovider/secrets`). */
 export function* pullSecrets(client: RestClient, pod: Pod): Task<PullSecrets> {
   const logins: RegistryLogin[] = [];
   const missing: string[] = [];
@@ -27,7 +27,7 @@ export function* pullSecrets(client: RestClient, pod: Pod): Task<PullSecrets> {
 interface Auth {
   readonly username?: unknown;
   readonly password?: unknown;
-  /** `username:password` in base64, in place of both. */
+  /** Base64 of `username:password`, an alternative to the separate fields. */
   readonly auth?: unknown;
 }
 
@@ -37,16 +37,16 @@ function loginsOf({ type, data = {} }: Secret): readonly RegistryLogin[] {
   const config = readJson(text ?? "");
   const auths = isOld ? config : (config as { readonly auths?: unknown } | undefined)?.auths;
   if (typeof auths !== "object" || auths === null) return [];
-  return Object.entries(auths as Readonly<Record<string, Auth | null>>).map(([server, given]) => {
-    const [user = "", ...rest] = (decodeBase64(textOf(given?.auth) ?? "") ?? "").split(":");
-    const username = textOf(given?.username) ?? user;
-    return { registry: registryOf(server), username, password: textOf(given?.password) ?? rest.join(":") };
+  return Object.entries(auths as Readonly<Record<string, Auth | null>>).map(([server, entry]) => {
+    const [user = "", ...rest] = (decodeBase64(textOf(entry?.auth) ?? "") ?? "").split(":");
+    const username = textOf(entry?.username) ?? user;
+    return { registry: registryOf(server), username, password: textOf(entry?.password) ?? rest.join(":") };
   });
 }
 
 const textOf = (value: unknown): string | undefined => (typeof value === "string" ? value : undefined);
 
-/** `https://index.docker.io/v1/` is Docker Hub's. */
+/** Normalizes a registry URL, e.g. `https://index.docker.io/v1/` to `docker.io`. */
 function registryOf(server: string): string {
   const plain = server.replace(/^https?:\/\//, "").replace(/\/(?:v[12]\/?)?$/, "");
   return /^(?:index\.|registry-1\.)?docker\.io$/.test(plain) ? "docker.io" : plain;

@@ -20,8 +20,8 @@ export function runAs({ spec }: Pod, { securityContext: own }: Container): Parti
 }
 
 /**
- * Why a container that must not run as root cannot be started (`pkg/kubelet/kuberuntime/security_context.go`
- * verifyRunAsNonRoot); the image has to name its user by number.
+ * Returns an error if a container violates `runAsNonRoot`. The image's user must be numeric
+ * (`pkg/kubelet/kuberuntime/security_context.go` verifyRunAsNonRoot).
  */
 export function* verifyRunAsNonRoot(
   cri: CriClient,

@@ -20,7 +20,7 @@ const NONE: readonly EnvVar[] = [];
 export class ServiceVariables {
   readonly #process: Process;
   readonly #services: Informer<Service>;
-  /** By namespace, until a Service changes. */
+  /** Cached per namespace, and invalidated when a Service changes. */
   readonly #linked = new Map<string, readonly EnvVar[]>();
 
   constructor(process: Process, client: RestClient) {
@@ -53,7 +53,7 @@ export class ServiceVariables {
   }
 }
 
-/** What one Service is known by (`pkg/kubelet/envvars/envvars.go`); headless ones have no variables. */
+/** Builds a Service's environment variables (`pkg/kubelet/envvars/envvars.go`). Headless Services have none. */
 export function variablesOf({ metadata, spec }: Pick<Service, "metadata" | "spec">): EnvVar[] {
   const { clusterIP: ip, ports = [] } = spec;
   const [first] = ports;

@@ -12,7 +12,7 @@ import { SECOND } from "../../../kernel/time";
 import { DRIVER_PORT, registrationOf, type DeviceCall } from "../../../wire/device-plugin";
 import type { EnvVar } from "../../runtime/cri/types";
 
-/** What is prepared outlives the kubelet. */
+/** The checkpoint of prepared claims, which survives kubelet restarts. */
 const STATE = "/var/lib/kubelet/dra_manager_state";
 
 /** The devices that one driver has prepared for one claim. */
@@ -41,9 +41,9 @@ function* callDriver(process: Process, driver: string, call: DeviceCall): Task<R
   const unknown = err(`DRA driver ${driver} is not registered`);
   if (typeof ip !== "string") return unknown;
   const connection = process.connect(ip, DRIVER_PORT);
-  const answer = yield* connection.call(call, { timeout: 45 * SECOND });
+  const response = yield* connection.call(call, { timeout: 45 * SECOND });
   connection.close();
-  return answer.ok ? answer : unknown;
+  return response.ok ? response : unknown;
 }
 
 function* prepare(process: Process, claim: ResourceClaim, pod: string): Task<string | undefined> {
@@ -54,13 +54,13 @@ function* prepare(process: Process, claim: ResourceClaim, pod: string): Task<str
     let devices = stored(process).find(isIt)?.devices;
     if (devices === undefined) {
       const own = results.filter((one) => one.driver === driver);
-      const answer = yield* callDriver(process, driver, {
+      const response = yield* callDriver(process, driver, {
         method: "NodePrepareResources",
         claim: uid,
         devices: own,
       });
-      if (!answer.ok) return answer.error;
-      devices = recordsIn(answer.value).map((variables, i) => ({ request: own[i]?.request, variables }));
+      if (!response.ok) return response.error;
+      devices = recordsIn(response.value).map((variables, i) => ({ request: own[i]?.request, variables }));
     }
     const all = stored(process);
     const pods = [...new Set([...(all.find(isIt)?.pods ?? []), pod])];
@@ -69,7 +69,7 @@ function* prepare(process: Process, claim: ResourceClaim, pod: string): Task<str
   return undefined;
 }
 
-/** Prepares all claims of a pod. @returns what the devices of one container add to its environment */
+/** Prepares a pod's claims, and returns the environment variables for one container's devices. */
 export function* prepareDevices(
   client: RestClient,
   pod: Pod,
@@ -99,7 +99,7 @@ export function* prepareDevices(
   return ok(env);
 }
 
-/** A pod has ended: what no other one of this node uses goes back to its driver. */
+/** Unprepares a terminated pod's claims, unless another pod on the node uses them. */
 export function* releaseDevices(process: Process, pod: string): Task {
   const all = stored(process).map((one) => ({ ...one, pods: one.pods.filter((uid) => uid !== pod) }));
   store(

@@ -9,7 +9,7 @@ import type { CriClient } from "../../runtime/cri/client";
 import type { EvictionCause } from "../pods/pod-end";
 import type { Pleg } from "../pleg";
 
-/** `KubeletConfiguration`, as it was written. */
+/** The raw `KubeletConfiguration`. */
 export type KubeletSettings = Readonly<Record<string, unknown>>;
 
 export interface KubeletControl {
@@ -18,16 +18,15 @@ export interface KubeletControl {
   readonly pleg: Pleg;
   readonly recorder: EventRecorder;
   readonly settings: KubeletSettings;
-  /** Who changes one of these two calls `healthChanged`. */
+  /** Call `healthChanged` after changing either flag. */
   diskPressure: boolean;
   isShuttingDown: boolean;
   healthChanged(): void;
   nodeEvent(type: "Normal" | "Warning", reason: string, message: string): void;
-  /** Those that run here. */
   activePods(): Iterable<Pod>;
   /** Fails and terminates a pod. The default cause is `pressure`. */
   evict(pod: Pod, message: string, graceSeconds: number, cause?: EvictionCause): void;
-  /** Is it known that nothing of the pod runs any more? */
+  /** Whether all of the pod's containers are known to have stopped. */
   hasEnded(uid: string): boolean;
   /** Brings the node's list of images up to date. */
   listImages(): Task;

@@ -37,7 +37,7 @@ export function* monitorDisk(kubelet: KubeletControl): Task {
   }
 }
 
-/** Its writable layer, and a block for its log. */
+/** A container's writable layer, plus one block for its log. */
 const usageOf = ({ diskBytes }: ContainerStats): number => (Math.ceil(diskBytes / BLOCK) + 1) * BLOCK;
 
 /** Messages for the containers whose usage exceeds their request. */
@@ -63,7 +63,7 @@ class DiskEviction {
     this.#images = new ImageGc(kubelet);
   }
 
-  /** @returns the pod that it has evicted */
+  /** Returns the evicted pod, if any. */
   *synchronize(): Task<Pod | undefined> {
     const { process, pleg, cri } = this.#kubelet;
     const ended = [...pleg.pods()].filter(({ uid }) => this.#kubelet.hasEnded(uid));
@@ -91,7 +91,7 @@ class DiskEviction {
     return this.#kubelet.process.host.disk.list(`${PODS}${uid}/volumes/kubernetes.io~empty-dir/`);
   }
 
-  /** Sets the condition. @returns a threshold that has been met for long enough */
+  /** Updates DiskPressure, and returns a threshold whose grace period has elapsed. */
   #observe(): Threshold | undefined {
     const kubelet = this.#kubelet;
     const { now, kernel } = kubelet.process;

@@ -21,8 +21,8 @@ interface Usage {
 }
 
 /**
- * Ends one pod after the other while the node is short of memory (`pkg/kubelet/eviction/eviction_manager.go`).
- * It also holds pods to their limits of storage, and starts `disk-eviction` once the disk's space is counted.
+ * Evicts pods one at a time under memory pressure (`pkg/kubelet/eviction/eviction_manager.go`). Also enforces local
+ * storage limits, and starts `disk-eviction` once disk usage is tracked.
  */
 export class EvictionManager {
   readonly #process: Process;
@@ -47,7 +47,7 @@ export class EvictionManager {
     return this.#pressure;
   }
 
-  /** Looks at the host's memory, and at what pods have written; called every 10 s. */
+  /** Checks host memory and pod storage usage. Called every 10 s. */
   check(): void {
     const { host, now } = this.#process;
     if (!this.#monitorsDisk && diskSpaces.has(host.disk)) {
@@ -125,8 +125,8 @@ export class EvictionManager {
 }
 
 /**
- * Who goes first: those above their requests, then low priority, then the largest excess
- * (`helpers.go` rankMemoryPressure, rankDiskPressureFunc).
+ * Ranks pods by whether usage exceeds requests, then by lowest priority, then by largest excess (`helpers.go`
+ * rankMemoryPressure, rankDiskPressureFunc).
  */
 export function rankForEviction(usage: readonly Usage[]): Usage[] {
   const above = (u: Usage): number => (u.bytes > u.requested ? 0 : 1);

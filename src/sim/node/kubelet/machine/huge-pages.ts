@@ -5,7 +5,7 @@ import type { Host } from "../../../kernel/host";
 const KIB = 1024;
 const SIZES = [2 * KIB, KIB * KIB];
 
-/** By the name of each resource; and the bytes of all. The kernel gives at most half of its memory. */
+/** Returns the huge pages by resource name, and their total size. Capped at half of the host's memory. */
 export function hugePagesOf({
   disk,
   memoryBytes,
@@ -13,9 +13,11 @@ export function hugePagesOf({
   const found: Record<string, string> = {};
   let all = 0;
   for (const kib of SIZES) {
-    const usual = kib === SIZES[0] ? disk.read("/proc/sys/vm/nr_hugepages") : 0;
-    const asked = Number(disk.read(`/sys/kernel/mm/hugepages/hugepages-${kib}kB/nr_hugepages`) ?? usual);
-    const bytes = Math.floor(Math.min(asked, (memoryBytes / 2 - all) / (kib * KIB))) * kib * KIB;
+    const fallback = kib === SIZES[0] ? disk.read("/proc/sys/vm/nr_hugepages") : 0;
+    const requested = Number(
+      disk.read(`/sys/kernel/mm/hugepages/hugepages-${kib}kB/nr_hugepages`) ?? fallback,
+    );
+    const bytes = Math.floor(Math.min(requested, (memoryBytes / 2 - all) / (kib * KIB))) * kib * KIB;
     if (!(bytes > 0)) continue;
     found[`hugepages-${formatBytes(kib * KIB)}`] = formatBytes(bytes);
     all += bytes;

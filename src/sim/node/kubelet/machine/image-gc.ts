@@ -20,7 +20,7 @@ interface Seen {
 
 export class ImageGc {
   readonly #kubelet: KubeletControl;
-  /** What is there at the first look counts as old. */
+  /** Images found by the first scan count as old. */
   #seen: readonly Seen[] | undefined;
   #due: Micros;
   #hasFailed = false;
@@ -31,7 +31,7 @@ export class ImageGc {
     this.#due = now + PERIOD - ((now - startedAt) % PERIOD);
   }
 
-  /** Every five minutes: from the high threshold down to the low one. */
+  /** Every five minutes, frees space down to the low threshold if usage has reached the high one. */
   *collectIfDue(available: number): Task {
     const { process, settings } = this.#kubelet;
     if (process.now < this.#due) return;
@@ -53,7 +53,7 @@ export class ImageGc {
     this.#hasFailed = freed < wanted;
   }
 
-  /** @returns the bytes that it has freed */
+  /** Returns the number of bytes freed. */
   *free(wanted: number): Task<number> {
     const { process, cri } = this.#kubelet;
     let freed = 0;

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { internalError } from "../../../api/requests/status";
 import { testNode, web } from "../../../testing/kubelet-world";
 
-it("says what its kubelet can do that older ones cannot", () => {
+it("reports declaredFeatures", () => {
   const n = testNode();
   n.boot();
   expect(n.node()?.status).toHaveProperty(
@@ -27,7 +27,7 @@ it("records the initial conditions except Ready, at registration and after a res
   ]);
 });
 
-it("says again what the API did not hear, as soon as it looks at its node next", () => {
+it("retries a failed status update on the next tick", () => {
   const n = testNode();
   n.boot();
   const hasNew = (): boolean => JSON.stringify(n.node()?.status.images).includes("nginx:1.29");

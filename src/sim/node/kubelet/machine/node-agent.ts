@@ -29,7 +29,7 @@ export class NodeAgent {
   readonly #poke: Signal;
   /** Settles with the uid of the Node object. */
   readonly registered: Future<string>;
-  /** Called every 10 s: what else is looked at that often. */
+  /** A hook for other periodic checks, called every 10 s. */
   onTick: (() => void) | undefined;
   #poked = false;
   #isCordoned = false;
@@ -55,13 +55,13 @@ export class NodeAgent {
     this.registered = new Future(process.kernel);
   }
 
-  /** The node's health has changed: it is reported at once. */
+  /** Triggers an immediate status update. */
   poke(): void {
     this.#poked = true;
     this.#poke.notify();
   }
 
-  /** The Node object as the API has it now, if it has one. */
+  /** Records the latest Node from the API, or its deletion. */
   observe(node: Node | undefined): void {
     this.#node = node;
     if (node === undefined) this.#reported = undefined;
@@ -69,7 +69,7 @@ export class NodeAgent {
 
   *run({ statusPeriod, reportPeriod } = DEFAULT_HEARTBEAT): Task {
     const { host, nodeName, rotatesCertificate = false } = this.#facts;
-    // The one that a cluster begins with is no text yet, and lasts a year.
+    // The initial certificate is not stored as PEM text. It is valid for a year, so it is not rotated.
     if (typeof host.disk.read(KUBELET_PAIR) === "string")
       this.#process.spawn("rotation", clientCertificate.get()(this.#client, nodeName, rotatesCertificate));
     yield* this.#register();
@@ -195,11 +195,11 @@ export class NodeAgent {
     this.#reported = status;
     this.#reportedAt = now;
     const rng = this.#process.kernel.rng(`kubelet/${this.#process.host.name}`);
-    // After a change the next report is shifted by up to half of the time, either way.
+    // After a change, jitter the next report by up to half a period in either direction.
     this.#jitter = changed ? rng.below(period) - period / 2 : 0;
   }
 
-  /** Is everything that a status is made from as it was when one was made last? Saves making it. */
+  /** Whether the status inputs are unchanged, so that rebuilding it can be skipped. */
   #seen(health: NodeHealth): boolean {
     const last = this.#last;
     const node = this.#node;
@@ -248,7 +248,7 @@ const EVENTS = [
   ["Ready", "NodeReady", "NodeNotReady"],
 ] as const;
 
-/** Names of what a node offers to pods that Kubernetes does not know. */
+/** The names of a node's extended resources. */
 const extendedIn = (status: NodeStatus | undefined): readonly string[] =>
   Object.keys(status?.allocatable ?? {}).filter((name) => name.includes("/"));
 
@@ -266,12 +266,12 @@ function withExtendedResources(status: NodeStatus, before: NodeStatus | undefine
   };
 }
 
-/** The parts of a status that differ from what is recorded; conditions always, for their heartbeat. */
+/** Builds a patch of the changed fields. Conditions are always included, to update their heartbeat. */
 function statusBody(before: NodeStatus, status: NodeStatus): Partial<NodeStatus> {
   const body: Record<string, unknown> = {};
   const from = before as Readonly<Record<string, unknown>>;
   const to = status as Readonly<Record<string, unknown>>;
-  // Addresses are the cloud's once it has set them.
+  // The cloud provider owns the addresses once they are set.
   for (const key in to) {
     if (key === "addresses" && before.addresses !== undefined && before.addresses.length > 0) continue;
     if (key === "conditions" || !deepEqual(from[key], to[key])) body[key] = to[key];

@@ -34,7 +34,7 @@ export class NodeLease {
     this.#nodeName = nodeName;
   }
 
-  /** Runs for as long as the kubelet; `nodeUid` is the owner of the Lease. */
+  /** Runs until the kubelet exits. `nodeUid` identifies the Lease's owner. */
   *run(nodeUid: string): Task {
     const rng = this.#process.kernel.rng(`kubelet/${this.#process.host.name}`);
     for (;;) {
@@ -50,7 +50,7 @@ export class NodeLease {
     yield* this.#update();
   }
 
-  /** Up to five tries at once; a conflict is solved by reading anew. */
+  /** Tries up to five times without delay, rereading the Lease on conflict. */
   *#update(): Task<boolean> {
     for (let attempt = 0; attempt < LEASE_UPDATE_RETRIES; attempt++) {
       const lease = this.#lease;
@@ -87,7 +87,7 @@ export class NodeLease {
     return found.ok ? found.value : undefined;
   }
 
-  /** Gets the Lease or makes it, for as long as that takes. */
+  /** Gets or creates the Lease, retrying indefinitely. */
   *#ensure(nodeUid: string): Task {
     let wait = 100 * MS;
     for (;;) {

@@ -29,9 +29,9 @@ export interface NodeFacts {
   readonly size?: Pick<NodeStatus, "capacity" | "allocatable"> | undefined;
 }
 
-/** What changes from one status to the next. */
+/** The variable inputs of the node status. */
 export interface NodeHealth {
-  /** What keeps it from being Ready; none: it is. */
+  /** Empty if the node is Ready. */
   readonly errors: readonly string[];
   readonly memoryPressure: boolean;
   readonly diskPressure: boolean;
@@ -46,7 +46,7 @@ const UNINITIALIZED: Taint = {
   effect: "NoSchedule",
 };
 
-/** What kubelets of v1.36 can do and older ones cannot, sorted. Newer than the types' package. */
+/** The sorted features that a v1.36 kubelet declares. The types package lacks this field. */
 const DECLARED = {
   declaredFeatures: [
     "ExtendWebSocketsToKubelet",
@@ -56,7 +56,7 @@ const DECLARED = {
   ],
 };
 
-/** Images that a node lists at most (`nodeStatusMaxImages`). */
+/** Upstream's `nodeStatusMaxImages`. */
 const MAX_IMAGES = 50;
 
 /** The Node object with which a kubelet registers (`pkg/kubelet/kubelet_node_status.go` initialNode). */
@@ -73,7 +73,7 @@ export function initialNode(facts: NodeFacts): { metadata: Node["metadata"]; spe
   };
 }
 
-/** The labels that every node has, and its own. */
+/** Merges the well-known labels with the node's own. */
 export function nodeLabels(facts: NodeFacts, own: Readonly<Record<string, string>>): Record<string, string> {
   return {
     "beta.kubernetes.io/arch": "amd64",
@@ -87,7 +87,7 @@ export function nodeLabels(facts: NodeFacts, own: Readonly<Record<string, string
 
 const DISK_FOR_PODS = "94Gi";
 
-/** Capacity, and what of it is left for pods. */
+/** Computes capacity and allocatable. */
 function nodeResources(facts: NodeFacts): Pick<NodeStatus, "capacity" | "allocatable"> {
   if (facts.size !== undefined) return facts.size;
   const { reserved = NOTHING_RESERVED } = facts;
@@ -112,7 +112,7 @@ function nodeResources(facts: NodeFacts): Pick<NodeStatus, "capacity" | "allocat
   };
 }
 
-/** Names the boot: a new one after every power-on. */
+/** Returns an ID that changes on every boot. */
 export function bootId(host: Host): string {
   const tail = host.boots.toString(16).padStart(12, "0");
   return `${host.index.toString(16).padStart(8, "0")}-0000-4000-8000-${tail}`;
@@ -135,7 +135,6 @@ export function nodeStatus(
 
 const known = new WeakMap<NodeFacts, NodeStatus>();
 
-/** What pods can have of a node. */
 export const allocatableOf = (facts: NodeFacts): NonNullable<NodeStatus["allocatable"]> =>
   staticStatus(facts).allocatable ?? {};
 
@@ -181,7 +180,7 @@ function imageList(images: readonly ImageRecord[]): NonNullable<NodeStatus["imag
   return made;
 }
 
-/** As Go prints an aggregate of errors. */
+/** Formats errors like upstream's Aggregate. */
 export const aggregated = (errors: readonly string[]): string =>
   errors.length === 1 ? errors.join("") : `[${errors.join(", ")}]`;
 
@@ -189,10 +188,10 @@ function nodeConditions(health: NodeHealth, before: readonly NodeCondition[], no
   const at = formatTime(now);
   let list = before as NodeCondition[];
   const put = (type: string, status: boolean, reason: string, message: string): void => {
-    const said = status ? "True" : "False";
+    const statusText = status ? "True" : "False";
     list = setCondition(list, {
       type,
-      status: said,
+      status: statusText,
       reason,
       message,
       lastHeartbeatTime: at,
@@ -213,7 +212,7 @@ function nodeConditions(health: NodeHealth, before: readonly NodeCondition[], no
   return list;
 }
 
-/** Has anything but the times of heartbeat changed? */
+/** Compares conditions, ignoring heartbeat times. */
 export function sameConditions(a: readonly NodeCondition[], b: readonly NodeCondition[]): boolean {
   if (a.length !== b.length) return false;
   for (const condition of a) {

@@ -8,7 +8,7 @@ import { CRITICAL_PRIORITY, isStatic, specGrace } from "../pods/pod-kind";
 import { waitUntil, type KubeletControl, type KubeletSettings } from "./control";
 import { durationOr } from "./thresholds";
 
-/** Pods of this priority, and up to the next group's, have so long. */
+/** The grace period for pods from this priority up to the next group's. */
 interface ShutdownGroup {
   readonly priority: number;
   readonly seconds: number;
@@ -16,7 +16,7 @@ interface ShutdownGroup {
 
 const MESSAGE = "Pod was terminated in response to imminent node shutdown.";
 
-/** None: the kubelet takes no notice of a shutdown. */
+/** Returns no groups if graceful shutdown is disabled. */
 export function shutdownGroups(settings: KubeletSettings): readonly ShutdownGroup[] {
   if (at(settings, "featureGates.GracefulNodeShutdown") === false) return [];
   const listed = settings["shutdownGracePeriodByPodPriority"];

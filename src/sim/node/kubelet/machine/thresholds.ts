@@ -9,26 +9,26 @@ import type { KubeletSettings } from "./control";
 
 export interface Threshold {
   readonly bytes: number;
-  /** Once it is met, so much more has to become free. */
+  /** Extra bytes to reclaim once the threshold is met. */
   readonly minimumReclaim: number;
-  /** So long it has to be met before pods go; 0: it is a hard one. */
+  /** How long the threshold must be met before eviction; 0 for hard thresholds. */
   readonly gracePeriod: Micros;
 }
 
-/** Images lie on the node's one disk, so both signals measure the same. */
+/** nodefs and imagefs share one disk, so both signals have the same value. */
 const DEFAULTS = { "nodefs.available": "10%", "imagefs.available": "15%" };
 
-export const durationOr = (given: unknown, usual: Micros): Micros =>
-  (typeof given === "string" ? parseGoDuration(given) : undefined) || usual;
+export const durationOr = (input: unknown, fallback: Micros): Micros =>
+  (typeof input === "string" ? parseGoDuration(input) : undefined) || fallback;
 
 function bytesOf(text: string): number {
-  // Upstream's way to switch a threshold off.
+  // As upstream, 100% disables a threshold.
   if (text === "" || text === "100%") return 0;
   if (text.endsWith("%")) return Math.floor((DISK_BYTES * Number.parseFloat(text)) / 100) || 0;
   return quantityProblem(text) === undefined ? value(text) : 0;
 }
 
-/** The hard ones first. Who writes `evictionHard` loses the defaults, unless they are merged. */
+/** Returns hard thresholds first. Setting `evictionHard` replaces the defaults, unless merging is enabled. */
 export function diskThresholds(settings: KubeletSettings): readonly Threshold[] {
   const { evictionHard, evictionSoft, evictionSoftGracePeriod, evictionMinimumReclaim } = settings;
   const kept = settings["mergeDefaultEvictionSettings"] === true && DEFAULTS;

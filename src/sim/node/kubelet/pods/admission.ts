@@ -7,17 +7,17 @@ import { findUntolerated, toleratesAny } from "../../../api/objects/taints";
 import type { Node, Pod } from "../../../api/types";
 import { isCritical, isStatic } from "./pod-kind";
 
-/** Why a node will not run a pod: becomes the reason and message of its status. */
+/** The reason and message for a rejected pod's status. */
 export interface AdmissionRejection {
   readonly reason: string;
   readonly message: string;
 }
 
-/** What a node has to give, and what it is. */
+/** The node state used for admission. */
 export interface NodeAdmissionState {
   readonly allocatable: Resources;
   readonly maxPods: number;
-  /** As last seen in the API; undefined: never yet. */
+  /** Undefined until the Node is first observed. */
   readonly node: Node | undefined;
   readonly memoryPressure: boolean;
   readonly diskPressure?: boolean;
@@ -90,12 +90,13 @@ export function checkResourceFit(
     cpu += used.cpuMilli;
     memory += used.memoryBytes;
   }
-  const asks = specRequests(pod.spec);
+  const requests = specRequests(pod.spec);
   const { cpuMilli, memoryBytes } = nodeState.allocatable;
   if (count + 1 > nodeState.maxPods) return lack("pods", 1, count, nodeState.maxPods);
-  if (asks.cpuMilli > 0 && cpu + asks.cpuMilli > cpuMilli) return lack("cpu", asks.cpuMilli, cpu, cpuMilli);
-  if (asks.memoryBytes > 0 && memory + asks.memoryBytes > memoryBytes) {
-    return lack("memory", asks.memoryBytes, memory, memoryBytes);
+  if (requests.cpuMilli > 0 && cpu + requests.cpuMilli > cpuMilli)
+    return lack("cpu", requests.cpuMilli, cpu, cpuMilli);
+  if (requests.memoryBytes > 0 && memory + requests.memoryBytes > memoryBytes) {
+    return lack("memory", requests.memoryBytes, memory, memoryBytes);
   }
   return undefined;
 }

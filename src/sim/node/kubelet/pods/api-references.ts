@@ -5,7 +5,7 @@
 import { at } from "../../../../shared/data/record";
 import type { Pod } from "../../../api/types";
 
-/** By the fields of volumes, of their projected sources, and of variables; in the order in which upstream looks. */
+/** Referencing fields of volumes, projected sources and env vars, in upstream's order. */
 const NAMED: readonly (readonly [resource: string, ...fields: string[]])[] = [
   ["secrets", "secret", "secretRef", "valueFrom.secretKeyRef"],
   ["configmaps", "configMap", "configMapRef", "valueFrom.configMapKeyRef"],

@@ -7,7 +7,7 @@ import { STATUS_RESYNC } from "../defaults";
 import { CONFIG_MIRROR, fullName, isStatic } from "./pod-kind";
 import { mirrorIsCurrent, type PodManager } from "./pod-manager";
 
-/** Shows static pods in the API (`pkg/kubelet/pod/mirror_client.go`). They run all the same if that cannot be done. */
+/** Creates mirror pods (`pkg/kubelet/pod/mirror_client.go`). Static pods run even if this fails. */
 export class MirrorPods {
   readonly #process: Process;
   readonly #client: RestClient;
@@ -26,14 +26,14 @@ export class MirrorPods {
     this.#nodeName = nodeName;
   }
 
-  /** Mirrors belong to the Node object. None is made while there is none. */
+  /** Sets the owning Node. No mirror pods are created without one. */
   belongTo(nodeUid: string | undefined): void {
     if (this.#nodeUid === nodeUid) return;
     this.#nodeUid = nodeUid;
     this.ensureAll();
   }
 
-  /** The node's pods have been listed: what mirrors there are is known. */
+  /** Called after the initial pod list, when the existing mirror pods are known. */
   podsListed(): void {
     this.#listed = true;
     this.ensureAll();
@@ -49,7 +49,7 @@ export class MirrorPods {
     }
   }
 
-  /** Sees to it that a static pod has a mirror that shows it as it is. */
+  /** Ensures that a static pod has an up-to-date mirror pod. */
   ensure(pod: Pod): void {
     if (!this.#listed || this.#nodeUid === undefined) return;
     const mirror = this.#pods.mirrorOf(pod);
@@ -77,7 +77,7 @@ export class MirrorPods {
     this.#process.after(STATUS_RESYNC, retry, this as MirrorPods, true);
   }
 
-  /** Called by its timer. */
+  /** The retry timer's callback. */
   retry(): void {
     this.#retryArmed = false;
     this.ensureAll();

@@ -17,7 +17,7 @@ export interface Kill {
   readonly message: string;
 }
 
-/** A running container that gets other resources. */
+/** A running container to resize in place. */
 export interface Resize {
   readonly container: Container;
   readonly record: CriContainer;
@@ -25,18 +25,18 @@ export interface Resize {
 
 /** The actions that reconcile a pod's containers with its spec. */
 export interface PodActions {
-  /** All that runs of it has to be ended first. */
+  /** Stop all of the pod's containers first. */
   readonly killPod: boolean;
   readonly createSandbox: boolean;
-  /** Number of the sandbox to be made. */
+  /** The attempt number of the new sandbox. */
   readonly attempt: number;
-  /** The sandbox that goes on being used. */
+  /** The existing sandbox to reuse. */
   readonly sandbox: SandboxStatus | undefined;
   readonly initToStart: readonly Container[];
   readonly toStart: readonly Container[];
   readonly toKill: readonly Kill[];
   readonly toResize: readonly Resize[];
-  /** Containers that are taken away at once, to begin anew. */
+  /** Containers to remove for RestartAllContainers. */
   readonly toReset?: readonly CriContainer[];
 }
 
@@ -64,8 +64,7 @@ export function containerHash(container: Container): string {
 }
 
 /**
- * Compares a pod with what the runtime has of it
- * (`pkg/kubelet/kuberuntime/kuberuntime_manager.go` computePodActions).
+ * Compares a pod's spec with its runtime status (`pkg/kubelet/kuberuntime/kuberuntime_manager.go` computePodActions).
  */
 export function podActions(
   pod: Pod,
@@ -115,13 +114,13 @@ export function podActions(
   };
 }
 
-/** Containers for debugging that have come since: each is started once, whatever the others do. */
+/** Returns the ephemeral containers that have not started yet. They are never restarted. */
 function newEphemeral(pod: Pod, status: CriPod | undefined): readonly Container[] {
   if (pod.spec.ephemeralContainers === undefined) return [];
   return pod.spec.ephemeralContainers.filter((c) => newest(status, c.name) === undefined) as Container[];
 }
 
-/** Why a running container may not go on; undefined: it may. */
+/** Returns the reason to kill a running container, if any. */
 function judge(
   pod: Pod,
   container: Container,
@@ -145,12 +144,12 @@ function judge(
   return { message: `Container ${container.name} failed ${why} probe${then}`, restart };
 }
 
-/** May a container's resources change only with a restart? (`determineContainerResize`) */
-function needsRestart(container: Container, { resources: given }: CriContainer): boolean {
+/** Whether a resize requires a container restart (`determineContainerResize`). */
+function needsRestart(container: Container, { resources: actual }: CriContainer): boolean {
   const wanted = desiredResources(container);
   const changes = {
-    cpu: wanted.cpuRequest !== given.cpuRequest || wanted.cpuLimit !== given.cpuLimit,
-    memory: wanted.memoryRequest !== given.memoryRequest || wanted.memoryLimit !== given.memoryLimit,
+    cpu: wanted.cpuRequest !== actual.cpuRequest || wanted.cpuLimit !== actual.cpuLimit,
+    memory: wanted.memoryRequest !== actual.memoryRequest || wanted.memoryLimit !== actual.memoryLimit,
   };
   return (container.resizePolicy ?? []).some(
     ({ resourceName, restartPolicy }) =>
@@ -185,7 +184,7 @@ interface InitProgress {
   readonly resize: readonly Resize[];
 }
 
-/** One init container after the other; sidecars stay, and the next one waits until they have started. */
+/** Advances through the init containers in order. A sidecar blocks the next one only until it has started. */
 function nextInit(pod: Pod, status: CriPod | undefined, verdicts: ProbeVerdicts): InitProgress {
   const start: Container[] = [];
   const kill: Kill[] = [];

@@ -4,7 +4,7 @@ import type { ContainerStatus, Pod, PodCondition, PodStatus } from "../../../api
 import { LOST } from "../status/container-statuses";
 import { isSidecar, isStatic } from "./pod-kind";
 
-/** Containers of which nobody knows how they ended have failed, unless they never had a chance; so has the pod. */
+/** Marks containers with an unknown exit as failed, unless they could never have started, and sets the final phase. */
 export function endedStatus(pod: Pod, status: PodStatus): PodStatus {
   const { phase, initContainerStatuses: init = [], containerStatuses = [] } = status;
   const tried = init.findLastIndex(hasMoved);
@@ -50,12 +50,12 @@ function lostUnlessEnded(status: ContainerStatus): ContainerStatus {
   return { ...status, state: LOST, ready: false, started: false };
 }
 
-/** Has it ever been more than waiting for its first start? */
+/** Whether the container has left its initial waiting state. */
 function hasMoved({ state, lastState }: ContainerStatus): boolean {
   return state?.waiting === undefined || lastState?.terminated !== undefined;
 }
 
-/** Could its regular containers have been started? */
+/** Whether the pod completed initialization. */
 function wasInitialized({ spec }: Pod, { containerStatuses, initContainerStatuses }: PodStatus): boolean {
   const last = spec.initContainers?.at(-1);
   if (last === undefined || containerStatuses?.some(hasMoved) === true) return true;

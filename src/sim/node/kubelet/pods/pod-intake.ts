@@ -26,7 +26,7 @@ export interface PodIntakeParts {
   readonly pleg: Pleg;
   readonly allocations: Allocations;
   readonly resizes: ResizeManager;
-  /** What the node has to give now. */
+  /** Returns the node's current admission state. */
   readonly room: () => NodeAdmissionState;
   readonly housekeepingSoon: () => void;
   readonly process: Process;
@@ -45,7 +45,7 @@ export class PodIntake {
     this.#parts = parts;
   }
 
-  /** A pod was bound to this node, or was there when the kubelet came. */
+  /** Handles a newly bound pod, or one from the initial list. */
   added(pod: Pod): void {
     if (isMirror(pod)) {
       this.#mirrorChanged(pod);
@@ -59,7 +59,7 @@ export class PodIntake {
       this.#parts.resizes.admitted(pod);
     }
     this.#parts.resizes.retry();
-    // An API server that lags behind may have left it out before: then it was ended, and begins anew.
+    // A stale API server may have omitted the pod earlier, causing its termination. If so, restart it.
     if (pod.metadata.deletionTimestamp === undefined) this.#parts.workers.again(pod);
     else this.#parts.workers.update(pod);
   }
@@ -82,7 +82,7 @@ export class PodIntake {
     this.#parts.workers.update(pod);
   }
 
-  /** A pod's object is gone. */
+  /** Handles the deletion of a Pod object. */
   removed(pod: Pod): void {
     if (isMirror(pod)) {
       this.#parts.pods.deleteMirror(pod);
@@ -116,7 +116,7 @@ export class PodIntake {
     this.#parts.statuses.retry(of.metadata.uid);
   }
 
-  /** The manifests on the disk are these pods now. */
+  /** Replaces the set of static pods. */
   manifests(list: readonly Pod[]): void {
     const names = new Set(list.map((pod) => pod.metadata.uid));
     for (const pod of [...this.#parts.pods.pods.values()]) {
@@ -134,7 +134,7 @@ export class PodIntake {
     this.#parts.mirrors.ensureAll();
   }
 
-  /** A pod has ended: the next version of a static pod may start now. */
+  /** Retries deferred resizes and waiting static pods after a pod terminates. */
   ended(): void {
     this.#parts.resizes.retry();
     for (const pod of this.#waiting) {
@@ -150,13 +150,18 @@ export class PodIntake {
    * first, and kills those that no longer fit. Pressure and shutdown are left to their own managers.
    */
   readmit(isExempt: (pod: Pod) => boolean): void {
-    const room = { ...this.#parts.room(), memoryPressure: false, diskPressure: false, isShuttingDown: false };
+    const nodeState = {
+      ...this.#parts.room(),
+      memoryPressure: false,
+      diskPressure: false,
+      isShuttingDown: false,
+    };
     const all = [...this.#promised()].filter(({ metadata }) => metadata.deletionTimestamp === undefined);
     const admitted = all.filter(isStatic);
     const candidates = all.filter((pod) => !isStatic(pod));
     candidates.sort((a, b) => compareText(a.metadata.creationTimestamp, b.metadata.creationTimestamp));
     for (const pod of candidates) {
-      const refusal = isExempt(pod) ? undefined : checkPodAdmission(pod, admitted, room);
+      const refusal = isExempt(pod) ? undefined : checkPodAdmission(pod, admitted, nodeState);
       if (refusal === undefined) admitted.push(pod);
       else {
         this.#parts.statuses.setFinal(pod, this.#reject(pod, refusal));
@@ -165,7 +170,7 @@ export class PodIntake {
     }
   }
 
-  /** Static pods of one name run one after the other: they want the same ports. */
+  /** Static pods with the same name must not overlap, because they use the same ports. */
   #predecessorRuns(pod: Pod): boolean {
     for (const worker of this.#parts.workers.values()) {
       if (worker.uid === pod.metadata.uid || worker.pod === undefined) continue;
@@ -200,7 +205,7 @@ export class PodIntake {
     };
   }
 
-  /** The same with what they were promised. */
+  /** The active pods with their allocated resources. */
   *#promised(): Generator<Pod> {
     for (const pod of this.active()) yield this.#parts.allocations.apply(pod);
   }
@@ -218,7 +223,7 @@ export class PodIntake {
   }
 }
 
-/** Has somebody else written a condition that the pod's readiness waits for? (NeedToReconcilePodReadiness) */
+/** Whether a readiness gate's condition changed (NeedToReconcilePodReadiness). */
 function gatesMoved(old: Pod, pod: Pod): boolean {
   if (old.status === pod.status) return false;
   return (pod.spec.readinessGates ?? []).some(
@@ -228,7 +233,7 @@ function gatesMoved(old: Pod, pod: Pod): boolean {
   );
 }
 
-/** Has anything changed that a kubelet acts upon? Its own reports of status are nothing new to it. */
+/** Whether an update needs a sync. Status-only updates do not. */
 function differs(old: Pod, pod: Pod): boolean {
   const a = old.metadata;
   const b = pod.metadata;

@@ -16,12 +16,12 @@ import { isSidecar, specGrace } from "./pod-kind";
 import { podRounds } from "../pod-round";
 import { podObserverOf } from "../../runtime/cri/pod-observer";
 
-/** Ends containers as gently as time allows (`pkg/kubelet/kuberuntime/kuberuntime_container.go` killContainer). */
+/** Stops containers gracefully (`pkg/kubelet/kuberuntime/kuberuntime_container.go` killContainer). */
 export class PodKiller {
   readonly #process: Process;
   readonly #cri: CriClient;
   readonly #recorder: EventRecorder;
-  /** Containers whose pre-stop hooks run, by id: settled, the hook has no more time. */
+  /** Running preStop hooks by container ID. Settling the future cancels the hook. */
   readonly #hooks = new Map<string, Future<void>>();
 
   constructor(process: Process, cri: CriClient, recorder: EventRecorder) {
@@ -112,7 +112,7 @@ export class PodKiller {
     return result.ok || result.error.code === "NotFound";
   }
 
-  /** Shortens the grace of containers that are ending already. */
+  /** Shortens the grace period of terminating containers. */
   hurry(status: CriPod, grace: Micros): void {
     for (const container of status.containers) {
       if (container.state !== "RUNNING") continue;
@@ -128,7 +128,7 @@ export function findContainer(pod: Pod, name: string): Container | undefined {
   return regular ?? pod.spec.initContainers?.find((c) => c.name === name);
 }
 
-/** The grace that a pod gets, `override` seconds aside; at least a second. */
+/** A pod's effective grace period, at least one second. `override` is in seconds. */
 export function graceOf(pod: Pod, override?: number): Micros {
   const seconds = override ?? pod.metadata.deletionGracePeriodSeconds ?? specGrace(pod);
   return Math.max(1, seconds) * SECOND;

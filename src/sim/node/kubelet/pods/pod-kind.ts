@@ -2,9 +2,9 @@ import type { Container, Pod } from "../../../api/types";
 
 /** `kubernetes.io/config.source`: `file` or `http` for static pods, absent or `api` for others. */
 export const CONFIG_SOURCE = "kubernetes.io/config.source";
-/** On a static pod: its uid. */
+/** The annotation that holds a static pod's UID. */
 export const CONFIG_HASH = "kubernetes.io/config.hash";
-/** On a mirror pod: the uid of the static pod that it stands for. */
+/** The mirror pod annotation that holds its static pod's UID. */
 export const CONFIG_MIRROR = "kubernetes.io/config.mirror";
 
 export function isStatic(pod: Pod): boolean {
@@ -16,7 +16,7 @@ export function isMirror(pod: Pod): boolean {
   return pod.metadata.annotations?.[CONFIG_MIRROR] !== undefined;
 }
 
-/** `name_namespace`: what a static pod and its mirror have in common. */
+/** Returns `name_namespace`, which a static pod shares with its mirror. */
 export function fullName(pod: Pod): string {
   return `${pod.metadata.name}_${pod.metadata.namespace}`;
 }
@@ -33,7 +33,7 @@ export function isSidecar(container: Container): boolean {
   return container.restartPolicy === "Always";
 }
 
-/** The grace in seconds that a pod's spec gives. */
+/** The spec's termination grace period, in seconds. */
 export function specGrace(pod: Pod): number {
   return pod.spec.terminationGracePeriodSeconds ?? 30;
 }

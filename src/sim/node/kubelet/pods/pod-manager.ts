@@ -32,7 +32,7 @@ export class PodManager {
     if (this.#mirrors.get(name)?.metadata.uid === mirror.metadata.uid) this.#mirrors.delete(name);
   }
 
-  /** A pod by name: as the API has it, or a static pod under the name of its mirror. */
+  /** Looks up an API pod or a static pod by name. */
   byName(namespace: string, name: string): Pod | undefined {
     for (const pod of this.pods.values()) {
       if (pod.metadata.name === name && pod.metadata.namespace === namespace) return pod;
@@ -44,18 +44,18 @@ export class PodManager {
     return this.#mirrors.values();
   }
 
-  /** The mirror of a static pod, whatever version of it it shows. */
+  /** Returns a static pod's mirror, even if it is outdated. */
   mirrorOf(pod: Pod): Pod | undefined {
     return this.#mirrors.get(fullName(pod));
   }
 
-  /** The static pod behind a mirror. */
+  /** Returns a mirror pod's static pod. */
   staticOf(mirror: Pod): Pod | undefined {
     return this.#staticByName.get(fullName(mirror));
   }
 }
 
-/** Does a mirror show this version of a static pod? */
+/** Whether a mirror pod matches this version of the static pod. */
 export function mirrorIsCurrent(mirror: Pod, pod: Pod): boolean {
   return mirror.metadata.annotations?.[CONFIG_MIRROR] === pod.metadata.uid;
 }

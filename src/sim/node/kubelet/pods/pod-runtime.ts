@@ -44,7 +44,7 @@ import type { LastingVolumes } from "../volumes/lasting-volumes";
 import { podRounds, type PodNote, type SyncStep } from "../pod-round";
 import { podObserverOf, type ContainerEvent } from "../../runtime/cri/pod-observer";
 
-/** What a sync of a pod's containers came to. */
+/** The result of syncing a pod's containers. */
 export interface RuntimeOutcome {
   readonly failed: boolean;
   /** The time of the next sync, if a container is backing off. */
@@ -64,13 +64,13 @@ export interface PodRuntimeParts {
   readonly verdicts: (pod: Pod) => ProbeVerdicts;
   readonly dns: (pod: Pod) => DnsConfig;
   readonly clusterDomain: string;
-  /** Has the node whatever runtime a class names? */
+  /** Treats every RuntimeClass as available. */
   readonly hasAll: boolean;
   readonly seccompDefault: boolean;
   readonly services: ServiceVariables;
   readonly place: PodPlace;
   readonly placeOf: LastingVolumes["placeOf"];
-  /** Puts all files of a pod there, also its token. */
+  /** Materializes all of a pod's volume files, including its token. */
   readonly look: (uid: string) => Task;
 }
 
@@ -150,7 +150,7 @@ export class PodRuntime {
     return outcome;
   }
 
-  /** Takes containers away, without grace and hooks; once they are gone, the pod begins anew in its sandbox. */
+  /** Removes containers without a grace period or hooks. The pod then restarts in the same sandbox. */
   *#reset(pod: Pod, containers: readonly CriContainer[]): Task<RuntimeOutcome> {
     const { cri, killer } = this.#parts;
     let fine = true;
@@ -192,7 +192,7 @@ export class PodRuntime {
       : ok({ sandbox, listed: now });
   }
 
-  /** What the runtime knows a pod's RuntimeClass by. */
+  /** Resolves the handler of a pod's RuntimeClass. */
   *#handlerOf({ spec: { runtimeClassName } }: Pod): Task<Result<string | undefined, string>> {
     const { client, hasAll } = this.#parts;
     if (runtimeClassName === undefined || hasAll) return ok(undefined);
@@ -317,9 +317,9 @@ export class PodRuntime {
     return error;
   }
 
-  /** The crash loop: a container that has ended may have to wait before it is started again. */
+  /** Returns a CrashLoopBackOff error if the container must wait before restarting. */
   #heldBack(pod: Pod, container: Container, status: CriPod | undefined): StartError | undefined {
-    // The newest may be one that was ended just now and still runs in this record: what counts is the last that ended.
+    // Use the last exited instance. One that was just killed still appears as running in this status.
     const last = status?.containers.find((c) => c.name === container.name && c.state === "EXITED");
     if (last === undefined) return undefined;
     const { process, recorder } = this.#parts;
@@ -349,7 +349,7 @@ export class PodRuntime {
     return { ...error, syncs: scheduleSyncs(process, error.backoff) };
   }
 
-  /** Keeps one ended container of each name, and no sandbox that holds none. */
+  /** Keeps one exited instance per container, and removes empty sandboxes. */
   *#collectGarbage(cri: CriClient, status: CriPod): Task {
     const seen = new Set<string>();
     const kept = new Set<string>();
@@ -366,7 +366,7 @@ export class PodRuntime {
     }
   }
 
-  /** Removes what is left of a pod that is gone. */
+  /** Removes a deleted pod's sandboxes. */
   *remove(status: CriPod): Task {
     for (const { id: sandboxId } of status.sandboxes)
       yield* this.#parts.cri.call("RemovePodSandbox", { sandboxId });
@@ -385,7 +385,7 @@ function waitingEvent({ reason, backoff, syncs }: StartError): ContainerEvent {
   return { kind: "back-off", of, until: syncs?.at(-1) ?? backoff.end };
 }
 
-/** Of a container that the runtime does not know any more, or not yet. */
+/** The restart count from the API status, for containers that the runtime does not have. */
 function restartsSoFar(
   { initContainerStatuses = [], containerStatuses = [] }: PodStatus,
   name: string,
@@ -393,7 +393,7 @@ function restartsSoFar(
   return [...initContainerStatuses, ...containerStatuses].find((s) => s.name === name)?.restartCount ?? 0;
 }
 
-/** Grace of a container that its probe gave up: the probe's own, if it has one. */
+/** The grace period after a probe failure. The probe's setting overrides the pod's. */
 function probeGrace(pod: Pod, name: string): Micros {
   const container = pod.spec.containers.find((c) => c.name === name);
   const own =

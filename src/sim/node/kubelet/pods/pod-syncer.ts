@@ -43,14 +43,14 @@ export interface PodSyncerParts {
   readonly allocations: Allocations;
   readonly resizes: ResizeManager;
   readonly volumes: VolumeManager;
-  /** A pod has been cleared away as far as a worker can. */
+  /** Called when a worker finishes cleaning up its pod. */
   readonly onFinished: () => void;
 }
 
-/** What is done for one pod at a time (`pkg/kubelet/kubelet.go` SyncPod, SyncTerminatingPod, SyncTerminatedPod). */
+/** The sync steps of a pod worker (`pkg/kubelet/kubelet.go` SyncPod, SyncTerminatingPod, SyncTerminatedPod). */
 export class KubeletPodSyncer implements PodSyncer {
   readonly #parts: PodSyncerParts;
-  /** What runs of the pods that are being ended. */
+  /** The runtime status of terminating pods. */
   readonly #ending = new Map<string, CriPod>();
   /** Evicted pods whose containers are yet to be removed. */
   readonly #evicted = new Map<string, CriPod>();
@@ -64,17 +64,17 @@ export class KubeletPodSyncer implements PodSyncer {
       this.#parts;
     const rounds = podRounds(this.#parts.process);
     rounds?.note(wanted, "runtime", runtimeState.up ? "done" : "waiting");
-    // Every pod is looked at again when the runtime can be reached.
+    // All pods are resynced once the runtime is reachable.
     if (!pleg.listed) return DONE;
     yield* pleg.fresh(worker.uid);
     if (worker.ending.settled) return DONE;
     const runtimePod = pleg.get(worker.uid);
-    // What the node has not promised yet is nothing to be done.
+    // Sync to the allocated resources, ignoring pending resizes.
     const pod = allocations.apply(wanted);
     resizes.look(pod, runtimePod);
     const status = this.report(wanted, runtimePod, false);
     if (isOver(status) || this.#overdue(worker, pod, status)) return { kind: "terminal" };
-    // Without a runtime there is nothing to be done; every pod is looked at when it is back.
+    // All pods are resynced when the runtime recovers.
     if (!runtimeState.up) return DONE;
     if (runtimeState.networkError !== undefined && pod.spec.hostNetwork !== true) {
       const text = `network is not ready: container runtime network not ready: ${runtimeState.networkError}`;
@@ -111,7 +111,7 @@ export class KubeletPodSyncer implements PodSyncer {
     podObserverOf(process)?.terminating(uid, this.#stopCause(worker));
     probes.stopLiveness(uid);
     if (worker.pod !== undefined && pleg.listed) this.report(worker.pod, pleg.get(uid), false);
-    // Whatever was being made when the end came is in the runtime's list now.
+    // Relist, to include containers that were being created when termination began.
     const listed = yield* cri.call("ListPodSandbox", { podUids: [uid] });
     podRounds(process)?.note(worker.pod, "runtime", listed.ok ? "done" : "waiting");
     if (!listed.ok) return false;
@@ -197,7 +197,7 @@ export class KubeletPodSyncer implements PodSyncer {
     return graceOf(pod, worker.graceOverride);
   }
 
-  /** A second deletion may shorten the grace while the containers are ending. */
+  /** A second deletion may shorten the grace period of terminating containers. */
   graceChanged(worker: PodWorker): void {
     const status = this.#ending.get(worker.uid);
     if (status === undefined || worker.pod === undefined) return;
@@ -208,7 +208,7 @@ export class KubeletPodSyncer implements PodSyncer {
     killer.hurry(status, grace);
   }
 
-  /** `activeDeadlineSeconds`: the pod fails when it has been active for so long (`pkg/kubelet/active_deadline.go`). */
+  /** Enforces `activeDeadlineSeconds` (`pkg/kubelet/active_deadline.go`). */
   #overdue(worker: PodWorker, pod: Pod, status: PodStatus): boolean {
     const { process, recorder, statuses } = this.#parts;
     const seconds = pod.spec.activeDeadlineSeconds;

@@ -120,7 +120,7 @@ describe("phase", () => {
     ["ok", "Succeeded"],
     ["fail", "Failed"],
     ["none", "Failed"],
-  ])("of an ended pod whose container is %s: %s", (state, phase) => {
+  ])("of a terminated pod whose container is %s: %s", (state, phase) => {
     expect(status(pod("Always", ["a"]), runtime({ a: state }), { terminal: true }).phase).toBe(phase);
   });
 
@@ -132,14 +132,14 @@ describe("phase", () => {
       "Failed",
       { terminated: { reason: "ContainerStatusUnknown", exitCode: 137 } },
     ],
-    ["all went well", { init: "ok", a: "ok" }, "Succeeded", { terminated: { reason: "Completed" } }],
-  ])("of an ended pod with an init container, when %s", (_what, states, phase, state) => {
+    ["all succeeded", { init: "ok", a: "ok" }, "Succeeded", { terminated: { reason: "Completed" } }],
+  ])("of a terminated pod with an init container, when %s", (_what, states, phase, state) => {
     const made = status(pod("Never", ["a"], [{}]), runtime(states), { terminal: true });
     expect(made.phase).toBe(phase);
     expect(made.containerStatuses?.[0]?.state).toMatchObject(state as object);
   });
 
-  it("once Failed stays so, with its reason", () => {
+  it("stays Failed and keeps its reason", () => {
     const previous = { phase: "Failed", reason: "Evicted", message: "low" };
     const made = status(pod("Always", ["a"]), runtime({ a: "running" }), { previous });
     expect(made).toMatchObject(previous);
@@ -162,7 +162,7 @@ describe("conditions", () => {
     expect(of(made, "Initialized")?.status).toBe("True");
   });
 
-  it("tell a pod that is being initialized", () => {
+  it("report incomplete initialization", () => {
     const made = status(pod("Always", ["a"], [{}]), runtime({ init: "running" }));
     const message = "containers with incomplete status: [init]";
     expect(of(made, "Initialized")).toMatchObject({
@@ -173,7 +173,7 @@ describe("conditions", () => {
     expect(made.containerStatuses?.[0]?.state).toEqual({ waiting: { reason: "PodInitializing" } });
   });
 
-  it("come after those of others, in upstream's order, and say which version of the spec they are about", () => {
+  it("follow external conditions in upstream's order, with observedGeneration", () => {
     const p = pod("Always", ["a"]);
     p.metadata.generation = 2;
     p.status.conditions = [
@@ -193,7 +193,7 @@ describe("conditions", () => {
     expect(of(made, "Ready")?.observedGeneration).toBe(2);
   });
 
-  it("keep the time of their last change", () => {
+  it("preserve lastTransitionTime", () => {
     const p = pod("Always", ["a"]);
     const first = status(p, runtime({ a: "running" }));
     const second = podStatusOf({
@@ -210,7 +210,7 @@ describe("conditions", () => {
     expect(second.conditions).toBe(first.conditions);
   });
 
-  it("say PodCompleted at the end, and wait for readiness gates", () => {
+  it("report PodCompleted, and honor readiness gates", () => {
     expect(of(status(pod("Never", ["a"]), runtime({ a: "ok" })), "Ready")).toMatchObject({
       reason: "PodCompleted",
     });
@@ -223,7 +223,7 @@ describe("conditions", () => {
 });
 
 describe("container statuses", () => {
-  it("wait with a reason when they could not be started again; the end of the run before moves to lastState", () => {
+  it("report a waiting reason after a failed restart, and move the last exit to lastState", () => {
     const facts = { ...FACTS, waitingReason: () => ({ reason: "CrashLoopBackOff", message: "back-off" }) };
     const made = status(pod("Always", ["a"]), runtime({ a: "fail" }), { facts }).containerStatuses?.[0];
     expect(made?.state).toEqual({ waiting: { reason: "CrashLoopBackOff", message: "back-off" } });
@@ -232,7 +232,7 @@ describe("container statuses", () => {
     expect(never?.state?.terminated?.exitCode).toBe(1);
   });
 
-  it("that the runtime lost count as ended with 137", () => {
+  it("report exit code 137 for containers missing from the runtime", () => {
     const previous = status(pod("Always", ["a"]), runtime({ a: "running" }));
     const made = status(pod("Always", ["a"]), undefined, { previous }).containerStatuses?.[0];
     expect(made?.lastState?.terminated).toMatchObject({ reason: "ContainerStatusUnknown", exitCode: 137 });
@@ -253,11 +253,11 @@ function actions(p: Pod, r: CriPod | undefined, verdicts = FINE) {
 describe("actions", () => {
   it.each<[string, Pod, CriPod | undefined, string[]]>([
     ["a new pod", pod("Always", ["a", "b"]), undefined, ["sandbox 0", "a,b", ""]],
-    ["all well", pod("Always", ["a"]), runtime({ a: "running" }), ["", "", ""]],
-    ["one has ended", pod("Always", ["a", "b"]), runtime({ a: "ok", b: "running" }), ["", "a", ""]],
-    ["OnFailure, ended well", pod("OnFailure", ["a", "b"]), runtime({ a: "ok", b: "running" }), ["", "", ""]],
+    ["all running", pod("Always", ["a"]), runtime({ a: "running" }), ["", "", ""]],
+    ["one has exited", pod("Always", ["a", "b"]), runtime({ a: "ok", b: "running" }), ["", "a", ""]],
+    ["OnFailure, succeeded", pod("OnFailure", ["a", "b"]), runtime({ a: "ok", b: "running" }), ["", "", ""]],
     ["OnFailure, failed", pod("OnFailure", ["a", "b"]), runtime({ a: "fail", b: "running" }), ["", "a", ""]],
-    ["Never, all ended", pod("Never", ["a"]), runtime({ a: "fail" }), ["kill pod", "", ""]],
+    ["Never, all exited", pod("Never", ["a"]), runtime({ a: "fail" }), ["kill pod", "", ""]],
     [
       "the sandbox is gone",
       pod("Always", ["a"]),
@@ -277,7 +277,7 @@ describe("actions", () => {
       ["", "a", ""],
     ],
     [
-      "a sidecar has ended",
+      "a sidecar has exited",
       pod("Always", ["a"], [{ name: "side", restartPolicy: "Always" }]),
       runtime({ side: "ok", a: "running" }),
       ["", "side", ""],
@@ -286,12 +286,12 @@ describe("actions", () => {
     expect(actions(p, r)).toEqual(expected);
   });
 
-  it("a failed probe and a changed image restart a container; without restarts it only ends", () => {
-    const live: ProbeVerdicts = { ...FINE, livenessFailed: () => true };
+  it("a failed probe or image change kills a container, and restarts it if the policy allows", () => {
+    const failingLiveness: ProbeVerdicts = { ...FINE, livenessFailed: () => true };
     const message = "Container a failed liveness probe, will be restarted";
     expect(
       actions(pod("Always", ["a", "b"]), runtime({ a: "running", b: "running" }), {
-        ...live,
+        ...failingLiveness,
         livenessFailed: (id) => id === "a-1",
       }),
     ).toEqual(["", "a", message]);
@@ -302,10 +302,10 @@ describe("actions", () => {
       "a",
       "Container a definition changed, will be restarted",
     ]);
-    expect(actions(pod("Never", ["a"]), runtime({ a: "running" }), live)[0]).toBe("kill pod");
+    expect(actions(pod("Never", ["a"]), runtime({ a: "running" }), failingLiveness)[0]).toBe("kill pod");
   });
 
-  it("a sidecar that has not started holds the rest back", () => {
+  it("a sidecar blocks later containers until it has started", () => {
     const p = pod("Always", ["a"], [{ name: "side", restartPolicy: "Always" }]);
     expect(actions(p, runtime({ side: "running" }), { ...FINE, started: () => false })).toEqual(["", "", ""]);
   });
@@ -317,7 +317,7 @@ describe("durations", () => {
     [80, "1m20s"],
     [160, "2m40s"],
     [300, "5m0s"],
-  ])("%i s is written %s", (seconds, text) => {
+  ])("formats %i s as %s", (seconds, text) => {
     expect(formatGoDuration(seconds * SECOND)).toBe(text);
   });
 
@@ -325,7 +325,7 @@ describe("durations", () => {
     [850_000, "850ms"],
     [1_200_000, "1.2s"],
     [61_500_000, "1m1.5s"],
-  ])("%i µs is written %s", (us, text) => {
+  ])("formats %i µs as %s", (us, text) => {
     expect(formatGoDuration(us)).toBe(text);
   });
 });
@@ -337,11 +337,11 @@ describe("status patch", () => {
     conditions: [{ type: "Ready", status: "False", reason: "x" }],
   };
 
-  it("is nothing when nothing is new", () => {
+  it("is undefined if nothing changed", () => {
     expect(statusPatch("u", base, { ...base, conditions: [...(base.conditions ?? [])] })).toBeUndefined();
   });
 
-  it("has what changed, and null for what is gone", () => {
+  it("contains changed fields, and null for removed ones", () => {
     const next: PodStatus = {
       phase: "Running",
       conditions: [
@@ -360,7 +360,7 @@ describe("status patch", () => {
     });
   });
 
-  it("takes old addresses away, which the server would keep beside the new ones", () => {
+  it("deletes old IPs, which the server would otherwise merge", () => {
     const old = { podIPs: [{ ip: "1" }], hostIPs: [{ ip: "h" }] };
     expect(statusPatch("u", old, { podIPs: [{ ip: "2" }], hostIPs: [{ ip: "h" }] })).toEqual({
       metadata: { uid: "u" },
@@ -369,7 +369,7 @@ describe("status patch", () => {
   });
 });
 
-it("evicts those above their requests first, then by priority, then by excess", () => {
+it("evicts pods above their requests first, then by priority, then by excess", () => {
   const usage = (name: string, bytes: number, requested: number, priority = 0) => {
     const p = pod("Always", ["a"]);
     return {

@@ -9,16 +9,16 @@ import { NETWORK_BACKOFF, SYNC_BACKOFF } from "../defaults";
 import { podRounds } from "../pod-round";
 import { withJitter } from "./sync-schedule";
 
-/** A worker's way: a pod is synced, then ended, then cleared away; there is no way back. */
+/** A worker moves through these states in order, and never back. */
 export type WorkerState = "syncing" | "terminating" | "terminated" | "finished";
 
-/** What a sync came to. `at`: something is due then. */
+/** The result of a sync. `at` requests another sync at that time. */
 export type SyncOutcome =
   | { readonly kind: "done" }
   | { readonly kind: "at"; readonly at: Micros }
   | { readonly kind: "failed" }
   | { readonly kind: "network" }
-  /** It has run to its end: nothing of it will be started any more. */
+  /** The pod reached a terminal phase. */
   | { readonly kind: "terminal" };
 
 export const DONE: SyncOutcome = { kind: "done" };
@@ -27,23 +27,22 @@ export const FAILED: SyncOutcome = { kind: "failed" };
 /** One pod's worker. */
 export interface PodWorker {
   readonly uid: string;
-  /** undefined for pods that only the runtime still knows. */
+  /** Undefined for orphaned pods, which exist only in the runtime. */
   pod: Pod | undefined;
   state: WorkerState;
-  /** Settles when the pod is to end. */
+  /** Settles when termination is requested. */
   readonly ending: Future<void>;
   /** Grace period in seconds, if the caller specified one. */
   graceOverride: number | undefined;
-  /** When its containers are killed at last; 0 while it is not being ended. */
+  /** When the grace period expires; 0 unless terminating. */
   deadline: Micros;
-  /** When its ending began. */
   terminatingSince: Micros;
-  /** When it has to be looked at, whatever else; Infinity: never. */
+  /** The deadline for the next sync; Infinity if there is none. */
   due: Micros;
 }
 
 interface Entry extends PodWorker {
-  /** It is wanted again: it begins anew once it has ended. */
+  /** A re-added pod, to start once termination completes. */
   next: Pod | undefined;
   busy: boolean;
   pending: boolean;
@@ -51,18 +50,18 @@ interface Entry extends PodWorker {
   timer: KernelEvent | undefined;
 }
 
-/** What the workers do; every task works on one pod, and never on the same one as another. */
+/** The operations of a pod worker. Tasks for the same pod never overlap. */
 export interface PodSyncer {
   sync(worker: PodWorker, pod: Pod): Task<SyncOutcome>;
-  /** Ends what runs; false: not all of it. */
+  /** Stops the pod's containers. Returns false if any may remain. */
   terminate(worker: PodWorker): Task<boolean>;
-  /** The grace may be another now than when `terminate` began. */
+  /** Called when the grace period may have changed during `terminate`. */
   graceChanged(worker: PodWorker): void;
-  /** Clears away; the pod's object may go now. */
+  /** Cleans up, after which the Pod object can be deleted. */
   terminated(worker: PodWorker): Task<void>;
 }
 
-/** One worker a pod (`pkg/kubelet/pod_workers.go`). */
+/** Runs one worker per pod (`pkg/kubelet/pod_workers.go`). */
 export class PodWorkers {
   readonly #process: Process;
   readonly #syncer: PodSyncer;
@@ -83,7 +82,7 @@ export class PodWorkers {
     return this.#workers.values();
   }
 
-  /** Something about the pod, or what it is made of, has changed. */
+  /** Requests a sync with the latest pod. */
   update(pod: Pod): void {
     const entry = this.#entry(pod.metadata.uid, pod);
     entry.pod = pod;
@@ -91,7 +90,7 @@ export class PodWorkers {
     this.#wake(entry);
   }
 
-  /** A pod is there again that was away (its manifest, or in a list of the API), and that may still be ending. */
+  /** Handles a pod that reappeared in its source and may still be terminating. */
   again(pod: Pod): void {
     const entry = this.#workers.get(pod.metadata.uid);
     if (entry === undefined || entry.state === "syncing") {
@@ -102,7 +101,7 @@ export class PodWorkers {
     this.#wake(entry);
   }
 
-  /** Looks at a pod again, if it is known here. */
+  /** Requests a sync if the pod has a worker. */
   poke(uid: string): void {
     const entry = this.#workers.get(uid);
     if (entry !== undefined) this.#wake(entry);
@@ -117,7 +116,7 @@ export class PodWorkers {
     this.#wake(entry);
   }
 
-  /** The pod is gone: the worker too, as soon as it has done its work. */
+  /** Removes a deleted pod's worker if it has finished. */
   forget(uid: string): void {
     const entry = this.#workers.get(uid);
     if (entry === undefined || entry.state !== "finished") return;
@@ -206,7 +205,7 @@ export class PodWorkers {
         this.#renew(entry);
         return;
       case "finished":
-        // The object has changed since: it is reported again.
+        // The object has changed, so report the status again.
         yield* this.#syncer.terminated(entry);
         this.#renew(entry);
         return;
@@ -242,15 +241,15 @@ export class PodWorkers {
     }
   }
 
-  /** The loop looks for due pods once a second. */
+  /** Schedules a resync, rounded up to the sync loop's one-second tick. */
   #again(entry: Entry, after: Micros): void {
     if (entry.pending) return;
     const { kernel, now } = this.#process;
     const delay = Math.min(after, Math.max(0, entry.due - now));
     if (entry.timer !== undefined) kernel.cancel(entry.timer);
     const at = now + delay;
-    const late = (at - this.#start) % SECOND;
-    const wait = late === 0 ? delay : delay + SECOND - late;
+    const offset = (at - this.#start) % SECOND;
+    const wait = offset === 0 ? delay : delay + SECOND - offset;
     entry.timer = this.#process.after(wait, (uid: string) => this.#due(uid), entry.uid);
   }
 

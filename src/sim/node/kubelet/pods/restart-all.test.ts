@@ -8,7 +8,7 @@ const rule = (action: string, operator: string, ...values: number[]) => ({
   exitCodes: { operator, values },
 });
 
-/** A container of a pod that never restarts, with rules of its own. */
+/** Builds a container with restartPolicy Never and restart rules. */
 const ruled = (script: string, ...rules: ReturnType<typeof rule>[]): Container => ({
   ...shell(script),
   restartPolicy: "Never",
@@ -17,20 +17,20 @@ const ruled = (script: string, ...rules: ReturnType<typeof rule>[]): Container =
 
 describe("restartsAfter", () => {
   it.each<[string, Container, string, number, boolean]>([
-    ["a rule about the code", ruled("", rule("Restart", "In", 42)), "Never", 42, true],
-    ["a rule about other codes", ruled("", rule("Restart", "In", 42)), "Never", 1, false],
-    ["a rule about all but some codes", ruled("", rule("Restart", "NotIn", 0)), "Never", 1, true],
-    ["such a rule about one of these", ruled("", rule("Restart", "NotIn", 0)), "Never", 0, false],
+    ["a matching In rule", ruled("", rule("Restart", "In", 42)), "Never", 42, true],
+    ["a non-matching In rule", ruled("", rule("Restart", "In", 42)), "Never", 1, false],
+    ["a matching NotIn rule", ruled("", rule("Restart", "NotIn", 0)), "Never", 1, true],
+    ["a non-matching NotIn rule", ruled("", rule("Restart", "NotIn", 0)), "Never", 0, false],
     ["the container's policy before the pod's", { ...shell(""), restartPolicy: "Never" }, "Always", 1, false],
-    ["its own OnFailure", { ...shell(""), restartPolicy: "OnFailure" }, "Never", 1, true],
-    ["the pod's", shell(""), "OnFailure", 0, false],
-  ])("goes by %s", (_, container, restartPolicy, exitCode, restarts) => {
+    ["a container's OnFailure policy", { ...shell(""), restartPolicy: "OnFailure" }, "Never", 1, true],
+    ["the pod's policy", shell(""), "OnFailure", 0, false],
+  ])("evaluates %s", (_, container, restartPolicy, exitCode, restarts) => {
     expect(restartsAfter(container, { restartPolicy }, exitCode)).toBe(restarts);
   });
 });
 
-describe("a pod that never restarts", () => {
-  it("starts a container again by its rule, and has failed when it ends in another way", () => {
+describe("a pod with restartPolicy Never", () => {
+  it("restarts a container on a matching exit code, and fails on another", () => {
     const n = testNode();
     n.boot();
     const script = "if [ -e /v/again ]; then exit 1; fi; touch /v/again; exit 42";
@@ -47,7 +47,7 @@ describe("a pod that never restarts", () => {
     expect(n.status("p")).toMatchObject({ restartCount: 1, state: { terminated: { exitCode: 1 } } });
   });
 
-  it("begins anew with all its containers, in its sandbox, when one asks for that", () => {
+  it("restarts all containers in the same sandbox with RestartAllContainers", () => {
     const n = testNode();
     n.boot();
     n.create("p", {

@@ -4,12 +4,12 @@ import { couldRestartAll, ownContainers, RESTART_ALL, restartAction } from "../.
 import type { ContainerStatus, Pod, PodStatus } from "../../../api/types";
 import type { ContainerStatus as CriContainer, PodStatus as CriPod } from "../../runtime/cri/types";
 
-/** The condition of pods whose containers are being taken away for that. */
+/** The pod condition set while its containers are being removed. */
 export const ALL_RESTARTING = "AllContainersRestarting";
-/** Why a container waits that was taken away. */
+/** The waiting reason of a removed container. */
 export const RESTARTING_ALL = "RestartingAllContainers";
 
-/** Has a container ended in such a way, and have not all been taken away since? */
+/** Whether a restart of all containers has been triggered and is incomplete. */
 export function restartsAll({ spec }: Pod, runtime: CriPod | undefined, previous: PodStatus): boolean {
   if (!couldRestartAll(spec)) return false;
   if (findCondition(previous.conditions, ALL_RESTARTING)?.status === "True") return true;
@@ -23,16 +23,16 @@ export function restartsAll({ spec }: Pod, runtime: CriPod | undefined, previous
 export function toReset({ spec }: Pod, runtime: CriPod | undefined): readonly CriContainer[] {
   const own = new Map(ownContainers(spec).map((container) => [container.name, container]));
   const found = (runtime?.containers ?? []).filter(({ name }) => own.has(name));
-  const asked = found.filter(({ name, state, exitCode }) => {
+  const triggers = found.filter(({ name, state, exitCode }) => {
     const container = own.get(name);
     return (
       state === "EXITED" && container !== undefined && restartAction(container, exitCode) === RESTART_ALL
     );
   });
-  return [...found.filter((record) => !asked.includes(record)), ...asked];
+  return [...found.filter((record) => !triggers.includes(record)), ...triggers];
 }
 
-/** Was a container taken away to begin anew, and has it not ended in another way since? */
+/** Whether the container's last termination was a restart of all containers. */
 export function wasReset({ lastState }: ContainerStatus): boolean {
   return lastState?.terminated?.reason === RESTARTING_ALL;
 }

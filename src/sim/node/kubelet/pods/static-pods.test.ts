@@ -38,7 +38,7 @@ describe("a static pod", () => {
     expect(n.running()).toEqual(["edge-worker-1/edge"]);
   });
 
-  it("gets a mirror with its status once the API server answers", () => {
+  it("gets a mirror pod with its status once the API server is up", () => {
     const n = withManifest();
     n.stopServer();
     n.host.powerOn();
@@ -56,8 +56,8 @@ describe("a static pod", () => {
 
   it.each([
     ["removed", (api: FakeApiServer) => api.remove("pods", "kube-system", "edge-worker-1")],
-    ["deleted with its grace", (api: FakeApiServer) => api.delete("pods", "kube-system", "edge-worker-1")],
-  ])("is not touched when its mirror is %s; the mirror comes back at once", (_how, end) => {
+    ["deleted gracefully", (api: FakeApiServer) => api.delete("pods", "kube-system", "edge-worker-1")],
+  ])("keeps running when its mirror is %s, and the mirror is recreated", (_how, end) => {
     const n = withManifest();
     n.boot();
     n.until(() => mirror(n)?.status.phase === "Running", 20);
@@ -70,7 +70,7 @@ describe("a static pod", () => {
     expect(n.host.processes.get("edge")).toBe(process);
   });
 
-  it("has no mirror while somebody has deleted the node, and runs", () => {
+  it("keeps running without a mirror while the Node is deleted", () => {
     const n = withManifest();
     n.boot();
     n.until(() => mirror(n)?.status.phase === "Running", 20);
@@ -86,17 +86,17 @@ describe("a static pod", () => {
     expect(mirror(n).metadata.ownerReferences?.[0]?.uid).toBe(uid);
   });
 
-  it("follows its manifest: a new version replaces it, no manifest ends it", () => {
+  it("is replaced when its manifest changes, and stopped when it is removed", () => {
     const n = withManifest();
     n.boot();
     n.run(5);
     n.host.disk.write("/etc/kubernetes/manifests/edge.yaml", manifest("kubarium/web:v1"));
-    let most = 0;
+    let peak = 0;
     n.until(() => {
-      most = Math.max(most, n.running().length);
+      peak = Math.max(peak, n.running().length);
       return n.running().length === 0;
     }, 30);
-    expect(most).toBe(1);
+    expect(peak).toBe(1);
     n.until(
       () =>
         mirror(n)?.spec.containers[0]?.image === "kubarium/web:v1" && mirror(n).status.phase === "Running",
@@ -140,7 +140,7 @@ describe("a static pod", () => {
     expect([n.running().length, mirror(n).status.phase]).toEqual([1, "Running"]);
   });
 
-  it("is looked at as soon as somebody writes it", () => {
+  it("starts as soon as its manifest is written", () => {
     const n = testNode();
     n.boot();
     n.host.disk.write("/etc/kubernetes/manifests/edge.yaml", manifest());
@@ -149,7 +149,7 @@ describe("a static pod", () => {
     n.host.disk.unlink("/etc/kubernetes/manifests/edge.yaml");
     n.run(2);
     expect(n.running()).toEqual([]);
-    // As it was, and at once: it is still ending when it is wanted again.
+    // Restore the same manifest while the pod is still terminating.
     for (let i = 0; i < 3; i++) {
       n.host.disk.write("/etc/kubernetes/manifests/edge.yaml", manifest());
       n.until(() => n.running().length === 1, 40);
@@ -158,7 +158,7 @@ describe("a static pod", () => {
     }
   });
 
-  it("comes back after a power cut without an API server", () => {
+  it("restarts after a power failure without an API server", () => {
     const n = withManifest();
     n.boot();
     n.run(10);

@@ -16,10 +16,10 @@ import { CONFIG_HASH, CONFIG_SOURCE, fullName } from "./pod-kind";
 /** Called with all static pods whenever the manifest directory changes. */
 export type StaticPodsChanged = (pods: readonly Pod[]) => void;
 
-/** Only manifests that somebody has written can name anything of the API. */
+/** Loaded lazily, because only user-written manifests can reference API objects. */
 export const apiReference = new Lazy<(pod: Pod) => string | undefined>("what static pods may not name");
 
-/** The text at an address, or why there is none. Only a configuration that somebody has written names one. */
+/** Fetches a manifest from a URL. Needed only by a user-edited configuration. */
 export const manifestAt = new Lazy<(process: Process, url: string) => Task<Result<string, string>>>(
   "what fetches a static pod",
 );
@@ -28,8 +28,8 @@ const NO_API = "static pods may not reference ";
 const TOLERATION: Toleration = { operator: "Exists", effect: "NoExecute" };
 
 /**
- * Reads static pods from the host's disk (`pkg/kubelet/config/file.go`). Their manifests are Pod objects, or YAML that
- * somebody has written. What is no pod is left out; folders and hidden files are not looked at.
+ * Reads static pods from the host's disk, as Pod objects or user-written YAML (`pkg/kubelet/config/file.go`). Skips
+ * invalid manifests, directories and hidden files.
  */
 export class StaticPods {
   readonly #process: Process;
@@ -108,7 +108,7 @@ export class StaticPods {
     this.#changed([...byName.values()].map(({ pod }) => pod));
   }
 
-  /** The pod of a file; or why it holds none that could run. */
+  /** Parses a manifest into a pod, or returns an error message. */
   #read(file: string, content: unknown): Pod | string {
     const read = typeof content === "string" ? this.#readYaml(content) : ok(content);
     if (!read.ok) return read.error;
@@ -130,7 +130,7 @@ export class StaticPods {
     return named === undefined ? pod : NO_API + named;
   }
 
-  /** What upstream adds to a pod from a file (`pkg/kubelet/config/common.go` applyDefaults). */
+  /** Applies the static pod defaults (`pkg/kubelet/config/common.go` applyDefaults). */
   #parse(file: string, manifest: Pod): Pod {
     const uid = longHash(`${JSON.stringify(manifest)}|${this.#nodeName}|${file}`, 4);
     const { metadata, spec } = manifest;

@@ -33,13 +33,13 @@ interface Worker {
   readonly prober: Prober;
   readonly created: Micros;
   readonly wake: Signal;
-  /** When the next attempt is due; negative: to be found out. */
+  /** The time of the next attempt; negative until computed. */
   due: Micros;
-  /** Container that it probes now. */
+  /** The ID of the container being probed. */
   id: string;
-  /** Settled result; undefined: none yet. */
+  /** The result after thresholds; undefined until one is reached. */
   result: boolean | undefined;
-  /** Of the newest attempts, how many in a row came out as the newest. */
+  /** The number of consecutive identical results. */
   streak: number;
   last: boolean | undefined;
   complaint: string;
@@ -47,7 +47,7 @@ interface Worker {
   onHold: boolean;
 }
 
-/** What a view shows of a probe. */
+/** A probe's observable state. */
 export interface ProbeView {
   readonly container: string;
   readonly type: ProbeType;
@@ -83,7 +83,7 @@ export class ProbeManager {
     this.#changed = changed;
   }
 
-  /** Begins to probe a pod; for one that is probed already it only takes note of the newer object. */
+  /** Starts a pod's probes, or updates the pod in existing workers. */
   add(pod: Pod): void {
     const { uid } = pod.metadata;
     const known = this.#workers.get(uid);
@@ -106,7 +106,7 @@ export class ProbeManager {
     for (const entry of entries) entry.thread = this.#process.spawn("probe", this.#run(entry.worker));
   }
 
-  /** Liveness and startup probes end; readiness goes on until the containers have ended. */
+  /** Stops liveness and startup probes. Readiness probes continue until the containers exit. */
   stopLiveness(uid: string): void {
     const entries = this.#workers.get(uid);
     if (entries === undefined) return;
@@ -126,19 +126,19 @@ export class ProbeManager {
     this.#workers.delete(uid);
   }
 
-  /** A pod's status has changed: a container may be there to be probed. */
+  /** Wakes a pod's probe workers after a status change. */
   updated(uid: string): void {
     const entries = this.#workers.get(uid);
     if (entries !== undefined) for (const { worker } of entries) worker.wake.notify();
   }
 
-  /** Has a probe failed for good for this container (by its id)? */
+  /** Whether a probe reached its failure threshold for this container ID. */
   failed(uid: string, type: ProbeType, id: string): boolean {
     const worker = this.#find(uid, type, id);
     return worker !== undefined && worker.result === false;
   }
 
-  /** Is a container ready or started, as its probe has it; without such a probe it is. */
+  /** Whether a probe has succeeded. True if the container has no such probe. */
   succeeded(pod: Pod, container: Container, type: ProbeType, id: string): boolean {
     const known = this.#known(pod, container);
     if (known !== undefined) return known || type !== "readiness";
@@ -168,7 +168,7 @@ export class ProbeManager {
     );
   }
 
-  /** What nobody has to find out. */
+  /** The readiness recorded in the cluster dump, if any. */
   #known(pod: Pod, container: Container): boolean | undefined {
     return this.#cast?.wasInDump(pod) === true ? this.#cast.isReady(pod, container) : undefined;
   }
@@ -229,7 +229,7 @@ export class ProbeManager {
     }
   }
 
-  /** Is there a container to be probed? A new one starts the worker anew. */
+  /** Whether there is a container to probe. A new container resets the worker. */
   #hasTarget(worker: Worker, period: Micros): boolean {
     const status = this.#statuses.get(worker.pod.metadata.uid);
     const { name } = worker.container;
@@ -246,7 +246,7 @@ export class ProbeManager {
     return true;
   }
 
-  /** At once when the delay has passed; a liveness probe keeps the beat of the time when the pod came. */
+  /** Probes start after the initial delay. Liveness probes are aligned to periods since the worker's creation. */
   #firstAttempt(worker: Worker, startedAt: string, period: Micros): Micros {
     const delay = (worker.probe.initialDelaySeconds ?? 0) * SECOND;
     const cast = this.#cast;
@@ -254,18 +254,18 @@ export class ProbeManager {
     const { now, host } = this.#process;
     const first = Math.max(Math.min(now, parseTime(startedAt) - host.clockOffset) + delay, now + startup);
     if (worker.type !== "liveness") return first;
-    const late = (first - worker.created) % period;
-    return late === 0 ? first : first + period - late;
+    const offset = (first - worker.created) % period;
+    return offset === 0 ? first : first + period - offset;
   }
 
   *#attempt(worker: Worker): Task {
     const { pod, id } = worker;
     const podIp = this.#statuses.get(pod.metadata.uid)?.podIP ?? "";
-    const told = this.#cast?.isReady(pod, worker.container);
+    const override = this.#cast?.isReady(pod, worker.container);
     const { success, output } =
-      told === undefined
+      override === undefined
         ? yield* worker.prober.run({ containerId: id, podIp })
-        : { success: told || worker.type !== "readiness", output: "as in the dump" };
+        : { success: override || worker.type !== "readiness", output: "as in the dump" };
     if (worker.id !== id) return;
     const verdict = success === undefined ? "errored and resulted in unknown state" : "failed";
     worker.complaint = success ? "" : `${TITLES[worker.type]} probe ${verdict}: ${output}`;

@@ -78,21 +78,22 @@ export class Prober {
   }
 
   *#http(ip: string, port: number, path: string): Task<ProbeOutcome> {
-    const answer = yield* this.#call(ip, port, path);
-    if (!answer.ok) {
-      const output = `Get "http://${ip}:${port}${path}": ${describe(ip, port, answer.error)}`;
+    const response = yield* this.#call(ip, port, path);
+    if (!response.ok) {
+      const output = `Get "http://${ip}:${port}${path}": ${describe(ip, port, response.error)}`;
       return { success: false, output };
     }
-    const { status } = answer.value as ApiResponse;
+    const { status } = response.value as ApiResponse;
     if (status >= 200 && status < 400) return { success: true, output: "" };
     return { success: false, output: `HTTP probe failed with statuscode: ${status}` };
   }
 
   *#tcp(ip: string, port: number): Task<ProbeOutcome> {
-    const answer = yield* this.#call(ip, port, "/");
+    const response = yield* this.#call(ip, port, "/");
     // Only the connection matters, not the response.
-    if (answer.ok || (answer.error === "timeout" && answer.connected)) return { success: true, output: "" };
-    return { success: false, output: describe(ip, port, answer.error) };
+    if (response.ok || (response.error === "timeout" && response.connected))
+      return { success: true, output: "" };
+    return { success: false, output: describe(ip, port, response.error) };
   }
 
   *#call(
@@ -109,11 +110,11 @@ export class Prober {
       const headers = headersOf(this.#probe.httpGet ?? NO_HEADERS, { "user-agent": agent, accept: "*/*" });
       this.#request = { method: "GET", path, query: {}, headers, body: undefined };
     }
-    const answer = yield* this.#channel.call(this.#request, { timeout: this.#timeout, quiet: true });
-    if (answer.ok) return answer;
+    const response = yield* this.#channel.call(this.#request, { timeout: this.#timeout, quiet: true });
+    if (response.ok) return response;
     const connected = this.#channel.get().state === "open";
     this.#channel.close();
-    return { ok: false, error: answer.error, connected };
+    return { ok: false, error: response.error, connected };
   }
 
   get #timeout(): number {

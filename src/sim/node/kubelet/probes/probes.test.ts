@@ -18,7 +18,7 @@ const ready = (n: ReturnType<typeof testNode>) => n.condition("p", "Ready")?.sta
 describe("readiness", () => {
   it.each([
     ["http", { httpGet: { path: "/", port: 8080 } }],
-    ["http by the port's name", { httpGet: { path: "/", port: "http" } }],
+    ["http with a named port", { httpGet: { path: "/", port: "http" } }],
     ["tcp", { tcpSocket: { port: 8080 } }],
     ["exec", { exec: { command: ["true"] } }],
   ])("%s: is tried as soon as the container runs", (_name, handler) => {
@@ -29,12 +29,12 @@ describe("readiness", () => {
 
   it.each([
     [
-      "a path that is not there",
+      "a missing path",
       { httpGet: { path: "/nope", port: 80 } },
       "Readiness probe failed: HTTP probe failed with statuscode: 404",
     ],
     [
-      "a port that nobody listens on",
+      "a closed port",
       { tcpSocket: { port: 9 } },
       "Readiness probe failed: dial tcp 10.244.1.2:9: connect: connection refused",
     ],
@@ -43,7 +43,7 @@ describe("readiness", () => {
       { exec: { command: ["cat", "/no"] } },
       "Readiness probe failed: cat: /no: No such file or directory\n",
     ],
-  ])("%s keeps it unready, and is told", (_name, handler, message) => {
+  ])("%s keeps the pod unready and is reported", (_name, handler, message) => {
     const n = running({ image: "nginx:1.28", readinessProbe: { periodSeconds: 2, ...handler } });
     n.run(20);
     expect(n.condition("p", "Ready")).toMatchObject({
@@ -64,7 +64,7 @@ describe("readiness", () => {
     n.until(() => ready(n), 6);
   });
 
-  it("follows the container: unready after three failures, ready again after a success", () => {
+  it("becomes false after three failures, and true after one success", () => {
     const script = "touch /ok; sleep 20; rm /ok; sleep 20; touch /ok; sleep 1000";
     const probe = { periodSeconds: 2, exec: { command: ["cat", "/ok"] } };
     const n = running({ readinessProbe: probe }, (e) => shell(script, e));
@@ -78,7 +78,7 @@ describe("readiness", () => {
 });
 
 describe("liveness", () => {
-  it("restarts the container after three failures, and says why", () => {
+  it("restarts the container after three failures, and reports the reason", () => {
     const script = "touch /tmp/healthy; sleep 30; rm -f /tmp/healthy; sleep 600";
     const probe = { periodSeconds: 5, exec: { command: ["cat", "/tmp/healthy"] } };
     const n = running({ livenessProbe: probe }, (e) => shell(script, e));
@@ -177,7 +177,7 @@ describe("a kubelet that restarts", () => {
     expect([after, restarts]).toEqual([before, 0]);
   });
 
-  it("finds out what broke meanwhile", () => {
+  it("detects a probe that began failing during the restart", () => {
     const { before, after } = restarted("touch /tmp/up; sleep 25; rm /tmp/up", { readinessProbe: probe });
     expect([before?.status, after?.status]).toEqual(["True", "False"]);
   });

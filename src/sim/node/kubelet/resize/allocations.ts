@@ -6,12 +6,12 @@ import { isSidecar } from "../pods/pod-kind";
 
 const DIRECTORY = "/var/lib/kubelet/allocated/";
 
-/** What was promised to each container that can be resized, by name: the content of a checkpoint. */
+/** A pod's checkpoint: allocated resources by container name. */
 type Allocated = Readonly<Record<string, Requirements>>;
 
 interface Allocation {
   readonly promised: Allocated;
-  /** The spec that was looked at last, and the same with what was promised. */
+  /** The last spec seen, and the same spec with allocated resources applied. */
   seen: PodSpec;
   spec: PodSpec;
 }
@@ -31,9 +31,9 @@ export class Allocations {
   /** Loads a pod's allocation from before a kubelet restart. */
   restore({ metadata, spec }: Pod): void {
     if (this.#known.has(metadata.uid)) return;
-    const promised = this.#disk.read(DIRECTORY + metadata.uid) as Allocated | undefined;
-    if (promised === undefined) return;
-    this.#known.set(metadata.uid, { promised, seen: spec, spec: withPromised(spec, promised) });
+    const allocated = this.#disk.read(DIRECTORY + metadata.uid) as Allocated | undefined;
+    if (allocated === undefined) return;
+    this.#known.set(metadata.uid, { promised: allocated, seen: spec, spec: withPromised(spec, allocated) });
   }
 
   has(uid: string): boolean {
@@ -42,16 +42,16 @@ export class Allocations {
 
   /** Allocates the resources in the pod's spec. Not durable until an fsync. */
   set({ metadata, spec }: Pod): void {
-    const promised: Record<string, Requirements> = {};
-    for (const { name, resources } of spec.containers) promised[name] = resources ?? {};
+    const allocated: Record<string, Requirements> = {};
+    for (const { name, resources } of spec.containers) allocated[name] = resources ?? {};
     for (const container of spec.initContainers ?? []) {
-      if (isSidecar(container)) promised[container.name] = container.resources ?? {};
+      if (isSidecar(container)) allocated[container.name] = container.resources ?? {};
     }
-    this.#known.set(metadata.uid, { promised, seen: spec, spec });
-    this.#disk.write(DIRECTORY + metadata.uid, promised);
+    this.#known.set(metadata.uid, { promised: allocated, seen: spec, spec });
+    this.#disk.write(DIRECTORY + metadata.uid, allocated);
   }
 
-  /** The pod with what it was promised in place of what it is to have; the pod itself if that is the same. */
+  /** Replaces the pod's desired resources with the allocated ones. Returns the same pod if they match. */
   apply(pod: Pod): Pod {
     const known = this.#known.get(pod.metadata.uid);
     if (known === undefined) return pod;
@@ -66,7 +66,7 @@ export class Allocations {
     if (this.#known.delete(uid)) this.#disk.remove(DIRECTORY + uid);
   }
 
-  /** Forgets what was promised to pods that went while no kubelet looked. */
+  /** Removes the checkpoints of pods deleted while the kubelet was down. */
   forgetAllBut(isKnown: (uid: string) => boolean): void {
     for (const name of this.#disk.list(DIRECTORY)) {
       if (!isKnown(name.slice(DIRECTORY.length))) this.#disk.remove(name);
@@ -74,17 +74,17 @@ export class Allocations {
   }
 }
 
-function withPromised(spec: PodSpec, promised: Allocated): PodSpec {
-  const containers = replaced(spec.containers, promised);
-  const inits = spec.initContainers && replaced(spec.initContainers, promised);
+function withPromised(spec: PodSpec, allocated: Allocated): PodSpec {
+  const containers = replaced(spec.containers, allocated);
+  const inits = spec.initContainers && replaced(spec.initContainers, allocated);
   if (containers === spec.containers && inits === spec.initContainers) return spec;
   return inits === undefined ? { ...spec, containers } : { ...spec, containers, initContainers: inits };
 }
 
-function replaced(containers: Container[], promised: Allocated): Container[] {
+function replaced(containers: Container[], allocated: Allocated): Container[] {
   let changed = false;
   const made = containers.map((container) => {
-    const resources = promised[container.name];
+    const resources = allocated[container.name];
     if (resources === undefined || deepEqual(resources, container.resources ?? {})) return container;
     changed = true;
     return { ...container, resources };

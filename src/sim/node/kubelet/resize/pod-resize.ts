@@ -8,13 +8,13 @@ import type { Resize } from "../pods/pod-actions";
 
 interface Step extends Resize {
   readonly wanted: ContainerResources;
-  /** What the runtime has accepted last. */
+  /** The resources last applied by the runtime. */
   given: ContainerResources;
 }
 
 /**
- * Gives running containers what the pod was promised: memory first, then CPU, less before more. Stops at the first
- * failure, which it gives back (`pkg/kubelet/kuberuntime/kuberuntime_manager.go` doPodResizeAction).
+ * Applies allocated resources to running containers: memory before CPU, and decreases before increases. Returns the
+ * first error (`pkg/kubelet/kuberuntime/kuberuntime_manager.go` doPodResizeAction).
  */
 export function* resizeContainers(
   cri: CriClient,
@@ -52,7 +52,7 @@ const PARTS = [
   ["cpuLimit", "cpuRequest"],
 ] as const;
 
-/** A limit below what is used now would have the kernel kill the container. */
+/** Rejects a memory limit below current usage, which would cause an OOM kill. */
 function* checkUsage(cri: CriClient, pod: Pod, steps: readonly Step[]): Task<string | undefined> {
   const lowered = steps.filter(({ wanted, given }) => isLess(wanted.memoryLimit, given.memoryLimit));
   const limits = podLimits(pod, steps);
@@ -81,20 +81,20 @@ function* checkUsage(cri: CriClient, pod: Pod, steps: readonly Step[]): Task<str
   return `cannot decrease memory limits: ${all}`;
 }
 
-/** Is a limit lower than another? 0: there is none. */
+/** Compares limits, where 0 means unlimited. */
 function isLess(limit: number, than: number): boolean {
   return limit > 0 && (than === 0 || limit < than);
 }
 
-/** Limits of memory of the pod as a whole: the sums, if all of its containers have one; else 0. */
+/** Sums the containers' memory limits; 0 if any is unlimited. */
 function podLimits(pod: Pod, steps: readonly Step[]): { readonly wanted: number; readonly given: number } {
   const containers = [...pod.spec.containers, ...(pod.spec.initContainers ?? []).filter(isSidecar)];
   const wanted = containers.map((container) => desiredResources(container).memoryLimit);
-  const given = containers.map(({ name }, i) => {
+  const actual = containers.map(({ name }, i) => {
     const step = steps.find(({ container }) => container.name === name);
     return step === undefined ? wanted[i]! : step.given.memoryLimit;
   });
   const total = (limits: readonly number[]): number =>
     limits.includes(0) ? 0 : limits.reduce((sum, limit) => sum + limit, 0);
-  return { wanted: total(wanted), given: total(given) };
+  return { wanted: total(wanted), given: total(actual) };
 }

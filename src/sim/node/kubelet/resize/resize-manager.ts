@@ -25,26 +25,23 @@ export interface ResizeManagerParts {
   readonly process: Process;
   readonly recorder: EventRecorder;
   readonly allocations: Allocations;
-  /** A pod as the API has it. */
+  /** Looks up a pod with its desired spec. */
   readonly pod: (uid: string) => Pod | undefined;
   /** Pods that consume node resources. */
   readonly active: () => Iterable<Pod>;
   readonly room: () => NodeAdmissionState;
-  /** Have all pods been listed? */
+  /** Whether the initial pod list has completed. */
   readonly sourcesReady: () => boolean;
-  /** Has a pod's worker look at it. */
+  /** Requests a pod sync. */
   readonly sync: (pod: Pod) => void;
 }
 
 const OVER: ResizeConditions = { pending: undefined, inProgress: undefined };
 
-/**
- * Decides which resizes the node grants, and when: at once, later, or never
- * (`pkg/kubelet/allocation/allocation_manager.go`); the workers then carry them out.
- */
+/** Accepts, defers or rejects resizes (`pkg/kubelet/allocation/allocation_manager.go`). Pod workers apply them. */
 export class ResizeManager {
   readonly #parts: ResizeManagerParts;
-  /** Pods that want something else than they were promised. */
+  /** Pods whose desired and allocated resources differ. */
   readonly #waiting = new Set<string>();
   readonly #conditions = new Map<string, ResizeConditions>();
   #timer: KernelEvent | undefined;
@@ -72,7 +69,7 @@ export class ResizeManager {
     this.changed(pod);
   }
 
-  /** A pod's spec may be another: it is seen to with the next `retry`. */
+  /** Queues a possible resize for the next `retry`. */
   changed(pod: Pod): void {
     const { uid } = pod.metadata;
     const { allocations } = this.#parts;
@@ -99,7 +96,7 @@ export class ResizeManager {
     this.#timer = this.#parts.process.after(RESIZE_RETRY, again, this as ResizeManager);
   }
 
-  /** Called by its timer. */
+  /** The retry timer's callback. */
   again(): void {
     this.#timer = undefined;
     this.retry();
@@ -135,7 +132,7 @@ export class ResizeManager {
     return after.cpuMilli > before.cpuMilli || after.memoryBytes > before.memoryBytes;
   }
 
-  /** Grants a pod what it wants, or notes why not. */
+  /** Allocates the desired resources, or sets PodResizePending. */
   #decide(pod: Pod): void {
     const { allocations, recorder, process } = this.#parts;
     const { uid, generation = 0 } = pod.metadata;
@@ -170,9 +167,9 @@ export class ResizeManager {
 
   #refuse(pod: Pod): AdmissionRejection | undefined {
     const { allocations, active } = this.#parts;
-    const room = this.#parts.room();
+    const nodeState = this.#parts.room();
     const { cpuMilli, memoryBytes } = specRequests(pod.spec);
-    const { allocatable } = room;
+    const { allocatable } = nodeState;
     const never = (resource: string, requested: number, capacity: number): AdmissionRejection => {
       const which = `${resource}, requested: ${requested}, capacity: ${capacity}`;
       return { reason: "Infeasible", message: `Node didn't have enough capacity: ${which}` };
@@ -180,11 +177,11 @@ export class ResizeManager {
     if (memoryBytes > allocatable.memoryBytes) return never("memory", memoryBytes, allocatable.memoryBytes);
     if (cpuMilli > allocatable.cpuMilli) return never("cpu", cpuMilli, allocatable.cpuMilli);
     const others = [...active()].map((other) => allocations.apply(other));
-    const lacking = checkResourceFit(pod, others, room);
+    const lacking = checkResourceFit(pod, others, nodeState);
     return lacking === undefined ? undefined : { reason: "Deferred", message: lacking.message };
   }
 
-  /** Looks whether a pod's containers have what it was promised (`IsPodResizeInProgress`). */
+  /** Checks whether actual resources match allocated ones (`IsPodResizeInProgress`). */
   look(pod: Pod, runtime: CriPod | undefined): void {
     const { uid, generation = 0 } = pod.metadata;
     const now = this.#conditions.get(uid);
@@ -202,7 +199,7 @@ export class ResizeManager {
     this.retry();
   }
 
-  /** What was granted could not be carried out. */
+  /** Records a failure to apply an accepted resize. */
   failed(pod: Pod, message: string): void {
     const { uid, generation = 0 } = pod.metadata;
     const now = this.#conditions.get(uid) ?? OVER;
@@ -214,7 +211,7 @@ export class ResizeManager {
     this.#parts.recorder.event(objectRef(pod), "Warning", "ResizeError", text);
   }
 
-  /** The pod has ended, or is gone. */
+  /** Clears the state of a terminated or deleted pod. */
   forget(uid: string): void {
     this.#waiting.delete(uid);
     this.#conditions.delete(uid);

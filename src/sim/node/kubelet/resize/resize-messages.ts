@@ -17,7 +17,7 @@ export function resizeMessage(what: string, pod: Pod, generation: number, error 
   return `Pod resize ${what}: ${JSON.stringify(summary)}`;
 }
 
-/** Members in the order in which Go writes them. */
+/** Orders fields like Go's JSON encoder. */
 function summaryOf({ name, resources = {} }: Container): { name: string; resources: Requirements } {
   const { limits, requests } = resources;
   const made: Requirements = {};

@@ -20,7 +20,7 @@ function nodeWith(pods: Readonly<Record<string, Amounts>>, container: Partial<Co
   return n;
 }
 
-/** What a write to pods/NAME/resize leaves. */
+/** Simulates a write to the resize subresource. */
 function resize(n: Node, name: string, resources: Container["resources"]): void {
   n.api.change("pods", "default", name, (pod: Pod) => {
     const containers = [{ ...pod.spec.containers[0]!, resources }];
@@ -33,7 +33,7 @@ function resizeEvents(n: Node, name: string): string[] {
   return n.reasons(name).filter((reason) => reason.startsWith("Resize"));
 }
 
-function given(n: Node, name: string): string | undefined {
+function actualOf(n: Node, name: string): string | undefined {
   const id = n.status(name)?.containerID?.replace("containerd://", "");
   const { cpuRequest, memoryLimit } = containersOn(n.host).find((c) => c.id === id)!.config.resources;
   return `${cpuRequest}m ${memoryLimit}`;
@@ -42,7 +42,7 @@ function given(n: Node, name: string): string | undefined {
 const cpu = (amount: string) => ({ requests: { cpu: amount } });
 
 describe("the status of a pod that is not resized", () => {
-  it("says what its containers are given, and nothing of a resize", () => {
+  it("reports container resources and no resize conditions", () => {
     const n = nodeWith({ a: { cpu: "100m" } });
     expect(n.status("a")).toMatchObject({ resources: cpu("100m"), allocatedResources: { cpu: "100m" } });
     n.create("b", { containers: [web()] });
@@ -54,7 +54,7 @@ describe("the status of a pod that is not resized", () => {
 });
 
 describe("a resize", () => {
-  it("that fits is promised, carried out and reported", () => {
+  it("that fits is allocated, applied and reported", () => {
     const n = nodeWith({ a: { cpu: "100m" } });
     resize(n, "a", cpu("500m"));
     n.until(() => n.condition("a", "PodResizeInProgress") !== undefined, 2);
@@ -64,20 +64,20 @@ describe("a resize", () => {
     n.run(1);
     expect(n.condition("a", "PodResizeInProgress")).toBeUndefined();
     expect(n.status("a")?.restartCount).toBe(0);
-    expect(given(n, "a")).toBe("500m 0");
+    expect(actualOf(n, "a")).toBe("500m 0");
     expect(resizeEvents(n, "a")).toEqual(["ResizeStarted", "ResizeCompleted"]);
     const summary = '{"containers":[{"name":"web","resources":{"requests":{"cpu":"500m"}}}],"generation":2}';
     expect(n.messages("a")).toContain(`Pod resize started: ${summary}`);
     expect(n.messages("a")).toContain(`Pod resize completed: ${summary}`);
   });
 
-  it("restarts a container that asks for that, and only for the resource that it says", () => {
+  it("restarts a container only for resources with the RestartContainer policy", () => {
     const resizePolicy = [{ resourceName: "memory", restartPolicy: "RestartContainer" }];
     const n = nodeWith({ a: { cpu: "100m", memory: "64Mi" } }, { resizePolicy });
     resize(n, "a", { requests: { cpu: "200m", memory: "64Mi" } });
     n.run(4);
     expect(n.status("a")?.restartCount).toBe(0);
-    expect(given(n, "a")).toBe("200m 0");
+    expect(actualOf(n, "a")).toBe("200m 0");
     resize(n, "a", { requests: { cpu: "200m", memory: "128Mi" } });
     n.until(() => n.status("a")?.restartCount === 1, 60);
     n.run(3);
@@ -86,7 +86,7 @@ describe("a resize", () => {
     expect(n.condition("a", "PodResizeInProgress")).toBeUndefined();
   });
 
-  it("waits for room, and gets it by priority when there is some", () => {
+  it("is deferred until capacity is free, then granted by priority", () => {
     const n = nodeWith({ a: { cpu: "1" }, b: { cpu: "1" }, big: { cpu: "2" } });
     n.api.change("pods", "default", "b", (p: Pod) => ({ ...p, spec: { ...p.spec, priority: 10 } }));
     resize(n, "a", cpu("1500m"));
@@ -117,7 +117,7 @@ describe("a resize", () => {
     expect(resizeEvents(n, "a")).toEqual(["ResizeDeferred", "ResizeStarted", "ResizeCompleted"]);
   });
 
-  it("that no node of its size could grant is infeasible, until it is taken back", () => {
+  it("beyond the node's capacity is infeasible until reverted", () => {
     const n = nodeWith({ a: { cpu: "100m" } });
     resize(n, "a", cpu("5"));
     n.run(2);
@@ -134,7 +134,7 @@ describe("a resize", () => {
     expect(effectiveSpec(n.pod("a"))).toBe(n.pod("a").spec);
   });
 
-  it("to less memory than is used fails, and is tried again", () => {
+  it("below current memory usage fails and is retried", () => {
     const memory = (amount: string) => ({ requests: { memory: "1Mi" }, limits: { memory: amount } });
     const n = nodeWith({ a: {} }, { resources: memory("256Mi") });
     resize(n, "a", memory("2Mi"));
@@ -151,7 +151,7 @@ describe("a resize", () => {
     resize(n, "a", memory("128Mi"));
     n.run(4);
     expect(n.condition("a", "PodResizeInProgress")).toBeUndefined();
-    expect(given(n, "a")).toBe(`0m ${128 * 1024 * 1024}`);
+    expect(actualOf(n, "a")).toBe(`0m ${128 * 1024 * 1024}`);
     expect(resizeEvents(n, "a")).toEqual([
       "ResizeStarted",
       "ResizeError",
@@ -160,7 +160,7 @@ describe("a resize", () => {
     ]);
   });
 
-  it("is what the kernel keeps a container to", () => {
+  it("changes the limit that the kernel enforces", () => {
     const leak = {
       image: "kubarium/leak:v1",
       resources: { requests: { memory: "1Mi" }, limits: { memory: "512Mi" } },
@@ -174,24 +174,24 @@ describe("a resize", () => {
   });
 });
 
-describe("what was promised", () => {
+describe("an allocation", () => {
   it.each<[string, (n: Node) => void]>([
-    ["the kubelet's end", (n) => n.host.processes.get("kubelet")?.kill()],
-    ["a power cut", (n) => (n.host.powerOff(), n.run(1), n.host.powerOn())],
-  ])("outlives %s", (_what, strike) => {
+    ["a kubelet restart", (n) => n.host.processes.get("kubelet")?.kill()],
+    ["a power failure", (n) => (n.host.powerOff(), n.run(1), n.host.powerOn())],
+  ])("survives %s", (_what, injectFault) => {
     const n = nodeWith({ a: { cpu: "1" }, b: { cpu: "3" } });
-    strike(n);
-    // While nobody looks.
+    injectFault(n);
+    // Resize while the kubelet is down.
     resize(n, "a", cpu("1500m"));
     n.until(() => n.condition("a", "PodResizePending") !== undefined, 60);
     n.run(5);
     expect(n.condition("a", "PodResizePending")?.reason).toBe("Deferred");
     expect(n.pod("a").status.phase).toBe("Running");
     expect(n.status("a")).toMatchObject({ resources: cpu("1"), allocatedResources: { cpu: "1" } });
-    expect(given(n, "a")).toBe("1000m 0");
+    expect(actualOf(n, "a")).toBe("1000m 0");
   });
 
-  it("is carried out by the next kubelet if the last one could not", () => {
+  it("is applied after a kubelet restart if it was still pending", () => {
     const n = nodeWith({ a: { cpu: "1" } });
     n.host.processes.get("containerd")?.kill();
     n.run(0.1);
@@ -199,14 +199,14 @@ describe("what was promised", () => {
     n.run(0.5);
     n.host.processes.get("kubelet")?.kill();
     n.run(1);
-    expect(given(n, "a")).toBe("1000m 0");
+    expect(actualOf(n, "a")).toBe("1000m 0");
     n.until(() => n.status("a")?.resources?.requests?.["cpu"] === "2", 60);
     n.run(2);
     expect(n.condition("a", "PodResizeInProgress")).toBeUndefined();
     expect(resizeEvents(n, "a").at(-1)).toBe("ResizeCompleted");
   });
 
-  it("to a new pod is kept to: one that does not fit beside it is refused, whatever it wants", () => {
+  it("is used to admit new pods, instead of the desired resources", () => {
     const n = nodeWith({ a: { cpu: "1" }, b: { cpu: "2" } });
     resize(n, "a", cpu("3"));
     n.run(2);

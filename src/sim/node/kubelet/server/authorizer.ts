@@ -31,8 +31,8 @@ export class KubeletAuthorizer {
   readonly #accessOptions: KubeletOptions["answers"];
   readonly #decisions = new Map<string, CachedDecision>();
 
-  constructor(process: Process, client: RestClient, answers: KubeletOptions["answers"]) {
-    this.#accessOptions = answers;
+  constructor(process: Process, client: RestClient, accessOptions: KubeletOptions["answers"]) {
+    this.#accessOptions = accessOptions;
     this.#process = process;
     this.#client = client;
   }
@@ -55,11 +55,11 @@ export class KubeletAuthorizer {
     const known = this.#decisions.get(key);
     if (known !== undefined && known.until > this.#process.now)
       return refusalOf(known.allowed, user, subresource);
-    const asked = yield* this.#review(identity as ClientCertificate, subresource);
-    if (asked === undefined) return text(500, "Authorization error");
-    const until = this.#process.now + (asked ? ALLOWED_FOR : REFUSED_FOR);
-    this.#decisions.set(key, { allowed: asked, until });
-    return refusalOf(asked, user, subresource);
+    const decision = yield* this.#review(identity as ClientCertificate, subresource);
+    if (decision === undefined) return text(500, "Authorization error");
+    const until = this.#process.now + (decision ? ALLOWED_FOR : REFUSED_FOR);
+    this.#decisions.set(key, { allowed: decision, until });
+    return refusalOf(decision, user, subresource);
   }
 
   /** Returns undefined if the API server did not respond. */
@@ -71,14 +71,19 @@ export class KubeletAuthorizer {
       metadata: {},
       spec: { user: commonName, groups: [...organizations], resourceAttributes },
     };
-    const answer = yield* this.#client.create<SubjectAccessReview>(subjectAccessReviews, undefined, review, {
-      quiet: true,
-    });
-    return answer.ok ? answer.value.status?.allowed === true : undefined;
+    const response = yield* this.#client.create<SubjectAccessReview>(
+      subjectAccessReviews,
+      undefined,
+      review,
+      {
+        quiet: true,
+      },
+    );
+    return response.ok ? response.value.status?.allowed === true : undefined;
   }
 }
 
-/** What a path is to the authorizer: a subresource of the node. */
+/** Maps a path to the node subresource to authorize. */
 function subresourceOf(path: string): string {
   return path.startsWith("/metrics") ? "metrics" : "proxy";
 }

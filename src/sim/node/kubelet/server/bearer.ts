@@ -5,15 +5,15 @@ import type { TokenReview } from "../../../api/types";
 import type { Task } from "../../../kernel/task";
 import type { ServerParts } from "./parts";
 
-/** undefined: nobody whom the cluster knows. */
+/** Returns undefined if the token is not authenticated. */
 export function* bearerOf(
   { client }: ServerParts,
   authorization: string,
 ): Task<ClientCertificate | undefined> {
   const spec = { token: authorization.replace(/^Bearer /i, "") };
   const review = { apiVersion: "authentication.k8s.io/v1", kind: "TokenReview", metadata: {}, spec };
-  const answer = yield* client.create<TokenReview>(tokenReviews, undefined, review, { quiet: true });
-  const { authenticated, user } = (answer.ok ? answer.value.status : undefined) ?? {};
+  const response = yield* client.create<TokenReview>(tokenReviews, undefined, review, { quiet: true });
+  const { authenticated, user } = (response.ok ? response.value.status : undefined) ?? {};
   return authenticated === true
     ? { commonName: user?.username ?? "", organizations: user?.groups ?? [] }
     : undefined;

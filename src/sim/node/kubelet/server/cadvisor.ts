@@ -7,7 +7,7 @@ import type { ServerParts } from "./parts";
 import { resourceMetrics } from "./resource-metrics";
 
 export function cadvisorPage(parts: ServerParts): ApiResponse {
-  // It is made in this form.
+  // `resourceMetrics` always returns this body type.
   const { containers } = resourceMetrics(parts).body as ResourceMetrics;
   const images = new Map<string, string | undefined>();
   for (const { metadata, spec } of parts.pods.pods.values())

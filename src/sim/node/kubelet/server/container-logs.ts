@@ -43,7 +43,7 @@ export function* containerLogs(
   const { name, attempt, state } = found.value;
   const sandbox = { namespace: target.namespace, name: target.pod, podUid: found.value.podUid };
   const file = parts.process.host.disk.read(logPath(sandbox, name, attempt));
-  // Whoever works on the machine may have removed it, or written another in its place.
+  // A user on the node may have deleted or overwritten the log file.
   if (!(file instanceof LogFile))
     return text(400, `unable to retrieve container logs for containerd://${id.value}`);
   const options = optionsOf(query, parts.process.wallTime);
@@ -52,7 +52,7 @@ export function* containerLogs(
   return undefined;
 }
 
-/** Sends what is there, then what comes, until the container ends or nobody listens any more. */
+/** Streams the log until the container exits or the client disconnects. */
 function* follow(exchange: Exchange, file: LogFile, options: LogOptions, running: boolean): Task {
   exchange.begin({ status: 200, headers: TEXT, body: undefined } satisfies ApiResponse);
   const { kernel } = exchange.connection.client;

@@ -6,7 +6,7 @@ import type { CriResult } from "../../runtime/cri/types";
 import { plainId, statusOf, type ContainerTarget } from "./container-logs";
 import { text, type ServerParts } from "./parts";
 
-/** Passes a conversation on, both ways; undefined: it has begun, and is over. */
+/** Proxies an exec or attach session. Returns undefined after streaming. */
 export function* containerSession(
   parts: ServerParts,
   exchange: Exchange,
@@ -36,7 +36,7 @@ export function* containerSession(
   return yield* passSession(parts, exchange, session);
 }
 
-/** The same with ports of a pod (`getPortForward`). */
+/** Proxies a port-forward session (`getPortForward`). */
 export function* portSession(
   parts: ServerParts,
   exchange: Exchange,

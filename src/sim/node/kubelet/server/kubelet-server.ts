@@ -14,14 +14,14 @@ import { resourceMetrics } from "./resource-metrics";
 import { KubeletAuthorizer } from "./authorizer";
 
 const METRICS = "/metrics/resource";
-/** The header of requests that people send by way of the API server (`nodes/NAME/proxy`). */
+/** Set on requests proxied through `nodes/NAME/proxy`. */
 const FORWARDED = "x-forwarded-uri";
 
 /** Endpoints that only users request. */
 export const lazyUserHandlers = new Lazy<typeof handleUserRequest>("what people ask a kubelet for");
 export const lazyBearerAuth = new Lazy<typeof bearerOf>("tokens at a kubelet");
 
-/** Opens the port: every request is a thread of the kubelet. */
+/** Starts the server, with one thread per request. */
 export function serveKubelet(parts: ServerParts): void {
   const authorizer = new KubeletAuthorizer(parts.process, parts.client, parts.options.answers);
   parts.process.listen(

@@ -14,18 +14,18 @@ function logOf(n: number): LogFile {
 describe("readLog", () => {
   it.each<[string, Partial<LogOptions>, string]>([
     ["all", {}, "0\n1\n2\n3\n"],
-    ["the newest two", { tailLines: 2 }, "2\n3\n"],
+    ["the last two lines", { tailLines: 2 }, "2\n3\n"],
     ["none", { tailLines: 0 }, ""],
-    ["more than there are", { tailLines: 9 }, "0\n1\n2\n3\n"],
-    ["from a time on", { since: 2_000_000 }, "2\n3\n"],
-    ["of the newest those from a time on", { since: 3_000_000, tailLines: 2 }, "3\n"],
-    ["so many bytes", { limitBytes: 5 }, "0\n1\n2"],
-    ["with times", { tailLines: 1, timestamps: true }, "2026-01-01T00:00:03.000000000Z 3\n"],
-  ])("gives %s", (_what, options, text) => {
+    ["all lines for a large tail", { tailLines: 9 }, "0\n1\n2\n3\n"],
+    ["lines since a time", { since: 2_000_000 }, "2\n3\n"],
+    ["the tail since a time", { since: 3_000_000, tailLines: 2 }, "3\n"],
+    ["at most limitBytes", { limitBytes: 5 }, "0\n1\n2"],
+    ["timestamps", { tailLines: 1, timestamps: true }, "2026-01-01T00:00:03.000000000Z 3\n"],
+  ])("returns %s", (_what, options, text) => {
     expect(readLog(logOf(4), { ...ALL, ...options })).toBe(text);
   });
 
-  it("counts bytes of UTF-8 and cuts no character", () => {
+  it("limits UTF-8 bytes without splitting a character", () => {
     const file = new LogFile();
     file.append({ at: 0, text: "aé€😀" });
     expect([2, 3, 5, 6, 10].map((limitBytes) => readLog(file, { ...ALL, limitBytes }))).toEqual([
@@ -41,7 +41,7 @@ describe("readLog", () => {
 });
 
 describe("LogText", () => {
-  it("goes on where it was, over lines that were dropped meanwhile", () => {
+  it("resumes at its position, skipping dropped lines", () => {
     const file = logOf(3);
     const log = new LogText(file, { ...ALL, tailLines: 1 });
     expect([log.next(), log.next(), log.atEnd]).toEqual(["2\n", "", true]);

@@ -2,19 +2,18 @@ import { formatMicroTime } from "../../../api/notation/time";
 import type { Micros } from "../../../kernel/time";
 import type { LogFile, LogLine } from "../../runtime/cri/log-file";
 
-/** Which lines of a log are wanted, and how. */
 export interface LogOptions {
-  /** The newest so many; undefined: all. */
+  /** The number of trailing lines; undefined for all. */
   readonly tailLines: number | undefined;
-  /** Bytes at most; the last line may be cut. */
+  /** The byte limit. The last line may be truncated. */
   readonly limitBytes: number;
   /** Lines older than this are left out. */
   readonly since: Micros;
-  /** Each line begins with its time. */
+  /** Prefixes each line with its timestamp. */
   readonly timestamps: boolean;
 }
 
-/** Reads a log piece by piece: first what is there, then each time what has come since. */
+/** Reads a log incrementally. */
 export class LogText {
   readonly #file: LogFile;
   readonly #options: LogOptions;
@@ -29,7 +28,7 @@ export class LogText {
     this.#left = limitBytes;
   }
 
-  /** True when as many bytes as were wanted have been read. */
+  /** True once the byte limit is reached. */
   get full(): boolean {
     return this.#left <= 0;
   }
@@ -56,7 +55,7 @@ export class LogText {
 
   #format({ at, text }: LogLine): string {
     const words = typeof text === "string" ? text : text();
-    // Nine decimals, as the runtime writes them; the clock of the simulation has six.
+    // Pad the simulation's microseconds to the runtime's nanosecond format.
     const time = this.#options.timestamps
       ? `${formatMicroTime(this.#file.dateOf(at)).slice(0, -1)}000Z `
       : "";
@@ -64,12 +63,12 @@ export class LogText {
   }
 }
 
-/** All that is wanted of a log as it is now. */
+/** Reads a log's current content. */
 export function readLog(file: LogFile, options: LogOptions): string {
   return new LogText(file, options).next();
 }
 
-/** The length of a text in UTF-8. */
+/** The UTF-8 length in bytes. */
 function byteLength(text: string): number {
   let bytes = 0;
   for (const char of text) bytes += bytesOf(char);
@@ -83,7 +82,7 @@ function bytesOf(char: string): number {
   return code < 0x10000 ? 3 : 4;
 }
 
-/** As much of a text as fits into so many bytes, in whole characters. */
+/** Truncates text to a byte limit, at a character boundary. */
 function cut(text: string, bytes: number): string {
   if (text.length * 4 <= bytes) return text;
   let left = bytes;

@@ -8,14 +8,14 @@ import { text, type ServerParts } from "./parts";
 import { resourceMetrics } from "./resource-metrics";
 import { SETTINGS } from "./settings";
 
-/** `/pods`: those that it runs, as it knows them. */
+/** `/pods`: the kubelet's pod list. */
 export function podsPage({ pods }: ServerParts): ApiResponse {
   const items = [...pods.pods.values()];
   const body = { kind: "PodList", apiVersion: "v1", metadata: {}, items };
   return { status: 200, headers: { "content-type": "application/json" }, body };
 }
 
-/** `/configz`: the settings that are in force. */
+/** `/configz`: the effective configuration. */
 export function configPage({ options }: ServerParts): ApiResponse {
   const known = Object.entries(options.written ?? {}).filter(([name]) => SETTINGS.has(name));
   const body = { kubeletconfig: { ...configurationOf(options), ...Object.fromEntries(known) } };
@@ -24,9 +24,9 @@ export function configPage({ options }: ServerParts): ApiResponse {
 
 const seconds = (time: Micros): string => String(time / SECOND);
 
-/** `/metrics`: a few of those that a kubelet has of itself. */
+/** `/metrics`: a subset of the kubelet's own metrics. */
 export function ownMetricsPage(parts: ServerParts): ApiResponse {
-  // It is made in this form.
+  // `resourceMetrics` always returns this body type.
   const { containers } = resourceMetrics(parts).body as ResourceMetrics;
   const running = new Set(containers.map(({ namespace, pod }) => `${namespace}/${pod}`));
   const gauges = [
@@ -41,7 +41,7 @@ export function ownMetricsPage(parts: ServerParts): ApiResponse {
   return text(200, lines.join(""));
 }
 
-/** `/metrics/resource`, in the words of Prometheus. */
+/** `/metrics/resource`, in Prometheus text format. */
 export function metricsPage(parts: ServerParts): ApiResponse {
   const { node, containers } = resourceMetrics(parts).body as ResourceMetrics;
   const lines: string[] = [];
@@ -76,7 +76,7 @@ export function metricsPage(parts: ServerParts): ApiResponse {
   return text(200, `${lines.join("\n")}\n`);
 }
 
-/** `/stats/summary`: what the node and its pods use (`staging/src/k8s.io/kubelet/pkg/apis/stats/v1alpha1`). */
+/** `/stats/summary`: node and pod usage (`staging/src/k8s.io/kubelet/pkg/apis/stats/v1alpha1`). */
 export function summaryPage(parts: ServerParts): ApiResponse {
   const { at, node, containers } = resourceMetrics(parts).body as ResourceMetrics;
   const time = formatTime(at);

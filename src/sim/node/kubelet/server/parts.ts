@@ -7,7 +7,7 @@ import type { PodManager } from "../pods/pod-manager";
 import type { StatusManager } from "../status/status-manager";
 import type { VolumeManager } from "../volumes/volume-manager";
 
-/** What the kubelet's server looks into. */
+/** Dependencies of the kubelet server. */
 export interface ServerParts {
   readonly process: Process;
   readonly options: KubeletOptions;

@@ -3,7 +3,7 @@ import { containerOfGroup } from "../../runtime/cri/control-group";
 import type { ContainerUsage, ResourceMetrics } from "../../../wire/resource-metrics";
 import type { ServerParts } from "./parts";
 
-/** What the containers and the machine use (`/metrics/resource`), read from the host's accounts as cAdvisor does. */
+/** Reads container and node usage from the host's accounting, like cAdvisor (`/metrics/resource`). */
 export function resourceMetrics({ process, pods }: ServerParts): ApiResponse {
   const { host } = process;
   const containers: ContainerUsage[] = [];

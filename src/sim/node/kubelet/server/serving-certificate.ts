@@ -6,7 +6,7 @@ import { requestCertificate } from "../certificates";
 
 const FILE = "/var/lib/kubelet/pki/kubelet-server-current.pem";
 
-/** No controller approves such a request: it waits for a person. */
+/** Serving CSRs require manual approval. */
 export function* requestServingCertificate({ host }: Process, client: RestClient, node: string): Task {
   if (host.disk.read(FILE) === undefined)
     host.disk.write(FILE, yield* requestCertificate(client, node, "server"));

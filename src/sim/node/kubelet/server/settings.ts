@@ -1,4 +1,4 @@
-/** The fields of a `KubeletConfiguration`. A kubelet drops others as it reads its file. */
+/** The known `KubeletConfiguration` fields. The kubelet ignores all others. */
 export const SETTINGS: ReadonlySet<string> = new Set(
   (
     "address allowedUnsafeSysctls apiVersion authentication authorization cgroupDriver cgroupRoot " +

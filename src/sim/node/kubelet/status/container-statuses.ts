@@ -17,11 +17,11 @@ export interface WaitingReason {
 export interface ContainerFacts {
   /** Converts virtual time to the machine's clock time. */
   readonly dateOf: (at: number) => number;
-  /** Why the last attempt to start it came to nothing. */
+  /** The reason that the last start attempt failed. */
   waitingReason(container: string): WaitingReason | undefined;
   /** Result of the readiness probe for a container by its id; true when there is no probe. */
   ready(container: Container, id: string): boolean;
-  /** Has it started, by its startup probe; true when there is none. */
+  /** The startup probe's result; true if there is no probe. */
   started(container: Container, id: string): boolean;
 }
 
@@ -31,20 +31,20 @@ const ended = (reason: string, message: string): State => ({
   terminated: { exitCode: 137, reason, message },
 });
 const lost = (message: string): State => ended("ContainerStatusUnknown", message);
-/** Of what ran, or ought to have run, and has left no trace when its pod is ended. */
+/** The state of a container that cannot be found when its pod terminates. */
 export const LOST = lost("The container could not be located when the pod was terminated");
 const USED_TO_RUN = lost(
   "The container could not be located when the pod was deleted.  The container used to be Running",
 );
 
 const RESET_MESSAGE = "The container is removed because RestartAllContainers in place";
-/** Of what was taken away to begin anew with the whole pod. */
+/** The state of a container removed by RestartAllContainers. */
 const RESET = {
   state: { waiting: { reason: RESTARTING_ALL, message: RESET_MESSAGE } },
   lastState: ended(RESTARTING_ALL, RESET_MESSAGE),
 };
 
-/** Newest first, as the runtime lists them. */
+/** Returns a container's latest instance. The runtime lists the newest first. */
 export function newest(status: CriPod | undefined, name: string): CriContainer | undefined {
   if (status === undefined) return undefined;
   for (const container of status.containers) if (container.name === name) return container;
@@ -52,8 +52,8 @@ export function newest(status: CriPod | undefined, name: string): CriContainer |
 }
 
 /**
- * Will the kubelet start this container (again) at the next sync? (`pkg/kubelet/container/helpers.go`
- * ShouldContainerBeRestarted)
+ * Whether the next sync will start or restart this container (`pkg/kubelet/container/helpers.go`
+ * ShouldContainerBeRestarted).
  */
 export function shouldRestart(container: Container, pod: Pod, status: CriPod | undefined): boolean {
   if (pod.metadata.deletionTimestamp !== undefined) return false;
@@ -64,8 +64,8 @@ export function shouldRestart(container: Container, pod: Pod, status: CriPod | u
 }
 
 /**
- * The statuses of a list of containers as the API shows them (`pkg/kubelet/kubelet_pods.go`
- * convertToAPIContainerStatuses). `previous`: those reported so far; `terminal`: the pod has been ended for good.
+ * Converts runtime statuses to API statuses (`pkg/kubelet/kubelet_pods.go` convertToAPIContainerStatuses). `previous`
+ * holds the last reported ones, and `terminal` means that the pod has terminated.
  */
 export function containerStatuses(
   pod: Pod,
@@ -85,7 +85,7 @@ export function containerStatuses(
       withoutRuntime(pod, container, old, waiting);
     return context.terminal ? status : asWaiting(pod, container, runtime, status, facts, context.isInit);
   });
-  // Init containers come in the order in which they run.
+  // Init containers stay in spec order.
   return context.isInit || statuses.length < 2
     ? statuses
     : statuses.sort((a, b) => compareText(a.name, b.name));
@@ -122,7 +122,7 @@ function fromRuntime(
           : {},
     ready: started && facts.ready(container, current.id),
     restartCount: current.attempt,
-    // By the whole name, as the runtime knows it.
+    // The runtime reports the fully qualified name.
     image: parseImageReference(current.image)?.full ?? current.image,
     imageID: current.imageId,
     containerID: containerId(current.id),
@@ -146,19 +146,19 @@ function volumeMountsOf(container: Container): Pick<ContainerStatus, "volumeMoun
   return volumeMounts?.length ? { volumeMounts } : {};
 }
 
-/** Whom a container runs as; its own group is among all of them. */
+/** The container's user. The supplemental groups include the primary group. */
 function userIn({ user: { uid, gid, groups } }: CriContainer): NonNullable<ContainerStatus["user"]> {
   return { linux: { uid, gid, supplementalGroups: [...new Set([gid, ...groups])] } };
 }
 
-/** A container's id as the API shows it. */
+/** Formats a container ID for the API. */
 export function containerId(id: string): string {
   return `containerd://${id}`;
 }
 
 const states = new WeakMap<CriContainer, State>();
 
-/** The state of one container; the same object for the same record. */
+/** Converts a container's state, memoized per runtime record. */
 function stateOf(container: CriContainer, facts: ContainerFacts): State {
   const known = states.get(container);
   if (known !== undefined) return known;
@@ -189,7 +189,7 @@ function reset(old: ContainerStatus | undefined): ContainerStatus | undefined {
   return { ...old, ...RESET, restartCount: old.restartCount + 1, ready: false, started: false };
 }
 
-/** The runtime knows nothing of it: not yet, or not any more. */
+/** The status of a container that the runtime does not have. */
 function withoutRuntime(
   pod: Pod,
   container: Container,
@@ -217,7 +217,7 @@ function withoutRuntime(
   return { ...fresh, lastState: USED_TO_RUN, restartCount: restartCount + again };
 }
 
-/** A container that is about to be started again but could not be waits, for a reason. */
+/** Sets the waiting state and reason of a container whose restart failed. */
 function asWaiting(
   pod: Pod,
   container: Container,
@@ -226,7 +226,7 @@ function asWaiting(
   facts: ContainerFacts,
   isInit: boolean,
 ): ContainerStatus {
-  // What an init container is for is done once it has ended well.
+  // A regular init container is ready only after it exits successfully.
   const isFirst = isInit && !isSidecar(container);
   if (status.state?.running !== undefined) return isFirst ? { ...status, ready: false } : status;
   const last = newest(runtime, container.name);

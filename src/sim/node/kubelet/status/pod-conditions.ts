@@ -6,7 +6,6 @@ import { ALL_RESTARTING } from "../pods/restart-all";
 import type { Phase } from "./pod-phase";
 import type { ResizeConditions } from "../resize/resize-manager";
 
-/** What the conditions of a pod are made from. */
 export interface ConditionInput {
   readonly pod: Pod;
   readonly phase: Phase;
@@ -14,11 +13,11 @@ export interface ConditionInput {
   readonly initContainers: readonly ContainerStatus[];
   /** Undefined if the pod was never resized. */
   readonly resize: ResizeConditions | undefined;
-  /** It has a sandbox with a network. */
+  /** The sandbox and its network are ready. */
   readonly sandboxReady: boolean;
-  /** Its containers are being taken away, to begin anew. */
+  /** A restart of all containers is in progress. */
   readonly restartsAll: boolean;
-  /** Time of a transition, if there is one. */
+  /** The timestamp for any transition. */
   readonly now: string;
 }
 
@@ -26,7 +25,7 @@ type Made = Pick<PodCondition, "status"> & { reason?: string; message?: string }
 
 const TRUE: Made = { status: "True" };
 
-/** Conditions that the kubelet owns; others are theirs to change (`pkg/kubelet/types/pod_status.go`). */
+/** Conditions owned by the kubelet (`pkg/kubelet/types/pod_status.go`). */
 export const OWN_CONDITIONS: ReadonlySet<string> = new Set([
   "PodScheduled",
   "PodReadyToStartContainers",

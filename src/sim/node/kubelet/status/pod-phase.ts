@@ -6,9 +6,9 @@ import { wasReset } from "../pods/restart-all";
 export type Phase = "Pending" | "Running" | "Succeeded" | "Failed";
 
 export interface PhaseInput {
-  /** It has been ended for good: nothing of it will be started any more. */
+  /** The pod has terminated, and no container will start again. */
   readonly terminal: boolean;
-  /** Has any regular container been started in its sandbox? */
+  /** Whether any regular container has started in the sandbox. */
   readonly begun: boolean;
 }
 
@@ -17,12 +17,12 @@ interface Counts {
   waiting: number;
   stopped: number;
   succeeded: number;
-  /** Those that have stopped and will not be started again. */
+  /** Stopped containers that will not restart. */
   over: number;
   unknown: number;
 }
 
-/** The phase that a pod's containers make (`pkg/kubelet/kubelet_pods.go` getPhase). */
+/** Derives the pod phase from container statuses (`pkg/kubelet/kubelet_pods.go` getPhase). */
 export function podPhase(pod: Pod, status: PodStatus, { terminal, begun }: PhaseInput): Phase {
   const counts: Counts = { running: 0, waiting: 0, stopped: 0, succeeded: 0, over: 0, unknown: 0 };
   const init = countInit(pod, status, counts);
@@ -44,7 +44,7 @@ function find(statuses: readonly ContainerStatus[] | undefined, name: string): C
   return undefined;
 }
 
-/** The end of a container's last run, also while it waits for the next one, unless that is a new beginning. */
+/** The container's last exit code, even while waiting to restart. Ignores RestartAllContainers. */
 function lastEnd(status: ContainerStatus | undefined): number | undefined {
   if (status?.state?.waiting !== undefined && wasReset(status)) return undefined;
   const ended =
@@ -53,7 +53,7 @@ function lastEnd(status: ContainerStatus | undefined): number | undefined {
   return ended?.exitCode;
 }
 
-/** Is a plain one still to be done, or a sidecar to be started? Has one failed for good? */
+/** Checks for pending and permanently failed init containers. */
 function countInit(
   pod: Pod,
   status: PodStatus,

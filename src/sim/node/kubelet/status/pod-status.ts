@@ -12,7 +12,7 @@ import type { ResizeConditions } from "../resize/resize-manager";
 
 export interface StatusInput {
   readonly pod: Pod;
-  /** What the runtime has of it; undefined: nothing. */
+  /** The runtime status, if any. */
   readonly runtime: CriPod | undefined;
   /** The status reported so far. */
   readonly previous: PodStatus;
@@ -21,7 +21,7 @@ export interface StatusInput {
   readonly resize: ResizeConditions | undefined;
   readonly hostIp: string;
   readonly now: Micros;
-  /** It has been ended for good: nothing will be started any more. */
+  /** The pod has terminated, and no container will start again. */
   readonly terminal: boolean;
 }
 
@@ -77,14 +77,14 @@ export function podStatusOf(input: StatusInput): PodStatus {
   return status;
 }
 
-/** Has any regular container been started in the pod's sandbox? */
+/** Whether any regular container has started in the pod's sandbox. */
 function hasBegun(pod: Pod, runtime: CriPod | undefined): boolean {
   const sandboxId = runtime?.sandboxes[0]?.id;
   const isRegular = (name: string): boolean => pod.spec.containers.some((c) => c.name === name);
   return runtime?.containers.some((c) => c.sandboxId === sandboxId && isRegular(c.name)) === true;
 }
 
-/** A pod's address: its sandbox's, the host's; the one it had when the sandbox is gone. */
+/** The sandbox IP, or the host IP with hostNetwork. Keeps the previous IP once the sandbox is gone. */
 function podIp(pod: Pod, hostIp: string, sandboxIp: string, previous: PodStatus): string {
   if (pod.spec.hostNetwork === true) return hostIp;
   return sandboxIp === "" ? (previous.podIP ?? "") : sandboxIp;

@@ -15,22 +15,22 @@ import { podRounds } from "../pod-round";
 interface Entry {
   pod: Pod;
   status: PodStatus;
-  /** Grows with each new status, and when the same one has to be reported again. */
+  /** Incremented whenever the status needs to be reported. */
   version: number;
   /** The version that was reported last. */
   written: number;
-  /** What was written last holds the end back: something of the pod could still run. */
+  /** The last write withheld the terminal phase, because containers could still be running. */
   delayed: boolean;
-  /** Ended for good, with nothing left on the node: its object may go. */
+  /** The pod is terminated and cleaned up, so its object can be deleted. */
   finished: boolean;
-  /** The newest object that is known to be recorded: the pod's, or the mirror's of a static pod. */
+  /** The latest known API object: the pod, or a static pod's mirror. */
   base: Pod | undefined;
   context: KernelEvent;
 }
 
 /**
- * Reports pods' statuses to the API server: each once, one after the other, those that failed again after 10 s
- * (`pkg/kubelet/status/status_manager.go`). Also sends the final deletion of a pod that has ended.
+ * Writes pod statuses to the API server serially, retrying failures after 10 s
+ * (`pkg/kubelet/status/status_manager.go`). Also sends the final deletion of terminated pods.
  */
 export class StatusManager {
   readonly #process: Process;
@@ -44,7 +44,7 @@ export class StatusManager {
   #retryArmed = false;
   /** Called when a pod's status changes, to start and stop its probes. */
   onChange: ((uid: string) => void) | undefined;
-  /** Could anything of a pod still run? */
+  /** Whether a pod could still have running containers. */
   couldRun: (uid: string) => boolean = () => false;
 
   constructor(process: Process, client: RestClient, podManager: PodManager) {
@@ -53,12 +53,12 @@ export class StatusManager {
     this.#pods = podManager;
   }
 
-  /** The newest status of a pod; undefined: none was made yet. */
+  /** A pod's latest cached status, if any. */
   get(uid: string): PodStatus | undefined {
     return this.#entries.get(uid)?.status;
   }
 
-  /** The status so far, from here or, after a restart of the kubelet, from the object. */
+  /** The cached status, or the API object's after a kubelet restart. */
   previous(pod: Pod): PodStatus {
     const known = this.get(pod.metadata.uid);
     if (known !== undefined) return known;
@@ -101,13 +101,13 @@ export class StatusManager {
     this.#final.add(pod.metadata.uid);
   }
 
-  /** The pod has ended for good and left nothing behind: when that is reported, its object goes. */
+  /** Marks a pod as cleaned up, which allows its deletion once the status is reported. */
   finish(pod: Pod): void {
     const entry = this.#entries.get(pod.metadata.uid);
     if (entry === undefined) return;
     entry.pod = pod;
     entry.finished = true;
-    // The report that holds the end back may still be under way.
+    // A write that withholds the terminal phase may still be in flight.
     if (entry.delayed) entry.version++;
     entry.context = this.#process.kernel.context;
     this.#enqueue(pod.metadata.uid);
@@ -121,8 +121,8 @@ export class StatusManager {
   }
 
   /**
-   * The pod's object, or its mirror's, has changed. When somebody else has written into its status, what the
-   * kubelet knows better is reported again with the next sweep (needsReconcile).
+   * Handles an update of the pod or its mirror. External status changes are corrected in the next sweep
+   * (needsReconcile).
    */
   observe(uid: string, object: Pod): void {
     const entry = this.#entries.get(uid);
@@ -137,7 +137,7 @@ export class StatusManager {
     this.#retryLater();
   }
 
-  /** Reports again what could not be reported: the pod's object, or its mirror, is there now. */
+  /** Requeues an unreported status, e.g. once the mirror pod exists. */
   retry(uid: string): void {
     const entry = this.#entries.get(uid);
     if (entry === undefined) return;
@@ -153,7 +153,7 @@ export class StatusManager {
   }
 
   *#work(): Task {
-    // Lets what happens at the same instant go into one report.
+    // Coalesce simultaneous changes into one write.
     yield 0;
     for (;;) {
       const uid = this.#queue.values().next().value;
@@ -174,13 +174,13 @@ export class StatusManager {
     this.#process.after(STATUS_RESYNC, sweep, this as StatusManager, true);
   }
 
-  /** Called by its timer. */
+  /** The resync timer's callback. */
   sweep(): void {
     this.#retryArmed = false;
     for (const uid of this.#entries.keys()) this.retry(uid);
   }
 
-  /** False: to be tried again. */
+  /** Returns false to retry. */
   *#report(uid: string, entry: Entry): Task<boolean> {
     const object = this.#objectOf(entry);
     // A static pod without a mirror waits for it; `retry` is called then.
@@ -192,9 +192,9 @@ export class StatusManager {
     if (entry.written < version || known === undefined) {
       const base = known ?? object;
       const { uid: of, namespace, name } = object.metadata;
-      const told = this.#reportableStatus(uid, base, entry);
-      const body = statusPatch(of, base.status, told);
-      entry.delayed = told !== entry.status;
+      const reportable = this.#reportableStatus(uid, base, entry);
+      const body = statusPatch(of, base.status, reportable);
+      entry.delayed = reportable !== entry.status;
       entry.base = base;
       if (body !== undefined) {
         const options = { type: "strategic", subresource: "status", body } as const;
@@ -203,14 +203,14 @@ export class StatusManager {
         if (!result.ok) rounds?.note(entry.pod, "report", "failed", { reason: result.error.reason });
         if (!result.ok) return this.#refused(entry, result.error.code, result.error.reason);
         entry.base = result.value;
-        // What it was compared with may have been old: then others' words are still there, and are corrected next.
+        // A patch against a stale base can leave external changes in place, so retry.
         if (entry.version === version && this.#differs(uid, result.value, entry)) {
           entry.written = entry.version++;
           return false;
         }
       }
       entry.written = version;
-      rounds?.reported(entry.pod, told, entry.version === version);
+      rounds?.reported(entry.pod, reportable, entry.version === version);
       // The cache may be newer than the base: it can change before the first report, and during any report.
       this.observe(uid, this.#pods.pods.get(of) ?? this.#objectOf(entry) ?? object);
     }
@@ -230,7 +230,7 @@ export class StatusManager {
     return isOver(status) && !isOver(recorded) && this.couldRun(uid) ? notYetOver(recorded, status) : status;
   }
 
-  /** Handles a failed report. False: to be tried again, since the server or the credentials may recover. */
+  /** Handles a failed report. Returns false to retry, since the server or the credentials may recover. */
   #refused(entry: Entry, code: number, reason: string | undefined): boolean {
     if (code === 404 || (code === 409 && reason === "Conflict")) {
       // A static pod that started again meanwhile has the same uid, but a new entry that still needs its report.

@@ -7,7 +7,7 @@ export function isOver({ phase }: PodStatus): boolean {
   return phase === "Succeeded" || phase === "Failed";
 }
 
-/** A status that holds back how the pod ended: as recorded, so long. */
+/** Withholds a terminal phase by keeping the stored phase, reason and message. */
 export function notYetOver({ phase, reason, message }: PodStatus, next: PodStatus): PodStatus {
   const { phase: _phase, reason: _reason, message: _message, ...rest } = next;
   const held: PodStatus = { ...rest };
@@ -18,7 +18,7 @@ export function notYetOver({ phase, reason, message }: PodStatus, next: PodStatu
   return held;
 }
 
-/** What has to change in a recorded status; undefined: nothing. */
+/** Returns the status patch, or undefined if nothing changed. */
 export function statusPatch(uid: string, base: PodStatus, next: PodStatus): object | undefined {
   const patch: Record<string, unknown> = {};
   const from = base as Readonly<Record<string, unknown>>;
@@ -27,7 +27,7 @@ export function statusPatch(uid: string, base: PodStatus, next: PodStatus): obje
     if (key === "conditions" || deepEqual(from[key], to[key])) continue;
     patch[key] = to[key];
   }
-  // The server merges these by their address, where others go as a whole.
+  // These lists are merged by IP rather than replaced, so old entries need explicit deletion.
   for (const key of ["podIPs", "hostIPs"] as const) {
     if (patch[key] !== undefined) patch[key] = withoutOld(base[key] ?? [], next[key] ?? []);
   }
@@ -50,7 +50,7 @@ function withoutOld(base: readonly Address[], next: readonly Address[]): object[
   return [...next, ...gone.map(({ ip }) => ({ $patch: "delete", ip }))];
 }
 
-/** Conditions that are taken away again. */
+/** Transient conditions, which the patch must delete. */
 const PASSING: ReadonlySet<string> = new Set(["PodResizePending", "PodResizeInProgress"]);
 
 /** True if the condition records termination by the kubelet. */
@@ -58,7 +58,7 @@ function isOwnDisruption({ type, reason }: PodCondition): boolean {
   return type === "DisruptionTarget" && reason === "TerminationByKubelet";
 }
 
-/** Fields that a condition had and has not any more are taken away by null. */
+/** Returns the changed conditions, with removed fields set to null. */
 function changedConditions(base: readonly PodCondition[], next: readonly PodCondition[]): object[] {
   const changed: object[] = [];
   for (const condition of next) {
@@ -78,7 +78,7 @@ function changedConditions(base: readonly PodCondition[], next: readonly PodCond
   return changed;
 }
 
-/** Others' conditions first, as they are recorded, then the kubelet's. */
+/** Orders external conditions first, then the kubelet's. */
 function orderOf(base: readonly PodCondition[], next: readonly PodCondition[]): object[] {
   const others = base.filter(({ type }) => !OWN_CONDITIONS.has(type));
   const own = next.filter((c) => OWN_CONDITIONS.has(c.type) || isOwnDisruption(c));

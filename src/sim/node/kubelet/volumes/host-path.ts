@@ -2,11 +2,11 @@ import { machinePath } from "../../../../shared/text/path";
 import type { Disk } from "../../../kernel/disk";
 import { ALL_DEVICES } from "../../runtime/cri/devices";
 
-/** What a node has that lies on no disk, or that every system has. */
+/** Standard paths that exist on every node without being stored on its disk. */
 const SOCKETS = new Set(
   "/dev/log /run/containerd/containerd.sock /run/dbus/system_bus_socket /run/systemd/notify".split(" "),
 );
-/** Those above them are there, too. */
+/** Parent directories are implied. */
 const FOLDERS = (
   "/boot /dev/disk/by-id /dev/disk/by-path /dev/hugepages /dev/mapper /dev/net /dev/pts /dev/shm /etc/apt " +
   "/etc/cni/net.d /etc/containerd /etc/kubernetes/manifests /etc/ssl/certs /etc/ssl/private /etc/systemd/system " +
@@ -17,7 +17,7 @@ const FOLDERS = (
   "/var/lib/kubelet/pod-resources /var/lib/kubelet/pods /var/log/containers /var/log/journal /var/log/pods " +
   "/var/spool /var/tmp"
 ).split(" ");
-/** What the kernel shows there is not listed here. */
+/** Paths under /proc and /sys are not enumerated. */
 const SHOWN = /^\/(?:proc|sys)\//;
 
 /**
@@ -27,12 +27,12 @@ const SHOWN = /^\/(?:proc|sys)\//;
  */
 export function hostPathProblem(disk: Disk, path: string, type: string): string | undefined {
   const plain = machinePath(path.replace(/\/+$/, ""));
-  const usual = plain.replace(/^\/var\/run(?=\/|$)/, "/run");
+  const canonical = plain.replace(/^\/var\/run(?=\/|$)/, "/run");
   const isFile = disk.read(plain) !== undefined || disk.log(plain) !== undefined;
   const isFolder = (): boolean =>
     plain === "" ||
     SHOWN.test(plain) ||
-    FOLDERS.some((folder) => folder === usual || folder.startsWith(`${usual}/`)) ||
+    FOLDERS.some((folder) => folder === canonical || folder.startsWith(`${canonical}/`)) ||
     disk.list(`${plain}/`).length > 0 ||
     disk.listLogs(`${plain}/`).length > 0;
   const wrong = (what: string): string => `hostPath type check failed: ${path} is not a ${what}`;
@@ -51,13 +51,13 @@ export function hostPathProblem(disk: Disk, path: string, type: string): string 
     case "File":
       return isFile ? undefined : wrong("file");
     case "Socket":
-      return SOCKETS.has(usual) ? undefined : wrong("socket file");
+      return SOCKETS.has(canonical) ? undefined : wrong("socket file");
     case "CharDevice":
       return ALL_DEVICES.some((name) => plain === `/dev/${name}`) ? undefined : wrong("character device");
     case "BlockDevice":
       return wrong("block device");
     default:
-      // Whatever is there; the runtime makes a folder of what is not.
+      // Accept any type. The runtime creates a directory for a missing path.
       if (!isFile && !isFolder()) disk.write(`${plain}/`, "");
       return undefined;
   }

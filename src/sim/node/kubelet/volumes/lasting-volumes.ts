@@ -8,16 +8,16 @@ import type { Task } from "../../../kernel/task";
 import type { VolumeParts } from "./volume-parts";
 import { volumePath } from "./volume-paths";
 
-/** Why a volume is not there yet. */
+/** The reason that a volume is not mounted yet. */
 export type MountProblem =
-  /** It went wrong, in the words of its Event. */
+  /** The mount failed. `text` is the Event message. */
   | { readonly kind: "failed"; readonly text: string }
-  /** What it is cannot even be looked up: its pod is tried again later. */
+  /** The volume could not be resolved, so the pod sync is retried. */
   | { readonly kind: "unknown"; readonly text: string }
   /** The volume must be attached first. `asked` is true once attachment has been requested. */
   | { readonly kind: "unattached"; readonly asked: boolean; readonly hasNoDriver?: true };
 
-/** Where a volume lies on its node. */
+/** A volume's mount point on the node. */
 export interface MountPlace {
   readonly path: string;
   readonly readOnly: boolean;
@@ -28,19 +28,19 @@ export interface MountPlace {
 export interface LastingVolumes {
   /** Value of `node.status.volumesInUse`: attachable volumes that pods use or await. Replaced on change. */
   readonly inUse: readonly string[];
-  /** Mounts a volume for a pod; undefined: it is there. */
+  /** Mounts a volume for a pod. Returns undefined on success. */
   mount(pod: Pod, volume: Volume): Task<MountProblem | undefined>;
   /** Where a volume is mounted for a pod. */
   placeOf(uid: string, volume: string): MountPlace | undefined;
-  /** Lets file systems grow with their disks. */
+  /** Expands file systems after a disk resize. */
   grow(pod: Pod): Task;
-  /** A pod needs its volumes no more. */
+  /** Unmounts a pod's volumes. */
   release(uid: string): void;
-  /** Lets go of disks that are open for pods that went while no kubelet ran. */
+  /** Releases the disks of pods deleted while the kubelet was down. */
   settle(): void;
 }
 
-/** The code of it. */
+/** The lazily loaded implementation. */
 export const lastingVolumes = new Lazy<(parts: VolumeParts) => LastingVolumes>(
   "the code of volumes that outlive their pods",
 );

@@ -15,15 +15,15 @@ export interface VolumeFile {
   readonly uid: number;
 }
 
-/** By their paths in the volume. */
+/** Files by path within the volume. */
 export type VolumeFiles = ReadonlyMap<string, VolumeFile>;
 
-/** Files that are as they were are not written again (`pkg/volume/util/atomic_writer.go` shouldWritePayload). */
+/** Used to skip rewriting unchanged files (`pkg/volume/util/atomic_writer.go` shouldWritePayload). */
 export function sameFiles(before: VolumeFiles | undefined, now: VolumeFiles): boolean {
   return before?.size === now.size && [...now].every(([path, file]) => deepEqual(before.get(path), file));
 }
 
-/** Where the contents come from. */
+/** The data sources of volume files. */
 export interface VolumeSources {
   readonly client: RestClient;
   readonly config: ConfigSources;
@@ -37,14 +37,14 @@ type FieldItems = NonNullable<NonNullable<Volume["downwardAPI"]>["items"]>;
 
 const DEFAULT_MODE = 0o644;
 
-/** A reference to a ConfigMap or Secret, whoever makes it. */
+/** A direct or projected reference to a ConfigMap or Secret. */
 interface Reference {
   readonly name?: string | undefined;
   readonly items?: KeyItems | undefined;
   readonly optional?: boolean | undefined;
 }
 
-/** The files of a volume; or, in the words of its plugin, why there are none. */
+/** Builds a volume's files, or returns the volume plugin's error message. */
 export function* volumeFiles(volume: Volume, sources: VolumeSources): Task<Result<VolumeFiles, string>> {
   const { configMap, secret, downwardAPI, projected } = volume;
   const mode = (configMap ?? secret ?? downwardAPI ?? projected)?.defaultMode ?? DEFAULT_MODE;
@@ -126,21 +126,21 @@ class Writer {
       ...(expirationSeconds === undefined ? {} : { expirationSeconds }),
     };
     const account = pod.spec.serviceAccountName ?? "default";
-    const answer = yield* client.createSubresource<TokenRequest>(
+    const response = yield* client.createSubresource<TokenRequest>(
       serviceAccounts,
       namespace,
       account,
       "token",
       { apiVersion: "authentication.k8s.io/v1", kind: "TokenRequest", metadata: {}, spec },
     );
-    if (!answer.ok) {
-      this.errors.push(`failed to fetch token: ${answer.error.message ?? ""}`);
+    if (!response.ok) {
+      this.errors.push(`failed to fetch token: ${response.error.message ?? ""}`);
       return;
     }
-    // Who is not root has to be able to read it, and nobody else.
+    // Restrict the token to the pod's user or fsGroup, if one is set.
     const user = soleUser(pod);
     const isPrivate = user !== undefined || pod.spec.securityContext?.fsGroup !== undefined;
-    this.#put(path, answer.value.status?.token ?? "", isPrivate ? 0o600 : this.#mode, user ?? 0);
+    this.#put(path, response.value.status?.token ?? "", isPrivate ? 0o600 : this.#mode, user ?? 0);
   }
 }
 

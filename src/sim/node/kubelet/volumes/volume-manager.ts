@@ -25,22 +25,22 @@ const RETRY_MAX: Micros = 2 * MINUTE + 2 * SECOND;
 const TOKEN_RENEWAL = 0.8;
 const TOKEN_SECONDS = 3600;
 
-/** What is known of one pod's volumes. */
+/** The volume state of one pod. */
 interface Held {
   pod: Pod;
-  /** Those that are not there yet. */
+  /** Volumes that are not mounted yet. */
   missing: readonly Volume[];
-  /** The token of a pod whose programs are not known to look for it: it is fetched when somebody looks in. */
+  /** A token volume that no program is expected to read. It is fetched on demand. */
   unseen: Volume | undefined;
-  /** How long the next try waits after one that failed. */
+  /** The current retry backoff. */
   backoff: Micros;
   retryAt: Micros;
   /** The result of the last attempt. */
   problems?: Problems;
-  /** When its files are read again. */
+  /** The content refresh timer. */
   timer: KernelEvent | undefined;
   renewTokens: Micros;
-  /** What each volume shows, by its path. */
+  /** The current files by volume path. */
   shown: Map<string, VolumeFiles> | undefined;
 }
 
@@ -52,16 +52,16 @@ interface Held {
 export class VolumeManager {
   readonly #parts: VolumeParts;
   readonly #pods = new Map<string, Held>();
-  /** Once there is a pod that has some. */
+  /** Created when a pod first needs it. */
   lasting: LastingVolumes | undefined;
 
   constructor(parts: VolumeParts) {
     this.#parts = parts;
-    // Pods have some from a kubelet before this one.
+    // Disks may still be mounted from before a kubelet restart.
     if (parts.process.host.devices.size > 0) this.#lastingOnes();
   }
 
-  /** Is all there that a pod's containers mount? If not, `mount` is what to wait for. */
+  /** Whether all of a pod's volumes are mounted. If not, call `mount`. */
   ready(pod: Pod): boolean {
     if (pod.spec.volumes === undefined) return true;
     const held = this.#pods.get(pod.metadata.uid) ?? this.#hold(pod);
@@ -89,7 +89,7 @@ export class VolumeManager {
     return held;
   }
 
-  /** Labels and annotations are seen in volumes soon after they have changed. */
+  /** Refreshes downward API volumes after a label or annotation change. */
   #renewed(held: Held, pod: Pod): void {
     const { labels, annotations } = held.pod.metadata;
     held.pod = pod;
@@ -148,7 +148,7 @@ export class VolumeManager {
     return "failed";
   }
 
-  /** Somebody is about to look at a pod's files: all of them have to be there. */
+  /** Materializes a pod's deferred token volume before its files are accessed. */
   *look(uid: string): Task {
     const held = this.#pods.get(uid);
     if (held?.unseen === undefined) return;
@@ -158,7 +158,7 @@ export class VolumeManager {
     this.#follow(held);
   }
 
-  /** @returns what is wrong with those that could not be made */
+  /** Sets up volumes, and returns the errors of those that failed. */
   *#setUp(held: Held, volumes: readonly Volume[]): Task<Problems> {
     const { pod } = held;
     const config = new ConfigSources(this.#parts.client, pod.metadata.namespace);
@@ -179,13 +179,13 @@ export class VolumeManager {
     return (this.lasting ??= lastingVolumes.get()(this.#parts));
   }
 
-  /** What is behind a volume decides how it is made. */
+  /** Sets up one volume according to its source. */
   *#make(held: Held, volume: Volume, config: ConfigSources): Task<string | undefined> {
     const { process, client, place, hasPaths } = this.#parts;
     const { pod } = held;
     const { host } = process;
     const path = volumePath(pod.metadata.uid, volume);
-    // What an image holds is the runtime's to show.
+    // The runtime mounts image volumes.
     if (path === undefined || volume.image !== undefined) return undefined;
     if (volume.hostPath !== undefined)
       return hostPathProblem(host.disk, path, hasPaths ? "" : (volume.hostPath.type ?? ""));
@@ -203,12 +203,12 @@ export class VolumeManager {
     return undefined;
   }
 
-  /** Has a pod's files read again when they may have changed. `renewal`: when tokens are due; default: they are new. */
+  /** Schedules the next content refresh. `renewal` is when tokens are due; omit it for new tokens. */
   #follow(held: Held, renewal?: Micros): void {
     const { process } = this.#parts;
     const { now } = process;
-    const lives = shown(held).flatMap(tokenTtls);
-    held.renewTokens = now + (renewal ?? Math.min(...lives) * TOKEN_RENEWAL * SECOND);
+    const ttls = shown(held).flatMap(tokenTtls);
+    held.renewTokens = now + (renewal ?? Math.min(...ttls) * TOKEN_RENEWAL * SECOND);
     const { volumes = [] } = held.pod.spec;
     const changes = shown(held).some((volume) => !isApiAccess(volume)) || volumes.some(isLasting);
     const jitter = changes ? process.kernel.rng(`volumes/${process.host.name}`).below(SYNC_FREQUENCY / 2) : 0;
@@ -236,19 +236,19 @@ export class VolumeManager {
     else this.#follow(held, problems.size > 0 ? SYNC_FREQUENCY : undefined);
   }
 
-  /** A pod is gone, and what was in its volumes with it. */
+  /** Removes a deleted pod's volumes. */
   forget(uid: string): void {
     const held = this.#pods.get(uid);
     if (held !== undefined) {
       if (held.timer !== undefined) this.#parts.process.kernel.cancel(held.timer);
       this.#pods.delete(uid);
     }
-    // Also what a kubelet before this one has made.
+    // Include volumes created before a kubelet restart.
     this.#clear((other) => other === uid);
     this.lasting?.release(uid);
   }
 
-  /** Clears away what pods have left that went while no kubelet ran. */
+  /** Removes the volumes of pods deleted while the kubelet was down. */
   forgetAllBut(isKnown: (uid: string) => boolean): void {
     this.#clear((uid) => !isKnown(uid));
     this.lasting?.settle();
@@ -265,7 +265,6 @@ export class VolumeManager {
 
 const NO_FILES: VolumeFiles = new Map();
 
-/** What is wrong with volumes. */
 type Problems = ReadonlyMap<Volume, MountProblem>;
 
 const textOf = (problem: MountProblem): string => ("text" in problem ? problem.text : "");
@@ -285,7 +284,7 @@ export function isApiAccess({ name, projected }: Volume): boolean {
   return projected !== undefined && name.startsWith("kube-api-access-");
 }
 
-/** Seconds for which the tokens in a volume are good. */
+/** The TTLs of a volume's tokens, in seconds. */
 function tokenTtls({ projected }: Volume): readonly number[] {
   return (projected?.sources ?? []).flatMap(({ serviceAccountToken }) =>
     serviceAccountToken === undefined ? [] : [serviceAccountToken.expirationSeconds ?? TOKEN_SECONDS],

@@ -4,16 +4,16 @@ import type { RestClient } from "../../../client/rest-client";
 import type { Process } from "../../../kernel/process";
 import type { PodPlace } from "../containers/pod-fields";
 
-/** What those work with who make volumes. */
+/** Dependencies of the volume manager. */
 export interface VolumeParts {
   readonly process: Process;
   readonly client: RestClient;
   readonly recorder: EventRecorder;
   readonly place: PodPlace;
-  /** The Node object as the API has it. */
+  /** Returns the latest Node object. */
   readonly node: () => Node | undefined;
-  /** Is there whatever a volume needs, of any kind? Else machines have what they have. */
+  /** Treats every volume type as supported. */
   readonly hasAll: boolean;
-  /** Has its disk whatever files and folders pods name? */
+  /** Treats every hostPath as existing. */
   readonly hasPaths: boolean;
 }

@@ -5,7 +5,7 @@ import { err, ok, type Result } from "../../../../shared/result";
 import { expand, valuesOf } from "../containers/expansion";
 import type { LastingVolumes } from "./lasting-volumes";
 
-/** The kinds of volumes that a kubelet makes itself, and the names of their plugins. */
+/** Plugin names of the volume types that the kubelet creates itself. */
 const PLUGINS = {
   emptyDir: "empty-dir",
   configMap: "configmap",
@@ -15,10 +15,10 @@ const PLUGINS = {
   image: "image",
 } as const;
 
-/** Where the volumes of a pod lie on its node (`pkg/kubelet/kubelet_getters.go`). */
+/** The parent of all pod directories (`pkg/kubelet/kubelet_getters.go`). */
 export const PODS = "/var/lib/kubelet/pods/";
 
-/** Where a volume lies on its node; undefined: volumes of this kind are not made here. */
+/** A volume's host path; undefined for types that the kubelet does not create. */
 export function volumePath(uid: string, volume: Volume): string | undefined {
   if (volume.hostPath !== undefined) return volume.hostPath.path;
   for (const kind in PLUGINS) {
@@ -29,19 +29,19 @@ export function volumePath(uid: string, volume: Volume): string | undefined {
   return undefined;
 }
 
-/** What the API or the kubelet writes, programs cannot change. */
+/** Whether a volume is API-backed, and therefore read-only. */
 export function isContent({ configMap, secret, projected, downwardAPI }: Volume): boolean {
   return (configMap ?? secret ?? projected ?? downwardAPI) !== undefined;
 }
 
-/** The file of a file system that stands for the disk itself, where containers get that as a device. */
+/** The file that represents a raw block device. */
 export const DEVICE = "device";
 
-/** Where volumes are mounted that outlive their pods. */
+/** Looks up a persistent volume's mount point. */
 type PlaceOf = LastingVolumes["placeOf"];
 
 /**
- * What a container sees of its pod's volumes (`pkg/kubelet/kubelet_pods.go` makeMounts); the error is that of reason
+ * Builds a container's mounts (`pkg/kubelet/kubelet_pods.go` makeMounts). Errors are reported as
  * CreateContainerConfigError.
  */
 export function containerMounts(

@@ -19,13 +19,13 @@ import type { VolumeFiles } from "./volume-files";
 const SET_GROUP = 0o2000;
 const GROUP_READS = 0o440;
 
-/** Makes an empty folder for a pod's containers, if there is none yet. In memory it goes with the power. */
+/** Creates an emptyDir if needed. A memory-backed one is lost on power-off. */
 export function makeEmptyDir(host: Host, path: string, pod: Pod, { emptyDir }: Volume): void {
   if (volumeAt(host, path) !== undefined) return;
   const { medium, sizeLimit } = emptyDir ?? {};
   const top = owned(pod, 0o777);
   if (medium !== "Memory") {
-    // Nothing keeps programs from writing more than it may hold: the kubelet finds out.
+    // sizeLimit is enforced by eviction, not on write.
     host.disk.provision(path, { ...fileTree(top), disk: host.disk });
     return;
   }
@@ -33,7 +33,7 @@ export function makeEmptyDir(host: Host, path: string, pod: Pod, { emptyDir }: V
   mountsOf(host).set(path, limit > 0 ? fileTree(top, limit) : fileTree(top));
 }
 
-/** Shows these files in a volume, and no others. They are made when somebody looks. */
+/** Replaces a volume's files. The tree is built on first access. */
 export function showFiles(host: Host, path: string, pod: Pod, files: VolumeFiles): void {
   const trees = mountsOf(host);
   const known = trees.get(path);
@@ -48,13 +48,13 @@ export function showFiles(host: Host, path: string, pod: Pod, files: VolumeFiles
   }
 }
 
-/** Where files of one moment lie: `..2026_01_31_12_00_00.1234567890`. */
+/** A timestamped data directory name, e.g. `..2026_01_31_12_00_00.1234567890`. */
 const folderName = (now: Micros, path: string): string =>
   `..${formatTime(now).replace(/Z$/, "").replaceAll(/\D/g, "_")}.${twoHashes(`${now} ${path}`)[0] >>> 0}`;
 
 /**
- * New files take the place of the old ones: who has a part of the volume mounted goes on seeing that. All of them
- * change at once, as they are links to a folder that is another one then (`pkg/volume/util/atomic_writer.go`).
+ * Replaces the files atomically by linking to a new data directory. subPath mounts keep the old content
+ * (`pkg/volume/util/atomic_writer.go`).
  */
 function fill(tree: FileTree, pod: Pod, files: VolumeFiles, name: string): void {
   const { fsGroup } = pod.spec.securityContext ?? {};
@@ -73,7 +73,7 @@ function fill(tree: FileTree, pod: Pod, files: VolumeFiles, name: string): void 
   }
 }
 
-/** A folder of a volume belongs to the pod's `fsGroup`, and so does what is made in it. */
+/** Applies `fsGroup` and the setgid bit to a volume directory. */
 function owned({ spec }: Pod, mode: number): Ownership {
   const gid = spec.securityContext?.fsGroup;
   return gid === undefined ? { mode, uid: 0, gid: 0 } : { mode: mode | SET_GROUP | 0o070, uid: 0, gid };

@@ -7,7 +7,7 @@ import { containersOn } from "../../runtime/shims";
 
 type Mounts = NonNullable<PodSpec["containers"][0]["volumeMounts"]>;
 
-/** A node that is up, with objects of the default namespace, and what its containers have written. */
+/** A booted node, with helpers to create objects and read container logs. */
 function node() {
   const n = testNode();
   n.boot();
@@ -22,12 +22,12 @@ function node() {
     ...n,
     configMap: (name: string, data: Record<string, string>) => put(configMaps, name, data),
     secret: (name: string, data: Record<string, string>) => put(secrets, name, data),
-    /** Lines of the newest container of this name. */
+    /** Returns the log lines of a container's latest instance. */
     log(container: string): string[] {
       const found = containersOn(n.host).findLast((c) => c.config.name === container);
       return (found?.logFile.from(0) ?? []).map(({ text }) => (typeof text === "string" ? text : text()));
     },
-    /** Runs a script in a pod with one volume, to its end. */
+    /** Runs a script to completion in a pod with one volume. */
     once(
       volume: Partial<Volume>,
       script: string,
@@ -47,8 +47,8 @@ function node() {
   };
 }
 
-describe("what a container finds in its volumes", () => {
-  it("is a ConfigMap's data, or those keys that are named, under the paths that are given", () => {
+describe("a volume", () => {
+  it("exposes all ConfigMap keys, or the selected items at their paths", () => {
     const n = node();
     n.configMap("conf", { greeting: "hello", other: "x" });
     expect(n.once({ configMap: { name: "conf" } }, "ls /v; cat /v/greeting")).toEqual([
@@ -65,7 +65,7 @@ describe("what a container finds in its volumes", () => {
     ]);
   });
 
-  it("is a Secret's data, decoded, which nobody can change", () => {
+  it("exposes decoded Secret data read-only", () => {
     const n = node();
     n.secret("login", { user: "YW5uYQ==" });
     const lines = n.once(
@@ -76,7 +76,7 @@ describe("what a container finds in its volumes", () => {
     expect(lines.join("\n")).toMatch(/sh: can't create \/v\/user: Read-only file system/);
   });
 
-  it("is what the pod says of itself, and the node's amounts where the pod has none", () => {
+  it("exposes downward API fields, defaulting limits to node allocatable", () => {
     const n = node();
     const items = [
       { path: "labels", fieldRef: { fieldPath: "metadata.labels" } },
@@ -87,7 +87,7 @@ describe("what a container finds in its volumes", () => {
     expect(n.once({ projected: { sources } }, "cat /v/name; echo; cat /v/cpu")).toEqual(["once", "4"]);
   });
 
-  it("is shared by the containers of a pod, and outlives them, not the pod", () => {
+  it("of type emptyDir is shared by containers and removed with the pod", () => {
     const n = node();
     const volumeMounts = [{ name: "v", mountPath: "/v" }];
     n.create("p", {
@@ -107,7 +107,7 @@ describe("what a container finds in its volumes", () => {
     expect(n.host.disk.list("/var/lib/kubelet/pods/")).toEqual([]);
   });
 
-  it("belongs to the pod's fsGroup, so that its users can write", () => {
+  it("is writable by the pod's fsGroup", () => {
     const n = node();
     const securityContext = { runAsUser: 1000, fsGroup: 2000 };
     const lines = n.once({ emptyDir: {} }, "touch /v/x && echo fine; touch /etc/x", {}, { securityContext });
@@ -120,7 +120,7 @@ describe("what a container finds in its volumes", () => {
     ).toEqual(["fine"]);
   });
 
-  it("is a part of it, named after a variable", () => {
+  it("supports subPathExpr", () => {
     const n = node();
     n.create("p", {
       volumes: [{ name: "v", emptyDir: {} }],
@@ -146,7 +146,7 @@ describe("what a container finds in its volumes", () => {
   });
 });
 
-it("follows a ConfigMap late, but for parts of a volume and variables", () => {
+it("eventually reflects ConfigMap updates, unlike subPath mounts and env vars", () => {
   const n = node();
   n.configMap("conf", { key: "old" });
   const script = "while true; do echo $(cat /v/key) $(cat /part) $KEY; sleep 10; done";
@@ -170,7 +170,7 @@ it("follows a ConfigMap late, but for parts of a volume and variables", () => {
   expect(n.log("main").at(-1)).toBe("new old old");
 });
 
-it("a node has the folders and devices that every system has", () => {
+it("mounts standard host directories and devices", () => {
   const n = node();
   const volumes = [
     ["/sys/fs/bpf", "Directory"],
@@ -185,7 +185,7 @@ it("a node has the folders and devices that every system has", () => {
   expect(n.pod("p").status.phase).toBe("Running");
 });
 
-describe("a pod waits for", () => {
+describe("a pod with a missing volume source", () => {
   it.each<[string, Partial<Volume>, string]>([
     ["a ConfigMap", { configMap: { name: "no" } }, 'configmap "no" not found'],
     ["a Secret", { secret: { secretName: "no" } }, 'secret "no" not found'],
@@ -195,12 +195,12 @@ describe("a pod waits for", () => {
       "configmap references non-existent config key: no",
     ],
     [
-      "all that is projected",
+      "all projected sources",
       { projected: { sources: [{ configMap: { name: "no" } }, { secret: { name: "nor" } }] } },
       '[configmap "no" not found, secret "nor" not found]',
     ],
     [
-      "a folder of the node",
+      "a hostPath directory",
       { hostPath: { path: "/data/x", type: "Directory" } },
       "hostPath type check failed: /data/x is not a directory",
     ],
@@ -209,7 +209,7 @@ describe("a pod waits for", () => {
       { hostPath: { path: "/var/run/docker.sock", type: "Socket" } },
       "hostPath type check failed: /var/run/docker.sock is not a socket file",
     ],
-  ])("%s that is not there, and says so", (_what, volume, why) => {
+  ])("waits for %s and reports it", (_what, volume, why) => {
     const n = node();
     n.configMap("conf", {});
     n.create("p", { volumes: [{ name: "v", ...volume }], containers: [web()] });
@@ -219,7 +219,7 @@ describe("a pod waits for", () => {
     expect(n.messages("p")).toEqual([`MountVolume.SetUp failed for volume "v" : ${why}`]);
   });
 
-  it("a ConfigMap until it is there, unless it is optional", () => {
+  it("waits until the ConfigMap exists, unless it is optional", () => {
     const n = node();
     const configMap = { name: "late" };
     n.create("p", { volumes: [{ name: "v", configMap }], containers: [web()] });
@@ -233,7 +233,7 @@ describe("a pod waits for", () => {
     n.until(() => n.running().includes("p/web"), 15);
   });
 
-  it("nothing more when it is deleted", () => {
+  it("stops waiting when it is deleted", () => {
     const n = node();
     n.create("p", { volumes: [{ name: "v", configMap: { name: "no" } }], containers: [web()] });
     n.run(20);
@@ -242,11 +242,11 @@ describe("a pod waits for", () => {
   });
 });
 
-describe("a folder with a limit", () => {
+describe("an emptyDir with sizeLimit", () => {
   const write = "dd if=/dev/zero of=/v/big bs=1M count=10; echo $?; sleep 1000";
   const volumeMounts = [{ name: "v", mountPath: "/v" }];
 
-  it("has its pod evicted when more is in it", () => {
+  it("causes eviction when it exceeds the limit", () => {
     const n = node();
     const emptyDir = { sizeLimit: "5Mi" };
     n.create("p", { volumes: [{ name: "v", emptyDir }], containers: [shell(write, { volumeMounts })] });
@@ -257,7 +257,7 @@ describe("a folder with a limit", () => {
     expect(n.running()).toEqual([]);
   });
 
-  it("takes no more than that if it is in memory", () => {
+  it("rejects writes beyond the limit if it is memory-backed", () => {
     const n = node();
     const emptyDir = { sizeLimit: "5Mi", medium: "Memory" };
     n.create("p", { volumes: [{ name: "v", emptyDir }], containers: [shell(write, { volumeMounts })] });
@@ -267,7 +267,7 @@ describe("a folder with a limit", () => {
   });
 });
 
-it("shows a thousand files, and keeps a folder on the disk when the power fails", () => {
+it("mounts 1000 files, and keeps a disk-backed emptyDir across a power failure", () => {
   const n = node();
   const data = Object.fromEntries(Array.from({ length: 1000 }, (_, i) => [`key-${i}`, String(i)]));
   n.configMap("many", data);
@@ -299,10 +299,10 @@ it("shows a thousand files, and keeps a folder on the disk when the power fails"
   expect(n.log("main").join(" ")).not.toContain("lost");
 });
 
-describe("an image as a volume", () => {
+describe("an image volume", () => {
   const volume = { image: { reference: "nginx:1.29", pullPolicy: "IfNotPresent" } };
 
-  it("shows the image's files, which nobody can change", () => {
+  it("exposes the image's files read-only", () => {
     const n = node();
     const lines = n.once(volume, "cat /v/etc/nginx/nginx.conf; echo x >/v/x; mount | grep /v");
     expect(lines.join("\n")).toMatch(
@@ -311,7 +311,7 @@ describe("an image as a volume", () => {
     expect(n.messages("once")[0]).toBe('Pulling image "nginx:1.29"');
   });
 
-  it("has its pod wait until there is one", () => {
+  it("keeps the pod waiting if the image does not exist", () => {
     const n = node();
     const containers = [shell("ls /v", { volumeMounts: [{ name: "v", mountPath: "/v" }] })];
     const missing = { image: { reference: "nginx:nope", pullPolicy: "IfNotPresent" } };

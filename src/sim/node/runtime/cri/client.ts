@@ -20,12 +20,12 @@ const REQUEST_TIMEOUT: Micros = 2 * MINUTE;
 
 /** Options of one call. */
 export interface CriCallOptions {
-  /** The caller's limit; default 2 min. 0: none. */
+  /** Defaults to 2 minutes; 0 disables the timeout. */
   readonly timeout?: Micros;
   readonly quiet?: boolean;
 }
 
-/** A client of the host's runtime socket: calls give a result; a broken connection is an `Unavailable` error. */
+/** A CRI client for the host's runtime socket. Connection failures are returned as `Unavailable`. */
 export class CriClient {
   readonly #channel: Channel;
 
@@ -41,16 +41,16 @@ export class CriClient {
     const request = { method, ...params };
     const timeout = options.timeout ?? REQUEST_TIMEOUT;
     const callOptions = options.quiet === undefined ? { timeout } : { timeout, quiet: options.quiet };
-    const answer = yield* this.#channel.call(request, callOptions);
-    return answer.ok ? (answer.value as CriResult<M>) : err(transportError(answer.error));
+    const response = yield* this.#channel.call(request, callOptions);
+    return response.ok ? (response.value as CriResult<M>) : err(transportError(response.error));
   }
 
-  /** Begins a session in a container, or with a pod's ports: a `CriResult` of null, then its stream. */
+  /** Starts an exec, attach or port-forward session. A null `CriResult` precedes the stream. */
   session(request: CriExecRequest | CriAttachRequest | CriPortForwardRequest): Exchange {
     return this.#channel.start(request, { timeout: 0 });
   }
 
-  /** Opens the stream of container events; its inbox gives `ContainerEvent`s until the runtime goes. */
+  /** Streams `ContainerEvent`s until the runtime exits. */
   events(): Exchange {
     const request: CriEventsRequest = { method: "GetContainerEvents" };
     return this.#channel.start(request, { timeout: 0 });
@@ -68,7 +68,7 @@ function transportError(error: TransportError): CriError {
   return { code: "Unavailable", message: `connection error: desc = "transport: ${why}` };
 }
 
-/** A CRI error as Go prints it. */
+/** Formats a CRI error like grpc-go. */
 export function criErrorText(error: CriError): string {
   return `rpc error: code = ${error.code} desc = ${error.message}`;
 }

@@ -1,6 +1,6 @@
 import { memoize } from "../../../../shared/data/memoize";
 
-/** Under which name a host accounts for a container's processes; the kubelet reads use by these, as cAdvisor does. */
+/** A container's cgroup name. The kubelet reads usage by cgroup, like cAdvisor. */
 export function containerGroup(podUid: string, container: string): string {
   return `kubepods/${podUid}/${container}`;
 }

@@ -5,10 +5,10 @@ import type { Host } from "../../../kernel/host";
 
 export const CPU_STATE = "/var/lib/kubelet/cpu_manager_state";
 
-/** Lists of processors by container, by the uid of its pod. */
+/** CPU sets by pod UID and container. */
 export type CpuEntries = Readonly<Record<string, Readonly<Record<string, string>>>>;
 
-/** `0,2-3` as numbers, of those that a machine has. */
+/** Parses a CPU list such as `0,2-3`, ignoring CPUs that the host lacks. */
 export const cpusIn = (host: Host, list: string): readonly number[] =>
   allCpus(host).filter((cpu) =>
     list.split(",").some((part) => {
@@ -49,7 +49,7 @@ export function cpuState({
   };
 }
 
-/** The list of a container: its own, or the one that all others share. */
+/** A container's exclusive CPU set, or the shared pool. */
 export function cpusOf(host: Host, podUid: string, container: string): string {
   const state = cpuState(host);
   return textIn(state?.entries[podUid], container) || state?.shared || cpuList(allCpus(host));

@@ -1,6 +1,6 @@
 /** Character devices, by path under /dev. */
 
-/** What the runtime gives every container. */
+/** Devices available in every container. */
 export const DEFAULT_DEVICES: readonly string[] = [
   "full",
   "null",
@@ -11,7 +11,7 @@ export const DEFAULT_DEVICES: readonly string[] = [
   "zero",
 ];
 
-/** What a machine has, and a privileged container on it. */
+/** Devices available on the host and in privileged containers. */
 export const ALL_DEVICES: readonly string[] = [
   ...DEFAULT_DEVICES,
   ..."console fuse kmsg loop-control mapper/control mem net/tun".split(" "),

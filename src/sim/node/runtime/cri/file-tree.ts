@@ -6,14 +6,14 @@ import type { Disk } from "../../../kernel/disk";
 import type { Host } from "../../../kernel/host";
 import type { Micros } from "../../../kernel/time";
 
-/** Whose a file is, and who may do what with it. */
+/** A file's owner and permissions. */
 export interface Ownership {
   readonly mode: number;
   readonly uid: number;
   readonly gid: number;
 }
 
-/** The same, as it can be changed. */
+/** Mutable `Ownership`. */
 interface Owned extends Ownership {
   mode: number;
   uid: number;
@@ -22,11 +22,11 @@ interface Owned extends Ownership {
 
 export interface FileNode extends Owned {
   readonly kind: "file";
-  /** Text, or what only the programs read that write such files. */
+  /** Text, or a program-specific object. */
   content: string | object;
-  /** When a program has last written it. */
+  /** The modification time. */
   changed?: Micros | undefined;
-  /** It keeps nothing of what is written. */
+  /** Writes to a device are discarded. */
   readonly isDevice?: true;
 }
 
@@ -35,7 +35,7 @@ export interface FolderNode extends Owned {
   readonly entries: Map<string, TreeNode | LinkNode>;
 }
 
-/** Another name of what lies at a path, which begins in the link's own folder. Only the kubelet makes some. */
+/** A relative symlink. Only the kubelet creates these. */
 interface LinkNode {
   readonly kind: "link";
   readonly target: string;
@@ -43,25 +43,25 @@ interface LinkNode {
 
 export type TreeNode = FileNode | FolderNode;
 
-/** One file system: its top, and how much is in it. */
+/** A file system's root and usage. */
 export interface FileTree {
   readonly root: FolderNode;
-  /** Bytes that it may hold. */
+  /** The capacity in bytes. */
   limit: number;
   used: number;
-  /** How much of that is text, which a page has to keep: see `TEXTS`. */
+  /** The portion stored as text in browser memory, limited by `TEXTS`. */
   texts: number;
   /** The machine's disk, if the tree uses space on it. */
   disk?: Disk;
-  /** The disk from outside that it lies on; once that is gone, nothing of it can be reached any more. */
+  /** The attached backing device. I/O fails once it is detached. */
   readonly device?: { readonly gone: boolean };
   /** The source shown by `mount`, e.g. `/dev/vdb ext4`. Defaults to the machine's disk or memory. */
   readonly origin?: string;
 }
 
-/** Far more than anybody writes into a pod; a page's memory is not a machine's disk. */
+/** Caps stored text, because file contents use browser memory. */
 export const TEXTS = 16_000_000;
-/** What a node has for pods. */
+/** The node disk space available to pods. */
 const DISK = 94 * 1024 * 1024 * 1024;
 
 export function fileTree(root: Ownership, limit: number = DISK): FileTree {
@@ -72,7 +72,7 @@ export function folderNode({ mode, uid, gid }: Ownership): FolderNode {
   return { kind: "folder", mode, uid, gid, entries: new Map() };
 }
 
-/** The node at a path below another one; undefined: there is none. */
+/** Resolves a path relative to `from`. Returns undefined if it does not exist. */
 export function nodeAt(from: TreeNode, path: string): TreeNode | undefined {
   let node: TreeNode | undefined = from;
   for (const name of path.split("/")) {
@@ -83,13 +83,13 @@ export function nodeAt(from: TreeNode, path: string): TreeNode | undefined {
   return node;
 }
 
-/** What a folder has under a name: where that is a link, what it leads to. */
+/** Looks up a directory entry, following symlinks. */
 function entryOf(folder: FolderNode, name: string): TreeNode | undefined {
   const entry = folder.entries.get(name);
   return entry?.kind === "link" ? nodeAt(folder, entry.target) : entry;
 }
 
-/** The folder at a path, made with those above it where there is none; undefined: a file is in the way. */
+/** Like `mkdir -p`. Returns undefined if a path component is a file. */
 export function makeFolders(from: TreeNode, path: string, made: Ownership): FolderNode | undefined {
   let node = from;
   for (const name of path.split("/")) {
@@ -102,10 +102,10 @@ export function makeFolders(from: TreeNode, path: string, made: Ownership): Fold
   return node.kind === "folder" ? node : undefined;
 }
 
-/** A file system, or what makes it when somebody looks. */
+/** A file system, or a factory that builds it on first access. */
 type Mounted = FileTree | (() => FileTree);
 
-/** File systems in the memory of a host since it has power, by the path where they are mounted. */
+/** Each host's mounts for the current boot, by path. */
 const mounted = new WeakMap<Host, { readonly boot: number; readonly trees: Map<string, Mounted> }>();
 
 export function mountsOf(host: Host): Map<string, Mounted> {
@@ -116,7 +116,7 @@ export function mountsOf(host: Host): Map<string, Mounted> {
   return trees;
 }
 
-/** The volume at a path of a host: mounted there, or on its disk; undefined: there is none of its own. */
+/** Returns the volume mounted or stored at a host path, if any. */
 export function volumeAt(host: Host, path: string): FileTree | undefined {
   const trees = mountsOf(host);
   const found = trees.get(path);

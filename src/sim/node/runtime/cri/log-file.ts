@@ -3,20 +3,20 @@ import type { Micros } from "../../../kernel/time";
 import { formatMicroTime } from "../../../api/notation/time";
 import type { SandboxConfig } from "./types";
 
-/** One line of a log. What is seldom read (a line a request) is put into words when it is. */
+/** A log line. Rarely read lines, such as access logs, are formatted lazily. */
 export interface LogLine {
   readonly at: Micros;
   readonly text: string | (() => string);
 }
 
-/** Lines that a file keeps; the runtime of a real node keeps megabytes. */
+/** The number of lines retained. Real nodes keep megabytes. */
 const MAX_LINES = 1000;
-/** The oldest lines go this many at once. */
+/** Old lines are dropped in batches of this size. */
 const DROPPED = 250;
 
 /**
- * What one container instance has written, as a file on its host's disk: the runtime appends, the kubelet reads.
- * It stays when the process ends and, but for its last lines, when the machine loses its power.
+ * The log of one container instance, written by the runtime and read by the kubelet. It survives process exit and,
+ * except for unflushed lines, power loss.
  */
 export class LogFile implements GrowingFile {
   #lines: LogLine[] = [];
@@ -36,7 +36,7 @@ export class LogFile implements GrowingFile {
     return this.#base + this.#lines.length;
   }
 
-  /** False when its writer has ended. */
+  /** False once the container has exited. */
   get open(): boolean {
     return this.#open;
   }
@@ -50,13 +50,13 @@ export class LogFile implements GrowingFile {
     if (this.#readers.length > 0) this.#wake();
   }
 
-  /** The power of its host went: what was not yet on the disk is lost. */
+  /** Drops unflushed lines on power loss. */
   powerCut(safe: Micros): void {
     const lost = this.#lines.findIndex(({ at }) => at > safe);
     if (lost >= 0) this.#lines = this.#lines.slice(0, lost);
   }
 
-  /** As `cat` on its host shows it. Models cri-api: the format of CRI's log files. */
+  /** Renders the file in the CRI log format. */
   asText(): string {
     return this.#lines
       .map(
@@ -66,7 +66,7 @@ export class LogFile implements GrowingFile {
       .join("");
   }
 
-  /** The end of what was written: so many lines, and so many characters at most. */
+  /** Returns the last `lines` lines, limited to `length` characters. */
   tail(lines: number, length: number): string {
     const texts = this.#lines
       .slice(-lines)
@@ -74,18 +74,18 @@ export class LogFile implements GrowingFile {
     return texts.join("").slice(-length);
   }
 
-  /** Its writer has ended: nothing more will come. */
+  /** Marks the end of the log. */
   close(): void {
     this.#open = false;
     this.#wake();
   }
 
-  /** The lines from a position on that are still kept. */
+  /** Returns the retained lines starting at `position`. */
   from(position: number): readonly LogLine[] {
     return this.#lines.slice(Math.max(0, position - this.#base));
   }
 
-  /** Calls once, at the next line or when it is closed. */
+  /** Registers a one-shot callback for the next append or close. */
   onChange(reader: () => void): void {
     this.#readers.push(reader);
   }
@@ -97,7 +97,7 @@ export class LogFile implements GrowingFile {
   }
 }
 
-/** The other name of a container's log, by which collectors find it (`pkg/kubelet/kuberuntime/legacy.go`). */
+/** The symlink path used by log collectors (`pkg/kubelet/kuberuntime/legacy.go`). */
 export function logLink(
   { namespace, name }: Pick<SandboxConfig, "namespace" | "name">,
   container: string,
@@ -106,7 +106,7 @@ export function logLink(
   return `/var/log/containers/${name}_${namespace}_${container}-${id}.log`;
 }
 
-/** Where the log of a container's attempt is on its host (`pkg/kubelet/kuberuntime/helpers.go`). */
+/** The log path of a container instance (`pkg/kubelet/kuberuntime/helpers.go`). */
 export function logPath(
   sandbox: Pick<SandboxConfig, "namespace" | "name" | "podUid">,
   container: string,

@@ -1,2 +1,2 @@
-/** Without a configuration in this folder a machine has no network for pods. */
+/** The CNI config directory. Pod networking requires a file here. */
 export const CNI_FOLDER = "/etc/cni/net.d/";

@@ -8,6 +8,6 @@ export interface NfsRequest {
 }
 
 export interface NfsResponse {
-  /** undefined: it has no such folder. */
+  /** Undefined if the export does not exist. */
   readonly tree: FileTree | undefined;
 }

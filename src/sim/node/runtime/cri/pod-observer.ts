@@ -22,7 +22,7 @@ export type ContainerEvent =
   | { readonly kind: "back-off"; readonly of: "restart" | "pull"; readonly until: Micros }
   | { readonly kind: "blocked"; readonly reason: string }
   | { readonly kind: "start" | "start-error"; readonly attempt: number }
-  /** The first cause in a run is the one that counts. */
+  /** Only the first cause per container run is used. */
   | { readonly kind: "stop-cause"; readonly cause: StopCause }
   | { readonly kind: "sigterm"; readonly killAt: Micros }
   | { readonly kind: "exit"; readonly code: number; readonly reason: string };
@@ -34,7 +34,7 @@ export interface ProbeOutcome {
   readonly period: Micros;
 }
 
-/** It must not influence the run. `uid` is the kubelet's, which for a static pod is not its mirror pod's. */
+/** Observers must not affect the run. For static pods, `uid` is the kubelet's UID, not the mirror pod's. */
 export interface PodObserver {
   syncing(pod: Pod): void;
   terminating(uid: string, cause: StopCause): void;

@@ -5,16 +5,16 @@ import type { ContainerConfig, SandboxConfig } from "./types";
 export interface Syscall {
   /** Program start, file open, or any other call. */
   readonly kind: "start" | "read" | "write" | "call";
-  /** Of a call: its name, and its arguments if it is not about a file. */
+  /** For `call`: the syscall name, and the arguments of non-file calls. */
   readonly call?: string | undefined;
   readonly args?: string;
-  /** Of a start: the command line. */
+  /** For `start`: the command line. */
   readonly command?: string;
-  /** Of a start: is it over by now? */
+  /** For `start`: whether the process has exited. */
   readonly isOver?: () => boolean;
-  /** Of a start: does somebody sit before it? */
+  /** For `start`: whether the process has a TTY. */
   readonly tty?: boolean;
-  /** Of a file. */
+  /** The path, for file operations. */
   readonly path?: string;
   readonly sandbox: SandboxConfig;
   readonly container: ContainerConfig;
@@ -33,7 +33,7 @@ export function reportSyscall(host: Host, syscall: () => Syscall): void {
   for (const watcher of all) watcher(event);
 }
 
-/** @returns how to stop watching */
+/** Subscribes to a host's syscalls, and returns an unsubscribe function. */
 export function watchSyscalls(host: Host, watcher: Watcher): () => void {
   const all = watchers.get(host) ?? new Set();
   watchers.set(host, all);

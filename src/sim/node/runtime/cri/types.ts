@@ -11,7 +11,7 @@ export interface DnsConfig {
   readonly servers: readonly string[];
   readonly searches: readonly string[];
   readonly ndots: number;
-  /** Further options. */
+  /** Additional resolver options. */
   readonly options?: readonly string[];
 }
 
@@ -23,39 +23,39 @@ export interface SandboxConfig {
   readonly attempt: number;
   readonly hostNetwork: boolean;
   readonly dns: DnsConfig;
-  /** As they were when it was made. */
+  /** The pod's labels at sandbox creation. */
   readonly labels?: Readonly<Record<string, string>>;
-  /** Name of its machine, if it is not the pod's own. */
+  /** Defaults to the pod name. */
   readonly hostname?: string;
-  /** The name under which DNS knows it, if it does. */
+  /** The pod's FQDN, if it has one. */
   readonly fullName?: string;
-  /** That one is also the name of its machine. */
+  /** `setHostnameAsFQDN` */
   readonly goesByFullName?: boolean;
-  /** Settings of the kernel that hold for its containers alone, by their names. */
+  /** Namespaced sysctls by name. */
   readonly sysctls?: ReadonlyMap<string, string>;
-  /** The address that its machine has for it already. */
+  /** A preassigned pod IP. */
   readonly address?: string;
-  /** More lines of its /etc/hosts. */
+  /** Extra /etc/hosts lines. */
   readonly hosts?: readonly string[];
-  /** Who root of its containers is on the machine, where they have users of their own (`hostUsers: false`). */
+  /** The host UID that container root maps to with `hostUsers: false`. */
   readonly firstUser?: number;
   /** One of containerd's configured runtimes. Undefined selects the default. */
   readonly runtimeHandler?: string;
-  /** Its containers see each other's processes: none of theirs is the first one. */
+  /** The containers share a PID namespace, so none of them is PID 1. */
   readonly sharedProcesses?: boolean;
-  /** Its containers see all processes of their machine. */
+  /** The containers use the host's PID namespace. */
   readonly hostPid?: boolean;
-  /** What its containers may have together. */
+  /** Pod-level resources. */
   readonly resources?: ContainerResources;
-  /** Ports of its machine that lead to one of its own (`port_mappings`). */
+  /** Maps host ports to container ports (`port_mappings`). */
   readonly ports?: ReadonlyMap<number, number>;
 }
 
-/** Whom a process runs as. */
+/** A process's user and groups. */
 export interface RunAs {
   readonly uid: number;
   readonly gid: number;
-  /** Further groups. */
+  /** Supplemental groups. */
   readonly groups: readonly number[];
 }
 
@@ -75,12 +75,12 @@ export interface ContainerResources {
   readonly memoryLimit: number;
 }
 
-/** A folder or file of the host, seen inside a container. */
+/** A host path mounted into a container. */
 export interface Mount {
   readonly containerPath: string;
-  /** On the host: a volume that the kubelet has made (`volumeAt`), or a path of the machine's disk. */
+  /** A kubelet-managed volume (`volumeAt`), or a path on the host's disk. */
   readonly hostPath: string;
-  /** What of the volume is mounted; default: all. */
+  /** Defaults to the volume's root. */
   readonly subPath?: string;
   readonly readOnly?: boolean;
   /** The image whose files are mounted instead of the host's. */
@@ -93,9 +93,9 @@ export interface ContainerConfig {
   readonly name: string;
   /** Reference as in the pod's spec. */
   readonly image: string;
-  /** The runtime's own: what that image is, if it was built here. */
+  /** Set by the runtime to the content name of a locally built image. */
   readonly runs?: string;
-  /** Among whose builds that name is found. */
+  /** The scope in which `runs` is resolved. */
   readonly buildScope?: object;
   /** Restart count of this container when it was created. */
   readonly attempt: number;
@@ -108,26 +108,25 @@ export interface ContainerConfig {
   readonly workingDir?: string;
   /** Omitted fields default to the image's. */
   readonly user?: Partial<RunAs>;
-  /** The container of its pod whose processes it sees. */
+  /** The container whose PID namespace to join. */
   readonly target?: string;
-  /** It may change how the kernel works. */
   readonly privileged?: boolean;
-  /** None of its programs may get more rights than it has itself. */
+  /** Prevents privilege escalation. */
   readonly noNewPrivileges?: boolean;
   /** Changes to the default capabilities. */
   readonly capabilities?: { readonly add?: readonly string[]; readonly drop?: readonly string[] };
-  /** Nothing can be written but in its mounts. */
+  /** `readOnlyRootFilesystem` */
   readonly readOnlyRoot?: boolean;
-  /** The profiles on its node that hold it: by its name that of AppArmor, by its file that of seccomp. */
+  /** Localhost profiles: an AppArmor profile name and a seccomp profile path. */
   readonly apparmor?: string;
   readonly seccomp?: string;
-  /** The runtime's own profile of seccomp holds it. */
+  /** Applies the RuntimeDefault seccomp profile. */
   readonly seccompDefault?: boolean;
-  /** The file with its last words; default: none is read. */
+  /** If unset, no termination message is read. */
   readonly terminationMessage?: { readonly path: string; readonly orLogs: boolean };
   /** Use only the groups listed here, ignoring the user's groups in the image. */
   readonly strictGroups?: boolean;
-  /** What it was made from; none: it is in no pod. */
+  /** The originating spec; absent for containers outside a pod. */
   readonly spec?: {
     readonly container: Container;
     readonly pod: Pick<PodSpec, "containers" | "initContainers" | "restartPolicy" | "securityContext">;
@@ -135,12 +134,12 @@ export interface ContainerConfig {
   };
   /** Detects changes to the container's spec (annotation io.kubernetes.container.hash). */
   readonly hash: string;
-  /** Does it keep its standard input open, for whoever attaches? */
+  /** Keeps stdin open for attach. */
   readonly stdin: boolean;
-  /** The input ends with the first who attaches. */
+  /** Closes stdin after the first attach ends. */
   readonly stdinOnce?: boolean;
   readonly tty: boolean;
-  /** Seconds of grace that it was created with, for a kubelet that no longer knows its pod. */
+  /** The grace period in seconds, for use when the kubelet no longer has the pod spec. */
   readonly gracePeriod: number;
 }
 
@@ -170,11 +169,11 @@ export interface ContainerStatus {
   readonly gracePeriod: number;
   /** The currently applied resources. */
   readonly resources: ContainerResources;
-  /** Whom its first process runs as. */
+  /** The main process's user. */
   readonly user: RunAs;
   readonly state: ContainerState;
   readonly createdAt: Micros;
-  /** 0 before. */
+  /** 0 until the container starts. */
   readonly startedAt: Micros;
   readonly finishedAt: Micros;
   readonly exitCode: number;
@@ -183,7 +182,7 @@ export interface ContainerStatus {
   readonly message: string;
 }
 
-/** All that a runtime has of one pod, newest first. */
+/** A pod's sandboxes and containers, newest first. */
 export interface PodStatus {
   readonly uid: string;
   readonly sandboxes: readonly SandboxStatus[];
@@ -196,9 +195,9 @@ export interface ImageRecord {
   readonly id: string;
   readonly size: number;
   readonly layers: readonly string[];
-  /** Whom its programs run as, by name or number; default: root. */
+  /** A user name or UID. Defaults to root. */
   readonly user?: string;
-  /** Whom they run as instead where root is forbidden. */
+  /** The user to use with `runAsNonRoot`. */
   readonly nonRootUser?: string;
   /** Text appended to Events about the image. */
   readonly note?: string;
@@ -208,9 +207,9 @@ export interface ImageRecord {
   readonly runs?: string;
 }
 
-/** With whom a registry has an agreement. */
+/** Registry credentials. */
 export interface RegistryLogin {
-  /** Its host, or with the path that the login is for. */
+  /** The registry host, optionally with a path prefix. */
   readonly registry: string;
   readonly username: string;
   readonly password: string;
@@ -233,26 +232,26 @@ export interface ContainerStats {
   readonly name: string;
   readonly cpuMilli: number;
   readonly memoryBytes: number;
-  /** In its writable layer. */
+  /** The size of the writable layer. */
   readonly diskBytes: number;
 }
 
 /** Additional information in a `verbose` status response. */
 export interface ContainerDetails {
   readonly id: string;
-  /** Of its first process, on the machine; 0: it does not run. */
+  /** The main process's host PID; 0 if it is not running. */
   readonly pid: number;
   readonly config: ContainerConfig;
 }
 
 export interface ExecResult {
   readonly exitCode: number;
-  /** Both streams. */
+  /** Combined stdout and stderr. */
   readonly output: string;
   readonly stderr: string;
 }
 
-/** Pushed on the stream of GetContainerEvents: something about a pod is not as it was. */
+/** An event on the GetContainerEvents stream. */
 export interface ContainerEvent {
   readonly podUid: string;
   readonly containerId: string;
@@ -272,7 +271,7 @@ export interface CriError {
   readonly message: string;
 }
 
-/** The calls, by name: what goes in and what comes out. */
+/** Request and response types by method. */
 export interface CriCalls {
   RunPodSandbox: { in: { config: SandboxConfig }; out: string };
   StopPodSandbox: { in: { sandboxId: string }; out: null };
@@ -283,7 +282,7 @@ export interface CriCalls {
   StartContainer: { in: { containerId: string }; out: null };
   StopContainer: { in: { containerId: string; timeout: Micros }; out: null };
   RemoveContainer: { in: { containerId: string }; out: null };
-  /** Gives a running container more or less. */
+  /** Resizes a running container. */
   UpdateContainerResources: { in: { containerId: string; resources: ContainerResources }; out: null };
   ListContainers: { in: { podUid: string | undefined }; out: readonly ContainerStatus[] };
   ContainerStatus: { in: { containerId: string }; out: ContainerStatus };
@@ -303,7 +302,7 @@ export interface CriCalls {
 
 export type CriMethod = keyof CriCalls;
 
-/** A request on the socket; the parameters of its method stand beside its name. */
+/** A method name with its parameters. */
 export type CriRequest = {
   [M in CriMethod]: { readonly method: M } & Readonly<CriCalls[M]["in"]>;
 }[CriMethod];
@@ -322,7 +321,7 @@ export interface CriExecRequest {
   readonly tty: boolean;
 }
 
-/** The same with the container's main program. */
+/** Attaches to a container's main process. */
 export interface CriAttachRequest {
   readonly method: "Attach";
   readonly containerId: string;

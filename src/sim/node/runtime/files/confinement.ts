@@ -5,14 +5,14 @@ import type { ContainerConfig } from "../cri/types";
 import { imageOf } from "../image-catalog";
 import { argvOf } from "../programs/shell/environment";
 
-/** Where the kernel keeps the profiles of AppArmor that somebody has loaded, by their names. */
+/** The directory of loaded AppArmor profiles. */
 export const POLICIES = "/sys/kernel/security/apparmor/policy/profiles/";
 
 /** The system calls that are checked against profiles. */
 export type SystemCall = "execve" | "accept" | "mkdir" | "rmdir" | "unlink" | "rename" | "chmod" | "chown";
 
 export interface Confinement {
-  /** Does a profile forbid to read or to write there? */
+  /** Whether a profile denies read or write access to a path. */
   denies(profile: string, right: "r" | "w", path: string): boolean;
   /** True if the container's seccomp profile allows a call. Writes to the kernel log if the profile requests it. */
   allows(host: Host, config: ContainerConfig, call: SystemCall, program: string | undefined): boolean;
@@ -27,7 +27,7 @@ const textAt = (host: Host, path: string): string | undefined => {
 
 const FAILED = "failed to get container spec opts: failed to generate ";
 
-/** Why a container cannot be made whose profile is not on its node. */
+/** Returns the creation error if a container's profile is missing on the node. */
 export function profileProblem(host: Host, { apparmor, seccomp }: ContainerConfig): string | undefined {
   if (apparmor !== undefined && textAt(host, POLICIES + apparmor) === undefined)
     return `${FAILED}apparmor spec opts: apparmor profile not found ${apparmor}`;
@@ -38,11 +38,11 @@ export function profileProblem(host: Host, { apparmor, seccomp }: ContainerConfi
   );
 }
 
-/** The text of a container's own profile of seccomp. */
+/** Reads a container's Localhost seccomp profile. */
 export const seccompOf = (host: Host, { seccomp = "" }: ContainerConfig): string =>
   textAt(host, seccomp) ?? "";
 
-/** @param program who calls; default: whoever was started last */
+/** @param program the caller; defaults to the most recently started program */
 export const mayCall = (host: Host, config: ContainerConfig, call: SystemCall, program?: string): boolean =>
   config.seccomp === undefined || confinement.get().allows(host, config, call, program);
 
@@ -56,6 +56,6 @@ export function startProblem(host: Host, config: ContainerConfig): string | unde
   );
 }
 
-/** Does a container's profile of AppArmor forbid it? */
+/** Whether a container's AppArmor profile denies the access. */
 export const denies = (host: Host, { apparmor }: ContainerConfig, right: "r" | "w", path: string): boolean =>
   apparmor !== undefined && confinement.get().denies(textAt(host, POLICIES + apparmor) ?? "", right, path);

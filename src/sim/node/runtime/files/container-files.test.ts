@@ -29,7 +29,7 @@ const SANDBOX = {
   dns: { servers: [], searches: [], ndots: 5 },
 };
 
-/** A host with a volume of one file, and containers on it. */
+/** Creates a host with a one-file volume, and a factory for container file systems. */
 function machine() {
   const { a: host } = createTestNetwork();
   const volume = fileTree({ ...ROOT, mode: 0o2777, gid: 2000 }, 100);
@@ -53,7 +53,7 @@ const why = (act: () => unknown): string => {
   return "fine";
 };
 
-it("shows each container its own files, and what is mounted to all who mount it", () => {
+it("isolates root file systems and shares mounts", () => {
   const { host, files } = machine();
   const mount = { containerPath: "/data/", hostPath: "/volume" };
   const one = files([mount, { containerPath: "/host", hostPath: "/" }]);
@@ -71,7 +71,7 @@ it("shows each container its own files, and what is mounted to all who mount it"
   expect([one.isFile("/tmp/own"), two.read("/data/own")]).toEqual([false, "mine"]);
 });
 
-it("lets a user do what owners and modes allow", () => {
+it("enforces ownership and permissions", () => {
   const { files } = machine();
   const mounts = [{ containerPath: "/data", hostPath: "/volume" }];
   const own = files(mounts, { uid: 1000, gid: 3000, groups: [2000] });
@@ -92,7 +92,7 @@ it("lets a user do what owners and modes allow", () => {
   expect(why(() => locked.rmdir("/w"))).toBe("Resource busy");
 });
 
-it("is full when it is full, and has room again when something is removed", () => {
+it("enforces the size limit, and frees space on removal", () => {
   const { volume, files } = machine();
   const all = files([{ containerPath: "/data", hostPath: "/volume" }]);
   all.write("/data/a", "a".repeat(60));
@@ -102,7 +102,7 @@ it("is full when it is full, and has room again when something is removed", () =
   expect(volume.used).toBe(60);
 });
 
-it("goes on showing what a path of a volume was when it was mounted", () => {
+it("keeps a subPath mount bound to the original file", () => {
   const { volume, put, files } = machine();
   const file = files([{ containerPath: "/etc/app/note", hostPath: "/volume", subPath: "note" }]);
   const folder = files([{ containerPath: "/logs", hostPath: "/volume", subPath: "a/b" }]);
@@ -113,7 +113,7 @@ it("goes on showing what a path of a volume was when it was mounted", () => {
   expect(makeFolders(volume.root, "a/b", ROOT)?.entries.has("x")).toBe(true);
 });
 
-it("lets owners change who may do what, and root whose it is", () => {
+it("allows chmod for owners and chown for root", () => {
   const { files } = machine();
   const mount = { containerPath: "/data", hostPath: "/volume" };
   const [root, other] = [files([mount]), files([mount], { uid: 1000, gid: 1000 })];

@@ -21,11 +21,11 @@ import { isCapable, processFiles } from "./process-status";
 import { copyBetween, TreeFiles } from "./tree-files";
 
 export interface OwnFiles extends Folders {
-  /** How many bytes its programs have added to what it began with, beside its volumes. */
+  /** Bytes added to the writable layer, excluding volumes. */
   readonly written: number;
 }
 
-/** The files of a container that has just been made. */
+/** Creates a new container's file system. */
 export function containerFiles(
   host: Host,
   { config: sandbox, ip }: { readonly config: SandboxConfig; readonly ip: string },
@@ -34,21 +34,21 @@ export function containerFiles(
   return new ContainerFiles({ host, sandbox, ip }, config, userOf(config));
 }
 
-/** Something that is mounted into a container. */
+/** A mount table entry. */
 interface Mounted<F = Folders> {
-  /** Where, without a slash at the end: "" for the container's own files. */
+  /** The mount point without a trailing slash; "" for the root. */
   readonly at: string;
   readonly files: F;
-  /** The path in `files` that lies there. */
+  /** The source path within `files`. */
   readonly inner: string;
   readonly readOnly: boolean;
 }
 
-/** What is known of a container's first process goes for all of its own. */
+/** All of a container's processes share the `/proc` entry of PID 1. */
 const OWN_PROCESS = /^\/proc\/(?:self(?=\/|$)|\d+(?=\/))/;
-/** Where commands lie. */
+/** Matches executables in the standard bin directories. */
 const COMMANDS = /^\/(?:usr\/)?(?:local\/)?s?bin\/[^/]+$/;
-/** Programs of an image that somebody has taken for files: from then on these count, wherever they go. */
+/** Image programs that were materialized as files, and are now resolved through the file system. */
 const taken = new WeakMap<ContainerConfig, Set<string>>();
 
 export const isTaken = (container: ContainerConfig, program: string): boolean =>
@@ -58,15 +58,15 @@ const WRITE = 2;
 /** Linux's PATH_MAX. */
 const LONGEST_PATH = 4096;
 
-/** The files of a container as its programs see them: its own, and in front of these what is mounted. */
+/** A container's root file system, overlaid with its mounts. */
 class ContainerFiles implements OwnFiles {
   readonly #user: RunAs;
   readonly #host: Host;
   readonly #config: ContainerConfig;
   readonly #sandbox: SandboxConfig;
-  /** Made when somebody looks: many programs read nothing but their volumes. */
+  /** Built lazily, because many programs read only their volumes. */
   readonly #root: () => FileTree;
-  /** How much was in it then; undefined: it is not made yet. */
+  /** The root's initial size; undefined until it is built. */
   #atFirst: number | undefined;
   /** Longest path first. */
   #mounts: readonly Mounted<Folders | (() => Folders)>[];
@@ -79,7 +79,7 @@ class ContainerFiles implements OwnFiles {
     this.#sandbox = sandbox;
     const mounts = config.mounts.map((mount) => mounted(host, mount, user));
     const { terminationMessage } = config;
-    if (terminationMessage !== undefined) mounts.push(lastWords(terminationMessage.path, user));
+    if (terminationMessage !== undefined) mounts.push(terminationLog(terminationMessage.path, user));
     const onTop = (tree: () => FileTree): (() => Folders) =>
       once(() => new TreeFiles(tree(), tree().root, user, host.clock));
     const settings = onTop(
@@ -109,7 +109,7 @@ class ContainerFiles implements OwnFiles {
     this.#mounts = [{ at, files, inner, readOnly }, ...this.#mounts].sort(longestFirst);
   }
 
-  /** Where a path lies. */
+  /** Resolves a path to its mount. */
   #find(path: string): Mounted & { readonly path: string } {
     const plain = path === "/" ? "" : real(path);
     const found = this.#mounts.find(({ at }) => plain === at || plain.startsWith(`${at}/`));
@@ -228,7 +228,7 @@ class ContainerFiles implements OwnFiles {
       this.put(path, new PortableProgram(command));
       return true;
     }
-    // What is known of such an image is only that it is there.
+    // The contents of an unknown image can only be assumed.
     const anything = imageOf(this.#config)?.anything;
     if (anything === undefined || this.#find(path).at !== "" || this.stat(path) !== undefined) return false;
     if (path.includes("*")) return true;
@@ -238,7 +238,7 @@ class ContainerFiles implements OwnFiles {
     return true;
   }
 
-  /** Models lack many folders of their real images, but none of these has any in /root or /tmp. */
+  /** Image models omit many directories, so absence is certain only under /root and /tmp. */
   lacksFolderOf(path: string): boolean {
     const isKnown = /^\/(?:root|tmp)\//.test(path) && imageOf(this.#config)?.anything === undefined;
     return isKnown && !this.isFolder(path.slice(0, path.lastIndexOf("/")));
@@ -267,7 +267,7 @@ class ContainerFiles implements OwnFiles {
     place.files.chown?.(place.path, uid, gid);
   }
 
-  /** A place where rights and owners can be changed, by whom that is up to. */
+  /** Resolves a path for a metadata change. Throws on a read-only mount. */
   #owned(path: string): Mounted & { readonly path: string } {
     const place = this.#find(path);
     if (place.readOnly) throw new FileError(path, "Read-only file system");
@@ -292,7 +292,7 @@ class ContainerFiles implements OwnFiles {
     }));
   }
 
-  /** A place where the user may write a file, new or not. */
+  /** Resolves a path, checking that the user may create or write it. */
   #writable(path: string): Mounted & { readonly path: string } {
     this.#reportSyscall("write", path);
     if (path.length >= LONGEST_PATH) throw new FileError(path, "File name too long");
@@ -303,7 +303,7 @@ class ContainerFiles implements OwnFiles {
     return place;
   }
 
-  /** A place whose name the user may take away. */
+  /** Resolves a path, checking that the user may remove or rename it. */
   #changeable(path: string): Mounted & { readonly path: string } {
     const place = this.#owned(path);
     if (this.#mounts.some(({ at }) => at === real(path))) throw new FileError(path, "Resource busy");
@@ -311,7 +311,7 @@ class ContainerFiles implements OwnFiles {
     return place;
   }
 
-  /** The folder above a path, or above that, which exists. */
+  /** Stats the nearest existing ancestor. */
   #nearest(path: string): FileStat | undefined {
     let above = path;
     do above = above.slice(0, above.lastIndexOf("/"));
@@ -319,14 +319,14 @@ class ContainerFiles implements OwnFiles {
     return this.stat(above === "" ? "/" : above);
   }
 
-  #mustBeAllowed(path: string, stat: FileStat | undefined, wish: number): void {
-    const isDenied = wish === READ && stat?.kind === "file" && denies(this.#host, this.#config, "r", path);
-    if (isDenied || (stat !== undefined && !mayDo(this.#user, stat, wish)))
+  #mustBeAllowed(path: string, stat: FileStat | undefined, access: number): void {
+    const isDenied = access === READ && stat?.kind === "file" && denies(this.#host, this.#config, "r", path);
+    if (isDenied || (stat !== undefined && !mayDo(this.#user, stat, access)))
       throw new FileError(path, "Permission denied");
   }
 }
 
-/** `/var/run` is another name of `/run`. */
+/** Resolves the `/var/run` symlink to `/run`. */
 const real = (path: string): string =>
   path.startsWith("/var/run") ? path.replace(/^\/var(?=\/run(?:\/|$))/, "") : path;
 
@@ -335,10 +335,10 @@ const IN_MEMORY = /\/kubernetes\.io~(?:secret|projected|downward-api)\//;
 
 const isEmptyDir = (path: string): boolean => path.includes("/kubernetes.io~empty-dir/");
 
-/** Volumes that come from outside the machine. */
+/** Matches CSI and NFS volumes. */
 const isLasting = (path: string): boolean => /\/kubernetes\.io~(?:csi|nfs)\//.test(path);
 
-/** What is mounted where, as `/proc/mounts` has it. */
+/** Renders `/proc/mounts`. */
 function mountTable(host: Host, { mounts, readOnlyRoot }: ContainerConfig): string {
   const rights = (readOnly: boolean | undefined): string => (readOnly === true ? "ro" : "rw");
   const rows = [`overlay / overlay ${rights(readOnlyRoot)},relatime 0 0`, "proc /proc proc rw,relatime 0 0"];
@@ -356,7 +356,7 @@ const ROOT = { mode: 0o755, uid: 0, gid: 0 };
 
 const longestFirst = (a: Mounted<unknown>, b: Mounted<unknown>): number => b.at.length - a.at.length;
 
-/** A container's own files: its image's, the places where others are mounted, and what it knows of its process. */
+/** Builds the root file system: image files, mount points and process information. */
 function ownTree(
   place: ContainerPlace,
   config: ContainerConfig,
@@ -369,7 +369,7 @@ function ownTree(
   const files = new TreeFiles(tree, tree.root, user);
   if (config.workingDir !== undefined) makeFolders(tree.root, config.workingDir, ROOT);
   makeDevices(tree, config.privileged === true ? ALL_DEVICES : DEFAULT_DEVICES);
-  // Of an unknown image, a folder that no system has is its program's own.
+  // For an unknown image, assume that nonstandard top-level directories belong to its program.
   if (image?.anything !== undefined)
     for (const { at } of mounts) {
       const [, top] = /^(\/(?!(?:mnt|media|opt)\/)[^/]+)\/./.exec(at) ?? [];
@@ -385,7 +385,7 @@ function ownTree(
   return tree;
 }
 
-/** What a mount shows from now on: the folder or file itself, whatever takes its name later. */
+/** Populates `/dev`. */
 function makeDevices({ root }: FileTree, names: readonly string[]): void {
   makeFolders(root, "/dev/pts", ROOT);
   for (const name of ["mqueue", "shm"]) makeFolders(root, `/dev/${name}`, { ...ROOT, mode: 0o1777 });
@@ -409,14 +409,14 @@ function mounted(
     const files = group === undefined ? disk : openTo(group, disk);
     return { at, files, inner: path.replace(/\/+$/, ""), readOnly: readOnly === true };
   }
-  // What is made for a mount is open to whom the volume is.
+  // A new subPath directory inherits the volume's owner and mode.
   const { mode, uid, gid } = tree.root;
   const made = { mode: mode & 0o2777, uid, gid };
   const top = nodeAt(tree.root, subPath) ?? makeFolders(tree.root, subPath, made) ?? tree.root;
   return { at, files: new TreeFiles(tree, top, user, host.clock), inner: "", readOnly: readOnly === true };
 }
 
-/** What somebody makes on a machine's disk is theirs. */
+/** Makes the container's user the owner of files that it creates on the host. */
 function writtenBy({ uid, gid }: RunAs, files: Folders): Folders {
   const making = (path: string, make: () => void): void => {
     const isNew = !files.isFile(path) && !files.isFolder(path);
@@ -431,7 +431,7 @@ function writtenBy({ uid, gid }: RunAs, files: Folders): Folders {
   };
 }
 
-/** Files of a machine's disk that a group may write, too. */
+/** Grants a group write access to host files. */
 function openTo(gid: number, files: Folders): Folders {
   const stat = (path: string): FileStat | undefined => {
     const found = files.stat(path);
@@ -440,14 +440,14 @@ function openTo(gid: number, files: Folders): Folders {
   return { ...files, stat };
 }
 
-/** The file into which whoever runs there can write why it ends. */
-function lastWords(path: string, user: RunAs): Mounted {
+/** Mounts a world-writable termination message file. */
+function terminationLog(path: string, user: RunAs): Mounted {
   const tree = fileTree(ROOT);
   const file = { kind: "file", content: "", ...ROOT, mode: 0o666 } as const;
   return { at: path, files: new TreeFiles(tree, file, user), inner: "", readOnly: false };
 }
 
-/** Makes the folder or file that something is mounted on, so that it is seen in the folder above. */
+/** Creates a mount point, so that it appears in its parent directory. */
 function showIn(root: FileTree, at: string, isFile: boolean): void {
   const slash = isFile ? at.lastIndexOf("/") : at.length;
   const folder = makeFolders(root.root, at.slice(0, slash), ROOT);

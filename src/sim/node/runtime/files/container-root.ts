@@ -3,13 +3,13 @@ import type { Host } from "../../../kernel/host";
 import { fileTree, makeFolders, type FileTree } from "../cri/file-tree";
 import type { SandboxConfig } from "../cri/types";
 
-/** What every image has, and what is mounted into every container. */
+/** Directories present in every container. */
 const FOLDERS = "bin dev etc home lib proc root run sbin srv sys usr/bin var/log var/run".split(" ");
 const ROOT = { mode: 0o755, uid: 0, gid: 0 };
 const SHADOW = "/etc/shadow";
 const PASSWD = "root:x:0:0:root:/root:/bin/sh\nnobody:x:65534:65534:nobody:/:/bin/false\n";
 
-/** What a container's own files depend on. */
+/** The inputs of a container's root file system. */
 export interface ContainerPlace {
   readonly host: Host;
   readonly sandbox: SandboxConfig;
@@ -18,11 +18,11 @@ export interface ContainerPlace {
 
 type Texts = Readonly<Record<string, string>>;
 
-/** The files of a container that has just been made: its image's, and those that name its pod. */
+/** Builds a root file system from the image's files and the pod's hostname and DNS files. */
 export const containerRoot = (place: ContainerPlace, image: Texts, scripts?: readonly string[]): FileTree =>
   imageRoot({ ...image, ...namesOf(place) }, scripts);
 
-/** The files of an image, and which of them can be run. */
+/** Builds an image's file tree, marking `scripts` executable. */
 export function imageRoot(image: Texts, scripts: readonly string[] = []): FileTree {
   const tree = fileTree(ROOT);
   for (const path of FOLDERS) makeFolders(tree.root, path, ROOT);
@@ -37,7 +37,7 @@ export function imageRoot(image: Texts, scripts: readonly string[] = []): FileTr
   return tree;
 }
 
-/** The name that a container's machine goes by: its pod's, or that of the node whose network it shares. */
+/** The pod's hostname, or the node's with hostNetwork. */
 export function hostnameOf({ sandbox, host }: Pick<ContainerPlace, "sandbox" | "host">): string {
   if (sandbox.hostNetwork) return host.name;
   return sandbox.goesByFullName === true ? (sandbox.fullName ?? "") : shortName(sandbox);
@@ -57,7 +57,7 @@ const HOSTS = [
   "fe00::2\tip6-allrouters",
 ];
 
-/** The machine's own /etc/hosts, for pods in its network. */
+/** The host's /etc/hosts, for hostNetwork pods. */
 function hostsOf({ disk }: Host): readonly string[] {
   const known = disk.read("/etc/hosts");
   const lines = typeof known === "string" ? known.trimEnd().split("\n") : ["127.0.0.1\tlocalhost"];
@@ -69,14 +69,14 @@ function namesOf(place: ContainerPlace): Record<string, string> {
   const { dns, hosts = [], fullName } = sandbox;
   const name = hostnameOf(place);
   const own = fullName === undefined ? name : `${fullName}\t${shortName(sandbox)}`;
-  const told = [
+  const options = [
     ...(dns.ndots === 1 && dns.servers.length === 0 ? [] : [`ndots:${dns.ndots}`]),
     ...(dns.options ?? []),
   ];
   const resolv = [
     ...(dns.searches.length > 0 ? [`search ${dns.searches.join(" ")}`] : []),
     ...serversOf(sandbox).map((server) => `nameserver ${server}`),
-    ...(told.length > 0 ? [`options ${told.join(" ")}`] : []),
+    ...(options.length > 0 ? [`options ${options.join(" ")}`] : []),
   ];
   const known = [
     ...(sandbox.hostNetwork ? hostsOf(host) : [...HOSTS, `${ip}\t${own}`]),

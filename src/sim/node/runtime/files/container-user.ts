@@ -12,7 +12,7 @@ export function userOf(config: ContainerConfig): RunAs {
 
 const rows = (text = ""): string[][] => text.split("\n").map((line) => line.split(":"));
 
-/** The group that the image names beside its user, or else the one that it has for a user. */
+/** The group from the image's `USER`, or else the user's primary group. */
 function groupOf(config: ContainerConfig, uid: number): number {
   const { user = "", files } = imageOf(config) ?? {};
   const [, named] = config.user?.uid === undefined ? user.split(":") : [];
@@ -25,7 +25,7 @@ function groupOf(config: ContainerConfig, uid: number): number {
     : Number(rows(files?.["/etc/passwd"]).find(([, , id]) => Number(id) === uid)?.[3] ?? 0);
 }
 
-/** With the groups that the image has its user in. */
+/** Adds the user's groups from the image's /etc/group. */
 function merged(config: ContainerConfig, uid: number, groups: readonly number[]): readonly number[] {
   const { "/etc/passwd": users = "", "/etc/group": known } = imageOf(config)?.files ?? {};
   if (known === undefined) return groups;

@@ -6,10 +6,10 @@ import { cpusOf } from "../cri/cpu-state";
 import { fileTree } from "../cri/file-tree";
 import { TreeFiles } from "./tree-files";
 
-/** Microseconds in which a quota is to be used. */
+/** The CFS period in microseconds. */
 const PERIOD = 100_000;
 
-/** As runc makes a weight of shares, of which a processor is 1024. */
+/** Converts CPU shares (1024 per core) to a cgroup v2 weight, like runc. */
 const weightOf = (milli: number): number =>
   1 + Math.floor(((Math.max(2, Math.floor(milli * 1.024)) - 2) * 9999) / 262_142);
 

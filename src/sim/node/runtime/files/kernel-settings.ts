@@ -42,7 +42,7 @@ export const KERNEL_SETTINGS: Readonly<Record<string, string>> = {
   "vm.swappiness": "60",
 };
 
-/** The file of a setting below `/proc/sys`. */
+/** A sysctl's path under `/proc/sys`. */
 const fileOf = (name: string): string => name.replaceAll(".", "/");
 
 function put(root: FolderNode, name: string, value: string): void {
@@ -52,7 +52,7 @@ function put(root: FolderNode, name: string, value: string): void {
   makeFolders(root, path.slice(0, slash), ROOT)?.entries.set(path.slice(slash + 1), file);
 }
 
-/** What a pod sees of them: its machine's, and in front of these its own. */
+/** The host's sysctls, overlaid with the pod's. */
 export function kernelSettings(host: Host, own: ReadonlyMap<string, string> | undefined): FileTree {
   const trees = mountsOf(host);
   const known = trees.get(SETTINGS);
@@ -67,7 +67,7 @@ export function kernelSettings(host: Host, own: ReadonlyMap<string, string> | un
   return tree;
 }
 
-/** The same files in folders of its own. */
+/** Copies the directories but shares the files. */
 function cloneFolder(folder: FolderNode): FolderNode {
   const entries = [...folder.entries].map(
     ([name, node]) => [name, node.kind === "folder" ? cloneFolder(node) : node] as const,

@@ -4,12 +4,12 @@ import type { Folders } from "../../../userland/filesystem/files";
 import type { ContainerConfig } from "../cri/types";
 import { imageOf } from "../image-catalog";
 
-/** Does a path lie in something that is mounted? */
+/** Whether a path is inside a mount. */
 export function isMounted({ mounts }: Pick<ContainerConfig, "mounts">, path: string): boolean {
   return mounts.some(({ containerPath }) => `${path}/`.startsWith(`${containerPath.replace(/\/+$/, "")}/`));
 }
 
-/** Why runc cannot mount something: a folder does not go where its image has a file, nor a file over a folder. */
+/** Returns runc's error for mounting a directory over a file, or vice versa. */
 export function misfit(place: {
   readonly container: ContainerConfig;
   readonly files: Folders;

@@ -13,7 +13,7 @@ const DEFAULT_CAPABILITIES = new Set(
   ).split(" "),
 );
 
-/** Has root this capability in a container? */
+/** Whether root has this capability in the container. */
 export function isCapable(
   { privileged, capabilities: { add = [], drop = [] } = {} }: ContainerConfig,
   name: string,
@@ -45,20 +45,20 @@ export function processFiles(called: Called): Readonly<Record<string, string>> {
   };
 }
 
-/** Root and all after it: the machine's own, or a range that the pod has for itself. */
+/** Renders the UID map of the host or the pod's user namespace. */
 function usersOf({ firstUser }: Called["sandbox"]): string {
   const row = firstUser === undefined ? [0, 0, 4_294_967_295] : [0, firstUser, 65_536];
   return `${row.map((n) => String(n).padStart(10)).join(" ")}\n`;
 }
 
-/** The machine's own, or one that the pod has for itself. */
+/** The ID of the host's or the pod's user namespace. */
 const userNamespace = ({ firstUser = 0 }: Called["sandbox"]): string =>
   `user:[${4_026_531_837 + firstUser / 65_536}]\n`;
 
 function statusOf(config: ContainerConfig, { uid, gid, groups }: ContainerContext["user"]): string {
   const may = allowed(config);
   const none = "0".repeat(16);
-  // Who is not root has only what a program's file gives it.
+  // Non-root users get only file capabilities.
   const has = uid === 0 ? may : none;
   const four = (id: number): string => Array.from({ length: 4 }, () => id).join("\t");
   const isFiltered = config.seccomp !== undefined || config.seccompDefault === true;

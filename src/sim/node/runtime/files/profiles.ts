@@ -2,7 +2,7 @@
 import type { Confinement } from "./confinement";
 import { allows } from "./seccomp";
 
-/** `/tmp/**` as an expression: one star stops at a slash. */
+/** Compiles a glob such as `/tmp/**`. A single `*` does not match a slash. */
 function patternOf(glob: string): RegExp {
   const source = glob.replaceAll(/\*\*|[*?]|[^\w/*?]/g, (sign) =>
     sign === "**" ? ".*" : sign === "*" ? "[^/]*" : sign === "?" ? "[^/]" : `\\${sign}`,

@@ -9,7 +9,7 @@ import { containersOn } from "../shims";
 import { seccompOf, type SystemCall } from "./confinement";
 import { userOf } from "./container-user";
 
-/** The calls that do the same, with their numbers on x86-64. Which of them a program makes is up to its libc. */
+/** Equivalent syscalls and their x86-64 numbers. The variant used depends on the libc. */
 const NUMBERS: Readonly<Record<SystemCall, Readonly<Record<string, number>>>> = {
   execve: { execve: 59 },
   accept: { accept4: 288, accept: 43 },
@@ -22,9 +22,9 @@ const NUMBERS: Readonly<Record<SystemCall, Readonly<Record<string, number>>>> = 
 };
 
 interface Held {
-  /** As it was when the container was started. */
+  /** The profile as of container start. */
   readonly profile: unknown;
-  /** Who was started last. */
+  /** The most recently started program. */
   program: string;
 }
 

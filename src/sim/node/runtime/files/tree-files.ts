@@ -11,14 +11,14 @@ const NOT_YOURS = "Operation not permitted";
 
 type Clock = Pick<Kernel, "now">;
 
-/** Part of a file system in memory, as one user works on it; paths begin at `top`. */
+/** Accesses an in-memory file tree as one user, rooted at `top`. */
 export class TreeFiles implements Folders {
   readonly #tree: FileTree;
   readonly #top: TreeNode;
   readonly #user: RunAs;
   readonly #clock: Clock | undefined;
 
-  /** @param clock without one, what is written has no time */
+  /** @param clock supplies modification times, if set */
   constructor(tree: FileTree, top: TreeNode, user: RunAs, clock?: Clock) {
     this.#clock = clock;
     this.#tree = tree;
@@ -26,7 +26,7 @@ export class TreeFiles implements Folders {
     this.#user = user;
   }
 
-  /** What lies at a path, to be read or written; names are still known where the disk is gone. */
+  /** Resolves a path for I/O. Throws if the device is detached, although names can still be listed. */
   #at(path: string): TreeNode | undefined {
     if (this.#tree.device?.gone === true) throw new FileError(path, "Input/output error");
     return nodeAt(this.#top, path);
@@ -93,12 +93,12 @@ export class TreeFiles implements Folders {
     const text = textIn(content) - (known === undefined ? 0 : textIn(known.content));
     const before = usedBy(known?.content);
     const space = tree.disk && diskSpaces.get(tree.disk);
-    const room = space?.grant(before, usedBy(content)) ?? tree.limit - tree.used + before;
+    const available = space?.grant(before, usedBy(content)) ?? tree.limit - tree.used + before;
     if (text > 0 && tree.texts + text > TEXTS) throw new FileError(path, NO_SPACE);
-    // What is large and no text fills up what there is.
-    const fits = usedBy(content) <= room;
+    // An oversized binary file is truncated to the available space.
+    const fits = usedBy(content) <= available;
     if (!fits && typeof content === "string") throw new FileError(path, NO_SPACE);
-    const kept = fits ? content : largeFile(room);
+    const kept = fits ? content : largeFile(available);
     tree.used += usedBy(kept) - before;
     space?.changed();
     tree.texts += text;
@@ -167,7 +167,7 @@ export class TreeFiles implements Folders {
     const node = this.#at(path);
     if (node === undefined) return;
     const { uid: me, gid: mine, groups } = this.#user;
-    // An owner may give a file to a group of its own, and to nobody else.
+    // A non-root owner may only change the group, to one of their own.
     const staysMine =
       node.uid === me && (uid ?? me) === me && [node.gid, mine, ...groups].includes(gid ?? mine);
     if (me !== 0 && !staysMine) throw new FileError(path, NOT_YOURS);
@@ -175,7 +175,7 @@ export class TreeFiles implements Folders {
     node.gid = gid ?? node.gid;
   }
 
-  /** The folder that something lies in, made where there is none. */
+  /** Returns the parent directory, creating it if needed. */
   #parent(path: string): { readonly folder: FolderNode; readonly name: string } {
     const slash = path.lastIndexOf("/");
     const above = path.slice(0, slash);

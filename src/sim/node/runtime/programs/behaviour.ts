@@ -12,7 +12,7 @@ declare module "../../../kernel/tracing" {
   }
 }
 
-/** What the stop signal does. `drain`: finish the requests at hand, then end. `ignore`: as PID 1 without a handler. */
+/** The reaction to the stop signal. `drain` finishes in-flight requests; `ignore` is PID 1 without a handler. */
 export type OnTerm =
   | { readonly kind: "drain"; readonly code: number }
   | { readonly kind: "exit"; readonly code: number }
@@ -22,7 +22,7 @@ export type OnTerm =
 export interface ProgramRequest {
   readonly port: number;
   readonly method: string;
-  /** Path and query as they came. */
+  /** The raw path and query. */
   readonly text: string;
   /** Path without query, and the query. */
   readonly path: string;
@@ -30,16 +30,16 @@ export interface ProgramRequest {
   readonly headers: Readonly<Record<string, string>>;
   /** The client's address. */
   readonly ip: string;
-  /** All of it, for protocols other than HTTP. */
+  /** The raw request, for protocols other than HTTP. */
   readonly request: unknown;
 }
 
 export interface ProgramResponse {
-  /** 0: it does not speak HTTP. */
+  /** 0 for non-HTTP responses. */
   readonly status: number;
   readonly body: unknown;
   readonly headers?: Readonly<Record<string, string>>;
-  /** CPU time beyond that of any request, and time that passes without work. */
+  /** Additional CPU time and idle time for this request. */
   readonly cpu?: Micros;
   readonly wait?: Micros;
   /** URLs to call in sequence first. If one fails, so does this request. */
@@ -64,7 +64,7 @@ export interface UpstreamRequest {
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string;
   /** Transforms the upstream response. By default it passes through. */
-  readonly read?: (body: string, answer: ProgramResponse) => ProgramResponse;
+  readonly read?: (body: string, response: ProgramResponse) => ProgramResponse;
 }
 
 /** Describes how a program serves requests. */
@@ -78,38 +78,38 @@ export interface Serving {
   readonly latency: readonly [Micros, Micros];
   /** CPU time that a request takes. */
   readonly cpuPerRequest: Micros;
-  /** undefined: the names of its pod and its image, on every path. */
-  readonly answer?: (asked: ProgramRequest, call: Call) => ProgramResponse;
-  /** What it proves to be on a port that speaks TLS. */
+  /** The request handler. By default, every path returns the pod and image names. */
+  readonly answer?: (request: ProgramRequest, call: Call) => ProgramResponse;
+  /** The certificate presented on a TLS port. */
   readonly certificate?: (port: number) => unknown;
   /** Called once the program is serving, with a function that opens more ports. */
   readonly opens?: (open: (port: number, addresses?: BindAddresses) => void) => void;
-  /** Writes a line about a request; default: into the container's log. */
-  readonly log?: (asked: ProgramRequest, line: () => string) => void;
+  /** Writes an access log line. Defaults to the container log. */
+  readonly log?: (request: ProgramRequest, line: () => string) => void;
 }
 
 /**
- * What a program does, as data. Teaching images read a few of these from their environment:
- * PORT, STARTUP_SECONDS, RUN_SECONDS, EXIT_CODE, LEAK (bytes a second, a quantity), CPU_MS (a request's CPU
- * time), CALLS (comma-separated URLs that each request calls in turn) and UPSTREAM (see `upstream.ts`).
+ * A declarative program model. Teaching images read overrides from their environment: PORT, STARTUP_SECONDS,
+ * RUN_SECONDS, EXIT_CODE, LEAK (bytes per second, as a quantity), CPU_MS (CPU time per request), CALLS (comma-separated
+ * URLs that each request calls in turn) and UPSTREAM (see `upstream.ts`).
  */
 export interface Behaviour {
-  /** From its start until it serves, or until its run counts. */
+  /** The delay before the program starts serving or working. */
   readonly startup: Micros;
   readonly memoryBytes: number;
-  /** Bytes a second that it takes and never gives back. */
+  /** Memory leaked, in bytes per second. */
   readonly leak: number;
-  /** Millicores without requests. */
+  /** Idle CPU usage in millicores. */
   readonly cpuMilli: number;
   readonly serving?: Serving;
-  /** It ends by itself. */
+  /** Set if the program exits on its own. */
   readonly ends?: { readonly after: Micros; readonly code: number };
   /** With the argument `-v`, it prints this and exits. */
   readonly versionText?: string;
   readonly onTerm: OnTerm;
   readonly voice: LogFormat;
-  /** Does its environment change it? */
+  /** Whether environment variables can override this behavior. */
   readonly configurable: boolean;
-  /** Is it there for a program that the simulation does not know? */
+  /** Whether this is a stand-in for an unknown program. */
   readonly standsIn?: boolean;
 }

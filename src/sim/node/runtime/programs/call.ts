@@ -6,29 +6,28 @@ import type { Names } from "../../../userland/network/resolver";
 import type { ContainerContext } from "../container-context";
 import type { Output } from "./shell/io";
 
-/** How a program of an image is called: by a container's start, a shell in it, or somebody who execs. */
+/** A program invocation, from a container start, a shell or an exec. */
 export interface Call {
   readonly process: Process;
   readonly context: ContainerContext;
-  /** Its own name and its arguments. */
+  /** The program name and arguments. */
   readonly words: readonly string[];
   readonly variables: ReadonlyMap<string, string>;
-  /** The folder that it is called in. */
   readonly cwd: string;
   readonly files: Folders;
   readonly input: Input;
-  /** Does somebody read at a terminal what it writes? */
+  /** Whether stdout is a terminal. */
   readonly isTerminal: boolean;
   readonly out: Output;
   readonly err: Output;
-  /** Runs another program of the image; its exit code. */
+  /** Runs another program in the image, and returns its exit code. */
   readonly run: (words: readonly string[]) => Task<number>;
 }
 
-/** A program of an image, as code: gives its exit code. */
+/** A program implementation. Returns its exit code. */
 export type Executable = (call: Call) => Task<number>;
 
-/** A program that runs wherever its file is taken. */
+/** An executable that can be copied to any file system and run there. */
 export class PortableProgram extends ProgramFile {
   readonly run: Executable;
 
@@ -38,7 +37,7 @@ export class PortableProgram extends ProgramFile {
   }
 }
 
-/** Where a program looks names up. */
+/** A program's name resolution sources. */
 export const namesOf = ({ files, context }: Call): Names => ({
   hosts: () => files.read("/etc/hosts"),
   dns: context.sandbox.dns,

@@ -2,7 +2,7 @@ import { quantityProblem, value } from "../../../api/notation/quantity";
 import { MS, SECOND } from "../../../kernel/time";
 import type { Behaviour } from "./behaviour";
 
-/** A behaviour as the environment of one container changes it; values that make no sense change nothing. */
+/** Applies a container's environment overrides, ignoring invalid values. */
 export function configure(behaviour: Behaviour, variables: ReadonlyMap<string, string>): Behaviour {
   if (!behaviour.configurable) return behaviour;
   let result = behaviour;

@@ -9,17 +9,17 @@ import { callsOf, configure } from "./configure";
 import { RequestServer } from "./server";
 import { shareOf, takeMemory } from "./usage";
 
-/** A draining server looks again after this long. */
+/** The polling period while draining. */
 const DRAIN_POLL = 5 * MS;
-/** A handler of the stop signal needs a moment. */
+/** The time that a signal handler takes. */
 const TERM_MOMENT = 10 * MS;
 
-/** Does what a program does that is described as data; its exit code. */
+/** Runs a declarative program, and returns its exit code. */
 export function* behave(declared: Behaviour, call: Call): Task<number> {
   const { process, context } = call;
-  const say = (lines: readonly string[] = []): void => lines.forEach((line) => call.out(`${line}\n`));
+  const printLines = (lines: readonly string[] = []): void => lines.forEach((line) => call.out(`${line}\n`));
   if (declared.versionText !== undefined && call.words.includes("-v")) {
-    say([declared.versionText]);
+    printLines([declared.versionText]);
     return 0;
   }
   const behaviour = configure(declared, call.variables);
@@ -36,28 +36,28 @@ export function* behave(declared: Behaviour, call: Call): Task<number> {
     server = new RequestServer(call, behaviour, serving, callsOf(behaviour, call.variables));
     const error = server.open();
     if (error !== undefined) {
-      say([error]);
+      printLines([error]);
       return 1;
     }
   }
   const standsIn = behaviour.standsIn === true;
   process.view = (server ?? { standsIn }) satisfies ProgramView;
   process.changed();
-  say(voice.start?.(call, serving?.ports ?? []));
+  printLines(voice.start?.(call, serving?.ports ?? []));
   if (behaviour.ends === undefined) yield* context.term;
   else if ((yield* within(context.term, behaviour.ends.after)) === TIMED_OUT) {
     const { code } = behaviour.ends;
-    if (voice.end !== undefined) say([voice.end(code)]);
+    if (voice.end !== undefined) printLines([voice.end(code)]);
     return code;
   }
   return yield* onTerm(call, behaviour, server);
 }
 
-/** What a container's program shows of itself to views. */
+/** A program's observable state. */
 export interface ProgramView {
-  /** It is there for a program that the simulation does not know. */
+  /** Whether this is a stand-in for an unknown program. */
   readonly standsIn: boolean;
-  /** It serves, and is known to take nothing but TCP. */
+  /** Whether the program is known to serve only TCP. */
   readonly onlyTcp?: boolean;
 }
 

@@ -3,15 +3,15 @@ import type { Micros } from "../../../kernel/time";
 import type { ProgramRequest } from "./behaviour";
 import type { Call } from "./call";
 
-/** What a program writes about itself. */
+/** A program's log messages. */
 export interface LogFormat {
-  /** When it is ready. */
+  /** Lines logged when startup completes. */
   readonly start?: (call: Call, ports: readonly number[]) => readonly string[];
   /** Lines logged on the stop signal. */
   readonly stop?: (at: Micros) => readonly string[];
-  /** When it ends by itself. */
+  /** Logged when the program exits on its own. */
   readonly end?: (code: number) => string;
-  /** When somebody else has its port. */
+  /** Logged when its port is already in use. */
   readonly taken?: (port: number, at: Micros) => string;
   /** A request's access log line, if any. Formatted lazily when read. */
   readonly access?: (request: ProgramRequest, response: ResponseRecord) => (() => string) | undefined;
@@ -21,9 +21,9 @@ export interface ResponseRecord {
   readonly status: number;
   readonly bytes: number;
   readonly at: Micros;
-  /** How long it took. */
+  /** The request duration. */
   readonly took: Micros;
-  /** Whom it was passed to, one after the other. */
+  /** Upstream attempts, in order. */
   readonly tries: readonly UpstreamAttempt[];
 }
 
@@ -35,7 +35,7 @@ export interface UpstreamAttempt {
   readonly took: Micros;
 }
 
-/** As the teaching images write. */
+/** The log format of the teaching images. */
 export const PLAIN: LogFormat = {
   start: (_, [port]) => {
     if (port === undefined) return [];
@@ -44,7 +44,7 @@ export const PLAIN: LogFormat = {
   stop: () => ["received SIGTERM, shutting down"],
   end: (code) => (code === 0 ? "done" : `fatal: giving up (exit code ${code})`),
   access({ ip, method, path, headers }, { status }) {
-    // As many applications do, it spares its log the probes.
+    // Omit probes from the access log, as many applications do.
     if (headers["user-agent"]?.startsWith("kube-probe/") === true) return undefined;
     return () => `${ip} ${method} ${path} ${status}`;
   },

@@ -13,11 +13,11 @@ describe("shell", () => {
     ["until nslookup db; do echo waiting; sleep 2; done"],
     ["touch /a && rm -f /a || exit 1\nsleep 1 # a comment"],
     ["echo 'a; b' > /tmp/x 2"],
-  ])("understands %s", (script) => {
+  ])("parses %s", (script) => {
     expect(parseScript(script).ok).toBe(true);
   });
 
-  it.each([["while true; do sleep 1"], ["echo 'open"], ["| b"], ["if true; fi"]])("not %s", (script) => {
+  it.each([["while true; do sleep 1"], ["echo 'open"], ["| b"], ["if true; fi"]])("rejects %s", (script) => {
     expect(parseScript(script).ok).toBe(false);
   });
 });
@@ -29,11 +29,11 @@ describe("image names", () => {
     ["kubarium/web:v1", "docker.io/kubarium/web:v1"],
     ["registry.k8s.io/coredns/coredns:v1.13.1", "registry.k8s.io/coredns/coredns:v1.13.1"],
     ["localhost:5000/x", "localhost:5000/x:latest"],
-  ])("%s is %s", (text, full) => {
+  ])("normalizes %s to %s", (text, full) => {
     expect(parseImageReference(text)?.full).toBe(full);
   });
 
-  it.each([["Nginx"], [""], ["a b"], ["nginx:"], ["nginx@sha256:1"], ["-x"]])("%j is none", (text) => {
+  it.each([["Nginx"], [""], ["a b"], ["nginx:"], ["nginx@sha256:1"], ["-x"]])("rejects %j", (text) => {
     expect(parseImageReference(text)).toBeUndefined();
   });
 });

@@ -16,11 +16,11 @@ import type { UpstreamAttempt, LogFormat } from "./log-lines";
 import { cpuOf } from "./usage";
 import { traitOf } from "../../../world";
 
-/** A request that took part in a call chain gives up on the next one after this long. */
+/** The timeout of calls to dependencies. */
 const CALL_TIMEOUT: Micros = 2 * SECOND;
 /** CPU use is averaged over this long. */
 const USAGE_WINDOW: Micros = 1 * SECOND;
-/** CPU time in a window that is too little to be shown: a probe now and then. */
+/** CPU time per window below this, such as from probes, counts as idle. */
 const NEGLIGIBLE: Micros = 5 * MS;
 const TEXT: Readonly<Record<string, string>> = { "content-type": "text/plain" };
 
@@ -44,7 +44,7 @@ export class RequestServer {
   inFlight = 0;
   /** Number of completed requests. */
   served = 0;
-  /** Is it there for a program that the simulation does not know? */
+  /** Whether this is a stand-in for an unknown program. */
   readonly standsIn: boolean;
 
   constructor(
@@ -98,29 +98,37 @@ export class RequestServer {
     if (this.standsIn) exchange.connection.client.reportGap("response", context.container.image);
     const { cpuPerRequest, latency } = this.#serving;
     const now = this.#process.now;
-    const asked = toProgramRequest(exchange, port);
-    const answer = httpGuards.get(this.#process.host)?.(asked, this.#call) ?? this.#buildResponse(asked);
-    const cpu = cpuPerRequest + (answer.cpu ?? 0);
+    const request = toProgramRequest(exchange, port);
+    const response =
+      httpGuards.get(this.#process.host)?.(request, this.#call) ?? this.#buildResponse(request);
+    const cpu = cpuPerRequest + (response.cpu ?? 0);
     this.inFlight++;
     this.#account(cpu);
     const work = Math.round((cpu * 1000) / cpuOf(this.#call.context));
     this.#busyUntil = Math.max(this.#busyUntil, now) + work;
-    const wait = this.#busyUntil - now + this.#rng.between(latency[0], latency[1]) + (answer.wait ?? 0);
-    const pending: Pending = { server: this as RequestServer, exchange, asked, answer, from: now, tries: [] };
+    const wait = this.#busyUntil - now + this.#rng.between(latency[0], latency[1]) + (response.wait ?? 0);
+    const pending: Pending = {
+      server: this as RequestServer,
+      exchange,
+      asked: request,
+      answer: response,
+      from: now,
+      tries: [],
+    };
     if (
-      (answer.asks ?? answer.passes ?? answer.later) !== undefined ||
-      this.#dependencyUrls(asked).length > 0 ||
-      this.#needsUpstream(asked)
+      (response.asks ?? response.passes ?? response.later) !== undefined ||
+      this.#dependencyUrls(request).length > 0 ||
+      this.#needsUpstream(request)
     )
       this.#process.spawn("request", this.#respondAsync(pending, wait));
     else this.#process.after(wait, finish, pending);
   }
 
-  #buildResponse(asked: ProgramRequest): ProgramResponse {
+  #buildResponse(request: ProgramRequest): ProgramResponse {
     try {
-      const answer = this.#serving.answer?.(asked, this.#call) ?? this.#itself();
-      const body = traitOf("emptyPages", asked.headers["user-agent"]);
-      return body !== undefined && answer.body === this.#itself().body ? { status: 200, body } : answer;
+      const response = this.#serving.answer?.(request, this.#call) ?? this.#itself();
+      const body = traitOf("emptyPages", request.headers["user-agent"]);
+      return body !== undefined && response.body === this.#itself().body ? { status: 200, body } : response;
     } catch (e) {
       if (!(e instanceof FileError)) throw e;
       return { status: 500, body: `${e.path}: ${e.message}\n` };
@@ -154,17 +162,18 @@ export class RequestServer {
     this.finish(last);
   }
 
-  /** Passes a request on, to the next one when a connection fails. */
+  /** Proxies a request, trying the next upstream on connection failure. */
   *#pass(pending: Pending, passes: UpstreamRequest): Task<Pending> {
     const { asked } = pending;
     const { body } = asked.request as Partial<ApiRequest>;
-    const given = body === undefined ? {} : { body: typeof body === "string" ? body : JSON.stringify(body) };
+    const payload =
+      body === undefined ? {} : { body: typeof body === "string" ? body : JSON.stringify(body) };
     const tries: UpstreamAttempt[] = [];
     let outcome: HttpOutcome | undefined;
     for (const url of [passes.url, ...(passes.others ?? [])]) {
       const from = this.#process.now;
       outcome = yield* this.#callUpstream(
-        { method: asked.method, headers: asked.headers, ...given, ...passes, url },
+        { method: asked.method, headers: asked.headers, ...payload, ...passes, url },
         "anybody",
       );
       const [status, bytes] = outcome?.ok === true ? [outcome.status, outcome.body.length] : [0, 0];
@@ -174,10 +183,14 @@ export class RequestServer {
     return { ...pending, tries, answer: this.#made(pending.answer, passes, outcome) };
   }
 
-  #made(answer: ProgramResponse, passes: UpstreamRequest, outcome: HttpOutcome | undefined): ProgramResponse {
+  #made(
+    response: ProgramResponse,
+    passes: UpstreamRequest,
+    outcome: HttpOutcome | undefined,
+  ): ProgramResponse {
     if (outcome?.ok === true) return passes.read?.(outcome.body, outcome) ?? outcome;
     const status = statusOf(outcome);
-    return answer.otherwise?.(status) ?? { status, body: "" };
+    return response.otherwise?.(status) ?? { status, body: "" };
   }
 
   /** URLs that a teaching image calls for every request except health checks. */
@@ -238,19 +251,20 @@ export class RequestServer {
     this.#process.after(USAGE_WINDOW + 1, decay, this as RequestServer, true);
   }
 
-  /** CPU time over the length of the window that ends now. */
+  /** Publishes the current window's average CPU usage. */
   #publish(): void {
     const now = this.#process.now;
     const length = Math.max(USAGE_WINDOW, now - this.#windowStart);
     const used = this.#idleCpu + Math.round((this.#windowCpu * 1000) / length);
-    const most = cpuOf(this.#call.context);
-    this.#process.cpuMilli = Math.min(used, most);
+    const cpuLimit = cpuOf(this.#call.context);
+    this.#process.cpuMilli = Math.min(used, cpuLimit);
     this.#windowStart = now;
-    // What did not fit into this window is worked on in the next.
-    this.#windowCpu = used > most ? Math.round((Math.max(0, this.#busyUntil - now) * most) / 1000) : 0;
+    // Carry excess work over to the next window.
+    this.#windowCpu =
+      used > cpuLimit ? Math.round((Math.max(0, this.#busyUntil - now) * cpuLimit) / 1000) : 0;
   }
 
-  /** Looks at the use again while there is any. */
+  /** Resamples CPU usage until the server is idle. */
   watch(): void {
     const idle = this.#windowCpu < NEGLIGIBLE;
     if (idle) this.#windowCpu = 0;
@@ -274,7 +288,7 @@ interface Pending {
   readonly exchange: Exchange;
   readonly asked: ProgramRequest;
   readonly answer: ProgramResponse;
-  /** When it came. */
+  /** The arrival time. */
   readonly from: Micros;
   readonly tries: readonly UpstreamAttempt[];
 }

@@ -3,7 +3,7 @@ import type { Process } from "../../../kernel/process";
 import type { ContainerContext } from "../container-context";
 import { containersOn } from "../shims";
 
-/** The millicores that a container can have at most. */
+/** A container's effective CPU limit in millicores. */
 export function cpuOf({ container, sandbox, host }: ContainerContext): number {
   const limits = [container.resources.cpuLimit, sandbox.resources?.cpuLimit ?? 0].filter(
     (limit) => limit > 0,
@@ -11,13 +11,13 @@ export function cpuOf({ container, sandbox, host }: ContainerContext): number {
   return Math.min(host.cpuMilli, ...limits);
 }
 
-/** What somebody gets who would use so much: who is held back gets a little less than is allowed. */
+/** The CPU granted for a demand. A throttled container gets slightly less than its limit. */
 export function shareOf(context: ContainerContext, wanted: number): number {
-  const most = cpuOf(context);
-  return wanted > most ? Math.floor(most * 0.98) : wanted;
+  const limit = cpuOf(context);
+  return wanted > limit ? Math.floor(limit * 0.98) : wanted;
 }
 
-/** Sets what it uses; the kernel ends it when that is more than its limit, than its pod's, or than the host has. */
+/** Sets memory usage, and OOM-kills the process above the container, pod or host limit. */
 export function takeMemory(process: Process, context: ContainerContext, bytes: number): void {
   process.memoryBytes = bytes;
   const limit = context.container.resources.memoryLimit;
@@ -32,7 +32,7 @@ export function takeMemory(process: Process, context: ContainerContext, bytes: n
   }
 }
 
-/** Takes more memory, or gives some back. */
+/** Adjusts memory usage by a signed amount. */
 export function takeMore(process: Process, context: ContainerContext, bytes: number): void {
   if (process.alive) takeMemory(process, context, Math.max(0, process.memoryBytes + bytes));
 }

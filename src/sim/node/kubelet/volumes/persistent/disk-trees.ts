@@ -8,11 +8,11 @@ import { DEVICE } from "../volume-paths";
 const SET_GROUP = 0o2000;
 const ROOT = { mode: 0o755, uid: 0, gid: 0 };
 
-/** The file system on a disk; who mounts it first makes it. `block`: a single file, which stands for the device. */
+/** Returns a disk's file system, creating it on first mount. With `block`, a single file represents the device. */
 export function treeOn(device: BlockDevice, origin: string, block: boolean): FileTree {
   const { medium } = device;
   const known = medium.content as FileTree | undefined;
-  // Another machine has lost it, or shares it: this one gets a hold of its own on the same files.
+  // A moved or shared disk gets a separate handle to the same files.
   const tree =
     known?.device === device ? known : { ...(known ?? fileTree(ROOT, medium.bytes)), device, origin };
   tree.limit = medium.bytes;
@@ -23,7 +23,7 @@ export function treeOn(device: BlockDevice, origin: string, block: boolean): Fil
   return tree;
 }
 
-/** Gives files to a pod's `fsGroup`, so that its users can write them (`pkg/volume/volume_linux.go`). */
+/** Applies `fsGroup` ownership and permissions (`pkg/volume/volume_linux.go`). */
 export function giveToGroup({ root }: FileTree, { spec }: Pod): void {
   const { fsGroup, fsGroupChangePolicy } = spec.securityContext ?? {};
   if (fsGroup === undefined) return;
@@ -39,7 +39,7 @@ function give(node: TreeNode, group: number): void {
     for (const entry of node.entries.values()) if (entry.kind !== "link") give(entry, group);
 }
 
-/** Disks are open as long as something on them is mounted. */
+/** Marks each device as open if it has a mount. */
 export function settleDevices(host: Host): void {
   const mounted = new Set<unknown>();
   for (const tree of mountsOf(host).values()) if (typeof tree !== "function") mounted.add(tree.device);

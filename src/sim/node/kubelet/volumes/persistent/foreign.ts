@@ -6,7 +6,7 @@ const failed = (step: string, name: string, why: string): MountProblem => ({
   text: `MountVolume.${step} failed for volume "${name}" : ${why}`,
 });
 
-/** Disks and shares of clouds: since their plugins went, a driver has to attach them, and none does. */
+/** Removed in-tree cloud plugins. Their CSI drivers are not installed, so these volumes never attach. */
 const ATTACHED = [
   ...["awsElasticBlockStore", "azureDisk", "azureFile", "cinder", "gcePersistentDisk", "portworxVolume"],
   "vsphereVolume",
@@ -36,7 +36,7 @@ export function foreignProblem(
     const gate = "if necessary, it may be re-enabled by enabling the feature-gate `GitRepoVolumeDriver`";
     return failed("SetUp", name, `git-repo volume plugin has been disabled; ${gate}`);
   }
-  // No machine has `iscsiadm`, nor anything that light could come from.
+  // Machines have neither `iscsiadm` nor Fibre Channel devices.
   if (kinds.has("iscsi")) return failed("WaitForAttach", name, "executable file not found in $PATH");
   if (kinds.has("fc")) return failed("WaitForAttach", name, "no fc disk found");
   if (ATTACHED.some((kind) => kinds.has(kind))) return { kind: "unattached", asked: true, hasNoDriver: true };

@@ -10,7 +10,7 @@ const GIB = 1024 ** 3;
 const ATTACHED = "kubernetes.io/csi/disk.csi.kubarium.dev^disk-1";
 const CSI = { csi: { driver: "disk.csi.kubarium.dev", volumeHandle: "disk-1" } } as const;
 
-/** A node, and what the binder and the attach-detach controller would do for it. */
+/** A test node, with stand-ins for the binder and the attach-detach controller. */
 function node() {
   const n = testNode();
   n.boot();
@@ -51,7 +51,7 @@ function node() {
       n.host.devices.delete("disk-1");
       n.api.change("nodes", "", "worker-1", (o) => ({ ...o, status: { ...o.status, volumesAttached: [] } }));
     },
-    /** A pod that does this with the claim's volume at /data. */
+    /** Creates a pod that runs a script with the claim mounted at /data. */
     use(name: string, script: string, spec: Partial<PodSpec> = {}): void {
       const volumes = [{ name: "data", persistentVolumeClaim: { claimName: "data" } }];
       n.create(name, { volumes, containers: mount(script), ...spec });
@@ -73,7 +73,7 @@ const unmounted = (which: string, why: string): string =>
   `Unable to attach or mount volumes: unmounted volumes=[data], ${which}: ${why}`;
 
 describe("a pod with a claim waits", () => {
-  it("until there is one, and it is bound", () => {
+  it("until the claim exists and is bound", () => {
     const n = node();
     n.use("p", "echo hi > /data/x; cat /data/x");
     n.run(15);
@@ -96,7 +96,7 @@ describe("a pod with a claim waits", () => {
     expect(n.log("p")).toEqual(["hi"]);
   });
 
-  it("until its disk is attached, which it asks for", () => {
+  it("until its disk is attached", () => {
     const n = node();
     n.bind(CSI);
     n.use("p", "echo hi > /data/x; mount");
@@ -113,7 +113,7 @@ describe("a pod with a claim waits", () => {
 
   it.each<[string, Partial<PersistentVolume["spec"]>, string]>([
     [
-      "a folder that the node lacks",
+      "a missing directory",
       { local: { path: "/mnt/ssd" } },
       'MountVolume.NewMounter initialization failed for volume "pv" : path "/mnt/ssd" does not exist',
     ],
@@ -132,17 +132,17 @@ describe("a pod with a claim waits", () => {
       'MountVolume.NodeAffinity check failed for volume "pv" : no matching NodeSelectorTerms',
     ],
     [
-      "a server that is not there",
+      "an unreachable server",
       { nfs: { server: "10.0.0.11", path: "/exports" } },
       "Output: mount.nfs: Connection refused\n",
     ],
     [
-      "a server that nobody knows",
+      "an unresolvable server",
       { nfs: { server: "files.example.com", path: "/exports" } },
       "mount.nfs: Failed to resolve server files.example.com: Name or service not known",
     ],
     [
-      "a device, but wants a folder",
+      "a block volume in volumeMounts",
       { ...CSI, volumeMode: "Block" },
       "volume data has volumeMode Block, but is specified in volumeMounts",
     ],
@@ -156,8 +156,8 @@ describe("a pod with a claim waits", () => {
   });
 });
 
-describe("what is written on a claim's volume", () => {
-  it("is there for the next pod, on a node's own disk also after its power failed", () => {
+describe("a persistent volume", () => {
+  it("keeps hostPath data across pods and power failures", () => {
     const n = node();
     n.bind({ hostPath: { path: "/mnt/data" } });
     n.use("a", "echo one >> /data/x");
@@ -173,7 +173,7 @@ describe("what is written on a claim's volume", () => {
     expect(n.log("b")).toEqual(["one", "two"]);
   });
 
-  it("goes with its disk, which is free when nobody uses it any more", () => {
+  it("keeps its data on the disk, which is released when unused", () => {
     const n = node();
     n.bind(CSI);
     const first = n.attach();
@@ -192,7 +192,7 @@ describe("what is written on a claim's volume", () => {
     expect(n.log("b")).toEqual(["one"]);
   });
 
-  it("cannot be reached any more where its disk was torn away", () => {
+  it("becomes inaccessible after a forced detach", () => {
     const n = node();
     n.bind(CSI);
     const device = n.attach();
@@ -203,7 +203,7 @@ describe("what is written on a claim's volume", () => {
     expect(n.log("a").join("\n")).toMatch(/Input\/output error[^]*lost/);
   });
 
-  it("belongs to the pod's group, unless it is only to be read", () => {
+  it("is owned by fsGroup unless it is read-only", () => {
     const n = node();
     n.bind(CSI);
     n.attach();
@@ -217,7 +217,7 @@ describe("what is written on a claim's volume", () => {
     expect(n.log("b").join()).toContain("Read-only file system");
   });
 
-  it("can be a device's, which has no more room than the disk", () => {
+  it("in Block mode is limited to the disk's size", () => {
     const n = node();
     n.medium.bytes = 5 * 1024 ** 2;
     n.bind({ ...CSI, volumeMode: "Block" });
@@ -231,7 +231,7 @@ describe("what is written on a claim's volume", () => {
   });
 });
 
-it("is let go when its pod is, though the kubelet was another one when that began", () => {
+it("is released with its pod, even across a kubelet restart", () => {
   const n = node();
   n.bind(CSI);
   const device = n.attach();
@@ -247,7 +247,7 @@ it("is let go when its pod is, though the kubelet was another one when that bega
   expect(n.inUse()).toBeUndefined();
 });
 
-it("fills a disk that has grown, and says so", () => {
+it("expands with its disk, and reports the resize", () => {
   const n = node();
   n.bind(CSI);
   n.attach();
@@ -267,7 +267,7 @@ it("fills a disk that has grown, and says so", () => {
   expect(n.messages("a")).toContain('MountVolume.NodeExpandVolume succeeded for volume "pv" worker-1');
 });
 
-it("lets one pod alone have a volume of mode ReadWriteOncePod", () => {
+it("mounts a ReadWriteOncePod volume for only one pod", () => {
   const n = node();
   n.bind({ ...CSI, accessModes: ["ReadWriteOncePod"] });
   n.attach();
@@ -281,38 +281,38 @@ it("lets one pod alone have a volume of mode ReadWriteOncePod", () => {
 
 describe("a pod with a volume that its machine cannot mount never starts", () => {
   const setUp = 'MountVolume.SetUp failed for volume "data" : ';
-  const light = { targetWWNs: ["a"], lun: 1 };
+  const fibreChannel = { targetWWNs: ["a"], lun: 1 };
   it.each<[string, object, string]>([
     [
-      "a repository",
+      "a gitRepo volume",
       { gitRepo: { repository: "https://git.example/a.git" } },
       `${setUp}git-repo volume plugin has been disabled; if necessary, it may be re-enabled by enabling the ` +
         "feature-gate `GitRepoVolumeDriver`",
     ],
     [
-      "a driver that is not here",
+      "an unregistered CSI driver",
       { csi: { driver: "secrets-store.csi.k8s.io" } },
       `${setUp}kubernetes.io/csi: mounter.SetUpAt failed to get CSI client: driver name secrets-store.csi.k8s.io not ` +
         "found in the list of registered CSI drivers",
     ],
     [
-      "a driver that only has disks",
+      "a CSI driver without inline volumes",
       { csi: { driver: "disk.csi.kubarium.dev" } },
       `${setUp}kubernetes.io/csi: mounter.SetupAt failed to check volume lifecycle mode: volume mode "Ephemeral" not ` +
         'supported by driver disk.csi.kubarium.dev (only supports ["Persistent"])',
     ],
     [
-      "a disk over the network",
+      "an iSCSI volume",
       { iscsi: { targetPortal: "10.0.0.1", iqn: "iqn.2001-04.com.example:a", lun: 0 } },
       'MountVolume.WaitForAttach failed for volume "data" : executable file not found in $PATH',
     ],
     [
-      "a disk over light",
-      { fc: light },
+      "a Fibre Channel volume",
+      { fc: fibreChannel },
       'MountVolume.WaitForAttach failed for volume "data" : no fc disk found',
     ],
     [
-      "a plugin that is gone",
+      "a removed plugin",
       { cephfs: { monitors: ["10.0.0.1"] } },
       unmounted(
         "unattached volumes=[], failed to process volumes=[data]",
@@ -320,7 +320,7 @@ describe("a pod with a volume that its machine cannot mount never starts", () =>
       ),
     ],
     [
-      "the disk of a cloud",
+      "an in-tree cloud disk",
       { awsElasticBlockStore: { volumeID: "vol-1" } },
       unmounted("unattached volumes=[data], failed to process volumes=[]", "context deadline exceeded"),
     ],

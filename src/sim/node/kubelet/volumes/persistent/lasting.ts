@@ -17,30 +17,30 @@ import { foreignProblem } from "./foreign";
 import { mountNfs } from "./nfs";
 import { sourceOf, type Source } from "./source";
 
-/** What shows the content of a volume whose kind nobody has here. */
+/** The backing directory for volume types that are not simulated. */
 const ELSEWHERE = "/var/lib/kubelet/plugins/elsewhere/";
 const MOUNT_TIME = 200 * MS;
-/** A disk that nobody has written on gets a file system first. */
+/** A blank disk is formatted before its first mount. */
 const FORMAT_TIME = 800 * MS;
 
 /** One volume of one pod. */
 interface Used {
   readonly source: Source;
-  /** What attached volumes are called in a node's status. */
+  /** The name in the node status, for attachable volumes. */
   readonly attached: string | undefined;
   place?: MountPlace;
 }
 
-/** The folders of the plugins whose volumes are mounted below their pod's. */
+/** Matches the CSI and NFS plugin directories under a pod's directory. */
 const LASTING = /\/kubernetes\.io~(?:csi|nfs)\//;
 
 const failed = (text: string): MountProblem => ({ kind: "failed", text });
 
-/** Mounts what outlives pods (`pkg/kubelet/volumemanager`, `pkg/volume/{csi,hostpath,local,nfs}`). */
+/** Mounts persistent volumes (`pkg/kubelet/volumemanager`, `pkg/volume/{csi,hostpath,local,nfs}`). */
 export class Lasting implements LastingVolumes {
   inUse: readonly string[] = [];
   readonly #parts: VolumeParts;
-  /** By the pod's uid, then the volume's name in its spec. */
+  /** Keyed by pod UID, then by volume name. */
   readonly #used = new Map<string, Map<string, Used>>();
 
   constructor(parts: VolumeParts) {
@@ -117,9 +117,9 @@ export class Lasting implements LastingVolumes {
     const { name, spec, readOnly, block } = used.source;
     const { host } = this.#parts.process;
     const { volumesInUse, volumesAttached } = this.#parts.node()?.status ?? {};
-    const asked = volumesInUse?.includes(attached) === true;
-    if (!asked || volumesAttached?.some((v) => v.name === attached) !== true)
-      return { kind: "unattached", asked };
+    const requested = volumesInUse?.includes(attached) === true;
+    if (!requested || volumesAttached?.some((v) => v.name === attached) !== true)
+      return { kind: "unattached", asked: requested };
     const { driver = "", volumeHandle = "" } = spec.csi ?? {};
     const device = host.devices.get(volumeHandle);
     const wrong = (why: string): MountProblem =>
@@ -163,7 +163,7 @@ export class Lasting implements LastingVolumes {
     return undefined;
   }
 
-  /** The pod may have gone meanwhile. */
+  /** Mounts a tree, unless the pod was removed in the meantime. */
   #show({ metadata }: Pod, path: string, tree: FileTree): void {
     const { host } = this.#parts.process;
     if (this.#used.has(metadata.uid)) mountsOf(host).set(path, tree);
@@ -206,7 +206,7 @@ export class Lasting implements LastingVolumes {
 
   release(uid: string): void {
     const mounts = mountsOf(this.#parts.process.host);
-    // A kubelet before this one may have mounted them: what is there counts, not what is known.
+    // Scan the actual mounts, which include those from before a kubelet restart.
     for (const path of [...mounts.keys()])
       if (path.startsWith(`${PODS}${uid}/`) && LASTING.test(path)) mounts.delete(path);
     this.#used.delete(uid);
@@ -228,7 +228,7 @@ export class Lasting implements LastingVolumes {
   #count(): void {
     const used = [...this.#used.values()].flatMap((ofPod) => [...ofPod.values()]);
     const { devices } = this.#parts.process.host;
-    // Disks stay open for pods that are yet to be looked at since this kubelet runs.
+    // Include open disks of pods that have not been synced since the kubelet started.
     const open = [...devices]
       .filter(([, device]) => device.open)
       .map(([disk]) => attachedName(DISK_DRIVER, disk));
@@ -238,7 +238,7 @@ export class Lasting implements LastingVolumes {
   }
 }
 
-/** What an attached volume is called in a node's status. */
+/** The volume name used in node status. */
 const attachedName = (driver: string, handle: string): string => `kubernetes.io/csi/${driver}^${handle}`;
 
 const RESIZING = new Set<string>(["Resizing", "FileSystemResizePending"]);

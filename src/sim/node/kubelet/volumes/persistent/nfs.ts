@@ -5,11 +5,11 @@ import type { FileTree } from "../../../runtime/cri/file-tree";
 import { NFS_PORT, type NfsResponse, type NfsRequest } from "../../../runtime/cri/nfs";
 import { err, ok, type Result } from "../../../../../shared/result";
 
-/** How long `mount.nfs` tries before it gives up; it would go on for two minutes. */
+/** The mount timeout. The real `mount.nfs` retries for two minutes. */
 const LIMIT = 30 * SECOND;
 const ADDRESS = /^\d+(?:\.\d+){3}$/;
 
-/** Mounts a folder of a server; the error is what `mount` prints. */
+/** Mounts an NFS export. Errors match the output of `mount`. */
 export function* mountNfs(
   process: Process,
   { server, path }: { readonly server: string; readonly path: string },
@@ -20,12 +20,12 @@ export function* mountNfs(
   }
   const connection = process.connect(ip, NFS_PORT, { dialTimeout: LIMIT });
   const request: NfsRequest = { mount: path };
-  const answer = yield* connection.call(request, { timeout: LIMIT });
+  const response = yield* connection.call(request, { timeout: LIMIT });
   connection.close();
-  if (!answer.ok) {
-    return err(`mount.nfs: Connection ${answer.error === "refused" ? "refused" : "timed out"}`);
+  if (!response.ok) {
+    return err(`mount.nfs: Connection ${response.error === "refused" ? "refused" : "timed out"}`);
   }
-  const { tree } = answer.value as Partial<NfsResponse>;
+  const { tree } = response.value as Partial<NfsResponse>;
   if (tree !== undefined) return ok(tree);
   return err(
     `mount.nfs: mounting ${server}:${path} failed, reason given by server: No such file or directory`,

@@ -8,16 +8,16 @@ import { err, ok, type Result } from "../../../../../shared/result";
 
 type Spec = PersistentVolume["spec"];
 
-/** What is behind a pod's volume. */
+/** A resolved volume source. */
 export interface Source {
-  /** What its Events call it: the PersistentVolume, or the pod's own name for it. */
+  /** The name used in Events: the PersistentVolume's, or the pod volume's. */
   readonly name: string;
   readonly spec: Partial<Spec>;
   readonly readOnly: boolean;
-  /** Containers get it as a device, not as a folder. */
+  /** Whether this is a raw block volume. */
   readonly block: boolean;
   readonly claim?: PersistentVolumeClaim;
-  /** The pod's own volume, where no claim stands between them. */
+  /** Set for inline volumes, which have no claim. */
   readonly inline?: Volume;
 }
 
@@ -86,7 +86,7 @@ function* boundVolume(
   return ok({ claim: claim.value, volume: volume.value });
 }
 
-/** A folder cannot be had as a device, nor a device as a folder. */
+/** Checks that containers use the volume according to its volumeMode. */
 function modeProblem({ spec }: Pod, volume: string, mode: string): string | undefined {
   const containers = [...spec.containers, ...(spec.initContainers ?? [])];
   const wrong = mode === "Block" ? "volumeMounts" : "volumeDevices";

@@ -14,14 +14,14 @@ type Furnished = Pick<ContainerContext, "container" | "files">;
 
 const isSlim = ({ image, runs = image }: Furnished["container"]): boolean => /:[^/]*slim/.test(runs);
 
-/** Has a container a tool: from its image, or because somebody installed it? */
+/** Whether a tool is in the container's image or was installed later. */
 export const hasTool = (context: Furnished, name: string): boolean =>
   toolsOf(context).has(name) ||
   imageOf(context.container)?.more?.includes(name) === true ||
   (imageOf(context.container)?.unlessSlim?.includes(name) === true && !isSlim(context.container)) ||
   context.files.content(`/usr/bin/${name}`) === INSTALLED;
 
-/** What a container's image has of its own under a name, beside the tools of its family. */
+/** Looks up one of the image's own programs, excluding its family's tools. */
 export function programOf({ container }: Contained, path: string): Executable | undefined {
   const name = baseName(path);
   if (isTaken(container, name)) return undefined;
@@ -32,11 +32,11 @@ export function programOf({ container }: Contained, path: string): Executable | 
   return program ?? (isTool ? undefined : image?.anything);
 }
 
-/** Can a container run this as a program of its own? */
+/** Whether the container has this program or tool. */
 export const isExecutable = (context: Furnished, path: string): boolean =>
   programOf(context, path) !== undefined || hasTool(context, baseName(path));
 
-/** What stands in for a program without a model, when it is called to do one thing. */
+/** A no-op stand-in for commands that are not modeled. */
 export const doesNothing: Executable = function* ({ process, context, words, err }) {
   process.reportGap("feature", words[0] ?? "", !context.isMain);
   err(`${words[0] ?? ""}: not modelled here: nothing was done\n`);
@@ -45,10 +45,10 @@ export const doesNothing: Executable = function* ({ process, context, words, err
 
 export const packagedImage = (program: string): string | undefined => traitOf("packaged", program);
 
-/** Programs that packages bring, and that nobody models. */
+/** Installable programs that are not modeled. */
 const UNMODELLED = new Set(["ipset", "rsync", "tc"]);
 
-/** A program that a package brings, where a container has it. */
+/** Looks up a program provided by an installed package. */
 export function borrowedIn(context: Furnished, name: string): Executable | undefined {
   if (UNMODELLED.has(name) && hasTool(context, name)) return doesNothing;
   const image = packagedImage(name);

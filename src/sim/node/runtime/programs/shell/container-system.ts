@@ -23,22 +23,22 @@ import { traitOf, world } from "../../../../world";
 import type { Thread } from "../../../../kernel/thread";
 
 const CGROUP = "/sys/fs/cgroup";
-/** Tools that listen for Ctrl+C: it ends them also as the first process. */
+/** Tools that handle SIGINT, and so exit on Ctrl+C even as PID 1. */
 const HANDLES_SIGINT = /^(?:\S*\/)?(?:ping|top|watch)\b/;
 
-/** A program, and the container's process on its host that it is a thread of; none: the sandbox's own. */
+/** A program and the host process that runs its thread; undefined for the pause process. */
 interface Seen {
   readonly child: Child;
   readonly of: Process | undefined;
 }
 
-/** The processes that a container's programs see. */
+/** A PID namespace. */
 interface Processes {
   readonly all: Map<number, Seen>;
   last: number;
 }
 
-/** By the container's process on its host; by the sandbox if its containers see each other's. */
+/** Keyed by the container's host process, or by the sandbox with a shared PID namespace. */
 const known = new WeakMap<object, Processes>();
 const mains = new WeakMap<Process, Child>();
 
@@ -61,7 +61,7 @@ function processesOf(process: Process, context: ContainerContext): Processes {
   }
   const processes = found;
   const pidOf = ({ pid }: Process): number => (sandbox.hostPid === true ? pid : ++processes.last);
-  // Their programs are there, whoever looks first.
+  // Register the other containers' main processes, regardless of access order.
   for (const { process: other, config, term, files } of beside) {
     if (other === undefined) continue;
     let main = mains.get(other);
@@ -84,14 +84,14 @@ export function commandThreads(process: Process, sandbox: ContainerContext["sand
   );
 }
 
-/** What else runs on a machine, for who sees all of it. */
+/** The host's other processes, visible with hostPID. */
 function othersOn({ host, user }: ContainerContext, { all }: Processes): readonly Child[] {
   const own = new Set([...all.values()].map(({ of }) => of));
   return [...host.processes.values()]
     .filter((process) => !own.has(process))
     .map((process) => {
       const { pid, name } = process;
-      // All of them are root's.
+      // Only root may kill host processes.
       const end = (code: number): void => void (user.uid === 0 && process.kill({ code, reason: "Error" }));
       return new Child(process.kernel, {
         pid,
@@ -152,7 +152,7 @@ function toolOfWorld(name: string): ShellProgram | undefined {
   return tool?.needsMachine === true ? undefined : tool?.run;
 }
 
-/** The program of this name, or the one that lies at a path. */
+/** Resolves a program by name or path. */
 function programIn(
   context: ContainerContext,
   name: string,
@@ -174,7 +174,7 @@ function programIn(
   );
 }
 
-/** A container as shells see it. In its main program's eyes the first program that is started is that. */
+/** Adapts a container to the shell's `System`. In the main context, the first program started is the main process. */
 export function containerSystem(process: Process, context: ContainerContext, tty: boolean): System {
   const { kernel } = process;
   const { sandbox, ip, files, user, container, host } = context;
@@ -225,12 +225,12 @@ export function containerSystem(process: Process, context: ContainerContext, tty
       };
       const main = first ? mains.get(process) : undefined;
       first = false;
-      // What the main program runs later is none of it.
+      // Later commands get their own PIDs.
       const child =
         (main?.done.settled === false ? main : undefined) ??
         new Child(kernel, { pid: newPid(), command, end });
       processes.all.set(child.pid, { child, of: process });
-      // For its profile's log: a container that may start nothing does not run.
+      // Called only for seccomp logging: if execve were denied, the container would not be running.
       if (child !== main) mayCall(host, container, "execve", words[0]);
       const isOver = (): boolean => child.done.settled;
       reportSyscall(host, () => ({ kind: "start", command, tty, isOver, sandbox, container, uid: user.uid }));

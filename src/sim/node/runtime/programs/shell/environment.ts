@@ -7,19 +7,16 @@ import { hostnameOf } from "../../files/container-root";
 import { versionOf } from "../../image-version";
 import { hasGnuTools, toolsOf } from "./families";
 
-/**
- * The command line of a container: `command` takes the place of all that the image would run, `args` that of the
- * image's own arguments.
- */
+/** Builds argv. `command` replaces the image's ENTRYPOINT and CMD; `args` replaces only CMD. */
 export function argvOf({ command, args }: ContainerConfig, image: Image | undefined): readonly string[] {
   if (command.length > 0) return [...command, ...args];
   return [...(image?.entrypoint ?? []), ...(args.length > 0 ? args : (image?.cmd ?? []))];
 }
 
-/** One program with arguments that a shell leaves as they are, but for their single quotes. */
+/** Matches a simple command that needs no shell processing except single quotes. */
 const PLAIN_CALL = /^[\w./-]+(?: +(?:[\w./:=@%,+-]+|'[^']*'))*$/;
 
-/** What becomes the first process. busybox's shell and bash make way for a program that is all they are to run. */
+/** The argv of PID 1. BusyBox sh and bash exec a lone command directly. */
 export function firstProcessOf(container: ContainerConfig, image: Image | undefined): readonly string[] {
   const argv = argvOf(container, image);
   const [shell = "", flag, script = ""] = argv;
@@ -32,13 +29,13 @@ export function firstProcessOf(container: ContainerConfig, image: Image | undefi
   return makesWay && tools.has(name) && isThere && !/^(?:echo|kill|printf|pwd)$/.test(program) ? words : argv;
 }
 
-/** Whether a container runs its image's own program, with other flags perhaps. */
+/** Whether a container runs its image's default program, possibly with other flags. */
 function runsOwnProgram(config: ContainerConfig, image: Image | undefined): boolean {
   const [first = "-"] = config.command.length === 0 ? config.args : firstProcessOf(config, image);
   return first.startsWith("-") || baseName(first) === image?.cmd?.[0];
 }
 
-/** What `ps` shows of its main program. */
+/** The main process's title in `ps`. */
 export function titleOf(config: ContainerConfig): string {
   const image = imageOf(config);
   return (
@@ -46,13 +43,13 @@ export function titleOf(config: ContainerConfig): string {
   );
 }
 
-/** What its main program starts beside itself. */
+/** The main process's worker process, if any. */
 export function workerOf(config: ContainerConfig): Image["worker"] {
   const image = imageOf(config);
   return runsOwnProgram(config, image) ? image?.worker : undefined;
 }
 
-/** Where a container's programs are looked for. */
+/** The default PATH. */
 export const PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
 /** The image's version variable, derived from its tag. */
@@ -63,7 +60,7 @@ function versionIn(context: Pick<ContainerContext, "container">): (readonly [str
     : [[variable, patched(versionOf(context, newest))]];
 }
 
-/** The variables that a container's programs begin with. */
+/** A container's initial environment. */
 export function environmentOf({
   sandbox,
   container,
@@ -80,7 +77,7 @@ export function environmentOf({
   ]);
 }
 
-/** The folder that they begin in. */
+/** A container's initial working directory. */
 export function folderOf({ container }: Pick<ContainerContext, "container">): string {
   return container.workingDir ?? imageOf(container)?.folder ?? "/";
 }

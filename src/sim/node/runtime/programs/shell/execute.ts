@@ -6,7 +6,7 @@ import type { ExecResult } from "../../cri/types";
 import type { Output } from "./io";
 import { runCommand } from "./session";
 
-/** Runs one command to its end and gives what it wrote, as probes and hooks want it. */
+/** Runs a command to completion and captures its output, for probes and hooks. */
 export function* execute(
   process: Process,
   context: ContainerContext,

@@ -6,7 +6,7 @@ export type Contained = Pick<ContainerContext, "container">;
 
 const words = (text: string): readonly string[] => text.split(" ");
 
-/** What every image with a shell has. */
+/** Tools in every image that has a shell. */
 const COMMON = words(
   "sh [ test awk base64 basename cat chgrp chmod chown chroot cp cut date dd df diff dirname dmesg du echo env expr " +
     "fallocate false find grep head hostname id kill ln ls mkdir mktemp mount mv nohup nproc paste printenv " +
@@ -24,12 +24,12 @@ const BUSYBOX = [
   ),
 ];
 const ALPINE = [...BUSYBOX.filter((name) => name !== "httpd"), "apk", "getent"];
-/** Of the slim images: neither ps nor ping. */
+/** Debian slim images have neither ps nor ping. */
 const DEBIAN = [...COMMON, ...words("apt apt-get bash getent groupadd stdbuf useradd usermod")];
 
 const FAMILIES: Readonly<Record<Tools, ReadonlySet<string>>> = {
   none: new Set(),
-  // A shell alone, with which its own script runs.
+  // A minimal toolset for the image's own script.
   etcd: new Set(["sh", "cp", "etcdctl", "etcdutl"]),
   busybox: new Set(BUSYBOX),
   "old busybox": new Set(BUSYBOX),
@@ -38,7 +38,7 @@ const FAMILIES: Readonly<Record<Tools, ReadonlySet<string>>> = {
   "alpine with curl": new Set([...ALPINE, "curl"]),
   debian: new Set(DEBIAN),
   "debian with curl": new Set([...DEBIAN, "curl"]),
-  // The teaching images have all that a lesson may want.
+  // The teaching images include every tool that lessons need.
   teaching: new Set([...BUSYBOX, "bash", "getent", "curl", "dig", "host", "jq"]),
 };
 

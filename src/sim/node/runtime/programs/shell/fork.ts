@@ -1,4 +1,4 @@
 import { MS } from "../../../../kernel/time";
 
-/** A program takes at least this long: a fork, an exec. */
+/** The cost of fork and exec, which is a program's minimum run time. */
 export const FORK = 2 * MS;

@@ -14,8 +14,8 @@ const READ = 4;
 const RUN = 1;
 
 /**
- * Where a file lies that is to be run; undefined: it is the image's own, or there is none. What is mounted
- * goes before what the image has under that name.
+ * Resolves a command to a file; undefined if it is built into the image or missing. Mounted files shadow the image's
+ * programs.
  */
 export function scriptAt(place: Place, name: string): string | undefined {
   if (!name.includes("/")) {
@@ -29,13 +29,13 @@ export function scriptAt(place: Place, name: string): string | undefined {
   return place.files.stat(path) === undefined ? undefined : path;
 }
 
-/** The program whose file lies at a path, if it runs anywhere. */
+/** Returns the portable program at a path, if any. */
 export function portableAt(files: Folders, path: string | undefined): Executable | undefined {
   const content = path === undefined ? undefined : files.content(path);
   return content instanceof PortableProgram ? content.run : undefined;
 }
 
-/** The program that a file is which somebody has downloaded; undefined: none. */
+/** Returns the program name if the file is a downloaded release binary. */
 export function releasedAt(files: Folders, path: string | undefined): string | undefined {
   const content = path === undefined ? undefined : files.content(path);
   return typeof content === "string" ? programOfText(content) : undefined;
@@ -45,7 +45,7 @@ export function releasedAt(files: Folders, path: string | undefined): string | u
 export const isMissing = (place: Place, name: string): boolean =>
   scriptAt(place, name) === undefined && !isExecutable(place, name);
 
-/** Why runc does not even try to start something, in its words; undefined: it does. */
+/** Returns runc's executable lookup error, if any. */
 export function obstacle(place: Place, name: string): string | undefined {
   const path = scriptAt(place, name);
   const because = (why: string): string => `exec: "${name}": ${why}`;
@@ -60,12 +60,12 @@ export function obstacle(place: Place, name: string): string | undefined {
   );
 }
 
-/** Why the system does not take a file for a program; undefined: it does. */
+/** Returns the error from executing a file, if any. */
 export function refusal(place: Place, name: string): string | undefined {
   const path = scriptAt(place, name);
   const stat = path === undefined ? undefined : place.files.stat(path);
   if (path === undefined || stat === undefined) return undefined;
-  // Whoever runs a script has to read it.
+  // Scripts also need read permission.
   if (!mayDo(place.user, stat, READ)) return "permission denied";
   if (portableAt(place.files, path) !== undefined || releasedAt(place.files, path) !== undefined)
     return undefined;

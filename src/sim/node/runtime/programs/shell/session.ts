@@ -22,7 +22,7 @@ export interface Streams {
   readonly input: Pipe;
   readonly out: Output;
   readonly err: Output;
-  /** undefined: it runs at none. */
+  /** Undefined without a TTY. */
   readonly terminal?: Terminal | undefined;
 }
 
@@ -31,7 +31,7 @@ const NOT_STARTED = 255;
 /** Default terminal width in columns. */
 const WIDTH = 80;
 
-/** Runs a command inside a container, and what it starts: its main program, a probe, a hook, or what people exec. */
+/** Runs a command in a container, as the main process, a probe, a hook or an exec. */
 export function* runCommand(
   process: Process,
   context: ContainerContext,
@@ -47,9 +47,9 @@ export function* runCommand(
   const path = scriptAt(context, name);
   const program = path === undefined ? programOf(context, name) : portableAt(context.files, path);
   if (program === undefined) return yield* runTool(process, context, words, streams);
-  // What an image is there for runs also where nobody has loaded the shell.
+  // An image's own program runs without loading the shell module.
   yield FORK;
-  /** How many others it has started and waits for: Ctrl+C is theirs. */
+  /** The number of foreground children, which receive Ctrl+C instead. */
   let others = 0;
   const call: Call = {
     process,
@@ -90,7 +90,7 @@ function* runProgram(program: Executable, call: Call): Task<number> {
   try {
     return yield* program(call);
   } catch (e) {
-    // Few programs look whether they may write where they want to.
+    // Report file and limit errors that the program does not handle.
     if (!(e instanceof FileError || e instanceof LimitExceededError)) throw e;
     call.err(`${call.words[0] ?? ""}: ${e instanceof FileError ? `${e.path}: ` : ""}${e.message}\n`);
     return 1;
@@ -137,7 +137,7 @@ function* runTool(
   try {
     return yield* shell.words(words);
   } finally {
-    // Whoever gives it up ends what it waits for.
+    // On cancellation, also terminate the child processes.
     listener?.cancel();
     group.end();
   }

@@ -37,7 +37,7 @@ it.each([
   "dd if=/dev/zero | md5sum",
   "while true; do dd if=/dev/zero of=/dev/null bs=1M count=100 2> /dev/null; done",
   "awk 'BEGIN { while (1) n++ }'",
-])("keeps a processor busy, and that costs little: %s", (script) => {
+])("simulates a busy loop cheaply: %s", (script) => {
   const { kernel, process, context } = machine();
   const streams = { input: emptyPipe(kernel), out: () => {}, err: () => {} };
   const thread = process.spawn("sh", runCommand(process, context, ["sh", "-c", script], streams));
@@ -50,7 +50,7 @@ it.each([
   expect(kernel.executed - events).toBeLessThan(script.startsWith("yes") ? 11_000 : 500);
 });
 
-it("keeps no processor busy while it sleeps, and leaves a loop in time", () => {
+it("uses no CPU while sleeping, and exits a loop on time", () => {
   const { kernel, process, context } = machine();
   const streams = { input: emptyPipe(kernel), out: () => {}, err: () => {} };
   process.spawn("sh", runCommand(process, context, ["sh", "-c", "while :; do sleep 1; done"], streams));
@@ -62,11 +62,11 @@ it("keeps no processor busy while it sleeps, and leaves a loop in time", () => {
 it.each([
   ["a=('a[a[0] + a[0]]'); echo $((a))", "expression recursion level exceeded"],
   ["dd if=/dev/zero of=/dev/null count=x", "invalid number"],
-])("refuses what has no value: %s", (script, words) => {
+])("rejects invalid numeric input: %s", (script, words) => {
   expect(run(["bash", "-c", script], { image: "ubuntu" }).err).toContain(words);
 });
 
-it("knows its whole name", () => {
+it("resolves its hostname, FQDN and domain", () => {
   const files = { "/etc/hosts": "10.244.1.5\tweb-1.web.shop.svc.cluster.local\tweb-1\n" };
   expect(sh("hostname; hostname -f; hostname -d", { files }).out).toBe(
     "web-1\nweb-1.web.shop.svc.cluster.local\nweb.shop.svc.cluster.local\n",
@@ -87,7 +87,7 @@ it.each([
   ["/app/run.sh", "#!/bin/bash\necho a", 0o755, 255, "", "exec /app/run.sh: no such file or directory\n"],
   ["/app/run.sh", "#!/bin/sh\r\necho a", 0o755, 255, "", "exec /app/run.sh: no such file or directory\n"],
   ["run.sh", "#!/bin/sh\necho $0", 0o755, 0, "/usr/local/bin/run.sh\n", ""],
-])("starts a file that was put there: %s with %j", (name, text, mode, code, out, err) => {
+])("executes a user-supplied file: %s with %j", (name, text, mode, code, out, err) => {
   const { kernel, process, context } = machine();
   const path = name.includes("/") ? name : `/usr/local/bin/${name}`;
   context.files.write(path, text);
@@ -172,16 +172,16 @@ describe("scripts", () => {
     ["kill 99", 1, "", "sh: can't kill pid 99: No such process\n"],
     ["wget -q http://nowhere.example", 1, "", "wget: bad address 'nowhere.example'\n"],
     ["nc -z 10.0.0.2 81", 1, "", ""],
-  ])("%s ends with %i", (script, code, out, err) => {
+  ])("%s exits with %i", (script, code, out, err) => {
     expect(sh(script)).toMatchObject({ code, out, err });
   });
 
-  it("do not grow a variable without end", () => {
+  it("run out of memory when a variable grows without bound", () => {
     const { code, err } = run(["sh", "-c", "a=xxxxxxxx; while a=$a$a; do true; done; exit 7"]);
     expect([code, err]).toEqual([7, "sh: out of memory\n"]);
   });
 
-  it("take time in any loop, and hold no text without end", () => {
+  it("yield in every loop, and buffer only bounded text", () => {
     const w = Array.from({ length: 20 }, () => "w").join(" ");
     const nested = `for a in ${w}; do for b in ${w}; do for c in ${w}; do x=$a; done; done; done`;
     expect(sh(`(sleep 0.01; echo meanwhile) & ${nested}; echo done`).out).toBe("meanwhile\ndone\n");
@@ -192,13 +192,13 @@ describe("scripts", () => {
   });
 
   it.each(["f() { f | f; }; f", "f() { f | f & }; f; sleep 9", "echo 'sh /s & sh /s' > /s; sh /s"])(
-    "cannot fill the machine: %s",
+    "hit the process limit: %s",
     (script) => {
       expect(sh(script).err).toContain("fork: Resource temporarily unavailable");
     },
   );
 
-  it("start a thousand jobs a second at most, and none holds on to those before it", () => {
+  it("start at most 1000 jobs per second, without retaining earlier ones", () => {
     const { out } = sh(
       "(sleep 0.1; echo >> /stop) & until [ -f /stop ]; do n=$((n + 1)); true & done; echo $n",
     );
@@ -217,23 +217,23 @@ describe("scripts", () => {
       "mkdir -p /tmp/$(yes a/ | head -n 100000 | tr -d '\\n') 2>&1 | grep -o 'File name too long'",
       "File name too long\n",
     ],
-  ])("are not ended by what is large: %s", (script, out) => {
+  ])("handle large data: %s", (script, out) => {
     expect(sh(script)).toMatchObject({ out, err: "" });
   });
 
-  it("end the container's program by asking it to", () => {
+  it("can send SIGTERM but not SIGKILL to PID 1", () => {
     expect(sh("kill 1").term).toBe(true);
     expect(sh("kill -9 1").term).toBe(false);
   });
 
-  it("can be read from the input", () => {
+  it("can be read from stdin", () => {
     expect(run(["sh"], { input: "x=5\necho $x\nexit 6\necho no\n" })).toMatchObject({ out: "5\n", code: 6 });
     expect(run(["sh"], { input: "for i in 1 2\ndo\necho $i\ndone\ncat <<E\nx\nE\n" }).out).toBe("1\n2\nx\n");
     expect(run(["cat"], { input: "a\nb" })).toMatchObject({ out: "a\nb", code: 0 });
   });
 });
 
-describe("what an image has", () => {
+describe("image toolsets", () => {
   it.each([
     ["busybox:1.37", "which wget curl bash", "/bin/wget\n"],
     ["nginx:1.28", "which wget curl bash", "/usr/bin/curl\n/usr/bin/bash\n"],
@@ -244,7 +244,7 @@ describe("what an image has", () => {
   });
 });
 
-it("makes no files for a program that looks at none", () => {
+it("does not build the file system for a program that never accesses it", () => {
   const { kernel, process, context } = machine("kubarium/web:v1");
   let looks = 0;
   const watched = Object.defineProperty({ ...context }, "files", { get: () => (looks++, context.files) });
@@ -277,7 +277,7 @@ describe("a terminal", () => {
     };
   }
 
-  it("asks, echoes, corrects, and remembers where it is", () => {
+  it("prompts, echoes, handles backspace, and keeps the working directory", () => {
     const s = session();
     expect(s.type("cd /tmp\r")).toBe("cd /tmp\r\n/tmp # ");
     expect(s.type("ecgo\u007f\u007fho hi\r")).toBe("ecgo\b \b\b \bho hi\r\nhi\r\n/tmp # ");
@@ -285,7 +285,7 @@ describe("a terminal", () => {
     expect(s.code).toBe(3);
   });
 
-  it("interrupts what runs, and ends at the end of its input", () => {
+  it("interrupts on Ctrl+C, and exits on EOF", () => {
     const s = session();
     expect(s.type("sleep 1000\r")).toBe("sleep 1000\r\n");
     expect(s.type("\u0003")).toBe("^C\r\n/ # ");

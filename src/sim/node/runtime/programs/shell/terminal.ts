@@ -5,10 +5,7 @@ import { Signal, type Task } from "../../../../kernel/task";
 import { Pipe } from "../../../../userland/shell/pipe";
 import type { Output } from "./io";
 
-/**
- * A terminal as the kernel makes one (its line discipline): what is typed is echoed and gathered to lines, Ctrl+C
- * interrupts, Ctrl+D ends the input, and lines that are written begin at the left.
- */
+/** A TTY line discipline: echo, line buffering, Ctrl+C, Ctrl+D, and LF to CRLF translation. */
 export class Terminal {
   readonly input: Pipe;
   /** Notified by Ctrl+C. */
@@ -16,7 +13,7 @@ export class Terminal {
   readonly #emit: Output;
   readonly #kernel: Kernel;
   #line = "";
-  /** Of an editor that is open: what is saved. */
+  /** The pending result of an open editor. */
   #saved: Future<string | undefined> | undefined;
 
   constructor(kernel: Kernel, emit: Output) {
@@ -26,12 +23,12 @@ export class Terminal {
     this.#kernel = kernel;
   }
 
-  /** What a program writes to it. */
+  /** Handles program output. */
   write(text: string): void {
     this.#emit(text.replace(/\r?\n/g, "\r\n"));
   }
 
-  /** Opens the editor of whoever sits at the other end. @returns the text as saved; undefined: it was not */
+  /** Opens the client's editor. Returns the saved text, or undefined if it was not saved. */
   *edit(name: string, text: string): Task<string | undefined> {
     const saved = (this.#saved = new Future<string | undefined>(this.#kernel));
     this.#emit(
@@ -44,7 +41,7 @@ export class Terminal {
     }
   }
 
-  /** What somebody types. */
+  /** Handles keyboard input. */
   type(keys: string): void {
     const marked = textsOfMark(keys);
     if (this.#saved !== undefined) this.#saved.resolve(marked?.[0]);
@@ -74,7 +71,7 @@ export class Terminal {
         this.#emit("\b \b");
         break;
       default:
-        // Arrows and the like mean nothing without line editing.
+        // Ignore other control characters, because there is no line editing.
         if (key < " " && key !== "\t") break;
         this.#line += key;
         this.#emit(key);
