@@ -6,11 +6,11 @@ import type { Task } from "../kernel/task";
 import { SECOND, type Micros } from "../kernel/time";
 import { err, ok, type Result } from "../../shared/result";
 
-/** What the provider is called in provider ids. */
+/** The scheme of provider IDs. */
 export const PROVIDER = "kubarium";
 export const REGION = "region-1";
 
-/** A rented machine. */
+/** A cloud instance. */
 export interface Machine {
   readonly name: string;
   /** `kubarium://zone-a/worker-1`. */
@@ -22,7 +22,7 @@ export interface Machine {
   readonly state: "running" | "stopped";
 }
 
-/** Packets for a block of addresses go to a machine. */
+/** Routes a CIDR to a machine. */
 export interface CloudRoute {
   /** E.g. `10.244.3.0/24`. */
   readonly cidr: string;
@@ -34,9 +34,8 @@ export interface BalancedPort {
   readonly nodePort: number;
 }
 
-/** What a load balancer is ordered with. */
 export interface LoadBalancerSpec {
-  /** Whom it is for, `namespace/name` of the Service. */
+  /** The Service's `namespace/name`. */
   readonly service: string;
   readonly ports: readonly BalancedPort[];
   /**
@@ -48,27 +47,26 @@ export interface LoadBalancerSpec {
   readonly machines: readonly string[];
 }
 
-/** A load balancer as rented. */
+/** A provisioned load balancer. */
 export interface LoadBalancerInfo extends LoadBalancerSpec {
   readonly name: string;
   readonly ip: string;
 }
 
-/** What a disk is ordered with. */
 export interface DiskSpec {
   readonly gib: number;
-  /** Whose machines it can be attached to; `REGION`: those of all zones. */
+  /** The zone in which it can be attached, or `REGION` for all zones. */
   readonly zone: string;
-  /** Several machines can have it at once. */
+  /** Allows multi-attach. */
   readonly shared?: boolean;
 }
 
-/** A disk as rented. */
+/** A provisioned disk. */
 export interface CloudDisk extends DiskSpec {
   readonly name: string;
-  /** The machine that has it, or is about to; of several the first. */
+  /** The first machine it is attached or attaching to. */
   readonly machine?: string;
-  /** The machine sees it. */
+  /** True once attaching has completed. */
   readonly attached?: boolean;
 }
 
@@ -76,7 +74,7 @@ export interface CloudDisk extends DiskSpec {
 export interface Attachment {
   readonly disk: string;
   readonly machine: string;
-  /** Takes it away below what the machine has mounted, too: what is written there later is lost. */
+  /** Detaches even a mounted disk. Later writes are lost. */
   readonly force?: boolean;
 }
 
@@ -90,7 +88,7 @@ type CloudCall<T> = Task<Result<T, CloudError>>;
 
 const HEADERS = { accept: "application/json", "user-agent": "cloud-controller-manager" };
 const POLL_LIMIT = 10 * SECOND;
-/** Load balancers take long to make. */
+/** Provisioning a load balancer is slow. */
 const ORDER_LIMIT = 120 * SECOND;
 
 /** Talks to the cloud's API. */
@@ -128,7 +126,7 @@ export class CloudClient {
     return yield* this.#call("PUT", `/v1/load-balancers/${name}`, spec, ORDER_LIMIT, false);
   }
 
-  /** Gives a load balancer back; that there is none is fine. */
+  /** Deletes a load balancer. Idempotent. */
   *deleteLoadBalancer(name: string): CloudCall<unknown> {
     return yield* this.#call("DELETE", `/v1/load-balancers/${name}`, undefined, ORDER_LIMIT, false);
   }
@@ -144,12 +142,12 @@ export class CloudClient {
     return yield* this.#call("PUT", `/v1/disks/${name}`, spec, ORDER_LIMIT, false);
   }
 
-  /** Gives a disk back, and what is on it; that there is none is fine. Code 409: a machine has it. */
+  /** Deletes a disk and its data. Idempotent; code 409 if it is attached. */
   *deleteDisk(name: string): CloudCall<unknown> {
     return yield* this.#call("DELETE", `/v1/disks/${name}`, undefined, ORDER_LIMIT, false);
   }
 
-  /** Makes a disk larger, also one in use. */
+  /** Expands a disk, even while it is in use. */
   *resizeDisk(name: string, gib: number): CloudCall<CloudDisk> {
     return yield* this.#call("PATCH", `/v1/disks/${name}`, { gib }, ORDER_LIMIT, false);
   }
@@ -159,16 +157,19 @@ export class CloudClient {
     return yield* this.#call("POST", "/v1/attachments", { disk, machine }, ORDER_LIMIT, false);
   }
 
-  /** Takes a disk off a machine; that it is not there is fine. Code 409: it is mounted there, and not forced. */
+  /** Detaches a disk. Idempotent; code 409 if it is mounted and `force` is not set. */
   *detachDisk(disk: string, machine: string, force = false): CloudCall<unknown> {
     return yield* this.#call("DELETE", "/v1/attachments", { disk, machine, force }, ORDER_LIMIT, false);
   }
 
   *#call<T>(method: HttpMethod, path: string, body: unknown, timeout: Micros, quiet?: boolean): CloudCall<T> {
     const request: ApiRequest = { method, path, query: {}, headers: HEADERS, body };
-    const answer = yield* this.#channel.call(request, quiet === undefined ? { timeout } : { timeout, quiet });
-    if (!answer.ok) return err({ code: 0, message: `${method} ${path}: ${answer.error}` });
-    const { status, body: content } = answer.value as ApiResponse;
+    const response = yield* this.#channel.call(
+      request,
+      quiet === undefined ? { timeout } : { timeout, quiet },
+    );
+    if (!response.ok) return err({ code: 0, message: `${method} ${path}: ${response.error}` });
+    const { status, body: content } = response.value as ApiResponse;
     return status < 400 ? ok(content as T) : err({ code: status, message: String(content) });
   }
 }

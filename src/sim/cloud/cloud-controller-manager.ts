@@ -52,7 +52,7 @@ const IDENTITY: ClientCertificate = {
   organizations: ["system:masters"],
 };
 
-/** cloud-controller-manager: what the cluster wants of its cloud. Exits when it loses its lease. */
+/** Runs the cloud controllers. Exits when it loses its lease. */
 export function cloudControllerManagerProgram(options: CloudControllerManagerOptions): Program {
   return function* cloudControllerManager(process) {
     process.cpuMilli = 4;

@@ -46,7 +46,7 @@ beforeEach(() => {
   world.run(2);
 });
 
-/** A node as its kubelet registers it. */
+/** Registers a Node, like a kubelet. */
 function register(name: string): void {
   world.api.create(nodes, {
     apiVersion: "v1",
@@ -79,14 +79,14 @@ const taints = (name: string): string[] => (node(name)?.spec.taints ?? []).map((
 const service = (): Service => world.api.get<Service>("services", "default", "web")!;
 const events = (): string[] => world.api.all<Event>("events").map((e) => `${e.reason}: ${e.message}`);
 
-it("leads", () => {
+it("acquires leadership and starts its controllers", () => {
   const view = world.master.processes.get("cloud-controller-manager")?.view as CloudControllerManagerView;
   expect(view.leading).toBe(true);
   expect(view.queues.map(({ name }) => name)).toEqual(["cloud-node-controller", "service-lb-controller"]);
 });
 
 describe("a node", () => {
-  it("is told which machine it is", () => {
+  it("is initialized with its instance metadata", () => {
     register("worker-1");
     world.run(2);
     expect(node("worker-1")).toMatchObject({
@@ -116,7 +116,7 @@ describe("a node", () => {
     expect(events()).toContain("Synced: Node synced successfully");
   });
 
-  it("gets a route for its pods, which goes with it", () => {
+  it("gets a pod CIDR route, which is deleted with the node", () => {
     register("worker-1");
     world.run(2);
     world.api.change("nodes", "", "worker-1", (n) => ({
@@ -135,7 +135,7 @@ describe("a node", () => {
     expect(world.kernel.network.hostOf("10.244.3.7")).toBeUndefined();
   });
 
-  it("goes when its machine is gone, and only then", () => {
+  it("is deleted only when its machine no longer exists", () => {
     register("worker-1");
     register("worker-2");
     world.run(2);
@@ -165,7 +165,7 @@ describe("a node", () => {
     expect(taints("worker-1")).toEqual(["mine", "node.kubernetes.io/network-unavailable"]);
   });
 
-  it("stays while the cloud does not answer", () => {
+  it("is kept during a cloud API outage", () => {
     register("worker-1");
     world.run(2);
     cloud.outage = true;
@@ -209,18 +209,18 @@ describe("a Service of type LoadBalancer", () => {
 
   /** Sends a user's request and returns the name of the worker that responded. */
   function sendRequest(ip: string, port = 80): unknown {
-    let answer: unknown = "nothing";
+    let response: unknown = "nothing";
     world.node.start(`user-${world.kernel.newPid()}`, function* (process) {
       const result = yield* new Channel(process, ip, port).call("hello", { timeout: 1_000_000 });
-      answer = result.ok ? result.value : result.error;
+      response = result.ok ? result.value : result.error;
     });
     world.run(2);
-    return answer;
+    return response;
   }
 
   const address = (): string => service().status.loadBalancer?.ingress?.[0]?.ip ?? "";
 
-  it("gets a load balancer after a while, which takes users to its nodes", () => {
+  it("gets a load balancer that forwards to its nodes", () => {
     serveNodePorts();
     order();
     world.run(7);
@@ -241,7 +241,7 @@ describe("a Service of type LoadBalancer", () => {
     expect(sendRequest(address(), 81)).toBe("refused");
   });
 
-  it("keeps users away from nodes that do not answer", () => {
+  it("sends no traffic to unhealthy nodes", () => {
     serveNodePorts();
     order();
     world.run(30);
@@ -255,7 +255,7 @@ describe("a Service of type LoadBalancer", () => {
     ]);
   });
 
-  it("knocks at node ports when only nodes with pods take part", () => {
+  it("health-checks node ports with externalTrafficPolicy Local", () => {
     serveNodePorts();
     order({ externalTrafficPolicy: "Local" });
     world.run(30);
@@ -264,7 +264,7 @@ describe("a Service of type LoadBalancer", () => {
     expect([1, 2, 3].map(() => sendRequest(address()))).toEqual(["worker-2", "worker-2", "worker-2"]);
   });
 
-  it("works on while the cloud's API is out, and comes back when it is killed", () => {
+  it("keeps serving during an API outage, and restarts when killed", () => {
     serveNodePorts();
     order();
     world.run(30);
@@ -275,7 +275,7 @@ describe("a Service of type LoadBalancer", () => {
     expect(sendRequest(address())).toMatch(/^worker-/);
   });
 
-  it("follows nodes that leave", () => {
+  it("drops removed nodes from its backends", () => {
     serveNodePorts();
     order();
     world.run(30);
@@ -299,7 +299,7 @@ describe("a Service of type LoadBalancer", () => {
     expect(sendRequest(ip)).not.toMatch(/^worker-/);
   });
 
-  it("gives its load balancer back when it becomes another type", () => {
+  it("releases its load balancer when its type changes", () => {
     order();
     world.run(30);
     world.api.change("services", "default", "web", (s) => ({ ...s, spec: { ...s.spec, type: "ClusterIP" } }));
@@ -309,7 +309,7 @@ describe("a Service of type LoadBalancer", () => {
     expect(cloud.loadBalancerCount).toBe(0);
   });
 
-  it("waits for the cloud to answer", () => {
+  it("stays pending until the cloud API recovers", () => {
     cloud.outage = true;
     order();
     for (const host of workers) {

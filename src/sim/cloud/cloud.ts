@@ -22,7 +22,7 @@ import { cloudRequestError } from "./request-validation";
 import { done, failed } from "./responses";
 
 const GIB = 1024 * 1024 * 1024;
-/** Outside addresses: 203.0.113.10 and on. */
+/** External IPs start at 203.0.113.10. */
 const OUTSIDE = "203.0.113.";
 const FIRST_ADDRESS = 10;
 const LAST_ADDRESS = 254;
@@ -38,7 +38,7 @@ interface RentedMachine {
   readonly zone: string;
 }
 
-/** What the cloud's API shows of itself. */
+/** Observable state of the cloud API. */
 export interface CloudApiView {
   readonly outage: boolean;
   readonly machines: readonly Machine[];
@@ -47,20 +47,17 @@ export interface CloudApiView {
   readonly disks: readonly CloudDisk[];
 }
 
-/**
- * A cloud provider: what it has rented out, and the API by which customers order. What is rented lasts, whatever
- * happens to the API.
- */
+/** A cloud provider's resources and API. The resources survive API outages. */
 export class Cloud {
   /** The API does not respond while this is true. */
   outage = false;
   readonly #host: Host;
   readonly #machines = new Map<string, RentedMachine>();
   readonly #disks: Disks;
-  /** By block of addresses. */
+  /** Keyed by CIDR. */
   readonly #routes = new Map<string, CloudRoute>();
   readonly #balancers = new Map<string, LoadBalancer>();
-  /** Outside addresses by the balancer that ordered them. */
+  /** External IPs by load balancer name. */
   readonly #addresses = new Map<string, number>();
 
   /** `host`: where the API and the load balancers run. */
@@ -82,12 +79,10 @@ export class Cloud {
     return this.#routes.size;
   }
 
-  /** A disk is rented out. */
   addDisk(disk: CloudDiskSpec): void {
     this.#disks.provide(disk);
   }
 
-  /** A machine is rented out. */
   addMachine(host: Host, zone: string): void {
     this.#machines.set(host.name, { host, zone });
   }
@@ -173,7 +168,7 @@ export class Cloud {
   *#ensureBalancer(process: Process, name: string, spec: LoadBalancerSpec): Task<ApiResponse> {
     let balancer = this.#balancers.get(name);
     if (balancer === undefined) {
-      // Who orders first has the first address, however long it takes.
+      // Reserve now, so that addresses are assigned in request order.
       this.#reserveAddress(name);
       const [drawn] = seededHash(process.kernel.seed, name);
       yield CREATION_SHORTEST + (drawn % (CREATION_LONGEST - CREATION_SHORTEST));
@@ -201,7 +196,7 @@ export class Cloud {
     this.#host.removeAddress(balancer.ip);
   }
 
-  /** The address of a balancer: the lowest that was free when it was ordered. */
+  /** Returns the load balancer's address, reserving the lowest free one if needed. */
   #reserveAddress(name: string): string | undefined {
     const own = this.#addresses.get(name);
     if (own !== undefined) return `${OUTSIDE}${own}`;
@@ -226,7 +221,7 @@ export class Cloud {
     process.spawn(`supervise ${balancer.name}`, this.#keepRunning(balancer));
   }
 
-  /** Starts a load balancer's process, and again when it ends, as long as it is rented. */
+  /** Runs a load balancer's process, restarting it until the load balancer is deleted. */
   *#keepRunning(balancer: LoadBalancer): Task {
     const name = `lb-${balancer.service.replace("/", "-")}`;
     while (this.#balancers.get(balancer.name) === balancer) {

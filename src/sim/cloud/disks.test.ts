@@ -29,16 +29,16 @@ beforeEach(() => {
 type Order = (client: CloudClient) => Task<Result<unknown, CloudError>>;
 
 /** Sends several requests concurrently, and returns their results or errors. */
-function order(...orders: Order[]): unknown[] {
-  const answers: unknown[] = orders.map(() => "no answer");
-  orders.forEach((make, i) =>
+function sendAll(...requests: Order[]): unknown[] {
+  const results: unknown[] = requests.map(() => "no answer");
+  requests.forEach((make, i) =>
     world.master.start(`customer-${world.kernel.newPid()}`, function* (process) {
-      const answer = yield* make(new CloudClient(process, "10.255.0.1"));
-      answers[i] = answer.ok ? answer.value : `${answer.error.code}: ${answer.error.message}`;
+      const result = yield* make(new CloudClient(process, "10.255.0.1"));
+      results[i] = result.ok ? result.value : `${result.error.code}: ${result.error.message}`;
     }),
   );
   world.run(15);
-  return answers;
+  return results;
 }
 
 const make: Order = (c) => c.ensureDisk("data", { gib: 5, zone: "zone-a" });
@@ -53,105 +53,112 @@ const detach =
 const onMachine = (i: number) => machines[i - 1]?.devices.get("data");
 
 describe("a disk", () => {
-  it("is made once, however often it is ordered, and grows", () => {
+  it("is created idempotently and can be expanded", () => {
     const disk = { name: "data", zone: "zone-a", gib: 5 };
-    expect(order(make, make)).toEqual([disk, disk]);
-    expect(order((c) => c.resizeDisk("data", 8))).toEqual([{ ...disk, gib: 8 }]);
-    expect(order(make)).toEqual([{ ...disk, gib: 8 }]);
-    expect(order((c) => c.disk("data"))).toEqual([{ ...disk, gib: 8 }]);
-    expect(order((c) => c.deleteDisk("data"))).toEqual([undefined]);
-    expect(order((c) => c.disk("data"))).toEqual([undefined]);
-    expect(order((c) => c.deleteDisk("data"))).toEqual([undefined]);
+    expect(sendAll(make, make)).toEqual([disk, disk]);
+    expect(sendAll((c) => c.resizeDisk("data", 8))).toEqual([{ ...disk, gib: 8 }]);
+    expect(sendAll(make)).toEqual([{ ...disk, gib: 8 }]);
+    expect(sendAll((c) => c.disk("data"))).toEqual([{ ...disk, gib: 8 }]);
+    expect(sendAll((c) => c.deleteDisk("data"))).toEqual([undefined]);
+    expect(sendAll((c) => c.disk("data"))).toEqual([undefined]);
+    expect(sendAll((c) => c.deleteDisk("data"))).toEqual([undefined]);
   });
 
   it.each<[string, Order, string]>([
     ["no size", (c) => c.ensureDisk("x", { gib: 0, zone: "zone-a" }), "400: a disk has 1 to 65536 GiB"],
     ["half a GiB", (c) => c.ensureDisk("x", { gib: 1.5, zone: "zone-a" }), "400: a disk has 1 to 65536 GiB"],
-    ["a zone that is none", (c) => c.ensureDisk("x", { gib: 1, zone: "moon" }), "400: zone moon does not"],
+    ["an unknown zone", (c) => c.ensureDisk("x", { gib: 1, zone: "moon" }), "400: zone moon does not"],
     [
-      "another size",
+      "a conflicting size",
       (c) => c.ensureDisk("data", { gib: 9, zone: "zone-a" }),
       "409: disk data already exists",
     ],
-    ["less than it has", (c) => c.resizeDisk("data", 4), "400: disk data cannot become smaller"],
-    ["a disk that is none", (c) => c.attachDisk("x", "worker-1"), "404: disk x not found"],
-    ["a machine that is none", attach("worker-9"), "404: machine worker-9 not found"],
-    ["a machine elsewhere", attach("worker-3"), "400: disk data is in zone-a, machine worker-3 in zone-b"],
-  ])("is refused with %s", (_what, wish, why) => {
-    order(make);
-    expect(order(wish).join()).toContain(why);
+    ["a smaller size", (c) => c.resizeDisk("data", 4), "400: disk data cannot become smaller"],
+    ["an unknown disk", (c) => c.attachDisk("x", "worker-1"), "404: disk x not found"],
+    ["an unknown machine", attach("worker-9"), "404: machine worker-9 not found"],
+    [
+      "a machine in another zone",
+      attach("worker-3"),
+      "400: disk data is in zone-a, machine worker-3 in zone-b",
+    ],
+  ])("is refused with %s", (_what, request, why) => {
+    sendAll(make);
+    expect(sendAll(request).join()).toContain(why);
   });
 
-  it("is attached to one machine at a time: the one that asked first", () => {
-    order(make);
-    const [first, second] = order(attach("worker-1"), attach("worker-2"));
+  it("is attached only to the first machine that requests it", () => {
+    sendAll(make);
+    const [first, second] = sendAll(attach("worker-1"), attach("worker-2"));
     expect(first).toMatchObject({ machine: "worker-1", attached: true });
     expect(second).toBe("409: disk data is already attached to machine worker-1");
     expect(onMachine(1)?.medium.bytes).toBe(5 * 1024 ** 3);
-    expect(order((c) => c.deleteDisk("data"))).toEqual(["409: disk data is attached to machine worker-1"]);
-    expect(order(detach("worker-2"), detach("worker-1"))).toEqual([undefined, undefined]);
-    expect(order(attach("worker-2"))).toMatchObject([{ machine: "worker-2" }]);
+    expect(sendAll((c) => c.deleteDisk("data"))).toEqual(["409: disk data is attached to machine worker-1"]);
+    expect(sendAll(detach("worker-2"), detach("worker-1"))).toEqual([undefined, undefined]);
+    expect(sendAll(attach("worker-2"))).toMatchObject([{ machine: "worker-2" }]);
     expect(onMachine(1)).toBeUndefined();
   });
 
   it("is attached to several machines if it is shared", () => {
-    order((c) => c.ensureDisk("data", { gib: 1, zone: REGION, shared: true }));
-    expect(order(attach("worker-1"), attach("worker-3"))).toMatchObject([{ shared: true }, { shared: true }]);
+    sendAll((c) => c.ensureDisk("data", { gib: 1, zone: REGION, shared: true }));
+    expect(sendAll(attach("worker-1"), attach("worker-3"))).toMatchObject([
+      { shared: true },
+      { shared: true },
+    ]);
     onMachine(1)!.medium.content = "written";
     expect(onMachine(3)?.medium.content).toBe("written");
-    expect(order(detach("worker-1"))).toEqual([undefined]);
+    expect(sendAll(detach("worker-1"))).toEqual([undefined]);
     expect(onMachine(1)).toBeUndefined();
     expect(onMachine(3)?.gone).toBe(false);
-    expect(order((c) => c.deleteDisk("data"))).toEqual(["409: disk data is attached to machine worker-3"]);
+    expect(sendAll((c) => c.deleteDisk("data"))).toEqual(["409: disk data is attached to machine worker-3"]);
   });
 
-  it("stays where it is mounted, unless it is forced or the power is gone", () => {
-    order(make, attach("worker-1"));
-    order(attach("worker-1"));
+  it("cannot be detached while mounted, unless forced or powered off", () => {
+    sendAll(make, attach("worker-1"));
+    sendAll(attach("worker-1"));
     const device = onMachine(1)!;
     device.open = true;
-    expect(order(detach("worker-1"))).toEqual(["409: disk data is still mounted on machine worker-1"]);
-    expect(order(detach("worker-1", true))).toEqual([undefined]);
+    expect(sendAll(detach("worker-1"))).toEqual(["409: disk data is still mounted on machine worker-1"]);
+    expect(sendAll(detach("worker-1", true))).toEqual([undefined]);
     expect(device.gone).toBe(true);
-    order(attach("worker-1"));
+    sendAll(attach("worker-1"));
     onMachine(1)!.open = true;
     machines[0]!.powerOff();
-    expect(order(detach("worker-1"))).toEqual([undefined]);
+    expect(sendAll(detach("worker-1"))).toEqual([undefined]);
   });
 
-  it("outlives its machine, with what is on it", () => {
-    order(make);
-    order(attach("worker-1"));
+  it("keeps its data after its machine is removed", () => {
+    sendAll(make);
+    sendAll(attach("worker-1"));
     onMachine(1)!.medium.content = "written";
     cloud.removeMachine("worker-1");
-    expect(order(attach("worker-2"))).toMatchObject([{ machine: "worker-2" }]);
+    expect(sendAll(attach("worker-2"))).toMatchObject([{ machine: "worker-2" }]);
     expect(onMachine(2)?.medium.content).toBe("written");
   });
 
-  it("can be reached from every zone, if it is ordered for the region", () => {
-    order((c) => c.ensureDisk("data", { gib: 1, zone: REGION }));
-    expect(order(attach("worker-3"))).toMatchObject([{ machine: "worker-3", attached: true }]);
-    order(detach("worker-3"));
-    expect(order(attach("worker-1"))).toMatchObject([{ machine: "worker-1", attached: true }]);
+  it("can be attached in any zone if it is regional", () => {
+    sendAll((c) => c.ensureDisk("data", { gib: 1, zone: REGION }));
+    expect(sendAll(attach("worker-3"))).toMatchObject([{ machine: "worker-3", attached: true }]);
+    sendAll(detach("worker-3"));
+    expect(sendAll(attach("worker-1"))).toMatchObject([{ machine: "worker-1", attached: true }]);
   });
 
-  it("finds no room on a machine that has too many", () => {
+  it("cannot be attached beyond the per-machine limit", () => {
     const names = Array.from({ length: DISKS_PER_MACHINE + 1 }, (_, i) => `d${i}`);
-    order(
+    sendAll(
       ...names.map(
         (name): Order =>
           (c) =>
             c.ensureDisk(name, { gib: 1, zone: "zone-a" }),
       ),
     );
-    const answers = order(
+    const results = sendAll(
       ...names.map(
         (name): Order =>
           (c) =>
             c.attachDisk(name, "worker-1"),
       ),
     );
-    const refused = answers.filter((answer) => typeof answer === "string");
+    const refused = results.filter((result) => typeof result === "string");
     expect(refused).toEqual(["409: machine worker-1 has 24 disks: no more can be attached"]);
     expect(machines[0]?.devices.size).toBe(DISKS_PER_MACHINE);
   });

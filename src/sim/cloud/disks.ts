@@ -11,7 +11,7 @@ import { done, failed } from "./responses";
 
 const GIB = 1024 * 1024 * 1024;
 const LARGEST_GIB = 65_536;
-/** Each takes this long, and up to as much again. */
+/** Base durations. Jitter adds up to 100%. */
 const CREATION_TIME = 1500 * MS;
 const DELETION_TIME = 1 * SECOND;
 const RESIZE_TIME = 3 * SECOND;
@@ -23,7 +23,7 @@ interface RentedDisk {
   readonly zone: string;
   readonly shared: boolean;
   readonly medium: Medium;
-  /** The machines that have it or are about to, one unless it is shared; and how they see it, once they do. */
+  /** Block devices by machine; undefined while attaching. Only shared disks have several entries. */
   readonly holders: Map<string, BlockDevice | undefined>;
 }
 
@@ -31,16 +31,13 @@ export interface CloudDiskSpec extends DiskSpec {
   readonly name: string;
 }
 
-/** What is known of a machine that disks can be attached to. */
+/** A machine that disks can be attached to. */
 interface Place {
   readonly host: Host;
   readonly zone: string;
 }
 
-/**
- * Disks for rent. Each lies in a zone, or in all of them at once, and is attached to one machine there at a time, or to
- * several if it is ordered so. It survives their end.
- */
+/** Zonal and regional disks. A disk attaches to one machine at a time unless it is shared, and outlives machines. */
 export class Disks {
   readonly #kernel: Kernel;
   readonly #machines: ReadonlyMap<string, Place>;

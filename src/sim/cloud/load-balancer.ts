@@ -9,11 +9,11 @@ import type { BalancedPort, LoadBalancerSpec } from "./cloud-api";
 
 const HEALTH_CHECK: ApiRequest = { method: "GET", path: "/healthz", query: {}, headers: {}, body: undefined };
 
-/** Between two checks of one machine, how long one may take, and how many alike change the verdict. */
+/** Health check interval, timeout and threshold. */
 const CHECK_INTERVAL = 5 * SECOND;
 const CHECK_LIMIT = 2 * SECOND;
 const CHECKS_ALIKE = 2;
-/** Machines that get connections and checks; of more, a subset is used. */
+/** With more machines than this, only a subset receives traffic and health checks. */
 const MAX_TARGETS = 50;
 
 /** A machine behind a load balancer. */
@@ -27,18 +27,18 @@ interface TargetState extends Target {
   healthy: boolean | undefined;
   /** Checks in a row that contradict `healthy`. */
   contradictions: number;
-  /** To its kube-proxy. */
+  /** The connection to the target's kube-proxy. */
   channel: Channel | undefined;
 }
 
-/** What a load balancer shows of itself. */
+/** Observable state of a load balancer. */
 export interface CloudLoadBalancerView {
   readonly service: string;
   readonly ip: string;
   readonly targets: readonly { readonly name: string; readonly healthy: boolean }[];
 }
 
-/** The data plane of a rented load balancer. Its settings may change while it runs. */
+/** A load balancer's data plane. It can be reconfigured while running. */
 export class LoadBalancer {
   readonly name: string;
   readonly ip: string;
@@ -68,7 +68,7 @@ export class LoadBalancer {
     return this.#localOnly;
   }
 
-  /** Takes over new settings. Machines that stay keep what is known of their health. */
+  /** Applies new settings. Existing targets keep their health state. */
   configure({ ports, localOnly }: LoadBalancerSpec, targets: readonly Target[]): void {
     const known = new Map(this.#targets.map((t) => [t.name, t]));
     this.#ports = ports;
@@ -79,10 +79,8 @@ export class LoadBalancer {
     if (this.#process !== undefined) this.#listen(this.#process);
   }
 
-  /** The program of its process. */
   readonly program: Program = (process) => this.#run(process);
 
-  /** Takes it out of service. */
   stop(): void {
     this.#process?.kill({ code: 0, reason: "Completed" });
     this.#process = undefined;
@@ -109,7 +107,7 @@ export class LoadBalancer {
     }
   }
 
-  /** The next healthy machine in turn. When none is, the checks may be wrong: all of them in turn. */
+  /** Round-robins over the healthy targets. Fails open if none is healthy. */
   #choose(port: number, attempt: number): { ip: string; port: number } | undefined {
     const nodePort = this.#ports.find((p) => p.port === port)?.nodePort;
     const healthy = this.#targets.filter((t) => t.healthy === true);
@@ -131,7 +129,7 @@ export class LoadBalancer {
     const connection = process.connect(target.ip, this.#ports[0]?.nodePort ?? 0, {
       dialTimeout: CHECK_LIMIT,
     });
-    // The connection is all that is wanted: the request is withdrawn before it could be sent.
+    // Only the TCP handshake matters, so cancel the request before it is sent.
     connection.start(undefined, { quiet: true }).cancel();
     yield CHECK_LIMIT;
     const open = connection.state === "open";
@@ -168,6 +166,6 @@ export class LoadBalancer {
 /** Probes whether a machine can forward connections. */
 function* checkProxyHealth(process: Process, target: TargetState): Task<boolean> {
   target.channel ??= new Channel(process, target.ip, PORTS.proxyHealth.port, { dialTimeout: CHECK_LIMIT });
-  const answer = yield* target.channel.call(HEALTH_CHECK, { timeout: CHECK_LIMIT, quiet: true });
-  return answer.ok && (answer.value as ApiResponse).status === 200;
+  const response = yield* target.channel.call(HEALTH_CHECK, { timeout: CHECK_LIMIT, quiet: true });
+  return response.ok && (response.value as ApiResponse).status === 200;
 }

@@ -21,7 +21,7 @@ const REFRESH_PERIOD = 5 * MINUTE;
 const NETWORK_UNAVAILABLE: Taint = { key: "node.kubernetes.io/network-unavailable", effect: "NoSchedule" };
 
 /**
- * Initializes nodes that have just joined: which machine they are, where it stands (upstream
+ * Initializes new nodes with their provider ID and topology (upstream
  * `staging/src/k8s.io/cloud-provider/controllers/node`).
  */
 export class NodeController {
@@ -45,7 +45,7 @@ export class NodeController {
     this.#tools.process.spawn("cloud-node refresh", this.#refresh());
   }
 
-  /** False if it has to be tried again. */
+  /** Returns false to retry. */
   *#initialize(name: string): Task<boolean> {
     const node = this.#tools.nodes.get(name);
     if (node === undefined || !isUninitialized(node)) return true;
@@ -55,14 +55,14 @@ export class NodeController {
     const machine = found.value;
     // The node's pods are unreachable until its route exists, so report that before pods can be scheduled.
     const status = node.status.conditions?.find((c) => c.type === "NetworkUnavailable")?.status;
-    const said = yield* this.#writeStatus(node, machine, status === undefined ? [this.#noRoute()] : []);
-    if (said === undefined) return false;
-    const rest = removeTaint(said.spec.taints, UNINITIALIZED, "NoSchedule");
+    const updated = yield* this.#writeStatus(node, machine, status === undefined ? [this.#noRoute()] : []);
+    if (updated === undefined) return false;
+    const rest = removeTaint(updated.spec.taints, UNINITIALIZED, "NoSchedule");
     const taints = status === "False" ? rest : addTaint(rest, NETWORK_UNAVAILABLE);
     const written = yield* this.#tools.client.patch<Node>(nodes, undefined, name, {
       type: "merge",
       body: {
-        metadata: { resourceVersion: said.metadata.resourceVersion, labels: labelsOf(machine) },
+        metadata: { resourceVersion: updated.metadata.resourceVersion, labels: labelsOf(machine) },
         spec: { providerID: machine.providerId, taints },
       },
     });
@@ -81,7 +81,7 @@ export class NodeController {
     };
   }
 
-  /** Gives the node as it is then; undefined if it could not be written. */
+  /** Returns the updated node, or undefined if the write failed. */
   *#writeStatus(node: Node, machine: Machine, conditions: readonly NodeCondition[]): Task<Node | undefined> {
     const addresses = addressesOf(node, machine);
     if (conditions.length === 0 && sameAddresses(node.status.addresses, addresses)) return node;

@@ -19,7 +19,7 @@ const MONITOR_PERIOD = 5 * SECOND;
  */
 export class NodeLifecycleController {
   readonly #tools: CloudTools;
-  /** Nodes that are not Ready, or are but still carry the taint, and what made them so. */
+  /** Nodes that are NotReady or still tainted, with the causing event. */
   readonly #suspects = new Map<string, { readonly node: Node; readonly cause: KernelEvent }>();
 
   constructor(tools: CloudTools) {

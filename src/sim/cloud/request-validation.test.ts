@@ -13,7 +13,7 @@ it.each([
   ["DELETE", "attachments", undefined],
   ["POST", "routes", { cidr: "10.244.1.0/16", machine: "worker-1" }],
   ["PUT", "load-balancers/web", { service: "default/web", machines: [], ports: [80] }],
-])("%s %s with %j is refused, and the cloud goes on", (method, path, body) => {
+])("rejects %s %s with %j and keeps serving", (method, path, body) => {
   const world = fakeWorld();
   const size = { cpuMilli: 4000, memoryBytes: 1024 ** 3, latency: 100, bootTime: 0 };
   const host = world.kernel.network.addHost({ name: "cloud", ip: IP, kind: "test", ...size });
@@ -22,8 +22,8 @@ it.each([
   let status = 0;
   world.master.start("curl", function* (process) {
     const request = { method, path: `/v1/${path}`, query: {}, headers: {}, body };
-    const answer = yield* process.connect(IP, PORTS.cloud.port).call(request, { timeout: 1_000_000 });
-    status = answer.ok ? (answer.value as { status: number }).status : 0;
+    const response = yield* process.connect(IP, PORTS.cloud.port).call(request, { timeout: 1_000_000 });
+    status = response.ok ? (response.value as { status: number }).status : 0;
   });
   world.run(2);
   expect(status).toBe(400);

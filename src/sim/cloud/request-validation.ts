@@ -24,15 +24,15 @@ const NEEDED: Readonly<Record<string, Readonly<Record<string, Check>>>> = {
   "DELETE attachments": ATTACHMENT,
 };
 
-/** The first member that a value lacks, or has wrong. */
+/** Returns the first missing or invalid field. */
 function checkFields(value: unknown, needed: Readonly<Record<string, Check>>): string | undefined {
-  const given = (typeof value === "object" && value !== null ? value : {}) as Readonly<
+  const fields = (typeof value === "object" && value !== null ? value : {}) as Readonly<
     Record<string, unknown>
   >;
-  return Object.keys(needed).find((name) => needed[name]?.(given[name]) !== true);
+  return Object.keys(needed).find((name) => needed[name]?.(fields[name]) !== true);
 }
 
-/** What is wrong with the body of an order, e.g. of `PUT disks`; undefined: nothing. */
+/** Returns the validation error, if any, for a request such as `PUT disks`. */
 export function cloudRequestError(what: string, body: unknown): string | undefined {
   const wrong = checkFields(body, NEEDED[what] ?? {});
   return wrong === undefined ? undefined : `${what}: ${wrong} is missing or wrong`;

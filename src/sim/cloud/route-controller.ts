@@ -13,16 +13,13 @@ import type { CloudTools } from "./tools";
 
 const NAME = "node-route-controller";
 const RECONCILE_PERIOD = 10 * SECOND;
-/** Routes that are created at once. */
+/** Limits concurrent route creations. */
 const MAX_CONCURRENT = 200;
 
-/**
- * Has the cloud send packets for pods to the machine of their node (upstream
- * `staging/src/k8s.io/cloud-provider/controllers/route`).
- */
+/** Creates a cloud route for each node's pod CIDR (upstream `staging/src/k8s.io/cloud-provider/controllers/route`). */
 export class RouteController {
   readonly #tools: CloudTools;
-  /** In whose name a node gets its route: of what gave it its block. */
+  /** The event that assigned each node's CIDR, recorded as the cause of its route. */
   readonly #causes = new Map<string, KernelEvent>();
 
   constructor(tools: CloudTools) {
@@ -51,7 +48,7 @@ export class RouteController {
       kernel.setQuiet(true);
       const routes = yield* this.#tools.cloud.routes();
       if (routes.ok) {
-        // What it changes is news, though the look that found the need for it is not.
+        // Polling is quiet, but the resulting changes are traced.
         kernel.setQuiet(false);
         yield* this.#reconcile(routes.value);
       }

@@ -22,7 +22,7 @@ const FIRST_RETRY = 5 * SECOND;
 const LAST_RETRY = 300 * SECOND;
 
 /**
- * Rents a load balancer for each Service of type LoadBalancer (upstream
+ * Provisions a load balancer for each Service of type LoadBalancer (upstream
  * `staging/src/k8s.io/cloud-provider/controllers/service`).
  */
 export class ServiceController {
@@ -68,7 +68,7 @@ export class ServiceController {
     for (const key of this.#syncedMachines.keys()) this.queue.add(key);
   }
 
-  /** False if it has to be tried again. */
+  /** Returns false to retry. */
   *#sync(key: string): Task<boolean> {
     const service = this.#services.get(key);
     if (service === undefined) {

@@ -5,7 +5,7 @@ import type { RestClient } from "../client/rest-client";
 import type { Process } from "../kernel/process";
 import type { CloudClient } from "./cloud-api";
 
-/** What each controller of the cloud works with. */
+/** Dependencies shared by the cloud controllers. */
 export interface CloudTools {
   readonly process: Process;
   readonly client: RestClient;

@@ -17,7 +17,7 @@ import type { CloudTools } from "../tools";
 import { DISK_DRIVER } from "../../api/kinds/storage-class";
 import { cloudError, diskOf } from "./disks";
 
-/** Volumes and attachments keep it until the disk is off the machine. */
+/** Held by volumes and attachments until the disk is detached. */
 const FINALIZER = `external-attacher/${DISK_DRIVER.replaceAll(".", "-")}`;
 const WORKERS = 10;
 
@@ -35,13 +35,13 @@ export class Attacher {
     const look = (attachment: VolumeAttachment): void => {
       if (attachment.spec.attacher === DISK_DRIVER) this.#queue.add(objectKey(attachment));
     };
-    // A volume that is deleted waits until it is nowhere any more.
+    // A deleted volume is released once it has no attachments.
     const free = (volume: PersistentVolume): void => {
       if (isDeleting(volume) && has(volume)) tools.process.spawn("csi-attacher", this.#release(volume));
     };
     this.#attachments.addHandler({
       onAdd: look,
-      // That it could not be done is written there, too, and no reason to try again at once.
+      // Errors are also written to the status, and must not trigger an immediate retry.
       onUpdate: (old, attachment) => {
         if (isDeleting(old) !== isDeleting(attachment) || old.status.attached !== attachment.status.attached)
           look(attachment);
@@ -70,7 +70,7 @@ export class Attacher {
     }
   }
 
-  /** False: to be tried again. */
+  /** Returns false to retry. */
   *#sync(attachment: VolumeAttachment): Task<boolean> {
     const { persistentVolumeName = "" } = attachment.spec.source;
     const volume = this.#volumes.get(persistentVolumeName);
@@ -133,7 +133,7 @@ export class Attacher {
 
   *#setFinalizer<T extends ApiObject>(def: ResourceDefinition<T>, obj: T, wanted: boolean): Task<boolean> {
     const live = yield* this.#tools.client.get(def, undefined, obj.metadata.name ?? "");
-    // What is gone needs none taken off, but can keep none: no disk is attached for it.
+    // On NotFound, removing the finalizer succeeds but adding it fails, which prevents the attach.
     if (!live.ok) return !wanted && isNotFound(live.error);
     if (has(live.value) === wanted) return true;
     const { name = "", resourceVersion, finalizers: before = [] } = live.value.metadata;

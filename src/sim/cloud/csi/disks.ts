@@ -10,11 +10,11 @@ import { err, ok, type Result } from "../../../shared/result";
 import { HOST_PATH_PROVISIONERS, OTHERS } from "./others";
 import { REGION, type CloudClient, type CloudError } from "../cloud-api";
 
-/** Disks are reached from the machines of their zone; of all if shared, or of a class with `replication: regional`. */
+/** Disks are zonal, unless they are shared or their class sets `replication: regional`. */
 export const ZONE = "topology.kubernetes.io/zone";
 const REGIONS = "topology.kubernetes.io/region";
 const GIB = 1024 * 1024 * 1024;
-/** What disks are for that one machine has at a time. */
+/** Access modes of single-attach disks. */
 const ALONE: ReadonlySet<string> = new Set(["ReadWriteOnce", "ReadWriteOncePod"]);
 
 const CODES: Readonly<Record<number, string>> = {
@@ -24,7 +24,7 @@ const CODES: Readonly<Record<number, string>> = {
   409: "FailedPrecondition",
 };
 
-/** An error as drivers report theirs. */
+/** Formats a gRPC error. */
 export function rpcError(code: string, message: string): string {
   return `rpc error: code = ${code} desc = ${message}`;
 }
@@ -33,12 +33,12 @@ export function cloudError({ code, message }: CloudError): string {
   return rpcError(CODES[code] ?? "Internal", message);
 }
 
-/** Whole GiB that hold a size. */
+/** Rounds a size up to whole GiB. */
 export function gibFor(storage: string): number {
   return Math.max(1, Math.ceil(value(storage) / GIB));
 }
 
-/** Makes a disk for each claim. */
+/** Provisions a disk for each claim. */
 export class DiskMaker implements VolumeBackend {
   readonly name = DISK_DRIVER;
   readonly aliases = OTHERS;
@@ -77,7 +77,7 @@ export class DiskMaker implements VolumeBackend {
     return gone.ok ? gone : err(cloudError(gone.error));
   }
 
-  /** That of the node; without one any that the class allows, evenly. */
+  /** Uses the selected node's zone, or else spreads disks over the class's allowed zones. */
   #zoneFor({ node, storageClass, claim }: ProvisionRequest): string | undefined {
     if (node !== undefined) return own(node.metadata.labels, ZONE);
     const allowed = (storageClass.allowedTopologies ?? []).flatMap(({ matchLabelExpressions = [] }) =>
@@ -95,7 +95,7 @@ export class DiskMaker implements VolumeBackend {
   }
 }
 
-/** Whether a volume is one of the driver's, and which disk it is. */
+/** Returns the disk name if the volume belongs to this driver. */
 export function diskOf({ spec }: PersistentVolume): string | undefined {
   return spec.csi?.driver === DISK_DRIVER ? spec.csi.volumeHandle : undefined;
 }

@@ -1,6 +1,6 @@
 /**
- * The controller's side of the driver for the cloud's disks. In a real cluster it is a pod with the driver and, beside
- * it, the programs that follow the API for it; here all of them are threads of the cloud-controller-manager.
+ * The controller plugin of the CSI disk driver. A real cluster runs it in a pod with sidecars; here they all run as
+ * threads of the cloud-controller-manager.
  */
 import { EventRecorder } from "../../client/event-recorder";
 import type { InformerFactory } from "../../client/informer-factory";

@@ -3,10 +3,7 @@ export const HOST_PATH_PROVISIONERS: ReadonlySet<string> = new Set(
   "k8s.io/minikube-hostpath microk8s.io/hostpath docker.io/hostpath rancher.io/local-path".split(" "),
 );
 
-/**
- * Who makes disks in the clouds, and in the clusters for one machine, that courses are written for: their classes get
- * disks of this cloud.
- */
+/** Common cloud and single-node provisioners. This driver also serves their StorageClasses. */
 export const OTHERS: ReadonlySet<string> = new Set([
   ...(
     "ebs.csi.aws.com disk.csi.azure.com pd.csi.storage.gke.io cinder.csi.openstack.org csi.vsphere.vmware.com " +

@@ -56,7 +56,7 @@ export class Resizer {
     }
   }
 
-  /** False: to be tried again. */
+  /** Returns false to retry. */
   *#sync(key: string): Task<boolean> {
     const claim = this.#claims.get(key);
     const volume = this.#volumes.get(claim?.spec.volumeName ?? "");
