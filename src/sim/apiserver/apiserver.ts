@@ -46,13 +46,13 @@ import { ApiServerView } from "./view";
 export interface ApiServerOptions {
   /** Default 6443. */
   readonly port?: number;
-  /** Where the etcd member is; default its own host, as kubeadm stacks them. */
+  /** The etcd member's address. Defaults to the local host (kubeadm's stacked topology). */
   readonly etcdIp?: string;
   /** Default 10.96.0.0/12. */
   readonly serviceCidr?: string;
-  /** That of the Service `kubernetes`, if it is made with one. */
+  /** Optional node port of the `kubernetes` Service. */
   readonly nodePort?: number | undefined;
-  /** Further names and addresses that its certificate is good for. */
+  /** Additional subject alternative names for the serving certificate. */
   readonly certificateNames?: readonly string[];
   /** Additional features enabled by command line flags. */
   readonly extras?: Extras;
@@ -61,12 +61,12 @@ export interface ApiServerOptions {
   readonly tokenKeys?: TokenKeys | undefined;
   /** Bearer tokens of operators. */
   readonly tokens?: readonly StaticToken[];
-  /** Another way to etcd, for tests. */
+  /** Replaces the etcd client in tests. */
   readonly etcd?: (process: Process) => EtcdPort;
 }
 
 const DEFAULT_SERVICE_CIDR = "10.96.0.0/12";
-/** From the start of the process until it listens. */
+/** The delay between process start and listening. */
 const START_TIME = 400 * MS;
 const RETRY = 500 * MS;
 
@@ -113,7 +113,7 @@ export function apiserverProgram(options: ApiServerOptions = {}): Program {
   };
 }
 
-/** From the first APIService of somebody else on, it looks whether they are available. */
+/** Starts availability checks when the first remote APIService appears. */
 function awaitRemotes(server: Server): void {
   let hasBegun = false;
   server.caches.of(apiServices).listeners.push(({ object }) => {

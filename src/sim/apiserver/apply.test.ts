@@ -17,19 +17,19 @@ beforeAll(() => {
 });
 
 type Texts = Readonly<Record<string, string>>;
-type Answer = { readonly status: number; readonly body: any };
+type TestResponse = { readonly status: number; readonly body: any };
 
-function send(method: HttpMethod, path: string, body: unknown, query: Texts, headers: Texts): Answer {
+function send(method: HttpMethod, path: string, body: unknown, query: Texts, headers: Texts): TestResponse {
   return world.request(method, path, { query, headers, body });
 }
 
-/** Applies a configuration to the object of its name. */
-function apply(path: string, config: object, fieldManager: string, query: Texts = {}): Answer {
+/** Sends a server-side apply request for `config`. */
+function apply(path: string, config: object, fieldManager: string, query: Texts = {}): TestResponse {
   const { name } = (config as ApiObject).metadata;
   return send("PATCH", `${path}/${name}`, config, { fieldManager, ...query }, APPLY);
 }
 
-function patch(path: string, body: unknown, fieldManager: string, headers: Texts = MERGE): Answer {
+function patch(path: string, body: unknown, fieldManager: string, headers: Texts = MERGE): TestResponse {
   return send("PATCH", path, body, { fieldManager }, headers);
 }
 
@@ -52,7 +52,7 @@ function deployment(name: string, spec: object = {}, container: object = {}): ob
   };
 }
 
-/** Owners of an object: `manager operation/subresource` and what it owns. */
+/** Maps each `manager operation/subresource` to the fields it owns. */
 function owners(object: ApiObject): Record<string, unknown> {
   const entries = (object.metadata.managedFields ?? []) as unknown as ManagedFieldsEntry[];
   return Object.fromEntries(
@@ -68,14 +68,14 @@ const data = (...names: string[]): object => ({
 });
 
 describe("apply", () => {
-  it("creates what is not there, and owns what it names", () => {
+  it("creates a missing object and owns the applied fields", () => {
     const made = apply(MAPS, map("made", { a: "1" }), "one");
     expect(made.status).toBe(201);
     expect(owners(made.body)).toEqual({ "one Apply": data("a") });
     expect(made.body.metadata.managedFields[0]).toMatchObject({ apiVersion: "v1", fieldsType: "FieldsV1" });
   });
 
-  it("leaves an object as it is that is as wanted", () => {
+  it("is a no-op if the object already matches", () => {
     const made = apply(MAPS, map("same", { a: "1" }), "one");
     world.run(5_000_000);
     const again = apply(MAPS, map("same", { a: "1" }), "one");
@@ -83,7 +83,7 @@ describe("apply", () => {
     expect(again.body).toEqual(made.body);
   });
 
-  it("removes what it no longer names, unless another owns it", () => {
+  it("removes omitted fields unless another manager owns them", () => {
     apply(MAPS, map("gone", { a: "1", b: "2", c: "3" }), "one");
     apply(MAPS, map("gone", { b: "2" }), "two");
     const { body } = apply(MAPS, map("gone", { c: "3" }), "one");
@@ -91,17 +91,17 @@ describe("apply", () => {
     expect(owners(body)).toEqual({ "one Apply": data("c"), "two Apply": data("b") });
   });
 
-  it("shares a field among those who want the same", () => {
+  it("shares ownership between managers that apply the same value", () => {
     apply(MAPS, map("shared", { a: "1" }), "one");
     const { body } = apply(MAPS, map("shared", { a: "1" }), "two");
     expect(owners(body)).toEqual({ "one Apply": data("a"), "two Apply": data("a") });
-    // Who stops wanting it leaves it to the other.
+    // When one manager omits the field, the other still owns it.
     const left = apply(MAPS, { ...map("shared", {}), data: undefined }, "one").body;
     expect(left.data).toEqual({ a: "1" });
     expect(owners(left)).toEqual({ "two Apply": data("a") });
   });
 
-  it("refuses to change what another owns, and changes nothing then", () => {
+  it("rejects a conflicting apply without changing the object", () => {
     const before = apply(MAPS, map("fought", { a: "1", b: "1" }), "one").body;
     const one = apply(MAPS, map("fought", { a: "2" }), "two");
     expect(one.status).toBe(409);
@@ -119,14 +119,14 @@ describe("apply", () => {
     expect(world.get(`${MAPS}/fought`).body).toEqual(before);
   });
 
-  it("takes by force what another owns", () => {
+  it("takes ownership of conflicting fields when forced", () => {
     apply(MAPS, map("forced", { a: "1", b: "1" }), "one");
     const { body } = apply(MAPS, map("forced", { a: "2" }), "two", { force: "true" });
     expect(body.data).toEqual({ a: "2", b: "1" });
     expect(owners(body)).toEqual({ "one Apply": data("b"), "two Apply": data("a") });
   });
 
-  it("names those who own by writing", () => {
+  it("reports conflicts with Update managers", () => {
     send("POST", MAPS, map("written", { a: "1" }), { fieldManager: "writer" }, {});
     const { body } = apply(MAPS, map("written", { a: "2" }), "one");
     expect(body.message).toBe('Apply failed with 1 conflict: conflict with "writer" using v1: .data.a');
@@ -145,10 +145,10 @@ describe("apply", () => {
     expect(gone.spec.template.spec.containers[0].env).toEqual(env);
   });
 
-  it("counts the number of replicas that was scaled as somebody's", () => {
+  it("tracks ownership of replicas set through the scale subresource", () => {
     apply(DEPLOYMENTS, deployment("scaled", { replicas: 2 }), "one");
     patch(`${DEPLOYMENTS}/scaled/scale`, { spec: { replicas: 5 } }, "kubectl");
-    const { body } = world.get(`${DEPLOYMENTS}/scaled`) as Answer;
+    const { body } = world.get(`${DEPLOYMENTS}/scaled`) as TestResponse;
     expect(owners(body)["kubectl Update/scale"]).toEqual({ "f:spec": { "f:replicas": {} } });
     const refused = apply(DEPLOYMENTS, deployment("scaled", { replicas: 2 }), "one");
     expect(refused.body.message).toBe(
@@ -157,7 +157,7 @@ describe("apply", () => {
     expect(apply(DEPLOYMENTS, deployment("scaled"), "one").body.spec.replicas).toBe(5);
   });
 
-  it("owns the number of replicas through the door for it", () => {
+  it("applies replicas through the scale subresource", () => {
     apply(DEPLOYMENTS, deployment("steered", { replicas: 2 }), "one");
     const scale = {
       apiVersion: "autoscaling/v1",
@@ -170,7 +170,7 @@ describe("apply", () => {
     expect(refused.body.message).toBe('Apply failed with 1 conflict: conflict with "one": .spec.replicas');
     const forced = send("PATCH", path, scale, { fieldManager: "two", force: "true" }, APPLY);
     expect(forced.body).toMatchObject({ kind: "Scale", spec: { replicas: 4 } });
-    const { body } = world.get(`${DEPLOYMENTS}/steered`) as Answer;
+    const { body } = world.get(`${DEPLOYMENTS}/steered`) as TestResponse;
     expect(owners(body)["two Apply/scale"]).toEqual({ "f:spec": { "f:replicas": {} } });
     const wrong = send("PATCH", path, deployment("steered"), { fieldManager: "two" }, APPLY);
     expect(wrong.body.message).toBe(
@@ -178,7 +178,7 @@ describe("apply", () => {
     );
   });
 
-  it("owns the status only through its door", () => {
+  it("owns status only through the status subresource", () => {
     apply(DEPLOYMENTS, { ...deployment("doors"), status: { replicas: 3 } }, "one");
     const path = `${DEPLOYMENTS}/doors/status`;
     const config = {
@@ -209,21 +209,21 @@ describe("apply", () => {
       'PatchOptions.meta.k8s.io "" is invalid: fieldManager: Required value: is required for apply patch',
     ],
     [
-      "a long name of a manager",
+      "an overlong manager name",
       map("bad", {}),
       { fieldManager: "m".repeat(129) },
       422,
       "fieldManager: Too long: may not be more than 128 bytes",
     ],
     [
-      "a manager that cannot be printed",
+      "an unprintable manager name",
       map("bad", {}),
       { fieldManager: "a\nb" },
       422,
       "invalid character U+000A (at position 1)",
     ],
     [
-      "managers of its own",
+      "managedFields in the body",
       map("bad", {}, { managedFields: [{}] }),
       {},
       400,
@@ -244,27 +244,27 @@ describe("apply", () => {
       "invalid object type: expected /v1, Kind=ConfigMap, got /v1, Kind=Secret",
     ],
     [
-      "fields that are not there",
+      "unknown fields",
       { ...map("bad", {}), dada: {} },
       {},
       500,
       "failed to create typed patch object (/bad; /v1, Kind=ConfigMap): .dada: field not declared in schema",
     ],
     [
-      "values of another type",
+      "mistyped values",
       map("bad", { a: 1 }),
       {},
       500,
       ".data.a: expected string, got &value.valueUnstructured{Value:1}",
     ],
-  ])("refuses %s", (_what, config, query, code, message) => {
+  ])("rejects %s", (_what, config, query, code, message) => {
     const { status, body } = apply(MAPS, config, "one", query);
     expect(body.message).toContain(message);
     expect(status).toBe(code);
     expect(world.get(`${MAPS}/bad`).status).toBe(404);
   });
 
-  it("refuses what is meant for another name, another revision or another object", () => {
+  it("rejects a mismatched name, resourceVersion or UID", () => {
     const { metadata } = apply(MAPS, map("meant", { a: "1" }), "one").body;
     const to = (config: object) => send("PATCH", `${MAPS}/meant`, config, { fieldManager: "one" }, APPLY);
     expect(to(map("other", {})).body.message).toBe(
@@ -275,7 +275,7 @@ describe("apply", () => {
     expect(to(map("meant", { a: "3" }, { uid: "u" })).status).toBeGreaterThanOrEqual(400);
   });
 
-  it("knows `force` only here", () => {
+  it("rejects `force` for other patch types", () => {
     apply(MAPS, map("unforced", { a: "1" }), "one");
     const { status, body } = send("PATCH", `${MAPS}/unforced`, { data: {} }, { force: "true" }, MERGE);
     expect(status).toBe(422);
@@ -286,7 +286,7 @@ describe("apply", () => {
 });
 
 describe("custom kinds", () => {
-  it("are applied by the schema of their definition", () => {
+  it("are merged according to the CRD schema", () => {
     const properties = { name: { type: "string" }, size: { type: "integer" } };
     const parts = {
       type: "array",
@@ -333,7 +333,7 @@ describe("custom kinds", () => {
 });
 
 describe("other writes", () => {
-  it("own what they change, and lose what others change", () => {
+  it("transfer ownership of the fields they change", () => {
     send("POST", MAPS, map("moved", { a: "1", b: "1" }), { fieldManager: "one" }, {});
     const { body } = patch(`${MAPS}/moved`, { data: { b: "2", c: "2" } }, "two");
     expect(owners(body)).toEqual({
@@ -344,13 +344,13 @@ describe("other writes", () => {
     expect(owners(removed)["one Update"]).toEqual({ "f:data": {} });
   });
 
-  it("are known by the first word of their user agent", () => {
+  it("default the manager name to the user agent prefix", () => {
     const headers = { "user-agent": "robot/v1 (linux)" };
     const { body } = send("POST", MAPS, map("agent", { a: "1" }), {}, headers);
     expect(owners(body)).toHaveProperty("robot Update");
   });
 
-  it("may replace managers, forget them all, but not make them up", () => {
+  it("can replace or clear managedFields, but cannot set invalid entries", () => {
     const made = apply(MAPS, map("edited", { a: "1" }), "one").body;
     const path = `${MAPS}/edited`;
     const put = (value: unknown) =>
@@ -361,12 +361,12 @@ describe("other writes", () => {
     expect(owners(put([{ ...entry, fieldsV1: { "k:{": {} } }]))).toEqual({ "heir Apply": data("a") });
     expect(owners(put([]))).toEqual({ "heir Apply": data("a") });
     expect(put([{}]).metadata).not.toHaveProperty("managedFields");
-    // What was there before the first apply belongs to nobody in particular.
+    // Fields that predate the first apply belong to a placeholder manager.
     const refused = apply(MAPS, map("edited", { a: "2" }), "one").body;
     expect(refused.message).toContain('conflict with "before-first-apply" using v1: .data.a');
   });
 
-  it("are remembered one by one up to ten", () => {
+  it("are capped at ten manager entries", () => {
     send("POST", MAPS, map("many", { k0: "0" }), { fieldManager: "m0" }, {});
     for (let i = 1; i <= 11; i++) {
       world.run(1_000_000);
@@ -380,10 +380,10 @@ describe("other writes", () => {
   });
 });
 
-describe("kubectl's own annotation", () => {
+describe("the last-applied-configuration annotation", () => {
   const LAST = "kubectl.kubernetes.io/last-applied-configuration";
 
-  it("makes kubectl the heir of what it applied on the client's side, and is kept up to date", () => {
+  it("migrates ownership from client-side apply, and is kept up to date", () => {
     const config = map("heir", { a: "1", b: "1" });
     const annotations = { [LAST]: `${JSON.stringify(config)}\n` };
     const query = { fieldManager: "kubectl-client-side-apply" };

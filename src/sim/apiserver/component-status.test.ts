@@ -2,10 +2,10 @@ import { describe, expect, it } from "vitest";
 import { Operator } from "../testing/operator";
 import { ClusterHarness } from "../testing/cluster-harness";
 
-describe("the components as the API server finds them", () => {
+describe("component statuses", () => {
   const operator = new Operator(new ClusterHarness({ masters: 1, workers: 1 }));
 
-  it("are asked when somebody wants to know", () => {
+  it("are probed on request", () => {
     const { screen } = operator.type("kubectl get componentstatuses");
     expect(screen).toContain("Warning: v1 ComponentStatus is deprecated in v1.19+\n");
     for (const name of ["scheduler", "controller-manager", "etcd-0"])
@@ -13,7 +13,7 @@ describe("the components as the API server finds them", () => {
     expect(operator.type("kubectl get cs nothing").screen).toContain('componentstatuses "nothing" not found');
   });
 
-  it("are not healthy when they are gone", () => {
+  it("report a stopped component as unhealthy", () => {
     operator.type("ssh master-1 mv /etc/kubernetes/manifests/kube-scheduler.yaml /root");
     const refused = "dial tcp 127.0.0.1:10259: connect: connection refused";
     expect(operator.until("kubectl get cs scheduler", "Unhealthy")).toContain(refused);

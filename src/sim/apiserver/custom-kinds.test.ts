@@ -1,4 +1,4 @@
-/** Kinds that clients define. */
+/** CustomResourceDefinitions and custom resources. */
 import { beforeAll, beforeEach, describe, expect, it } from "vitest";
 import type { ApiList, ApiObject, CustomResourceDefinition, Status } from "../api/types";
 import { SECOND } from "../kernel/time";
@@ -83,7 +83,7 @@ function define(world: ApiWorld, body = definition()): void {
   world.run(1 * SECOND);
 }
 
-describe("objects of a custom kind", () => {
+describe("custom resources", () => {
   let world: ApiWorld;
 
   beforeAll(() => {
@@ -95,7 +95,7 @@ describe("objects of a custom kind", () => {
     world.request("DELETE", WIDGETS);
   });
 
-  it("are defaulted, pruned, counted and shown", () => {
+  it("are defaulted, pruned, assigned a generation and printed", () => {
     const made = world.create(WIDGETS, {
       ...widget({ size: 2, what: 1, free: { x: { y: 1 } } }),
       status: { phase: "no" },
@@ -143,20 +143,20 @@ describe("objects of a custom kind", () => {
       'spec.labels.a: Invalid value: "integer": spec.labels.a in body must be of type string: "integer"',
     ],
     [{ size: null }, "spec.size: Required value"],
-  ])("%j is refused", (spec, text) => {
-    const answer = world.create(WIDGETS, widget(spec));
-    expect(answer.status).toBe(422);
-    expect((answer.body as Status).message).toBe(`Widget.example.com "a" is invalid: ${text}`);
+  ])("%j is rejected", (spec, text) => {
+    const response = world.create(WIDGETS, widget(spec));
+    expect(response.status).toBe(422);
+    expect((response.body as Status).message).toBe(`Widget.example.com "a" is invalid: ${text}`);
     expect(world.get(`${WIDGETS}/a`).status).toBe(404);
   });
 
-  it("may hold nulls where the schema lets them", () => {
+  it("keep nulls in nullable fields", () => {
     expect(world.create(WIDGETS, widget({ size: 1, maybe: null })).body).toMatchObject({
       spec: { maybe: null },
     });
   });
 
-  it("lose other nulls, unless the server is to apply them", () => {
+  it("drop nulls in non-nullable fields, except in server-side apply", () => {
     const spec = { size: 1, code: null, labels: { a: null } };
     const query = { fieldManager: "one" };
     const headers = { "content-type": "application/apply-patch+yaml" };
@@ -172,7 +172,7 @@ describe("objects of a custom kind", () => {
     expect(made.body).toMatchObject({ spec: { parts: { a: [], b: [1, 2] } } });
   });
 
-  it("count changes of all but metadata and status", () => {
+  it("increment the generation for changes outside metadata and status", () => {
     world.create(WIDGETS, widget({ size: 1 }));
     const patch = (path: string, body: object) =>
       world.request("PATCH", path, { body, headers: { "content-type": "application/merge-patch+json" } })
@@ -193,7 +193,7 @@ describe("objects of a custom kind", () => {
     expect(world.request("PATCH", one, { body: {}, headers: strategic }).status).toBe(415);
   });
 
-  it("are applied, and fields that the schema does not have are refused if the client asks for it", () => {
+  it("support server-side apply and strict field validation", () => {
     const headers = { "content-type": "application/apply-patch+yaml" };
     const apply = (fieldManager: string, spec: object, query: Record<string, string> = {}) =>
       world.request("PATCH", `${WIDGETS}/ssa`, {
@@ -216,16 +216,16 @@ describe("objects of a custom kind", () => {
     expect((strict.body as Status).message).toContain('strict decoding error: unknown field "spec.wrong"');
   });
 
-  it("must say what they replace", () => {
+  it("require a resourceVersion on update", () => {
     const made = world.create(WIDGETS, widget({ size: 1 })).body as ApiObject;
     const { resourceVersion: _none, ...metadata } = made.metadata;
-    const answer = world.request("PUT", `${WIDGETS}/a`, { body: { ...made, metadata } });
-    expect((answer.body as Status).message).toContain(
+    const response = world.request("PUT", `${WIDGETS}/a`, { body: { ...made, metadata } });
+    expect((response.body as Status).message).toContain(
       "metadata.resourceVersion: Invalid value: 0: must be specified for an update",
     );
   });
 
-  it("are selected by the fields that the definition names", () => {
+  it("support field selectors on selectableFields", () => {
     world.create(WIDGETS, widget({ size: 1, color: "green" }, "g"));
     world.create(WIDGETS, widget({ size: 1 }, "r"));
     const list = world.get(WIDGETS, { fieldSelector: "spec.color=green" }).body as ApiList;
@@ -235,7 +235,7 @@ describe("objects of a custom kind", () => {
     );
   });
 
-  it("are watched", () => {
+  it("can be watched", () => {
     const watching = world.watch(WIDGETS, { resourceVersion: "0" });
     world.create(WIDGETS, widget({ size: 1 }, "w"));
     world.run(1 * SECOND);
@@ -246,7 +246,7 @@ describe("objects of a custom kind", () => {
     watching.stop();
   });
 
-  it("are found by discovery", () => {
+  it("appear in discovery", () => {
     expect(world.get("/apis/example.com/v1").body).toMatchObject({
       resources: [
         { name: "widgets", singularName: "widget", kind: "Widget", shortNames: ["wd"], categories: ["all"] },
@@ -270,19 +270,19 @@ describe("definitions", () => {
 
   it.each<[string, object, string]>([
     [
-      "another name",
+      "a mismatched name",
       definition({ names: { plural: "gadgets", kind: "Widget" } }),
       'metadata.name: Invalid value: "widgets.example.com": must be spec.names.plural+"."+spec.group',
     ],
     ["no scope", definition({ scope: undefined }), "spec.scope: Required value"],
     [
-      "a strange scope",
+      "an invalid scope",
       definition({ scope: "Some" }),
       'spec.scope: Unsupported value: "Some": supported values: "Cluster", "Namespaced"',
     ],
     ["no schema", versions({ schema: undefined }), "spec.versions[0].schema.openAPIV3Schema: Required value"],
     [
-      "nothing stored",
+      "no storage version",
       versions({ storage: false }),
       "must have exactly one version marked as storage version",
     ],
@@ -297,12 +297,12 @@ describe("definitions", () => {
       `${AT}.properties[spec].type: Required value: must not be empty for specified object fields`,
     ],
     [
-      "a list of nothing",
+      "an array without items",
       withSchema({ type: "object", properties: { a: { type: "array" } } }),
       `${AT}.properties[a].items: Required value: must be specified`,
     ],
     [
-      "a default of another type",
+      "a mistyped default",
       withSchema({ type: "object", properties: { a: { type: "string", default: 1 } } }),
       `${AT}.properties[a].default: Invalid value: "integer"`,
     ],
@@ -312,25 +312,25 @@ describe("definitions", () => {
       `${AT}.anyOf[0].type: Forbidden: must be empty to be structural`,
     ],
     [
-      "a strange column",
+      "an invalid column type",
       versions({ additionalPrinterColumns: [{ name: "A", type: "text", jsonPath: ".a" }] }),
       'additionalPrinterColumns[0].type: Invalid value: "text": must be one of boolean,date,integer,number,string',
     ],
     [
-      "a path that would be read in many ways",
+      "a pathological JSONPath",
       versions({
         additionalPrinterColumns: [{ name: "A", type: "string", jsonPath: `['${"\\\\a".repeat(500)}` }],
       }),
       "additionalPrinterColumns[0].JSONPath: Invalid value",
     ],
     [
-      "an expression that is none",
+      "an invalid pattern",
       withSchema({ type: "object", properties: { a: { type: "string", pattern: "+" } } }),
       `${AT}.properties[a].pattern: Invalid value: "+": must be a valid regular expression, but isn't: ` +
         "error parsing regexp: missing argument to repetition operator: `+`",
     ],
     [
-      "a default that an expression would try in many ways",
+      "a default that fails a backtracking-prone pattern",
       withSchema({
         type: "object",
         properties: { a: { type: "string", pattern: "^(a+)+$", default: `${"a".repeat(40)}b` } },
@@ -338,27 +338,27 @@ describe("definitions", () => {
       "should match '^(a+)+$'",
     ],
     [
-      "conversion by nobody",
+      "webhook conversion without a client config",
       definition({ conversion: { strategy: "Webhook" } }),
       "spec.conversion.webhookClientConfig: Required value: required when strategy is set to Webhook",
     ],
-  ])("with %s are refused", (_what, body, text) => {
-    const answer = world.create(CRDS, body);
-    expect(answer.status).toBe(422);
-    expect((answer.body as Status).message).toContain(text);
+  ])("with %s are rejected", (_what, body, text) => {
+    const response = world.create(CRDS, body);
+    expect(response.status).toBe(422);
+    expect((response.body as Status).message).toContain(text);
   });
 
-  it("of protected groups need an approval", () => {
+  it("in protected groups require the approval annotation", () => {
     const body = definition({ group: "widgets.k8s.io" }) as { metadata: object };
-    const answer = world.create(CRDS, { ...body, metadata: { name: "widgets.widgets.k8s.io" } });
-    expect((answer.body as Status).message).toContain(
+    const response = world.create(CRDS, { ...body, metadata: { name: "widgets.widgets.k8s.io" } });
+    expect((response.body as Status).message).toContain(
       "metadata.annotations[api-approved.kubernetes.io]: Required value",
     );
   });
 });
 
-describe("the life of a definition", () => {
-  it("is known to all servers, keeps its names and takes its objects along", () => {
+describe("CRD lifecycle", () => {
+  it("serves the CRD on all servers, keeps its names, and deletes its objects with it", () => {
     const world = new ApiWorld(3);
     define(world);
     const crd = world.get(`${CRDS}/${NAME}`).body as CustomResourceDefinition;
@@ -400,7 +400,7 @@ describe("the life of a definition", () => {
     expect(world.get(WIDGETS).body).toMatchObject({ items: [] });
   });
 
-  it("may have several versions, each with its own schema, of the same objects", () => {
+  it("serves the same objects in several versions, each with its own schema", () => {
     const world = new ApiWorld(1);
     const v1 = (definition() as { spec: { versions: object[] } }).spec.versions[0] as object;
     const loose = { type: "object", "x-kubernetes-preserve-unknown-fields": true };
@@ -415,7 +415,7 @@ describe("the life of a definition", () => {
     watching.stop();
   });
 
-  it("waits for names that others have", () => {
+  it("is not established while its names conflict", () => {
     const world = new ApiWorld(1);
     define(world);
     const other = definition({ names: { plural: "gadgets", kind: "Gadget", shortNames: ["wd"] } }) as {

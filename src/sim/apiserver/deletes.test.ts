@@ -11,10 +11,10 @@ beforeAll(() => {
 });
 
 describe("delete", () => {
-  it("removes at once what needs no time, and says so", () => {
+  it("deletes immediately when there is no grace period, and reports success", () => {
     const made = world.create(CONFIG_MAPS, configMap("gone")).body as ApiObject;
-    const answer = world.request("DELETE", `${CONFIG_MAPS}/gone`);
-    expect(answer.body).toMatchObject({
+    const response = world.request("DELETE", `${CONFIG_MAPS}/gone`);
+    expect(response.body).toMatchObject({
       status: "Success",
       details: { name: "gone", kind: "configmaps", uid: made.metadata.uid },
     });
@@ -43,8 +43,8 @@ describe("delete", () => {
   ])("leaves dependents to the garbage collector: %s", (propagationPolicy, finalizer) => {
     const name = `gc-${finalizer.slice(0, 3)}`;
     world.create(CONFIG_MAPS, configMap(name));
-    const answer = world.request("DELETE", `${CONFIG_MAPS}/${name}`, { body: { propagationPolicy } });
-    expect((answer.body as ApiObject).metadata.finalizers).toEqual([finalizer]);
+    const response = world.request("DELETE", `${CONFIG_MAPS}/${name}`, { body: { propagationPolicy } });
+    expect((response.body as ApiObject).metadata.finalizers).toEqual([finalizer]);
   });
 
   it("checks preconditions", () => {
@@ -55,7 +55,7 @@ describe("delete", () => {
     expect(world.get(`${CONFIG_MAPS}/pre`).status).toBe(200);
   });
 
-  it("gives bound pods their time, may shorten it, and removes pods that never ran at once", () => {
+  it("gives bound pods a grace period that can be shortened, and deletes unbound pods immediately", () => {
     world.create(PODS, pod({ name: "unbound" }));
     expect(world.request("DELETE", `${PODS}/unbound`).status).toBe(200);
     expect(world.get(`${PODS}/unbound`).status).toBe(404);
@@ -78,13 +78,13 @@ describe("delete", () => {
     for (const name of ["c1", "c2", "c3"]) {
       world.create(CONFIG_MAPS, { metadata: { name, labels: { group: name === "c3" ? "b" : "a" } } });
     }
-    const answer = world.request("DELETE", CONFIG_MAPS, { query: { labelSelector: "group=a" } });
-    expect((answer.body as ApiList).items).toHaveLength(2);
+    const response = world.request("DELETE", CONFIG_MAPS, { query: { labelSelector: "group=a" } });
+    expect((response.body as ApiList).items).toHaveLength(2);
     const left = world.get(CONFIG_MAPS, { labelSelector: "group" }).body as ApiList;
     expect(left.items.map((i) => i.metadata.name)).toEqual(["c3"]);
   });
 
-  it("terminates a namespace, refuses new content, and ends with the finalizer", () => {
+  it("rejects new content in a terminating namespace, and removes it once finalized", () => {
     world.create("/api/v1/namespaces", { metadata: { name: "temp" } });
     expect(world.request("DELETE", "/api/v1/namespaces/temp").body).toMatchObject({
       status: { phase: "Terminating" },

@@ -44,7 +44,7 @@ const request = encodeBase64(
   requestText({ subject: [["CN", "x"]], names: NO_NAMES }, newKey("rsa:2048", "dry run")),
 );
 
-/** What is needed beside the metadata to create one, by resource. */
+/** Required fields other than metadata, by resource. */
 const SAMPLES: Readonly<Record<string, object>> = {
   endpointslices: { addressType: "IPv4", endpoints: [] },
   events: event,
@@ -150,8 +150,8 @@ beforeAll(() => {
   });
 });
 
-function send(ask: WriteRequest, dry: boolean) {
-  const { method, path, body, dryBody, type, query = {} } = ask;
+function send(sendRequest: WriteRequest, dry: boolean) {
+  const { method, path, body, dryBody, type, query = {} } = sendRequest;
   const byQuery = dry && dryBody === undefined;
   const extras: RequestExtras = {
     body: dry && dryBody !== undefined ? dryBody : body,
@@ -159,21 +159,20 @@ function send(ask: WriteRequest, dry: boolean) {
     ...(type === undefined ? {} : { headers: { "content-type": type } }),
   };
   const before = store.revision;
-  const answer = world.request(method, path, extras);
+  const response = world.request(method, path, extras);
   const changed = store.changesSince(before + 1)?.map(({ kv }) => kv.key) ?? ["compacted"];
-  return { answer, changed };
+  return { answer: response, changed };
 }
 
 /** Sends the request as a dry run, then for real. */
-function both(ask: WriteRequest): ApiObject {
-  const dry = send(ask, true);
-  expect([dry.changed, dry.answer.status], `${ask.what}: ${JSON.stringify(dry.answer.body)}`).toEqual([
-    [],
-    ask.method === "POST" ? 201 : 200,
-  ]);
-  const persisted = send(ask, false);
-  expect(persisted.answer.status, ask.what).toBe(dry.answer.status);
-  expect(persisted.changed.length, `${ask.what} changes something`).toBeGreaterThan(0);
+function both(sendRequest: WriteRequest): ApiObject {
+  const dry = send(sendRequest, true);
+  expect([dry.changed, dry.answer.status], `${sendRequest.what}: ${JSON.stringify(dry.answer.body)}`).toEqual(
+    [[], sendRequest.method === "POST" ? 201 : 200],
+  );
+  const persisted = send(sendRequest, false);
+  expect(persisted.answer.status, sendRequest.what).toBe(dry.answer.status);
+  expect(persisted.changed.length, `${sendRequest.what} changes something`).toBeGreaterThan(0);
   return dry.answer.body as ApiObject;
 }
 
@@ -182,7 +181,7 @@ function pathOf(def: ResourceDefinition): string {
   return `${base}/${def.namespaced ? "namespaces/default/" : ""}${def.resource}`;
 }
 
-/** Names that follow from what the objects hold. */
+/** Object names that must match the object's content. */
 const FIXED: Readonly<Record<string, string>> = {
   apiservices: "v1.e.io",
   customresourcedefinitions: "dries.e.io",
@@ -224,8 +223,8 @@ const KINDS = resources
   .filter(({ virtual, verbs }) => !virtual && verbs.includes("create"))
   .map((def): [string, ResourceDefinition] => [`${def.resource}.${def.apiVersion}`, def]);
 
-describe("a dry run changes nothing and takes nothing", () => {
-  it.each(KINDS)("of %s", (_name, def) => {
+describe("a dry run persists and allocates nothing", () => {
+  it.each(KINDS)("for %s", (_name, def) => {
     const collection = pathOf(def);
     const path = `${collection}/${nameOf(def)}`;
     const create: WriteRequest = { what: "create", method: "POST", path: collection, body: sampleOf(def) };
@@ -238,7 +237,7 @@ describe("a dry run changes nothing and takes nothing", () => {
     for (const patch of patches(def, path)) both(patch);
     const labelSelector = "applied=yes";
     const dryBody = { dryRun: ["All"] };
-    for (const ask of [
+    for (const sendRequest of [
       { what: "delete", method: "DELETE", path },
       { what: "delete by body", method: "DELETE", path, dryBody },
       { what: "delete collection", method: "DELETE", path: collection, query: { labelSelector } },
@@ -250,9 +249,10 @@ describe("a dry run changes nothing and takes nothing", () => {
         dryBody,
       },
     ] as WriteRequest[]) {
-      if (ask.what.startsWith("delete collection") && !def.verbs.includes("deletecollection")) continue;
-      const { answer, changed } = send(ask, true);
-      expect([answer.status, changed], ask.what).toEqual([200, []]);
+      if (sendRequest.what.startsWith("delete collection") && !def.verbs.includes("deletecollection"))
+        continue;
+      const { answer, changed } = send(sendRequest, true);
+      expect([answer.status, changed], sendRequest.what).toEqual([200, []]);
       expect(world.get(path).body).toMatchObject({ metadata: { uid: metadata.uid } });
     }
     expect(send({ what: "delete", method: "DELETE", path }, false).changed.length).toBeGreaterThan(0);
@@ -289,11 +289,11 @@ const STATUSES: Readonly<Record<string, object>> = {
   },
 };
 
-describe("a dry run by other doors", () => {
+describe("a dry run on subresources", () => {
   const withStatus = KINDS.filter(([, def]) => def.subresources["status"] !== undefined);
   it.each(withStatus)("status of %s", (_name, def) => {
     const collection = pathOf(def);
-    // What keeps a finalizer is still there under the name that the other tests use.
+    // Use a new name, because objects with finalizers from other tests still exist.
     const made = sampleOf(def);
     const name = FIXED[def.resource] ?? `said-${def.version}`;
     expect(world.create(collection, { ...made, metadata: { name } }).status).toBe(201);
@@ -325,18 +325,18 @@ describe("a dry run by other doors", () => {
       headers: { "content-type": CONTENT.merge },
     });
     const path = `${POD}/evicted/eviction`;
-    const ask: WriteRequest = { what: "eviction", method: "POST", path, body: eviction("evicted") };
-    const byBody = send({ ...ask, dryBody: eviction("evicted", { dryRun: ["All"] }) }, true);
+    const sendRequest: WriteRequest = { what: "eviction", method: "POST", path, body: eviction("evicted") };
+    const byBody = send({ ...sendRequest, dryBody: eviction("evicted", { dryRun: ["All"] }) }, true);
     expect([byBody.answer.status, byBody.changed]).toEqual([201, []]);
-    const twice = send({ ...ask, body: eviction("evicted", { dryRun: ["All"] }) }, true);
+    const twice = send({ ...sendRequest, body: eviction("evicted", { dryRun: ["All"] }) }, true);
     expect([twice.answer.status, twice.changed]).toEqual([201, []]);
-    const mismatch = send({ ...ask, body: eviction("evicted", { dryRun: ["Some"] }) }, true);
+    const mismatch = send({ ...sendRequest, body: eviction("evicted", { dryRun: ["Some"] }) }, true);
     expect(mismatch.changed).toEqual([]);
     expect(mismatch.answer).toMatchObject({
       status: 400,
       body: { message: "Non-matching dry-run options in request and content: [All] and [Some]" },
     });
-    both(ask);
+    both(sendRequest);
     expect(world.get(`${budgets}/one`).body).toMatchObject({ status: { disruptionsAllowed: 0 } });
   });
 
@@ -367,7 +367,7 @@ describe("a dry run by other doors", () => {
     world.request("DELETE", `${POD}/bound`, { body: { gracePeriodSeconds: 0 } });
   });
 
-  it("scale, by all its ways", () => {
+  it("scale, with every write verb", () => {
     const apps = "/apis/apps/v1/namespaces/default/deployments";
     world.create(apps, { metadata: { name: "scaled" }, spec: { selector, template } });
     const path = `${apps}/scaled/scale`;
@@ -410,13 +410,13 @@ describe("a dry run by other doors", () => {
     expect(world.get(leases).status).toBe(404);
   });
 
-  it("a token, which is nowhere kept", () => {
+  it("a token request, which is never persisted", () => {
     const path = "/api/v1/namespaces/default/serviceaccounts/default/token";
     const { answer, changed } = send({ what: "token", method: "POST", path, body: {} }, true);
     expect([answer.status, changed]).toEqual([201, []]);
   });
 
-  it("refuses a name that is taken as a real creation does", () => {
+  it("rejects a duplicate name like a real create", () => {
     const path = "/api/v1/namespaces/default/configmaps";
     const body = { metadata: { name: "taken" } };
     world.create(path, body);
@@ -426,7 +426,7 @@ describe("a dry run by other doors", () => {
     });
   });
 
-  it("shows a Service the address and port that it could have, and takes neither", () => {
+  it("returns a Service's IP and node port without allocating them", () => {
     const path = "/api/v1/namespaces/default/services";
     const body = { metadata: { name: "shown" }, spec: { type: "NodePort", ports: [{ port: 80 }] } };
     const shown = world.create(path, body, { query: { dryRun: "All" } }).body as Service;

@@ -9,12 +9,12 @@ import type { ObjectFact } from "./storage/stored-value";
 const CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
 
 function names(world: ApiWorld, server: number, query: Readonly<Record<string, string>> = {}): string[] {
-  const answer = world.request("GET", CONFIG_MAPS, { server, query });
-  return (answer.body as ApiList).items.map((i) => i.metadata.name ?? "");
+  const response = world.request("GET", CONFIG_MAPS, { server, query });
+  return (response.body as ApiList).items.map((i) => i.metadata.name ?? "");
 }
 
 describe("three API servers", () => {
-  it("show each other's writes at once to those who ask for the newest", () => {
+  it("serve each other's writes immediately in consistent reads", () => {
     const world = new ApiWorld(3);
     for (const server of [1, 2, 3]) {
       world.create(CONFIG_MAPS, { metadata: { name: `by-${server}` } }, { server });
@@ -47,7 +47,7 @@ describe("three API servers", () => {
     expect(new Set(ips).size).toBe(30);
   });
 
-  it("all stand behind the service kubernetes, and the dead one leaves it", () => {
+  it("are all endpoints of the kubernetes Service, until one fails", () => {
     const world = new ApiWorld(3);
     world.run(25 * SECOND);
     const ips = () =>
@@ -58,7 +58,7 @@ describe("three API servers", () => {
     expect(ips().map((a: any) => a.ip)).toEqual(["10.0.0.11", "10.0.0.12"]);
   });
 
-  it("record every write once, whoever hears of it first", () => {
+  it("record each write once, whichever server observes it first", () => {
     const world = new ApiWorld(3);
     const before = world.kernel.trace.lastFact;
     for (const server of [1, 2, 3])
@@ -73,7 +73,7 @@ describe("three API servers", () => {
   });
 });
 
-it("a write that nobody lived to hear of is recorded before what is made of it", () => {
+it("records an unacknowledged write before its effects", () => {
   const world = new ApiWorld();
   const before = world.kernel.trace.lastFact;
   const { processes } = world.masters[0]!;
@@ -106,18 +106,18 @@ describe("without a quorum", () => {
     ["GET", "/old", { timeout: "3s" }, 3, "the allotted timeout"],
   ] as const)("%s %s %o fails after %i s", (method, path, query, seconds, words) => {
     const world = broken();
-    const answers: unknown[] = [];
+    const responses: unknown[] = [];
     const body = method === "POST" ? { metadata: { name: "new" } } : undefined;
-    world.send(method, CONFIG_MAPS + path, { query, body }, (answer) => answers.push(answer.body));
+    world.send(method, CONFIG_MAPS + path, { query, body }, (response) => responses.push(response.body));
     world.run((seconds - 1) * SECOND);
-    expect(answers).toEqual([]);
+    expect(responses).toEqual([]);
     world.run(2 * SECOND);
-    expect(answers).toMatchObject([
+    expect(responses).toMatchObject([
       { code: 504, message: `Timeout: request did not complete within ${words}` },
     ]);
   });
 
-  it("a write that still waits succeeds when the majority is back", () => {
+  it("a pending write succeeds when quorum is restored", () => {
     const world = broken();
     const statuses: number[] = [];
     world.send("POST", CONFIG_MAPS, { body: { metadata: { name: "new" } } }, (r) => statuses.push(r.status));
@@ -127,7 +127,7 @@ describe("without a quorum", () => {
     expect(statuses).toEqual([201]);
   });
 
-  it("the checks of etcd fail", () => {
+  it("etcd health checks fail", () => {
     const world = broken();
     expect(world.get("/readyz").status).toBe(500);
     expect(world.get("/livez")).toMatchObject({
@@ -155,7 +155,7 @@ describe("without a quorum", () => {
       });
   });
 
-  it("everything goes on when it returns", () => {
+  it("the server recovers when quorum is restored", () => {
     const world = broken();
     const watching = world.watch(CONFIG_MAPS, { resourceVersion: "0" });
     world.masters[1]?.powerOn();
@@ -167,7 +167,7 @@ describe("without a quorum", () => {
 });
 
 describe("when etcd's process dies", () => {
-  it("the watch is taken up where it stopped, and clients notice nothing", () => {
+  it("the watch resumes transparently to clients", () => {
     const world = new ApiWorld(3);
     const watching = world.watch(CONFIG_MAPS);
     world.create(CONFIG_MAPS, { metadata: { name: "before" } });
@@ -186,7 +186,7 @@ describe("when etcd's process dies", () => {
     expect(watching.ended).toBe(false);
   });
 
-  it("an API server that was cut off for long reads everything anew", () => {
+  it("an API server relists after a long disconnection", () => {
     const world = new ApiWorld(3);
     const path = `${CONFIG_MAPS}/changed`;
     world.create(CONFIG_MAPS, { metadata: { name: "changed" }, data: { n: "0" } }, { server: 2 });
@@ -219,7 +219,7 @@ describe("when etcd's process dies", () => {
   });
 });
 
-it("a restarted API server serves what it finds in etcd", () => {
+it("a restarted API server reloads its state from etcd", () => {
   const world = new ApiWorld();
   world.create(CONFIG_MAPS, { metadata: { name: "kept" } });
   world.kernel.external(() => world.masters[0]?.processes.get("kube-apiserver")?.kill());
@@ -228,7 +228,7 @@ it("a restarted API server serves what it finds in etcd", () => {
   expect(names(world, 1)).toEqual(["kept"]);
 });
 
-it("one seed, one history", () => {
+it("is deterministic for a seed", () => {
   const hash = () => {
     const world = new ApiWorld(3, {}, 5);
     world.create(CONFIG_MAPS, { metadata: { generateName: "x-" } });

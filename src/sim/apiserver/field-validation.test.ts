@@ -15,7 +15,7 @@ beforeAll(() => {
   world = new ApiWorld();
 });
 
-const message = (answer: ApiResponse): string => (answer.body as Status).message ?? "";
+const message = (response: ApiResponse): string => (response.body as Status).message ?? "";
 const configMap = (name: string, more: object = {}): object => ({
   apiVersion: "v1",
   kind: "ConfigMap",
@@ -45,11 +45,11 @@ describe("create", () => {
     'unknown field "spec.replica"',
   ];
 
-  it("refuses unknown fields when it is strict, and stores nothing", () => {
-    const answer = world.create(DEPLOYMENTS, wrong, { query: STRICT });
-    expect(answer.status).toBe(400);
-    expect(answer.body).toMatchObject({ reason: "BadRequest", code: 400 });
-    expect(message(answer)).toBe(
+  it("rejects unknown fields in Strict mode, and stores nothing", () => {
+    const response = world.create(DEPLOYMENTS, wrong, { query: STRICT });
+    expect(response.status).toBe(400);
+    expect(response.body).toMatchObject({ reason: "BadRequest", code: 400 });
+    expect(message(response)).toBe(
       'Deployment in version "v1" cannot be handled as a Deployment: strict decoding error: ' +
         problems.join(", "),
     );
@@ -61,26 +61,26 @@ describe("create", () => {
     ["when asked to", { fieldValidation: "Warn" }],
   ])("warns of unknown fields %s, and drops them", (how, query) => {
     const name = how === "by default" ? "warned-a" : "warned-b";
-    const answer = world.create(CONFIG_MAPS, configMap(name, { dat: {}, metadata: { name, label: {} } }), {
+    const response = world.create(CONFIG_MAPS, configMap(name, { dat: {}, metadata: { name, label: {} } }), {
       query,
     });
-    expect(answer.status).toBe(201);
-    expect(answer.headers["warning"]).toBe(
+    expect(response.status).toBe(201);
+    expect(response.headers["warning"]).toBe(
       '299 - "unknown field \\"metadata.label\\"", 299 - "unknown field \\"dat\\""',
     );
-    expect(answer.body).not.toHaveProperty("dat");
-    expect(answer.body).not.toHaveProperty("metadata.label");
+    expect(response.body).not.toHaveProperty("dat");
+    expect(response.body).not.toHaveProperty("metadata.label");
   });
 
-  it("says nothing when it is to ignore them", () => {
+  it("does not warn in Ignore mode", () => {
     const query = { fieldValidation: "Ignore" };
-    const answer = world.create(CONFIG_MAPS, configMap("ignored", { dat: {} }), { query });
-    expect(answer.status).toBe(201);
-    expect(answer.headers).not.toHaveProperty("warning");
-    expect(answer.body).not.toHaveProperty("dat");
+    const response = world.create(CONFIG_MAPS, configMap("ignored", { dat: {} }), { query });
+    expect(response.status).toBe(201);
+    expect(response.headers).not.toHaveProperty("warning");
+    expect(response.body).not.toHaveProperty("dat");
   });
 
-  it("tells of fields that the text had twice", () => {
+  it("reports duplicate fields", () => {
     const duplicateFields = ["data.a", "metadata.name"];
     const refused = world.create(CONFIG_MAPS, configMap("twice"), { query: STRICT, duplicateFields });
     expect(message(refused)).toContain(
@@ -93,7 +93,7 @@ describe("create", () => {
     );
   });
 
-  it("refuses a wrong type before anything else", () => {
+  it("reports type errors before unknown fields", () => {
     const body = configMap("typed", { data: { a: 5 }, dat: 1 });
     expect(message(world.create(CONFIG_MAPS, body, { query: STRICT }))).toBe(
       'ConfigMap in version "v1" cannot be handled as a ConfigMap: ' +
@@ -117,21 +117,21 @@ describe("options", () => {
         'supported values: "All"',
     ],
     ["PATCH", { fieldValidation: "strict" }, 'PatchOptions.meta.k8s.io "" is invalid: fieldValidation'],
-  ])("of a %s that mean nothing are refused: %j", (method, query, text) => {
+  ])("rejects a %s with invalid options %j", (method, query, text) => {
     const path = method === "POST" ? CONFIG_MAPS : `${CONFIG_MAPS}/options`;
     const extras: RequestExtras = {
       query,
       body: configMap("options"),
       headers: method === "PATCH" ? MERGE : {},
     };
-    const answer = world.request(method as "POST", path, extras);
-    expect(answer.status).toBe(422);
-    expect(message(answer)).toContain(text);
+    const response = world.request(method as "POST", path, extras);
+    expect(response.status).toBe(422);
+    expect(message(response)).toContain(text);
   });
 });
 
 describe("update", () => {
-  it("looks at the whole body", () => {
+  it("validates the whole body", () => {
     const made = world.create(CONFIG_MAPS, configMap("put")).body as object;
     const body = { ...made, immutabl: true };
     const refused = world.request("PUT", `${CONFIG_MAPS}/put`, { body, query: STRICT });
@@ -141,7 +141,7 @@ describe("update", () => {
     expect(warned.body).toEqual(made);
   });
 
-  it("warns of what is seldom meant", () => {
+  it("warns about duplicate environment variables", () => {
     const made = world.create(DEPLOYMENTS, deployment("env", {})).body as any;
     const env = [{ name: "A" }, { name: "A" }];
     const body = deployment("env", { env });
@@ -175,13 +175,13 @@ describe("patch", () => {
       { dat: { b: "2", a: [1, true, null] } },
       ' "" is invalid: patch: Invalid value: "map[dat:map[a:[1 true <nil>] b:2]]": ',
     ],
-  ])("refuses unknown fields in the outcome of a %s", (type, headers, body, text) => {
+  ])("rejects unknown fields in the result of a %s", (type, headers, body, text) => {
     const name = `strict-${type.slice(0, 2).toLowerCase()}`;
     world.create(CONFIG_MAPS, configMap(name));
-    const answer = world.request("PATCH", `${CONFIG_MAPS}/${name}`, { headers, body, query: STRICT });
-    expect(answer.status).toBe(422);
-    expect(message(answer)).toContain(text);
-    expect(message(answer)).toMatch(/: strict decoding error: unknown field "dat"$/);
+    const response = world.request("PATCH", `${CONFIG_MAPS}/${name}`, { headers, body, query: STRICT });
+    expect(response.status).toBe(422);
+    expect(message(response)).toContain(text);
+    expect(message(response)).toMatch(/: strict decoding error: unknown field "dat"$/);
     const warned = world.request("PATCH", `${CONFIG_MAPS}/${name}`, { headers, body });
     expect(warned.status).toBe(200);
     expect(warned.headers["warning"]).toBe('299 - "unknown field \\"dat\\""');
@@ -203,15 +203,15 @@ describe("patch", () => {
       { spec: { replicas: "three" } },
       "json: cannot unmarshal string into Go struct field DeploymentSpec.spec.replicas of type int32",
     ],
-  ])("says what is of the wrong type", (headers, body, text) => {
+  ])("reports the field that has the wrong type", (headers, body, text) => {
     world.create(DEPLOYMENTS, deployment("types", {}));
-    const answer = world.request("PATCH", `${DEPLOYMENTS}/types`, { headers, body });
-    expect(answer.status).toBe(422);
-    expect(answer.body).toMatchObject({
+    const response = world.request("PATCH", `${DEPLOYMENTS}/types`, { headers, body });
+    expect(response.status).toBe(422);
+    expect(response.body).toMatchObject({
       reason: "Invalid",
       details: { causes: [{ reason: "FieldValueInvalid", field: "patch" }] },
     });
-    expect(message(answer)).toContain(text);
+    expect(message(response)).toContain(text);
   });
 
   it.each<[Record<string, string>, unknown, string]>([
@@ -226,18 +226,18 @@ describe("patch", () => {
       "error decoding patch: json: cannot unmarshal array into Go value of type map[string]interface {}",
     ],
     [STRATEGIC, "x", "json: cannot unmarshal string into Go value of type map[string]interface {}"],
-  ])("refuses what is no patch of its type", (headers, body, text) => {
+  ])("rejects a malformed patch", (headers, body, text) => {
     world.create(CONFIG_MAPS, configMap("no-patch"));
-    const answer = world.request("PATCH", `${CONFIG_MAPS}/no-patch`, { headers, body });
-    expect(answer.status).toBe(400);
-    expect(message(answer)).toBe(text);
+    const response = world.request("PATCH", `${CONFIG_MAPS}/no-patch`, { headers, body });
+    expect(response.status).toBe(400);
+    expect(message(response)).toBe(text);
   });
 });
 
 describe("other bodies", () => {
   const REVIEWS = "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews";
 
-  it("are read as strictly", () => {
+  it("are subject to strict validation", () => {
     const body = { spec: { nonResourceAttributes: { path: "/", verb: "get", x: 1 } } };
     expect(message(world.create(REVIEWS, body, { query: STRICT }))).toBe(
       'SelfSubjectAccessReview in version "v1" cannot be handled as a SelfSubjectAccessReview: ' +
@@ -250,9 +250,9 @@ describe("other bodies", () => {
 });
 
 describe("deprecated kinds", () => {
-  it("say so to everybody", () => {
-    const answer = world.get("/api/v1/namespaces/default/endpoints");
-    expect(answer.headers["warning"]).toBe(
+  it("return a warning header", () => {
+    const response = world.get("/api/v1/namespaces/default/endpoints");
+    expect(response.headers["warning"]).toBe(
       '299 - "v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice"',
     );
   });
@@ -263,11 +263,11 @@ describe("warningHeader", () => {
     [["a"], '299 - "a"'],
     [["a, b", 'say "x" \\ y'], '299 - "a, b", 299 - "say \\"x\\" \\\\ y"'],
     [["line\nbreak"], '299 - "linebreak"'],
-  ])("of %j", (texts, header) => {
+  ])("formats %j", (texts, header) => {
     expect(warningHeader(texts)).toBe(header);
   });
 
-  it("keeps to what clients take", () => {
+  it("truncates warnings to the size limit", () => {
     const header = warningHeader(Array.from({ length: 40 }, () => "x".repeat(300)));
     expect(header.length).toBeLessThan(4600);
     expect(header.split(", ")).toHaveLength(16);

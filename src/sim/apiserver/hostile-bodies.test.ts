@@ -19,7 +19,7 @@ const roleRef = { apiGroup: "rbac.authorization.k8s.io", kind: "ClusterRole", na
 const workload = { spec: { selector, template } };
 const version = { name: "v1", served: true, storage: true, schema: { openAPIV3Schema: { type: "object" } } };
 
-/** What an object needs beside its name to be taken, by kind. */
+/** The minimal valid body for each kind, excluding its name. */
 const GOOD: Readonly<Record<string, object>> = {
   CertificateSigningRequest: {
     spec: { signerName: "example.com/x", request: "LS0tLS1CRUdJTg==", usages: ["client auth"] },
@@ -80,14 +80,14 @@ const APPLY = { "content-type": "application/apply-patch+yaml" };
 
 /** Subresources that ignore the request body. */
 const STREAMS = new Set(["attach", "exec", "log", "portforward", "proxy"]);
-/** Depths of structs to which objects that are made have holes, and what is written to those that are there. */
+/** Struct depth to fuzz, for creates and for updates. */
 const DEEP = 3;
 const SHALLOW = 2;
 
 type Path = readonly (string | number)[];
 type Body = Readonly<Record<string, unknown>>;
 
-/** Nothing, and what is nearly nothing, at any place of a shape, to a depth of structs. */
+/** Yields null and empty values for every path of a shape, up to a struct depth. */
 function* placed(shape: Shape, deep: number, path: Path = []): Generator<readonly [Path, unknown]> {
   if (path.length > 0) yield [path, null];
   if (typeof shape === "string") yield [path, {}];
@@ -106,7 +106,7 @@ function* placed(shape: Shape, deep: number, path: Path = []): Generator<readonl
   }
 }
 
-/** `to` with a value at a place in it. */
+/** Returns a copy of `to` with a value set at a path. */
 function withPlaced(to: unknown, [key, ...rest]: Path, value: unknown): unknown {
   if (key === undefined) return value;
   const made = typeof key === "number" ? [...(Array.isArray(to) ? to : [])] : { ...(to as Body) };
@@ -133,8 +133,8 @@ class FuzzClient {
 
   /** Sends a body, and records the request if the response is invalid. */
   send(method: HttpMethod, path: string, body: unknown, headers = {}): number {
-    const { status, body: answer } = this.#world.request(method, path, { body, headers });
-    const { kind, code, message } = answer as Status;
+    const { status, body: responseBody } = this.#world.request(method, path, { body, headers });
+    const { kind, code, message } = responseBody as Status;
     const isValidResponse = status < 400 || (kind === "Status" && code === status);
     if (!isValidResponse || message?.includes("panic")) {
       this.wrong.push(`${method} ${path} ${JSON.stringify(body)}: ${message}`);
@@ -143,57 +143,57 @@ class FuzzClient {
   }
 
   /** Sends every write verb to one endpoint of an object, which is recreated whenever it is gone. */
-  write(door: string, verbs: readonly string[], body: unknown, whole: unknown): void {
-    if (verbs.includes("create")) this.send("POST", door, body);
-    if (verbs.includes("update")) for (const one of [body, whole]) this.send("PUT", door, one);
-    if (verbs.includes("patch")) this.send("PATCH", door, body, MERGE);
+  write(endpoint: string, verbs: readonly string[], body: unknown, whole: unknown): void {
+    if (verbs.includes("create")) this.send("POST", endpoint, body);
+    if (verbs.includes("update")) for (const one of [body, whole]) this.send("PUT", endpoint, one);
+    if (verbs.includes("patch")) this.send("PATCH", endpoint, body, MERGE);
   }
 }
 
-describe("a body of holes", () => {
-  const doors = new FuzzClient();
+describe("a body with null or empty fields", () => {
+  const client = new FuzzClient();
 
   it.each(resources.map((def) => [`${def.resource} (${def.apiVersion})`, def] as const))(
     "%s",
     (_what, def) => {
       const { apiVersion, kind, subresources, verbs, virtual } = def as ResourceDefinition;
-      doors.wrong = [];
+      client.wrong = [];
       const base = collectionOf(def);
       const good = { metadata: { name: "x" }, ...GOOD[kind] };
       const { name } = good.metadata;
       const path = `${base}/${name}`;
       const shape = shapeOf(apiVersion, kind) as Shape;
       for (const [place, value] of placed(shape, DEEP)) {
-        if (doors.send("POST", base, withPlaced(good, place, value)) === 201 && !virtual) {
-          doors.send("DELETE", path, { gracePeriodSeconds: 0 });
+        if (client.send("POST", base, withPlaced(good, place, value)) === 201 && !virtual) {
+          client.send("DELETE", path, { gracePeriodSeconds: 0 });
         }
       }
-      expect(doors.wrong).toEqual([]);
+      expect(client.wrong).toEqual([]);
       if (virtual) return;
       const bodies = [...placed(shape, SHALLOW)];
-      for (const [door, sub] of [
+      for (const [subresource, sub] of [
         ...Object.entries(subresources),
         ["", { verbs, kind: undefined }] as const,
       ]) {
-        if (STREAMS.has(door)) continue;
-        const at = door === "" ? path : `${path}/${door}`;
+        if (STREAMS.has(subresource)) continue;
+        const at = subresource === "" ? path : `${path}/${subresource}`;
         const { group = def.group, version: of = def.version } = sub as { group?: string; version?: string };
         const own = sub.kind === undefined;
         const other = own ? undefined : shapeOf(group === "" ? of : `${group}/${of}`, sub.kind);
         for (const [place, value] of other === undefined ? bodies : placed(other, SHALLOW)) {
-          doors.send("POST", base, good);
+          client.send("POST", base, good);
           const bare = withPlaced({ metadata: { name } }, place, value);
           const whole = withPlaced(own ? good : { metadata: { name }, spec: { replicas: 1 } }, place, value);
-          const written = door === "" ? verbs.filter((verb) => verb !== "create") : sub.verbs;
-          doors.write(at, written, bare, whole);
+          const written = subresource === "" ? verbs.filter((verb) => verb !== "create") : sub.verbs;
+          client.write(at, written, bare, whole);
         }
       }
-      expect(doors.wrong).toEqual([]);
+      expect(client.wrong).toEqual([]);
     },
   );
 });
 
-/** Values of every type, and some that are larger, deeper or odder than anybody means. */
+/** Values of every type, including oversized, deeply nested and unusual ones. */
 const ODD: readonly unknown[] = [
   ...[null, true, false, "", "x", "1", "-1", "1Gi", "1e9", "100%", "2026-01-01T00:00:00Z", "__proto__"],
   ...[0, 1, -1, 0.5, 1e9, 2 ** 31, 2 ** 63, 1e300, -1e300, Number.MAX_SAFE_INTEGER],
@@ -204,12 +204,12 @@ const ODD: readonly unknown[] = [
 /** Attempts per kind: enough to reach every field of most kinds. The seed is fixed. */
 const ROUNDS = 40;
 
-describe("a body of odd values at random places", () => {
-  const doors = new FuzzClient();
+describe("a body with unusual values at random paths", () => {
+  const client = new FuzzClient();
   const real = (resources as readonly ResourceDefinition[]).filter((def) => !def.virtual);
 
   it.each(real.map((def) => [`${def.resource} (${def.apiVersion})`, def] as const))("%s", (what, def) => {
-    doors.wrong = [];
+    client.wrong = [];
     const rng = new Rng(1, what);
     const { apiVersion, kind } = def;
     const base = collectionOf(def);
@@ -222,14 +222,14 @@ describe("a body of odd values at random places", () => {
       return body;
     };
     for (let i = 0; i < ROUNDS; i++) {
-      if (doors.send("POST", base, odd()) === 201) {
-        doors.send("DELETE", `${base}/x`, { gracePeriodSeconds: 0 });
+      if (client.send("POST", base, odd()) === 201) {
+        client.send("DELETE", `${base}/x`, { gracePeriodSeconds: 0 });
       }
-      doors.send("POST", base, good);
-      doors.send("PUT", `${base}/x`, odd());
-      doors.send("PATCH", `${base}/x`, odd(), rng.pick([MERGE, STRATEGIC, APPLY]));
-      if ("status" in def.subresources) doors.send("PUT", `${base}/x/status`, odd());
+      client.send("POST", base, good);
+      client.send("PUT", `${base}/x`, odd());
+      client.send("PATCH", `${base}/x`, odd(), rng.pick([MERGE, STRATEGIC, APPLY]));
+      if ("status" in def.subresources) client.send("PUT", `${base}/x/status`, odd());
     }
-    expect(doors.wrong).toEqual([]);
+    expect(client.wrong).toEqual([]);
   });
 });

@@ -37,7 +37,7 @@ function generatedValues(before: (on: ApiWorld) => void): unknown {
   };
 }
 
-describe("what a server makes up", () => {
+describe("server-generated values", () => {
   const plain = generatedValues(() => {});
 
   it.each<[string, (on: ApiWorld) => void]>([
@@ -63,15 +63,15 @@ describe("what a server makes up", () => {
       },
     ],
     [
-      "draws of chance",
+      "random number draws",
       (on) => void Array.from({ length: 9 }, () => on.kernel.rng("apiserver/master-1").next()),
     ],
-  ])("is the same after %s", (_what, before) => {
+  ])("are unchanged after %s", (_what, before) => {
     expect(generatedValues(before)).toEqual(plain);
   });
 });
 
-it("gives nobody what another one had", () => {
+it("are never reused", () => {
   const on = world();
   const uids = new Set<string | undefined>();
   const names = new Set<string | undefined>();
@@ -80,7 +80,7 @@ it("gives nobody what another one had", () => {
     names.add(metadata.name);
     uids.add(metadata.uid);
     remove(on, `${PODS}/${metadata.name}`);
-    // The same once more, as `kubectl replace --force` does it.
+    // Recreate the pod under the same name, like `kubectl replace --force`.
     uids.add(create(on, PODS, pod({ generateName: "web-", name: metadata.name })).metadata.uid);
     remove(on, `${PODS}/${metadata.name}`);
     uids.add(create(on, CONFIG_MAPS, configMap("again")).metadata.uid);

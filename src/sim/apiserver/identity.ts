@@ -8,19 +8,19 @@ import { cutPrefix, generateName, nthSuffix } from "../api/notation/names";
 import type { Kernel } from "../kernel/kernel";
 import { seededHash, type SeededHash } from "../kernel/seeded-hash";
 
-/** Two hexadecimal digits of every byte. */
+/** Byte-to-hex lookup table. */
 const HEX = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, "0"));
 
-/** The name of a new object with this `generateName`; `collection`: the key of its kind and namespace. */
+/** Generates a name from a `generateName` prefix. `collection` is the key of the kind and namespace. */
 export function nameFrom(kernel: Kernel, collection: string, prefix: string, dryRun: boolean): string {
   const cut = cutPrefix(prefix);
   const key = `${collection}${cut}*`;
-  // A dry run shows a name that the next object will not have, and counts for nothing.
+  // A dry run returns a throwaway name and does not advance the counter.
   const n = dryRun ? kernel.tally.of(key) : kernel.tally.add(key);
   return generateName(cut, nthSuffix(seededHash(kernel.seed, dryRun ? `${key}?` : key), n));
 }
 
-/** The uid of an object whose name nobody had before, and nobody will have again. */
+/** The UID for an object whose name is never reused. */
 export function uidOfUnique(kernel: Kernel, key: string): string {
   return uuid(seededHash(kernel.seed, key));
 }
@@ -35,11 +35,11 @@ export function noteUid(kernel: Kernel, key: string, uid: string | undefined): v
   if (uid === nextUid(kernel, key)) kernel.tally.add(key);
 }
 
-/** The form of a version 4 UUID. */
+/** Formats a hash as a version 4 UUID. */
 export function uuid([a, second, third, d]: SeededHash): string {
   const b = (second & 0xffff0fff) | 0x4000;
   const c = (third & 0x3fffffff) | 0x80000000;
-  // Joined, it is one text; added up, it would be a tree of its parts for as long as its object lasts.
+  // join() yields a flat string. Concatenation would retain a rope for the object's lifetime.
   return [
     hex4(a >>> 16) + hex4(a),
     hex4(b >>> 16),

@@ -6,7 +6,7 @@ import { ApiWorld } from "../testing/api-world";
 
 const CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
 
-it("turns away what is more than it can work on, but never the administrators", () => {
+it("rejects excess requests, but exempts administrators", () => {
   const world = new ApiWorld(1);
   world.create("/apis/rbac.authorization.k8s.io/v1/clusterrolebindings", {
     metadata: { name: "all" },
@@ -15,45 +15,45 @@ it("turns away what is more than it can work on, but never the administrators", 
   });
   world.run(1 * SECOND);
   const busy = { commonName: "busy", organizations: [] };
-  const answers: ApiResponse[] = [];
+  const responses: ApiResponse[] = [];
   for (let i = 0; i < 400; i++) {
-    world.send("POST", CONFIG_MAPS, { as: busy, body: { metadata: { name: `c${i}` } } }, (answer) => {
-      answers.push(answer);
+    world.send("POST", CONFIG_MAPS, { as: busy, body: { metadata: { name: `c${i}` } } }, (response) => {
+      responses.push(response);
     });
   }
   const admin: number[] = [];
-  world.send("POST", CONFIG_MAPS, { body: { metadata: { name: "admin" } } }, (answer) =>
-    admin.push(answer.status),
+  world.send("POST", CONFIG_MAPS, { body: { metadata: { name: "admin" } } }, (response) =>
+    admin.push(response.status),
   );
-  world.until(() => answers.length === 400 && admin.length === 1);
+  world.until(() => responses.length === 400 && admin.length === 1);
   // 49 seats of the level global-default, and six queues of 50.
-  const refused = answers.filter(({ status }) => status === 429);
+  const refused = responses.filter(({ status }) => status === 429);
   expect(refused).toHaveLength(400 - 49 - 6 * 50);
-  expect(answers.filter(({ status }) => status === 201)).toHaveLength(49 + 6 * 50);
+  expect(responses.filter(({ status }) => status === 201)).toHaveLength(49 + 6 * 50);
   expect(refused[0]?.body).toMatchObject({ reason: "TooManyRequests", details: { retryAfterSeconds: 1 } });
   expect(refused[0]?.headers["retry-after"]).toBe("1");
   expect(admin).toEqual([201]);
   expect(world.view()?.inFlight).toBe(0);
 });
 
-it("tells strangers from the known: 401, 403, 200", () => {
+it("returns 401, 403 or 200 depending on the credentials", () => {
   const tokens = [{ token: "t", user: "jane", groups: [] }];
   const world = new ApiWorld(1, { tokens });
-  const ask = (authorization?: string) =>
+  const request = (authorization?: string) =>
     world.request("GET", CONFIG_MAPS, {
       anonymous: true,
       headers: authorization === undefined ? {} : { authorization },
     });
-  expect(ask("Bearer wrong").status).toBe(401);
-  expect((ask().body as Status).message).toContain(
+  expect(request("Bearer wrong").status).toBe(401);
+  expect((request().body as Status).message).toContain(
     'User "system:anonymous" cannot list resource "configmaps"',
   );
-  expect((ask("Bearer t").body as Status).message).toContain('User "jane" cannot list');
+  expect((request("Bearer t").body as Status).message).toContain('User "jane" cannot list');
   world.create("/apis/rbac.authorization.k8s.io/v1/namespaces/default/rolebindings", {
     metadata: { name: "jane" },
     roleRef: { apiGroup: "rbac.authorization.k8s.io", kind: "ClusterRole", name: "system:aggregate-to-view" },
     subjects: [{ kind: "User", name: "jane", apiGroup: "rbac.authorization.k8s.io" }],
   });
   world.run(1 * SECOND);
-  expect(ask("Bearer t").status).toBe(200);
+  expect(request("Bearer t").status).toBe(200);
 });

@@ -21,7 +21,7 @@ function breakOnce(error: Error): void {
   });
 }
 
-it("an error that nobody expected ends one request, and is told in the log", () => {
+it("an unexpected exception fails only its request, and is logged", () => {
   breakOnce(new TypeError("x is undefined"));
   const { status, body } = world.create(CONFIG_MAPS, configMap("a"));
   expect(status).toBe(500);
@@ -39,7 +39,7 @@ it("an error that nobody expected ends one request, and is told in the log", () 
   expect(world.create(CONFIG_MAPS, configMap("a")).status).toBe(201);
 });
 
-it("such an error ends the run where nobody has asked to live on with it", () => {
+it("an unexpected exception ends the run unless recovery is enabled", () => {
   world = new ApiWorld();
   breakOnce(new TypeError("x is undefined"));
   expect(() => world.create(CONFIG_MAPS, configMap("a"))).toThrow("x is undefined");

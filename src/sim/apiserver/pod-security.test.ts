@@ -25,14 +25,14 @@ function textsOf(level: Level, spec: object, version = Infinity, meta: ObjectMet
   );
 }
 
-describe("the standards", () => {
-  it("let in what keeps to them", () => {
+describe("Pod Security Standards", () => {
+  it("allow compliant pods", () => {
     expect(textsOf("restricted", {})).toEqual([]);
     expect(textsOf("baseline", { containers: [plain] })).toEqual([]);
     expect(textsOf("privileged", { hostNetwork: true })).toEqual([]);
   });
 
-  it("say what an ordinary pod lacks to be restricted", () => {
+  it("report a default pod's violations of the restricted level", () => {
     expect(textsOf("restricted", { containers: [plain, { ...plain, name: "b" }] })).toEqual([
       'allowPrivilegeEscalation != false (containers "web", "b" must set ' +
         "securityContext.allowPrivilegeEscalation=false)",
@@ -89,7 +89,7 @@ describe("the standards", () => {
     expect(textsOf("baseline", spec)).toEqual([text]);
   });
 
-  it("have one word for what a stricter check says as well", () => {
+  it("omit a violation that a stricter check also reports", () => {
     const volumes = [
       { name: "v", hostPath: { path: "/" } },
       { name: "w", nfs: {} },
@@ -99,7 +99,7 @@ describe("the standards", () => {
     ]);
   });
 
-  it("are those of the version that is asked for", () => {
+  it("use the requested policy version", () => {
     const root = { securityContext: { runAsUser: 0 } };
     expect(textsOf("restricted", root)).toEqual(["runAsUser=0 (pod must not set runAsUser=0)"]);
     expect(textsOf("restricted", root, 22)).toEqual([]);
@@ -114,7 +114,7 @@ describe("a namespace with labels", () => {
     metadata: { name },
     spec: { containers: [plain], ...spec },
   });
-  const messageOf = (answer: { body: unknown }) => (answer.body as Status).message;
+  const messageOf = (response: { body: unknown }) => (response.body as Status).message;
 
   beforeAll(() => {
     world.run(10 * SECOND);
@@ -125,10 +125,10 @@ describe("a namespace with labels", () => {
     for (const ns of ["strict", "warned"]) account(ns);
   });
 
-  it("refuses pods in upstream's words", () => {
-    const answer = world.create("/api/v1/namespaces/strict/pods", pod("web"));
-    expect(answer.status).toBe(403);
-    expect(messageOf(answer)).toBe(
+  it("rejects pods with upstream's message", () => {
+    const response = world.create("/api/v1/namespaces/strict/pods", pod("web"));
+    expect(response.status).toBe(403);
+    expect(messageOf(response)).toBe(
       'pods "web" is forbidden: violates PodSecurity "restricted:latest": allowPrivilegeEscalation != false ' +
         '(container "web" must set securityContext.allowPrivilegeEscalation=false), unrestricted capabilities ' +
         '(container "web" must set securityContext.capabilities.drop=["ALL"]), runAsNonRoot != true (pod or ' +
@@ -137,7 +137,7 @@ describe("a namespace with labels", () => {
     );
   });
 
-  it("warns of pods and of templates", () => {
+  it("warns about pods and pod templates", () => {
     const bad = { hostPID: true };
     const text = 'would violate PodSecurity \\"baseline:latest\\": host namespaces (hostPID=true)';
     const made = world.create("/api/v1/namespaces/warned/pods", pod("a", bad));
@@ -152,24 +152,24 @@ describe("a namespace with labels", () => {
     expect(workload.headers["warning"]?.split(", ")).toContain(`299 - "${text}"`);
   });
 
-  it("says which of its pods would not be let in", () => {
+  it("warns about existing pods that violate a new level", () => {
     world.create("/api/v1/namespaces/warned/pods", pod("b", { hostPID: true }));
     const patch = { metadata: { labels: { [`${LABEL}enforce`]: "baseline" } } };
     const headers = { "content-type": "application/merge-patch+json" };
-    const answer = world.request("PATCH", "/api/v1/namespaces/warned", { body: patch, headers });
-    expect(answer.headers["warning"]).toBe(
+    const response = world.request("PATCH", "/api/v1/namespaces/warned", { body: patch, headers });
+    expect(response.headers["warning"]).toBe(
       '299 - "existing pods in namespace \\"warned\\" violate the new PodSecurity enforce level ' +
         '\\"baseline:latest\\"", 299 - "a (and 1 other pod): host namespaces"',
     );
   });
 
-  it("cannot ask for what there is not", () => {
-    const answer = world.create(
+  it("rejects invalid label values", () => {
+    const response = world.create(
       "/api/v1/namespaces",
       namespace("odd", { [`${LABEL}enforce`]: "high", [`${LABEL}warn-version`]: "1.30" }),
     );
-    expect(answer.status).toBe(422);
-    expect(messageOf(answer)).toBe(
+    expect(response.status).toBe(422);
+    expect(messageOf(response)).toBe(
       `Namespace "odd" is invalid: [metadata.labels[${LABEL}enforce]: Invalid value: "high": must be one of ` +
         `privileged, baseline, restricted, metadata.labels[${LABEL}warn-version]: Invalid value: "1.30": ` +
         'must be "latest" or "v1.x"]',

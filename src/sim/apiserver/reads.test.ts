@@ -13,9 +13,9 @@ function names(list: ApiList): string[] {
 }
 
 function page(query: Record<string, string>): ApiList {
-  const answer = world.get(MAPS, query);
-  expect(answer).toMatchObject({ status: 200 });
-  return answer.body as ApiList;
+  const response = world.get(MAPS, query);
+  expect(response).toMatchObject({ status: 200 });
+  return response.body as ApiList;
 }
 
 function make(name: string, labels: object = {}): void {
@@ -34,7 +34,7 @@ beforeEach(() => {
 });
 
 describe("pages", () => {
-  it("make up the list as it was at the first, whatever happens meanwhile", () => {
+  it("come from a consistent snapshot despite concurrent writes", () => {
     const first = page({ limit: "2" });
     expect(names(first)).toEqual(["a", "b"]);
     expect(first.metadata).toMatchObject({ remainingItemCount: 3 });
@@ -52,7 +52,7 @@ describe("pages", () => {
     expect(last.metadata).not.toHaveProperty("remainingItemCount");
   });
 
-  it("do not say how much is left where a selector picks", () => {
+  it("omit remainingItemCount when a selector is set", () => {
     const first = page({ limit: "1", labelSelector: "half=second" });
     expect(names(first)).toEqual(["c"]);
     expect(first.metadata).not.toHaveProperty("remainingItemCount");
@@ -62,13 +62,13 @@ describe("pages", () => {
     ]);
   });
 
-  it("may go on from another time when theirs is forgotten", () => {
+  it("can continue inconsistently after their revision is compacted", () => {
     const first = page({ limit: "2" });
     world.run(11 * MINUTE);
     make("cc");
-    const late = world.get(MAPS, { limit: "2", continue: first.metadata.continue ?? "" });
-    expect(late).toMatchObject({ status: 410, body: { reason: "Expired", code: 410 } });
-    const status = late.body as Status;
+    const expired = world.get(MAPS, { limit: "2", continue: first.metadata.continue ?? "" });
+    expect(expired).toMatchObject({ status: 410, body: { reason: "Expired", code: 410 } });
+    const status = expired.body as Status;
     expect(status.message).toMatch(
       /^The provided continue parameter is too old to display a consistent list result\./u,
     );
@@ -85,11 +85,11 @@ describe("pages", () => {
     });
   });
 
-  it("come whole from the cache where age does not matter", () => {
+  it("ignore the limit at resourceVersion 0", () => {
     expect(names(page({ limit: "1", resourceVersion: "0" }))).toHaveLength(5);
   });
 
-  it("are as of an exact revision if asked", () => {
+  it("can be read at an exact revision", () => {
     const { resourceVersion = "" } = page({}).metadata;
     make("z");
     expect(names(page({ resourceVersion, resourceVersionMatch: "Exact" }))).not.toContain("z");
@@ -99,7 +99,7 @@ describe("pages", () => {
 
 const INVALID = 'ListOptions.meta.k8s.io "" is invalid: ';
 
-describe("options that are refused", () => {
+describe("invalid list options", () => {
   it.each<[Record<string, string>, number, string]>([
     [{ limit: "x" }, 400, 'strconv.ParseInt: parsing "x": invalid syntax'],
     [
@@ -150,8 +150,8 @@ describe("options that are refused", () => {
       '"data.x" is not a known field selector: only "metadata.name", "metadata.namespace"',
     ],
   ])("%j", (query, code, message) => {
-    const answer = world.get(MAPS, query);
-    expect(answer).toMatchObject({ status: code, body: { kind: "Status", message } });
+    const response = world.get(MAPS, query);
+    expect(response).toMatchObject({ status: code, body: { kind: "Status", message } });
   });
 
   it("with a continue token and a revision", () => {
@@ -167,7 +167,7 @@ describe("metadata only", () => {
   const headers = { accept: "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1" };
   const one = { accept: "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json" };
 
-  it("of a list, of an object, of a watch", () => {
+  it("is supported for list, get and watch", () => {
     const list = world.request("GET", MAPS, { headers }).body as ApiList;
     expect(list).toMatchObject({ kind: "PartialObjectMetadataList", apiVersion: "meta.k8s.io/v1" });
     expect(list.items[0]).toMatchObject({ kind: "PartialObjectMetadata", metadata: { name: "a" } });
@@ -179,7 +179,7 @@ describe("metadata only", () => {
     watching.stop();
   });
 
-  it("or tables, with what their rows carry", () => {
+  it("table rows honor includeObject", () => {
     const accept = "application/json;as=Table;v=v1;g=meta.k8s.io";
     const table = (includeObject: string) =>
       world.request("GET", MAPS, { headers: { accept }, query: { includeObject } });
@@ -206,19 +206,19 @@ describe("deletions", () => {
       `${wrong}propagationPolicy: Invalid value: "Orphan": orphanDependents and deletionPropagation cannot be both set`,
     ],
     [{ dryRun: ["Some"] }, `${wrong}dryRun: Unsupported value: ["Some"]: supported values: "All"`],
-  ])("with %j are refused", (body, message) => {
-    const answer = world.request("DELETE", `${MAPS}/a`, { body });
-    expect(answer).toMatchObject({ status: 422, body: { message } });
+  ])("with %j are rejected", (body, message) => {
+    const response = world.request("DELETE", `${MAPS}/a`, { body });
+    expect(response).toMatchObject({ status: 422, body: { message } });
     expect(world.get(`${MAPS}/a`).status).toBe(200);
   });
 
-  it("in a dry run keep everything", () => {
+  it("have no effect in a dry run", () => {
     expect(world.request("DELETE", `${MAPS}/a`, { body: { dryRun: ["All"] } }).status).toBe(200);
     expect(world.request("DELETE", MAPS, { query: { dryRun: "All" } }).status).toBe(200);
     expect(names(page({}))).toHaveLength(5);
   });
 
-  it("of collections take what is selected, page by page", () => {
+  it("of collections honor the selector and limit", () => {
     const first = world.request("DELETE", MAPS, { query: { labelSelector: "half=second", limit: "2" } })
       .body as ApiList;
     expect(names(first)).toEqual(["c", "d"]);
@@ -226,12 +226,12 @@ describe("deletions", () => {
     expect(names(page({}))).toEqual(["a", "b", "e"]);
   });
 
-  it("hold on to what they are about", () => {
+  it("honor preconditions", () => {
     const made = world.get(`${MAPS}/a`).body as ApiObject;
-    const answer = world.request("DELETE", `${MAPS}/a`, { body: { preconditions: { uid: "other" } } });
-    expect((answer.body as Status).message).toContain(
+    const response = world.request("DELETE", `${MAPS}/a`, { body: { preconditions: { uid: "other" } } });
+    expect((response.body as Status).message).toContain(
       `the UID in the precondition (other) does not match the UID in record (${made.metadata.uid})`,
     );
-    expect(answer.status).toBe(409);
+    expect(response.status).toBe(409);
   });
 });

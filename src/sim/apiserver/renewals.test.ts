@@ -42,7 +42,7 @@ const steps = fc.array(
   { minLength: 4, maxLength: 8 },
 );
 
-it("stores and answers the same, whether a body shares its parts with what is stored or is a copy", () => {
+it("stores and returns the same Lease for a shared and a deep-copied body", () => {
   const worlds = [(body: object) => body, structuredClone].map((send) => ({ send, world: new ApiWorld() }));
   let runs = 0;
   const sameInBoth = fc.property(steps, (taken) => {
@@ -63,7 +63,7 @@ it("stores and answers the same, whether a body shares its parts with what is st
   fc.assert(sameInBoth, { numRuns: 60 });
 });
 
-it("takes the short way for a renewal alone", () => {
+it("takes the fast path only for a pure renewal", () => {
   const spec = { holderIdentity: "a", renewTime: formatMicroTime(0) };
   const made = new ApiWorld().create(
     LEASES,

@@ -22,14 +22,14 @@ export type Gate =
 
 interface Step {
   readonly gate: Gate;
-  /** The admission plugin that it waits for, or that refuses it. */
+  /** The admission plugin that is pending or that rejected the request. */
   readonly plugin: string;
   readonly at: Micros;
 }
 
 const MAX_STEPS = 24;
 
-/** By the body of the refusal. */
+/** Rounds by error response body. */
 const refusals = new WeakMap<object, Round>();
 
 export const roundOfRefusal = (body: unknown): Round | undefined =>
@@ -40,21 +40,21 @@ export class RequestRound extends Round {
   readonly client: Process;
   readonly request: unknown;
   readonly steps: Step[] = [];
-  /** Who has proved to be the sender, and by what. */
+  /** The authenticated user and the credential type. */
   sender: User | undefined;
   proof: "certificate" | "token" | "nothing" = "nothing";
-  /** Whom the request is treated as coming from. */
+  /** The effective user after impersonation. */
   user: User | undefined;
   grant: Grant | undefined;
-  /** The object as it came, with its defaults, and after the plugins that change it. */
+  /** The object as received, after defaulting, and after mutating admission. */
   sent: ApiObject | undefined;
   defaulted: ApiObject | undefined;
   mutated: ApiObject | undefined;
-  /** The newest refusal by a plugin. */
+  /** The latest rejection by an admission plugin. */
   verdict: Status | undefined;
-  /** What it has written or removed, once that was committed. */
+  /** The written or deleted object, once committed. */
   stored: ApiObject | undefined;
-  /** By program: on how many watches any API server has sent the change. */
+  /** The number of watches that received the change, by client program, across all API servers. */
   readonly watchers = new Map<string, number>();
   response: { readonly status: number; readonly message: string; readonly items: number } | undefined;
 
@@ -77,7 +77,7 @@ export class RequestRound extends Round {
       this.watchers.set(name, (this.watchers.get(name) ?? 0) + 1);
   }
 
-  /** Without a response a stream has begun. */
+  /** Records the response. Called without one when a stream starts. */
   recordResponse({ status = 200, body }: Partial<ApiResponse> = {}): void {
     const record = isRecord(body) ? body : {};
     const items = listIn(record["items"] ?? record["rows"]).length;
@@ -87,7 +87,7 @@ export class RequestRound extends Round {
   }
 }
 
-/** The round of the running request. What the server writes on the way in its own name passes no gate of that. */
+/** Returns the current request's round, excluding loopback writes made while serving it. */
 export function requestRound({ rounds }: Kernel, user: User): RequestRound | undefined {
   const round = rounds?.current;
   return round instanceof RequestRound && round.user === user ? round : undefined;

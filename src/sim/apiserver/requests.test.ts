@@ -1,4 +1,4 @@
-/** Lists and their forms, and paths that name no resource. */
+/** List formats and non-resource paths. */
 import { beforeAll, describe, expect, it } from "vitest";
 import type { ApiList, Status } from "../api/types";
 import { KUBERNETES_VERSION } from "../api/version";
@@ -12,7 +12,7 @@ beforeAll(() => {
 });
 
 describe("list", () => {
-  it("pages through a state of the past", () => {
+  it("paginates over a consistent snapshot", () => {
     const path = "/api/v1/namespaces/kube-public/configmaps";
     for (const name of ["a", "b", "c"]) world.create(path, { metadata: { name } });
     const first = world.get(path, { limit: "2" }).body as ApiList;
@@ -30,13 +30,13 @@ describe("list", () => {
     [{ resourceVersion: "x" }, 400, "invalid syntax"],
     [{ continue: "%%%" }, 400, "continue key is not valid"],
     [{ resourceVersion: "99999999" }, 504, "Too large resource version: 99999999, current:"],
-  ])("refuses %j", (query, status, message) => {
-    const answer = world.get(PODS, query);
-    expect(answer.status).toBe(status);
-    expect((answer.body as Status).message).toContain(message);
+  ])("rejects %j", (query, status, message) => {
+    const response = world.get(PODS, query);
+    expect(response.status).toBe(status);
+    expect((response.body as Status).message).toContain(message);
   });
 
-  it("prints tables for those who ask", () => {
+  it("returns a Table when requested", () => {
     world.create(PODS, pod({ name: "shown" }));
     const headers = { accept: "application/json;as=Table;v=v1;g=meta.k8s.io,application/json" };
     const { body } = world.request("GET", `${PODS}/shown`, { headers });
@@ -61,7 +61,7 @@ describe("list", () => {
   });
 });
 
-it("lets who may do something to one object by its name do just that", () => {
+it("restricts access to the objects in resourceNames", () => {
   const maps = "/api/v1/namespaces/default/configmaps";
   const rbac = "/apis/rbac.authorization.k8s.io/v1/namespaces/default";
   const verbs = ["get", "watch", "delete", "deletecollection"];
@@ -86,7 +86,7 @@ it("lets who may do something to one object by its name do just that", () => {
   expect(world.request("DELETE", `${maps}/bb`, { as }).status).toBe(200);
 });
 
-describe("paths that name no resource", () => {
+describe("non-resource paths", () => {
   it.each([
     ["/readyz", 200, "ok"],
     ["/livez", 200, "ok"],
@@ -95,7 +95,7 @@ describe("paths that name no resource", () => {
     expect(world.request("GET", path, { anonymous: true })).toMatchObject({ status, body });
   });
 
-  it("tells its version and what it serves", () => {
+  it("serves version and discovery", () => {
     expect(world.get("/version").body).toMatchObject({ gitVersion: KUBERNETES_VERSION });
     expect(world.get("/apis").body).toMatchObject({
       groups: expect.arrayContaining([expect.objectContaining({ name: "apps" })]),

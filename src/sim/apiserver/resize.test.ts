@@ -47,15 +47,15 @@ function put(body: object) {
 const NONE = "spec.containers: Forbidden: containers may not be added or removed on resize";
 
 describe("a resize", () => {
-  it("changes resources and nothing else, and counts as a new generation", () => {
+  it("changes only resources, and increments the generation", () => {
     create();
     const body = {
       metadata: { labels: { x: "y" } },
       spec: { hostname: "h", containers: [{ name: "a", image: "b", resources: { limits: { cpu: "0.5" } } }] },
     };
-    const answer = patch(body);
-    expect(answer.status).toBe(200);
-    const { metadata, spec, status } = answer.body as Pod;
+    const response = patch(body);
+    expect(response.status).toBe(200);
+    const { metadata, spec, status } = response.body as Pod;
     expect(metadata).toMatchObject({ generation: 2 });
     expect(metadata.labels).toBeUndefined();
     expect(spec.hostname).toBeUndefined();
@@ -64,24 +64,24 @@ describe("a resize", () => {
       resources: { ...BURSTABLE, limits: { cpu: "500m", memory: "128Mi" } },
     });
     expect(status).toMatchObject({ phase: "Pending", qosClass: "Burstable" });
-    expect(world.get(`${PODS}/${pod}/resize`).body).toEqual(answer.body);
+    expect(world.get(`${PODS}/${pod}/resize`).body).toEqual(response.body);
     expect((resize({ limits: { cpu: "500m" } }).body as Pod).metadata.generation).toBe(2);
-    const put = world.request("PUT", `${PODS}/${pod}/resize`, { body: { ...(answer.body as ApiObject) } });
+    const put = world.request("PUT", `${PODS}/${pod}/resize`, { body: { ...(response.body as ApiObject) } });
     expect(put.status).toBe(200);
   });
 
   it.each<[string, string]>([
     ["Update", STRATEGIC],
     ["Apply", "application/apply-patch+yaml"],
-  ])("is noted as what its manager did (%s)", (operation, type) => {
+  ])("is recorded in managedFields (%s)", (operation, type) => {
     create();
     const containers = [{ name: "a", image: "nginx:1", resources: { limits: { cpu: "300m" } } }];
     const metadata = { name: pod, labels: { of: "somebody" } };
     const body = { apiVersion: "v1", kind: "Pod", metadata, spec: { containers } };
     const force = operation === "Apply" ? { force: "true" } : {};
-    const answer = patch(body, undefined, type, { fieldManager: "me", ...force });
-    expect(answer.status).toBe(200);
-    const { managedFields = [], labels } = (answer.body as Pod).metadata;
+    const response = patch(body, undefined, type, { fieldManager: "me", ...force });
+    expect(response.status).toBe(200);
+    const { managedFields = [], labels } = (response.body as Pod).metadata;
     expect(labels).toBeUndefined();
     expect(managedFields.find(({ manager }) => manager === "me")).toMatchObject({
       operation,
@@ -96,43 +96,43 @@ describe("a resize", () => {
 
   it.each<[string, () => void, () => { body: unknown }, string]>([
     [
-      "another class",
+      "changing the QoS class",
       () => create(GUARANTEED, { initContainers: [] }),
       () => resize({ limits: { cpu: "200m" } }),
       'spec: Invalid value: "Guaranteed": Pod QOS Class may not change as a result of resizing',
     ],
     [
-      "what has no requests",
+      "a BestEffort pod",
       () => create({}, { initContainers: [] }),
       () => resize({ requests: { cpu: "1" } }),
       'spec: Invalid value: "BestEffort": Pod QOS Class may not change as a result of resizing',
     ],
     [
-      "a request taken away",
+      "removing a request",
       () => create({ requests: { cpu: "1", memory: "1Gi" } }),
       () => resize({ requests: { memory: null } }),
       "spec.containers[0].resources.requests: Forbidden: resource requests cannot be removed",
     ],
     [
-      "a limit taken away",
+      "removing a limit",
       create,
       () => resize({ limits: { cpu: null } }),
       "spec.containers[0].resources.limits: Forbidden: resource limits cannot be removed",
     ],
     [
-      "more than its limit",
+      "a request above the limit",
       create,
       () => resize({ requests: { cpu: "300m" } }),
       'spec.containers[0].resources.requests: Invalid value: "300m": must be less than or equal to cpu limit of 200m',
     ],
     [
-      "another resource",
+      "an immutable resource",
       create,
       () => resize({ requests: { "ephemeral-storage": "1Gi" } }),
       "spec: Forbidden: only cpu and memory resources are mutable",
     ],
     [
-      "another policy",
+      "changing the resize policy",
       create,
       () =>
         resize({}, "containers", "a", {
@@ -141,25 +141,25 @@ describe("a resize", () => {
       "spec: Forbidden: only cpu and memory resources are mutable",
     ],
     [
-      "another resource of a sidecar",
+      "a sidecar's immutable resource",
       create,
       () => resize({ requests: { "ephemeral-storage": "1Gi" } }, "initContainers", "side"),
       "spec.initContainers[0]: Forbidden: only cpu and memory resources for init or sidecar containers are mutable",
     ],
     [
-      "what the whole pod has, taken away",
+      "removing a pod-level limit",
       () => create(BURSTABLE, { resources: { limits: { cpu: "1" } } }),
       () => patch({ spec: { resources: { limits: { cpu: null } } } }),
       "spec.resources.limits: Forbidden: pod-level resource limits cannot be removed",
     ],
     [
-      "one container more",
+      "adding a container",
       create,
       () => resize({}, "containers", "b", { image: "x" }),
       "spec.containers: Forbidden: containers may not be added or removed on resize",
     ],
     [
-      "another name",
+      "renaming a container",
       create,
       () =>
         patch(
@@ -176,7 +176,7 @@ describe("a resize", () => {
       "[]: Forbidden: static pods cannot be resized",
     ],
     [
-      "a pod for Windows",
+      "a Windows pod",
       () => create(BURSTABLE, { os: { name: "windows" } }),
       () => resize({ limits: { cpu: "300m" } }),
       "[]: Forbidden: windows pods cannot be resized",
@@ -187,19 +187,19 @@ describe("a resize", () => {
       ],
     ),
     [
-      "a patch that takes all containers away",
+      "removing all containers",
       create,
       () => patch({ spec: { containers: null } }, undefined, "application/merge-patch+json"),
       NONE,
     ],
-  ])("is refused: %s", (_what, make, ask, message) => {
+  ])("is rejected: %s", (_what, make, sendResize, message) => {
     make();
-    const { code, message: text } = ask().body as Status;
+    const { code, message: text } = sendResize().body as Status;
     expect(text).toContain(message);
     expect(code).toBe(422);
   });
 
-  it("is refused at once if the node will never have it", () => {
+  it("is rejected if it can never fit on the node", () => {
     create();
     const { code, message, details } = resize({ limits: { cpu: "9" }, requests: { cpu: "5" } })
       .body as Status;
@@ -210,7 +210,7 @@ describe("a resize", () => {
     expect(details?.causes).toEqual([{ reason: "NodeCapacity" }]);
   });
 
-  it("of other containers is fine; through the pod itself none is", () => {
+  it("is allowed for sidecars, but only through the subresource", () => {
     create();
     expect((resize({ requests: { cpu: "150m" } }, "initContainers", "side").body as Pod).kind).toBe("Pod");
     expect((resize({ requests: { cpu: "150m" } }, "initContainers", "once").body as Pod).kind).toBe("Pod");
@@ -219,7 +219,7 @@ describe("a resize", () => {
     expect(message).toContain("spec: Forbidden: pod updates may not change fields other than");
   });
 
-  it("is refused where no kubelet reports resources", () => {
+  it("is rejected if the kubelet does not report resources", () => {
     create();
     const running = (more: object) => ({
       name: "a",
@@ -237,7 +237,7 @@ describe("a resize", () => {
     expect((resize({ limits: { cpu: "300m" } }).body as Pod).kind).toBe("Pod");
   });
 
-  it("keeps to LimitRanges and quotas", () => {
+  it("is subject to LimitRanges and quotas", () => {
     create();
     const max = { type: "Container", max: { cpu: "400m", memory: "1Gi" } };
     world.create(`${BASE}/limitranges`, { metadata: { name: "r" }, spec: { limits: [max] } });
@@ -280,9 +280,9 @@ describe("a resize policy", () => {
       "Always",
       'resizePolicy[1]: Duplicate value: "cpu"',
     ],
-  ])("%j is refused", (resizePolicy, restartPolicy, message) => {
+  ])("%j is rejected", (resizePolicy, restartPolicy, message) => {
     const containers = [{ name: "a", image: "nginx:1", resizePolicy }];
-    const answer = world.create(PODS, { metadata: { name: pod }, spec: { containers, restartPolicy } });
-    expect((answer.body as Status).message).toContain(message);
+    const response = world.create(PODS, { metadata: { name: pod }, spec: { containers, restartPolicy } });
+    expect((response.body as Status).message).toContain(message);
   });
 });

@@ -11,7 +11,7 @@ import type { CustomResourceDefinition } from "../api/types";
 import type { CacheEvent } from "./cache/cache-event";
 import type { Caches } from "./cache/caches";
 
-/** What a definition was when its kinds were made. */
+/** A CRD and the resource definitions built from it. */
 interface Served {
   readonly crd: CustomResourceDefinition;
   readonly definitions: readonly ResourceDefinition[];
@@ -39,12 +39,12 @@ export class ServedResources {
     return this.#byPath.get(`${group}/${version}/${resource}`);
   }
 
-  /** Everything; the same list for as long as nothing changes. */
+  /** Returns all served resources. The reference is stable until they change. */
   all(): readonly ResourceDefinition[] {
     return this.#all;
   }
 
-  /** The definitions that a CustomResourceDefinition has brought, if it is established. */
+  /** The resource definitions of an established CRD. */
   ofDefinition(name: string): readonly ResourceDefinition[] {
     return this.#custom.get(name)?.definitions ?? [];
   }
@@ -79,7 +79,7 @@ export class ServedResources {
   }
 }
 
-/** Whether two states of a definition make the same kinds. */
+/** Whether two revisions of a CRD produce the same resource definitions. */
 function isSame(a: CustomResourceDefinition, b: CustomResourceDefinition): boolean {
   return a.spec === b.spec && a.metadata.deletionTimestamp === b.metadata.deletionTimestamp;
 }

@@ -17,7 +17,7 @@ import type { EventLeases } from "./storage/event-leases";
 import type { RetryingEtcd } from "./storage/retrying-etcd";
 import type { Storage } from "./storage/storage";
 
-/** What a server was started with, and the files that this names. */
+/** The server's flags and the files they refer to. */
 export interface CommandLine {
   flag(name: string): string | undefined;
   read(path: string): string | undefined;
@@ -26,12 +26,12 @@ export interface CommandLine {
 export interface Server {
   readonly kernel: Kernel;
   readonly process: Process;
-  /** undefined: it runs in no container. */
+  /** Undefined if the server does not run in a container. */
   readonly commandLine: CommandLine | undefined;
   readonly etcd: RetryingEtcd;
   readonly storage: Storage;
   readonly caches: Caches;
-  /** What it serves now, custom kinds included. */
+  /** The currently served resources, including custom ones. */
   readonly served: ServedResources;
   readonly feed: WatchFeed;
   readonly clock: WatchClock;
@@ -46,6 +46,6 @@ export interface Server {
   readonly eventTtl?: Extras["eventTtl"];
   readonly eventLeases: EventLeases;
   readonly services: ServiceAllocator;
-  /** For waits: names and uids follow from what they name (`identity`). */
+  /** Used for jitter. Names and UIDs are derived separately (see `identity`). */
   readonly rng: Rng;
 }

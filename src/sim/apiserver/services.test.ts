@@ -1,4 +1,4 @@
-/** The addresses and ports that Services get. */
+/** Cluster IP and node port allocation. */
 import { beforeAll, describe, expect, it } from "vitest";
 import type { Service, Status } from "../api/types";
 import { MERGE } from "../testing/api-samples";
@@ -16,7 +16,7 @@ describe("services", () => {
     spec: { ports: [{ port: 80 }], ...spec },
   });
 
-  it("gives addresses and node ports, different ones, and takes them back", () => {
+  it("allocates unique IPs and node ports, and releases them", () => {
     const made = ["s1", "s2"].map(
       (name) => world.create(path, service(name, { type: "NodePort" })).body as Service,
     );
@@ -38,7 +38,7 @@ describe("services", () => {
     expect(again.status).toBe(201);
   });
 
-  it("has no address of a family that the cluster does not give out", () => {
+  it("rejects an IP family that is not configured", () => {
     expect(world.create(path, service("v6", { ipFamilies: ["IPv6"] })).body).toMatchObject({
       code: 422,
       message:
@@ -46,7 +46,7 @@ describe("services", () => {
     });
   });
 
-  it("shows each address that is taken, and the range that it is from", () => {
+  it("exposes allocations as IPAddress and ServiceCIDR objects", () => {
     const group = "/apis/networking.k8s.io/v1";
     const { clusterIP } = (world.create(path, service("seen")).body as Service).spec;
     const at = `${group}/ipaddresses/${clusterIP}`;
@@ -61,7 +61,7 @@ describe("services", () => {
     });
   });
 
-  it("gives node ports up when the type no longer has them", () => {
+  it("releases node ports when the type changes", () => {
     const made = world.create(path, service("down", { type: "NodePort" })).body as Service;
     const port = made.spec.ports?.[0]?.nodePort;
     world.request("PATCH", `${path}/down`, { headers: MERGE, body: { spec: { type: "ClusterIP" } } });
@@ -73,7 +73,7 @@ describe("services", () => {
     expect(taken.status).toBe(201);
   });
 
-  it("has the service kubernetes with the address of each API server", () => {
+  it("lists each API server as an endpoint of the kubernetes Service", () => {
     expect(world.get(`${path}/kubernetes`).body).toMatchObject({ spec: { clusterIP: "10.96.0.1" } });
     expect(world.get("/api/v1/namespaces/default/endpoints/kubernetes").body).toMatchObject({
       subsets: [{ addresses: [{ ip: "10.0.0.11" }], ports: [{ name: "https", port: 6443 }] }],

@@ -22,21 +22,24 @@ it.each<[string, object, object, (number | undefined)[]]>([
   [`/apis/discovery.k8s.io/v1/${IN}/endpointslices`, { addressType: "IPv4" }, { ports: [{}] }, [2, 1, 2]],
   ["/apis/scheduling.k8s.io/v1/priorityclasses", {}, { description: "a" }, [1, 1, 1]],
   ["/apis/storage.k8s.io/v1/csidrivers", {}, { spec: { podInfoOnMount: true } }, [undefined, undefined, 1]],
-])("counts the generation of %s after a label, an annotation or a change", (path, body, change, expected) => {
-  create(path, "counted", body);
-  for (const [i, one] of [
-    { metadata: { labels } },
-    { metadata: { annotations: labels } },
-    change,
-  ].entries()) {
-    const changed = patch(`${path}/counted`, one, { dryRun: "All" });
-    expect(changed).toHaveProperty("metadata.name", "counted");
-    if (expected[i] === undefined) expect(changed).not.toHaveProperty("metadata.generation");
-    else expect(changed).toHaveProperty("metadata.generation", expected[i]);
-  }
-});
+])(
+  "tracks the generation of %s across label, annotation and spec changes",
+  (path, body, change, expected) => {
+    create(path, "counted", body);
+    for (const [i, one] of [
+      { metadata: { labels } },
+      { metadata: { annotations: labels } },
+      change,
+    ].entries()) {
+      const changed = patch(`${path}/counted`, one, { dryRun: "All" });
+      expect(changed).toHaveProperty("metadata.name", "counted");
+      if (expected[i] === undefined) expect(changed).not.toHaveProperty("metadata.generation");
+      else expect(changed).toHaveProperty("metadata.generation", expected[i]);
+    }
+  },
+);
 
-it("drops fields whose gate is off, and calls none of them unknown", () => {
+it("drops disabled feature-gated fields without reporting them as unknown", () => {
   const spec = {
     containers: [{ ...container, lifecycle: { stopSignal: "SIGUSR1" } }],
     volumes: [{ name: "v", projected: { sources: [{ clusterTrustBundle: {} }, { podCertificate: {} }] } }],
@@ -54,11 +57,11 @@ it("fills each of podCIDR and podCIDRs from the other", () => {
   expect(create("/api/v1/nodes", "b", { spec: { podCIDRs: spec.podCIDRs } })).toMatchObject({ spec });
 });
 
-it("gives each LimitRange without a name another", () => {
+it("generates a unique name for each unnamed LimitRange", () => {
   expect([1, 2].map(() => world.create(`/api/v1/${IN}/limitranges`, {}).status)).toEqual([201, 201]);
 });
 
-it("takes a webhook whose condition calls what only a real server can", () => {
+it("accepts a webhook match condition that uses unsimulated CEL functions", () => {
   const expression = "!authorizer.group('apps').resource('deployments').check('get').allowed()";
   const hook = { name: "a.b.c", sideEffects: "None", admissionReviewVersions: ["v1"] };
   const webhooks = [
@@ -72,12 +75,12 @@ it.each([
   [{ resources: { limits: [] } }, "v1.ResourceList"],
   [{ securityContext: { capabilities: { add: {} } } }, "[]v1.Capability"],
   [{ securityContext: { capabilities: { add: [1] } } }, "v1.Capability"],
-])("names Go's type for %j", (wrong, type) => {
+])("reports the Go type for %j", (wrong, type) => {
   const refusal = create(TEMPLATES, "wrong", { template: { spec: { containers: [wrong] } } });
   expect(refusal).toHaveProperty("message", expect.stringContaining(`of type ${type}`));
 });
 
-it("shows a refused value with Go's names", () => {
+it("prints an invalid value with Go field names", () => {
   const path = `/apis/rbac.authorization.k8s.io/v1/${IN}/rolebindings`;
   create(path, "a", { roleRef: { kind: "Role", name: "a" } });
   expect(patch(`${path}/a`, { roleRef: { name: "b" } })).toHaveProperty(
@@ -88,14 +91,15 @@ it("shows a refused value with Go's names", () => {
   );
 });
 
-it("asks the rules of a custom kind unless the object lacks their form, and then says so", () => {
+it("skips CEL rules after a type error, and reports that they were skipped", () => {
   const size = { type: "integer", minimum: 1, "x-kubernetes-validations": [{ rule: "self > 5" }] };
   const schema = { openAPIV3Schema: { type: "object", properties: { size } } };
   const versions = [{ name: "v1", served: true, storage: true, schema }];
   const spec = { group: "a.io", scope: "Cluster", names: { plural: "things", kind: "Thing" }, versions };
   create("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", "things.a.io", { spec });
   world.until(() => world.get("/apis/a.io/v1/things").status === 200, 30_000_000);
-  const said = (size: unknown): string => JSON.stringify(create("/apis/a.io/v1/things", "a", { size }));
-  expect(said("big")).toContain("<nil>: Invalid value: null: some validation rules were not checked");
-  expect(said(0)).toMatch(/greater than or equal to 1.*failed rule: self > 5/);
+  const responseFor = (size: unknown): string =>
+    JSON.stringify(create("/apis/a.io/v1/things", "a", { size }));
+  expect(responseFor("big")).toContain("<nil>: Invalid value: null: some validation rules were not checked");
+  expect(responseFor(0)).toMatch(/greater than or equal to 1.*failed rule: self > 5/);
 });

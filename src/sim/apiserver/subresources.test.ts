@@ -65,7 +65,7 @@ describe("subresources", () => {
     expect(bad.status).toBe(422);
   });
 
-  it("evicts as far as the budget allows", () => {
+  it("evicts pods until the disruption budget is exhausted", () => {
     const budgets = "/apis/policy/v1/namespaces/default/poddisruptionbudgets";
     for (const name of ["e1", "e2"]) {
       world.create(PODS, pod({ name, labels: { app: "evict" } }));
@@ -98,7 +98,7 @@ describe("subresources", () => {
     expect(world.get(`${budgets}/pdb`).body).toMatchObject({
       status: { disruptionsAllowed: 0, disruptedPods: { e1: expect.any(String) } },
     });
-    // Whoever names the pod's state means that before it is marked; a pod that stays bears no mark.
+    // Preconditions refer to the pod before it is marked for eviction. A failed eviction leaves it unmarked.
     world.create(PODS, pod({ name: "e3" }));
     const { uid, resourceVersion } = (world.get(`${PODS}/e3`).body as Pod).metadata;
     const evictWith = (preconditions: object) =>
@@ -121,15 +121,15 @@ describe("subresources", () => {
     });
   });
 
-  it("issues tokens that the server takes, as long as the account is there", () => {
+  it("issues tokens that are valid while the ServiceAccount exists", () => {
     const accounts = "/api/v1/namespaces/default/serviceaccounts";
     world.create(accounts, { metadata: { name: "robot" } });
     const issued = world.create(`${accounts}/robot/token`, { spec: { expirationSeconds: 600 } });
     expect(issued.status).toBe(201);
     const { token } = (issued.body as any).status;
-    const ask = () =>
+    const request = () =>
       world.request("GET", PODS, { anonymous: true, headers: { authorization: `Bearer ${token}` } });
-    expect((ask().body as Status).message).toBe(
+    expect((request().body as Status).message).toBe(
       'pods is forbidden: User "system:serviceaccount:default:robot" cannot list resource "pods" ' +
         'in API group "" in the namespace "default"',
     );
@@ -142,8 +142,8 @@ describe("subresources", () => {
       },
       subjects: [{ kind: "ServiceAccount", name: "robot", namespace: "default" }],
     });
-    expect(ask().status).toBe(200);
+    expect(request().status).toBe(200);
     world.run(601e6);
-    expect(ask().status).toBe(401);
+    expect(request().status).toBe(401);
   });
 });

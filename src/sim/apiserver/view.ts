@@ -4,7 +4,7 @@ import type { HandlerChain } from "./http/handler-chain";
 import type { Health } from "./http/health";
 import type { Server } from "./server";
 
-/** What an API server shows of itself to read models (`process.view`). No component may look. */
+/** API server state exposed to read models (`process.view`). Simulated components must not use it. */
 export class ApiServerView {
   readonly kind = "kube-apiserver";
   readonly #server: Server;
@@ -17,7 +17,7 @@ export class ApiServerView {
     this.#health = health;
   }
 
-  /** Watches of clients that are open. */
+  /** The number of open watches. */
   get watches(): number {
     return this.#server.caches.watchers;
   }
@@ -32,7 +32,7 @@ export class ApiServerView {
     return this.#health.bootstrapped;
   }
 
-  /** Requests that it works on, watches aside. */
+  /** The number of in-flight requests, excluding watches. */
   get inFlight(): number {
     return this.#chain.inFlight;
   }
@@ -46,12 +46,12 @@ export class ApiServerView {
     return this.#chain.refusedTotal;
   }
 
-  /** Objects in its caches. */
+  /** The number of cached objects. */
   get objects(): number {
     return this.#server.caches.objects;
   }
 
-  /** The objects of a resource as its cache has them, in order of their keys. */
+  /** Returns a resource's cached objects, sorted by key. */
   list<T extends ApiObject>(def: ResourceDefinition<T>): readonly T[] {
     return this.#server.caches.of(def).all() as readonly T[];
   }

@@ -1,4 +1,4 @@
-/** New objects, changed objects, patches, and the fact that each write leaves. */
+/** Create, update, patch, and the tracing of writes. */
 import { beforeAll, describe, expect, it } from "vitest";
 import type { ApiObject, Lease, Pod, Status } from "../api/types";
 import type { ObjectFact } from "./storage/stored-value";
@@ -12,10 +12,10 @@ beforeAll(() => {
 });
 
 describe("create", () => {
-  it("sets what only the server may say", () => {
-    const answer = world.create(CONFIG_MAPS, configMap("made", { a: "1" }));
-    expect(answer.status).toBe(201);
-    const { metadata } = answer.body as ApiObject;
+  it("sets server-populated metadata", () => {
+    const response = world.create(CONFIG_MAPS, configMap("made", { a: "1" }));
+    expect(response.status).toBe(201);
+    const { metadata } = response.body as ApiObject;
     expect(metadata).toMatchObject({
       name: "made",
       namespace: "default",
@@ -23,17 +23,17 @@ describe("create", () => {
     });
     expect(metadata.uid).toMatch(/^[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/);
     expect(Number(metadata.resourceVersion)).toBeGreaterThan(0);
-    expect(world.get(`${CONFIG_MAPS}/made`).body).toEqual(answer.body);
+    expect(world.get(`${CONFIG_MAPS}/made`).body).toEqual(response.body);
   });
 
-  it("refuses a name that is taken", () => {
+  it("rejects a duplicate name", () => {
     world.create(CONFIG_MAPS, configMap("taken"));
     const { status, body } = world.create(CONFIG_MAPS, configMap("taken"));
     expect(status).toBe(409);
     expect(body).toMatchObject({ reason: "AlreadyExists", message: 'configmaps "taken" already exists' });
   });
 
-  it("makes up names", () => {
+  it("generates names from generateName", () => {
     const names = [1, 2].map(
       () => (world.create(PODS, pod({ generateName: "web-" })).body as Pod).metadata.name,
     );
@@ -85,29 +85,29 @@ describe("create", () => {
       404,
       "could not find the requested resource",
     ],
-  ])("refuses a body with %s", (_what, path, body, status, message) => {
-    const answer = world.create(path, body);
-    expect(answer.status).toBe(status);
-    expect((answer.body as Status).message).toContain(message);
+  ])("rejects a body with %s", (_what, path, body, status, message) => {
+    const response = world.create(path, body);
+    expect(response.status).toBe(status);
+    expect((response.body as Status).message).toContain(message);
   });
 
-  it("drops the namespace of an object that belongs to none", () => {
+  it("drops the namespace of a cluster-scoped object", () => {
     const role = { apiVersion: "rbac.authorization.k8s.io/v1", kind: "ClusterRole", metadata: { name: "r" } };
     const roles = "/apis/rbac.authorization.k8s.io/v1/clusterroles";
-    const answer = world.create(roles, { ...role, metadata: { name: "r", namespace: "default" } });
-    expect(answer).toMatchObject({ status: 201, body: { metadata: { name: "r" } } });
-    expect((answer.body as Pod).metadata.namespace).toBeUndefined();
+    const response = world.create(roles, { ...role, metadata: { name: "r", namespace: "default" } });
+    expect(response).toMatchObject({ status: 201, body: { metadata: { name: "r" } } });
+    expect((response.body as Pod).metadata.namespace).toBeUndefined();
   });
 
   it("does nothing on a dry run", () => {
-    const answer = world.create(CONFIG_MAPS, configMap("dry"), { query: { dryRun: "All" } });
-    expect(answer.status).toBe(201);
+    const response = world.create(CONFIG_MAPS, configMap("dry"), { query: { dryRun: "All" } });
+    expect(response.status).toBe(201);
     expect(world.get(`${CONFIG_MAPS}/dry`).status).toBe(404);
   });
 });
 
 describe("update", () => {
-  it("refuses a stale resourceVersion, and takes an update without one", () => {
+  it("rejects a stale resourceVersion, and allows an unconditional update", () => {
     const first = world.create(CONFIG_MAPS, configMap("race")).body as ApiObject;
     const path = `${CONFIG_MAPS}/race`;
     expect(world.request("PUT", path, { body: { ...first, data: { a: "1" } } }).status).toBe(200);
@@ -133,7 +133,7 @@ describe("update", () => {
     expect((patched.body as ApiObject).metadata.resourceVersion).toBe(made.metadata.resourceVersion);
   });
 
-  it("refuses another uid and another name", () => {
+  it("rejects a mismatched UID or name", () => {
     const made = world.create(CONFIG_MAPS, configMap("who")).body as ApiObject;
     const path = `${CONFIG_MAPS}/who`;
     const other = { ...made, metadata: { name: "who", uid: "4711" } };
@@ -144,7 +144,7 @@ describe("update", () => {
     expect(world.request("PUT", path, { body: configMap("else") }).status).toBe(400);
   });
 
-  it("takes the times at which an object was made and is to go from nobody", () => {
+  it("does not let clients set creationTimestamp or deletionTimestamp", () => {
     world.create(CONFIG_MAPS, { metadata: { name: "told", finalizers: ["example.com/wait"] } });
     const path = `${CONFIG_MAPS}/told`;
     const deleted = world.request("DELETE", path).body as ApiObject;
@@ -161,7 +161,7 @@ describe("update", () => {
     });
   });
 
-  it("demands a resourceVersion for leases", () => {
+  it("requires a resourceVersion for Leases", () => {
     const path = "/apis/coordination.k8s.io/v1/namespaces/default/leases";
     const lease = { metadata: { name: "l" }, spec: { holderIdentity: "a" } };
     const made = world.create(path, lease).body as Lease;
@@ -170,20 +170,20 @@ describe("update", () => {
     expect(world.request("PUT", `${path}/l`, { body: renewed }).status).toBe(200);
   });
 
-  it("keeps the doors of spec and status apart, and counts generations", () => {
+  it("updates spec and status separately, and tracks the generation", () => {
     const path = "/apis/apps/v1/namespaces/default/deployments";
     const labels = { app: "d" };
     const template = { metadata: { labels }, spec: { containers: [{ name: "c", image: "i" }] } };
     const draft = { metadata: { name: "d" }, spec: { selector: { matchLabels: labels }, template } };
     const made = world.create(path, draft).body as any;
     expect(made.metadata.generation).toBe(1);
-    const bySpecDoor = { ...made, spec: { ...made.spec, replicas: 3 }, status: { replicas: 9 } };
-    const changed = world.request("PUT", `${path}/d`, { body: bySpecDoor }).body as any;
+    const specUpdate = { ...made, spec: { ...made.spec, replicas: 3 }, status: { replicas: 9 } };
+    const changed = world.request("PUT", `${path}/d`, { body: specUpdate }).body as any;
     expect(changed.spec.replicas).toBe(3);
     expect(changed.status.replicas).toBeUndefined();
     expect(changed.metadata.generation).toBe(2);
-    const byStatusDoor = { ...changed, spec: { ...changed.spec, replicas: 7 }, status: { replicas: 3 } };
-    const status = world.request("PUT", `${path}/d/status`, { body: byStatusDoor }).body as any;
+    const statusUpdate = { ...changed, spec: { ...changed.spec, replicas: 7 }, status: { replicas: 3 } };
+    const status = world.request("PUT", `${path}/d/status`, { body: statusUpdate }).body as any;
     expect(status.spec.replicas).toBe(3);
     expect(status.status.replicas).toBe(3);
     expect(status.metadata.generation).toBe(2);
@@ -198,9 +198,9 @@ describe("patch", () => {
   ])("applies a %s", (type, headers, body, data) => {
     const name = `p-${type.slice(0, 2).toLowerCase()}`;
     world.create(CONFIG_MAPS, configMap(name, { a: "1", b: "2" }));
-    const answer = world.request("PATCH", `${CONFIG_MAPS}/${name}`, { headers, body });
-    expect(answer.body).toMatchObject({ data });
-    expect((answer.body as any).data).toEqual(data);
+    const response = world.request("PATCH", `${CONFIG_MAPS}/${name}`, { headers, body });
+    expect(response.body).toMatchObject({ data });
+    expect((response.body as any).data).toEqual(data);
   });
 
   it.each<[string, Record<string, string>, unknown, number, string]>([
@@ -209,15 +209,15 @@ describe("patch", () => {
     ["another name", MERGE, { metadata: { name: "x" } }, 400, "does not match the name on the URL"],
     ["a wrong type", MERGE, { data: { a: 5 } }, 422, "cannot unmarshal number"],
     ["an unknown media type", { "content-type": "text/x" }, {}, 415, "unknown format"],
-  ])("refuses %s", (_what, headers, body, status, message) => {
+  ])("rejects %s", (_what, headers, body, status, message) => {
     world.create(CONFIG_MAPS, configMap("bad", { a: "1" }));
-    const answer = world.request("PATCH", `${CONFIG_MAPS}/bad`, { headers, body });
-    expect(answer.status).toBe(status);
-    expect((answer.body as Status).message).toContain(message);
+    const response = world.request("PATCH", `${CONFIG_MAPS}/bad`, { headers, body });
+    expect(response.status).toBe(status);
+    expect((response.body as Status).message).toContain(message);
     expect(world.get(`${CONFIG_MAPS}/bad`).body).toMatchObject({ data: { a: "1" } });
   });
 
-  it("applies patches that race, one after the other", () => {
+  it("serializes concurrent patches", () => {
     world.create(CONFIG_MAPS, configMap("busy"));
     let done = 0;
     for (let i = 0; i < 10; i++) {
@@ -232,7 +232,7 @@ describe("patch", () => {
   });
 });
 
-it("leaves a fact for every write that is no heartbeat", () => {
+it("traces every write except heartbeats", () => {
   const before = world.kernel.trace.lastFact;
   world.create(CONFIG_MAPS, configMap("noted"));
   world.create(CONFIG_MAPS, configMap("silent"), { quiet: true });

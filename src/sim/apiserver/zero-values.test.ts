@@ -11,7 +11,7 @@ const WORKLOAD = {
 };
 const CLAIM = { accessModes: ["ReadWriteOnce"], resources: { requests: { storage: "1Gi" } } };
 
-describe("what Go writes even if nothing is in it, and leaves out if it is empty", () => {
+describe("Go zero values and omitempty", () => {
   const world = new ApiWorld();
 
   it.each<[string, string, object, object]>([
@@ -47,7 +47,7 @@ describe("what Go writes even if nothing is in it, and leaves out if it is empty
     expect((again.body as ApiObject).metadata.resourceVersion).toBe(before);
   });
 
-  it("metadata without maps and lists that are empty", () => {
+  it("omits empty maps and lists in metadata", () => {
     const metadata = { name: "meta", labels: {}, annotations: {}, ownerReferences: [], finalizers: [] };
     const made = world.create(`${CORE}/configmaps`, { metadata }).body as ApiObject;
     for (const name of Object.keys(metadata).slice(1)) expect(made.metadata).not.toHaveProperty(name);
@@ -60,7 +60,7 @@ describe("what Go writes even if nothing is in it, and leaves out if it is empty
     expect(change("a").metadata).not.toHaveProperty("labels");
   });
 
-  it("a node without an empty list of taints", () => {
+  it("omits a node's empty taint list", () => {
     world.create("/api/v1/nodes", { metadata: { name: "n" } });
     const headers = MERGE;
     const { body } = world.request("PATCH", "/api/v1/nodes/n", { headers, body: { spec: { taints: [] } } });
@@ -127,16 +127,13 @@ describe("what Go writes even if nothing is in it, and leaves out if it is empty
       },
       { spec: { concurrencyPolicy: "Allow" } },
     ],
-  ])(
-    "%s whose fields are empty texts, as charts write them: with the defaults",
-    (_what, path, body, expected) => {
-      world.create(`${CORE}/serviceaccounts`, { metadata: { name: "default" } });
-      expect(world.create(path, { metadata: { name: "blank" }, ...body }).body).toMatchObject(expected);
-    },
-  );
+  ])("defaults empty string fields of %s, as rendered by Helm charts", (_what, path, body, expected) => {
+    world.create(`${CORE}/serviceaccounts`, { metadata: { name: "default" } });
+    expect(world.create(path, { metadata: { name: "blank" }, ...body }).body).toMatchObject(expected);
+  });
 });
 
-describe("quantities that are numbers become texts", () => {
+describe("numeric quantities are converted to strings", () => {
   const world = new ApiWorld();
 
   it.each<[string, string, object, object]>([
@@ -147,7 +144,7 @@ describe("quantities that are numbers become texts", () => {
       { spec: { limits: [{ default: { cpu: "1" }, defaultRequest: { cpu: "500m" } }] } },
     ],
     [
-      "what a claim asks for",
+      "PVC requests",
       "persistentvolumeclaims",
       { spec: { ...CLAIM, resources: { requests: { storage: 1_073_741_824 } } } },
       { spec: { resources: { requests: { storage: "1073741824" } } } },
@@ -163,7 +160,7 @@ describe("quantities that are numbers become texts", () => {
     expect([made.status, made.body]).toMatchObject([201, expected]);
   });
 
-  it("targets of autoscalers", () => {
+  it("autoscaler targets", () => {
     const target = { type: "AverageValue", averageValue: 10 };
     const pods = { metric: { name: "waiting" }, target };
     const scaleTargetRef = { apiVersion: "apps/v1", kind: "Deployment", name: "x" };

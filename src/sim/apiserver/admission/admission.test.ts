@@ -24,7 +24,7 @@ const NODE = makeUser("system:node:n1", [NODES]);
 
 let revision = 0;
 
-/** An environment whose caches hold these objects and whose storage holds nothing else. */
+/** Builds an environment that contains only these objects. */
 function environment(...objects: [ResourceDefinition, object][]): AdmissionEnvironment {
   const caches = new Caches();
   for (const [def, object] of objects) {
@@ -57,10 +57,10 @@ function attributes(def: ResourceDefinition, changes: Partial<AdmissionAttribute
   };
 }
 
-/** Runs a plugin to its end, waits included. */
-function run(plugin: AdmissionPlugin, asked: AdmissionAttributes, env = NOTHING): Status | undefined {
-  expect(plugin.handles(asked.def, asked.subresource, asked.operation)).toBe(true);
-  const outcome = plugin.admit(asked, env);
+/** Runs a plugin to completion, including any waits. */
+function run(plugin: AdmissionPlugin, attrs: AdmissionAttributes, env = NOTHING): Status | undefined {
+  expect(plugin.handles(attrs.def, attrs.subresource, attrs.operation)).toBe(true);
+  const outcome = plugin.admit(attrs, env);
   if (outcome === undefined || "kind" in outcome) return outcome;
   let step = outcome.next();
   while (!step.done) step = outcome.next();
@@ -96,12 +96,12 @@ describe("NamespaceLifecycle", () => {
     );
   });
 
-  it.each(["default", "kube-system", "kube-public", "kube-node-lease"])("keeps %s", (name) => {
+  it.each(["default", "kube-system", "kube-public", "kube-node-lease"])("forbids deleting %s", (name) => {
     const refused = run(namespaceLifecycle, attributes(namespaces, { operation: "DELETE", name }));
     expect(refused?.message).toBe(`namespaces "${name}" is forbidden: this namespace may not be deleted`);
   });
 
-  it("lets go of others, and does not look at updates", () => {
+  it("allows deleting other namespaces, and ignores updates", () => {
     expect(
       run(namespaceLifecycle, attributes(namespaces, { operation: "DELETE", name: "x" })),
     ).toBeUndefined();
@@ -113,10 +113,10 @@ describe("ServiceAccount", () => {
   const account = { metadata: { name: "default", namespace: "default" } };
   const env = environment([serviceAccounts, account]);
 
-  it("gives a pod the default account and a token in every container", () => {
-    const asked = attributes(pods, { object: pod() });
-    expect(run(serviceAccount, asked, env)).toBeUndefined();
-    const { spec } = asked.object as Pod;
+  it("sets the default ServiceAccount and mounts its token in every container", () => {
+    const attrs = attributes(pods, { object: pod() });
+    expect(run(serviceAccount, attrs, env)).toBeUndefined();
+    const { spec } = attrs.object as Pod;
     expect(spec.serviceAccountName).toBe("default");
     const volume = spec.volumes?.[0];
     expect(volume?.name).toMatch(/^kube-api-access-[a-z0-9]{5}$/);
@@ -132,24 +132,24 @@ describe("ServiceAccount", () => {
   it.each<[string, object, object]>([
     ["the pod", { automountServiceAccountToken: false }, {}],
     ["the account", {}, { automountServiceAccountToken: false }],
-  ])("gives no token where %s wants none", (_who, spec, more) => {
-    const asked = attributes(pods, { object: pod(spec) });
-    run(serviceAccount, asked, environment([serviceAccounts, { ...account, ...more }]));
-    expect((asked.object as Pod).spec.volumes).toBeUndefined();
+  ])("mounts no token if %s disables automounting", (_who, spec, more) => {
+    const attrs = attributes(pods, { object: pod(spec) });
+    run(serviceAccount, attrs, environment([serviceAccounts, { ...account, ...more }]));
+    expect((attrs.object as Pod).spec.volumes).toBeUndefined();
   });
 
-  it("refuses an account that is not there", () => {
-    const asked = attributes(pods, { object: pod({ serviceAccountName: "ghost" }) });
-    expect(run(serviceAccount, asked, env)?.message).toBe(
+  it("rejects a missing ServiceAccount", () => {
+    const attrs = attributes(pods, { object: pod({ serviceAccountName: "ghost" }) });
+    expect(run(serviceAccount, attrs, env)?.message).toBe(
       'pods "p" is forbidden: error looking up service account default/ghost: serviceaccount "ghost" not found',
     );
   });
 
-  it("leaves mirror pods alone, but for what they may not have", () => {
+  it("does not mutate mirror pods, but rejects forbidden references", () => {
     const metadata = { annotations: { "kubernetes.io/config.mirror": "x" } };
-    const asked = attributes(pods, { object: pod({}, metadata) });
-    expect(run(serviceAccount, asked, NOTHING)).toBeUndefined();
-    expect((asked.object as Pod).spec.serviceAccountName).toBeUndefined();
+    const attrs = attributes(pods, { object: pod({}, metadata) });
+    expect(run(serviceAccount, attrs, NOTHING)).toBeUndefined();
+    expect((attrs.object as Pod).spec.serviceAccountName).toBeUndefined();
     const named = attributes(pods, { object: pod({ serviceAccountName: "a" }, metadata) });
     expect(run(serviceAccount, named, NOTHING)?.message).toContain(
       "a mirror pod may not reference service accounts",
@@ -169,9 +169,9 @@ describe("Priority", () => {
     [{ priorityClassName: "high" }, env, { priority: 1000, preemptionPolicy: "Never" }],
     [{ priorityClassName: "high", priority: 1000 }, env, { priority: 1000 }],
   ])("%j", (spec, where, wanted) => {
-    const asked = attributes(pods, { object: pod(spec) });
-    expect(run(priority, asked, where)).toBeUndefined();
-    expect((asked.object as Pod).spec).toMatchObject(wanted);
+    const attrs = attributes(pods, { object: pod(spec) });
+    expect(run(priority, attrs, where)).toBeUndefined();
+    expect((attrs.object as Pod).spec).toMatchObject(wanted);
   });
 
   it.each<[object, string]>([
@@ -181,7 +181,7 @@ describe("Priority", () => {
       { priorityClassName: "high", preemptionPolicy: "PreemptLowerPriority" },
       "the string value of PreemptionPolicy",
     ],
-  ])("refuses %j", (spec, message) => {
+  ])("rejects %j", (spec, message) => {
     expect(run(priority, attributes(pods, { object: pod(spec) }), env)?.message).toContain(message);
   });
 
@@ -205,9 +205,9 @@ describe("DefaultTolerationSeconds", () => {
     [[{ operator: "Exists" }], []],
     [[{ operator: "Exists", effect: "NoSchedule" }], both],
   ])("%j", (tolerations, added) => {
-    const asked = attributes(pods, { object: pod({ tolerations }) });
-    run(defaultTolerationSeconds, asked);
-    const after = (asked.object as Pod).spec.tolerations ?? [];
+    const attrs = attributes(pods, { object: pod({ tolerations }) });
+    run(defaultTolerationSeconds, attrs);
+    const after = (attrs.object as Pod).spec.tolerations ?? [];
     expect(after.slice(tolerations.length).map((t) => t.key)).toEqual(added);
     for (const toleration of after.slice(tolerations.length)) expect(toleration.tolerationSeconds).toBe(300);
   });
@@ -221,11 +221,11 @@ it("TaintNodesByCondition taints new nodes, once", () => {
     spec: {},
     status: {},
   } as unknown as Node;
-  const asked = attributes(nodes, { object: node });
-  run(taintNodesByCondition, asked);
+  const attrs = attributes(nodes, { object: node });
+  run(taintNodesByCondition, attrs);
   const taints = [{ key: "node.kubernetes.io/not-ready", effect: "NoSchedule" }];
-  expect((asked.object as Node).spec.taints).toEqual(taints);
-  const again = attributes(nodes, { object: asked.object });
+  expect((attrs.object as Node).spec.taints).toEqual(taints);
+  const again = attributes(nodes, { object: attrs.object });
   run(taintNodesByCondition, again);
   expect((again.object as Node).spec.taints).toEqual(taints);
 });
@@ -290,7 +290,7 @@ describe("NodeRestriction", () => {
       { object: node("n1", { spec: { taints: [{ key: "a", effect: "NoSchedule" }] } }), old: node("n1") },
       "is not allowed to modify taints",
     ],
-    ["a pod of its own", pods, { object: pod({ nodeName: "n1" }) }, "can only create mirror pods"],
+    ["a non-mirror pod", pods, { object: pod({ nodeName: "n1" }) }, "can only create mirror pods"],
     ["a mirror pod", pods, { object: pod({ nodeName: "n1" }, mirror) }, undefined],
     [
       "a mirror pod elsewhere",
@@ -331,7 +331,7 @@ describe("NodeRestriction", () => {
       undefined,
     ],
     [
-      "a token of another's pod",
+      "a token for another node's pod",
       serviceAccounts,
       { subresource: "token", name: "default", object: token("v", "far") },
       "scheduled on a different node",

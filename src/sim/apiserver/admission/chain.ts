@@ -46,7 +46,7 @@ export const PLUGINS: readonly AdmissionPlugin[] = [
 export class AdmissionChain {
   readonly #environment: AdmissionEnvironment;
   readonly #plugins: readonly AdmissionPlugin[];
-  /** By resource, then by operation and subresource. */
+  /** Caches the applicable plugins by resource, operation and subresource. */
   readonly #concerned = new WeakMap<ResourceDefinition, Map<string, readonly AdmissionPlugin[]>>();
 
   constructor(environment: AdmissionEnvironment, plugins: readonly AdmissionPlugin[] = PLUGINS) {
@@ -55,8 +55,8 @@ export class AdmissionChain {
   }
 
   /**
-   * Passes a write through the plugins; gives the first refusal.
-   * @param judges only those that come after validation, or only the others; default: all
+   * Runs the plugins and returns the first rejection.
+   * @param judges true for validating plugins only, false for mutating plugins only; default: all
    */
   *admit(attributes: AdmissionAttributes, judges?: boolean): Task<Verdict> {
     const round = requestRound(this.#environment.process.kernel, attributes.user);

@@ -7,7 +7,7 @@ import type { PersistentVolumeClaim } from "../../api/types";
 import { refuse, type AdmissionPlugin } from "./plugin";
 
 /**
- * Claims grow if their class allows it; validation has refused those that are not bound
+ * Allows expanding a PVC only if its StorageClass permits it. Validation has already rejected unbound claims
  * (`plugin/pkg/admission/storage/persistentvolume/resize`).
  */
 export const persistentVolumeClaimResize: AdmissionPlugin = {

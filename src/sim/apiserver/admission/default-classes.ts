@@ -1,6 +1,6 @@
 /**
- * Classes for claims, Ingresses and pods (`plugin/pkg/admission/{storage/storageclass/setdefault,network/
- * defaultingressclass,runtimeclass}`): the default one for those that name none, and the overhead of a pod's runtime.
+ * Sets the default StorageClass and IngressClass, and applies RuntimeClass overhead to pods
+ * (`plugin/pkg/admission/{storage/storageclass/setdefault,network/defaultingressclass,runtimeclass}`).
  */
 import { deepEqual } from "../../api/deep-equal";
 import { DEFAULT_INGRESS_CLASS, ingressClasses } from "../../api/kinds/ingress-class";

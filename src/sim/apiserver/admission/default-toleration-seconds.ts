@@ -30,10 +30,10 @@ const pluginAdding = (defaults: readonly Toleration[]): AdmissionPlugin => ({
   handles: (def, subresource, operation) => def === pods && subresource === "" && operation !== "DELETE",
   admit(attributes) {
     const pod = attributes.object as Pod;
-    const given = pod.spec.tolerations ?? [];
-    const missing = defaults.filter((toleration) => !given.some((t) => covers(t, toleration.key)));
+    const existing = pod.spec.tolerations ?? [];
+    const missing = defaults.filter((toleration) => !existing.some((t) => covers(t, toleration.key)));
     if (missing.length === 0) return undefined;
-    const tolerations = [...given, ...missing];
+    const tolerations = [...existing, ...missing];
     attributes.object = copyWith(pod, { spec: copyWith(pod.spec, { tolerations }) });
     return undefined;
   },

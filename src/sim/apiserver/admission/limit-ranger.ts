@@ -22,7 +22,7 @@ const plugin = (step: "fill" | "check"): AdmissionPlugin => ({
   handles(def, subresource, operation) {
     if (subresource === "resize") return def === pods;
     if (subresource !== "" || operation === "DELETE") return false;
-    // Of pods nothing else that is limited changes.
+    // Other pod updates cannot change limited resources.
     return def === pods ? operation === "CREATE" : def === persistentVolumeClaims;
   },
   admit(attributes, { caches }) {

@@ -1,6 +1,6 @@
 /**
- * Nothing is created in a namespace that does not exist or is being deleted, and the built-in ones stay
- * (apiserver `pkg/admission/plugin/namespace/lifecycle/admission.go`).
+ * Rejects creation in missing or terminating namespaces, and deletion of system namespaces (apiserver
+ * `pkg/admission/plugin/namespace/lifecycle/admission.go`).
  */
 import { namespaces } from "../../api/kinds/namespace";
 import { storageKey } from "../../api/registry";

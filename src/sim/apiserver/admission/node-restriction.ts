@@ -1,6 +1,6 @@
 /**
- * A kubelet may only change its own Node and Lease and the pods bound to it
- * (`plugin/pkg/admission/noderestriction/admission.go`). The node authorizer looks at requests, this at objects.
+ * Limits a kubelet to modifying its own Node, Lease and pods (`plugin/pkg/admission/noderestriction/admission.go`).
+ * Unlike the node authorizer, it inspects object content.
  */
 import { compareText } from "../../../shared/text/compare";
 import { deepEqual } from "../../api/deep-equal";

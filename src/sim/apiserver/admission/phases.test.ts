@@ -13,22 +13,22 @@ world.create(`${HOME}/limitranges`, {
 world.run(1 * SECOND);
 
 const container = { name: "web", image: "nginx" };
-const asking = (resources: object): object => ({ containers: [{ ...container, resources }] });
+const withResources = (resources: object): object => ({ containers: [{ ...container, resources }] });
 const unranked = { containers: [container], priorityClassName: "none" };
 
 it.each([
   [{ name: "a" }, {}, 'Pod "a" is invalid: spec.containers: Required value'],
-  [{ name: "a" }, asking({ requests: { cpu: "2" } }), "must be less than or equal to cpu limit of 1"],
-  [{ name: "a" }, asking({ limits: { cpu: "2" } }), 'pods "a" is forbidden: maximum cpu usage'],
+  [{ name: "a" }, withResources({ requests: { cpu: "2" } }), "must be less than or equal to cpu limit of 1"],
+  [{ name: "a" }, withResources({ limits: { cpu: "2" } }), 'pods "a" is forbidden: maximum cpu usage'],
   [{ generateName: "a-" }, unranked, 'pods "a-" is forbidden: no PriorityClass'],
   [{}, unranked, 'pods "Unknown" is forbidden: no PriorityClass'],
-])("refuses the pod %j with %j", (metadata, spec, text) =>
+])("rejects the pod %j with %j", (metadata, spec, text) =>
   expect(world.create(`${HOME}/pods`, { metadata, spec }).body).toMatchObject({
     message: expect.stringContaining(text),
   }),
 );
 
-it("says of a claim that grows before it is bound that it is invalid", () => {
+it("reports expanding an unbound PVC as Invalid", () => {
   const sized = (storage: string): object => ({
     spec: { accessModes: ["ReadWriteOnce"], resources: { requests: { storage } } },
   });

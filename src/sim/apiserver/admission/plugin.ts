@@ -12,13 +12,13 @@ import type { Storage } from "../storage/storage";
 
 export type Operation = "CREATE" | "UPDATE" | "DELETE";
 
-/** A write on its way in (apiserver `pkg/admission/attributes.go`). */
+/** The attributes of a request under admission (apiserver `pkg/admission/attributes.go`). */
 export interface AdmissionAttributes {
   readonly operation: Operation;
   readonly def: ResourceDefinition;
-  /** `""` for the object itself. */
+  /** Empty for the main resource. */
   readonly subresource: string;
-  /** What the client has named: `scale` for an object that is changed by its number of replicas. */
+  /** The subresource in the original request, such as `scale`, when it modifies the parent object. */
   readonly door?: string;
   readonly namespace: string;
   /** `""` while a name is still to be generated, and for deletions of whole collections. */
@@ -28,11 +28,11 @@ export interface AdmissionAttributes {
   object: ApiObject | undefined;
   /** Collects warnings to send with the response. */
   readonly notes?: Notes;
-  /** What is there now; undefined for creations. */
+  /** The existing object; undefined on create. */
   readonly old: ApiObject | undefined;
 }
 
-/** What plugins may look at. */
+/** The dependencies available to plugins. */
 export interface AdmissionEnvironment {
   readonly caches: Caches;
   readonly storage: Storage;
@@ -42,7 +42,7 @@ export interface AdmissionEnvironment {
   readonly served?: ServedResources;
 }
 
-/** Why a write is refused; undefined: it may go on. */
+/** The rejection, or undefined to admit the request. */
 export type Verdict = Status | undefined;
 
 export interface AdmissionPlugin {
@@ -54,7 +54,7 @@ export interface AdmissionPlugin {
   admit(attributes: AdmissionAttributes, environment: AdmissionEnvironment): Verdict | Task<Verdict>;
 }
 
-/** The 403 of a plugin. */
+/** Builds a plugin's 403 response. */
 export function refuse(attributes: AdmissionAttributes, why: string): Status {
   const { group, resource } = attributes.def;
   const { generateName, name: own } = attributes.object?.metadata ?? {};

@@ -4,7 +4,7 @@ import { specRequests, toResources } from "../../api/objects/pod-requests";
 import type { Pod } from "../../api/types";
 import { refuse, type AdmissionPlugin } from "./plugin";
 
-/** A bound pod gets no more than its node has (`plugin/pkg/admission/podresize`). */
+/** Rejects a resize that exceeds the node's allocatable resources (`plugin/pkg/admission/podresize`). */
 export const podResizeValidator: AdmissionPlugin = {
   name: "PodResizeValidator",
   handles: (def, subresource) => def === pods && subresource === "resize",
@@ -15,14 +15,14 @@ export const podResizeValidator: AdmissionPlugin = {
     const node = caches.find(nodes, "", nodeName);
     if (node === undefined) return refuse(attributes, `node ${JSON.stringify(nodeName)} not found`);
     const [wanted, before] = [specRequests(spec), specRequests((attributes.old as Pod).spec)];
-    const room = toResources(node.status.allocatable);
+    const allocatable = toResources(node.status.allocatable);
     const lacking: string[] = [];
     for (const [name, key] of [
       ["cpu", "cpuMilli"],
       ["memory", "memoryBytes"],
     ] as const) {
-      if (wanted[key] <= room[key]) continue;
-      lacking.push(`${name}, requested: ${wanted[key]}, allocatable: ${room[key]}`);
+      if (wanted[key] <= allocatable[key]) continue;
+      lacking.push(`${name}, requested: ${wanted[key]}, allocatable: ${allocatable[key]}`);
     }
     const isSame = wanted.cpuMilli === before.cpuMilli && wanted.memoryBytes === before.memoryBytes;
     if (lacking.length === 0 || isSame) return undefined;

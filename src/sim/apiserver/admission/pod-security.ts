@@ -9,7 +9,7 @@ import type { Labels } from "../../api/types";
 import type { AdmissionAttributes, AdmissionEnvironment, AdmissionPlugin, Verdict } from "./plugin";
 
 const PREFIX = "pod-security.kubernetes.io/";
-/** Kinds with a template of pods. */
+/** Resources that contain a pod template. */
 const WITH_TEMPLATE = new Set([
   "cronjobs",
   "daemonsets",
@@ -21,7 +21,7 @@ const WITH_TEMPLATE = new Set([
   "statefulsets",
 ]);
 
-/** Judges a write; `labels` are those of the pod's namespace, or what a namespace is to have. */
+/** Evaluates a write. `labels` are those of the pod's namespace, or the new labels of a namespace. */
 export const podSecurityStandards = new Lazy<
   (attributes: AdmissionAttributes, environment: AdmissionEnvironment, labels: Labels) => Verdict
 >("the Pod Security Standards");

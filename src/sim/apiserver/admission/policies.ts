@@ -18,7 +18,7 @@ export const mutateByPolicies = new Lazy<Evaluate>("the policies that change wha
 const plugin = (name: string, bindings: ResourceDefinition, evaluate: Lazy<Evaluate>): AdmissionPlugin => ({
   name,
   judges: evaluate === validateByPolicies,
-  // Else nobody could take back a policy that refuses everything.
+  // Exempt the policies themselves, so that a deny-all policy can still be removed.
   handles: ({ group }) => group !== "admissionregistration.k8s.io",
   admit: (attributes, environment) =>
     environment.caches.of(bindings).size === 0 ? undefined : evaluate.get()(attributes, environment),

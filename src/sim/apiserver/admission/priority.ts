@@ -1,6 +1,4 @@
-/**
- * Turns a pod's priority class into its priority (`plugin/pkg/admission/priority/admission.go`).
- */
+/** Resolves a pod's priority from its PriorityClass (`plugin/pkg/admission/priority/admission.go`). */
 import { copyWith } from "../../api/copy";
 import { pods } from "../../api/kinds/pod";
 import { priorityClasses } from "../../api/kinds/priority-class";
@@ -43,10 +41,10 @@ function setPriority(attributes: AdmissionAttributes, caches: Caches): Verdict {
     value = named.value;
     preemptionPolicy = named.preemptionPolicy ?? PREEMPT;
   }
-  const given = pod.spec.priority;
-  if (given !== undefined && given !== value) {
+  const specified = pod.spec.priority;
+  if (specified !== undefined && specified !== value) {
     const text =
-      `the integer value of priority (${given}) must not be provided in pod spec; ` +
+      `the integer value of priority (${specified}) must not be provided in pod spec; ` +
       `priority admission controller computed ${value} from the given PriorityClass name`;
     return refuse(attributes, text);
   }
@@ -63,7 +61,7 @@ function setPriority(attributes: AdmissionAttributes, caches: Caches): Verdict {
   return undefined;
 }
 
-/** Clients that do not know these fields may leave them out of an update. */
+/** Preserves the priority fields, which older clients may omit on update. */
 function keepPriority(attributes: AdmissionAttributes): void {
   const pod = attributes.object as Pod;
   const old = attributes.old as Pod;
@@ -80,7 +78,7 @@ function keepPriority(attributes: AdmissionAttributes): void {
   attributes.object = { ...pod, spec } as Pod;
 }
 
-/** Of several defaults, which a race may bring about, the lowest counts. */
+/** If a race created several defaults, the lowest priority wins. */
 function globalDefault(caches: Caches): PriorityClass | undefined {
   let found: PriorityClass | undefined;
   for (const candidate of caches.of(priorityClasses).all() as readonly PriorityClass[]) {

@@ -1,7 +1,4 @@
-/**
- * Every pod runs as a ServiceAccount of its namespace and gets a token of it
- * (`plugin/pkg/admission/serviceaccount/admission.go`).
- */
+/** Defaults a pod's ServiceAccount and mounts its token (`plugin/pkg/admission/serviceaccount/admission.go`). */
 import { copyWith } from "../../api/copy";
 import { pods } from "../../api/kinds/pod";
 import { serviceAccounts } from "../../api/kinds/service-account";
@@ -82,7 +79,7 @@ function withAccount(pod: Pod, account: ServiceAccount): Pod {
   return copyWith(pod, { spec: copyWith(pod.spec, changes) as Pod["spec"] });
 }
 
-/** Mounts a projected volume with token, root certificate and namespace into containers that have none there. */
+/** Mounts the projected token volume in containers that have no mount at its path. */
 function addToken({ spec, metadata }: Pod, changes: Partial<Pod["spec"]>): void {
   const existing = spec.volumes?.find((v) => (v.name ?? "").startsWith(VOLUME_PREFIX));
   const name =

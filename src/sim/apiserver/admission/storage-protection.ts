@@ -11,7 +11,7 @@ const FINALIZERS = new Map<object, string>([
 ]);
 
 /**
- * New volumes, claims and their attributes classes get the finalizer that keeps them while they are used
+ * Adds the in-use protection finalizer to new PVs, PVCs and VolumeAttributesClasses
  * (`plugin/pkg/admission/storage/storageobjectinuseprotection`).
  */
 export const storageObjectInUseProtection: AdmissionPlugin = {

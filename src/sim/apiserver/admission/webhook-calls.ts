@@ -21,7 +21,7 @@ import { scaleOf } from "../registry/scale";
 import type { AdmissionAttributes, AdmissionEnvironment, Verdict } from "./plugin";
 
 type Webhook = NonNullable<WebhookConfiguration["webhooks"]>[0];
-/** What the package's type of a rule leaves out. */
+/** Rule fields missing from `kubernetes-types`. */
 interface Rule {
   readonly operations?: readonly string[];
   readonly apiGroups?: readonly string[];
@@ -40,10 +40,10 @@ export function* callWebhooks(
     for (const webhook of caches.find(configurations, "", metadata.name ?? "")?.webhooks ?? []) {
       const request = asRequested(attributes);
       if (!concerns(webhook, request, environment)) continue;
-      const answer = yield* callWebhook(webhook, request, environment);
-      if (typeof answer === "string") {
+      const response = yield* callWebhook(webhook, request, environment);
+      if (typeof response === "string") {
         const { name, failurePolicy } = webhook;
-        const why = `failed calling webhook ${JSON.stringify(name)}: failed to call webhook: ${answer}`;
+        const why = `failed calling webhook ${JSON.stringify(name)}: failed to call webhook: ${response}`;
         const how = failurePolicy === "Ignore" ? "open" : "closed";
         klog(
           environment.process,
@@ -54,10 +54,12 @@ export function* callWebhooks(
         if (how === "open") continue;
         return internalError(why);
       }
-      attributes.notes?.warnings.push(...textsIn(answer?.["warnings"]));
-      if (answer?.["allowed"] === false) return denial(webhook, answer["status"]);
+      attributes.notes?.warnings.push(...textsIn(response?.["warnings"]));
+      if (response?.["allowed"] === false) return denial(webhook, response["status"]);
       const failure =
-        configurations === mutatingWebhookConfigurations ? mutate(attributes, answer?.["patch"]) : undefined;
+        configurations === mutatingWebhookConfigurations
+          ? mutate(attributes, response?.["patch"])
+          : undefined;
       if (failure !== undefined) return failure;
     }
   }
@@ -71,7 +73,7 @@ function asRequested(attributes: AdmissionAttributes): AdmissionAttributes {
   return { ...attributes, subresource, object: scaleOf(def.scale, object), old: scaleOf(def.scale, old) };
 }
 
-/** Does a webhook want to see a write? */
+/** Whether a request matches a webhook's rules and selectors. */
 function concerns(
   { rules = [], namespaceSelector = {}, objectSelector = {} }: Webhook,
   attributes: AdmissionAttributes,
@@ -133,14 +135,14 @@ function* callWebhook(
   const connection = process.connect(found.spec.clusterIP ?? "", port, {
     dialTimeout: timeoutSeconds * SECOND,
   });
-  const answer = yield* connection.call(request, { timeout: timeoutSeconds * SECOND });
+  const result = yield* connection.call(request, { timeout: timeoutSeconds * SECOND });
   connection.close();
-  if (!answer.ok) return undefined;
-  const { status, body: said } = isRecord(answer.value) ? answer.value : {};
-  // Stand-ins have no certificate, and do not know their paths.
+  if (!result.ok) return undefined;
+  const { status, body: responseBody } = isRecord(result.value) ? result.value : {};
+  // Stub backends have no certificate and no known paths, so their 404s are ignored.
   if (status === 404 && connection.certificate !== undefined)
     return "the server could not find the requested resource";
-  const body = typeof said === "string" ? readJson(said) : said;
+  const body = typeof responseBody === "string" ? readJson(responseBody) : responseBody;
   const response = isRecord(body) ? body["response"] : undefined;
   return isRecord(response) ? response : undefined;
 }
@@ -197,8 +199,8 @@ function mutate(attributes: AdmissionAttributes, patch: unknown): Verdict {
 function denial({ name }: Webhook, status: unknown): Verdict {
   const { code, message, reason } = isRecord(status) ? status : {};
   const by = `admission webhook ${JSON.stringify(name)} denied the request`;
-  const said = textsIn([message, reason]).find((text) => text !== "");
-  const why = said === undefined ? " without explanation" : `: ${said}`;
+  const explanation = textsIn([message, reason]).find((text) => text !== "");
+  const why = explanation === undefined ? " without explanation" : `: ${explanation}`;
   const number = typeof code === "number" && code >= 400 ? code : 400;
   return genericFailure(number, by + why, typeof reason === "string" ? reason : "");
 }

@@ -21,7 +21,7 @@ export const webhookCalls = new Lazy<
 const plugin = (name: string, configurations: ResourceDefinition<WebhookConfiguration>): AdmissionPlugin => ({
   name,
   judges: configurations === validatingWebhookConfigurations,
-  // Nobody can lock themselves out of mending one.
+  // Exempt webhook configurations, so that a broken webhook can always be fixed.
   handles: (def) => def.group !== configurations.group,
   admit: (attributes, environment) =>
     environment.caches.of(configurations).size === 0

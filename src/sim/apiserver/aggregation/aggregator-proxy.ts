@@ -18,9 +18,9 @@ export function* proxyToApiService(
   request: ApiRequest,
 ): Task<ApiResponse> {
   if (findingOf(server, remote).condition.status !== "True") return UNAVAILABLE;
-  const asked = yield* requestAsUser(server, remote, user, request);
-  if (!asked.ok) return reply(503, `error trying to reach service: ${asked.error}\n`, TEXT_HEADERS);
-  const { response } = asked.value;
+  const result = yield* requestAsUser(server, remote, user, request);
+  if (!result.ok) return reply(503, `error trying to reach service: ${result.error}\n`, TEXT_HEADERS);
+  const { response } = result.value;
   // A backend that returns a web page is about to fail its availability check.
   return response.status < 300 && !isRecord(response.body) ? UNAVAILABLE : response;
 }

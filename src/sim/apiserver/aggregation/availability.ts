@@ -25,7 +25,7 @@ export type Condition = Readonly<Record<"status" | "reason" | "message", string>
 /** The result of the last probe. */
 interface Finding {
   readonly condition: Condition;
-  /** As an APIResourceList has them. */
+  /** In APIResourceList format. */
   readonly resources?: readonly Record<string, unknown>[];
   /** The backend responds, but is not an API server. */
   readonly isPage?: boolean;
@@ -57,11 +57,12 @@ function precheckFailure(server: Server, remote: Remote): Condition | undefined 
   const { namespace, name, port, service, behind } = resolveBackend(server, remote);
   const which = `service/${name} in "${namespace}"`;
   if (service === undefined) return failed("ServiceNotFound", `${which} is not present`);
-  const door = service.spec.ports?.find((one) => one.port === port);
-  if (door === undefined) return failed("ServicePortError", `${which} is not listening on port ${port}`);
+  const servicePort = service.spec.ports?.find((one) => one.port === port);
+  if (servicePort === undefined)
+    return failed("ServicePortError", `${which} is not listening on port ${port}`);
   if (behind === undefined) return failed("EndpointsNotFound", `cannot find endpointslices for ${which}`);
   if (behind.subsets?.some(({ addresses = [] }) => addresses.length > 0) === true) return undefined;
-  const missing = `endpointslices for ${which} have no addresses with port name "${door.name ?? ""}"`;
+  const missing = `endpointslices for ${which} have no addresses with port name "${servicePort.name ?? ""}"`;
   return failed("MissingEndpoints", missing);
 }
 
@@ -102,16 +103,16 @@ function* probe(server: Server, remote: Remote): Task<Finding> {
     condition: failed("FailedDiscoveryCheck", `failing or missing response from ${url}: ${why}`),
   });
   const request: ApiRequest = { method: "GET", path, query: {}, headers: {}, body: undefined };
-  const asked = yield* requestAsUser(server, remote, AGGREGATOR, request);
-  if (!asked.ok) return lost(`Get "${url}": ${asked.error}`);
-  const { status, body } = asked.value.response;
+  const result = yield* requestAsUser(server, remote, AGGREGATOR, request);
+  if (!result.ok) return lost(`Get "${url}": ${result.error}`);
+  const { status, body } = result.value.response;
   if (status >= 300) return lost(`bad status from ${url}: ${status}`);
   if (at(body, "kind") === "APIResourceList")
     return { condition: PASSED, resources: recordsIn(at(body, "resources")) };
   return { ...lost("the program there serves no API, or Kubarium has no model of it"), isPage: true };
 }
 
-/** Looks after the APIServices of others for ever. */
+/** Runs the availability loop for remote APIServices. */
 export function* watchApiServices(server: Server): Task {
   const found = new Map<string, Finding>();
   findings.set(server, found);
@@ -139,7 +140,7 @@ export function* watchApiServices(server: Server): Task {
   }
 }
 
-/** Writes the condition `Available`, unless it is there. */
+/** Updates the Available condition if it has changed. */
 export function* noteCondition(server: Server, name: string, condition: Condition): Task {
   const known = server.caches.find(apiServices, "", name);
   const before = known?.status.conditions?.find(({ type }) => type === "Available");

@@ -17,9 +17,9 @@ import type { Micros } from "../../kernel/time";
 export interface Callee {
   readonly ip: string;
   readonly port: number;
-  /** What its certificate has to be good for. */
+  /** The hostname to verify the certificate against. */
   readonly host: string;
-  /** Who may have signed that, in base64; undefined: anybody. */
+  /** The base64-encoded CA bundle; undefined skips verification. */
   readonly caBundle: string | undefined;
   readonly identity?: ClientCertificate | undefined;
   readonly timeout: Micros;
@@ -27,7 +27,7 @@ export interface Callee {
 
 export interface CallResult {
   readonly response: ApiResponse;
-  /** Stand-ins have no certificate, nor have most models. */
+  /** False if the backend has no certificate, like stubs and most simulated programs. */
   readonly isSecure: boolean;
 }
 
@@ -63,11 +63,11 @@ export function* call(
       );
     const wrong = certificateError(process, connection.certificate, callee);
     if (wrong !== undefined) return err(wrong);
-    const answer = yield* connection.call(request, { timeout });
-    if (!answer.ok) return err(answer.error === "timeout" ? "context deadline exceeded" : "EOF");
-    if (!Number(at(answer.value, "status"))) return err("EOF");
+    const result = yield* connection.call(request, { timeout });
+    if (!result.ok) return err(result.error === "timeout" ? "context deadline exceeded" : "EOF");
+    if (!Number(at(result.value, "status"))) return err("EOF");
     // A reply with a status is an HTTP response.
-    return ok({ response: answer.value as ApiResponse, isSecure: connection.certificate !== undefined });
+    return ok({ response: result.value as ApiResponse, isSecure: connection.certificate !== undefined });
   } finally {
     connection.close();
   }

@@ -42,8 +42,8 @@ function versionEntry(server: Server, remote: Remote): object {
   const { group, version } = remote;
   if (!isAvailable(server, remote)) return { version, resources: [], freshness: "Stale" };
   const known = group === metrics ? OF_METRICS.map((def) => ({ ...def, name: def.resource })) : [];
-  const said: readonly Record<string, unknown>[] = findingOf(server, remote).resources ?? known;
-  const resources = said
+  const advertised: readonly Record<string, unknown>[] = findingOf(server, remote).resources ?? known;
+  const resources = advertised
     .filter((one) => !textIn(one, "name").includes("/"))
     .map(({ name, kind, namespaced, singularName = "", verbs }) => ({
       resource: name,
@@ -65,33 +65,34 @@ export function withRemotes(
   const remotes = remotesOf(server).filter((one) => findingOf(server, one).isPage !== true);
   const groups = byGroup(remotes);
   if (request.path !== "/apis" || groups.length === 0) {
-    const asked = groups.find(([name]) => request.path.replace(/\/$/, "") === `/apis/${name}`);
+    const requestedGroup = groups.find(([name]) => request.path.replace(/\/$/, "") === `/apis/${name}`);
     return (
-      serveLocal(request) ?? (asked && reply(200, { kind: "APIGroup", apiVersion: "v1", ...apiGroup(asked) }))
+      serveLocal(request) ??
+      (requestedGroup && reply(200, { kind: "APIGroup", apiVersion: "v1", ...apiGroup(requestedGroup) }))
     );
   }
   const { "if-none-match": _known, ...headers } = request.headers;
-  const answer = serveLocal({ ...request, headers });
-  if (answer === undefined) return undefined;
-  const list = answer.body as { readonly groups?: unknown[]; readonly items?: unknown[] };
+  const response = serveLocal({ ...request, headers });
+  if (response === undefined) return undefined;
+  const list = response.body as { readonly groups?: unknown[]; readonly items?: unknown[] };
   if (list.groups !== undefined) {
     // An unavailable group would break clients that run discovery group by group.
     const available = byGroup(remotes.filter((one) => isAvailable(server, one)));
-    return { ...answer, body: { ...list, groups: [...list.groups, ...available.map(apiGroup)] } };
+    return { ...response, body: { ...list, groups: [...list.groups, ...available.map(apiGroup)] } };
   }
   const more = groups.map(([name, all]) => ({
     metadata: { name },
     versions: all.map((one) => versionEntry(server, one)),
   }));
-  const etag = `"${digest(JSON.stringify([answer.headers["etag"], more]))}"`;
+  const etag = `"${digest(JSON.stringify([response.headers["etag"], more]))}"`;
   const body = { ...list, items: [...(list.items ?? []), ...more] };
-  return unlessKnown({ status: 200, headers: { ...answer.headers, etag }, body }, request.headers);
+  return unlessKnown({ status: 200, headers: { ...response.headers, etag }, body }, request.headers);
 }
 
-/** Lists of resources with those of metrics, by lists without; documents are kept by such lists. */
+/** Memoizes the extended resource list, because OpenAPI documents are cached by list reference. */
 const described = new WeakMap<readonly ResourceDefinition[], readonly ResourceDefinition[]>();
 
-/** What OpenAPI documents are about: what is served here, and metrics while they can be had. */
+/** The resources to publish in OpenAPI: local ones, plus metrics while available. */
 export function describedResources(server: Server): readonly ResourceDefinition[] {
   const own = server.served.all();
   if (!remotesOf(server).some((one) => one.group === metrics && isAvailable(server, one))) return own;

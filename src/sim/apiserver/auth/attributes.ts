@@ -1,6 +1,6 @@
 import type { User } from "./user";
 
-/** What a request wants to do, as authorization sees it (apiserver `pkg/authorization/authorizer`). */
+/** The request attributes used for authorization (apiserver `pkg/authorization/authorizer`). */
 export interface AuthorizationAttributes {
   readonly user: User;
   readonly verb: string;
@@ -16,7 +16,7 @@ export interface AuthorizationAttributes {
   readonly fieldSelector: string;
 }
 
-/** `allow`, or no opinion with the reason for it. Nobody here denies what another allows. */
+/** Allow, or no opinion with a reason. No simulated authorizer denies explicitly. */
 export type Decision = { readonly allowed: true } | { readonly allowed: false; readonly reason: string };
 
 /** Why a request is allowed; `name` is that of the group or the role. */

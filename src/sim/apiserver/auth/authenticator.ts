@@ -32,10 +32,10 @@ export class Authenticator {
   readonly #tokens: ServiceAccountTokens;
   readonly #static = new Map<string, User>();
   readonly #certificates = new WeakMap<ClientCertificate, User>();
-  /** Users of tokens that lie in Secrets, by token; kept in step with the Secrets. */
+  /** Index of ServiceAccount token Secrets by token, kept in sync with the cache. */
   readonly #secretTokens = new Map<string, Secret>();
 
-  /** Who shows nothing; undefined: nobody who is let in (`--anonymous-auth=false`). */
+  /** The anonymous user; undefined with `--anonymous-auth=false`. */
   readonly #nobody: User | undefined;
 
   constructor(
@@ -56,7 +56,7 @@ export class Authenticator {
     });
   }
 
-  /** The user of a request; undefined when its credentials are wrong (401). */
+  /** Returns the request's user, or undefined if the credentials are invalid (401). */
   authenticate(identity: unknown, authorization: string | undefined, now: Micros): User | undefined {
     const certificate = identity as ClientCertificate | undefined;
     const isGood = certificate !== undefined && isValid(certificate, now);
@@ -66,7 +66,7 @@ export class Authenticator {
     return this.ofToken(authorization.slice(BEARER.length).trim(), now);
   }
 
-  /** What decides who the sender is. A certificate that is good comes before a token. */
+  /** Returns the credential type that identifies the client. A valid certificate takes precedence over a token. */
   proofOf(
     identity: unknown,
     authorization: string | undefined,
@@ -100,7 +100,7 @@ export class Authenticator {
     return bound?.ok === false ? `[invalid bearer token, ${bound.error}]` : "invalid bearer token";
   }
 
-  /** Who joins with a bootstrap token (`plugin/pkg/auth/authenticator/token/bootstrap`). */
+  /** Authenticates a bootstrap token (`plugin/pkg/auth/authenticator/token/bootstrap`). */
   #ofNewcomer(token: string, now: Micros): User | undefined {
     const [, id, proof] = BOOTSTRAP_TOKEN.exec(token) ?? [];
     if (id === undefined) return undefined;
@@ -151,13 +151,13 @@ export class Authenticator {
   }
 }
 
-/** Whether it is of the cluster's own authority, and its time is now. */
+/** Whether the certificate is signed by the cluster CA and within its validity period. */
 function isValid(certificate: ClientCertificate, now: Micros): boolean {
   const { authority = KUBERNETES.name } = certificate;
   return authority === KUBERNETES.name && validityError(certificate, now) === undefined;
 }
 
-/** The token in a Secret's data, which is base64. */
+/** Decodes the token in a ServiceAccount token Secret. */
 function tokenIn(secret: Secret): string | undefined {
   if (secret.type !== "kubernetes.io/service-account-token") return undefined;
   const data = secret.data?.["token"];

@@ -7,13 +7,13 @@ import { AUTHENTICATED, MASTERS, UNAUTHENTICATED } from "./user";
 
 export interface BootstrapRole extends NamedRules {
   readonly labels?: Readonly<Record<string, string>>;
-  /** Labels of the ClusterRoles whose rules it has. */
+  /** Selects the ClusterRoles to aggregate. */
   readonly aggregates?: Readonly<Record<string, string>>;
 }
 
 export interface BootstrapBinding {
   readonly name: string;
-  /** `""`: a ClusterRoleBinding. */
+  /** Empty for a ClusterRoleBinding. */
   readonly namespace: string;
   readonly role: string;
   readonly subjects: readonly Subject[];
@@ -29,7 +29,7 @@ const account = (name: string): Subject => ({ kind: "ServiceAccount", namespace:
 const partOf = (role: string | undefined): Record<string, string> =>
   role === undefined ? {} : { [`${RBAC}/aggregate-to-${role}`]: "true" };
 
-/** Each is a part of the next. */
+/** Each role aggregates into the next. */
 const AGGREGATED = ["view", "edit", "admin"];
 
 export const BOOTSTRAP_ROLES: readonly BootstrapRole[] = [
@@ -64,7 +64,7 @@ export const BOOTSTRAP_BINDINGS: readonly BootstrapBinding[] = [
   binding("system:volume-scheduler", [SCHEDULER]),
   binding("system:kube-dns", [account("kube-dns")]),
   binding("system:node-proxier", [user("system:kube-proxy")]),
-  // Kubelets have what the node authorizer gives them.
+  // Kubelets get their permissions from the node authorizer.
   binding("system:node", []),
   binding("system:cloud-controller-manager", [
     user("system:cloud-controller-manager"),
@@ -77,7 +77,7 @@ export const BOOTSTRAP_BINDINGS: readonly BootstrapBinding[] = [
     SYSTEM,
   ),
   binding("system::leader-locking-kube-scheduler", [SCHEDULER, account("kube-scheduler")], SYSTEM),
-  // Run without ServiceAccounts of their own, controllers act as the controller manager.
+  // Without per-controller ServiceAccounts, controllers use the controller manager's identity.
   ...CONTROLLER_ROLES.map(({ name, namespace }) =>
     binding(CONTROLLER + name, [account(name), KCM], namespace),
   ),

@@ -1,7 +1,7 @@
 /** The cache is cleared when it exceeds this size. */
 const MAX_COLLECTIONS = 4096;
 
-/** What was found out about requests, by their collection and verb. */
+/** Caches results by request collection and verb. */
 export class ByCollection<T> {
   readonly #known = new Map<string, { readonly verb: string; readonly found: T }[]>();
 

@@ -1,6 +1,6 @@
 import { EVENTS, parseRoles } from "./role-notation";
 
-/** What each controller may do, by the name of its account: as in 1.34, and `resourceclaims/binding` of 1.36. */
+/** Controller roles by ServiceAccount name. Matches 1.34, plus `resourceclaims/binding` from 1.36. */
 export const CONTROLLER_ROLES = parseRoles(`
 attachdetach-controller
   list,watch core: persistentvolumeclaims persistentvolumes

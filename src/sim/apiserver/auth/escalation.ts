@@ -27,26 +27,26 @@ export interface EscalationRequest {
 const ROLES = new Set<ResourceDefinition>([roles, clusterRoles]);
 const BINDINGS = new Set<ResourceDefinition>([roleBindings, clusterRoleBindings]);
 
-/** The 403 of a write that would give more than its writer has. */
-export function checkEscalation(authorizer: Authorizer, asked: EscalationRequest): Status | undefined {
-  const { def, user } = asked;
+/** Returns a 403 if the write would grant permissions that the user does not hold. */
+export function checkEscalation(authorizer: Authorizer, request: EscalationRequest): Status | undefined {
+  const { def, user } = request;
   if (def.group !== RBAC_GROUP || user === LOOPBACK || user.groups.includes(MASTERS)) return undefined;
-  if (ROLES.has(def)) return checkRole(authorizer, asked);
-  return BINDINGS.has(def) ? checkBinding(authorizer, asked) : undefined;
+  if (ROLES.has(def)) return checkRole(authorizer, request);
+  return BINDINGS.has(def) ? checkBinding(authorizer, request) : undefined;
 }
 
-function checkRole(authorizer: Authorizer, asked: EscalationRequest): Status | undefined {
-  const { def, object, old } = asked;
+function checkRole(authorizer: Authorizer, request: EscalationRequest): Status | undefined {
+  const { def, object, old } = request;
   const next = object as Role | ClusterRole;
   const prev = old as Role | ClusterRole | undefined;
   const aggregates = "aggregationRule" in next ? next.aggregationRule : undefined;
   const before = prev !== undefined && "aggregationRule" in prev ? prev.aggregationRule : undefined;
   const same = prev !== undefined && deepEqual(next.rules, prev.rules) && deepEqual(aggregates, before);
-  if (same || may(authorizer, asked, "escalate", def.resource, next.metadata.name)) return undefined;
+  if (same || may(authorizer, request, "escalate", def.resource, next.metadata.name)) return undefined;
   const rules = [...(next.rules ?? [])];
-  // What a role will aggregate is not known: that takes everything.
+  // An aggregation rule could select any permission, so it requires all of them.
   if (aggregates !== undefined) rules.push(...EVERYTHING);
-  return lazyHandlers.get().missingRights(authorizer, asked, rules);
+  return lazyHandlers.get().missingRights(authorizer, request, rules);
 }
 
 const EVERYTHING: readonly PolicyRule[] = [
@@ -54,18 +54,18 @@ const EVERYTHING: readonly PolicyRule[] = [
   { verbs: ["*"], nonResourceURLs: ["*"] },
 ];
 
-function checkBinding(authorizer: Authorizer, asked: EscalationRequest): Status | undefined {
-  const { namespace, object, old } = asked;
+function checkBinding(authorizer: Authorizer, request: EscalationRequest): Status | undefined {
+  const { namespace, object, old } = request;
   const { roleRef, subjects } = object as RoleBinding;
   const before = old as RoleBinding | undefined;
   const same =
     before !== undefined && deepEqual(before.roleRef, roleRef) && deepEqual(before.subjects, subjects);
   if (same) return undefined;
   const resource = roleRef.kind === "Role" ? "roles" : "clusterroles";
-  if (may(authorizer, asked, "bind", resource, roleRef.name)) return undefined;
+  if (may(authorizer, request, "bind", resource, roleRef.name)) return undefined;
   const rules = authorizer.rbac.rulesOfRef(roleRef, namespace);
   if (rules === undefined) return notFound({ group: RBAC_GROUP, resource }, roleRef.name);
-  return lazyHandlers.get().missingRights(authorizer, asked, rules);
+  return lazyHandlers.get().missingRights(authorizer, request, rules);
 }
 
 function may(

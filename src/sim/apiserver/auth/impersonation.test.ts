@@ -25,7 +25,7 @@ beforeAll(() => {
   const subjects = [{ kind: "User", name: "jane" }];
   const roleRef = { kind: "ClusterRole", name: "as-bob" };
   world.create(`${RBAC}/clusterrolebindings`, { metadata: { name: "as-bob" }, subjects, roleRef });
-  // What the role admin is made of; the controller that puts it together is not here.
+  // Bind the parts of the admin role directly, because the aggregation controller is not running.
   for (const part of ["admin", "edit", "view"]) {
     const ref = { kind: "ClusterRole", name: `system:aggregate-to-${part}` };
     const binding = { metadata: { name: `jane-${part}` }, subjects, roleRef: ref };
@@ -58,10 +58,10 @@ describe("impersonation", () => {
       { username: "system:anonymous", groups: ["system:unauthenticated"] },
     ],
   ])("%j", (headers, userInfo) => {
-    const answer = whoami(headers);
+    const response = whoami(headers);
     // Anonymous users may not create a SelfSubjectReview.
-    if (headers["impersonate-user"] === "system:anonymous") expect(answer.status).toBe(403);
-    else expect(answer.body).toMatchObject({ kind: "SelfSubjectReview", status: { userInfo } });
+    if (headers["impersonate-user"] === "system:anonymous") expect(response.status).toBe(403);
+    else expect(response.body).toMatchObject({ kind: "SelfSubjectReview", status: { userInfo } });
   });
 
   it.each<[Record<string, string>, string]>([
@@ -79,36 +79,36 @@ describe("impersonation", () => {
       'userextras.authentication.k8s.io "x" is forbidden: User "jane" cannot impersonate resource ' +
         '"userextras/scopes" in API group "authentication.k8s.io" at the cluster scope',
     ],
-  ])("refuses jane %j", (headers, message) => {
-    const answer = whoami(headers, JANE);
-    expect(answer.status).toBe(403);
-    expect((answer.body as Status).message).toBe(message);
+  ])("forbids jane to impersonate %j", (headers, message) => {
+    const response = whoami(headers, JANE);
+    expect(response.status).toBe(403);
+    expect((response.body as Status).message).toBe(message);
   });
 
-  it("lets jane be bob", () => {
+  it("allows jane to impersonate bob", () => {
     expect(whoami({ "impersonate-user": "bob" }, JANE).body).toMatchObject({
       status: { userInfo: { username: "bob" } },
     });
   });
 
-  it("needs a user", () => {
+  it("requires Impersonate-User", () => {
     expect(whoami({ "impersonate-group": "a" }).status).toBe(500);
   });
 });
 
-describe("giving rights away", () => {
+describe("escalation prevention", () => {
   const roles = `${RBAC}/namespaces/default/roles`;
   const bindings = `${RBAC}/namespaces/default/rolebindings`;
 
-  it("is for those who have them", () => {
+  it("allows granting permissions that the user holds", () => {
     const rules = [{ verbs: ["get", "list"], apiGroups: [""], resources: ["pods"] }];
     expect(world.create(roles, { metadata: { name: "fine" }, rules }, { as: JANE }).status).toBe(201);
   });
 
-  it("is refused to others, with what they lack", () => {
+  it("rejects an escalation and lists the missing permissions", () => {
     const rules = [{ verbs: ["get", "delete"], apiGroups: [""], resources: ["nodes", "pods"] }];
-    const answer = world.create(roles, { metadata: { name: "much" }, rules }, { as: JANE });
-    expect((answer.body as Status).message).toBe(
+    const response = world.create(roles, { metadata: { name: "much" }, rules }, { as: JANE });
+    expect((response.body as Status).message).toBe(
       'roles.rbac.authorization.k8s.io "much" is forbidden: user "jane" (groups=["devs" "system:authenticated"]) ' +
         "is attempting to grant RBAC permissions not currently held:\n" +
         '{APIGroups:[""], Resources:["nodes"], Verbs:["get" "delete"]}',
@@ -130,27 +130,27 @@ describe("giving rights away", () => {
 describe("reviews", () => {
   const authorization = "/apis/authorization.k8s.io/v1";
 
-  it("list what one may do in a namespace", () => {
+  it("list the user's rules in a namespace", () => {
     const body = { spec: { namespace: "default" } };
-    const answer = world.request("POST", `${authorization}/selfsubjectrulesreviews`, { as: JANE, body });
+    const response = world.request("POST", `${authorization}/selfsubjectrulesreviews`, { as: JANE, body });
     const status = (
-      answer.body as { status: { resourceRules: { resources: string[] }[]; incomplete: boolean } }
+      response.body as { status: { resourceRules: { resources: string[] }[]; incomplete: boolean } }
     ).status;
     expect(status.incomplete).toBe(false);
     expect(status.resourceRules.some((rule) => rule.resources.includes("pods/exec"))).toBe(true);
   });
 
-  it("answer for a namespace", () => {
-    const asked = { verb: "delete", resource: "pods", namespace: "default" };
-    const body = { spec: { user: "jane", resourceAttributes: asked } };
+  it("check access within a namespace", () => {
+    const attrs = { verb: "delete", resource: "pods", namespace: "default" };
+    const body = { spec: { user: "jane", resourceAttributes: attrs } };
     const path = `${authorization}/namespaces/default/localsubjectaccessreviews`;
     expect(world.create(path, body).body).toMatchObject({ status: { allowed: true } });
-    const elsewhere = { spec: { user: "jane", resourceAttributes: { ...asked, namespace: "other" } } };
+    const elsewhere = { spec: { user: "jane", resourceAttributes: { ...attrs, namespace: "other" } } };
     expect(world.create(path, elsewhere).status).toBe(400);
   });
 });
 
-it("certificates are asked for in one's own name and approved by who may", () => {
+it("records a CSR's requester, and requires permission to approve it", () => {
   const path = "/apis/certificates.k8s.io/v1/certificatesigningrequests";
   const subject = [["CN", "eve"]] as const;
   const request = encodeBase64(requestText({ subject, names: NO_NAMES }, newKey("ec:prime256v1", "eve")));

@@ -35,7 +35,7 @@ export class Impersonation {
     this.#authorizer = authorizer;
   }
 
-  /** Whom the request is to be treated as coming from. */
+  /** Returns the effective user of the request. */
   apply(user: User, headers: Headers): Result<User, Status> {
     const wanted = readHeaders(headers);
     if (wanted.name === "") {
@@ -59,9 +59,9 @@ export class Impersonation {
         questions.push({ ...question(user, AUTHENTICATION, "userextras", value), subresource: key });
       }
     }
-    for (const asked of questions) {
-      const decision = this.#authorizer.authorize(asked);
-      if (!decision.allowed) return accessDenied(asked, decision.reason);
+    for (const attrs of questions) {
+      const decision = this.#authorizer.authorize(attrs);
+      if (!decision.allowed) return accessDenied(attrs, decision.reason);
     }
     return undefined;
   }

@@ -6,7 +6,7 @@ import type { PolicyRule, Status } from "../../api/types";
 import type { Authorizer } from "./authorizer";
 import type { EscalationRequest } from "./escalation";
 
-/** The refusal that names what a writer of rights does not hold. */
+/** Returns an error that lists the permissions the user does not hold. */
 export function missingRights(
   authorizer: Authorizer,
   { def, object, user, namespace }: EscalationRequest,
@@ -22,7 +22,7 @@ export function missingRights(
   return forbidden(def, object.metadata.name ?? "", why);
 }
 
-/** Rules of one resource joined again: all their verbs in one. */
+/** Merges rules for the same resource by combining their verbs. */
 function compact(parts: readonly PolicyRule[]): PolicyRule[] {
   const joined = new Map<string, PolicyRule>();
   const made: PolicyRule[] = [];
@@ -51,7 +51,7 @@ function ruleText({ apiGroups, resources, nonResourceURLs, resourceNames, verbs 
   return `{${parts.join(", ")}}`;
 }
 
-/** A list as Go's `%q` prints it. */
+/** Formats a list like Go's `%q`. */
 function quoted(list: readonly string[]): string {
   return `[${list.map((item) => JSON.stringify(item)).join(" ")}]`;
 }

@@ -20,7 +20,7 @@ const READ = new Set(["get", "list", "watch"]);
 
 const OWN_VERBS = new Set(["get", "create", "update", "patch", "delete"]);
 
-/** For all that is not decided object by object. A change of the role in the cluster does not change them. */
+/** Static rules for requests that are not authorized per object. Editing the ClusterRole does not affect them. */
 const NODE_RULES = SYSTEM_ROLES.find(({ name }) => name === "system:node")?.rules ?? [];
 
 export class NodeAuthorizer {
@@ -30,99 +30,99 @@ export class NodeAuthorizer {
     this.#caches = caches;
   }
 
-  authorize(asked: AuthorizationAttributes): Decision {
-    const node = nodeOf(asked.user);
+  authorize(attrs: AuthorizationAttributes): Decision {
+    const node = nodeOf(attrs.user);
     if (node === undefined) return NO_OPINION;
-    if (!asked.isResource) return NO_OPINION;
-    switch (`${asked.group}/${asked.resource}`) {
+    if (!attrs.isResource) return NO_OPINION;
+    switch (`${attrs.group}/${attrs.resource}`) {
       case "/secrets":
       case "/configmaps":
-        return this.#used(node, asked);
+        return this.#used(node, attrs);
       case "/persistentvolumeclaims":
-        return this.#mounted(node, asked, (claim) => claim === `${asked.namespace}/${asked.name}`);
+        return this.#mounted(node, attrs, (claim) => claim === `${attrs.namespace}/${attrs.name}`);
       case "/persistentvolumes":
-        return this.#mounted(node, asked, (claim) => {
-          const { claimRef } = this.#caches.find(persistentVolumes, "", asked.name)?.spec ?? {};
+        return this.#mounted(node, attrs, (claim) => {
+          const { claimRef } = this.#caches.find(persistentVolumes, "", attrs.name)?.spec ?? {};
           return claim === `${claimRef?.namespace}/${claimRef?.name}`;
         });
       case "resource.k8s.io/resourceclaims":
-        return this.#claimed(node, asked);
+        return this.#claimed(node, attrs);
       case "/serviceaccounts":
-        return this.#serviceAccount(node, asked);
+        return this.#serviceAccount(node, attrs);
       case "/nodes":
-        if (READ.has(asked.verb) && asked.subresource === "") return ownNode(node, asked);
+        if (READ.has(attrs.verb) && attrs.subresource === "") return ownNode(node, attrs);
         break;
       case "/pods":
-        if (READ.has(asked.verb) && asked.subresource === "") return this.#pods(node, asked);
+        if (READ.has(attrs.verb) && attrs.subresource === "") return this.#pods(node, attrs);
         break;
       case "coordination.k8s.io/leases":
-        return ownLease(node, asked);
+        return ownLease(node, attrs);
       case "storage.k8s.io/csinodes":
-        return ownCsiNode(node, asked);
+        return ownCsiNode(node, attrs);
       case "storage.k8s.io/volumeattachments": {
-        const attachment = this.#caches.find(volumeAttachments, "", asked.name);
-        return onlyGet(asked) ?? related(node, asked, attachment?.spec.nodeName === node);
+        const attachment = this.#caches.find(volumeAttachments, "", attrs.name);
+        return onlyGet(attrs) ?? related(node, attrs, attachment?.spec.nodeName === node);
       }
       case "resource.k8s.io/resourceslices":
-        if (!selects(asked.fieldSelector, "spec.nodeName", node)) return NO_OPINION;
+        if (!selects(attrs.fieldSelector, "spec.nodeName", node)) return NO_OPINION;
         break;
       default:
     }
-    for (const rule of NODE_RULES) if (ruleAllows(rule, asked)) return ALLOWED;
+    for (const rule of NODE_RULES) if (ruleAllows(rule, attrs)) return ALLOWED;
     return NO_OPINION;
   }
 
-  #pods(node: string, asked: AuthorizationAttributes): Decision {
-    if (asked.verb !== "get") {
-      if (selects(asked.fieldSelector, "spec.nodeName", node)) return ALLOWED;
-      if (asked.name === "") return refused("can only list/watch pods with spec.nodeName field selector");
+  #pods(node: string, attrs: AuthorizationAttributes): Decision {
+    if (attrs.verb !== "get") {
+      if (selects(attrs.fieldSelector, "spec.nodeName", node)) return ALLOWED;
+      if (attrs.name === "") return refused("can only list/watch pods with spec.nodeName field selector");
     }
-    return related(node, asked, this.#caches.find(pods, asked.namespace, asked.name)?.spec.nodeName === node);
+    return related(node, attrs, this.#caches.find(pods, attrs.namespace, attrs.name)?.spec.nodeName === node);
   }
 
-  /** Secrets and config maps: one by name, and only if a pod of this node uses it. */
-  #used(node: string, asked: AuthorizationAttributes): Decision {
-    if (!READ.has(asked.verb)) return refused("can only read resources of this type");
-    if (asked.subresource !== "") return refused("cannot read subresource");
-    if (asked.namespace === "") return refused("can only read namespaced object of this type");
-    return this.#byPod(node, asked, (pod) => podUses(pod, asked.resource, asked.name));
+  /** Allows reading a named Secret or ConfigMap if a pod on this node uses it. */
+  #used(node: string, attrs: AuthorizationAttributes): Decision {
+    if (!READ.has(attrs.verb)) return refused("can only read resources of this type");
+    if (attrs.subresource !== "") return refused("cannot read subresource");
+    if (attrs.namespace === "") return refused("can only read namespaced object of this type");
+    return this.#byPod(node, attrs, (pod) => podUses(pod, attrs.resource, attrs.name));
   }
 
-  /** Claims and volumes: one by name, if a pod of this node mounts it; of claims the status, too. */
-  #mounted(node: string, asked: AuthorizationAttributes, isIt: (claim: string) => boolean): Decision {
-    const isStatus = asked.resource === "persistentvolumeclaims" && asked.subresource === "status";
-    if (isStatus && !["update", "patch"].includes(asked.verb))
+  /** Allows access to a named PVC (including status) or PV if a pod on this node mounts it. */
+  #mounted(node: string, attrs: AuthorizationAttributes, isIt: (claim: string) => boolean): Decision {
+    const isStatus = attrs.resource === "persistentvolumeclaims" && attrs.subresource === "status";
+    if (isStatus && !["update", "patch"].includes(attrs.verb))
       return refused("can only get/update/patch this type");
     return (
-      (isStatus ? undefined : onlyGet(asked)) ??
-      this.#byPod(node, asked, (pod) => claimKeysOf(pod).some(isIt))
+      (isStatus ? undefined : onlyGet(attrs)) ??
+      this.#byPod(node, attrs, (pod) => claimKeysOf(pod).some(isIt))
     );
   }
 
-  /** Claims of devices: one by name, if a pod of this node has it. */
-  #claimed(node: string, asked: AuthorizationAttributes): Decision {
+  /** Allows reading a named ResourceClaim if a pod on this node uses it. */
+  #claimed(node: string, attrs: AuthorizationAttributes): Decision {
     return (
-      onlyGet(asked) ??
-      this.#byPod(node, asked, (pod) => [...deviceClaimsOf(pod).values()].includes(asked.name))
+      onlyGet(attrs) ??
+      this.#byPod(node, attrs, (pod) => [...deviceClaimsOf(pod).values()].includes(attrs.name))
     );
   }
 
-  #serviceAccount(node: string, asked: AuthorizationAttributes): Decision {
-    const { verb, subresource, name } = asked;
+  #serviceAccount(node: string, attrs: AuthorizationAttributes): Decision {
+    const { verb, subresource, name } = attrs;
     if (verb !== "get" || subresource !== "") {
       if (verb !== "create" || name === "")
         return refused("can only create tokens for individual service accounts");
       if (subresource !== "token") return refused("can only create token subresource of serviceaccount");
     }
-    return this.#byPod(node, asked, (pod) => pod.spec.serviceAccountName === name);
+    return this.#byPod(node, attrs, (pod) => pod.spec.serviceAccountName === name);
   }
 
-  #byPod(node: string, asked: AuthorizationAttributes, needs: (pod: Pod) => boolean): Decision {
-    const isGlobal = asked.resource === "persistentvolumes";
+  #byPod(node: string, attrs: AuthorizationAttributes, needs: (pod: Pod) => boolean): Decision {
+    const isGlobal = attrs.resource === "persistentvolumes";
     for (const pod of this.#podsOf(node))
-      if ((isGlobal || pod.metadata.namespace === asked.namespace) && needs(pod))
-        return related(node, asked, true);
-    return related(node, asked, false);
+      if ((isGlobal || pod.metadata.namespace === attrs.namespace) && needs(pod))
+        return related(node, attrs, true);
+    return related(node, attrs, false);
   }
 
   #podsOf(node: string): Iterable<Pod> {

@@ -52,7 +52,7 @@ function withBootstrapPolicy(): Caches {
   return caches;
 }
 
-function ask(
+function request(
   user: User,
   verb: string,
   what: string,
@@ -76,7 +76,7 @@ function ask(
 }
 
 function path(user: User, url: string): AuthorizationAttributes {
-  return { ...ask(user, "get", ""), isResource: false, path: url };
+  return { ...request(user, "get", ""), isResource: false, path: url };
 }
 
 const user = (name: string, ...groups: string[]) => makeUser(name, [...groups, AUTHENTICATED]);
@@ -91,26 +91,31 @@ const JANE = user("jane");
 describe("a rule", () => {
   const pods: PolicyRule = { verbs: ["get"], apiGroups: [""], resources: ["pods"] };
   it.each<[string, PolicyRule, AuthorizationAttributes, boolean]>([
-    ["its resource", pods, ask(JANE, "get", "pods"), true],
-    ["another verb", pods, ask(JANE, "list", "pods"), false],
-    ["another group", pods, ask(JANE, "get", "pods.apps"), false],
-    ["a subresource", pods, ask(JANE, "get", "pods/log"), false],
-    ["a subresource by name", { ...pods, resources: ["pods/log"] }, ask(JANE, "get", "pods/log"), true],
-    ["a subresource of all", { ...pods, resources: ["*/log"] }, ask(JANE, "get", "pods/log"), true],
+    ["its resource", pods, request(JANE, "get", "pods"), true],
+    ["another verb", pods, request(JANE, "list", "pods"), false],
+    ["another group", pods, request(JANE, "get", "pods.apps"), false],
+    ["a subresource", pods, request(JANE, "get", "pods/log"), false],
+    ["a subresource by name", { ...pods, resources: ["pods/log"] }, request(JANE, "get", "pods/log"), true],
+    ["a wildcard subresource", { ...pods, resources: ["*/log"] }, request(JANE, "get", "pods/log"), true],
     [
       "everything",
       { verbs: ["*"], apiGroups: ["*"], resources: ["*"] },
-      ask(JANE, "patch", "nodes.x/status"),
+      request(JANE, "patch", "nodes.x/status"),
       true,
     ],
-    ["its name", { ...pods, resourceNames: ["a"] }, ask(JANE, "get", "pods", { name: "a" }), true],
-    ["another name", { ...pods, resourceNames: ["a"] }, ask(JANE, "get", "pods", { name: "b" }), false],
-    ["no name", { ...pods, resourceNames: ["a"] }, ask(JANE, "get", "pods"), false],
+    ["its name", { ...pods, resourceNames: ["a"] }, request(JANE, "get", "pods", { name: "a" }), true],
+    ["another name", { ...pods, resourceNames: ["a"] }, request(JANE, "get", "pods", { name: "b" }), false],
+    ["no name", { ...pods, resourceNames: ["a"] }, request(JANE, "get", "pods"), false],
     ["a path", { verbs: ["get"], nonResourceURLs: ["/api/*"] }, path(JANE, "/api/v1"), true],
     ["another path", { verbs: ["get"], nonResourceURLs: ["/api/*"] }, path(JANE, "/apis"), false],
-    ["a path for a resource", { verbs: ["get"], nonResourceURLs: ["*"] }, ask(JANE, "get", "pods"), false],
-  ])("on %s", (_what, rule, asked, allowed) => {
-    expect(ruleAllows(rule, asked)).toBe(allowed);
+    [
+      "a path for a resource",
+      { verbs: ["get"], nonResourceURLs: ["*"] },
+      request(JANE, "get", "pods"),
+      false,
+    ],
+  ])("on %s", (_what, rule, attrs, allowed) => {
+    expect(ruleAllows(rule, attrs)).toBe(allowed);
   });
 });
 
@@ -119,69 +124,73 @@ describe("the bootstrap policy", () => {
   const system = { namespace: "kube-system" };
 
   it.each<[AuthorizationAttributes, boolean]>([
-    [ask(user("root", MASTERS), "delete", "anything.at.all"), true],
+    [request(user("root", MASTERS), "delete", "anything.at.all"), true],
     [path(ANONYMOUS, "/readyz"), true],
     [path(ANONYMOUS, "/version"), true],
     [path(ANONYMOUS, "/api"), false],
     [path(JANE, "/apis/apps/v1"), true],
-    [ask(JANE, "create", "selfsubjectaccessreviews.authorization.k8s.io"), true],
-    [ask(JANE, "list", "pods"), false],
-    [ask(KCM, "update", "leases.coordination.k8s.io", { ...system, name: "kube-controller-manager" }), true],
-    [ask(KCM, "create", "pods", { namespace: "default" }), true],
-    [ask(KCM, "patch", "nodes/status"), true],
-    [ask(KCM, "watch", "anything.at.all"), true],
-    // The DaemonSet controller bound its pods itself once; its role still allows it.
-    [ask(KCM, "create", "pods/binding", { namespace: "default" }), true],
-    [ask(SCHEDULER, "create", "pods/binding", { namespace: "default" }), true],
-    [ask(SCHEDULER, "patch", "pods/status", { namespace: "default" }), true],
-    [ask(SCHEDULER, "create", "pods", { namespace: "default" }), false],
-    [ask(SCHEDULER, "watch", "configmaps", system), true],
-    [ask(SCHEDULER, "watch", "configmaps", { namespace: "default" }), false],
-    [ask(CCM, "patch", "services/status", { namespace: "default" }), true],
-    [ask(CCM, "delete", "nodes", { name: "n1" }), true],
-    [ask(PROXY, "watch", "endpointslices.discovery.k8s.io"), true],
-    [ask(PROXY, "watch", "secrets"), false],
-    [ask(CCM_ACCOUNT, "list", "services"), true],
-    [ask(CCM_ACCOUNT, "list", "roles"), false],
-    [ask(user("system:serviceaccount:default:cloud-controller-manager"), "list", "services"), false],
-  ])("%#", (asked, allowed) => {
-    expect(authorizer.authorize(asked).allowed).toBe(allowed);
+    [request(JANE, "create", "selfsubjectaccessreviews.authorization.k8s.io"), true],
+    [request(JANE, "list", "pods"), false],
+    [
+      request(KCM, "update", "leases.coordination.k8s.io", { ...system, name: "kube-controller-manager" }),
+      true,
+    ],
+    [request(KCM, "create", "pods", { namespace: "default" }), true],
+    [request(KCM, "patch", "nodes/status"), true],
+    [request(KCM, "watch", "anything.at.all"), true],
+    // The DaemonSet controller used to bind its own pods, and its role still allows that.
+    [request(KCM, "create", "pods/binding", { namespace: "default" }), true],
+    [request(SCHEDULER, "create", "pods/binding", { namespace: "default" }), true],
+    [request(SCHEDULER, "patch", "pods/status", { namespace: "default" }), true],
+    [request(SCHEDULER, "create", "pods", { namespace: "default" }), false],
+    [request(SCHEDULER, "watch", "configmaps", system), true],
+    [request(SCHEDULER, "watch", "configmaps", { namespace: "default" }), false],
+    [request(CCM, "patch", "services/status", { namespace: "default" }), true],
+    [request(CCM, "delete", "nodes", { name: "n1" }), true],
+    [request(PROXY, "watch", "endpointslices.discovery.k8s.io"), true],
+    [request(PROXY, "watch", "secrets"), false],
+    [request(CCM_ACCOUNT, "list", "services"), true],
+    [request(CCM_ACCOUNT, "list", "roles"), false],
+    [request(user("system:serviceaccount:default:cloud-controller-manager"), "list", "services"), false],
+  ])("%#", (attrs, allowed) => {
+    expect(authorizer.authorize(attrs).allowed).toBe(allowed);
   });
 });
 
-it("follows bindings as they come and go", () => {
+it("reflects added and deleted bindings", () => {
   const caches = withBootstrapPolicy();
   const authorizer = new Authorizer(caches);
-  const asked = ask(JANE, "delete", "deployments.apps", { namespace: "team" });
-  expect(authorizer.authorize(asked).allowed).toBe(false);
+  const attrs = request(JANE, "delete", "deployments.apps", { namespace: "team" });
+  expect(authorizer.authorize(attrs).allowed).toBe(false);
   const roleRef = { apiGroup: "", kind: "ClusterRole", name: "system:aggregate-to-edit" };
   put(caches, roleBindings, "team", "jane", { roleRef, subjects: [{ kind: "User", name: "jane" }] });
-  expect(authorizer.authorize(asked).allowed).toBe(true);
-  expect(authorizer.authorize({ ...asked, namespace: "other" }).allowed).toBe(false);
+  expect(authorizer.authorize(attrs).allowed).toBe(true);
+  expect(authorizer.authorize({ ...attrs, namespace: "other" }).allowed).toBe(false);
   expect(
-    authorizer.authorize(ask(JANE, "create", "rolebindings.rbac.authorization.k8s.io", { namespace: "team" }))
-      .allowed,
+    authorizer.authorize(
+      request(JANE, "create", "rolebindings.rbac.authorization.k8s.io", { namespace: "team" }),
+    ).allowed,
   ).toBe(false);
   caches.of(roleBindings).apply(storageKey(roleBindings, "team", "jane"), undefined, ++revision, 0, false);
-  expect(authorizer.authorize(asked).allowed).toBe(false);
+  expect(authorizer.authorize(attrs).allowed).toBe(false);
 });
 
-it("says which role a binding misses", () => {
+it("reports a binding's missing role", () => {
   const caches = new Caches();
   const roleRef = { apiGroup: "", kind: "ClusterRole", name: "ghost" };
   put(caches, clusterRoleBindings, "", "b", { roleRef, subjects: [{ kind: "Group", name: AUTHENTICATED }] });
-  expect(new Authorizer(caches).authorize(ask(JANE, "get", "pods"))).toEqual({
+  expect(new Authorizer(caches).authorize(request(JANE, "get", "pods"))).toEqual({
     allowed: false,
     reason: 'RBAC: clusterrole.rbac.authorization.k8s.io "ghost" not found',
   });
 });
 
-it("says so of a RoleBinding in its namespace alone", () => {
+it("reports a RoleBinding's missing role only in its namespace", () => {
   const caches = new Caches();
   const roleRef = { apiGroup: "", kind: "Role", name: "ghost" };
   put(caches, roleBindings, "team", "b", { roleRef, subjects: [{ kind: "Group", name: AUTHENTICATED }] });
   const decisionIn = (namespace: string) =>
-    new Authorizer(caches).authorize({ ...ask(JANE, "get", "pods"), namespace });
+    new Authorizer(caches).authorize({ ...request(JANE, "get", "pods"), namespace });
   expect(decisionIn("team")).toMatchObject({
     reason: 'RBAC: role.rbac.authorization.k8s.io "ghost" not found',
   });
@@ -244,35 +253,35 @@ describe("the node authorizer", () => {
     ["watch", "services", {}, true],
     ["delete", "services", { ...ns, name: "x" }, false],
   ])("%s %s %j", (verb, what, more, allowed) => {
-    expect(authorizer.authorize(ask(NODE, verb, what, more)).allowed).toBe(allowed);
+    expect(authorizer.authorize(request(NODE, verb, what, more)).allowed).toBe(allowed);
   });
 
-  it("gives nothing to those who only call themselves a node", () => {
+  it("denies a node user name without the system:nodes group", () => {
     const impostor = user("system:node:n1");
-    expect(authorizer.authorize(ask(impostor, "get", "nodes", { name: "n1" })).allowed).toBe(false);
+    expect(authorizer.authorize(request(impostor, "get", "nodes", { name: "n1" })).allowed).toBe(false);
   });
 });
 
-describe("the refusal", () => {
+describe("accessDenied", () => {
   it.each<[AuthorizationAttributes, string, string]>([
     [
-      ask(JANE, "list", "pods", { namespace: "default" }),
+      request(JANE, "list", "pods", { namespace: "default" }),
       "",
       'pods is forbidden: User "jane" cannot list resource "pods" in API group "" in the namespace "default"',
     ],
     [
-      ask(JANE, "get", "deployments.apps/scale", { namespace: "a", name: "d" }),
+      request(JANE, "get", "deployments.apps/scale", { namespace: "a", name: "d" }),
       "",
       'deployments.apps "d" is forbidden: User "jane" cannot get resource "deployments/scale" ' +
         'in API group "apps" in the namespace "a"',
     ],
     [
-      ask(JANE, "list", "nodes"),
+      request(JANE, "list", "nodes"),
       "why",
       'nodes is forbidden: User "jane" cannot list resource "nodes" in API group "" at the cluster scope: why',
     ],
     [path(ANONYMOUS, "/"), "", 'forbidden: User "system:anonymous" cannot get path "/"'],
-  ])("%#", (asked, reason, message) => {
-    expect(accessDenied(asked, reason)).toMatchObject({ code: 403, reason: "Forbidden", message });
+  ])("%#", (attrs, reason, message) => {
+    expect(accessDenied(attrs, reason)).toMatchObject({ code: 403, reason: "Forbidden", message });
   });
 });

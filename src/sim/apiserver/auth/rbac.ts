@@ -1,6 +1,6 @@
 /**
  * Role-based access control over the cached Roles and bindings (`plugin/pkg/auth/authorizer/rbac/rbac.go`,
- * `pkg/registry/rbac/validation/rule.go`). Nothing is forbidden by a rule; what no rule allows is refused.
+ * `pkg/registry/rbac/validation/rule.go`). Rules are additive, and requests are denied by default.
  */
 import { clusterRoleBindings } from "../../api/kinds/cluster-role-binding";
 import { clusterRoles } from "../../api/kinds/cluster-role";
@@ -14,21 +14,21 @@ import type { User } from "./user";
 
 type Bound = readonly [role: string, namespace: string, rules: readonly PolicyRule[]];
 
-/** The rules that a user has: everywhere, and in single namespaces. */
+/** A user's cluster-wide and per-namespace rules. */
 interface Rules {
   readonly everywhere: readonly PolicyRule[];
   readonly inNamespace: ReadonlyMap<string, readonly PolicyRule[]>;
-  /** The roles that they come from, each with the namespace of its binding. */
+  /** The bound roles, each with the namespace of its binding. */
   readonly bound: readonly Bound[];
-  /** Bindings whose role does not exist, by namespace; `""`: those that count everywhere. */
+  /** Errors for bindings to missing roles, by namespace (`""` for ClusterRoleBindings). */
   readonly errors: readonly (readonly [namespace: string, text: string])[];
-  /** Those that allow a request if it is about the right object. */
+  /** Caches the rules that match a request, ignoring resource names. */
   readonly fitting: ByCollection<readonly PolicyRule[]>;
 }
 
 export class RbacAuthorizer {
   readonly #caches: Caches;
-  /** By user; emptied when any role or binding changes. */
+  /** Per-user cache, cleared when any role or binding changes. */
   #rules = new WeakMap<User, Rules>();
 
   constructor(caches: Caches) {
@@ -41,29 +41,29 @@ export class RbacAuthorizer {
     }
   }
 
-  authorize(asked: AuthorizationAttributes, collection?: string): Decision {
-    const rules = this.rulesOf(asked.user);
-    let fitting = collection === undefined ? undefined : rules.fitting.get(collection, asked.verb);
+  authorize(attrs: AuthorizationAttributes, collection?: string): Decision {
+    const rules = this.rulesOf(attrs.user);
+    let fitting = collection === undefined ? undefined : rules.fitting.get(collection, attrs.verb);
     if (fitting === undefined) {
-      fitting = this.rulesIn(asked.user, asked.namespace).filter((rule) => ruleFits(rule, asked));
-      if (collection !== undefined) rules.fitting.set(collection, asked.verb, fitting);
+      fitting = this.rulesIn(attrs.user, attrs.namespace).filter((rule) => ruleFits(rule, attrs));
+      if (collection !== undefined) rules.fitting.set(collection, attrs.verb, fitting);
     }
-    if (fitting.some((rule) => nameFits(rule, asked))) return ALLOWED;
+    if (fitting.some((rule) => nameFits(rule, attrs))) return ALLOWED;
     const errors = rules.errors.flatMap(([where, text]) =>
-      where === "" || where === asked.namespace ? text : [],
+      where === "" || where === attrs.namespace ? text : [],
     );
     const listed = errors.length > 1 ? `[${errors.join(", ")}]` : errors.join();
     return { allowed: false, reason: listed && `RBAC: ${listed}` };
   }
 
-  /** The first role that allows it; "" for none. */
-  roleFor(asked: AuthorizationAttributes): string {
+  /** Returns the first role that allows the request, or "". */
+  roleFor(attrs: AuthorizationAttributes): string {
     const allows = ([, where, rules]: Bound): boolean =>
-      (where === "" || where === asked.namespace) && rules.some((rule) => ruleAllows(rule, asked));
-    return this.rulesOf(asked.user).bound.find(allows)?.[0] ?? "";
+      (where === "" || where === attrs.namespace) && rules.some((rule) => ruleAllows(rule, attrs));
+    return this.rulesOf(attrs.user).bound.find(allows)?.[0] ?? "";
   }
 
-  /** All that a user may do, resolved through bindings. */
+  /** Resolves all of a user's rules through their bindings. */
   rulesOf(user: User): Rules {
     const known = this.#rules.get(user);
     if (known !== undefined) return known;
@@ -79,7 +79,7 @@ export class RbacAuthorizer {
     return own === undefined ? everywhere : [...everywhere, ...own];
   }
 
-  /** The rules of the role that a binding in a namespace means; undefined if there is no such role. */
+  /** Resolves a roleRef to its rules; undefined if the role does not exist. */
   rulesOfRef(ref: RoleRef, namespace: string): readonly PolicyRule[] | undefined {
     const role =
       ref.kind === "Role"
@@ -145,18 +145,18 @@ export function appliesTo(subjects: readonly Subject[] | undefined, user: User, 
   return false;
 }
 
-export function ruleAllows(rule: PolicyRule, asked: AuthorizationAttributes): boolean {
-  return ruleFits(rule, asked) && nameFits(rule, asked);
+export function ruleAllows(rule: PolicyRule, attrs: AuthorizationAttributes): boolean {
+  return ruleFits(rule, attrs) && nameFits(rule, attrs);
 }
 
 /** Like `ruleAllows`, but ignores the object's name. */
-function ruleFits(rule: PolicyRule, asked: AuthorizationAttributes): boolean {
-  if (!rule.verbs.includes("*") && !rule.verbs.includes(asked.verb)) return false;
-  if (!asked.isResource) return rule.nonResourceURLs?.some((url) => pathMatches(url, asked.path)) ?? false;
+function ruleFits(rule: PolicyRule, attrs: AuthorizationAttributes): boolean {
+  if (!rule.verbs.includes("*") && !rule.verbs.includes(attrs.verb)) return false;
+  if (!attrs.isResource) return rule.nonResourceURLs?.some((url) => pathMatches(url, attrs.path)) ?? false;
   const { apiGroups, resources } = rule;
   if (apiGroups === undefined || resources === undefined) return false;
-  if (!apiGroups.includes("*") && !apiGroups.includes(asked.group)) return false;
-  return resourceMatches(resources, asked);
+  if (!apiGroups.includes("*") && !apiGroups.includes(attrs.group)) return false;
+  return resourceMatches(resources, attrs);
 }
 
 function nameFits(
@@ -166,8 +166,8 @@ function nameFits(
   return !isResource || resourceNames.length === 0 || resourceNames.includes(name);
 }
 
-function resourceMatches(resources: readonly string[], asked: AuthorizationAttributes): boolean {
-  const { resource, subresource } = asked;
+function resourceMatches(resources: readonly string[], attrs: AuthorizationAttributes): boolean {
+  const { resource, subresource } = attrs;
   for (const allowed of resources) {
     if (allowed === "*") return true;
     if (subresource === "") {

@@ -1,6 +1,6 @@
 /**
- * The short form in which built-in roles are written. A role is `[namespace/]name`, then one indented line for each
- * rule: `verbs groups: resources =names`, or `verbs paths`. A line that is indented further goes on with the last.
+ * A compact notation for built-in roles. A role is `[namespace/]name`, then one indented line per rule: `verbs groups:
+ * resources =names`, or `verbs paths`. Deeper indentation continues the previous line.
  */
 import { compareText } from "../../../shared/text/compare";
 import { splitKey } from "../../api/objects/meta";
@@ -8,7 +8,7 @@ import type { PolicyRule } from "../../api/types";
 
 export interface NamedRules {
   readonly name: string;
-  /** `""`: a ClusterRole. */
+  /** Empty for a ClusterRole. */
   readonly namespace: string;
   readonly rules: readonly PolicyRule[];
 }

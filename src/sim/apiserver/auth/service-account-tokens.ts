@@ -1,6 +1,6 @@
 /**
- * Tokens of ServiceAccounts (`pkg/serviceaccount/{jwt,claims}.go`): signed with a key that all API servers share, and
- * valid as long as what they are bound to exists.
+ * ServiceAccount tokens (`pkg/serviceaccount/{jwt,claims}.go`). They are signed with a key that all API servers share,
+ * and are valid only while the bound object exists.
  */
 import { err, ok, type Result } from "../../../shared/result";
 import { nodes } from "../../api/kinds/node";
@@ -19,7 +19,7 @@ import { serviceAccountUser, type User } from "./user";
 
 export const ISSUER = "https://kubernetes.default.svc.cluster.local";
 
-/** Seconds that the clock of who gave a token out may be ahead. */
+/** Allowed clock skew of the issuer, in seconds. */
 const LEEWAY = 60;
 
 export interface BoundPod {
@@ -28,7 +28,7 @@ export interface BoundPod {
   readonly node?: string;
 }
 
-/** What else a token may be bound to, by kind. */
+/** A bound object other than a pod. */
 export interface BoundObject {
   readonly kind: "secret" | "node";
   readonly name: string;
@@ -72,7 +72,7 @@ export class ServiceAccountTokens {
   readonly #key: string;
   readonly #verifyingKeys: readonly string[];
   readonly #caches: Caches;
-  /** Tokens whose signature was checked, with the user that they stand for. */
+  /** Cache of verified tokens and their users. */
   readonly #verified = new Map<string, Verified>();
 
   constructor(key: string, caches: Caches, verifyingKeys: readonly string[] = [key]) {
@@ -81,7 +81,7 @@ export class ServiceAccountTokens {
     this.#caches = caches;
   }
 
-  /** A new token; times in virtual microseconds. */
+  /** Issues a token. Times are in virtual microseconds. */
   issue(subject: TokenSubject, audiences: readonly string[], now: Micros, expires: Micros): string {
     const { namespace, name, uid, pod, object } = subject;
     const nodeUid = this.#caches.find(nodes, "", pod?.node ?? "")?.metadata.uid;
@@ -94,7 +94,7 @@ export class ServiceAccountTokens {
     };
     const seconds = EPOCH_SECONDS + Math.floor(now / SECOND);
     const end = EPOCH_SECONDS + Math.floor(expires / SECOND);
-    // The token that every pod gets is due after an hour, but good for a year.
+    // The default pod token should be refreshed after an hour, but its expiration is extended to a year.
     const isExtended =
       pod !== undefined && end - seconds === TOKEN_SECONDS && audiences.every((one) => one === ISSUER);
     const claims: Claims = {
@@ -110,7 +110,7 @@ export class ServiceAccountTokens {
     return signClaims(this.#key, claims);
   }
 
-  /** The user behind a token, or why it is good no more; undefined if it is none of ours. */
+  /** Returns the token's user or a validation error; undefined if the token is not recognized. */
   authenticate(token: string, now: Micros): Result<User, string> | undefined {
     const verified = this.#verify(token);
     if (verified === undefined) return undefined;
@@ -148,7 +148,7 @@ export class ServiceAccountTokens {
     const known = this.#verified.get(token);
     if (known !== undefined) return known;
     const claims = this.#claimsOf(token) as Claims | undefined;
-    // Those that lie in Secrets are good for as long as they lie there: the authenticator knows them.
+    // The authenticator handles legacy tokens, which are valid while their Secret exists.
     if (claims?.["kubernetes.io"] === undefined) return undefined;
     const verified = { claims, user: userOf(claims) };
     if (this.#verified.size > 4096) this.#verified.clear();

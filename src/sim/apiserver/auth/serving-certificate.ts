@@ -31,7 +31,7 @@ export function loadServingCertificate(
   const left = fromUnix(notAfter) - kernel.now;
   const note = (hasEnded: boolean): void => kernel.faults.note("certificate-expired", host.name, hasEnded);
   note(left < 0);
-  // No session lasts for a year.
+  // Skip the timer for the default one-year expiry, which no session reaches.
   if (left >= 0 && notAfter < FIRST_YEAR.notAfter) process.after(left, note, true);
   return {
     ...validity,

@@ -1,8 +1,8 @@
 import { EVENTS, parseRoles } from "./role-notation";
 
 /**
- * The roles of people and components, as a real server of 1.34 has them. Newer are `events.k8s.io` for view, edit and
- * nodes (1.35), and `resourceclaims/binding` (1.36). The last role comes with the cloud provider.
+ * User-facing and component roles. Matches 1.34, plus `events.k8s.io` for view, edit and nodes (1.35) and
+ * `resourceclaims/binding` (1.36). The cloud provider installs the last role.
  */
 export const SYSTEM_ROLES = parseRoles(`
 cluster-admin

@@ -44,8 +44,8 @@ function userOf(token: string, now: number) {
 const SUBJECT = { namespace: "ns", name: "robot", uid: "sa-uid" };
 const POD = { name: "p", uid: "pod-uid", node: "n1" };
 
-describe("a token of a ServiceAccount", () => {
-  it("stands for it until it runs out", () => {
+describe("a ServiceAccount token", () => {
+  it("authenticates as the ServiceAccount until it expires", () => {
     const token = tokens.issue(SUBJECT, ["a"], 5 * SECOND, 605 * SECOND);
     expect(token.split(".")).toHaveLength(3);
     expect(userOf(token, 600 * SECOND)).toMatchObject({
@@ -56,7 +56,7 @@ describe("a token of a ServiceAccount", () => {
     expect(userOf(token, 605 * SECOND)).toBeUndefined();
   });
 
-  it("says why it is good no more", () => {
+  it("reports why it is no longer valid", () => {
     const token = tokens.issue({ ...SUBJECT, pod: POD }, [], 0, 600 * SECOND);
     const why = (): string => new Authenticator(caches, tokens, []).tokenError(token, 0);
     put(pods, "p", undefined);
@@ -65,7 +65,7 @@ describe("a token of a ServiceAccount", () => {
     expect(why()).toBe('[invalid bearer token, serviceaccounts "robot" not found]');
   });
 
-  it("has a name of its own, and says from when on it holds", () => {
+  it("has a unique ID and a not-before time", () => {
     const claimsAt = (now: number) =>
       JSON.parse(decodeBase64Url(tokens.issue(SUBJECT, [], now, 600 * SECOND).split(".")[1] ?? "") ?? "");
     const [first, second] = [claimsAt(7 * SECOND), claimsAt(7 * SECOND + 1)];
@@ -76,7 +76,7 @@ describe("a token of a ServiceAccount", () => {
     expect(user?.extra).toEqual({ "authentication.kubernetes.io/credential-id": [`JTI=${first.jti}`] });
   });
 
-  it("is known to every server that has the key, and to no other", () => {
+  it("is accepted only by servers that have the signing key", () => {
     const token = tokens.issue(SUBJECT, [], 0, 600 * SECOND);
     expect(new ServiceAccountTokens("key", caches).authenticate(token, 0)).toMatchObject({
       value: { uid: "sa-uid" },
@@ -84,7 +84,7 @@ describe("a token of a ServiceAccount", () => {
     expect(new ServiceAccountTokens("other", caches).authenticate(token, 0)).toBeUndefined();
   });
 
-  it("says which pod and node it is for, and dies with the pod", () => {
+  it("identifies its pod and node, and is invalidated when the pod is deleted", () => {
     const token = tokens.issue({ ...SUBJECT, pod: POD }, [], 0, 600 * SECOND);
     expect(userOf(token, 0)?.extra).toMatchObject({
       "authentication.kubernetes.io/pod-name": ["p"],
@@ -94,7 +94,7 @@ describe("a token of a ServiceAccount", () => {
     expect(userOf(token, 0)).toBeUndefined();
   });
 
-  it("dies with the secret that it is bound to", () => {
+  it("is invalidated when its bound Secret is deleted", () => {
     put(secrets, "s", { metadata: { uid: "secret-uid" } });
     const object = { kind: "secret", name: "s", uid: "secret-uid" } as const;
     const token = tokens.issue({ ...SUBJECT, object }, [], 0, 600 * SECOND);
@@ -103,13 +103,13 @@ describe("a token of a ServiceAccount", () => {
     expect(userOf(token, 0)).toBeUndefined();
   });
 
-  it("is void once the account was made anew", () => {
+  it("is invalidated when the ServiceAccount is recreated", () => {
     const token = tokens.issue(SUBJECT, [], 0, 600 * SECOND);
     put(serviceAccounts, "robot", { metadata: { uid: "another" } });
     expect(userOf(token, 0)).toBeUndefined();
   });
 
-  it("cannot be changed", () => {
+  it("is rejected if tampered with", () => {
     const [head, body, signature] = tokens.issue(SUBJECT, [], 0, 600 * SECOND).split(".") as [
       string,
       string,
@@ -125,7 +125,7 @@ describe("a token of a ServiceAccount", () => {
 
 describe("the authenticator", () => {
   const jane = { token: "jane-token", user: "jane", groups: ["team"] };
-  const ask = (authorization?: string, identity?: unknown) =>
+  const authenticate = (authorization?: string, identity?: unknown) =>
     new Authenticator(caches, tokens, [jane]).authenticate(identity, authorization, 0);
 
   it.each<[string | undefined, string | undefined]>([
@@ -135,18 +135,18 @@ describe("the authenticator", () => {
     ["Bearer wrong", undefined],
     ["Basic YTpi", "system:anonymous"],
   ])("%s is %s", (authorization, name) => {
-    expect(ask(authorization)?.name).toBe(name);
+    expect(authenticate(authorization)?.name).toBe(name);
   });
 
-  it("takes a certificate before a token, and adds that it knows who it is", () => {
+  it("prefers a certificate over a token, and adds system:authenticated", () => {
     const certificate = { commonName: "system:kube-scheduler", organizations: ["ops"] };
-    expect(ask("Bearer wrong", certificate)).toMatchObject({
+    expect(authenticate("Bearer wrong", certificate)).toMatchObject({
       name: "system:kube-scheduler",
       groups: ["ops", "system:authenticated"],
     });
   });
 
-  it("takes the token in a Secret of its ServiceAccount while it lies there", () => {
+  it("accepts a legacy token while its Secret exists", () => {
     const authenticator = new Authenticator(caches, tokens, []);
     const annotations = {
       "kubernetes.io/service-account.name": "robot",
@@ -161,7 +161,7 @@ describe("the authenticator", () => {
   });
 });
 
-it.each(["", "a", "ab", "abc", '{"v":1}', "\u0000\u00ff~"])("base64url keeps %j", (text) => {
+it.each(["", "a", "ab", "abc", '{"v":1}', "\u0000\u00ff~"])("base64url round-trips %j", (text) => {
   expect(encodeBase64Url(text)).toBe(Buffer.from(text, "latin1").toString("base64url"));
   expect(decodeBase64Url(encodeBase64Url(text))).toBe(text);
   expect(decodeBase64Url(Buffer.from(text, "latin1").toString("base64"))).toBe(text);

@@ -29,7 +29,7 @@ export const ANONYMOUS: User = makeUser("system:anonymous", [UNAUTHENTICATED]);
 /** The API server itself, when it writes its own objects. */
 export const LOOPBACK: User = makeUser("system:apiserver", [MASTERS, AUTHENTICATED]);
 
-/** The node whose kubelet a user is; undefined for everyone else. */
+/** Returns the node name if the user is a kubelet, otherwise undefined. */
 export function nodeOf(user: User): string | undefined {
   if (!user.name.startsWith(NODE_PREFIX) || !user.groups.includes(NODES)) return undefined;
   return user.name.slice(NODE_PREFIX.length);

@@ -2,7 +2,7 @@ import type { WatchEvent } from "../../api/requests/http";
 import type { ApiObject } from "../../api/types";
 import type { Micros } from "../../kernel/time";
 
-/** A change of one object as the watch cache remembers it. */
+/** A change to one object in the watch cache. */
 export interface CacheEvent {
   readonly type: "ADDED" | "MODIFIED" | "DELETED";
   /** The new state; for DELETED the last one, with the revision of the deletion. */
@@ -11,8 +11,8 @@ export interface CacheEvent {
   readonly prev: ApiObject | undefined;
   readonly revision: number;
   readonly at: Micros;
-  /** Serves heartbeats and the like. */
+  /** True for background traffic such as heartbeats. */
   readonly quiet: boolean;
-  /** What watchers without a selector get: one record for all of them. */
+  /** The watch event shared by all watchers without a selector. */
   readonly wire: WatchEvent;
 }

@@ -23,10 +23,10 @@ const NAME = "metadata.name";
 
 export class Cacher {
   readonly def: ResourceDefinition;
-  /** Keys of this resource in etcd begin with it. */
+  /** The resource's etcd key prefix. */
   readonly prefix: string;
   readonly history = new EventHistory();
-  /** Called after each change; for indexes that the server keeps of a resource. */
+  /** Called after each change, to maintain derived indexes. */
   readonly listeners: ((event: CacheEvent) => void)[] = [];
   readonly #objects: Objects = new Map();
   readonly #byTrigger = new Map<string, Objects>();
@@ -60,13 +60,13 @@ export class Cacher {
     return this.#objects.get(this.prefix + joinKey(namespace, name));
   }
 
-  /** All objects in order of their keys. Do not change the list. */
+  /** Returns all objects, sorted by key. Callers must not mutate the list. */
   all(): readonly ApiObject[] {
     if (this.#sorted === undefined) this.#sorted = inKeyOrder(this.#objects);
     return this.#sorted;
   }
 
-  /** The objects that a selection picks, in order of their keys. */
+  /** Returns the matching objects, sorted by key. */
   list(selection: Selection): readonly ApiObject[] {
     const { namespace, wholeNamespace } = selection;
     const indexKey = this.indexKeyOf(selection);
@@ -80,17 +80,17 @@ export class Cacher {
     return wholeNamespace ? pool : pool.filter((obj) => selection.matches(obj));
   }
 
-  /** The objects whose trigger field has this value, in the order in which they came to have it. */
+  /** Returns the objects whose trigger field has this value, in insertion order. */
   withTrigger(value: string): Iterable<ApiObject> {
     return this.#byTrigger.get(value)?.values() ?? [];
   }
 
-  /** The objects of a namespace, in the order in which they came. */
+  /** Returns the objects in a namespace, in insertion order. */
   inNamespace(namespace: string): Iterable<ApiObject> {
     return this.#ofNamespace(namespace)?.values() ?? [];
   }
 
-  /** The value by which a watch or list can be narrowed; undefined when it pins none. */
+  /** Returns the index key for a list or watch; undefined if the index does not apply. */
   indexKeyOf(selection: Selection): string | undefined {
     const { triggerField, namespaced } = this.def;
     if (triggerField === undefined || selection.fields === undefined) return undefined;
@@ -148,11 +148,11 @@ export class Cacher {
       this.apply(key, object, revision, at, false);
     }
     for (const key of before.keys()) this.apply(key, undefined, revision, at, false);
-    // What the list brought is no history that a watch could begin in.
+    // A watch cannot resume from the synthetic events of a relist.
     this.history.reset(revision);
   }
 
-  /** Takes in a change from etcd: the new state of a key, or undefined for its deletion. */
+  /** Applies a change from etcd. `object` is undefined for a deletion. */
   apply(key: string, object: ApiObject | undefined, revision: number, at: Micros, quiet: boolean): void {
     const prev = this.#objects.get(key);
     if (object === undefined && prev === undefined) return;

@@ -8,9 +8,9 @@ import { Cacher } from "./cacher";
 export class Caches {
   readonly #byResource = new Map<ResourceDefinition, Cacher>();
   readonly #byPrefix = new Map<string, Cacher>();
-  /** Caches of custom kinds by the name of their definition. */
+  /** Custom resource caches by CRD name. */
   readonly #custom = new Map<string, Cacher>();
-  /** The same by all definitions that were ever made of them, as requests may still hold old ones. */
+  /** The same caches by definition, including outdated ones that in-flight requests may hold. */
   readonly #ofCustom = new WeakMap<ResourceDefinition, Cacher>();
 
   constructor() {
@@ -22,7 +22,7 @@ export class Caches {
     }
   }
 
-  /** The cache of a resource; of the one whose storage it shares, if it does. */
+  /** Returns a resource's cache. Resources that share storage share a cache. */
   of(def: ResourceDefinition): Cacher {
     const own = this.#byResource.get(def) ?? this.#ofCustom.get(def);
     return own ?? assertDefined(this.#byResource.get(hubOf(def)), `${def.resource} is not stored`);
@@ -37,7 +37,7 @@ export class Caches {
     return [...this.#byResource.values(), ...this.#custom.values()];
   }
 
-  /** Makes the cache of a custom kind, unless it is there, and files the definitions of its versions. */
+  /** Creates a custom resource's cache if needed, and registers its versions. */
   addCustom(name: string, definitions: readonly ResourceDefinition[]): void {
     const [first] = definitions;
     if (first === undefined) return;
@@ -53,7 +53,7 @@ export class Caches {
     }
   }
 
-  /** Forgets the cache of a custom kind; its watches end. */
+  /** Removes a custom resource's cache and closes its watches. */
   removeCustom(name: string): void {
     const cacher = this.#custom.get(name);
     if (cacher === undefined) return;
@@ -71,7 +71,7 @@ export class Caches {
     return this.#byPrefix.get(key.slice(0, key.indexOf("/", second + 1) + 1));
   }
 
-  /** Watches of all resources. */
+  /** The number of watches across all resources. */
   get watchers(): number {
     let total = 0;
     for (const cacher of this.all()) total += cacher.watchers;

@@ -46,13 +46,13 @@ describe("EventHistory", () => {
     expect(few.since(revision)?.map((e) => e.revision)).toEqual(wanted);
   });
 
-  it("keeps a hundred events however old they are", () => {
+  it("keeps 100 events regardless of age", () => {
     const slow = history(Array.from({ length: 100 }, (_, i) => [11 + i, i * 1000] as const));
     expect(slow.size).toBe(100);
     expect(slow.floor).toBe(10);
   });
 
-  it("keeps all that is younger than the window, and forgets the rest", () => {
+  it("keeps events within the window and evicts older ones", () => {
     const busy = history(Array.from({ length: 1000 }, (_, i) => [11 + i, i] as const));
     expect(busy.size).toBe(100);
     const burst = history(Array.from({ length: 1000 }, (_, i) => [11 + i, i / 20] as const));
@@ -62,7 +62,7 @@ describe("EventHistory", () => {
     expect(busy.since(busy.floor)).toHaveLength(100);
   });
 
-  it("answers right after its array was moved", () => {
+  it("returns the right events after compacting its array", () => {
     const long = history(Array.from({ length: 5000 }, (_, i) => [11 + 2 * i, i] as const));
     const last = 11 + 2 * 4999;
     expect(long.since(last - 20)?.map((e) => e.revision)).toHaveLength(10);

@@ -1,7 +1,7 @@
 import { SECOND, type Micros } from "../../kernel/time";
 import type { CacheEvent } from "./cache-event";
 
-/** At least this many events are remembered, and all that are younger than the window, up to a limit. */
+/** The minimum capacity. Events within the time window are also kept, up to `MAX_EVENTS`. */
 const MIN_EVENTS = 100;
 const MAX_EVENTS = 102_400;
 const WINDOW: Micros = 75 * SECOND;
@@ -24,7 +24,7 @@ export class EventHistory {
     return this.#events.length - this.#head;
   }
 
-  /** Forgets everything: the cache was filled anew as of `revision`. */
+  /** Clears the history after a relist at `revision`. */
   reset(revision: number): void {
     this.#events = [];
     this.#head = 0;
@@ -46,7 +46,7 @@ export class EventHistory {
     }
   }
 
-  /** The events after `revision`; undefined when some of them are forgotten. */
+  /** Returns the events after `revision`; undefined if some have been evicted. */
   since(revision: number): readonly CacheEvent[] | undefined {
     if (revision < this.#floor) return undefined;
     const events = this.#events;

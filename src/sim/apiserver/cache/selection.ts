@@ -11,7 +11,7 @@ export class Selection {
   readonly namespace: string;
   readonly labels: Selector | undefined;
   readonly fields: FieldSelector | undefined;
-  /** Nothing to check of an object but its namespace. */
+  /** True if only the namespace needs checking. */
   readonly wholeNamespace: boolean;
 
   constructor(namespace: string, labels?: Selector, fields?: FieldSelector) {
@@ -29,7 +29,7 @@ export class Selection {
   }
 }
 
-/** Everything in a namespace (`""`: everywhere). */
+/** Selects all objects in a namespace (`""` for all namespaces). */
 export function selectAll(namespace = ""): Selection {
   return new Selection(namespace);
 }

@@ -1,20 +1,18 @@
-/**
- * Ends watches at their deadlines and sends bookmarks about once a minute. All that are due in a second share a timer.
- */
+/** Ends watches at their deadlines and sends bookmarks about once a minute. Timers are bucketed by second. */
 import type { Process } from "../../kernel/process";
 import { MINUTE, SECOND } from "../../kernel/time";
 import type { Watcher } from "./watcher";
 
 const BOOKMARK_PERIOD = 1 * MINUTE;
-/** The last bookmark comes so long before the end: the next watch begins there. */
+/** A final bookmark is sent this long before the deadline, so that the next watch can resume from it. */
 const LAST_BOOKMARK = 2 * SECOND;
-/** So often it is seen whether anybody still listens. */
+/** The interval for checking that the client is still connected. */
 const LOOK_PERIOD = 30 * MINUTE;
 
 export class WatchClock {
   readonly #process: Process;
   readonly #revision: () => number;
-  /** By the second at which something is due. */
+  /** Watchers by the second in which they are next due. */
   readonly #due = new Map<number, Watcher[]>();
 
   constructor(process: Process, revision: () => number) {
@@ -40,7 +38,7 @@ export class WatchClock {
   #tick(second: number): void {
     const due = this.#due.get(second) ?? [];
     this.#due.delete(second);
-    // Time alone has brought it, not the watch that was the first to be due.
+    // The timer is shared, so do not attribute it to the watch that scheduled it.
     this.#process.kernel.follow(0);
     for (const watcher of due) this.#serve(watcher);
   }

@@ -1,9 +1,8 @@
 /**
- * Feeds the watch caches from one etcd watch over all keys: read everything once, then follow. When the stream
- * breaks it is taken up where it stopped; everything is read again when etcd has compacted that away, or has had no
- * leader for 30 s.
- * (Upstream has a reflector per resource, all over one gRPC stream.) As all changes come in one order, the feed's
- * revision is that of every cache, which is what consistent reads from the cache wait for.
+ * Feeds the watch caches by listing, then watching all etcd keys. A broken stream resumes from the last revision. The
+ * feed relists if that revision is compacted, or if etcd has had no leader for 30 s. (Upstream has a reflector per
+ * resource, all over one gRPC stream.) Changes are totally ordered, so all caches share the feed's revision, which
+ * consistent reads wait for.
  */
 import { assert } from "../../../shared/assert";
 import { klog } from "../../api/klog";
@@ -87,7 +86,7 @@ export class WatchFeed {
     return tooManyRequests("storage is (re)initializing", Math.min(Math.floor(seconds), RETRY_AFTER_MAX));
   }
 
-  /** Follows etcd for ever. */
+  /** Runs the list-and-watch loop. */
   *run(): Task {
     let delay = RETRY_MIN;
     let filled = false;
@@ -127,7 +126,7 @@ export class WatchFeed {
   *#fill(): Task<boolean> {
     const filled = new Set<Cacher>();
     let revision = 0;
-    // The definitions that the first look brings may add caches: those are read as of the same revision.
+    // CRDs in the first pass may add caches, which are then listed at the same revision.
     for (;;) {
       const open = [...this.#caches.all()].filter((cacher) => !filled.has(cacher));
       if (open.length === 0) break;
@@ -143,7 +142,7 @@ export class WatchFeed {
     return true;
   }
 
-  /** Reads some resources as of a revision (0: the newest); gives the revision, undefined when that failed. */
+  /** Lists resources at a revision (0 for the latest). Returns the revision, or undefined on failure. */
   *#fillThese(open: readonly Cacher[], at: number): Task<number | undefined> {
     const lists: { cacher: Cacher; entries: readonly KeyValue[] }[] = [];
     let revision = at;
@@ -192,7 +191,7 @@ export class WatchFeed {
     klog(this.#process, "W", where, text);
   }
 
-  /** Applies events until the stream ends; true when what is missing can only be read anew. */
+  /** Applies events until the stream ends. Returns true if a relist is needed. */
   *#follow(watch: EtcdWatch): Task<boolean> {
     for (;;) {
       const item = yield* watch.next();
@@ -213,7 +212,7 @@ export class WatchFeed {
     }
   }
 
-  /** Bears "no leader" for a while. Then all watches end, so that nobody takes an old state for the newest. */
+  /** Tolerates "no leader" for a limited time, then closes all watches so that clients do not rely on stale data. */
   #givesUp(): boolean {
     const { now } = this.#kernel;
     this.#noLeaderSince ??= now;

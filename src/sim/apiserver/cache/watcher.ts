@@ -14,7 +14,7 @@ export type Presenter = (obj: ApiObject) => unknown;
 export interface WatcherOptions {
   readonly selection: Selection;
   readonly present: Presenter | undefined;
-  /** Takes the events instead of the client, and passes them on. */
+  /** Intercepts events and forwards them to the client. */
   readonly relay?: Pick<Exchange, "push"> | undefined;
   readonly bookmarks: boolean;
   /** Events up to this revision are not sent. */
@@ -23,15 +23,15 @@ export interface WatcherOptions {
 }
 
 /**
- * One client's watch (apiserver `pkg/storage/cacher/cache_watcher.go`). Sees the events of its cache; an object
- * that begins to match the selectors is ADDED to it, one that stops is DELETED.
+ * One client's watch (apiserver `pkg/storage/cacher/cache_watcher.go`). An object that starts matching the selectors is
+ * sent as ADDED, and one that stops matching as DELETED.
  */
 export class Watcher implements Waiter {
   readonly exchange: Exchange;
   readonly selection: Selection;
   readonly bookmarks: boolean;
   readonly deadline: Micros;
-  /** Key of the cache's index under which it is filed; undefined: it sees every event. */
+  /** The watcher's key in the cache index; undefined if it receives every event. */
   readonly indexKey: string | undefined;
   readonly #cacher: Cacher;
   readonly #present: Presenter | undefined;
@@ -50,7 +50,7 @@ export class Watcher implements Waiter {
     this.indexKey = cacher.indexKeyOf(options.selection);
   }
 
-  /** Sends an event if it concerns this client. */
+  /** Sends an event if it matches this watch. */
   offer(event: CacheEvent): void {
     if (event.revision <= this.#after) return;
     const { selection } = this;
@@ -70,7 +70,7 @@ export class Watcher implements Waiter {
     }
   }
 
-  /** Sends what exists already. */
+  /** Sends a synthetic ADDED event for an existing object. */
   sendInitial(obj: ApiObject): void {
     this.#send("ADDED", obj, undefined, undefined);
   }
@@ -84,7 +84,7 @@ export class Watcher implements Waiter {
     this.#out.push({ type: "BOOKMARK", object }, initialEventsEnd ? undefined : true);
   }
 
-  /** The client has gone: no more is sent. */
+  /** Stops the watch when the client disconnects. */
   settled(): void {
     this.#cacher.removeWatcher(this);
   }
@@ -105,7 +105,7 @@ export class Watcher implements Waiter {
   }
 }
 
-/** A state of the past as it is shown when the object left a selection at `revision`. */
+/** Returns the previous object with the revision at which it stopped matching. */
 function withRevision(obj: ApiObject | undefined, revision: number): ApiObject {
   const known = obj as ApiObject;
   return { ...known, metadata: { ...known.metadata, resourceVersion: String(revision) } };

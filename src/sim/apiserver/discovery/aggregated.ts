@@ -13,7 +13,7 @@ export function aggregatedType(version: AggregatedVersion): string {
   return `application/json;g=apidiscovery.k8s.io;v=${version};as=APIGroupDiscoveryList`;
 }
 
-/** Documents of both versions have the same members. */
+/** Builds the document, whose fields are the same in both API versions. */
 export function aggregatedDiscovery(
   version: AggregatedVersion,
   resources: readonly ResourceDefinition[],

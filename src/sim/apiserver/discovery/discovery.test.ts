@@ -12,9 +12,9 @@ type Doc = Record<string, any>;
 const V2 = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
 const V2BETA1 = "application/json;g=apidiscovery.k8s.io;v=v2beta1;as=APIGroupDiscoveryList";
 
-const ask = (path: string, headers = {}, of = resources): ApiResponse | undefined =>
+const request = (path: string, headers = {}, of = resources): ApiResponse | undefined =>
   discoveryResponse(of, { method: "GET", path, query: {}, headers, body: undefined }, KUBERNETES_VERSION);
-const body = (path: string, headers = {}, of = resources): Doc => ask(path, headers, of)?.body as Doc;
+const body = (path: string, headers = {}, of = resources): Doc => request(path, headers, of)?.body as Doc;
 
 describe("aggregatedVersion", () => {
   it.each<[string, string | undefined]>([
@@ -34,7 +34,7 @@ describe("aggregatedVersion", () => {
 });
 
 describe("compareVersions", () => {
-  it("puts the most wanted first", () => {
+  it("sorts by descending priority", () => {
     const versions = ["v1alpha1", "foo", "v2beta1", "v1", "v10", "v2", "bar", "v1beta2", "v1beta10"];
     expect(versions.toSorted(compareVersions)).toEqual([
       "v10",
@@ -51,7 +51,7 @@ describe("compareVersions", () => {
 });
 
 describe("groupsOf", () => {
-  it("puts custom groups after upstream's, and aggregated ones last", () => {
+  it("orders groups as built-in, custom, then aggregated", () => {
     const named = (group: string, version = "v1") =>
       defineResource({ group, version, kind: "X", resource: "xs", namespaced: true });
     const list = ["metrics.k8s.io", "z.example.com", "batch", "apps", "a.example.com", ""].map((g) =>
@@ -70,7 +70,7 @@ describe("groupsOf", () => {
 });
 
 describe("discoveryResponse", () => {
-  it("gives the same resources in both forms", () => {
+  it("lists the same resources in legacy and aggregated discovery", () => {
     const items = [
       ...body("/api", { accept: V2 })["items"],
       ...body("/apis", { accept: V2 })["items"],
@@ -96,10 +96,10 @@ describe("discoveryResponse", () => {
   it.each<[string, string]>([
     [V2, "apidiscovery.k8s.io/v2"],
     [V2BETA1, "apidiscovery.k8s.io/v2beta1"],
-  ])("names the version that was asked for: %s", (accept, apiVersion) => {
-    const answer = ask("/apis", { accept });
-    expect(answer?.headers["content-type"]).toBe(accept);
-    expect(answer?.body).toMatchObject({ kind: "APIGroupDiscoveryList", apiVersion });
+  ])("responds in the requested version: %s", (accept, apiVersion) => {
+    const response = request("/apis", { accept });
+    expect(response?.headers["content-type"]).toBe(accept);
+    expect(response?.body).toMatchObject({ kind: "APIGroupDiscoveryList", apiVersion });
   });
 
   it("describes a resource and its subresources", () => {
@@ -129,7 +129,7 @@ describe("discoveryResponse", () => {
     });
   });
 
-  it("answers plainly whoever asks for nothing else", () => {
+  it("serves legacy discovery by default", () => {
     expect(body("/api")).toMatchObject({ kind: "APIVersions", versions: ["v1"] });
     expect(body("/apis")).toMatchObject({ kind: "APIGroupList", apiVersion: "v1" });
     expect(body("/apis/apps")).toMatchObject({
@@ -140,13 +140,13 @@ describe("discoveryResponse", () => {
     expect(body("/apis/apps/v1/")).toEqual(body("/apis/apps/v1"));
     expect(body("/version")).toMatchObject({ major: "1", gitVersion: KUBERNETES_VERSION });
     expect(body("/")["paths"]).toContain("/openapi/v3");
-    expect(ask("/apis/nothing")).toBeUndefined();
+    expect(request("/apis/nothing")).toBeUndefined();
   });
 
-  it("does not repeat what a client has, and tells it of new kinds", () => {
-    const etag = ask("/apis", { accept: V2 })?.headers["etag"] ?? "";
+  it("returns 304 for a matching ETag until a kind is added", () => {
+    const etag = request("/apis", { accept: V2 })?.headers["etag"] ?? "";
     const headers = { accept: V2, "if-none-match": etag };
-    expect(ask("/apis", headers)).toMatchObject({ status: 304, body: undefined });
+    expect(request("/apis", headers)).toMatchObject({ status: 304, body: undefined });
     const custom = defineResource({
       group: "example.com",
       version: "v1",
@@ -154,7 +154,7 @@ describe("discoveryResponse", () => {
       resource: "xs",
       namespaced: true,
     });
-    expect(ask("/apis", headers, [...resources, custom])).toMatchObject({ status: 200 });
+    expect(request("/apis", headers, [...resources, custom])).toMatchObject({ status: 200 });
     expect(body("/apis/example.com/v1", {}, [...resources, custom])["resources"]).toHaveLength(1);
   });
 });

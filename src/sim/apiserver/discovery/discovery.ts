@@ -18,8 +18,8 @@ interface Documents {
 const known = new WeakMap<readonly ResourceDefinition[], Documents>();
 
 /**
- * The document at the path of a request; undefined where there is none.
- * @param version the server's own
+ * Serves the discovery document at the request path, if any.
+ * @param version the server version
  */
 export function discoveryResponse(
   resources: readonly ResourceDefinition[],
@@ -89,21 +89,21 @@ function aggregatedResponse(
   if (made !== undefined) return made;
   const document = aggregatedDiscovery(version, resources, core);
   const etag = `"${digest(JSON.stringify(document))}"`;
-  const answer = reply(200, document, {
+  const response = reply(200, document, {
     "content-type": aggregatedType(version),
     vary: "Accept",
     etag,
     "cache-control": "public",
   });
-  aggregated.set(key, answer);
-  return answer;
+  aggregated.set(key, response);
+  return response;
 }
 
-/** 304 for a client that has the very document. */
-export function unlessKnown(answer: ApiResponse, headers: ApiRequest["headers"]): ApiResponse {
-  const etag = answer.headers["etag"];
+/** Returns 304 if the client's ETag matches. */
+export function unlessKnown(response: ApiResponse, headers: ApiRequest["headers"]): ApiResponse {
+  const etag = response.headers["etag"];
   const has = (headers["if-none-match"] ?? "").split(",").some((tag) => tag.trim() === etag);
-  if (etag === undefined || !has) return answer;
-  const { "content-type": _type, ...kept } = answer.headers;
+  if (etag === undefined || !has) return response;
+  const { "content-type": _type, ...kept } = response.headers;
   return { status: 304, headers: kept, body: undefined };
 }

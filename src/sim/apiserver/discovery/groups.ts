@@ -8,11 +8,11 @@ import type { ResourceDefinition } from "../../api/resource";
 export interface GroupVersions {
   /** `""` for core. */
   readonly group: string;
-  /** The preferred one first. */
+  /** The preferred version comes first. */
   readonly versions: readonly string[];
 }
 
-/** Upstream's order of the groups that it brings along; then come custom ones, then aggregated ones. */
+/** Built-in groups in upstream's order. Custom groups follow, then aggregated ones. */
 const BUILT_IN = [
   "",
   "apps",
@@ -37,7 +37,7 @@ const BUILT_IN = [
 ];
 const AGGREGATED = new Set(["metrics.k8s.io"]);
 
-/** The groups that some resources are of, with their versions. */
+/** Returns the groups and versions of the resources. */
 export function groupsOf(resources: readonly ResourceDefinition[]): GroupVersions[] {
   const versions = new Map<string, string[]>();
   for (const { group, version } of resources) {
@@ -55,7 +55,7 @@ function rank(group: string): number {
   return at < 0 ? BUILT_IN.length : at;
 }
 
-/** `v10` before `v2` before `v2beta1` before `v1alpha3` before any other text, those by the alphabet. */
+/** Orders `v10`, `v2`, `v2beta1`, `v1alpha3`, then other strings alphabetically. */
 export function compareVersions(a: string, b: string): number {
   const left = versionParts(a);
   const right = versionParts(b);
@@ -79,7 +79,7 @@ function versionParts(version: string): readonly number[] | undefined {
   return [stage === undefined ? STAGES.length : STAGES.indexOf(stage), Number(major), Number(minor ?? 0)];
 }
 
-/** The resources of one group version, by the alphabet. */
+/** Returns the resources of a group version, sorted by name. */
 export function resourcesOf(
   resources: readonly ResourceDefinition[],
   group: string,

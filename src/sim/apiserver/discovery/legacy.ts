@@ -1,15 +1,15 @@
 /**
- * The documents by which clients learn what is served, one for each group and each version (apiserver
- * `pkg/endpoints/discovery`): `/api`, `/apis`, `/api/v1`, `/apis/GROUP`, `/apis/GROUP/VERSION`.
+ * Legacy discovery, with one document per group and version (apiserver `pkg/endpoints/discovery`): `/api`, `/apis`,
+ * `/api/v1`, `/apis/GROUP`, `/apis/GROUP/VERSION`.
  */
 import { compareText } from "../../../shared/text/compare";
 import type { ResourceDefinition, Subresource } from "../../api/resource";
 import { groupsOf, resourcesOf } from "./groups";
 
-/** Paths that are no documents of discovery, for the list of all paths. */
+/** Non-discovery paths to include in the root path listing. */
 const OTHER_PATHS = ["/healthz", "/livez", "/openapi/v2", "/openapi/v3", "/readyz", "/version"];
 
-/** The documents by their paths. */
+/** Builds the discovery documents, keyed by path. */
 export function legacyDocuments(resources: readonly ResourceDefinition[]): ReadonlyMap<string, unknown> {
   const made = new Map<string, unknown>();
   const groups = [];

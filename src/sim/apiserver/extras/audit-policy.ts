@@ -32,14 +32,14 @@ export interface Policy {
   readonly omitManagedFields: boolean;
 }
 
-/** What is to be written of a request. */
+/** The audit settings for one request. */
 export interface AuditDecision {
   readonly level: Level;
   readonly omitted: readonly string[];
   readonly omitManagedFields: boolean;
 }
 
-/** Reads the policy of a file; an error in upstream's words. */
+/** Parses a policy file. Error messages match upstream. */
 export function readPolicy(path: string, files: OwnFiles): Result<Policy, string> {
   const text = files.read(path);
   const fails = (why: string) => err(`loading audit policy file: ${why}`);
@@ -56,32 +56,32 @@ export function readPolicy(path: string, files: OwnFiles): Result<Policy, string
   if (rules.length === 0) return fails(`loaded illegal policy with 0 rules from file ${path}`);
   const read: Rule[] = [];
   for (const [i, rule] of rules.entries()) {
-    const given = isRecord(rule) ? rule : {};
-    const level = LEVELS.find((one) => one === given["level"]);
+    const fields = isRecord(rule) ? rule : {};
+    const level = LEVELS.find((one) => one === fields["level"]);
     if (level === undefined) {
       const known = LEVELS.map((one) => `"${one}"`).join(", ");
-      const named = JSON.stringify(given["level"] ?? "");
+      const named = JSON.stringify(fields["level"] ?? "");
       return fails(`rules[${i}].level: Unsupported value: ${named}: supported values: ${known}`);
     }
-    read.push(ruleOf(level, given));
+    read.push(ruleOf(level, fields));
   }
   const omitManagedFields = value["omitManagedFields"] === true;
   return ok({ rules: read, omitStages: textsIn(value["omitStages"]), omitManagedFields });
 }
 
-/** A rule by the fields that it has; others mean nothing, as upstream goes on without them. */
-function ruleOf(level: Level, given: Readonly<Record<string, unknown>>): Rule {
-  const { omitManagedFields } = given;
+/** Parses a rule, ignoring unknown fields as upstream does. */
+function ruleOf(level: Level, fields: Readonly<Record<string, unknown>>): Rule {
+  const { omitManagedFields } = fields;
   return {
     level,
-    users: textsIn(given["users"]),
-    userGroups: textsIn(given["userGroups"]),
-    verbs: textsIn(given["verbs"]),
-    namespaces: textsIn(given["namespaces"]),
-    nonResourceURLs: textsIn(given["nonResourceURLs"]),
-    omitStages: textsIn(given["omitStages"]),
+    users: textsIn(fields["users"]),
+    userGroups: textsIn(fields["userGroups"]),
+    verbs: textsIn(fields["verbs"]),
+    namespaces: textsIn(fields["namespaces"]),
+    nonResourceURLs: textsIn(fields["nonResourceURLs"]),
+    omitStages: textsIn(fields["omitStages"]),
     ...(typeof omitManagedFields === "boolean" && { omitManagedFields }),
-    resources: recordsIn(given["resources"]).map((one) => ({
+    resources: recordsIn(fields["resources"]).map((one) => ({
       group: typeof one["group"] === "string" ? one["group"] : "",
       resources: textsIn(one["resources"]),
       resourceNames: textsIn(one["resourceNames"]),
@@ -89,7 +89,7 @@ function ruleOf(level: Level, given: Readonly<Record<string, unknown>>): Rule {
   };
 }
 
-/** The first rule that fits decides. */
+/** The first matching rule wins. */
 export function evaluateAuditPolicy(
   policy: Policy,
   served: Pick<ServedRequest, "info" | "user">,
@@ -123,9 +123,9 @@ function fits(rule: Rule, { info, user }: Pick<ServedRequest, "info" | "user">):
 
 function covers(
   { group, resources, resourceNames }: Resources,
-  { group: asked, resource, subresource, name }: ServedRequest["info"],
+  { group: requestGroup, resource, subresource, name }: ServedRequest["info"],
 ): boolean {
-  if (group !== asked) return false;
+  if (group !== requestGroup) return false;
   if (resources.length === 0) return true;
   if (!isIn(resourceNames, name)) return false;
   const whole = subresource === "" ? resource : `${resource}/${subresource}`;

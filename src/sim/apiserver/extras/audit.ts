@@ -16,10 +16,10 @@ import {
 } from "./audit-policy";
 import type { Extras, OwnFiles, ServedRequest } from "./extras";
 
-/** So many events are kept: older ones go, as they do with `--audit-log-maxsize`. */
+/** The maximum number of events. Older ones are dropped, as with `--audit-log-maxsize`. */
 const MAX_LINES = 4000;
 
-/** A file whose lines are written when somebody reads them. */
+/** A log file whose lines are formatted lazily on read. */
 class AuditLog {
   readonly size = 4096;
   #lines: (() => string)[] = [];
@@ -83,7 +83,7 @@ export function readAudit(
 
 const reaches = (level: Level, needed: Level): boolean => LEVELS.indexOf(level) >= LEVELS.indexOf(needed);
 
-/** Fields in the order in which Go writes them. */
+/** Builds an audit event, with fields in Go's serialization order. */
 function eventOf(
   { info, user, request, response, source, asked }: ServedRequest,
   { level, omitManagedFields }: AuditDecision,

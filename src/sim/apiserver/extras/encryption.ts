@@ -11,7 +11,7 @@ const OLD_KMS =
   "KMSv1 is deprecated and will only receive security updates going forward. Use KMSv2 instead.  " +
   "Set --feature-gates=KMSv1=true to use the deprecated KMSv1 feature.";
 const AES = [16, 24, 32];
-/** How long a key may be, in bytes. */
+/** Valid key lengths in bytes, by provider. */
 const SIZES: Readonly<Record<string, readonly number[]>> = { aescbc: AES, aesgcm: AES, secretbox: [32] };
 
 const KMS: EncryptionKey = { provider: "kms", prefix: "k8s:enc:kms:v2:", secret: "" };
@@ -22,12 +22,12 @@ const WRONG_SECRET: Readonly<Record<string, string>> = {
   secretbox: "output array was not large enough for encryption",
 };
 
-/** Undefined stands for the provider `identity`. */
+/** Undefined represents the `identity` provider. */
 type Keys = readonly (EncryptionKey | undefined)[];
 
 interface Rule {
   readonly resources: readonly string[];
-  /** All of them read; the first one writes. */
+  /** All keys can decrypt; the first one encrypts. */
   readonly keys: Keys;
 }
 
@@ -47,7 +47,7 @@ export function readEncryption(
   if (!rules.ok) return err(`error while parsing file: ${rules.error}`);
   const reloads = /^(?:true|)$/.test(flags.get("encryption-provider-config-automatic-reload") ?? "false");
   let known = { text, rules: rules.value };
-  /** A file that has become wrong changes nothing. */
+  /** Keeps the last valid configuration if the file becomes invalid. */
   const present = (): readonly Rule[] => {
     const now = (reloads ? files.read(path) : undefined) ?? known.text;
     const read = now === known.text ? undefined : rulesOf(files.parse(now));
@@ -56,12 +56,12 @@ export function readEncryption(
   };
   const keysFor = (key: string, { apiVersion }: ApiObject): Keys => {
     const group = apiVersion.includes("/") ? (apiVersion.split("/")[0] ?? "") : "";
-    // `/registry/secrets/…`, and of custom kinds `/registry/example.com/pandas/…`.
+    // Keys look like `/registry/secrets/…`, or `/registry/example.com/pandas/…` for custom resources.
     const [, , first = "", second = ""] = key.split("/");
     const resource = first === group ? second : first;
     const names = new Set([group === "" ? resource : `${resource}.${group}`, `*.${group}`, "*.*"]);
     const matching = present().filter(({ resources }) => resources.some((one) => names.has(one)));
-    // Rules that name a resource alike add up; a later wildcard does not apply to it.
+    // Rules with the same resource name are combined; a later wildcard does not apply.
     const name = matching[0]?.resources.find((one) => names.has(one)) ?? "";
     return matching.flatMap(({ resources, keys }) => (resources.includes(name) ? keys : []));
   };
@@ -92,9 +92,9 @@ function rulesOf(config: unknown): Result<readonly Rule[], string> {
     return err(`no kind "${kind}" is registered for version "apiserver.config.k8s.io/v1"`);
   }
   const rules: Rule[] = [];
-  const given = listIn(config["resources"]);
-  if (given.length === 0) return err("resources: Required value: at least one resource is required");
-  for (const [i, rule] of given.entries()) {
+  const entries = listIn(config["resources"]);
+  if (entries.length === 0) return err("resources: Required value: at least one resource is required");
+  for (const [i, rule] of entries.entries()) {
     const { resources, providers } = isRecord(rule) ? rule : {};
     if (listIn(providers).length === 0)
       return err(`resources[${i}].providers: Required value: at least one provider is required`);

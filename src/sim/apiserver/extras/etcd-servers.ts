@@ -20,10 +20,10 @@ const WHY: Partial<Record<TransportError, string>> = {
   timeout: "i/o timeout",
 };
 
-/** Whom the members' certificates are signed by. */
+/** The CA that signs the members' certificates. */
 const AUTHORITY = "/etc/kubernetes/pki/etcd/ca.crt";
 
-/** undefined: the flags are those of every cluster. */
+/** Returns undefined if the flags have their default values. */
 export function readEtcd(flags: ReadonlyMap<string, string>, files: OwnFiles): Extras["findEtcd"] {
   const trusted = flags.get("etcd-cafile");
   const isTrusted = trusted === undefined || files.read(trusted) === files.read(AUTHORITY);
@@ -65,6 +65,6 @@ function* connectionError(
   if (connection.tlsError !== undefined)
     return `transport: authentication handshake failed: ${connection.tlsError}`;
   if (failed !== undefined) return `${dialing} ${address}: ${WHY[failed] ?? "connect: connection refused"}`;
-  // Members speak to each other on another port, and to nobody else there.
+  // The peer port does not serve clients.
   return port === PORTS.etcd.port ? undefined : "error reading server preface: EOF";
 }

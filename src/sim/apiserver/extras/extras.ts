@@ -19,7 +19,7 @@ export interface ServedRequest {
   readonly info: RequestInfo;
   readonly user: User;
   readonly request: ApiRequest;
-  /** undefined: of a stream, which is over. */
+  /** Undefined for a completed stream. */
   readonly response: ApiResponse | undefined;
   readonly source: string;
   readonly asked: Micros;
@@ -30,11 +30,11 @@ export interface Extras {
   readonly audit?: (process: Process, served: ServedRequest) => void;
   /** `--encryption-provider-config` */
   readonly transformer?: Transformer;
-  /** One of its providers is a plugin, and none listens. */
+  /** True if a KMS provider is configured. No KMS plugin is ever listening. */
   readonly lacksKms?: boolean;
   /** `--etcd-servers`: returns the address of a reachable member, or undefined after giving up. */
   readonly findEtcd?: (process: Process) => Task<string | undefined>;
-  /** `--runtime-config`: kinds that are switched off. */
+  /** `--runtime-config`: disabled resources. */
   readonly unserved?: ReadonlySet<ResourceDefinition>;
   /** `--runtime-config`: the message for versions that are enabled but not simulated. */
   readonly unsimulated?: string | undefined;
@@ -42,7 +42,7 @@ export interface Extras {
   readonly refusesOldTls?: boolean;
   /** `--service-node-port-range` */
   readonly nodePorts?: { readonly first: number; readonly count: number };
-  /** `--event-ttl` in seconds; zero keeps events for ever. */
+  /** `--event-ttl` in seconds; zero disables expiry. */
   readonly eventTtl?: number | undefined;
   readonly tolerationSeconds?: TolerationSeconds;
   /** `--token-auth-file` */
@@ -52,7 +52,10 @@ export interface Extras {
   /** `--authorization-mode=AlwaysAllow` */
   readonly allowsAll?: boolean;
   /** `--enable-admission-plugins`, `--disable-admission-plugins` */
-  readonly plugins?: (usual: readonly AdmissionPlugin[], server: () => Server) => readonly AdmissionPlugin[];
+  readonly plugins?: (
+    defaultPlugins: readonly AdmissionPlugin[],
+    server: () => Server,
+  ) => readonly AdmissionPlugin[];
 }
 
 /** Files as the server sees them from within its container. */

@@ -40,9 +40,9 @@ export function imagePolicy(
     const kept = known.get(key);
     if (kept !== undefined && process.now < kept.until) return ok(kept.status);
     const review = { kind: "ImageReview", apiVersion: "imagepolicy.k8s.io/v1alpha1", spec };
-    const answer = yield* post(process, cluster, review);
-    if (!answer.ok) return answer;
-    const status = at(answer.value, "status");
+    const response = yield* post(process, cluster, review);
+    if (!response.ok) return response;
+    const status = at(response.value, "status");
     const seconds =
       at(status, "allowed") === true ? Number(policy["allowTTL"]) || 300 : Number(policy["denyTTL"]) || 30;
     if (known.size >= MAX_CACHED_RESPONSES) known.clear();

@@ -13,7 +13,7 @@ const isNewPod: AdmissionPlugin["handles"] = (def, subresource, operation) =>
 
 const isPodSpec = (value: unknown): value is PodSpec => isRecord(value) && Array.isArray(value["containers"]);
 
-/** A new pod with another spec; undefined: it is as it was. */
+/** Mutates a new pod's spec, unless `change` returns undefined. */
 function changed(attributes: AdmissionAttributes, change: (spec: PodSpec) => PodSpec | undefined): void {
   const { object } = attributes;
   const spec =
@@ -21,7 +21,7 @@ function changed(attributes: AdmissionAttributes, change: (spec: PodSpec) => Pod
   if (object !== undefined && spec !== undefined) attributes.object = Object.assign({}, object, { spec });
 }
 
-/** Whoever may create a pod with an image has to be allowed to pull it. */
+/** Forces image pulls, so that a pod cannot use a cached image without credentials. */
 const alwaysPullImages: AdmissionPlugin = {
   name: "AlwaysPullImages",
   handles: isNewPod,
@@ -42,7 +42,7 @@ const alwaysDeny: AdmissionPlugin = {
   admit: (attributes) => refuse(attributes, "admission control is denying all modifications"),
 };
 
-/** Makes the namespace that something is created in. */
+/** Creates the request's namespace if it is missing. */
 const namespaceAutoProvision = (server: () => Server): AdmissionPlugin => ({
   name: "NamespaceAutoProvision",
   handles: (def, subresource, operation) => def.namespaced && subresource === "" && operation === "CREATE",
@@ -60,9 +60,9 @@ const podNodeSelector: AdmissionPlugin = {
   handles: isNewPod,
   admit(attributes, { caches }) {
     const holder = caches.find(namespaces, "", attributes.namespace);
-    const asked = holder?.metadata.annotations?.[NODE_SELECTOR] ?? "";
+    const annotation = holder?.metadata.annotations?.[NODE_SELECTOR] ?? "";
     const wanted = new Map(
-      asked.split(",").flatMap((pair) => {
+      annotation.split(",").flatMap((pair) => {
         const [key = "", value = ""] = pair.split("=");
         return key.trim() === "" ? [] : [[key.trim(), value.trim()] as const];
       }),

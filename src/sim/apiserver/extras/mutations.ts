@@ -20,7 +20,7 @@ export function applyMutatingPolicies(
   environment: AdmissionEnvironment,
 ): Verdict {
   const { caches } = environment;
-  // Whoever removes an object leaves nothing to change.
+  // A delete has no object to mutate.
   if (attributes.object === undefined) return undefined;
   for (const { metadata } of caches.of(mutatingAdmissionPolicyBindings).all()) {
     const binding = caches.find(mutatingAdmissionPolicyBindings, "", metadata.name ?? "");
@@ -43,7 +43,7 @@ export function applyMutatingPolicies(
   return undefined;
 }
 
-/** Changes the object by all mutations, each seeing what the one before has made. */
+/** Applies the mutations in order, each to the result of the previous one. */
 function changed(
   spec: Policy,
   param: ApiObject | null,
@@ -51,8 +51,8 @@ function changed(
   environment: AdmissionEnvironment,
 ): Failure | undefined {
   const scope = () => scopeOf(spec, namesOf(param, attributes, environment));
-  const meant = matchesConditions(spec, scope());
-  if (meant !== true) return meant === false ? undefined : meant;
+  const matched = matchesConditions(spec, scope());
+  if (matched !== true) return matched === false ? undefined : matched;
   for (const mutation of spec.mutations ?? []) {
     const { expression = "" } = mutation.applyConfiguration ?? mutation.jsonPatch ?? {};
     const result = celValue(expression, scope());
@@ -64,7 +64,7 @@ function changed(
   return undefined;
 }
 
-/** The object with a change; why there is none. */
+/** Returns the patched object or an error. */
 function patched(
   { def, object }: AdmissionAttributes,
   { patchType }: Mutation,

@@ -1,6 +1,6 @@
-/** The admission plugins that there are (`pkg/kubeapiserver/options/plugins.go`). */
+/** All known admission plugins (`pkg/kubeapiserver/options/plugins.go`). */
 
-/** In the order in which they look at a write; `?`: off unless a flag names it. */
+/** In execution order. `?` marks plugins that are disabled by default. */
 const PLUGINS = (
   "?AlwaysAdmit ?NamespaceAutoProvision NamespaceLifecycle ?NamespaceExists ?LimitPodHardAntiAffinityTopology " +
   "LimitRanger ServiceAccount ?NodeRestriction TaintNodesByCondition ?AlwaysPullImages ?ImagePolicyWebhook " +

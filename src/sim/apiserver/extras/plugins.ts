@@ -15,7 +15,7 @@ const listed = (flags: ReadonlyMap<string, string>, name: string): readonly stri
     .map((one) => one.trim())
     .filter((one) => one !== "");
 
-/** @returns undefined when there is nothing but what every server has */
+/** @returns undefined for the default configuration */
 export function readPlugins(
   flags: ReadonlyMap<string, string>,
   files: OwnFiles,
@@ -35,19 +35,19 @@ export function readPlugins(
     return err(`[${both}] in enable-admission-plugins and disable-admission-plugins overlapped`);
   const configured = readConfigured(flags.get("admission-control-config-file"), files);
   if (!configured.ok) return configured;
-  const told: AdmissionPlugin[] = [];
+  const configuredPlugins: AdmissionPlugin[] = [];
   if (on.includes("ImagePolicyWebhook")) {
     const made = imagePolicyWebhook(configured.value.get("ImagePolicyWebhook"), files, post);
     if (!made.ok)
       return err(
         `failed to initialize admission: couldn't init admission plugin "ImagePolicyWebhook": ${made.error}`,
       );
-    told.push(made.value);
+    configuredPlugins.push(made.value);
   }
   const defaults = configured.value.get("PodSecurity");
-  return ok((usual, server) => {
-    const more = [...told, ...morePlugins(server)].filter(({ name }) => on.includes(name));
-    const all = [...usual, ...more].filter(({ name }) => !off.includes(name));
+  return ok((defaultPlugins, server) => {
+    const more = [...configuredPlugins, ...morePlugins(server)].filter(({ name }) => on.includes(name));
+    const all = [...defaultPlugins, ...more].filter(({ name }) => !off.includes(name));
     const place = ({ name }: AdmissionPlugin): number => ORDER.indexOf(name);
     return all
       .map((plugin) =>
@@ -104,7 +104,7 @@ function imagePolicyWebhook(
   return ok(imagePolicy(policy, cluster, post));
 }
 
-/** The Pod Security Standards, with levels for namespaces that name none. */
+/** Configures PodSecurity with default levels for unlabeled namespaces. */
 function withDefaults(plugin: AdmissionPlugin, settings: Settings): AdmissionPlugin {
   const defaults = isRecord(settings["defaults"]) ? settings["defaults"] : {};
   const exemptions = isRecord(settings["exemptions"]) ? settings["exemptions"] : {};

@@ -67,7 +67,7 @@ export function denied(attributes: AdmissionAttributes, message: string, reason:
   return { ...status, reason, code: CODES[reason] ?? 422, details };
 }
 
-/** Is a write one of those that a policy, or its binding, is about? */
+/** Whether a request matches a policy's or binding's resource criteria. */
 export function concerns(
   match: Match | undefined,
   attributes: AdmissionAttributes,
@@ -99,7 +99,7 @@ function isAbout(rule: Rule, attributes: AdmissionAttributes): boolean {
   return (
     isIn(rule.operations, operation) &&
     isIn(rule.apiGroups, def.group) &&
-    // Another version of the same kind is the same object (`matchPolicy: Equivalent`).
+    // Any version of the kind matches (`matchPolicy: Equivalent`).
     (rule.apiVersions ?? []).length > 0 &&
     resources.some(
       (one) =>
@@ -130,7 +130,7 @@ function* failures(
   for (const param of params) yield* failuresOf(spec, scopeOf(spec, namesOf(param, attributes, environment)));
 }
 
-/** The objects that the policy's expressions know as `params`; of policies without any a single `null`. */
+/** Resolves the policy's `params` objects. Returns a single `null` if it has no paramKind. */
 export function paramsOf(
   kind: ValidatingAdmissionPolicy["spec"]["paramKind"],
   reference: Binding["paramRef"],
@@ -151,7 +151,7 @@ export function paramsOf(
   );
 }
 
-/** What the names of expressions stand for. */
+/** Builds the variables available to CEL expressions. */
 export function namesOf(
   params: ApiObject | null,
   attributes: AdmissionAttributes,

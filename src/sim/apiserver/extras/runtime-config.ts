@@ -4,7 +4,7 @@ import { resources } from "../../api/registry";
 import type { ResourceDefinition } from "../../api/resource";
 import type { Extras } from "./extras";
 
-/** The words that mean a kind, the narrowest first. */
+/** The keys that match a resource, most specific first. */
 function wordsFor({ group, version, resource }: ResourceDefinition): readonly string[] {
   const stage = /alpha|beta/.exec(version)?.[0] ?? "ga";
   const versions = group === "" ? ["v1", "/v1", "api/v1"] : [`${group}/${version}`];
@@ -20,7 +20,7 @@ const OTHER_GROUPS = new Set([
   "storagemigration.k8s.io",
 ]);
 
-/** What upstream has against a key. Which alpha and beta versions it knows is not known here. */
+/** Returns upstream's error for an invalid key. Alpha and beta versions are not checked. */
 function problemOf(key: string): string | undefined {
   const [group = "", version] = key.split("/");
   if (version === undefined || OTHER_GROUPS.has(group)) return undefined;
@@ -35,7 +35,7 @@ export function readRuntimeConfig(
   flags: ReadonlyMap<string, string>,
 ): Result<Pick<Extras, "unserved" | "unsimulated">, string> {
   const list = flags.get("runtime-config") ?? "";
-  const said = new Map<string, boolean>();
+  const overrides = new Map<string, boolean>();
   for (const pair of list.match(/[^,]+/g) ?? []) {
     const [key = "", value = ""] = pair.trim().split("=");
     if (!/^(?:|1|0|t|f|true|false)$/i.test(value))
@@ -44,15 +44,16 @@ export function readRuntimeConfig(
       );
     const problem = problemOf(key);
     if (problem !== undefined) return err(problem);
-    said.set(key, !/^[0f]/i.test(value));
+    overrides.set(key, !/^[0f]/i.test(value));
   }
   const isOff = (def: ResourceDefinition): boolean =>
-    said.get(wordsFor(def).find((word) => said.has(word)) ?? "") === false;
+    overrides.get(wordsFor(def).find((word) => overrides.has(word)) ?? "") === false;
   const unserved = new Set(resources.filter(isOff));
-  const flow = ["flowcontrol.apiserver.k8s.io/v1", "api/ga", "api/all"].find((word) => said.has(word)) ?? "";
-  if (said.get(flow) === false && flags.get("enable-priority-and-fairness") !== "false")
+  const flow =
+    ["flowcontrol.apiserver.k8s.io/v1", "api/ga", "api/all"].find((word) => overrides.has(word)) ?? "";
+  if (overrides.get(flow) === false && flags.get("enable-priority-and-fairness") !== "false")
     return err(`--runtime-config=${flow}=false conflicts with --enable-priority-and-fairness=true`);
-  const missing = [...said].flatMap(([key, isOn]) =>
+  const missing = [...overrides].flatMap(([key, isOn]) =>
     isOn && /alpha|beta|^api\/all$/.test(key) ? [key] : [],
   );
   const unsimulated =

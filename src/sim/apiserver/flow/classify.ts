@@ -9,7 +9,7 @@ import type { User } from "../auth/user";
 const ALL = "*";
 const ACCOUNT = "system:serviceaccount:";
 
-/** Whether a schema is about a request. */
+/** Whether a FlowSchema's rules match a request. */
 export function matches(rules: readonly FlowRule[] | undefined, user: User, info: RequestInfo): boolean {
   if (rules === undefined) return false;
   for (const rule of rules) {
@@ -21,16 +21,16 @@ export function matches(rules: readonly FlowRule[] | undefined, user: User, info
   return false;
 }
 
-function subjectMatches({ kind, user, group, serviceAccount }: FlowSubject, asking: User): boolean {
+function subjectMatches({ kind, user, group, serviceAccount }: FlowSubject, requester: User): boolean {
   switch (kind) {
     case "User":
-      return user?.name === ALL || user?.name === asking.name;
+      return user?.name === ALL || user?.name === requester.name;
     case "Group":
-      return group?.name === ALL || asking.groups.includes(group?.name ?? "");
+      return group?.name === ALL || requester.groups.includes(group?.name ?? "");
     case "ServiceAccount": {
       const { namespace = "", name = "" } = serviceAccount ?? {};
       const prefix = `${ACCOUNT}${namespace}:`;
-      return name === ALL ? asking.name.startsWith(prefix) : asking.name === prefix + name;
+      return name === ALL ? requester.name.startsWith(prefix) : requester.name === prefix + name;
     }
     default:
       return false;

@@ -26,7 +26,7 @@ const PODS = "/api/v1/namespaces/shop/pods";
 const LEASE = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/w1";
 const NODE = "/api/v1/nodes/w1";
 
-describe("the schema of a request", () => {
+describe("FlowSchema matching", () => {
   const inOrder = DEFAULT_FLOW_SCHEMAS.toSorted((a, b) => {
     const order = (a.spec.matchingPrecedence ?? 0) - (b.spec.matchingPrecedence ?? 0);
     return order !== 0 ? order : compareText(a.name, b.name);
@@ -71,11 +71,11 @@ describe("the schema of a request", () => {
   });
 });
 
-describe("the levels and schemas of a cluster", () => {
+describe("default priority levels and FlowSchemas", () => {
   const world = new ApiWorld();
   const schemaNamed = (name: string) => world.get(`${SCHEMAS}/${name}`).body as FlowSchema;
 
-  it("are there from the beginning, and in the order in which they are asked", () => {
+  it("exist at startup, and are listed in matching order", () => {
     const { body } = world.request("GET", SCHEMAS, { headers: TABLE });
     const rows = (body as { rows: { cells: unknown[] }[] }).rows.map(({ cells }) => cells.toSpliced(4, 1));
     expect(rows).toEqual([
@@ -107,25 +107,25 @@ describe("the levels and schemas of a cluster", () => {
     ]);
   });
 
-  it("say who wrote them, and of what a request is", () => {
+  it("have managed fields, and are identified in response headers", () => {
     const schema = schemaNamed("exempt");
     expect(schema.metadata.managedFields?.map((m) => [m.manager, m.subresource])).toEqual([
       ["api-priority-and-fairness-config-consumer-v1", "status"],
       ["api-priority-and-fairness-config-producer-v1", undefined],
     ]);
     const level = world.get(`${LEVELS}/exempt`).body as PriorityLevelConfiguration;
-    const asked = (extras: RequestExtras) => world.request("GET", "/api/v1/namespaces", extras).headers;
-    expect(asked({})).toMatchObject({
+    const headersOf = (extras: RequestExtras) => world.request("GET", "/api/v1/namespaces", extras).headers;
+    expect(headersOf({})).toMatchObject({
       "x-kubernetes-pf-flowschema-uid": schema.metadata.uid,
       "x-kubernetes-pf-prioritylevel-uid": level.metadata.uid,
     });
     const node = { commonName: "system:node:w1", organizations: [NODES] };
-    expect(asked({ as: node })["x-kubernetes-pf-flowschema-uid"]).toBe(
+    expect(headersOf({ as: node })["x-kubernetes-pf-flowschema-uid"]).toBe(
       schemaNamed("system-nodes").metadata.uid,
     );
   });
 
-  it("come back within a minute when they were deleted or changed", () => {
+  it("are restored within a minute of being deleted or changed", () => {
     world.request("DELETE", `${LEVELS}/workload-low`);
     world.request("PATCH", `${SCHEMAS}/probes`, {
       headers: MERGE,
@@ -148,7 +148,7 @@ describe("the levels and schemas of a cluster", () => {
     expect(schemaNamed("probes").spec.matchingPrecedence).toBe(8);
   });
 
-  it("take new ones with defaults", () => {
+  it("applies defaults to new objects", () => {
     const limited = { limitResponse: { type: "Queue", queuing: {} } };
     const level = world.create(LEVELS, { metadata: { name: "mine" }, spec: { type: "Limited", limited } });
     expect((level.body as PriorityLevelConfiguration).spec.limited).toEqual({
@@ -190,14 +190,17 @@ describe("the levels and schemas of a cluster", () => {
       limitedBy({ type: "Queue", queuing: { queues: 9999 } }),
       "required entropy bits of deckSize 9999",
     ],
-  ])("refuse what is wrong in %s: %j", (path, spec, message) => {
+  ])("rejects an invalid spec at %s: %j", (path, spec, message) => {
     const whole = { priorityLevelConfiguration: { name: "x" }, ...spec };
-    const answer = world.create(path, { metadata: { name: "wrong" }, spec: path === LEVELS ? spec : whole });
-    expect(answer.status).toBe(422);
-    expect((answer.body as Status).message).toContain(message);
+    const response = world.create(path, {
+      metadata: { name: "wrong" },
+      spec: path === LEVELS ? spec : whole,
+    });
+    expect(response.status).toBe(422);
+    expect((response.body as Status).message).toContain(message);
   });
 
-  it("does not let the mandatory ones be changed", () => {
+  it("rejects changes to mandatory objects", () => {
     const body = { spec: { limited: { nominalConcurrencyShares: 500 } } };
     const { status, body: refusal } = world.request("PATCH", `${LEVELS}/catch-all`, { headers: MERGE, body });
     expect(status).toBe(422);

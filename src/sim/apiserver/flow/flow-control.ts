@@ -17,14 +17,14 @@ import { JSON_HEADERS } from "../http/reply";
 import { distinguisherOf, matches } from "./classify";
 import { PriorityLevel, type LevelLimits, type Queuing } from "./priority-level";
 
-/** Seats of a server: `--max-requests-inflight` and `--max-mutating-requests-inflight` together. */
+/** Total server concurrency: `--max-requests-inflight` plus `--max-mutating-requests-inflight`. */
 const SERVER_SEATS = 400 + 200;
 /** A list takes one seat per this many objects (`pkg/util/flowcontrol/request/list_work_estimator.go`). */
 const OBJECTS_PER_SEAT = 100;
 
 type Headers = Readonly<Record<string, string>>;
 
-/** What a request belongs to. */
+/** A request's FlowSchema and priority level. */
 export interface Flow {
   readonly schema: FlowSchema;
   readonly level: PriorityLevel;
@@ -54,14 +54,14 @@ export class FlowControl {
     caches.of(priorityLevelConfigurations).listeners.push(forget);
   }
 
-  /** The flow of a request: that of the first schema that is about it. */
+  /** Classifies a request by the first matching FlowSchema. */
   flowOf(user: User, info: RequestInfo): Flow {
     let ofUser = this.#known.get(user);
     if (ofUser === undefined) this.#known.set(user, (ofUser = new ByCollection()));
     const known = ofUser.get(info.collection, info.verb);
     if (known !== undefined) return known;
     const flows = (this.#flows ??= this.#build());
-    // Everybody is authenticated or is not, so that the last schema is about every request.
+    // The catch-all schema matches both authenticated and unauthenticated users.
     const found =
       flows.find(({ schema }) => matches(schema.spec.rules, user, info)) ?? (flows.at(-1) as Flow);
     ofUser.set(info.collection, info.verb, found);
@@ -117,7 +117,7 @@ export class FlowControl {
 
 type Mandatory<T> = { readonly name: string } & Pick<T & { spec: unknown }, "spec">;
 
-/** What is stored, and of what has to be there what is not (yet) stored. */
+/** Returns the stored objects, plus any mandatory ones that are missing. */
 function withMandatory<T extends FlowSchema | PriorityLevelConfiguration>(
   stored: readonly T[],
   mandatory: readonly Mandatory<T>[],

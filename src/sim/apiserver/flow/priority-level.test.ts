@@ -9,11 +9,11 @@ import { dealHand, PriorityLevel, type LevelLimits } from "./priority-level";
 const WORK: Micros = 1 * SECOND;
 const QUEUING = { queues: 16, handSize: 2, queueLengthLimit: 10 };
 
-/** A level, and requests of whole seconds' work that come to it. */
+/** Drives a priority level with requests that take whole seconds. */
 class Bench {
   readonly kernel = new Kernel({ seed: 1 });
   readonly level = new PriorityLevel(this.kernel, "level");
-  /** `flow` when a request is taken on, `-flow` when it is turned away. */
+  /** Logs `flow` when a request is dispatched, and `-flow` when it is rejected. */
   readonly log: string[] = [];
   readonly #process: Process;
 
@@ -35,9 +35,9 @@ class Bench {
     this.level.configure(limits);
   }
 
-  send(flow: string, count = 1, seats = 1, patience: Micros = 100 * SECOND): Future<void> {
+  send(flow: string, count = 1, seats = 1, timeout: Micros = 100 * SECOND): Future<void> {
     const gone = new Future<void>(this.kernel);
-    for (let i = 0; i < count; i++) this.#process.spawn(flow, this.#request(flow, seats, patience, gone));
+    for (let i = 0; i < count; i++) this.#process.spawn(flow, this.#request(flow, seats, timeout, gone));
     return gone;
   }
 
@@ -45,8 +45,8 @@ class Bench {
     this.kernel.runUntil(this.kernel.now + seconds * SECOND);
   }
 
-  *#request(flow: string, seats: number, patience: Micros, gone: Future<void>): Task {
-    const seated = this.level.take(seats) || (yield* this.level.wait(flow, seats, patience, gone));
+  *#request(flow: string, seats: number, timeout: Micros, gone: Future<void>): Task {
+    const seated = this.level.take(seats) || (yield* this.level.wait(flow, seats, timeout, gone));
     this.log.push(seated ? flow : `-${flow}`);
     if (!seated) return;
     yield WORK;
@@ -58,8 +58,8 @@ function count(log: readonly string[], entry: string): number {
   return log.filter((e) => e === entry).length;
 }
 
-describe("a level that is full", () => {
-  it("turns away at once where it has no queues", () => {
+describe("a saturated priority level", () => {
+  it("rejects immediately if it has no queues", () => {
     const bench = new Bench({ seats: 2 });
     bench.send("a", 5);
     bench.run(0.5);
@@ -72,7 +72,7 @@ describe("a level that is full", () => {
     expect(bench.level.inUse).toBe(0);
   });
 
-  it("lets wait as many as the queues of a flow's hand hold", () => {
+  it("queues requests up to the capacity of the flow's hand", () => {
     const bench = new Bench({ seats: 1, queuing: QUEUING });
     bench.send("a", 30);
     bench.run(0.5);
@@ -83,7 +83,7 @@ describe("a level that is full", () => {
     expect(bench.level).toMatchObject({ inUse: 0, waiting: 0 });
   });
 
-  it("turns away who has waited for too long, and forgets who has gone", () => {
+  it("rejects timed-out requests and drops canceled ones", () => {
     const bench = new Bench({ seats: 1, queuing: QUEUING });
     bench.send("a");
     bench.send("impatient", 1, 1, SECOND / 2);
@@ -97,7 +97,7 @@ describe("a level that is full", () => {
     expect(bench.level.inUse).toBe(0);
   });
 
-  it("keeps what waits when its limits change, and seats it where there is room now", () => {
+  it("keeps queued requests when reconfigured, and dispatches them to new seats", () => {
     const bench = new Bench({ seats: 1, queuing: QUEUING });
     bench.send("a", 5);
     bench.run(0.1);
@@ -108,7 +108,7 @@ describe("a level that is full", () => {
     expect(count(bench.log, "a")).toBe(5);
   });
 
-  it("with no seats at all holds everything, but for the exempt", () => {
+  it("dispatches nothing with zero seats, unless exempt", () => {
     const jail = new Bench({ seats: 0, queuing: QUEUING });
     jail.send("a", 2, 1, 5 * SECOND);
     jail.run(6);
@@ -121,7 +121,7 @@ describe("a level that is full", () => {
 });
 
 describe("fairness", () => {
-  it("gives two flows the same, however many requests one of them has", () => {
+  it("shares seats equally between two flows, regardless of backlog", () => {
     const bench = new Bench({ seats: 2, queuing: { queues: 64, handSize: 1, queueLengthLimit: 30 } });
     bench.send("many", 20);
     bench.run(0.1);
@@ -145,7 +145,7 @@ describe("fairness", () => {
     expect(bench.level).toMatchObject({ inUse: 0, waiting: 0 });
   });
 
-  it("deals a flow the same hand each time, of different queues, and other flows other ones", () => {
+  it("deals each flow its own stable hand of distinct queues", () => {
     const hands = Array.from({ length: 50 }, (_, i) => dealHand(`flow-${i}`, 64, 6));
     for (const hand of hands) expect(new Set(hand).size).toBe(6);
     expect(hands[0]).toEqual(dealHand("flow-0", 64, 6));

@@ -13,7 +13,7 @@ import { Rng } from "../../kernel/rng";
 import { within, type Task } from "../../kernel/task";
 import type { Micros } from "../../kernel/time";
 
-/** What a level may do. */
+/** A priority level's concurrency and queuing limits. */
 export interface LevelLimits {
   /** Seats; Infinity for the exempt level. */
   readonly seats: number;
@@ -29,7 +29,7 @@ export interface Queuing {
 
 interface Waiting {
   readonly seats: number;
-  /** Settles when the request may go on, or when its client has gone. */
+  /** Settles when the request is dispatched or its client disconnects. */
   readonly outcome: Future<"seated" | "gone">;
 }
 
@@ -56,9 +56,9 @@ export class PriorityLevel {
   readonly #kernel: Kernel;
   #limits = NO_LIMITS;
   #queues: Queue[] = [];
-  /** Queues with requests in them; of an earlier configuration, too. */
+  /** Non-empty queues, including those from a previous configuration. */
   #busy: Queue[] = [];
-  /** Start tag of the request that was taken last. */
+  /** Start tag of the last dispatched request. */
   #virtualTime = 0;
   #hands = new Map<string, readonly number[]>();
 
@@ -79,7 +79,7 @@ export class PriorityLevel {
     return Math.max(1, Math.min(WIDTH_MAX, Math.floor(part)));
   }
 
-  /** Gives the level other limits. Who waits stays where they are. */
+  /** Updates the limits. Waiting requests stay in their queues. */
   configure(limits: LevelLimits): void {
     const before = this.#limits.queuing;
     this.#limits = limits;
@@ -125,7 +125,7 @@ export class PriorityLevel {
     return false;
   }
 
-  /** Wide requests are let in alone, so that limits that shrink do not shut them out for ever. */
+  /** An oversized request may run alone, so that a lowered limit cannot starve it. */
   #fits(seats: number): boolean {
     const limit = this.#limits.seats;
     return this.inUse + seats <= limit || (this.inUse === 0 && limit > 0);
@@ -162,7 +162,7 @@ export class PriorityLevel {
   #leave(queue: Queue, request: Waiting): void {
     const at = queue.requests.indexOf(request);
     if (at >= 0) this.#remove(queue, at);
-    // Whoever left may have been too wide for what is free.
+    // The removed request may have been blocking narrower ones.
     this.#dispatchWaiting();
   }
 
@@ -188,7 +188,7 @@ export class PriorityLevel {
     }
   }
 
-  /** The busy queue with the lowest start tag; of equal ones that which has been busy for longest. */
+  /** Returns the non-empty queue with the lowest start tag. Ties go to the one that has been non-empty longest. */
   #next(): Queue | undefined {
     let best: Queue | undefined;
     for (const queue of this.#busy) if (best === undefined || queue.start < best.start) best = queue;
@@ -196,7 +196,7 @@ export class PriorityLevel {
   }
 }
 
-/** The queues that a flow may use: some, all different, chosen by the flow's name alone (shuffle sharding). */
+/** Picks distinct queues for a flow, based only on its name (shuffle sharding). */
 export function dealHand(flow: string, queues: number, handSize: number): readonly number[] {
   const dealer = new Rng(queues, flow);
   const hand: number[] = [];

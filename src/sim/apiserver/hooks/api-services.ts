@@ -16,7 +16,7 @@ import { make } from "./bootstrap";
 import { ensureBackdated } from "./deferred";
 
 const LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
-/** What kinds of the API itself are worth to clients that look for one, and custom ones. */
+/** Discovery priorities for built-in and custom groups. */
 const PRIORITY = { own: { first: 18_000, step: 100, version: 15 }, custom: { group: 1000, version: 100 } };
 
 interface Wanted {
@@ -24,7 +24,7 @@ interface Wanted {
   readonly metadata: ObjectMeta;
   readonly spec: ApiService["spec"];
   readonly condition: Condition;
-  /** What they are as old as. */
+  /** The object whose creation timestamp is copied. */
   readonly like: ApiObject | undefined;
 }
 
@@ -48,7 +48,7 @@ export function* settleApiServices(server: Server): Task {
 function localOnes(server: Server): Wanted[] {
   const served = server.served.all();
   const definitions = server.caches.of(customResourceDefinitions).all();
-  // They are called by their kind and its group.
+  // CRDs are named `<plural>.<group>`.
   const custom = new Map(definitions.map((crd) => [crd.metadata.name?.replace(/^[^.]*\./, ""), crd]));
   return groupsOf(served).flatMap(({ group, versions }, rank) =>
     versions.map((version): Wanted => {
@@ -68,7 +68,7 @@ function localOnes(server: Server): Wanted[] {
   );
 }
 
-/** That of metrics-server is written once, as those who installed it left its Service; then it is as any other. */
+/** Derives metrics-server's APIService from its Service. It is created once and not reconciled afterward. */
 function firstRemote(server: Server): Wanted[] {
   const like = unregisteredMetrics(server);
   if (like === undefined) return [];

@@ -1,7 +1,7 @@
 /**
- * The objects that every cluster has from the beginning: system namespaces, RBAC policy, priority classes
+ * Bootstrap objects: system namespaces, RBAC policy and priority classes
  * (`pkg/controlplane/controller/systemnamespaces`, `pkg/registry/rbac/rest/storage_rbac.go`,
- * `pkg/registry/scheduling/rest/storage_scheduling.go`). Every API server makes what is missing when it starts.
+ * `pkg/registry/scheduling/rest/storage_scheduling.go`). Each API server creates the missing ones at startup.
  */
 import { clusterRoleBindings } from "../../api/kinds/cluster-role-binding";
 import { clusterRoles, RBAC_AUTO_UPDATE } from "../../api/kinds/cluster-role";
@@ -50,7 +50,7 @@ interface Wanted {
   readonly object: ApiObject;
 }
 
-/** Makes what is missing; tries again until all is there. */
+/** Creates the missing bootstrap objects, retrying until all exist. */
 export function* bootstrap(server: Server): Task {
   const policy = inOwnOrder(server, policyWanted());
   for (const wanted of [...namespacesWanted(), ...policy, ...classesWanted()]) {
@@ -67,8 +67,8 @@ export function* bootstrap(server: Server): Task {
 }
 
 /**
- * A list in an order that is this server's own. Servers that start together share the work so: what one has made, the
- * others find there, while in one order all of them would try to make the same thing at the same instant.
+ * Shuffles a list per server, so that servers starting together split the work instead of racing to create the same
+ * object.
  */
 export function inOwnOrder<T>({ kernel, process }: Server, list: readonly T[]): T[] {
   const rng = kernel.rng(`order/${process.host.name}`);
@@ -76,7 +76,7 @@ export function inOwnOrder<T>({ kernel, process }: Server, list: readonly T[]): 
   return list.map(() => rest.splice(rng.below(rest.length), 1)[0] as T);
 }
 
-/** Keeps the system namespaces there, and what else is to be looked after as seldom. */
+/** Periodically recreates missing system namespaces and runs `more`. */
 export function* keepNamespaces(server: Server, more: (server: Server) => Task<unknown>): Task {
   for (;;) {
     yield NAMESPACE_CHECK;
@@ -85,7 +85,7 @@ export function* keepNamespaces(server: Server, more: (server: Server) => Task<u
   }
 }
 
-/** Creates an object unless it is there; false when that failed. */
+/** Creates an object if it is missing. Returns false on failure. */
 export function* ensure(server: Server, { def, object }: Wanted): Task<boolean> {
   const { name = "", namespace = "" } = object.metadata;
   if (server.caches.find(def, namespace, name) !== undefined) return true;
@@ -113,7 +113,7 @@ function roleWanted({ name, namespace, rules, labels, aggregates }: BootstrapRol
   const def: ResourceDefinition = namespace === "" ? clusterRoles : roles;
   const base = make(def, policyMeta(name, namespace, labels));
   if (aggregates === undefined) return { def, object: { ...base, rules } as ApiObject };
-  // A controller finds its rules.
+  // The aggregation controller fills in the rules.
   const aggregationRule = { clusterRoleSelectors: [{ matchLabels: aggregates }] };
   return { def, object: { ...base, aggregationRule } as ApiObject };
 }

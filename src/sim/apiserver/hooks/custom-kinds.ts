@@ -13,7 +13,7 @@ export const definitionWork = new Lazy<{
 
 const RETRY: Micros = 5 * SECOND;
 
-/** Follows all definitions for ever. */
+/** Runs the reconcile loop for all CRDs. */
 export function* keepCustomKinds(server: Server): Task {
   const { process, kernel, caches } = server;
   const changed = new Mailbox<string>(kernel);

@@ -17,7 +17,7 @@ import { ensure, make } from "./bootstrap";
 
 const SYSTEM = "kube-system";
 
-/** Changes an object past admission and strategy. */
+/** Updates an object, bypassing admission and strategy. */
 export function* rewrite(
   server: Server,
   def: ResourceDefinition,
@@ -30,7 +30,10 @@ export function* rewrite(
   );
 }
 
-/** Makes an object unless it is there. @param like what it is as old as; default: the cluster */
+/**
+ * Creates an object if it is missing.
+ * @param like supplies the creation timestamp, which defaults to the cluster's
+ */
 export function* ensureBackdated(
   server: Server,
   def: ResourceDefinition,
@@ -47,7 +50,7 @@ export function* ensureBackdated(
     }));
 }
 
-/** Keys of the ConfigMap, and the flags that they are made of. */
+/** ConfigMap keys, named after the flags that supply their values. */
 const AUTHORITIES = ["client-ca-file", "requestheader-client-ca-file"];
 const LISTS = ["allowed-names", "extra-headers-prefix", "group-headers", "uid-headers", "username-headers"];
 
@@ -68,8 +71,9 @@ export function* publishAuthentication(server: Server, name: string): Task {
   if (commandLine.flag("requestheader-client-ca-file") !== undefined)
     for (const list of LISTS) {
       const key = `requestheader-${list}`;
-      const given = commandLine.flag(key)?.split(",");
-      if (given) data[key] = JSON.stringify([...new Set([...textsIn(readJson(data[key] ?? "")), ...given])]);
+      const flagValues = commandLine.flag(key)?.split(",");
+      if (flagValues)
+        data[key] = JSON.stringify([...new Set([...textsIn(readJson(data[key] ?? "")), ...flagValues])]);
     }
   const object: ApiObject & Pick<ConfigMap, "data"> = {
     ...make(configMaps, { name, namespace: SYSTEM }),

@@ -37,7 +37,7 @@ const LEVELS: readonly Wanted[] = DEFAULT_PRIORITY_LEVELS.map((level) => ({
 }));
 const SCHEMAS: readonly Wanted[] = DEFAULT_FLOW_SCHEMAS.map((schema) => ({ def: flowSchemas, ...schema }));
 
-/** Makes what is missing of them and sets back what was changed; false when something failed. */
+/** Creates missing default objects and reverts modified ones. Returns false on failure. */
 export function* ensureFlowControl(server: Server): Task<boolean> {
   let fine = true;
   for (const wanted of [...inOwnOrder(server, LEVELS), ...inOwnOrder(server, SCHEMAS)]) {
@@ -46,7 +46,7 @@ export function* ensureFlowControl(server: Server): Task<boolean> {
   return fine;
 }
 
-/** Keeps them so for ever, and the schemas' status true. */
+/** Continuously reconciles the default objects and FlowSchema status. */
 export function* keepFlowControl(server: Server): Task {
   const { caches, kernel } = server;
   const changed = new Signal(kernel);
@@ -86,7 +86,7 @@ function* ensure(server: Server, { def, name, spec }: Wanted): Task<boolean> {
   return done.ok;
 }
 
-/** Whether an object is set back; who changes that annotation may keep what they changed. */
+/** Whether an object is auto-updated. Users opt out by changing the annotation. */
 function isKept({ metadata }: ApiObject): boolean {
   return metadata.annotations?.[AUTO_UPDATE] === "true";
 }

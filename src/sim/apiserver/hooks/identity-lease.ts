@@ -29,7 +29,7 @@ const quietly = (server: Server, verb: string, name = ""): Scope =>
 export function* keepIdentityLease(server: Server): Task {
   const { kernel, process, caches } = server;
   const host = process.host.name;
-  // A hash of the host's name, though not upstream's.
+  // Hashes the hostname, with a different function than upstream.
   const name = `apiserver-${Array.from({ length: 26 }, (_, i) => BASE32[seededHash(i, host)[0] & 31]).join("")}`;
   const holderIdentity = `${name}_${uidOfUnique(kernel, `${name} ${kernel.now}`)}`;
   const labels = { [IDENTITY]: COMPONENT, "kubernetes.io/hostname": host };

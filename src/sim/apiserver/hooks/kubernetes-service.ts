@@ -1,9 +1,9 @@
 /**
- * The Service `kubernetes` and its endpoints: the API servers that are alive
- * (`pkg/controlplane/controller/kubernetesservice`, `pkg/controlplane/reconcilers/{lease,endpointsadapter}.go`).
+ * Reconciles the `kubernetes` Service and its endpoints (`pkg/controlplane/controller/kubernetesservice`,
+ * `pkg/controlplane/reconcilers/{lease,endpointsadapter}.go`).
  *
- * Each API server holds a key with a lease of 15 s in etcd and renews it every 10 s; whoever runs next writes the
- * addresses of all that are held into Endpoints and EndpointSlice.
+ * Each API server holds an etcd key with a 15 s lease and renews it every 10 s. Each sync writes the addresses of all
+ * lease holders to the Endpoints and EndpointSlice.
  */
 import { deepEqual } from "../../api/deep-equal";
 import { endpoints, SKIP_MIRROR } from "../../api/kinds/endpoints";
@@ -27,15 +27,15 @@ const NAME = "kubernetes";
 const LABELS = { [SKIP_MIRROR]: "true" };
 const SLICE_LABELS = { [SERVICE_NAME_LABEL]: NAME };
 
-/** Where this API server can be reached. */
+/** This API server's advertised address. */
 export interface Advertised {
   readonly ip: string;
   readonly port: number;
-  /** The port of all nodes that leads to it. */
+  /** The Service's node port. */
   readonly nodePort?: number | undefined;
 }
 
-/** Keeps Service and endpoints for ever. */
+/** Runs the reconcile loop for the Service and its endpoints. */
 export function* kubernetesService(server: Server, own: Advertised): Task {
   let lease = 0;
   for (;;) {
@@ -96,7 +96,7 @@ function* reconcile(server: Server, own: Advertised): Task {
   });
 }
 
-/** Creates or changes an object unless it is right as it is. */
+/** Creates or updates an object, unless it is up to date. */
 function* put(
   server: Server,
   def: ResourceDefinition,

@@ -24,14 +24,14 @@ const BINDINGS = [
 ];
 
 export function* ensureNodeBootstrapBindings(server: Server): Task {
-  // As long as one is there, those that somebody has taken away stay away.
+  // If any binding exists, do not recreate those that a user deleted.
   if (BINDINGS.some(({ name }) => server.caches.find(clusterRoleBindings, "", name))) return;
-  // A cluster that kubeadm makes has no metrics-server: one that comes later brings its own APIService.
+  // A kubeadm cluster has no metrics-server. Installing it later creates its own APIService.
   yield* settleApiServices(server);
   for (const { name, group, role } of BINDINGS) {
     const roleRef = { apiGroup, kind: "ClusterRole", name: role };
     const subjects = [{ apiGroup, kind: "Group", name: group }];
-    const given = { ...make(clusterRoleBindings, { name }), roleRef, subjects };
-    yield* ensureBackdated(server, clusterRoleBindings, given);
+    const binding = { ...make(clusterRoleBindings, { name }), roleRef, subjects };
+    yield* ensureBackdated(server, clusterRoleBindings, binding);
   }
 }

@@ -30,10 +30,10 @@ export function* reconcilePolicy(server: Server, def: ResourceDefinition, wanted
   const scope = (verb: string): Scope => ownScope(server, def, verb, namespace, name);
   if (isSameRole) {
     const updated = yield* updateObject(server, scope("update"), next);
-    // One that came from a dump may be invalid: no further try would help.
+    // An object imported from a dump may be invalid, and retrying would not help.
     return updated.ok || updated.error.reason === "Invalid";
   }
-  // What a binding binds to cannot be changed.
+  // roleRef is immutable, so recreate the binding.
   const preconditions = { uid: found.metadata.uid ?? "" };
   if (!(yield* deleteObject(server, scope("delete"), { preconditions })).ok) return false;
   const made = yield* createObject(server, ownScope(server, def, "create", namespace), wanted);

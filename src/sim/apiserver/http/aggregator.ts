@@ -10,7 +10,7 @@ export type Remote = ApiService["spec"];
 
 export const AUTOMANAGED = "kube-aggregator.kubernetes.io/automanaged";
 
-/** That of the metrics-server which a cluster begins with. */
+/** The APIService of the preinstalled metrics-server. */
 export const METRICS = {
   group: "metrics.k8s.io",
   version: "v1beta1",
@@ -20,7 +20,7 @@ export const METRICS = {
   versionPriority: 100,
 } as const;
 
-// Their cache holds nothing else.
+// This cache holds only APIServices.
 export const storedApiServices = ({ caches }: Server): ApiService[] =>
   [...caches.of(apiServices).all()] as ApiService[];
 
@@ -39,7 +39,7 @@ export function remotesOf(server: Server): readonly Remote[] {
   return unregisteredMetrics(server) === undefined ? stored : [...stored, METRICS];
 }
 
-/** Who serves a request, if somebody else does. */
+/** Returns the remote APIService that serves a request, if any. */
 export function remoteFor(
   server: Server,
   { path, group, version, resource }: RequestInfo,

@@ -12,7 +12,7 @@ import { lazyHandlers } from "./lazy-handlers";
 
 const AUTHENTICATION = "extension-apiserver-authentication";
 
-/** What is to be done before a request is served. */
+/** Returns a task to run before serving the request, if needed. */
 export function deferredFor(server: Server, scope: Scope, body: unknown): Task | undefined {
   const { hub, user, verb, namespace, name, query } = scope;
   if (namespace !== "" && namespace !== "kube-system") return undefined;

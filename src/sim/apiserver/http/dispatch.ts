@@ -57,10 +57,10 @@ const RETURN_DELETED = new Set(
   VolumeAttributesClass`.split(/\s+/),
 );
 
-/** What rows of tables may carry. */
+/** Valid values of `includeObject`. */
 const INCLUDED = new Set(["", "Metadata", "Object", "None"]);
 
-/** The object itself, and parts of it that are written like it. */
+/** The main resource, and subresources that take the whole object as their body. */
 const OBJECT_SUBRESOURCES = new Set(["", "status", "finalize", "approval"]);
 
 const NO_HEADERS: Readonly<Record<string, string>> = Object.freeze({});
@@ -71,7 +71,7 @@ interface Call {
   readonly request: ApiRequest;
   readonly exchange: Exchange;
   readonly shown: Presentation;
-  /** undefined: no webhook converts the kind. */
+  /** Undefined if the kind has no conversion webhook. */
   readonly converting: ConvertingStorage | undefined;
   /** Extra response headers for a watch. */
   readonly streamHeaders: Readonly<Record<string, string>>;
@@ -87,7 +87,7 @@ export function* dispatch(
   streamHeaders: Readonly<Record<string, string>> = NO_HEADERS,
 ): Task<ApiResponse | undefined> {
   const named = server.served.find(info.group, info.version, info.resource);
-  // The old paths `/api/v1/proxy/…` are gone; those that state `watch` still work.
+  // The legacy `/api/v1/proxy/…` paths were removed; legacy `watch` paths still work.
   if (named === undefined || info.verb === "proxy")
     return refusal(kindNotFound(request.method, info, info.nameInPath));
   const hub = hubOf(named);
@@ -123,7 +123,7 @@ export function* dispatch(
   return withWarnings(apiResponse, scope);
 }
 
-/** What is wrong with a request before anything is looked up. */
+/** Validates a request before any storage access. */
 function checkCall({ scope, request, shown }: Call): Status | undefined {
   const badOptions = checkOptions(scope, request);
   if (badOptions !== undefined) return badOptions;
@@ -211,8 +211,8 @@ function* serveVirtual({ server, scope, request }: Call): Task<ApiResponse> {
     const bound = yield* bindPod(server, { ...scope, def: pods, hub: pods, name }, body);
     return bound.ok ? reply(201, bound.value) : refusal(bound.error);
   }
-  const answered = handleReview(server, scope, body);
-  return answered.ok ? reply(201, answered.value) : refusal(answered.error);
+  const reviewed = handleReview(server, scope, body);
+  return reviewed.ok ? reply(201, reviewed.value) : refusal(reviewed.error);
 }
 
 function* serveWatch(call: Call): Task<ApiResponse | undefined> {

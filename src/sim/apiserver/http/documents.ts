@@ -12,7 +12,7 @@ import { reply } from "./reply";
 
 const JWKS = "/openid/v1/jwks";
 
-/** Who signs the tokens of ServiceAccounts, for those who are to believe them (`pkg/serviceaccount`). */
+/** Serves ServiceAccount issuer discovery for relying parties (`pkg/serviceaccount`). */
 function issuerResponse(path: string): ApiResponse {
   const issuer = "https://kubernetes.default.svc.cluster.local";
   if (path !== JWKS)
@@ -37,18 +37,18 @@ function issuerResponse(path: string): ApiResponse {
   return reply(200, { keys: [key] });
 }
 
-/** undefined: no document lies at that path. */
+/** Returns undefined if there is no document at the path. */
 export function documentAt(server: Server, request: ApiRequest): ApiResponse | undefined {
   if (request.path === "/metrics") return metricsResponse(server);
   if (request.path === "/.well-known/openid-configuration" || request.path === JWKS)
     return issuerResponse(request.path);
   const resources = server.served.all();
   const version = versionOf(server.process);
-  const answer = withRemotes(server, request, (r) => discoveryResponse(resources, r, version));
-  if (answer === undefined) return openApiResponse(describedResources(server), request, version);
-  if (server.unsimulated === undefined || request.path !== "/apis") return answer;
+  const response = withRemotes(server, request, (r) => discoveryResponse(resources, r, version));
+  if (response === undefined) return openApiResponse(describedResources(server), request, version);
+  if (server.unsimulated === undefined || request.path !== "/apis") return response;
   return {
-    ...answer,
-    headers: { ...answer.headers, warning: `299 - ${JSON.stringify(server.unsimulated)}` },
+    ...response,
+    headers: { ...response.headers, warning: `299 - ${JSON.stringify(server.unsimulated)}` },
   };
 }

@@ -27,7 +27,7 @@ import { lazyHandlers } from "./lazy-handlers";
 import { JSON_HEADERS, refusal, reply, TEXT_HEADERS } from "./reply";
 import { RequestRound, requestRound } from "../request-round";
 
-/** The part of its time for which a request may wait in a queue. */
+/** A request may be queued for its timeout divided by this value. */
 const WAITING_PART = 4;
 const PANIC = "This request caused apiserver to panic. Look in the logs for details.";
 const LONG_RUNNING = new Set(["attach", "exec", "log", "portforward", "proxy"]);
@@ -49,7 +49,7 @@ export class HandlerChain {
     this.#flows = new FlowControl(server.kernel, server.caches);
   }
 
-  /** Requests that are worked on now; watches do not count once they have begun. */
+  /** The number of in-flight requests, excluding established watches. */
   get inFlight(): number {
     return this.#working;
   }
@@ -60,7 +60,7 @@ export class HandlerChain {
     const request = exchange.request as ApiRequest;
     const { kernel, process, requests, audit, etcd } = this.#server;
     const { identity, source } = exchange.connection;
-    const asked = process.wallTime;
+    const receivedAt = process.wallTime;
     let response: ApiResponse | undefined;
     let round: RequestRound | undefined;
     try {
@@ -72,7 +72,7 @@ export class HandlerChain {
         if (round) round.user = user.value;
         response = yield* etcd.withDeadline(info, exchange, this.#serve(info, user.value, request, exchange));
         requests.count(info, response?.status ?? 200);
-        audit?.(process, { info, user: user.value, request, response, source, asked });
+        audit?.(process, { info, user: user.value, request, response, source, asked: receivedAt });
       } else response = refusal(user.error);
     } catch (error) {
       response = this.#recover(error, exchange, request);
@@ -84,8 +84,8 @@ export class HandlerChain {
   }
 
   /**
-   * An error that nobody expected ends this one request, as a panic does upstream
-   * (apiserver `pkg/server/filters/wrap.go` WithPanicRecovery).
+   * Fails only the current request on an unexpected exception, like upstream's panic recovery (apiserver
+   * `pkg/server/filters/wrap.go` WithPanicRecovery).
    */
   #recover(error: unknown, exchange: Exchange, { method, path }: ApiRequest): ApiResponse | undefined {
     const { process } = this.#server;
@@ -115,17 +115,17 @@ export class HandlerChain {
         klogS(process, "E", "authentication.go:75", "Unable to authenticate the request", { err: why });
       return err(unauthorized());
     }
-    // Without its caches the server knows no roles, and would refuse what it ought to allow.
+    // Until the caches sync, RBAC has no roles and would wrongly deny requests.
     if (info.isResource && !feed.synced.settled)
       return err(tooManyRequests("storage is (re)initializing", 1));
     return this.#actingAs(caller, headers);
   }
 
-  /** Whom a request is to be treated as coming from: nearly always whoever sends it. */
+  /** Returns the effective user after impersonation. */
   #actingAs(caller: User, headers: ApiRequest["headers"]): Result<User, Status> {
-    let asked = false;
-    for (const name in headers) if (name.startsWith(IMPERSONATE)) asked = true;
-    if (!asked) return ok(caller);
+    let impersonates = false;
+    for (const name in headers) if (name.startsWith(IMPERSONATE)) impersonates = true;
+    if (!impersonates) return ok(caller);
     this.#impersonation ??= new (lazyHandlers.get().Impersonation)(this.#server.authorizer);
     return this.#impersonation.apply(caller, headers);
   }
@@ -159,7 +159,7 @@ export class HandlerChain {
     }
   }
 
-  /** Objects of a resource, as far as this server knows. */
+  /** The number of cached objects of a resource. */
   #stored({ group, version, resource }: RequestInfo): number {
     const def = this.#server.served.find(group, version, resource);
     return def === undefined || def.virtual ? 0 : this.#server.caches.of(def).size;
@@ -167,12 +167,12 @@ export class HandlerChain {
 
   /** The error response if the user is not authorized. */
   #denied(info: RequestInfo, user: User): ApiResponse | undefined {
-    const asked = attributesOf(user, info);
-    const decision = this.#server.authorizer.authorize(asked, info.collection);
+    const attrs = attributesOf(user, info);
+    const decision = this.#server.authorizer.authorize(attrs, info.collection);
     const round = requestRound(this.#server.kernel, user);
     round?.enter("authorization");
-    if (round && decision.allowed) round.grant = this.#server.authorizer.grantOf(asked);
-    return decision.allowed ? undefined : refusal(accessDenied(asked, decision.reason));
+    if (round && decision.allowed) round.grant = this.#server.authorizer.grantOf(attrs);
+    return decision.allowed ? undefined : refusal(accessDenied(attrs, decision.reason));
   }
 
   #route(
@@ -190,7 +190,7 @@ export class HandlerChain {
     return this.#serveNonResource(info, request);
   }
 
-  /** What is about no resource: health, discovery, schemas. */
+  /** Serves non-resource paths: health, discovery and OpenAPI. */
   *#serveNonResource(info: RequestInfo, request: ApiRequest): Task<ApiResponse> {
     const health = yield* this.#health.handle(info.path, info.query);
     if (health !== undefined) return health;
@@ -200,17 +200,17 @@ export class HandlerChain {
   }
 }
 
-/** What lasts as long as somebody is interested, and holds no worker (upstream's long-running requests). */
+/** Whether a request is long-running, and so holds no seat. */
 function isAttached({ isResource, subresource }: RequestInfo): boolean {
   return isResource && LONG_RUNNING.has(subresource);
 }
 
-/** Is it for a pod, a Service or a node, and not for the API server? */
+/** Whether a request targets the proxy subresource of a pod, Service or node. */
 function isProxied({ isResource, group, resource, subresource }: RequestInfo): boolean {
   return isResource && subresource === "proxy" && group === "" && PROXIED.has(resource);
 }
 
-/** How long a request may wait for its turn. */
+/** The maximum time that a request may be queued. */
 function queueTimeoutOf(info: RequestInfo): Micros {
   return Math.floor(timeoutOf(info) / WAITING_PART);
 }

@@ -9,10 +9,10 @@ import { SECOND, type Micros } from "../../kernel/time";
 import type { Server } from "../server";
 import { reply, TEXT_HEADERS } from "./reply";
 
-/** Upstream's checks of etcd share one outcome for as long as one may take. */
+/** The etcd check's timeout. Upstream also caches the result for this long. */
 const ETCD_TIMEOUT: Micros = 2 * SECOND;
 
-/** What upstream's API server begins with. Here all of it is done at once. */
+/** Upstream's post-start hooks. Here they all complete together. */
 const HOOKS = (
   "start-apiserver-admission-initializer generic-apiserver-start-informers priority-and-fairness-config-consumer " +
   "priority-and-fairness-filter storage-object-count-tracker-hook start-apiextensions-informers " +
@@ -34,12 +34,12 @@ interface Check {
 }
 
 export class Health {
-  /** Set when the objects that every cluster has are there. */
+  /** Set once the bootstrap objects exist. */
   bootstrapped = false;
   readonly #server: Server;
   #lastCheck: Micros = -ETCD_TIMEOUT;
   #etcd: Future<boolean> | undefined;
-  /** By the first part of the path: what is checked for that, or by its own name. */
+  /** Checks by endpoint (the first path segment). Each can also be requested by name. */
   readonly #checks: ReadonlyMap<string, readonly Check[]>;
 
   constructor(server: Server, lacksKms = false) {

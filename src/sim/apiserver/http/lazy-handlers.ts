@@ -26,7 +26,7 @@ export interface LazyHandlers {
   /** Rules for requesting, approving and signing certificates. */
   readonly certificates: typeof certificates;
   readonly documentAt: typeof documentAt;
-  /** Passes requests on to pods, Services and nodes. */
+  /** Proxies requests to pods, Services and nodes. */
   readonly proxyRequest: typeof proxyRequest;
   readonly componentStatus: typeof componentStatus;
   readonly allComponentStatuses: typeof allComponentStatuses;

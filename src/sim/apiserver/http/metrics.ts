@@ -12,7 +12,7 @@ import { TEXT_HEADERS } from "./reply";
 
 type Row = readonly [labels: Readonly<Record<string, string>>, value: number];
 
-/** Upstream writes verbs in capitals, and has one for lists. */
+/** Upstream's verb labels are uppercase, and include LIST. */
 const verbOf = (verb: string): string =>
   verb === "deletecollection" ? "DELETECOLLECTION" : verb.toUpperCase();
 

@@ -1,8 +1,8 @@
 import type { ApiResponse } from "../../api/requests/http";
 
-/** Attributes of a page's elements that lead to other places (apimachinery `pkg/util/proxy/transport.go`). */
+/** HTML attributes that contain URLs (apimachinery `pkg/util/proxy/transport.go`). */
 const LEADING = "href|src|action|cite|data|poster|formaction|background|longdesc|usemap";
-/** One of them with a path of the same server. */
+/** Matches a URL attribute with a root-relative path. */
 const LINK = new RegExp(String.raw`(<[a-z][^<>]*?\s(?:${LEADING})\s*=\s*["'])(\/(?!\/)[^"']*)`, "gi");
 
 /** Rewrites a response's links to go through the proxy subresource. */

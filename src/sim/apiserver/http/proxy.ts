@@ -20,10 +20,10 @@ import { refusal, reply } from "./reply";
 import { withLinksTo } from "./proxied-page";
 
 const DIAL_TIMEOUT: Micros = 30 * SECOND;
-/** Headers of the client that are for the API server alone, or about its own connection. */
+/** Credentials and hop-by-hop headers, which are not forwarded. */
 const NOT_PASSED_ON = new Set(["authorization", "connection", "upgrade", "host"]);
 
-/** A request for what is behind `…/proxy`. */
+/** A request to a proxy subresource. */
 interface ProxyCall {
   readonly server: Server;
   readonly info: RequestInfo;
@@ -31,7 +31,7 @@ interface ProxyCall {
   readonly exchange: Exchange;
 }
 
-/** Where a request goes on to. */
+/** The backend of a proxied request. */
 interface Target {
   readonly ip: string;
   readonly port: number;
@@ -39,7 +39,7 @@ interface Target {
   readonly identity?: ClientCertificate;
 }
 
-/** What stands in the place of a name: `web`, `web:http`, `https:web:8443`. */
+/** A parsed proxy target: `web`, `web:http` or `https:web:8443`. */
 interface Named {
   readonly scheme: string;
   readonly name: string;
@@ -50,8 +50,8 @@ interface Named {
 export function* proxyRequest({ server, info, request, exchange }: ProxyCall): Task<ApiResponse | undefined> {
   const found = targetOf(server, info.resource, info.namespace, info.name);
   if (!found.ok) return refusal(found.error);
-  const [, door = "", path = ""] = /^(.*?\/proxy)(?=\/|$)(.*)$/s.exec(request.path) ?? [];
-  if (path === "" && request.method === "GET") return reply(301, "", { location: `${door}/` });
+  const [, proxyPrefix = "", path = ""] = /^(.*?\/proxy)(?=\/|$)(.*)$/s.exec(request.path) ?? [];
+  if (path === "" && request.method === "GET") return reply(301, "", { location: `${proxyPrefix}/` });
   const { ip, port, secure, identity } = found.value;
   const address = `${ip}:${port}`;
   const options = { dialTimeout: DIAL_TIMEOUT, ...(identity && { identity }) };
@@ -59,7 +59,7 @@ export function* proxyRequest({ server, info, request, exchange }: ProxyCall): T
   const failed = yield* connection.open();
   const wrong = failed === undefined ? undefined : dialFailure(address, failed);
   const plain = wrong === undefined && connection.certificate === undefined;
-  // Nothing inside the cluster that is part of it shows a certificate here; pods that speak TLS do.
+  // Simulated cluster components present no certificate here; pods that serve TLS do.
   if (wrong !== undefined || (secure && plain && identity === undefined)) {
     connection.close();
     return unreachable(wrong ?? "http: server gave HTTP response to HTTPS client");
@@ -68,17 +68,17 @@ export function* proxyRequest({ server, info, request, exchange }: ProxyCall): T
     connection.close();
     return reply(400, "Client sent an HTTP request to an HTTPS server.\n", { "content-type": "text/plain" });
   }
-  const asked = connection.start(requestFor(request, address, path), { timeout: 0 });
-  exchange.closed.addWaiter({ settled: () => asked.cancel() });
-  const answer = yield* asked.response;
-  if (!answer.ok || (answer.value as Partial<ApiResponse> | null)?.headers === undefined) {
+  const upstream = connection.start(requestFor(request, address, path), { timeout: 0 });
+  exchange.closed.addWaiter({ settled: () => upstream.cancel() });
+  const result = yield* upstream.response;
+  if (!result.ok || (result.value as Partial<ApiResponse> | null)?.headers === undefined) {
     connection.close();
     return unreachable("EOF");
   }
-  const response = withLinksTo(door, answer.value as ApiResponse);
-  if (asked.streaming) yield* passOn(response, asked, exchange);
+  const response = withLinksTo(proxyPrefix, result.value as ApiResponse);
+  if (upstream.streaming) yield* passOn(response, upstream, exchange);
   connection.close();
-  return asked.streaming ? undefined : response;
+  return upstream.streaming ? undefined : response;
 }
 
 function requestFor(request: ApiRequest, host: string, path: string): ApiRequest {
@@ -91,9 +91,9 @@ function requestFor(request: ApiRequest, host: string, path: string): ApiRequest
   };
 }
 
-function* passOn(response: ApiResponse, asked: Exchange, exchange: Exchange): Task {
+function* passOn(response: ApiResponse, upstream: Exchange, exchange: Exchange): Task {
   exchange.begin(response);
-  yield* asked.pipeTo(exchange);
+  yield* upstream.pipeTo(exchange);
   exchange.end();
 }
 
@@ -116,7 +116,7 @@ function targetOf(server: Server, resource: string, namespace: string, id: strin
     : serviceTarget(server, namespace, named, id);
 }
 
-/** undefined: it is nothing of that form (apimachinery `pkg/util/net/port_split.go`). */
+/** Parses `[scheme:]name[:port]`; undefined if invalid (apimachinery `pkg/util/net/port_split.go`). */
 function namedBy(id: string): Named | undefined {
   const parts = id.split(":");
   const [first = "", second = "", third = ""] = parts;

@@ -12,14 +12,14 @@ type Headers = Readonly<Record<string, string>>;
 export const JSON_HEADERS: Headers = Object.freeze({ "content-type": "application/json" });
 export const TEXT_HEADERS: Headers = Object.freeze({ "content-type": "text/plain; charset=utf-8" });
 
-/** How a client wants to see the objects of a resource (apiserver `pkg/endpoints/handlers/response.go`). */
+/** The negotiated response format (apiserver `pkg/endpoints/handlers/response.go`). */
 export interface Presentation {
   readonly def: ResourceDefinition;
   readonly hub: ResourceDefinition;
   readonly table: boolean;
-  /** Only what all kinds have (`PartialObjectMetadata`). */
+  /** Metadata only (`PartialObjectMetadata`). */
   readonly partial: boolean;
-  /** `Metadata` (default), `Object` or `None`: what rows of a table carry. */
+  /** The object included in each table row: `Metadata` (default), `Object` or `None`. */
   readonly includeObject: string;
 }
 
@@ -47,7 +47,7 @@ export function presentationOf(
   return { def, hub, table, partial, includeObject: query["includeObject"] ?? "Metadata" };
 }
 
-/** Whether objects can be shown as they are stored. */
+/** Whether stored objects can be returned without conversion. */
 export function isPlain({ def, hub, table, partial }: Presentation): boolean {
   return def === hub && !table && !partial;
 }

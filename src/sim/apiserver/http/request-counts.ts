@@ -1,6 +1,6 @@
 import type { RequestInfo } from "../../api/requests/request-info";
 
-/** So many requests of one sort have ended with one code. */
+/** The request count for one set of labels and status code. */
 export interface RequestCount extends Pick<
   RequestInfo,
   "verb" | "group" | "version" | "resource" | "subresource"

@@ -1,6 +1,6 @@
 /**
- * Schemas of custom kinds in OpenAPI documents (apiextensions-apiserver `pkg/controller/openapi/builder`): the schema
- * that the definition states, with what every object has.
+ * OpenAPI schemas of custom resources (apiextensions-apiserver `pkg/controller/openapi/builder`): the CRD's schema plus
+ * TypeMeta and ObjectMeta.
  */
 import type { ResourceDefinition } from "../../api/resource";
 import { descriptionOf } from "../../api/schema/descriptions";

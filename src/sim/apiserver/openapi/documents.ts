@@ -10,13 +10,13 @@ import { groupsOf, resourcesOf } from "../discovery/groups";
 import { customSchemaName, customSchemas } from "./custom";
 import { builtInSchema, pathsOf, type SchemaOf } from "./paths";
 
-/** What bodies of every group are made of. */
+/** Schemas shared by all groups. */
 const SHARED = ["DeleteOptions", "Patch", "Status", "WatchEvent", "APIResourceList"].map(
   (name) => `io.k8s.apimachinery.pkg.apis.meta.v1.${name}`,
 );
 
 export interface DocumentSet {
-  /** The document of all paths to documents. */
+  /** The `/openapi/v3` index. */
   readonly index: Json;
   /** The hash of a document by its path below `/openapi/v3/`. */
   readonly hashes: ReadonlyMap<string, string>;
@@ -30,7 +30,7 @@ interface Kept {
 
 const known = new WeakMap<readonly ResourceDefinition[], Kept>();
 
-/** The documents of a server of this version that serves these resources. */
+/** Returns the OpenAPI documents for a resource list and server version. */
 export function openApiDocuments(resources: readonly ResourceDefinition[], version: string): DocumentSet {
   const kept = known.get(resources);
   if (kept !== undefined && kept.version === version) return kept.set;
@@ -66,7 +66,7 @@ function documentSet(resources: readonly ResourceDefinition[], version: string):
   };
 }
 
-/** Changes with whatever the document is made from. */
+/** Hashes the inputs of a document. */
 function hashOf(defs: readonly ResourceDefinition[], version: string): string {
   const described = Object.keys(descriptions.get()).length;
   const facts = defs.map((def) => [

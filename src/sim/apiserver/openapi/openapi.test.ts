@@ -14,12 +14,12 @@ const get = (path: string, query = {}, headers = {}): ApiRequest => ({
   headers,
   body: undefined,
 });
-const ask = (path: string, query = {}, headers = {}): ApiResponse | undefined =>
+const request = (path: string, query = {}, headers = {}): ApiResponse | undefined =>
   openApiResponse(resources, get(path, query, headers), KUBERNETES_VERSION);
-const bodyOf = (answer: ApiResponse | undefined): any => answer?.body;
+const bodyOf = (response: ApiResponse | undefined): any => response?.body;
 const document = (path: string, of = resources): Doc =>
   openApiResponse(of, get(`/openapi/v3/${path}`), KUBERNETES_VERSION)?.body as Doc;
-const index = bodyOf(ask("/openapi/v3")).paths as Record<string, { serverRelativeURL: string }>;
+const index = bodyOf(request("/openapi/v3")).paths as Record<string, { serverRelativeURL: string }>;
 
 /** Every `$ref` in a document. */
 function refsOf(value: unknown, found = new Set<string>()): Set<string> {
@@ -43,13 +43,13 @@ describe("the index", () => {
     for (const [path, { serverRelativeURL }] of Object.entries(index)) {
       const [, hash = ""] = serverRelativeURL.split("?hash=");
       expect(serverRelativeURL).toBe(`/openapi/v3/${path}?hash=${hash}`);
-      const answer = ask(`/openapi/v3/${path}`, { hash });
-      expect(answer?.status).toBe(200);
-      expect(answer?.headers["cache-control"]).toContain("immutable");
+      const response = request(`/openapi/v3/${path}`, { hash });
+      expect(response?.status).toBe(200);
+      expect(response?.headers["cache-control"]).toContain("immutable");
     }
   });
 
-  it("changes a hash with the resources of the group version, and no other", () => {
+  it("changes only the hash of the group version whose resources changed", () => {
     const fewer = resources.filter((def) => def.kind !== "Deployment");
     const then = bodyOf(openApiResponse(fewer, get("/openapi/v3"), KUBERNETES_VERSION)).paths;
     expect(then["apis/apps/v1"]).not.toEqual(index["apis/apps/v1"]);
@@ -58,7 +58,7 @@ describe("the index", () => {
 });
 
 describe("documents", () => {
-  it.each(Object.keys(index))("%s is whole", (path) => {
+  it.each(Object.keys(index))("%s has no dangling references", (path) => {
     const made = document(path);
     const schemas = made["components"].schemas as Doc;
     for (const ref of refsOf(made))
@@ -69,7 +69,7 @@ describe("documents", () => {
     expect(new Set(ids).size).toBe(ids.length);
   });
 
-  it("say of each resource which kind it is, and that fields are validated", () => {
+  it("declare each resource's kind and fieldValidation support", () => {
     for (const def of resources) {
       if (!def.verbs.includes("patch")) continue;
       const { group, version, kind, resource, namespaced } = def;
@@ -82,7 +82,7 @@ describe("documents", () => {
     }
   });
 
-  it("have schemas as upstream writes them", () => {
+  it("have schemas in upstream's format", () => {
     const schemas = document("api/v1")["components"].schemas as Doc;
     expect(schemas["io.k8s.api.core.v1.Pod"]).toMatchObject({
       type: "object",
@@ -106,7 +106,7 @@ describe("documents", () => {
     expect(schemas["io.k8s.api.core.v1.ContainerPort"].required).toEqual(["containerPort"]);
   });
 
-  it("list the values of strings that have only some", () => {
+  it("list enum values", () => {
     const listed = new Map<string, unknown>();
     for (const path of Object.keys(index)) {
       for (const [name, schema] of Object.entries(document(path)["components"].schemas as Doc)) {
@@ -118,11 +118,11 @@ describe("documents", () => {
     }
     expect(listed.get("PodSpec.restartPolicy")).toEqual(["Always", "Never", "OnFailure"]);
     expect(listed.get("ServicePort.protocol")).toEqual(["SCTP", "TCP", "UDP"]);
-    // All that are known are found.
+    // Every known enum is present.
     expect(listed.size).toBe(48);
   });
 
-  it("have the schema that the definition of a custom kind states", () => {
+  it("include a CRD's schema", () => {
     const crontabs = defineResource({
       group: "stable.example.com",
       version: "v1",
@@ -145,40 +145,40 @@ describe("documents", () => {
   });
 });
 
-describe("answers", () => {
-  it("send a client with an old hash to the new document", () => {
-    const answer = ask("/openapi/v3/api/v1", { hash: "OLD" });
-    expect(answer).toMatchObject({
+describe("responses", () => {
+  it("redirect a stale hash to the current document", () => {
+    const response = request("/openapi/v3/api/v1", { hash: "OLD" });
+    expect(response).toMatchObject({
       status: 301,
       headers: { location: `?${index["api/v1"]?.serverRelativeURL.split("?")[1]}` },
     });
   });
 
-  it("do not repeat what a client has", () => {
-    const etag = ask("/openapi/v3/api/v1")?.headers["etag"] ?? "";
-    expect(ask("/openapi/v3/api/v1", {}, { "if-none-match": etag })).toMatchObject({ status: 304 });
-    expect(ask("/openapi/v3/api/v1", {}, { "if-none-match": '"x"' })).toMatchObject({ status: 200 });
+  it("return 304 for a matching ETag", () => {
+    const etag = request("/openapi/v3/api/v1")?.headers["etag"] ?? "";
+    expect(request("/openapi/v3/api/v1", {}, { "if-none-match": etag })).toMatchObject({ status: 304 });
+    expect(request("/openapi/v3/api/v1", {}, { "if-none-match": '"x"' })).toMatchObject({ status: 200 });
   });
 
-  it("give version 2 as the bytes of an empty document", () => {
+  it("serve v2 as an empty protobuf document", () => {
     const accept = "application/com.github.proto-openapi.spec.v2@v1.0+protobuf";
-    const answer = ask("/openapi/v2", {}, { accept });
-    expect([...bodyOf(answer)]).toEqual([0x0a, 3, 0x32, 0x2e, 0x30]);
-    expect(answer?.headers["content-type"]).toBe(
+    const response = request("/openapi/v2", {}, { accept });
+    expect([...bodyOf(response)]).toEqual([0x0a, 3, 0x32, 0x2e, 0x30]);
+    expect(response?.headers["content-type"]).toBe(
       "application/com.github.proto-openapi.spec.v2.v1.0+protobuf",
     );
-    expect(ask("/openapi/v2")?.body).toMatchObject({ swagger: "2.0" });
+    expect(request("/openapi/v2")?.body).toMatchObject({ swagger: "2.0" });
   });
 
-  it("refuse what nobody can write, and know no other paths", () => {
-    expect(ask("/openapi/v3", {}, { accept: "image/png" })).toMatchObject({
+  it("reject unsupported media types and unknown paths", () => {
+    expect(request("/openapi/v3", {}, { accept: "image/png" })).toMatchObject({
       status: 406,
       body: {
         reason: "NotAcceptable",
         message: "only the following media types are accepted: application/json",
       },
     });
-    expect(ask("/openapi/v3/apis/nothing/v1")).toBeUndefined();
-    expect(ask("/openapi")).toBeUndefined();
+    expect(request("/openapi/v3/apis/nothing/v1")).toBeUndefined();
+    expect(request("/openapi")).toBeUndefined();
   });
 });

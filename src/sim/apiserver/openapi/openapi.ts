@@ -15,8 +15,8 @@ const EMPTY_V2 = Uint8Array.of(0x0a, 0x03, 0x32, 0x2e, 0x30);
 const YEAR = 31_536_000;
 
 /**
- * The document at the path of a request; undefined where there is none.
- * @param version the server's own
+ * Serves the OpenAPI document at the request path, if any.
+ * @param version the server version
  */
 export function openApiResponse(
   resources: readonly ResourceDefinition[],
@@ -33,19 +33,19 @@ export function openApiResponse(
   const name = path.slice("/openapi/v3/".length);
   const hash = hashes.get(name);
   if (hash === undefined) return undefined;
-  const asked = query["hash"] ?? "";
-  if (asked !== "" && asked !== hash) {
-    // Relative, so that it holds behind whatever prefix the client has come by.
+  const requestedHash = query["hash"] ?? "";
+  if (requestedHash !== "" && requestedHash !== hash) {
+    // A relative redirect works behind any proxy prefix.
     return reply(301, "", { location: `?hash=${hash}` });
   }
-  const fresh = asked === "" ? "no-cache, private" : `public, immutable, max-age=${YEAR}`;
-  const answer = reply(200, document(name), {
+  const fresh = requestedHash === "" ? "no-cache, private" : `public, immutable, max-age=${YEAR}`;
+  const response = reply(200, document(name), {
     "content-type": "application/json",
     etag: `"${hash}"`,
     vary: "Accept",
     "cache-control": fresh,
   });
-  return unlessKnown(answer, headers);
+  return unlessKnown(response, headers);
 }
 
 function v2Response(accept: string, version: string): ApiResponse {
@@ -56,7 +56,7 @@ function v2Response(accept: string, version: string): ApiResponse {
   return reply(200, { swagger: "2.0", info, paths: {}, definitions: {} });
 }
 
-/** Whether an Accept header lets a media type through. */
+/** Whether an Accept header allows a media type. */
 function accepts(accept: string, type: string): boolean {
   const [main = ""] = type.split("/");
   return accept.split(",").some((range) => {

@@ -69,10 +69,10 @@ interface GroupVersionKind {
   readonly kind: string;
 }
 
-/** The schema by which a document calls a kind. */
+/** Returns the schema name for a kind. */
 export type SchemaOf = (kind: GroupVersionKind) => string | undefined;
 
-/** The schema of a kind of the API itself. */
+/** Returns the schema name for a built-in kind. */
 export const builtInSchema: SchemaOf = ({ group, version, kind }) =>
   schemaOfKind(group === "" ? version : `${group}/${version}`, kind);
 
@@ -127,8 +127,8 @@ function collectionOperations(
   }
   if (verbs.includes("deletecollection")) {
     const parameters = [...SELECTION, ...DELETION];
-    const [body, answer] = [refTo(`${META}.DeleteOptions`), refTo(`${META}.Status`)];
-    made.push({ method: "delete", action: "deletecollection", parameters, body, answer, kind });
+    const [body, response] = [refTo(`${META}.DeleteOptions`), refTo(`${META}.Status`)];
+    made.push({ method: "delete", action: "deletecollection", parameters, body, answer: response, kind });
   }
   return made;
 }
@@ -149,8 +149,8 @@ function objectOperations(
     made.push({ method: "patch", action: "patch", parameters, body, answer: own, kind, patches });
   }
   if (verbs.includes("delete")) {
-    const [body, answer] = [refTo(`${META}.DeleteOptions`), refTo(`${META}.Status`)];
-    made.push({ method: "delete", action: "delete", parameters: DELETION, body, answer, kind });
+    const [body, response] = [refTo(`${META}.DeleteOptions`), refTo(`${META}.Status`)];
+    made.push({ method: "delete", action: "delete", parameters: DELETION, body, answer: response, kind });
   }
   return made;
 }
@@ -179,16 +179,16 @@ function pathItem(
 
 function operationObject(def: ResourceDefinition, path: string, operation: Operation): Json {
   const { method, action, parameters, body, answer, kind, patches } = operation;
-  const answers = { content: { "application/json": { schema: answer } } };
+  const responseContent = { content: { "application/json": { schema: answer } } };
   return {
     tags: [tagOf(def)],
     operationId: operationId(def, path, operation),
     parameters,
     ...(body === undefined ? {} : { requestBody: requestBody(body, patches, action) }),
     responses: {
-      "200": { description: "OK", ...answers },
+      "200": { description: "OK", ...responseContent },
       ...(method === "post" || method === "put" || method === "patch"
-        ? { "201": { description: "Created", ...answers } }
+        ? { "201": { description: "Created", ...responseContent } }
         : {}),
       "401": { description: "Unauthorized" },
     },
@@ -216,7 +216,7 @@ const ACTIONS: Readonly<Record<string, string>> = {
   deletecollection: "deleteCollection",
 };
 
-/** As upstream names them: `readCoreV1NamespacedPodStatus`. */
+/** Builds an upstream-style operation ID, such as `readCoreV1NamespacedPodStatus`. */
 function operationId(def: ResourceDefinition, path: string, { action }: Operation): string {
   const [first = ""] = def.group.split(".");
   const group = def.group === "" ? "core" : first;

@@ -18,12 +18,16 @@ import { asManaged, atVersions, managerOf, resetBy } from "./manage";
 import { groupResource, type Scope } from "./scope";
 import { changeObject, type Change, type Updated } from "./update";
 
-/** An object that is made and deleted again and again by others is not fought over for ever. */
+/** Limits retries when other clients keep creating and deleting the object. */
 const TRIES = 5;
 
-/** PATCH with a configuration: creates the object, or changes of it what the configuration names. */
-export function* applyObject(server: Server, asked: Scope, body: unknown): Task<Result<Updated, Status>> {
-  const scope: Scope = { ...asked, applies: true };
+/** Handles an apply patch: creates the object, or updates the specified fields. */
+export function* applyObject(
+  server: Server,
+  requestScope: Scope,
+  body: unknown,
+): Task<Result<Updated, Status>> {
+  const scope: Scope = { ...requestScope, applies: true };
   const config = readConfiguration(scope.def, body);
   if (!config.ok) return config;
   const change: Change = (existing) => applied(server, scope, config.value, existing);
@@ -37,7 +41,7 @@ export function* applyObject(server: Server, asked: Scope, body: unknown): Task<
   }
 }
 
-/** The body as far as it can be read without knowing what it is. */
+/** Parses an apply configuration without checking it against the schema. */
 export function readConfiguration(
   def: { readonly apiVersion: string; readonly kind: string },
   body: unknown,
@@ -52,8 +56,8 @@ export function readConfiguration(
   const { apiVersion = "", kind = "" } = body as { apiVersion?: unknown; kind?: unknown };
   if (kind !== def.kind || apiVersion !== def.apiVersion) {
     const wanted = `${groupVersion(def.apiVersion)}, Kind=${def.kind}`;
-    const given = `${groupVersion(String(apiVersion))}, Kind=${String(kind)}`;
-    return err(badRequest(`invalid object type: expected ${wanted}, got ${given}`));
+    const gvk = `${groupVersion(String(apiVersion))}, Kind=${String(kind)}`;
+    return err(badRequest(`invalid object type: expected ${wanted}, got ${gvk}`));
   }
   const { metadata } = body;
   if (metadata !== undefined && !isRecord(metadata)) {
@@ -62,38 +66,38 @@ export function readConfiguration(
   return ok({ ...body, apiVersion: def.apiVersion, kind: def.kind, metadata: metadata ?? {} });
 }
 
-/** As Go prints a group and a version; the core group has no name. */
+/** Formats a group version like Go, with an empty name for the core group. */
 function groupVersion(apiVersion: string): string {
   return apiVersion.includes("/") ? apiVersion : `/${apiVersion}`;
 }
 
-/** The object, as it is stored, with the configuration laid over it. */
+/** Merges the configuration into the live object, and returns the storage version. */
 export function applied(
   server: Server,
   scope: Scope,
   config: ApiObject,
   existing: ApiObject | undefined,
-  door = scope.subresource,
+  subresource = scope.subresource,
 ): Result<ApiObject, Status> {
   const { def, hub, query } = scope;
   const toDef = (object: ApiObject) => (def === hub ? object : (def.conversion?.fromHub(object) ?? object));
   const toHub = (object: ApiObject) => (def === hub ? object : (def.conversion?.toHub(object) ?? object));
-  const live = existing === undefined ? undefined : toDef(existing);
+  const current = existing === undefined ? undefined : toDef(existing);
   const result = applyConfiguration({
-    live,
+    live: current,
     config,
     shape: def.custom?.shape ?? shapeOf(def.apiVersion, def.kind),
-    manager: managerOf(scope, door, "Apply"),
+    manager: managerOf(scope, subresource, "Apply"),
     force: isTrue(query["force"]),
-    reset: resetBy(scope, door),
+    reset: resetBy(scope, subresource),
     atVersion(before, after) {
       return atVersions(scope, before === undefined ? undefined : toHub(before), toHub(after));
     },
     time: formatTime(server.process.wallTime),
   });
   if (!result.ok) return result;
-  if (result.value === live && existing !== undefined) return ok(existing);
-  const read = readObject(scope, result.value, live);
+  if (result.value === current && existing !== undefined) return ok(existing);
+  const read = readObject(scope, result.value, current);
   if (!read.ok) return read;
   const misnamed = checkName(read.value, scope.name);
   return misnamed === undefined ? read : err(misnamed);
@@ -116,11 +120,11 @@ function* createApplied(server: Server, scope: Scope, config: ApiObject): Task<R
   return yield* createObject(server, onHub, object, asManaged);
 }
 
-/** Who may patch but not create does not create by a patch either. */
+/** Creating an object through apply also requires the `create` verb. */
 function mayCreate({ authorizer }: Server, scope: Scope): Status | undefined {
   const { user, def, namespace, name, subresource } = scope;
   const { group, resource } = def;
-  const asked = {
+  const attrs = {
     user,
     verb: "create",
     isResource: true,
@@ -132,6 +136,6 @@ function mayCreate({ authorizer }: Server, scope: Scope): Status | undefined {
     name,
     fieldSelector: "",
   };
-  const decision = authorizer.authorize(asked);
-  return decision.allowed ? undefined : accessDenied(asked, decision.reason);
+  const decision = authorizer.authorize(attrs);
+  return decision.allowed ? undefined : accessDenied(attrs, decision.reason);
 }

@@ -15,12 +15,12 @@ import type { ApiObject, ObjectMeta, Status } from "../../api/types";
 import { reportFields } from "./field-validation";
 import type { Scope } from "./scope";
 
-/** Makes a refusal of what is wrong with a body. */
+/** Converts a decoding problem to an error Status. */
 export type Refuse = (problem: Problem) => Status;
 
 /**
- * The body as an object of the scope's kind in its stored form, with the namespace of the request. What it shares with
- * `known`, a stored object, need not be looked at again.
+ * Decodes the body to the storage version and sets the request's namespace. Skips fields that it shares by reference
+ * with the stored object `known`.
  */
 export function readObject(
   scope: Scope,
@@ -45,12 +45,12 @@ export function readObject(
   }
   const decoded = decodeBody(scope, body, known, refuse);
   if (!decoded.ok) return decoded;
-  const given = decoded.value.metadata as ObjectMeta | undefined;
-  const placed = inNamespace(scope, given ?? {});
+  const bodyMetadata = decoded.value.metadata as ObjectMeta | undefined;
+  const placed = inNamespace(scope, bodyMetadata ?? {});
   if (!placed.ok) return placed;
   const metadata = placed.value;
   let object = decoded.value;
-  if (apiVersion === undefined || kind === undefined || metadata !== given) {
+  if (apiVersion === undefined || kind === undefined || metadata !== bodyMetadata) {
     object = copyWith(object, { apiVersion: def.apiVersion, kind: def.kind, metadata });
   }
   if (def === hub) return ok(object);
@@ -65,7 +65,7 @@ function inNamespace({ def, namespace: wanted }: Scope, metadata: ObjectMeta): R
       ? ok(copyWith(metadata, { namespace: wanted }))
       : err(badRequest(NAMESPACE_MISMATCH));
   }
-  // Many manifests give one to a ClusterRole.
+  // Drop the namespace: many manifests set one on a ClusterRole.
   if (metadata.namespace === undefined) return ok(metadata);
   const { namespace: _none, ...rest } = metadata;
   return ok(rest);
@@ -79,17 +79,17 @@ export function readOther(
 ): Result<unknown, Status> {
   if (body === undefined) return ok(body);
   if (!isRecord(body)) return err(badRequest("the body of the request is no object"));
-  const given = body["kind"];
-  if (given !== undefined && given !== kind) {
+  const bodyKind = body["kind"];
+  if (bodyKind !== undefined && bodyKind !== kind) {
     const version = afterFirst(apiVersion);
-    return err(badRequest(`${textOrJson(given)} in version "${version}" cannot be handled as a ${kind}`));
+    return err(badRequest(`${textOrJson(bodyKind)} in version "${version}" cannot be handled as a ${kind}`));
   }
   const { object, problem, unknown } = decodeObject(apiVersion, kind, body as unknown as ApiObject);
   const wrong = problem?.text ?? reportFields(scope, unknown);
   return wrong === undefined ? ok(object) : err(badRequest(cannotBeHandled(apiVersion, kind, wrong)));
 }
 
-/** Checks types and fields; only of the members that are not those of `known`. */
+/** Checks types and field names, skipping fields shared with `known`. */
 function decodeBody(
   scope: Scope,
   body: Record<string, unknown>,
@@ -107,7 +107,7 @@ function decodeBody(
   return ok(object);
 }
 
-/** Of a custom kind the metadata is as of all kinds; the rest loses what its schema does not know. */
+/** Decodes a custom resource's metadata as ObjectMeta, and prunes the rest against its schema. */
 function decodeCustom(
   scope: Scope,
   whole: ApiObject,
@@ -119,7 +119,7 @@ function decodeCustom(
   if (problem !== undefined) return err(refuse(problem));
   const { object, unknown } = custom.prune(whole, scope.applies === true);
   const { metadata } = whole as { metadata?: ObjectMeta };
-  // The metadata of any kind will do.
+  // ObjectMeta is the same for all kinds, so decode it as a ConfigMap's.
   const bare = { apiVersion: "v1", kind: "ConfigMap", metadata: metadata ?? {} };
   const meta = decodeObject("v1", "ConfigMap", bare);
   if (meta.problem !== undefined) return err(refuse(meta.problem));
@@ -131,14 +131,14 @@ function decodeCustom(
 const NAMESPACE_MISMATCH =
   "the namespace of the provided object does not match the namespace sent on the request";
 
-/** The body of a PUT must name the object of the path. */
+/** The name in a PUT body must match the URL. */
 export function checkName(object: ApiObject, name: string): Status | undefined {
-  const given = object.metadata.name;
-  if (given === name) return undefined;
-  if (!given) {
+  const bodyName = object.metadata.name;
+  if (bodyName === name) return undefined;
+  if (!bodyName) {
     return badRequest(
       `the name of the object (${name} based on URL) was undeterminable: name must be provided`,
     );
   }
-  return badRequest(`the name of the object (${given}) does not match the name on the URL (${name})`);
+  return badRequest(`the name of the object (${bodyName}) does not match the name on the URL (${name})`);
 }

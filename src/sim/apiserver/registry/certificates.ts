@@ -12,7 +12,7 @@ import { groupResource, type Scope } from "./scope";
 
 const FOR_USERS = "kubernetes.io/kube-apiserver-client";
 
-/** Whoever decides on a request needs the right to do so for its signer. */
+/** Approving or signing a CSR requires permission for its signer. */
 export function checkSignerRight(
   authorizer: Authorizer,
   scope: Scope,
@@ -23,15 +23,15 @@ export function checkSignerRight(
   const [domain] = signerName.split("/");
   const fixed = { isResource: true, path: "", subresource: "", namespace: "", fieldSelector: "" };
   const permitted = [signerName, `${domain}/*`].some((name) => {
-    const asked = { user, verb, group: hub.group, resource: "signers", name, ...fixed };
-    return authorizer.authorize(asked).allowed;
+    const attrs = { user, verb, group: hub.group, resource: "signers", name, ...fixed };
+    return authorizer.authorize(attrs).allowed;
   });
   if (permitted) return undefined;
   const why = `user not permitted to ${verb} requests with signerName ${JSON.stringify(signerName)}`;
   return forbidden(groupResource(scope), scope.name, why);
 }
 
-/** Does a write to the status do what only signers may? */
+/** Whether a status update changes fields reserved for signers. */
 export function isSigning(
   { status: next }: CertificateSigningRequest,
   { status: prev }: CertificateSigningRequest,
@@ -58,7 +58,7 @@ export function checkSubject(
   return forbidden(groupResource(scope), metadata.name, why);
 }
 
-/** The request with the times of conditions that their author left out. */
+/** Fills in missing timestamps on a CSR's conditions. */
 export function withTimes(csr: CertificateSigningRequest, now: number): CertificateSigningRequest {
   const { conditions } = csr.status;
   if (conditions === undefined) return csr;

@@ -6,9 +6,9 @@ import { decodeBase64Url, encodeBase64Url } from "../../api/notation/base64url";
 
 export interface ContinueToken {
   readonly v: string;
-  /** The revision of the whole list; -1: whatever is newest by then. */
+  /** The list's revision, or -1 to continue at the latest. */
   readonly rv: number;
-  /** Key of the last object of the page before. */
+  /** The last key of the previous page. */
   readonly start: string;
 }
 

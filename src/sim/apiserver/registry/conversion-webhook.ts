@@ -55,7 +55,7 @@ function* post(
   return called.ok ? called : failed(called.error);
 }
 
-/** Of its metadata a webhook may change labels and annotations alone. A text: why the object is not taken. */
+/** Returns the converted object or an error message. In metadata, only labels and annotations may change. */
 function checked(original: ApiObject, made: unknown, apiVersion: string): ApiObject | string {
   const version = textIn(made, "apiVersion");
   if (!isApiObject(made) || version !== apiVersion)
@@ -70,7 +70,7 @@ function checked(original: ApiObject, made: unknown, apiVersion: string): ApiObj
   return { ...made, metadata: { ...fixed, ...(labels && { labels }), ...(annotations && { annotations }) } };
 }
 
-/** Those that are in that version already are not sent. */
+/** Calls the webhook for the objects that are not already in the target version. */
 export function* convertByWebhook(
   server: Server,
   scope: Scope,

@@ -19,7 +19,7 @@ export class ConvertingStorage extends Storage {
   readonly #server: Server;
   readonly #scope: Scope;
   readonly #storedVersion: string;
-  /** How etcd has the objects that were read. */
+  /** Maps converted objects to their stored originals. */
   readonly #originals = new Map<ApiObject, ApiObject>();
 
   constructor(server: Server, scope: Scope, storedVersion: string) {
@@ -72,7 +72,7 @@ export class ConvertingStorage extends Storage {
     return this.#outcome(this.#server.storage.remove(key, stored, write, claims));
   }
 
-  /** A write that changes nothing still brings an object into the version that is stored now. */
+  /** A no-op write still migrates the object to the current storage version. */
   override isStale(key: string, object: ApiObject): boolean {
     const stored = this.#originals.get(object) ?? object;
     return stored.apiVersion !== this.#storedVersion || this.#server.storage.isStale(key, stored);
@@ -88,7 +88,7 @@ export class ConvertingStorage extends Storage {
     return this.#one(object);
   }
 
-  /** Takes the events of a watch, and sends them on in their order once they are converted. */
+  /** Converts watch events and forwards them in order. */
   relay(exchange: Exchange, present: (object: ApiObject) => unknown): Pick<Exchange, "push"> {
     const { kernel, process } = this.#server;
     const events = new Mailbox<readonly [Event, boolean | undefined] | undefined>(kernel);
@@ -107,7 +107,7 @@ export class ConvertingStorage extends Storage {
       }
     }
     process.spawn("converted watch", pass());
-    // Watchers send nothing else.
+    // Watchers push only watch events.
     return { push: (event, quiet) => events.push([event as Event, quiet]) };
   }
 }

@@ -23,14 +23,14 @@ import { groupResource, keyOf, newWrite, type Scope } from "./scope";
 import { warnOf } from "./warnings";
 import { requestRound } from "../request-round";
 
-/** Tries with new names when a generated one is taken. */
+/** The maximum attempts when a generated name collides. */
 const NAME_TRIES = 8;
 const SERVICE_TRIES = 16;
 /** Seconds that events are kept (`--event-ttl`). */
 const EVENT_TTL = 3600;
 const NO_EXTRAS: WriteExtras = {};
 
-/** Creates the object in `body`; gives it as it was stored. */
+/** Creates the object in `body` and returns the stored object. */
 export function* createObject(
   server: Server,
   scope: Scope,
@@ -78,7 +78,7 @@ function nextName({ kernel }: Server, scope: Scope, prefix: string): string {
 function uidFor({ kernel }: Server, scope: Scope, name: string, generated: boolean): string {
   const key = keyOf(scope, name);
   if (scope.dryRun) return uidOfUnique(kernel, `${key}?`);
-  // Events are many, and named after the instant: nobody keeps count of them, nor of what has no name.
+  // Keep no per-key counter for unnamed objects, or for Events, which are numerous and have timestamped names.
   if (scope.hub === events || name === "") return uidOfUnique(kernel, `${key}@${kernel.now}`);
   return generated ? uidOfUnique(kernel, key) : nextUid(kernel, key);
 }
@@ -182,7 +182,7 @@ function* store(
   return ok(swap.value.won ? swap.value.object : undefined);
 }
 
-/** What would be stored: the name has to be free, and a Service shows an address that it could have. */
+/** Dry-run create: checks for a name conflict, and picks a Service's IP without allocating it. */
 function* pretendToStore(server: Server, scope: Scope, object: ApiObject): Task<Result<ApiObject, Status>> {
   const name = object.metadata.name ?? "";
   const present = yield* server.storage.get(keyOf(scope, name));
@@ -195,7 +195,7 @@ function* pretendToStore(server: Server, scope: Scope, object: ApiObject): Task<
   return allocated.ok ? ok(allocated.value.service) : allocated;
 }
 
-/** A Service takes its address and node ports in the transaction that creates it. */
+/** Creates a Service and allocates its IP and node ports in one transaction. */
 function* storeService(
   server: Server,
   scope: Scope,

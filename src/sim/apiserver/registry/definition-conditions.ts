@@ -6,7 +6,7 @@ import type { Micros } from "../../kernel/time";
 
 export type Condition = NonNullable<CustomResourceDefinition["status"]["conditions"]>[number];
 
-/** The conditions with one of them set; the time is that of the last change of its status. */
+/** Sets a condition, updating its transition time only if its status changed. */
 export function withCondition(
   conditions: readonly Condition[] | undefined,
   next: Condition,

@@ -27,7 +27,7 @@ export function readDeleteOptions(scope: Scope, { body, query }: ApiRequest): Re
   const errors = validate(options.value);
   if (errors.length > 0) return err(invalid("meta.k8s.io", "DeleteOptions", "", errors));
   const seconds = options.value.gracePeriodSeconds;
-  // Less than nothing means at once, but with a last word to the kubelet.
+  // A negative grace period becomes 1 s, so that the kubelet still handles the deletion.
   return seconds !== undefined && seconds < 0 ? ok({ ...options.value, gracePeriodSeconds: 1 }) : options;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Deletes objects: at once, after a grace period, or when the last finalizer has gone
- * (apiserver `pkg/registry/generic/registry/store.go` Delete, `pkg/registry/rest/delete.go`).
+ * Deletes objects immediately, after a grace period, or once finalizers are removed (apiserver
+ * `pkg/registry/generic/registry/store.go` Delete, `pkg/registry/rest/delete.go`).
  */
 import { err, ok, type Result } from "../../../shared/result";
 import { jobs } from "../../api/kinds/job";
@@ -55,7 +55,7 @@ export function* deleteObject(
       ? ok({ act: "remove" })
       : err(notFound(groupResource(scope), scope.name)),
   );
-  // Whoever saw the mark may have been quicker.
+  // Another client may have seen the deletionTimestamp and deleted the object first.
   return !second.ok && second.error.code === 404 ? ok({ object, removed: true }) : second;
 }
 
@@ -88,7 +88,7 @@ function* admitDeletion(
   return ok({ act: "remove", claims: server.services.release(existing as Service) });
 }
 
-/** Deletes all of a collection that the request's list options pick; gives the list of what was deleted. */
+/** Deletes the objects that match the list options, and returns them. */
 export function* deleteCollection(
   server: Server,
   scope: Scope,
@@ -128,7 +128,7 @@ export function checkPreconditions(
   return undefined;
 }
 
-/** What a deletion does to an object now. */
+/** Decides whether a delete removes, marks or keeps the object. */
 export function planDeletion(scope: Scope, existing: ApiObject, options: DeleteOptions, now: Micros): Plan {
   const finalizers = garbageCollectionFinalizers(scope, existing, options);
   const changed = !sameNames(finalizers, existing.metadata.finalizers ?? []);
@@ -143,7 +143,7 @@ export function planDeletion(scope: Scope, existing: ApiObject, options: DeleteO
   const already =
     existing.metadata.deletionTimestamp !== undefined &&
     (existing.metadata.deletionGracePeriodSeconds ?? 0) === 0;
-  // A pod is marked first even if it gets no time: watchers see two changes.
+  // A pod gets a deletionTimestamp even with a zero grace period, so watchers see two events.
   if (!hasFinalizers(kept) && (already || grace !== 0)) return { act: "remove" };
   if (already) return changed ? put(kept) : KEEP;
   return put(markedFor(kept, 0, now));
@@ -157,13 +157,13 @@ function put(object: ApiObject): Plan {
 function graceOf(scope: Scope, existing: ApiObject, options: DeleteOptions): number | "pending" | undefined {
   const grace = scope.hub.gracefulDelete(existing, options);
   if (grace === undefined) return undefined;
-  const { deletionTimestamp, deletionGracePeriodSeconds: given } = existing.metadata;
+  const { deletionTimestamp, deletionGracePeriodSeconds: currentGrace } = existing.metadata;
   if (deletionTimestamp === undefined) return grace;
-  if (given === undefined || given === 0) return 0;
-  const asked = options.gracePeriodSeconds;
+  if (currentGrace === undefined || currentGrace === 0) return 0;
+  const requested = options.gracePeriodSeconds;
   // A terminated or unbound pod need not wait out its grace period.
-  if (asked === undefined) return grace === 0 ? 0 : "pending";
-  return grace >= given ? "pending" : grace;
+  if (requested === undefined) return grace === 0 ? 0 : "pending";
+  return grace >= currentGrace ? "pending" : grace;
 }
 
 function markedFor(object: ApiObject, grace: number, now: Micros): ApiObject {
@@ -188,7 +188,7 @@ function planDefinition(crd: CustomResourceDefinition, existing: ApiObject, now:
       : put(markedFor(crd, 0, now));
   }
   const others = (crd.metadata.finalizers ?? []).filter((f) => f !== CLEANUP_FINALIZER);
-  // Unlike other kinds it keeps its generation, and has no grace period until it is deleted again.
+  // Unlike other kinds, a CRD keeps its generation, and has no grace period until it is deleted again.
   const metadata = {
     ...crd.metadata,
     finalizers: [...others, CLEANUP_FINALIZER],

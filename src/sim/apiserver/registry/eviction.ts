@@ -19,16 +19,16 @@ import { groupResource, type Scope } from "./scope";
 const REFUSED = "Cannot evict pod as it would violate the pod's disruption budget.";
 const SEVERAL =
   "This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.";
-/** Pods that are being disrupted and not yet counted by the controller. */
+/** The maximum number of evictions that the disruption controller has not yet processed. */
 const DISRUPTED_MAX = 2000;
 const STALE_RETRY_SECONDS = 10;
 
 /** POST pods/NAME/eviction. */
-export function* evictPod(server: Server, asked: Scope, body: unknown): Task<Result<Status, Status>> {
+export function* evictPod(server: Server, requestScope: Scope, body: unknown): Task<Result<Status, Status>> {
   const options: DeleteOptions = (body as Eviction | undefined)?.deleteOptions ?? {};
-  const dry = isDryRun(asked, options);
+  const dry = isDryRun(requestScope, options);
   if (!dry.ok) return dry;
-  const scope: Scope = { ...asked, dryRun: dry.value };
+  const scope: Scope = { ...requestScope, dryRun: dry.value };
   const pod = server.caches.find(pods, scope.namespace, scope.name);
   if (pod === undefined) {
     const read = yield* server.storage.get(
@@ -87,14 +87,14 @@ function markEvicted(
 }
 
 /** Dry run may be set in the query, in the body's DeleteOptions, or identically in both. */
-function isDryRun({ dryRun: asked }: Scope, { dryRun = [] }: DeleteOptions): Result<boolean, Status> {
-  if (dryRun.length === 0) return ok(asked);
-  if (!asked || (dryRun.length === 1 && dryRun[0] === "All")) return ok(true);
+function isDryRun({ dryRun: queryDryRun }: Scope, { dryRun = [] }: DeleteOptions): Result<boolean, Status> {
+  if (dryRun.length === 0) return ok(queryDryRun);
+  if (!queryDryRun || (dryRun.length === 1 && dryRun[0] === "All")) return ok(true);
   const text = `Non-matching dry-run options in request and content: [All] and [${dryRun.join(" ")}]`;
   return err(badRequest(text));
 }
 
-/** Pods that do not run, or are going anyway, cost no availability. */
+/** Evicting a pod that is not running or is already terminating does not reduce availability. */
 function canIgnoreBudget(pod: Pod): boolean {
   const { phase } = pod.status;
   return (
@@ -123,7 +123,7 @@ function unhealthyMayGo(budget: PodDisruptionBudget, pod: Pod): boolean {
   return currentHealthy >= desiredHealthy && desiredHealthy > 0;
 }
 
-/** Takes one of the allowed disruptions; a Status if there is none. */
+/** Decrements the allowed disruptions, or returns an error if none are left. */
 function* takeDisruption(
   server: Server,
   scope: Scope,

@@ -12,7 +12,7 @@ type FieldValidation = "Ignore" | "Warn" | "Strict";
 
 const VALUES: readonly string[] = ["", "Ignore", "Strict", "Warn"];
 
-/** Why a write with such options is refused (apimachinery `pkg/apis/meta/v1/validation`). */
+/** Validates the options of a write (apimachinery `pkg/apis/meta/v1/validation`). */
 export function checkWriteOptions(kind: string, query: Scope["query"]): Status | undefined {
   const { dryRun = "", fieldValidation = "" } = query;
   if (dryRun === "" && fieldValidation === "") return undefined;

@@ -12,16 +12,16 @@ import { revisionOf, type Claims, type Swap } from "../storage/storage";
 import type { WriteType } from "../storage/stored-value";
 import { groupResource, keyOf, newWrite, type Scope } from "./scope";
 
-/** What is to become of the key. */
+/** The operation to perform on the key. */
 export type Plan =
   | { readonly act: "put"; readonly object: ApiObject; readonly type: WriteType; readonly claims?: Claims }
   | { readonly act: "remove"; readonly claims?: Claims }
   | { readonly act: "keep" };
 
 /**
- * Computes a plan from the present state. `taken`: claims of earlier attempts that others had. One that has to wait
- * gives the task of a function that is there already: to make a generator function for every call takes V8 longer
- * than all the rest of a write.
+ * Computes a plan from the current state. `taken` lists allocations that conflicted in earlier attempts. An
+ * asynchronous planner should call an existing generator function: creating one per call costs V8 more than the rest of
+ * the write.
  */
 export type Planner = (
   existing: ApiObject | undefined,
@@ -34,12 +34,12 @@ export interface WriteOutcome {
   readonly removed: boolean;
 }
 
-/** Upstream tries for ever; this many lost races in a row mean that something is wrong. */
+/** Upstream retries indefinitely. This many consecutive conflicts indicate a bug. */
 const TRIES = 100;
 const NONE_TAKEN: ReadonlySet<string> = new Set();
 export const KEEP: Plan = { act: "keep" };
 
-/** Carries out what the planner wants on the scope's object. */
+/** Applies the planner's result to the scope's object. */
 export function* guaranteedUpdate(
   server: Server,
   scope: Scope,
@@ -48,7 +48,7 @@ export function* guaranteedUpdate(
   const key = keyOf(scope);
   let taken = NONE_TAKEN;
   const cacher = server.caches.of(scope.hub);
-  // What a webhook has to convert is converted as it comes from etcd.
+  // Bypass the cache for webhook-converted kinds, which are converted when read from etcd.
   let existing =
     scope.hub.custom?.conversion || server.feed.decryptFailures.notReady(cacher)
       ? undefined
@@ -68,7 +68,7 @@ export function* guaranteedUpdate(
       !changes(planned.value, existing) &&
       !(planned.value.act === "put" && existing !== undefined && server.storage.isStale(key, existing));
     if (!planned.ok || settled) {
-      // A verdict on a state that may be stale is checked against the newest one.
+      // The result may be based on stale state, so recheck against etcd.
       if (!fresh) {
         const read = yield* server.storage.get(key);
         if (!read.ok) return read;
@@ -124,7 +124,7 @@ function changes(plan: Plan, existing: ApiObject | undefined): boolean {
   return !sameState(plan.object, existing);
 }
 
-/** Equality of all but the resourceVersion and the times in managedFields. */
+/** Compares objects, ignoring resourceVersion and managedFields timestamps. */
 export function sameState(a: ApiObject, b: ApiObject): boolean {
   const left = a as unknown as Record<string, unknown>;
   const right = b as unknown as Record<string, unknown>;
@@ -135,7 +135,7 @@ export function sameState(a: ApiObject, b: ApiObject): boolean {
   return sameMetadata(a.metadata as Record<string, unknown>, b.metadata as Record<string, unknown>);
 }
 
-/** That something was written again does not change it (`IgnoreManagedFieldsTimestampsTransformer`). */
+/** Compares managedFields, ignoring timestamps (`IgnoreManagedFieldsTimestampsTransformer`). */
 function sameManagers(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   const untimed = (entries: unknown) =>

@@ -28,11 +28,11 @@ type Check = (server: Server) => Task<Health>;
 const httpCheck = (port: number): Check =>
   function* check({ process }) {
     const connection = process.connect(LOCALHOST, port);
-    const answer = yield* connection.call(HEALTH_REQUEST);
+    const response = yield* connection.call(HEALTH_REQUEST);
     connection.close();
-    if (!answer.ok)
-      return err(transportText(HEALTH_REQUEST, `${LOCALHOST}:${port}`, answer.error, connection));
-    return ok(isRecord(answer.value) ? String(answer.value["body"]) : "");
+    if (!response.ok)
+      return err(transportText(HEALTH_REQUEST, `${LOCALHOST}:${port}`, response.error, connection));
+    return ok(isRecord(response.value) ? String(response.value["body"]) : "");
   };
 
 function* checkEtcd({ storage }: Server): Task<Health> {

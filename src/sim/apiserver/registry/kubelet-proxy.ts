@@ -27,7 +27,6 @@ export const KUBELET_CLIENT: ClientCertificate = {
 /** `--kubelet-preferred-address-types` as kubeadm sets it. */
 const ADDRESS_TYPES = ["InternalIP", "ExternalIP", "Hostname"] as const;
 
-/** Where a kubelet serves. */
 export interface KubeletAddress {
   readonly ip: string;
   readonly port: number;
@@ -61,13 +60,13 @@ export function* proxyToKubelet(
   const connection = server.process.connect(ip, port, { identity: KUBELET_CLIENT });
   const upstream = connection.start(request, { timeout: 0 });
   exchange.closed.addWaiter({ settled: () => upstream.cancel() });
-  const answer = yield* upstream.response;
-  if (!answer.ok) {
-    const reason = transportText(request, `${ip}:${port}`, answer.error, connection);
+  const result = yield* upstream.response;
+  if (!result.ok) {
+    const reason = transportText(request, `${ip}:${port}`, result.error, connection);
     connection.close();
     return refusal(genericFailure(500, reason));
   }
-  const response = answer.value as ApiResponse;
+  const response = result.value as ApiResponse;
   if (upstream.streaming && response.status < 300) yield* passOn(response, upstream, exchange);
   connection.close();
   if (upstream.streaming) return undefined;
@@ -75,7 +74,7 @@ export function* proxyToKubelet(
   return fine || about === undefined ? response : refusal(toErrorStatus(response, about));
 }
 
-/** Both ways, until the kubelet's stream ends or its connection breaks. */
+/** Relays data in both directions until the kubelet's stream ends or the connection fails. */
 function* passOn(response: ApiResponse, upstream: Exchange, exchange: Exchange): Task {
   exchange.begin(response);
   if (response.status === 101) upstream.connection.client.spawn("input", passInput(upstream, exchange));
@@ -91,7 +90,7 @@ function* passInput(upstream: Exchange, exchange: Exchange): Task {
   }
 }
 
-/** What a kubelet's refusal becomes (apiserver `pkg/registry/generic/rest/response_checker.go`). */
+/** Converts a kubelet error to a Status (apiserver `pkg/registry/generic/rest/response_checker.go`). */
 function toErrorStatus(
   { status, body }: ApiResponse,
   about: GroupResource & { readonly name: string },
@@ -111,7 +110,7 @@ function toErrorStatus(
   return genericFailure(status, why === "" ? "unknown" : why, status === 403 ? "Forbidden" : "");
 }
 
-/** The failure of a call as Go's HTTP client words it. */
+/** Formats a transport error like Go's HTTP client. */
 export function transportText(
   { method, path, query }: ApiRequest,
   address: string,

@@ -1,6 +1,5 @@
 /**
- * Options of lists and watches, and what may not be combined
- * (apimachinery `pkg/apis/meta/internalversion/{register.go,validation}`).
+ * Parses and validates list and watch options (apimachinery `pkg/apis/meta/internalversion/{register.go,validation}`).
  */
 import { err, ok, type Result } from "../../../shared/result";
 import { forbiddenField, notSupported } from "../../api/field-error";
@@ -12,11 +11,11 @@ import type { Status } from "../../api/types";
 type Query = Readonly<Record<string, string>>;
 
 export interface ListOptions {
-  /** Undefined: as new as etcd is. */
+  /** Undefined for the most recent revision. */
   readonly revision: number | undefined;
   /** `""`, `Exact` or `NotOlderThan`. */
   readonly match: string;
-  /** 0: everything. */
+  /** 0 for no limit. */
   readonly limit: number;
   readonly token: string;
   /** Undefined if unset. */

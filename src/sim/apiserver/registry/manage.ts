@@ -17,9 +17,9 @@ import type { ApiObject, Status } from "../../api/types";
 import type { Server } from "../server";
 import type { Scope } from "./scope";
 
-/** Bytes of a name of a manager. */
+/** The maximum length of a manager name, in bytes. */
 const NAME_MAX = 128;
-/** Letters, marks, numbers, punctuation and symbols, and of spaces the plain one (Go's `unicode.IsPrint`). */
+/** Letters, marks, numbers, punctuation, symbols and the ASCII space (Go's `unicode.IsPrint`). */
 const PRINTABLE = /^[\p{L}\p{M}\p{N}\p{P}\p{S} ]$/u;
 
 /** The default field manager: the user agent up to its first slash (`managerOrUserAgent`). */
@@ -44,7 +44,7 @@ function utf8Length(text: string): number {
   return bytes;
 }
 
-/** What is wrong with `fieldManager` and `force` (`pkg/apis/meta/v1/validation` of apimachinery). */
+/** Validates `fieldManager` and `force` (apimachinery `pkg/apis/meta/v1/validation`). */
 export function checkManagerOptions(
   query: Scope["query"],
   options: string,
@@ -99,10 +99,10 @@ export function resetBy({ hub }: Scope, subresource: string): ResetFields {
   return hub.hasStatus ? RESET_STATUS : NO_RESET;
 }
 
-/** Two states of an object, as stored, in whatever version a manager knows it. */
+/** Converts the old and new object to a manager's API version. */
 export function atVersions({ hub }: Scope, before: ApiObject | undefined, after: ApiObject): AtVersion {
   return (apiVersion) => {
-    // Versions of a custom kind differ in nothing but their name.
+    // Versions of a custom resource differ only in apiVersion.
     if (hub.custom !== undefined) return { before, after, shape: hub.custom.shape };
     if (apiVersion === hub.apiVersion) return { before, after, shape: shapeOf(apiVersion, hub.kind) };
     const def = servedAs(hub, apiVersion);
@@ -120,7 +120,7 @@ function servedAs(hub: ResourceDefinition, apiVersion: string): ResourceDefiniti
   return def !== undefined && hubOf(def) === hub ? def : undefined;
 }
 
-/** Notes the managers after a write in the object that is to be stored. */
+/** Updates managedFields on the object about to be stored. */
 export type Manage = (
   server: Server,
   scope: Scope,
@@ -133,11 +133,11 @@ export function trackAs(subresource: string): Manage {
   return (server, scope, wanted, existing) => track(server, scope, wanted, existing, subresource);
 }
 
-/** A create, an update or a patch: who changes a field owns it. */
+/** Tracks a create, update or patch: the manager that changes a field owns it. */
 export const trackWrite: Manage = (server, scope, wanted, existing) =>
   track(server, scope, wanted, existing, scope.subresource);
 
-/** For objects in which the managers have been noted already. */
+/** No-op for objects whose managedFields are already up to date. */
 export const asManaged: Manage = (_server, _scope, wanted) => wanted;
 
 function track(

@@ -10,10 +10,7 @@ import type { Problem } from "../../api/schema/scalars";
 import { invalid } from "../../api/requests/status";
 import type { Status } from "../../api/types";
 
-/**
- * `patch`: what the client sent, `patched`: what came of it. A strategic merge patch is shown itself, as Go prints
- * maps; of other patches the outcome is.
- */
+/** The error quotes `patch` in Go map syntax for a strategic merge patch, and the result `patched` for other types. */
 export function refusePatched(
   strategic: boolean,
   patch: unknown,
@@ -25,7 +22,7 @@ export function refusePatched(
   return invalid("", "", "", [invalidField("patch", value, text)]);
 }
 
-/** JSON with the members of objects by the alphabet, as Go writes maps. */
+/** Serializes JSON with sorted keys, like Go maps. */
 function sortedJson(value: unknown): string {
   return JSON.stringify(value, (_key, member: unknown) => {
     if (!isRecord(member)) return member;

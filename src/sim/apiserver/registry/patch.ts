@@ -32,10 +32,10 @@ const ACCEPTED = [JSON_PATCH, MERGE_PATCH, STRATEGIC_PATCH, APPLY_PATCH];
 /** Strategic merge patch is excluded: it does not read list strategies from CRD schemas. */
 const ACCEPTED_BY_CUSTOM = [JSON_PATCH, MERGE_PATCH, APPLY_PATCH];
 
-/** How a patch is applied to an object, as the client sees it. */
+/** Applies a patch to an object in the request's version. */
 export type Patcher = (target: ApiObject) => Result<unknown, Status>;
 
-/** Reads a patch; its errors show when it is applied. */
+/** Parses a patch. Errors in its operations surface when it is applied. */
 export function makePatcher(
   contentType: string,
   { apiVersion, kind }: { readonly apiVersion: string; readonly kind: string },
@@ -60,7 +60,7 @@ export function makePatcher(
   }
 }
 
-/** PATCH: gives the object as it was stored. */
+/** Handles PATCH and returns the stored object. */
 export function* patchObject(
   server: Server,
   scope: Scope,

@@ -30,7 +30,7 @@ export function* podLogs(server: Server, scope: Scope, exchange: Exchange): Task
   if (!requested.ok) return refusal(requested.error);
   const { pod, container } = requested.value;
   const { nodeName = "" } = pod.spec;
-  // Nobody runs it yet: there is nothing to read.
+  // An unscheduled pod has no logs.
   if (nodeName === "") return reply(204, "", TEXT_HEADERS);
   const kubelet = kubeletOf(server, nodeName);
   if (!kubelet.ok) return refusal(kubelet.error);
@@ -40,7 +40,7 @@ export function* podLogs(server: Server, scope: Scope, exchange: Exchange): Task
   return yield* proxyToKubelet(server, kubelet.value, request, exchange, about);
 }
 
-/** The pod of a request, and the container that it is about. */
+/** Resolves the request's pod and container. */
 export function* requestedContainer(
   server: Server,
   scope: Scope,

@@ -15,7 +15,7 @@ import { requestedContainer } from "./pod-logs";
 import { getObject } from "./read";
 import type { Scope } from "./scope";
 
-/** What the API calls a stream, and what the kubelet does. */
+/** Maps the API's stream names to the kubelet's. */
 const FLAGS = [
   ["stderr", "error"],
   ["stdin", "input"],
@@ -24,7 +24,7 @@ const FLAGS = [
 ] as const;
 const UPGRADE = { upgrade: "websocket" } as const;
 
-/** Passes a conversation on; undefined: it is over. */
+/** Proxies an exec or attach session. Returns undefined once the stream ends. */
 export function* podSession(
   server: Server,
   scope: Scope,
@@ -32,9 +32,9 @@ export function* podSession(
   what: "exec" | "attach",
 ): Task<ApiResponse | undefined> {
   const request = exchange.request as ApiRequest;
-  const asked = yield* requestedContainer(server, scope);
-  if (!asked.ok) return refusal(asked.error);
-  const { pod, container } = asked.value;
+  const target = yield* requestedContainer(server, scope);
+  if (!target.ok) return refusal(target.error);
+  const { pod, container } = target.value;
   const flags = FLAGS.filter(([name]) => isTrue(scope.query[name]));
   if (!flags.some(([name]) => name !== "tty")) {
     return refusal(badRequest("you must specify at least 1 of stdin, stdout, stderr"));
@@ -42,7 +42,7 @@ export function* podSession(
   return yield* relaySession(server, pod, toKubelet(request, scope, what, container), exchange);
 }
 
-/** Connects the client to ports of a pod; undefined: it is over. */
+/** Proxies a port-forward session. Returns undefined once the stream ends. */
 export function* podPorts(server: Server, scope: Scope, exchange: Exchange): Task<ApiResponse | undefined> {
   const read = yield* getObject(server, { ...scope, subresource: "", query: {} });
   if (!read.ok) return refusal(read.error);

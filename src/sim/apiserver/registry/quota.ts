@@ -6,7 +6,7 @@ import type { Task } from "../../kernel/task";
 import type { Server } from "../server";
 import type { Scope } from "./scope";
 
-/** Charges an object that is created, or what an update makes it use more; the refusal if a quota is exceeded. */
+/** Charges the usage added by a create or update. Returns an error if a quota is exceeded. */
 export const chargeQuotas = new Lazy<
   (server: Server, scope: Scope, object: ApiObject, old: ApiObject | undefined) => Task<Status | undefined>
 >("the charges of quotas");

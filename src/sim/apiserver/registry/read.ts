@@ -20,14 +20,14 @@ const FRESH_LIMIT = 3 * SECOND;
 
 /** Reads the scope's object. */
 export function* getObject(server: Server, scope: Scope): Task<Result<ApiObject, Status>> {
-  const asked = parseRevision(scope.query["resourceVersion"]);
-  if (!asked.ok) return asked;
-  if (asked.value === undefined || server.feed.notReady() || cacheFailure(server, scope)) {
+  const requested = parseRevision(scope.query["resourceVersion"]);
+  if (!requested.ok) return requested;
+  if (requested.value === undefined || server.feed.notReady() || cacheFailure(server, scope)) {
     const read = yield* server.storage.get(keyOf(scope));
     if (!read.ok) return read;
     return read.value === undefined ? err(notFound(groupResource(scope), scope.name)) : ok(read.value);
   }
-  const stale = yield* waitFresh(server, asked.value);
+  const stale = yield* waitFresh(server, requested.value);
   if (stale !== undefined) return err(stale);
   const object = server.caches.of(scope.hub).find(scope.namespace, scope.name);
   return object === undefined ? err(notFound(groupResource(scope), scope.name)) : ok(object);
@@ -40,24 +40,25 @@ export function* listObjects(server: Server, scope: Scope): Task<Result<ApiList,
   if (!options.ok) return options;
   const selection = parseSelection(scope.hub, scope.namespace, query);
   if (!selection.ok) return selection;
-  const { revision: asked, limit, token, match } = options.value;
+  const { revision: requested, limit, token, match } = options.value;
   if (token !== "") return yield* listRest(server, scope, selection.value, options.value);
-  if (match === "Exact" && asked !== undefined) {
-    return yield* listAt(server, scope, selection.value, { revision: asked, after: "", limit });
+  if (match === "Exact" && requested !== undefined) {
+    return yield* listAt(server, scope, selection.value, { revision: requested, after: "", limit });
   }
   const notReady = server.feed.notReady();
   // Without a cache only cheap lists are passed on to etcd.
   if (notReady && (limit === 0 || !selection.value.wholeNamespace)) return err(notReady);
-  const behind = yield* catchUp(server, notReady ? undefined : asked);
+  const behind = yield* catchUp(server, notReady ? undefined : requested);
   if (behind !== undefined) return err(behind);
   const cacher = server.caches.of(scope.hub);
   const failed = cacheFailure(server, scope);
-  if (failed && asked !== undefined && (limit === 0 || !selection.value.wholeNamespace)) return err(failed);
+  if (failed && requested !== undefined && (limit === 0 || !selection.value.wholeNamespace))
+    return err(failed);
   const unreadable = failed && decryptFailure(server, scope, selection.value, cacher.all());
   if (unreadable) return err(unreadable);
   const items = cacher.list(selection.value);
   const { revision } = server.feed;
-  if (limit === 0 || items.length <= limit || asked === 0) return ok(makeList(scope, items, revision));
+  if (limit === 0 || items.length <= limit || requested === 0) return ok(makeList(scope, items, revision));
   const page = items.slice(0, limit);
   return ok(makeList(scope, page, revision, page.at(-1), rest(selection.value, items.length - limit)));
 }
@@ -82,14 +83,14 @@ function decryptFailure(
   return error === undefined ? undefined : internalError(error);
 }
 
-/** A consistent read first learns from etcd how new the cache has to be. */
+/** Waits for the cache to reach `revision`, or etcd's current revision for a consistent read. */
 export function* catchUp(server: Server, revision: number | undefined): Task<Status | undefined> {
   if (revision !== undefined) return yield* waitFresh(server, revision);
   const current = yield* server.storage.currentRevision();
   return current.ok ? yield* waitFresh(server, current.value) : current.error;
 }
 
-/** Waits until the cache has reached a revision; a Status when that takes too long. */
+/** Waits until the cache reaches a revision. Returns a Status on timeout. */
 export function* waitFresh(server: Server, revision: number): Task<Status | undefined> {
   const { feed } = server;
   if (feed.revision >= revision && feed.revision > 0) return undefined;
@@ -122,16 +123,16 @@ function* listRest(
   if (!read.ok) return read;
   const { rv, start: after } = read.value;
   if (rv > 0) return yield* listAt(server, scope, selection, { revision: rv, after, limit });
-  // The client has accepted that the rest is from another time than the beginning.
+  // The client opted into an inconsistent continuation.
   const current = yield* server.storage.currentRevision();
   if (!current.ok) return current;
   return yield* listAt(server, scope, selection, { revision: current.value, after, limit });
 }
 
-/** A page of the past. */
+/** A page of a list at a past revision. */
 interface Page {
   readonly revision: number;
-  /** Key of the object before the page; `""`: the first page. */
+  /** The last key of the previous page; empty for the first page. */
   readonly after: string;
   readonly limit: number;
 }
@@ -162,7 +163,7 @@ function* listAt(
   return ok(makeList(scope, page, revision, page.at(-1), rest(selection, items.length - limit)));
 }
 
-/** The 410 with which a client may go on all the same. */
+/** Builds a 410 with a token for continuing the list inconsistently. */
 function inconsistent(after: string): Status {
   const status = expired(EXPIRED);
   return { ...status, metadata: { ...status.metadata, continue: writeToken(-1, after) } };
@@ -194,6 +195,6 @@ function makeList(
     metadata.continue = writeToken(revision, start);
     if (remaining !== undefined) metadata.remainingItemCount = remaining;
   }
-  // The list may be shared; whoever gets it must not change it.
+  // The list may be shared, so callers must not mutate it.
   return { kind: `${def.kind}List`, apiVersion: def.apiVersion, metadata, items: items as ApiObject[] };
 }

@@ -16,11 +16,11 @@ import type { Scope } from "./scope";
 
 const RENEW_TIME = ["f:spec", "f:renewTime"];
 
-/** The Lease that is to be stored, if a body is `known` with another time, by the one manager that it has. */
+/** Returns the Lease to store if its only manager changed nothing but `renewTime`. */
 export function renewalOf(scope: Scope, body: unknown, known: ApiObject, now: Micros): ApiObject | undefined {
   if (scope.def !== leases || !scope.quiet || known.metadata.deletionTimestamp !== undefined)
     return undefined;
-  // What is stored under this definition is a Lease.
+  // The resource was checked above, so this is a Lease.
   const { spec } = known as Lease;
   if (!differsIn("spec", body, known) || !differsIn("renewTime", body["spec"], spec)) return undefined;
   const { renewTime } = body["spec"];
@@ -33,7 +33,7 @@ export function renewalOf(scope: Scope, body: unknown, known: ApiObject, now: Mi
   return withManagers(copyWith(known, { spec: body["spec"] }), [copyWith(entry, { time: formatTime(now) })]);
 }
 
-/** Whether a value has the very members that another has, but for one. */
+/** Whether two objects are shallowly equal, except for the field `name`. */
 function differsIn(name: string, value: unknown, other: unknown): value is Readonly<Record<string, unknown>> {
   if (!isRecord(value) || !isRecord(other)) return false;
   let members = 0;

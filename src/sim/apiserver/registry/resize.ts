@@ -10,7 +10,7 @@ import { chargeQuotas, isQuotaed } from "./quota";
 import type { Scope } from "./scope";
 import { updateAttributes } from "./update";
 
-/** Of a write to pods/NAME/resize only resources count. */
+/** Plans a write to pods/NAME/resize, ignoring changes other than resources. */
 export function* planResize(
   server: Server,
   scope: Scope,

@@ -33,17 +33,20 @@ export function handleReview(server: Server, scope: Scope, body: unknown): Resul
     case "tokenreviews":
       return ok(reviewToken(server, review as TokenReview));
     case "selfsubjectaccessreviews": {
-      const asked = review as SelfSubjectAccessReview;
-      const wrong = checkQuestion(def.kind, asked.spec);
+      const selfReview = review as SelfSubjectAccessReview;
+      const wrong = checkQuestion(def.kind, selfReview.spec);
       if (wrong !== undefined) return err(wrong);
-      return ok({ ...asked, status: decide(server, scope.user, asked.spec) } as SelfSubjectAccessReview);
+      return ok({
+        ...selfReview,
+        status: decide(server, scope.user, selfReview.spec),
+      } as SelfSubjectAccessReview);
     }
     case "subjectaccessreviews": {
-      const asked = review as SubjectAccessReview;
-      const wrong = checkQuestion(def.kind, asked.spec) ?? checkSubject(def.kind, asked.spec);
+      const accessReview = review as SubjectAccessReview;
+      const wrong = checkQuestion(def.kind, accessReview.spec) ?? checkSubject(def.kind, accessReview.spec);
       if (wrong !== undefined) return err(wrong);
-      const user = subjectOf(asked.spec);
-      return ok({ ...asked, status: decide(server, user, asked.spec) } as SubjectAccessReview);
+      const user = subjectOf(accessReview.spec);
+      return ok({ ...accessReview, status: decide(server, user, accessReview.spec) } as SubjectAccessReview);
     }
     case "localsubjectaccessreviews":
       return reviewLocally(server, scope, review as LocalSubjectAccessReview);
@@ -84,7 +87,7 @@ function subjectOf(spec: SubjectAccessReview["spec"]): User {
   return makeUser(spec?.user ?? "", spec?.groups ?? [], spec?.uid ?? "", spec?.extra ?? {});
 }
 
-/** A question is about one thing (`pkg/apis/authorization/validation/validation.go`). */
+/** Requires either resource or non-resource attributes (`pkg/apis/authorization/validation/validation.go`). */
 function checkQuestion(kind: string, spec: AccessSpec | undefined): Status | undefined {
   const { resourceAttributes, nonResourceAttributes } = spec ?? {};
   const text = "exactly one of nonResourceAttributes or resourceAttributes must be specified";
@@ -136,7 +139,7 @@ function reviewRules(server: Server, user: User, review: SelfSubjectRulesReview)
   const nonResourceRules = rules
     .filter((rule) => (rule.nonResourceURLs ?? []).length > 0)
     .map(({ verbs, nonResourceURLs }) => ({ verbs, nonResourceURLs }));
-  // What the node authorizer gives depends on the pods of the node, and is not a list of rules.
+  // The node authorizer's decisions depend on the node's pods, and cannot be listed as rules.
   const incomplete = nodeOf(user) !== undefined;
   const status = { resourceRules, nonResourceRules, incomplete };
   if (!incomplete) return ok({ ...review, status } as ApiObject);
@@ -151,8 +154,8 @@ function decide(server: Server, user: User, spec: AccessSpec): SelfSubjectAccess
 }
 
 function attributesOf(user: User, spec: AccessSpec): AuthorizationAttributes {
-  const asked = spec?.resourceAttributes;
-  if (asked === undefined) {
+  const requested = spec?.resourceAttributes;
+  if (requested === undefined) {
     const other = spec?.nonResourceAttributes;
     return {
       user,
@@ -169,14 +172,14 @@ function attributesOf(user: User, spec: AccessSpec): AuthorizationAttributes {
   }
   return {
     user,
-    verb: asked.verb ?? "",
+    verb: requested.verb ?? "",
     isResource: true,
     path: "",
-    group: asked.group ?? "",
-    resource: asked.resource ?? "",
-    subresource: asked.subresource ?? "",
-    namespace: asked.namespace ?? "",
-    name: asked.name ?? "",
+    group: requested.group ?? "",
+    resource: requested.resource ?? "",
+    subresource: requested.subresource ?? "",
+    namespace: requested.namespace ?? "",
+    name: requested.name ?? "",
     fieldSelector: "",
   };
 }

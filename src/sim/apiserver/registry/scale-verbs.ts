@@ -14,7 +14,7 @@ import { changeScale, SCALE, scaleOf } from "./scale";
 import type { Scope } from "./scope";
 import { changeObject } from "./update";
 
-/** How it is shown (`pkg/printers/internalversion/printers.go` printScale). */
+/** Defines the table output for Scale (`pkg/printers/internalversion/printers.go` printScale). */
 export const scales = defineResource<Scale & ApiObject>({
   group: "autoscaling",
   version: "v1",

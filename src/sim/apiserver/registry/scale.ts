@@ -49,8 +49,8 @@ export function* changeScale(
       const wanted = change(present);
       if (!wanted.ok) return wanted;
       const { metadata, spec } = wanted.value;
-      const given = metadata?.resourceVersion ?? "";
-      if (given !== "" && given !== existing.metadata.resourceVersion) {
+      const requestedVersion = metadata?.resourceVersion ?? "";
+      if (requestedVersion !== "" && requestedVersion !== existing.metadata.resourceVersion) {
         return err(conflict(groupResource(scope), scope.name));
       }
       const replicas = spec?.replicas ?? 0;

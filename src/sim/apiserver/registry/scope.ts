@@ -23,14 +23,14 @@ export interface Scope {
   /** `""` for collections. */
   readonly name: string;
   readonly subresource: string;
-  /** Who owns what the request writes: `fieldManager`, or the first word of the user agent. */
+  /** The field manager: `fieldManager`, or the user agent prefix. */
   readonly manager: string;
   readonly query: Readonly<Record<string, string>>;
   readonly dryRun: boolean;
   readonly quiet: boolean;
-  /** Newest fact in the chain of causes of the request. */
+  /** The latest fact in the request's causal chain. */
   readonly story: number;
-  /** The subresource by which somebody changes the object itself. */
+  /** The subresource through which the parent object is modified. */
   readonly door?: string;
   /** The request is a server-side apply. */
   readonly applies?: boolean;
@@ -39,7 +39,7 @@ export interface Scope {
 
 const NO_QUERY: Readonly<Record<string, string>> = Object.freeze({});
 
-/** The scope of something that the API server does to its own objects. */
+/** Builds the scope for the API server's own loopback requests. */
 export function ownScope(
   server: Server,
   def: ResourceDefinition,
@@ -65,12 +65,12 @@ export function ownScope(
   };
 }
 
-/** Key in etcd of an object of the scope's resource. */
+/** Returns an object's etcd key. */
 export function keyOf(scope: Scope, name = scope.name): string {
   return storageKey(scope.hub, scope.namespace, name);
 }
 
-/** How errors call the resource. */
+/** The group and resource to report in errors. */
 export function groupResource({ def }: Scope): GroupResource {
   return def;
 }

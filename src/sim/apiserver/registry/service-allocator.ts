@@ -35,7 +35,7 @@ const STATIC_BAND_MIN = 16;
 
 const BOTH_FAMILIES = { ipFamilies: ["IPv4", "IPv6"], ipFamilyPolicy: "RequireDualStack" };
 
-/** Numbers of addresses. */
+/** A range of IP addresses, as integers. */
 interface Range {
   readonly base: number;
   readonly size: number;
@@ -51,10 +51,10 @@ type Spec = Service["spec"];
 /** Derives a Service's IP and ports from its uid, provided that they are free. */
 export class ServiceAllocator {
   readonly #kernel: Kernel;
-  /** The range of all addresses, as `10.96.0.0/12`. */
+  /** The default Service CIDR, such as `10.96.0.0/12`. */
   readonly cidr: string;
   readonly #defaultRange: Range;
-  /** Those that were added, by the names of their objects. */
+  /** Additional ranges, by ServiceCIDR name. */
   readonly #added = new Map<string, Range>();
   /** Keys of allocations that this API server knows of, with the Service that holds them. */
   readonly #held = new Map<string, string>();
@@ -82,12 +82,12 @@ export class ServiceAllocator {
     });
   }
 
-  /** The first address of the range: that of the Service `kubernetes`. */
+  /** The first address in the range, reserved for the `kubernetes` Service. */
   get first(): string {
     return ipText(this.#defaultRange.base + 1);
   }
 
-  /** Gives a Service what it needs beyond what `old` has. `taken`: allocations that proved to be someone else's. */
+  /** Allocates the IP and node ports that `old` does not already hold. `taken` lists known conflicts. */
   allocate(
     service: Service,
     old: Service | undefined,
@@ -125,7 +125,7 @@ export class ServiceAllocator {
     return { key, object: ownedByServer(object, ipAddresses) };
   }
 
-  /** What goes back when a Service is removed. */
+  /** The allocations to release when a Service is deleted. */
   release(service: Service): Claims {
     return { take: [], release: heldBy(service) };
   }
@@ -137,28 +137,32 @@ export class ServiceAllocator {
   ): Result<Service, Status> {
     const { spec } = service;
     if (spec.type === "ExternalName") return ok(service);
-    const given = spec.clusterIP ?? spec.clusterIPs?.[0] ?? "";
-    // Whoever writes the endpoints of a headless Service without a selector may write any.
+    const requested = spec.clusterIP ?? spec.clusterIPs?.[0] ?? "";
+    // A headless Service without a selector may have endpoints of either IP family.
     const free = spec.selector === undefined && !spec.ipFamilies && !spec.ipFamilyPolicy ? BOTH_FAMILIES : {};
-    if (given === "None") return ok(withSpec(service, singleStack({ ...spec, ...free }, given)));
-    if (given === "") {
+    if (requested === "None") return ok(withSpec(service, singleStack({ ...spec, ...free }, requested)));
+    if (requested === "") {
       const ip = this.#freeIp(service, taken);
       if (ip === undefined) return err(ipError(service, [], "failed to allocate a serviceIP: range is full"));
       return ok(withSpec(service, singleStack(spec, ip)));
     }
-    const key = IP_KEY + given;
+    const key = IP_KEY + requested;
     if (!before.includes(key)) {
-      if (!this.#inRange(given)) {
-        const text = `failed to allocate IP ${given}: the provided network does not match the current range`;
-        return err(ipError(service, [given], text));
+      if (!this.#inRange(requested)) {
+        const text = `failed to allocate IP ${requested}: the provided network does not match the current range`;
+        return err(ipError(service, [requested], text));
       }
       if (taken.has(key) || this.#held.has(key)) {
         return err(
-          ipError(service, [given], `failed to allocate IP ${given}: provided IP is already allocated`),
+          ipError(
+            service,
+            [requested],
+            `failed to allocate IP ${requested}: provided IP is already allocated`,
+          ),
         );
       }
     }
-    return ok(withSpec(service, singleStack(spec, given)));
+    return ok(withSpec(service, singleStack(spec, requested)));
   }
 
   #withNodePorts(
@@ -171,17 +175,17 @@ export class ServiceAllocator {
     const mine = new Set(before);
     const ports: ServicePort[] = [];
     for (const [i, port] of (spec.ports ?? []).entries()) {
-      const given = port.nodePort ?? 0;
-      if (given !== 0) {
-        const key = PORT_KEY + String(given);
+      const requested = port.nodePort ?? 0;
+      if (requested !== 0) {
+        const key = PORT_KEY + String(requested);
         if (!mine.has(key) && (taken.has(key) || this.#held.has(key))) {
-          return err(portError(service, i, given, "provided port is already allocated"));
+          return err(portError(service, i, requested, "provided port is already allocated"));
         }
         const { first, count } = this.#nodePorts;
         const last = first + count - 1;
-        if (given < first || given > last) {
+        if (requested < first || requested > last) {
           const text = `provided port is not in the valid range. The range of valid ports is ${first}-${last}`;
-          return err(portError(service, i, given, text));
+          return err(portError(service, i, requested, text));
         }
         mine.add(key);
         ports.push(port);
@@ -235,7 +239,7 @@ export class ServiceAllocator {
     return undefined;
   }
 
-  /** An integer below `bound` for something that a Service needs. */
+  /** Derives an integer below `bound` from the Service's UID and a label. */
   #draw({ metadata }: Service, what: string, bound: number): number {
     return seededHash(this.#kernel.seed, `${metadata.uid} ${what}`)[0] % bound;
   }
@@ -252,7 +256,7 @@ function needsNodePorts(spec: Spec): boolean {
   );
 }
 
-/** Keys of all that a Service holds. */
+/** The keys of a Service's allocations. */
 function heldBy({ spec }: Service): string[] {
   const keys = new Set<string>();
   const ip = spec.clusterIP ?? "";

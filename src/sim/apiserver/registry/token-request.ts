@@ -71,7 +71,7 @@ function checkSeconds(seconds: number): Status | undefined {
   return invalid("authentication.k8s.io", "TokenRequest", "", [error]);
 }
 
-/** What the token is to die with. */
+/** Resolves the object that the token is bound to. */
 function findBound(
   server: Server,
   scope: Scope,
@@ -110,6 +110,6 @@ function findBound(
   return ok({ pod: nodeName ? { ...made, node: nodeName } : made });
 }
 
-const otherUid = (asked: string, known: string): string =>
-  `the UID in the bound object reference (${asked}) does not match the UID in record (${known}). ` +
+const otherUid = (requested: string, known: string): string =>
+  `the UID in the bound object reference (${requested}) does not match the UID in record (${known}). ` +
   "The object might have been deleted and then recreated";

@@ -39,15 +39,15 @@ const CONDITIONAL = new Set([
   "VolumeAttachment",
 ]);
 
-/** Subresources that are the object itself, of which only a part may be written. */
+/** Subresources that take the whole object but update only part of it. */
 const PARTIAL_SUBRESOURCES = new Set(["status", "approval", "finalize"]);
 
-/** Turns the present state into what the client wants it to be. */
+/** Computes the updated object from the existing one. */
 export type Change = (existing: ApiObject) => Result<ApiObject, Status>;
 
 export interface Updated {
   readonly object: ApiObject;
-  /** A PUT to a name that was free, where the kind allows it. */
+  /** True if the PUT created the object, which some kinds allow. */
   readonly created: boolean;
 }
 
@@ -172,7 +172,7 @@ function* planStatus(
   return ok({ act: "put", object, type: "status" });
 }
 
-/** Of a write to certificatesigningrequests/NAME/approval only conditions count. */
+/** Plans a write to certificatesigningrequests/NAME/approval, which updates only conditions. */
 function planApproval(
   { authorizer, process }: Server,
   scope: Scope,
@@ -237,7 +237,7 @@ function* planAdmitted(
   return ok({ act: "put", object: allocated.value.service, type: "update", claims: allocated.value.claims });
 }
 
-/** Of a write to pods/NAME/ephemeralcontainers only those count. */
+/** Plans a write to pods/NAME/ephemeralcontainers, which updates only that field. */
 function* planEphemeral(
   server: Server,
   scope: Scope,
@@ -264,7 +264,7 @@ export function updateAttributes(scope: Scope, old: ApiObject, object: ApiObject
   return { operation: "UPDATE", def, subresource, door, namespace, name, user, notes, object, old };
 }
 
-/** The namespace controller lets go of a namespace. */
+/** Plans a write to namespaces/NAME/finalize. */
 function planFinalize(wanted: ApiObject, existing: ApiObject): Plan {
   const finalized = finalizeNamespace(wanted as Namespace, existing as Namespace);
   const object = withManagers(finalized, managersOf(wanted));
@@ -272,14 +272,14 @@ function planFinalize(wanted: ApiObject, existing: ApiObject): Plan {
   return { act: "put", object, type: "update" };
 }
 
-/** Whether an update took away the last thing that kept an object in deletion (`ShouldDeleteDuringUpdate`). */
+/** Whether an update removed the last finalizer blocking deletion (`ShouldDeleteDuringUpdate`). */
 function isReleased(next: ApiObject, existing: ApiObject): boolean {
   const { deletionTimestamp, deletionGracePeriodSeconds: grace } = existing.metadata;
   if (deletionTimestamp === undefined || (grace ?? 0) > 0) return false;
   return !hasFinalizers(next);
 }
 
-/** Whether something still has to be done before an object may go. */
+/** Whether any finalizer blocks the object's removal. */
 export function hasFinalizers(obj: ApiObject): boolean {
   if ((obj.metadata.finalizers ?? []).length > 0) return true;
   return (

@@ -10,11 +10,11 @@ import type { Scope } from "./scope";
 /** A request's duplicate fields and collected warnings. */
 export interface Notes {
   readonly duplicateFields: readonly string[];
-  /** Texts for the client, each once. */
+  /** Deduplicated warning messages. */
   readonly warnings: string[];
 }
 
-/** Characters of all texts together, and of each once they are more. */
+/** Above this total length, each warning is truncated to `TEXT_MAX`. */
 const TOTAL_MAX = 4096;
 const TEXT_MAX = 256;
 const NO_FIELDS: readonly string[] = [];
@@ -35,7 +35,7 @@ export function withWarnings(response: ApiResponse, { notes }: Scope): ApiRespon
   return { ...response, headers: { ...response.headers, warning: warningHeader(warnings) } };
 }
 
-/** Several warnings as one header; each is a code, an agent that is not named, and a quoted text. */
+/** Joins warnings into one header, each as `299 - "text"`. */
 export function warningHeader(texts: readonly string[]): string {
   const total = texts.reduce((sum, text) => sum + text.length, 0);
   const shown = total <= TOTAL_MAX ? texts : texts.map((text) => text.slice(0, TEXT_MAX));

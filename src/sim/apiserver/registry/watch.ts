@@ -33,15 +33,15 @@ export function* watchObjects(
   const { query } = scope;
   const options = readListOptions(query, true);
   if (!options.ok) return options;
-  const { revision: asked, initialEvents, timeoutSeconds } = options.value;
+  const { revision: requested, initialEvents, timeoutSeconds } = options.value;
   const initial = initialEvents === true;
   const selection = parseSelection(scope.hub, scope.namespace, query, scope.name);
   if (!selection.ok) return selection;
   const notReady = server.feed.notReady();
   if (notReady) return err(notReady);
-  const fromNow = asked === undefined || asked === 0 || initial;
+  const fromNow = requested === undefined || requested === 0 || initial;
   if (fromNow) {
-    const behind = yield* catchUp(server, asked);
+    const behind = yield* catchUp(server, requested);
     if (behind !== undefined) return err(behind);
   } else if (server.feed.revision === 0) {
     const behind = yield* waitFresh(server, 1);
@@ -58,13 +58,13 @@ export function* watchObjects(
     present,
     relay,
     bookmarks: isTrue(query["allowWatchBookmarks"]),
-    after: fromNow ? revision : (asked as number),
+    after: fromNow ? revision : (requested as number),
     deadline: server.kernel.now + seconds * SECOND,
   });
-  const missed = fromNow ? [] : cacher.history.since(asked as number);
+  const missed = fromNow ? [] : cacher.history.since(requested as number);
   exchange.begin({ status: 200, headers: copyWith(HEADERS, headers), body: undefined });
   if (missed === undefined) {
-    const object = tooOldResourceVersion(asked as number, cacher.history.floor);
+    const object = tooOldResourceVersion(requested as number, cacher.history.floor);
     exchange.push({ type: "ERROR", object });
     exchange.end();
     return ok(undefined);

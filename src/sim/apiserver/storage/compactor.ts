@@ -9,7 +9,7 @@ import type { EtcdPort } from "./etcd-port";
 const INTERVAL = 5 * MINUTE;
 const KEY = "compact_rev_key";
 
-/** Compacts for ever. */
+/** Runs the compaction loop. */
 export function* compactor(etcd: EtcdPort): Task {
   let keyRevision = 0;
   let compactTo = 0;

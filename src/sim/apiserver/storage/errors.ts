@@ -1,11 +1,11 @@
 /**
- * Failures of the storage as clients see them (apiserver `pkg/endpoints/handlers/responsewriters/status.go`:
- * an error that is no API status becomes a 500 with its own text and no reason).
+ * Converts storage errors to API errors. A non-Status error becomes a 500 with its message and no reason (apiserver
+ * `pkg/endpoints/handlers/responsewriters/status.go`).
  */
 import type { Status } from "../../api/types";
 import type { EtcdError } from "../../etcd/records";
 
-/** The time of a request is over (`pkg/server/filters/timeout.go`), or that of a write (`handlers/finisher`). */
+/** Errors for the request timeout (`pkg/server/filters/timeout.go`) and the write timeout (`handlers/finisher`). */
 export const REQUEST_TIMED_OUT: EtcdError = {
   code: "DeadlineExceeded",
   message: "request did not complete within the allotted timeout",
@@ -15,7 +15,7 @@ export const WRITE_TIMED_OUT: EtcdError = {
   message: "request did not complete within requested timeout - context deadline exceeded",
 };
 
-/** A 500 with a text and no reason. */
+/** Builds a Status with a message and no reason. */
 export function plainError(message: string, code = 500): Status {
   return { kind: "Status", apiVersion: "v1", metadata: {}, status: "Failure", message, code };
 }

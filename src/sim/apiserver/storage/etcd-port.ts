@@ -1,4 +1,4 @@
 import type { EtcdClient } from "../../etcd/client";
 
-/** What the API server needs of its etcd client; tests may put something else in its place. */
+/** The subset of the etcd client that the API server uses. Tests may substitute a fake. */
 export type EtcdPort = Pick<EtcdClient, "range" | "txn" | "watchAll" | "grant" | "keepAlive" | "compact">;

@@ -1,6 +1,6 @@
 /**
- * etcd leases shared by many short-lived objects (apiserver `pkg/storage/etcd3/lease_manager.go`): one lease serves
- * all that is written within a minute, so that a flood of events does not mean a flood of leases.
+ * Shares etcd leases between short-lived objects (apiserver `pkg/storage/etcd3/lease_manager.go`). A lease is reused
+ * for a minute, so that a burst of Events does not create a lease each.
  */
 import { ok, type Result } from "../../../shared/result";
 import type { EtcdError } from "../../etcd/records";

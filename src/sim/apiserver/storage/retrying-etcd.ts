@@ -1,6 +1,6 @@
 /**
- * Calls to etcd on behalf of a request. They are tried again until the request's time is over or its client has gone,
- * as with Go's context (etcd `client/v3/retry_interceptor.go`). The server's own loops try again by themselves.
+ * Retries a request's etcd calls until its deadline passes or its client disconnects, as with a Go context (etcd
+ * `client/v3/retry_interceptor.go`). Background loops handle their own retries.
  */
 import { err, type Result } from "../../../shared/result";
 import { parseGoDuration } from "../../api/notation/go-duration";
@@ -32,14 +32,14 @@ type Reply<T> = Task<Result<T, EtcdError>>;
 
 /** How long a request may take. */
 export function timeoutOf({ query }: RequestInfo): Micros {
-  const asked = parseGoDuration(query["timeout"] ?? "") ?? 0;
-  return asked > 0 ? Math.min(Math.ceil(asked), REQUEST_TIMEOUT) : REQUEST_TIMEOUT;
+  const requested = parseGoDuration(query["timeout"] ?? "") ?? 0;
+  return requested > 0 ? Math.min(Math.ceil(requested), REQUEST_TIMEOUT) : REQUEST_TIMEOUT;
 }
 
 export class RetryingEtcd implements EtcdPort {
   readonly #kernel: Kernel;
   readonly #etcd: EtcdPort;
-  /** Of the request whose code runs at this moment. */
+  /** The context of the currently executing request. */
   #context: RequestContext | undefined;
 
   constructor(kernel: Kernel, etcd: EtcdPort) {

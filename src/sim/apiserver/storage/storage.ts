@@ -29,13 +29,13 @@ export function revisionOf(object: ApiObject): number {
   return Number(object.metadata.resourceVersion);
 }
 
-/** A key that is taken, and what others can read there, if anything. */
+/** An allocation key, with an optional client-readable object. */
 export interface Claim {
   readonly key: string;
   readonly object?: ApiObject;
 }
 
-/** Keys that a write takes or gives back in the same transaction: addresses and ports of Services. */
+/** Keys acquired or released in the same transaction as a write: Service IPs and node ports. */
 export interface Claims {
   readonly take: readonly Claim[];
   readonly release: readonly string[];
@@ -43,14 +43,14 @@ export interface Claims {
 
 export const NO_CLAIMS: Claims = { take: [], release: [] };
 
-/** How a swap ended: it won, or someone else changed the key before, or a claim was taken. */
+/** The result of a compare-and-swap: success, a revision conflict, or an allocation conflict. */
 export type Swap =
   | { readonly won: true; readonly object: ApiObject }
   | { readonly won: false; readonly current: ApiObject | undefined; readonly claimTaken: boolean };
 
 export interface WriteExtras {
   readonly claims?: Claims;
-  /** etcd lease that the key hangs on. */
+  /** The etcd lease to attach the key to. */
   readonly lease?: number;
 }
 
@@ -65,7 +65,7 @@ export class Storage {
     this.etcd = etcd;
   }
 
-  /** The newest state of a key, agreed by the majority; undefined when there is none. */
+  /** Reads a key linearizably; undefined if it does not exist. */
   *get(key: string): Task<Result<ApiObject | undefined, Status>> {
     const read = yield* this.etcd.range({ key });
     if (!read.ok) return err(storageFailure(read.error));
@@ -73,19 +73,19 @@ export class Storage {
     return this.#decrypt(read.value.entries[0]);
   }
 
-  /** The revision that etcd has reached, agreed by the majority. */
+  /** Reads etcd's current revision linearizably. */
   *currentRevision(quiet?: boolean): Task<Result<number, Status>> {
     const options = quiet === undefined ? {} : { quiet };
     const read = yield* this.etcd.range({ key: "/registry/health", countOnly: true }, options);
     return read.ok ? ok(read.value.revision) : err(storageFailure(read.error));
   }
 
-  /** Writes a key that must not be there. */
+  /** Writes a key if it does not exist. */
   create(key: string, object: ApiObject, write: Write, extras: WriteExtras = {}): Task<Result<Swap, Status>> {
     return this.#put(key, 0, object, write, extras);
   }
 
-  /** Writes a key that must still be as it was at `revision`. */
+  /** Writes a key if it is unchanged since `revision`. */
   replace(
     key: string,
     revision: number,
@@ -115,7 +115,7 @@ export class Storage {
     return ok({ won: true, object: { ...existing, metadata } });
   }
 
-  /** Would it be written under another key than it is? */
+  /** Whether the object's encryption key differs from the current write key. */
   isStale(key: string, object: ApiObject): boolean {
     return !isSameKey(encryptionKeyOf(object), this.#transformer.writeKey(key, object));
   }
@@ -168,7 +168,7 @@ function putTransaction(
   const success: EtcdOp[] = [put];
   if (claims !== undefined) {
     for (const { key: taken, object } of claims.take) {
-      // What was written is the Service: the claim is no news of its own.
+      // Only the Service write is traced, not its allocations.
       const held =
         object === undefined
           ? key

@@ -22,18 +22,18 @@ export interface ObjectFact {
   readonly user: string;
 }
 
-/** Who wrote what; it becomes a fact when the first API server learns that it was committed. */
+/** Describes a write. It is recorded as a fact when the first API server observes the commit. */
 export interface Write {
   readonly verb: string;
   readonly type: WriteType;
-  /** `pods/default/web-1`; of a custom kind `shirts.example.com/default/blue`. */
+  /** For example `pods/default/web-1`, or `shirts.example.com/default/blue` for a custom resource. */
   readonly subject: string;
   readonly user: string;
   readonly host: string;
   readonly process: string;
-  /** Heartbeats leave no fact. */
+  /** True for heartbeats, which are not traced. */
   readonly quiet: boolean;
-  /** The newest fact in the chain of causes of the request. */
+  /** The latest fact in the request's causal chain. */
   readonly story: number;
   /** Both are dropped once the fact is recorded. */
   prev: ApiObject | undefined;
@@ -67,13 +67,13 @@ export class StoredValue {
     this.write = write;
   }
 
-  /** What whoever reads etcd sees before noise, and not the object. */
+  /** The prefix that precedes the ciphertext in a raw etcd read; empty if unencrypted. */
   get seal(): string {
     return encryptionKeyOf(this.object)?.prefix ?? "";
   }
 }
 
-/** Makes the value for a write. Copies the outer object and its metadata, so that they are the value's own. */
+/** Encodes a value for a write. Shallow-copies the object and its metadata, so that the value owns them. */
 export function encode(object: ApiObject, write: Write, key?: EncryptionKey): StoredValue {
   const metadata: ObjectMeta = copyWith(object.metadata, { resourceVersion: "" });
   const stored = copyWith(object, { metadata });
@@ -90,7 +90,7 @@ export function decode(value: unknown, revision: number): ApiObject {
     value.object.metadata.resourceVersion = String(revision);
   }
   if (value.revision === revision) return value.object;
-  // What was proposed while somebody took a cluster apart may have been written in both halves.
+  // If the etcd cluster was split, both halves may have committed this value at different revisions.
   const metadata: ObjectMeta = copyWith(value.object.metadata, { resourceVersion: String(revision) });
   const copy = copyWith(value.object, { metadata });
   const key = encryptionKeyOf(value.object);
@@ -98,10 +98,10 @@ export function decode(value: unknown, revision: number): ApiObject {
   return copy;
 }
 
-/** The rounds of writes, until these are recorded. */
+/** Maps each write to its request round until the write is recorded. */
 export const writers = new WeakMap<Write, RequestRound>();
 
-/** Records that a write was committed, unless that was done; what follows in this event is its consequence. */
+/** Records a committed write once, and makes it the cause of the rest of the current event. */
 export function recordWrite(kernel: Kernel, write: Write): void {
   if (write.quiet) return;
   if (write.fact > 0) {
@@ -136,15 +136,15 @@ export function recordUnacknowledged(kernel: Kernel, entries: readonly KeyValue[
 
 const isUnacknowledged = ({ quiet, fact }: Write): boolean => !quiet && fact === 0;
 
-/** Who removed an object: the value is gone from etcd, but everyone who knew the object knows this reference. */
+/** Delete writes, keyed by object reference because etcd no longer holds the value. */
 const removals = new WeakMap<ApiObject, Write>();
 
-/** Notes who is about to remove `object`. */
+/** Registers the write that is about to delete `object`. */
 export function noteRemoval(object: ApiObject, write: Write): void {
   removals.set(object, write);
 }
 
-/** Who removed `object`; undefined when nobody did (its lease ran out). */
+/** Returns the write that deleted `object`; undefined if its lease expired. */
 export function removalOf(object: ApiObject): Write | undefined {
   return removals.get(object);
 }

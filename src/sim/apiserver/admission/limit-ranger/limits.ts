@@ -15,7 +15,7 @@ export function fill(attributes: AdmissionAttributes, items: readonly LimitRange
   return undefined;
 }
 
-/** Refuses what is out of bounds. */
+/** Rejects resources outside the allowed range. */
 export function check(attributes: AdmissionAttributes, items: readonly LimitRangeItem[]): Verdict {
   const problems: string[] = [];
   if (attributes.def === pods) limitPod(attributes.object as Pod, items, problems);
@@ -75,7 +75,7 @@ function withDefaults(pod: Pod, items: readonly LimitRangeItem[]): Pod {
       ? container
       : { ...container, resources: made };
   };
-  // It is not validated yet.
+  // The pod has not been validated yet, so `containers` may be missing.
   const containers = (pod.spec.containers ?? []).map((c) => fill(c, "container"));
   const initContainers = pod.spec.initContainers?.map((c) => fill(c, "init container"));
   if (notes.length === 0) return pod;
@@ -88,9 +88,10 @@ function withDefaults(pod: Pod, items: readonly LimitRangeItem[]): Pod {
 }
 
 /** The defaults for resources that are not set. */
-function missing(defaults: Amounts, given: Amounts | undefined): Amounts {
+function missing(defaults: Amounts, specified: Amounts | undefined): Amounts {
   const made: Record<string, string> = {};
-  for (const [name, amount] of Object.entries(defaults)) if (given?.[name] === undefined) made[name] = amount;
+  for (const [name, amount] of Object.entries(defaults))
+    if (specified?.[name] === undefined) made[name] = amount;
   return made;
 }
 
@@ -103,24 +104,24 @@ function limitClaim(
   for (const item of items) {
     if (item.type !== "PersistentVolumeClaim") continue;
     checkMin(item, requests, {}, problems);
-    for (const [name, most] of Object.entries((item.max ?? {}) as Amounts)) {
-      const asked = requests[name];
-      const rule = `maximum ${name} usage per ${item.type} is ${most}`;
-      if (asked === undefined) problems.push(`${rule}.  No request is specified`);
-      else if (compareQuantities(asked, most) > 0) problems.push(`${rule}, but request is ${asked}`);
+    for (const [name, max] of Object.entries((item.max ?? {}) as Amounts)) {
+      const requested = requests[name];
+      const rule = `maximum ${name} usage per ${item.type} is ${max}`;
+      if (requested === undefined) problems.push(`${rule}.  No request is specified`);
+      else if (compareQuantities(requested, max) > 0) problems.push(`${rule}, but request is ${requested}`);
     }
   }
 }
 
 function checkBounds(item: LimitRangeItem, requests: Amounts, limits: Amounts, problems: string[]): void {
   checkMin(item, requests, limits, problems);
-  for (const [name, most] of Object.entries((item.max ?? {}) as Amounts)) {
-    const rule = `maximum ${name} usage per ${item.type} is ${most}`;
+  for (const [name, max] of Object.entries((item.max ?? {}) as Amounts)) {
+    const rule = `maximum ${name} usage per ${item.type} is ${max}`;
     const limit = limits[name];
     const request = requests[name];
     if (limit === undefined) problems.push(`${rule}.  No limit is specified`);
-    else if (compareQuantities(limit, most) > 0) problems.push(`${rule}, but limit is ${limit}`);
-    else if (request !== undefined && compareQuantities(request, most) > 0) {
+    else if (compareQuantities(limit, max) > 0) problems.push(`${rule}, but limit is ${limit}`);
+    else if (request !== undefined && compareQuantities(request, max) > 0) {
       problems.push(`${rule}, but request is ${request}`);
     }
   }
@@ -130,13 +131,13 @@ function checkBounds(item: LimitRangeItem, requests: Amounts, limits: Amounts, p
 }
 
 function checkMin(item: LimitRangeItem, requests: Amounts, limits: Amounts, problems: string[]): void {
-  for (const [name, least] of Object.entries((item.min ?? {}) as Amounts)) {
-    const rule = `minimum ${name} usage per ${item.type} is ${least}`;
+  for (const [name, min] of Object.entries((item.min ?? {}) as Amounts)) {
+    const rule = `minimum ${name} usage per ${item.type} is ${min}`;
     const request = requests[name];
     const limit = limits[name];
     if (request === undefined) problems.push(`${rule}.  No request is specified`);
-    else if (compareQuantities(request, least) < 0) problems.push(`${rule}, but request is ${request}`);
-    else if (limit !== undefined && compareQuantities(limit, least) < 0) {
+    else if (compareQuantities(request, min) < 0) problems.push(`${rule}, but request is ${request}`);
+    else if (limit !== undefined && compareQuantities(limit, min) < 0) {
       problems.push(`${rule}, but limit is ${limit}`);
     }
   }
@@ -145,18 +146,18 @@ function checkMin(item: LimitRangeItem, requests: Amounts, limits: Amounts, prob
 function checkRatio(
   type: string,
   name: string,
-  most: string,
+  max: string,
   request: string | undefined,
   limit: string | undefined,
   problems: string[],
 ): void {
-  const rule = `${name} max limit to request ratio per ${type} is ${most}`;
+  const rule = `${name} max limit to request ratio per ${type} is ${max}`;
   if (request === undefined || milliValue(request) === 0) {
     problems.push(`${rule}, but no request is specified or request is 0`);
   } else if (limit === undefined || milliValue(limit) === 0) {
     problems.push(`${rule}, but no limit is specified or limit is 0`);
   } else {
     const ratio = milliValue(limit) / milliValue(request);
-    if (ratio * 1000 > milliValue(most)) problems.push(`${rule}, but provided ratio is ${ratio.toFixed(6)}`);
+    if (ratio * 1000 > milliValue(max)) problems.push(`${rule}, but provided ratio is ${ratio.toFixed(6)}`);
   }
 }

@@ -7,7 +7,7 @@ import { SAFE_SYSCTLS } from "../../../api/objects/sysctls";
 import { compareText } from "../../../../shared/text/compare";
 import type { Container, ObjectMeta, PodSpec } from "../../../api/types";
 
-/** What a check has against a pod: why in a word or two, and what exactly. */
+/** A failed check, with a short reason and details. */
 export interface PodSecurityViolation {
   readonly reason: string;
   readonly detail: string;
@@ -34,7 +34,7 @@ const namesOf = (spec: PodSpec, isBad: (container: Container) => boolean): strin
     .filter(isBad)
     .map(({ name }) => name);
 
-/** Who sets something: the pod as a whole, some containers, or both; undefined: nobody. */
+/** Describes where a field is set: on the pod, on containers, or both; undefined if unset. */
 function setters(isPod: boolean, containers: readonly string[]): string | undefined {
   const found = [
     ...(isPod ? ["pod"] : []),
@@ -46,9 +46,9 @@ function setters(isPod: boolean, containers: readonly string[]): string | undefi
 const toViolation = (reason: string, detail: string | undefined): PodSecurityViolation | undefined =>
   detail === undefined ? undefined : { reason, detail };
 
-/** Pods of Windows have no use for what only Linux knows. */
+/** Windows pods are exempt from Linux-only checks. */
 const isWindows = (spec: PodSpec, version: number): boolean => version >= 25 && spec.os?.name === "windows";
-/** Root in a user namespace of its own is nobody on the machine. */
+/** Root in a user namespace is unprivileged on the host. */
 const isApart = (spec: PodSpec, version: number): boolean =>
   version >= 35 && (spec as { hostUsers?: boolean }).hostUsers === false;
 
@@ -92,7 +92,7 @@ const DEFAULT_CAPABILITIES = new Set(
   ).split(" "),
 );
 
-/** Containers that add capabilities which they may not, as text. */
+/** Describes the containers that add forbidden capabilities. */
 function added(spec: PodSpec, isGood: (capability: string) => boolean): string | undefined {
   const bad = ({ securityContext: context }: Container): string[] =>
     (context?.capabilities?.add ?? []).filter((capability) => !isGood(capability));

@@ -3,11 +3,11 @@ import { own } from "../../../../shared/data/own";
 import { invalid, type FieldError } from "../../../api/field-error";
 import type { Labels } from "../../../api/types";
 
-/** From the loosest to the strictest. */
+/** Ordered from least to most restrictive. */
 export const LEVELS = ["privileged", "baseline", "restricted"] as const;
 export type Level = (typeof LEVELS)[number];
 
-/** A standard as it was in a version of Kubernetes 1. */
+/** A level pinned to a Kubernetes minor version. */
 export interface Standard {
   readonly level: Level;
   /** The minor version; Infinity for the latest. */
@@ -39,7 +39,7 @@ export function standardsOf(labels: Labels): NamespaceStandards {
       refuse(versionLabel, version, 'must be "latest" or "v1.x"');
     return { level, version: minor === undefined ? Infinity : Number(minor) };
   };
-  // What cannot be read is enforced as strictly as can be, but warned of by nobody.
+  // An invalid label falls back to restricted for enforce, and to privileged for audit and warn.
   const enforce = standard("enforce", "restricted");
   standard("audit", "privileged");
   const warn = standard("warn", "privileged");
@@ -49,6 +49,6 @@ export function standardsOf(labels: Labels): NamespaceStandards {
   return { enforce, warn: hasLabel("warn-version") ? { ...warn, level: enforce.level } : enforce, errors };
 }
 
-/** As messages name it, e.g. `restricted:latest`. */
+/** Formats a standard for messages, e.g. `restricted:latest`. */
 export const standardText = ({ level, version }: Standard): string =>
   `${level}:${version === Infinity ? "latest" : `v1.${version}`}`;

@@ -23,11 +23,11 @@ import { LEVELS, standardsOf, standardText, type Standard } from "./levels";
 
 interface Check {
   readonly check: CheckPod;
-  /** The first version that has it. */
+  /** The minor version that introduced the check. */
   readonly since?: number;
 }
 
-/** Checks of the standard `baseline` in upstream's order, and the stricter ones that take the place of some. */
+/** The baseline checks in upstream's order, with the restricted checks that override them. */
 const BASELINE: readonly (Check & { readonly stricter?: CheckPod })[] = [
   { check: checks.appArmorProfile },
   { check: checks.baselineCapabilities, stricter: checks.restrictedCapabilities },
@@ -52,7 +52,7 @@ const RESTRICTED: readonly Check[] = [
 ];
 const SECCOMP = "seccomp.security.alpha.kubernetes.io/";
 
-/** What a standard has against a pod. */
+/** Returns a pod's violations of a standard. */
 export function podSecurityViolations(
   { level, version }: Standard,
   spec: PodSpec,
@@ -67,8 +67,8 @@ export function podSecurityViolations(
   return [...basic, ...strict].flatMap(({ check }) => check(spec, meta, version) ?? []);
 }
 
-const inFull = (complaints: readonly PodSecurityViolation[]): string =>
-  complaints.map(({ reason, detail }) => `${reason} (${detail})`).join(", ");
+const inFull = (violations: readonly PodSecurityViolation[]): string =>
+  violations.map(({ reason, detail }) => `${reason} (${detail})`).join(", ");
 
 export function evaluatePodSecurity(
   attributes: AdmissionAttributes,
@@ -83,17 +83,17 @@ export function evaluatePodSecurity(
   const { spec, metadata = {} } = found;
   if (def === pods) {
     if (old !== undefined && !isSignificant(found as Pod, old as Pod)) return undefined;
-    const complaints = podSecurityViolations(enforce, spec, metadata);
-    if (complaints.length > 0)
+    const violations = podSecurityViolations(enforce, spec, metadata);
+    if (violations.length > 0)
       return refuse(
         attributes,
-        `violates PodSecurity ${JSON.stringify(standardText(enforce))}: ${inFull(complaints)}`,
+        `violates PodSecurity ${JSON.stringify(standardText(enforce))}: ${inFull(violations)}`,
       );
   }
-  const complaints = podSecurityViolations(warn, spec, metadata);
-  if (complaints.length > 0)
+  const warnViolations = podSecurityViolations(warn, spec, metadata);
+  if (warnViolations.length > 0)
     notes?.warnings.push(
-      `would violate PodSecurity ${JSON.stringify(standardText(warn))}: ${inFull(complaints)}`,
+      `would violate PodSecurity ${JSON.stringify(standardText(warn))}: ${inFull(warnViolations)}`,
     );
   return undefined;
 }
@@ -110,7 +110,7 @@ function templateOf(object: ApiObject): PodTemplateSpec | undefined {
   return template ?? spec?.template ?? spec?.jobTemplate?.spec?.template;
 }
 
-/** Of a pod that is there, only images and profiles can change for the worse. */
+/** A pod update needs re-evaluation only if it changes images or profiles. */
 function isSignificant(pod: Pod, old: Pod): boolean {
   const profiles = ({ metadata }: Pod): string =>
     Object.entries(metadata.annotations ?? {})

@@ -18,7 +18,7 @@ import type { Server } from "../../server";
 
 type Names = CustomResourceDefinition["spec"]["names"];
 
-/** How often it is looked whether all objects of a kind are gone, and how long before that is called overdue. */
+/** The poll interval and timeout for deleting a CRD's objects. */
 const POLL: Micros = 1 * SECOND;
 const CLEANUP_TIMEOUT: Micros = 60 * SECOND;
 
@@ -26,7 +26,7 @@ function scopeOf(server: Server, name: string): Scope {
   return { ...ownScope(server, customResourceDefinitions, "update", "", name), subresource: "status" };
 }
 
-/** Writes the status that a definition ought to have, unless it has it. */
+/** Updates a CRD's status if it has changed. */
 function* changeStatus(
   server: Server,
   name: string,
@@ -51,7 +51,7 @@ export function* settleNames(server: Server, name: string): Task {
   yield* changeStatus(server, name, (crd) => withNames(server, crd));
 }
 
-/** First the names are accepted; a look later the kind is served. */
+/** Accepts the names in one sync, and establishes the CRD in the next. */
 function withNames(server: Server, crd: CustomResourceDefinition): CustomResourceDefinition {
   const { names } = crd.spec;
   const conflict = conflictOf(names, takenNames(server, crd));
@@ -80,7 +80,7 @@ function establishment(accepted: boolean, before: boolean): Condition {
     : { type, status: "False", reason: "Installing", message };
 }
 
-/** Names by which other definitions of the group are known. */
+/** Names used by other CRDs in the group. */
 interface Taken {
   readonly resources: ReadonlySet<string>;
   readonly kinds: ReadonlySet<string>;
@@ -123,7 +123,7 @@ function conflictOf(names: Names, taken: Taken): Pick<Condition, "reason" | "mes
   return undefined;
 }
 
-/** Deletes all objects of a kind, then lets its definition go; false if some would not go yet. */
+/** Deletes a CRD's objects, then removes its finalizer. Returns false if some objects remain. */
 export function* cleanUp(server: Server, name: string): Task<boolean> {
   const crd = server.caches.find(customResourceDefinitions, "", name);
   if (crd?.metadata.finalizers?.includes(CLEANUP_FINALIZER) !== true) return true;
@@ -146,7 +146,7 @@ function* note(server: Server, name: string, verdict: Omit<Condition, "type">): 
   yield* changeStatus(server, name, (crd) => withTermination(crd, verdict, server.process.wallTime));
 }
 
-/** Whether all objects of a kind have gone. */
+/** Returns true once all of a CRD's objects are deleted. */
 function* empty(server: Server, name: string): Task<boolean> {
   const [def] = server.served.ofDefinition(name);
   if (def === undefined) return true;

@@ -1,6 +1,6 @@
 /**
- * Charges what is written to the quotas of its namespace, before it is written
- * (apiserver `pkg/admission/plugin/resourcequota/controller.go`).
+ * Charges a write to the namespace's quotas before it is persisted (apiserver
+ * `pkg/admission/plugin/resourcequota/controller.go`).
  */
 import { compareText } from "../../../../shared/text/compare";
 import { own } from "../../../../shared/data/own";
@@ -24,7 +24,7 @@ import type { Server } from "../../server";
 import { guaranteedUpdate, KEEP } from "../guaranteed-update";
 import { groupResource, ownScope, type Scope } from "../scope";
 
-/** Charges an object that is created, or what an update makes it use more; the refusal if a quota is exceeded. */
+/** Charges the usage added by a create or update. Returns an error if a quota is exceeded. */
 export function* chargeQuotas(
   server: Server,
   scope: Scope,
@@ -50,7 +50,7 @@ export function* chargeQuotas(
   return undefined;
 }
 
-/** Only what grew. */
+/** Returns the positive usage deltas. */
 function growth(after: Amounts, before: Amounts): Amounts {
   const made: Record<string, string> = {};
   for (const [name, amount] of Object.entries(subtractAmounts(after, before))) {
@@ -85,22 +85,22 @@ function* charge(server: Server, scope: Scope, quota: string, delta: Amounts): T
 function exceeded(
   scope: Scope,
   quota: string,
-  asked: Amounts,
+  requested: Amounts,
   hard: Amounts,
   used: Amounts,
 ): Status | undefined {
-  const unknown = Object.keys(asked).filter((name) => used[name] === undefined);
+  const unknown = Object.keys(requested).filter((name) => used[name] === undefined);
   if (unknown.length > 0) {
     unknown.sort(compareText);
     return refuse(scope, `status unknown for quota: ${quota}, resources: ${unknown.join(",")}`);
   }
-  const after = addAmounts(used, asked);
-  const over = Object.keys(asked).filter(
+  const after = addAmounts(used, requested);
+  const over = Object.keys(requested).filter(
     (name) => compareQuantities(after[name] ?? ZERO, hard[name] ?? ZERO) > 0,
   );
   if (over.length === 0) return undefined;
   const text = (amounts: Amounts): string => amountsText(pickAmounts(amounts, over));
-  const why = `exceeded quota: ${quota}, requested: ${text(asked)}, used: ${text(used)}, limited: ${text(hard)}`;
+  const why = `exceeded quota: ${quota}, requested: ${text(requested)}, used: ${text(used)}, limited: ${text(hard)}`;
   return refuse(scope, why);
 }
 
