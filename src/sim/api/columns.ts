@@ -45,7 +45,7 @@ export function nameColumn<T extends ApiObject>(): Column<T> {
   };
 }
 
-/** The name, marked if an annotation makes it the class of those who name none. */
+/** The Name column of a class, which marks the default class by its annotation. */
 export function classColumn<T extends ApiObject>(annotation: string): Column<T> {
   const cell = ({ metadata: { name = "", annotations } }: T): string =>
     annotations?.[annotation] === "true" ? `${name} (default)` : name;

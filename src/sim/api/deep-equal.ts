@@ -3,8 +3,8 @@
  */
 
 /**
- * Whether two values mean the same: absent, `undefined` and `null` are one, order of keys does not matter, order of
- * list items does. Shared references are equal at once, which makes comparing two versions of an object cheap.
+ * Semantic equality: absent, `undefined` and `null` are equal, key order is ignored, and list order is not. Shared
+ * references short-circuit, which makes comparing two versions of an object cheap.
  */
 export function deepEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;
@@ -18,7 +18,7 @@ export function deepEqual(a: unknown, b: unknown): boolean {
     : recordsEqual(a as Record<string, unknown>, b as Record<string, unknown>);
 }
 
-/** Whether two lists have the very same items. */
+/** Whether two lists are shallowly equal. */
 export function sameItems(a: readonly unknown[], b: readonly unknown[]): boolean {
   if (a.length !== b.length) return false;
   for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false;

@@ -31,7 +31,7 @@ export interface FieldError {
   readonly type: FieldErrorType;
   /** Path of the field, e.g. `spec.containers[0].name`. */
   readonly field: string;
-  /** The body of the message: what is wrong, without the path. */
+  /** The error message, without the field path. */
   readonly message: string;
 }
 
@@ -40,10 +40,10 @@ function fieldError(type: FieldErrorType, field: string, detail: string, value?:
   return { type, field, message: detail === "" ? head : `${head}: ${detail}` };
 }
 
-/** Fields that hold labels. They are maps, which Go writes in the order of their keys. */
+/** Label map fields, which Go prints with sorted keys. */
 const LABELS = /(labels|matchLabels|nodeSelector)(\[.*])?$/;
 
-/** A text that was left out is empty in Go. Callers give `0` for a number that was, and `null` for anything else. */
+/** Formats a bad value. A missing string prints as `""`; callers pass `0` or `null` for other missing types. */
 function shown(value: unknown = "", field = ""): string {
   return JSON.stringify(value, (key, member: unknown) =>
     isRecord(member) && LABELS.test(key || field)
@@ -56,7 +56,7 @@ export function invalid(field: string, value: unknown, detail: string): FieldErr
   return fieldError("FieldValueInvalid", field, detail, shown(value, field));
 }
 
-/** One error for each thing that is wrong with a value. */
+/** Adds an Invalid error for each message. */
 export function addInvalidErrors(
   texts: readonly string[],
   field: string,
@@ -71,7 +71,7 @@ export function invalidWhole(field: string, detail: string): FieldError {
   return fieldError("FieldValueInvalid", field, "", detail);
 }
 
-/** As Go writes bytes. */
+/** An Invalid error that prints the value as a Go byte slice. */
 export function invalidBytes(field: string, bytes: readonly number[], detail: string): FieldError {
   const list = bytes.map((byte) => `0x${byte.toString(16)}`).join(", ");
   return fieldError("FieldValueInvalid", field, detail, `[]byte{${list}}`);
@@ -123,7 +123,7 @@ export function toCause(error: FieldError): StatusCause {
   return { reason: error.type, message: error.message, field: error.field };
 }
 
-/** Several errors as one text: a lone one as it is, more in brackets, repeated ones once. */
+/** Joins deduplicated errors into one message, in brackets if there are several. */
 export function aggregateText(errors: readonly FieldError[]): string {
   const texts = [...new Set(errors.map(errorText))];
   return texts.length === 1 ? texts[0]! : `[${texts.join(", ")}]`;

@@ -2,7 +2,7 @@ import { compareText } from "../../shared/text/compare";
 import { own } from "../../shared/data/own";
 import type { Pod } from "./types";
 
-/** A map as the files of a volume have it: `key="value"` on a line each, in the order of the keys. */
+/** Formats a map for a downward API file: one `key="value"` per line, sorted by key. */
 const lines = (map: Readonly<Record<string, string>> = {}): string =>
   Object.keys(map)
     .sort(compareText)
@@ -10,8 +10,8 @@ const lines = (map: Readonly<Record<string, string>> = {}): string =>
     .join("\n");
 
 /**
- * A field of the metadata, as the downward API gives it, e.g. `metadata.labels['app']` (`pkg/fieldpath/fieldpath.go`);
- * undefined for a path that is none of these.
+ * Resolves a downward API metadata path, e.g. `metadata.labels['app']` (`pkg/fieldpath/fieldpath.go`); undefined if
+ * unsupported.
  */
 export function metadataField({ metadata }: Pod, path: string): string | undefined {
   const subscript = /^metadata\.(labels|annotations)\['(.*)'\]$/.exec(path);

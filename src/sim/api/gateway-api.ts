@@ -1,17 +1,17 @@
-/** Kinds of the Gateway API (gateway.networking.k8s.io/v1), as far as the controller reads and writes them. */
+/** The subset of Gateway API types (gateway.networking.k8s.io/v1) that the controller uses. */
 import { defineResource } from "./resource";
 import type { ApiObject, StoredMeta } from "./types";
 
 export const GROUP = "gateway.networking.k8s.io";
 
-/** A kind with its metadata as the server has stored it. */
+/** A stored Gateway API object. */
 type Kind<Spec, Status = unknown> = ApiObject & {
   metadata: StoredMeta;
   spec: Spec;
   status?: Status;
 };
 
-/** As the server stores them; `namespace` is there for all kinds but GatewayClass. */
+/** A status condition. */
 export type Condition = {
   readonly type: string;
   readonly status: "True" | "False" | "Unknown";
@@ -140,7 +140,7 @@ export interface GrpcMatch {
   readonly headers?: readonly ValueMatch[];
 }
 
-/** As an HTTPRoute, but for what its rules match. */
+/** Like HTTPRoute, with gRPC matches. */
 export type GrpcRoute = Kind<
   Omit<HttpRoute["spec"], "rules"> & {
     readonly rules?: readonly (Omit<RouteRule, "matches"> & { readonly matches?: readonly GrpcMatch[] })[];

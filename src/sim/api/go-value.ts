@@ -1,20 +1,20 @@
 import { isRecord } from "../../shared/data/record";
 
 /**
- * A value as refusals show it: with the names, the order and the zeros of the server's own Go struct.
- * @param form the struct with its zeros; a list in it has one item, the form of all
+ * Converts a value for error messages, using the field names, order and zero values of the internal Go struct.
+ * @param form the zero-valued struct, in which each list has one item as a template
  */
 export function goValue(value: unknown, form: unknown): unknown {
   if (value === undefined) return typeof form === "object" ? null : form;
   if (Array.isArray(form) && Array.isArray(value)) return value.map((item) => goValue(item, form[0]));
   if (!isRecord(form) || !isRecord(value)) return value;
-  const given = new Map(Object.entries(value).map(([key, member]) => [key.toLowerCase(), member]));
+  const byLowerKey = new Map(Object.entries(value).map(([key, member]) => [key.toLowerCase(), member]));
   return Object.fromEntries(
-    Object.entries(form).map(([name, inner]) => [name, goValue(given.get(name.toLowerCase()), inner)]),
+    Object.entries(form).map(([name, inner]) => [name, goValue(byLowerKey.get(name.toLowerCase()), inner)]),
   );
 }
 
-/** Forms that several kinds show. */
+/** Struct templates shared by several kinds. */
 export const ROLLING_STRATEGY = { Type: "", RollingUpdate: { MaxUnavailable: 0, MaxSurge: 0 } };
 const REQUIREMENTS = [{ Key: "", Operator: "", Values: null }];
 export const NODE_SELECTOR_TERM = { MatchExpressions: REQUIREMENTS, MatchFields: REQUIREMENTS };

@@ -4,7 +4,7 @@
  */
 import { formatMicroTime } from "./notation/time";
 
-/** Where lines go: a process and its standard output, if anybody keeps that. */
+/** A process to log to. Its output is undefined if not captured. */
 export interface LogTarget {
   readonly wallTime: number;
   readonly output: unknown;
@@ -44,7 +44,7 @@ export function klogS(
   to.print(() => `${severity}${stamp(now)}       1 ${where}] ${structured(message, values)}`);
 }
 
-/** In a container the process is the first one: number 1. */
+/** Formats the timestamp and PID, which is always 1 in a container. */
 function stamp(now: number): string {
   const time = formatMicroTime(now);
   return `${time.slice(5, 7)}${time.slice(8, 10)} ${time.slice(11, 26)}`;

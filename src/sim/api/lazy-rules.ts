@@ -51,7 +51,7 @@ import type {
 } from "./types";
 
 interface Rules<T> {
-  /** The object with what its author left out. */
+  /** Applies defaults. */
   readonly defaults?: (obj: T) => T;
   readonly validate: (obj: T) => FieldError[];
 }
@@ -90,7 +90,7 @@ export interface LazyRules {
   readonly definition: {
     validate(crd: CustomResourceDefinition): FieldError[];
     validateUpdate(next: CustomResourceDefinition, prev: CustomResourceDefinition): FieldError[];
-    /** The kinds that it brings. */
+    /** Builds the CRD's resource definitions. */
     resources(crd: CustomResourceDefinition): ResourceDefinition[];
   };
   readonly csiDriver: Rules<CsiDriver> & { readonly validateUpdate: CheckUpdate<CsiDriver> };
@@ -124,7 +124,7 @@ export interface LazyRules {
     readonly validateUpdate: CheckUpdate<NetworkPolicy>;
   };
   readonly node: Rules<Node> & {
-    /** What is checked whenever a node is written. */
+    /** Validation that runs on every Node write. */
     validateAlways(node: Node): FieldError[];
   };
   readonly persistentVolume: Rules<PersistentVolume> & {
@@ -157,7 +157,7 @@ export interface LazyRules {
   };
   readonly serviceCidr: Rules<ServiceCidr> & { readonly validateUpdate: CheckUpdate<ServiceCidr> };
   readonly statefulSet: WithDefaults<StatefulSet> & {
-    /** What is stored of what was sent. */
+    /** Drops disabled fields before storage. */
     prepare(set: StatefulSet): StatefulSet;
     readonly validateUpdate: CheckUpdate<StatefulSet>;
     readonly validateStatusUpdate: CheckUpdate<StatefulSet>;
@@ -167,7 +167,7 @@ export interface LazyRules {
   readonly volumeAttributesClass: Rules<VolumeAttributesClass>;
   /** Warnings about valid but deprecated or probably unintended values. The cluster's own objects trigger none. */
   readonly warnings: {
-    /** `base` is the path of what holds them, "" for a pod. */
+    /** `base` is the parent field path; empty for a Pod. */
     pod(spec: PodSpec, meta: ObjectMeta | undefined, base?: string): string[];
     secret(secret: Secret): string[];
     storage(obj: PersistentVolume | PersistentVolumeClaim): string[];

@@ -3,7 +3,7 @@ export type PortProtocol = "api" | "etcd" | "raft" | "cri" | "http" | "dns" | "c
 
 interface Listener {
   readonly port: number | string;
-  /** Process that listens there; in pods of their own network, the container. */
+  /** The listening process, or the container for pods with their own network namespace. */
   readonly by: string;
   readonly speech: PortProtocol;
 }
@@ -18,7 +18,7 @@ export const PORTS = {
   etcd: { port: 2379, by: "etcd", speech: "etcd" },
   etcdPeers: { port: 2380, by: "etcd", speech: "raft" },
   containerd: { port: "containerd.sock", by: "containerd", speech: "cri" },
-  /** Where the pods of network plugins hand in their own policies. */
+  /** The socket through which network plugin pods submit their policies. */
   policyAgent: { port: "policy-agent.sock", by: "policy-agent", speech: "http" },
   kubeletHealth: { port: 10_248, by: "kubelet", speech: "http" },
   kubelet: { port: 10_250, by: "kubelet", speech: "http" },

@@ -9,7 +9,7 @@ describe("registry", () => {
     ["deployments.apps", "deployments"],
     ["ev", "events"],
     ["svc", "services"],
-  ])("%s means %s", (name, resource) => {
+  ])("resolves %s to %s", (name, resource) => {
     expect(findByName(name)?.resource).toBe(resource);
   });
 
@@ -34,7 +34,7 @@ describe("registry", () => {
     expect(storageKey(findByName(resource)!, "ns", "x")).toBe(key);
   });
 
-  it("stores both forms of events in one place, and converts between them", () => {
+  it("shares storage between both Event APIs, and converts between them", () => {
     const v1 = findResource("events.k8s.io", "v1", "events")!;
     expect(hubOf(v1)).toBe(findResource("", "v1", "events"));
     expect(v1.storagePrefix).toBe(hubOf(v1).storagePrefix);
@@ -59,7 +59,7 @@ describe("registry", () => {
     expect(v1.fieldValue(core, "regarding.name")).toBe("p");
   });
 
-  it("has each path, kind and name column once", () => {
+  it("has no duplicate paths, kinds or name columns", () => {
     expect(new Set(resources.map((r) => `${r.apiVersion}/${r.resource}`)).size).toBe(resources.length);
     for (const r of resources) {
       expect(r.columns.length).toBeGreaterThan(0);

@@ -1,6 +1,4 @@
-/**
- * The table of every kind that the API serves, and how to find one. A new kind is one line here.
- */
+/** The registry of built-in kinds, with lookup functions. Register new kinds here. */
 import {
   mutatingAdmissionPolicies,
   mutatingAdmissionPolicyBindings,
@@ -171,12 +169,12 @@ export function findKind(apiVersion: string, kind: string): ResourceDefinition |
   return byKind.get(`${apiVersion}/${kind}`);
 }
 
-/** The resource that a person means: plural, singular or short name, with `.group` if they like; lower case. */
+/** Looks up a resource by lowercase plural, singular or short name, with an optional `.group`. */
 export function findByName(name: string): ResourceDefinition | undefined {
   return byName.get(name);
 }
 
-/** The definition whose storage and strategy a resource uses: itself, but for kinds served in two groups. */
+/** The definition that provides a resource's storage and strategy: itself, unless it is converted. */
 export function hubOf(resource: ResourceDefinition): ResourceDefinition {
   if (resource.conversion === undefined) return resource;
   if (resource.conversion.hub !== undefined) return resource.conversion.hub;

@@ -33,13 +33,13 @@ const CREATE_ONLY: readonly Verb[] = ["create"];
 /** A subresource, e.g. `pods/binding`. */
 export interface Subresource {
   readonly verbs: readonly Verb[];
-  /** Type of the bodies, where it is another than the object's own. */
+  /** The body type, if it differs from the parent resource's. */
   readonly group?: string;
   readonly version?: string;
   readonly kind?: string;
 }
 
-/** Where `scale` finds its numbers; getters, as paths would have to be interpreted. */
+/** Accessors for the scale subresource. Functions avoid having to interpret JSON paths. */
 export interface ScaleAccess<T> {
   specReplicas(obj: T): number;
   statusReplicas(obj: T): number;
@@ -49,11 +49,11 @@ export interface ScaleAccess<T> {
   withReplicas(obj: T, replicas: number): T;
 }
 
-/** How a kind that shares another kind's storage is turned into it and back. */
+/** Converts to and from the hub kind whose storage is shared. */
 interface Conversion {
   /** Group of the resource whose storage and strategy are used (same plural, version v1). */
   readonly hubGroup: string;
-  /** The hub itself, for kinds that are not in the table. */
+  /** The hub definition, for kinds that are not in the registry. */
   readonly hub?: ResourceDefinition;
   toHub(obj: ApiObject): ApiObject;
   fromHub(obj: ApiObject): ApiObject;
@@ -80,16 +80,16 @@ export interface ResourceSpec<T extends ApiObject> {
   readonly virtual?: boolean;
   /** False for kinds without `spec` whose generation upstream leaves alone. Default: has `generation`. */
   readonly generation?: boolean;
-  /** What the generation counts the changes of. Default: the spec. */
+  /** Selects the fields whose changes increment the generation. Default: the spec. */
   counted?(obj: T): unknown;
-  /** What `status` is on a new object; absent for kinds without one. */
+  /** The initial status; absent for kinds without one. */
   readonly emptyStatus?: object;
   /** True if a creator may set the status (nodes). */
   readonly keepStatusOnCreate?: boolean;
   /** Whether the object has a `spec` (default true if `emptyStatus` is set). */
   readonly spec?: boolean;
   readonly allowCreateOnUpdate?: boolean;
-  /** The rule that names obey; default DNS-1123 subdomain. */
+  /** The name validation function. Default: DNS-1123 subdomain. */
   readonly nameRule?: NameRule;
   defaults?(obj: T): T;
   prepareCreate?(obj: T): T;
@@ -104,7 +104,7 @@ export interface ResourceSpec<T extends ApiObject> {
   readonly triggerField?: string;
   /** Columns of the printed table; default NAME and AGE. */
   readonly columns?: readonly Column<T>[];
-  /** The order of the table's rows, where it is not that of the list. */
+  /** Overrides the order of table rows. */
   rowOrder?(a: T, b: T): number;
   readonly openAPISchema?: Readonly<Record<string, unknown>>;
   readonly deprecation?: string;
@@ -133,46 +133,46 @@ export interface ResourceDefinition<T extends ApiObject = ApiObject> {
   readonly virtual: boolean;
   readonly hasStatus: boolean;
   readonly allowCreateOnUpdate: boolean;
-  /** Fills in what the client left out. Returns the same object if nothing was missing. */
+  /** Applies defaults. Returns the same object if nothing was missing. */
   applyDefaults(obj: T): T;
-  /** Drops what a creator may not set (status) and starts the generation at 1. */
+  /** Resets the status and sets the generation to 1. */
   prepareForCreate(obj: T): T;
   /**
-   * What a write to the object itself stores: status, generation and server-set metadata come from `prev`;
-   * the generation grows by one if the spec changed.
+   * Prepares an update of the main resource. Takes status and server-set metadata from `prev`, and increments the
+   * generation if the spec changed.
    */
   prepareForUpdate(next: T, prev: T): T;
-  /** What a write to `/status` stores: everything but status, labels and annotations comes from `prev`. */
+  /** Prepares a `/status` update. Everything except status, labels and annotations comes from `prev`. */
   prepareForStatusUpdate(next: T, prev: T): T;
   /** Empty if the object may be created. `obj` has been defaulted and prepared, and has its final name. */
   validateCreate(obj: T): FieldError[];
   validateUpdate(next: T, prev: T): FieldError[];
   validateStatusUpdate(next: T, prev: T): FieldError[];
-  /** Texts of `Warning` headers. */
+  /** Returns the messages for `Warning` headers. */
   warnings(obj: T, prev: T | undefined): string[];
-  /** Seconds of grace that a deletion gives; undefined for kinds that are deleted at once. */
+  /** The deletion grace period in seconds; undefined for kinds without graceful deletion. */
   gracefulDelete(obj: T, options: DeleteOptions): number | undefined;
-  /** Values of the fields that field selectors know. */
+  /** Returns a selectable field's value. */
   fieldValue(obj: T, field: string): string;
   /** Whether a field selector on this field is supported. */
   hasField(field: string): boolean;
   readonly fieldNames: readonly string[];
-  /** The field by whose value watch events are dispatched; undefined if watches of this kind have none. */
+  /** The field that watchers are indexed by, if any. */
   readonly triggerField: string | undefined;
   readonly columns: readonly Column<T>[];
-  /** The order of the table's rows, where it is not that of the list. */
+  /** Overrides the order of table rows. */
   rowOrder?(a: T, b: T): number;
-  /** The schema that the definition of a custom kind states; kinds of the API itself have theirs in `schema/`. */
+  /** A custom resource's schema. Schemas of built-in kinds are in `schema/`. */
   readonly openAPISchema?: Readonly<Record<string, unknown>>;
   /** The warning sent with every response for a deprecated kind. */
   readonly deprecation?: string;
-  /** Only for kinds that a CustomResourceDefinition made. */
+  /** Set only for custom resources. */
   readonly custom?: CustomKind;
 }
 
 type WithBody = ApiObject & { spec?: unknown; status?: unknown };
 
-/** Turns a declaration into the definition that the server works with. */
+/** Builds a resource definition from its options. */
 export function defineResource<T extends ApiObject>(spec: ResourceSpec<T>): ResourceDefinition<T> {
   const strategy = makeStrategy(spec);
   const fields = makeFields(spec);
@@ -206,7 +206,7 @@ export function defineResource<T extends ApiObject>(spec: ResourceSpec<T>): Reso
   };
 }
 
-/** What a kind makes of the objects that clients send. */
+/** A kind's create and update strategy. */
 export type Strategy<T extends ApiObject> = Pick<
   ResourceDefinition<T>,
   | "applyDefaults"
@@ -299,7 +299,7 @@ function withServerMeta(next: ApiObject, prev: ApiObject): WithBody {
   return made;
 }
 
-/** The generation grows when the spec changes, and when a deletion begins (`rest.BeforeDelete` does that). */
+/** Increments the generation, on a spec change or at the start of deletion (`rest.BeforeDelete`). */
 export function nextGeneration<T extends ApiObject>(obj: T): T {
   return { ...obj, metadata: { ...obj.metadata, generation: (obj.metadata.generation ?? 0) + 1 } };
 }

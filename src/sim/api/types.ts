@@ -1,8 +1,8 @@
 /**
- * The kinds that the API serves, as types.
+ * TypeScript types for the API kinds.
  *
- * The shapes come from the package `kubernetes-types`; what differs here is what the server guarantees of an
- * object that it has stored: kind, identity, `spec` and `status` are always there.
+ * They are based on `kubernetes-types`, but make the fields that the server guarantees required on stored objects:
+ * kind, identity, `spec` and `status`.
  */
 import type * as admissionregistration from "kubernetes-types/admissionregistration/v1";
 import type * as apiextensions from "kubernetes-types/apiextensions/v1";
@@ -26,7 +26,7 @@ import type * as rbac from "kubernetes-types/rbac/v1";
 import type * as scheduling from "kubernetes-types/scheduling/v1";
 import type * as storage from "kubernetes-types/storage/v1";
 
-/** The package marks what only the server sets as read-only; here the server is us. */
+/** Makes server-set fields writable, because this code implements the server. */
 export type ObjectMeta = { -readonly [K in keyof meta.ObjectMeta]: meta.ObjectMeta[K] };
 export type OwnerReference = meta.OwnerReference;
 export type LabelSelector = meta.LabelSelector;
@@ -35,7 +35,7 @@ export type Labels = Readonly<Record<string, string>>;
 /** An integer, a percentage such as `25%`, or (for ports) the name of a port. */
 export type IntOrString = number | string;
 
-/** Any object of the API, as a client may send it: of the metadata nothing is certain. */
+/** Any API object as sent by a client. All metadata fields are optional. */
 export interface ApiObject {
   apiVersion: string;
   kind: string;
@@ -65,7 +65,7 @@ type Body<T> = Omit<T, "apiVersion" | "kind" | "metadata" | "spec" | "status"> &
   (T extends { spec?: infer S } ? { spec: NonNullable<S> } : unknown) &
   (T extends { status?: infer S } ? { status: NonNullable<S> } : unknown);
 
-/** A stored object of a namespaced kind, with what the server guarantees made non-optional. */
+/** A stored namespaced object, whose server-guaranteed fields are required. */
 export type Stored<T> = Body<T> & { apiVersion: string; kind: string; metadata: NamespacedMeta };
 
 /** A stored object of a cluster-scoped kind. */
@@ -96,7 +96,7 @@ export type EventV1 = Stored<events.Event>;
 export type Role = Stored<rbac.Role>;
 export type RoleBinding = Stored<rbac.RoleBinding>;
 export type HorizontalPodAutoscaler = Omit<Stored<autoscalingV2.HorizontalPodAutoscaler>, "status"> & {
-  /** Upstream leaves out what the controller has not yet set, and writes null for no metrics. */
+  /** Upstream omits unset fields, and serializes missing metrics as null. */
   status: Partial<Omit<HpaStatus, "currentMetrics">> & { currentMetrics?: HpaMetricStatus[] | null };
 };
 export type HorizontalPodAutoscalerV1 = Stored<autoscaling.HorizontalPodAutoscaler>;
@@ -131,7 +131,7 @@ export type WebhookConfiguration = StoredCluster<
 export type ValidatingAdmissionPolicy = StoredCluster<admissionregistration.ValidatingAdmissionPolicy>;
 export type ValidatingAdmissionPolicyBinding =
   StoredCluster<admissionregistration.ValidatingAdmissionPolicyBinding>;
-/** Newer than the package, as all kinds down to ComponentStatus are. */
+/** This and the following kinds, down to ComponentStatus, are newer than `kubernetes-types`. */
 export type MutatingAdmissionPolicy = StoredCluster<{
   spec?: Pick<
     ValidatingAdmissionPolicy["spec"],
@@ -179,7 +179,7 @@ export interface Device {
   attributes?: Record<string, { string?: string; int?: number; bool?: boolean; version?: string }>;
   capacity?: Record<string, { value?: string }>;
 }
-/** A device that a request has got. */
+/** A device allocated to a request. */
 export type DeviceResult = Record<"request" | "driver" | "pool" | "device", string>;
 export type DeviceClass = StoredCluster<{ spec?: { selectors?: DeviceSelector[] } }>;
 export type ResourceClaim = Stored<{
@@ -206,12 +206,12 @@ export type CsiDriver = StoredCluster<storage.CSIDriver>;
 export type CsiNode = StoredCluster<storage.CSINode>;
 export type CsiStorageCapacity = Stored<storage.CSIStorageCapacity>;
 export type VolumeAttachment = StoredCluster<storage.VolumeAttachment>;
-/** Newer than the package. */
+/** Missing from `kubernetes-types`. */
 export type VolumeAttributesClass = StoredCluster<{
   driverName: string;
   parameters?: Readonly<Record<string, string>>;
 }>;
-/** `k8s.io/kube-aggregator`, which the package leaves out. */
+/** From `k8s.io/kube-aggregator`, which `kubernetes-types` does not include. */
 export type ApiService = StoredCluster<{
   spec?: {
     group?: string;
@@ -237,7 +237,7 @@ export type LocalSubjectAccessReview = Draft<authorization.LocalSubjectAccessRev
 export type SelfSubjectRulesReview = Draft<authorization.SelfSubjectRulesReview>;
 export type SelfSubjectReview = Draft<authentication.SelfSubjectReview>;
 
-/** With what the published types lack. */
+/** Adds fields missing from `kubernetes-types`. */
 export type PodSpec = Omit<core.PodSpec, "resourceClaims"> & {
   securityContext?: core.PodSecurityContext & { readonly supplementalGroupsPolicy?: string };
   readonly hostnameOverride?: string;
@@ -259,7 +259,7 @@ export type JobSpec = batch.JobSpec;
 export type JobStatus = batch.JobStatus;
 export type JobCondition = batch.JobCondition;
 export type PodCondition = core.PodCondition & Observed;
-/** With what the published types lack. */
+/** Adds fields missing from `kubernetes-types`. */
 export type Container = Omit<core.Container, "env"> & {
   env?: EnvVar[];
   readonly restartPolicyRules?: readonly RestartRule[];
@@ -279,7 +279,7 @@ export interface RestartRule {
   readonly action?: string;
   readonly exitCodes?: { readonly operator?: string; readonly values?: readonly number[] };
 }
-/** With what the published types lack. */
+/** Adds fields missing from `kubernetes-types`. */
 export type ContainerStatus = core.ContainerStatus & {
   volumeMounts?: readonly {
     readonly name: string;
@@ -297,7 +297,7 @@ export type ContainerStatus = core.ContainerStatus & {
 };
 export type ContainerPort = core.ContainerPort;
 export type Probe = core.Probe;
-/** With the kind that the published types lack. */
+/** Adds the image source, which is missing from `kubernetes-types`. */
 export type Volume = core.Volume & {
   readonly image?: { readonly reference?: string; readonly pullPolicy?: string };
 };

@@ -1,4 +1,4 @@
-/** The version of Kubernetes that a cluster begins with: on the disks and in the manifests of its machines. */
+/** The Kubernetes version of a new cluster's binaries and manifests. */
 export const KUBERNETES_VERSION = "v1.36.3";
 
 /** Build metadata of that release; other versions report only their number. */
@@ -9,17 +9,17 @@ const BUILD = {
 };
 const UNKNOWN_BUILD = { gitCommit: "", gitTreeState: "", buildDate: "1970-01-01T00:00:00Z" };
 
-/** What a component of Kubernetes states as its version: that of the binary that its process runs. */
+/** The version that a component reports, taken from its binary. */
 export function versionOf(process: { readonly version: string }): string {
   return /^v1\.\d+/.test(process.version) ? process.version : KUBERNETES_VERSION;
 }
 
-/** `1.36` of `v1.36.3`. */
+/** Returns `1.36` for `v1.36.3`. */
 export function minorOf(version: string): string {
   return version.slice(1).split(".", 2).join(".");
 }
 
-/** A version as `kubectl version` and `/version` spell it out, fields in their order. */
+/** The version info for `kubectl version` and `/version`, in upstream's field order. */
 export function versionInfo(version: string) {
   const [major = "", minor = ""] = minorOf(version).split(".");
   return {

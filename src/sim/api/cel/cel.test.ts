@@ -70,7 +70,7 @@ it.each([
   ["1 / 0", "division by zero"],
   ["object.spec.replicas + 'a'", "found no matching overload for '_+_' applied to '(int, string)'"],
   ["object.spec.replicas && true", "no such overload"],
-])("%s has no value: %s", (text, error) => expect(celValue(text, scope)).toEqual({ ok: false, error }));
+])("%s fails with %s", (text, error) => expect(celValue(text, scope)).toEqual({ ok: false, error }));
 
 it.each([
   ["object.spec.replicas <= 5", undefined],
@@ -80,7 +80,7 @@ it.each([
   ["i.all(i, i > 1)", "undeclared reference to 'i'"],
   ["object.spec.replicas <=", "Syntax error: mismatched input '<EOF>' expecting an expression"],
   ["object.spec = 1", "Syntax error: token recognition error at: '='"],
-])("%s: what is wrong is %s", (text, problem) => {
+])("checking %s reports %s", (text, problem) => {
   const found = celProblem(text, ["object"]);
   if (problem === undefined) expect(found).toBeUndefined();
   else expect(found).toContain(problem);
@@ -106,7 +106,7 @@ it.each([
   ["has(self)", "invalid argument to has() macro"],
   ["self.rows.all(row, row.all(one, one == 5))", "estimated rule cost exceeds budget"],
   ["self.words.all(word, word.contains('x'))", "estimated rule cost exceeds budget"],
-])("knows what is wrong with the rule %s", (rule, problem) =>
+])("rejects the rule %s", (rule, problem) =>
   expect(problemsOf(rule)).toEqual([expect.stringContaining(problem)]),
 );
 
@@ -117,13 +117,13 @@ it.each([
   "self.books.all(x, x.pages[?0].optMap(x, x.note).hasValue())",
   "self.words.all(word, word.contains(''))",
   "google.protobuf.Duration{seconds: 1} == duration('1s')",
-])("takes the rule %s, as a real server does", (rule) => expect(problemsOf(rule)).toEqual([]));
+])("accepts the rule %s, like a real server", (rule) => expect(problemsOf(rule)).toEqual([]));
 
-it.each(["true ? true : ", "1 + ", "!", "("])("refuses %j when it comes without end", (part) =>
+it.each(["true ? true : ", "1 + ", "!", "("])("rejects %j repeated beyond the recursion limit", (part) =>
   expect(problemsOf(`${part.repeat(20_000)}true`)).toEqual([expect.stringContaining("Syntax error")]),
 );
 
-it("takes any number of alternatives", () => {
+it("accepts a very long chain of ||", () => {
   const rule = `${"1 == 2 || ".repeat(9000)}true`;
   expect(problemsOf(rule)).toEqual([]);
   expect(celValue(rule, scope)).toEqual({ ok: true, value: true });

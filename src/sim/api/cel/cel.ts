@@ -11,7 +11,7 @@ export type { Scope } from "./evaluate";
 const programs = new Map<string, Result<Node, string>>();
 const MAX_CACHED_PROGRAMS = 500;
 
-/** Reads an expression; an error as the API server reports it. */
+/** Parses an expression. Error messages match the API server's. */
 export function readCel(text: string): Result<Node, string> {
   const known = programs.get(text);
   if (known !== undefined) return known;
@@ -30,7 +30,7 @@ export function readCel(text: string): Result<Node, string> {
 export const compileError = (text: string, what: string, at: number): string =>
   `compilation failed: ERROR: <input>:1:${at + 1}: ${what}\n | ${text}\n | ${".".repeat(at)}^`;
 
-/** Why an expression makes no sense where only these names are known; undefined: it does. */
+/** Returns the compile error of an expression with these declared variables, if any. */
 export function celProblem(text: string, names: readonly string[]): string | undefined {
   const node = readCel(text);
   if (!node.ok) return node.error;
@@ -82,7 +82,7 @@ function undeclared(node: Node, known: ReadonlySet<string>): string | undefined 
   }
 }
 
-/** The value of an expression; an error in the words of CEL: `no such key: replicas`. */
+/** Evaluates an expression. Errors use CEL's messages, such as `no such key: replicas`. */
 export function celValue(text: string, scope: Scope): Result<unknown, string> {
   const node = readCel(text);
   if (!node.ok) return node;

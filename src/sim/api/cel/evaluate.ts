@@ -16,12 +16,12 @@ import {
   typeOf,
 } from "./values";
 
-/** What names stand for; undefined: nobody knows the name. */
+/** Resolves a variable; undefined if it is not declared. */
 export type Scope = (name: string) => unknown;
 
-/** Steps that one expression may take. */
+/** The evaluation step limit per expression. */
 const MAX_STEPS = 1_000_000;
-/** Names of types, which are values as well. */
+/** Type names, which are also values. */
 export const TYPES: ReadonlySet<string> = new Set([
   "int",
   "uint",
@@ -36,10 +36,10 @@ export const TYPES: ReadonlySet<string> = new Set([
 ]);
 /** Macros on a list or map that take a variable name and an expression to evaluate for each element. */
 export const MACROS = new Set(["all", "exists", "exists_one", "map", "filter"]);
-/** Those that take two names: of an index or key, and of its value. */
+/** Two-variable macros, which bind an index or key and its value. */
 const OF_PAIRS = new Set(["all", "exists", "exists_one", "existsOne", "transformList", "transformMap"]);
 
-/** The variables that a call declares; none: it is no macro. */
+/** The variables that a macro call declares; empty for ordinary calls. */
 export function variablesOf(name: string, args: readonly Node[]): readonly string[] {
   const [first, second] = args;
   if (first?.kind !== "name" || second === undefined) return [];
@@ -127,7 +127,7 @@ class Evaluation {
     return calculated(a, b, operator, isReal(node));
   }
 
-  /** One side that decides is enough, whatever is wrong with the other. */
+  /** Evaluates `&&` or `||`. If either operand determines the result, an error in the other is ignored. */
   #joined(first: Node, second: Node, decides: boolean, scope: Scope): boolean {
     try {
       if (this.#truth(first, scope) === decides) return decides;
@@ -141,8 +141,8 @@ class Evaluation {
 
   #call({ name, target, args }: Extract<Node, { kind: "call" }>, scope: Scope): unknown {
     if (target === undefined) {
-      const [asked] = args;
-      if (name === "has" && asked?.kind === "member") return this.#has(asked, scope);
+      const [argument] = args;
+      if (name === "has" && argument?.kind === "member") return this.#has(argument, scope);
       return (own(FUNCTIONS, name) ?? noOverload)(...args.map((arg) => this.of(arg, scope)));
     }
     const space = target.kind === "name" ? own(SPACES, `${target.name}.${name}`) : undefined;
@@ -175,12 +175,12 @@ class Evaluation {
       : isRecord(of)
         ? Object.entries(of)
         : noOverload();
-    // One variable stands for an item of a list, and for a key of a map.
+    // A single variable binds a list's elements or a map's keys.
     const skipped = isList && variables.length === 1 ? 1 : 0;
     const within =
       (pair: Pair): Scope =>
-      (asked) =>
-        variables.includes(asked) ? pair[variables.indexOf(asked) + skipped] : scope(asked);
+      (identifier) =>
+        variables.includes(identifier) ? pair[variables.indexOf(identifier) + skipped] : scope(identifier);
     const fits = (pair: Pair): boolean => this.#truth(body, within(pair));
     switch (macro) {
       case "all":

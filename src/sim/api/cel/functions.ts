@@ -75,7 +75,7 @@ function formatted(pattern: string, values: readonly unknown[]): string {
   });
 }
 
-/** By name; of those that are called on something, that is the first argument. */
+/** Functions by name. For methods, the receiver is the first argument. */
 export const FUNCTIONS: Readonly<Record<string, Call>> = {
   size: sizeOf,
   type: (value) => new CelType(typeOf(value)),
@@ -110,18 +110,18 @@ export const METHODS: Readonly<Record<string, Call>> = {
     const [first] = expression(source).all(text(of));
     return first === undefined ? "" : text(of).slice(...first[0]);
   },
-  findAll: (of, source, most) =>
+  findAll: (of, source, limit) =>
     Array.from(expression(source).all(text(of)), ([span]) => text(of).slice(...span)).slice(
       0,
-      most === undefined ? undefined : number(most),
+      limit === undefined ? undefined : number(limit),
     ),
   charAt: (of, at) => text(of).charAt(number(at)),
   lowerAscii: (of) => text(of).toLowerCase(),
   upperAscii: (of) => text(of).toUpperCase(),
   trim: (of) => text(of).trim(),
-  replace(of, old, by, most) {
+  replace(of, old, by, limit) {
     const parts = text(of).split(text(old));
-    const times = most === undefined ? parts.length : number(most);
+    const times = limit === undefined ? parts.length : number(limit);
     return parts.reduce((sum, part, i) => sum + (i <= times ? text(by) : text(old)) + part);
   },
   split: (of, by) => text(of).split(text(by)),
@@ -164,7 +164,7 @@ export const METHODS: Readonly<Record<string, Call>> = {
   getSeconds: (of) => (of instanceof Duration ? Math.trunc(of.us / 1_000_000) : noOverload()),
 };
 
-/** Those that are called on a name: `sets.contains(a, b)`. */
+/** Namespaced functions, such as `sets.contains(a, b)`. */
 export const SPACES: Readonly<Record<string, Call>> = {
   "sets.contains": (all, some) => list(some).every((one) => found(one, list(all))),
   "sets.intersects": (all, some) => list(some).some((one) => found(one, list(all))),

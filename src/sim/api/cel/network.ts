@@ -2,7 +2,7 @@
 import { addressBits, isWithin, parseCidr, type Block } from "../notation/cidr";
 import { CelError, noOverload, text } from "./values";
 
-/** An address, as it was written. */
+/** An IP address with its original spelling. */
 class Ip {
   readonly text: string;
   readonly bits: string;
@@ -48,7 +48,7 @@ const within =
 const isLocal = within("127.0.0.0/8", "::1/128");
 const isLinkLocal = within("169.254.0.0/16", "fe80::/10");
 
-/** What `string(…)` makes of them; undefined: the value is neither. */
+/** Implements `string(…)` for IPs and CIDRs; undefined for other values. */
 export const addressText = (value: unknown): string | undefined =>
   value instanceof Ip || value instanceof Cidr ? value.text : undefined;
 

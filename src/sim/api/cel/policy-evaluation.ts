@@ -7,7 +7,7 @@ interface Named {
   readonly expression: string;
 }
 
-/** A policy, whoever has it carried out. */
+/** The CEL fields of a policy, independent of the engine that enforces it. */
 export interface CelPolicy {
   readonly variables?: readonly (Named & { readonly name: string })[] | undefined;
   readonly matchConditions?: readonly Named[] | undefined;
@@ -33,8 +33,12 @@ export function scopeOf(
   known: Readonly<Record<string, () => unknown>>,
 ): Scope {
   const values: Record<string, unknown> = {};
-  const scope: Scope = (asked) =>
-    asked === "variables" ? values : Object.hasOwn(known, asked) ? known[asked]?.() : undefined;
+  const scope: Scope = (identifier) =>
+    identifier === "variables"
+      ? values
+      : Object.hasOwn(known, identifier)
+        ? known[identifier]?.()
+        : undefined;
   // A variable may refer to earlier ones.
   for (const variable of variables) {
     const result = celValue(variable.expression, scope);
@@ -43,12 +47,12 @@ export function scopeOf(
   return scope;
 }
 
-/** An expression that has no value. */
+/** Builds the failure for an evaluation error. */
 export const failed = (expression: string, error: string): Failure => ({
   text: `expression '${expression}' resulted in error: ${error}`,
 });
 
-/** Is a write one of those that a policy's conditions mean? What is wrong with a condition, if none rules it out. */
+/** Evaluates matchConditions. An error is returned only if no condition is false. */
 export function matchesConditions({ matchConditions = [] }: CelPolicy, scope: Scope): boolean | Failure {
   let broken: Failure | undefined;
   for (const { expression } of matchConditions) {
@@ -59,12 +63,12 @@ export function matchesConditions({ matchConditions = [] }: CelPolicy, scope: Sc
   return broken ?? true;
 }
 
-/** What is wrong with a write. */
+/** Yields the policy's validation failures. */
 export function* failuresOf(policy: CelPolicy, scope: Scope): Generator<Failure> {
   const strict = policy.failurePolicy !== "Ignore";
-  const meant = matchesConditions(policy, scope);
-  if (typeof meant === "object" && strict) yield meant;
-  if (meant !== true) return;
+  const matched = matchesConditions(policy, scope);
+  if (typeof matched === "object" && strict) yield matched;
+  if (matched !== true) return;
   for (const { expression, message, messageExpression, reason } of policy.validations ?? []) {
     const result = celValue(expression, scope);
     if (result.ok && result.value === true) continue;
@@ -73,7 +77,7 @@ export function* failuresOf(policy: CelPolicy, scope: Scope): Generator<Failure>
       continue;
     }
     const made = messageExpression === undefined ? undefined : celValue(messageExpression, scope);
-    const said = made?.ok === true && typeof made.value === "string" ? made.value.trim() : "";
-    yield { text: said || message || `failed expression: ${expression.trim()}`, reason };
+    const computedMessage = made?.ok === true && typeof made.value === "string" ? made.value.trim() : "";
+    yield { text: computedMessage || message || `failed expression: ${expression.trim()}`, reason };
   }
 }

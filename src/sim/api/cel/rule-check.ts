@@ -12,7 +12,7 @@ import type { Node } from "./syntax";
 import { unescaped } from "./values";
 
 const BUDGET = 10_000_000;
-/** What has no limit of its own may fill a request. */
+/** Unbounded values are limited by the maximum request size. */
 const REQUEST_BYTES = 3 * 1024 * 1024;
 /** The CEL name and minimum JSON size of each scalar type that the checker distinguishes. */
 const SCALARS: Readonly<Record<string, { readonly name: string; readonly bytes: number }>> = {
@@ -26,25 +26,25 @@ const IMPLICIT: ReadonlySet<string> = new Set(["apiVersion", "kind", "metadata"]
 type Names = ReadonlyMap<string, Schema | undefined>;
 
 interface Found {
-  /** Undefined: not known. */
+  /** Undefined if the type is unknown. */
   readonly schema?: Schema | undefined;
   readonly cost: number;
 }
 
-/** A string with a format is a time, a duration or bytes; what may be a number or a string is of no one type. */
+/** Excludes int-or-string, and formatted strings, which CEL treats as timestamps, durations or bytes. */
 const scalarOf = (schema: Schema | undefined): (typeof SCALARS)[string] | undefined =>
   schema?.["x-kubernetes-int-or-string"] === true ||
   (schema?.type === "string" && schema.format !== undefined)
     ? undefined
     : own(SCALARS, schema?.type ?? "");
 
-/** How many of these fit into a request, at least. */
+/** A lower bound on the number of such values that fit in a request. */
 function fitting(schema: Schema | undefined): number {
   const bytes = schema?.type === "array" ? 2 : scalarOf(schema)?.bytes;
   return bytes === undefined ? 1 : Math.floor(REQUEST_BYTES / (bytes + 1));
 }
 
-/** What it costs to go through the longest text: a tenth for each byte. */
+/** The cost of traversing the longest allowed string, at 0.1 per byte. */
 function reading(schema: Schema | undefined): number {
   if (schema === undefined || scalarOf(schema)?.name !== "string" || schema.enum !== undefined) return 1;
   return Math.ceil((schema.maxLength ?? REQUEST_BYTES) / 10);
@@ -57,7 +57,7 @@ function literal(value: unknown): Schema | undefined {
 }
 
 class Check {
-  /** The first thing that is wrong, and the part of the rule that it is about. */
+  /** The first error, and the part of the rule that caused it. */
   problem: readonly [what: string, near: string] | undefined;
 
   of(node: Node, names: Names): Found {
@@ -124,7 +124,7 @@ class Check {
       return this.#sum(args, names);
     }
     const { schema, cost } = this.of(target, names);
-    // Any name before the last argument can be a variable of a macro, which hides another of that name.
+    // Any identifier before the last argument may be a macro variable that shadows an outer one.
     const inner = new Map(names);
     for (const arg of args.slice(0, -1)) if (arg.kind === "name") inner.delete(arg.name);
     if (MACROS.has(name) && first?.kind === "name") {
@@ -139,7 +139,7 @@ class Check {
   }
 }
 
-/** `times`: how many values of an object the rule can be for. */
+/** `times` is the maximum number of evaluations per object. */
 function ruleProblem(text: string, schema: Schema, field: string, times: number): FieldError | undefined {
   const node = readCel(text);
   if (!node.ok) return invalid(field, text, node.error);
@@ -158,9 +158,9 @@ function ruleProblem(text: string, schema: Schema, field: string, times: number)
   );
 }
 
-/** `most`: how many values of this schema an object can have; Infinity: a list above it has no limit. */
-export function schemaRuleProblems(schema: Schema, field: string, most = 1): FieldError[] {
-  const times = most === Infinity ? fitting(schema) : most;
+/** `cardinality` is the maximum number of such values per object; Infinity inside an unbounded list. */
+export function schemaRuleProblems(schema: Schema, field: string, cardinality = 1): FieldError[] {
+  const times = cardinality === Infinity ? fitting(schema) : cardinality;
   const { items, properties = {}, maxItems = Infinity } = schema;
   const additional = additionalOf(schema);
   return [
@@ -170,11 +170,11 @@ export function schemaRuleProblems(schema: Schema, field: string, most = 1): Fie
         [],
     ),
     ...Object.entries(properties).flatMap(([name, one]) =>
-      schemaRuleProblems(one, `${field}.properties[${name}]`, most),
+      schemaRuleProblems(one, `${field}.properties[${name}]`, cardinality),
     ),
     ...(additional === undefined
       ? []
-      : schemaRuleProblems(additional, `${field}.additionalProperties`, most)),
-    ...(items === undefined ? [] : schemaRuleProblems(items, `${field}.items`, most * maxItems || 0)),
+      : schemaRuleProblems(additional, `${field}.additionalProperties`, cardinality)),
+    ...(items === undefined ? [] : schemaRuleProblems(items, `${field}.items`, cardinality * maxItems || 0)),
   ];
 }

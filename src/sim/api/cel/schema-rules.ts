@@ -52,7 +52,7 @@ function checkRule(
   errors: FieldError[],
 ): void {
   const text = textIn(rule, "rule").trim();
-  // What speaks of what was holds only for changes.
+  // Transition rules (those that use oldSelf) apply only when an old value exists.
   const optional = rule["optionalOldSelf"] === true;
   if (oldSelf === undefined && !optional && /\boldSelf\b/.test(text)) return;
   const before = optional ? new Optional(oldSelf) : oldSelf;

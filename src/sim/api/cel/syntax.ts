@@ -4,7 +4,7 @@ import { isRecord, listIn } from "../../../shared/data/record";
 export type Node =
   | { readonly kind: "value"; readonly value: unknown; readonly isReal?: boolean }
   | { readonly kind: "name"; readonly name: string }
-  /** `x.name`; `x.?name`: nothing when it is not there. */
+  /** Field selection: `x.name`, or the optional `x.?name`. */
   | { readonly kind: "member"; readonly of: Node; readonly name: string; readonly optional: boolean }
   | { readonly kind: "index"; readonly of: Node; readonly at: Node; readonly optional: boolean }
   | {
@@ -13,14 +13,14 @@ export type Node =
       readonly target: Node | undefined;
       readonly args: readonly Node[];
     }
-  /** `?x`, in a list or as the value of an entry: left out when there is nothing in it. */
+  /** Includes `?x` in list and map literals, which omits an empty optional. */
   | { readonly kind: "unary"; readonly operator: string; readonly operand: Node }
   | { readonly kind: "binary"; readonly operator: string; readonly left: Node; readonly right: Node }
   | { readonly kind: "choice"; readonly condition: Node; readonly yes: Node; readonly no: Node }
   | { readonly kind: "list"; readonly items: readonly Node[] }
   | { readonly kind: "map"; readonly entries: readonly (readonly [Node, Node])[] };
 
-/** `Object.metadata`, `JSONPatch`, `google.protobuf.Struct`: what stands before the fields of a new object. */
+/** Whether a node names a message type, such as `Object.metadata`, `JSONPatch` or `google.protobuf.Struct`. */
 function isType(node: Node): boolean {
   let first = node;
   while (first.kind === "member") first = first.of;
@@ -30,7 +30,7 @@ function isType(node: Node): boolean {
 const optionalIf = (isOptional: boolean, operand: Node): Node =>
   isOptional ? { kind: "unary", operator: "?", operand } : operand;
 
-/** The order of `&&` and `||` changes nothing, so any number of them makes a flat tree. */
+/** `&&` and `||` are associative, so a chain can form a balanced tree. */
 function balanced(operator: string, parts: readonly Node[]): Node {
   const [first] = parts;
   if (first !== undefined && parts.length === 1) return first;
@@ -39,7 +39,7 @@ function balanced(operator: string, parts: readonly Node[]): Node {
   return { kind: "binary", operator, left, right };
 }
 
-/** How deep its nodes and their lists lie in each other. */
+/** The depth of the syntax tree, counting nodes and their lists. */
 function heightOf(node: Node): number {
   let height = 0;
   for (let level: readonly unknown[] = [node]; level.length > 0; height++)
@@ -47,7 +47,7 @@ function heightOf(node: Node): number {
   return height;
 }
 
-/** A text that is no expression; `at` counts from 0. */
+/** A parse error. `at` is a zero-based offset. */
 export class CelSyntaxError extends Error {
   readonly at: number;
 
@@ -74,10 +74,10 @@ const TOKEN = new RegExp(
   `(?<blank>${BLANK})|(?<string>${STRING})|(?<number>${NUMBER})|(?<name>${NAME})|(?<sign>${SIGN})`,
   "y",
 );
-/** As deep as CEL's own parser goes. */
+/** Matches the recursion limit of CEL's parser. */
 const DEEPEST = 250;
 const TOO_DEEP = "expression recursion limit exceeded";
-/** From the loosest to the tightest. */
+/** Ordered by increasing precedence. */
 const BINARY: readonly (string | readonly string[])[] = [
   "||",
   "&&",
@@ -146,7 +146,7 @@ class Parser {
   whole(): Node {
     const node = this.#expression();
     if (this.#token.kind !== "end") this.#fail();
-    // Chains such as `1 + 1 + …` are read in a loop, but who walks them goes down a step for each part.
+    // Chains such as `1 + 1 + …` are parsed iteratively but evaluated recursively, so limit their depth too.
     if (heightOf(node) > 4 * DEEPEST) throw new CelSyntaxError(TOO_DEEP, 0);
     return node;
   }
@@ -163,7 +163,7 @@ class Parser {
     );
   }
 
-  /** Goes past a sign, if it is there. */
+  /** Consumes the token if it is next. */
   #takes(sign: string): boolean {
     const { kind, text } = this.#token;
     if (text !== sign || kind === "string") return false;
@@ -259,7 +259,7 @@ class Parser {
       const isOptional = this.#takes("?");
       const key = this.#expression();
       this.#needs(":");
-      // Fields of objects that have a type are names.
+      // In a message literal, keys are field names.
       const name: Node = typed && key.kind === "name" ? { kind: "value", value: key.name } : key;
       entries.push([name, optionalIf(isOptional, this.#expression())]);
       if (!this.#takes(",")) {

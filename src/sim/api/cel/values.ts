@@ -2,7 +2,7 @@
 import { isRecord, listIn } from "../../../shared/data/record";
 import { deepEqual } from "../deep-equal";
 
-/** An expression that has no value: `no such key: replicas`. */
+/** An evaluation error, such as `no such key: replicas`. */
 export class CelError extends Error {}
 
 /** Throws for an operator or function that is not defined for its operand types. */
@@ -10,10 +10,10 @@ export function noOverload(): never {
   throw new CelError("no such overload");
 }
 
-/** A text, and nothing else. */
+/** Asserts that a value is a string. */
 export const text = (value: unknown): string => (typeof value === "string" ? value : noOverload());
 
-/** What `type(x)` gives. */
+/** The result of `type(x)`. */
 export class CelType {
   readonly name: string;
 
@@ -22,7 +22,7 @@ export class CelType {
   }
 }
 
-/** Something, or nothing. */
+/** A CEL optional value. */
 export class Optional {
   readonly value: unknown;
 
@@ -31,7 +31,7 @@ export class Optional {
   }
 }
 
-/** An amount as Kubernetes writes it: `1Gi`, `250m`. */
+/** A resource quantity, such as `1Gi` or `250m`. */
 export class Quantity {
   readonly milli: number;
 
@@ -40,7 +40,7 @@ export class Quantity {
   }
 }
 
-/** A length of time, in microseconds. */
+/** A duration in microseconds. */
 export class Duration {
   readonly us: number;
 
@@ -49,7 +49,7 @@ export class Duration {
   }
 }
 
-/** An instant, in microseconds since the cluster was made. */
+/** A timestamp in microseconds since cluster creation. */
 export class Instant {
   readonly us: number;
 
@@ -72,7 +72,7 @@ export function typeOf(value: unknown): string {
   return "map";
 }
 
-/** What values are put in order by; undefined: they have none. */
+/** Returns a value's comparison key; undefined if its type is not ordered. */
 export function rankOf(value: unknown): number | string | undefined {
   if (typeof value === "number" || typeof value === "string") return value;
   if (typeof value === "boolean") return Number(value);
@@ -97,7 +97,7 @@ export function sizeOf(value: unknown): number {
 const ESCAPED = /__(underscores|dot|dash|slash|[a-z]+)__/g;
 const SIGNS: Readonly<Record<string, string>> = { underscores: "__", dot: ".", dash: "-", slash: "/" };
 
-/** Names that CEL cannot write stand escaped: `x__dash__y`, `__namespace__`. */
+/** Unescapes property names such as `x__dash__y` and `__namespace__`. */
 export const unescaped = (name: string): string =>
   name.replaceAll(ESCAPED, (_, word: string) => SIGNS[word] ?? word);
 

@@ -32,7 +32,7 @@ function columnOf({ name, type, format, description, priority, jsonPath }: Defin
   };
 }
 
-/** A value as a cell of a type; null if it is of another type. */
+/** Converts a value to a cell; null on a type mismatch. */
 function cellOf(type: string, value: unknown, nowUs: number): Cell {
   switch (type) {
     case "integer":

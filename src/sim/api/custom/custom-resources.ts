@@ -1,10 +1,10 @@
 /**
- * From a CustomResourceDefinition to the definitions with which the server serves its kind, one a version
- * (apiextensions-apiserver `pkg/registry/customresource`, `pkg/apiserver/customresource_handler.go`).
+ * Builds resource definitions for each version of a CRD (apiextensions-apiserver `pkg/registry/customresource`,
+ * `pkg/apiserver/customresource_handler.go`).
  *
- * Versions share the storage and differ in `apiVersion`, schema and columns (conversion `None`). So each version is
- * two definitions: the one that clients name, and its hub, which has the strategy. Where a webhook converts, requests
- * use the hub alone (`apiserver/registry/conversion`).
+ * With conversion `None`, versions share storage and differ in `apiVersion`, schema and columns. Each version has two
+ * definitions: the served one, and its hub, which holds the strategy. With a conversion webhook, requests use only the
+ * hub (`apiserver/registry/conversion`).
  */
 import { cel } from "../cel/slot";
 import { deepEqual } from "../deep-equal";
@@ -28,26 +28,26 @@ export type Version = Spec["versions"][number];
 export type ConversionWebhook = NonNullable<NonNullable<Spec["conversion"]>["webhook"]>;
 type Whole = ApiObject & { status?: unknown };
 
-/** What the server knows of a kind that a definition of this cluster made. */
+/** The CRD-specific parts of a resource definition. */
 export interface CustomKind {
   /** Name of the CustomResourceDefinition. */
   readonly crd: string;
   readonly schema: Schema;
-  /** The object without the fields that the schema does not know, and their paths. */
+  /** Returns the object without unknown fields, and the pruned paths. */
   prune(
     object: ApiObject,
     keepsNulls: boolean,
   ): { readonly object: ApiObject; readonly unknown: readonly string[] };
-  /** How its fields are owned. */
+  /** The shape used for field ownership. */
   readonly shape: StructShape;
   /** False once the definition is being deleted. */
   readonly accepts: boolean;
-  /** undefined: its versions differ in nothing but their names. */
+  /** Undefined for the `None` conversion strategy. */
   readonly conversion?: {
     readonly webhook: ConversionWebhook;
     /** The `apiVersion` in which objects are written to etcd. */
     readonly stored: string;
-    /** What a webhook has made, pruned and with the defaults of its version. */
+    /** Prunes and defaults a webhook's output for its version. */
     readonly fitted: (object: ApiObject) => ApiObject;
   };
 }
@@ -58,7 +58,7 @@ export function schemaOf(version: Version): Schema {
   return (version.schema?.openAPIV3Schema ?? EVERYTHING) as Schema;
 }
 
-/** The definitions of every served version, the one that is stored first; none before names are accepted. */
+/** Returns a definition per served version, storage version first; empty until the names are accepted. */
 export function customResources(crd: CustomResourceDefinition): ResourceDefinition[] {
   const { versions } = crd.spec;
   const served = versions.filter((version) => version.served);
@@ -145,7 +145,7 @@ function deprecationOf({ spec }: CustomResourceDefinition, version: Version): { 
   return { deprecation: version.deprecationWarning ?? text };
 }
 
-/** Errors with which an object is not fit for its rules (`hasBlockingErr`). */
+/** Error types that prevent CEL rules from running (`hasBlockingErr`). */
 const BLOCKING = /NotSupported|Required|TooLong|TooMany|TypeInvalid/;
 const NOT_CHECKED =
   "some validation rules were not checked because the object was invalid; " +
@@ -159,7 +159,7 @@ function strategyOf(
   const ruled = hasRules(schema);
   const ofMeta = (errors: readonly FieldError[]): FieldError[] =>
     errors.filter(({ message }) => !message.includes(UNQUALIFIED));
-  /** Rules are for what has the form that they expect. */
+  /** Runs schema validation, then CEL rules unless there is a blocking error. */
   const byContent = (next: ApiObject, prev?: ApiObject): FieldError[] => {
     const errors = validateValue(next, schema, "");
     if (!ruled) return errors;
@@ -173,7 +173,7 @@ function strategyOf(
       const made: Whole = { ...obj, metadata: { ...obj.metadata, generation: 1 } };
       if (!hasStatus) return made;
       delete made.status;
-      // Upstream gives it its default whenever it reads it.
+      // Upstream reapplies defaults on every read.
       return withDefaults(made, schema) as ApiObject;
     },
     prepareForUpdate(next, prev) {
@@ -206,7 +206,7 @@ function strategyOf(
   };
 }
 
-/** Is there an `x-kubernetes-validations` anywhere? */
+/** Whether the schema contains `x-kubernetes-validations`. */
 const hasRules = (schema: Schema): boolean => JSON.stringify(schema).includes('"x-kubernetes-validations"');
 
 function setStatus(obj: Whole, status: unknown): void {
@@ -214,7 +214,7 @@ function setStatus(obj: Whole, status: unknown): void {
   else obj.status = status;
 }
 
-/** Whether two states differ in nothing that the generation counts. */
+/** Whether two objects are equal in all fields that affect the generation. */
 function sameContent(a: ApiObject, b: ApiObject): boolean {
   const content = ({ metadata: _meta, apiVersion: _version, ...rest }: ApiObject): unknown => rest;
   return deepEqual(content(a), content(b));

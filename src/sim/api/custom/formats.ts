@@ -27,7 +27,7 @@ const PATTERNS: Readonly<Record<string, RegExp>> = {
   mac: MAC,
 };
 
-/** Whether a text is not of a format that is checked. */
+/** Whether a string violates a known format. */
 export function formatProblem(format: string, text: string): boolean {
   if (format === "cidr") {
     const [address = "", bits = "", ...more] = text.split("/");

@@ -1,6 +1,5 @@
 /**
- * The part of JSONPath that definitions of custom kinds may use (client-go `util/jsonpath`): fields, indexes, wildcards
- * and filters that compare a field.
+ * The JSONPath subset allowed in CRDs (client-go `util/jsonpath`): fields, indexes, wildcards and comparison filters.
  */
 import { isRecord } from "../../../shared/data/record";
 
@@ -16,7 +15,7 @@ export type JsonPath = readonly Step[];
 const CACHE_SIZE = 512;
 const parsed = new Map<string, JsonPath | undefined>();
 
-/** A path such as `.status.conditions[?(@.type=="Ready")].status`; undefined if it cannot be read. */
+/** Parses a path such as `.status.conditions[?(@.type=="Ready")].status`; undefined if invalid. */
 export function parseJsonPath(text: string): JsonPath | undefined {
   if (parsed.has(text)) return parsed.get(text);
   const made = read(
@@ -90,7 +89,7 @@ function unescaped(text: string): string {
   return text.includes("\\") ? text.replaceAll(/\\(.)/gu, "$1") : text;
 }
 
-/** All that a path leads to, in order; missing members lead nowhere. */
+/** Returns all matches in order, skipping missing fields. */
 export function findAll(path: JsonPath, root: unknown): unknown[] {
   let found: unknown[] = [root];
   for (const step of path) {
@@ -125,7 +124,7 @@ function passes(step: Extract<Step, { filter: JsonPath }>, item: unknown): boole
   return found !== undefined && (found === step.value) === step.equal;
 }
 
-/** A copy of `root` with another value at the end of a path of fields. */
+/** Returns a copy of `root` with a value set at a field path. */
 export function withValue<T>(root: T, path: JsonPath, value: unknown): T {
   const [step, ...rest] = path;
   if (step === undefined) return value as T;

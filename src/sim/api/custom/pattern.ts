@@ -2,7 +2,7 @@
 import { compileExpression, ExpressionError, type Expression } from "../../../shared/text/expression";
 import { memoize } from "../../../shared/data/memoize";
 
-/** The expression, or what is wrong with it. */
+/** Returns the compiled pattern or its syntax error. */
 export const patternOf: (text: string) => Expression | ExpressionError = memoize(512, read);
 
 function read(text: string): Expression | ExpressionError {

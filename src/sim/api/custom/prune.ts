@@ -5,14 +5,14 @@ import { additionalOf, propertyOf, type Schema } from "./schema";
 const ROOT = new Set(["apiVersion", "kind", "metadata"]);
 
 interface Pruning {
-  /** Paths of the fields that went because nobody knows them. */
+  /** Paths of the pruned unknown fields. */
   readonly unknown: string[];
   readonly keepsNulls: boolean;
 }
 
 /**
- * A whole object without what its kind does not have; the same reference if nothing went.
- * @param keepsNulls as server-side apply does: validation then refuses them
+ * Prunes an object. Returns the same reference if unchanged.
+ * @param keepsNulls keep nulls for validation to reject, as server-side apply does
  */
 export function pruneObject<T extends object>(
   object: T,
@@ -30,7 +30,7 @@ export function pruneObject<T extends object>(
   return { object: value as T, unknown };
 }
 
-/** A null that has a default stays, and gets that. */
+/** A null with a default is kept, for defaulting to replace. */
 const dropsNull = (schema: Schema): boolean => schema.nullable !== true && schema.default === undefined;
 
 function prune(value: unknown, schema: Schema, path: string, pruning: Pruning): unknown {

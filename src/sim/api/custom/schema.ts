@@ -43,7 +43,7 @@ export interface Schema {
   readonly "x-kubernetes-validations"?: readonly unknown[];
 }
 
-/** A property of a schema, never one that every JavaScript object has. */
+/** Looks up a schema property, ignoring those inherited from Object.prototype. */
 export function propertyOf(schema: Schema, name: string): Schema | undefined {
   const { properties } = schema;
   return properties !== undefined && Object.hasOwn(properties, name) ? properties[name] : undefined;

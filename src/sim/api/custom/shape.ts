@@ -1,6 +1,4 @@
-/**
- * The schema of a custom kind as a shape, for server-side apply: how its lists and maps are owned.
- */
+/** Converts a CRD schema to a shape, which defines list and map ownership for server-side apply. */
 import { shapeOf } from "../schema/shapes";
 import type { Shape, StructShape } from "../schema/shape";
 import { additionalOf, type Schema } from "./schema";
@@ -14,7 +12,7 @@ const SCALARS: Readonly<Record<string, Shape>> = {
 
 const known = new WeakMap<Schema, StructShape>();
 
-/** The shape of whole objects; the metadata is that of all kinds. */
+/** Builds the root shape, with standard ObjectMeta. */
 export function customShape(schema: Schema, kind: string, version: string): StructShape {
   const found = known.get(schema);
   if (found !== undefined) return found;

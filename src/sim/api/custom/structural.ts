@@ -17,7 +17,7 @@ const MAP_TYPES: readonly string[] = ["atomic", "granular"];
 /** Keywords that describe a value rather than constrain it. Allowed only outside compositions. */
 const STRUCTURE_ONLY = ["title", "description", "default", "nullable", "additionalProperties"] as const;
 
-/** Checks the schema of a version; `field` is where it stands. */
+/** Validates a version's schema. `field` is its path. */
 export function validateSchema(schema: Schema, field: string): FieldError[] {
   const errors: FieldError[] = [];
   if (schema.nullable === true)
@@ -169,15 +169,15 @@ function checkCompositions(schema: Schema, field: string, errors: FieldError[]):
   if (schema.not !== undefined) checkNested(schema.not, `${field}.not`, false, errors);
 }
 
-/** Inside of a composition a schema only restricts. */
+/** Inside allOf, anyOf, oneOf or not, a schema may only add value constraints. */
 function checkNested(schema: Schema, field: string, mayType: boolean, errors: FieldError[]): void {
   const { type } = schema;
   if (type !== undefined && type !== "" && !mayType) {
     errors.push(forbiddenField(`${field}.type`, "must be empty to be structural"));
   }
   for (const word of STRUCTURE_ONLY) {
-    const given = schema[word];
-    if (given === undefined || given === "" || given === false) continue;
+    const value = schema[word];
+    if (value === undefined || value === "" || value === false) continue;
     errors.push(forbiddenField(`${field}.${word}`, "must be undefined to be structural"));
   }
   for (const [name, property] of Object.entries(schema.properties ?? {})) {

@@ -39,7 +39,7 @@ export function validateDefinition(
   const errors: FieldError[] = [];
   const { spec, metadata } = crd;
   const { group = "", versions = [] } = spec as Partial<Spec>;
-  // Once it is established, the parts of its name cannot change.
+  // The group and plural are immutable once the CRD is established.
   const isSettled = conditionHolds(prev?.status.conditions, "Established");
   if (!isSettled && metadata.name !== "" && metadata.name !== `${spec.names?.plural ?? ""}.${group}`) {
     errors.push(invalid("metadata.name", metadata.name, 'must be spec.names.plural+"."+spec.group'));
@@ -86,7 +86,7 @@ function validateVersions(versions: readonly Version[], errors: FieldError[]): v
   if (stored.length !== 1) {
     errors.push(invalid("spec.versions", names, "must have exactly one version marked as storage version"));
   }
-  // A schema that all versions share is checked once, in the place that it had in older definitions.
+  // A schema shared by all versions is validated once, under its legacy top-level path.
   const shared = versions.slice(1).every((version) => deepEqual(version.schema, versions[0]?.schema));
   for (const [i, version] of versions.entries()) {
     const field = `spec.versions[${i}]`;
@@ -104,7 +104,7 @@ function validateVersion(
   field: string,
   errors: FieldError[],
 ): void {
-  /** What all versions share is named by the place that it had in older definitions. */
+  /** Fields shared by all versions are reported under their legacy top-level path. */
   const at = (key: keyof Version): string =>
     `${all.every((other) => deepEqual(other[key], version[key])) ? "spec" : field}.${key}`;
   if (version.deprecationWarning !== undefined && version.deprecated !== true) {
@@ -219,7 +219,7 @@ export function validateDefinitionUpdate(
   prev: CustomResourceDefinition,
 ): FieldError[] {
   const errors = validateDefinition(next, prev);
-  // Names that are in use stay.
+  // Names are immutable once the CRD is established.
   if (conditionHolds(prev.status.conditions, "Established")) {
     immutable(next.spec.group, prev.spec.group, "spec.group", errors);
     immutable(next.spec.scope, prev.spec.scope, "spec.scope", errors);

@@ -33,7 +33,7 @@ function check(value: unknown, schema: Schema, path: string, errors: FieldError[
   checkComposition(value, schema, path, errors);
 }
 
-/** The type of a JSON value, as schemas name it. */
+/** The OpenAPI type name of a JSON value. */
 function typeOf(value: unknown): string {
   if (value === null || value === undefined) return "null";
   if (Array.isArray(value)) return "array";
@@ -61,7 +61,7 @@ function typeInvalid(path: string, actual: string, wanted: string): FieldError {
   return { ...invalid(path, actual, detail), type: "FieldValueTypeInvalid" };
 }
 
-/** What numbers of a format have to stay below. */
+/** The exclusive upper bound of each numeric format. */
 const LIMITS: ReadonlyMap<string, number> = new Map([
   ["int32", 2_147_483_648],
   ["int64", 9_223_372_036_854_775_808],
@@ -92,7 +92,7 @@ function checkNumber(value: number, schema: Schema, path: string, errors: FieldE
   const { minimum, maximum, multipleOf, type, format = "" } = schema;
   const limit = LIMITS.get(format);
   if (limit !== undefined && (value >= limit || value < -limit)) {
-    // Upstream blames nobody in particular.
+    // Upstream reports this error without a field path.
     errors.push(invalid("", "", `Checked value must be of type ${type} with format ${format} in ${path}`));
   }
   if (multipleOf !== undefined && !Number.isInteger(value / multipleOf)) {
@@ -160,9 +160,9 @@ function checkObject(
   }
   if (maxProperties !== undefined && count > maxProperties) errors.push(tooMany(path, count, maxProperties));
   const additional = additionalOf(schema);
-  // In one order, whatever the client's was: upstream goes through a Go map.
+  // Sort for deterministic errors. Upstream iterates over a Go map.
   for (const [key, member] of Object.entries(value).sort(([a], [b]) => compareText(a, b))) {
-    // Metadata is the business of whoever checks all objects alike.
+    // TypeMeta and ObjectMeta are validated separately.
     if (path === "" && (key === "metadata" || key === "apiVersion" || key === "kind")) continue;
     const known = propertyOf(schema, key) ?? additional;
     if (known !== undefined) check(member, known, path === "" ? key : `${path}.${key}`, errors);

@@ -26,7 +26,7 @@ function mapSame<T>(list: T[], change: (item: T) => T): T[] {
   return list;
 }
 
-/** Defaults of a Pod's spec: those of a template, requests from limits, ports of the host, and service links. */
+/** Applies the template defaults, plus the Pod-only ones: requests from limits, host ports and service links. */
 export function defaultPodSpec(spec: PodSpec): PodSpec {
   const made = eachContainer(defaultTemplatePodSpec(spec), (container) =>
     limitsToRequests(spec.hostNetwork === true ? withHostPorts(container) : container),
@@ -39,7 +39,7 @@ export function defaultPodTemplate(template: PodTemplateSpec = {}): PodTemplateS
   const spec = template.spec ?? { containers: [] };
   const made = defaultTemplatePodSpec(spec);
   if (made === template.spec && template.metadata !== undefined) return template;
-  // Go writes the metadata of a template even if nothing is in it.
+  // Go serializes a template's metadata even when empty.
   return { metadata: {}, ...template, spec: made };
 }
 
@@ -68,7 +68,7 @@ function defaultTemplatePodSpec(spec: PodSpec): PodSpec {
     const list = made.ephemeralContainers as Container[];
     made.ephemeralContainers = mapSame(list, defaultContainer) as typeof made.ephemeralContainers;
   }
-  // The deprecated twin of serviceAccountName; each is filled from the other.
+  // serviceAccount is a deprecated alias of serviceAccountName; each defaults from the other.
   const account = spec.serviceAccountName || spec.serviceAccount;
   if (account !== undefined && account !== "") {
     made.serviceAccountName = account;
@@ -88,7 +88,7 @@ function hasPodDefaults(spec: PodSpec): boolean {
   );
 }
 
-/** On the host's network a container's port is the host's. */
+/** With hostNetwork, hostPort defaults to containerPort. */
 function withHostPorts(made: Container): Container {
   if (made.ports === undefined || made.ports.every((p) => (p.hostPort ?? 0) !== 0)) return made;
   const ports = made.ports.map((p) => ((p.hostPort ?? 0) === 0 ? { ...p, hostPort: p.containerPort } : p));
@@ -143,7 +143,7 @@ function defaultEnv(env: EnvVar): EnvVar {
   return { ...env, valueFrom: { ...env.valueFrom, fieldRef: { ...source, apiVersion: "v1" } } };
 }
 
-/** A probe or a hook with the path and scheme of its request. */
+/** Defaults the path and scheme of an httpGet probe or hook. */
 function defaultRequest<T extends Pick<Probe, "httpGet">>(handler: T): T {
   const { httpGet } = handler;
   if (httpGet === undefined || (httpGet.path !== undefined && httpGet.scheme !== undefined)) return handler;
@@ -157,8 +157,8 @@ function defaultHooks(hooks: Hooks): Hooks {
   return { ...hooks, ...(postStart && { postStart }), ...(preStop && { preStop }) };
 }
 
-function defaultProbe(given: Probe): Probe {
-  const probe = defaultRequest(given);
+function defaultProbe(input: Probe): Probe {
+  const probe = defaultRequest(input);
   const { grpc } = probe;
   const counted =
     probe.timeoutSeconds !== undefined &&
@@ -187,7 +187,7 @@ function eachContainer(spec: PodSpec, change: (container: Container) => Containe
   return made;
 }
 
-/** A limit without a request is also the request. */
+/** Defaults missing requests to the limits. */
 function limitsToRequests(container: Container): Container {
   const limits = container.resources?.limits;
   if (limits === undefined) return container;

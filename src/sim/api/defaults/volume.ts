@@ -11,7 +11,7 @@ const TOKEN_SECONDS = 3600;
 type Projection = NonNullable<NonNullable<Volume["projected"]>["sources"]>[number];
 type DownwardItems = NonNullable<NonNullable<Volume["downwardAPI"]>["items"]>;
 
-/** The volume with modes and the like filled in; one without any source is an emptyDir. */
+/** Applies volume defaults. A volume without a source becomes an emptyDir. */
 export function defaultVolume(volume: Volume): Volume {
   if (isDefaulted(volume)) return volume;
   if (isBare(volume)) return { ...volume, emptyDir: {} };
@@ -44,7 +44,7 @@ function isBare(volume: Volume): boolean {
   return true;
 }
 
-/** Whether nothing is left to fill in. */
+/** Whether all defaults are already set. */
 function isDefaulted(volume: Volume): boolean {
   const { secret, configMap, downwardAPI, projected, hostPath, image } = volume;
   if (image !== undefined) return image.pullPolicy !== undefined;
@@ -90,7 +90,7 @@ function versioned(items: DownwardItems): DownwardItems {
   );
 }
 
-/** Always for `:latest`, and for a name with neither tag nor digest; IfNotPresent also for what is no name. */
+/** Always for `:latest` or no tag and digest; otherwise IfNotPresent, even for an invalid reference. */
 export function defaultPullPolicy(image: string): string {
   if (image.includes("@") && !image.includes(":latest@")) return "IfNotPresent";
   return parseImageReference(image)?.tag === "latest" ? "Always" : "IfNotPresent";

@@ -1,7 +1,7 @@
 /**
- * Members that are always there in upstream's types: structs without a pointer, and lists without `omitempty`
- * (from `staging/src/k8s.io/api`; in the OpenAPI documents the former have `default: {}`). An object that leaves one
- * out owns it empty, and one that fills it does not add it.
+ * Fields that Go always serializes: non-pointer structs (`default: {}` in OpenAPI) and lists without `omitempty`
+ * (`staging/src/k8s.io/api`). For ownership, an omitted one counts as present and empty, so setting it is not an
+ * addition.
  */
 import { compareText } from "../../../shared/text/compare";
 import { isRecord } from "../../../shared/data/record";
@@ -13,7 +13,7 @@ const NONE: readonly string[] = [];
 
 const LISTS = new Set(["containers", "addresses", "drivers"]);
 
-/** By the name of the struct; metadata, spec and status are so in every kind that has them. */
+/** Keyed by struct name. metadata, spec and status are implied for every kind that has them. */
 const ALWAYS = new Map<string, readonly string[]>(
   Object.entries({
     Container: ["resources"],
@@ -53,7 +53,7 @@ const ROOTS = ["metadata", "spec", "status"];
 
 const namesOf = new WeakMap<StructShape, readonly string[]>();
 
-/** Members of a struct that are always there. */
+/** Returns a struct's always-serialized fields. */
 export function alwaysThere(shape: Shape | undefined): readonly string[] {
   if (shape === undefined || typeof shape === "string" || !("struct" in shape)) return NONE;
   const known = namesOf.get(shape);
@@ -66,14 +66,14 @@ export function alwaysThere(shape: Shape | undefined): readonly string[] {
   return names;
 }
 
-/** What a member is that is always there and was left out. */
+/** The zero value of an always-serialized field. */
 export function emptyMember(name: string): unknown {
   return LISTS.has(name) ? EMPTY_LIST : EMPTY;
 }
 
 const sorted = new WeakMap<ListShape, readonly string[]>();
 
-/** The keys of a list of type map in alphabetical order, as elements have them. */
+/** The key fields of a map list, sorted as in path elements. */
 export function keysOf(shape: ListShape): readonly string[] {
   const known = sorted.get(shape);
   if (known !== undefined) return known;
@@ -82,7 +82,7 @@ export function keysOf(shape: ListShape): readonly string[] {
   return keys;
 }
 
-/** How a value is owned: as one, or part by part. */
+/** Whether a value is owned atomically or granularly. */
 export type Granularity =
   | { readonly as: "leaf" }
   | { readonly as: "struct"; readonly shape: StructShape }
@@ -93,7 +93,7 @@ const AS_LEAF: Granularity = { as: "leaf" };
 const DEDUCED: Granularity = { as: "map", shape: undefined };
 const granularities = new WeakMap<object, Granularity>();
 
-/** Values without a shape are deduced: objects are owned part by part, all else as one (`deducedParseable`). */
+/** Without a shape, objects are granular and all other values atomic (`deducedParseable`). */
 export function granularityOf(shape: Shape | undefined, a: unknown, b: unknown): Granularity {
   if (shape === undefined) return isRecord(a ?? b) && isRecord(b ?? a) ? DEDUCED : AS_LEAF;
   if (typeof shape === "string") return AS_LEAF;
@@ -101,7 +101,7 @@ export function granularityOf(shape: Shape | undefined, a: unknown, b: unknown):
   const found = known ?? ofShape(shape);
   if (known === undefined) granularities.set(shape, found);
   if (found.as === "leaf") return found;
-  // A value of another type than its shape has is one leaf; validation refuses it later.
+  // Treat a mistyped value as a leaf; validation rejects it later.
   const fits = found.as === "list" ? Array.isArray : isRecord;
   return (a === undefined || fits(a)) && (b === undefined || fits(b)) ? found : AS_LEAF;
 }

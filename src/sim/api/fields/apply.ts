@@ -30,22 +30,22 @@ import { Differences, owned, filterWritable, trackUpdate, type AtVersion, type R
 
 /** An object and a configuration for it, both in the version of the request. */
 export interface Application {
-  /** Undefined when the object is not there yet. */
+  /** Undefined if the object does not exist yet. */
   readonly live: ApiObject | undefined;
   readonly config: ApiObject;
   readonly shape: StructShape | undefined;
   readonly manager: Manager;
   readonly force: boolean;
   readonly reset: ResetFields;
-  /** Two states of the object in another version. */
+  /** Converts the old and new object to another version. */
   readonly atVersion: (before: ApiObject | undefined, after: ApiObject) => AtVersion;
-  /** Now, in whole seconds. */
+  /** The current time, in whole seconds. */
   readonly time: string;
 }
 
-/** The manager of what an object was before anybody applied it. */
+/** The placeholder manager for fields that predate the first apply. */
 const BEFORE_FIRST_APPLY = "before-first-apply";
-/** Only kubectl has a past of applying on the client's side. */
+/** Only this manager can migrate from client-side apply. */
 const KUBECTL = "kubectl";
 
 /**
@@ -98,7 +98,7 @@ function attempt(application: Application, force: boolean): Result<ApiObject, re
   return ok(withManagers(next, managers, live));
 }
 
-/** The managers so far; of an object that has none, one that owns all that is there. */
+/** Returns the existing managers, or a placeholder that owns all fields if there are none. */
 function startOf({ live, manager, reset, atVersion, time }: Application): Managers {
   const present = managersOf(live);
   if (present.length > 0 || live === undefined) return present;
@@ -152,8 +152,8 @@ function managersAfter(
   return same ? start : settled;
 }
 
-function withManagers(object: ApiObject, managers: Managers, live: ApiObject | undefined): ApiObject {
-  if (live !== undefined && object === live && managers === managersOf(live)) return live;
+function withManagers(object: ApiObject, managers: Managers, current: ApiObject | undefined): ApiObject {
+  if (current !== undefined && object === current && managers === managersOf(current)) return current;
   const { managedFields: _before, ...metadata } = object.metadata ?? {};
   if (managers.length === 0) return { ...object, metadata };
   return {
@@ -162,7 +162,7 @@ function withManagers(object: ApiObject, managers: Managers, live: ApiObject | u
   };
 }
 
-/** What `kubectl apply` owned on the client's side is no conflict for kubectl itself. */
+/** Lets kubectl take over fields from client-side apply without a conflict. */
 function attemptAsHeir(
   application: Application,
   conflicts: readonly Conflict[],

@@ -8,7 +8,7 @@ import type { ListShape, ScalarShape, Shape } from "../schema/shape";
 import { itemElement } from "./compare";
 import { describeElement, fieldElement } from "./element";
 
-/** What is wrong, one text each; empty if nothing is. */
+/** Returns the validation error messages. */
 export function checkConfiguration(value: unknown, shape: Shape | undefined): string[] {
   const errors: string[] = [];
   check(value, shape, "", errors);
@@ -59,7 +59,7 @@ function missingKey(item: unknown, { keys = [] }: ListShape): string {
   return `associative list with keys has an element that omits key field ${key} (and doesn't have default value)`;
 }
 
-/** As Go names the type of a decoded value. */
+/** The Go type name of a decoded value. */
 function goTypeOf(value: unknown): string {
   if (typeof value === "string") return "string";
   if (typeof value === "boolean") return "bool";

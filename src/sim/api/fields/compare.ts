@@ -10,7 +10,7 @@ import { fieldElement, keyElement, valueElement } from "./element";
 import { LEAF, makeUnordered, type FieldSet, type MaybeSet } from "./field-set";
 
 export interface Difference {
-  /** Added or modified: what the writer owns from now on. */
+  /** Added or modified fields, which the writer now owns. */
   readonly changed: MaybeSet;
   readonly removed: MaybeSet;
 }
@@ -21,7 +21,7 @@ export const SAME: Difference = { changed: undefined, removed: undefined };
 const CHANGED_LEAF: Difference = { changed: LEAF, removed: undefined };
 const REMOVED_LEAF: Difference = { changed: undefined, removed: LEAF };
 
-/** What lies below a place, in any order. */
+/** A node's children, unsorted. */
 interface Branches {
   readonly elements: string[];
   readonly children: FieldSet[];
@@ -56,7 +56,7 @@ export class Parts {
   }
 }
 
-/** Compares two values of one shape; undefined (or null) is a value that is not there. */
+/** Compares two values of the same shape. Undefined and null mean absent. */
 export function compare(before: unknown, after: unknown, shape: Shape | undefined): Difference {
   if (before === after) return SAME;
   const left = before ?? undefined;
@@ -83,7 +83,7 @@ function compareLeaves(left: unknown, right: unknown): Difference {
   return deepEqual(left, right) ? SAME : CHANGED_LEAF;
 }
 
-/** A value that is not there, or a list or object of nothing. */
+/** Whether a value is absent, or an empty list or object. */
 function isEmpty(value: unknown): boolean {
   if (typeof value !== "object" || value === null) return value === undefined;
   if (Array.isArray(value)) return value.length === 0;
@@ -146,17 +146,17 @@ function compareLists(
   }
 }
 
-/** In lists as long as this, items are looked for one by one. */
+/** Lists up to this length are searched linearly. */
 const SHORT = 12;
 
-/** The elements of a short list that has each of them once, as nearly all have; else undefined. */
+/** Fast path: returns the path elements of a short list without duplicates, otherwise undefined. */
 function shortNames(items: readonly unknown[], shape: ListShape): string[] | undefined {
   if (items.length > SHORT) return undefined;
   const names = items.map((item) => itemElement(item, shape) ?? "");
   return names.every((name, i) => name !== "" && names.indexOf(name) === i) ? names : undefined;
 }
 
-/** Items that have the same key are one leaf, whatever they are (`visitListItems`). */
+/** Items with duplicate keys are treated as a single leaf (`visitListItems`). */
 function compareItems(left: readonly unknown[], right: readonly unknown[], shape: Shape): Difference {
   if (left.length <= 1 && right.length <= 1) return compare(left[0], right[0], shape);
   if (left.length > 1 && right.length > 1) return deepEqual(left, right) ? SAME : CHANGED_LEAF;
@@ -164,7 +164,7 @@ function compareItems(left: readonly unknown[], right: readonly unknown[], shape
   return { ...compare(left[0], undefined, shape), changed: LEAF };
 }
 
-/** The items of a list by their elements; what is no item of such a list is passed over. */
+/** Groups list items by path element, skipping invalid items. */
 export function byElement(items: readonly unknown[], shape: ListShape): Map<string, unknown[]> {
   const found = new Map<string, unknown[]>();
   for (const item of items) {
@@ -177,7 +177,7 @@ export function byElement(items: readonly unknown[], shape: ListShape): Map<stri
   return found;
 }
 
-/** What an item of a granular list is called. */
+/** The path element of an item in a granular list. */
 export function itemElement(item: unknown, shape: ListShape): string | undefined {
   return shape.listType === "set" ? valueElement(item) : keyElement(item, keysOf(shape));
 }

@@ -9,28 +9,28 @@ import { describeElement } from "./element";
 import { pathsOf, type FieldSet } from "./field-set";
 import type { ManagedFieldsEntry } from "./managers";
 
-/** One owner and what it owns of what is wanted. */
+/** A manager and its conflicting fields. */
 export interface Conflict {
   readonly entry: ManagedFieldsEntry;
   readonly fields: FieldSet;
 }
 
-/** The manager as messages name it. */
+/** Formats a manager for error messages. */
 export function describeManager({
   manager = "",
   operation,
   apiVersion,
   subresource,
 }: ManagedFieldsEntry): string {
-  const door = subresource === undefined ? "" : ` with subresource ${JSON.stringify(subresource)}`;
-  return `${JSON.stringify(manager)}${door}${operation === "Update" ? ` using ${apiVersion}` : ""}`;
+  const subresourceText = subresource === undefined ? "" : ` with subresource ${JSON.stringify(subresource)}`;
+  return `${JSON.stringify(manager)}${subresourceText}${operation === "Update" ? ` using ${apiVersion}` : ""}`;
 }
 
 export function describePath(path: readonly string[]): string {
   return path.map(describeElement).join("");
 }
 
-/** The refusal of an apply. */
+/** Builds the 409 for an apply conflict. */
 export function conflictStatus(conflicts: readonly Conflict[]): Status {
   const byManager = conflicts.map(({ entry, fields }) => ({
     name: describeManager(entry),

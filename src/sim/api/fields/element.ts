@@ -1,17 +1,16 @@
 /**
- * Elements of the paths of fields, in the notation of FieldsV1 (structured-merge-diff `fieldpath/serialize-pe.go`):
- * `f:name` a member of an object, `k:{"name":"web"}` an item of a list of type map, `v:"a"` a value of a list of type
- * set, `i:3` an index.
+ * Path elements in FieldsV1 notation (structured-merge-diff `fieldpath/serialize-pe.go`): `f:name` is a field,
+ * `k:{"name":"web"}` a map list item, `v:"a"` a set item, and `i:3` an index.
  */
 import { compareText } from "../../../shared/text/compare";
 import { readJson } from "../../../shared/data/read-json";
 import { isRecord } from "../../../shared/data/record";
 import { memoize } from "../../../shared/data/memoize";
 
-/** Members of an object in their own order, as keys of list items have it. */
+/** The ordered key fields of a list item. */
 type KeyFields = Readonly<Record<string, unknown>>;
 
-/** Elements that are remembered: kinds have some hundred names, labels and annotations any number. */
+/** The cache size. Field names number a few hundred, but label and annotation keys are unbounded. */
 const REMEMBERED = 4096;
 
 export const fieldElement: (name: string) => string = memoize(REMEMBERED, (name) => `f:${name}`);
@@ -21,17 +20,17 @@ export function valueElement(value: unknown): string {
 }
 
 /**
- * The value of a key that an item leaves out (`x-kubernetes-list-map-keys` with a `default`): ports of containers and
- * Services are the only lists that have one.
+ * Defaults for omitted list keys (`x-kubernetes-list-map-keys` with a `default`). Only container and Service ports have
+ * one.
  */
 const KEY_DEFAULTS: Readonly<Record<string, string>> = { protocol: "TCP" };
 
-/** Nearly all lists have one key, a text: `type` of conditions, `name` of containers. */
+/** Fast path for the common single string key, such as a condition's `type` or a container's `name`. */
 const namedBy = memoize(REMEMBERED, (key: string) =>
   memoize(REMEMBERED, (name: string) => `k:${JSON.stringify({ [key]: name })}`),
 );
 
-/** The item of a list of type map; `keys` in alphabetical order. Undefined for an item without any of its keys. */
+/** The path element of a map list item; undefined if it has none of the keys. `keys` must be sorted. */
 export function keyElement(item: unknown, keys: readonly string[]): string | undefined {
   if (typeof item !== "object" || item === null) return undefined;
   const fields = item as KeyFields;
@@ -47,7 +46,7 @@ export function keyElement(item: unknown, keys: readonly string[]): string | und
   return text === "" ? undefined : `k:{${text}}`;
 }
 
-/** The element as it is written here, whatever the spaces and the order of keys; undefined for no element. */
+/** Normalizes a path element's whitespace and key order; undefined if invalid. */
 export function canonicalElement(text: string): string | undefined {
   const rest = text.slice(2);
   switch (text.slice(0, 2)) {
@@ -69,7 +68,7 @@ export function canonicalElement(text: string): string | undefined {
   }
 }
 
-/** The value with the members of its objects in alphabetical order. */
+/** Recursively sorts object keys. */
 function sortedValue(value: unknown): unknown {
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) return value.map(sortedValue);
@@ -90,13 +89,13 @@ export function compareElements(a: string, b: string): number {
   return compareValues(parsedElement(a), parsedElement(b));
 }
 
-/** The value of an element `k:` or `v:`, of an object its names and values in turn. */
+/** Parses a `k:` or `v:` element. An object is flattened to alternating names and values. */
 const parsedElement = memoize(REMEMBERED, (element: string): unknown => {
   const value = JSON.parse(element.slice(2)) as unknown;
   return element.startsWith("k") ? Object.entries(value as object).flat() : value;
 });
 
-/** Numbers, then texts, then booleans, then lists, then objects (`value.Compare`). */
+/** Orders numbers, strings, booleans, lists, then objects (`value.Compare`). */
 function rank(value: unknown): number {
   switch (typeof value) {
     case "number":
@@ -127,7 +126,7 @@ function compareValues(a: unknown, b: unknown): number {
   return left.length - right.length;
 }
 
-/** The element as paths in messages show it: `.name`, `[name="web"]`, `[="a"]`, `[3]`. */
+/** Formats an element for error messages: `.name`, `[name="web"]`, `[="a"]`, `[3]`. */
 export function describeElement(element: string): string {
   const rest = element.slice(2);
   switch (element.charAt(0)) {

@@ -10,28 +10,28 @@ import { sameItems } from "../deep-equal";
 import { compareElements } from "./element";
 
 export interface FieldSet {
-  /** For the table of nodes; equal sets have the same. */
+  /** The interning key. Equal sets have equal hashes. */
   readonly hash: number;
-  /** Whether the place itself is in the set, rather than only places below it. */
+  /** Whether this path itself is in the set, rather than only its descendants. */
   readonly member: boolean;
-  /** Elements in their order, with what is below them. */
+  /** Sorted path elements, parallel to `children`. */
   readonly elements: readonly string[];
   readonly children: readonly FieldSet[];
 }
 
-/** A set, or nothing where nothing is in it. */
+/** A field set, with undefined for the empty set. */
 export type MaybeSet = FieldSet | undefined;
 
-/** The place itself, and nothing below it. */
+/** A member without descendants. */
 export const LEAF: FieldSet = { hash: 0, member: true, elements: [], children: [] };
 
-/** Nodes that are remembered: at least this many of those used last, at most twice as many. */
+/** The intern table keeps between one and two times this many recently used nodes. */
 const REMEMBERED = 1024;
 
 let young = new Map<number, FieldSet>();
 let old = new Map<number, FieldSet>();
 
-/** The set of these elements, which are in order and differ; undefined if it is empty. */
+/** Builds a set from sorted, unique elements; undefined if empty. */
 export function makeSet(
   elements: readonly string[],
   children: readonly FieldSet[],
@@ -40,7 +40,7 @@ export function makeSet(
   if (elements.length === 0) return member ? LEAF : undefined;
   let hash = member ? FNV_START : FNV_PRIME;
   for (let i = 0; i < elements.length; i++) hash = mixText(hash + children[i]!.hash, elements[i]!);
-  // Small integers are the quickest keys.
+  // Small integers are the fastest Map keys.
   hash >>>= 2;
   const recent = young.get(hash);
   const known = recent ?? old.get(hash);
@@ -56,7 +56,7 @@ export function makeSet(
   return made;
 }
 
-/** As `makeSet`, of elements in any order; puts both lists in order. */
+/** Like `makeSet` for unsorted elements. Sorts both lists in place. */
 export function makeUnordered(elements: string[], children: FieldSet[], member: boolean): MaybeSet {
   if (elements.length > FEW) return makeMany(elements, children, member);
   for (let i = 1; i < elements.length; i++) {
@@ -73,7 +73,7 @@ export function makeUnordered(elements: string[], children: FieldSet[], member: 
   return makeSet(elements, children, member);
 }
 
-/** Elements that are put in order one by one, and looked for one by one. */
+/** Up to this many elements, use insertion sort and linear search. */
 const FEW = 24;
 
 function makeMany(elements: readonly string[], children: readonly FieldSet[], member: boolean): MaybeSet {
@@ -86,7 +86,7 @@ function makeMany(elements: readonly string[], children: readonly FieldSet[], me
   );
 }
 
-/** What is below an element. */
+/** Returns the subtree under an element. */
 export function childOf(set: MaybeSet, element: string): MaybeSet {
   if (set === undefined || element === "") return undefined;
   const { elements, children } = set;
@@ -106,7 +106,7 @@ export function childOf(set: MaybeSet, element: string): MaybeSet {
   return undefined;
 }
 
-/** Walks two sets side by side and makes a third of what `join` makes of each pair. */
+/** Combines two sets by applying `join` to each pair of children. */
 function zip(
   a: FieldSet,
   b: FieldSet,
@@ -149,7 +149,7 @@ export function union(a: MaybeSet, b: MaybeSet): MaybeSet {
   return zip(a, b, a.member || b.member, union);
 }
 
-/** What is in `a` and not in `b`; that `b` has a place takes nothing that lies below it. */
+/** Returns `a` minus `b`. Descendants of a path in `b` are kept. */
 export function difference(a: MaybeSet, b: MaybeSet): MaybeSet {
   if (a === undefined || b === undefined) return a;
   if (a === b) return undefined;
@@ -157,14 +157,14 @@ export function difference(a: MaybeSet, b: MaybeSet): MaybeSet {
   return zip(a, b, a.member && !b.member, difference);
 }
 
-/** What is in `a`, but for the places in `b` and all that lies below them. */
+/** Returns `a` minus the paths in `b` and all their descendants. */
 export function recursiveDifference(a: MaybeSet, b: MaybeSet): MaybeSet {
   if (a === undefined || b === undefined) return a;
   if (b.member) return undefined;
   return zip(a, b, a.member, recursiveDifference);
 }
 
-/** What is at or below one of these places; `*` stands for any element (`fieldpath.Set.FilterIncludeMatches`). */
+/** Keeps only these paths and their descendants. `*` matches any element (`fieldpath.Set.FilterIncludeMatches`). */
 export function below(set: MaybeSet, places: readonly (readonly string[])[]): MaybeSet {
   if (set === undefined || places.some((place) => place.length === 0)) return set;
   const elements: string[] = [];
@@ -192,14 +192,14 @@ export function has(set: MaybeSet, path: readonly string[]): boolean {
   return at !== undefined && at.member;
 }
 
-/** The set of one path. */
+/** Builds a set that contains one path. */
 export function single(path: readonly string[]): FieldSet {
   let made: FieldSet = LEAF;
   for (const element of [...path].reverse()) made = makeSet([element], [made], false) ?? LEAF;
   return made;
 }
 
-/** All paths in the set: a place before what lies below it. */
+/** Lists all paths in pre-order. */
 export function pathsOf(set: MaybeSet): string[][] {
   const found: string[][] = [];
   if (set !== undefined) collect(set, [], found);

@@ -6,7 +6,7 @@ import { isRecord } from "../../../shared/data/record";
 import { canonicalElement } from "./element";
 import { LEAF, makeUnordered, union, type FieldSet, type MaybeSet } from "./field-set";
 
-/** A place is in the set if it has nothing below it, or the member `.`. */
+/** A path is a member if it has no children, or has a `.` key. */
 export interface FieldsV1 {
   readonly [element: string]: FieldsV1;
 }
@@ -16,7 +16,7 @@ const NO_FIELDS: FieldsV1 = Object.freeze({});
 const jsonOf = new WeakMap<FieldSet, FieldsV1>();
 const setOf = new WeakMap<FieldsV1, FieldSet>();
 
-/** The JSON of a set; the same object for the same set. */
+/** Encodes a set as FieldsV1. Memoized per set. */
 export function toFieldsV1(set: MaybeSet): FieldsV1 {
   if (set === undefined || set === LEAF) return NO_FIELDS;
   const known = jsonOf.get(set);
@@ -40,7 +40,7 @@ export function fromFieldsV1(fields: unknown): MaybeSet {
   return root;
 }
 
-/** Whether all members are elements of paths, or of a kind that is not known here and is passed over. */
+/** Whether all keys are valid path elements. Unknown element types are ignored. */
 export function isFieldsV1(fields: unknown): boolean {
   if (!isRecord(fields)) return false;
   if (setOf.has(fields as FieldsV1)) return true;

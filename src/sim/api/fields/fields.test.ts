@@ -19,7 +19,7 @@ const item = struct("Item", {
   value: "int32",
   deep: struct("Deep", { a: "int32", b: "int32" }),
 });
-/** Every way in which a field can be owned. */
+/** Covers every type of field ownership. */
 const shape = struct("Thing", {
   text: "string",
   labels: { map: "string" },
@@ -31,7 +31,7 @@ const shape = struct("Thing", {
   args: { list: "string" },
 });
 
-/** Few values, so that two objects have much in common. */
+/** A small value range makes generated objects overlap. */
 const letter = fc.constantFrom("a", "b", "c");
 const number = fc.integer({ min: 0, max: 2 });
 const texts = fc.dictionary(letter, letter, { maxKeys: 3 });
@@ -55,7 +55,7 @@ const thing = fc.record(
 
 const texted = (set: MaybeSet): string[] => pathsOf(set).map((path) => path.map(describeElement).join(""));
 
-/** The leaves of an object by their paths, written as plainly as can be. */
+/** Naive reference implementation: collects an object's leaves by path. */
 function leaves(value: unknown, of: Shape, path: string, found: Map<string, string>): void {
   const leaf =
     typeof of === "string" || ("list" in of ? (of.listType ?? "atomic") === "atomic" : of.atomic === true);
@@ -85,13 +85,13 @@ describe("elements", () => {
     ["f:spec", "f:spec", ".spec"],
     ['v:"a"', 'v:"a"', '[="a"]'],
     ["i:03", "i:3", "[3]"],
-  ])("%s", (given, canonical, text) => {
-    expect(canonicalElement(given)).toBe(canonical);
+  ])("%s", (input, canonical, text) => {
+    expect(canonicalElement(input)).toBe(canonical);
     expect(describeElement(canonical)).toBe(text);
   });
 
-  it.each(["k:{", "k:[1]", "v:x", "i:one", "x:y", "f"])("%s is none", (given) => {
-    expect(canonicalElement(given)).toBeUndefined();
+  it.each(["k:{", "k:[1]", "v:x", "i:one", "x:y", "f"])("%s is invalid", (input) => {
+    expect(canonicalElement(input)).toBeUndefined();
   });
 
   it("are in upstream's order", () => {
@@ -101,7 +101,7 @@ describe("elements", () => {
 });
 
 describe("sets", () => {
-  it("are FieldsV1 as upstream writes it", () => {
+  it("encode to upstream's FieldsV1 format", () => {
     const set = fieldsOf(
       { labels: { b: "1", a: "1" }, items: [{ name: "x", deep: { a: 1 } }], names: ["n"] },
       shape,
@@ -112,7 +112,7 @@ describe("sets", () => {
     expect(JSON.stringify(toFieldsV1(set))).toBe(text);
   });
 
-  it("survive a journey as JSON, and are the same object then", () => {
+  it("round-trip through JSON to the same interned object", () => {
     fc.assert(
       fc.property(thing, (object) => {
         const set = fieldsOf(object, shape);
@@ -123,7 +123,7 @@ describe("sets", () => {
     );
   });
 
-  it("are joined, cut and taken apart as sets are", () => {
+  it("support union, intersection and difference", () => {
     fc.assert(
       fc.property(thing, thing, (one, other) => {
         const a = fieldsOf(one, shape);
@@ -143,7 +143,7 @@ describe("sets", () => {
     );
   });
 
-  it("have a place only if it was put in", () => {
+  it("contain only explicitly inserted paths", () => {
     const set = union(single(["f:a", "f:b"]), single(["f:c"]));
     expect(has(set, ["f:a", "f:b"])).toBe(true);
     expect(has(set, ["f:a"])).toBe(false);
@@ -151,13 +151,13 @@ describe("sets", () => {
   });
 
   it.each([{ a: {} }, { "k:{": {} }, { "f:a": 1 }, { "f:a": { "v:x": {} } }, [], null, "f:a"])(
-    "%j is no FieldsV1",
-    (given) => expect(isFieldsV1(given)).toBe(false),
+    "%j is not valid FieldsV1",
+    (input) => expect(isFieldsV1(input)).toBe(false),
   );
 });
 
 describe("compare", () => {
-  it("finds the leaves that differ, as a plain comparison does", () => {
+  it("finds the same changed leaves as a naive comparison", () => {
     fc.assert(
       fc.property(thing, thing, (before, after) => {
         const was = leavesOf(before);
@@ -173,7 +173,7 @@ describe("compare", () => {
     );
   });
 
-  it("adds what is around new fields, and not what was there", () => {
+  it("includes new parent fields, but not existing ones", () => {
     expect(toFieldsV1(compare({}, { labels: { a: "1" } }, shape).changed)).toEqual({
       "f:labels": { ".": {}, "f:a": {} },
     });
@@ -181,12 +181,12 @@ describe("compare", () => {
     expect(toFieldsV1(changed)).toEqual({ "f:labels": { "f:a": {} } });
   });
 
-  it("deduces what has no schema: objects part by part, lists as one", () => {
+  it("treats schemaless objects as granular and lists as atomic", () => {
     const { changed } = compare({ a: { b: 1, c: [1] } }, { a: { b: 2, c: [1, 2] } }, undefined);
     expect(toFieldsV1(changed)).toEqual({ "f:a": { "f:b": {}, "f:c": {} } });
   });
 
-  it("takes items of one key together", () => {
+  it("treats items with duplicate keys as one", () => {
     const twice = {
       items: [
         { name: "a", value: 1 },
@@ -200,25 +200,25 @@ describe("compare", () => {
 });
 
 describe("merge", () => {
-  it("makes the object as the configuration says, once and for all", () => {
+  it("applies the configuration idempotently", () => {
     fc.assert(
-      fc.property(thing, thing, (live, config) => {
-        const merged = merge(live, config, shape);
+      fc.property(thing, thing, (current, config) => {
+        const merged = merge(current, config, shape);
         expect(merge(merged, config, shape)).toBe(merged);
         const is = leavesOf(merged);
         for (const [path, text] of leavesOf(config)) expect([path, is.get(path)]).toEqual([path, text]);
         const named = leavesOf(config);
-        for (const [path, text] of leavesOf(live))
+        for (const [path, text] of leavesOf(current))
           if (!named.has(path)) expect([path, is.get(path)]).toEqual([path, text]);
       }),
       { numRuns: 300 },
     );
   });
 
-  it("orders items as the configuration does, and keeps those of others where they are", () => {
+  it("follows the configuration's item order, and keeps other items in place", () => {
     const named = (...names: string[]) => ({ items: names.map((name) => ({ name })) });
-    const order = (live: object, config: object) =>
-      (merge(live, config, shape) as { items: { name: string }[] }).items.map(({ name }) => name).join("");
+    const order = (current: object, config: object) =>
+      (merge(current, config, shape) as { items: { name: string }[] }).items.map(({ name }) => name).join("");
     expect(order(named("a", "b", "c"), named("c", "a"))).toBe("bca");
     expect(order(named("a", "b"), named("x", "b"))).toBe("axb");
     expect(order(named(), named("x", "b"))).toBe("xb");
@@ -226,7 +226,7 @@ describe("merge", () => {
 });
 
 describe("remove", () => {
-  it("takes out what is in the set, and nothing else", () => {
+  it("removes exactly the fields in the set", () => {
     fc.assert(
       fc.property(thing, thing, (object, gone) => {
         const set = withNamedMembers(intersection(fieldsOf(object, shape), fieldsOf(gone, shape)), shape);
@@ -243,7 +243,7 @@ describe("remove", () => {
   });
 });
 
-it("tells two sets apart that have the same hash", () => {
+it("distinguishes sets with colliding hashes", () => {
   const byHash = new Map<number, string>();
   let element = "f:0";
   for (let i = 1; !byHash.has(single([element]).hash); i++) {

@@ -16,21 +16,21 @@ function nested(depth: number): unknown {
   return fields;
 }
 
-/** As large as a body may be; each must be done with at once, or the test runs into its time limit. */
-describe("hostile managers", () => {
-  it("of very many entries are put together", () => {
+/** Inputs near the request size limit. An inefficient algorithm would time out. */
+describe("adversarial managedFields", () => {
+  it("merges a very large number of entries", () => {
     const decoded = decodeManagers(Array.from({ length: 40_000 }, (_, i) => entry(`m${i}`, { "f:a": {} })));
     expect(decoded).toHaveLength(40_000);
     expect(settle(decoded ?? [])).toHaveLength(10);
   });
 
-  it("of very many fields in the wrong order are put in order", () => {
+  it("sorts a very large number of fields", () => {
     const names = Array.from({ length: 100_000 }, (_, i) => `f:k${200_000 - i}`);
     const decoded = decodeManagers([entry("m", Object.fromEntries(names.map((name) => [name, {}])))]);
     expect(Object.keys(decoded?.[0]?.fieldsV1 ?? {})).toEqual(names.toReversed());
   });
 
-  it("of fields nested as deep as a body may be", () => {
+  it("handles fields nested to the maximum depth", () => {
     const decoded = decodeManagers([entry("m", nested(1000))]);
     expect(JSON.stringify(decoded?.[0]?.fieldsV1)).toBe(JSON.stringify(nested(1000)));
   });
@@ -44,14 +44,14 @@ describe("hostile managers", () => {
     [[{ ...entry("m", {}), fieldsType: "FieldsV2" }]],
     [[{ ...entry("m", {}), apiVersion: "" }]],
     [[entry("m", { "f:a": { "f:b": [] } })]],
-  ])("that are none leave those of the live object: %j", (given) => {
+  ])("keeps the live object's managers if the input is invalid: %j", (input) => {
     const own = [entry("own", { "f:data": {} })];
     const object = (managedFields: unknown) =>
       ({ apiVersion: "v1", kind: "X", metadata: { managedFields } }) as never;
-    expect(startingManagers(object(own), object(given), "")).toBe(own);
+    expect(startingManagers(object(own), object(input), "")).toBe(own);
   });
 
-  it("of members named like those of all objects own what they say", () => {
+  it("tracks fields named like Object.prototype properties", () => {
     const before = { apiVersion: "v1", kind: "X", metadata: {} };
     const after = { ...before, data: JSON.parse('{"constructor":"a","toString":"b"}') as unknown };
     const manager = { name: "m", operation: "Update", apiVersion: "v1", subresource: "" } as const;

@@ -13,24 +13,27 @@ import { difference, type MaybeSet } from "./field-set";
 import { fieldsOf } from "./own";
 
 export const LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
-/** All annotations of an object together (`TotalAnnotationSizeLimitB`): a configuration that is longer is not kept. */
+/** The total annotation size limit (`TotalAnnotationSizeLimitB`). A larger configuration is not stored. */
 const ANNOTATIONS_MAX = 256 * 1024;
 
 function lastApplied(object: ApiObject | undefined): string {
   return object?.metadata?.annotations?.[LAST_APPLIED] ?? "";
 }
 
-/** What the client's side applied last and is still so; undefined when it did not apply anything in this version. */
-export function allowedByLastApplied(live: ApiObject | undefined, shape: StructShape | undefined): MaybeSet {
-  const text = lastApplied(live);
-  if (live === undefined || text === "") return undefined;
+/** The fields unchanged since the last client-side apply; undefined if there was none in this version. */
+export function allowedByLastApplied(
+  current: ApiObject | undefined,
+  shape: StructShape | undefined,
+): MaybeSet {
+  const text = lastApplied(current);
+  if (current === undefined || text === "") return undefined;
   const applied = readJson(text);
-  if (!isRecord(applied) || applied["apiVersion"] !== live.apiVersion) return undefined;
-  const { changed, removed } = compare(applied, live, shape);
+  if (!isRecord(applied) || applied["apiVersion"] !== current.apiVersion) return undefined;
+  const { changed, removed } = compare(applied, current, shape);
   return difference(difference(fieldsOf(applied, shape), changed), removed);
 }
 
-/** The object with the annotation brought up to date, where it has one. */
+/** Updates the last-applied annotation, if the object has one. */
 export function withLastApplied(
   object: ApiObject,
   config: ApiObject,
@@ -53,7 +56,7 @@ function sizeOf(annotations: Readonly<Record<string, string>>): number {
   return size;
 }
 
-/** The configuration without the annotation itself, as Go writes JSON: keys in order, a line feed at the end. */
+/** Serializes the configuration without the annotation, like Go: sorted keys and a trailing newline. */
 function textOf(config: ApiObject): string {
   const annotations = config.metadata.annotations;
   if (annotations === undefined) return `${JSON.stringify(ordered(config))}\n`;

@@ -1,6 +1,6 @@
 /**
- * The managers of an object's fields: `metadata.managedFields` read, checked and written
- * (apimachinery `pkg/util/managedfields/internal/{managedfields,capmanagers,buildmanagerinfo}.go`).
+ * Decodes, validates and encodes `metadata.managedFields` (apimachinery
+ * `pkg/util/managedfields/internal/{managedfields,capmanagers,buildmanagerinfo}.go`).
  */
 import { compareText } from "../../../shared/text/compare";
 import { isRecord } from "../../../shared/data/record";
@@ -26,18 +26,18 @@ export interface ManagedFieldsEntry {
 
 export type Managers = readonly ManagedFieldsEntry[];
 
-/** Who writes, and how. */
+/** Identifies a field manager. */
 export interface Manager {
   readonly name: string;
   readonly operation: Operation;
-  /** The version in which the fields are named. */
+  /** The API version that the field paths refer to. */
   readonly apiVersion: string;
-  /** `""` for the object itself. */
+  /** Empty for the main resource. */
   readonly subresource: string;
 }
 
 export const NO_MANAGERS: Managers = [];
-/** Managers with operation Update that an object remembers one by one (`--max-update-managers`). */
+/** The maximum number of Update entries per object (`--max-update-managers`). */
 const UPDATERS_MAX = 10;
 const ANCIENT = "ancient-changes";
 
@@ -45,7 +45,7 @@ export function managersOf(object: ApiObject | undefined): Managers {
   return (object?.metadata.managedFields as Managers | undefined) ?? NO_MANAGERS;
 }
 
-/** Whether an entry is that of a manager; appliers are the same whatever the version. */
+/** Whether an entry belongs to a manager. The version is ignored for Apply entries. */
 export function isEntryOf(entry: ManagedFieldsEntry, manager: Manager): boolean {
   return (
     entry.operation === manager.operation &&
@@ -59,7 +59,7 @@ export function setOfEntry(entry: ManagedFieldsEntry | undefined): MaybeSet {
   return entry === undefined ? undefined : fromFieldsV1(entry.fieldsV1);
 }
 
-/** The members in the order of upstream's type. */
+/** Builds an entry with upstream's field order. */
 export function makeEntry(manager: Manager, set: MaybeSet, time: string | undefined): ManagedFieldsEntry {
   const { name, operation, apiVersion, subresource } = manager;
   const fieldsV1 = toFieldsV1(set);
@@ -73,7 +73,7 @@ export function makeEntry(manager: Manager, set: MaybeSet, time: string | undefi
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
-/** The entry with another set, or undefined if that is empty; the same one if nothing changes. */
+/** Replaces an entry's field set. Returns undefined if the set is empty, or the same entry if unchanged. */
 export function withSet(entry: ManagedFieldsEntry, set: MaybeSet): ManagedFieldsEntry | undefined {
   if (set === undefined) return undefined;
   const fieldsV1 = toFieldsV1(set);
@@ -85,23 +85,23 @@ export function withSet(entry: ManagedFieldsEntry, set: MaybeSet): ManagedFields
  * entries keep those of the live object (`decodeLiveOrNew`); a single empty entry clears them.
  */
 export function startingManagers(
-  live: ApiObject | undefined,
+  current: ApiObject | undefined,
   wanted: ApiObject,
   subresource: string,
 ): Managers {
-  const present = managersOf(live);
-  const given: unknown = wanted.metadata.managedFields;
-  if (given === present || subresource !== "") return present;
-  if (!Array.isArray(given) || given.length === 0) return present;
-  if (given.length === 1 && isRecord(given[0]) && Object.keys(given[0]).length === 0) return NO_MANAGERS;
-  const decoded = decodeManagers(given);
+  const present = managersOf(current);
+  const raw: unknown = wanted.metadata.managedFields;
+  if (raw === present || subresource !== "") return present;
+  if (!Array.isArray(raw) || raw.length === 0) return present;
+  if (raw.length === 1 && isRecord(raw[0]) && Object.keys(raw[0]).length === 0) return NO_MANAGERS;
+  const decoded = decodeManagers(raw);
   return decoded === undefined || decoded.length === 0 ? present : decoded;
 }
 
-/** The entries in our own form; undefined if one of them is no entry. */
-export function decodeManagers(given: readonly unknown[]): Managers | undefined {
+/** Decodes and normalizes entries; undefined if any is invalid. */
+export function decodeManagers(raw: readonly unknown[]): Managers | undefined {
   const entries = new Map<string, ManagedFieldsEntry>();
-  for (const one of given) {
+  for (const one of raw) {
     const entry = isRecord(one) ? decodeEntry(one) : undefined;
     if (entry === undefined) return undefined;
     const { manager, operation, apiVersion, subresource } = entry;
@@ -111,8 +111,8 @@ export function decodeManagers(given: readonly unknown[]): Managers | undefined 
   return [...entries.values()].sort(compareEntries);
 }
 
-function decodeEntry(given: Record<string, unknown>): ManagedFieldsEntry | undefined {
-  const { manager = "", operation, apiVersion, time, fieldsType, fieldsV1 = {}, subresource = "" } = given;
+function decodeEntry(raw: Record<string, unknown>): ManagedFieldsEntry | undefined {
+  const { manager = "", operation, apiVersion, time, fieldsType, fieldsV1 = {}, subresource = "" } = raw;
   if (operation !== "Apply" && operation !== "Update") return undefined;
   if (typeof apiVersion !== "string" || apiVersion === "" || fieldsType !== "FieldsV1") return undefined;
   if (typeof manager !== "string" || typeof subresource !== "string" || !isFieldsV1(fieldsV1))
@@ -136,13 +136,13 @@ function compareTimes(a: string | undefined, b: string | undefined): number {
   return a === b ? 0 : secondsOf(a) - secondsOf(b);
 }
 
-/** Microseconds of a time in an entry; those without one, or with what is none, come first. */
+/** Parses an entry's time to microseconds. Missing or invalid times sort first. */
 function secondsOf(time: string | undefined): number {
   const at = time === undefined ? Number.NEGATIVE_INFINITY : parseTime(time);
   return Number.isNaN(at) ? Number.NEGATIVE_INFINITY : at;
 }
 
-/** The entries in order, with the oldest updaters of each version put together if there are too many of them. */
+/** Sorts the entries, and merges each version's oldest Update entries if there are too many. */
 export function settle(entries: readonly ManagedFieldsEntry[]): Managers {
   const sorted = isSorted(entries) ? entries : [...entries].sort(compareEntries);
   if (sorted.length <= UPDATERS_MAX) return sorted;

@@ -7,30 +7,34 @@ import type { ListShape, Shape } from "../schema/shape";
 import { granularityOf, memberShape, type Granularity } from "./always";
 import { itemElement } from "./compare";
 
-export function merge(live: unknown, config: unknown, shape: Shape | undefined): unknown {
-  if (config === undefined || config === null || live === config) return live;
-  if (live === undefined || live === null) return config;
-  const how = granularityOf(shape, live, config);
-  if (how.as === "leaf") return deepEqual(live, config) ? live : config;
-  if (how.as === "list") return mergeLists(live as unknown[], config as unknown[], how.shape);
-  return mergeMembers(live as Members, config as Members, how);
+export function merge(current: unknown, config: unknown, shape: Shape | undefined): unknown {
+  if (config === undefined || config === null || current === config) return current;
+  if (current === undefined || current === null) return config;
+  const how = granularityOf(shape, current, config);
+  if (how.as === "leaf") return deepEqual(current, config) ? current : config;
+  if (how.as === "list") return mergeLists(current as unknown[], config as unknown[], how.shape);
+  return mergeMembers(current as Members, config as Members, how);
 }
 
 type Members = Readonly<Record<string, unknown>>;
 
-function mergeMembers(live: Members, config: Members, how: Granularity & { as: "struct" | "map" }): Members {
+function mergeMembers(
+  current: Members,
+  config: Members,
+  how: Granularity & { as: "struct" | "map" },
+): Members {
   let made: Record<string, unknown> | undefined;
   for (const name of Object.keys(config)) {
-    const before = Object.hasOwn(live, name) ? live[name] : undefined;
+    const before = Object.hasOwn(current, name) ? current[name] : undefined;
     const after = merge(before, config[name], memberShape(how, name));
     if (after === before) continue;
-    made ??= Object.assign({}, live);
+    made ??= Object.assign({}, current);
     made[name] = after;
   }
-  return made ?? live;
+  return made ?? current;
 }
 
-/** The items of one list, each under the element it is known by. */
+/** A list's items, indexed by path element. */
 interface Indexed {
   readonly elements: readonly string[];
   readonly items: readonly unknown[];
@@ -46,11 +50,11 @@ function indexed(list: readonly unknown[], shape: ListShape): Indexed {
 
 /** Merges two lists, preserving the configuration's order and otherwise the live list's (`visitListItems`). */
 function mergeLists(
-  live: readonly unknown[],
+  current: readonly unknown[],
   config: readonly unknown[],
   shape: ListShape,
 ): readonly unknown[] {
-  const left = indexed(live, shape);
+  const left = indexed(current, shape);
   const right = indexed(config, shape);
   const shared = right.elements.filter((element) => left.byElement.has(element));
   const merged = new Set<string>();
@@ -73,7 +77,7 @@ function mergeLists(
         next++;
         continue;
       }
-      // An item of both, but not the one whose turn it is.
+      // The item is in both lists, but is not next in the configuration's order.
       if (right.byElement.has(ours) && next < shared.length && shared[next] !== ours) {
         l++;
         continue;
@@ -98,6 +102,6 @@ function mergeLists(
     if (shared[next] === theirs) next++;
     r++;
   }
-  const same = out.length === live.length && out.every((item, i) => item === live[i]);
-  return same ? live : out;
+  const same = out.length === current.length && out.every((item, i) => item === current[i]);
+  return same ? current : out;
 }

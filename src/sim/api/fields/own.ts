@@ -6,7 +6,7 @@ import { byElement } from "./compare";
 import { fieldElement } from "./element";
 import { LEAF, makeUnordered, union, type FieldSet, type MaybeSet } from "./field-set";
 
-/** All fields of a value; undefined if it has none (an empty list that is owned item by item). */
+/** Returns a value's field set; undefined for an empty granular list. */
 export function fieldsOf(value: unknown, shape: Shape | undefined): MaybeSet {
   if (value === undefined || value === null) return LEAF;
   const how = granularityOf(shape, value, value);
@@ -25,7 +25,7 @@ function fieldsOfMembers(
     const value = members[name];
     if (value === undefined) continue;
     const below = fieldsOf(value, memberShape(how, name));
-    // Members of maps are owned themselves, those of structs only through what is in them.
+    // Map entries are owned directly, but struct fields only through their descendants.
     const named = how.as === "map" || how.shape.fields[name] === undefined;
     const empty = value === null || (isRecord(value) && Object.keys(value).length === 0);
     const child = named || empty ? union(below, LEAF) : below;

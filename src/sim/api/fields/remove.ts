@@ -10,7 +10,7 @@ import { childOf, difference, intersection, makeUnordered, union, LEAF } from ".
 import type { FieldSet, MaybeSet } from "./field-set";
 import { fieldsOf } from "./own";
 
-/** The value without the fields of a set; undefined when nothing is left of it. */
+/** Removes a set of fields from a value; undefined if nothing remains. */
 export function removeFields(value: unknown, set: MaybeSet, shape: Shape | undefined): unknown {
   if (set === undefined || value === undefined || value === null) return value;
   const how = granularityOf(shape, value, value);
@@ -53,7 +53,7 @@ function removeFromMembers(
   return Object.keys(made).length === 0 ? undefined : made;
 }
 
-/** The set with the members of structs that have something below them (`EnsureNamedFieldsAreMembers`). */
+/** Adds struct fields that have descendants in the set as members (`EnsureNamedFieldsAreMembers`). */
 export function withNamedMembers(set: MaybeSet, shape: Shape | undefined): MaybeSet {
   if (set === undefined || shape === undefined || typeof shape === "string") return set;
   const isStruct = "struct" in shape;
@@ -75,8 +75,8 @@ function shapeBelow(shape: Exclude<Shape, string>, element: string): Shape | und
 }
 
 /**
- * Removes from `merged` what its applier owned until now (`last`) and nobody owns from now on (`owned`: what all
- * managers own, the applier's new configuration among them).
+ * Removes the fields that the applier previously owned (`last`) and that are now unowned. `owned` is the union over all
+ * managers, including the new configuration.
  */
 export function prune(merged: unknown, last: MaybeSet, owned: MaybeSet, shape: Shape | undefined): unknown {
   if (last === undefined) return merged;

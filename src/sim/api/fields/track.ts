@@ -20,19 +20,19 @@ import {
   type Managers,
 } from "./managers";
 
-/** The two states of an object in one of its versions. */
+/** The old and new object in one API version. */
 export interface Versioned {
   readonly before: ApiObject | undefined;
   readonly after: ApiObject;
   readonly shape: StructShape | undefined;
 }
 
-/** Gives the two states in another version; undefined for versions that are not served. */
+/** Converts both objects to a version; undefined if it is not served. */
 export type AtVersion = (apiVersion: string) => Versioned | undefined;
 
 /** The fields that a write to a resource or subresource leaves unchanged. */
 export interface ResetFields {
-  /** Members such as `status`. */
+  /** Top-level fields such as `status`. */
   readonly members: readonly string[];
   /** If set, everything not at or below one of these paths is reset; `*` matches any element. */
   readonly except?: readonly (readonly string[])[];
@@ -63,7 +63,7 @@ const UNOWNED: MaybeSet = [
   ...UNOWNED_METADATA.map((name) => ["f:metadata", `f:${name}`]),
 ].reduce<MaybeSet>((all, path) => union(all, single(path)), undefined);
 
-/** The set without what nobody owns. */
+/** Strips the fields that are never owned. */
 export function owned(set: MaybeSet): MaybeSet {
   return difference(set, UNOWNED);
 }
@@ -106,7 +106,7 @@ const comparedNew = new WeakMap<
   { readonly shape: Shape | undefined; readonly difference: Difference }
 >();
 
-/** As `compare`, for the spec of a new object: pods of one template have the same, and it is large. */
+/** Memoized `compare` for a new object's spec, which is large and shared by the pods of a template. */
 function compareNew(before: unknown, after: unknown, shape: Shape | undefined): Difference {
   if (typeof after !== "object" || after === null) return compare(before, after, shape);
   const known = comparedNew.get(after);
@@ -116,7 +116,7 @@ function compareNew(before: unknown, after: unknown, shape: Shape | undefined): 
   return difference;
 }
 
-/** The part of an object's metadata that somebody can own. */
+/** The metadata fields that can have a manager. */
 function ownable(metadata: unknown): Record<string, unknown> {
   const from = (metadata ?? NOTHING) as Readonly<Record<string, unknown>>;
   const made: Record<string, unknown> = {};
@@ -125,8 +125,8 @@ function ownable(metadata: unknown): Record<string, unknown> {
 }
 
 /**
- * The managers after a write: who changes a field owns it from now on, alone.
- * @param time of the write, whole seconds
+ * Returns the managers after an update. The writer becomes the sole owner of each changed field.
+ * @param time the write time, in whole seconds
  */
 export function trackUpdate(
   start: Managers,
@@ -135,7 +135,7 @@ export function trackUpdate(
   reset: ResetFields,
   time: string,
 ): Managers {
-  // Objects that have no managers stay without until the first apply (`skipnonapplied.go`).
+  // An existing object without managers is not tracked until the first apply (`skipnonapplied.go`).
   if (start.length === 0 && at(manager.apiVersion)?.before !== undefined) return start;
   const differences = new Differences(at, reset);
   const { changed } = differences.of(manager.apiVersion) ?? SAME;
@@ -154,7 +154,7 @@ export function trackUpdate(
   return next.length === 0 ? NO_MANAGERS : settle(next);
 }
 
-/** The entry of the writer: without what it removed, and with what it changed. */
+/** Updates the writer's entry: drops removed fields and adds changed ones. */
 function gain(
   entry: ManagedFieldsEntry,
   differences: Differences,
@@ -166,7 +166,7 @@ function gain(
   return entry.time === time ? (withSet(entry, set) ?? entry) : makeEntry(manager, set, time);
 }
 
-/** The entry of another: without what was removed or changed; undefined if nothing is left. */
+/** Drops removed and changed fields from another manager's entry; undefined if none remain. */
 function lose(entry: ManagedFieldsEntry, differences: Differences): ManagedFieldsEntry | undefined {
   const found = differences.of(entry.apiVersion);
   if (found === undefined) return undefined;
@@ -174,11 +174,11 @@ function lose(entry: ManagedFieldsEntry, differences: Differences): ManagedField
   return withSet(entry, difference(difference(setOfEntry(entry), found.removed), found.changed));
 }
 
-/** What a write changes, in each version that a manager knows the object in. */
+/** Caches a write's diff for each API version that a manager uses. */
 export class Differences {
   readonly #at: AtVersion;
   readonly #reset: ResetFields;
-  /** Nearly always one. */
+  /** Usually has a single entry. */
   #known: readonly { readonly apiVersion: string; readonly found: Difference | undefined }[] = [];
 
   constructor(at: AtVersion, reset: ResetFields) {

@@ -48,7 +48,7 @@ function validateConditions(next: CertificateSigningRequest, prev: CertificateSi
   return errors;
 }
 
-/** What became of a request: `Approved,Issued`. */
+/** Summarizes a CSR's conditions, e.g. `Approved,Issued`. */
 export function conditionCell({ status }: CertificateSigningRequest): string {
   const types = new Set((status.conditions ?? []).map((c: Condition) => c.type));
   const found: string[] = [];
@@ -60,7 +60,7 @@ export function conditionCell({ status }: CertificateSigningRequest): string {
   return found.join(",");
 }
 
-/** What a write to `/approval` stores: the conditions and nothing else. */
+/** Applies a write to `/approval`, which changes only the conditions. */
 export function withApproval(
   next: CertificateSigningRequest,
   prev: CertificateSigningRequest,

@@ -30,5 +30,5 @@ export const clusterRoles = defineResource<ClusterRole>({
   },
 });
 
-/** With "false", API servers leave a built-in role or binding as it is when they start. */
+/** Setting this to "false" opts a built-in role or binding out of reconciliation at startup. */
 export const RBAC_AUTO_UPDATE = "rbac.authorization.kubernetes.io/autoupdate";

@@ -14,7 +14,7 @@ export const csiDrivers = defineResource<CsiDriver>({
   resource: "csidrivers",
   namespaced: false,
   spec: true,
-  // It has no generation until its first change.
+  // The generation is unset until the first spec change.
   generation: false,
   prepareUpdate: (next, prev) => (next.spec === prev.spec ? next : nextGeneration(next)),
   columns: [
@@ -39,7 +39,7 @@ export const csiDrivers = defineResource<CsiDriver>({
   },
 });
 
-/** Written for each machine by its kubelet. */
+/** Each kubelet writes its own node's CSINode. */
 export const csiNodes = defineResource<CsiNode>({
   ...GROUP,
   kind: "CSINode",

@@ -4,13 +4,13 @@ import { defineResource } from "../resource";
 import { STATUS } from "../requests/subresources";
 import type { CustomResourceDefinition } from "../types";
 
-/** Keeps a definition until all objects of its kind are gone. */
+/** Blocks a CRD's deletion until all its objects are deleted. */
 export const CLEANUP_FINALIZER = "customresourcecleanup.apiextensions.k8s.io";
 
-/** What the server has learned of the names, as they are on a new definition. */
+/** The status of a new CRD. */
 const EMPTY_STATUS = { acceptedNames: { kind: "", plural: "" }, conditions: [], storedVersions: [] };
 
-/** Notes that objects may from now on be stored in the storage version. */
+/** Adds the storage version to `status.storedVersions`. */
 function withStored(crd: CustomResourceDefinition): CustomResourceDefinition {
   const stored = crd.spec.versions?.find((version) => version.storage)?.name;
   const known = crd.status.storedVersions ?? [];

@@ -22,7 +22,7 @@ import { goValue, ROLLING_STRATEGY } from "../go-value";
 
 type Strategy = NonNullable<DaemonSet["spec"]["updateStrategy"]>;
 
-/** Where `apps/v1` keeps the number of the template; it grows with each change of the template. */
+/** The annotation that holds the template generation in `apps/v1`. Incremented on each template change. */
 export const TEMPLATE_GENERATION = "deprecated.daemonset.template.generation";
 const REVISION_HISTORY = 10;
 const COUNTS = [
@@ -51,7 +51,7 @@ function defaultStrategy(strategy: Strategy): Strategy {
 
 function validate({ spec }: DaemonSet): FieldError[] {
   const errors: FieldError[] = [];
-  // Without any, it does not select its pods.
+  // A missing selector is reported below, as not matching the template.
   if (spec.selector) validateSelector(spec.selector, "spec.selector", errors, "daemonset");
   validateWorkloadTemplate(spec.template, spec.selector, "DaemonSet", errors);
   validateNonNegative(spec.minReadySeconds, "spec.minReadySeconds", errors);
@@ -95,7 +95,7 @@ function withTemplateGeneration(set: DaemonSet, generation: number): DaemonSet {
   return { ...set, metadata: { ...set.metadata, annotations } };
 }
 
-/** The number of a DaemonSet's template; 0 for one that was never stored. */
+/** Returns the template generation; 0 if the DaemonSet was never stored. */
 export function templateGeneration(set: DaemonSet): number {
   const value = Number(set.metadata.annotations?.[TEMPLATE_GENERATION] ?? 0);
   return Number.isSafeInteger(value) && value > 0 ? value : 0;

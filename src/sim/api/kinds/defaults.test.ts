@@ -4,7 +4,7 @@ import type { ApiObject } from "../types";
 import { create, deployment, draft, service, template, withContainer } from "../../testing/kinds";
 
 describe("defaults", () => {
-  it("fills in a pod", () => {
+  it("defaults a Pod", () => {
     const made = create(
       withContainer({
         ports: [{ containerPort: 80 }],
@@ -39,11 +39,11 @@ describe("defaults", () => {
     ["registry.local:5000/nginx", "Always"],
     ["registry.local:5000/nginx:2", "IfNotPresent"],
     ["nginx@sha256:abc", "IfNotPresent"],
-  ])("pulls %s %s", (image, policy) => {
+  ])("defaults the pull policy of %s to %s", (image, policy) => {
     expect(create(withContainer({ image })).spec.containers[0].imagePullPolicy).toBe(policy);
   });
 
-  it("shares what it has defaulted before", () => {
+  it("reuses already defaulted values by reference", () => {
     const made = create(deployment());
     const definition = findResource("apps", "v1", "deployments")!;
     expect(definition.applyDefaults(made)).toBe(made);
@@ -52,7 +52,7 @@ describe("defaults", () => {
     expect(first.spec.containers[0]).toBe(made.spec.template.spec.containers[0]);
   });
 
-  it("fills in a deployment", () => {
+  it("defaults a Deployment", () => {
     expect(create(deployment()).spec).toMatchObject({
       replicas: 1,
       revisionHistoryLimit: 10,
@@ -62,7 +62,7 @@ describe("defaults", () => {
     });
   });
 
-  it("fills in a service", () => {
+  it("defaults a Service", () => {
     expect(
       create(service({ ports: [{ port: 80 }, { port: 81, name: "b", targetPort: "http" }] })).spec,
     ).toEqual({
@@ -80,7 +80,7 @@ describe("defaults", () => {
     });
   });
 
-  it("turns a secret's text into data", () => {
+  it("merges a Secret's stringData into data", () => {
     const made = create(draft("v1", "Secret", { stringData: { a: "héllo", b: "" }, data: { c: "eA==" } }));
     expect(made).toMatchObject({ type: "Opaque", data: { a: "aMOpbGxv", b: "", c: "eA==" } });
     expect(made.stringData).toBeUndefined();
@@ -92,7 +92,7 @@ describe("defaults", () => {
     expect(made).toMatchObject({ spec: { finalizers: ["kubernetes"] }, status: { phase: "Active" } });
   });
 
-  it("lets a node bring its status, and no one else", () => {
+  it("keeps the status on create only for Nodes", () => {
     const node = create(draft("v1", "Node", { status: { capacity: { cpu: "4", memory: "1024Mi" } } }));
     expect(node.status).toEqual({
       capacity: { cpu: "4", memory: "1Gi" },

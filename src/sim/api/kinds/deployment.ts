@@ -54,7 +54,7 @@ function validate(deployment: Deployment): FieldError[] {
   const { spec } = deployment;
   validateCounts(spec, errors);
   validateSelector(spec.selector, "spec.selector", errors);
-  // Upstream's message names the kind that it makes.
+  // Upstream's message says ReplicaSet here.
   validateWorkloadTemplate(spec.template, spec.selector, "ReplicaSet", errors);
   validateStrategy(spec.strategy ?? {}, errors);
   validateNonNegative(spec.revisionHistoryLimit, "spec.revisionHistoryLimit", errors);
@@ -105,7 +105,7 @@ export const deployments = defineResource<Deployment>({
   categories: ["all"],
   namespaced: true,
   emptyStatus: {},
-  // Its annotations are copied to its ReplicaSets.
+  // Annotations affect the generation, because they are copied to ReplicaSets.
   counted: (d) => [d.spec, d.metadata.annotations ?? {}],
   subresources: { status: STATUS, scale: SCALE },
   scale: replicaScale((d) => compileLabelSelector(d.spec.selector)),

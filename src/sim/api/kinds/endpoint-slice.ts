@@ -9,10 +9,10 @@ type SlicePort = NonNullable<EndpointSlice["ports"]>[number];
 
 const UNSET = "<unset>";
 
-/** Names the Service whose pods a slice has. */
+/** The label that links a slice to its Service. */
 export const SERVICE_NAME_LABEL = "kubernetes.io/service-name";
 
-/** The key of the Service whose pods a slice has; undefined: of none. */
+/** Returns the key of the slice's Service, if any. */
 export function serviceOfSlice({ metadata }: EndpointSlice): string | undefined {
   const name = metadata.labels?.[SERVICE_NAME_LABEL];
   return name === undefined ? undefined : `${metadata.namespace}/${name}`;

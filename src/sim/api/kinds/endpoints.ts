@@ -10,7 +10,7 @@ type Subset = NonNullable<Endpoints["subsets"]>[number];
 /** Endpoints shown before `+ N more...`. */
 const SHOWN_MAX = 3;
 
-/** The label of those of which no EndpointSlices are made. */
+/** The label that disables EndpointSlice mirroring. */
 export const SKIP_MIRROR = "endpointslice.kubernetes.io/skip-mirror";
 
 const DEPRECATED = "v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice";
@@ -28,7 +28,7 @@ function endpointsCell(endpoints: Endpoints): string {
   return moreCell(list, endpoints.subsets?.length ? "" : NONE);
 }
 
-/** The first three, and how many more there are. */
+/** Prints the first three items and a count of the rest. */
 export function moreCell(list: readonly string[], empty: string): string {
   if (list.length === 0) return empty;
   const shown = list.slice(0, SHOWN_MAX).join(",");

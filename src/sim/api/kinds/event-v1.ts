@@ -1,5 +1,5 @@
 /**
- * Events as `events.k8s.io/v1` shows them: the same storage as core events, with other names for the same fields
+ * `events.k8s.io/v1` Events, which share storage with core Events but use different field names
  * (`pkg/apis/events/v1/conversion.go`).
  */
 import type { Column } from "../columns";

@@ -43,7 +43,7 @@ const columns: readonly Column<Event>[] = [
   column("Name", (event) => event.metadata.name, { wide: true }),
 ];
 
-/** Events of cluster-scoped objects live in `default`; others with their object (`validation/events.go`). */
+/** An Event must be in its object's namespace, or `default` if cluster-scoped (`validation/events.go`). */
 function validate(event: Event): FieldError[] {
   const { namespace } = event.metadata;
   const about = event.involvedObject?.namespace ?? "";
@@ -54,7 +54,7 @@ function validate(event: Event): FieldError[] {
   return isNewer ? [...errors, ...(lazyRules.ifLoaded?.event.validate(event) ?? [])] : errors;
 }
 
-/** What Go writes even if nothing is in it. */
+/** Sets the fields that Go serializes even when empty. */
 function defaults(event: Event): Event {
   const { involvedObject, source, reportingComponent, reportingInstance } = event;
   const whole =

@@ -23,12 +23,12 @@ export interface DefaultSchema {
   readonly spec: SchemaSpec;
 }
 
-/** An object with this annotation is set back to what it ought to be. */
+/** Objects with this annotation are reset to their default spec. */
 export const AUTO_UPDATE = "apf.kubernetes.io/autoupdate-spec";
 
 const QUEUE_LENGTH = 50;
 
-/** Shares, the part of them that others may borrow in per cent, queues and the size of a hand. */
+/** Builds a queuing level from its shares, lendable percent, queue count and hand size. */
 function queued(
   name: string,
   shares: number,
@@ -41,7 +41,7 @@ function queued(
   return { name, spec: { limited, type: "Limited" } };
 }
 
-/** What must be there, as it is: every server has these even before it has read anything. */
+/** Mandatory levels, which are in effect even before the server has read from etcd. */
 export const MANDATORY_PRIORITY_LEVELS: readonly DefaultLevel[] = [
   {
     name: "catch-all",

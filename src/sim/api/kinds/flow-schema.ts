@@ -1,7 +1,4 @@
-/**
- * FlowSchemas: which requests to the API server make up a flow, and which priority level they are of
- * (`pkg/apis/flowcontrol/v1/defaults.go`).
- */
+/** FlowSchemas classify API requests into flows and priority levels (`pkg/apis/flowcontrol/v1/defaults.go`). */
 import { compareText } from "../../../shared/text/compare";
 import { ageColumn, column, nameColumn } from "../columns";
 import { lazyRules } from "../lazy-rules";

@@ -23,8 +23,8 @@ function current(notes: object, spec?: object): HorizontalPodAutoscaler {
   return toHub(old(notes, spec)) as HorizontalPodAutoscaler;
 }
 
-describe("an autoscaler of autoscaling/v1", () => {
-  it("has more metrics in an annotation, in the form of its own version", () => {
+describe("an autoscaling/v1 HPA", () => {
+  it("stores additional metrics in an annotation, in v1 format", () => {
     const memory = { type: "Resource", resource: { name: "memory", targetAverageUtilization: 60 } };
     const waiting = { type: "Pods", pods: { metricName: "waiting", targetAverageValue: "10" } };
     const queue = {
@@ -56,7 +56,7 @@ describe("an autoscaler of autoscaling/v1", () => {
     ]);
   });
 
-  it("has what was last measured in another, and its behaviour under Go's names", () => {
+  it("stores current metrics and behavior in annotations, the latter with Go field names", () => {
     const cpu = { name: "cpu", currentAverageUtilization: 5, currentAverageValue: "5m" };
     const hub = current({
       "current-metrics": [{ type: "Resource", resource: cpu }],
@@ -69,13 +69,13 @@ describe("an autoscaler of autoscaling/v1", () => {
   });
 
   it.each([{}, "x", 5, [5], [{ type: 5 }], [{ resource: { targetAverageUtilization: "much" } }]])(
-    "is read without annotations that are none: %j",
+    "ignores malformed annotations: %j",
     (metrics) => {
       expect(current({ metrics, behavior: [1], conditions: metrics }).spec.metrics ?? []).toEqual([]);
     },
   );
 
-  it("is the same after it was written in the newer version", () => {
+  it("round-trips through v2", () => {
     const metrics = [
       { type: "Resource", resource: { name: "memory", targetAverageUtilization: 60 } },
       { type: "Pods", pods: { metricName: "waiting", targetAverageValue: "10" } },

@@ -30,7 +30,7 @@ const annotated = (object: ApiObject, annotations: object) =>
   ({ ...object, metadata: { ...object.metadata, annotations } }) as ApiObject;
 
 describe("defaults", () => {
-  it("give a hook's request its path and scheme", () => {
+  it("set the path and scheme of an httpGet hook", () => {
     const hook = { httpGet: { port: 80 } };
     const hooked = withContainer({ lifecycle: { postStart: hook, preStop: hook } });
     const whole = { httpGet: { port: 80, path: "/", scheme: "HTTP" } };
@@ -38,7 +38,7 @@ describe("defaults", () => {
     expect(create(hooked).spec.containers[0].lifecycle).toEqual({ postStart: whole, preStop: whole });
   });
 
-  it("take the host's ports for a pod on its network, not for a template", () => {
+  it("set hostPort for a hostNetwork pod, but not for a template", () => {
     const spec = { hostNetwork: true, containers: [{ ...container, ports: [{ containerPort: 80 }] }] };
     const made = create(deployment({ template: { ...template, spec } })).spec.template.spec;
     expect(made.containers[0].ports[0].hostPort).toBeUndefined();
@@ -49,23 +49,23 @@ describe("defaults", () => {
     ["gcr.io/$PROJECT/web", "IfNotPresent"],
     ["Nginx", "IfNotPresent"],
     [`nginx:latest@sha256:${"a".repeat(64)}`, "Always"],
-  ])("pull %s %s", (image, policy) => {
+  ])("set the pull policy of %s to %s", (image, policy) => {
     expect(create(withContainer({ image })).spec.containers[0].imagePullPolicy).toBe(policy);
   });
 
-  it("complete the claim of an ephemeral volume", () => {
+  it("apply to an ephemeral volume's claim template", () => {
     const volumes = [{ name: "v", ephemeral: { volumeClaimTemplate: { spec: claimSpec } } }];
     const made = create(pod({ volumes })).spec.volumes[0].ephemeral.volumeClaimTemplate;
     expect(made).toEqual({ metadata: {}, spec: { ...claimSpec, volumeMode: "Filesystem" } });
   });
 
-  it("give no partition to a StatefulSet that names its strategy", () => {
+  it("set no partition if a StatefulSet specifies its strategy type", () => {
     const updateStrategy = { type: "RollingUpdate" };
     expect(create(set({ updateStrategy })).spec.updateStrategy).toEqual(updateStrategy);
     expect(create(set({})).spec.updateStrategy.rollingUpdate).toEqual({ partition: 0 });
   });
 
-  it("name the source of a claim in both fields, and drop one that the old field cannot have", () => {
+  it("sync dataSource and dataSourceRef, and drop an unsupported dataSource", () => {
     const source = { kind: "PersistentVolumeClaim", name: "a" };
     for (const field of ["dataSource", "dataSourceRef"]) {
       expect(create(claim({ [field]: source })).spec).toMatchObject({
@@ -98,7 +98,7 @@ refuses([
     'spec.jobTemplate.spec.template.spec.restartPolicy: Required value: valid values: "OnFailure", "Never"',
   ],
   [
-    "a selector with a variable left in it",
+    "a selector with an unexpanded variable",
     deployment({ selector: { matchLabels: { app: "$APP" } } }),
     'spec.selector.matchLabels: Invalid value: "$APP": a valid label must be',
     'spec.selector: Invalid value: {"matchLabels":{"app":"$APP"}}: invalid label selector',
@@ -114,20 +114,20 @@ refuses([
     "spec.ports[0].port: Invalid value: 0: must be between 1 and 65535, inclusive",
   ],
   [
-    "a binding to nothing, of nobody's kind",
+    "a binding without a roleRef or subject kind",
     draft("rbac.authorization.k8s.io/v1", "RoleBinding", { subjects: [{ name: "a" }] }),
     'roleRef.kind: Unsupported value: "": supported values: "Role", "ClusterRole"',
     "roleRef.name: Required value",
     'subjects[0].kind: Unsupported value: ""',
   ],
   [
-    "a role that gathers by no selector",
+    "an aggregation rule without selectors",
     draft("rbac.authorization.k8s.io/v1", "ClusterRole", { aggregationRule: {} }),
     "aggregationRule.clusterRoleSelectors: Required value: at least one clusterRoleSelector required",
   ],
 ]);
 
-it("shows what an update of a pod may not change, and not what it may", () => {
+it("includes only immutable fields in the diff of a rejected pod update", () => {
   const before = withContainer({ command: ["sleep", "1"], resources: { requests: { cpu: "1" } } });
   const more = { image: "other", command: ["sleep", "2"], livenessProbe: { tcpSocket: { port: 80 } } };
   const [error = ""] = updateErrors(before, (stored) => ({
@@ -142,7 +142,7 @@ it("shows what an update of a pod may not change, and not what it may", () => {
   expect(error).not.toContain("Image");
 });
 
-it("refuses a volume whose nodes were taken out", () => {
+it("rejects removing a PersistentVolume's node affinity", () => {
   const matchExpressions = [{ key: "a", operator: "Exists" }];
   const placed = volume({ nodeAffinity: { required: { nodeSelectorTerms: [{ matchExpressions }] } } });
   const errors = updateErrors(placed, () => volume({ nodeAffinity: { required: {} } }));
@@ -156,7 +156,7 @@ it.each([
   ["YQ=", 3],
   ["YQ==YQ==", 4],
   ["Y===", 1],
-])("says where %s stops being base64", (password, at) => {
+])("reports the offset of invalid base64 in %s", (password, at) => {
   const { problem } = decodeObject("v1", "Secret", draft("v1", "Secret", { data: { password } }));
   expect(problem?.text).toBe(`illegal base64 data at input byte ${at}`);
 });
@@ -197,6 +197,6 @@ it.each<[ApiObject, string]>([
     draft("v1", "Secret", { type: "kubernetes.io/tls", data: { "tls.crt": "", "tls.key": "" } }),
     "tls: failed to find any PEM data in certificate input",
   ],
-])("warns of what is old or seldom meant, %#", (object, text) => {
+])("warns about deprecated or suspicious values, %#", (object, text) => {
   expect(definitionOf(object).warnings(create(object), undefined)).toEqual([text]);
 });

@@ -13,7 +13,7 @@ export const limitRanges = defineResource<LimitRange>({
   spec: true,
   generation: false,
   allowCreateOnUpdate: true,
-  // One without a name is called by a UUID.
+  // The name defaults to a UUID.
   prepareCreate: (range) => ({
     ...range,
     metadata: { ...range.metadata, name: range.metadata.name || range.metadata.uid },

@@ -9,7 +9,7 @@ import { STATUS } from "../requests/subresources";
 import type { Namespace } from "../types";
 import { isDns1123Label } from "../validation/names";
 
-/** The label by which selectors can name a namespace. */
+/** The label for selecting a namespace by name. */
 export const NAMESPACE_NAME_LABEL = "kubernetes.io/metadata.name";
 /** The finalizer that keeps a namespace until its content is gone. */
 export const NAMESPACE_FINALIZER = "kubernetes";
@@ -25,7 +25,7 @@ function withNameLabel(namespace: Namespace): Namespace {
   };
 }
 
-/** What a PUT to `namespaces/x/finalize` stores: only the finalizers change. */
+/** Applies a PUT to `namespaces/x/finalize`, which changes only the finalizers. */
 export function finalizeNamespace(next: Namespace, prev: Namespace): Namespace {
   return { ...prev, spec: next.spec ?? {} };
 }

@@ -36,7 +36,7 @@ function address(node: Node, type: string): string {
   return node.status.addresses?.find((a) => a.type === type)?.address ?? NONE;
 }
 
-/** With the architecture that it runs on: `6.8.0 (amd64)`. */
+/** The kernel version and architecture, e.g. `6.8.0 (amd64)`. */
 function kernelText({ status: { nodeInfo } }: Node): string {
   const version = nodeInfo?.kernelVersion || UNKNOWN;
   return nodeInfo?.architecture ? `${version} (${nodeInfo.architecture})` : version;
@@ -48,7 +48,7 @@ function validate(node: Node): FieldError[] {
   return errors;
 }
 
-/** Where a node is and which addresses its pods have is settled once (`ValidateNodeUpdate`). */
+/** providerID and podCIDRs are immutable once set (`ValidateNodeUpdate`). */
 function validateUpdate(next: Node, prev: Node): FieldError[] {
   if (next.spec === prev.spec && next.status === prev.status) return [];
   const errors = validate(next);
@@ -115,8 +115,8 @@ export const nodes = defineResource<Node>({
     }),
   ],
   /** `allocatable` defaults to `capacity` (`SetDefaults_NodeStatus`). */
-  defaults(given) {
-    const node = withPodCidrs(given);
+  defaults(input) {
+    const node = withPodCidrs(input);
     const { capacity, allocatable } = node.status ?? {};
     if (capacity === undefined || allocatable !== undefined) return node;
     return { ...node, status: { ...node.status, allocatable: capacity } };

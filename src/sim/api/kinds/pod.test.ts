@@ -9,17 +9,17 @@ describe("pods", () => {
   const bound = { ...create(pod({ nodeName: "w" })), status: { phase: "Running" } };
 
   it.each<[string, ApiObject, object, number]>([
-    ["the pod's own grace", bound, {}, 30],
-    ["what the client asks", bound, { gracePeriodSeconds: 5 }, 5],
-    ["none on force", bound, { gracePeriodSeconds: 0 }, 0],
-    ["a second for negative ones", bound, { gracePeriodSeconds: -1 }, 1],
-    ["none unless bound", create(pod({})), {}, 0],
-    ["none when it has ended", { ...bound, status: { phase: "Failed" } }, {}, 0],
-  ])("are given %s", (_what, obj, options, seconds) => {
+    ["from the pod spec", bound, {}, 30],
+    ["from the delete options", bound, { gracePeriodSeconds: 5 }, 5],
+    ["0 when forced", bound, { gracePeriodSeconds: 0 }, 0],
+    ["1 s if negative", bound, { gracePeriodSeconds: -1 }, 1],
+    ["0 if unscheduled", create(pod({})), {}, 0],
+    ["0 if terminal", { ...bound, status: { phase: "Failed" } }, {}, 0],
+  ])("grace period: %s", (_what, obj, options, seconds) => {
     expect(definition.gracefulDelete(obj, options)).toBe(seconds);
   });
 
-  it("may not come back from the dead", () => {
+  it("cannot restart a terminated container with restartPolicy Never", () => {
     const ended = { name: "c", state: { terminated: { exitCode: 0 } } };
     const prev = { ...create(pod({ restartPolicy: "Never" })), status: { containerStatuses: [ended] } };
     const next = { ...prev, status: { containerStatuses: [{ name: "c", state: { running: {} } }] } };
@@ -28,7 +28,7 @@ describe("pods", () => {
     ]);
   });
 
-  it("start gated if they have gates", () => {
+  it("start as SchedulingGated if they have scheduling gates", () => {
     expect(create(pod({ schedulingGates: [{ name: "g" }] })).status.conditions[0]).toMatchObject({
       type: "PodScheduled",
       status: "False",
@@ -36,7 +36,7 @@ describe("pods", () => {
     });
   });
 
-  it("warn of variables given twice", () => {
+  it("warn about duplicate environment variables", () => {
     const twice = withContainer({
       env: [
         { name: "A", value: "1" },

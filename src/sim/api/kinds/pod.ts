@@ -30,8 +30,8 @@ function initialStatus(pod: Pod): PodStatus {
 function gracePeriod(pod: Pod, options: DeleteOptions): number {
   const { phase } = pod.status;
   if (!pod.spec.nodeName || phase === "Succeeded" || phase === "Failed") return 0;
-  const asked = options.gracePeriodSeconds ?? pod.spec.terminationGracePeriodSeconds ?? 0;
-  return asked < 0 ? 1 : asked;
+  const requested = options.gracePeriodSeconds ?? pod.spec.terminationGracePeriodSeconds ?? 0;
+  return requested < 0 ? 1 : requested;
 }
 
 /** Warnings for a new pod or a changed spec. */

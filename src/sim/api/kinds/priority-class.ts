@@ -7,7 +7,7 @@ import { defineResource } from "../resource";
 import type { PriorityClass } from "../types";
 import { immutable } from "../validation/object-meta";
 
-/** The highest priority that users may give (`pkg/apis/scheduling/types.go`). */
+/** The highest user-definable priority (`pkg/apis/scheduling/types.go`). */
 export const USER_PRIORITY_MAX = 1_000_000_000;
 const SYSTEM_CLASSES: Readonly<Record<string, number>> = {
   "system-cluster-critical": 2_000_000_000,

@@ -12,22 +12,25 @@ const S = "spec.scopeSelector.matchExpressions";
 const L = "spec.limits[0]";
 
 it.each<[string, ApiObject]>([
-  ["claims of a class", quota({ hard: { "requests.storage": "1Gi" }, scopes: ["VolumeAttributesClass"] })],
   [
-    "pods of a priority",
+    "a VolumeAttributesClass quota",
+    quota({ hard: { "requests.storage": "1Gi" }, scopes: ["VolumeAttributesClass"] }),
+  ],
+  [
+    "a PriorityClass quota",
     quota({
       hard: { pods: "1" },
       scopeSelector: { matchExpressions: [{ scopeName: "PriorityClass", operator: "In", values: ["a"] }] },
     }),
   ],
-  ["as much as there may be", draft("v1", "Secret", { data: { a: text("a".repeat(1024 * 1024)) } })],
-  ["a password", secret("dockerconfigjson", { ".dockerconfigjson": text('{"auths":{}}') })],
-  ["blocks of two families", draft("v1", "Node", { spec: { podCIDRs: ["10.0.0.0/24", "2001:db8::/64"] } })],
-])("take %s", (_what, object) => expect(createErrors(object)).toEqual([]));
+  ["a maximum-size Secret", draft("v1", "Secret", { data: { a: text("a".repeat(1024 * 1024)) } })],
+  ["a Docker config Secret", secret("dockerconfigjson", { ".dockerconfigjson": text('{"auths":{}}') })],
+  ["dual-stack pod CIDRs", draft("v1", "Node", { spec: { podCIDRs: ["10.0.0.0/24", "2001:db8::/64"] } })],
+])("accepts %s", (_what, object) => expect(createErrors(object)).toEqual([]));
 
 refuses([
   [
-    "a part of something that is counted whole",
+    "fractional integer resources",
     draft("v1", "Node", {
       status: { allocatable: { cpu: "1500m", "a.example/gpu": "2500m", pods: "1500m" } },
     }),
@@ -35,7 +38,7 @@ refuses([
     'status.allocatable.pods: Invalid value: "1500m": must be an integer',
   ],
   [
-    "nodes that cannot say what they can",
+    "invalid declared features and swap capacity",
     draft("v1", "Node", {
       status: {
         declaredFeatures: ["B/c", "B/c", "A", "b", "C".repeat(254)],
@@ -50,12 +53,12 @@ refuses([
     "metadata.nodeSwapStatus.capacity: Invalid value: 0: must be greater than zero",
   ],
   [
-    "a namespace that can be none",
+    "an invalid namespace",
     { ...secret("tls", {}), type: "Opaque", metadata: { name: "x", namespace: "A" } } as ApiObject,
     'metadata.namespace: Invalid value: "A": a lowercase RFC 1123 label must consist of',
   ],
   [
-    "scopes in which nothing is counted",
+    "conflicting and inapplicable scopes",
     quota({
       hard: { "requests.ephemeral-storage": "1Gi", cpu: "1" },
       scopes: ["BestEffort", "NotBestEffort"],
@@ -66,7 +69,7 @@ refuses([
     'spec.scopes: Invalid value: ["BestEffort","NotBestEffort"]: conflicting scopes',
   ],
   [
-    "odd ways to choose",
+    "invalid scope selectors",
     quota({
       hard: { pods: "1" },
       scopeSelector: {
@@ -82,17 +85,17 @@ refuses([
     `${S}.scopeName: Invalid value: "Nobody": unsupported scope`,
   ],
   [
-    "a limit of nothing known",
+    "an unknown limit type",
     limits({ type: "Thing", max: { cpu: "1" } }),
     `${L}.type: Invalid value: "Thing": must be a standard limit type or fully qualified`,
   ],
   [
-    "a ratio that the bounds do not have",
+    "a ratio above max/min",
     limits({ type: "Container", min: { cpu: "1" }, max: { cpu: "2" }, maxLimitRequestRatio: { cpu: "3" } }),
     `${L}.maxLimitRequestRatio[cpu]: Invalid value: "3": ratio 3 is greater than max/min = 2.000000`,
   ],
   [
-    "two defaults of what cannot be shared",
+    "unequal defaults for an extended resource",
     limits({
       type: "Container",
       default: { "example.com/a": "2" },
@@ -101,18 +104,18 @@ refuses([
     `${L}.defaultRequest[example.com/a]: Invalid value: "1": default value 2 must equal to defaultRequest value 1 in`,
   ],
   [
-    "too much text",
+    "an oversized ConfigMap",
     draft("v1", "ConfigMap", { data: { a: "ü".repeat(524_289) } }),
     "[]: Too long: may not be more than 1048576 bytes",
   ],
   [
-    "a password that is none",
+    "an invalid Docker config",
     secret("dockerconfigjson", { ".dockerconfigjson": text("[]") }),
     'data[.dockerconfigjson]: Invalid value: "<secret contents redacted>": json: cannot unmarshal array into Go',
   ],
   ["an empty key", secret("ssh-auth", { "ssh-privatekey": "" }), "data[ssh-privatekey]: Required value"],
   [
-    "two blocks of one family",
+    "two pod CIDRs of one IP family",
     draft("v1", "Node", { spec: { podCIDRs: ["10.0.0.0/24", "10.0.1.0/8"] } }),
     'spec.podCIDRs[1]: Invalid value: "10.0.1.0/8": must not have bits set beyond the prefix length',
     'spec.podCIDRs: Invalid value: ["10.0.0.0/24","10.0.1.0/8"]: may specify no more than one CIDR for each IP',

@@ -12,7 +12,7 @@ export const runtimeClasses = defineResource<RuntimeClass>({
   namespaced: false,
   columns: [nameColumn(), column("Handler", (rc) => rc.handler), ageColumn()],
   allowCreateOnUpdate: true,
-  validate: (given) => lazyRules.ifLoaded?.runtimeClass.validate(given) ?? [],
+  validate: (runtimeClass) => lazyRules.ifLoaded?.runtimeClass.validate(runtimeClass) ?? [],
   validateUpdate(next, prev) {
     const errors = lazyRules.ifLoaded?.runtimeClass.validate(next) ?? [];
     immutable(next.handler, prev.handler, "handler", errors);

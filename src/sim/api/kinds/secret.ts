@@ -13,10 +13,10 @@ import { immutable } from "../validation/object-meta";
 const SERVICE_ACCOUNT_TOKEN = "kubernetes.io/service-account-token";
 const SERVICE_ACCOUNT_NAME = "kubernetes.io/service-account.name";
 
-/** With such a one a machine joins the cluster. */
+/** Whether a Secret holds a bootstrap token for joining nodes. */
 export const isBootstrapToken = ({ type }: Secret): boolean => type === "bootstrap.kubernetes.io/token";
 
-/** What stands under a key; `""`: nothing. */
+/** Returns a key's decoded value, or `""` if missing. */
 export const textIn = ({ data }: Secret, key: string): string => decodeBase64(data?.[key] ?? "") ?? "";
 
 /** The keys that a type of secret must have. */
@@ -27,7 +27,7 @@ const REQUIRED_KEYS: Readonly<Record<string, readonly string[]>> = {
   "kubernetes.io/tls": ["tls.crt", "tls.key"],
 };
 
-/** `stringData` is for writing only: it becomes part of `data`. */
+/** Merges the write-only `stringData` into `data`. */
 function defaults(secret: Secret): Secret {
   const type = secret.type || "Opaque";
   if (secret.stringData === undefined) return type === secret.type ? secret : { ...secret, type };

@@ -9,9 +9,9 @@ import { immutable } from "../validation/object-meta";
 
 const GROUP = { group: "networking.k8s.io", version: "v1", namespaced: false, spec: true } as const;
 
-/** That of the API servers' flag; upstream gives it this name. */
+/** The name of the ServiceCIDR created from the API server's flag. */
 export const DEFAULT_SERVICE_CIDR = "kubernetes";
-/** Keeps a range for as long as somebody has an address of it. */
+/** Blocks deletion while any IP in the range is allocated. */
 export const SERVICE_CIDR_FINALIZER = "networking.k8s.io/service-cidr-finalizer";
 
 export const serviceCidrs = defineResource<ServiceCidr>({

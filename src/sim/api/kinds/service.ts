@@ -12,7 +12,7 @@ type ServiceSpec = Service["spec"];
 /** Three hours (`pkg/apis/core/v1/defaults.go`). */
 const AFFINITY_SECONDS = 10_800;
 
-/** Types that have a cluster address, and those that have a port on every node as well. */
+/** Whether a Service type has a cluster IP. */
 function hasClusterIp(type: string | undefined): boolean {
   return type !== "ExternalName";
 }
@@ -20,7 +20,7 @@ function hasNodePorts(type: string | undefined): boolean {
   return type === "NodePort" || type === "LoadBalancer";
 }
 
-/** Can it be reached from outside the cluster? */
+/** Whether the Service is accessible from outside the cluster. */
 export function isExposed({ type, externalIPs = [] }: ServiceSpec): boolean {
   return hasNodePorts(type) || (type === "ClusterIP" && externalIPs.length > 0);
 }
@@ -55,7 +55,7 @@ function defaultPort(port: ServicePort): ServicePort {
 }
 
 /**
- * Keeps what the server had allocated where an update leaves it out, and drops what the new type has no use for
+ * Preserves allocated values that an update omits, and drops fields that the new type does not use
  * (`pkg/registry/core/service/strategy.go`, `storage/storage.go`).
  */
 function carryAllocations(next: Service, prev: Service): Service {
@@ -66,7 +66,7 @@ function carryAllocations(next: Service, prev: Service): Service {
     const isSame = spec.clusterIP === before.clusterIP;
     if ((spec.clusterIPs ?? []).length === 0 && before.clusterIPs && isSame)
       spec.clusterIPs = before.clusterIPs;
-    // Who changes the one means the other, too.
+    // If only clusterIP changed, update clusterIPs to match.
     if (spec.clusterIP && !isSame && deepEqual(spec.clusterIPs, before.clusterIPs)) {
       spec.clusterIPs = [spec.clusterIP];
     }
@@ -99,7 +99,7 @@ function carryNodePort(port: ServicePort, before: readonly ServicePort[]): Servi
   return old?.nodePort ? { ...port, nodePort: old.nodePort } : port;
 }
 
-/** Fields that the client sent back unchanged go; what it changed is left for validation to refuse. */
+/** Drops the fields that the client left unchanged. Modified ones are kept for validation to reject. */
 function dropClusterFields(spec: ServiceSpec, before: ServiceSpec): void {
   if (spec.clusterIP === before.clusterIP) {
     delete spec.clusterIP;
@@ -177,7 +177,7 @@ export const services = defineResource<Service>({
   ],
   defaults,
   prepareUpdate: carryAllocations,
-  // Those that a cluster makes by itself are valid, and there are no others before the rules have come.
+  // Before the rules load, only the cluster's own Services exist, and those are valid.
   validate: (service) => lazyRules.ifLoaded?.service.validate(service) ?? [],
   validateUpdate: (next, prev) => lazyRules.ifLoaded?.service.validateUpdate(next, prev) ?? [],
   validateStatusUpdate: (next, prev) => lazyRules.ifLoaded?.service.validateStatusUpdate(next, prev) ?? [],

@@ -49,7 +49,7 @@ const volume = { accessModes: ["ReadWriteOnce"], capacity: { storage: "1Gi" }, h
 const PEM = requestText({ subject: [["CN", "jane"]], names: NO_NAMES }, newKey("ec:prime256v1", "jane"));
 const request = { request: encodeBase64(PEM), signerName: "example.com/mine", usages: ["client auth"] };
 
-describe("what is accepted", () => {
+describe("valid objects", () => {
   it.each<[Def, object]>([
     [persistentVolumeClaims, { spec: claim }],
     [persistentVolumes, { spec: volume }],
@@ -70,7 +70,7 @@ describe("what is accepted", () => {
   });
 });
 
-describe("what is refused", () => {
+describe("invalid objects", () => {
   it.each<[Def, object, string]>([
     [
       persistentVolumeClaims,
@@ -250,7 +250,7 @@ describe("what is refused", () => {
   });
 });
 
-describe("what may not change", () => {
+describe("immutable fields", () => {
   it.each<[Def, object, object, string]>([
     [
       persistentVolumeClaims,
@@ -373,7 +373,7 @@ describe("tables", () => {
     expect(cells(def, make(def, parts))).toMatchObject(wanted);
   });
 
-  it("of quotas show what is used of what", () => {
+  it("show a quota's usage and hard limits", () => {
     const quota = {
       ...make(resourceQuotas, {}),
       status: { hard: { pods: "2", "limits.cpu": "1" }, used: { pods: "1" } },

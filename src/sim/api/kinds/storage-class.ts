@@ -4,23 +4,23 @@ import { youngest } from "../objects/meta";
 import { defineResource } from "../resource";
 import type { StorageClass } from "../types";
 
-/** Makes volumes of folders on nodes, each in this one and open to all. */
+/** The local-path provisioner, which creates world-writable directories under `FOLDERS_HOME`. */
 export const FOLDERS = "rancher.io/local-path";
 export const FOLDERS_HOME = "/opt/local-path-provisioner";
 
-/** The driver of this cloud's disks. */
+/** The CSI driver for the simulated cloud's disks. */
 export const DISK_DRIVER = "disk.csi.kubarium.dev";
 /** The maximum number of disks that this driver attaches to one machine. */
 export const DISKS_PER_MACHINE = 24;
 
 export const DEFAULT_STORAGE_CLASS = "storageclass.kubernetes.io/is-default-class";
 
-/** Whether claims that name no class get this one. */
+/** Whether the class is annotated as the default. */
 function isDefaultClass(storageClass: StorageClass): boolean {
   return storageClass.metadata.annotations?.[DEFAULT_STORAGE_CLASS] === "true";
 }
 
-/** The class for claims that name none. */
+/** Returns the newest default StorageClass. */
 export function defaultClass(classes: Iterable<StorageClass>): StorageClass | undefined {
   return youngest([...classes].filter(isDefaultClass));
 }

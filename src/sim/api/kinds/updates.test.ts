@@ -14,7 +14,7 @@ import {
 } from "../../testing/kinds";
 
 describe("updates", () => {
-  it("count a change of the spec, and only that", () => {
+  it("increment the generation only when the spec changes", () => {
     const definition = definitionOf(deployment());
     const stored = frozen({ ...create(deployment()), status: { replicas: 3 } });
     const same = definition.prepareForUpdate(
@@ -28,7 +28,7 @@ describe("updates", () => {
     expect(scaled.metadata.generation).toBe(2);
   });
 
-  it("of the status keep everything else but labels and annotations", () => {
+  it("to status change only status, labels and annotations", () => {
     const definition = definitionOf(deployment());
     const stored = frozen({
       ...create(deployment()),
@@ -52,7 +52,7 @@ describe("updates", () => {
     });
   });
 
-  it("of a service keep what was allocated", () => {
+  it("to a Service preserve its allocations", () => {
     const definition = definitionOf(service({}));
     const before = create(service({ type: "NodePort", ports: [{ port: 80 }] }));
     const spec = {
@@ -72,7 +72,7 @@ describe("updates", () => {
     expect((definition.prepareForUpdate(inner, stored) as any).spec.ports[0].nodePort).toBeUndefined();
   });
 
-  it("of a service's one address mean its list of addresses, too", () => {
+  it("to clusterIP also apply to clusterIPs", () => {
     const before = service({ ports: [{ port: 80 }], clusterIP: "10.0.0.1", clusterIPs: ["10.0.0.1"] });
     const change = (s: any): object => ({ ...s, spec: { ...s.spec, clusterIP: "10.0.0.2" } });
     expect(updateErrors(before, change)).toEqual([
@@ -100,13 +100,13 @@ describe("updates", () => {
       "spec.containers: Forbidden: pod updates may not add or remove containers",
     ],
     [
-      "a toleration more",
+      "tolerations (add)",
       pod({}),
       (p) => ({ ...p, spec: { ...p.spec, tolerations: [{ key: "k", operator: "Exists" }] } }),
       undefined,
     ],
     [
-      "a toleration less",
+      "tolerations (remove)",
       pod({ tolerations: [{ key: "k", operator: "Exists" }] }),
       (p) => ({ ...p, spec: { ...p.spec, tolerations: [] } }),
       "existing toleration can not be modified",
@@ -131,7 +131,7 @@ describe("updates", () => {
       'metadata.uid: Invalid value: "v": field is immutable',
     ],
     [
-      "a service's address",
+      "a Service's cluster IP",
       { ...service({ ports: [{ port: 80 }], clusterIP: "10.0.0.1" }) },
       (s) => ({ ...s, spec: { ...s.spec, clusterIP: "10.0.0.2" } }),
       'spec.clusterIPs[0]: Invalid value: ["10.0.0.2"]: may not change once set',
@@ -154,7 +154,7 @@ describe("updates", () => {
       (b) => ({ ...b, roleRef: { ...b.roleRef, name: "s" } }),
       "cannot change roleRef",
     ],
-  ])("may or may not change %s", (_what, obj, change, message) => {
+  ])("validate a change to %s", (_what, obj, change, message) => {
     const errors = updateErrors(obj, change);
     if (message === undefined) expect(errors).toEqual([]);
     else expect(errors.join("\n")).toContain(message);

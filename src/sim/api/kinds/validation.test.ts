@@ -16,7 +16,7 @@ import {
 describe("validation on create", () => {
   it.each<[string, ApiObject]>([
     ["pod", pod({})],
-    ["pod that is to end at once", pod({ terminationGracePeriodSeconds: -1 })],
+    ["pod with a negative grace period", pod({ terminationGracePeriodSeconds: -1 })],
     ["deployment", deployment()],
     ["service", service({ ports: [{ port: 80 }] })],
     ["headless service", service({ clusterIP: "None" })],
@@ -34,7 +34,7 @@ describe("validation on create", () => {
       ),
     ],
     [
-      "preference for no node",
+      "pod with an empty node preference",
       pod({
         affinity: { nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 1 }] } },
       }),
@@ -244,13 +244,13 @@ describe("validation on create", () => {
       draft("v1", "Event", { involvedObject: { namespace: "other" } }),
       'involvedObject.namespace: Invalid value: "other": does not match event.namespace',
     ],
-  ])("refuses %j", (obj, message) => {
+  ])("rejects %j", (obj, message) => {
     expect(createErrors(obj).join("\n")).toContain(message);
   });
 });
 
 it.each(resources.filter((r) => !r.virtual && r.conversion === undefined))(
-  "$kind survives an empty body",
+  "$kind does not throw on an empty body",
   (r) => {
     const made = create(draft(r.apiVersion, r.kind, {}));
     expect(() => r.validateCreate(made)).not.toThrow();

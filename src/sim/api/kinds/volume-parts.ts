@@ -12,24 +12,24 @@ const SHORT: Readonly<Record<string, string>> = {
 /** The order in which access modes are shown. */
 const SHOWN = ["ReadWriteOnce", "ReadOnlyMany", "ReadWriteMany", "ReadWriteOncePod"];
 
-/** Finalizers of claims and volumes, which go when nobody uses them any more. */
+/** Protection finalizers, removed once the object is no longer in use. */
 export const PROTECTION = {
   attributesClass: "kubernetes.io/vac-protection",
   claim: "kubernetes.io/pvc-protection",
   volume: "kubernetes.io/pv-protection",
 } as const;
 
-/** The annotation that named the class before there was a field. */
+/** The legacy annotation that predates `storageClassName`. */
 export const BETA_CLASS = "volume.beta.kubernetes.io/storage-class";
 const UNSET = "<unset>";
 
-/** A volume or a claim for one. */
+/** A PersistentVolume or PersistentVolumeClaim. */
 interface Classed extends ApiObject {
   spec: { storageClassName?: string; volumeAttributesClassName?: string; volumeMode?: string };
   status: { phase?: string };
 }
 
-/** The class that a volume or a claim names, by annotation or field. */
+/** Returns the storage class from the legacy annotation or the spec. */
 export function storageClassOf({ metadata, spec }: Pick<Classed, "metadata" | "spec">): string | undefined {
   return metadata.annotations?.[BETA_CLASS] ?? spec.storageClassName;
 }

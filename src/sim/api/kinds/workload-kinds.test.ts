@@ -91,7 +91,7 @@ describe("defaults", () => {
     expect(errorsOf(kind, body)).toEqual([]);
   });
 
-  it("gives a Job's pods and the Job itself labels that are its alone", () => {
+  it("generates unique labels for a Job and its pods", () => {
     const job = create("Job", { spec: { template: batch } });
     const labels = {
       "batch.kubernetes.io/controller-uid": "u-1",
@@ -103,13 +103,13 @@ describe("defaults", () => {
     expect(job.metadata.labels).toEqual(labels);
   });
 
-  it("leaves a work queue without completions, and counts nothing for an index with its own limit", () => {
+  it("leaves completions unset for a work queue, and lifts backoffLimit with a per-index limit", () => {
     expect(create("Job", { spec: { template: batch, parallelism: 3 } }).spec.completions).toBeUndefined();
     const indexed = { completionMode: "Indexed", completions: 2, backoffLimitPerIndex: 1 };
     expect(create("Job", { spec: { template: batch, ...indexed } }).spec.backoffLimit).toBe(2_147_483_647);
   });
 
-  it("counts the templates of a DaemonSet", () => {
+  it("tracks a DaemonSet's template generation", () => {
     const key = "deprecated.daemonset.template.generation";
     const def = definition("DaemonSet");
     const set = create("DaemonSet", { spec: { selector, template } });
@@ -124,7 +124,7 @@ describe("defaults", () => {
   });
 });
 
-describe("refusals", () => {
+describe("validation errors", () => {
   const sts = (spec: object): object => ({ spec: { selector, template, ...spec } });
   const job = (spec: object): object => ({ spec: { template: batch, ...spec } });
   const cron = (spec: object): object => ({
@@ -203,7 +203,7 @@ describe("refusals", () => {
     expect(errorsOf(kind, body)).toContain(message);
   });
 
-  it("limits the names of CronJobs", () => {
+  it("limits the length of CronJob names", () => {
     expect(errorsOf("CronJob", cron({}), "x".repeat(53))).toEqual([
       `metadata.name: Invalid value: "${"x".repeat(53)}": must be no more than 52 characters`,
     ]);
@@ -229,7 +229,7 @@ describe("refusals", () => {
     expect(updateErrors(kind, body, () => change)).toEqual([message]);
   });
 
-  it("lets a Job that has not begun change where its pods run, and no other", () => {
+  it("allows scheduling changes only on a Job that has not started", () => {
     const move = (spec: any): object => ({
       template: { ...spec.template, spec: { ...spec.template.spec, nodeSelector: { disk: "ssd" } } },
     });

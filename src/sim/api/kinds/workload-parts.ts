@@ -25,7 +25,7 @@ export function specDefaults<T extends ApiObject & { spec: object }>(
   };
 }
 
-/** The numbers of a kind that has `spec.replicas` and `status.replicas`. */
+/** Scale accessors for a kind with `spec.replicas` and `status.replicas`. */
 export function replicaScale<
   T extends ApiObject & { spec: { replicas?: number }; status: { replicas?: number } },
 >(selectorOf: (obj: T) => Selector): ScaleAccess<T> {
@@ -37,7 +37,7 @@ export function replicaScale<
   };
 }
 
-/** An update is valid if the whole is, and the selector stays what it was. */
+/** Builds an update validator that also makes the selector immutable. */
 export function keepsSelector<T extends ApiObject & { spec: { selector?: unknown } }>(
   validate: (obj: T) => FieldError[],
 ): (next: T, prev: T) => FieldError[] {

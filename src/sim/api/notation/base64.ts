@@ -3,7 +3,7 @@
  */
 const DIGITS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 
-/** The bytes of a text. */
+/** Encodes a string as UTF-8. */
 export function utf8(text: string): number[] {
   const bytes: number[] = [];
   for (const c of text) {
@@ -23,7 +23,7 @@ export function utf8(text: string): number[] {
   return bytes;
 }
 
-/** Encodes a text, padded with `=`. */
+/** Encodes a string as padded base64. */
 export const encodeBase64 = (text: string): string => encodeBytes(utf8(text));
 
 export function encodeBytes(bytes: readonly number[]): string {
@@ -38,13 +38,13 @@ export function encodeBytes(bytes: readonly number[]): string {
   return made;
 }
 
-/** Decodes to a text; undefined if it is not base64 of UTF-8. */
+/** Decodes base64 to a string; undefined if the base64 or UTF-8 is invalid. */
 export function decodeBase64(text: string): string | undefined {
   const bytes = decodeBytes(text);
   return bytes === undefined ? undefined : fromUtf8(bytes);
 }
 
-/** The text of some bytes; undefined if they are none in UTF-8. */
+/** Decodes UTF-8; undefined if invalid. */
 export function fromUtf8(bytes: readonly number[]): string | undefined {
   let escaped = "";
   for (const byte of bytes) escaped += `%${byte.toString(16).padStart(2, "0")}`;
@@ -55,7 +55,7 @@ export function fromUtf8(bytes: readonly number[]): string | undefined {
   }
 }
 
-/** Undefined if it is not base64. */
+/** Returns undefined for invalid base64. */
 export function decodeBytes(text: string): number[] | undefined {
   if (text.length % 4 !== 0) return undefined;
   const pad = text.endsWith("==") ? 2 : text.endsWith("=") ? 1 : 0;

@@ -2,7 +2,7 @@ import { textOfUnits } from "../../../shared/encoding/bytes-text";
 
 const ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 const PADDING = "=".charCodeAt(0);
-/** By the code of a character, of either alphabet; -1: it is none. */
+/** Digit values by character code, for both alphabets; -1 if invalid. */
 const VALUES = Array.from({ length: 128 }, (_, code) =>
   ALPHABET.indexOf(String.fromCharCode(code).replace("+", "-").replace("/", "_")),
 );
@@ -22,7 +22,7 @@ export function encodeBase64Url(text: string): string {
   return textOfUnits(made);
 }
 
-/** The text behind it, padded or not, either alphabet; undefined when it is none. */
+/** Decodes either alphabet, with or without padding; undefined if invalid. */
 export function decodeBase64Url(encoded: string): string | undefined {
   const made: number[] = [];
   let bits = 0;

@@ -1,13 +1,13 @@
 /** IP addresses and CIDR blocks as bit strings: a block contains an address if its bits are a prefix of it. */
 
-/** Whether a text is an IPv4 address in canonical form, or looks like an IPv6 one. */
+/** Whether a string is a canonical IPv4 address or a plausible IPv6 address. */
 export function isIp(text: string): boolean {
   if (text.includes(":")) return isIpv6(text);
   const parts = text.split(".");
   return parts.length === 4 && parts.every((p) => /^(?:0|[1-9]\d*)$/.test(p) && Number(p) <= 255);
 }
 
-/** Up to eight groups of one to four hexadecimal digits, one run of zeros left out at most. */
+/** Accepts up to eight groups of one to four hex digits, with at most one `::`. */
 function isIpv6(text: string): boolean {
   const halves = text.split("::");
   if (halves.length > 2) return false;
@@ -25,7 +25,7 @@ function isIpv6(text: string): boolean {
 
 const binary = (value: number, width: number): string => value.toString(2).padStart(width, "0");
 
-/** 32 or 128 bits; undefined: no address. */
+/** Returns 32 or 128 bits; undefined for an invalid address. */
 export function addressBits(ip: string): string | undefined {
   if (!isIp(ip)) return undefined;
   if (!ip.includes(":")) return ip.split(".", 4).reduce((bits, part) => bits + binary(Number(part), 8), "");
@@ -35,13 +35,13 @@ export function addressBits(ip: string): string | undefined {
 }
 
 export interface Block {
-  /** Length of an address of its kind. */
+  /** The address length in bits. */
   readonly width: number;
-  /** The bits that all its addresses begin with. */
+  /** The network prefix bits. */
   readonly prefix: string;
 }
 
-/** `10.9.8.0/24`; bits beyond the length do not count. undefined: no block. */
+/** Parses a CIDR such as `10.9.8.0/24`, ignoring host bits; undefined if invalid. */
 export function parseCidr(text: string): Block | undefined {
   const [ip = "", length = ""] = text.split("/", 2);
   const bits = addressBits(ip);
@@ -54,7 +54,7 @@ export function parseCidr(text: string): Block | undefined {
 export const isWithin = (bits: string, { width, prefix }: Block): boolean =>
   bits.length === width && bits.startsWith(prefix);
 
-/** Is a block part of another, and not all of it? */
+/** Whether `inner` is a strict subset of `outer`. */
 export const isPartOf = (inner: Block, outer: Block): boolean =>
   inner.width === outer.width &&
   inner.prefix.length > outer.prefix.length &&

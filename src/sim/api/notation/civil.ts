@@ -1,6 +1,5 @@
-/** Dates and numbers of days, by integers alone (Hinnant's days_from_civil and civil_from_days). */
+/** Converts between dates and day counts with integer math (Hinnant's days_from_civil and civil_from_days). */
 
-/** Names in English, from Sunday and from January. */
 export const DAY_NAMES = ["Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"] as const;
 export const MONTH_NAMES = [
   "Jan",
@@ -17,12 +16,12 @@ export const MONTH_NAMES = [
   "Dec",
 ] as const;
 
-/** 0: Sunday, of a number of days since 1970-01-01 (a Thursday). */
+/** The weekday (0 is Sunday) for a day count since 1970-01-01, a Thursday. */
 export function weekday(days: number): number {
   return (((days + 4) % 7) + 7) % 7;
 }
 
-/** Days since 1970-01-01 of a date; months from 1. */
+/** Converts a date to days since 1970-01-01. Months start at 1. */
 export function daysFromCivil(year: number, month: number, day: number): number {
   const y = month <= 2 ? year - 1 : year;
   const era = Math.floor(y / 400);
@@ -32,7 +31,7 @@ export function daysFromCivil(year: number, month: number, day: number): number 
   return era * 146_097 + dayOfEra - 719_468;
 }
 
-/** The date of a number of days since 1970-01-01. */
+/** Converts days since 1970-01-01 to a date. */
 export function civilFromDays(days: number): { year: number; month: number; day: number } {
   const z = days + 719_468;
   const era = Math.floor(z / 146_097);

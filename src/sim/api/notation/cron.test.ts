@@ -30,7 +30,7 @@ describe("next", () => {
     ["0 0 30 2 *", "2026-01-01T00:00:00Z", "never"],
     // With both day fields set, either may match.
     ["0 0 1,15 * Sun", "2026-01-01T00:00:00Z", "2026-01-04T00:00:00Z"],
-    // A step of two takes the star's meaning away.
+    // With a step above 1, the field no longer counts as a wildcard.
     ["0 0 */2 * Mon", "2026-01-01T00:00:00Z", "2026-01-03T00:00:00Z"],
     ["0 0 */1 * Mon", "2026-01-01T00:00:00Z", "2026-01-05T00:00:00Z"],
     ["@hourly", "2026-01-01T00:00:00Z", "2026-01-01T01:00:00Z"],
@@ -45,7 +45,7 @@ describe("next", () => {
   it.each([
     ["Europe/Berlin", "0 9 * * *", "2026-03-28T09:00:00Z", ["2026-03-29T07:00:00Z"]],
     ["Europe/Berlin", "0 9 * * *", "2026-10-24T09:00:00Z", ["2026-10-25T08:00:00Z"]],
-    // Half past two does not exist on that day.
+    // The DST transition skips 02:30 on that day.
     ["Europe/Berlin", "30 2 * * *", "2026-03-28T12:00:00Z", ["2026-03-30T00:30:00Z"]],
     [
       "America/New_York",
@@ -60,7 +60,7 @@ describe("next", () => {
   });
 });
 
-describe("refusals", () => {
+describe("parse errors", () => {
   it.each([
     ["", "empty spec string"],
     ["* * * *", "expected exactly 5 fields, found 4: [* * * *]"],

@@ -10,12 +10,12 @@ const SECOND = 1_000_000;
 const DAY = 86_400;
 /** Seconds from 1970 to the virtual epoch, 2026-01-01. */
 const EPOCH = 20_454 * DAY;
-/** A schedule that is not due in so many years never is (30 February). */
+/** The search limit for schedules that never fire, such as February 30. */
 const YEARS_AHEAD = 5;
 
-/** When something is due. */
+/** A parsed cron schedule. */
 export interface Schedule {
-  /** The first time after `us` (virtual microseconds) at which it is due; undefined: never. */
+  /** The next scheduled time after `us` (virtual microseconds), if any. */
   next(us: number): number | undefined;
 }
 
@@ -23,7 +23,7 @@ interface Bounds {
   readonly min: number;
   readonly max: number;
   readonly names: readonly string[];
-  /** Number of the first name. */
+  /** The numeric value of the first name. */
   readonly first: number;
 }
 
@@ -47,14 +47,14 @@ const DESCRIPTORS: ReadonlyMap<string, string> = new Map([
   ["@hourly", "0 * * * *"],
 ]);
 
-/** What a field allows. */
+/** The values that a cron field matches. */
 interface Field {
   readonly values: ReadonlySet<number>;
   /** `*` or `?` without a step: the other day field alone decides. */
   readonly star: boolean;
 }
 
-/** The schedule that a text means, by the clocks of `zone`; the error is worded as upstream's. */
+/** Parses a schedule in `zone`. Error messages match upstream. */
 export function parseSchedule(text: string, zone: TimeZone = UTC): Result<Schedule, string> {
   if (text === "") return err("empty spec string");
   let spec = text;
@@ -84,10 +84,10 @@ export function parseSchedule(text: string, zone: TimeZone = UTC): Result<Schedu
 }
 
 function parseEvery(text: string): Result<Schedule, string> {
-  const given = text.slice("@every ".length);
-  const duration = parseGoDuration(given);
+  const interval = text.slice("@every ".length);
+  const duration = parseGoDuration(interval);
   if (duration === undefined) {
-    return err(`failed to parse duration ${text}: time: invalid duration ${JSON.stringify(given)}`);
+    return err(`failed to parse duration ${text}: time: invalid duration ${JSON.stringify(interval)}`);
   }
   const delay = Math.max(1, Math.floor(duration / SECOND));
   return ok({ next: (us) => (Math.floor(us / SECOND) + delay) * SECOND });
@@ -170,7 +170,7 @@ function parseNumber(text: string): Result<number, string> {
   return n < 0 ? err(`negative number (${n}) not allowed: ${text}`) : ok(n);
 }
 
-/** Seconds since 1970 at which the clocks of a zone show a local time. */
+/** Converts a local time in a zone to Unix seconds. */
 function unixOf(local: number, zone: TimeZone): number {
   const guess = local - zone.offsetAt(local);
   return local - zone.offsetAt(guess);
@@ -208,7 +208,7 @@ function nextTime(fields: readonly Field[], zone: TimeZone, us: number): number 
   }
 }
 
-/** Never goes back, whatever clocks do at midnight. */
+/** Guarantees progress across a DST transition at midnight. */
 function later(unix: number, target: number): number {
   return target > unix ? target : unix + 3600;
 }

@@ -1,6 +1,6 @@
 import { hex8, twoHashes } from "../../../shared/encoding/hash";
 
-/** A short digest of a text, for ETags and the hashes of documents: 16 hexadecimal digits. Not for secrets. */
+/** A non-cryptographic digest of 16 hex digits, for ETags and document hashes. */
 export function digest(text: string): string {
   return twoHashes(text).map(hex8).join("").toUpperCase();
 }

@@ -26,11 +26,11 @@ it.each([
   [2 * 365 * DAY, "2y"],
   [2 * 365 * DAY + 5 * DAY, "2y5d"],
   [9 * 365 * DAY, "9y"],
-])("%i s reads %s", (seconds, text) => {
+])("formats %i s as %s", (seconds, text) => {
   expect(humanDuration(seconds * 1_000_000)).toBe(text);
 });
 
-it("reads ages of timestamps", () => {
+it("formats the age of a timestamp", () => {
   expect(translateTimestamp(formatTime(5_000_000), 65_000_000)).toBe("60s");
   expect(translateTimestamp(undefined, 0)).toBe("<unknown>");
   expect(translateTimestamp("soon", 0)).toBe("<unknown>");

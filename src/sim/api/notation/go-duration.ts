@@ -11,10 +11,10 @@ const UNITS: Readonly<Record<string, number>> = {
   h: 3_600_000_000,
 };
 
-/** 2^63 nanoseconds, as far as Go counts: 292 years. */
+/** Go's maximum duration: 2^63 nanoseconds, or 292 years. */
 const LONGEST = 9_223_372_036_854_776;
 
-/** Microseconds of a duration; undefined if the text is none. */
+/** Parses a duration to microseconds; undefined if invalid. */
 export function parseGoDuration(text: string): number | undefined {
   if (text === "0" || text === "+0" || text === "-0") return 0;
   const sign = text.startsWith("-") ? -1 : 1;

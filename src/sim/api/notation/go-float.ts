@@ -1,6 +1,6 @@
 import { isRecord } from "../../../shared/data/record";
 
-/** A number that Go holds as a float64, as all are that come from JSON or YAML: `%v` writes large ones as `1e+06`. */
+/** A Go float64, the type of all numbers decoded from JSON or YAML. `%v` prints large ones as `1e+06`. */
 export class GoFloat {
   readonly number: number;
 
@@ -16,17 +16,17 @@ export class GoFloat {
   }
 }
 
-/** Is it a map to Go? A float is an object here, and a number there. */
+/** Whether a value represents a Go map. Excludes GoFloat wrappers. */
 export const isGoMap = (value: unknown): value is Record<string, unknown> =>
   isRecord(value) && !(value instanceof GoFloat);
 
-/** Data with its numbers as floats; whole numbers that are known to be such (`5n`) stay whole. */
+/** Wraps numbers as GoFloat. Bigints (`5n`) remain integers. */
 export function withFloats(data: unknown): unknown {
   if (typeof data === "number") return new GoFloat(data);
   return typeof data === "bigint" ? Number(data) : mapped(data, withFloats);
 }
 
-/** The same data as JSON has it. */
+/** Unwraps GoFloats to plain JSON numbers. */
 export function withoutFloats(data: unknown): unknown {
   if (data instanceof GoFloat) return data.number;
   return typeof data === "bigint" ? Number(data) : mapped(data, withoutFloats);

@@ -15,7 +15,7 @@ export function goText(value: unknown): string {
   return `map[${members.map(([key, member]) => `${key}:${goText(member)}`).join(" ")}]`;
 }
 
-/** Integers plainly; others with the shortest digits, exponents from 1e21 on and below 1e-4. */
+/** Formats a number like Go: shortest digits, with an exponent from 1e21 and below 1e-4. */
 export function goNumber(value: number): string {
   if (Number.isInteger(value)) return Math.abs(value) < 1e21 ? String(value) : exponential(value);
   const size = Math.abs(value);

@@ -11,7 +11,7 @@ describe("random names", () => {
   it("draws from the alphabet without vowels", () => {
     expect(randomSuffix(counter(), 27)).toBe("bcdfghjklmnpqrstvwxz2456789");
   });
-  it("cuts long prefixes so that the name fits a label", () => {
+  it("truncates long prefixes to fit a DNS label", () => {
     expect(generateName("web-", counter())).toBe("web-bcdfg");
     expect(generateName("x".repeat(80), counter())).toHaveLength(63);
   });
@@ -20,7 +20,7 @@ describe("random names", () => {
 describe("nthSuffix", () => {
   const keys = [4_123_456_789, 3, 2_000_000_000, 99] as const;
 
-  it("gives each suffix once, and neighbours that do not look alike", () => {
+  it("generates unique suffixes, with dissimilar consecutive values", () => {
     const made = Array.from({ length: 50_000 }, (_, n) => randomSuffix(nthSuffix(keys, n)));
     expect(new Set(made).size).toBe(made.length);
     for (let place = 0; place < 5; place++) {
@@ -29,7 +29,7 @@ describe("nthSuffix", () => {
     }
   });
 
-  it("begins anew only after all that there are", () => {
+  it("repeats only after exhausting all suffixes", () => {
     const all = 14_348_907;
     expect(randomSuffix(nthSuffix(keys, all + 5))).toBe(randomSuffix(nthSuffix(keys, 5)));
     expect(randomSuffix(nthSuffix(keys, all - 1))).not.toBe(randomSuffix(nthSuffix(keys, all)));
@@ -42,7 +42,7 @@ describe("podTemplateHash", () => {
     spec: { containers: [{ name: "c", image: "i" }] },
   };
 
-  it("does not depend on the order of keys, nor on empty members", () => {
+  it("ignores key order and empty fields", () => {
     const turned = {
       spec: { containers: [{ image: "i", name: "c" }] },
       metadata: { labels: { b: "2", a: "1" }, annotations: undefined },

@@ -6,7 +6,7 @@ import type { PodTemplateSpec } from "../types";
 /** No vowels and no look-alikes (apimachinery `pkg/util/rand/rand.go`). */
 const ALPHABET = "bcdfghjklmnpqrstvwxz2456789";
 const SUFFIX_LENGTH = 5;
-/** So many ways there are to write two of the 27 characters, and three. */
+/** 27² and 27³: the number of two- and three-character strings. */
 const TWO_CHARACTERS = 729;
 const THREE_CHARACTERS = 19_683;
 const GENERATED_MAX = 63;
@@ -21,24 +21,23 @@ export function randomSuffix(nextInt: IntegerSource, length = SUFFIX_LENGTH): st
   return made;
 }
 
-/** What `generateName` becomes: the prefix, cut to fit a DNS label, and five random characters. */
+/** Appends five random characters to the prefix, which is truncated to fit a DNS label. */
 export function generateName(prefix: string, nextInt: IntegerSource): string {
   return cutPrefix(prefix) + randomSuffix(nextInt);
 }
 
-/** As much of a `generateName` as fits into a DNS label together with the random characters. */
+/** Truncates a prefix so that the generated name fits a DNS label. */
 export function cutPrefix(prefix: string): string {
   return prefix.slice(0, GENERATED_MAX - SUFFIX_LENGTH);
 }
 
 /**
- * Draws for the `n`-th suffix in an order that looks random and follows from `keys`, unsigned 32-bit integers: none
- * comes twice before all have come.
+ * The source for the `n`-th suffix in a pseudorandom permutation of all suffixes, keyed by unsigned 32-bit integers.
  */
 export function nthSuffix(keys: readonly number[], n: number): IntegerSource {
   let high = Math.floor(n / THREE_CHARACTERS) % TWO_CHARACTERS;
   let low = n % THREE_CHARACTERS;
-  // Each half is moved by what the other one gives: every step could be taken back, so no two numbers meet.
+  // A Feistel network: each step is invertible, so there are no collisions.
   for (const key of keys) {
     low = (low + stirred(high, key)) % THREE_CHARACTERS;
     high = (high + stirred(low, key)) % TWO_CHARACTERS;
@@ -56,7 +55,7 @@ function stirred(value: number, key: number): number {
   return Math.imul(h ^ (h >>> 15), 0x85ebca6b) >>> 7;
 }
 
-/** Each decimal digit as a letter of the alphabet (`rand.SafeEncodeString`), so that no words come out. */
+/** Maps digits to the vowel-free alphabet, to avoid forming words (`rand.SafeEncodeString`). */
 function safeEncode(text: string): string {
   let made = "";
   for (let i = 0; i < text.length; i++) made += ALPHABET[text.charCodeAt(i) % ALPHABET.length]!;

@@ -38,7 +38,7 @@ describe("canonicalQuantity", () => {
     expect(canonicalQuantity(text)).toBe(canonical);
   });
 
-  it("changes nothing when applied again", () => {
+  it("is idempotent", () => {
     for (const text of ["1.5Gi", "0.1", "123456789", "3e2", "7Ki", "1500m", "64Mi"]) {
       const once = canonicalQuantity(text);
       expect(canonicalQuantity(once)).toBe(once);
@@ -56,7 +56,7 @@ describe("values", () => {
     ["100u", 1, 1],
     ["-1500m", -1500, -2],
     ["2E", 2_000_000_000_000_000_000_000, 2_000_000_000_000_000_000],
-  ])("%s is %i thousandths and %i whole, rounded up", (text, milli, whole) => {
+  ])("%s has milliValue %i and value %i, rounded up", (text, milli, whole) => {
     expect(milliValue(text)).toBe(milli);
     expect(value(text)).toBe(whole);
   });
@@ -78,11 +78,11 @@ describe("values", () => {
   });
 });
 
-describe("problems", () => {
-  it.each(["", "Gi", "1.2.3", "1 Gi", "abc", "--1", "1$"])("%j has the wrong form", (text) => {
+describe("parse errors", () => {
+  it.each(["", "Gi", "1.2.3", "1 Gi", "abc", "--1", "1$"])("%j has an invalid format", (text) => {
     expect(quantityProblem(text)).toContain("quantities must match the regular expression");
   });
-  it.each(["1KK", "1mi", "1e", "5G1"])("%j has a wrong suffix", (text) => {
+  it.each(["1KK", "1mi", "1e", "5G1"])("%j has an invalid suffix", (text) => {
     expect(quantityProblem(text)).toBe("unable to parse quantity's suffix");
     expect(() => parseQuantity(text)).toThrow("suffix");
   });

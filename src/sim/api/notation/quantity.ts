@@ -19,7 +19,7 @@ export interface Quantity {
   readonly milli: number;
 }
 
-/** A text that is no quantity; `message` is upstream's. */
+/** A quantity parse error, with upstream's message. */
 class QuantityError extends Error {
   override readonly name = "QuantityError";
 }
@@ -29,7 +29,7 @@ const WRONG_FORMAT =
 const WRONG_SUFFIX = "unable to parse quantity's suffix";
 
 const NANO = 1_000_000_000n;
-/** More than this is taken for it: the largest integer of 64 bits. */
+/** Larger values are capped at the maximum int64. */
 const MAX = (2n ** 63n - 1n) * NANO;
 const CACHE_SIZE = 4096;
 
@@ -40,19 +40,19 @@ export function parseQuantity(text: string): Quantity {
   return found;
 }
 
-/** Why a text is no quantity, or undefined if it is one. JSON numbers count, as upstream decodes them. */
+/** Returns the parse error, if any. JSON numbers are accepted, as upstream. */
 export function quantityProblem(text: unknown): string | undefined {
   if (typeof text !== "string" && typeof text !== "number") return WRONG_FORMAT;
   const found = lookUp(String(text));
   return typeof found === "string" ? found : undefined;
 }
 
-/** Whole units of a quantity's text, rounded up: bytes of memory, number of pods. */
+/** Parses a quantity to whole units (bytes, pods), rounding up. */
 export function value(text: string): number {
   return parseQuantity(text).value;
 }
 
-/** Thousandths of a quantity's text, rounded up: millicores. */
+/** Parses a quantity to milli-units (millicores), rounding up. */
 export function milliValue(text: string): number {
   return parseQuantity(text).milli;
 }
@@ -144,13 +144,13 @@ function applySuffix(
   return { nano, format };
 }
 
-/** A suffix of the right letters is a wrong suffix, one with other characters a wrong format. */
+/** Returns the suffix error if all characters are allowed in a suffix, otherwise the format error. */
 function badSuffix(suffix: string): string {
   for (const c of suffix) if (!"eEinumkKMGTP+-0123456789".includes(c)) return WRONG_FORMAT;
   return WRONG_SUFFIX;
 }
 
-/** The integer after `e`; undefined if it is none or beyond all use. */
+/** Parses the exponent; undefined if invalid or out of range. */
 function parseExponent(text: string): number | undefined {
   const digits = text[0] === "+" || text[0] === "-" ? text.slice(1) : text;
   if (digits.length === 0 || digits.length > 2) return undefined;
@@ -158,7 +158,7 @@ function parseExponent(text: string): number | undefined {
   return Number(text);
 }
 
-/** The canonical text: no fraction, the largest suffix with an integer before it, `0` for nothing. */
+/** Formats canonically, using the largest suffix that needs no fraction. */
 function formatQuantity(quantity: Quantity): string {
   const { nano } = quantity;
   if (nano === 0n) return "0";
@@ -185,13 +185,13 @@ function formatBinary(whole: bigint): string {
   return `${mantissa}${BINARY_SUFFIXES[step]!}`;
 }
 
-/** The canonical form of a text, as the server stores it (`0.5` → `500m`); what is no quantity stays as it is. */
+/** Returns the canonical stored form (`0.5` → `500m`). Invalid input is returned unchanged. */
 export const canonicalQuantity = memoize(CACHE_SIZE, (text: string): string => {
   const parsed = lookUp(text);
   return typeof parsed === "string" ? text : formatQuantity(parsed);
 });
 
-/** `a` and `b` together (`sign` 1), or what `b` leaves of `a` (-1), in the notation of `a` unless that is nothing. */
+/** Returns `a + sign × b`, in the format of `a` unless `a` is zero. */
 export function sumQuantities(a: string, b: string, sign: 1 | -1): string {
   const left = parseQuantity(a);
   const right = parseQuantity(b);
@@ -199,20 +199,20 @@ export function sumQuantities(a: string, b: string, sign: 1 | -1): string {
   return formatQuantity(quantityOf(left.nano + BigInt(sign) * right.nano, format));
 }
 
-/** An amount in the notation of another, in whole units unless they have the same. */
+/** Converts a quantity to another's format, rounding to whole units if the formats differ. */
 export function inNotationOf(other: string, text: string): string {
-  const [given, { format }] = [parseQuantity(text), parseQuantity(other)];
-  return given.format === format
+  const [quantity, { format }] = [parseQuantity(text), parseQuantity(other)];
+  return quantity.format === format
     ? canonicalQuantity(text)
-    : formatQuantity(quantityOf(BigInt(given.value) * NANO, format));
+    : formatQuantity(quantityOf(BigInt(quantity.value) * NANO, format));
 }
 
-/** Millicores as a quantity's text: `1500` → `1500m`, `2000` → `2`. */
+/** Formats millicores: `1500` → `1500m`, `2000` → `2`. */
 export function formatMilli(milli: number): string {
   return formatQuantity(quantityOf(BigInt(milli) * 1_000_000n, "DecimalSI"));
 }
 
-/** Bytes as a quantity's text in binary notation: `1073741824` → `1Gi`. */
+/** Formats bytes with a binary suffix: `1073741824` → `1Gi`. */
 export function formatBytes(bytes: number): string {
   return formatQuantity(quantityOf(BigInt(bytes) * NANO, "BinarySI"));
 }

@@ -5,7 +5,7 @@
 
 import { civilFromDays, daysFromCivil, weekday } from "./civil";
 
-/** Seconds east of UTC, and when summer time (one hour more) is kept. */
+/** A UTC offset in seconds, and a daylight saving rule (plus one hour). */
 interface Zone {
   readonly offset: number;
   readonly rule: "none" | "europe" | "america";
@@ -14,7 +14,7 @@ interface Zone {
 const MINUTE = 60;
 const HOUR = 3600;
 
-/** Offset in minutes → names without summer time. */
+/** Zones without DST, by offset in minutes. */
 const FIXED: readonly (readonly [number, string])[] = [
   [0, "UTC Etc/UTC Etc/GMT GMT Zulu Etc/Zulu Universal UCT Africa/Abidjan Africa/Accra Atlantic/Reykjavik"],
   [60, "Africa/Lagos Africa/Algiers Africa/Tunis Africa/Kinshasa"],
@@ -44,7 +44,7 @@ const FIXED: readonly (readonly [number, string])[] = [
   [-600, "Pacific/Honolulu HST"],
 ];
 
-/** Those that follow the European Union: from the last Sunday of March to that of October, 01:00 UTC. */
+/** Zones with EU DST: last Sunday in March to last Sunday in October, at 01:00 UTC. */
 const EUROPE: readonly (readonly [number, string])[] = [
   [0, "Europe/London Europe/Dublin Europe/Lisbon WET"],
   [
@@ -59,7 +59,7 @@ const EUROPE: readonly (readonly [number, string])[] = [
   ],
 ];
 
-/** Those that follow the United States: from the second Sunday of March to the first of November, 02:00. */
+/** Zones with US DST: second Sunday in March to first Sunday in November, at 02:00. */
 const AMERICA: readonly (readonly [number, string])[] = [
   [-240, "America/Halifax"],
   [-300, "America/New_York America/Toronto America/Detroit US/Eastern EST5EDT"],
@@ -85,7 +85,7 @@ for (let hours = 1; hours <= 12; hours++)
 for (let hours = 1; hours <= 14; hours++)
   zones.set(`Etc/GMT-${hours}`, { offset: hours * HOUR, rule: "none" });
 
-/** A zone that is known by its name; undefined for others. */
+/** Looks up a zone by name; undefined if unknown. */
 export function findTimeZone(name: string): TimeZone | undefined {
   const zone = zones.get(name);
   return zone === undefined ? undefined : { offsetAt: (unix) => offsetAt(zone, unix) };
@@ -105,7 +105,7 @@ function offsetAt({ offset, rule }: Zone, unix: number): number {
   return unix >= begin && unix < end ? offset + HOUR : offset;
 }
 
-/** Seconds since 1970 at which summer begins and ends. */
+/** The start and end of DST, in Unix seconds. */
 function europeanSummer(year: number): readonly [number, number] {
   const lastSunday = (month: number): number => {
     const last = daysFromCivil(year, month, 31);
@@ -120,7 +120,7 @@ function americanSummer(year: number, offset: number): readonly [number, number]
     return first + ((7 - weekday(first)) % 7);
   };
   const begin = (firstSunday(3) + 7) * 86_400 + 2 * HOUR - offset;
-  // Clocks show summer time when they are put back.
+  // The end of DST is specified in daylight time.
   const end = firstSunday(11) * 86_400 + 2 * HOUR - (offset + HOUR);
   return [begin, end];
 }

@@ -16,14 +16,14 @@ describe("formatTime", () => {
     expect(formatTime(us)).toBe(text);
   });
 
-  it("has the date of the day before the epoch, asked for it before any other", async () => {
+  it("formats the day before the epoch with a cold cache", async () => {
     // Import a fresh module instance, whose cache is empty.
     const address = "./time?first";
     const first = (await import(/* @vite-ignore */ address)) as { formatTime: typeof formatTime };
     expect(first.formatTime(-SECOND)).toBe("2025-12-31T23:59:59Z");
   });
 
-  it("agrees with the calendar of the platform, also when times jump about", () => {
+  it("matches Date for non-sequential times", () => {
     for (let i = 0; i < 3000; i++) {
       const seconds = (i * 7_919_333) % 400_000_000;
       const expected = new Date(EPOCH_MS + seconds * 1000).toISOString().replace(".000Z", "Z");
@@ -57,7 +57,7 @@ describe("parseTime", () => {
     "2026-13-01T00:00:00Z",
     "2026-01-01T00:00:00",
     "yesterday",
-  ])("refuses %j", (text) => {
+  ])("rejects %j", (text) => {
     expect(parseTime(text)).toBeNaN();
   });
 });

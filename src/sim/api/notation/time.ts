@@ -15,7 +15,7 @@ const EPOCH_DAYS = 20_454;
 /** The virtual epoch in microseconds since 1970. */
 export const EPOCH_MICROS = EPOCH_DAYS * 86_400 * SECOND;
 
-/** No day and no second at first: those before the epoch are negative. */
+/** Initialized to NaN, because negative values are valid times before the epoch. */
 let cachedDay = Number.NaN;
 let cachedDate = "";
 let cachedSecond = Number.NaN;
@@ -61,13 +61,13 @@ function dateText(days: number): string {
 }
 
 const PARSE_CACHE_SIZE = 4096;
-/** Of texts up to this length, without decimals: the others hardly ever come twice. */
+/** Cache only whole-second timestamps. Fractional ones rarely repeat. */
 const PARSE_CACHE_LENGTH = 20;
 const parseShort = memoize(PARSE_CACHE_SIZE, parseUncached);
 
 /**
- * Microseconds of an RFC 3339 time (any number of decimals, `Z` or a numeric offset).
- * NaN if the text is no such time; callers that accept user input check with `Number.isNaN`.
+ * Parses RFC 3339 (any precision, `Z` or a numeric offset) to microseconds. Returns NaN if invalid, which callers must
+ * check for user input.
  */
 export function parseTime(text: string): number {
   return text.length > PARSE_CACHE_LENGTH ? parseUncached(text) : parseShort(text);
@@ -84,7 +84,7 @@ function parseUncached(text: string): number {
   if (!shape || (text[10] !== "T" && text[10] !== "t")) return NaN;
   if (!(month >= 1 && month <= 12 && day >= 1 && hour < 24 && minute < 60 && second <= 60)) return NaN;
   const dayNumber = daysFromCivil(year, month, day);
-  // A day that the month does not have would be one of the next.
+  // An out-of-range day would roll over into the next month.
   if (civilFromDays(dayNumber).day !== day) return NaN;
   let at = 19;
   let fraction = 0;

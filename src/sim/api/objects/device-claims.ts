@@ -1,12 +1,12 @@
 /** The ResourceClaims that a pod references, directly or through a template. */
 import type { Pod, ResourceClaim } from "../types";
 
-/** Keeps a claim for as long as it has devices. */
+/** Blocks a claim's deletion while it has allocated devices. */
 export const DELETE_PROTECTION = "resource.kubernetes.io/delete-protection";
 
 export const claimsDevices = ({ spec }: Pod): boolean => (spec.resourceClaims?.length ?? 0) > 0;
 
-/** The names of its claims, by what the pod calls them; undefined for one that is yet to be made. */
+/** Maps a pod's claim names to ResourceClaim names; undefined for claims not yet created. */
 export function deviceClaimsOf({ spec, status }: Pod): ReadonlyMap<string, string | undefined> {
   const made = (name: string): string | undefined =>
     status.resourceClaimStatuses?.find((one) => one.name === name)?.resourceClaimName;

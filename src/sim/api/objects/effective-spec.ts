@@ -7,7 +7,7 @@ import type { Container, ContainerStatus, Pod, PodSpec } from "../types";
 
 type Amounts = Readonly<Record<string, string>>;
 
-/** A pod as far as its resources are concerned. */
+/** The pod fields needed to compute resources. */
 export interface Resizable {
   readonly spec: PodSpec;
   readonly metadata?: { readonly generation?: number };

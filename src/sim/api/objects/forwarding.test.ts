@@ -5,8 +5,8 @@ it.each([
   { t: "connect", id: 0, port: 80 },
   { t: "ask", id: 0, call: 1, request: { path: "/" } },
   { t: "close", id: 0 },
-])("reads %j", (said) => {
-  expect(readForwardInput(JSON.stringify(said))).toEqual(said);
+])("parses %j", (message) => {
+  expect(readForwardInput(JSON.stringify(message))).toEqual(message);
 });
 
 it.each([
@@ -16,6 +16,6 @@ it.each([
   '{"t":"ask","id":0,"call":1}',
   '{"t":"ask","id":0,"call":1,"request":null}',
   '{"t":"close"}',
-])("%s means nothing", (text) => {
+])("rejects %s", (text) => {
   expect(readForwardInput(text)).toBeUndefined();
 });

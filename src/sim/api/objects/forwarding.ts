@@ -13,11 +13,11 @@ export type ForwardInput =
   | { readonly t: "close"; readonly id: number };
 
 export type ForwardOutput =
-  /** `certificate`: what the program that listens there proves to be, if it speaks TLS. */
+  /** `certificate` is set if the target serves TLS. */
   | { readonly t: "connected"; readonly id: number; readonly certificate?: unknown }
-  /** There is no connection, or it broke. */
+  /** The connection could not be opened, or was lost. */
   | { readonly t: "failed"; readonly id: number; readonly error: string }
-  /** `more`: items follow. */
+  /** `more` is set if stream items follow. */
   | {
       readonly t: "answer";
       readonly id: number;
@@ -30,20 +30,20 @@ export type ForwardOutput =
 
 /** Parses an untrusted client message; undefined if invalid. */
 export function readForwardInput(text: string): ForwardInput | undefined {
-  let said: unknown;
+  let parsed: unknown;
   try {
-    said = JSON.parse(text);
+    parsed = JSON.parse(text);
   } catch {
     return undefined;
   }
   type Member = "t" | "id" | "call" | "port" | "request";
-  const { t, id, call, port, request } = (said ?? {}) as Partial<Record<Member, unknown>>;
+  const { t, id, call, port, request } = (parsed ?? {}) as Partial<Record<Member, unknown>>;
   if (!Number.isSafeInteger(id)) return undefined;
-  // Programs send each other records.
+  // Simulated requests are always objects.
   if (t === "ask" && (typeof request !== "object" || request === null)) return undefined;
   const known =
     t === "close" ||
     (t === "connect" && Number.isInteger(port) && (port as number) > 0 && (port as number) < 65_536) ||
     ((t === "ask" || t === "say" || t === "cancel") && Number.isSafeInteger(call));
-  return known ? (said as ForwardInput) : undefined;
+  return known ? (parsed as ForwardInput) : undefined;
 }

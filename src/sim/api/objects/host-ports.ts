@@ -1,6 +1,6 @@
 import type { PodSpec } from "../types";
 
-/** A port that a pod takes on its node's own address. */
+/** A port that a pod binds on its node. */
 export interface HostPort {
   readonly ip: string;
   readonly protocol: string;
@@ -12,7 +12,7 @@ const ANY = "0.0.0.0";
 
 /** The host ports that are taken on one node (upstream `framework.HostPortInfo`). */
 export class HostPorts {
-  /** `protocol/port` → addresses with the number of their holders. */
+  /** `protocol/port` → reference count per IP. */
   readonly #taken = new Map<string, Map<string, number>>();
 
   add({ ip, protocol, port }: HostPort): void {
@@ -32,7 +32,7 @@ export class HostPorts {
     if (ips.size === 0) this.#taken.delete(key);
   }
 
-  /** Whether a port is taken: on the same address, or where either side means every address. */
+  /** Whether the port is in use on the same IP, or on any IP if either is the wildcard. */
   conflicts({ ip, protocol, port }: HostPort): boolean {
     const ips = this.#taken.get(`${protocol}/${port}`);
     if (ips === undefined) return false;

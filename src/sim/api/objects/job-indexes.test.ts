@@ -7,12 +7,12 @@ it.each([
   [[3], "3"],
   [[4, 3], "3,4"],
   [[1, 3, 4, 5, 9, 10], "1,3-5,9,10"],
-])("writes and reads %j", (indexes, text) => {
+])("round-trips %j", (indexes, text) => {
   expect(formatIndexes(indexes)).toBe(text);
   expect(parseIndexes(text, 100)).toEqual([...indexes].sort((a, b) => a - b));
 });
 
-it.each(["a", "3-1", "1,1", "2,1", "1,", "5"])("refuses %j below 5", (text) => {
+it.each(["a", "3-1", "1,1", "2,1", "1,", "5"])("rejects %j with 5 completions", (text) => {
   expect(parseIndexes(text, 5)).toBeUndefined();
 });
 
@@ -25,8 +25,10 @@ it.each([
     "1--3",
     `the fragment "1--3" violates the requirement that an index interval can have at most two parts separated by '-'`,
   ],
-])("says what is wrong with %j below 5", (text, problem) => expect(indexesProblem(text, 5)).toBe(problem));
+])("reports the error in %j with 5 completions", (text, problem) =>
+  expect(indexesProblem(text, 5)).toBe(problem),
+);
 
-it("forgets what lies beyond the completions", () => {
+it("drops indexes beyond completions", () => {
   expect([...readIndexes("0,2-5", 4)]).toEqual([0, 2, 3]);
 });

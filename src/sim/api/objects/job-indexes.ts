@@ -2,7 +2,7 @@
  * Sets of completion indexes as Jobs write them: `0,3-5,9` (`pkg/controller/job/indexed_job_utils.go`).
  */
 
-/** The indexes below `limit` that a text names, in order; undefined if it is no such list. */
+/** Parses ascending indexes below `limit`; undefined if invalid. */
 export function parseIndexes(text: string, limit: number): number[] | undefined {
   const found: number[] = [];
   if (text === "") return found;
@@ -17,13 +17,13 @@ export function parseIndexes(text: string, limit: number): number[] | undefined 
   return found;
 }
 
-/** The indexes of a status, leaving out what lies beyond the completions by now. */
+/** Parses a status's indexes, dropping those beyond the current completions. */
 export function readIndexes(text: string | undefined, completions: number): Set<number> {
   const all = parseIndexes(text ?? "", Infinity) ?? [];
   return new Set(all.filter((index) => index < completions));
 }
 
-/** The shortest text for a set of indexes: two in a row are named, three or more are a range. */
+/** Formats indexes, compressing three or more consecutive ones into a range. */
 export function formatIndexes(indexes: Iterable<number>): string {
   const sorted = [...indexes].sort((a, b) => a - b);
   const parts: string[] = [];

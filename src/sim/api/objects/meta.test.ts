@@ -23,7 +23,7 @@ describe("keys and owners", () => {
     expect(meta.joinKey("", "node")).toBe("node");
   });
 
-  it("finds the managing owner", () => {
+  it("finds the controller reference", () => {
     const owner = pod({}, {}, { uid: "owner" });
     const child = pod({}, {}, { ownerReferences: [{ uid: "other" }, meta.controllerRef(owner)] });
     expect(meta.controllerOf(child)?.uid).toBe("owner");
@@ -35,7 +35,7 @@ describe("keys and owners", () => {
 describe("setCondition", () => {
   const ready: meta.ConditionLike = { type: "Ready", status: "True", lastTransitionTime: "t1" };
 
-  it("keeps the time while the status is the same, and the list if nothing changes", () => {
+  it("keeps the transition time for an unchanged status, and the list for a no-op", () => {
     const list = [ready];
     expect(meta.setCondition(list, { ...ready, lastTransitionTime: "t2" })).toBe(list);
     expect(meta.setCondition(list, { ...ready, reason: "r", lastTransitionTime: "t2" })).toEqual([
@@ -54,7 +54,7 @@ describe("setCondition", () => {
 });
 
 describe("pod state", () => {
-  it("knows active, ready and available pods", () => {
+  it("identifies active, ready and available pods", () => {
     const conditions = [{ type: "Ready", status: "True", lastTransitionTime: "2026-01-01T00:00:10Z" }];
     const running = pod({}, { phase: "Running", conditions });
     expect([meta.isPodReady(running), meta.isPodActive(running), meta.isPodTerminal(running)]).toEqual([
@@ -76,7 +76,7 @@ describe("podRequests", () => {
     ...extra,
   });
 
-  it("takes the sum of containers or the hungriest init container, with sidecars and overhead", () => {
+  it("uses the larger of the container sum and init container peak, with sidecars and overhead", () => {
     const spec = {
       containers: [
         container({ cpu: "100m", memory: "64Mi" }),
@@ -109,7 +109,7 @@ describe("podRequests", () => {
   });
 });
 
-it("takes the class of a pod from what it asks for as a whole", () => {
+it("derives the QoS class from pod-level resources", () => {
   const whole = { cpu: "1", memory: "1Gi" };
   const containers = [{ name: "c", resources: { requests: { cpu: "1" } } }];
   expect(qosClass({ containers, resources: { requests: whole, limits: whole } })).toBe("Guaranteed");
@@ -165,7 +165,7 @@ describe("node affinity", () => {
     expect(matchesRequiredNodeAffinity({ containers: [], affinity } as Pod["spec"], node)).toBe(expected);
   });
 
-  it("honours nodeSelector", () => {
+  it("honors nodeSelector", () => {
     expect(matchesRequiredNodeAffinity({ containers: [], nodeSelector: { zone: "b" } }, node)).toBe(false);
     expect(matchesRequiredNodeAffinity({ containers: [], nodeSelector: { zone: "a" } }, node)).toBe(true);
   });

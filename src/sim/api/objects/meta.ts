@@ -22,11 +22,11 @@ export function splitKey(key: string): { namespace: string; name: string } {
     : { namespace: key.slice(0, slash), name: key.slice(slash + 1) };
 }
 
-/** Has somebody sent an object, or something else? */
+/** Type guard for API objects in untrusted input. */
 export const isApiObject = (value: unknown): value is ApiObject =>
   isRecord(value) && isRecord(value["metadata"]);
 
-/** The owner that manages an object, if it has one. */
+/** Returns the object's controller reference, if any. */
 export function controllerOf(obj: ApiObject): OwnerReference | undefined {
   const owners = obj.metadata.ownerReferences;
   if (owners === undefined) return undefined;
@@ -34,12 +34,12 @@ export function controllerOf(obj: ApiObject): OwnerReference | undefined {
   return undefined;
 }
 
-/** Whether `owner` is the managing owner of `obj`. */
+/** Whether `owner` is the controller of `obj`. */
 export function isControlledBy(obj: ApiObject, owner: ApiObject): boolean {
   return controllerOf(obj)?.uid === owner.metadata.uid;
 }
 
-/** A reference that makes `owner` the managing owner. */
+/** Builds a controller reference to `owner`. */
 export function controllerRef(owner: ApiObject): OwnerReference {
   return {
     apiVersion: owner.apiVersion,
@@ -51,7 +51,7 @@ export function controllerRef(owner: ApiObject): OwnerReference {
   };
 }
 
-/** Of several defaults the youngest counts, of those of one second the first by name. */
+/** Returns the most recently created object, breaking ties by name. */
 export function youngest<T extends ApiObject>(candidates: readonly T[]): T | undefined {
   let found: T | undefined;
   for (const candidate of candidates) {
@@ -66,7 +66,7 @@ export function isDeleting(obj: ApiObject): boolean {
   return obj.metadata.deletionTimestamp !== undefined;
 }
 
-/** What all conditions have in common. */
+/** The fields common to all conditions. */
 export interface ConditionLike {
   type: string;
   status: string;
@@ -92,7 +92,7 @@ export function conditionStatus(
   return findCondition(conditions, type)?.status;
 }
 
-/** Has it a condition of this type that holds? */
+/** Whether the condition of this type is True. */
 export function conditionHolds(conditions: readonly ConditionLike[] | undefined, type: string): boolean {
   return conditionStatus(conditions, type) === "True";
 }
@@ -130,7 +130,7 @@ function sameFields(a: object, b: object): boolean {
   return true;
 }
 
-/** The part of a pod that these questions need; informers' pods and drafts both have it. */
+/** The pod fields that these helpers need. Fits both stored pods and drafts. */
 export interface PodLike extends ApiObject {
   spec?: PodSpec;
   status?: PodStatus;
@@ -144,7 +144,7 @@ export function isPodReady(pod: PodLike): boolean {
   return podCondition(pod, "Ready")?.status === "True";
 }
 
-/** Neither finished nor being deleted: what a ReplicaSet counts. */
+/** Whether a pod is neither terminal nor being deleted. ReplicaSets count only these. */
 export function isPodActive(pod: PodLike): boolean {
   const phase = pod.status?.phase;
   return phase !== "Succeeded" && phase !== "Failed" && pod.metadata.deletionTimestamp === undefined;
@@ -165,7 +165,7 @@ export function isPodAvailable(pod: PodLike, minReadySeconds: number, nowUs: num
   return since !== undefined && parseTime(since) + minReadySeconds * 1_000_000 <= nowUs;
 }
 
-/** How long (µs) until the next pod that is Ready has been so for long enough; undefined: none waits for that. */
+/** Microseconds until the next Ready pod satisfies minReadySeconds; undefined if none is waiting. */
 export function untilAvailable(
   pods: Iterable<PodLike>,
   minReadySeconds: number,

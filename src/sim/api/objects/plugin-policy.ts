@@ -1,7 +1,7 @@
 /** A network plugin's own policies, as programmed into a node's firewall, with selectors resolved to addresses. */
 import { addressBits, isWithin, parseCidr } from "../notation/cidr";
 
-/** Blocks, or single addresses. */
+/** CIDR blocks or single addresses. */
 export interface Addresses {
   readonly within: readonly string[];
   readonly except?: readonly string[];
@@ -9,12 +9,12 @@ export interface Addresses {
 
 export interface PluginRule {
   readonly allows: boolean;
-  /** The other end is in one of these; undefined: anybody. */
+  /** The matching peers; undefined matches all. */
   readonly peers?: readonly Addresses[] | undefined;
   readonly protocol?: string | undefined;
-  /** First and last of each range; undefined: all. */
+  /** Inclusive port ranges; undefined matches all. */
   readonly ports?: readonly (readonly [number, number])[] | undefined;
-  /** The only requests that are let in, by regular expressions; undefined: all. */
+  /** Regular expressions for allowed HTTP requests; undefined allows all. */
   readonly http?: readonly { readonly method: string; readonly path: string }[] | undefined;
 }
 
@@ -30,7 +30,7 @@ export interface PluginPolicy {
 }
 
 export interface Attempt {
-  /** The other end. */
+  /** The peer's address. */
   readonly ip: string;
   readonly protocol: string;
   readonly port: number;

@@ -2,7 +2,7 @@
 import { isControlledBy, objectKey } from "./meta";
 import type { PersistentVolumeClaim, Pod, Volume } from "../types";
 
-/** The name of the claim of a volume; undefined for volumes that need none. */
+/** Returns a volume's PVC name; undefined if it uses no PVC. */
 export function claimNameOf(pod: Pod, volume: Volume): string | undefined {
   if (volume.persistentVolumeClaim !== undefined) return volume.persistentVolumeClaim.claimName;
   return volume.ephemeral === undefined ? undefined : `${pod.metadata.name}-${volume.name}`;
@@ -16,12 +16,12 @@ export function hasClaims({ spec: { volumes } }: Pod): boolean {
   return false;
 }
 
-/** Whether a pod brings volumes along that are made for it alone. */
+/** Whether a pod has generic ephemeral volumes. */
 export function hasEphemeralVolumes({ spec: { volumes } }: Pod): boolean {
   return volumes?.some(({ ephemeral }) => ephemeral !== undefined) === true;
 }
 
-/** Keys of all claims that a pod names. */
+/** The keys of all PVCs that a pod references. */
 export function claimKeysOf(pod: Pod): string[] {
   const keys: string[] = [];
   for (const volume of pod.spec.volumes ?? []) {
@@ -31,7 +31,7 @@ export function claimKeysOf(pod: Pod): string[] {
   return keys;
 }
 
-/** Why a claim of the right name is not the one that was made for the pod's ephemeral volume; undefined if it is. */
+/** Returns an error if an ephemeral volume's PVC is not owned by the pod. */
 export function notMadeFor(pod: Pod, claim: PersistentVolumeClaim): string | undefined {
   if (isControlledBy(claim, pod)) return undefined;
   const forPod = `pod ${objectKey(pod)} (pod is not owner)`;

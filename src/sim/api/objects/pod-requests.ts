@@ -3,12 +3,12 @@ import { effectiveSpec, type Resizable } from "./effective-spec";
 import { milliValue, value } from "../notation/quantity";
 import type { Container, PodSpec } from "../types";
 
-/** Amounts in the units that the scheduler and the kubelet count in. */
+/** Resource amounts in the units that the scheduler and kubelet use. */
 export interface Resources {
   readonly cpuMilli: number;
   readonly memoryBytes: number;
   readonly ephemeralBytes: number;
-  /** Everything else, by name (`nvidia.com/gpu`), in whole units; undefined if there is nothing else. */
+  /** Other resources such as `nvidia.com/gpu`, in whole units; undefined if there are none. */
   readonly extended: ReadonlyMap<string, number> | undefined;
 }
 
@@ -74,7 +74,7 @@ function emptySum(): Sum {
   return { cpuMilli: 0, memoryBytes: 0, ephemeralBytes: 0, extended: undefined };
 }
 
-/** Amounts of a resource list such as a node's allocatable; an absent list is nothing. */
+/** Converts a resource list, such as a node's allocatable. A missing list counts as zero. */
 export function toResources(quantities: Quantities | undefined): Resources {
   const sum = emptySum();
   add(sum, quantities);

@@ -1,4 +1,4 @@
-/** Templates of pods, as Deployments and their ReplicaSets compare them. */
+/** Compares pod templates between Deployments and their ReplicaSets. */
 import { deepEqual } from "../deep-equal";
 import type { PodTemplateSpec } from "../types";
 
@@ -11,7 +11,7 @@ export function sameTemplate(a: PodTemplateSpec | undefined, b: PodTemplateSpec 
   return deepEqual(withoutHash(a).metadata, withoutHash(b).metadata);
 }
 
-/** A template as its Deployment has it. */
+/** Removes the `pod-template-hash` label. */
 export function withoutHash(template: PodTemplateSpec): PodTemplateSpec {
   const { [POD_TEMPLATE_HASH]: _hash, ...labels } = template.metadata?.labels ?? {};
   return { ...template, metadata: { ...template.metadata, labels } };

@@ -1,7 +1,7 @@
 /** Compares RBAC rules (component-helpers `auth/rbac/validation/policy_comparator.go`). */
 import type { PolicyRule } from "../types";
 
-/** A rule as rules of one verb, group, resource and name each. */
+/** Splits a rule into rules with one verb, group, resource and name each. */
 export function breakDown(rule: PolicyRule): PolicyRule[] {
   const { apiGroups = [], resources = [], verbs, resourceNames = [], nonResourceURLs = [] } = rule;
   const parts: PolicyRule[] = [];
@@ -20,11 +20,11 @@ export function breakDown(rule: PolicyRule): PolicyRule[] {
   return parts;
 }
 
-/** What some rules allow and those that are held do not, broken down. */
+/** Returns the parts of `wanted` that `held` does not cover. */
 export const uncovered = (wanted: readonly PolicyRule[], held: readonly PolicyRule[]): PolicyRule[] =>
   wanted.flatMap(breakDown).filter((part) => !held.some((rule) => covers(rule, part)));
 
-/** Whether a rule that somebody has allows all that a broken down rule does. */
+/** Whether a held rule covers a single-permission rule. */
 function covers(held: PolicyRule, part: PolicyRule): boolean {
   const has = (list: readonly string[] | undefined, item: string): boolean =>
     list !== undefined && (list.includes("*") || list.includes(item));

@@ -1,7 +1,7 @@
 import { compileLabelSelector } from "../requests/selector";
 import type { NetworkPolicy, Pod } from "../types";
 
-/** Is a NetworkPolicy about a pod? A pod on the network of its node is none that policies know. */
+/** Whether a NetworkPolicy selects a pod. hostNetwork pods are never selected. */
 export const selectsPod = (policy: NetworkPolicy, { metadata, spec }: Pod): boolean =>
   policy.metadata.namespace === metadata.namespace &&
   spec.hostNetwork !== true &&

@@ -13,7 +13,7 @@ function positive(text: string | undefined): text is string {
   return text !== undefined && quantityProblem(text) === undefined && compareQuantities(text, "0") > 0;
 }
 
-/** The class that requests and limits make: those of the pod as a whole, or else of all its containers. */
+/** Computes the QoS class from pod-level resources if set, otherwise from all containers. */
 export function qosClass({
   containers = [],
   initContainers = [],
@@ -26,10 +26,10 @@ export function qosClass({
     for (const name of COMPUTE) {
       const request = resources?.requests?.[name];
       const limit = resources?.limits?.[name];
-      const asks = positive(request);
+      const hasRequest = positive(request);
       const limited = positive(limit);
-      if (asks || limited) any = true;
-      if (!limited || !asks || compareQuantities(request, limit) !== 0) guaranteed = false;
+      if (hasRequest || limited) any = true;
+      if (!limited || !hasRequest || compareQuantities(request, limit) !== 0) guaranteed = false;
     }
   }
   if (!any) return "BestEffort";

@@ -4,7 +4,7 @@
  */
 import type { Container, PodSpec } from "../types";
 
-/** Ends of a container for which its rules have this to be done. */
+/** The restart rule action that restarts all of a pod's containers. */
 export const RESTART_ALL = "RestartAllContainers";
 
 /** The action of the first rule that matches the exit code, if any. */
@@ -15,7 +15,7 @@ export function restartAction({ restartPolicyRules }: Container, exitCode: numbe
   })?.action;
 }
 
-/** Is a container started again after it has ended with this code? */
+/** Whether a container restarts after exiting with this code. */
 export function restartsAfter(
   container: Container,
   { restartPolicy }: Pick<PodSpec, "restartPolicy">,
@@ -26,7 +26,7 @@ export function restartsAfter(
   return policy === "Always" || (policy === "OnFailure" && exitCode !== 0);
 }
 
-/** Is there any way in which a container of this pod is started again? */
+/** Whether any container in the pod can restart. */
 export function canRestart({ containers, restartPolicy }: PodSpec): boolean {
   return containers.some((container: Container) => {
     const byRule = container.restartPolicyRules?.some(({ action }) => action === "Restart") === true;
@@ -34,12 +34,12 @@ export function canRestart({ containers, restartPolicy }: PodSpec): boolean {
   });
 }
 
-/** All containers that a pod runs by itself. */
+/** Init and regular containers, excluding ephemeral ones. */
 export function ownContainers({ containers, initContainers = [] }: PodSpec): readonly Container[] {
   return [...initContainers, ...containers];
 }
 
-/** Has a pod a rule by which the end of one container restarts them all? */
+/** Whether any container has a RestartAllContainers rule. */
 export function couldRestartAll({ containers, initContainers }: PodSpec): boolean {
   const hasRule = ({ restartPolicyRules }: Container): boolean =>
     restartPolicyRules?.some(({ action }) => action === RESTART_ALL) === true;

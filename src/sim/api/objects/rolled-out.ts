@@ -1,6 +1,6 @@
 import type { Deployment } from "../types";
 
-/** Whether a rollout is done: all wanted pods are of the new template and available, and no others are left. */
+/** Whether all desired replicas are updated and available, with no old ones left. */
 export function isRolledOut({ metadata, spec }: Deployment, status: Deployment["status"]): boolean {
   const wanted = spec.replicas ?? 1;
   return (

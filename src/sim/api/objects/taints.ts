@@ -3,7 +3,7 @@
  */
 import type { Taint, Toleration } from "../types";
 
-/** Whether two taints are one: same key and effect; the value may differ. */
+/** Whether two taints have the same key and effect. */
 export function sameTaint(a: Taint, b: Taint): boolean {
   return a.key === b.key && a.effect === b.effect;
 }
@@ -18,13 +18,13 @@ export function findTaint(
   return undefined;
 }
 
-/** The taints with one more, or the same list if it is there already. */
+/** Adds a taint. Returns the same list if it is already present. */
 export function addTaint(taints: readonly Taint[] | undefined, taint: Taint): Taint[] {
   const list = (taints ?? []) as Taint[];
   return list.some((t) => sameTaint(t, taint)) ? list : [...list, taint];
 }
 
-/** The taints without one, or the same list if it was not there. */
+/** Removes a taint. Returns the same list if it is absent. */
 export function removeTaint(taints: readonly Taint[] | undefined, key: string, effect: string): Taint[] {
   const list = (taints ?? []) as Taint[];
   return findTaint(list, key, effect) === undefined

@@ -1,4 +1,4 @@
-/** How pods get their token (`plugin/pkg/admission/serviceaccount/admission.go`). */
+/** The ServiceAccount token volume (`plugin/pkg/admission/serviceaccount/admission.go`). */
 import type { Volume } from "../types";
 
 export const TOKEN_PATH = "/var/run/secrets/kubernetes.io/serviceaccount";
@@ -9,7 +9,7 @@ export const TOKEN_PATH = "/var/run/secrets/kubernetes.io/serviceaccount";
 export const TOKEN_SECONDS = 3607;
 const MODE = 0o644;
 
-/** What such a volume shows; the same object for all pods. */
+/** The projected sources, shared by all pods. */
 const TOKEN_SOURCES: NonNullable<Volume["projected"]> = {
   defaultMode: MODE,
   sources: [

@@ -13,20 +13,20 @@ import { requestedStorage } from "./requested-storage";
 
 /** Annotations through which the binder, scheduler and provisioners track a claim's progress. */
 export const BINDING = {
-  /** Of claims: a volume was found once, so that its absence now is a loss. */
+  /** Set on a claim once bound. If its volume then disappears, the claim is Lost. */
   completed: "pv.kubernetes.io/bind-completed",
-  /** Not a person's wish: it may be taken back. */
+  /** The controller created the binding rather than a user, so it may undo it. */
   byController: "pv.kubernetes.io/bound-by-controller",
-  /** Of claims: the scheduler wants a volume for a pod on this node. */
+  /** Set on a claim by the scheduler: the node to provision a volume for. */
   selectedNode: "volume.kubernetes.io/selected-node",
-  /** Of claims: who is to make the volume. */
+  /** Set on a claim: the provisioner that should create its volume. */
   provisioner: "volume.kubernetes.io/storage-provisioner",
   betaProvisioner: "volume.beta.kubernetes.io/storage-provisioner",
-  /** Of volumes: who made it. */
+  /** Set on a volume: the provisioner that created it. */
   provisionedBy: "pv.kubernetes.io/provisioned-by",
 } as const;
 
-/** The provisioner of classes whose volumes people make themselves. */
+/** The provisioner name for statically provisioned classes. */
 export const NO_PROVISIONER = "kubernetes.io/no-provisioner";
 
 export function annotationOf(obj: PersistentVolume | PersistentVolumeClaim, key: string): string | undefined {
@@ -42,7 +42,7 @@ export function waitsForConsumer(storageClass: StorageClass | undefined): boolea
   return storageClass?.volumeBindingMode === "WaitForFirstConsumer";
 }
 
-/** Whether a volume is kept for this claim, or is its own already. */
+/** Whether a volume is bound or pre-bound to this claim. */
 export function isBoundTo({ spec: { claimRef } }: PersistentVolume, claim: PersistentVolumeClaim): boolean {
   const { namespace, name, uid } = claim.metadata;
   if (claimRef === undefined || claimRef.name !== name || claimRef.namespace !== namespace) return false;
@@ -61,7 +61,7 @@ function sameAttributesClass(volume: PersistentVolume, claim: PersistentVolumeCl
   return (volume.spec.volumeAttributesClassName ?? "") === (claim.spec.volumeAttributesClassName ?? "");
 }
 
-/** Why a volume that a claim names cannot be its own; undefined if it can. */
+/** Returns the reason that a claim's requested volume does not satisfy it, if any. */
 export function mismatch(volume: PersistentVolume, claim: PersistentVolumeClaim): string | undefined {
   if (isDeleting(volume)) return `the volume is marked for deletion "${volume.metadata.name}"`;
   if (compareQuantities(capacityOf(volume), requestedStorage(claim)) < 0) return "requested PV is too small";
@@ -79,19 +79,19 @@ export function isReachableFrom(volume: PersistentVolume, node: Node): boolean {
   return required.nodeSelectorTerms.some((term) => matchesNodeSelectorTerm(term, node));
 }
 
-/** For whom a volume is sought. */
+/** Options for `findVolume`. */
 export interface Search {
-  /** The node of the pod that needs it; undefined: no pod does yet. */
+  /** The consuming pod's node, if there is one yet. */
   readonly node?: Node;
-  /** The claim waits for a pod: only a volume that is kept for it will do. */
+  /** Binding is delayed, so only a pre-bound volume matches. */
   readonly delayed?: boolean;
-  /** Volumes that other claims of the same pod get. */
+  /** Volumes already chosen for the pod's other claims. */
   readonly taken?: ReadonlySet<string>;
 }
 
 /**
- * The volume for a claim: one that is kept for it, otherwise the smallest that is large enough, of those with the
- * fewest access modes.
+ * Returns a volume pre-bound to the claim, or else the smallest sufficient one among those with the fewest access
+ * modes.
  */
 export function findVolume(
   claim: PersistentVolumeClaim,
@@ -117,7 +117,7 @@ export function findVolume(
   return best;
 }
 
-/** What a volume must have that somebody keeps for a claim; its class does not matter. */
+/** The checks that also apply to pre-bound volumes. The storage class is ignored. */
 function canHold(volume: PersistentVolume, claim: PersistentVolumeClaim): boolean {
   const isLargeEnough = compareQuantities(capacityOf(volume), requestedStorage(claim)) >= 0;
   return isLargeEnough && sameVolumeMode(volume, claim) && !isDeleting(volume);
@@ -133,7 +133,7 @@ function compareFit(a: PersistentVolume, b: PersistentVolume): number {
   );
 }
 
-/** The volume as it is once it belongs to the claim; the same object if it does already. */
+/** Returns the volume bound to the claim; the same object if already bound. */
 export function boundVolume(volume: PersistentVolume, claim: PersistentVolumeClaim): PersistentVolume {
   const { namespace, name, uid, resourceVersion } = claim.metadata;
   if (isBoundTo(volume, claim) && volume.spec.claimRef?.uid === uid) return volume;

@@ -7,13 +7,13 @@ import { deepEqual } from "../deep-equal";
 import { PatchError } from "./patch-error";
 import type { JsonObject } from "./patch-error";
 
-/** Operations of one patch, as upstream's limit. */
+/** Upstream's limit on operations per patch. */
 const OPERATIONS_MAX = 10_000;
 
-/** Bytes that copying may add to an object, as upstream's limit (`JSONPatchMaxCopyBytes`). */
+/** Upstream's limit on bytes added by copy operations (`JSONPatchMaxCopyBytes`). */
 const COPIED_MAX = 3 * 1024 * 1024;
 
-/** What one patch has done so far. */
+/** The state of a patch in progress. */
 interface Work {
   document: unknown;
   /** Objects and lists that were made for this patch, and may be changed in place. */
@@ -78,7 +78,7 @@ function pointer(text: unknown, member: string): readonly string[] {
   if (typeof text !== "string") throw new PatchError(`operation missing ${member} field`);
   if (text === "") return [];
   if (!text.includes("/")) throw new PatchError(`invalid JSON pointer: ${text}`);
-  // What stands before the first slash does not count.
+  // Ignore anything before the first slash.
   return text
     .split("/")
     .slice(1)
@@ -106,7 +106,7 @@ function read(document: unknown, path: readonly string[]): unknown {
   return at;
 }
 
-/** The index that a part names, at most `max`. */
+/** Parses a list index, which must not exceed `max`. */
 function listIndex(part: string, max: number, path: readonly string[]): number {
   if (!/^[+-]?\d+$/.test(part)) throw missing(path, `invalid index ${JSON.stringify(part)}`);
   const index = Number(part) < 0 ? Number(part) + max + 1 : Number(part);
@@ -114,7 +114,7 @@ function listIndex(part: string, max: number, path: readonly string[]): number {
   return index;
 }
 
-/** What to do at the end of a path: with the whole document, or with a parent that may be changed in place. */
+/** The operation at a path's target, for either the root document or a mutable parent. */
 interface Change {
   whole(): unknown;
   inList(list: unknown[], part: string, path: readonly string[]): void;
@@ -166,7 +166,7 @@ function edit(
 ): unknown {
   const part = path[depth];
   if (part === undefined) return how.whole();
-  // Assigning to it would do something else than to add a member.
+  // Assigning to `__proto__` would change the prototype.
   if (part === "__proto__") throw missing(path);
   const last = depth === path.length - 1;
   if (Array.isArray(node)) {

@@ -5,32 +5,32 @@
 import type { Shape, StructShape } from "../schema/shape";
 import { shapeOf } from "../schema/shapes";
 
-/** How one value merges, and what is in it. */
+/** The merge strategy of a value and its children. */
 export type MergeSchema = Shape | undefined;
 
-/** How objects of a kind merge, e.g. `("apps/v1", "Deployment")`. */
+/** Returns a kind's merge schema, e.g. for `("apps/v1", "Deployment")`. */
 export function mergeSchemaOf(apiVersion: string, kind: string): StructShape | undefined {
   return shapeOf(apiVersion, kind);
 }
 
-/** How a member of an object merges. */
+/** Returns a field's merge schema. */
 export function memberSchema(schema: MergeSchema, key: string): MergeSchema {
   if (typeof schema !== "object") return undefined;
   if ("struct" in schema) return schema.fields[key];
   return "map" in schema ? schema.map : undefined;
 }
 
-/** Whether an object is put in the place of what there was. */
+/** Whether an object has the `replace` strategy. */
 export function isReplaced(schema: MergeSchema): boolean {
   return typeof schema === "object" && !("list" in schema) && schema.replace === true;
 }
 
-/** Whether patches name all fields of an object, or of a list's items, that stay. */
+/** Whether an object or list has the `retainKeys` strategy. */
 export function retainsKeys(schema: MergeSchema): boolean {
   return typeof schema === "object" && schema.retainKeys === true;
 }
 
-/** The rules of a list: whether its items merge, by which key, and what they are. */
+/** Returns a list's merge strategy, merge key and item schema. */
 export function listSchema(schema: MergeSchema): {
   merge: boolean;
   mergeKey: string | undefined;

@@ -10,5 +10,4 @@ export class PatchError extends Error {
   }
 }
 
-/** Plain JSON objects, as patches see them. */
 export type JsonObject = Readonly<Record<string, unknown>>;

@@ -26,7 +26,7 @@ describe("applyMergePatch", () => {
     expect(applyMergePatch(frozen(target), frozen(patch))).toEqual(expected);
   });
 
-  it("keeps what does not change", () => {
+  it("preserves references to unchanged values", () => {
     const target = frozen({ a: { x: 1 }, b: { y: 2 } });
     const patched = applyMergePatch(target, { b: { y: 3 } }) as typeof target;
     expect(patched.a).toBe(target.a);
@@ -91,20 +91,20 @@ describe("applyJsonPatch", () => {
     { op: "add", path: "/no/where", value: 1 },
     { op: "add", path: "object", value: 1 },
     { op: "shake", path: "/object" },
-  ])("refuses %j", (operation) => {
+  ])("rejects %j", (operation) => {
     expect(() => applyJsonPatch(target, [operation])).toThrow(PatchError);
   });
 });
 
 describe("hostile JSON patches", () => {
-  it("do not grow an object without end by copying it into itself", () => {
+  it("cannot grow an object without bound through copy operations", () => {
     const doubling = Array.from({ length: 60 }, (_, i) => ({ op: "copy", from: "", path: `/copy${i}` }));
     expect(() => applyJsonPatch({ a: "x".repeat(100) }, doubling)).toThrow(
       /^Unable to complete the copy, the accumulated size increase of copy is \d+, exceeding the limit 3145728$/,
     );
   });
 
-  it("may have ten thousand operations, each as cheap as the others", () => {
+  it("can have 10,000 operations at constant cost each", () => {
     const add = (n: number) =>
       Array.from({ length: n }, (_, i) => ({ op: "add", path: `/data/k${i}`, value: "v" }));
     const before = frozen({ data: {} });
@@ -115,7 +115,7 @@ describe("hostile JSON patches", () => {
     );
   });
 
-  it("do not change a copy with its original, nor what they were given", () => {
+  it("do not alias copied values or mutate their input", () => {
     const value = frozen({ deep: { n: 1 } });
     const after = applyJsonPatch(frozen({ list: [{ n: 1 }] }), [
       { op: "add", path: "/a", value },
@@ -134,12 +134,12 @@ describe("hostile JSON patches", () => {
       "a JSON patch further down",
       () => applyJsonPatch({ a: {} }, [{ op: "add", path: "/a/__proto__/x", value: 1 }]),
     ],
-  ])("cannot reach prototypes by %s", (_what, attempt) => {
+  ])("cannot pollute prototypes through %s", (_what, attempt) => {
     expect(attempt).toThrow(PatchError);
     expect(({} as { x?: unknown }).x).toBeUndefined();
   });
 
-  it("cannot reach prototypes by the other patches", () => {
+  it("cannot pollute prototypes through merge patches", () => {
     const patch: unknown = JSON.parse('{"a":{"__proto__":{"x":1},"y":2}}');
     const made = [
       applyMergePatch({}, patch),
@@ -180,7 +180,7 @@ describe("applyStrategicMergePatch", () => {
     expect(next.metadata).toBe(pod.metadata);
   });
 
-  it("puts new items before those that the patch does not name", () => {
+  it("puts new items before items absent from the patch", () => {
     expect(names(patched({ spec: { containers: [{ name: "new", image: "k" }] } }).spec.containers)).toEqual([
       "new",
       "one",
@@ -205,7 +205,7 @@ describe("applyStrategicMergePatch", () => {
     expect(patched({ metadata: { $patch: "replace", name: "q" } }).metadata).toEqual({ name: "q" });
   });
 
-  it("orders lists as asked", () => {
+  it("honors $setElementOrder", () => {
     const next = patched({
       spec: {
         $setElementOrder: "ignored as it names no list",
@@ -216,7 +216,7 @@ describe("applyStrategicMergePatch", () => {
     expect(names(next.spec.containers)).toEqual(["two", "one", "three"]);
   });
 
-  it("gives what is new the place of what is gone", () => {
+  it("puts a new item in the position of a deleted one", () => {
     const before = { spec: { containers: ["one", "two", "sidecar"].map((name) => ({ name })) } };
     const patch = {
       spec: {
@@ -239,7 +239,7 @@ describe("applyStrategicMergePatch", () => {
     ).toEqual(["b"]);
   });
 
-  it("keeps only the keys that are to be retained", () => {
+  it("honors $retainKeys", () => {
     const deployment = frozen({
       spec: { strategy: { type: "RollingUpdate", rollingUpdate: { maxSurge: 1 } } },
     });
@@ -268,20 +268,20 @@ describe("applyStrategicMergePatch", () => {
     );
   });
 
-  it("drops directives and nulls from what is new", () => {
+  it("drops directives and nulls from added values", () => {
     expect(
       patched({ spec: { affinity: { $patch: "replace", nodeAffinity: null, x: 1 } } }).spec.affinity,
     ).toEqual({ x: 1 });
   });
 
-  it("replaces what is not to be merged", () => {
+  it("replaces fields with the replace strategy", () => {
     const budget = frozen({ spec: { selector: { matchLabels: { a: "1" } } } });
     const patch = { spec: { selector: { matchLabels: { b: "2" } } } };
     const schema = mergeSchemaOf("policy/v1", "PodDisruptionBudget");
     expect(applyStrategicMergePatch(budget, patch, schema)).toEqual(patch);
   });
 
-  it("keeps one source of a volume", () => {
+  it("keeps only one source per volume", () => {
     const volumes = [{ name: "v", emptyDir: {} }];
     const patch = {
       spec: { volumes: [{ name: "v", $retainKeys: ["name", "hostPath"], hostPath: { path: "/" } }] },
@@ -338,7 +338,7 @@ describe("applyStrategicMergePatch", () => {
         "[map[name:two] map[name:one]]\n",
     ],
     [[], 400, "is an object"],
-  ])("refuses %j", (patch, code, message) => {
+  ])("rejects %j", (patch, code, message) => {
     let thrown: unknown;
     try {
       patched(patch);

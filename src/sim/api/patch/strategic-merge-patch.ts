@@ -138,7 +138,7 @@ function unknownDirective(directive: unknown, patch: JsonObject): PatchError {
   return new PatchError(`unknown patch type: ${goText(directive)} in map: ${goText(patch)}`, 500);
 }
 
-/** Lists of which all items are plain values, or all are objects. */
+/** Checks that the items are either all scalars or all objects. */
 function checkItems(before: readonly unknown[], patch: readonly unknown[]): void {
   const items = [...before, ...patch];
   if (items.some((item) => Array.isArray(item)))
@@ -191,7 +191,7 @@ function noMergeKey(item: unknown, mergeKey: string): PatchError {
   return new PatchError(`map: ${goText(item)} does not contain declared merge key: ${mergeKey}`, 500);
 }
 
-/** A list field whose order the patch gives: merge the list if the patch has it, then put it in order. */
+/** Merges a list that has a `$setElementOrder` directive, then reorders it. */
 function mergeOrdered(
   result: Draft,
   patch: JsonObject,
@@ -222,12 +222,12 @@ function mergeOrdered(
   const { mergeKey } = listSchema(schema);
   const ordered = follows(merged, order, mergeKey)
     ? merged
-    : inOrder(merged, order, liveOrder(original ?? [], merged, mergeKey), mergeKey);
+    : inOrder(merged, order, orderOnServer(original ?? [], merged, mergeKey), mergeKey);
   if (original === undefined || !sameItems(ordered, original)) result.set(key, ordered);
 }
 
-/** The order on the server. New objects have the places that others left there, as upstream deletes in place. */
-function liveOrder(
+/** The server-side order. New items fill the slots of deleted ones, because upstream deletes in place. */
+function orderOnServer(
   before: readonly unknown[],
   merged: readonly unknown[],
   mergeKey: string | undefined,
@@ -251,9 +251,9 @@ function checkOrder(
     if (isRecord(item) && item[DIRECTIVE] !== undefined) continue;
     while (at < order.length && identity(order[at], mergeKey) !== identity(item, mergeKey)) at++;
     if (at < order.length) continue;
-    const [given, wanted] = [goText(patch), goText(order)];
+    const [patchText, wanted] = [goText(patch), goText(order)];
     throw new PatchError(
-      `The order in patch list:\n${given}\n doesn't match $setElementOrder list:\n${wanted}\n`,
+      `The order in patch list:\n${patchText}\n doesn't match $setElementOrder list:\n${wanted}\n`,
       500,
     );
   }
@@ -263,7 +263,7 @@ function identity(item: unknown, mergeKey: string | undefined): unknown {
   return mergeKey !== undefined && isRecord(item) ? item[mergeKey] : item;
 }
 
-/** Short lists are gone through item by item. */
+/** Lists up to this length are searched linearly. */
 const SHORT = 12;
 
 /** Fast path: whether a short list already has exactly the items of `order`, each once and in order. */
@@ -274,8 +274,8 @@ function follows(list: readonly unknown[], order: readonly unknown[], mergeKey: 
 }
 
 /**
- * Items that the patch names in the patch's order, the others in the server's; woven together so that two items that
- * the server had keep their order, and new ones come before what they cannot be compared with.
+ * Interleaves the patch's items (in patch order) with the others (in server order). Existing items keep their relative
+ * order across the two groups; otherwise new items come first.
  */
 export function inOrder(
   merged: readonly unknown[],
@@ -319,7 +319,7 @@ function omit(object: JsonObject, key: string): JsonObject {
   return rest;
 }
 
-/** A value of the patch that meets nothing to merge with: directives and nulls mean nothing there. */
+/** Strips directives and nulls from a patch value that has no merge target. */
 function withoutDirectives<T>(value: T): T {
   if (Array.isArray(value)) {
     const kept = (value as unknown[]).filter((item) => !isRecord(item) || item[DIRECTIVE] === undefined);

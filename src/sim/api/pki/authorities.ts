@@ -4,19 +4,19 @@ import type { Bytes } from "./der";
 import { keyText, newKey, type PrivateKey } from "./keys";
 import { NO_NAMES, type AltNames, type Subject } from "./names";
 
-/** Whose certificates the others are signed by. */
+/** A certificate authority. */
 export interface Authority {
   readonly name: string;
   readonly key: PrivateKey;
   readonly subject: Subject;
-  /** Its own certificate, as text. */
+  /** The CA certificate in PEM format. */
   readonly certificate: string;
 }
 
-/** Seconds from 1970 to the beginning of virtual time, when clusters are made. */
+/** The Unix time of the virtual epoch, when clusters are created. */
 export const EPOCH_SECONDS = 20_454 * 86_400;
 export const YEAR = 365 * 86_400;
-/** A certificate begins so many seconds before it is made, for clocks that are a little behind. */
+/** Seconds by which certificates are backdated, to tolerate clock skew. */
 export const BACKDATE = 300;
 
 export function makeAuthority(name: string): Authority {
@@ -39,21 +39,21 @@ export function makeAuthority(name: string): Authority {
   return { name, key, subject, certificate };
 }
 
-/** The cluster's own: who trusts it trusts the API servers. */
+/** The cluster CA, which signs the API server certificates. */
 export const KUBERNETES = makeAuthority("kubernetes");
 export const ETCD = makeAuthority("etcd-ca");
 export const CLUSTER_CA = KUBERNETES.certificate;
 
-/** A key and its certificate, as texts. */
+/** A PEM key and certificate. */
 interface Issued {
   readonly certificate: string;
   readonly key: string;
 }
 
-/** By who has signed them, for as long as it is there. Clusters have the same ones, and to write one takes a while. */
+/** Caches issued certificates per CA. Encoding is slow, and all clusters use the same ones. */
 const issued = new WeakMap<Authority, Map<string, Issued>>();
 
-/** A key and its certificate: good for a year or so many `seconds`, `since` the cluster was made or later. */
+/** Issues a key and certificate, valid for `seconds` (default one year) from `since` (default cluster creation). */
 export function issue(
   authority: Authority,
   subject: Subject,
@@ -95,7 +95,7 @@ function write(
   return { certificate, key: keyText(key) };
 }
 
-/** Eight bytes of the key: no two certificates of a cluster are for one. */
+/** Derives a serial number from eight bytes of the public key, which is unique within a cluster. */
 export function serialOf(publicKey: Bytes): string {
   return publicKey
     .slice(40, 48)

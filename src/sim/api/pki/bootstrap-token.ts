@@ -1,4 +1,4 @@
-/** The token with which a machine joins: its id, and its secret. */
+/** Matches a bootstrap token, capturing its ID and secret. */
 export const BOOTSTRAP_TOKEN = /^([a-z0-9]{6})\.([a-z0-9]{16})$/;
 
 /** kubeadm's error for a malformed token. */

@@ -18,16 +18,16 @@ export interface Certificate extends Validity {
   readonly issuer: Subject;
   readonly subject: Subject;
   readonly publicKey: Bytes;
-  /** May sign others. */
+  /** True for a CA certificate. */
   readonly isAuthority: boolean;
-  /** What the key may be used for, as requests for certificates call it: `digital signature`, `client auth`. */
+  /** Key usages by their CSR names, such as `digital signature` and `client auth`. */
   readonly usages: readonly string[];
   readonly names: AltNames;
-  /** Those of `EXTENSIONS` that whoever reads it must understand; default: `CRITICAL`. */
+  /** The `EXTENSIONS` to mark as critical. Defaults to `CRITICAL`. */
   readonly critical?: readonly string[];
 }
 
-/** Uses of a key by the number of their bit. */
+/** Key usages, indexed by bit number. */
 export const KEY_USAGES: readonly string[] = [
   "digital signature",
   "content commitment",
@@ -55,19 +55,19 @@ export const EXTENSIONS = {
   extendedKeyUsage: "2.5.29.37",
 } as const;
 
-/** What programs in Go mark so. */
+/** The extensions that Go marks as critical. */
 export const CRITICAL: readonly string[] = [EXTENSIONS.keyUsage, EXTENSIONS.constraints];
 
 const YES: Bytes = [1, 1, 255];
 const DAY = 86_400;
-/** From this year on times have four digits for it. */
+/** From this year on, times are encoded with a four-digit year. */
 const LONG_YEARS = 2050;
 
-/** The certificate as PEM, signed by whoever has the public key `signer`. */
+/** Encodes a signed certificate as PEM. `signer` is the issuer's public key. */
 export const writeCertificate = (certificate: Certificate, signer: Bytes): string =>
   pemText("CERTIFICATE", signed(certificateBody(certificate, signer), signer));
 
-/** What is signed of a certificate. */
+/** Encodes the TBSCertificate, the part that is signed. */
 export function certificateBody(certificate: Certificate, signer: Bytes): Bytes {
   const { serial, issuer, subject, notBefore, notAfter, publicKey } = certificate;
   const number = (serial.match(/../g) ?? []).map((digits) => parseInt(digits, 16));

@@ -1,17 +1,17 @@
-/** Reads ASN.1 in the encoding that `der` writes. */
+/** Parses ASN.1 DER. */
 import { TAG, type Bytes } from "./der";
 
 export interface Element {
   readonly tag: number;
   readonly content: Bytes;
-  /** With its tag and length. */
+  /** The full encoding, including tag and length. */
   readonly whole: Bytes;
 }
 
-/** The bytes are not what they ought to be. */
+/** Thrown for invalid DER. */
 export class Malformed extends Error {}
 
-/** The elements that stand one after the other. */
+/** Parses consecutive elements. */
 export function elementsIn(bytes: Bytes): Element[] {
   const found: Element[] = [];
   for (let at = 0; at < bytes.length;) {
@@ -23,7 +23,7 @@ export function elementsIn(bytes: Bytes): Element[] {
       length = digits > 4 ? NaN : 0;
       for (let i = 0; i < digits; i++) length = length * 256 + (bytes[at++] ?? NaN);
     }
-    // Also when it is no number.
+    // The negated comparison also catches NaN.
     if (!(at + length <= bytes.length)) throw new Malformed("an element is longer than what holds it");
     found.push({ tag, content: bytes.slice(at, at + length), whole: bytes.slice(start, at + length) });
     at += length;
@@ -31,7 +31,7 @@ export function elementsIn(bytes: Bytes): Element[] {
   return found;
 }
 
-/** The parts of an element that has to be of this kind. */
+/** Returns the children of an element, which must have this tag. */
 export function partsOf(element: Element | undefined, tag: number = TAG.sequence): Element[] {
   return elementsIn(contentOf(element, tag));
 }

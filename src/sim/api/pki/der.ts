@@ -15,12 +15,12 @@ export const TAG = {
   time: 0x18,
   sequence: 0x30,
   set: 0x31,
-  /** Parts that their place in a structure names; those that hold others have 0x20 more. */
+  /** Context-specific tags. Constructed ones add 0x20. */
   context: 0x80,
   parts: 0xa0,
 } as const;
 
-/** An element of any kind, of what its parts come to. */
+/** Encodes an element from its tag and concatenated content. */
 export function element(tag: number, ...parts: readonly Bytes[]): Bytes {
   const content = parts.flat();
   const size: number[] = [];
@@ -32,12 +32,12 @@ export function element(tag: number, ...parts: readonly Bytes[]): Bytes {
 export const sequence = (...parts: readonly Bytes[]): Bytes => element(TAG.sequence, ...parts);
 export const octets = (...parts: readonly Bytes[]): Bytes => element(TAG.octets, ...parts);
 export const bits = (...parts: readonly Bytes[]): Bytes => element(TAG.bits, [0], ...parts);
-/** A whole number of any length, that is not negative. */
+/** Encodes a non-negative INTEGER of any length. */
 export const integer = (...bytes: Bytes): Bytes =>
   element(TAG.integer, (bytes[0] ?? 0) > 127 ? [0, ...bytes] : bytes);
 export const NULL: Bytes = [TAG.null, 0];
 
-/** What is known by numbers, e.g. `2.5.4.3` for a common name. */
+/** Encodes an object identifier, e.g. `2.5.4.3` for the common name. */
 export function oid(text: string): Bytes {
   const [first = 0, second = 0, ...rest] = text.split(".").map(Number);
   const bytes = [first * 40 + second, ...rest].flatMap((n) => {

@@ -1,15 +1,15 @@
-/** How `cluster-info` is signed with a bootstrap token. */
+/** Signs `cluster-info` with a bootstrap token. */
 import { sha256Bytes } from "../../../shared/encoding/digests";
 import { utf8 } from "../notation/base64";
 import { encodeBase64Url } from "../notation/base64url";
 
-/** With the token's id: the key under which the signature stands. */
+/** The signature's ConfigMap key is this prefix plus the token ID. */
 export const SIGNATURE_PREFIX = "jws-kubeconfig-";
 
 const bytesAsText = (bytes: readonly number[]): string =>
   bytes.map((byte) => String.fromCharCode(byte)).join("");
 
-/** A signature (RFC 7515, HS256) without what it signs. */
+/** Computes a JWS with a detached payload (RFC 7515, HS256). */
 export function detachedSignature(content: string, id: string, secret: string): string {
   const header = encodeBase64Url(JSON.stringify({ alg: "HS256", kid: id }));
   const signed = `${header}.${encodeBase64Url(bytesAsText(utf8(content)))}`;

@@ -12,9 +12,9 @@ export type Curve = keyof typeof CURVES;
 
 export interface PrivateKey {
   readonly kind: KeyKind;
-  /** The public half, with its algorithm (SubjectPublicKeyInfo). */
+  /** The public key as SubjectPublicKeyInfo. */
   readonly publicKey: Bytes;
-  /** The private half, in its algorithm's own form (RSAPrivateKey, ECPrivateKey). */
+  /** The private key as RSAPrivateKey or ECPrivateKey. */
   readonly secret: Bytes;
 }
 
@@ -30,7 +30,7 @@ const SHA256_WITH_RSA = "1.2.840.113549.1.1.11";
 const ECDSA_WITH_SHA256 = "1.2.840.10045.4.3.2";
 const EXPONENT = integer(1, 0, 1);
 
-/** A new key; the same seed gives the same one. */
+/** Generates a key deterministically from a seed. */
 export function newKey(kind: KeyKind, seed: string): PrivateKey {
   const [, size = ""] = kind.split(":");
   return kind.startsWith("rsa") ? newRsa(Number(size), seed) : newEc(size as Curve, seed);
@@ -70,20 +70,20 @@ export function keyText({ kind, secret }: PrivateKey): string {
   return pemText("PRIVATE KEY", sequence(integer(0), sequence(oid(RSA), NULL), octets(secret)));
 }
 
-/** The algorithm with which the holder of a public key signs. */
+/** The signature algorithm for a signer's key type. */
 export const signatureAlgorithm = (signer: Bytes): Bytes =>
   isRsa(signer) ? sequence(oid(SHA256_WITH_RSA), NULL) : sequence(oid(ECDSA_WITH_SHA256));
 
 const isRsa = (publicKey: Bytes): boolean => publicKey.join().includes(oid(RSA).join());
 
-/** `body` with the signature of whoever has this public key. */
+/** Appends a signature to `body`. `signer` is the signer's public key. */
 export function signed(body: Bytes, signer: Bytes): Bytes {
   const mark = noise(`${signer.join()} ${body.join()}`, 256);
   const half = (from: number): Bytes => integer(1, ...mark.slice(from, from + 31));
   return sequence(body, signatureAlgorithm(signer), bits(isRsa(signer) ? mark : sequence(half(0), half(31))));
 }
 
-/** Bytes that follow from a text alone, and look like any others. */
+/** Generates pseudorandom bytes from a seed. */
 function noise(seed: string, length: number): number[] {
   const [a, b] = twoHashes(seed);
   return Array.from({ length }, (_, i) => {

@@ -5,7 +5,7 @@ import { element, oid, sequence, TAG, type Bytes } from "./der";
 /** A distinguished name: its parts in order, e.g. `[["O", "dev"], ["CN", "jane"]]`. */
 export type Subject = readonly (readonly [type: string, value: string])[];
 
-/** The parts that have a short name. */
+/** Attribute OIDs by short name. */
 export const PARTS: Readonly<Record<string, string>> = {
   CN: "2.5.4.3",
   SN: "2.5.4.4",
@@ -33,7 +33,7 @@ export interface AltNames {
 
 export const NO_NAMES: AltNames = { dns: [], ips: [], emails: [], uris: [] };
 
-/** The marks of the kinds of alternative names. */
+/** The ASN.1 tag for each type of alternative name. */
 export const ALT_TAGS = { emails: 0x81, dns: 0x82, uris: 0x86, ips: 0x87 } as const;
 
 export function encodeSubject(subject: Subject): Bytes {

@@ -3,7 +3,7 @@ import { md5 } from "../../../shared/encoding/digests";
 import { encodeBase64, utf8 } from "../notation/base64";
 import { apr1, bySha, isLetIn } from "./passwords";
 
-it("hashes as openssl does", () => {
+it("matches openssl's hashes", () => {
   expect(md5(utf8("abc".repeat(30)))).toBe("daa54284568d250dde2cc8578c2e116a");
   expect(apr1("bar", "OFG3Xybp")).toBe("$apr1$OFG3Xybp$ckL0FHDAkoXYIlH9.cysT0");
   expect(bySha("bar")).toBe("{SHA}Ys23Ag/5IOWqZCw9QGaVDdHwH00=");
@@ -14,6 +14,6 @@ it.each([
   ["foo:baz", false],
   ["other:bar", false],
   ["", false],
-])("lets %j in: %s", (given, isIn) => {
-  expect(isLetIn(`a:b\nfoo:${apr1("bar", "x")}\n`, `Basic ${encodeBase64(given)}`)).toBe(isIn);
+])("authenticates %j: %s", (credentials, isIn) => {
+  expect(isLetIn(`a:b\nfoo:${apr1("bar", "x")}\n`, `Basic ${encodeBase64(credentials)}`)).toBe(isIn);
 });

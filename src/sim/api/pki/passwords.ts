@@ -5,10 +5,10 @@ import { decodeBase64, encodeBytes, utf8 } from "../notation/base64";
 
 export const SALT_LETTERS = "./0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
 const MAGIC = "$apr1$";
-/** Which bytes of the sum make each four letters. */
+/** The digest byte indexes for each group of four output characters. */
 const GROUPS = [[0, 6, 12], [1, 7, 13], [2, 8, 14], [3, 9, 15], [4, 10, 5], [11]];
 
-/** Apache's way of MD5. */
+/** Apache's MD5-based password hash. */
 export function apr1(password: string, salt: string): string {
   const [word, grain] = [utf8(password.slice(0, 255)), utf8(salt)];
   const other = md5Bytes([...word, ...grain, ...word]);
@@ -27,16 +27,16 @@ export function apr1(password: string, salt: string): string {
 export const bySha = (password: string): string =>
   `{SHA}${encodeBytes((sha1(utf8(password)).match(/../g) ?? []).map((pair) => Number.parseInt(pair, 16)))}`;
 
-/** Of `SALT$PASSWORD`. It is slow on purpose, and whoever is let in shows the same again and again. */
+/** Memoized by `SALT$PASSWORD`, because the hash is deliberately slow and clients resend their credentials. */
 const knownApr1 = memoize(256, (both: string): string => {
   const at = both.indexOf("$");
   return apr1(both.slice(at + 1), both.slice(0, at));
 });
 
-/** Does the header `Authorization` name somebody of these lines, with the right password? */
+/** Checks a Basic `Authorization` header against htpasswd lines. */
 export function isLetIn(lines: string, authorization = ""): boolean {
-  const given = decodeBase64(/^Basic (.+)$/i.exec(authorization)?.[1] ?? "") ?? "";
-  const [, user, password = ""] = /^([^:]+):(.*)$/s.exec(given) ?? [];
+  const credentials = decodeBase64(/^Basic (.+)$/i.exec(authorization)?.[1] ?? "") ?? "";
+  const [, user, password = ""] = /^([^:]+):(.*)$/s.exec(credentials) ?? [];
   const hash = lines
     .split("\n")
     .map((line) => line.trim().split(":"))

@@ -25,7 +25,7 @@ yDUoj/FaKiyr
 
 describe("keys", () => {
   it.each<KeyKind>(["rsa:2048", "rsa:4096", "ec:prime256v1", "ec:secp384r1"])(
-    "%s: the same seed gives the same, and its text is read again",
+    "%s keys are deterministic and round-trip through PEM",
     (kind) => {
       const key = newKey(kind, "seed");
       expect(newKey(kind, "seed")).toEqual(key);
@@ -35,13 +35,13 @@ describe("keys", () => {
   );
 
   it.each(["", "no key", "-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n"])(
-    "%j is none",
+    "rejects %j",
     (text) => expect(readKey(text)).toBeUndefined(),
   );
 });
 
 describe("requests", () => {
-  it("reads what real tools write", () => {
+  it("parses a request from openssl", () => {
     const request = readRequest(`Some words before it\n${REAL}`);
     expect(subjectText(request?.subject ?? [])).toBe(
       "C = DE, O = dev, O = ops, CN = jane, emailAddress = j@x.org",
@@ -54,7 +54,7 @@ describe("requests", () => {
     });
   });
 
-  it("reads its own", () => {
+  it("round-trips a generated request", () => {
     const key = newKey("rsa:2048", "jane");
     const subject = parseSubject("/O=a\\/b/CN=Jäne") ?? [];
     const names = { ...NO_NAMES, dns: ["x.svc"], ips: ["10.0.0.1", "fd00:0:0:0:0:0:0:1"] };
@@ -69,7 +69,7 @@ describe("requests", () => {
     });
   });
 
-  it("finds none in a text that was cut off or changed", () => {
+  it("rejects a truncated or corrupted request", () => {
     expect(readRequest(REAL.slice(0, 200))).toBeUndefined();
     expect(readRequest(REAL.replace("MIIB", "MIIA"))).toBeUndefined();
     expect(readRequest(REAL.replaceAll("CERTIFICATE REQUEST", "CERTIFICATE"))).toBeUndefined();
@@ -77,7 +77,7 @@ describe("requests", () => {
 });
 
 describe("certificates", () => {
-  it("are read as they were written", () => {
+  it("round-trip through PEM", () => {
     const key = newKey("ec:prime256v1", "x");
     const certificate = {
       serial: "0a1b",
@@ -97,7 +97,7 @@ describe("certificates", () => {
     expect(isSignedBy(text, key.publicKey)).toBe(false);
   });
 
-  it("say who holds them, and which authority says so", () => {
+  it("identify their subject and issuing CA", () => {
     const jane = issue(KUBERNETES, [
       ["O", "dev"],
       ["O", "ops"],
@@ -111,7 +111,7 @@ describe("certificates", () => {
     expect(holderOf("x")).toBeUndefined();
   });
 
-  it("are written once for each holder, authority, use and name", () => {
+  it("are cached by subject, CA, usage and alternative names", () => {
     const subject = [["CN", "node"]] as const;
     const dns = { ...NO_NAMES, dns: ["node.example"] };
     const all = [
@@ -124,7 +124,7 @@ describe("certificates", () => {
     expect(issue(KUBERNETES, subject, ["server auth"], { ...dns })).toBe(all[3]);
   });
 
-  it("are kept as long as their authority, so that those of one run of Helm do not pile up", () => {
+  it("are cached per CA instance, so that Helm runs do not leak them", () => {
     const [first, second] = [makeAuthority("a/1"), makeAuthority("a/1")];
     const made = issue(first, [["CN", "a"]]);
     expect(issue(first, [["CN", "a"]])).toBe(made);

@@ -48,7 +48,7 @@ function usagesIn(extensions: ReadonlyMap<string, Bytes>): string[] {
   ];
 }
 
-/** Whether the certificate bears the signature of whoever has this public key. */
+/** Verifies a certificate's signature against a public key. */
 export function isSignedBy(text: string, signer: Bytes): boolean {
   const found = findBlock(text, "CERTIFICATE");
   if (found === undefined) return false;

@@ -18,7 +18,7 @@ export function decodeSubject(element: Element | undefined): Subject {
 
 const textOf = (bytes: Bytes): string => fromUtf8(bytes) ?? String.fromCharCode(...bytes);
 
-/** Alternative names, from the bytes of the extension that has them. */
+/** Decodes the subjectAltName extension. */
 export function decodeAltNames(bytes: Bytes): AltNames {
   const found = partsOf(elementsIn(bytes)[0]);
   const ofKind = (kind: keyof typeof ALT_TAGS, read: (content: Bytes) => string): string[] =>
@@ -45,7 +45,7 @@ function addressText(bytes: Bytes): string {
 export const subjectText = (subject: Subject): string =>
   subject.map(([type, value]) => `${type} = ${value}`).join(", ");
 
-/** The subject behind `/O=dev/CN=jane`; undefined if it is written in another way, or has a part that nobody knows. */
+/** Parses a subject such as `/O=dev/CN=jane`; undefined if it is malformed or has an unknown attribute. */
 export function parseSubject(text: string): Subject | undefined {
   if (!text.startsWith("/")) return undefined;
   const subject: [string, string][] = [];

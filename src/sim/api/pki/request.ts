@@ -10,7 +10,7 @@ import { readBlock } from "./read-pem";
 
 export interface CertificateRequest {
   readonly subject: Subject;
-  /** With its algorithm (SubjectPublicKeyInfo). */
+  /** Encoded as SubjectPublicKeyInfo. */
   readonly publicKey: Bytes;
   readonly names: AltNames;
 }
@@ -34,8 +34,8 @@ export function readRequest(text: string): CertificateRequest | undefined {
   return readBlock(text, LABELS, (bytes) => {
     const [body] = partsOf(elementsIn(bytes)[0]);
     const [, subject, publicKey, attributes] = partsOf(body);
-    const asked = attributes === undefined ? [] : partsOf(attributes, TAG.parts).map((a) => partsOf(a));
-    const extensions = asked
+    const requested = attributes === undefined ? [] : partsOf(attributes, TAG.parts).map((a) => partsOf(a));
+    const extensions = requested
       .filter(([id]) => oidOf(id) === EXTENSION_REQUEST)
       .flatMap(([, set]) => partsOf(partsOf(set, TAG.set)[0]).map((extension) => partsOf(extension)));
     const named = extensions.find(([id]) => oidOf(id) === EXTENSIONS.altNames);

@@ -7,10 +7,10 @@ import { FNV_PRIME, FNV_START, hex8 } from "../../../shared/encoding/hash";
 import { decodeBase64Url, encodeBase64Url } from "../notation/base64url";
 
 const HEADER = encodeBase64Url('{"alg":"HS256","kid":"cluster"}');
-/** Before a token for somebody whose clock is ahead of the cluster's by so many seconds. */
+/** The header of a token for a client whose clock is offset from the cluster's, in seconds. */
 const AHEAD = /^\{"alg":"HS256","kid":"cluster","ahead":(-?\d+)\}$/;
 
-/** The key of the cluster with a seed. */
+/** Derives the cluster's signing key from its seed. */
 export const clusterKey = (seed: number): string => `cluster-${seed}`;
 
 export interface TokenKeys {
@@ -28,12 +28,12 @@ export function signClaims(key: string, claims: object): string {
   return `${body}.${signature(key, body)}`;
 }
 
-/** A token whose times are by a clock that is so many seconds ahead. It is good for the cluster as it was. */
+/** Shifts a token's timestamps by `ahead` seconds, without affecting its validity in the cluster. */
 export function tokenFor(ahead: number, token: string): string {
   const [header, claims = "", mark = ""] = token.split(".");
   if (header !== HEADER) return token;
-  const told = encodeBase64Url(`{"alg":"HS256","kid":"cluster","ahead":${ahead}}`);
-  return `${told}.${movedClaims(claims, ahead)}.${mark}`;
+  const shiftedHeader = encodeBase64Url(`{"alg":"HS256","kid":"cluster","ahead":${ahead}}`);
+  return `${shiftedHeader}.${movedClaims(claims, ahead)}.${mark}`;
 }
 
 function asIssued(token: string): string {
@@ -48,8 +48,8 @@ function movedClaims(claims: string, seconds: number): string {
 }
 
 /** A token's claims; undefined if it was not signed with the key. */
-export function readClaims(key: string, given: string): unknown {
-  const token = asIssued(given);
+export function readClaims(key: string, presented: string): unknown {
+  const token = asIssued(presented);
   const dot = token.lastIndexOf(".");
   const body = token.slice(0, dot);
   if (dot < 0 || !body.startsWith(`${HEADER}.`) || token.slice(dot + 1) !== signature(key, body))

@@ -9,7 +9,7 @@ import { TAG, type Bytes } from "./der";
 import { elementsIn, Malformed, partsOf, type Element } from "./der-reader";
 import { readBlock } from "./read-pem";
 
-/** Of those that kubeadm has made with the cluster. */
+/** The validity period of kubeadm's initial certificates. */
 export const FIRST_YEAR: Validity = { notBefore: EPOCH_SECONDS - BACKDATE, notAfter: EPOCH_SECONDS + YEAR };
 
 /** The TBSCertificate fields, starting at the serial number. */
@@ -37,7 +37,7 @@ function secondsOf({ tag, content }: Element): number {
 export const readValidity = (text: string): Validity | undefined =>
   readBlock(text, ["CERTIFICATE"], (bytes) => validityIn(fieldsOf(bytes)[3]));
 
-/** Of the certificate in a component's kubeconfig. The file is a text only when somebody has written it. */
+/** The validity of a kubeconfig's client certificate. The file is a string only if it has been rewritten. */
 export function clientValidity(kubeconfig: unknown): Validity {
   const data = typeof kubeconfig === "string" && /client-certificate-data: (\S+)/.exec(kubeconfig)?.[1];
   return readValidity(decodeBase64(data || "") ?? "") ?? FIRST_YEAR;
@@ -46,7 +46,7 @@ export function clientValidity(kubeconfig: unknown): Validity {
 /** Seconds since 1970 as virtual time. */
 export const fromUnix = (seconds: number): number => (seconds - EPOCH_SECONDS) * 1_000_000;
 
-/** Why it is not good at this time; undefined: it is. */
+/** Returns an error if the time is outside the validity period. */
 export function validityError(
   { notBefore = -Infinity, notAfter = Infinity }: Partial<Validity>,
   now: number,
@@ -57,7 +57,7 @@ export function validityError(
   return `x509: certificate has expired or is not yet valid: current time ${formatTime(now)} is ${limit}`;
 }
 
-/** What a client has against the dates of a server's certificate, by its own clock. */
+/** Verifies a server certificate's validity period against the client's clock. */
 export function verifyDates(certificate: unknown, client: { readonly wallTime: number }): string | undefined {
   if (certificate === undefined) return undefined;
   const why = validityError(certificateFor(certificate), client.wallTime);

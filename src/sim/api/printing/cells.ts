@@ -24,7 +24,7 @@ export function labelsCell(labels: Labels | undefined): string {
   return empty ? NONE : compileLabelMap(labels).toString();
 }
 
-/** The columns CONTAINERS and IMAGES of what has a pod template. */
+/** The CONTAINERS and IMAGES columns for a kind with a pod template. */
 export function containerColumns<T extends ApiObject>(
   template: (obj: T) => PodTemplateSpec | undefined,
   wide: boolean,
@@ -54,7 +54,7 @@ export function templateColumns<T extends ApiObject>(
   ];
 }
 
-/** The same of what has them in its spec. */
+/** `templateColumns` for a kind with `spec.template` and `spec.selector`. */
 export function workloadColumns<
   T extends ApiObject & { spec: { template?: PodTemplateSpec; selector?: LabelSelector } },
 >(): Column<T>[] {
@@ -64,7 +64,6 @@ export function workloadColumns<
   );
 }
 
-/** Bytes, counts and the like: an integer column. */
 export function integerColumn<T extends ApiObject>(
   name: string,
   cell: (obj: T) => number | undefined,

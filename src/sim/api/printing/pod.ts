@@ -26,7 +26,7 @@ interface Tally {
 
 const summaries = new WeakMap<Pod, PodSummary>();
 
-/** The summary of a pod, remembered for each version of it. */
+/** Summarizes a pod. Memoized per object version. */
 export function podSummary(pod: Pod): PodSummary {
   const known = summaries.get(pod);
   if (known !== undefined) return known;
@@ -62,7 +62,7 @@ function countRestarts(container: ContainerStatus, tally: Tally): void {
   if (Number.isNaN(tally.lastRestart) || at > tally.lastRestart) tally.lastRestart = at;
 }
 
-/** Goes through the init containers; true if one of them still stands before the main containers. */
+/** Tallies the init containers. Returns true if the pod is still initializing. */
 function tallyInit(pod: Pod, sidecars: ReadonlySet<string>, tally: Tally): boolean {
   const list = pod.status.initContainerStatuses ?? [];
   for (const [i, container] of list.entries()) {

@@ -49,7 +49,7 @@ it.each([
   expect(headings(resource)).toBe(expected);
 });
 
-it("tells a node's architecture with its kernel, and the default class by its name", () => {
+it("prints a node's architecture with its kernel, and marks the default class", () => {
   const nodeInfo = { kernelVersion: "6.8.0", architecture: "arm64" };
   expect(row("nodes", { spec: {}, status: { nodeInfo } })["Kernel-Version"]).toBe("6.8.0 (arm64)");
   const annotations = { "ingressclass.kubernetes.io/is-default-class": "true" };
@@ -62,7 +62,7 @@ it.each([
   [{}, "pending"],
   [{ allocation: {} }, "allocated"],
   [{ allocation: {}, reservedFor: [{}] }, "allocated,reserved"],
-])("sums up a claim of devices: %j", (status, state) => {
+])("prints the state of a ResourceClaim: %j", (status, state) => {
   expect(row("resourceclaims", { status })["State"]).toBe(state);
 });
 
@@ -120,7 +120,7 @@ describe("pods", () => {
       "0/2",
     ],
     [
-      "half done and ready",
+      "partly completed and ready",
       {
         phase: "Running",
         conditions: ready,
@@ -131,7 +131,7 @@ describe("pods", () => {
       "1/2",
     ],
     [
-      "half done",
+      "partly completed",
       {
         phase: "Running",
         containerStatuses: [ended("a", { exitCode: 0, reason: "Completed" }), running("b")],
@@ -148,7 +148,7 @@ describe("pods", () => {
       "Terminating",
       "2/2",
     ],
-    ["deleted after its end", { phase: "Succeeded" }, { deletionTimestamp: "t" }, "Succeeded", "0/2"],
+    ["deleted after completion", { phase: "Succeeded" }, { deletionTimestamp: "t" }, "Succeeded", "0/2"],
     ["lost", { phase: "Running", reason: "NodeLost" }, { deletionTimestamp: "t" }, "Unknown", "0/2"],
     [
       "gated",
@@ -192,7 +192,7 @@ describe("pods", () => {
     expect(row("pods", { spec, status })).toMatchObject({ Ready: "3/3", Restarts: "3", Status: "Running" });
   });
 
-  it("says when it was restarted last", () => {
+  it("prints the time since the last restart", () => {
     const lastState = { terminated: { exitCode: 1, finishedAt: "2026-01-01T00:59:35Z" } };
     const containerStatuses = [running("a", { restartCount: 3, lastState }), running("b")];
     const cells = row("pods", {
@@ -209,7 +209,7 @@ describe("pods", () => {
 });
 
 describe("other kinds", () => {
-  it("shows what the cluster believes of a node", () => {
+  it("prints a node's status", () => {
     const node = (status: string | undefined, spec: object = {}): unknown =>
       row("nodes", { spec, status: { conditions: status === undefined ? [] : [{ type: "Ready", status }] } })[
         "Status"

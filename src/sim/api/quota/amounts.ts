@@ -1,6 +1,4 @@
-/**
- * Lists of quantities by name, and sums of them (apiserver `pkg/quota/v1/resources.go`).
- */
+/** Arithmetic on resource lists (apiserver `pkg/quota/v1/resources.go`). */
 import { compareText } from "../../../shared/text/compare";
 import { compareQuantities, sumQuantities } from "../notation/quantity";
 
@@ -14,14 +12,14 @@ export function addAmounts(a: Amounts, b: Amounts): Record<string, string> {
   return made;
 }
 
-/** `a` less `b`, by name. */
+/** Returns `a` minus `b` for each resource. */
 export function subtractAmounts(a: Amounts, b: Amounts): Record<string, string> {
   const made: Record<string, string> = { ...a };
   for (const [name, amount] of Object.entries(b)) made[name] = sumQuantities(made[name] ?? ZERO, amount, -1);
   return made;
 }
 
-/** The more of both, by name. */
+/** Returns the maximum for each resource. */
 export function maxAmounts(a: Amounts, b: Amounts): Record<string, string> {
   const made: Record<string, string> = { ...a };
   for (const [name, amount] of Object.entries(b)) {
@@ -31,7 +29,7 @@ export function maxAmounts(a: Amounts, b: Amounts): Record<string, string> {
   return made;
 }
 
-/** Only what `names` has. */
+/** Keeps only the named resources. */
 export function pickAmounts(amounts: Amounts, names: readonly string[]): Record<string, string> {
   const made: Record<string, string> = {};
   for (const name of names) {
@@ -41,7 +39,7 @@ export function pickAmounts(amounts: Amounts, names: readonly string[]): Record<
   return made;
 }
 
-/** `cpu=1,pods=2`, by the alphabet. */
+/** Formats as `cpu=1,pods=2`, sorted by name. */
 export function amountsText(amounts: Amounts): string {
   const names = Object.keys(amounts).sort(compareText);
   return names.map((name) => `${name}=${amounts[name]}`).join(",");

@@ -11,7 +11,7 @@ import type { ResourceDefinition } from "../resource";
 import type { ApiObject, PersistentVolumeClaim, Pod, PodSpec, ResourceQuota, Service } from "../types";
 import { addAmounts, maxAmounts, type Amounts } from "./amounts";
 
-/** Kinds that quotas know by their bare names as well. */
+/** Resources that can also be counted without the `count/` prefix. */
 const BARE = new Set([
   "configmaps",
   "persistentvolumeclaims",
@@ -28,7 +28,7 @@ export function countName({ group, resource }: Pick<ResourceDefinition, "group" 
   return group === "" ? `count/${resource}` : `count/${resource}.${group}`;
 }
 
-/** All that an object uses, under all names that a quota may give it. `nowUs`: also heeds what time has ended. */
+/** An object's usage under every quota resource name. With `nowUs`, expired grace periods are considered. */
 export function usageOf(def: ResourceDefinition, object: ApiObject, nowUs = -Infinity): Amounts {
   const usage: Record<string, string> = { [countName(def)]: ONE };
   if (def === pods)
@@ -48,7 +48,7 @@ function isOverdue({ metadata }: ApiObject, nowUs: number): boolean {
   return nowUs > parseTime(deletionTimestamp) + deletionGracePeriodSeconds * 1_000_000;
 }
 
-/** Pods that have ended use nothing but their place in etcd. */
+/** Usage of a non-terminal pod. Terminal pods count only toward the object count. */
 function podUsage(pod: Pod): Record<string, string> {
   const usage: Record<string, string> = { pods: ONE };
   const spec = effectiveSpec(pod);
@@ -66,7 +66,7 @@ function podUsage(pod: Pod): Record<string, string> {
   return usage;
 }
 
-/** Requests and limits of a whole pod: its containers together, or its hungriest init container. */
+/** A pod's total requests and limits: the sum of its containers, or its largest init container if greater. */
 export function podAmounts(spec: PodSpec): { readonly requests: Amounts; readonly limits: Amounts } {
   return { requests: totalOf(spec, "requests"), limits: totalOf(spec, "limits") };
 }
@@ -118,7 +118,7 @@ interface Term {
   readonly values?: readonly string[];
 }
 
-/** Whether a quota is about an object: all of its scopes have to be. Only pods are in scopes. */
+/** Whether an object matches all of a quota's scopes. Only pods can match a scope. */
 export function isInScope(quota: ResourceQuota, def: ResourceDefinition, object: ApiObject): boolean {
   const terms: Term[] = [
     ...(quota.spec.scopes ?? []).map((scopeName) => ({ scopeName, operator: "Exists" })),

@@ -17,7 +17,7 @@ const MIGRATABLE_KINDS: readonly ResourceDefinition[] = [
 
 const byKind = new Map(MIGRATABLE_KINDS.map((def) => [def.kind, def]));
 
-/** What was served in the group `extensions` before it had one of its own. */
+/** Kinds formerly served in the `extensions` group. */
 const ONCE_EXTENSIONS: ReadonlySet<string> = new Set([
   "DaemonSet",
   "Deployment",

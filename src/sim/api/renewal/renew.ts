@@ -7,7 +7,7 @@ import { findMigratableKind } from "./kinds";
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** An object as somebody would write it today; undefined: nobody has that kind. */
+/** Converts an object to the current API version; undefined for unknown kinds. */
 export function modern(object: Fields): Fields | undefined {
   const def = findMigratableKind(object["apiVersion"], String(object["kind"]));
   const shape = def && shapeOf(def.apiVersion, def.kind);
@@ -20,13 +20,13 @@ export function modern(object: Fields): Fields | undefined {
 /** Fields that are regenerated for each object, or that the source cluster set. */
 const RENEWED: ReadonlySet<string> = new Set(["apiVersion", "kind", "status"]);
 
-/** Controllers find what is named by the version that has it today. */
+/** Updates a reference to the current apiVersion, so that controllers can resolve it. */
 export function renewedRef(ref: Fields): Fields {
   const def = findMigratableKind(ref["apiVersion"], String(ref["kind"]));
   return def === undefined ? ref : { ...ref, apiVersion: def.apiVersion };
 }
 
-/** What older versions wrote in another way. */
+/** Converts the fields whose format has changed since older versions. */
 export function renewed({ kind }: ResourceDefinition, { apiVersion, spec }: Fields): Fields {
   if (!isRecord(spec) || typeof apiVersion !== "string") return {};
   if (kind === "Ingress" && apiVersion.endsWith("beta1")) return { spec: newIngress(spec) };

@@ -17,7 +17,7 @@ export interface FieldRequirement {
 export interface FieldSelector {
   matches(obj: ApiObject): boolean;
   readonly empty: boolean;
-  /** The value that the selector demands of a field, if it does: for dispatch and single-key reads. */
+  /** The exact value required of a field, if any. Used for watch dispatch and single-key reads. */
   exact(field: string): string | undefined;
   readonly requirements: readonly FieldRequirement[];
 }
@@ -51,7 +51,7 @@ export function compileFieldSelector(resource: ResourceDefinition, text: string)
   };
 }
 
-/** Upstream words it in two ways: kinds with selectable fields of their own, and kinds with the common ones. */
+/** Upstream's message depends on whether the kind has its own selectable fields. */
 function unsupported(resource: ResourceDefinition, field: string): string {
   const common =
     resource.custom === undefined && resource.fieldNames.every((name) => name.startsWith("metadata."));
@@ -88,13 +88,13 @@ function parseTerm(term: string): FieldRequirement {
   throw new SelectorError(`invalid selector: '${term}'; can't understand '${term}'`);
 }
 
-/** `\\`, `\,` and `\=` stand for the character itself, and none of them may stand there alone. */
+/** Unescapes `\\`, `\,` and `\=`. These characters are invalid unescaped. */
 function unescapeValue(text: string): string {
   if (!/[\\=]/u.test(text)) return text;
   let made = "";
   for (let i = 0; i < text.length; i++) {
     const c = text[i]!;
-    // Upstream prints the number of the character.
+    // Upstream prints the character code.
     if (c === "=") throw new SelectorError("invalid field selector: unescaped character in value: 61");
     if (c !== "\\") {
       made += c;

@@ -12,7 +12,7 @@ describe("queryOf", () => {
     expect(queryOf(text)).toEqual(repeated === undefined ? { query } : { query, repeated });
   });
 
-  it("is not confused by a parameter called __proto__", () => {
+  it("handles a parameter named __proto__", () => {
     expect(queryOf("__proto__=a&__proto__=b").query["toString"]).toBe({}.toString);
   });
 });

@@ -24,7 +24,7 @@ export interface ApiRequest {
   readonly headers: Readonly<Record<string, string>>;
   /** Parsed body; undefined for none. */
   readonly body: unknown;
-  /** Paths of the fields that the text of the body had twice, as `spec.replicas`; parsing keeps the last of each. */
+  /** Paths of duplicate fields in the body, such as `spec.replicas`. Parsing keeps the last value. */
   readonly duplicateFields?: readonly string[];
 }
 
@@ -35,7 +35,7 @@ export interface ApiResponse {
   readonly body: unknown;
 }
 
-/** What a watch stream carries after a response of 200. */
+/** An item in a watch stream. */
 export interface WatchEvent<T = unknown> {
   readonly type: "ADDED" | "MODIFIED" | "DELETED" | "BOOKMARK" | "ERROR";
   readonly object: T;
@@ -103,32 +103,32 @@ function decode(text: string): string {
 export interface ClientCertificate extends Partial<Validity> {
   readonly commonName: string;
   readonly organizations: readonly string[];
-  /** The name of the authority that signed it; `""`: none that is known. */
+  /** The name of the signing CA; empty if unknown. */
   readonly authority?: string;
 }
 
-/** What a server proves to be with its certificate (the connection's `certificate`). */
+/** A TLS serving certificate (the connection's `certificate`). */
 export interface ServerCertificate extends Partial<Validity> {
-  /** The text of the authority that signed it. */
+  /** The signing CA's certificate. */
   readonly issuer: string;
-  /** Names and addresses that it is good for; `*.example.com` for all of one more label. */
+  /** Subject alternative names. `*.example.com` matches one additional label. */
   readonly names: readonly string[];
-  /** Whom it names, and who signed it, as clients show it. */
+  /** The subject and issuer, formatted for display. */
   readonly subject?: string;
   readonly issuedBy?: string;
-  /** Its own text, for who looks at that. */
+  /** Returns the PEM encoding on demand. */
   readonly text?: () => string | undefined;
-  /** Its server speaks TLS 1.3 alone. */
+  /** The server accepts only TLS 1.3. */
   readonly refusesOldTls?: boolean;
-  /** Its server takes plain HTTP on the same port, and sends that on to HTTPS. */
+  /** The server redirects plain HTTP on the same port to HTTPS. */
   readonly redirectsPlain?: boolean;
-  /** Has one of the authorities in a text signed it? Default: the text has the issuer's. */
+  /** Whether a CA bundle trusts this certificate. By default, the bundle must contain `issuer`. */
   readonly isTrustedBy?: (authorities: string) => boolean;
   /** Selects a different certificate by SNI name. */
   readonly named?: (name: string) => ServerCertificate;
 }
 
-/** What components prove to be that have made their certificate themselves, as kubeadm has them do. */
+/** The self-signed certificate that components use in a kubeadm cluster. */
 export const SELF_SIGNED: ServerCertificate = {
   issuer: "localhost-ca",
   names: ["localhost", "127.0.0.1"],
@@ -148,7 +148,7 @@ export function isGoodFor({ names }: ServerCertificate, host: string): boolean {
 }
 
 /** Whether a message is an HTTP request or response. */
-export const isHttp = (said: unknown): boolean => isRecord(said) && isRecord(said["headers"]);
+export const isHttp = (message: unknown): boolean => isRecord(message) && isRecord(message["headers"]);
 
 interface Arrival {
   readonly request: unknown;

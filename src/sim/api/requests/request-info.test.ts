@@ -60,7 +60,7 @@ describe("parseRequestInfo", () => {
     expect(query).toEqual({ labelSelector: "a in (b,c)", limit: "5", x: "", bad: "%zz" });
   });
 
-  it("does not let one request's name leak into another by the cache", () => {
+  it("does not leak a name between requests through the cache", () => {
     parseRequestInfo("GET", "/api/v1/configmaps?fieldSelector=metadata.name=x");
     expect(parseRequestInfo("GET", "/api/v1/configmaps").name).toBe("");
   });

@@ -8,13 +8,13 @@ import { parseFieldRequirements } from "./field-selector";
 import { queryOf } from "./http";
 import { SelectorError } from "./selector";
 
-/** The part of a request's target that the path alone gives. */
+/** The request attributes derived from the path alone. */
 export interface ResourcePath {
   /** False for `/version`, `/healthz`, `/apis` and other paths that name no resource. */
   readonly isResource: boolean;
   /** The path without its query, decoded. */
   readonly path: string;
-  /** The verb of old paths that state it, such as `/api/v1/watch/pods`; else `""`. */
+  /** The verb in legacy paths such as `/api/v1/watch/pods`; otherwise empty. */
   readonly statedVerb: string;
   readonly group: string;
   readonly version: string;
@@ -24,7 +24,7 @@ export interface ResourcePath {
   /** `""` for collections. */
   readonly name: string;
   readonly subresource: string;
-  /** The same for all paths that differ in nothing but the name of their object. */
+  /** A cache key shared by paths that differ only in the object name. */
   readonly collection: string;
 }
 
@@ -33,7 +33,7 @@ export interface RequestInfo extends ResourcePath {
   readonly verb: Verb | string;
   /** Same as `name`, unless that came from a field selector. */
   readonly nameInPath: string;
-  /** The query, decoded; of repeated keys the last one. */
+  /** The decoded query. For repeated keys, the last value wins. */
   readonly query: Readonly<Record<string, string>>;
 }
 
@@ -46,7 +46,7 @@ export function parseRequestInfo(method: string, target: string): RequestInfo {
   return requestInfoOf(method, target.slice(0, mark), queryOf(target.slice(mark + 1)).query);
 }
 
-/** The same for a path without its query, and the query decoded. */
+/** Like `parseRequestInfo`, for an already decoded query. */
 export function requestInfoOf(
   method: string,
   target: string,
@@ -113,7 +113,7 @@ function verbOf(
   }
 }
 
-/** A boolean of a query: present and neither `false` nor `0`. */
+/** A query parameter is true if present and neither `false` nor `0`. */
 export function isTrue(value: string | undefined): boolean {
   return value !== undefined && value !== "0" && value.toLowerCase() !== "false";
 }
@@ -173,7 +173,7 @@ function parsePathUncached(target: string): ResourcePath {
   };
 }
 
-/** Slashes around a path mean nothing; a double one within it is an empty name. */
+/** Splits a path, ignoring leading and trailing slashes. A double slash yields an empty segment. */
 function segmentsOf(path: string): string[] {
   const parts = path.split("/");
   let [from, to] = [0, parts.length];

@@ -48,11 +48,11 @@ describe("parseLabelSelector", () => {
     ["-a=x", "Invalid value"],
     ["a=-x", "Invalid value"],
     ["a>b", "the value must be an integer"],
-  ])("refuses %j", (text, message) => {
+  ])("rejects %j", (text, message) => {
     expect(() => parseLabelSelector(text)).toThrow(message);
   });
 
-  it("has a canonical text", () => {
+  it("has a canonical string form", () => {
     expect(parseLabelSelector("z=1,a in (c,b),!m").toString()).toBe("a in (b,c),!m,z=1");
   });
 });
@@ -64,7 +64,7 @@ describe("compileLabelSelector", () => {
     expect(compileLabelMap({}).matches(web)).toBe(false);
   });
 
-  it("demands labels and expressions", () => {
+  it("requires both matchLabels and matchExpressions", () => {
     const selector = compileLabelSelector({
       matchLabels: { app: "web" },
       matchExpressions: [
@@ -77,7 +77,7 @@ describe("compileLabelSelector", () => {
     expect(selector.toString()).toBe("app=web,!gone,tier in (front)");
   });
 
-  it("refuses unknown operators", () => {
+  it("rejects unknown operators", () => {
     expect(() => compileLabelSelector({ matchExpressions: [{ key: "a", operator: "Gt" }] })).toThrow(
       '"Gt" is not a valid label selector operator',
     );
@@ -104,13 +104,13 @@ describe("compileFieldSelector", () => {
     expect(compileFieldSelector(pods, text).matches(pod)).toBe(expected);
   });
 
-  it("knows which value a field must have", () => {
+  it("returns the exact value required of a field", () => {
     const selector = compileFieldSelector(pods, "spec.nodeName=w,status.phase!=Failed");
     expect(selector.exact("spec.nodeName")).toBe("w");
     expect(selector.exact("status.phase")).toBeUndefined();
   });
 
-  it("refuses fields that a kind does not offer", () => {
+  it("rejects unsupported fields", () => {
     expect(() => compileFieldSelector(pods, "spec.image=x")).toThrow("field label not supported: spec.image");
     expect(() => compileFieldSelector(configMaps, "data=x")).toThrow("is not a known field selector");
     expect(() => compileFieldSelector(pods, "nonsense")).toThrow("invalid selector");

@@ -55,10 +55,10 @@ class RequirementList implements Selector {
 /** Matches every object. */
 const EVERYTHING: Selector = new RequirementList([]);
 
-/** Matches no object: what an absent selector means. */
+/** Matches nothing, like a nil selector. */
 export const NOTHING: Selector = { matches: () => false, empty: false, toString: () => "<null>" };
 
-/** A label's value. Every object has a `constructor`, but that is no text. */
+/** Returns a label's value, ignoring inherited properties such as `constructor`. */
 function valueOf(labels: Labels | undefined, key: string): string | undefined {
   const value: unknown = labels?.[key];
   return typeof value === "string" ? value : undefined;
@@ -115,8 +115,8 @@ function requirementText({ key, operator, values }: Requirement): string {
 const compiled = new WeakMap<LabelSelector, Selector>();
 
 /**
- * Compiles the object form, remembered for each object. An absent selector matches nothing, an empty one everything.
- * Throws `SelectorError` on an unknown operator, which validation keeps out of stored objects.
+ * Compiles a LabelSelector, memoized by reference. An absent selector matches nothing, an empty one everything. Throws
+ * `SelectorError` on an unknown operator, which validation keeps out of stored objects.
  */
 export function compileLabelSelector(selector: LabelSelector | undefined): Selector {
   if (selector === undefined || selector === null) return NOTHING;
@@ -279,7 +279,7 @@ class Parser {
     }
   }
 
-  /** `(a, b)`; an empty place is the empty value. */
+  /** Parses `(a, b)`. An omitted item is the empty string. */
   #valueSet(): string[] {
     const open = this.#next();
     if (open.text !== "(") throw parseError(`found '${open.text}' expected: '('`);
@@ -312,19 +312,19 @@ function parseError(detail: string): SelectorError {
 }
 
 function checkKey(key: string): void {
-  const complaints = isQualifiedName(key);
-  if (complaints.length === 0) return;
+  const messages = isQualifiedName(key);
+  if (messages.length === 0) return;
   throw new SelectorError(
-    `unable to parse requirement: <nil>: Invalid value: ${JSON.stringify(key)}: ${complaints.join("; ")}`,
+    `unable to parse requirement: <nil>: Invalid value: ${JSON.stringify(key)}: ${messages.join("; ")}`,
   );
 }
 
 function checkValue(key: string, value: string): void {
-  const complaints = isLabelValue(value);
+  const messages = isLabelValue(value);
   assert(key !== "", "a key has been checked before its value");
-  if (complaints.length === 0) return;
+  if (messages.length === 0) return;
   throw new SelectorError(
     `unable to parse requirement: values[0][${key}]: Invalid value: ${JSON.stringify(value)}: ` +
-      complaints.join("; "),
+      messages.join("; "),
   );
 }

@@ -13,7 +13,7 @@ export interface SocksRequest {
 export interface SocksResponse {
   /** Why the destination was not reached. */
   readonly problem?: string;
-  /** It was reached, and proves to be this. */
+  /** The destination's certificate, present on success. */
   readonly certificate?: unknown;
 }
 

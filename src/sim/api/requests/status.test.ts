@@ -45,7 +45,7 @@ describe("statuses", () => {
     expect(status.isFailure(made)).toBe(true);
   });
 
-  it("names every cause of an invalid object", () => {
+  it("lists every cause of an invalid object", () => {
     const errors = [
       invalidField("spec.replicas", -1, "must be greater than or equal to 0"),
       required("spec.selector"),
@@ -81,7 +81,7 @@ describe("statuses", () => {
   });
 });
 
-it("writes a status in upstream's order, as people see it who ask with curl", () => {
+it("serializes a Status in upstream's field order", () => {
   const fields = ["kind", "apiVersion", "metadata", "status", "message", "reason", "details", "code"];
   expect(Object.keys(status.notFound(pods, "x"))).toEqual(fields);
 });

@@ -1,6 +1,6 @@
 /**
- * The `Status` objects with which the server refuses a request: codes, reasons, messages and details as upstream
- * (apimachinery `pkg/api/errors/errors.go`).
+ * Constructors for API errors, with upstream's codes, reasons, messages and details (apimachinery
+ * `pkg/api/errors/errors.go`).
  */
 import { copyWith } from "../copy";
 import { aggregateText, toCause } from "../field-error";
@@ -18,7 +18,7 @@ export function resourceName(of: GroupResource): string {
   return of.group === "" ? of.resource : `${of.resource}.${of.group}`;
 }
 
-/** What every Status begins with. Its fields stand in the order in which upstream writes them. */
+/** The leading fields of every Status, in upstream's order. */
 const HEAD = { kind: "Status", apiVersion: "v1" } as const;
 
 function failure(code: number, reason: string, message: string, details?: StatusDetails): Status {
@@ -45,15 +45,15 @@ export function notFound(of: GroupResource, name: string): Status {
   return failure(404, "NotFound", `${resourceName(of)} "${name}" not found`, detailsOf(of, name));
 }
 
-/** The path names no resource that is served. */
+/** 404 for a path that matches no served resource. */
 export function pathNotFound(): Status {
   return failure(404, "NotFound", "the server could not find the requested resource", {});
 }
 
 /** The kind is not served. Upstream returns a bare 404, from which its clients build this message. */
 export function kindNotFound(method: string, of: GroupResource, name: string): Status {
-  const asked = [method.toLowerCase(), resourceName(of), name].join(" ").trimEnd();
-  return failure(404, "NotFound", `the server could not find the requested resource (${asked})`, {});
+  const requested = [method.toLowerCase(), resourceName(of), name].join(" ").trimEnd();
+  return failure(404, "NotFound", `the server could not find the requested resource (${requested})`, {});
 }
 
 export function alreadyExists(of: GroupResource, name: string): Status {
@@ -77,12 +77,12 @@ export function conflict(of: GroupResource, name: string, why: string = OBJECT_M
   return failure(409, "Conflict", message, detailsOf(of, name));
 }
 
-/** 409: an apply that would change fields of others. */
+/** 409 for an apply that conflicts with other managers. */
 export function applyConflict(message: string, causes: StatusCause[]): Status {
   return failure(409, "Conflict", message, { causes });
 }
 
-/** Validation refused the object; `group` and `kind` are those of its type. */
+/** 422 for an object that failed validation. */
 export function invalid(group: string, kind: string, name: string, errors: readonly FieldError[]): Status {
   const what = group === "" ? kind : `${kind}.${group}`;
   const tail = errors.length === 0 ? "" : `: ${aggregateText(errors)}`;
@@ -114,8 +114,8 @@ export function expired(message: string): Status {
 }
 
 /** The 410 of a watch or list from a revision that has been compacted away. */
-export function tooOldResourceVersion(asked: number, oldest: number): Status {
-  return expired(`too old resource version: ${asked} (${oldest})`);
+export function tooOldResourceVersion(requested: number, oldest: number): Status {
+  return expired(`too old resource version: ${requested} (${oldest})`);
 }
 
 /** 504, e.g. when storage timed out. */
@@ -142,7 +142,7 @@ export function serviceUnavailable(message: string): Status {
   return failure(503, "ServiceUnavailable", message);
 }
 
-/** `verb` as the API calls it, e.g. `patch`. */
+/** `verb` is the API verb, e.g. `patch`. */
 export function methodNotSupported(of: GroupResource, verb: string): Status {
   const message = `${verb} is not supported on resources of kind "${resourceName(of)}"`;
   return failure(405, "MethodNotAllowed", message, detailsOf(of, ""));

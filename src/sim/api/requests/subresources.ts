@@ -19,7 +19,7 @@ export const TOKEN: Subresource = {
   kind: "TokenRequest",
 };
 
-/** Requests that go on to the object itself. */
+/** Builds a proxy subresource. */
 const passedOn = (kind: string): Subresource => ({
   verbs: ["create", "delete", "get", "patch", "update"],
   kind,

@@ -5,19 +5,19 @@
 import type { FieldError } from "../field-error";
 import { addressBits } from "../notation/cidr";
 
-/** What an IPv6 address begins with that stands for an IPv4 one. */
+/** The prefix bits of an IPv4-mapped IPv6 address. */
 const MAPPED = "0".repeat(80) + "1".repeat(16);
 
-/** As nearly all are written. */
+/** Fast path for canonical IPv4 addresses. */
 const PLAIN_IPV4 = /^(?:(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)(?:\.(?!$)|$)){4}$/;
 
 interface Reading {
-  /** 32 or 128. */
+  /** 32 or 128 bits. */
   readonly bits: string;
   readonly leadingZeros: boolean;
 }
 
-/** What a lenient reader makes of a text; undefined: no address. */
+/** Parses an address leniently; undefined if invalid. */
 function read(text: string): Reading | undefined {
   const start = text.lastIndexOf(":") + 1;
   const last = text.slice(start);
@@ -48,7 +48,7 @@ export function ipErrors(text: string): readonly string[] {
   return found.bits.startsWith(MAPPED) ? ["must not be an IPv4-mapped IPv6 address"] : [];
 }
 
-/** An address as RFC 5952 has it: small letters, and two dots for the longest run of zeros. */
+/** Formats an address per RFC 5952: lowercase, with `::` for the longest run of zeros. */
 function canonical(bits: string): string {
   if (bits.length === 32) return bits.replace(/.{8}/g, (byte) => `.${parseInt(byte, 2)}`).slice(1);
   const groups = bits.replace(/.{16}/g, (group) => `:${parseInt(group, 2).toString(16)}`);
@@ -102,10 +102,9 @@ export function destinationIpErrors(text: string): readonly string[] {
 const ABOUT_NOTATION = /: must (?:be a valid (?:IP|CIDR)|not (?:have (?:leading|an IPv4|bits)|be an IPv4))/;
 
 /**
- * The errors of an update without those about addresses that were written like this before: older versions took them,
- * so nobody has to mend them to change something else.
+ * Ratchets validation: drops errors for unchanged addresses, which older versions accepted.
  *
- * @param before what is wrong with the object as it is
+ * @param before returns the old object's errors
  */
 export function withoutKeptAddresses(
   errors: FieldError[],

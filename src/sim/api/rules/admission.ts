@@ -25,7 +25,7 @@ import { validateLabelSelector } from "../validation/scheduling";
 import { validateWebhookClient } from "./webhook-client";
 
 type Webhook = NonNullable<WebhookConfiguration["webhooks"]>[number];
-/** The package does not have the fields of the rule that is embedded. */
+/** The embedded rule fields, which `kubernetes-types` lacks. */
 interface Rule {
   readonly operations?: readonly string[];
   readonly apiGroups?: readonly string[];
@@ -33,9 +33,9 @@ interface Rule {
   readonly resources?: readonly string[];
   readonly scope?: string;
 }
-/** What expressions of policies can speak of; `params` only where there are some. */
+/** Variables available to policy expressions. `params` is added only with a paramKind. */
 const NAMES = ["object", "oldObject", "request", "namespaceObject", "authorizer"];
-/** What policies that validate and those that mutate have in common. */
+/** Fields common to validating and mutating policies. */
 type Policy = Omit<MutatingAdmissionPolicy["spec"], "mutations" | "reinvocationPolicy">;
 type Validation = NonNullable<ValidatingAdmissionPolicy["spec"]["validations"]>[number];
 type ParamRef = NonNullable<MutatingAdmissionPolicyBinding["spec"]["paramRef"]>;
@@ -56,7 +56,7 @@ const REASONS = ["Forbidden", "Invalid", "RequestEntityTooLarge", "Unauthorized"
 const CONDITIONS_MAX = 64;
 const ANNOTATIONS_MAX = 20;
 const EXPRESSION_MAX = 5120;
-/** Words of CEL that no variable may be called. */
+/** CEL reserved words, which are invalid as variable names. */
 const RESERVED = (
   "true false null in as break const continue else for function if import let loop package namespace return var " +
   "void while"
@@ -201,7 +201,7 @@ function validateConditions(conditions: readonly Expression[], at: string, error
   }
 }
 
-/** What requests a policy is about. */
+/** Validates a policy's match criteria. */
 function validateMatch(
   match: NonNullable<Policy["matchConstraints"]>,
   at: string,
@@ -272,7 +272,7 @@ function validateValidation(
   oneOf(reason, REASONS, `${at}.reason`, errors);
 }
 
-/** Does an expression make sense where only these names are known? */
+/** Checks that an expression compiles with these variables. */
 function validateExpression(
   text: string | undefined,
   names: readonly string[],
@@ -283,7 +283,7 @@ function validateExpression(
   if (problem !== undefined) errors.push(invalid(field, text, problem));
 }
 
-/** The same, but any function may be called: a real server has more than are known here. */
+/** Like `validateExpression`, but allows unknown functions, because a real server has more. */
 function validateLeniently(text = "", names: readonly string[], field: string, errors: FieldError[]): void {
   const unknown = /undeclared reference to '(\w+)'/.exec(cel.get().problem(text, names) ?? "")?.[1];
   if (unknown === undefined || !text.includes(`${unknown}(`)) validateExpression(text, names, field, errors);
@@ -425,7 +425,7 @@ export const policyBinding: LazyRules["policyBinding"] = {
   },
 };
 
-/** Whoever removes an object leaves nothing to change. */
+/** DELETE is excluded, because it has no object to mutate. */
 const MUTATED = ["CONNECT", "CREATE", "UPDATE"];
 
 function validateMutated(rules: readonly Rule[], at: string, errors: FieldError[]): void {

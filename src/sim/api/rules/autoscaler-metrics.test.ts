@@ -20,7 +20,7 @@ const value = { type: "Value", value: "10" };
 const metric = { name: "hits" };
 const describedObject = { apiVersion: "v1", kind: "Service", name: "web" };
 
-describe("metrics of autoscalers", () => {
+describe("HPA metrics", () => {
   it.each<[string, object]>([
     ["Pods", { pods: { metric, target: average } }],
     ["Object", { object: { describedObject, metric, target: value } }],
@@ -29,7 +29,7 @@ describe("metrics of autoscalers", () => {
     ["External", { external: { metric: { ...metric, selector: {} }, target: average } }],
     ["Resource", { resource: { name: "cpu", target: { type: "Utilization", averageUtilization: 50 } } }],
     ["ContainerResource", { containerResource: { name: "cpu", container: "c", target: average } }],
-  ])("%s: %j is right", (type, source) => {
+  ])("%s: %j is valid", (type, source) => {
     expect(errorsOf({ type, ...source })).toEqual([]);
   });
 
@@ -95,7 +95,7 @@ describe("metrics of autoscalers", () => {
           "must set either a target raw value or a target utilization",
       ],
     ],
-  ])("%j is refused", (given, errors) => {
-    expect(errorsOf(given)).toEqual(errors);
+  ])("%j is rejected", (input, errors) => {
+    expect(errorsOf(input)).toEqual(errors);
   });
 });

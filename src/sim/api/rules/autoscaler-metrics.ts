@@ -85,7 +85,7 @@ function validateTarget(target: HpaMetricTarget | undefined, field: string, erro
   }
 }
 
-/** Which amounts a target of such a source has to have. */
+/** Checks the target values that each source type requires. */
 function validateAmounts(
   source: SourceName,
   target: HpaMetricTarget | undefined,

@@ -1,5 +1,5 @@
 /**
- * Autoscalers as `autoscaling/v1` shows them: one target of CPU as a field, everything else in annotations
+ * Converts HPAs to and from `autoscaling/v1`, which has a field for the CPU target and stores the rest in annotations
  * (`pkg/apis/autoscaling/v1/conversion.go`, `pkg/apis/autoscaling/annotations.go`).
  */
 import { isRecord } from "../../../shared/data/record";
@@ -21,7 +21,7 @@ const CURRENT = `${PREFIX}current-metrics`;
 const CONDITIONS = `${PREFIX}conditions`;
 const OURS = new Set([METRICS, BEHAVIOR, CURRENT, CONDITIONS]);
 
-/** A metric that v1 has a field for: utilization of CPU. */
+/** Whether a metric is CPU utilization, the only one with a v1 field. */
 function isCpu(metric: HpaMetric): boolean {
   return (
     metric.type === "Resource" &&
@@ -32,7 +32,7 @@ function isCpu(metric: HpaMetric): boolean {
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** An annotation as a part of a v2 object; nothing if it is none, as upstream ignores it then. */
+/** Decodes an annotation into v2 fields. Like upstream, ignores malformed values. */
 function read(
   text: string | undefined,
   asPart: (value: unknown) => object,
@@ -49,7 +49,7 @@ function read(
   return problem === undefined ? (object as HorizontalPodAutoscaler) : {};
 }
 
-/** Metrics in the form that annotations have, in which the amounts are fields of the source: as v2 has them. */
+/** Converts metrics from the annotation format, where values are fields of the source, to v2. */
 function metricsToHub(list: unknown, amounts: "target" | "current"): unknown {
   if (!Array.isArray(list)) return list;
   return list.map((metric: unknown) => {
@@ -76,7 +76,7 @@ function sourceToHub(source: Fields, amounts: "target" | "current"): Fields {
   };
 }
 
-/** The other way round; members are in the order in which Go writes them. */
+/** Converts v2 metrics to the annotation format, in Go's field order. */
 function metricsFromHub(list: readonly object[], amounts: "target" | "current"): string {
   const made = list.map((metric) =>
     Object.fromEntries(
@@ -107,7 +107,7 @@ function sourceFromHub(kind: string, source: Fields, amounts: "target" | "curren
   };
 }
 
-/** The annotation for behaviour has Go's own names of fields: with capitals. */
+/** The behavior annotation uses capitalized Go field names. */
 function recased(value: unknown, change: (initial: string) => string): unknown {
   if (Array.isArray(value)) return value.map((item) => recased(item, change));
   if (!isRecord(value)) return value;
@@ -171,7 +171,7 @@ function statusToHub(
 }
 
 function fromHub(object: ApiObject): ApiObject {
-  // Of an object that is looked at field by field, parts may be missing.
+  // Field management also converts partial objects.
   const { spec, status, metadata, ...rest } = object as Partial<HorizontalPodAutoscaler>;
   const { metrics = [], behavior, ...plain } = spec ?? ({} as Partial<HorizontalPodAutoscaler["spec"]>);
   const cpu = metrics.find(isCpu);

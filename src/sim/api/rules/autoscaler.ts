@@ -39,11 +39,11 @@ function defaults(hpa: HorizontalPodAutoscaler): HorizontalPodAutoscaler {
 }
 
 function rules(
-  given: HpaScalingRules | undefined,
+  scalingRules: HpaScalingRules | undefined,
   window: number | undefined,
   policies: NonNullable<HpaScalingRules["policies"]>,
 ): HpaScalingRules {
-  const made: HpaScalingRules = { selectPolicy: "Max", policies, ...given };
+  const made: HpaScalingRules = { selectPolicy: "Max", policies, ...scalingRules };
   if (window !== undefined && made.stabilizationWindowSeconds === undefined)
     made.stabilizationWindowSeconds = window;
   if (made.policies === undefined) made.policies = policies;
@@ -75,13 +75,13 @@ function validate({ spec }: HorizontalPodAutoscaler, before?: string): FieldErro
     errors.push(forbiddenField("spec.metrics", text));
   }
   for (const key of ["scaleUp", "scaleDown"] as const) {
-    const given = spec.behavior?.[key];
-    if (given !== undefined) validateRules(given, `spec.behavior.${key}`, errors);
+    const scalingRules = spec.behavior?.[key];
+    if (scalingRules !== undefined) validateRules(scalingRules, `spec.behavior.${key}`, errors);
   }
   return errors;
 }
 
-/** Kinds that can be scaled have a group; `before`: what was stored may stay. */
+/** The scale target must have an API group, unless unchanged from `before`. */
 function validateGroup(apiVersion: string, before: string | undefined, errors: FieldError[]): void {
   const slashes = apiVersion.split("/").length - 1;
   if (apiVersion === before || (slashes === 1 && !apiVersion.startsWith("/"))) return;
@@ -90,13 +90,13 @@ function validateGroup(apiVersion: string, before: string | undefined, errors: F
   errors.push(invalid("spec.scaleTargetRef.apiVersion", apiVersion, text));
 }
 
-/** The tolerance is newer than the types' package. */
+/** `tolerance` is missing from `kubernetes-types`. */
 function validateRules(
-  given: HpaScalingRules & { readonly tolerance?: string },
+  scalingRules: HpaScalingRules & { readonly tolerance?: string },
   field: string,
   errors: FieldError[],
 ): void {
-  const { stabilizationWindowSeconds: window, selectPolicy, policies = [], tolerance } = given;
+  const { stabilizationWindowSeconds: window, selectPolicy, policies = [], tolerance } = scalingRules;
   if (window !== undefined && window < 0) {
     errors.push(
       invalid(`${field}.stabilizationWindowSeconds`, window, "must be greater than or equal to zero"),
@@ -115,10 +115,10 @@ function validateRules(
     if (!POLICY_TYPES.includes(policy.type))
       errors.push(notSupported(`${at}.type`, policy.type, POLICY_TYPES));
     for (const key of ["value", "periodSeconds"] as const) {
-      const { [key]: given = 0 } = policy;
-      if (given <= 0) errors.push(invalid(`${at}.${key}`, given, "must be greater than zero"));
-      if (key !== "periodSeconds" || given <= MAX_PERIOD) continue;
-      errors.push(invalid(`${at}.${key}`, given, `must be less than or equal to ${MAX_PERIOD}`));
+      const { [key]: value = 0 } = policy;
+      if (value <= 0) errors.push(invalid(`${at}.${key}`, value, "must be greater than zero"));
+      if (key !== "periodSeconds" || value <= MAX_PERIOD) continue;
+      errors.push(invalid(`${at}.${key}`, value, `must be less than or equal to ${MAX_PERIOD}`));
     }
   }
   if (tolerance !== undefined) validateQuantity(tolerance, `${field}.tolerance`, errors);

@@ -61,7 +61,7 @@ function validate({ spec }: CertificateSigningRequest): FieldError[] {
   }
   const text = decodeBase64(spec.request ?? "") ?? "";
   if (readRequest(text) === undefined) {
-    // What is no request at all, and what only looks like one.
+    // Distinguish malformed DER from a missing PEM block.
     const why = findBlock(text, "CERTIFICATE REQUEST", "NEW CERTIFICATE REQUEST")
       ? "asn1: structure error: tags don't match"
       : "PEM block type must be CERTIFICATE REQUEST";
@@ -70,7 +70,7 @@ function validate({ spec }: CertificateSigningRequest): FieldError[] {
   return errors;
 }
 
-/** The name of a signer, as `example.com/name`. */
+/** Validates a signer name, such as `example.com/name`. */
 function validateSigner(signer: string, field: string, errors: FieldError[]): void {
   const slash = signer.indexOf("/");
   if (signer === "") errors.push(required(field));
@@ -79,11 +79,8 @@ function validateSigner(signer: string, field: string, errors: FieldError[]): vo
     errors.push(invalid(field, signer, text));
   } else {
     const domain = signer.slice(0, slash);
-    const complaints = [
-      ...isDns1123Subdomain(domain, false),
-      ...isPathSegment(signer.slice(slash + 1), false),
-    ];
-    for (const text of complaints) errors.push(invalid(field, signer, text));
+    const messages = [...isDns1123Subdomain(domain, false), ...isPathSegment(signer.slice(slash + 1), false)];
+    for (const text of messages) errors.push(invalid(field, signer, text));
     if (!domain.includes(".")) {
       errors.push(invalid(field, domain, "should be a domain with at least two segments separated by dots"));
     }

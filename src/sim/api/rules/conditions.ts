@@ -1,4 +1,4 @@
-/** Conditions as all newer kinds have them (apimachinery `pkg/apis/meta/v1/validation`). */
+/** Validation of metav1.Condition (apimachinery `pkg/apis/meta/v1/validation`). */
 import { addInvalidErrors, duplicate, invalid, notSupported, required, tooLong } from "../field-error";
 import type { FieldError } from "../field-error";
 import { isQualifiedName } from "../validation/names";

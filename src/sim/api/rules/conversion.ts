@@ -1,4 +1,4 @@
-/** Webhooks that convert objects of custom kinds (apiextensions `validation.go` validateCustomResourceConversion). */
+/** Validation of CRD conversion webhooks (apiextensions `validation.go` validateCustomResourceConversion). */
 import { forbiddenField, invalid, required, type FieldError } from "../field-error";
 import type { CustomResourceDefinition } from "../types";
 import { validateWebhookClient } from "./webhook-client";

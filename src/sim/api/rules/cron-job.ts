@@ -13,7 +13,7 @@ type Spec = CronJob["spec"];
 
 const SUCCESSFUL_HISTORY = 3;
 const FAILED_HISTORY = 1;
-/** Names of its Jobs have eleven characters more, and may have 63. */
+/** Job names are limited to 63 characters, and the controller appends 11. */
 const NAME_MAX = 52;
 const ZONE_PART = /^[A-Za-z.\-_0-9+]{1,14}$/;
 

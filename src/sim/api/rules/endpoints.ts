@@ -129,7 +129,7 @@ function validateHints(hints: Hints, rule: NameRule, field: string, errors: Fiel
 function validateEndpoint(endpoint: Endpoint, type: string, field: string, errors: FieldError[]): void {
   const { deprecatedTopology: topology = {} } = endpoint;
   const addresses = endpoint.addresses ?? [];
-  // Newer than the types' package: hints by node.
+  // `forNodes` is missing from `kubernetes-types`.
   const { forZones = [], forNodes = [] }: { forZones?: Hints; forNodes?: Hints } = endpoint.hints ?? {};
   const at = `${field}.addresses`;
   if (addresses.length === 0) errors.push(required(at, "must contain at least 1 address"));

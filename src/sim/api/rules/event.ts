@@ -1,4 +1,4 @@
-/** Events of the newer form, which have an `eventTime` (`pkg/apis/core/validation/events.go`). */
+/** Validation of new-style Events, which have an `eventTime` (`pkg/apis/core/validation/events.go`). */
 import { deepEqual } from "../deep-equal";
 import { addInvalidErrors, invalid, required, type FieldError } from "../field-error";
 import type { EventDraft, LazyRules } from "../lazy-rules";
@@ -27,8 +27,8 @@ const FIXED = [
   "reportingInstance",
 ] as const;
 
-function validateNew(given: EventDraft, errors: FieldError[]): void {
-  const { metadata, eventTime, type = "", firstTimestamp, lastTimestamp, count, source } = given;
+function validateNew(draft: EventDraft, errors: FieldError[]): void {
+  const { metadata, eventTime, type = "", firstTimestamp, lastTimestamp, count, source } = draft;
   if (metadata.name)
     addInvalidErrors(isDns1123Subdomain(metadata.name, false), "metadata.name", metadata.name, errors);
   if (eventTime === undefined) errors.push(required("eventTime"));
@@ -40,12 +40,12 @@ function validateNew(given: EventDraft, errors: FieldError[]): void {
 }
 
 export const event: LazyRules["event"] = {
-  validate(given) {
-    const { reportingComponent: reporter = "" } = given;
+  validate(draft) {
+    const { reportingComponent: reporter = "" } = draft;
     const errors = reporter === "" ? [required("reportingComponent")] : [];
     addInvalidErrors(isQualifiedName(reporter), "reportingComponent", reporter, errors);
     for (const [field, max] of LENGTHS) {
-      const { length } = given[field] ?? "";
+      const { length } = draft[field] ?? "";
       if (length === 0 && field !== "message") errors.push(required(field));
       if (length > max) errors.push(invalid(field, "", `can have at most ${max} characters`));
     }

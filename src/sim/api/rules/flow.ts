@@ -1,6 +1,4 @@
-/**
- * Rules of priority and fairness (`pkg/apis/flowcontrol/validation/validation.go`).
- */
+/** Validation for API Priority and Fairness (`pkg/apis/flowcontrol/validation/validation.go`). */
 import { duplicate, forbiddenField, invalid, notSupported, required } from "../field-error";
 import type { FieldError } from "../field-error";
 import type { FlowPathRule, FlowResourceRule, FlowRule, FlowSubject, QueuingConfiguration } from "../types";
@@ -10,7 +8,7 @@ const ALL = "*";
 const VERBS = ["create", "delete", "deletecollection", "get", "list", "patch", "proxy", "update", "watch"];
 const SUBJECT_KINDS = ["Group", "ServiceAccount", "User"];
 const QUEUES_MAX = 10_000_000;
-/** Bits of the hash by which a flow's queues are chosen. */
+/** The number of hash bits available for shuffle sharding. */
 const HASH_BITS = 60;
 
 export function validateFlowRule(rule: Partial<FlowRule>, at: string, errors: FieldError[]): void {
@@ -151,10 +149,10 @@ export function validateQueuing(
 
 /** Whether a hash has too few bits to choose every card of a hand (apiserver `pkg/util/shufflesharding`). */
 function needsMoreBits(queues: number, handSize: number): boolean {
-  let hands = 1n;
+  let permutations = 1n;
   for (let i = 0; i < handSize && queues > 1; i++) {
-    hands *= BigInt(queues);
-    if (hands > 1n << BigInt(HASH_BITS)) return true;
+    permutations *= BigInt(queues);
+    if (permutations > 1n << BigInt(HASH_BITS)) return true;
   }
   return false;
 }

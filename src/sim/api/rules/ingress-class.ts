@@ -10,7 +10,7 @@ const PATH_REGEX = "[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+";
 const PATH_CHARACTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789/-._~%!$&'()*+,;=:";
 const SCOPES: readonly string[] = ["Cluster", "Namespace"];
 
-/** `acme.io/foo`: a domain and a path below it. */
+/** Validates a domain-prefixed path, such as `acme.io/foo`. */
 function validateController(controller: string, errors: FieldError[]): void {
   const slash = controller.indexOf("/");
   const path = controller.slice(slash + 1);
@@ -45,9 +45,9 @@ function validate({ spec }: IngressClass): FieldError[] {
   if (apiGroup !== undefined)
     addInvalidErrors(isDns1123Subdomain(apiGroup, false), `${field}.apiGroup`, apiGroup, errors);
   for (const key of ["kind", "name"] as const) {
-    const given = parameters[key] ?? "";
-    if (given === "") errors.push(required(`${field}.${key}`, `${key} is required`));
-    else addInvalidErrors(isPathSegment(given, false), `${field}.${key}`, given, errors);
+    const value = parameters[key] ?? "";
+    if (value === "") errors.push(required(`${field}.${key}`, `${key} is required`));
+    else addInvalidErrors(isPathSegment(value, false), `${field}.${key}`, value, errors);
   }
   const text = `\`parameters.scope\` is set to '${scope}'`;
   if (scope === undefined) errors.push(required(`${field}.scope`));

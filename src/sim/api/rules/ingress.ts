@@ -16,7 +16,7 @@ const PATH_TYPES: readonly string[] = ["Exact", "ImplementationSpecific", "Prefi
 const BAD_SEQUENCES = ["//", "/./", "/../", "%2f", "%2F"];
 const BAD_SUFFIXES = ["/..", "/."];
 
-/** @param prev what was stored: older versions took names and wildcard rules that are wrong, so those may stay so */
+/** @param prev the old object, whose invalid names and wildcard rules stay allowed for backward compatibility */
 function validateIngress({ spec }: Ingress, prev?: Ingress): FieldError[] {
   const errors: FieldError[] = [];
   const { rules: before = [], tls = [] } = prev?.spec ?? {};
@@ -35,13 +35,13 @@ function validateIngress({ spec }: Ingress, prev?: Ingress): FieldError[] {
     if (rule.host) validateHost(rule.host, `${at}.host`, errors);
     if (!oddRules || !isWildcard(rule)) validatePaths(rule, at, errors);
   }
-  for (const [i, given] of (spec.tls ?? []).entries()) {
-    for (const [j, host] of (given.hosts ?? []).entries()) {
+  for (const [i, entry] of (spec.tls ?? []).entries()) {
+    for (const [j, host] of (entry.hosts ?? []).entries()) {
       const at = `spec.tls[${i}].hosts[${j}]`;
       for (const text of hostErrors(host)) errors.push(invalid(at, host, text));
     }
-    const complaints = oddSecrets ? [] : secretNameErrors(given);
-    addInvalidErrors(complaints, `spec.tls[${i}].secretName`, given.secretName, errors);
+    const messages = oddSecrets ? [] : secretNameErrors(entry);
+    addInvalidErrors(messages, `spec.tls[${i}].secretName`, entry.secretName, errors);
   }
   const name = spec.ingressClassName;
   if (name !== undefined) {
@@ -73,8 +73,8 @@ function validatePaths({ http }: IngressRule, field: string, errors: FieldError[
 
 function hostErrors(host: string): readonly string[] {
   if (!host.includes("*")) return isDns1123Subdomain(host, false);
-  const complaints = host.startsWith("*.") ? isDns1123Subdomain(host.slice(2), false) : [WILDCARD];
-  return complaints.length > 0 ? [WILDCARD] : [];
+  const messages = host.startsWith("*.") ? isDns1123Subdomain(host.slice(2), false) : [WILDCARD];
+  return messages.length > 0 ? [WILDCARD] : [];
 }
 
 const WILDCARD =

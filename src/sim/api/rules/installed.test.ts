@@ -15,17 +15,17 @@ const policy = (spec: object): ApiObject =>
   });
 
 it.each<[string, ApiObject]>([
-  ["a name", slice("FQDN", { addresses: ["db.example.com"] })],
+  ["an FQDN", slice("FQDN", { addresses: ["db.example.com"] })],
   ["an IPv6 address", slice("IPv6", { addresses: ["2001:db8::1"], hints: { forZones: [{ name: "a" }] } })],
   ["endpoints", subset({ addresses: [{ ip: "10.0.0.1", hostname: "db-0" }], ports: [{ port: 80 }] })],
   ["a driver", storage("CSIDriver", { spec: { tokenRequests: [{ audience: "a" }] } })],
   ["a policy", policy({ variables: [{ name: "a", expression: "1" }] })],
-])("take %s", (_what, object) => expect(createErrors(object)).toEqual([]));
+])("accepts %s", (_what, object) => expect(createErrors(object)).toEqual([]));
 
 const E = "endpoints[0]";
 refuses([
   [
-    "addresses of another family, and odd ones",
+    "wrong-family and invalid addresses",
     slice("IPv4", { addresses: ["2001:db8::1", "127.0.0.1", "010.0.0.1"], nodeName: "A", hostname: "a.b" }),
     `${E}.addresses: Invalid value: "2001:db8::1": must be an IPv4 address`,
     `${E}.addresses[1]: Invalid value: "127.0.0.1": may not be in the loopback range`,
@@ -34,7 +34,7 @@ refuses([
     `${E}.hostname: Invalid value: "a.b": must not contain dots`,
   ],
   [
-    "a short name, and ports and hints that are there twice",
+    "an unqualified name, and duplicate ports and hints",
     slice(
       "FQDN",
       { addresses: ["db"], hints: { forZones: [{ name: "a" }, { name: "a" }] } },
@@ -46,7 +46,7 @@ refuses([
     `${E}.hints.forZones[1].name: Duplicate value: "a"`,
   ],
   [
-    "endpoints that are nowhere",
+    "invalid endpoint IPs and ports",
     subset({
       addresses: [{ ip: "169.254.0.1" }],
       ports: [{ port: 0 }, { name: "a", port: 1, protocol: "X" }],
@@ -57,7 +57,7 @@ refuses([
     'subsets[0].ports[1].protocol: Unsupported value: "X": supported values: "SCTP", "TCP", "UDP"',
   ],
   [
-    "a driver that asks too often",
+    "invalid CSIDriver periods and token requests",
     storage("CSIDriver", {
       spec: {
         nodeAllocatableUpdatePeriodSeconds: 5,
@@ -69,7 +69,7 @@ refuses([
     "spec.nodeAllocatableUpdatePeriodSeconds: Invalid value: 5: must be greater than or equal to 10 seconds",
   ],
   [
-    "a machine whose drivers are the same",
+    "duplicate CSINode drivers",
     storage("CSINode", {
       spec: {
         drivers: [
@@ -84,7 +84,7 @@ refuses([
     'spec.drivers[1].name: Duplicate value: "a"',
   ],
   [
-    "a class for places that are none",
+    "invalid allowedTopologies",
     storage("StorageClass", {
       provisioner: "a",
       allowedTopologies: [
@@ -99,7 +99,7 @@ refuses([
     'allowedTopologies[2].matchLabelExpressions: Duplicate value: ""',
   ],
   [
-    "a policy that nobody can read",
+    "a malformed admission policy",
     policy({
       paramKind: { apiVersion: "a/b/c", kind: "A b" },
       matchConstraints: {
@@ -123,7 +123,7 @@ refuses([
     "spec.auditAnnotations[0].valueExpression: Required value: valueExpression is not specified",
   ],
   [
-    "claims of a StatefulSet that ask for nothing",
+    "empty volumeClaimTemplates",
     draft("apps/v1", "StatefulSet", {
       spec: {
         selector: { matchLabels: { a: "b" } },
@@ -139,10 +139,10 @@ refuses([
   ],
 ]);
 
-describe("what was said stays", () => {
+describe("update validation", () => {
   const budget = draft("policy/v1", "PodDisruptionBudget", { spec: { minAvailable: 1 } });
 
-  it("of a driver and of where there is room", () => {
+  it("rejects changes to immutable CSIDriver and CSIStorageCapacity fields", () => {
     const driver = storage("CSIDriver", { spec: {} });
     const change = (spec: object) => (stored: ApiObject & { spec?: object }) => ({
       ...stored,
@@ -151,13 +151,13 @@ describe("what was said stays", () => {
     expect(updateErrors(driver, change({ attachRequired: false }))).toEqual([
       "spec.attachedRequired: Invalid value: false: field is immutable",
     ]);
-    const room = storage("CSIStorageCapacity", { storageClassName: "a" });
-    expect(updateErrors(room, (stored) => ({ ...stored, storageClassName: "b" }))).toEqual([
+    const capacity = storage("CSIStorageCapacity", { storageClassName: "a" });
+    expect(updateErrors(capacity, (stored) => ({ ...stored, storageClassName: "b" }))).toEqual([
       'storageClassName: Invalid value: "b": field is immutable',
     ]);
   });
 
-  it("of what a driver calls a node", () => {
+  it("rejects changes to a CSINode driver's identity", () => {
     const known = { name: "a", nodeID: "n", topologyKeys: ["zone"], allocatable: { count: 5 } };
     const more = { ...known, allocatable: { count: 9 } };
     const errors = (...drivers: object[]): string[] =>
@@ -172,7 +172,7 @@ describe("what was said stays", () => {
     ]);
   });
 
-  it("but a condition has a reason and a time", () => {
+  it("requires a reason and a transition time on conditions", () => {
     const status = { conditions: [{ type: "A", status: "Yes" }], expectedPods: -1 };
     expect(statusErrors(budget, status)).toEqual([
       'status.conditions[0].status: Unsupported value: "Yes": supported values: "False", "True", "Unknown"',

@@ -13,9 +13,9 @@ const END = { completionTime: "2026-01-01T00:01:00Z" };
 const errorsOf = (next: object, before: object = {}, spec: object = {}): string[] =>
   statusErrors(job(spec), next, before);
 
-describe("the status of a Job", () => {
+describe("Job status", () => {
   const done = { ...START, ...END, ...on("SuccessCriteriaMet", "Complete"), succeeded: 1 };
-  it("may say that it has ended", () => {
+  it("accepts valid terminal conditions", () => {
     expect(errorsOf(done, { ...START, ...on("SuccessCriteriaMet") })).toEqual([]);
     expect(errorsOf({ ...START, ...on("FailureTarget", "Failed") }, START)).toEqual([]);
   });
@@ -50,7 +50,7 @@ describe("the status of a Job", () => {
     expect(errorsOf(next, before).map((error, i) => error.slice(0, errors[i]?.length))).toEqual(errors),
   );
 
-  it("counts an index once", () => {
+  it("rejects an index that is both completed and failed", () => {
     const indexed = { completionMode: "Indexed", completions: 3, backoffLimitPerIndex: 1 };
     expect(errorsOf({ completedIndexes: "0,1", failedIndexes: "1" }, {}, indexed)).toEqual([
       'status.failedIndexes: Invalid value: "1": failedIndexes and completedIndexes overlap at index 1',
@@ -58,7 +58,7 @@ describe("the status of a Job", () => {
   });
 });
 
-it("a suspended Job may ask for more, and for other nodes, but not for another image", () => {
+it("a suspended Job may change resources and scheduling, but not its image", () => {
   const change =
     (container: object, spec: object = {}) =>
     (stored: ReturnType<typeof create>) => {

@@ -54,7 +54,7 @@ function hasChanged(now: JobStatus, before: JobStatus, ...keys: readonly (keyof 
   return keys.some((key) => !deepEqual(now[key], before[key]));
 }
 
-/** A Job ends once, in one way, with a word before, and with no pods. */
+/** A terminal condition is final and exclusive, and requires its interim condition and no remaining pods. */
 function validateEnd({ spec, status: now }: Job, { status: before }: Job, errors: FieldError[]): void {
   const turned = (...types: string[]): boolean =>
     types.some((type) => isTrue(now, type) !== isTrue(before, type));

@@ -11,7 +11,7 @@ import { validateLabelSelector } from "../validation/scheduling";
 import { validateJobStatusUpdate } from "./job-status";
 import { deepEqual } from "../deep-equal";
 
-/** Labels of a Job's pods, and those of old that are still set. */
+/** Job pod labels. The legacy unprefixed ones are also still set. */
 const JOB_NAME = "batch.kubernetes.io/job-name";
 const CONTROLLER_UID = "batch.kubernetes.io/controller-uid";
 const LEGACY_JOB_NAME = "job-name";
@@ -22,7 +22,7 @@ const MAX_INT32 = 2_147_483_647;
 
 function defaultSpec(spec: JobSpec): JobSpec {
   const made: JobSpec = Object.assign({}, spec);
-  // Without either it is one pod; with parallelism alone it is a work queue.
+  // With neither set, the Job runs one pod. With only parallelism, it is a work queue.
   if (made.completions === undefined && made.parallelism === undefined) made.completions = 1;
   made.parallelism ??= 1;
   made.backoffLimit ??= made.backoffLimitPerIndex === undefined ? BACKOFF_LIMIT : MAX_INT32;
@@ -95,7 +95,7 @@ function validateGenerated(job: Job, errors: FieldError[]): void {
   }
 }
 
-/** @param isChecked whether the labels that the server made are looked at */
+/** @param isChecked whether to validate the generated labels */
 function validate(job: Job, isChecked: boolean): FieldError[] {
   const errors: FieldError[] = [];
   const { spec } = job;
@@ -117,7 +117,7 @@ function validate(job: Job, isChecked: boolean): FieldError[] {
   return errors;
 }
 
-/** An indexed Job's pods are named after it; the longest name must be good for a host. */
+/** An indexed Job's longest pod hostname must be a valid DNS label. */
 function validateHostnames({ spec, metadata }: Job, errors: FieldError[]): void {
   if (spec.completionMode !== "Indexed" || (spec.completions ?? 0) <= 0) return;
   const longest = `${metadata.name}-${(spec.completions ?? 0) - 1}`;
@@ -133,9 +133,9 @@ function isOpen({ spec, status }: Job): boolean {
 }
 
 export const job: LazyRules["job"] = {
-  defaults: (given) => ({ ...given, spec: defaultSpec(given.spec) }),
+  defaults: (obj) => ({ ...obj, spec: defaultSpec(obj.spec) }),
   prepareCreate,
-  validate: (given) => validate(given, true),
+  validate: (obj) => validate(obj, true),
   validateUpdate(next, prev) {
     if (next.spec === prev.spec) return [];
     const errors = validate(

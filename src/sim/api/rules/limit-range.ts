@@ -10,7 +10,7 @@ import { validateQuantity } from "../validation/resources";
 const TYPES = new Set(["Container", "PersistentVolumeClaim", "Pod"]);
 const BOUNDS = ["max", "min", "default", "defaultRequest", "maxLimitRequestRatio"] as const;
 
-/** What a bound of one list demands of another, of the same resource. */
+/** The required ordering between a resource's bounds. */
 const ORDER = [
   ["min", "max", "min value %s is greater than max value %s"],
   ["defaultRequest", "max", "default request value %s is greater than max value %s"],
@@ -72,11 +72,11 @@ function validateOrder(item: LimitRangeItem, at: string, errors: FieldError[]): 
     if (low !== "min") continue;
     for (const other of ["defaultRequest", "default"] as const) {
       for (const [name, text] of Object.entries(listOf(item, "min"))) {
-        const given = listOf(item, other)[name];
-        if (given === undefined || compareQuantities(text, given) <= 0) continue;
+        const otherValue = listOf(item, other)[name];
+        if (otherValue === undefined || compareQuantities(text, otherValue) <= 0) continue;
         const what = other === "default" ? "default value" : "default request value";
         errors.push(
-          invalid(`${at}.${other}[${name}]`, text, `min value ${text} is greater than ${what} ${given}`),
+          invalid(`${at}.${other}[${name}]`, text, `min value ${text} is greater than ${what} ${otherValue}`),
         );
       }
     }
@@ -86,9 +86,9 @@ function validateOrder(item: LimitRangeItem, at: string, errors: FieldError[]): 
       const field = `${at}.maxLimitRequestRatio[${name}]`;
       errors.push(invalid(field, ratio, `ratio ${ratio} is less than 1`));
     }
-    const [most, least] = [listOf(item, "max")[name], listOf(item, "min")[name]];
-    if (most === undefined || least === undefined) continue;
-    const limit = milliValue(most) / milliValue(least);
+    const [max, min] = [listOf(item, "max")[name], listOf(item, "min")[name]];
+    if (max === undefined || min === undefined) continue;
+    const limit = milliValue(max) / milliValue(min);
     if (milliValue(ratio) / 1000 <= limit) continue;
     const text = `ratio ${ratio} is greater than max/min = ${limit.toFixed(6)}`;
     errors.push(invalid(`${at}.maxLimitRequestRatio[${name}]`, ratio, text));
@@ -108,11 +108,11 @@ function validate({ spec }: LimitRange): FieldError[] {
   const seen = new Set<string>();
   for (const [i, item] of (spec.limits ?? []).entries()) {
     const at = `spec.limits[${i}]`;
-    const complaints = [...isQualifiedName(item.type ?? "")];
-    if (complaints.length === 0 && !item.type.includes("/") && !TYPES.has(item.type)) {
-      complaints.push("must be a standard limit type or fully qualified");
+    const messages = [...isQualifiedName(item.type ?? "")];
+    if (messages.length === 0 && !item.type.includes("/") && !TYPES.has(item.type)) {
+      messages.push("must be a standard limit type or fully qualified");
     }
-    for (const text of complaints) errors.push(invalid(`${at}.type`, item.type ?? "", text));
+    for (const text of messages) errors.push(invalid(`${at}.type`, item.type ?? "", text));
     if (seen.has(item.type)) errors.push(duplicate(`${at}.type`, item.type));
     seen.add(item.type);
     validateItem(item, at, errors);
@@ -120,7 +120,7 @@ function validate({ spec }: LimitRange): FieldError[] {
   return errors;
 }
 
-/** Limits are requests' defaults, and the upper bound is the limits' (`SetDefaults_LimitRangeItem`). */
+/** The default limit falls back to max, and the default request to that limit (`SetDefaults_LimitRangeItem`). */
 function defaultItem(item: LimitRangeItem): LimitRangeItem {
   if (item.type !== "Container") return item;
   const limits: Record<string, string> = { ...listOf(item, "default") };

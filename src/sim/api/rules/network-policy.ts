@@ -27,7 +27,7 @@ function validatePort(port: NetworkPolicyPort, field: string, errors: FieldError
   } else {
     for (const text of isPortNumber(first)) errors.push(invalid(`${field}.port`, first, text));
     if (last === undefined) return;
-    // The value that upstream names is the first port.
+    // Upstream reports the start port as the invalid value.
     if (last < first) refuseLast("must be greater than or equal to `port`", first);
     for (const text of isPortNumber(last)) refuseLast(text);
   }
@@ -43,7 +43,7 @@ function validateBlock({ cidr, except = [] }: IPBlock, field: string, errors: Fi
   if (block === undefined) return;
   for (const [i, text] of except.entries()) {
     const at = `${field}.except[${i}]`;
-    for (const complaint of cidrErrors(text)) errors.push(invalid(at, text, complaint));
+    for (const message of cidrErrors(text)) errors.push(invalid(at, text, message));
     const part = parseCidr(text);
     if (part !== undefined && !isPartOf(part, block)) {
       errors.push(invalid(at, text, "must be a strict subset of `cidr`"));
@@ -52,22 +52,22 @@ function validateBlock({ cidr, except = [] }: IPBlock, field: string, errors: Fi
 }
 
 function validatePeer(peer: NetworkPolicyPeer, field: string, errors: FieldError[]): void {
-  let given = 0;
+  let count = 0;
   if (peer.podSelector !== undefined) {
-    given++;
+    count++;
     validateLabelSelector(peer.podSelector, `${field}.podSelector`, errors);
   }
   if (peer.namespaceSelector !== undefined) {
-    given++;
+    count++;
     validateLabelSelector(peer.namespaceSelector, `${field}.namespaceSelector`, errors);
   }
   const { ipBlock } = peer;
   if (ipBlock !== undefined) {
-    given++;
+    count++;
     validateBlock(ipBlock, `${field}.ipBlock`, errors);
   }
-  if (given === 0) errors.push(required(field, "must specify a peer"));
-  else if (given > 1 && ipBlock !== undefined) {
+  if (count === 0) errors.push(required(field, "must specify a peer"));
+  else if (count > 1 && ipBlock !== undefined) {
     errors.push(forbiddenField(field, "may not specify both ipBlock and another peer"));
   }
 }
@@ -96,7 +96,7 @@ function validate({ spec }: NetworkPolicy): FieldError[] {
   return errors;
 }
 
-/** Rules are for TCP, and a policy is about what it has rules for: incoming traffic always. */
+/** Defaults the protocol to TCP, and policyTypes to Ingress, plus Egress if there are egress rules. */
 function withDefaults(policy: NetworkPolicy): NetworkPolicy {
   const { spec } = policy;
   const tcp = <R extends { ports?: NetworkPolicyPort[] }>(rule: R): R =>

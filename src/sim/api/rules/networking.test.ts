@@ -27,11 +27,11 @@ it.each<[string, ApiObject]>([
   ...["2001:db8::7", "::", "::1", "1::", "2001:db8:0:1::2", "1:0:2:3:4:5:6:7"].map(
     (ip): [string, ApiObject] => [ip, address(ip)],
   ),
-])("takes %s", (_what, object) => expect(createErrors(object)).toEqual([]));
+])("accepts %s", (_what, object) => expect(createErrors(object)).toEqual([]));
 
 refuses([
   [
-    "parameters that no path leads to",
+    "an invalid parameters reference",
     ingressClass({ apiGroup: "A", kind: "a/b", name: "..", namespace: "b" }),
     `${P}.apiGroup: Invalid value: "A": a lowercase RFC 1123 subdomain must`,
     `${P}.kind: Invalid value: "a/b": may not contain '/'`,
@@ -39,12 +39,12 @@ refuses([
     `${P}.namespace: Forbidden: \`parameters.scope\` is set to 'Cluster'`,
   ],
   [
-    "parameters in no namespace",
+    "namespaced parameters without a namespace",
     ingressClass({ ...MAP, scope: "Namespace" }),
     `${P}.namespace: Required value: \`parameters.scope\` is set to 'Namespace'`,
   ],
   [
-    "parameters in an odd namespace",
+    "parameters with an invalid namespace",
     ingressClass({ ...MAP, scope: "Namespace", namespace: "a_b" }),
     `${P}.namespace: Invalid value: "a_b": a lowercase RFC 1123 label must`,
   ],
@@ -60,18 +60,18 @@ refuses([
     'spec.cidrs: Invalid value: ["10.0.0.0/24","10.1.0.0/24"]: may specify no more than one IP for each IP family',
   ],
   [
-    "ranges that could be written otherwise",
+    "invalid and non-canonical CIDRs",
     range("10.0.0.1", "2001:DB8::/64"),
     'spec.cidrs[0]: Invalid value: "10.0.0.1": must be a valid CIDR value',
     'spec.cidrs[1]: Invalid value: "2001:DB8::/64": must be in canonical form ("2001:db8::/64")',
   ],
   [
-    "an address that could be written otherwise",
+    "a non-canonical address",
     address("2001:db8:0::7"),
     'metadata.name: Invalid value: "2001:db8:0::7": must be in canonical form ("2001:db8::7")',
   ],
   [
-    "an address of nobody",
+    "an invalid parentRef",
     address("10.0.0.1", { group: "A", name: "a%" }),
     'spec.parentRef.group: Invalid value: "A": a lowercase RFC 1123 subdomain must',
     "spec.parentRef.resource: Required value",
@@ -79,7 +79,7 @@ refuses([
   ],
 ]);
 
-it("lets a range get one of the other family", () => {
+it("allows adding the other IP family to a ServiceCIDR", () => {
   const change =
     (...cidrs: string[]) =>
     (stored: ApiObject) => ({ ...stored, spec: { cidrs } });
@@ -89,7 +89,7 @@ it("lets a range get one of the other family", () => {
   ]);
 });
 
-it("lets a NetworkPolicy keep a block that older versions took", () => {
+it("allows a NetworkPolicy to keep a legacy invalid CIDR", () => {
   const policy = (...cidrs: string[]): ApiObject =>
     draft(GROUP, "NetworkPolicy", {
       spec: { ingress: [{ from: cidrs.map((cidr) => ({ ipBlock: { cidr } })) }] },
@@ -101,7 +101,7 @@ it("lets a NetworkPolicy keep a block that older versions took", () => {
   ]);
 });
 
-it("lets what an Ingress has wrong since long ago stay wrong", () => {
+it("allows an Ingress to keep legacy invalid values", () => {
   const refused = (from: ApiObject, to: ApiObject): number => updateErrors(from, () => to).length;
   const whole = ingress("*.a.example", "/a");
   expect(refused(whole, ingress("*.a.example", "a"))).toBe(1);

@@ -8,7 +8,7 @@ import { validateQuantity } from "../validation/resources";
 import { cidrErrors } from "./addresses";
 import { isExtended } from "./resources";
 
-/** Newer than the types' package. */
+/** Adds fields missing from `kubernetes-types`. */
 interface ReportedStatus extends NonNullable<Node["status"]> {
   readonly declaredFeatures?: readonly string[];
 }
@@ -51,7 +51,7 @@ function featureNameErrors(name: string): readonly string[] {
   ];
 }
 
-/** One block of addresses for each of the two families. */
+/** Allows at most one pod CIDR per IP family. */
 function validate({ spec, status }: Node): FieldError[] {
   const { podCIDRs = [] } = spec;
   const errors: FieldError[] = [];

@@ -1,4 +1,4 @@
-/** Validation of claims for volumes (`pkg/apis/core/validation/validation.go` ValidatePersistentVolumeClaimSpec). */
+/** Validation of PVCs (`pkg/apis/core/validation/validation.go` ValidatePersistentVolumeClaimSpec). */
 import { deepEqual } from "../deep-equal";
 import { addInvalidErrors, forbiddenField, invalid, notSupported, required } from "../field-error";
 import type { FieldError } from "../field-error";
@@ -19,7 +19,7 @@ type Source = NonNullable<Spec["dataSourceRef"]>;
 
 const CLAIM = "PersistentVolumeClaim";
 const OLD_SOURCES: ReadonlySet<string> = new Set([`/${CLAIM}`, "snapshot.storage.k8s.io/VolumeSnapshot"]);
-/** How far an expansion may be. */
+/** The valid resize statuses. */
 const RESIZES: readonly string[] = [
   "ControllerResizeInProgress",
   "ControllerResizeInfeasible",
@@ -65,10 +65,10 @@ function validateSource(source: Source, field: string, errors: FieldError[]): vo
   }
 }
 
-/** Each of the two fields for a source is filled from the other. The older one alone names a claim or a snapshot. */
+/** Syncs dataSource and dataSourceRef. On its own, dataSource must refer to a PVC or a snapshot. */
 function withSources(claim: PersistentVolumeClaim): PersistentVolumeClaim {
   const { dataSource, dataSourceRef, ...spec } = claim.spec;
-  // One in another namespace is dropped: its gate is off (CrossNamespaceVolumeDataSource).
+  // Drop a cross-namespace reference, because CrossNamespaceVolumeDataSource is disabled.
   if (dataSourceRef?.namespace)
     return withSources({ ...claim, spec: dataSource ? { ...spec, dataSource } : spec });
   if (dataSourceRef !== undefined) {
@@ -87,7 +87,7 @@ function validateSpec(spec: Spec, field: string): FieldError[] {
 
 const validate = ({ spec }: PersistentVolumeClaim): FieldError[] => validateSpec(spec, "spec");
 
-/** What may change: a bound claim may grow, and what was left open may be filled in. */
+/** Allows expanding a bound claim, and setting certain unset fields. */
 function validateUpdate(next: PersistentVolumeClaim, prev: PersistentVolumeClaim): FieldError[] {
   const errors = validate(next);
   const before = prev.spec;
@@ -105,7 +105,7 @@ function validateUpdate(next: PersistentVolumeClaim, prev: PersistentVolumeClaim
     errors.push(forbiddenField("spec", IMMUTABLE + formatUpdateDiff(CLAIM, before, rest)));
   const wanted = next.spec.resources?.requests?.["storage"] ?? "0";
   const has = prev.status.capacity?.["storage"] ?? "0";
-  // An expansion under way can be made smaller, but not taken back.
+  // A pending expansion can be reduced, but must stay above the current capacity.
   if (compareQuantities(wanted, storage ?? "0") < 0 && compareQuantities(wanted, has) <= 0) {
     const text = "field can not be less than status.capacity";
     errors.push(forbiddenField("spec.resources.requests.storage", text));
@@ -139,11 +139,11 @@ function mayNameClass(
   return isNew && (old === undefined || name === old);
 }
 
-/** Only what is stored can be counted: `storage`, or something with a domain of its own. */
+/** The resource name must be `storage` or domain-qualified. */
 function validateAmountName(name: string, field: string, errors: FieldError[]): void {
-  const complaints = isQualifiedName(name);
-  addInvalidErrors(complaints, field, name, errors);
-  if (complaints.length === 0 && isNative(name) && name !== "storage") {
+  const messages = isQualifiedName(name);
+  addInvalidErrors(messages, field, name, errors);
+  if (messages.length === 0 && isNative(name) && name !== "storage") {
     errors.push(notSupported(field, name, ["storage"]));
   }
 }

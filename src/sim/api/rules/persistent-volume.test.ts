@@ -19,7 +19,7 @@ const BAD_KEY =
 
 const volume = (spec: object): ApiObject => draft("v1", "PersistentVolume", { spec: { ...common, ...spec } });
 
-describe("a volume", () => {
+describe("PersistentVolume validation", () => {
   it.each<object>([
     { hostPath: { path: "/data/a..b" } },
     { hostPath: { path: "/data" }, persistentVolumeReclaimPolicy: "Recycle" },
@@ -30,7 +30,7 @@ describe("a volume", () => {
       csi: { ...csi, nodePublishSecretRef: { name: "a", namespace: "b" } },
       accessModes: ["ReadWriteOncePod"],
     },
-  ])("can be %j", (spec) => expect(createErrors(volume(spec))).toEqual([]));
+  ])("accepts %j", (spec) => expect(createErrors(volume(spec))).toEqual([]));
 
   it.each<[object, ...string[]]>([
     [
@@ -97,13 +97,13 @@ describe("a volume", () => {
       'spec.nfs.path: Invalid value: "a": must be an absolute path',
       "spec.csi: Forbidden: may not specify more than 1 volume type",
     ],
-  ])("cannot be %j", (spec, ...messages) => expect(createErrors(volume(spec))).toEqual(messages));
+  ])("rejects %j", (spec, ...messages) => expect(createErrors(volume(spec))).toEqual(messages));
 
   it.each<[string, object, object, ...string[]]>([
-    ["may be kept", { csi }, { persistentVolumeReclaimPolicy: "Retain" }],
-    ["may be bound to its nodes later", { csi }, { nodeAffinity }],
+    ["allows changing the reclaim policy", { csi }, { persistentVolumeReclaimPolicy: "Retain" }],
+    ["allows adding node affinity", { csi }, { nodeAffinity }],
     [
-      "stays where it is",
+      "rejects changing the source",
       { csi },
       { csi: { ...csi, volumeHandle: "v-2" }, volumeMode: "Block" },
       "spec.persistentvolumesource: Forbidden: spec.persistentvolumesource is immutable after creation" +
@@ -111,13 +111,13 @@ describe("a volume", () => {
       'volumeMode: Invalid value: "Block": field is immutable',
     ],
     [
-      "stays in a class",
+      "rejects unsetting the attributes class",
       { csi, volumeAttributesClassName: "fast" },
       { volumeAttributesClassName: undefined },
       "spec.volumeAttributesClassName: Forbidden: update from non-nil value to nil is forbidden",
     ],
     [
-      "stays with its nodes",
+      "rejects removing node affinity",
       { csi, nodeAffinity },
       { nodeAffinity: undefined },
       "nodeAffinity: Invalid value: null: field is immutable, except for updating from beta label to GA",
@@ -128,7 +128,7 @@ describe("a volume", () => {
   });
 });
 
-describe("a volume that only its attachment knows", () => {
+describe("a VolumeAttachment's inline volume", () => {
   const errors = (inlineVolumeSpec: object): string[] =>
     createErrors(
       draft("storage.k8s.io/v1", "VolumeAttachment", {
@@ -138,7 +138,7 @@ describe("a volume that only its attachment knows", () => {
   const { accessModes, capacity } = common;
   const at = "spec.source.inlineVolumeSpec";
 
-  it("is of a driver", () => {
+  it("requires a CSI source", () => {
     expect(errors({ csi, accessModes, persistentVolumeReclaimPolicy: "Retain" })).toEqual([]);
     expect(errors({ nfs: { server: "files", path: "/" } })).toEqual([
       `${at}.csi: Required value: has to be specified in the context of inline volumes`,
@@ -146,7 +146,7 @@ describe("a volume that only its attachment knows", () => {
     ]);
   });
 
-  it("has nothing that claims are matched by", () => {
+  it("forbids the fields used for claim binding", () => {
     expect(errors({ csi, accessModes, capacity, nodeAffinity, volumeMode: "Block" })).toEqual([
       `${at}.capacity: Forbidden: may not be specified in the context of inline volumes`,
       `${at}.nodeAffinity: Forbidden: may not be specified in the context of inline volumes`,

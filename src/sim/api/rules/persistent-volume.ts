@@ -18,7 +18,7 @@ import { goValue, NODE_SELECTOR_TERM } from "../go-value";
 type Spec = PersistentVolume["spec"];
 
 const RECLAIM: readonly string[] = ["Delete", "Recycle", "Retain"];
-/** Every kind of place that a volume can lie in, in the order in which upstream looks at them. */
+/** All volume sources, in upstream's validation order. */
 const SOURCES = [
   "hostPath",
   "gcePersistentDisk",
@@ -50,7 +50,7 @@ const SECRETS = [
   "nodeExpandSecretRef",
 ] as const;
 
-/** What labels of nodes were called at first, and are called now. */
+/** Maps deprecated node labels to their replacements. */
 const NEWER: ReadonlyMap<string, string> = new Map([
   ["failure-domain.beta.kubernetes.io/zone", "topology.kubernetes.io/zone"],
   ["failure-domain.beta.kubernetes.io/region", "topology.kubernetes.io/region"],
@@ -98,7 +98,7 @@ function validate(volume: PersistentVolume): FieldError[] {
   return errors;
 }
 
-/** Where it lies: in one place. */
+/** Requires exactly one volume source. */
 function validateSources({ metadata, spec }: PersistentVolume, errors: FieldError[]): void {
   const [first, ...others] = sourcesOf(spec);
   if (first === undefined) errors.push(required("spec", "must specify a volume type"));
@@ -111,13 +111,13 @@ function validateSources({ metadata, spec }: PersistentVolume, errors: FieldErro
       errors.push(required("spec.nodeAffinity", "Local volume requires node affinity"));
     }
   } else {
-    // As in a pod, but for the secrets, which may lie in any namespace.
+    // Same as for pod volumes, except that Secret references have a namespace.
     validateSource(first, { ...spec, name: metadata.name }, `spec.${first}`, errors);
     validateNamespaces(spec, errors);
   }
   for (const kind of others) {
     const field = kind === "cephfs" ? "spec.cephFS" : `spec.${kind}`;
-    // Upstream lets this one stand beside another.
+    // Upstream allows flexVolume alongside another source.
     if (kind === "flexVolume") validateSource(kind, { ...spec, name: metadata.name }, field, errors);
     else errors.push(forbiddenField(field, "may not specify more than 1 volume type"));
   }
@@ -158,7 +158,7 @@ function validateCsi(csi: Spec["csi"], errors: FieldError[]): void {
 function validateUpdate(next: PersistentVolume, prev: PersistentVolume): FieldError[] {
   const errors = validate(next);
   const [now, before] = [next.spec, prev.spec];
-  // One secret may be named later.
+  // controllerExpandSecretRef may be set once after creation.
   const csi = { ...now.csi };
   if (before.csi?.controllerExpandSecretRef === undefined) delete csi.controllerExpandSecretRef;
   const sources = (spec: Partial<Spec>): object =>
@@ -204,7 +204,7 @@ function relabelled({ nodeAffinity: before }: Spec, { nodeAffinity: now }: Spec)
   return terms === undefined ? before : { required: { nodeSelectorTerms: terms } };
 }
 
-/** @returns the label if it is what the older one is called now */
+/** @returns `label` if it is the replacement for `older` */
 const isNewer = (label: string | undefined, older: string): string | undefined =>
   NEWER.get(older) === label ? label : undefined;
 

@@ -32,7 +32,7 @@ function validateToleration(toleration: Toleration, field: string, errors: Field
       }
       break;
     default: {
-      // Known, but behind a gate that is closed.
+      // Lt and Gt are behind a disabled feature gate.
       const compares = operator === "Lt" || operator === "Gt";
       const supported = ["Equal", "Exists", ...(compares ? ["Lt", "Gt"] : [])];
       errors.push(notSupported(`${field}.operator`, operator, supported));
@@ -45,7 +45,7 @@ type Required = NonNullable<
   NonNullable<Affinity["nodeAffinity"]>["requiredDuringSchedulingIgnoredDuringExecution"]
 >;
 
-/** Nodes of which one has to be chosen. */
+/** Validates a required node selector. */
 export function validateNodeSelector(selector: Required, of: string, errors: FieldError[]): void {
   const field = `${of}.nodeSelectorTerms`;
   const terms = selector.nodeSelectorTerms ?? [];
@@ -53,7 +53,7 @@ export function validateNodeSelector(selector: Required, of: string, errors: Fie
   for (const [i, term] of terms.entries()) validateNodeTerm(term, `${field}[${i}]`, errors);
 }
 
-/** @param anyValue values are not checked: a preference for what no node has does no harm */
+/** @param anyValue skip value validation, because an unmatchable preference is harmless */
 export function validateNodeTerm(
   term: NodeSelectorTerm,
   field: string,

@@ -14,15 +14,15 @@ const SCOPES = new Set([
   "Terminating",
   "VolumeAttributesClass",
 ]);
-/** Scopes that have names in them, which can be listed. */
+/** Scopes that support all selector operators. */
 const ANY_OPERATOR = new Set(["PriorityClass", "VolumeAttributesClass"]);
-/** Pairs of scopes that nothing can be in. */
+/** Mutually exclusive scopes. */
 const CONFLICTS: readonly (readonly [string, string])[] = [
   ["BestEffort", "NotBestEffort"],
   ["Terminating", "NotTerminating"],
 ];
 const COMPUTE = ["cpu", "memory", "limits.cpu", "limits.memory", "requests.cpu", "requests.memory"];
-/** What is counted of the objects in a scope. */
+/** The resources that each scope supports. */
 const COUNTED: Readonly<Record<string, readonly string[]>> = {
   BestEffort: ["pods"],
   VolumeAttributesClass: ["persistentvolumeclaims", "requests.storage"],
@@ -63,7 +63,7 @@ function validateScopes({ spec }: ResourceQuota, errors: FieldError[]): void {
   validateList(spec, names, field, `${field}.scopeName`, scopeSelector, errors);
 }
 
-/** Scopes that exist, that go together, and in which there is something to count. */
+/** Scopes must be known, compatible, and applicable to the quota's resources. */
 function validateList(
   { hard = {}, scopes: shown }: ResourceQuota["spec"],
   scopes: readonly string[],

@@ -15,10 +15,10 @@ type ResourceRule = (name: string, field: string, errors: FieldError[]) => void;
 const OF_CONTAINERS = new Set(["cpu", "memory", "ephemeral-storage"]);
 const HUGE = "hugepages-";
 
-/** Kubernetes' own resources have no domain, or that of Kubernetes. */
+/** Native resources are unprefixed or in the kubernetes.io domain. */
 export const isNative = (name: string): boolean => !name.includes("/") || name.includes("kubernetes.io/");
 
-/** Others have a domain of their own, and are counted in whole units. */
+/** Extended resources have another domain, and must be integers. */
 export const isExtended = (name: string): boolean => !isNative(name) && !name.startsWith("requests.");
 
 export const isHuge = (name: string): boolean => name.startsWith(HUGE);
@@ -69,7 +69,7 @@ function validateRequest(
   }
 }
 
-/** Whether it is made of whole pages. */
+/** Whether an amount is a multiple of the page size. */
 function isMultiple(amount: string, page: string): boolean {
   if (quantityProblem(page) !== undefined || quantityProblem(amount) !== undefined) return false;
   const size = parseQuantity(page).nano;
@@ -86,17 +86,17 @@ export function validateContainerResourceName(name: string, field: string, error
   }
 }
 
-/** @returns whether it could be one */
+/** @returns whether the name is well-formed */
 export function validateResourceName(name: string, field: string, errors: FieldError[]): boolean {
-  const complaints = [...isQualifiedName(name)];
-  if (complaints.length === 0 && !name.includes("/") && !isStandardResource(name)) {
-    complaints.push("must be a standard resource type or fully qualified");
+  const messages = [...isQualifiedName(name)];
+  if (messages.length === 0 && !name.includes("/") && !isStandardResource(name)) {
+    messages.push("must be a standard resource type or fully qualified");
   }
-  for (const text of complaints) errors.push(invalid(field, name, text));
-  return complaints.length === 0;
+  for (const text of messages) errors.push(invalid(field, name, text));
+  return messages.length === 0;
 }
 
-/** Each claim, or request in one, is named once, and the pod has it. */
+/** Claim and request references must be unique, and must exist in the pod. */
 function validateClaimNames(
   list: Claims,
   claims: ReadonlySet<string>,

@@ -3,7 +3,7 @@ import { errorText } from "../field-error";
 import { findByName } from "../registry";
 import type { ApiObject } from "../types";
 
-/** What is wrong with an object of a kind, after defaults. */
+/** Defaults an object and returns its validation errors. */
 function problems(resource: string, body: object, name = "x"): string[] {
   const def = findByName(resource)!;
   const metadata = def.namespaced ? { name, namespace: "default" } : { name };
@@ -31,7 +31,7 @@ const MUTATING = {
 };
 const GPU = { devices: { requests: [{ name: "gpu", exactly: { deviceClassName: "gpu.example.com" } }] } };
 
-describe("objects that installers bring", () => {
+describe("objects created by installers", () => {
   it.each<[string, object, string?]>([
     ["validatingwebhookconfigurations", { webhooks: [WEBHOOK] }],
     ["mutatingwebhookconfigurations", { webhooks: [{ ...WEBHOOK, reinvocationPolicy: "IfNeeded" }] }],
@@ -57,11 +57,11 @@ describe("objects that installers bring", () => {
     ],
     ["csidrivers", { spec: {} }, "disk.example.com"],
     ["volumeattributesclasses", { driverName: "disk.example.com", parameters: { iops: "3000" } }],
-  ])("are taken: %s", (resource, body, name) => {
+  ])("are accepted: %s", (resource, body, name) => {
     expect(problems(resource, body, name)).toEqual([]);
   });
 
-  it("have what their author left out", () => {
+  it("are defaulted", () => {
     const def = findByName("validatingwebhookconfigurations")!;
     const made = def.applyDefaults({
       apiVersion: def.apiVersion,
@@ -163,7 +163,7 @@ describe("objects that installers bring", () => {
       { spec: { request: "eA==", usages: ["any"], signerName: "kubernetes.io/kube-apiserver-client" } },
       ["spec.request: Invalid value: []byte{0x78}: PEM block type must be CERTIFICATE REQUEST"],
     ],
-  ])("are refused with what is wrong: %s", (resource, body, expected) => {
+  ])("are rejected if invalid: %s", (resource, body, expected) => {
     expect(problems(resource, body)).toEqual(expected);
   });
 });

@@ -17,7 +17,7 @@ export const runtimeClass: LazyRules["runtimeClass"] = {
     addInvalidErrors(isDns1123Label(handler ?? "", false), "handler", handler, errors);
     validateResources({ limits: overhead?.podFixed ?? {} }, new Set(), "overhead", errors);
     validateLabels(nodeSelector, "scheduling.nodeSelector", errors);
-    // Upstream names the field twice.
+    // Upstream repeats the field name in the path.
     validateTolerations(tolerations, "scheduling.tolerations.tolerations", errors);
     const keys = tolerations.map((one) => goValue(one, TOLERATION));
     for (const [i, one] of tolerations.entries()) {

@@ -14,8 +14,8 @@ function validateRange({ spec: { cidrs = [] } }: ServiceCidr): FieldError[] {
   if (cidrs.length === 0) return [required(FIELD, "at least one CIDR required")];
   if (cidrs.length > 2) return [invalid(FIELD, { cidrs }, "may only hold up to 2 values")];
   for (const [i, cidr] of cidrs.entries()) {
-    const complaints = cidr.includes("/") ? strictAddressErrors(cidr) : cidrErrors(cidr);
-    addInvalidErrors(complaints, `${FIELD}[${i}]`, cidr, errors);
+    const messages = cidr.includes("/") ? strictAddressErrors(cidr) : cidrErrors(cidr);
+    addInvalidErrors(messages, `${FIELD}[${i}]`, cidr, errors);
   }
   if (errors.length === 0 && new Set(cidrs.map((cidr) => cidr.includes(":"))).size < cidrs.length) {
     const text = "may specify no more than one IP for each IP family, i.e 192.168.0.0/24 and 2001:db8::/64";
@@ -24,7 +24,7 @@ function validateRange({ spec: { cidrs = [] } }: ServiceCidr): FieldError[] {
   return errors;
 }
 
-/** A range may get one of the other family, and stays as it is else. */
+/** The only allowed change is adding a CIDR of the other IP family. */
 function validateRangeUpdate(next: ServiceCidr, prev: ServiceCidr): FieldError[] {
   const errors: FieldError[] = [];
   const { cidrs: now = [] } = next.spec;
@@ -49,9 +49,9 @@ export const ipAddress: LazyRules["ipAddress"] = {
     const { group, namespace } = parentRef;
     if (group) addInvalidErrors(isDns1123Subdomain(group, false), `${field}.group`, group, errors);
     for (const key of ["resource", "name"] as const) {
-      const given = parentRef[key] ?? "";
-      if (given === "") errors.push(required(`${field}.${key}`));
-      else addInvalidErrors(isPathSegment(given, false), `${field}.${key}`, given, errors);
+      const value = parentRef[key] ?? "";
+      if (value === "") errors.push(required(`${field}.${key}`));
+      else addInvalidErrors(isPathSegment(value, false), `${field}.${key}`, value, errors);
     }
     if (namespace) addInvalidErrors(isPathSegment(namespace, false), `${field}.namespace`, namespace, errors);
     return errors;

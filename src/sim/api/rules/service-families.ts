@@ -12,7 +12,7 @@ type Spec = Service["spec"];
 const FAMILIES: readonly string[] = ["IPv4", "IPv6"];
 const FAMILY_POLICIES: readonly string[] = ["PreferDualStack", "RequireDualStack", "SingleStack"];
 
-/** The list of its addresses; who gives one means the list, too. */
+/** Returns clusterIPs, falling back to clusterIP. */
 export function clusterIpsOf({ clusterIP, clusterIPs = [] }: Spec): readonly string[] {
   return clusterIPs.length === 0 && clusterIP ? [clusterIP] : clusterIPs;
 }
@@ -75,7 +75,7 @@ function validateForm(spec: Spec, errors: FieldError[]): void {
   if (validateIps(ips, errors)) validateMatch(ips, ipFamilies, errors);
 }
 
-/** @returns whether each is an address, or the only one is `None` */
+/** @returns whether the list is all valid IPs, or just `None` */
 function validateIps(ips: readonly string[], errors: FieldError[]): boolean {
   let valid = true;
   for (const [i, ip] of ips.entries()) {
@@ -113,7 +113,7 @@ export function validateSupport({ spec }: Service): FieldError[] {
   if (spec.type === "ExternalName") return errors;
   const { ipFamilies = [], selector = {} } = spec;
   const ips = clusterIpsOf(spec);
-  // Whoever writes the endpoints of such a Service may write any.
+  // A headless Service without a selector may have endpoints of either IP family.
   const isFree = spec.clusterIP === "None" && Object.keys(selector).length === 0;
   const policy = spec.ipFamilyPolicy ?? (isFree ? "RequireDualStack" : "SingleStack");
   for (const [list, what] of [

@@ -26,24 +26,24 @@ function annotated(annotations: object, spec: object = { ports }): ApiObject {
 describe("a new Service", () => {
   it.each<[string, object]>([
     ["is plain", { ports }],
-    ["has an address of its own", { ports, clusterIP: "10.96.0.9", clusterIPs: ["10.96.0.9"] }],
+    ["specifies its cluster IP", { ports, clusterIP: "10.96.0.9", clusterIPs: ["10.96.0.9"] }],
     ["is headless", { ports, clusterIP: "None", selector: { a: "b" } }],
     ["is headless without ports", { clusterIP: "None" }],
-    ["is headless and free to have both families", { clusterIP: "None", ipFamilies: ["IPv4", "IPv6"] }],
-    ["wants the family that there is", { ports, ipFamilies: ["IPv4"], ipFamilyPolicy: "SingleStack" }],
-    ["would take two families", { ports, ipFamilyPolicy: "PreferDualStack" }],
-    ["is a name elsewhere", { type: "ExternalName", externalName: "db.example.com." }],
+    ["is headless and dual-stack", { clusterIP: "None", ipFamilies: ["IPv4", "IPv6"] }],
+    ["is single-stack IPv4", { ports, ipFamilies: ["IPv4"], ipFamilyPolicy: "SingleStack" }],
+    ["prefers dual-stack", { ports, ipFamilyPolicy: "PreferDualStack" }],
+    ["has type ExternalName", { type: "ExternalName", externalName: "db.example.com." }],
+    ["has source ranges", { ...balanced, loadBalancerSourceRanges: ["10.0.0.0/8", " 2001:db8::/64 "] }],
+    ["has a loadBalancerClass", { ...balanced, loadBalancerClass: "example.com/small" }],
     [
-      "takes all from one block",
-      { ...balanced, loadBalancerSourceRanges: ["10.0.0.0/8", " 2001:db8::/64 "] },
+      "has a healthCheckNodePort",
+      { ...balanced, externalTrafficPolicy: "Local", healthCheckNodePort: 31_234 },
     ],
-    ["has a class of balancers", { ...balanced, loadBalancerClass: "example.com/small" }],
-    ["has its nodes asked", { ...balanced, externalTrafficPolicy: "Local", healthCheckNodePort: 31_234 }],
-    ["says what is spoken", { ports: [{ port: 80, appProtocol: "kubernetes.io/h2c" }] }],
+    ["has an appProtocol", { ports: [{ port: 80, appProtocol: "kubernetes.io/h2c" }] }],
     ["keeps traffic on the node", { ports, trafficDistribution: "PreferSameNode" }],
-    ["has an address outside", { ports, externalIPs: ["192.0.2.7"] }],
+    ["has an external IP", { ports, externalIPs: ["192.0.2.7"] }],
     [
-      "has one number for two protocols",
+      "uses one port for two protocols",
       {
         ports: [
           { name: "a", port: 53 },
@@ -53,18 +53,20 @@ describe("a new Service", () => {
     ],
   ])("%s", (_what, spec) => expect(createErrors(service(spec))).toEqual([]));
 
-  it("may be reached by what its balancer is called", () => {
-    const told = (spec: object, ...ingress: object[]): string[] => {
+  it("validates load balancer ingress status", () => {
+    const ingressErrors = (spec: object, ...ingress: object[]): string[] => {
       const made = create(service(spec));
       const next = { ...made, status: { loadBalancer: { ingress } } };
       return definitionOf(made).validateStatusUpdate(next, made).map(errorText);
     };
     const at = "status.loadBalancer.ingress";
-    expect(told(balanced, { ip: "192.0.2.7", ipMode: "VIP" }, { hostname: "a.example.com" })).toEqual([]);
-    expect(told({ ports }, { ip: "192.0.2.7" })).toEqual([
+    expect(
+      ingressErrors(balanced, { ip: "192.0.2.7", ipMode: "VIP" }, { hostname: "a.example.com" }),
+    ).toEqual([]);
+    expect(ingressErrors({ ports }, { ip: "192.0.2.7" })).toEqual([
       `${at}: Forbidden: may only be used when \`spec.type\` is 'LoadBalancer'`,
     ]);
-    expect(told(balanced, { hostname: "192.0.2.7", ipMode: "VIP" })).toEqual([
+    expect(ingressErrors(balanced, { hostname: "192.0.2.7", ipMode: "VIP" })).toEqual([
       `${at}[0].ipMode: Forbidden: may not be specified when \`ip\` is not set`,
       `${at}[0].hostname: Invalid value: "192.0.2.7": must be a DNS name, not an IP address`,
     ]);
@@ -199,9 +201,9 @@ describe("a new Service", () => {
       'spec.type: Unsupported value: "Pod": supported values: "ClusterIP", "ExternalName", "LoadBalancer", "NodePort"',
       'spec.internalTrafficPolicy: Unsupported value: "Pod": supported values: "Cluster", "Local"',
     ],
-  ])("cannot have %j", (spec, ...messages) => expect(createErrors(service(spec))).toEqual(messages));
+  ])("is rejected with %j", (spec, ...messages) => expect(createErrors(service(spec))).toEqual(messages));
 
-  it("has annotations that agree with its fields", () => {
+  it("requires consistent annotations and fields", () => {
     expect(createErrors(annotated({ [MODE]: "Auto", [HINTS]: "Auto" }))).toEqual([]);
     expect(createErrors(annotated({ [MODE]: "Auto", [HINTS]: "Disabled" }))).toEqual([
       `metadata.annotations[${MODE}]: Invalid value: "Auto": must match annotations[${HINTS}] when both are specified`,
@@ -215,8 +217,8 @@ describe("a new Service", () => {
   });
 });
 
-describe("a Service that is there", () => {
-  const given = { ports, clusterIP: "10.96.0.9", clusterIPs: ["10.96.0.9"], ipFamilies: ["IPv4"] };
+describe("Service updates", () => {
+  const existing = { ports, clusterIP: "10.96.0.9", clusterIPs: ["10.96.0.9"], ipFamilies: ["IPv4"] };
   const both = {
     ports,
     clusterIP: "10.96.0.9",
@@ -228,58 +230,58 @@ describe("a Service that is there", () => {
 
   it.each<[string, object, object, ...string[]]>([
     [
-      "keeps its address",
-      given,
+      "reject changing the cluster IP",
+      existing,
       { clusterIP: "10.96.0.8" },
       'spec.clusterIPs[0]: Invalid value: ["10.96.0.8"]: may not change once set',
     ],
     [
-      "keeps to have one",
-      given,
+      "reject becoming headless",
+      existing,
       { clusterIP: "None" },
       'spec.clusterIPs[0]: Invalid value: ["None"]: may not change once set',
     ],
-    ["may ask for a second", given, { ipFamilyPolicy: "RequireDualStack" }],
+    ["allow upgrading to dual-stack", existing, { ipFamilyPolicy: "RequireDualStack" }],
     [
-      "keeps its family",
-      given,
-      { clusterIPs: given.clusterIPs, ipFamilies: ["IPv6", "IPv4"] },
+      "reject changing the primary IP family",
+      existing,
+      { clusterIPs: existing.clusterIPs, ipFamilies: ["IPv6", "IPv4"] },
       'spec.clusterIPs[0]: Invalid value: "10.96.0.9": expected an IPv6 value as indicated by `ipFamilies[0]`',
     ],
-    ["may give up its second address", both, { ...given, ipFamilyPolicy: "SingleStack" }],
+    ["allow downgrading to single-stack", both, { ...existing, ipFamilyPolicy: "SingleStack" }],
     [
-      "says so when it gives up its second address",
+      "require SingleStack to release the secondary IP",
       both,
-      given,
+      existing,
       `spec.ipFamilyPolicy: ${NOT_SINGLE} clusterIP`,
       `spec.ipFamilyPolicy: ${NOT_SINGLE} ipFamily`,
     ],
     [
-      "keeps its class",
+      "reject changing loadBalancerClass",
       { ...balanced, loadBalancerClass: "a" },
       { loadBalancerClass: "b" },
       'spec.loadBalancerClass: Invalid value: "b": may not change once set',
     ],
     [
-      "keeps the port for questions",
+      "reject changing healthCheckNodePort",
       checked,
       { healthCheckNodePort: 31_235 },
       "spec.healthCheckNodePort: Forbidden: field is immutable",
     ],
-    ["may stop having its nodes asked", checked, { externalTrafficPolicy: "Cluster" }],
+    ["allow changing externalTrafficPolicy", checked, { externalTrafficPolicy: "Cluster" }],
     [
-      "may give up its balancer with all that belongs to it",
+      "allow changing from LoadBalancer to ClusterIP",
       { ...checked, loadBalancerClass: "a" },
       { type: "ClusterIP" },
     ],
     [
-      "may keep addresses that older versions took",
+      "allow only existing legacy IPs",
       { ...balanced, externalIPs: ["192.0.2.07"], loadBalancerSourceRanges: ["10.0.0.1/8"] },
       { externalIPs: ["192.0.2.07", "192.0.2.08"] },
       'spec.externalIPs[1]: Invalid value: "192.0.2.08": must not have leading 0s',
     ],
-    ["may become a name elsewhere", given, { type: "ExternalName", externalName: "a.example" }],
-    ["may lose its address outside", { ports, externalIPs: ["192.0.2.7"] }, { externalIPs: undefined }],
+    ["allow changing to ExternalName", existing, { type: "ExternalName", externalName: "a.example" }],
+    ["allow removing external IPs", { ports, externalIPs: ["192.0.2.7"] }, { externalIPs: undefined }],
   ])("%s", (_what, before, change, ...messages) => {
     const next = (stored: any): object => ({ ...stored, spec: { ...stored.spec, ...change } });
     expect(updateErrors(service(before), next)).toEqual(messages);
@@ -306,7 +308,7 @@ it.each<[object, ...string[]]>([
     { ports, clusterIP: "2001:db8::7" },
     'spec.clusterIPs[0]: Invalid value: ["2001:db8::7"]: IPv6 is not configured on this cluster',
   ],
-])("gets no address for %j", (spec, ...messages) => {
+])("cannot allocate an IP for %j", (spec, ...messages) => {
   expect(
     lazyRules
       .get()
@@ -328,7 +330,7 @@ it.each<[object, ...string[]]>([
     "spec.SessionAffinity is ignored for headless services",
   ],
   [{ ports, externalName: "a.example" }, 'spec.externalName is ignored when spec.type is not "ExternalName"'],
-])("warns of %j", (spec, ...texts) => {
+])("warns about %j", (spec, ...texts) => {
   const object = service(spec);
   expect(definitionOf(object).warnings(create(object), undefined)).toEqual(texts);
 });

@@ -23,7 +23,7 @@ const FOR_LOAD_BALANCERS = "may only be used when `type` is 'LoadBalancer'";
 const SET_ONCE = "may not change once set";
 
 const TOPOLOGY_MODE = "service.kubernetes.io/topology-mode";
-/** What the mode was called before. */
+/** The deprecated predecessor of the topology mode annotation. */
 const TOPOLOGY_HINTS = "service.kubernetes.io/topology-aware-hints";
 const SOURCE_RANGES = "service.beta.kubernetes.io/load-balancer-source-ranges";
 
@@ -76,8 +76,8 @@ function validateWhole(service: Service): FieldError[] {
   if (spec.selector !== undefined) validateLabels(spec.selector, "spec.selector", errors);
   validateAffinity(spec, errors);
   for (const [i, ip] of (spec.externalIPs ?? []).entries()) {
-    const complaints = ipErrors(ip);
-    for (const text of complaints.length > 0 ? complaints : destinationIpErrors(ip)) {
+    const messages = ipErrors(ip);
+    for (const text of messages.length > 0 ? messages : destinationIpErrors(ip)) {
       errors.push(invalid(`spec.externalIPs[${i}]`, ip, text));
     }
   }
@@ -96,7 +96,8 @@ function validateExternalName(spec: Spec, errors: FieldError[]): void {
   const name = spec.externalName?.replace(/\.$/, "");
   if (!name) errors.push(required("spec.externalName"));
   else
-    for (const said of isDns1123Subdomain(name, false)) errors.push(invalid("spec.externalName", name, said));
+    for (const message of isDns1123Subdomain(name, false))
+      errors.push(invalid("spec.externalName", name, message));
 }
 
 function validateServicePort(
@@ -146,19 +147,19 @@ function validateNumbers(
   }
   for (const [i, { port, protocol }] of ports.entries()) {
     const key = `${protocol}/${port}`;
-    // Upstream prints its own form of a port, with nothing in it but what is compared.
+    // Upstream prints the internal type, with only the compared fields set.
     const shown = { Name: "", Protocol: protocol, AppProtocol: null, Port: port, TargetPort: 0, NodePort: 0 };
     if (taken.has(key)) errors.push(duplicate(`spec.ports[${i}]`, shown));
     taken.add(key);
   }
 }
 
-/** What only a load balancer has a use for. */
+/** Validates LoadBalancer-only fields. */
 function validateLoadBalancing({ metadata, spec }: Service, errors: FieldError[]): void {
   const isBalanced = spec.type === "LoadBalancer";
   const { loadBalancerSourceRanges: ranges = [], loadBalancerClass } = spec;
   const annotated = metadata.annotations?.[SOURCE_RANGES];
-  // Upstream names the field as its own code does.
+  // Upstream uses the Go field name in this path.
   const field =
     ranges.length > 0 ? "spec.LoadBalancerSourceRanges" : `metadata.annotations[${SOURCE_RANGES}]`;
   if (!isBalanced && (ranges.length > 0 || annotated !== undefined)) {
@@ -200,7 +201,7 @@ function validateTraffic(spec: Spec, errors: FieldError[]): void {
   }
 }
 
-/** What its load balancer is called outside (`ValidateLoadBalancerStatus`). */
+/** Validates the load balancer status (`ValidateLoadBalancerStatus`). */
 function validateStatusUpdate(next: Service, prev: Service): FieldError[] {
   return withoutKeptAddresses(validateStatus(next), () => validateStatus(prev));
 }
@@ -220,9 +221,9 @@ function validateStatus({ spec, status }: Service): FieldError[] {
       else oneOf(ipMode, ["Proxy", "VIP"], `${at}.ipMode`, errors);
     }
     if (!hostname) continue;
-    const complaints = [...isDns1123Subdomain(hostname, false)];
-    if (addressBits(hostname) !== undefined) complaints.push("must be a DNS name, not an IP address");
-    for (const text of complaints) errors.push(invalid(`${at}.hostname`, hostname, text));
+    const messages = [...isDns1123Subdomain(hostname, false)];
+    if (addressBits(hostname) !== undefined) messages.push("must be a DNS name, not an IP address");
+    for (const text of messages) errors.push(invalid(`${at}.hostname`, hostname, text));
   }
   return errors;
 }
@@ -232,7 +233,7 @@ function warnings({ metadata, spec }: Service): string[] {
   const { type, externalIPs = [] } = spec;
   const isHeadless = type === "ClusterIP" && spec.clusterIP === "None";
   const isElsewhere = type === "ExternalName";
-  const said: [boolean, string][] = [
+  const candidates: [boolean, string][] = [
     [
       metadata.annotations?.[TOPOLOGY_HINTS] !== undefined,
       `annotation ${TOPOLOGY_HINTS} is deprecated, please use ${TOPOLOGY_MODE} instead`,
@@ -250,7 +251,7 @@ function warnings({ metadata, spec }: Service): string[] {
       'spec.externalName is ignored when spec.type is not "ExternalName"',
     ],
   ];
-  return said.flatMap(([applies, text]) => (applies ? [text] : []));
+  return candidates.flatMap(([applies, text]) => (applies ? [text] : []));
 }
 
 export const service: LazyRules["service"] = {

@@ -44,7 +44,7 @@ const defaults = specDefaults<StatefulSet>((spec) => {
   }
 });
 
-/** `maxUnavailable` is behind a gate that is closed (MaxUnavailableStatefulSet): it is dropped. */
+/** Drops `maxUnavailable`, because the MaxUnavailableStatefulSet feature gate is disabled. */
 function withoutGated(set: StatefulSet): StatefulSet {
   const strategy = set.spec.updateStrategy;
   if (strategy?.rollingUpdate?.maxUnavailable === undefined) return set;
@@ -66,7 +66,7 @@ function defaultStrategy(strategy: Strategy): Strategy {
   return { ...strategy, type, rollingUpdate: { partition: 0, ...strategy.rollingUpdate } };
 }
 
-/** What does not change is checked once. */
+/** Immutable fields are validated only on create. */
 function validate(set: StatefulSet, isNew: boolean): FieldError[] {
   const errors: FieldError[] = [];
   const { spec } = set;
@@ -118,7 +118,7 @@ const templatesAsTheyWillBe = new WeakMap<
   { readonly claims: unknown; readonly made: PodTemplateSpec }
 >();
 
-/** The template with the volumes that its claims will be, and without names that its pods will not have. */
+/** The template to validate: adds volumes for the claim templates, and drops names that the controller overrides. */
 function asItWillBe({
   template,
   volumeClaimTemplates: claims = NO_CLAIMS,
@@ -140,7 +140,7 @@ const UPDATABLE =
   "'replicas', 'ordinals', 'template', 'updateStrategy', 'revisionHistoryLimit', " +
   "'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds'";
 
-/** A spec without what may change. */
+/** Returns only the immutable fields of a spec. */
 function fixedPart(spec: Spec): Partial<Spec> {
   const made: Partial<Spec> = { ...spec };
   delete made.replicas;

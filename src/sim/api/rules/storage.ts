@@ -78,15 +78,15 @@ function validateTopologies(terms: Terms, errors: FieldError[]): void {
   }
 }
 
-/** What a term selects, in whatever order it is written. */
+/** Normalizes a term for order-independent comparison. */
 const meaning = ({ matchLabelExpressions: list = [] }: Terms[number]): object =>
   Object.fromEntries(list.map(({ key, values }) => [key, [...(values ?? [])].sort(compareText)]));
 
 export const storageClass: LazyRules["storageClass"] = {
-  validate(given) {
-    const { parameters = {}, reclaimPolicy, volumeBindingMode, allowedTopologies = [] } = given;
+  validate(obj) {
+    const { parameters = {}, reclaimPolicy, volumeBindingMode, allowedTopologies = [] } = obj;
     const errors: FieldError[] = [];
-    validateProvisioner(given.provisioner, "provisioner", errors);
+    validateProvisioner(obj.provisioner, "provisioner", errors);
     validateParameters(parameters, errors);
     if (reclaimPolicy) oneOf(reclaimPolicy, RECLAIM, "reclaimPolicy", errors);
     oneOf(volumeBindingMode, BINDING_MODES, "volumeBindingMode", errors);
@@ -104,23 +104,23 @@ export const storageClass: LazyRules["storageClass"] = {
   },
 };
 
-/** Newer than the types' package. */
+/** Fields missing from `kubernetes-types`. */
 interface DriverSpec {
   readonly nodeAllocatableUpdatePeriodSeconds?: number;
   readonly serviceAccountTokenInSecrets?: boolean;
 }
 
 function validateTokens(tokens: NonNullable<CsiDriver["spec"]["tokenRequests"]>, errors: FieldError[]): void {
-  const [least, most] = TOKEN_SECONDS;
-  for (const [i, { audience = "", expirationSeconds: seconds = least }] of tokens.entries()) {
+  const [min, max] = TOKEN_SECONDS;
+  for (const [i, { audience = "", expirationSeconds: seconds = min }] of tokens.entries()) {
     const at = `spec.tokenRequests[${i}]`;
     if (tokens.findIndex((token) => (token.audience ?? "") === audience) < i) {
       errors.push(duplicate(`${at}.audience`, audience));
       continue;
     }
     const text =
-      (seconds < least && "may not specify a duration less than 10 minutes") ||
-      (seconds > most && "may not specify a duration larger than 2^32 seconds");
+      (seconds < min && "may not specify a duration less than 10 minutes") ||
+      (seconds > max && "may not specify a duration larger than 2^32 seconds");
     if (text) errors.push(invalid(`${at}.expirationSeconds`, seconds, text));
   }
 }
@@ -163,7 +163,7 @@ export const csiDriver: LazyRules["csiDriver"] = {
   },
   validateUpdate(next, prev) {
     const errors: FieldError[] = [];
-    // Upstream calls the field so.
+    // The misspelled path matches upstream.
     immutable(next.spec.attachRequired, prev.spec.attachRequired, "spec.attachedRequired", errors);
     const { volumeLifecycleModes: modes } = next.spec;
     immutable(modes, prev.spec.volumeLifecycleModes, "spec.volumeLifecycleModes", errors);
@@ -202,16 +202,16 @@ export const csiNode: LazyRules["csiNode"] = {
     }
     return errors;
   },
-  /** How many volumes a driver can attach may change, but not what it calls the node and its places. */
+  /** A driver's allocatable count may change, but not its node ID or topology keys. */
   validateUpdate(next, prev) {
     const errors = csiNode.validate(next);
     for (const { name, nodeID, topologyKeys = null, allocatable } of next.spec.drivers ?? []) {
       const before = prev.spec.drivers?.find((driver) => driver.name === name);
       if (before === undefined) continue;
       if (nodeID === before.nodeID && deepEqual(topologyKeys, before.topologyKeys ?? null)) continue;
-      // As upstream prints its own form of it.
-      const room = allocatable === undefined ? null : { Count: allocatable.count ?? null };
-      const shown = { Name: name, NodeID: nodeID, TopologyKeys: topologyKeys, Allocatable: room };
+      // Print the value as upstream's internal type.
+      const shownAllocatable = allocatable === undefined ? null : { Count: allocatable.count ?? null };
+      const shown = { Name: name, NodeID: nodeID, TopologyKeys: topologyKeys, Allocatable: shownAllocatable };
       errors.push(invalid("CSINodeDriver", shown, "field is immutable"));
     }
     return errors;
@@ -219,9 +219,9 @@ export const csiNode: LazyRules["csiNode"] = {
 };
 
 export const csiStorageCapacity: LazyRules["csiStorageCapacity"] = {
-  validate(room) {
-    const { nodeTopology, capacity, maximumVolumeSize } = room;
-    const storageClassName = room.storageClassName ?? "";
+  validate(obj) {
+    const { nodeTopology, capacity, maximumVolumeSize } = obj;
+    const storageClassName = obj.storageClassName ?? "";
     const errors: FieldError[] = [];
     if (nodeTopology !== undefined) validateLabelSelector(nodeTopology, "nodeTopology", errors);
     addInvalidErrors(

@@ -8,7 +8,7 @@ import { deepEqual } from "../deep-equal";
 import type { Shape } from "../schema/shape";
 import { shapeOf } from "../schema/shapes";
 
-/** Go's name of a field. */
+/** Converts a JSON field name to its Go name. */
 const inGo = (name: string): string =>
   name.replace(/^(?:api|csi|dns|fs|grpc|http|nfs|os|tcp|tty)(?![a-z])|^./, (start) => start.toUpperCase());
 
@@ -45,7 +45,7 @@ function compare(
   lines.push(`${sign}${indent}${"list" in shape ? "]" : "}"}`);
 }
 
-/** @param kind of the core group, whose specs these are */
+/** @param kind the core kind whose specs are compared */
 export function formatUpdateDiff(kind: string, before: object, after: object): string {
   const lines: string[] = [];
   compare(before, after, shapeOf("v1", kind)?.fields["spec"], "", lines);

@@ -16,14 +16,14 @@ function inlineErrors(metadata: VolumeAttachment["metadata"], spec: PersistentVo
   const errors: FieldError[] = [];
   const { claimRef, capacity = {}, nodeAffinity, storageClassName, ...more } = spec;
   const { persistentVolumeReclaimPolicy: policy = "Retain", volumeMode: mode = "Filesystem", ...own } = more;
-  const isSaid = {
+  const presence = {
     claimRef: claimRef !== undefined,
     capacity: Object.keys(capacity).length > 0,
     nodeAffinity: nodeAffinity !== undefined,
     storageClassName: Boolean(storageClassName),
   };
-  for (const [key, said] of Object.entries(isSaid)) {
-    if (said) errors.push(forbiddenField(`${at}.${key}`, `may not be specified ${INLINE}`));
+  for (const [key, isSet] of Object.entries(presence)) {
+    if (isSet) errors.push(forbiddenField(`${at}.${key}`, `may not be specified ${INLINE}`));
   }
   if (own.csi === undefined) errors.push(required(`${at}.csi`, `has to be specified ${INLINE}`));
   if (policy !== "Retain")

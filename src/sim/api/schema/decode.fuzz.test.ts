@@ -6,7 +6,7 @@ import { decodeObject } from "./decode";
 import type { Shape } from "./shape";
 import { shapeOf } from "./shapes";
 
-/** Bodies that are nearly right: values of a shape, and now and then anything else. */
+/** Generates mostly well-typed bodies, with occasional arbitrary values. */
 function bodyOf(shape: Shape | undefined, depth: number): fc.Arbitrary<unknown> {
   const anything = fc.jsonValue({ maxDepth: 2 });
   if (shape === undefined || depth > 5) return anything;
@@ -48,7 +48,7 @@ function valueOf(shape: Shape, depth: number): fc.Arbitrary<unknown> {
     .map((entries) => Object.fromEntries(entries as [string, unknown][]));
 }
 
-/** Whether a value has a null or a field that its shape does not have. */
+/** Whether a value is free of nulls and unknown fields. */
 function isClean(value: unknown, shape: Shape): boolean {
   if (typeof shape === "string") return shape === "any" || shape === "object" || value !== null;
   if ("list" in shape) return (value as unknown[]).every((item) => isClean(item, shape.list));
@@ -61,7 +61,7 @@ function isClean(value: unknown, shape: Shape): boolean {
 }
 
 it.each(resources.map(({ apiVersion, kind }) => [apiVersion, kind] as const))(
-  "whatever a body of %s %s is, it is refused or becomes an object of the kind, once and for all",
+  "any %s %s body is either rejected or decoded idempotently",
   (apiVersion, kind) => {
     const shape = shapeOf(apiVersion, kind);
     if (shape === undefined) throw new Error("no shape");

@@ -10,7 +10,7 @@ const withContainer = (container: object): ApiObject =>
   deployment({ template: { spec: { containers: [container] } } });
 
 describe("decodeObject", () => {
-  it("returns a sound object as it is", () => {
+  it("returns a valid object unchanged", () => {
     const obj = withContainer({
       name: "c",
       image: "i",
@@ -28,8 +28,8 @@ describe("decodeObject", () => {
   it.each([
     ["2026-01-01T00:00:33.000Z", "2026-01-01T00:00:33Z"],
     ["2026-01-01T02:00:33.9+02:00", "2026-01-01T00:00:33Z"],
-  ])("stores the time %s as Go does", (given, stored) => {
-    const obj = { ...deployment({}), metadata: { creationTimestamp: given } };
+  ])("normalizes the time %s like Go", (input, stored) => {
+    const obj = { ...deployment({}), metadata: { creationTimestamp: input } };
     expect(decodeObject("apps/v1", "Deployment", obj).object.metadata.creationTimestamp).toBe(stored);
   });
 
@@ -87,12 +87,12 @@ describe("decodeObject", () => {
       { ...deployment({}), metadata: { creationTimestamp: "now" } },
       'parsing time "now" as "2006-01-02T15:04:05Z07:00": cannot parse "now" as "2006"',
     ],
-  ])("refuses %j", (obj, message) => {
+  ])("rejects %j", (obj, message) => {
     const text = problem("Deployment", obj);
     expect(text).toContain(message);
   });
 
-  it("takes base64 with the line breaks that its program writes", () => {
+  it("accepts base64 with line breaks", () => {
     const secret = {
       apiVersion: "v1",
       kind: "Secret",
@@ -102,14 +102,14 @@ describe("decodeObject", () => {
     expect(decodeObject("v1", "Secret", secret)).toMatchObject({ object: { data: { a: "aGVsbG8=" } } });
   });
 
-  it("refuses data that is not base64", () => {
+  it("rejects invalid base64", () => {
     const secret = (data: unknown): ApiObject =>
       ({ apiVersion: "v1", kind: "Secret", metadata: {}, data }) as ApiObject;
     expect(problem("Secret", secret({ a: "aGk=" }))).toBeUndefined();
     expect(problem("Secret", secret({ a: "h!" }))).toContain("illegal base64 data at input byte 1");
   });
 
-  it("drops nulls and unknown fields wherever they are, without touching the body", () => {
+  it("drops nulls and unknown fields at any depth, without mutating the input", () => {
     const obj = Object.freeze({
       ...deployment({ replicas: null, unknown: { deep: [{ a: null, b: 1 }] } }),
       metadata: Object.freeze({ name: "x", creationTimestamp: null, labels: null, annotations: { a: null } }),
@@ -124,7 +124,7 @@ describe("decodeObject", () => {
     expect("status" in obj).toBe(true);
   });
 
-  it("drops what Go takes for nothing, but not where a pointer tells it from nothing", () => {
+  it("drops zero values, except in pointer fields", () => {
     const container = { name: "", image: "", imagePullPolicy: "", args: [], env: [{ name: "A", value: "" }] };
     const obj = deployment({
       replicas: 0,
@@ -154,23 +154,23 @@ describe("decodeObject", () => {
     ["0.5", "500m"],
     ["1024Mi", "1Gi"],
     [1_073_741_824, "1073741824"],
-  ])("stores the quantity %j as %s", (given, stored) => {
+  ])("stores the quantity %j as %s", (input, stored) => {
     const { object } = decodeObject(
       "apps/v1",
       "Deployment",
-      withContainer({ resources: { limits: { x: given } } }),
+      withContainer({ resources: { limits: { x: input } } }),
     );
     expect(object).toEqual(withContainer({ resources: { limits: { x: stored } } }));
   });
 
-  it("makes nulls in lists what Go has when nothing is said", () => {
+  it("converts nulls in lists to zero values", () => {
     const obj = withContainer({ name: "c", command: ["a", null], ports: [null] });
     expect(decodeObject("apps/v1", "Deployment", obj).object).toEqual(
       withContainer({ name: "c", command: ["a", ""], ports: [{}] }),
     );
   });
 
-  it("tells the paths of unknown fields in the order of the body", () => {
+  it("reports unknown field paths in input order", () => {
     const obj = {
       ...withContainer({ name: "c", imag: "i", env: [{ name: "A" }, { name: "B", valu: "x" }] }),
       metadata: { name: "x", label: {} },
@@ -184,19 +184,19 @@ describe("decodeObject", () => {
     ]);
   });
 
-  it("keeps objects of any kind as they are", () => {
+  it("preserves RawExtension content", () => {
     const data = { a: null, list: [null, 1] };
     const obj = { apiVersion: "apps/v1", kind: "ControllerRevision", metadata: {}, revision: 1, data };
     expect(decodeObject("apps/v1", "ControllerRevision", obj as unknown as ApiObject).object).toBe(obj);
   });
 
-  it("is not confused by keys that every object inherits", () => {
+  it("handles keys named like Object.prototype properties", () => {
     const obj = deployment({ constructor: { a: 1 }, toString: "x" });
     const { problem: wrong, unknown } = decodeObject("apps/v1", "Deployment", obj);
     expect([wrong, unknown]).toEqual([undefined, ["spec.constructor", "spec.toString"]]);
   });
 
-  it("gives up on endless nesting", () => {
+  it("rejects excessive nesting", () => {
     let deep: object = {};
     for (let i = 0; i < 5000; i++) deep = { deep };
     const obj = { apiVersion: "apps/v1", kind: "ControllerRevision", metadata: {}, data: deep };

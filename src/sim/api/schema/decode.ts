@@ -25,7 +25,7 @@ import { shapeOf } from "./shapes";
 /** The maximum number of unknown fields reported, as in upstream's decoder. */
 const UNKNOWN_MAX = 100;
 
-/** Where decoding is, for messages only. */
+/** The current position, used only in error messages. */
 interface Place {
   readonly parent: Place | undefined;
   /** The innermost struct. */
@@ -34,22 +34,22 @@ interface Place {
   readonly key: string | number;
   readonly kind: "field" | "item";
   readonly depth: number;
-  /** Paths of the fields that no shape has. */
+  /** Collects the paths of unknown fields. */
   readonly unknown: string[];
 }
 
 export interface Decoded {
   /** The object as Go would write it; the same reference if nothing about it changed. */
   readonly object: ApiObject;
-  /** Why the body is no such object; undefined if it is one. */
+  /** The decoding error, if any. */
   readonly problem: Problem | undefined;
-  /** Paths of the fields that the kind does not have, as `spec.containers[0].imag`. */
+  /** Paths of unknown fields, such as `spec.containers[0].imag`. */
   readonly unknown: readonly string[];
 }
 
 /**
- * Decodes `body`, whose own `kind` has been checked to be `kind`.
- * @param known one that was decoded before: what the two share is not looked at again
+ * Decodes `body`, whose kind the caller has checked.
+ * @param known a previously decoded object; values shared with it are skipped
  */
 export function decodeObject(apiVersion: string, kind: string, body: ApiObject, known?: ApiObject): Decoded {
   const shape = shapeOf(apiVersion, kind);
@@ -64,7 +64,7 @@ export function decodeObject(apiVersion: string, kind: string, body: ApiObject, 
   }
 }
 
-/** Why an object's metadata is none, whatever its kind: what clients look at before they send it. */
+/** Returns the error from decoding only the metadata, which clients check before sending. */
 export function metadataProblem(object: { readonly metadata?: unknown }): string | undefined {
   const shape = shapeOf("v1", "ConfigMap")?.fields["metadata"];
   const { metadata } = object;
@@ -86,7 +86,7 @@ export function cannotBeHandled(apiVersion: string, kind: string, problem: strin
   return `${kind} in version "${version}" cannot be handled as a ${kind}: ${problem}`;
 }
 
-/** The fields that lead to a place, as Go's errors name them: without indices and keys of maps. */
+/** The field path for Go's type errors, without indexes and map keys. */
 function fieldPath(place: Place): string {
   const names: string[] = [];
   for (let at: Place | undefined = place; at !== undefined; at = at.parent) {
@@ -95,7 +95,7 @@ function fieldPath(place: Place): string {
   return names.join(".");
 }
 
-/** The whole way to a place, as strict decoding names it. */
+/** The full path, for strict decoding errors. */
 function fullPath(place: Place): string {
   let path = "";
   for (let at: Place | undefined = place; at.parent !== undefined; at = at.parent) {
@@ -118,20 +118,20 @@ function jsonType(value: unknown): string {
 function mismatch(value: unknown, shape: Shape, place: Place): DecodeError {
   const path = fieldPath(place);
   const where = path === "" ? "Go value" : `Go struct field ${place.struct}.${path}`;
-  // A number that is no integer, or too large for one, is shown.
+  // Include the value if it is fractional or overflows the integer type.
   const integer = shape === "int32" || shape === "int64";
   const what = integer && typeof value === "number" ? `number ${value}` : jsonType(value);
   const text = `json: cannot unmarshal ${what} into ${where} of type ${typeAt(place, shape)}`;
   return new DecodeError(text, converterText(value, shape));
 }
 
-/** The Go type of a place. Only people send wrong types, so the rules are there by then. */
+/** The Go type at a position. Only users send wrong types, so the lazy rules are already loaded. */
 function typeAt(place: Place, shape: Shape): string {
   const { struct, key } = place.kind === "item" ? (place.parent ?? place) : place;
   return lazyRules.ifLoaded?.goTypeOfField(struct, String(key), shape) ?? goType(shape);
 }
 
-/** The same in the words of apimachinery `pkg/runtime/converter.go`. */
+/** The type mismatch message of apimachinery `pkg/runtime/converter.go`. */
 function converterText(value: unknown, shape: Shape): string {
   const from = reflectKind(value);
   if (typeof shape === "object") {
@@ -188,13 +188,13 @@ function decodeStruct(value: unknown, shape: StructShape, place: Place, known: u
     if (decoded !== member || decoded === undefined) made ??= membersBefore(value, key);
     if (made !== undefined && decoded !== undefined) made[key] = decoded;
   }
-  // Upstream keeps no lifecycle that had a signal and nothing else.
+  // Upstream drops a lifecycle that had only a stopSignal.
   return struct === "Lifecycle" && "stopSignal" in value && isZero(made ?? value)
     ? undefined
     : (made ?? value);
 }
 
-/** Whether Go takes a value for nothing: false, 0, an empty text, list or map. */
+/** Whether `omitempty` drops a value: false, 0, or an empty string, list or map. */
 function isZero(value: unknown): boolean {
   if (typeof value !== "object" || value === null) return !value;
   for (const _ in value) return false;
@@ -220,7 +220,7 @@ function decodeList(value: unknown, shape: ListShape, place: Place, known: unkno
   return made ?? value;
 }
 
-// Copies are made by spread: Object.assign takes a member `__proto__`, which JSON may have, for the prototype.
+// Copy with spread, because Object.assign would treat a `__proto__` key as the prototype.
 function decodeMap(value: unknown, shape: MapShape, place: Place): unknown {
   if (!isRecord(value)) throw mismatch(value, shape, place);
   const { map: item } = shape;
@@ -286,7 +286,7 @@ function readScalar(value: unknown, shape: ScalarShape, place: Place): unknown {
   }
 }
 
-/** A value of which nothing is known: nulls of its objects go, the rest stays. */
+/** Removes null object fields from a schemaless value. */
 function withoutNulls(value: unknown, depth: number): unknown {
   if (!Array.isArray(value) && !isRecord(value)) return value;
   if (depth > DEPTH_MAX) throw new DecodeError("exceeded max depth");

@@ -4,7 +4,7 @@
  */
 import { Lazy } from "../../../shared/lazy";
 
-/** Texts by schema name and field; a type itself is under `""`. */
+/** Descriptions by schema name and field. The type's own is under `""`. */
 export type Descriptions = Readonly<Record<string, Readonly<Record<string, string>>>>;
 
 export const descriptions = new Lazy<Descriptions>("what is said of the API's types");

@@ -2,7 +2,7 @@
 import { namedString } from "./named-strings";
 import { goType, type Shape } from "./shape";
 
-/** Strings with a name of their own, beside those whose values `named-strings` has: the type, then its fields. */
+/** Named string types not covered by `named-strings`. Each line lists a type, then the fields that use it. */
 const NAMED = `
 v1.AddressType EndpointSlice.addressType
 v1.AppArmorProfileType AppArmorProfile.type
@@ -51,7 +51,7 @@ v2.MetricTargetType MetricTarget.type
 v2.ScalingPolicySelect HPAScalingRules.selectPolicy
 `;
 
-/** @param shape of the field, or of an item of it */
+/** @param shape the shape of the field or of its items */
 export function goTypeOfField(struct: string, field: string, shape: Shape): string {
   if (typeof shape === "object") {
     if ("list" in shape) return `[]${goTypeOfField(struct, field, shape.list)}`;

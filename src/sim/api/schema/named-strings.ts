@@ -1,6 +1,6 @@
 /**
- * Fields whose Go type is a string with a name of its own, and the values that the published schema lists for it
- * (the types marked `+enum` in `staging/src/k8s.io/api/*` of v1.36; values by the alphabet, as kube-openapi has them).
+ * Enum string types and their values (those marked `+enum` in `staging/src/k8s.io/api/*` of v1.36). Values are sorted,
+ * as in kube-openapi.
  */
 
 interface NamedString {
@@ -9,7 +9,7 @@ interface NamedString {
   readonly values: readonly string[];
 }
 
-/** The type, its values, and the fields that have it, as `Struct.field`. */
+/** Each line lists a type, its values, and the fields that use it (`Struct.field`). */
 const TABLE = `
 CompletionMode: Indexed NonIndexed: JobSpec.completionMode
 ConcurrencyPolicy: Allow Forbid Replace: CronJobSpec.concurrencyPolicy
@@ -59,7 +59,7 @@ VolumeBindingMode: Immediate WaitForFirstConsumer: StorageClass.volumeBindingMod
 
 let byField: ReadonlyMap<string, NamedString> | undefined;
 
-/** What a field's string is called; undefined for plain strings and for what is no string. */
+/** Returns a field's enum type, if it has one. */
 export function namedString(struct: string, field: string): NamedString | undefined {
   byField ??= read();
   return byField.get(`${struct}.${field}`);

@@ -1,7 +1,4 @@
-/**
- * Types as schemas of OpenAPI 3.0, in the form of the documents that kube-openapi makes
- * (`pkg/builder3`, `pkg/generators`).
- */
+/** Generates OpenAPI 3.0 schemas in kube-openapi's format (`pkg/builder3`, `pkg/generators`). */
 import { compareText } from "../../../shared/text/compare";
 import { descriptionOf } from "./descriptions";
 import { namedString } from "./named-strings";
@@ -12,10 +9,10 @@ export type Json = Readonly<Record<string, unknown>>;
 
 const PREFIX = "#/components/schemas/";
 
-/** Types that all groups share and that clients know by these groups. */
+/** Shared meta types that are also published as kinds. */
 const SHARED_KINDS = new Set(["APIResourceList", "DeleteOptions", "Status", "WatchEvent"]);
 
-/** Types with a notation of their own, by letter. */
+/** Types with a custom JSON encoding, by type letter. */
 const SPECIAL: Readonly<Record<string, Json>> = {
   T: { type: "string", format: "date-time" },
   M: { type: "string", format: "date-time" },
@@ -44,7 +41,7 @@ export function refTo(schema: string): Json {
   return { $ref: PREFIX + schema };
 }
 
-/** The schemas named, and all that they mention, by name. */
+/** Returns the root schemas and everything they reference, by name. */
 export function componentSchemas(roots: Iterable<string>): Record<string, Json> {
   const byName = new Map([...specialSchemas()].map(([letter, name]) => [name, letter]));
   const made = new Map<string, Json>();
@@ -131,7 +128,7 @@ function typeSchema(type: TypeRecord): Json {
   return special === undefined ? (PLAIN[type.letter] ?? {}) : refTo(special);
 }
 
-/** An item of a list or a value of a map. */
+/** The schema of a list item or map value. */
 function member(type: TypeRecord): Json {
   const body = typeSchema(type);
   const zero = zeroOf(type);

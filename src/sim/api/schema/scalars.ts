@@ -3,16 +3,16 @@ import { canonicalQuantity, quantityProblem } from "../notation/quantity";
 import { formatMicroTime, formatTime, parseTime } from "../notation/time";
 import type { ScalarShape } from "./shape";
 
-/** Deeper than any object of use goes; what walks objects need not fear for its stack. */
+/** A nesting limit far above any real object, which keeps recursive code from overflowing the stack. */
 export const DEPTH_MAX = 1000;
 const INT32_MAX = 2_147_483_647;
 const INT64_MAX = 9_223_372_036_854_775_808;
 
-/** What is wrong with a value, in the words of the two decoders that upstream has. */
+/** A decoding error, as reported by each of upstream's two decoders. */
 export interface Problem {
-  /** Of Go's JSON decoder, which reads bodies. */
+  /** The message from Go's JSON decoder, used for request bodies. */
   readonly text: string;
-  /** Of the converter that reads the outcome of a strategic merge patch. */
+  /** The message from the unstructured converter, used for strategic merge patch results. */
   readonly converter: string;
 }
 
@@ -27,7 +27,7 @@ export class DecodeError extends Error {
   }
 }
 
-/** The common case of a scalar that is right, without a place being made for it. */
+/** Allocation-free fast path for a valid scalar. */
 export function fits(value: unknown, shape: ScalarShape): boolean {
   switch (shape) {
     case "string":
@@ -56,7 +56,7 @@ export function fits(value: unknown, shape: ScalarShape): boolean {
   }
 }
 
-/** A quantity as it is stored, whether it came as a text or as a number. */
+/** Canonicalizes a quantity from a string or number. */
 export function decodeQuantity(value: unknown): string {
   const problem = quantityProblem(value);
   if (problem !== undefined) throw new DecodeError(problem);
@@ -66,19 +66,19 @@ export function decodeQuantity(value: unknown): string {
 /** Layouts of the times that Go parses. */
 const LAYOUTS = { time: "2006-01-02T15:04:05Z07:00", microTime: "2006-01-02T15:04:05.000000Z07:00" };
 
-/** Characters of times in the form in which they are stored: whole seconds, or six decimals. */
+/** The string lengths of canonical timestamps. */
 const TIME_LENGTHS = { time: 20, microTime: 27 };
 
 function isTime(text: string): boolean {
   return text.endsWith("Z") && !Number.isNaN(parseTime(text));
 }
 
-/** A time in the form in which Go stores it, whatever its decimals and zone were. */
+/** Normalizes a timestamp's precision and zone, like Go. */
 export function decodeTime(value: string, shape: "time" | "microTime"): string {
   const us = parseTime(value);
   if (!Number.isNaN(us)) return shape === "time" ? formatTime(us) : formatMicroTime(us);
   const text = JSON.stringify(value);
-  // Go names the first part of the layout that it finds no place for; for text that is no time at all, the year.
+  // Go reports the first layout element that fails to match. For arbitrary text, that is the year.
   throw new DecodeError(`parsing time ${text} as "${LAYOUTS[shape]}": cannot parse ${text} as "2006"`);
 }
 
@@ -88,7 +88,7 @@ export function checkDepth(value: unknown, depth: number): void {
   for (const key in value) checkDepth((value as Record<string, unknown>)[key], depth + 1);
 }
 
-/** Go's decoder skips the line breaks that `base64` writes, and it is written again without them. */
+/** Strips line breaks, like a round trip through Go's base64 decoder. */
 export function plainBase64(text: string): string {
   const plain = text.replaceAll(/[\r\n]+/g, "");
   const letters = plain.search(/[^A-Za-z0-9+/]|$/);
@@ -96,7 +96,7 @@ export function plainBase64(text: string): string {
   const padding = open < 2 ? "" : "=".repeat(4 - open);
   const rest = plain.slice(letters);
   if (rest === padding && open !== 1) return plain;
-  // Go names the group that is not whole, or else the first byte that cannot be.
+  // Go reports the offset of the incomplete group, or of the first invalid byte.
   let at = text.search(/[^A-Za-z0-9+/\r\n]/);
   if (rest === "") at = text.length - open;
   else if (padding.startsWith(rest)) at = text.length;

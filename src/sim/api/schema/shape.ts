@@ -1,12 +1,9 @@
 /**
- * Shapes of JSON values: what a body must be made of to be an object of a kind, how its lists and maps are owned
- * (server-side apply) and how they merge (strategic merge patch).
+ * A shape describes a JSON value's type, its ownership granularity (server-side apply), and its merge strategy
+ * (strategic merge patch).
  */
 
-/**
- * Values without fields of their own. `any` is any JSON, `object` an object of any kind, kept as it is (Go's
- * `RawExtension` and `FieldsV1`).
- */
+/** Leaf types. `any` is arbitrary JSON, and `object` an opaque object (Go's `RawExtension` and `FieldsV1`). */
 export type ScalarShape =
   | "string"
   | "int32"
@@ -23,7 +20,7 @@ export type ScalarShape =
 
 export interface ListShape {
   readonly list: Shape;
-  /** How owners share it (`x-kubernetes-list-type`); absent: atomic. */
+  /** `x-kubernetes-list-type`; atomic by default. */
   readonly listType?: "atomic" | "set" | "map";
   /** The key fields of a `map` list (`x-kubernetes-list-map-keys`). */
   readonly keys?: readonly string[];
@@ -31,16 +28,16 @@ export interface ListShape {
   readonly merge?: boolean;
   /** Strategic merge patch (`x-kubernetes-patch-merge-key`); absent: items are plain values. */
   readonly mergeKey?: string;
-  /** Strategic merge patch (`retainKeys`): patches of an item name all of its fields that stay. */
+  /** Strategic merge patch (`retainKeys`): an item's patch lists the fields to keep. */
   readonly retainKeys?: boolean;
 }
 export interface MapShape {
   readonly map: Shape;
-  /** One owner for the whole (`x-kubernetes-map-type: atomic`). */
+  /** Owned as a single value (`x-kubernetes-map-type: atomic`). */
   readonly atomic?: boolean;
   /** Strategic merge patch (`x-kubernetes-patch-strategy: replace`): replaced rather than merged. */
   readonly replace?: boolean;
-  /** Strategic merge patch (`retainKeys`): patches name all fields that stay. */
+  /** Strategic merge patch (`retainKeys`): patches list the fields to keep. */
   readonly retainKeys?: boolean;
 }
 export interface StructShape {
@@ -51,15 +48,15 @@ export interface StructShape {
   readonly fields: Readonly<Record<string, Shape>>;
   /** Fields that are left out if their scalar is zero, or if their list or map is empty. */
   readonly omitted?: ReadonlySet<string>;
-  /** Fields that the server reads and drops. */
+  /** Feature-gated fields, which are decoded and then dropped. */
   readonly disabled?: readonly string[] | undefined;
-  /** One owner for the whole (`x-kubernetes-map-type: atomic`). */
+  /** Owned as a single value (`x-kubernetes-map-type: atomic`). */
   readonly atomic?: boolean;
   /** Strategic merge patch (`x-kubernetes-patch-strategy: replace`): replaced rather than merged. */
   readonly replace?: boolean;
-  /** Strategic merge patch (`retainKeys`): patches name all fields that stay. */
+  /** Strategic merge patch (`retainKeys`): patches list the fields to keep. */
   readonly retainKeys?: boolean;
-  /** It may have fields of which nobody knows anything. */
+  /** Whether unknown fields are allowed. */
   readonly open?: boolean;
 }
 export type Shape = ScalarShape | ListShape | MapShape | StructShape;

@@ -17,21 +17,24 @@ function at(shape: Shape | undefined, path: string): Shape | undefined {
 }
 
 describe("shapeOf", () => {
-  it.each(resources.map((r) => [r.apiVersion, r.kind] as const))("knows %s %s", (apiVersion, kind) => {
-    const shape = shapeOf(apiVersion, kind) as StructShape;
-    expect(shape.struct).toBe(kind);
-    expect(shape.version).toBe(afterFirst(apiVersion));
-    expect(shape.fields).toMatchObject({ apiVersion: "string", kind: "string" });
-  });
+  it.each(resources.map((r) => [r.apiVersion, r.kind] as const))(
+    "has a shape for %s %s",
+    (apiVersion, kind) => {
+      const shape = shapeOf(apiVersion, kind) as StructShape;
+      expect(shape.struct).toBe(kind);
+      expect(shape.version).toBe(afterFirst(apiVersion));
+      expect(shape.fields).toMatchObject({ apiVersion: "string", kind: "string" });
+    },
+  );
 
-  it("keeps kinds of one name apart", () => {
+  it("distinguishes same-named kinds in different groups", () => {
     expect(shapeOf("v1", "Event")?.fields).toHaveProperty("involvedObject");
     expect(shapeOf("events.k8s.io/v1", "Event")?.fields).toHaveProperty("regarding");
     expect(at(shapeOf("autoscaling/v2", "HorizontalPodAutoscaler"), "spec.metrics")).toBeDefined();
     expect(at(shapeOf("autoscaling/v1", "HorizontalPodAutoscaler"), "spec.metrics")).toBeUndefined();
   });
 
-  it("knows nothing of other kinds", () => {
+  it("returns undefined for unknown kinds", () => {
     expect(shapeOf("v1", "Deployment")).toBeUndefined();
     expect(shapeOf("example.com/v1", "Pod")).toBeUndefined();
     expect(shapeOf("v1", "constructor")).toBeUndefined();
@@ -78,7 +81,7 @@ describe("shapeOf", () => {
     expect(at(shapeOf(apiVersion, kind), path)).toBe(scalar);
   });
 
-  it("lets types hold themselves", () => {
+  it("supports recursive types", () => {
     const schema = at(
       shapeOf("apiextensions.k8s.io/v1", "CustomResourceDefinition"),
       "spec.versions.schema.openAPIV3Schema",

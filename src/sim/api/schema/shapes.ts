@@ -14,11 +14,11 @@ const SCALARS: Readonly<Record<string, ScalarShape>> = {
   M: "microTime",
   Q: "quantity",
   I: "intOrString",
-  // Objects of any kind, and sets of fields.
+  // RawExtension and FieldsV1.
   R: "object",
   F: "object",
   P: "object",
-  // JSON, and a schema or something else in its place.
+  // Arbitrary JSON, and the JSONSchemaPropsOr… unions.
   J: "any",
   A: "any",
   O: "any",
@@ -57,7 +57,7 @@ function structShape(schema: string): StructShape {
   const fields = Object.create(null) as Record<string, Shape>;
   const { name, version, atomic } = record;
   const omitted = new Set(record.fields.filter((field) => field.omitsZero).map((field) => field.name));
-  // Its default is for a list that is absent, not for one that is empty.
+  // The default applies only to an absent list, so keep an empty one.
   if (name === "HPAScalingRules") omitted.delete("policies");
   const shape: StructShape = {
     struct: name,
@@ -67,7 +67,7 @@ function structShape(schema: string): StructShape {
     disabled: DISABLED[name],
     ...(atomic ? { atomic } : {}),
   };
-  // Known before its fields are: types may hold themselves.
+  // Register the shape before its fields, to support recursive types.
   bySchema.set(schema, shape);
   for (const field of record.fields) fields[field.name] = fieldShape(field);
   return shape;
@@ -87,7 +87,7 @@ function fieldShape(field: FieldRecord): Shape {
   }
   const shape = typeShape(type);
   if (typeof shape === "string") return shape;
-  // Here it may be owned and merged otherwise than elsewhere.
+  // A field may override its type's ownership and merge strategy.
   const own = listType === "atomic" || listType === "granular";
   if (!own && !replace && !retainKeys) return shape;
   return {

@@ -21,15 +21,15 @@ export interface FieldRecord {
   readonly name: string;
   readonly type: TypeRecord;
   readonly required: boolean;
-  /** How owners share a list, or a map or struct. */
+  /** The ownership granularity of a list, map or struct. */
   readonly listType: "atomic" | "set" | "map" | "granular" | undefined;
   readonly keys: readonly string[] | undefined;
   readonly merge: boolean;
   readonly mergeKey: string | undefined;
   readonly retainKeys: boolean;
-  /** Strategic merge patch puts it in the place of what there was. */
+  /** Whether the patch strategy is `replace`. */
   readonly replace: boolean;
-  /** Left out if it is zero, as Go leaves out what is `omitempty` and no pointer. */
+  /** True for non-pointer `omitempty` fields. */
   readonly omitsZero: boolean;
   /** The default that the published schema states; undefined for none. */
   readonly defaultValue: unknown;
@@ -42,7 +42,7 @@ export interface StructRecord {
   readonly name: string;
   /** Last part of the Go package: `v1`, `v2`, `v1beta1`. */
   readonly version: string;
-  /** The API group of the package; `""` for core and for what all groups share. */
+  /** The package's API group; empty for core and shared meta types. */
   readonly group: string;
   readonly atomic: boolean;
   readonly fields: readonly FieldRecord[];
@@ -88,7 +88,7 @@ function schemaName(packages: readonly Package[], line: string): string {
   return `${packages[Number(line.slice(0, dot))]?.name}.${line.slice(dot + 1, end)}`;
 }
 
-/** The schemas of types with a notation of their own, by their letter. */
+/** The schemas of types with a custom JSON encoding, by type letter. */
 export function specialSchemas(): ReadonlyMap<string, string> {
   return read().special;
 }
@@ -166,7 +166,7 @@ function parseType(code: string): TypeRecord {
   return { schema: read().names[parseInt(code.slice(1), 36)] ?? "" };
 }
 
-/** Structs are never nothing to `omitempty`, and some scalars are structs in Go. */
+/** `omitempty` never omits structs, and some JSON scalars are structs in Go. */
 function canBeZero(type: TypeRecord): boolean {
   return "letter" in type ? "sildbB".includes(type.letter) : !("schema" in type);
 }

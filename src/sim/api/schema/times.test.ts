@@ -9,7 +9,7 @@ const META = { name: "a", creationTimestamp: T, labels: { at: T }, annotations: 
 const MARKED_META = { ...META, creationTimestamp: MARKED };
 
 describe("withTimes", () => {
-  it("changes what the API types as a time, however deep, and no other text", () => {
+  it("rewrites Time fields at any depth, but no other strings", () => {
     const pod = {
       apiVersion: "v1",
       kind: "Pod",
@@ -36,13 +36,13 @@ describe("withTimes", () => {
 
   it.each<[string, object, object]>([
     ["a map of times", { disruptedPods: { [T]: T } }, { disruptedPods: { [T]: MARKED } }],
-    ["what is no time there", { disruptedPods: 5 }, { disruptedPods: 5 }],
-  ])("knows %s", (_what, status, expected) => {
+    ["a mistyped value", { disruptedPods: 5 }, { disruptedPods: 5 }],
+  ])("handles %s", (_what, status, expected) => {
     const budget = { apiVersion: "policy/v1", kind: "PodDisruptionBudget", status };
     expect(withTimes(budget, mark)).toEqual({ ...budget, status: expected });
   });
 
-  it("changes the conditions of what has no schema, too, also those of a Gateway's parts", () => {
+  it("rewrites conditions of custom resources, including nested Gateway API conditions", () => {
     const status = (time: string): object => {
       const conditions = [{ type: "Accepted", lastTransitionTime: time, message: T }];
       return { at: T, conditions, parents: [{ conditions, name: T }], listeners: [{ conditions }] };
@@ -51,14 +51,14 @@ describe("withTimes", () => {
     expect(withTimes({ ...route, status: status(T) }, mark)).toEqual({ ...route, status: status(MARKED) });
   });
 
-  it("changes no field of somebody's own", () => {
+  it("leaves custom fields unchanged", () => {
     const own = { apiVersion: "x.io/v1", kind: "Menu", metadata: META, spec: { at: T }, items: [{ at: T }] };
     expect(withTimes(own, mark)).toEqual({ ...own, metadata: MARKED_META });
     const list = { apiVersion: "x.io/v1", kind: "MenuList", metadata: {}, items: [own] };
     expect(withTimes(list, mark)).toEqual({ ...list, items: [{ ...own, metadata: MARKED_META }] });
   });
 
-  it("looks into lists and tables", () => {
+  it("recurses into lists and tables", () => {
     const data = { at: T };
     const map = { apiVersion: "v1", kind: "ConfigMap", metadata: META, data };
     const marked = { ...map, metadata: MARKED_META };
@@ -77,14 +77,14 @@ describe("withTimes", () => {
     expect(withTimes(table(map), mark)).toEqual(table(marked));
   });
 
-  it("gives back what has no times", () => {
+  it("returns the same object if it has no timestamps", () => {
     const map = { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "a" }, data: { at: T } };
     expect(withTimes(map, mark)).toBe(map);
     expect(withTimes(T, mark)).toBe(T);
     expect(withTimes(null, mark)).toBe(null);
   });
 
-  it("takes the word of who knows what it is for an object that does not say it", () => {
+  it("uses the supplied type for an object without apiVersion and kind", () => {
     const type = { apiVersion: "coordination.k8s.io/v1", kind: "Lease" };
     expect(withTimes({ spec: { renewTime: T, holderIdentity: T } }, mark, type)).toEqual({
       spec: { renewTime: MARKED, holderIdentity: T },
@@ -92,7 +92,7 @@ describe("withTimes", () => {
   });
 });
 
-it("changes the times that a JSON patch brings", () => {
+it("rewrites timestamps in a JSON patch", () => {
   const patch = [
     { op: "add", path: "/spec/taints/-", value: { key: T, timeAdded: T } },
     { op: "replace", path: "/spec/taints/0/timeAdded", value: T },

@@ -7,7 +7,7 @@ import { isRecord } from "../../../shared/data/record";
 import type { Shape, StructShape } from "./shape";
 import { shapeOf } from "./shapes";
 
-/** What becomes of a time. */
+/** Transforms a timestamp. */
 export type Change = (time: string) => string;
 
 interface TypeMeta {
@@ -16,8 +16,8 @@ interface TypeMeta {
 }
 
 /**
- * A kind without a schema here is somebody's own: its fields are theirs. But its metadata is that of all objects, and
- * so are the conditions in its status, with those of its parts where the Gateway API has them.
+ * The fallback shape for custom resources. It covers only metadata and status conditions, including the Gateway API's
+ * nested conditions.
  */
 let custom: StructShape | undefined;
 function customShape(): StructShape {
@@ -46,14 +46,14 @@ export function withTimes<T>(object: T, change: Change, type?: TypeMeta): T {
   }
   const shape = shapeOf(String(apiVersion), String(kind));
   if (shape !== undefined) return changed(object, shape, change) as T;
-  // No object has items and no name: it is a list.
+  // A value with items and no name is a list.
   const { metadata, items } = object;
   const named = isRecord(metadata) && (metadata["name"] ?? metadata["generateName"]) !== undefined;
   if (!Array.isArray(items) || named) return changed(object, customShape(), change) as T;
   return withMember(object, "items", (all) => mapped(all, (item) => withTimes(item, change))) as T;
 }
 
-/** The operations of a JSON patch of an object of this type, with the times that they bring changed. */
+/** Rewrites the timestamps in a JSON patch for an object of this type. */
 export function withTimesInPatch<T>(patch: T, change: Change, type: TypeMeta): T {
   const whole = shapeOf(String(type.apiVersion), String(type.kind)) ?? customShape();
   return mapped(patch, (operation) => {
@@ -66,7 +66,7 @@ export function withTimesInPatch<T>(patch: T, change: Change, type: TypeMeta): T
   }) as T;
 }
 
-/** The shape behind a step of a JSON pointer. No field with times has a name that would be escaped there. */
+/** The shape at a JSON pointer segment. No timestamp field's name needs unescaping. */
 function memberOf(shape: Shape | undefined, step: string): Shape | undefined {
   if (typeof shape !== "object") return undefined;
   if ("list" in shape) return shape.list;
@@ -86,7 +86,7 @@ function changed(value: unknown, shape: Shape, change: Change): unknown {
   return made;
 }
 
-/** Of a struct: the fields that are times, or have some in them. */
+/** Caches each struct's fields that are or contain timestamps. */
 const timedFields = new WeakMap<StructShape, readonly (readonly [string, Shape])[]>();
 
 function timed(shape: StructShape): readonly (readonly [string, Shape])[] {
@@ -97,7 +97,7 @@ function timed(shape: StructShape): readonly (readonly [string, Shape])[] {
   return found;
 }
 
-/** @param seen types that hold themselves are looked into once */
+/** @param seen guards against recursive types */
 function hasTimes(shape: Shape, seen: Set<Shape>): boolean {
   if (typeof shape === "string") return isTime(shape);
   if (seen.has(shape)) return false;
@@ -109,14 +109,14 @@ function hasTimes(shape: Shape, seen: Set<Shape>): boolean {
 
 const isTime = (shape: Shape): boolean => shape === "time" || shape === "microTime";
 
-/** A list with each item changed; what is no list stays. */
+/** Maps a list's items. Other values are returned unchanged. */
 function mapped(value: unknown, change: (item: unknown) => unknown): unknown {
   if (!Array.isArray(value)) return value;
   const made = value.map(change);
   return made.some((item, i) => item !== value[i]) ? made : value;
 }
 
-/** An object with one member changed, in its place; the same reference if it stays as it is. */
+/** Transforms one field, preserving key order. Returns the same reference if unchanged. */
 function withMember(value: unknown, name: string, change: (member: unknown) => unknown): unknown {
   if (!isRecord(value) || !Object.hasOwn(value, name)) return value;
   const member = change(value[name]);

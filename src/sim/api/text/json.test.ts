@@ -11,7 +11,7 @@ describe("inspectJson", () => {
     [String.raw`{"a":1,"\u0061":2}`, ["a"]],
     ['{"__proto__":1,"__proto__":2}', ["__proto__"]],
     [' [1, -0.5e+3, "x", true, null, {}, []] ', []],
-  ])("finds what is there twice: %s", (text, duplicates) => {
+  ])("finds duplicate keys in %s", (text, duplicates) => {
     expect(inspectJson(text)).toEqual({ duplicates, problem: undefined });
   });
 
@@ -41,7 +41,7 @@ describe("inspectJson", () => {
     ["[".repeat(5000), "exceeded max depth"],
     ["1e400", "json: cannot unmarshal number 1e400 into Go value of type float64"],
     ['{"a":9007199254740993}', "the number 9007199254740993 cannot be held exactly"],
-  ])("says what is wrong with %j", (text, problem) => {
+  ])("reports the error in %j", (text, problem) => {
     expect(inspectJson(text).problem).toContain(problem);
   });
 
@@ -52,11 +52,11 @@ describe("inspectJson", () => {
     "99999999999999999999",
     "1e20",
     "0.1",
-  ])("takes the number %s", (text) => {
+  ])("accepts the number %s", (text) => {
     expect(inspectJson(text).problem).toBeUndefined();
   });
 
-  it("finds no fault with JSON, and one with everything else", () => {
+  it("agrees with JSON.parse on validity", () => {
     const isJson = (text: string): boolean => {
       try {
         JSON.parse(text);
@@ -73,7 +73,7 @@ describe("inspectJson", () => {
     fc.assert(
       fc.property(texts, (text) => {
         const { problem } = inspectJson(text);
-        // Numbers that do not fit are JSON all the same.
+        // Out-of-range numbers are still valid JSON.
         const good = problem === undefined || / number /.test(problem);
         expect(good).toBe(isJson(text));
       }),

@@ -5,11 +5,11 @@
 import { MAX_DEPTH, TOO_DEEP } from "../../../shared/data/max-depth";
 
 export interface JsonFindings {
-  /** Paths of fields that are there more than once, as `spec.containers[0].name`. */
+  /** Paths of duplicate fields, such as `spec.containers[0].name`. */
   readonly duplicates: readonly string[];
-  /** The first thing wrong; undefined for a good text. */
+  /** The first error, if any. */
   readonly problem: string | undefined;
-  /** Characters up to what is wrong, with it. */
+  /** The number of characters up to and including the error. */
   readonly offset?: number;
 }
 
@@ -51,7 +51,7 @@ class Scanner {
     if (this.#peek() !== undefined) this.#bad("after top-level value");
   }
 
-  /** The next character that is no white space, where the scanner then stands. */
+  /** Skips whitespace and returns the next character. */
   #peek(): string | undefined {
     while (" \t\r\n".includes(this.#text[this.#at] ?? "x")) this.#at++;
     return this.#text[this.#at];
@@ -104,7 +104,7 @@ class Scanner {
     }
   }
 
-  /** Reads what stands behind an element. @returns whether another one follows */
+  /** Consumes the delimiter after an element. Returns whether another element follows. */
   #goesOn(close: string, context: string): boolean {
     const next = this.#peek();
     if (next !== "," && next !== close) this.#bad(context);
@@ -177,10 +177,10 @@ class Scanner {
   }
 }
 
-/** Where schemas of custom kinds have floating-point numbers, which need not be exact. */
+/** Floating-point fields of CRD schemas, where precision loss is acceptable. */
 const IN_SCHEMA = /(?:^|\.)(?:minimum|maximum|multipleOf)$/;
 
-/** What is wrong with a number that a JSON text writes as `raw`; integers of 64 bits are more exact than ours. */
+/** Returns an error if JavaScript cannot represent the number, as with large int64 values. */
 export function numberProblem(raw: string, path: string): string | undefined {
   const value = Number(raw);
   if (!Number.isFinite(value)) return `json: cannot unmarshal number ${raw} into Go value of type float64`;
@@ -195,14 +195,14 @@ function isDigit(c: string): boolean {
   return c >= "0" && c <= "9" && c.length === 1;
 }
 
-/** As Go writes a byte in quotes. */
+/** Quotes a byte like Go. */
 function quoted(c: string): string {
   if (c === "'") return String.raw`'\''`;
   if (c === '"') return `'"'`;
   return `'${JSON.stringify(String.fromCharCode(firstByte(c.charCodeAt(0)))).slice(1, -1)}'`;
 }
 
-/** Of the UTF-8 of a character, which may be half of a pair. */
+/** The first UTF-8 byte of a code unit, which may be a surrogate. */
 function firstByte(code: number): number {
   if (code < 0x80) return code;
   if (code < 0x800) return 0xc0 | (code >> 6);

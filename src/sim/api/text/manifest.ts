@@ -1,4 +1,4 @@
-/** The values and objects in a file of manifests, as kubectl takes them (apimachinery's `util/yaml` decoder). */
+/** Parses manifest files like kubectl (apimachinery's `util/yaml` decoder). */
 import { err, ok, type Result } from "../../../shared/result";
 import { END, inspectJson } from "./json";
 import { readYaml, splitDocuments } from "./yaml";
@@ -19,7 +19,7 @@ function yamlValues(text: string): readonly Value[] {
   return found;
 }
 
-/** JSON values one after the other, with or without `---` between them. What is no JSON may still be YAML. */
+/** Parses a stream of JSON values, optionally separated by `---`. Falls back to YAML. */
 function jsonValues(text: string): readonly Value[] {
   const found: Value[] = [];
   let rest = text.trimStart();
@@ -38,7 +38,7 @@ function jsonValues(text: string): readonly Value[] {
   return found;
 }
 
-/** Where the first value of a text ends: after the bracket that closes its first one. */
+/** The offset just past the first JSON value's closing bracket. */
 export function endOfJson(text: string): number {
   let depth = 0;
   let quoted = false;

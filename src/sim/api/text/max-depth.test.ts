@@ -29,11 +29,11 @@ it.each([
   ["indentation", Array.from({ length: 2000 }, (_, i) => `${" ".repeat(i)}a:\n`).join("")],
   ["a later document", `a: 1\n---\n${lists(50_000)}`],
   ["an alias of itself", "&a [*a]"],
-])("refuses YAML that nests by %s", (_how, text) => {
+])("rejects YAML that nests too deeply by %s", (_how, text) => {
   expect(readYaml(text)).toEqual({ ok: false, error: "yaml: exceeded max depth" });
 });
 
-it("does not count brackets in texts and comments", () => {
+it("ignores brackets in strings and comments", () => {
   const many = "[".repeat(1000);
   expect(readYaml(`a: "${many}" # ${many}\nb: |\n  ${many}\nc: x${many}`).ok).toBe(true);
 });

@@ -15,7 +15,7 @@ export function yamlProblem(text: string, errors: readonly YAMLError[]): string 
   // Among several errors at one position, prefer the one that names the offending token.
   const same = found.filter(({ pos }) => pos[0] === first.pos[0]);
   const { of, line, what } = toGoYamlError(text, same.find(({ code }) => SPECIFIC_CODES.has(code)) ?? first);
-  // What is wrong in the first line has no number.
+  // go-yaml omits the line number for the first line.
   return line === 0 ? what : `line ${of === "scanner" ? line + 1 : line}: ${what}`;
 }
 
@@ -71,30 +71,30 @@ function lineOf(text: string, at: number): number {
   return text.slice(0, at).split("\n").length - 1;
 }
 
-/** Where the next key has its value, which nothing before it allows; the end if there is none. */
+/** The line of the next mapping colon, or the last line if there is none. */
 function lineOfColon(text: string, from: number): number {
   const colon = text.slice(from).search(/:(?:\s|$)/);
   return lineOf(text, colon < 0 ? text.length : from + colon);
 }
 
-/** Whether a text ends in a scalar without quotes, which may go on in the next line. */
+/** Whether the text ends in a plain scalar, which may continue on the next line. */
 function endsInPlain(text: string): boolean {
   const line = text.trimEnd().split("\n").at(-1) ?? "";
   return line !== "" && !/(?:^|\s)#|["'}\]:]$/.test(line);
 }
 
-/** A collection that lines belong to, by the column in which they begin. */
+/** An open block collection and its indentation. */
 interface Open {
   readonly column: number;
   readonly isList: boolean;
-  /** Of a mapping: the items of its last key stand in the column of the keys. */
+  /** For a mapping: its last value is a sequence at the same indentation as the keys. */
   holdsItems: boolean;
 }
 
-/** The first line that begins in a column where nothing that is open goes on, and what goes on nearest to it. */
+/** Finds the first line whose indentation matches no open collection, and reports it against the nearest one. */
 function misplaced(text: string): GoYamlError | undefined {
   const open: Open[] = [];
-  /** Lines beyond this column are part of a text. */
+  /** Lines indented beyond this column belong to a block scalar. */
   let inText = Infinity;
   let awaitsValue = true;
   for (const [line, raw] of text.split("\n").entries()) {
@@ -113,7 +113,7 @@ function misplaced(text: string): GoYamlError | undefined {
         const what = top.isList ? "did not find expected '-' indicator" : "did not find expected key";
         return { of: "parser", line, what };
       }
-      // A text that goes on.
+      // A continuation of a multi-line scalar.
       if (top.column < column && !awaitsValue) continue;
       if (top.column === column) top.holdsItems = isItem;
     }

@@ -29,7 +29,7 @@ const BASE_60 = /^[-+]?[0-9][0-9_]*(?::[0-5]?[0-9])+(?:\.[0-9_]*)?$/;
 const TIMES =
   /^\d{4}-\d{1,2}-\d{1,2}(?:(?:[Tt]|[ \t]+)\d{1,2}:\d{2}:\d{2}(?:\.\d*)?(?:[ \t]*(?:Z|[-+]\d{2}:\d{2}))?)?$/;
 
-/** The value of a plain scalar. Times stay texts, as they do on the way to JSON. */
+/** Resolves a plain scalar. Timestamps remain strings, as in YAML-to-JSON conversion. */
 export function resolvePlain(text: string): unknown {
   if (text === "" || text === "~" || text === "null" || text === "Null" || text === "NULL") return null;
   if (Object.hasOwn(BOOLS, text)) return BOOLS[text];
@@ -58,7 +58,7 @@ function intOf(text: string): number | undefined {
   return sign === "-" ? -value : value;
 }
 
-/** A day of the calendar, perhaps with a time of day. */
+/** Whether a string is a valid date, with an optional time. */
 function isTime(text: string): boolean {
   if (!TIMES.test(text)) return false;
   const [year, month, day] = text.split(/[-Tt \t]/, 3).map(Number) as [number, number, number];
@@ -67,7 +67,7 @@ function isTime(text: string): boolean {
   return day <= (month === 2 ? (leap ? 29 : 28) : [4, 6, 9, 11].includes(month) ? 30 : 31);
 }
 
-/** Would this text, written plainly, be read as a text again? */
+/** Whether the string round-trips without quotes. */
 export function resolvesToString(text: string): boolean {
   return typeof resolvePlain(text) === "string" && !isTime(text) && !BASE_60.test(text);
 }

@@ -22,7 +22,7 @@ it.each([
   [String.raw`a: "C:\Users"`, "did not find expected hexdecimal number"],
   ["```yaml\na: b\n```\n", "found character that cannot start any token"],
   ["a: 9007199254740993\n", "the number 9007199254740993 cannot be held exactly"],
-])("says what go-yaml says of %j", (text, error) => {
+])("matches go-yaml's error for %j", (text, error) => {
   const read = readYaml(text);
   expect(read.ok ? read.value : read.error).toContain(`yaml: ${error}`);
 });
@@ -31,11 +31,11 @@ it.each([
   ["a:\n  b: '[\n    {\n  ]'\n  c: 'd\n\ne'\n", { a: { b: "[ { ]", c: "d\ne" } }],
   ["a:\n  b: {\n  c: d\n}\n", { a: { b: { c: "d" } } }],
   ["a:\n  b: [\nc, d\n]\n", { a: { b: ["c", "d"] } }],
-])("lets quotes and brackets end in any column: %j", (text, value) => {
+])("allows closing quotes and brackets at any indentation: %j", (text, value) => {
   expect(readYaml(text)).toMatchObject({ ok: true, value });
 });
 
-it("keeps members whose names every object has", () => {
+it("preserves keys named like Object.prototype properties", () => {
   const read = readYaml("a: {__proto__: x, constructor: w}\nb: &b {__proto__: z}\nc: {<<: *b}\n");
   const value = {
     a: { ["__proto__"]: "x", constructor: "w" },
@@ -46,7 +46,7 @@ it("keeps members whose names every object has", () => {
   expect(JSON.stringify(read)).toBe(JSON.stringify({ ok: true, value, duplicates: [] }));
 });
 
-it("refuses a document that grows by its aliases without end", () => {
+it("rejects excessive alias expansion", () => {
   const lines = Array.from(
     { length: 12 },
     (_, i) =>
@@ -82,11 +82,11 @@ it("reads plain scalars as go-yaml v2 does", () => {
   });
 });
 
-it("takes large numbers where a schema has those that need not be exact", () => {
+it("accepts large numbers in floating-point schema fields", () => {
   const read = readYaml("spec:\n  maximum: 9223372036854775807\n");
   expect(read).toMatchObject({ ok: true, value: { spec: { maximum: 2 ** 63 } } });
 });
 
-it.each(['a: "', '"', "a: '", "a: [", `a: [${"\n]".repeat(2)}`])("comes to an end with %j", (text) => {
+it.each(['a: "', '"', "a: '", "a: [", `a: [${"\n]".repeat(2)}`])("terminates on %j", (text) => {
   expect(readYaml(text).ok).toBe(false);
 });

@@ -21,12 +21,12 @@ export type Read =
   | {
       readonly ok: true;
       readonly value: unknown;
-      /** Paths of fields that are there more than once, as `spec.containers[0].name`. */
+      /** Paths of duplicate fields, such as `spec.containers[0].name`. */
       readonly duplicates: readonly string[];
     }
   | { readonly ok: false; readonly error: string };
 
-/** The first document of a text. Errors in go-yaml's words, lines counted from its beginning. */
+/** Parses the first document. Errors match go-yaml's, with line numbers relative to the document. */
 export function readYaml(text: string): Read {
   try {
     const { doc, text: read } = parseYaml(text);
@@ -56,14 +56,14 @@ function firstDocument(text: string): Document {
   return assertDefined(first);
 }
 
-/** More than anybody indents. */
+/** Deeper than any realistic indentation. */
 const DEEP = " ".repeat(200);
 /** Each under-indented value that is repaired costs a reparse, so beyond this many the error is reported. */
 const MAX_REINDENTS = 100;
 const UNDER_INDENTED = /^Missing closing (["'])quote|^Flow .* sufficiently indented and end with a ([}\]])/;
 const QUOTED_OR_BRACKET = /"(?:\\.|[^"\\])*"|'[^']*'|[{}[\]]/gs;
 
-/** What is quoted or in brackets may go on in any column: the parser reads lines that stand too far left moved in. */
+/** go-yaml allows quoted and flow values to continue at any indentation, so re-indent such lines for the parser. */
 export function parseYaml(text: string): Pick<Reading, "doc" | "text"> {
   const first = { doc: firstDocument(text), text };
   let { doc } = first;
@@ -82,7 +82,7 @@ export function parseYaml(text: string): Pick<Reading, "doc" | "text"> {
   return { doc, text: moved };
 }
 
-/** Where the bracket ends that is open at a place. */
+/** Finds the end of the bracket that is open at `from`. */
 function endOfBrackets(text: string, from: number): number | undefined {
   let depth = 1;
   for (const { 0: found, index } of text.slice(from).matchAll(QUOTED_OR_BRACKET)) {
@@ -92,22 +92,22 @@ function endOfBrackets(text: string, from: number): number | undefined {
   return undefined;
 }
 
-/** What a parser lets pass, and go-yaml or JSON does not. */
+/** Thrown for input that the parser accepts, but go-yaml or JSON does not. */
 class Unreadable extends Error {}
 
-/** A document that is being read, and how much of it has been. */
+/** The state of a document being decoded. */
 interface Reading {
   readonly doc: Document;
   readonly text: string;
   readonly duplicates: Set<string>;
-  /** Nodes so far, and how many of them inside of aliases. */
+  /** The number of nodes decoded, in total and through aliases. */
   read: number;
   aliased: number;
-  /** Aliases that the reader stands in. */
+  /** The current alias nesting depth. */
   aliases: number;
 }
 
-/** As go-yaml (`decode.go`): small documents may alias as they like; the larger, the smaller the share of aliases. */
+/** Detects excessive aliasing like go-yaml (`decode.go`): the allowed ratio shrinks as the document grows. */
 function isBomb({ read, aliased }: Reading): boolean {
   if (aliased <= 100 || read <= 1000) return false;
   const share = read <= 400_000 ? 0.99 : Math.max(0.1, 0.99 - (0.89 * (read - 400_000)) / 3_600_000);
@@ -168,7 +168,7 @@ function mapOf(node: YAMLMap, reading: Reading, path: string, depth: number): un
   return Object.fromEntries(made);
 }
 
-/** Keys stand in one line. */
+/** Whether a key spans several lines, which is invalid. */
 function isBroken({ range }: Scalar, text: string): boolean {
   return range !== null && range !== undefined && text.slice(range[0], range[1]).includes("\n");
 }
@@ -177,13 +177,13 @@ function isMergeKey(key: unknown): boolean {
   return isScalar(key) && key.type === "PLAIN" && key.value === "<<";
 }
 
-/** Keys of JSON are texts: numbers and booleans become theirs. */
+/** Converts a number or boolean key to a string, as JSON requires. */
 function keyText(key: unknown): string {
   if (typeof key === "object" && key !== null) throw new Unreadable(`invalid map key: ${goSyntax(key)}`);
   return String(key);
 }
 
-/** Go's `%#v`: what stands where a key should, as the braces of a template that nobody filled in. */
+/** Formats an invalid key like Go's `%#v`. Unrendered template braces are the usual cause. */
 function goSyntax(value: unknown): string {
   if (value === null) return "interface {}(nil)";
   if (typeof value !== "object") return JSON.stringify(value);

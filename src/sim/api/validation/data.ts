@@ -6,7 +6,7 @@ import { forbiddenField, invalid, tooLong } from "../field-error";
 import type { FieldError } from "../field-error";
 import { maxLengthText } from "./names";
 
-/** One mebibyte, all values together. */
+/** The limit on the total size of all values. */
 const DATA_MAX = 1024 * 1024;
 const KEY_MAX = 253;
 const BAD_KEY =
@@ -15,7 +15,7 @@ const BAD_KEY =
 
 type Data = Readonly<Record<string, string>>;
 
-/** Checks the keys and returns the size of the values in bytes; those of ConfigMaps are texts, others base64. */
+/** Validates the keys and returns the total size in bytes. ConfigMap data is plain text; other values are base64. */
 export function validateData(
   data: Data | undefined,
   field: string,
@@ -42,7 +42,7 @@ function utf8Length(text: string): number {
   let length = text.length;
   for (let i = 0; i < text.length; i++) {
     const c = text.charCodeAt(i);
-    // Half of a pair stands for two of its four bytes.
+    // Each surrogate accounts for two of the pair's four bytes.
     if (c > 127) length += c < 2048 || (c >= 0xd800 && c < 0xe000) ? 1 : 2;
   }
   return length;

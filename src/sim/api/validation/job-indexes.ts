@@ -1,6 +1,6 @@
 /** Validation of completion index lists. */
 
-/** What is wrong with a text that should be a list below `limit`, in the words of `validateIndexesFormat`. */
+/** Validates a list of indexes below `limit`, with the messages of `validateIndexesFormat`. */
 export function indexesProblem(text: string, limit: number): string | undefined {
   let last = -1;
   for (const part of text === "" ? [] : text.split(",")) {

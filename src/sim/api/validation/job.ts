@@ -1,6 +1,4 @@
-/**
- * Validation of Jobs and of the templates that CronJobs make them from (`pkg/apis/batch/validation/validation.go`).
- */
+/** Validation of Jobs and CronJob templates (`pkg/apis/batch/validation/validation.go`). */
 import { deepEqual } from "../deep-equal";
 import { duplicate, invalid, invalidWhole, notSupported, required, tooLong, tooMany } from "../field-error";
 import type { FieldError } from "../field-error";
@@ -37,7 +35,7 @@ const COUNTS = [
   "maxFailedIndexes",
 ] as const;
 
-/** Errors of a Job's spec but for its selector. */
+/** Validates a Job's spec, except for its selector. */
 export function validateJobBody(spec: JobSpec, field: string, errors: FieldError[]): void {
   for (const key of COUNTS) validateNonNegative(spec[key], `${field}.${key}`, errors);
   if (spec.maxFailedIndexes !== undefined && spec.backoffLimitPerIndex === undefined) {
@@ -87,22 +85,24 @@ function validateIndexed(spec: JobSpec, field: string, errors: FieldError[]): vo
     const text = `must be less than or equal to ${MAX_PARALLELISM_INDEXED} when completion mode is Indexed`;
     errors.push(invalid(`${field}.parallelism`, parallelism, text));
   }
-  const most = `${field}.maxFailedIndexes`;
+  const maxFailedPath = `${field}.maxFailedIndexes`;
   if (completions !== undefined && maxFailedIndexes !== undefined && maxFailedIndexes > completions) {
-    errors.push(invalid(most, maxFailedIndexes, "must be less than or equal to completions"));
+    errors.push(invalid(maxFailedPath, maxFailedIndexes, "must be less than or equal to completions"));
   }
   if (maxFailedIndexes !== undefined && maxFailedIndexes > MAX_FAILED_INDEXES) {
-    errors.push(invalid(most, maxFailedIndexes, `must be less than or equal to ${MAX_FAILED_INDEXES}`));
+    errors.push(
+      invalid(maxFailedPath, maxFailedIndexes, `must be less than or equal to ${MAX_FAILED_INDEXES}`),
+    );
   }
   if ((completions ?? 0) <= MANY_COMPLETIONS || spec.backoffLimitPerIndex === undefined) return;
   if (maxFailedIndexes === undefined) {
-    errors.push(required(most, `must be specified when completions is above ${MANY_COMPLETIONS}`));
+    errors.push(required(maxFailedPath, `must be specified when completions is above ${MANY_COMPLETIONS}`));
   }
   const text =
     `must be less than or equal to ${LIMIT_FOR_MANY} when completions are above ${MANY_COMPLETIONS} ` +
     "and used with backoff limit per index";
   if (parallelism > LIMIT_FOR_MANY) errors.push(invalid(`${field}.parallelism`, parallelism, text));
-  if ((maxFailedIndexes ?? 0) > LIMIT_FOR_MANY) errors.push(invalid(most, maxFailedIndexes, text));
+  if ((maxFailedIndexes ?? 0) > LIMIT_FOR_MANY) errors.push(invalid(maxFailedPath, maxFailedIndexes, text));
 }
 
 function validateFailurePolicy(
@@ -157,7 +157,7 @@ function validateFailureRule(
   errors.push(invalidWhole(field, text));
 }
 
-/** `["a" "b"]`, as Go prints a list of quoted texts. */
+/** Formats strings like Go's `%q`: `["a" "b"]`. */
 function goList(texts: readonly string[]): string {
   return `[${texts.map((text) => JSON.stringify(text)).join(" ")}]`;
 }
@@ -216,7 +216,7 @@ function validateSuccessPolicy(spec: JobSpec, field: string, errors: FieldError[
     if (succeededCount === undefined && succeededIndexes === undefined) {
       errors.push(required(at, "at least one of succeededCount or succeededIndexes must be specified"));
     }
-    const most: [number, string][] = [[completions, "the number of specified completions"]];
+    const upperBounds: [number, string][] = [[completions, "the number of specified completions"]];
     if (succeededIndexes !== undefined) {
       const list = `${at}.succeededIndexes`;
       if (succeededIndexes.length > MAX_INDEXES_TEXT) errors.push(tooLong(list, MAX_INDEXES_TEXT));
@@ -225,11 +225,11 @@ function validateSuccessPolicy(spec: JobSpec, field: string, errors: FieldError[
         errors.push(invalid(list, succeededIndexes, `error parsing succeededIndexes: ${problem}`));
       }
       const total = parseIndexes(succeededIndexes, completions)?.length ?? 0;
-      most.push([total, "the number of indexes in the specified succeededIndexes field"]);
+      upperBounds.push([total, "the number of indexes in the specified succeededIndexes field"]);
     }
     if (succeededCount === undefined) continue;
     validateNonNegative(succeededCount, `${at}.succeededCount`, errors);
-    for (const [limit, what] of most) {
+    for (const [limit, what] of upperBounds) {
       if (succeededCount <= limit) continue;
       const text = `must be less than or equal to ${limit} (${what})`;
       errors.push(invalid(`${at}.succeededCount`, succeededCount, text));
@@ -314,7 +314,7 @@ function validateCompletions(next: JobSpec, prev: JobSpec, errors: FieldError[])
   errors.push(invalid("spec.completions", next.completions, text));
 }
 
-/** The old spec of the pods with what a suspended Job may change taken from the new one. */
+/** The old pod spec, with the fields that a suspended Job may change copied from the new one. */
 function withPlacement(prev: PodTemplateSpec, next: PodTemplateSpec | undefined): PodTemplateSpec["spec"] {
   if (prev.spec === undefined || next?.spec === undefined || deepEqual(prev, next)) return prev.spec;
   const { nodeSelector, tolerations, schedulingGates, affinity } = next.spec;
@@ -347,7 +347,7 @@ function setOrDrop<T extends object, K extends keyof T>(target: T, key: K, value
   else target[key] = value;
 }
 
-/** Counts and uncounted pods of a Job's status. */
+/** Validates the counters and uncounted pods in a Job's status. */
 export function validateJobStatus(status: JobStatus, errors: FieldError[]): void {
   for (const key of ["active", "succeeded", "failed", "ready", "terminating"] as const) {
     validateNonNegative(status[key], `status.${key}`, errors);

@@ -135,7 +135,7 @@ export const isDns1035Label: NameRule = (name, prefix) => {
   return errors;
 };
 
-/** A segment of a path: anything but `.`, `..`, and names with `/` or `%`: the kinds of RBAC. */
+/** Path segment names, used by RBAC kinds: anything except `.`, `..`, and names containing `/` or `%`. */
 export const isPathSegment: NameRule = (name) => {
   if (name === "." || name === "..") return [`may not be '${name}'`];
   const errors: string[] = [];
@@ -192,7 +192,7 @@ export function isLabelValue(value: string): readonly string[] {
   return errors;
 }
 
-/** An IANA service name, as container ports are called: at most 15 characters, a letter among them. */
+/** Validates a port name as an IANA service name: at most 15 characters, with at least one letter. */
 export function isPortName(name: string): readonly string[] {
   const errors: string[] = [];
   if (name.length > 15) errors.push("must be no more than 15 characters");

@@ -8,10 +8,10 @@ import type { ObjectMeta, OwnerReference } from "../types";
 import { isDns1123Label, isLabelValue, isQualifiedName } from "./names";
 import type { NameRule } from "./names";
 
-/** All annotations of an object together, keys included, in bytes. */
+/** The limit on the total size of annotation keys and values, in bytes. */
 const ANNOTATIONS_MAX = 256 * 1024;
 
-/** Errors of new metadata, under `metadata` (or `field`, for templates). */
+/** Validates metadata on create. Errors are reported under `metadata`, or `field` for templates. */
 export function validateObjectMeta(
   meta: ObjectMeta,
   namespaced: boolean,
@@ -48,7 +48,7 @@ export function validateObjectMeta(
   return errors;
 }
 
-/** Errors of an update's metadata. What is the same reference as before has been validated before. */
+/** Validates metadata on update, skipping values that are unchanged by reference. */
 export function validateObjectMetaUpdate(next: ObjectMeta, prev: ObjectMeta): FieldError[] {
   const errors: FieldError[] = [];
   immutable(next.name, prev.name, "metadata.name", errors);
@@ -86,7 +86,7 @@ export function validateObjectMetaUpdate(next: ObjectMeta, prev: ObjectMeta): Fi
 
 const IMMUTABLE = "field is immutable";
 
-/** Adds an error if a field that may not change did. */
+/** Adds an error if an immutable field changed. */
 export function immutable(next: unknown, prev: unknown, field: string, errors: FieldError[]): void {
   if (next !== prev && !deepEqual(next, prev))
     errors.push(invalid(field, next ?? (typeof prev === "string" ? "" : null), IMMUTABLE));
@@ -142,10 +142,10 @@ function validateOwnerReferences(
   }
 }
 
-/** Finalizers that need no domain, for old times' sake. */
+/** Legacy finalizers that need no domain prefix. */
 const STANDARD_FINALIZERS = new Set(["kubernetes", "orphan", "foregroundDeletion"]);
 
-/** What is wrong with a finalizer that anybody may have; objects of custom kinds may have it nevertheless. */
+/** The error for an unqualified finalizer. Custom resources are exempt. */
 export const UNQUALIFIED = "name is neither a standard finalizer name nor is it fully qualified";
 
 export const isUnqualified = (finalizer: string): boolean =>
@@ -157,8 +157,7 @@ function validateFinalizers(list: readonly string[], field: string, errors: Fiel
 }
 
 function validateFinalizer(finalizer: string, field: string, errors: FieldError[]): void {
-  const complaints = isQualifiedName(finalizer);
-  for (const text of complaints) errors.push(invalid(field, finalizer, text));
-  if (complaints.length === 0 && isUnqualified(finalizer))
-    errors.push(invalid(field, finalizer, UNQUALIFIED));
+  const messages = isQualifiedName(finalizer);
+  for (const text of messages) errors.push(invalid(field, finalizer, text));
+  if (messages.length === 0 && isUnqualified(finalizer)) errors.push(invalid(field, finalizer, UNQUALIFIED));
 }

@@ -43,7 +43,7 @@ function resized(next: Container[], prev: readonly Container[]): Container[] {
   });
 }
 
-/** Errors of a resize; `next` differs from `prev` in no more than `onlyResize` lets through. */
+/** Validates a resize. `next` must be the result of `onlyResize`. */
 export function validatePodResize(next: Pod, prev: Pod): FieldError[] {
   if (prev.metadata.annotations?.[MIRROR] !== undefined) {
     return [forbiddenField(NOWHERE, "static pods cannot be resized")];
@@ -91,7 +91,7 @@ function validateInit(next: Container, prev: Container, field: string, errors: F
   }
 }
 
-/** What the pod has as a whole may change like what its containers have. */
+/** Validates a pod-level resize with the same rules as for containers. */
 function validateWhole(
   next: Requirements | undefined,
   prev: Requirements | undefined,
@@ -140,7 +140,7 @@ function validateRemovals(
   }
 }
 
-/** Whether two versions of a container are the same but for their CPU and memory. */
+/** Whether two containers are equal, ignoring CPU and memory. */
 function sameBut(next: Container, prev: Container): boolean {
   return deepEqual(withoutCompute(next), withoutCompute(prev));
 }

@@ -6,9 +6,9 @@ import { Lazy } from "../../../shared/lazy";
 import type { FieldError } from "../field-error";
 import type { Pod, PodSpec, PodTemplateSpec } from "../types";
 
-/** On the objects that stand for static pods. */
+/** The annotation that marks the mirror pod of a static pod. */
 export const MIRROR = "kubernetes.io/config.mirror";
-/** A path without a name, as Go prints it. */
+/** Go's rendering of an unnamed field path. */
 export const NOWHERE = "[]";
 
 export interface PodRules {
@@ -24,7 +24,7 @@ export interface PodRules {
 
 export const podRules = new Lazy<PodRules>("the checks of pods");
 
-/** Errors of the template of a workload. */
+/** Validates a workload's pod template. */
 export function validatePodTemplate(template: PodTemplateSpec, field: string): FieldError[] {
   return podRules.ifLoaded?.validateTemplate(template, field) ?? [];
 }

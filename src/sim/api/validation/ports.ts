@@ -21,8 +21,8 @@ export function portNumber(port: unknown, field: string, errors: FieldError[]): 
   for (const text of isPortNumber(port)) errors.push(invalid(field, port ?? 0, text));
 }
 
-/** A port by number or by the name of a container port. */
+/** Validates a port number or name. */
 export function validatePort(port: IntOrString | undefined, field: string, errors: FieldError[]): void {
-  const complaints = typeof port === "string" ? isPortName(port) : isPortNumber(port);
-  for (const text of complaints) errors.push(invalid(field, port ?? 0, text));
+  const messages = typeof port === "string" ? isPortName(port) : isPortNumber(port);
+  for (const text of messages) errors.push(invalid(field, port ?? 0, text));
 }

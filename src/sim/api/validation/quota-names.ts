@@ -6,7 +6,7 @@ import { invalid } from "../field-error";
 import type { FieldError } from "../field-error";
 import { isQualifiedName } from "./names";
 
-/** Counted in whole units. */
+/** Resources that must be integers. */
 const WHOLE = new Set([
   "pods",
   "resourcequotas",
@@ -19,7 +19,7 @@ const WHOLE = new Set([
   "services.loadbalancers",
 ]);
 
-/** What a quota may name without a domain. */
+/** Unprefixed resource names allowed in a quota. */
 const STANDARD_QUOTA = new Set([
   ...WHOLE,
   "cpu",
@@ -35,7 +35,7 @@ const STANDARD_QUOTA = new Set([
 ]);
 const STANDARD = new Set([...STANDARD_QUOTA, "storage"]);
 
-/** What has a name without a domain. */
+/** Whether a name is a standard unprefixed resource. */
 export function isStandardResource(name: string): boolean {
   return STANDARD.has(name) || /^(requests\.)?hugepages-/.test(name);
 }
@@ -48,12 +48,12 @@ export function isWholeResource(name: string): boolean {
   return WHOLE.has(name) || name.startsWith("count/");
 }
 
-/** A resource in `spec.hard` of a quota. */
+/** Validates a resource name in a quota's `spec.hard`. */
 export function validateQuotaResource(name: string, field: string, errors: FieldError[]): void {
   validateName(name, STANDARD_QUOTA, field, "must be a standard resource for quota", errors);
 }
 
-/** A resource in a limit. */
+/** Validates a resource name in a LimitRange. */
 export function validateLimitResource(name: string, type: string, field: string, errors: FieldError[]): void {
   if (type === "Pod" || type === "Container") {
     const names = new Set(["cpu", "memory", "ephemeral-storage"]);
@@ -65,11 +65,11 @@ function validateName(
   name: string,
   known: ReadonlySet<string>,
   field: string,
-  complaint: string,
+  message: string,
   errors: FieldError[],
 ): void {
-  const complaints = isQualifiedName(name);
-  for (const text of complaints) errors.push(invalid(field, name, text));
-  if (complaints.length > 0 || name.includes("/") || name.includes("hugepages-") || known.has(name)) return;
-  errors.push(invalid(field, name, complaint));
+  const messages = isQualifiedName(name);
+  for (const text of messages) errors.push(invalid(field, name, text));
+  if (messages.length > 0 || name.includes("/") || name.includes("hugepages-") || known.has(name)) return;
+  errors.push(invalid(field, name, message));
 }

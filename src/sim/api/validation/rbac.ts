@@ -10,7 +10,7 @@ import { goValue } from "../go-value";
 
 export const RBAC_GROUP = "rbac.authorization.k8s.io";
 
-/** Subjects and role with the groups that upstream fills in (`pkg/apis/rbac/v1/defaults.go`). */
+/** Defaults the API groups of subjects and roleRef (`pkg/apis/rbac/v1/defaults.go`). */
 export function defaultBinding<B extends { subjects?: Subject[]; roleRef: RoleRef }>(binding: B): B {
   const made = { ...binding };
   if (!made.roleRef?.apiGroup) made.roleRef = { ...made.roleRef, apiGroup: RBAC_GROUP };
@@ -51,7 +51,7 @@ export function validateRules(rules: readonly PolicyRule[] | undefined, namespac
   return errors;
 }
 
-/** `kinds` are those that the role may be of. */
+/** `kinds` lists the allowed roleRef kinds. */
 export function validateBinding(
   binding: { subjects?: Subject[]; roleRef: RoleRef },
   kinds: readonly string[],
@@ -87,7 +87,7 @@ function validateSubject(subject: Subject, field: string, namespaced: boolean, e
   }
 }
 
-/** A binding is to one role for good. */
+/** roleRef is immutable. */
 export function validateRoleRefUpdate(next: RoleRef, prev: RoleRef, errors: FieldError[]): void {
   const changes: FieldError[] = [];
   immutable(next, prev, "roleRef", changes);

@@ -1,6 +1,4 @@
-/**
- * Validation of amounts (`pkg/apis/core/validation/validation.go`).
- */
+/** Validation of quantities (`pkg/apis/core/validation/validation.go`). */
 import { invalid } from "../field-error";
 import type { FieldError } from "../field-error";
 import { parseQuantity, quantityProblem } from "../notation/quantity";
@@ -21,7 +19,7 @@ export function validateQuantity(text: unknown, field: string, errors: FieldErro
   }
 }
 
-/** What somebody is to have of it: more than nothing. */
+/** The quantity must be greater than zero. */
 export function validatePositiveQuantity(text: unknown, field: string, errors: FieldError[]): void {
   const problem = quantityProblem(text);
   if (problem !== undefined) errors.push(invalid(field, text, problem));
@@ -29,7 +27,7 @@ export function validatePositiveQuantity(text: unknown, field: string, errors: F
     errors.push(invalid(field, text, "must be greater than zero"));
 }
 
-/** An integer that is not negative; absent is fine. */
+/** The value must be a non-negative integer, if set. */
 export function validateNonNegative(value: unknown, field: string, errors: FieldError[]): void {
   if (value === undefined || value === null) return;
   if (typeof value === "number" && Number.isInteger(value) && value >= 0) return;

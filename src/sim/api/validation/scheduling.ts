@@ -7,13 +7,13 @@ import { validateLabels } from "./object-meta";
 
 export const EFFECTS: readonly string[] = ["NoSchedule", "PreferNoSchedule", "NoExecute"];
 
-/** All that is wrong with a value, in one error. */
+/** Validates a label value, joining all messages into one error. */
 export function validateJoined(value: string, field: string, errors: FieldError[]): void {
-  const complaints = isLabelValue(value);
-  if (complaints.length > 0) errors.push(invalid(field, value, complaints.join(";")));
+  const messages = isLabelValue(value);
+  if (messages.length > 0) errors.push(invalid(field, value, messages.join(";")));
 }
 
-/** Taints of a node: valid keys and values, one a key and effect. */
+/** Taints must have valid keys and values, and be unique by key and effect. */
 export function validateTaints(taints: readonly Taint[], field: string, errors: FieldError[]): void {
   const seen = new Set<string>();
   for (const [i, taint] of taints.entries()) {
@@ -45,7 +45,7 @@ export function validateLabelSelector(selector: LabelSelector, field: string, er
   }
 }
 
-/** The operator of an expression goes with its values, and its key is one; `compares`: nodes know `Gt` and `Lt`. */
+/** Validates a requirement's key, operator and values. `compares` allows `Gt` and `Lt`, for node selectors. */
 export function validateExpression(
   { key, operator, values }: { key?: string; operator?: string; values?: readonly string[] },
   at: string,

@@ -34,7 +34,7 @@ interface Classed {
   readonly volumeAttributesClassName?: string;
 }
 
-/** The classes have names that could be one, and the mode is one of two. */
+/** Validates the class names and the volume mode. */
 export function validateClassAndMode(spec: Classed, field: string, errors: FieldError[]): void {
   const { volumeMode } = spec;
   validateClass(spec, "storageClassName", field, errors);

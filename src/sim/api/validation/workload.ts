@@ -42,16 +42,16 @@ export function validateWorkloadTemplate(
   plural: string,
   errors: FieldError[],
 ): void {
-  const given = template ?? {};
+  const podTemplate = template ?? {};
   // A missing selector matches nothing; an invalid one is not evaluated.
-  if (selector === undefined || selector === null) checkLabels(false, given, errors);
+  if (selector === undefined || selector === null) checkLabels(false, podTemplate, errors);
   else if (!errors.some(({ field }) => field.startsWith("spec.selector"))) {
-    checkLabels(compileLabelSelector(selector).matches(given.metadata?.labels), given, errors);
+    checkLabels(compileLabelSelector(selector).matches(podTemplate.metadata?.labels), podTemplate, errors);
   }
-  validateTemplateBody(given, plural, errors);
+  validateTemplateBody(podTemplate, plural, errors);
 }
 
-/** The same with the plain map of labels that a ReplicationController selects by. */
+/** Like `validateWorkloadTemplate`, for a ReplicationController's map selector. */
 export function validateMapTemplate(
   template: PodTemplateSpec | undefined,
   selector: Labels | undefined,
@@ -84,7 +84,7 @@ function validateTemplateBody(template: PodTemplateSpec, kind: string, errors: F
   }
 }
 
-/** `spec.replicas` and `spec.minReadySeconds` count. */
+/** `spec.replicas` and `spec.minReadySeconds` must be non-negative. */
 export function validateCounts(
   spec: { replicas?: number; minReadySeconds?: number },
   errors: FieldError[],
@@ -95,7 +95,7 @@ export function validateCounts(
 
 const NEVER_NEGATIVE = ["observedGeneration", "unavailableReplicas", "terminatingReplicas", "collisionCount"];
 
-/** Counts of a status: none negative, parts no larger than the whole (`replicas`). */
+/** Status counts must be non-negative and must not exceed `replicas`. */
 export function validateStatusCounts(
   status: Readonly<Record<string, unknown>>,
   parts: readonly string[],
@@ -113,7 +113,7 @@ export function validateStatusCounts(
   }
 }
 
-/** The count of collisions only grows. */
+/** collisionCount cannot decrease. */
 export function validateCollisionCount(
   next: number | undefined,
   prev: number | undefined,
@@ -124,7 +124,7 @@ export function validateCollisionCount(
   }
 }
 
-/** No more are available than ready; `ready` as the message of the kind names it. */
+/** availableReplicas must not exceed readyReplicas. `ready` is the field name to use in the message. */
 export function validateAvailable(
   { availableReplicas = 0, readyReplicas = 0 }: { availableReplicas?: number; readyReplicas?: number },
   errors: FieldError[],
@@ -134,7 +134,7 @@ export function validateAvailable(
   errors.push(invalid("status.availableReplicas", availableReplicas, `cannot be greater than ${ready}`));
 }
 
-/** An integer that is not negative, or a percentage. */
+/** Requires a non-negative integer or a percentage. */
 export function validateIntOrPercent(
   value: IntOrString | undefined,
   field: string,
@@ -158,12 +158,12 @@ export function validateMax100Percent(
   if ((percentOf(value) ?? 0) > 100) errors.push(invalid(field, value, "must not be greater than 100%"));
 }
 
-/** The number of an integer or a percentage, whichever it is; 0 for neither. */
+/** The numeric value of an integer or percentage; 0 if invalid. */
 export function amountOf(value: IntOrString | undefined): number {
   return typeof value === "number" ? value : (percentOf(value) ?? (Number(value) || 0));
 }
 
-/** The number before `%`; undefined if the text is no percentage. */
+/** Parses a percentage; undefined if invalid. */
 function percentOf(value: IntOrString | undefined): number | undefined {
   if (typeof value !== "string" || value.length < 2 || !value.endsWith("%")) return undefined;
   for (let i = 0; i < value.length - 1; i++) {

@@ -7,7 +7,7 @@ import type { ApiObject } from "../types";
 
 type Holders = readonly Readonly<Record<string, unknown>>[];
 
-/** Can a value of this shape have such a field somewhere? */
+/** Caches whether a shape can contain an ignored field. */
 const leads = new Map<Shape, boolean>();
 
 function canHave(shape: Shape): boolean {
@@ -16,14 +16,14 @@ function canHave(shape: Shape): boolean {
   if ("map" in shape) return canHave(shape.map);
   const known = leads.get(shape);
   if (known !== undefined) return known;
-  // Types may hold themselves.
+  // Guard against recursive types.
   leads.set(shape, false);
   const can = Object.hasOwn(IGNORED_API_FIELDS, shape.struct) || Object.values(shape.fields).some(canHave);
   leads.set(shape, can);
   return can;
 }
 
-/** Where each of these fields is met first, by its name. */
+/** Finds the first occurrence of each ignored field. */
 function find(
   value: unknown,
   shape: Shape,
@@ -67,7 +67,7 @@ export function ignoredFieldWarnings(obj: ApiObject, prev: ApiObject | undefined
   if (found.size === 0) return [];
   const before = fieldsOf(prev);
   const fresh = [...found].filter(([name]) => !before.has(name)).map(([, path]) => path);
-  // Whoever writes the object may write its fields in any order.
+  // Sort, so that the warning does not depend on the input's field order.
   const named = fresh.toSorted(compareText).join(", ");
   return named === "" ? [] : [`nothing in the simulation acts on ${named}`];
 }

@@ -10,7 +10,7 @@ import {
 import { milliValue } from "../notation/quantity";
 import type { Container, ContainerPort, Labels, ObjectMeta, PodSpec } from "../types";
 
-/** Labels of nodes that others have taken the place of: since when, and which. */
+/** Deprecated node labels, with the deprecation version and the replacement. */
 const OLD_NODE_LABELS: Readonly<Record<string, readonly [since: string, instead: string]>> = {
   "beta.kubernetes.io/arch": ["v1.14", "kubernetes.io/arch"],
   "beta.kubernetes.io/os": ["v1.14", "kubernetes.io/os"],
@@ -19,14 +19,14 @@ const OLD_NODE_LABELS: Readonly<Record<string, readonly [since: string, instead:
   "failure-domain.beta.kubernetes.io/zone": ["v1.17", "topology.kubernetes.io/zone"],
 };
 
-/** Annotations that do nothing any more: since when, and the field to use. */
+/** Non-functional annotations, with the removal version and the replacement field. */
 const OLD_ANNOTATIONS: readonly (readonly [annotation: string, since: string, field: string])[] = [
   ["scheduler.alpha.kubernetes.io/critical-pod", "v1.16+", "priorityClassName"],
   ["security.alpha.kubernetes.io/sysctls", "v1.11+", "sysctls"],
   ["security.alpha.kubernetes.io/unsafe-sysctls", "v1.11+", "sysctls"],
 ];
 
-/** Volumes of plugins that are gone. */
+/** Deprecated and removed volume plugins. */
 const OLD_VOLUMES: Readonly<Record<string, string>> = {
   photonPersistentDisk: "deprecated in v1.11, non-functional in v1.16+",
   gitRepo: "deprecated in v1.11, and disabled by default in v1.33+",
@@ -124,7 +124,7 @@ function volumes(spec: PodSpec, warn: Warn): void {
   for (const [i, volume] of (spec.volumes ?? []).entries()) {
     for (const [plugin, what] of Object.entries(OLD_VOLUMES)) {
       if (!Object.hasOwn(volume, plugin)) continue;
-      // Upstream's path has the name of the field in Go.
+      // Upstream's path uses the Go field name.
       warn(`spec.volumes[${i}].${plugin === "storageos" ? "storageOS" : plugin}: ${what}`);
     }
   }
@@ -209,7 +209,7 @@ function ports(spec: PodSpec, base: string, warn: Warn): void {
   }
 }
 
-/** How two definitions of one port get into each other's way. */
+/** Describes the conflict between two definitions of the same port. */
 function portClash(a: ContainerPort, b: ContainerPort): string | undefined {
   const [hostA, hostB] = [a.hostPort ?? 0, b.hostPort ?? 0];
   const [ipA, ipB] = [a.hostIP ?? "", b.hostIP ?? ""];

@@ -18,7 +18,7 @@ const HIDES = 'hides previous definition of "A", which may be dropped when using
 const NO_SELECTOR = "a null labelSelector results in matching no pod";
 
 describe("podWarnings", () => {
-  it("has nothing to say of what is in order", () => {
+  it("returns no warnings for a valid spec", () => {
     const ports = [{ containerPort: 80 }, { containerPort: 80, protocol: "UDP" }];
     const env = [{ name: "A", value: "x" }, { name: "A", value: "$(A)y" }, { name: "B" }];
     expect(podWarnings(container({ ports, env, resources: { limits: { memory: "1Gi" } } }), {})).toEqual([]);
@@ -26,12 +26,12 @@ describe("podWarnings", () => {
 
   it.each<[string, PodSpec, string[]]>([
     [
-      "old node labels",
+      "deprecated node labels",
       spec({ nodeSelector: { "beta.kubernetes.io/os": "linux", x: "y" } }),
       ['spec.nodeSelector[beta.kubernetes.io/os]: deprecated since v1.14; use "kubernetes.io/os" instead'],
     ],
     [
-      "old node labels in affinity",
+      "deprecated node labels in affinity",
       spec({
         affinity: {
           nodeAffinity: {
@@ -50,7 +50,7 @@ describe("podWarnings", () => {
       ],
     ],
     [
-      "spreading by an old label, and over nothing",
+      "a deprecated topology key and a null selector",
       spec({ topologySpreadConstraints: [{ topologyKey: "failure-domain.beta.kubernetes.io/zone" }] }),
       [
         "spec.topologySpreadConstraints[0].topologyKey: failure-domain.beta.kubernetes.io/zone is " +
@@ -59,7 +59,7 @@ describe("podWarnings", () => {
       ],
     ],
     [
-      "volumes of old",
+      "deprecated volume plugins",
       spec({ volumes: [{ name: "a" }, { name: "b", gitRepo: {} }, { name: "c", storageos: {} }] }),
       [
         "spec.volumes[1].gitRepo: deprecated in v1.11, and disabled by default in v1.33+",
@@ -67,7 +67,7 @@ describe("podWarnings", () => {
       ],
     ],
     [
-      "aliases and secrets given twice",
+      "duplicate host aliases and empty pull secrets",
       spec({ hostAliases: [{ ip: "1.1.1.1" }, { ip: "1.1.1.1" }], imagePullSecrets: [{ name: "" }] }),
       [
         'spec.hostAliases[1].ip: duplicate ip "1.1.1.1"',
@@ -75,14 +75,14 @@ describe("podWarnings", () => {
       ],
     ],
     [
-      "parts of a byte",
+      "fractional bytes",
       container({ resources: { limits: { memory: "100m" }, requests: { cpu: "100m" } } }),
       [
         'spec.containers[0].resources.limits[memory]: fractional byte value "100m" is invalid, must be an integer',
       ],
     ],
     [
-      "variables that hide others",
+      "shadowed environment variables",
       container({
         env: [
           { name: "A", value: "1" },
@@ -93,7 +93,7 @@ describe("podWarnings", () => {
       [`spec.containers[0].env[1]: ${HIDES}`, `spec.containers[0].env[2]: ${HIDES}`],
     ],
     [
-      "ports that clash",
+      "conflicting ports",
       container({
         ports: [{ containerPort: 80 }, { containerPort: 80 }, { containerPort: 80, hostPort: 8080 }],
       }),
@@ -104,7 +104,7 @@ describe("podWarnings", () => {
       ],
     ],
     [
-      "an address without a port",
+      "hostIP without hostPort",
       container({ ports: [{ containerPort: 80, hostIP: "1.2.3.4" }] }),
       [
         "spec.containers[0].ports[0]: hostIP set without hostPort: " +
@@ -112,7 +112,7 @@ describe("podWarnings", () => {
       ],
     ],
     [
-      "affinity to no pod",
+      "affinity with a null selector",
       spec({
         affinity: {
           podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: "z" }] },
@@ -124,15 +124,15 @@ describe("podWarnings", () => {
       ],
     ],
     [
-      "grace below zero",
+      "a negative grace period",
       spec({ terminationGracePeriodSeconds: -1 }),
       [
         "spec.terminationGracePeriodSeconds: must be >= 0; " +
           "negative values are invalid and will be treated as 1",
       ],
     ],
-  ])("tells of %s", (_what, given, texts) => {
-    expect(podWarnings(given, {})).toEqual(texts);
+  ])("warns about %s", (_what, input, texts) => {
+    expect(podWarnings(input, {})).toEqual(texts);
   });
 
   it.each<[string, string]>([
@@ -145,12 +145,12 @@ describe("podWarnings", () => {
       "container.seccomp.security.alpha.kubernetes.io/c",
       'non-functional in v1.27+; use the "seccompProfile"',
     ],
-  ])("tells of the annotation %s", (name, text) => {
-    const [said] = podWarnings(spec(), annotated(name));
-    expect(said).toContain(`metadata.annotations[${name}]: ${text}`);
+  ])("warns about the annotation %s", (name, text) => {
+    const [warning] = podWarnings(spec(), annotated(name));
+    expect(warning).toContain(`metadata.annotations[${name}]: ${text}`);
   });
 
-  it("begins paths with where the template is", () => {
+  it("prefixes paths with the template's path", () => {
     const twice = container({ ports: [{ containerPort: 80 }, { containerPort: 80 }] });
     expect(podWarnings(twice, {}, "spec.template")).toEqual([
       "spec.template.spec.containers[0].ports[1]: duplicate port definition with " +
@@ -159,10 +159,10 @@ describe("podWarnings", () => {
   });
 });
 
-describe("warnings of kinds", () => {
+describe("warnings by kind", () => {
   const bad = spec({ terminationGracePeriodSeconds: -1 });
 
-  it("are told for new pods and for changed ones", () => {
+  it("are returned for created and updated pods", () => {
     const pod = { apiVersion: "v1", kind: "Pod", metadata: { name: "a.b" }, spec: bad, status: {} } as Pod;
     expect(pods.warnings(pod, undefined)).toEqual([
       expect.stringContaining("metadata.name: this is used in the Pod's hostname, which can result in"),
@@ -172,7 +172,7 @@ describe("warnings of kinds", () => {
     expect(pods.warnings(pod, { ...pod, spec: spec() })).toHaveLength(1);
   });
 
-  it("are told for templates", () => {
+  it("are returned for templates", () => {
     const made = { metadata: { name: "d" }, spec: { template: { spec: bad } } } as unknown as Deployment;
     expect(deployments.warnings(made, undefined)).toEqual([
       expect.stringContaining("spec.template.spec.terminationGracePeriodSeconds: must be >= 0"),
@@ -188,7 +188,7 @@ describe("warnings of kinds", () => {
     expect(warningsFor({ trafficDistribution: "PreferClose" })).toHaveLength(1);
   });
 
-  it("name the fields that nothing here acts on, once for each object", () => {
+  it("list unsimulated fields once per object", () => {
     const made = (of: object, podOf: object = {}): Deployment => {
       const containers = [{ name: "a" }, { name: "b", ...of }, { name: "c", ...of }];
       const template = { spec: { containers, ...podOf } };
@@ -211,7 +211,7 @@ describe("warnings of kinds", () => {
     );
   });
 
-  it("are told for a Service and an Ingress", () => {
+  it("are returned for a Service and an Ingress", () => {
     const headless = {
       metadata: {},
       spec: { type: "ClusterIP", clusterIP: "None", sessionAffinity: "ClientIP" },
@@ -226,7 +226,7 @@ describe("warnings of kinds", () => {
     expect(ingresses.warnings(ingress, ingress)).toEqual([]);
   });
 
-  it("are told to all who ask for Endpoints", () => {
+  it("mark Endpoints as deprecated", () => {
     expect(endpoints.deprecation).toBe(
       "v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice",
     );

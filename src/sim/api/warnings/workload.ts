@@ -28,7 +28,7 @@ function specOf(obj: ApiObject): unknown {
   return (obj as { spec?: unknown; template?: unknown }).spec ?? (obj as { template?: unknown }).template;
 }
 
-/** A name that goes on into host names, and is none. */
+/** Warns if a name that is used in hostnames is not a DNS label. */
 export function nameWarnings({ metadata }: ApiObject, use: string): string[] {
   const problems = isDns1123Label(metadata.name ?? "", false);
   if (problems.length === 0) return [];

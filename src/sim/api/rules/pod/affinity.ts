@@ -72,7 +72,7 @@ function validatePodTerm(term: Partial<PodAffinityTerm>, field: string, errors: 
 /** A term that selects pods by label keys. */
 type Keyed = Pick<PodAffinityTerm, "labelSelector" | "matchLabelKeys" | "mismatchLabelKeys">;
 
-/** Keys whose values the pods are to share, or not to. */
+/** Validates `matchLabelKeys` and `mismatchLabelKeys`. */
 function validateLabelKeys(term: Keyed, field: string, errors: FieldError[]): void {
   const { labelSelector, matchLabelKeys = [], mismatchLabelKeys = [] } = term;
   for (const [name, keys] of Object.entries({ matchLabelKeys, mismatchLabelKeys })) {
@@ -101,7 +101,7 @@ function validateKeys(keys: readonly string[], field: string, errors: FieldError
   }
 }
 
-/** The spec with what `matchLabelKeys` and `mismatchLabelKeys` mean for a pod with these labels. */
+/** Merges `matchLabelKeys` and `mismatchLabelKeys` into the selectors, using the pod's labels. */
 export function withLabelKeys(spec: PodSpec, labels: Labels): PodSpec {
   const { affinity, topologySpreadConstraints: spread } = spec;
   if (affinity === undefined && spread === undefined) return spec;
@@ -125,10 +125,10 @@ function narrowed(affinity: PodAffinity, labels: Labels): PodAffinity {
     made.requiredDuringSchedulingIgnoredDuringExecution = hard.map((term) => withKeys(term, labels));
   }
   if (soft !== undefined) {
-    made.preferredDuringSchedulingIgnoredDuringExecution = soft.map((wish) =>
-      wish.podAffinityTerm === undefined
-        ? wish
-        : { ...wish, podAffinityTerm: withKeys(wish.podAffinityTerm, labels) },
+    made.preferredDuringSchedulingIgnoredDuringExecution = soft.map((weighted) =>
+      weighted.podAffinityTerm === undefined
+        ? weighted
+        : { ...weighted, podAffinityTerm: withKeys(weighted.podAffinityTerm, labels) },
     );
   }
   return made;

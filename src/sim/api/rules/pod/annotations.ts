@@ -45,7 +45,7 @@ export function validatePodAnnotations(
   }
 }
 
-/** No plus and no leading zeros, which others would read as another base. */
+/** Rejects a plus sign, and leading zeros, which could be parsed as octal. */
 function isInt32(text: string): boolean {
   if (!/^(0|-\d+|[1-9]\d*)$/.test(text)) return false;
   const value = Number(text);
@@ -74,7 +74,7 @@ interface Profile {
   readonly localhostProfile?: string;
 }
 
-/** Where a profile is named twice, both names are one. */
+/** The seccomp annotation and field must match if both are set. */
 export function validateSeccompMatch(
   annotations: Labels,
   spec: PodSpec,
@@ -128,7 +128,7 @@ function validateMatch(
 /** All containers of a pod with their paths, in the order in which upstream visits them. */
 export function containersOf(spec: PodSpec, field: string): (readonly [Container, string])[] {
   return (["initContainers", "containers", "ephemeralContainers"] as const).flatMap((list) =>
-    // An ephemeral container is one that lacks some fields.
+    // An ephemeral container has a subset of Container's fields.
     ((spec[list] ?? []) as readonly Container[]).map((c, i) => [c, `${field}.${list}[${i}]`] as const),
   );
 }

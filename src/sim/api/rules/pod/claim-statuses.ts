@@ -10,7 +10,7 @@ interface Mapping {
   readonly requestName?: string;
 }
 
-/** Newer than the types' package. */
+/** Adds fields missing from `kubernetes-types`. */
 type Status = PodStatus & {
   readonly extendedResourceClaimStatus?: {
     readonly resourceClaimName?: string;
@@ -56,12 +56,12 @@ function validateMappings(
     const { containerName = "", resourceName = "", requestName = "" } = mapping;
     const container = [...containers, ...initContainers].find(({ name }) => name === containerName);
     const entry = "must match the name of an entry in spec.initContainers.name or spec.containers.name";
-    const asked =
+    const requested =
       "must match the extended resource name of an entry in spec.initContainers.resources.requests " +
       "or spec.containers.resources.requests";
     if (container === undefined) errors.push(invalid(`${at}.containerName`, containerName, entry));
     else if (container.resources?.requests?.[resourceName] === undefined)
-      errors.push(invalid(`${at}.resourceName`, resourceName, asked));
+      errors.push(invalid(`${at}.resourceName`, resourceName, requested));
     addInvalidErrors(isDns1123Label(requestName, false), `${field}.requestName`, requestName, errors);
     const key = [containerName, resourceName, requestName].join(" ");
     if (seen.has(key)) {

@@ -18,16 +18,16 @@ const RESIZABLE: readonly string[] = ["cpu", "memory"];
 const RESIZE_POLICIES: readonly string[] = ["NotRequired", "RestartContainer"];
 const MESSAGE_POLICIES: readonly string[] = ["File", "FallbackToLogsOnError"];
 
-/** Names taken so far in the pod, and what the pod offers to its containers. */
+/** Pod-level context for container validation, including the names seen so far. */
 export interface ContainerContext {
   readonly names: Set<string>;
   readonly volumes: Volumes;
   readonly claims: ReadonlySet<string>;
-  /** Seconds that the pod has to end. */
+  /** The pod's termination grace period, in seconds. */
   readonly grace: number;
   /** The pod's `restartPolicy`. */
   readonly restartPolicy: string | undefined;
-  /** Whether users of the pod are those of the machine. */
+  /** Whether the pod uses the host's user namespace. */
   readonly hostUsers: boolean;
 }
 
@@ -87,7 +87,6 @@ function validateAlone(
   }
 }
 
-/** What happens between its start and its end. */
 function validateHooksAndProbes(
   { lifecycle, livenessProbe, readinessProbe, startupProbe }: Container,
   { grace }: ContainerContext,
@@ -101,7 +100,7 @@ function validateHooksAndProbes(
   if (startupProbe !== undefined) validateProbe(startupProbe, `${field}.startupProbe`, "startup", errors);
 }
 
-/** Init containers that run to an end have nothing to probe. */
+/** Non-sidecar init containers may not have probes or hooks. */
 function validatePlainInit(container: Container, field: string, errors: FieldError[]): void {
   const text = "may not be set for init containers without restartPolicy=Always";
   for (const key of ["lifecycle", "livenessProbe", "readinessProbe", "startupProbe"] as const) {
@@ -114,7 +113,7 @@ function validatePlainInit(container: Container, field: string, errors: FieldErr
   }
 }
 
-/** Images of pods, though not of templates, are names and nothing else. */
+/** Rejects whitespace around an image name. Applies to pods, but not templates. */
 export function validateImageName({ image = "" }: Container, field: string, errors: FieldError[]): void {
   if (image === image.trim()) return;
   errors.push(invalid(`${field}.image`, image, "must not have leading or trailing whitespace"));
@@ -157,7 +156,7 @@ function validatePorts(ports: readonly ContainerPort[], field: string, errors: F
   }
 }
 
-/** In the network of its machine a container has the ports of the machine. */
+/** With hostNetwork, hostPort must match containerPort. */
 export function validateHostPorts(
   { ports = [] }: Container,
   isPod: boolean,
@@ -165,14 +164,14 @@ export function validateHostPorts(
   errors: FieldError[],
 ): void {
   for (const [i, { hostPort = 0, containerPort }] of ports.entries()) {
-    // What a template leaves out is filled in when the pod is made.
+    // A template may omit hostPort, which is defaulted on the pod.
     if (hostPort === containerPort || (hostPort === 0 && !isPod)) continue;
     const text = "must match `containerPort` when `hostNetwork` is true";
     errors.push(invalid(`${field}.ports[${i}].hostPort`, hostPort, text));
   }
 }
 
-/** A host port can be had only once a pod, for each protocol and address. */
+/** Host ports must be unique within a pod, per protocol and IP. */
 export function validateHostPortConflicts(
   list: readonly Container[],
   field: string,

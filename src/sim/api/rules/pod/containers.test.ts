@@ -23,12 +23,15 @@ const withFile = (more: object, spec: object = { volumes: [{ name: "v", emptyDir
 
 describe("containers", () => {
   it.each<[string, ApiObject]>([
-    ["begin anew after some ends", withContainer({ restartPolicy: "Never", restartPolicyRules: [onCode()] })],
     [
-      "take all others with them",
+      "restart on specific exit codes",
+      withContainer({ restartPolicy: "Never", restartPolicyRules: [onCode()] }),
+    ],
+    [
+      "use RestartAllContainers",
       withInit({ restartPolicy: "Always", restartPolicyRules: [onCode("RestartAllContainers")] }),
     ],
-    ["find a variable in a file", withFile({})],
+    ["use fileKeyRef", withFile({})],
     [
       "use a device",
       pod({
@@ -46,9 +49,9 @@ describe("containers", () => {
         ],
       }),
     ],
-    ["have large pages", withContainer({ resources: { limits: { cpu: "1", "hugepages-2Mi": "4Mi" } } })],
-    ["share what the pod has", pod({ resources: { requests: { cpu: "1" }, limits: { memory: "1Gi" } } })],
-    ["are on a machine by another name", pod({ hostnameOverride: "db.example.com" })],
+    ["use huge pages", withContainer({ resources: { limits: { cpu: "1", "hugepages-2Mi": "4Mi" } } })],
+    ["use pod-level resources", pod({ resources: { requests: { cpu: "1" }, limits: { memory: "1Gi" } } })],
+    ["use hostnameOverride", pod({ hostnameOverride: "db.example.com" })],
   ])("may %s", (_what, object) => expect(createErrors(object)).toEqual([]));
 
   refuses([
@@ -77,19 +80,19 @@ describe("containers", () => {
       `${C}.restartPolicyRules[0].exitCodes.values: Too many: 256: must have at most 255 items`,
     ],
     [
-      "an init container that would begin anew for more CPU",
+      "a RestartContainer resize policy on an init container",
       withInit({ resizePolicy: [{ resourceName: "cpu", restartPolicy: "RestartContainer" }] }),
       `${I}.resizePolicy[0].restartPolicy: Invalid value: "RestartContainer": must not be set to 'RestartContainer'`,
     ],
     [
-      "a file that no container can have written",
+      "an invalid fileKeyRef",
       withFile({ path: "../env", key: "A=" }, { volumes: [{ name: "v", secret: { secretName: "s" } }] }),
       `${C}.env[0].valueFrom.fileKeyRef.key: Invalid value: "A=": a valid environment variable name`,
       `${C}.env[0].valueFrom.fileKeyRef.path: Invalid value: "../env": must not contain '..'`,
       `${C}.env[0].valueFrom.fileKeyRef.volumeName: Invalid value: "v": referenced volume must be of type emptyDir`,
     ],
     [
-      "odd amounts",
+      "invalid resource quantities",
       withContainer({
         resources: {
           limits: { "hugepages-2Mi": "3Mi", "example.com/a": "2", storage: "1" },
@@ -107,7 +110,7 @@ describe("containers", () => {
       `${C}.resources: Forbidden: HugePages require cpu or memory`,
     ],
     [
-      "claims that the pod has not, and that have no source",
+      "unknown claims and claims without a source",
       pod({
         resourceClaims: [{ name: "a" }],
         containers: [{ ...container, resources: { claims: [{ name: "a" }, { name: "a" }, { name: "b" }] } }],
@@ -117,7 +120,7 @@ describe("containers", () => {
       `${C}.resources.claims[2]: Not found: "b": must be one of the names in pod.spec.resourceClaims: a`,
     ],
     [
-      "a whole that is less than its parts",
+      "pod-level resources below container resources",
       pod({
         resources: { requests: { cpu: "1" }, limits: { cpu: "2", storage: "1" } },
         containers: [{ ...container, resources: { requests: { cpu: "1500m" }, limits: { cpu: "3" } } }],
@@ -127,7 +130,7 @@ describe("containers", () => {
       'spec.resources.containers[0][cpu].limits: Invalid value: "3": must be less than or equal to pod limits of 2',
     ],
     [
-      "a machine's rooms without its users",
+      "host namespaces with hostUsers: false",
       pod({
         hostUsers: false,
         hostPID: true,
@@ -138,7 +141,7 @@ describe("containers", () => {
       `${C}.volumeDevices: Forbidden: when \`hostUsers\` is false`,
     ],
     [
-      "a name that cannot be",
+      "an invalid hostnameOverride",
       pod({ hostnameOverride: `${"a".repeat(65)}.`, setHostnameAsFQDN: true, runtimeClassName: "" }),
       "spec.hostnameOverride: Forbidden: may not be specified when setHostnameAsFQDN is true",
       "spec.hostnameOverride: Too long: may not be more than 64 bytes",
@@ -162,7 +165,7 @@ describe("a gated pod", () => {
   });
   const A = "spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms";
 
-  it("may be bound more narrowly, and not otherwise", () => {
+  it("may only narrow its node placement", () => {
     const more = {
       matchExpressions: [
         { key: "zone", operator: "In", values: ["a"] },
@@ -180,7 +183,7 @@ describe("a gated pod", () => {
   });
 });
 
-it("a spread constraint means the pod's own labels by its keys", () => {
+it("merges a spread constraint's matchLabelKeys into its selector", () => {
   const constraint = {
     maxSkew: 1,
     topologyKey: "zone",

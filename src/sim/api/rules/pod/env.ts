@@ -61,7 +61,7 @@ function validateFileRef(
   else validateNoBacksteps(path, `${field}.path`, errors);
 }
 
-/** Files that become variables lie in a folder that the pod's own containers write. */
+/** A fileKeyRef must refer to an emptyDir volume. */
 export function validateFileVolumes(spec: PodSpec, of: string, errors: FieldError[]): void {
   for (const [{ env = [] }, at] of containersOf(spec, of)) {
     for (const [i, { valueFrom }] of env.entries()) {
@@ -77,7 +77,7 @@ export function validateFileVolumes(spec: PodSpec, of: string, errors: FieldErro
   }
 }
 
-/** @param list the field of all sources: upstream blames that one for what is wrong with their number */
+/** @param list the envFrom path, where upstream reports a wrong number of sources */
 export function validateEnvFrom(source: From, list: string, index: number, errors: FieldError[]): void {
   const { prefix, configMapRef, secretRef } = source;
   const field = `${list}[${index}]`;
@@ -86,7 +86,7 @@ export function validateEnvFrom(source: From, list: string, index: number, error
     if (ref === undefined) continue;
     const at = `${field}.${kind}.name`;
     if (!ref.name) errors.push(required(at));
-    // Upstream reads it as the beginning of a name.
+    // Upstream validates this as a name prefix.
     else for (const text of isDns1123Subdomain(ref.name, true)) errors.push(invalid(at, ref.name, text));
   }
   if (configMapRef === undefined && secretRef === undefined) {

@@ -7,7 +7,7 @@ import { validateImageName } from "./container";
 
 type EphemeralContainer = NonNullable<PodSpec["ephemeralContainers"]>[number];
 
-/** Fields that would make promises that such a container cannot keep. */
+/** Fields that ephemeral containers do not support. */
 const NOT_ALLOWED = [
   ...["ports", "resources", "resizePolicy", "restartPolicy", "restartPolicyRules", "livenessProbe"],
   ...["readinessProbe", "startupProbe", "lifecycle"],
@@ -25,9 +25,9 @@ export function validateEphemeral(
   if (target !== "" && ![...containers, ...initContainers].some(({ name }) => name === target)) {
     errors.push(notFoundField(`${field}.targetContainerName`, target));
   }
-  const given = new Map<string, unknown>(Object.entries(container));
+  const fields = new Map<string, unknown>(Object.entries(container));
   for (const key of NOT_ALLOWED) {
-    const value = given.get(key);
+    const value = fields.get(key);
     if (value === undefined || deepEqual(value, {}) || deepEqual(value, [])) continue;
     errors.push(forbiddenField(`${field}.${key}`, text));
   }
@@ -38,7 +38,7 @@ export function validateEphemeral(
   }
 }
 
-/** There may be more of them, but those that were there stay as they are. */
+/** Ephemeral containers may be added, but not changed or removed. */
 export function validateEphemeralUpdate(next: PodSpec, prev: PodSpec, errors: FieldError[]): void {
   const field = "spec.ephemeralContainers";
   for (const old of prev.ephemeralContainers ?? []) {

@@ -3,7 +3,7 @@ import { duplicate, invalid, notSupported, required, tooLong } from "../../field
 import type { FieldError } from "../../field-error";
 import type { Container, ContainerStatus, PodSpec } from "../../types";
 
-/** Newer than the types' package. */
+/** Adds fields missing from `kubernetes-types`. */
 interface Status extends ContainerStatus {
   readonly allocatedResourcesStatus?: readonly {
     readonly name: string;
@@ -25,9 +25,9 @@ export function validateHealth(
   errors: FieldError[],
 ): void {
   const all: readonly Container[] = [...containers, ...initContainers, ...ephemeralContainers];
-  for (const [i, { name, allocatedResourcesStatus: told = [] }] of statuses.entries()) {
+  for (const [i, { name, allocatedResourcesStatus: reported = [] }] of statuses.entries()) {
     const container = all.find((one) => one.name === name);
-    for (const [j, device] of told.entries()) {
+    for (const [j, device] of reported.entries()) {
       const at = `${field}[${i}].allocatedResourcesStatus[${j}]`;
       if (container !== undefined) validateName(device.name, container, `${at}.name`, errors);
       const seen = new Set<string>();
@@ -56,8 +56,10 @@ function validateName(
     errors.push(invalid(field, name, "must match one of the container's resource requests"));
     return;
   }
-  const asked = claims.map(({ name: claim, request }) => `claim:${claim}${request ? `/${request}` : ""}`);
-  if (asked.includes(name)) return;
+  const claimNames = claims.map(
+    ({ name: claim, request }) => `claim:${claim}${request ? `/${request}` : ""}`,
+  );
+  if (claimNames.includes(name)) return;
   const form = "a format 'claim:<claimName>/<request>' or 'claim:<claimName>' if request is empty";
   errors.push(invalid(field, name, `must match one of the container's resource claims in ${form}`));
 }

@@ -48,7 +48,7 @@ export function validateMounts(
   }
 }
 
-/** Upstream blames the list of mounts here, not the one mount. */
+/** Upstream reports these errors on the list, without an index. */
 function validatePropagation(
   { mountPropagation: propagation, recursiveReadOnly: recursive, readOnly }: Mount,
   { securityContext }: Container,

@@ -5,12 +5,12 @@ import type { PodSpec } from "../../types";
 import { isDns1123Label, isDns1123Subdomain, maxLengthText } from "../../validation/names";
 import { ipErrors } from "../addresses";
 
-/** As the C library of Linux has it. */
+/** The Linux libc resolver limits. */
 const NAMESERVERS_MAX = 3;
 const SEARCHES_MAX = 32;
 const SEARCH_LENGTH_MAX = 2048;
 const NAME_MAX = 253;
-/** As long as the kernel lets a name be. */
+/** The kernel's hostname length limit. */
 const OVERRIDE_MAX = 64;
 
 const LABEL = "[a-z0-9]([-a-z0-9]*[a-z0-9])?";
@@ -70,7 +70,6 @@ export function validateHostNames(spec: PodSpec, field: string, errors: FieldErr
   }
 }
 
-/** What the pod is to be called, whatever the API calls it. */
 export function validateHostnameOverride(spec: PodSpec, of: string, errors: FieldError[]): void {
   const { hostnameOverride: name, setHostnameAsFQDN, hostNetwork } = spec;
   if (name === undefined) return;

@@ -2,18 +2,18 @@
 import { invalid } from "../../field-error";
 import type { FieldError } from "../../field-error";
 
-/** Goes no step up. */
+/** Rejects `..` segments. */
 export function validateNoBacksteps(path: string, field: string, errors: FieldError[]): void {
   if (path.split("/").includes("..")) errors.push(invalid(field, path, "must not contain '..'"));
 }
 
-/** Stays below where it begins. */
+/** Requires a relative path without `..` segments. */
 export function validateDescending(path: string, field: string, errors: FieldError[]): void {
   if (path.startsWith("/")) errors.push(invalid(field, path, "must be a relative path"));
   validateNoBacksteps(path, field, errors);
 }
 
-/** Can be the name of a file in a volume, whose own entries begin with `..`. */
+/** Also rejects a leading `..`, which is reserved for the volume's internal entries. */
 export function validateFilePath(path: string, field: string, errors: FieldError[]): void {
   validateDescending(path, field, errors);
   if (path.startsWith("..") && !path.startsWith("../")) {

@@ -21,12 +21,12 @@ export function validateClaims(spec: PodSpec, of: string, errors: FieldError[]):
     else for (const text of isDns1123Label(name, false)) errors.push(invalid(`${field}.name`, name, text));
     if (name !== "") names.add(name);
     const sources = Object.entries({ resourceClaimName, resourceClaimTemplateName });
-    const given = sources.filter(([, source]) => source !== undefined).length;
-    if (given !== 1) {
+    const sourceCount = sources.filter(([, source]) => source !== undefined).length;
+    if (sourceCount !== 1) {
       const shown = { Name: name, ResourceClaimName: resourceClaimName ?? null };
       const whole = { ...shown, ResourceClaimTemplateName: resourceClaimTemplateName ?? null };
       const text =
-        given === 0
+        sourceCount === 0
           ? "must specify one of: `resourceClaimName`, `resourceClaimTemplateName`"
           : "at most one of `resourceClaimName` or `resourceClaimTemplateName` may be specified";
       errors.push(invalid(field, whole, text));
@@ -50,12 +50,12 @@ export function withPodLevelRequests(spec: PodSpec): PodSpec {
   if (Object.keys(limits).length === 0) return spec;
   const { overhead: _overhead, ...own } = spec;
   const parts = Object.entries(podAmounts(own).requests).filter(([name]) => OF_PODS.includes(name));
-  const most = Object.entries(limits).filter(([name]) => OF_PODS.includes(name) || isHuge(name));
-  const whole = { ...Object.fromEntries([...most, ...parts]), ...requests };
+  const podLimits = Object.entries(limits).filter(([name]) => OF_PODS.includes(name) || isHuge(name));
+  const whole = { ...Object.fromEntries([...podLimits, ...parts]), ...requests };
   return { ...spec, resources: { ...spec.resources, requests: whole } };
 }
 
-/** The whole has to be enough for the parts. */
+/** Pod-level resources must cover those of the containers. */
 export function validatePodResources(
   spec: PodSpec,
   claims: ReadonlySet<string>,
@@ -86,9 +86,9 @@ export function validatePodResources(
   }
   for (const [i, container] of containers.entries()) {
     for (const [name, limit] of Object.entries(container.resources?.limits ?? {})) {
-      const most = resources.limits?.[name];
-      if (most === undefined || compareQuantities(limit, most) <= 0) continue;
-      const text = `must be less than or equal to pod limits of ${most}`;
+      const podLimit = resources.limits?.[name];
+      if (podLimit === undefined || compareQuantities(limit, podLimit) <= 0) continue;
+      const text = `must be less than or equal to pod limits of ${podLimit}`;
       errors.push(invalid(`${field}.containers[${i}][${name}].limits`, limit, text));
     }
   }

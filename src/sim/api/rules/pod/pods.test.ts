@@ -18,14 +18,14 @@ const C = "spec.containers[0]";
 
 const annotated = (annotations: object, spec: object = {}): ApiObject => {
   const made = pod(spec);
-  return { ...made, metadata: { ...made.metadata, annotations } } as ApiObject; // Annotations are what is tested.
+  return { ...made, metadata: { ...made.metadata, annotations } } as ApiObject; // Only the annotations matter here.
 };
 
-describe("names and addresses", () => {
+describe("DNS and hostnames", () => {
   const dns = (dnsConfig: object): ApiObject => pod({ dnsConfig });
   const D = "spec.dnsConfig";
 
-  it("may be given to pods", () => {
+  it("accepts valid settings", () => {
     const searches = ["_tcp.example.com", "example.com.", "."];
     const whole = { nameservers: ["10.0.0.1", "::1"], searches, options: [{ name: "ndots", value: "2" }] };
     expect(
@@ -35,12 +35,12 @@ describe("names and addresses", () => {
 
   refuses([
     [
-      "a server that is no address",
+      "a nameserver that is not an IP",
       dns({ nameservers: ["dns"] }),
       `${D}.nameservers[0]: Invalid value: "dns": must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)`,
     ],
     [
-      "four servers",
+      "four nameservers",
       dns({ nameservers: ["1.1.1.1", "2.2.2.2", "3.3.3.3", "4.4.4.4"] }),
       `${D}.nameservers: Invalid value: ["1.1.1.1","2.2.2.2","3.3.3.3","4.4.4.4"]: must not have more than 3`,
     ],
@@ -56,7 +56,7 @@ describe("names and addresses", () => {
       `${D}.searches: Invalid value: ["aaa`,
     ],
     [
-      "a search path that is no name",
+      "an invalid search path",
       dns({ searches: ["A b"] }),
       `${D}.searches[0]: Invalid value: "A b": a lowercase RFC 1123 subdomain must consist of lower case ` +
         "alphanumeric characters, '_', '-' or '.',",
@@ -67,7 +67,7 @@ describe("names and addresses", () => {
       `${D}.options[0]: Required value: must not be`,
     ],
     [
-      "an alias of no address",
+      "an invalid host alias",
       pod({ hostAliases: [{ ip: "999.999.999.999", hostnames: ["A"] }] }),
       'spec.hostAliases[0].ip: Invalid value: "999.999.999.999": must be a valid IP address, (e.g. 10.9.8.7 or',
       `spec.hostAliases[0].hostnames[0]: Invalid value: "A": ${SUBDOMAIN}`,
@@ -75,7 +75,7 @@ describe("names and addresses", () => {
   ]);
 });
 
-describe("environments and probes", () => {
+describe("environment variables and probes", () => {
   const env = (valueFrom: object): ApiObject => withContainer({ env: [{ name: "A", valueFrom }] });
   const E = `${C}.env[0].valueFrom`;
 
@@ -83,32 +83,32 @@ describe("environments and probes", () => {
     ["an annotation", env({ fieldRef: { fieldPath: "metadata.annotations['A.b/c']" } })],
     ["huge pages", env({ resourceFieldRef: { resource: "limits.hugepages-2Mi", divisor: "1Mi" } })],
     [
-      "a part of a header",
+      "a header without a value",
       withContainer({ readinessProbe: { httpGet: { port: 1, httpHeaders: [{ name: "X-A" }] } } }),
     ],
-  ])("may have %s", (_what, object) => expect(createErrors(object)).toEqual([]));
+  ])("accepts %s", (_what, object) => expect(createErrors(object)).toEqual([]));
 
   refuses([
     [
-      "a key that is none",
+      "an invalid secretKeyRef",
       env({ secretKeyRef: { name: "S", key: "a/b" } }),
       `${E}.secretKeyRef.name: Invalid value: "S": ${SUBDOMAIN}`,
       `${E}.secretKeyRef.key: Invalid value: "a/b": a valid config key must consist of`,
     ],
     [
-      "a field that nobody knows",
+      "an unknown fieldPath",
       env({ fieldRef: { fieldPath: "metadata.whoops" } }),
       `${E}.fieldRef.fieldPath: Invalid value: "metadata.whoops": error converting fieldPath: field label not ` +
         "supported: metadata.whoops",
     ],
     [
-      "a part of a name",
+      "a subscript on metadata.name",
       env({ fieldRef: { fieldPath: "metadata.name['a']" } }),
       `${E}.fieldRef.fieldPath: Invalid value: "metadata.name['a']": error converting fieldPath: field label does ` +
         "not support subscript: metadata.name['a']",
     ],
     [
-      "a label that is none",
+      "an invalid label key",
       env({ fieldRef: { fieldPath: "metadata.labels['a b']" } }),
       `${E}.fieldRef: Invalid value: "a b": ${QUALIFIED}`,
     ],
@@ -118,19 +118,19 @@ describe("environments and probes", () => {
       `${E}.fieldRef.fieldPath: Unsupported value: "metadata.labels": supported values: "metadata.name"`,
     ],
     [
-      "an odd unit",
+      "an invalid divisor",
       env({ resourceFieldRef: { resource: "limits.cpu", divisor: "1Mi" } }),
       `${E}.resourceFieldRef.divisor: Invalid value: "limits.cpu": only divisor's values 1m and 1 are supported with ` +
         "the cpu resource",
     ],
     [
-      "a ConfigMap that is none",
+      "an invalid envFrom source",
       withContainer({ envFrom: [{ prefix: "=", configMapRef: { name: "A" } }] }),
       `${C}.envFrom[0].prefix: Invalid value: "=": a valid environment variable name`,
       `${C}.envFrom[0].configMapRef.name: Invalid value: "A": ${SUBDOMAIN}`,
     ],
     [
-      "a header that is none",
+      "an invalid header name",
       withContainer({
         livenessProbe: { httpGet: { port: 1, httpHeaders: [{ name: "X_A" }, { name: "a b" }] } },
       }),
@@ -139,13 +139,13 @@ describe("environments and probes", () => {
       `${C}.livenessProbe.httpGet.httpHeaders: Invalid value: "a b": a valid HTTP header`,
     ],
     [
-      "a sleep that is longer than the end",
+      "a sleep longer than the grace period",
       withContainer({ lifecycle: { preStop: { sleep: { seconds: 31 } } } }),
       `${C}.lifecycle.preStop.sleep: Invalid value: 31: must be non-negative and less than ` +
         "terminationGracePeriodSeconds (30)",
     ],
     [
-      "a gate that is none",
+      "an invalid readiness gate",
       pod({ readinessGates: [{ conditionType: "a b" }] }),
       `spec.readinessGates[0].conditionType: Invalid value: "a b": ${QUALIFIED}`,
     ],
@@ -161,7 +161,7 @@ describe("affinity", () => {
   const T = "spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution[0]";
   const labelSelector = { matchLabels: { app: "web" } };
 
-  it("means the pod's own labels by their keys", () => {
+  it("merges matchLabelKeys and mismatchLabelKeys into the selector", () => {
     const made = create(
       beside({ labelSelector, matchLabelKeys: ["tier"], mismatchLabelKeys: ["app", "no"] }),
     );
@@ -172,14 +172,14 @@ describe("affinity", () => {
     ]);
   });
 
-  it("may name what no pod has", () => {
+  it("accepts label keys that the pod does not have", () => {
     expect(createErrors(beside({ labelSelector: {}, matchLabelKeys: ["no"], namespaces: ["a"] }))).toEqual(
       [],
     );
   });
 
   const node = (values: string[]): object => ({ matchExpressions: [{ key: "a", operator: "In", values }] });
-  it("may prefer a node with any label", () => {
+  it("accepts any label value in preferred node affinity", () => {
     const soft = [{ weight: 1, preference: node(["-1"]) }];
     const affinity = { nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: soft } };
     expect(createErrors(pod({ affinity }))).toEqual([]);
@@ -193,7 +193,7 @@ describe("affinity", () => {
       `${T}.mismatchLabelKeys: Forbidden: must not be specified when labelSelector is not set`,
     ],
     [
-      "a key that is none",
+      "an invalid key",
       beside({ labelSelector, matchLabelKeys: ["/simple"] }),
       `${T}.matchLabelKeys[0]: Invalid value: "/simple": prefix part must be non-empty`,
     ],
@@ -203,17 +203,17 @@ describe("affinity", () => {
       `${T}[1]: Invalid value: "app": exists in both matchLabelKeys and labelSelector`,
     ],
     [
-      "the same key both ways",
+      "a key in both lists",
       beside({ labelSelector: {}, matchLabelKeys: ["a"], mismatchLabelKeys: ["a"] }),
       `${T}.matchLabelKeys[0]: Invalid value: "a": exists in both matchLabelKeys and mismatchLabelKeys`,
     ],
     [
-      "a namespace that is none",
+      "an invalid namespace",
       beside({ namespaces: ["A"] }),
       `${T}.namespace: Invalid value: "A": a lowercase RFC 1123 label must consist of`,
     ],
     [
-      "a node with a label that is none",
+      "an invalid node label value",
       pod({
         affinity: {
           nodeAffinity: {
@@ -237,22 +237,22 @@ describe("security", () => {
 
   it.each([
     [
-      "of the machine",
+      "of type Localhost",
       annotated({ [APPARMOR]: "localhost/a" }, armor({ type: "Localhost", localhostProfile: "a" })),
     ],
     [
-      "of old",
+      "in legacy annotations",
       annotated(
         { [SECCOMP]: "docker/default", [SECCOMP_C]: "localhost/a.json" },
         comp({ type: "RuntimeDefault" }),
       ),
     ],
-    ["of none", annotated({ [APPARMOR]: "unconfined" }, armor({ type: "Unconfined" }))],
-  ])("may name profiles %s", (_what, object) => expect(createErrors(object)).toEqual([]));
+    ["of type Unconfined", annotated({ [APPARMOR]: "unconfined" }, armor({ type: "Unconfined" }))],
+  ])("accepts profiles %s", (_what, object) => expect(createErrors(object)).toEqual([]));
 
   refuses([
     [
-      "an AppArmor type that nobody knows",
+      "an unknown AppArmor type",
       pod(armor({ type: "test" })),
       `${S}.appArmorProfile.type: Unsupported value: "test": supported values: "Localhost", "RuntimeDefault", "Unconf`,
     ],
@@ -267,75 +267,75 @@ describe("security", () => {
       `${S}.appArmorProfile.localhostProfile: Required value: must be set when AppArmor type is Localhost`,
     ],
     [
-      "one with blanks",
+      "a padded AppArmor profile name",
       pod(armor({ type: "Localhost", localhostProfile: " a" })),
       `${S}.appArmorProfile.localhostProfile: Invalid value: " a": must not be padded with whitespace`,
     ],
     [
-      "a long one",
+      "an overlong AppArmor profile name",
       pod(armor({ type: "Localhost", localhostProfile: "a".repeat(4096) })),
       `${S}.appArmorProfile.localhostProfile: Too long: may not be more than 4095 bytes`,
     ],
     [
-      "a name for the default",
+      "an AppArmor localhostProfile with RuntimeDefault",
       pod(armor({ type: "RuntimeDefault", localhostProfile: "a" })),
       `${S}.appArmorProfile.localhostProfile: Invalid value: "a": can only be set when AppArmor type is Localhost`,
     ],
     [
-      "annotations of no container and no profile",
+      "an AppArmor annotation with an unknown container and profile",
       annotated({ [`${APPARMOR}x`]: "bad" }),
       `metadata.annotations[${APPARMOR}x]: Invalid value: "cx": container not found`,
       `metadata.annotations[${APPARMOR}x]: Invalid value: "bad": invalid AppArmor profile name: "bad"`,
     ],
     [
-      "two AppArmor types",
+      "mismatched AppArmor types",
       annotated({ [APPARMOR]: "runtime/default" }, armor({ type: "Unconfined" })),
       `${C}.securityContext.appArmorProfile.type: Forbidden: apparmor type in annotation and field must match`,
     ],
     [
-      "two AppArmor profiles",
+      "mismatched AppArmor profiles",
       annotated({ [APPARMOR]: "localhost/b" }, armor({ type: "Localhost", localhostProfile: "a" })),
       `${C}.securityContext.appArmorProfile.localhostProfile: Forbidden: apparmor profile in annotation and field must`,
     ],
     [
-      "an old seccomp profile that is none",
+      "invalid seccomp annotations",
       annotated({ [SECCOMP]: "foo", [SECCOMP_C]: "localhost//a/../b" }),
       `metadata.annotations.${SECCOMP}: Invalid value: "foo": must be a valid seccomp profile`,
       `metadata.annotations.${SECCOMP_C}: Invalid value: "/a/../b": must be a relative path`,
       `metadata.annotations.${SECCOMP_C}: Invalid value: "/a/../b": must not contain '..'`,
     ],
     [
-      "two seccomp types",
+      "mismatched seccomp types",
       annotated({ [SECCOMP]: "unconfined" }, comp({ type: "RuntimeDefault" })),
       `${S}.seccompProfile.type: Forbidden: seccomp type in annotation and field must match`,
     ],
     [
-      "a name for the default of seccomp",
+      "a seccomp localhostProfile with RuntimeDefault",
       pod(comp({ type: "RuntimeDefault", localhostProfile: "a" })),
       `${S}.seccompProfile.localhostProfile: Invalid value: {"Type":"RuntimeDefault","LocalhostProfile":"a"}: can only`,
     ],
     [
-      "a price that is no number",
+      "a non-numeric deletion cost",
       annotated({ "controller.kubernetes.io/pod-deletion-cost": "text" }),
       'metadata.annotations[controller.kubernetes.io/pod-deletion-cost]: Invalid value: "text": must be a 32bit',
     ],
     [
-      "a price with a plus",
+      "a deletion cost with a plus sign",
       annotated({ "controller.kubernetes.io/pod-deletion-cost": "+10" }),
       'metadata.annotations[controller.kubernetes.io/pod-deletion-cost]: Invalid value: "+10": must be a 32bit integer',
     ],
     [
-      "the mirror of a pod nowhere",
+      "a mirror pod without nodeName",
       annotated({ "kubernetes.io/config.mirror": "" }),
       'metadata.annotations[kubernetes.io/config.mirror]: Invalid value: "": must set spec.nodeName if mirror pod',
     ],
     [
-      "processes shared twice",
+      "shareProcessNamespace with hostPID",
       pod({ hostPID: true, shareProcessNamespace: true }),
       `${S}.shareProcessNamespace: Invalid value: true: ShareProcessNamespace and HostPID cannot both be enabled`,
     ],
     [
-      "settings of the machine's network",
+      "network sysctls with hostNetwork",
       pod({
         hostNetwork: true,
         securityContext: { sysctls: [{ name: "net.core.somaxconn", value: "1" }, { name: "A" }] },
@@ -345,14 +345,14 @@ describe("security", () => {
     ],
   ]);
 
-  it("may be told to end at once after all", () => {
+  it("allows changing a negative grace period to 1", () => {
     const soon = { terminationGracePeriodSeconds: 1 };
     const change = (stored: any): object => ({ ...stored, spec: { ...stored.spec, ...soon } });
     expect(updateErrors(pod({ terminationGracePeriodSeconds: -1 }), change)).toEqual([]);
     expect(updateErrors(pod({}), change)).toHaveLength(1);
   });
 
-  it("keeps annotations that say what a pod is", () => {
+  it("rejects changes to immutable annotations", () => {
     const change = (annotations: object) => (stored: ApiObject) => ({
       ...stored,
       metadata: { ...stored.metadata, annotations },
@@ -377,24 +377,24 @@ describe("templates", () => {
       },
     });
 
-  it("leave out what each pod adds", () => {
+  it("may omit fields that are defaulted on the pod", () => {
     const ports = [{ containerPort: 80 }];
     expect(createErrors(of({}, { hostNetwork: true, containers: [{ ...container, ports }] }))).toEqual([]);
   });
 
   refuses([
     [
-      "labels that are none",
+      "invalid labels",
       of({ labels: { app: "web", x: "a b" } }),
       'spec.template.labels: Invalid value: "a b": a valid label must be',
     ],
     [
-      "a price that is no number",
+      "a non-numeric deletion cost",
       of({ annotations: { "controller.kubernetes.io/pod-deletion-cost": "x" } }),
       'spec.template.annotations[controller.kubernetes.io/pod-deletion-cost]: Invalid value: "x": must be a 32bit',
     ],
     [
-      "an alias of no address",
+      "an invalid host alias",
       of({}, { hostAliases: [{ ip: "x" }] }),
       'spec.template.spec.hostAliases[0].ip: Invalid value: "x": must be a valid IP address',
     ],

@@ -86,7 +86,7 @@ function validateHttpGet(
   }
 }
 
-/** @param grace seconds that the pod has to end */
+/** @param grace the pod's termination grace period, in seconds */
 export function validateLifecycle(
   lifecycle: NonNullable<Container["lifecycle"]>,
   grace: number,

@@ -13,7 +13,7 @@ const TOKEN_SECONDS_MAX = 4_294_967_296;
 
 export function validateProjected(sources: readonly Source[], field: string, errors: FieldError[]): void {
   const paths = new Set<string>();
-  /** @param blamed what the message shows: the name of the source, or the path */
+  /** @param blamed the value to report in the error: the source name or the path */
   const take = (path: string | undefined, blamed: string | undefined): void => {
     if (!path) return;
     if (paths.has(path)) errors.push(invalid(field, blamed ?? "", "conflicting duplicate paths"));

@@ -25,7 +25,7 @@ const OF_FILES: readonly string[] = [
   "metadata.namespace",
   "metadata.uid",
 ];
-/** Fields that have a name, but can be had neither as a variable nor as a file. */
+/** Known field labels that neither environment variables nor volumes support. */
 const OF_NEITHER: readonly string[] = ["spec.restartPolicy", "spec.schedulerName", "status.phase"];
 const RESOURCES: readonly string[] = [
   "limits.cpu",
@@ -41,7 +41,7 @@ export type DownwardApiConsumer = "variable" | "file";
 
 export function validateFieldRef(
   { apiVersion, fieldPath }: NonNullable<Source["fieldRef"]>,
-  asker: DownwardApiConsumer,
+  consumer: DownwardApiConsumer,
   field: string,
   errors: FieldError[],
 ): void {
@@ -67,8 +67,8 @@ export function validateFieldRef(
   } else if (![...OF_VARIABLES, ...OF_FILES, ...OF_NEITHER, "spec.host"].includes(fieldPath)) {
     problem(`field label not supported: ${fieldPath}`);
   } else {
-    const supported = asker === "file" ? OF_FILES : OF_VARIABLES;
-    // The name that a pod's node had in old versions.
+    const supported = consumer === "file" ? OF_FILES : OF_VARIABLES;
+    // `spec.host` is the legacy name of `spec.nodeName`.
     const name = fieldPath === "spec.host" ? "spec.nodeName" : fieldPath;
     if (!supported.includes(name)) errors.push(notSupported(`${field}.fieldPath`, name, supported));
   }
@@ -76,13 +76,13 @@ export function validateFieldRef(
 
 export function validateResourceRef(
   { containerName, resource: named, divisor }: NonNullable<Source["resourceFieldRef"]>,
-  asker: DownwardApiConsumer,
+  consumer: DownwardApiConsumer,
   field: string,
   errors: FieldError[],
 ): void {
   const resource = named ?? "";
   const [, huge] = /^(?:limits|requests)\.(hugepages-)/.exec(resource) ?? [];
-  if (asker === "file" && !containerName) errors.push(required(`${field}.containerName`));
+  if (consumer === "file" && !containerName) errors.push(required(`${field}.containerName`));
   else if (resource === "") errors.push(required(`${field}.resource`));
   else if (!RESOURCES.includes(resource) && huge === undefined) {
     errors.push(notSupported(`${field}.resource`, resource, RESOURCES));

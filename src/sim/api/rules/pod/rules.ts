@@ -1,4 +1,4 @@
-/** All checks of pods and of templates of pods. */
+/** Validation of pods and pod templates. */
 import { forbiddenField, required } from "../../field-error";
 import type { FieldError } from "../../field-error";
 import type { Pod, PodTemplateSpec } from "../../types";
@@ -18,7 +18,7 @@ import { validatePodSpec } from "./spec";
 import { validateStatus } from "./status";
 import { validateSpecUpdate } from "./update";
 
-/** What is checked whenever a pod is written. */
+/** Validation shared by create and update. */
 function validateWhole({ metadata, spec }: Pod): FieldError[] {
   const errors: FieldError[] = [];
   validatePodAnnotations(metadata.annotations ?? {}, spec, "metadata.annotations", errors);
@@ -32,7 +32,7 @@ function validateWhole({ metadata, spec }: Pod): FieldError[] {
   return errors;
 }
 
-/** Nobody has a token who is nobody. */
+/** A projected token requires a serviceAccountName. */
 function validateTokens({ spec }: Pick<Pod, "metadata" | "spec">, errors: FieldError[]): void {
   if (spec.serviceAccountName) return;
   for (const [i, { projected }] of (spec.volumes ?? []).entries()) {
@@ -69,7 +69,7 @@ function validateUpdate(next: Pod, prev: Pod): FieldError[] {
   return errors;
 }
 
-/** What a pod's ephemeral containers may become: more, but no other ones. */
+/** Validates an update of the ephemeralcontainers subresource. */
 function validateEphemeral(next: Pod, prev: Pod): FieldError[] {
   if (prev.metadata.annotations?.[MIRROR] !== undefined) {
     return [forbiddenField(NOWHERE, "static pods do not support ephemeral containers")];

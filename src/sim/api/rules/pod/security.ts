@@ -114,7 +114,7 @@ function validateSeccomp(profile: OfPod["seccompProfile"], field: string, errors
     if (local === undefined) errors.push(required(at, "must be set when seccomp type is Localhost"));
     else validateDescending(local, at, errors);
   } else if (local !== undefined) {
-    // As the server holds it.
+    // Print the value as the internal Go type.
     const whole = { Type: type, LocalhostProfile: local };
     errors.push(invalid(at, whole, "can only be set when seccomp type is Localhost"));
   }
@@ -138,7 +138,7 @@ function validateAppArmor(profile: OfPod["appArmorProfile"], field: string, erro
   }
 }
 
-/** Fields of the type that the server holds a container's context in, in which it shows the whole. */
+/** The fields of the internal SecurityContext type, as printed in errors. */
 const MEMBERS = [
   ...["Capabilities", "Privileged", "SELinuxOptions", "WindowsOptions", "RunAsUser", "RunAsGroup"],
   ...["RunAsNonRoot", "ReadOnlyRootFilesystem", "AllowPrivilegeEscalation", "ProcMount", "SeccompProfile"],
@@ -146,13 +146,13 @@ const MEMBERS = [
 ];
 
 function inGo(context: OfContainer): unknown {
-  const given = context as Readonly<Record<string, unknown>>;
+  const fields = context as Readonly<Record<string, unknown>>;
   const { add = null, drop = null } = context.capabilities ?? {};
   return Object.fromEntries(
     MEMBERS.map((name) => {
       const key = name === "SELinuxOptions" ? "seLinuxOptions" : name.charAt(0).toLowerCase() + name.slice(1);
       const value =
-        name === "Capabilities" && given[key] !== undefined ? { Add: add, Drop: drop } : given[key];
+        name === "Capabilities" && fields[key] !== undefined ? { Add: add, Drop: drop } : fields[key];
       return [name, value ?? null];
     }),
   );

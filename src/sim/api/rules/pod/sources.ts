@@ -11,7 +11,7 @@ import { validateDescending, validateMode, validateNoBacksteps } from "./paths";
 import { validateProjected } from "./projected";
 import { validateFieldFile, validateItems } from "./volume-items";
 
-/** All kinds in the order in which upstream looks at them, with the fields that must not be empty. */
+/** Volume sources in upstream's validation order, with their required fields. */
 const REQUIRED = {
   emptyDir: [],
   hostPath: ["path"],
@@ -46,7 +46,7 @@ const REQUIRED = {
 } as const;
 
 type Kind = keyof typeof REQUIRED;
-export const KINDS = Object.keys(REQUIRED) as readonly Kind[]; // The keys of a literal are its own.
+export const KINDS = Object.keys(REQUIRED) as readonly Kind[]; // The literal has exactly these keys.
 
 const HOST_PATHS = [
   ...["", "BlockDevice", "CharDevice", "Directory", "DirectoryOrCreate", "File", "FileOrCreate"],
@@ -61,7 +61,7 @@ const ISCSI_NAMES: ReadonlyMap<string, RegExp> = new Map([
   ["naa", /^naa.[a-zA-Z0-9]{32}$/],
 ]);
 const TENANT_MAX = 64;
-/** How the addresses of Azure's disks begin and go on. */
+/** The prefixes and formats of Azure disk URIs. */
 const DISKS = [
   ["/subscriptions/", "{sub-id}/resourcegroups/{group-name}/providers/microsoft.compute/disks/{disk-id}"],
   ["https://", "{account-name}.blob.core.windows.net/{container-name}/{disk-name}.vhd"],
@@ -69,7 +69,7 @@ const DISKS = [
 
 export function validateSource(kind: Kind, volume: Volume, at: string, errors: FieldError[]): void {
   const source: Readonly<Record<string, unknown>> = { ...volume[kind] };
-  // Upstream calls this one by an older name.
+  // Upstream reports this source under its legacy name.
   const field = kind === "gcePersistentDisk" ? at.replace(/gcePersistentDisk$/, "persistentDisk") : at;
   for (const key of REQUIRED[kind]) {
     const value = source[key];

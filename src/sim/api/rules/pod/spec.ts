@@ -99,7 +99,7 @@ function validateContainers(
   for (const [i, container] of initContainers.entries()) {
     validateContainer(container, "init", context, `${field}.initContainers[${i}]`, errors);
   }
-  // An ephemeral container is one that lacks some fields.
+  // An ephemeral container has a subset of Container's fields.
   for (const [i, container] of (ephemeralContainers as readonly Container[]).entries()) {
     const at = `${field}.ephemeralContainers[${i}]`;
     validateContainer(container, "ephemeral", context, at, errors);
@@ -112,7 +112,7 @@ function validateContainers(
   }
 }
 
-/** What has to be true before the pod is ready, and before it is scheduled. */
+/** Validates readiness gates and scheduling gates. */
 function validateGates(spec: PodSpec, field: string, errors: FieldError[]): void {
   for (const [i, { conditionType = "" }] of (spec.readinessGates ?? []).entries()) {
     for (const text of isQualifiedName(conditionType)) {
@@ -128,7 +128,7 @@ function validateGates(spec: PodSpec, field: string, errors: FieldError[]): void
   }
 }
 
-/** On Windows all containers of a pod are processes of the host, in its network, or none is. */
+/** Either all containers or none must be Windows HostProcess containers, which require hostNetwork. */
 function validateHostProcess(spec: PodSpec, field: string, errors: FieldError[]): void {
   const ofPod = spec.securityContext?.windowsOptions?.hostProcess ?? false;
   const each = new Set(

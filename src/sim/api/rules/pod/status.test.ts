@@ -22,7 +22,7 @@ const again = (exitCode: number, spec: object, own: object = {}): string[] =>
     { ...spec, containers: [{ ...container, ...own }] },
   );
 
-it("lets a container run again if it is to", () => {
+it("allows a terminated container to restart if its policy permits", () => {
   const never = { restartPolicy: "Never" };
   expect(again(0, {})).toEqual([]);
   expect(again(1, { restartPolicy: "OnFailure" })).toEqual([]);
@@ -123,12 +123,12 @@ it.each<[object, object, ...string[]]>([
     "status.containerStatuses[2].allocatedResourcesStatus[0].resources[0].message: Too long: may not be more than",
     'status.containerStatuses[2].allocatedResourcesStatus[0].resources[1].resourceID: Duplicate value: "1"',
   ],
-])("takes no %j of a pod with %j", (next, spec, ...errors) => {
+])("rejects status %j for a pod with %j", (next, spec, ...errors) => {
   const found = statusErrors(next, {}, spec);
   expect(found.map((error, i) => error.slice(0, errors[i]?.length))).toEqual(errors);
 });
 
-it("keeps addresses that older versions took", () => {
+it("allows unchanged legacy IP addresses", () => {
   const old = { podIP: "10.0.0.01", podIPs: [{ ip: "10.0.0.01" }] };
   expect(statusErrors({ ...old, phase: "Running", podIPs: [...old.podIPs] }, old)).toEqual([]);
 });

@@ -57,7 +57,7 @@ function addressErrors({ podIP, podIPs = [], hostIP, hostIPs = [] }: PodStatus):
   return errors;
 }
 
-/** Which version of the spec somebody has seen. */
+/** Validates `observedGeneration`. */
 function validateGeneration(
   { observedGeneration: seen = 0 }: (PodStatus | PodCondition) & { readonly observedGeneration?: number },
   of: string,
@@ -66,7 +66,7 @@ function validateGeneration(
   if (seen < 0) errors.push(invalid(`${of}.observedGeneration`, seen, "must be a non-negative integer"));
 }
 
-/** A container that has ended for good may not be reported as anything else. */
+/** A terminated container that cannot restart must remain terminated. */
 function validateEnded(
   next: readonly ContainerStatus[] = [],
   prev: readonly ContainerStatus[] = [],

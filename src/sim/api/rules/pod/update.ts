@@ -76,7 +76,7 @@ function onlyAdds(next: NodeSelectorTerm, prev: NodeSelectorTerm): boolean {
   });
 }
 
-/** A spec without what may change: the changeable parts replaced by those of `prev`. */
+/** Replaces the mutable fields with those of `prev`, so that the rest can be compared. */
 function fixedPart(spec: PodSpec, prev: PodSpec): PodSpec {
   const made: PodSpec = { ...spec };
   delete made.activeDeadlineSeconds;
@@ -101,7 +101,7 @@ function withoutImages(list: Container[]): Container[] {
   return list.map((container) => ({ ...container, image: "" }));
 }
 
-/** @returns whether upstream looks any further */
+/** @returns whether validation should continue */
 function validateDeadlineUpdate(
   next: number | undefined,
   prev: number | undefined,
@@ -121,7 +121,7 @@ function validateDeadlineUpdate(
   return false;
 }
 
-/** Tolerations may be added; of those that were there only the seconds may change. */
+/** Tolerations may be added. On existing ones, only tolerationSeconds may change. */
 function validateTolerationsUpdate(
   next: readonly Toleration[],
   prev: readonly Toleration[],

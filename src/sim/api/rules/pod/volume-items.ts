@@ -1,4 +1,4 @@
-/** Validation of the single files of volumes whose content comes from the API. */
+/** Validation of the items of ConfigMap, Secret and downward API volumes. */
 import { invalid, required } from "../../field-error";
 import type { FieldError } from "../../field-error";
 import type { Volume } from "../../types";
@@ -8,7 +8,7 @@ import { validateFieldRef, validateResourceRef } from "./references";
 export type KeyItem = NonNullable<NonNullable<Volume["configMap"]>["items"]>[number];
 type FieldFile = NonNullable<NonNullable<Volume["downwardAPI"]>["items"]>[number];
 
-/** Keys of a ConfigMap or Secret, and the files that they become. */
+/** Validates key-to-path mappings. */
 export function validateItems(
   items: readonly KeyItem[] | undefined,
   field: string,
@@ -23,7 +23,7 @@ export function validateItems(
   }
 }
 
-/** A file with a field of the pod. Upstream blames the volume, not the one file. */
+/** Validates a downward API file. Upstream reports errors on the volume, without an index. */
 export function validateFieldFile(file: FieldFile, field: string, errors: FieldError[]): void {
   const { path, mode, fieldRef, resourceFieldRef } = file;
   if (!path) errors.push(required(`${field}.path`));

@@ -7,7 +7,7 @@ const C = "spec.containers[0]";
 
 const withVolume = (source: object): ApiObject => pod({ volumes: [{ name: "v", ...source }] });
 
-describe("volumes of containers", () => {
+describe("volume mounts and devices", () => {
   const claims = [
     { name: "v", persistentVolumeClaim: { claimName: "a" } },
     { name: "w", persistentVolumeClaim: { claimName: "b" } },
@@ -21,12 +21,12 @@ describe("volumes of containers", () => {
 
   it.each([
     [
-      "folders",
+      "directories",
       mounts({ subPath: "a/b" }, { mountPath: "/e", readOnly: true, recursiveReadOnly: "Enabled" }),
     ],
     ["a device", devices({ name: "v", devicePath: "/dev/x" }, { name: "w", devicePath: "/dev/y" })],
     [
-      "mounts that go both ways",
+      "bidirectional if privileged",
       holds({
         securityContext: { privileged: true },
         volumeMounts: [{ name: "v", mountPath: "/d", mountPropagation: "Bidirectional" }],
@@ -41,48 +41,48 @@ describe("volumes of containers", () => {
       `${C}.volumeMounts[0].name: Required value`,
       `${C}.volumeMounts[0].name: Not found: ""`,
     ],
-    ["one without a path", mounts({ mountPath: "" }), `${C}.volumeMounts[0].mountPath: Required value`],
+    ["a mount without a path", mounts({ mountPath: "" }), `${C}.volumeMounts[0].mountPath: Required value`],
     [
-      "a path twice",
+      "a duplicate mountPath",
       mounts({}, { name: "w" }),
       `${C}.volumeMounts[1].mountPath: Invalid value: "/d": must be unique`,
     ],
     [
-      "an absolute part",
+      "an absolute subPath",
       mounts({ subPath: "/a" }),
       `${C}.volumeMounts.subPath: Invalid value: "/a": must be a relative path`,
     ],
     [
-      "a part outside",
+      "a subPathExpr with '..'",
       mounts({ subPathExpr: "a/../b" }),
       `${C}.volumeMounts.subPathExpr: Invalid value: "a/../b": must not contain '..'`,
     ],
     [
-      "two parts",
+      "both subPath and subPathExpr",
       mounts({ subPath: "a", subPathExpr: "b" }),
       `${C}.volumeMounts[0].subPathExpr: Invalid value: "b": subPathExpr and subPath are mutually exclusive`,
     ],
     [
-      "mounts that go both ways",
+      "unprivileged bidirectional propagation",
       mounts({ mountPropagation: "Bidirectional" }),
       `${C}.volumeMounts.mountPropagation: Forbidden: Bidirectional mount propagation is available only to ` +
         "privileged containers",
     ],
     [
-      "ways that nobody knows",
+      "an unknown propagation mode",
       mounts({ mountPropagation: "Both" }),
       `${C}.volumeMounts.mountPropagation: Unsupported value: "Both": supported values: "Bidirectional", ` +
         '"HostToContainer", "None"',
     ],
     [
-      "a read-only tree that is written",
+      "recursiveReadOnly on a writable mount",
       mounts({ recursiveReadOnly: "Enabled", mountPropagation: "HostToContainer" }),
       `${C}.volumeMounts.recursiveReadOnly: Forbidden: may only be specified when readOnly is true`,
       `${C}.volumeMounts.recursiveReadOnly: Forbidden: may only be specified when mountPropagation is None or not ` +
         "specified",
     ],
     [
-      "a volume as folder and as device",
+      "a volume used as both mount and device",
       holds({
         volumeMounts: [{ name: "v", mountPath: "/d" }],
         volumeDevices: [{ name: "v", devicePath: "/d" }],
@@ -98,15 +98,15 @@ describe("volumes of containers", () => {
       `${C}.volumeDevices[0].name: Required value`,
       `${C}.volumeDevices[0].name: Not found: ""`,
     ],
-    ["one without a path", devices({ name: "v" }), `${C}.volumeDevices[0].devicePath: Required value`],
+    ["a device without a path", devices({ name: "v" }), `${C}.volumeDevices[0].devicePath: Required value`],
     [
-      "a device twice",
+      "a duplicate device",
       devices({ name: "v", devicePath: "/dev/x" }, { name: "v", devicePath: "/dev/x" }),
       `${C}.volumeDevices[1].name: Invalid value: "v": must be unique`,
       `${C}.volumeDevices[1].devicePath: Invalid value: "/dev/x": must be unique`,
     ],
     [
-      "a folder as device",
+      "a non-PVC device",
       devices({ name: "e", devicePath: "/dev/../x" }),
       `${C}.volumeDevices[0].name: Invalid value: "e": can only use volume source type of PersistentVolumeClaim or ` +
         "Ephemeral for block mode",
@@ -129,61 +129,61 @@ describe("volumes", () => {
     ["items", items({ mode: 0o400, path: "a/b" })],
     ["labels", fields({ fieldRef: { fieldPath: "metadata.labels['app']" } })],
     ["limits", fields({ resourceFieldRef: { containerName: "c", resource: "limits.cpu", divisor: "1m" } })],
-    ["a driver", withVolume({ csi: { driver: "Secrets-Store.csi.k8s.io" } })],
-    ["an export", withVolume({ nfs: { server: "s", path: "/a" } })],
-    ["a folder of the machine", withVolume({ hostPath: { path: "/a", type: "Directory" } })],
-    ["an own claim", withVolume({ ephemeral: { volumeClaimTemplate: { spec: claim } } })],
+    ["a CSI source", withVolume({ csi: { driver: "Secrets-Store.csi.k8s.io" } })],
+    ["an NFS source", withVolume({ nfs: { server: "s", path: "/a" } })],
+    ["a hostPath source", withVolume({ hostPath: { path: "/a", type: "Directory" } })],
+    ["an ephemeral source", withVolume({ ephemeral: { volumeClaimTemplate: { spec: claim } } })],
   ])("may have %s", (_what, object) => expect(createErrors(object)).toEqual([]));
 
   refuses([
     ["an item without a key", items({ key: "" }), `${V}.configMap.items[0].key: Required value`],
-    ["one without a path", items({ path: "" }), `${V}.configMap.items[0].path: Required value`],
+    ["an item without a path", items({ path: "" }), `${V}.configMap.items[0].path: Required value`],
     [
-      "a path outside",
+      "a path with '..'",
       items({ path: "../a" }),
       `${V}.configMap.items[0].path: Invalid value: "../a": must not contain '..'`,
     ],
     [
-      "the names that volumes use themselves",
+      "a path with the reserved '..' prefix",
       items({ path: "..a" }),
       `${V}.configMap.items[0].path: Invalid value: "..a": must not start with '..'`,
     ],
-    ["no rights", items({ mode: 0o1000 }), `${V}.configMap.items[0].mode: Invalid value: 512: ${MODE}`],
+    ["an invalid mode", items({ mode: 0o1000 }), `${V}.configMap.items[0].mode: Invalid value: 512: ${MODE}`],
     [
-      "no rights by default",
+      "an invalid defaultMode",
       withVolume({ secret: { secretName: "s", defaultMode: -1 } }),
       `${V}.secret.defaultMode: Invalid value: -1: ${MODE}`,
     ],
     [
-      "a file of nothing",
+      "a file without a source",
       fields({}),
       `${V}.downwardAPI: Required value: one of fieldRef and resourceFieldRef is`,
     ],
     [
-      "a file of two things",
+      "a file with two sources",
       fields({ ...name, resourceFieldRef: { containerName: "c", resource: "limits.cpu" } }),
       `${V}.downwardAPI: Invalid value: "resource": fieldRef and resourceFieldRef can not be specified simultaneously`,
     ],
     [
-      "a field that is no file",
+      "an unsupported fieldPath",
       fields({ fieldRef: { fieldPath: "spec.nodeName" } }),
       `${V}.downwardAPI.fieldRef.fieldPath: Unsupported value: "spec.nodeName": supported values: ` +
         '"metadata.annotations", "metadata.labels", "metadata.name", "metadata.namespace", "metadata.uid"',
     ],
     [
-      "limits of nobody",
+      "a resourceFieldRef without containerName",
       fields({ resourceFieldRef: { resource: "limits.cpu" } }),
       `${V}.downwardAPI.resourceFieldRef.containerName: Required value`,
     ],
     [
-      "an absolute path with odd rights",
+      "an absolute path and an invalid mode",
       fields({ ...name, path: "/a", mode: 4096 }),
       `${V}.downwardAPI.path: Invalid value: "/a": must be a relative path`,
       `${V}.downwardAPI.mode: Invalid value: 4096: ${MODE}`,
     ],
     ["no driver", withVolume({ csi: { driver: "" } }), `${V}.csi.driver: Required value`],
     [
-      "a long driver",
+      "an overlong driver name",
       withVolume({ csi: { driver: "a".repeat(64) } }),
       `${V}.csi.driver: Too long: may not be more than 63 bytes`,
     ],
@@ -193,13 +193,13 @@ describe("volumes", () => {
       `${V}.csi.nodePublishSecretRef.name: Required value`,
     ],
     [
-      "an export of nobody",
+      "an NFS source without a server",
       withVolume({ nfs: { path: "a" } }),
       `${V}.nfs.server: Required value`,
       `${V}.nfs.path: Invalid value: "a": must be an absolute path`,
     ],
     [
-      "a step up on the machine",
+      "a hostPath with '..'",
       withVolume({ hostPath: { path: "/a/../b", type: "Disk" } }),
       `${V}.hostPath.path: Invalid value: "/a/../b": must not contain '..'`,
       `${V}.hostPath.type: Unsupported value: "Disk": supported values: "", "BlockDevice", "CharDevice"`,
@@ -228,12 +228,12 @@ describe("volumes", () => {
         "created for an ephemeral volume",
     ],
     [
-      "a claim that is named",
+      "a claim template with a name",
       withVolume({ ephemeral: { volumeClaimTemplate: { metadata: { name: "n" }, spec: claim } } }),
       `${V}.ephemeral.volumeClaimTemplate.metadata.name: Forbidden: cannot be set`,
     ],
     [
-      "a disk without an address",
+      "an invalid iSCSI source",
       withVolume({ iscsi: { iqn: "nope", lun: 300 } }),
       `${V}.iscsi.targetPortal: Required value`,
       `${V}.iscsi.iqn: Invalid value: "nope": must be valid format starting with iqn, eui, or naa`,

@@ -1,4 +1,4 @@
-/** Validation of a pod's volumes; `sources.ts` knows what each kind needs. */
+/** Validation of a pod's volumes. See `sources.ts` for each source type. */
 import { duplicate, forbiddenField, invalid, required } from "../../field-error";
 import type { FieldError } from "../../field-error";
 import type { Volume } from "../../types";
@@ -6,12 +6,12 @@ import { isDns1123Label, isDns1123Subdomain } from "../../validation/names";
 import type { Volumes } from "./mounts";
 import { KINDS, validateSource } from "./sources";
 
-/** Where upstream blames a second source, if that is not where the source lies. */
+/** Field names that upstream spells differently when reporting a second source. */
 const BLAMED: Readonly<Record<string, string>> = { cephfs: "cephFS", downwardAPI: "downwarAPI" };
 
 /**
  * Validates the volumes and returns the valid ones.
- * @param pod the pod's name: claims are called after it; undefined in templates
+ * @param pod the pod name, used in ephemeral PVC names; undefined in templates
  */
 export function validateVolumes(
   volumes: readonly Volume[],
@@ -48,7 +48,7 @@ export function validateVolumes(
   return valid;
 }
 
-/** Exactly one, and a valid one. */
+/** Requires exactly one valid source. */
 function validateSources(volume: Volume, field: string, errors: FieldError[]): void {
   const [first, ...others] = KINDS.filter((kind) => volume[kind] !== undefined);
   if (first === undefined) {
