@@ -2,7 +2,7 @@
 import type { EtcdMember } from "./member";
 
 export function raiseAlarm(member: EtcdMember): void {
-  // Without a leader they would pile up. The next write tries again.
+  // Without a leader, these proposals would accumulate. The next write retries.
   if (member.raft.lead !== 0 && !member.state.alarms.includes(member.id))
     member.propose({ method: "alarm", action: "raise", member: member.id });
 }

@@ -8,13 +8,13 @@ const DEFAULT_QUOTA = 2 * 1024 * 1024 * 1024;
 const KEY_OVERHEAD = 256;
 const PAGE = 4096;
 
-/** What outlives the process. */
+/** Database state that persists across restarts. */
 interface DatabaseFile {
   /** Shrinks only on defragmentation. 0 until first needed, and nothing is measured before then. */
   size: number;
-  /** Compacted so far when it was defragmented: a member that starts goes through older states again. */
+  /** The compact revision at the last defragmentation. Needed because a restart replays older states. */
   defragmented: number;
-  /** Old versions that are only counted, until this revision is compacted. */
+  /** Synthetic old versions, which count toward the size until this revision is compacted. */
   padding: { readonly bytes: number; readonly revision: number };
   /** The log index at which fullness was last reported. */
   told: number;
@@ -23,7 +23,7 @@ interface DatabaseFile {
 const files = new WeakMap<object, DatabaseFile>();
 const sizes = new WeakMap<object, number>();
 
-/** Whoever reads an object first fills in its version. */
+/** Ignores resourceVersion, which is filled in lazily by the first reader. */
 const withoutVersion = (name: string, value: unknown): unknown => (name === "resourceVersion" ? "" : value);
 
 function valueSize(value: unknown): number {
@@ -36,14 +36,14 @@ function valueSize(value: unknown): number {
 const bytesOf = (all: readonly { readonly key: string; readonly value?: unknown }[]): number =>
   all.reduce((sum, { key, value }) => sum + KEY_OVERHEAD + key.length + valueSize(value), 0);
 
-/** Reads, deletions and compactions need none. */
+/** Reads, deletions and compactions need no space. */
 export const needsSpace = (body: ReplicatedBody): boolean =>
   body.method === "txn"
     ? [...body.success, ...body.failure].some(({ op }) => op === "put")
     : body.method === "leaseGrant";
 
 export class Backend {
-  /** Negative: none. */
+  /** A negative value disables the quota. */
   readonly quota: number;
   readonly file: DatabaseFile;
   readonly #store: Store;
@@ -57,18 +57,21 @@ export class Backend {
     files.set(data, this.file);
   }
 
-  /** As far as it has been measured. */
+  /** Based on the last measured size. */
   get isFull(): boolean {
     return this.quota > 0 && this.file.size >= this.quota;
   }
 
-  /** Would it be full even without any old version? */
+  /** Whether the current keys alone would fill the quota. */
   get outgrowsQuota(): boolean {
-    const live = this.#store.range(prefixRange(""));
-    return live.ok && this.quota > 0 && bytesOf(live.value.kvs) + PAGE >= this.quota;
+    const current = this.#store.range(prefixRange(""));
+    return current.ok && this.quota > 0 && bytesOf(current.value.kvs) + PAGE >= this.quota;
   }
 
-  /** Lets the file grow to what it holds. @returns the bytes in use */
+  /**
+   * Grows the file to fit its content.
+   * @returns the bytes in use
+   */
   measure(): number {
     const { file } = this;
     const { revision, compactRevision } = this.#store;
@@ -95,7 +98,7 @@ export class Backend {
     return file.size + (body.method === "txn" ? bytesOf(body.success) : 0) < quota;
   }
 
-  /** As if old versions had piled up to the quota. */
+  /** Fills the quota with synthetic old versions. */
   fill(): void {
     this.measure();
     const bytes = Math.max(0, this.quota - this.#counted.bytes);

@@ -38,7 +38,7 @@ export interface EtcdRange {
   readonly key: string;
   /** All keys that begin with `key`. */
   readonly prefix?: boolean;
-  /** With `prefix`: begin after this key. */
+  /** With `prefix`, start after this key. */
   readonly after?: string;
   readonly limit?: number;
   /** As of this revision; the newest when absent. */
@@ -53,11 +53,11 @@ export interface EtcdRangeResult {
   readonly revision: number;
   readonly entries: readonly KeyValue[];
   readonly more: boolean;
-  /** Keys in the range, the limit set aside. */
+  /** The number of keys in the range, ignoring the limit. */
   readonly count: number;
 }
 
-/** Holds when the key was last changed at this revision; 0: the key is not there. */
+/** Compares a key's mod revision. 0 means that the key does not exist. */
 export interface EtcdCompare {
   readonly key: string;
   readonly modRevision: number;
@@ -77,20 +77,20 @@ export interface EtcdTxn {
 export interface EtcdTxnResult {
   readonly succeeded: boolean;
   readonly revision: number;
-  /** For each operation that was carried out: what a `get` found. */
+  /** One entry per executed operation, holding the result of a `get`. */
   readonly found: readonly (KeyValue | undefined)[];
 }
 
 export type EtcdWatchItem =
   /** Changes in order. An empty list means that everything up to `revision` has been delivered. */
   | { readonly type: "events"; readonly events: readonly WatchEvent[]; readonly revision: number }
-  /** History before this revision is gone: read everything anew. */
+  /** History before this revision is compacted, so the client must relist. */
   | { readonly type: "compacted"; readonly revision: number }
-  /** The stream broke; it may be begun again from where it stopped. */
+  /** The stream failed, and can be resumed from the last revision. */
   | { readonly type: "broken"; readonly message: string; readonly isHandshake?: boolean };
 
 export interface EtcdCallOptions {
-  /** Serves heartbeats and polls; default: as the event that causes it. */
+  /** Marks heartbeats and polls. Inherited from the current event by default. */
   readonly quiet?: boolean;
   /** Gives up after this many microseconds; default 10 s. */
   readonly timeout?: Micros;
@@ -104,15 +104,15 @@ const RETRY_PAUSE = 25 * MS;
 const RETRIES = 4;
 
 /**
- * A client of one etcd member, over a connection that is made anew when it broke. All calls are tasks; errors
- * carry gRPC's code and etcd's text.
+ * A client for one etcd member that reconnects automatically. All calls are tasks; errors carry the gRPC code and
+ * etcd's message.
  */
 export class EtcdClient {
   readonly #channel: Channel;
 
-  /** `ip`: where the member is; a kubeadm API server uses the one on its own host. */
+  /** `ip` is the member's address. A kubeadm API server uses its local member. */
   constructor(process: Process, ip: string, options: ConnectOptions = {}) {
-    // gRPC pings after 30 s and waits 10 s, as the API server sets it.
+    // The API server configures gRPC keepalive with a 30 s interval and a 10 s timeout.
     this.#channel = new Channel(process, ip, PORTS.etcd.port, {
       keepalive: 40 * SECOND,
       dialTimeout: 20 * SECOND,
@@ -143,7 +143,7 @@ export class EtcdClient {
     }
   }
 
-  /** Runs a transaction. After an error of code Unavailable or DeadlineExceeded it may have happened or not. */
+  /** Runs a transaction. After Unavailable or DeadlineExceeded, its outcome is unknown. */
   *txn(txn: EtcdTxn, options: EtcdCallOptions = {}): Reply<EtcdTxnResult> {
     const compare = txn.compares.map(
       (c) => ({ key: c.key, target: "mod", result: "=", with: c.modRevision }) as const,
@@ -164,7 +164,7 @@ export class EtcdClient {
     });
   }
 
-  /** Puts a key, whatever it was. Gives the revision. */
+  /** Puts a key unconditionally. Returns the revision. */
   *put(key: string, value: unknown, lease = 0, options: EtcdCallOptions = {}): Reply<number> {
     const success: readonly Op[] = [{ op: "put", key, value, lease }];
     const result = yield* this.#call<TxnResponse>(
@@ -174,7 +174,7 @@ export class EtcdClient {
     return result.ok ? ok(result.value.revision) : result;
   }
 
-  /** Deletes a key, if it is there. Gives the revision. */
+  /** Deletes a key if it exists. Returns the revision. */
   *delete(key: string, options: EtcdCallOptions = {}): Reply<number> {
     const success: readonly Op[] = [{ op: "delete", key, end: "" }];
     const result = yield* this.#call<TxnResponse>(
@@ -184,12 +184,12 @@ export class EtcdClient {
     return result.ok ? ok(result.value.revision) : result;
   }
 
-  /** Every change of every key from a revision on, in order. */
+  /** Watches all keys, starting at a revision. */
   watchAll(fromRevision: number): EtcdWatch {
     return this.watch("", fromRevision);
   }
 
-  /** Every change of the keys that begin with `prefix`, from a revision on (0: from now), in order. */
+  /** Watches a key prefix, starting at a revision (0 for now). */
   watch(prefix: string, fromRevision: number): EtcdWatch {
     const request: EtcdRequest = {
       method: "watch",
@@ -201,7 +201,7 @@ export class EtcdClient {
     return new EtcdWatch(this.#channel.start(request, { timeout: DEFAULT_TIMEOUT }));
   }
 
-  /** A new lease; its keys go when it runs out. Gives its id. */
+  /** Grants a lease and returns its ID. Attached keys are deleted when it expires. */
   *grant(ttlSeconds: number, options: EtcdCallOptions = {}): Reply<number> {
     const result = yield* this.#call<LeaseResponse>({ method: "leaseGrant", ttlSeconds }, options);
     return result.ok ? ok(result.value.lease) : result;
@@ -211,7 +211,7 @@ export class EtcdClient {
     return yield* this.#call<LeaseResponse>({ method: "leaseRevoke", lease }, options);
   }
 
-  /** Starts the lease's time anew. */
+  /** Renews a lease. */
   *keepAlive(lease: number, options: EtcdCallOptions = {}): Reply<LeaseResponse> {
     return yield* this.#call<LeaseResponse>({ method: "leaseKeepAlive", lease }, options);
   }
@@ -234,7 +234,7 @@ export class EtcdClient {
     return yield* this.#call<RevisionResponse>({ method: "defragment" }, options);
   }
 
-  /** All that the member has. */
+  /** Returns a snapshot of the member's state. */
   *snapshot(options: EtcdCallOptions = {}): Reply<SnapshotResponse> {
     return yield* this.#call<SnapshotResponse>({ method: "snapshot" }, options);
   }
@@ -257,7 +257,7 @@ export class EtcdClient {
     return yield* this.#call<MembersResponse>({ method: "memberRemove", id }, options);
   }
 
-  /** Makes a learner that has caught up a voter. */
+  /** Promotes a caught-up learner to a voter. */
   *memberPromote(id: number, options: EtcdCallOptions = {}): Reply<MembersResponse> {
     return yield* this.#call<MembersResponse>({ method: "memberPromote", id }, options);
   }
@@ -279,7 +279,7 @@ function replyOf<T>(result: RpcResult, { connection }: Exchange): Result<T, Etcd
   return result.value as Result<T, EtcdError>;
 }
 
-/** A watch that goes on; `next` waits for what comes. After an item other than `events` it is over. */
+/** An open watch. `next` waits for an item; any type other than `events` ends the watch. */
 export class EtcdWatch {
   readonly #exchange: Exchange;
   #begun = false;

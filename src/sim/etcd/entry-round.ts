@@ -29,7 +29,7 @@ export class EntryRound extends Round {
   }
 
   applied({ host, now }: Process, reply: EtcdReply): void {
-    // A member that starts again applies its log again.
+    // A restarted member reapplies its log.
     if (!this.appliedAt.has(host.name)) this.appliedAt.set(host.name, now);
     this.reply ??= reply;
     this.endedAt ??= now;
@@ -40,7 +40,7 @@ export function entryRound({ quiet, data }: Entry): EntryRound | undefined {
   return !quiet && isRecord(data) && isRecord(data["body"]) ? rounds.get(data["body"]) : undefined;
 }
 
-/** The first to append an entry is its leader. */
+/** Records appended entries. The first member to append an entry is the leader. */
 export function noteAppended({ host, now }: Process, entries: readonly Entry[], voters: number): void {
   for (const entry of entries) {
     const round = entryRound(entry);

@@ -1,6 +1,6 @@
 import type { EtcdError } from "./records";
 
-/** Errors with etcd's own texts. Models etcd: api/v3rpc/rpctypes/error.go. */
+/** Errors with etcd's messages. Models etcd: api/v3rpc/rpctypes/error.go. */
 export const ERR_TIMEOUT: EtcdError = { code: "Unavailable", message: "etcdserver: request timed out" };
 export const ERR_TIMEOUT_LEADER_FAILED: EtcdError = {
   code: "Unavailable",

@@ -13,7 +13,7 @@ interface Acknowledged {
   readonly done: number;
 }
 
-/** What the clients of a run saw. */
+/** Client observations during a run. */
 interface Log {
   readonly writes: Acknowledged[];
   readonly reads: { readonly begun: number; readonly revision: number }[];
@@ -24,7 +24,7 @@ interface Log {
   stop: boolean;
 }
 
-/** Writes keys of its own, one after the other, by way of any member. */
+/** Writes unique keys sequentially through random members. */
 function* writer(group: TestGroup, clients: EtcdClient[], rng: Rng, name: string, log: Log): Task<number> {
   for (let n = 0; !log.stop; n++) {
     const key = `/w/${name}-${n}`;
@@ -62,7 +62,7 @@ function* counter(group: TestGroup, clients: EtcdClient[], rng: Rng, log: Log): 
   return 1;
 }
 
-/** Follows all changes under /w/ for ever, from member to member. */
+/** Watches /w/, failing over between members. */
 function* watcher(clients: EtcdClient[], rng: Rng, log: Log): Task<number> {
   let from = 1;
   for (;;) {
@@ -79,7 +79,7 @@ function* watcher(clients: EtcdClient[], rng: Rng, log: Log): Task<number> {
   }
 }
 
-/** One random fault, or the end of one. */
+/** Injects or heals one random fault. */
 function disturb(group: TestGroup, rng: Rng): void {
   const host = rng.pick(group.hosts);
   const id = Number(host.name.slice(1));
@@ -166,7 +166,7 @@ function judge({ group, log }: { group: TestGroup; log: Log }): void {
   for (const w of log.writes) expect([w.key, content.get(w.key)?.modRevision]).toEqual([w.key, w.revision]);
   expect(new Set(log.writes.map((w) => w.revision)).size).toBe(log.writes.length);
 
-  // Real time: a write that was done before another began has the lower revision; a read sees what was done.
+  // Linearizability: revisions follow real-time order, and reads observe all completed writes.
   const byDone = [...log.writes].sort((a, b) => a.done - b.done);
   const floor = (time: number) => {
     let highest = 0;
@@ -192,7 +192,7 @@ function judge({ group, log }: { group: TestGroup; log: Log }): void {
   );
 }
 
-describe("what clients were told holds under random faults", () => {
+describe("client responses stay consistent under random faults", () => {
   let acknowledged = 0;
   const seeds = Array.from({ length: 60 }, (_, i) => i + 1);
   it.each(seeds)("seed %i", (seed) => {
@@ -202,12 +202,12 @@ describe("what clients were told holds under random faults", () => {
     acknowledged += run.log.writes.length;
   });
 
-  it("and much was acknowledged", () => {
+  it("makes progress despite the faults", () => {
     expect(acknowledged).toBeGreaterThan(60 * seeds.length);
   });
 });
 
-it("a disk that confirms an fsync before it is durable is found out", () => {
+it("detects a disk that acknowledges an fsync before it is durable", () => {
   let caught = 0;
   for (let seed = 1; seed <= 12; seed++) {
     try {

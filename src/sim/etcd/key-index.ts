@@ -2,7 +2,7 @@ import { NO_END } from "./client/wire";
 import { assert } from "../../shared/assert";
 import type { KeyRange, KeyValue } from "./records";
 
-/** A key with those of its versions that compaction has left. */
+/** A key and its uncompacted versions. */
 export interface KeyRecord {
   readonly key: string;
   /** The newest version; a tombstone when the key is deleted. */
@@ -11,12 +11,12 @@ export interface KeyRecord {
   older: KeyValue[] | undefined;
 }
 
-/** A leaf is split beyond this many keys; small enough for insertion by moving references. */
+/** Leaves split above this size, which keeps array insertion cheap. */
 const LEAF_SIZE = 128;
 
 /**
- * All keys: by name in a map, and in order in a list of sorted leaves (a B-tree of two levels). A range costs
- * two binary searches and what it returns. Models etcd: mvcc/index.go.
+ * Indexes keys in a map and in a list of sorted leaves (a two-level B-tree). A range scan costs two binary searches
+ * plus its output. Models etcd: mvcc/index.go.
  */
 export class KeyIndex {
   readonly #byKey = new Map<string, KeyRecord>();
@@ -30,7 +30,7 @@ export class KeyIndex {
     return this.#byKey.get(key);
   }
 
-  /** Adds a key that is not there yet. */
+  /** Inserts a new key. */
   insert(record: KeyRecord): void {
     const { size } = this.#byKey;
     assert(this.#byKey.set(record.key, record).size > size, () => `${record.key} is in the index already`);
@@ -76,7 +76,7 @@ export class KeyIndex {
     return out;
   }
 
-  /** The leaf that holds `key`, or would. */
+  /** Returns the index of the leaf where `key` belongs. */
   #leafOf(key: string): number {
     let low = 0;
     let high = this.#leaves.length - 1;

@@ -7,11 +7,11 @@ export interface Lease {
   readonly id: number;
   readonly ttlSeconds: number;
   readonly keys: Set<string>;
-  /** When it ends unless it is kept alive; only the leader's counts. `Infinity` elsewhere. */
+  /** The expiry time on the leader; `Infinity` on other members. */
   expiry: Micros;
 }
 
-/** Leases without their clocks: expiry is no part of the replicated state. */
+/** A snapshot of the leases. Expiry times are not replicated. */
 export interface LessorImage {
   readonly lastId: number;
   readonly leases: readonly {
@@ -21,15 +21,15 @@ export interface LessorImage {
   }[];
 }
 
-/** Leases are looked at this often, and so many at most are ended at a time (1000 a second). */
+/** The expiry check interval and batch size (1000 revocations per second). */
 export const EXPIRY_CHECK: Micros = SECOND / 2;
 const EXPIRED_AT_ONCE = 500;
-/** Shortest TTL: the election timeout's 1.5-fold, rounded up. Models etcd: lease/lessor.go (minLeaseTTL). */
+/** The minimum TTL: 1.5 election timeouts, rounded up. Models etcd: lease/lessor.go (minLeaseTTL). */
 const MIN_TTL_SECONDS = 2;
 
 /**
- * The leases. Grants, revocations and attachments are replicated; time runs only on the leader, whose expiries
- * become revocations by proposal. Models etcd: lease/lessor.go.
+ * Manages leases. Grants, revocations and attachments are replicated. Only the leader tracks expiry, and proposes
+ * revocations. Models etcd: lease/lessor.go.
  */
 export class Lessor {
   #leases = new Map<number, Lease>();
@@ -52,7 +52,7 @@ export class Lessor {
     return lease;
   }
 
-  /** Ends a lease. Gives its keys in order; undefined when there is no such lease. */
+  /** Revokes a lease and returns its sorted keys; undefined if it does not exist. */
   revoke(id: number): string[] | undefined {
     const lease = this.#leases.get(id);
     if (lease === undefined) return undefined;
@@ -60,14 +60,14 @@ export class Lessor {
     return [...lease.keys].sort(compareText);
   }
 
-  /** A key's lease changed; 0 for none. */
+  /** Moves a key between leases (0 for none). */
   moved(key: string, before: number, after: number): void {
     if (before === after) return;
     this.#leases.get(before)?.keys.delete(key);
     this.#leases.get(after)?.keys.add(key);
   }
 
-  /** Leader: starts the lease's time anew. */
+  /** Renews a lease. Leader only. */
   renew(id: number, now: Micros): Lease | undefined {
     const lease = this.#leases.get(id);
     if (lease === undefined || !this.#primary || lease.expiry <= now) return undefined;
@@ -75,7 +75,7 @@ export class Lessor {
     return lease;
   }
 
-  /** This member became leader: every lease gets its full time, and an election's on top. */
+  /** Called on becoming leader. Resets each lease to its full TTL plus an election timeout. */
   promote(now: Micros, extension: Micros): void {
     this.#primary = true;
     for (const lease of this.#leases.values()) lease.expiry = now + lease.ttlSeconds * SECOND + extension;
@@ -86,7 +86,7 @@ export class Lessor {
     for (const lease of this.#leases.values()) lease.expiry = Infinity;
   }
 
-  /** Leases whose time is up, oldest grant first. */
+  /** Returns the expired leases in grant order. */
   expired(now: Micros): number[] {
     const ids: number[] = [];
     for (const lease of this.#leases.values()) {

@@ -12,9 +12,9 @@ import { ETCD_VERSION } from "./client/version";
 import { TICK } from "./options";
 import type { MemberInfo } from "./records";
 
-/** A sync of the write-ahead log that takes longer is worth a warning (wal.go: warnSyncDuration). */
+/** The warning threshold for a WAL sync (wal.go: warnSyncDuration). */
 const SLOW_SYNC: Micros = 1 * SECOND;
-/** And so is a request (embed/config.go: DefaultWarningApplyDuration). */
+/** The warning threshold for a request (embed/config.go: DefaultWarningApplyDuration). */
 const SLOW_REQUEST: Micros = 100 * MS;
 const DELAYED_HEARTBEAT =
   "leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk";
@@ -22,7 +22,7 @@ const DELAYED_HEARTBEAT =
 type Level = "info" | "warn";
 type Fields = Readonly<Record<string, unknown>>;
 
-/** The last line of a member that cannot go on. */
+/** Logs a panic. */
 export function panicked(process: Process, msg: string): void {
   const now = process.wallTime;
   process.print(() =>
@@ -171,7 +171,7 @@ export class MemberLog {
     }
   }
 
-  /** A message of the raft library; those of its node and of the protocol come from different files. */
+  /** Logs a raft library message, inferring the source file from the line number. */
   #raft(line: number, msg: string, level: Level = "info"): void {
     const file = line < 400 ? "node.go" : "raft.go";
     this.#write(level, `v3@v3.6.0/${file}:${line}`, msg, {}, "raft");

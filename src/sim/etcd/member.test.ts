@@ -24,8 +24,8 @@ function follow(group: TestGroup, watch: EtcdWatch): string[] {
   return seen;
 }
 
-describe("a group of three", () => {
-  it("elects, and commits through any member, visible on all", () => {
+describe("a three-member cluster", () => {
+  it("elects a leader and replicates writes sent to any member", () => {
     const group = new TestGroup({ members: 3 });
     group.elect();
     expect([1, 2, 3].map((id) => group.put(id, `/k${id}`, id))).toEqual([2, 3, 4]);
@@ -38,7 +38,7 @@ describe("a group of three", () => {
     expect(group.kernel.trace.factsAfter(0).some((f) => f.kind === "raft-leader")).toBe(true);
   });
 
-  it("survives the leader's power cut within three seconds, and it comes back as a follower", () => {
+  it("recovers within 3 s of the leader's power loss, and the old leader rejoins as a follower", () => {
     const group = new TestGroup({ members: 3 });
     const old = group.elect();
     group.put(old, "/before", 1);
@@ -62,7 +62,7 @@ describe("a group of three", () => {
     expect(typeof group.put(via, "/k", 1)).toBe("number");
   });
 
-  it("a minority commits nothing: requests time out after 7 s, linearizable reads too, local reads go on", () => {
+  it("without quorum, writes and linearizable reads time out after 7 s, but serializable reads work", () => {
     const group = new TestGroup({ members: 3 });
     group.elect();
     group.put(1, "/k", "old");
@@ -86,7 +86,7 @@ describe("a group of three", () => {
     expect(group.put(1, "/k", "newer")).toBe(3);
   });
 
-  it("a leader that was cut off steps down, and what it could not commit never appears", () => {
+  it("an isolated leader steps down, and its uncommitted writes are discarded", () => {
     const group = new TestGroup({ members: 3 });
     const old = group.elect();
     group.isolate(old);
@@ -110,7 +110,7 @@ describe("a group of three", () => {
 });
 
 describe("disk", () => {
-  it("all members' power cut at once loses nothing that was acknowledged", () => {
+  it("keeps acknowledged writes when all members lose power", () => {
     const group = new TestGroup({ members: 3 });
     group.elect();
     for (let i = 0; i < 20; i++) group.put(1 + (i % 3), `/k${i}`, i);
@@ -121,7 +121,7 @@ describe("disk", () => {
     expect(all).toMatchObject({ ok: true, value: { count: 20 } });
   });
 
-  it("what was not fsynced is gone after a power cut, but not after a crash of the process", () => {
+  it("unsynced writes survive a process crash, but not a power loss", () => {
     for (const [cut, there] of [
       [true, false],
       [false, true],
@@ -149,7 +149,7 @@ describe("disk", () => {
     }
   });
 
-  it("requests that come while the disk is writing share the next fsync", () => {
+  it("batches requests that arrive during a disk write into the next fsync", () => {
     const group = new TestGroup({ members: 1 });
     group.elect();
     group.run(100 * MS);
@@ -168,7 +168,7 @@ describe("disk", () => {
     expect(group.view(1)?.keys).toBe(50);
   });
 
-  it("goes on without its data folder until it needs a new file there, and stays away where others know more", () => {
+  it("runs without its data directory until it needs a new file, then cannot rejoin", () => {
     const group = new TestGroup({ members: 3, snapshotCount: 50, catchUpEntries: 10 });
     group.elect();
     const follower = group.views().find((v) => v.role === "follower")?.id ?? 0;
@@ -180,13 +180,13 @@ describe("disk", () => {
     expect([disk.log("/aside") === away, disk.log(wal)]).toEqual([true, undefined]);
     for (let i = 0; i < 50; i++) group.put(group.elect(), "/k", i);
     expect(group.view(follower)).toBeUndefined();
-    // It starts with an empty disk, as a founder of a cluster whose leader knows what it had: that is its end.
+    // The member restarts with an empty disk and exits, because the leader remembers its progress.
     group.run(10 * SECOND);
     const term = group.view(group.elect())?.term;
     expect(group.views().filter((v) => v.term === term && v.leader !== 0)).toHaveLength(2);
   });
 
-  it("snapshots bound the log, and bring back a member that was away too long", () => {
+  it("snapshots bound the log and catch up a lagging member", () => {
     const group = new TestGroup({ members: 3, snapshotCount: 50, catchUpEntries: 10 });
     group.elect();
     group.host(3).powerOff();
@@ -208,7 +208,7 @@ describe("disk", () => {
 });
 
 describe("watch", () => {
-  it("tells history from a revision, then what comes, in order, of its prefix only", () => {
+  it("sends past and then new events for its prefix, in order", () => {
     const group = new TestGroup({ members: 3 });
     group.elect();
     group.put(1, "/a/1", 1);
@@ -224,7 +224,7 @@ describe("watch", () => {
     expect(later).toEqual(["put /a/2@4", "delete /a/1@6"]);
   });
 
-  it("goes on at another member from where it broke", () => {
+  it("resumes on another member after a failure", () => {
     const group = new TestGroup({ members: 3 });
     group.elect();
     const client = group.connect(2);
@@ -239,11 +239,11 @@ describe("watch", () => {
     for (let i = 5; i < 10; i++) group.put(1, `/k${i}`, i);
     const more = follow(group, group.connect(3).watchAll(last + 1));
     group.run(50 * MS);
-    const told = [...seen.slice(0, -1), ...more].map((s) => s.split(" ")[1]);
-    expect(told).toEqual(Array.from({ length: 10 }, (_, i) => `/k${i}@${i + 2}`));
+    const received = [...seen.slice(0, -1), ...more].map((s) => s.split(" ")[1]);
+    expect(received).toEqual(Array.from({ length: 10 }, (_, i) => `/k${i}@${i + 2}`));
   });
 
-  it("from a compacted revision ends with that revision; so does a read", () => {
+  it("fails at a compacted revision, as does a read", () => {
     const group = new TestGroup({ members: 3 });
     group.elect();
     for (let i = 0; i < 5; i++) group.put(1, "/k", i);
@@ -275,7 +275,7 @@ describe("watch", () => {
     expect(again).toEqual(["etcdserver: no leader"]);
   });
 
-  it("leaves nothing behind when its client goes", () => {
+  it("is cleaned up when its client disconnects", () => {
     const group = new TestGroup({ members: 1 });
     group.elect();
     const client = group.connect(1);
@@ -292,7 +292,7 @@ describe("watch", () => {
     expect(group.view(1)?.watches).toBe(0);
   });
 
-  it("carries the cause of a change to whoever watches", () => {
+  it("propagates a change's cause to watchers", () => {
     const group = new TestGroup({ members: 3 });
     group.elect();
     let causes: number[] = [];
@@ -319,7 +319,7 @@ describe("watch", () => {
 });
 
 describe("leases", () => {
-  it("expire on the leader's clock and take their keys with them; kept alive, they stay", () => {
+  it("expire on the leader's clock and delete their keys, unless renewed", () => {
     const group = new TestGroup({ members: 3 });
     group.elect();
     const client = group.connect(1);
@@ -343,7 +343,7 @@ describe("leases", () => {
     expect(group.do(putTask(client, "/x", 1, short))).toBe("etcdserver: requested lease not found");
   });
 
-  it("get their full time again from a new leader", () => {
+  it("are reset to their full TTL by a new leader", () => {
     const group = new TestGroup({ members: 3 });
     const old = group.elect();
     const via = old === 1 ? 2 : 1;
@@ -360,7 +360,7 @@ describe("leases", () => {
 });
 
 describe("members", () => {
-  it("one can be added as a learner, promoted, and removed", () => {
+  it("can be added as learners, promoted and removed", () => {
     const group = new TestGroup({ members: 3 });
     const leader = group.elect();
     for (let i = 0; i < 10; i++) group.put(1, `/k${i}`, i);
@@ -380,7 +380,7 @@ describe("members", () => {
     expect(group.do(client.memberList())).toMatchObject({ ok: true, value: { members: { length: 3 } } });
   });
 
-  it("leadership moves on request", () => {
+  it("transfer leadership on request", () => {
     const group = new TestGroup({ members: 3 });
     const leader = group.elect();
     const to = leader === 3 ? 1 : 3;
@@ -394,7 +394,7 @@ describe("members", () => {
   });
 });
 
-it("the same seed gives the same run", () => {
+it("is deterministic for a seed", () => {
   const hash = (seed: number) => {
     const group = new TestGroup({ members: 3, seed });
     group.elect();

@@ -38,7 +38,7 @@ import { EntryRound, entryRound, noteAppended, noteStored } from "./entry-round"
 import { lazyMembership } from "./lazy-membership";
 import { Peers } from "./peers";
 
-/** Somebody took the data folder away: a log that is open can still be written, a new file can not. */
+/** After the data directory is removed, the open WAL is still writable but creating a file fails. */
 const DATA_GONE = "failed to save Raft snapshot: open snap: no such file or directory";
 
 /**
@@ -70,7 +70,7 @@ export class EtcdMember {
   #syncing = false;
   #syncBegan: Micros = 0;
   #syncTook: Micros = 0;
-  /** A snapshot of our own is written: what to drop from the log once that is on disk. */
+  /** The index to trim the log to, once the pending local snapshot is durable. */
   #trimTo = 0;
   #trimAfterSync = 0;
   #snapshotIndex = 0;
@@ -80,11 +80,11 @@ export class EtcdMember {
   #leaderSince: Micros = 0;
   #ticksWithoutLeader = 0;
   #nextExpiryCheck: Micros = 0;
-  /** The last moment at which its clock ticked, or would have, had it not slept. */
+  /** The time of the last tick, including skipped ticks. */
   #tickedAt: Micros = 0;
   #nextTick: KernelEvent | undefined;
   readonly #revoking = new Set<number>();
-  /** Ten times a second: made once, not for each tick. */
+  /** Allocated once, because it runs ten times a second. */
   readonly #tick: (member: EtcdMember) => void;
   readonly #afterSync: Waiter;
 
@@ -128,7 +128,7 @@ export class EtcdMember {
 
   /** Joins the network and starts the clock. */
   *start(): Task {
-    // After a mere crash of the process the disk's cache holds what no fsync has confirmed; we must not vouch for it.
+    // After a process crash, the page cache may hold unsynced entries. Sync before acknowledging any.
     yield* this.#wal.sync();
     this.process.listenDatagrams(PORTS.etcdPeers.port, (m, { from }) =>
       this.#received(m as Message, from.ip),
@@ -149,7 +149,7 @@ export class EtcdMember {
     this.#enqueue(body, seq, context.id, context.quiet);
   }
 
-  /** Has a request replicated that nobody waits for. */
+  /** Proposes a request without waiting for its result. */
   propose(body: ReplicatedBody): void {
     this.#enqueue(body, 0, this.#kernel.context.id, true);
   }
@@ -206,8 +206,8 @@ export class EtcdMember {
   }
 
   /**
-   * One loop ticks, sends and writes the log, so a long fsync holds up heartbeats and reads (raft.go: start). Up to a
-   * tick that is not modelled.
+   * One loop ticks, sends and writes the log, so a long fsync delays heartbeats and reads (raft.go: start). Stalls of
+   * up to one tick are not modeled.
    */
   get #stalled(): boolean {
     return this.#syncing && this.#kernel.now - this.#syncBegan > TICK;
@@ -230,7 +230,7 @@ export class EtcdMember {
     return this.#wal.file;
   }
 
-  /** Does the data still lie where this member keeps it? */
+  /** Whether the data is still in the configured directory. */
   get dataInPlace(): boolean {
     return this.#wal.inPlace;
   }
@@ -242,8 +242,8 @@ export class EtcdMember {
   }
 
   /**
-   * Proposes what is queued. The leader waits while its disk is writing: all that comes meanwhile shares the next
-   * append, the next fsync and the next messages (group commit).
+   * Proposes the queued requests. The leader waits for a disk write in progress, so that requests arriving meanwhile
+   * share the next append, fsync and messages (group commit).
    */
   #flushProposals(): void {
     const { raft } = this;
@@ -263,7 +263,7 @@ export class EtcdMember {
   }
 
   #received(m: Message, ip: string): void {
-    // Of another cluster, or to who was here before. Models etcd: rafthttp/http.go (cluster and member ID mismatch).
+    // Drop messages with a mismatched cluster or member ID. Models etcd: rafthttp/http.go.
     const { cluster } = this.#wal.owner;
     if (m.to !== this.id || (m.group !== cluster && cluster !== 0)) return;
     if (!this.peers.accept(m, ip)) return;
@@ -283,7 +283,7 @@ export class EtcdMember {
     this.pump();
   }
 
-  /** Ends the process, as Go ends one that panics. */
+  /** Exits the process like a Go panic. */
   #panic(message: string): void {
     panicked(this.process, message);
     this.process.kill({ code: 2, reason: "Error" });
@@ -297,7 +297,7 @@ export class EtcdMember {
     }
   }
 
-  /** One fsync at a time; what is written meanwhile is covered by the next. */
+  /** Runs one fsync at a time. Concurrent writes are covered by the next one. */
   #sync(): void {
     this.#syncing = true;
     this.#syncBegan = this.#kernel.now;
@@ -324,7 +324,7 @@ export class EtcdMember {
       this.#trimAfterSync = 0;
     }
     this.#syncing = false;
-    // What waited to be proposed comes first, so that the next fsync covers it as well.
+    // Flush queued proposals first, so that the next fsync covers them.
     this.pump();
     if (!this.#syncing && (this.#writes.length > 0 || this.#trimTo > 0)) this.#sync();
   }
@@ -337,7 +337,7 @@ export class EtcdMember {
 
   #applyRequest(entry: Entry): void {
     const { pid, seq, body } = entry.data as ReplicatedRequest;
-    // What a compaction frees stays part of the file.
+    // Compaction does not shrink the file.
     if (body.method === "compact" && this.backend.file.size > 0) this.backend.measure();
     const { alarms } = this.state;
     const { reply, events } = this.state.apply(body, this.#kernel.now);
@@ -354,7 +354,7 @@ export class EtcdMember {
       if (events.length > 0) this.watches.dispatch(this.state.store.revision, events);
       if (!waits) return;
       const took = this.proposals.settle(seq, reply, this.#kernel.now);
-      // Only the wait for the own disk counts: a commit of the database is two fsyncs.
+      // Count only local disk latency: a database commit takes two fsyncs.
       this.log.served(body, Math.min(took, 2 * this.#syncTook));
     });
   }
@@ -375,7 +375,7 @@ export class EtcdMember {
     if (change.type === "remove" && change.id === this.id) this.removed.resolve();
   }
 
-  /** A snapshot from the leader replaces everything. */
+  /** Replaces the local state with a snapshot from the leader. */
   #install(snapshot: Snapshot): void {
     const before = this.state.store.revision;
     this.state.restore(snapshot.data as StateImage);
@@ -418,13 +418,13 @@ export class EtcdMember {
     this.#flushProposals();
   }
 
-  /** Is there nothing that a tick would look after but the next election? */
+  /** Whether ticks would only advance the election timer. */
   get #rests(): boolean {
     const { raft } = this;
     return raft.restingTicks > 1 && this.reads.size === 0 && this.proposals.pending === 0;
   }
 
-  /** A member that only follows sleeps until it would stand for election; its leader's heartbeats put that off. */
+  /** An idle follower skips ticks until its election timeout, which heartbeats keep resetting. */
   #scheduleTick(): void {
     const ticks = this.#rests ? this.raft.restingTicks : 1;
     const delay = this.#tickedAt + ticks * TICK - this.#kernel.now;
@@ -433,7 +433,7 @@ export class EtcdMember {
 
   /** Feeds Raft the ticks skipped while sleeping. */
   #catchUp(): void {
-    // The one that is due at this very instant is still to come.
+    // Exclude a tick due at this instant, which has yet to fire.
     const ticks = Math.floor((this.#kernel.now - this.#tickedAt - 1) / TICK);
     if (ticks <= 0) return;
     this.#tickedAt += ticks * TICK;
@@ -466,7 +466,7 @@ export class EtcdMember {
     }
   }
 
-  /** Has ended leases revoked by proposal, so that all members drop their keys at the same revision. */
+  /** Proposes revoking expired leases, so that all members delete their keys at the same revision. */
   #revokeExpired(now: Micros): void {
     this.#nextExpiryCheck = now + EXPIRY_CHECK;
     for (const lease of this.state.lessor.expired(now)) {
@@ -478,7 +478,7 @@ export class EtcdMember {
 
   /** Models etcd: v3_server.go (parseProposeCtxErr). */
   #timeoutError(started: Micros): EtcdError {
-    // It has waited for a leader all the time, and is in no log.
+    // There was no leader during the request, so it never reached a log.
     if (this.raft.lead === 0 && started > this.#proposedAt) return ERR_DEADLINE;
     const lostAt = this.#leaderSince - 2 * ELECTION_TIMEOUT;
     return started > lostAt && started < this.#leaderSince ? ERR_TIMEOUT_LEADER_FAILED : ERR_TIMEOUT;

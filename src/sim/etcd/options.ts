@@ -5,10 +5,10 @@ import type { MemberInfo } from "./records";
 export interface EtcdOptions {
   /** This member's id; positive, never used again for another member. Only read on an empty disk. */
   readonly id: number;
-  /** The cluster's id, as far as it is known; default 0. Only read on an empty disk of a founder. */
+  /** The cluster ID if known; default 0. Only read when a founding member starts with an empty disk. */
   readonly cluster?: number;
   readonly name: string;
-  /** All members at the beginning; for one that joins later: the members there are, and itself. */
+  /** The initial members. For a joining member, the existing members plus itself. */
   readonly members: readonly MemberInfo[];
   /** `new`: a founder. `existing`: joins a running cluster that has added it. Only read on an empty disk. */
   readonly initialState: "new" | "existing";
@@ -20,13 +20,13 @@ export interface EtcdOptions {
   readonly maxLearners?: number;
   /** `--cert-file`: presented to clients in the handshake. */
   readonly certificate?: unknown;
-  /** Folder on the host's disk; default `/var/lib/etcd`. */
+  /** The data directory; default `/var/lib/etcd`. */
   readonly dataDir?: string;
-  /** A snapshot is taken each time so many entries were applied. Default 10 000. */
+  /** The number of applied entries between snapshots. Default 10 000. */
   readonly snapshotCount?: number;
-  /** Takes clients only with a certificate of etcd's own authority (`client/identity`). Default false. */
+  /** Requires client certificates signed by etcd's CA (`client/identity`). Default false. */
   readonly clientCertAuth?: boolean;
-  /** `--quota-backend-bytes`. Default, and for 0: 2 GiB. Negative: none. */
+  /** `--quota-backend-bytes`. Unset or 0 means 2 GiB; a negative value disables the quota. */
   readonly quotaBytes?: number;
   /** Entries that stay in the log behind a snapshot, for slow followers. Default 5000. */
   readonly catchUpEntries?: number;
@@ -42,7 +42,7 @@ export const REQUEST_TIMEOUT: Micros = 5 * SECOND + 2 * ELECTION_TIMEOUT;
 /** Models etcd: server/etcdserver/server.go (DefaultSnapshotCount, DefaultSnapshotCatchUpEntries). */
 export const SNAPSHOT_COUNT = 10_000;
 export const CATCH_UP_ENTRIES = 5_000;
-/** Proposals that may wait for their outcome. Models etcd: v3_server.go (maxGapBetweenApplyAndCommitIndex). */
+/** The maximum number of pending proposals. Models etcd: v3_server.go (maxGapBetweenApplyAndCommitIndex). */
 export const MAX_PENDING = 5_000;
-/** Watches that require a leader end when there has been none for so long. Models etcd: v3rpc/interceptor.go. */
+/** Ticks without a leader before require-leader watches are canceled. Models etcd: v3rpc/interceptor.go. */
 export const NO_LEADER_TICKS = 3 * ELECTION_TICKS;

@@ -3,10 +3,10 @@ import type { Exchange } from "../kernel/connection";
 import { MINUTE, SECOND } from "../kernel/time";
 import { Proposals } from "./proposals";
 
-/** Nobody needs more of it here. */
+/** These tests only need `respond`. */
 const exchange = { respond: () => undefined } as unknown as Exchange;
 
-it("says how long a write takes, until there has been none for long", () => {
+it("reports the last write latency until it is stale", () => {
   const proposals = new Proposals();
   const seq = proposals.open({ exchange, started: 0, deadline: 7 * SECOND, quiet: true });
   expect(proposals.writeTime(SECOND)).toBe(SECOND);

@@ -16,12 +16,9 @@ const NOTHING: readonly PendingRequest[] = [];
 /** An API server writes at least every 10 s. Without one, an old write does not predict the next. */
 const FORGOTTEN: Micros = 30 * SECOND;
 
-/**
- * Requests on their way through the log, and those that still wait to be proposed: while the leader's disk is
- * writing, or while there is no leader.
- */
+/** Tracks in-flight requests, and queues proposals while the leader's disk is busy or there is no leader. */
 export class Proposals {
-  /** By number; in order of their deadlines, because all have the same time. */
+  /** Keyed by sequence number. All requests have the same timeout, so this is also deadline order. */
   readonly #pending = new Map<number, PendingRequest>();
   #queue: Proposal[] = [];
   #seqs: number[] = [];
@@ -38,20 +35,23 @@ export class Proposals {
     return this.#queue.length;
   }
 
-  /** How long a write takes here now: as long as the last one, or as one that waits has waited already. */
+  /** The current write latency: the larger of the last write's duration and the oldest pending write's age. */
   writeTime(now: Micros): Micros {
     const took = now - this.#settled < FORGOTTEN ? this.#took : 0;
     for (const { started } of this.#pending.values()) return Math.max(took, now - started);
     return took;
   }
 
-  /** Gives a request its number. */
+  /** Registers a request and returns its sequence number. */
   open(request: PendingRequest): number {
     this.#pending.set(++this.#lastSeq, request);
     return this.#lastSeq;
   }
 
-  /** Ends a request: whoever waits for this number gets `reply`. @returns how long it has waited */
+  /**
+   * Completes a request with `reply`.
+   * @returns the request's duration
+   */
   settle(seq: number, reply: EtcdReply, now: Micros): Micros {
     const request = this.#pending.get(seq);
     if (request === undefined) return 0;
@@ -62,7 +62,7 @@ export class Proposals {
     return this.#took;
   }
 
-  /** Queues a proposal; `seq` 0 for one that nobody here waits for. */
+  /** Queues a proposal. `seq` is 0 if no local request awaits it. */
   push(proposal: Proposal, seq: number): void {
     this.#queue.push(proposal);
     this.#seqs.push(seq);
@@ -83,7 +83,7 @@ export class Proposals {
     return queue;
   }
 
-  /** Requests whose time ran out, taken out of the waiting. */
+  /** Removes and returns the timed-out requests. */
   expired(now: Micros): readonly PendingRequest[] {
     if (this.#pending.size === 0) return NOTHING;
     const out: PendingRequest[] = [];

@@ -23,7 +23,7 @@ interface WaitingRead {
   readonly quiet: boolean;
 }
 
-/** Never added to. */
+/** Shared empty array. Must not be mutated. */
 const NOTHING: WaitingRead[] = [];
 
 /**
@@ -89,7 +89,7 @@ export class ReadBarrier {
     }
   }
 
-  /** Time passed. */
+  /** Expires timed-out reads and retries the ReadIndex request. */
   tick(now: Micros): void {
     this.#waiting = this.#expire(this.#waiting, now);
     if (this.#inFlight.length === 0) {

@@ -73,8 +73,8 @@ function checkRemove(local: EtcdMember, { id, learner }: MemberInfo): EtcdError 
   const remaining = votersOf(local).filter((voter) => voter.id !== id);
   const quorum = quorumSize(remaining.length);
   if (countStarted(remaining) < quorum) return ERR_NOT_ENOUGH_STARTED;
-  const isLive = id === local.id || local.peers.connected(id) !== undefined;
-  return isLive && countConnectedVoters(local) - 1 < quorum ? ERR_UNHEALTHY : undefined;
+  const isActive = id === local.id || local.peers.connected(id) !== undefined;
+  return isActive && countConnectedVoters(local) - 1 < quorum ? ERR_UNHEALTHY : undefined;
 }
 
 /** Checks a committed change on every member, because concurrent requests pass the other checks independently. */

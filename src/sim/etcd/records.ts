@@ -50,16 +50,16 @@ export interface DeleteOp extends KeyRange {
 
 export interface RangeOp extends KeyRange {
   readonly op: "range";
-  /** At most so many; 0: all. */
+  /** The maximum number of keys; 0 for no limit. */
   readonly limit: number;
-  /** As it was at this revision; 0: now. */
+  /** The revision to read at; 0 for the latest. */
   readonly revision: number;
   readonly countOnly: boolean;
 }
 
 export type Op = PutOp | DeleteOp | RangeOp;
 
-/** A condition on one key. A key that is not there has 0 for each of mod, create, version and lease. */
+/** A condition on one key. For a missing key, mod, create, version and lease are all 0. */
 export interface Compare {
   readonly key: string;
   readonly target: "mod" | "create" | "version" | "lease" | "value";
@@ -71,7 +71,7 @@ export interface Compare {
 export interface RangeResult {
   readonly op: "range";
   readonly kvs: readonly KeyValue[];
-  /** Keys in the range, the limit set aside. */
+  /** The number of keys in the range, ignoring the limit. */
   readonly count: number;
   readonly more: boolean;
 }
@@ -98,11 +98,11 @@ export interface WatchEvent {
   readonly type: "put" | "delete";
   /** After the change; a tombstone (version 0) for a delete. */
   readonly kv: KeyValue;
-  /** Before it; undefined for a creation, and where compaction took it. */
+  /** The previous version; undefined if the key is new or that version is compacted. */
   readonly prevKv: KeyValue | undefined;
 }
 
-/** A member of the cluster as the members know it. */
+/** A cluster membership entry. */
 export interface MemberInfo {
   readonly id: number;
   /** Empty while the member is unstarted: it publishes its name once it has joined. */
@@ -128,7 +128,7 @@ export interface TxnRequest extends TxnBody {
 
 export interface WatchRequest extends KeyRange {
   readonly method: "watch";
-  /** The first revision of interest; 0: what comes next. */
+  /** The first revision to send; 0 for future changes only. */
   readonly startRevision: number;
   /** End the watch when this member has lost its leader for three election timeouts. */
   readonly requireLeader: boolean;
@@ -154,7 +154,7 @@ export interface CompactRequest {
   readonly revision: number;
 }
 
-/** The one kind of alarm is NOSPACE. */
+/** Only the NOSPACE alarm is simulated. */
 export type AlarmRequest = { readonly method: "alarm" } & (
   | { readonly action: "list" | "disarm" }
   | { readonly action: "raise"; readonly member: number }
@@ -204,7 +204,7 @@ export interface TxnResponse {
   readonly responses: readonly OpResult[];
 }
 
-/** An item of a watch's stream. With no events: everything up to `revision` has been sent. */
+/** A watch response. An empty batch is a progress notification up to `revision`. */
 export interface WatchBatch {
   readonly revision: number;
   readonly events: readonly WatchEvent[];
@@ -227,7 +227,7 @@ export interface MembersResponse {
   readonly members: readonly MemberInfo[];
 }
 
-/** All that a member has, as it stands; the real one streams its database. */
+/** A member's full state. Real etcd streams its database file. */
 export interface SnapshotResponse {
   readonly revision: number;
   readonly image: StateImage;
@@ -250,7 +250,7 @@ export interface StatusResponse extends AlarmResponse {
   readonly raftIndex: number;
   readonly appliedIndex: number;
   readonly isLearner: boolean;
-  /** Keys that are there now. */
+  /** The current number of keys. */
   readonly keys: number;
 }
 
@@ -266,7 +266,7 @@ export type EtcdErrorCode =
 
 export interface EtcdError {
   readonly code: EtcdErrorCode;
-  /** etcd's own text. */
+  /** Matches etcd's error message. */
   readonly message: string;
   /** With `ERR_COMPACTED` on a watch: the revision up to which history is gone. */
   readonly compactRevision?: number;

@@ -1,4 +1,4 @@
-/** Makes the data folder of a member of a new cluster from a snapshot of another, as etcdutl does. */
+/** Restores a snapshot into the data directory of a new cluster's member, like etcdutl. */
 import type { Disk } from "../kernel/disk";
 import type { Task } from "../kernel/task";
 import type { Snapshot } from "../raft/types";
@@ -10,24 +10,24 @@ import { dataFiles, Wal, type WalIdentity } from "./wal";
 export interface RestorePlan {
   /** An absolute path. */
   readonly dataDir: string;
-  /** Whose folder it will be. */
+  /** The member and cluster IDs for the restored directory. */
   readonly owner: WalIdentity;
   /** All members of the new cluster. */
   readonly members: readonly MemberInfo[];
-  /** So much is added to the revision, and what lies before it compacted; 0: nothing is. */
+  /** Added to the revision, with all earlier revisions marked as compacted. 0 disables this. */
   readonly bump: number;
 }
 
 /**
- * Writes log and snapshot; they are durable when it is done. Members, and all that the protocol knew, are new; keys,
- * leases and revisions are as they were. Models etcd: etcdutl/snapshot/v3_snapshot.go (saveDB, saveWALAndSnap).
+ * Durably writes the WAL and snapshot. Resets membership and Raft state; preserves keys, leases and revisions. Models
+ * etcd: etcdutl/snapshot/v3_snapshot.go (saveDB, saveWALAndSnap).
  */
 export function* restoreDataDir(disk: Disk, image: StateImage, plan: RestorePlan): Task {
   disk.write(dataFiles(plan.dataDir).snapshot, begin(disk, image, plan));
   yield* disk.fsync();
 }
 
-/** The same on the disk of a machine that was never switched on: durable at once. */
+/** Synchronous variant of `restoreDataDir`, for a machine that has not booted yet. */
 export function provisionDataDir(disk: Disk, image: StateImage, plan: RestorePlan): void {
   const { snapshot, wal } = dataFiles(plan.dataDir);
   disk.provision(snapshot, begin(disk, image, plan));
@@ -48,7 +48,7 @@ function begin(disk: Disk, image: StateImage, { dataDir, owner, members, bump }:
   return { index: members.length, term: 1, membership: { voters, learners: [] }, data };
 }
 
-/** Models etcd: v3_snapshot.go (modifyLatestRevision): whoever watches from an older revision has to read anew. */
+/** Forces watchers at older revisions to relist. Models etcd: v3_snapshot.go (modifyLatestRevision). */
 function bumped(store: StoreImage, bump: number): StoreImage {
   const revision = store.revision + bump;
   const newest = new Map<string, KeyValue>();

@@ -35,7 +35,7 @@ export function etcd(options: EtcdOptions): Program {
   };
 }
 
-/** What lies in its data folder may be nothing that a member could go on from. */
+/** Creates the server, handling a data directory that cannot be recovered. */
 function started(process: Process, options: EtcdOptions): EtcdServer {
   try {
     return new EtcdServer(process, options);
@@ -46,7 +46,7 @@ function started(process: Process, options: EtcdOptions): EtcdServer {
   }
 }
 
-/** A probe of the kubelet, which speaks HTTP. */
+/** An HTTP probe from the kubelet. */
 interface ProbeRequest {
   readonly method: "GET";
   readonly path: string;
@@ -65,7 +65,7 @@ export class EtcdServer {
     process.changed();
   }
 
-  /** Serves as soon as what the disk holds is safe. */
+  /** Starts serving once the WAL is synced. */
   *start(): Task {
     yield* this.member.start();
     this.#process.listen(
@@ -79,7 +79,7 @@ export class EtcdServer {
   #handle(exchange: Exchange): void {
     const request = exchange.request as EtcdRequest | ProbeRequest;
     const { clientCertAuth } = this.member.options;
-    // Probes come to a port of their own on a real member, one without certificates.
+    // Real etcd serves probes on a separate port without TLS.
     if (
       clientCertAuth === true &&
       request.method !== "GET" &&
@@ -206,7 +206,7 @@ export class EtcdServer {
     this.member.watches.add(exchange, request, Math.max(start, store.revision + 1), request.requireLeader);
   }
 
-  /** Only the leader keeps the leases' time. */
+  /** Only the leader tracks lease expiry. */
   #keepAlive(exchange: Exchange, request: LeaseKeepAliveRequest): void {
     if (this.member.raft.role !== "leader") {
       this.#forward(exchange);

@@ -8,7 +8,7 @@ const put = (key: string, lease = 0): Op => ({ op: "put", key, value: key, lease
 const txn = (...success: Op[]) => ({ method: "txn", compare: [], success, failure: [] }) as const;
 
 describe("leases", () => {
-  it("take their keys with them, in one revision, sorted", () => {
+  it("delete their keys in one revision, in key order", () => {
     const state = new StateMachine();
     state.apply({ method: "leaseGrant", ttlSeconds: 60 }, 0);
     state.apply(txn(put("b", 1), put("a", 1), put("c")), 0);
@@ -21,7 +21,7 @@ describe("leases", () => {
     expect(state.apply({ method: "leaseRevoke", lease: 1 }, 0).reply).toMatchObject({ ok: false });
   });
 
-  it("let go of a key that is put without, under another, or deleted", () => {
+  it("detach a key that is deleted, or put with no lease or a different one", () => {
     const state = new StateMachine();
     state.apply({ method: "leaseGrant", ttlSeconds: 60 }, 0);
     state.apply({ method: "leaseGrant", ttlSeconds: 60 }, 0);
@@ -31,14 +31,14 @@ describe("leases", () => {
     expect(state.apply({ method: "leaseRevoke", lease: 2 }, 0).events.map((e) => e.kv.key)).toEqual(["b"]);
   });
 
-  it("refuse to be used when they are not there, and then nothing is written", () => {
+  it("fail the whole transaction if they do not exist", () => {
     const state = new StateMachine();
     const { reply } = state.apply(txn(put("a"), put("b", 9)), 0);
     expect(reply).toMatchObject({ ok: false, error: { message: "etcdserver: requested lease not found" } });
     expect([state.store.revision, state.store.size]).toEqual([1, 0]);
   });
 
-  it("run only on the leader, anew after an election", () => {
+  it("expire only on the leader, and are reset after an election", () => {
     const lessor = new Lessor();
     lessor.grant(10, 0);
     expect(lessor.expired(3600 * SECOND)).toEqual([]);
@@ -50,7 +50,7 @@ describe("leases", () => {
     expect(lessor.expired(3600 * SECOND)).toEqual([]);
   });
 
-  it("renewed in time, live on", () => {
+  it("do not expire if renewed in time", () => {
     const lessor = new Lessor();
     lessor.promote(0, 0);
     lessor.grant(10, 0);
@@ -61,7 +61,7 @@ describe("leases", () => {
 });
 
 it.each([
-  ["a key twice", [put("a"), put("a")], "etcdserver: duplicate key given in txn request"],
+  ["a duplicate key", [put("a"), put("a")], "etcdserver: duplicate key given in txn request"],
   [
     "put and delete",
     [put("ab"), { op: "delete", key: "a", end: "b" }],
@@ -78,11 +78,11 @@ it.each([
     Array.from({ length: 129 }, (_, i) => put(`k${i}`)),
     "etcdserver: too many operations in txn request",
   ],
-] as [string, Op[], string][])("a transaction with %s is refused", (_name, ops, message) => {
+] as [string, Op[], string][])("a transaction with %s is rejected", (_name, ops, message) => {
   expect(validateTxn(txn(...ops))).toMatchObject({ ok: false, error: { message } });
 });
 
-it("an image carries keys, leases and members", () => {
+it("a snapshot includes keys, leases and members", () => {
   const state = new StateMachine();
   state.apply({ method: "leaseGrant", ttlSeconds: 60 }, 0);
   state.apply(txn(put("a", 1)), 0);

@@ -17,7 +17,7 @@ import type { AlarmRequest, MemberInfo, Op, TxnBody, TxnRequest, WatchEvent } fr
 import { inRange } from "./records";
 import { Store, type StoreImage } from "./store";
 
-/** What goes through the log. */
+/** Requests that are replicated through Raft. */
 export type ReplicatedBody =
   | TxnRequest
   | LeaseGrantRequest
@@ -26,9 +26,9 @@ export type ReplicatedBody =
   | AlarmRequest
   | { readonly method: "publish"; readonly id: number; readonly name: string };
 
-/** The data of a log entry: a request, and who waits for its outcome. */
+/** A log entry's payload: the request and its proposer. */
 export interface ReplicatedRequest {
-  /** The process that proposed it, and its number there; `seq` 0: nobody waits. */
+  /** The proposing process and its sequence number. `seq` is 0 if no response is expected. */
   readonly pid: number;
   readonly seq: number;
   readonly body: ReplicatedBody;
@@ -71,7 +71,7 @@ export class StateMachine {
   readonly lessor = new Lessor();
   members = new Map<number, MemberInfo>();
   #maxRemovedId = 0;
-  /** Members that have run out of space. While there is one, nothing is added anywhere. */
+  /** Members with a NOSPACE alarm. Any alarm blocks new data on all members. */
   alarms: readonly number[] = [];
 
   constructor() {
@@ -111,7 +111,7 @@ export class StateMachine {
     }
   }
 
-  /** Takes over a membership change. */
+  /** Applies a membership change. */
   applyMember(change: ConfChange): EtcdReply {
     const { member } = change.context as MemberChange;
     // A learner may publish its name while its promotion is in the log.
@@ -155,7 +155,7 @@ export class StateMachine {
   }
 
   #txn(body: TxnRequest): Applied {
-    // Judged here, by everyone alike, because a lease may end between proposal and application.
+    // Check at apply time, because the lease may have been revoked since the proposal.
     if (this.#unknownLease(body)) return failed(ERR_LEASE_NOT_FOUND);
     const result = this.store.txn(body);
     if (!result.ok) return failed(result.error);
@@ -201,7 +201,7 @@ function writeTwice(a: Op, b: Op): boolean {
   return a.op === "delete" && b.op === "put" && inRange(b.key, a);
 }
 
-/** As the log of a new cluster names one of its members. */
+/** Builds a founding member's entry for the bootstrap log. */
 export function founder(member: MemberInfo): { id: number; context: MemberChange } {
   return { id: member.id, context: { pid: 0, seq: 0, member } };
 }

@@ -42,7 +42,7 @@ describe("revisions", () => {
     expect(store.get("b")).toBeUndefined();
   });
 
-  it("a key that is created again begins anew", () => {
+  it("restart for a recreated key", () => {
     const store = new Store();
     write(store, put("a"));
     write(store, del("a"));
@@ -102,7 +102,7 @@ describe("range", () => {
     expect(keys(store, prefix, revision)).toEqual(expected);
   });
 
-  it("gives a page, says whether there is more, and counts all", () => {
+  it("returns a page with `more` and the total count", () => {
     const page = store.range(prefixRange("/pods"), 2, 2);
     expect(page).toMatchObject({ ok: true, value: { count: 4, more: true } });
     expect(page.ok && page.value.kvs.map((kv) => kv.key)).toEqual(["/pods/a", "/pods/b"]);
@@ -122,7 +122,7 @@ describe("range", () => {
 });
 
 describe("history", () => {
-  it("tells the changes of a range from a revision on, with what was before", () => {
+  it("returns a range's changes since a revision, with previous values", () => {
     const store = new Store();
     write(store, put("a", 1), put("b", 1));
     write(store, put("a", 2));
@@ -145,7 +145,7 @@ describe("compaction", () => {
     return store;
   }
 
-  it("keeps what can be read at its revision and after, and refuses what was before", () => {
+  it("preserves reads from its revision onward, and rejects earlier ones", () => {
     const store = filled();
     expect(store.compact(4).ok).toBe(true);
     expect(keys(store, "", 3)).toBe(ERR_COMPACTED.message);
@@ -158,14 +158,14 @@ describe("compaction", () => {
     expect(store.changesSince(prefixRange(""), 5)).toMatchObject({ ok: true, value: [{ kv: { value: 3 } }] });
   });
 
-  it("refuses to go back or ahead", () => {
+  it("rejects compacted and future revisions", () => {
     const store = filled();
     store.compact(4);
     expect(store.compact(4)).toMatchObject({ ok: false, error: ERR_COMPACTED });
     expect(store.compact(9)).toMatchObject({ ok: false, error: ERR_FUTURE_REVISION });
   });
 
-  it("leaves nothing behind of keys that come and go", () => {
+  it("fully removes deleted keys", () => {
     const store = new Store();
     for (let i = 0; i < 200; i++) {
       write(store, put(`k${i}`));
@@ -181,7 +181,7 @@ describe("compaction", () => {
   });
 });
 
-it("an image gives an equal store", () => {
+it("round-trips through a snapshot", () => {
   const store = new Store();
   write(store, put("a", 1), put("b", 1));
   write(store, put("a", 2));
@@ -194,7 +194,7 @@ it("an image gives an equal store", () => {
   expect(copy.changesSince(prefixRange(""), 2)).toMatchObject({ ok: true, value: { length: 4 } });
 });
 
-describe("against a naive twin", () => {
+describe("against a naive implementation", () => {
   it.each([1, 2, 3, 4, 5, 6])(
     "reads the same at every revision, before and after compaction (seed %i)",
     (seed) => {

@@ -8,7 +8,6 @@ import type { Compare, EtcdError, KeyRange, KeyValue, Op, OpResult, RangeResult 
 import type { TxnBody, WatchEvent } from "./records";
 import { inRange } from "./records";
 
-/** What a transaction did. */
 export interface TxnOutcome {
   readonly succeeded: boolean;
   readonly responses: readonly OpResult[];
@@ -16,11 +15,11 @@ export interface TxnOutcome {
   readonly events: readonly WatchEvent[];
 }
 
-/** The content of a store, for a snapshot on disk or on its way to another member. Not changed afterwards. */
+/** An immutable snapshot of the store, for writing to disk or sending to a peer. */
 export interface StoreImage {
   readonly revision: number;
   readonly compactRevision: number;
-  /** All versions that are left, key by key in order, oldest first. */
+  /** All uncompacted versions, sorted by key and then by revision. */
   readonly versions: readonly KeyValue[];
   readonly history: readonly KeyValue[];
 }
@@ -57,18 +56,18 @@ export class Store {
     return this.#compactRevision;
   }
 
-  /** Keys that are there now. */
+  /** The current number of keys. */
   get size(): number {
     return this.#keyCount;
   }
 
-  /** The key as it is now. */
+  /** Returns a key's current version. */
   get(key: string): KeyValue | undefined {
     const kv = this.#index.get(key)?.current;
     return kv === undefined || kv.version === 0 ? undefined : kv;
   }
 
-  /** Reads a range now (`revision` 0) or as it was. `limit` 0: all. */
+  /** Reads a range at `revision` (0 for the latest). A `limit` of 0 means no limit. */
   range(range: KeyRange, revision = 0, limit = 0, countOnly = false): Result<RangeResult, EtcdError> {
     if (revision > this.#revision) return err(ERR_FUTURE_REVISION);
     if (revision > 0 && revision < this.#compactRevision) return err(ERR_COMPACTED);
@@ -89,15 +88,15 @@ export class Store {
     return ok({ op: "range", kvs, count, more: !countOnly && count > kvs.length });
   }
 
-  /** Do all conditions hold now? */
+  /** Whether all comparisons succeed. */
   holds(compare: readonly Compare[]): boolean {
     for (const c of compare) if (!this.#compareHolds(c)) return false;
     return true;
   }
 
   /**
-   * Runs a transaction: `success` when all conditions hold, else `failure`. All or nothing: a range at a
-   * revision that is gone fails it before anything is written.
+   * Atomically runs `success` if all comparisons succeed, otherwise `failure`. A range at a compacted revision fails
+   * the transaction before any write.
    */
   txn(body: TxnBody): Result<TxnOutcome, EtcdError> {
     const succeeded = this.holds(body.compare);
@@ -114,7 +113,7 @@ export class Store {
     return ok({ succeeded, responses, events: events.length > 0 ? events : NO_EVENTS });
   }
 
-  /** Deletes single keys in one transaction, those that are there (a lease's end). */
+  /** Deletes a revoked lease's keys in one transaction, skipping missing ones. */
   deleteKeys(keys: readonly string[]): readonly WatchEvent[] {
     const next = this.#revision + 1;
     const events: WatchEvent[] = [];
@@ -126,7 +125,7 @@ export class Store {
     return events.length > 0 ? events : NO_EVENTS;
   }
 
-  /** The changes of a range from `startRevision` on, oldest first. Fails where history is gone. */
+  /** Returns a range's changes from `startRevision`, oldest first. Fails if that revision is compacted. */
   changesSince(range: KeyRange, startRevision: number): Result<WatchEvent[], EtcdError> {
     if (startRevision < this.#compactRevision) {
       return err({ ...ERR_COMPACTED, compactRevision: this.#compactRevision });
@@ -143,7 +142,7 @@ export class Store {
     return ok(events);
   }
 
-  /** Forgets versions that were superseded at `revision`, and the history before it. */
+  /** Discards the versions superseded at `revision`, and earlier history. */
   compact(revision: number): Result<void, EtcdError> {
     if (revision <= this.#compactRevision) return err(ERR_COMPACTED);
     if (revision > this.#revision) return err(ERR_FUTURE_REVISION);
@@ -296,7 +295,7 @@ export class Store {
     }
   }
 
-  /** The first place in the history whose revision is not below `revision`. */
+  /** The first history index at or after `revision`. */
   #historyFrom(revision: number): number {
     let low = 0;
     let high = this.#history.length;

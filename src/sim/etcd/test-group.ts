@@ -65,7 +65,7 @@ export class TestGroup extends TimedHarness {
       .filter((v): v is EtcdView => v instanceof EtcdView);
   }
 
-  /** Lets time pass until there is a leader; its id. */
+  /** Runs until a leader is elected, and returns its ID. */
   elect(): number {
     const leader = () =>
       this.views().find((v) => v.role === "leader" && this.followers(v.term) * 2 > this.hosts.length);
@@ -81,7 +81,7 @@ export class TestGroup extends TimedHarness {
     return new EtcdClient(this.client, this.host(id).ip, { identity: MEMBER_CERTIFICATE });
   }
 
-  /** Runs a task in the client's process; `value` is there once it ended. */
+  /** Starts a task in the client process. `value` is set on completion. */
   start<T>(task: Task<T>): { value: T | undefined } {
     const out: { value: T | undefined } = { value: undefined };
     this.kernel.external(() => {
@@ -95,20 +95,20 @@ export class TestGroup extends TimedHarness {
     return out;
   }
 
-  /** Runs a task to its end. */
+  /** Runs a task to completion. */
   do<T>(task: Task<T>, limit: Micros = 30 * SECOND): T {
     const out = this.start(task);
     this.until(() => out.value !== undefined, limit);
     return out.value as T;
   }
 
-  /** Puts a key through a member; its revision, or the error's text. */
+  /** Puts a key through a member. Returns the revision or the error message. */
   put(via: number, key: string, value: unknown): number | string {
     const result = this.do(putTask(this.connect(via), key, value));
     return result;
   }
 
-  /** Cuts one member off from the other members, both ways; clients still reach it. */
+  /** Partitions a member from its peers. Clients can still reach it. */
   isolate(id: number, cut = true): void {
     for (const other of this.hosts) {
       if (other.name === `m${id}`) continue;

@@ -3,10 +3,10 @@ import type { EtcdMember } from "./member";
 import type { KeyValue, MemberInfo, WatchEvent } from "./records";
 import { prefixRange } from "./records";
 
-/** How a member looks in the protocol; a learner is a follower without a vote. */
+/** A member's Raft role. A learner is a non-voting follower. */
 export type EtcdRole = "leader" | "follower" | "candidate" | "pre-candidate" | "learner";
 
-/** What an etcd process shows of itself to read models (`process.view`). No component may look. */
+/** etcd state exposed to read models (`process.view`). Simulated components must not use it. */
 export class EtcdView {
   readonly kind = "etcd";
   readonly #member: EtcdMember;
@@ -19,12 +19,12 @@ export class EtcdView {
     return this.#member.id;
   }
 
-  /** Its process has ended, and its data was taken away: what it had is no more. */
+  /** True if the process has exited and its data directory was removed. */
   get lost(): boolean {
     return !this.#member.process.alive && !this.#member.dataInPlace;
   }
 
-  /** Has another member of the same machine the same data? */
+  /** Whether another member on the same machine uses the same data. */
   sharesData(other: EtcdView): boolean {
     return this.#member.dataIdentity === other.#member.dataIdentity;
   }
@@ -42,7 +42,7 @@ export class EtcdView {
     return this.#member.state.memberList();
   }
 
-  /** Ids of the members that have a vote. */
+  /** The IDs of the voting members. */
   get voters(): readonly number[] {
     return this.#member.raft.membership.voters;
   }
@@ -70,7 +70,7 @@ export class EtcdView {
     return this.#member.raft.log.applied;
   }
 
-  /** How long a write takes now, for who writes by way of this member. */
+  /** The current latency of writes through this member. */
   get writeTime(): Micros {
     return this.#member.writeTime;
   }
@@ -84,7 +84,7 @@ export class EtcdView {
     return this.#member.watches.size;
   }
 
-  /** Keys that are there now. */
+  /** The current number of keys. */
   get keys(): number {
     return this.#member.state.store.size;
   }
@@ -99,7 +99,7 @@ export class EtcdView {
     return out;
   }
 
-  /** All keys with a prefix, in order, as this member has them now. */
+  /** Returns the keys with a prefix from this member's local state, sorted. */
   list(prefix: string): readonly KeyValue[] {
     const result = this.#member.state.store.range(prefixRange(prefix));
     return result.ok ? result.value.kvs : [];

@@ -10,9 +10,8 @@ export interface WalIdentity {
   readonly cluster: number;
 }
 
-/** One record of the write-ahead log. Entries replace what the log held from the first of them on. */
+/** A WAL record. Its entries overwrite the log from their first index. */
 interface WalRecord {
-  /** Whose log this is. */
   readonly identity: WalIdentity;
   readonly hardState: HardState | undefined;
   readonly entries: readonly Entry[];
@@ -32,16 +31,16 @@ export const dataFiles = (dataDir: string): { readonly wal: string; readonly sna
 });
 
 /**
- * A member's disk: the write-ahead log and the newest snapshot. Nothing counts before the next `sync` settled.
- * Models etcd: server/storage/wal, server/etcdserver/api/snap.
+ * A member's write-ahead log and latest snapshot. Writes are durable only after the next `sync` completes. Models etcd:
+ * server/storage/wal, server/etcdserver/api/snap.
  */
 export class Wal {
   readonly #disk: Disk;
   readonly #names: { readonly wal: string; readonly snapshot: string };
-  /** Open for as long as the member runs, wherever its name goes. */
+  /** Stays open while the member runs, even if the file is moved or deleted. */
   readonly #log: LogFile;
   #identity: WalIdentity;
-  /** For each record the index of the last entry up to there: what may be dropped from the head. */
+  /** The last entry index as of each record, used for trimming. */
   #ends: number[] = [];
   #hardState: HardState | undefined;
 
@@ -53,17 +52,17 @@ export class Wal {
     this.#identity = (this.#log.records.at(-1) as WalRecord | undefined)?.identity ?? identity;
   }
 
-  /** Whose log it is. */
+  /** The member and cluster IDs in the log. */
   get owner(): WalIdentity {
     return this.#identity;
   }
 
-  /** The member has learned which cluster it has joined. */
+  /** Records the ID of the cluster that the member joined. */
   joined(cluster: number): void {
     this.#identity = { ...this.#identity, cluster };
   }
 
-  /** Was there a member on this disk before? */
+  /** Whether the disk already contains a WAL. */
   get exists(): boolean {
     return this.#log.records.length > 0;
   }
@@ -73,12 +72,12 @@ export class Wal {
     return this.#log;
   }
 
-  /** Does the data still lie where this member keeps it? */
+  /** Whether the data is still in the configured directory. */
   get inPlace(): boolean {
     return this.#disk.log(this.#names.wal) === this.#log;
   }
 
-  /** Writes the beginning of a new group's log. A snapshot without a log is of no use any more. */
+  /** Writes a new cluster's initial log, and deletes any orphaned snapshot. */
   bootstrap(entries: readonly Entry[], commit: number = entries.length): void {
     this.#disk.unlink(this.#names.snapshot);
     this.#append({ term: 1, vote: 0, commit }, entries, false);
@@ -89,12 +88,12 @@ export class Wal {
     return appliedIndexes.get(this.#log) ?? 0;
   }
 
-  /** Writes the entries that remove members without a vote. */
+  /** Appends entries that forcibly remove members. */
   expel(hardState: HardState, entries: readonly Entry[]): void {
     this.#append(hardState, entries, false);
   }
 
-  /** Reads everything back after a start. */
+  /** Recovers the persisted state at startup. */
   recover(): Restored {
     const snapshot = this.#disk.read(this.#names.snapshot) as Snapshot | undefined;
     if (snapshot !== undefined && !("membership" in Object(snapshot)))
@@ -124,7 +123,7 @@ export class Wal {
     if (applied !== undefined && applied > this.appliedIndex) appliedIndexes.set(this.#log, applied);
     if (ready.snapshot !== undefined) this.#disk.write(this.#names.snapshot, ready.snapshot);
     const reset = ready.snapshot !== undefined;
-    // A commit index alone is not worth a record: it is learned again from the leader.
+    // Skip commit-only updates: the commit index can be relearned from the leader.
     if (ready.hardState !== undefined && !ready.sync) this.#hardState = ready.hardState;
     if (!ready.sync || (ready.hardState === undefined && ready.entries.length === 0 && !reset)) return;
     // A membership change is stored with the commit index, which covers the previous change.
@@ -135,7 +134,7 @@ export class Wal {
   /** Writes a snapshot of this member's own state. */
   writeSnapshot(snapshot: Snapshot): void {
     this.#disk.write(this.#names.snapshot, snapshot);
-    // So that dropping the head never drops the last word on term and vote.
+    // Rewrite the hard state, so that trimming never drops the latest term and vote.
     this.#append(this.#hardState, NO_ENTRIES, false);
   }
 
@@ -152,7 +151,7 @@ export class Wal {
     return this.#disk.fsync();
   }
 
-  /** Records in the log now. */
+  /** The number of records in the log. */
   get length(): number {
     return this.#ends.length;
   }

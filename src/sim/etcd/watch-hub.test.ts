@@ -28,7 +28,7 @@ function change(key: string, revision: number): WatchEvent {
   return { type: "put", kv, prevKv: undefined };
 }
 
-it("tells each watch what a look at every watch would, while watches come and go", () => {
+it("dispatches the same events as a linear scan, while watches are added and removed", () => {
   const kernel = new Kernel({ seed: 1 });
   const rng = new Rng(1, "watches");
   const hub = new WatchHub();

@@ -8,7 +8,7 @@ import type { Store } from "./store";
 interface Watcher {
   readonly group: Group;
   readonly exchange: Exchange;
-  /** Changes before this revision are of no interest. */
+  /** The first revision to send. */
   readonly from: number;
   readonly requireLeader: boolean;
 }
@@ -22,25 +22,24 @@ interface Group {
 
 /** Up to this many groups are scanned linearly. */
 const LINEAR_SCAN_LIMIT = 4;
-/** Directories that are remembered; beyond, the memory starts anew. */
+/** The directory cache is cleared above this size. */
 const DIRECTORIES = 8192;
 
 /**
- * The watches of one member. Which watches a key concerns is remembered by the key's directory (all up to the
- * last slash), so that a change costs a look-up and the watches that want it, not all watches there are.
- * Models etcd: mvcc/watchable_store.go, watcher_group.go.
+ * A member's watches. Candidate watches are cached by key directory (up to the last slash), so that dispatching a
+ * change does not scan every watch. Models etcd: mvcc/watchable_store.go, watcher_group.go.
  */
 export class WatchHub {
   readonly #groups = new Map<string, Group>();
   readonly #byDirectory = new Map<string, readonly Group[]>();
   #size = 0;
 
-  /** Watches that are open. */
+  /** The number of open watches. */
   get size(): number {
     return this.#size;
   }
 
-  /** Adds a watch; it ends when its client goes. Earlier changes are the caller's to send. */
+  /** Adds a watch until its client disconnects. The caller must send any past events. */
   add(exchange: Exchange, range: KeyRange, from: number, requireLeader: boolean): void {
     const id = `${range.key}\n${range.end}`;
     let group = this.#groups.get(id);
@@ -55,7 +54,7 @@ export class WatchHub {
     exchange.closed.addWaiter({ settled: () => this.#remove(watcher) });
   }
 
-  /** Sends the changes of one revision to whom they concern. */
+  /** Sends one revision's events to the matching watches. */
   dispatch(revision: number, events: readonly WatchEvent[]): void {
     if (this.#size === 0) return;
     if (events.length === 1) {
@@ -111,7 +110,7 @@ export class WatchHub {
     }
   }
 
-  /** The groups that may want keys of this key's directory. */
+  /** The groups whose range may overlap this key's directory. */
   #concerned(key: string): Iterable<Group> {
     if (this.#groups.size <= LINEAR_SCAN_LIMIT) return this.#groups.values();
     const directory = key.slice(0, key.lastIndexOf("/") + 1);
@@ -142,7 +141,7 @@ export class WatchHub {
   }
 }
 
-/** Can a range hold a key of this directory? */
+/** Whether a range may overlap a directory. */
 function mayHold(range: KeyRange, directory: string): boolean {
   const directoryEnd = prefixEnd(directory);
   const startsBefore = directoryEnd === NO_END || range.key < directoryEnd;

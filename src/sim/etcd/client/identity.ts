@@ -9,7 +9,7 @@ export interface EtcdCertificate {
   readonly commonName: string;
 }
 
-/** kube-apiserver's certificate, and that of a member. */
+/** The client certificates of kube-apiserver and of a member. */
 export const APISERVER_CERTIFICATE: EtcdCertificate = {
   authority: "etcd-ca",
   commonName: "kube-apiserver-etcd-client",
@@ -20,7 +20,7 @@ export function isEtcdCertificate(identity: unknown): boolean {
   return (identity as Partial<EtcdCertificate> | undefined)?.authority === "etcd-ca";
 }
 
-/** What a client learns whose certificate a member does not take, or who has none. */
+/** The error for a missing or untrusted client certificate. */
 export const ERR_CERTIFICATE: EtcdError = {
   code: "Unavailable",
   message: 'connection error: desc = "error reading server preface: remote error: tls: certificate required"',

@@ -8,7 +8,7 @@ import type { MemberInfo } from "../records";
 const DEFAULT_TOKEN = "etcd-cluster";
 const URL = /^https?:\/\/(localhost|\d+\.\d+\.\d+\.\d+):\d+$/;
 
-/** A cluster to be. */
+/** The bootstrap configuration of a new cluster. */
 export interface InitialCluster {
   /** The cluster ID. Members ignore those of other clusters. */
   readonly id: number;
@@ -16,9 +16,8 @@ export interface InitialCluster {
 }
 
 /**
- * The founders, by `NAME=URL,…`. Their ids are 1, 2, … in order of their names; real ones are hashes over URLs and
- * token, as the cluster's id is here too.
- * Models etcd: server/etcdserver/api/membership/cluster.go (NewClusterFromURLsMap, genID).
+ * Parses `NAME=URL,…`. Member IDs are 1, 2, … in name order. Real etcd hashes the URLs and token, which is done here
+ * only for the cluster ID. Models etcd: server/etcdserver/api/membership/cluster.go (NewClusterFromURLsMap, genID).
  */
 export function parseInitialCluster(text: string, token = DEFAULT_TOKEN): Result<InitialCluster, string> {
   const found = new Map<string, string>();
