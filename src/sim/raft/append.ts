@@ -23,7 +23,7 @@ export function handleAppend(r: Raft, m: Message): void {
     sendWhenDurable(r, response);
     return;
   }
-  // Whole terms are skipped: nothing of a later term than the leader's at that place can agree with it.
+  // Skip whole terms: entries with a higher term than the leader's at that index cannot match.
   response.reject = true;
   response.index = m.index;
   response.hint = log.findConflictByTerm(Math.min(m.index, log.lastIndex), m.logTerm);
@@ -47,7 +47,7 @@ export function handleSnapshot(r: Raft, m: Message): void {
   sendWhenDurable(r, response);
 }
 
-/** False when the snapshot brings nothing that the log does not have. */
+/** Returns false if the log already covers the snapshot. */
 function restore(r: Raft, snapshot: Snapshot): boolean {
   if (snapshot.index <= r.log.committed) return false;
   if (r.log.matches(snapshot.index, snapshot.term)) {
@@ -58,7 +58,7 @@ function restore(r: Raft, snapshot: Snapshot): boolean {
   return true;
 }
 
-/** An acknowledgement counts towards a majority: it must not come before the entries are on disk. */
+/** Acknowledgments count toward the quorum, so they must wait until the entries are durable. */
 function sendWhenDurable(r: Raft, response: Message): void {
   if (r.isDurable(response.index) && r.incomingSnapshot === undefined) r.send(response);
   else r.sendAfterSync(response);

@@ -10,9 +10,9 @@ export interface RaftConfig {
   readonly preVote: boolean;
   /** A leader without an active quorum steps down, and a follower with an active leader grants no votes. */
   readonly checkQuorum: boolean;
-  /** Entries in one append at most. */
+  /** The maximum number of entries per append. */
   readonly maxAppendEntries: number;
-  /** Appends to one follower that may be unanswered. */
+  /** The maximum number of in-flight appends per follower. */
   readonly maxInflight: number;
   readonly random: RandomSource;
 }
@@ -27,12 +27,12 @@ export const DEFAULT_RAFT_CONFIG = {
   maxInflight: 512,
 } as const;
 
-/** What a member finds on its disk when it starts. For a new group's founder: `bootstrapEntries`, commit = all. */
+/** The state recovered from disk at startup. A founding member has `bootstrapEntries`, all committed. */
 export interface Restored {
   readonly hardState: HardState | undefined;
   readonly snapshot: Snapshot | undefined;
   readonly entries: readonly Entry[];
 }
 
-/** Why a proposal was not taken. Taken is not yet committed: it may still get lost. */
+/** Whether a proposal was accepted, or why it was dropped. An accepted proposal may still fail to commit. */
 export type ProposeResult = "accepted" | "no-leader" | "transferring" | "removed" | "conf-change-pending";

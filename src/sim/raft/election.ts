@@ -21,11 +21,11 @@ export function campaign(r: Raft, kind: CampaignKind): void {
       m.term = r.term + 1;
       r.send(m);
     } else {
-      // Nobody may learn of our new term before our disk has: we could campaign twice in it, with two logs.
+      // Persist the new term first. Otherwise, after a crash, we could campaign twice in one term with different logs.
       r.sendAfterSync(m);
     }
   }
-  // A real vote for oneself counts when it is on disk (see `persisted`); a pre-vote promises nothing.
+  // A self-vote counts only once durable (see `persisted`). A pre-vote needs no persistence.
   if (isPreVote) recordVote(r, r.id, true);
 }
 
@@ -46,7 +46,7 @@ export function recordVote(r: Raft, from: NodeId, granted: boolean): void {
 }
 
 /**
- * Gives or refuses a vote (§5.2, §5.4.1). At most one real vote a term; it is sent when it is on disk.
+ * Grants or rejects a vote (§5.2, §5.4.1). At most one vote is granted per term, and it is persisted before being sent.
  * Models etcd-io/raft: raft.go (Step, MsgVote and MsgPreVote).
  */
 export function handleVoteRequest(r: Raft, m: Message): void {
@@ -66,7 +66,7 @@ export function handleVoteRequest(r: Raft, m: Message): void {
   }
 }
 
-/** A (pre-)candidate's rules. */
+/** Handles a message as a candidate or pre-candidate. */
 export function stepCandidate(r: Raft, m: Message): void {
   switch (m.type) {
     case "MsgApp":

@@ -5,7 +5,7 @@ import { TestCluster } from "./test-cluster";
 const all = (cluster: TestCluster) => [...cluster.members.values()];
 
 describe("pre-vote and check-quorum", () => {
-  it("a member that was cut off does not disturb the group when it comes back", () => {
+  it("an isolated member does not disrupt the cluster when it rejoins", () => {
     const cluster = new TestCluster({ members: 3 });
     const leader = cluster.elect();
     const term = leader.raft.term;
@@ -19,7 +19,7 @@ describe("pre-vote and check-quorum", () => {
     expect(cluster.raft(other).lead).toBe(leader.id);
   });
 
-  it("without pre-vote the same member does raise the term (so the test above can fail)", () => {
+  it("without pre-vote, an isolated member increases its term", () => {
     const cluster = new TestCluster({ members: 3, config: { preVote: false } });
     const other = cluster.elect().id === 3 ? 2 : 3;
     cluster.isolate(other);
@@ -36,7 +36,7 @@ describe("pre-vote and check-quorum", () => {
     expect(cluster.leader()?.id).not.toBe(leader.id);
   });
 
-  it("one that cannot hear the leader, but be heard, wins no votes from those that do", () => {
+  it("a member that cannot receive from the leader wins no votes from those that can", () => {
     const cluster = new TestCluster({ members: 3 });
     const leader = cluster.elect();
     const term = leader.raft.term;
@@ -48,7 +48,7 @@ describe("pre-vote and check-quorum", () => {
 });
 
 describe("linearizable reads", () => {
-  it("a follower's read waits for what was committed before it", () => {
+  it("a follower read waits for previously committed entries", () => {
     const cluster = new TestCluster({ members: 3, maxDelay: 5 });
     const leader = cluster.elect();
     const reader = leader.id === 3 ? 2 : 3;
@@ -62,7 +62,7 @@ describe("linearizable reads", () => {
     expect(cluster.member(reader).reads[0]?.index).toBeGreaterThanOrEqual(committed);
   });
 
-  it("a leader that has been superseded, and does not know it, confirms no read", () => {
+  it("a stale leader confirms no reads", () => {
     const cluster = new TestCluster({ members: 3 });
     const old = cluster.elect();
     cluster.run(50);
@@ -90,7 +90,7 @@ describe("linearizable reads", () => {
     expect(next.raft.log.term(read?.index ?? 0)).toBe(next.raft.term);
   });
 
-  it("shares one heartbeat round between reads that come together", () => {
+  it("batches concurrent reads into one heartbeat round", () => {
     const cluster = new TestCluster({ members: 3 });
     cluster.electMember(1);
     cluster.keepDelivered = true;
@@ -101,7 +101,7 @@ describe("linearizable reads", () => {
     expect(cluster.delivered.filter((m) => m.type === "MsgHeartbeat")).toHaveLength(2);
   });
 
-  it("a group of one answers at once", () => {
+  it("a single-member cluster responds immediately", () => {
     const cluster = new TestCluster({ members: 1 });
     cluster.electMember(1);
     cluster.readIndex(1, 9);
@@ -115,7 +115,7 @@ describe("linearizable reads", () => {
       cluster.elect();
       const floor = new Map<number, number>();
       for (let i = 1; i <= 200; i++) {
-        // Everything that anybody applied before the read began was acknowledged, for all we know.
+        // Assume that every entry applied before the read started was acknowledged.
         floor.set(i, Math.max(...all(cluster).map((m) => m.raft.log.applied)));
         cluster.readIndex(1 + (i % 3), i);
         cluster.propose(1 + ((i + 1) % 3), i);
@@ -131,7 +131,7 @@ describe("linearizable reads", () => {
 });
 
 describe("leadership transfer", () => {
-  it.each([1, 2])("moves at once, also when asked by way of member %i", (via) => {
+  it.each([1, 2])("completes immediately when requested through member %i", (via) => {
     const cluster = new TestCluster({ members: 3 });
     cluster.electMember(1);
     cluster.raft(via).transferLeadership(3);
@@ -140,7 +140,7 @@ describe("leadership transfer", () => {
     expect([cluster.leader()?.id, cluster.raft(1).lead]).toEqual([3, 3]);
   });
 
-  it("takes no proposals meanwhile, and gives up after an election timeout", () => {
+  it("drops proposals while in progress, and aborts after an election timeout", () => {
     const cluster = new TestCluster({ members: 3 });
     const leader = cluster.electMember(1);
     cluster.isolate(3);
@@ -151,7 +151,7 @@ describe("leadership transfer", () => {
     expect(cluster.propose(1, "y")).toBe("accepted");
   });
 
-  it("not to a learner", () => {
+  it("ignores a transfer to a learner", () => {
     const cluster = new TestCluster({ members: 1 });
     cluster.electMember(1);
     cluster.start(2);
@@ -163,7 +163,7 @@ describe("leadership transfer", () => {
 });
 
 describe("membership", () => {
-  it("a learner gets the log but has no vote; promoted, it counts", () => {
+  it("a learner replicates the log, but votes only after promotion", () => {
     const cluster = new TestCluster({ members: 1 });
     cluster.electMember(1);
     cluster.propose(1, "before");
@@ -186,7 +186,7 @@ describe("membership", () => {
     expect(cluster.member(1).applied).not.toContain("both needed");
   });
 
-  it("takes one change at a time", () => {
+  it("allows only one pending change", () => {
     const cluster = new TestCluster({ members: 3 });
     cluster.electMember(1);
     expect(cluster.proposeConf(1, { type: "add-learner", id: 8 })).toBe("accepted");
@@ -195,7 +195,7 @@ describe("membership", () => {
     expect(cluster.proposeConf(1, { type: "add-learner", id: 9 })).toBe("accepted");
   });
 
-  it("a leader that is removed steps down once that is committed, and the rest goes on", () => {
+  it("a removed leader steps down on commit, and the remaining members continue", () => {
     const cluster = new TestCluster({ members: 3 });
     cluster.electMember(1);
     cluster.proposeConf(1, { type: "remove", id: 1 });
@@ -216,7 +216,7 @@ describe("membership", () => {
 });
 
 describe("snapshots", () => {
-  it("bring a follower back that missed more than the log still has", () => {
+  it("catch up a follower that needs compacted entries", () => {
     const cluster = new TestCluster({ members: 3, snapshotEvery: 10, snapshotKeep: 2 });
     cluster.electMember(1);
     cluster.crash(3);
@@ -233,7 +233,7 @@ describe("snapshots", () => {
     expect(cluster.member(3).applied.at(-1)).toBe("after");
   });
 
-  it("survive a restart: log, membership and content come back from disk", () => {
+  it("restore the log, membership and state after a restart", () => {
     const cluster = new TestCluster({ members: 3, snapshotEvery: 10, snapshotKeep: 2 });
     cluster.electMember(1);
     for (let i = 0; i < 25; i++) cluster.propose(1, i);
@@ -246,7 +246,7 @@ describe("snapshots", () => {
     expect(cluster.member(2).raft.membership.voters).toEqual([1, 2, 3]);
   });
 
-  it("are sent again when one got lost", () => {
+  it("are resent if lost", () => {
     const cluster = new TestCluster({ members: 3, snapshotEvery: 10, snapshotKeep: 0 });
     cluster.electMember(1);
     cluster.crash(3);
@@ -261,7 +261,7 @@ describe("snapshots", () => {
 });
 
 describe("tags", () => {
-  it("cause and quiet travel with an entry, also when a follower passes it on", () => {
+  it("entries keep their cause and quiet tags, even when forwarded by a follower", () => {
     const cluster = new TestCluster({ members: 3 });
     cluster.electMember(1);
     cluster.keepDelivered = true;

@@ -4,7 +4,7 @@ import type { Raft } from "./raft";
 import type { Message } from "./types";
 import { NONE } from "./types";
 
-/** A follower's rules. Models etcd-io/raft: raft.go (stepFollower). */
+/** Handles a message as a follower. Models etcd-io/raft: raft.go (stepFollower). */
 export function stepFollower(r: Raft, m: Message): void {
   switch (m.type) {
     case "MsgApp":
@@ -22,7 +22,7 @@ export function stepFollower(r: Raft, m: Message): void {
     case "MsgProp":
     case "MsgReadIndex":
     case "MsgTransferLeader":
-      // Whoever sent this took us for the leader. Pass it on once; never back to where it came from.
+      // Forward to the leader, but never back to the sender.
       if (r.lead !== NONE && r.lead !== m.from)
         r.send(Object.assign(r.message(m.type, NONE), m, { to: r.lead }));
       break;
@@ -30,7 +30,7 @@ export function stepFollower(r: Raft, m: Message): void {
       r.addReadState(m.index, m.context);
       break;
     case "MsgTimeoutNow":
-      // The leader wants us to take over: no pre-vote, and voters ignore their lease.
+      // A leadership transfer skips pre-vote, and voters ignore the leader lease.
       if (r.promotable) campaign(r, "transfer");
       break;
     default:

@@ -8,13 +8,13 @@ import type { Raft } from "./raft";
 import type { ConfChange, Message, NodeId, Proposal } from "./types";
 import { NO_ENTRIES, NONE } from "./types";
 
-/** Ticks, in election timeouts, after which a snapshot that nobody acknowledged counts as lost. */
+/** The number of election timeouts after which an unacknowledged snapshot is considered lost. */
 const SNAPSHOT_TIMEOUT = 5;
 
 /** Scratch for `reachedByMajority`: commits are counted thousands of times a second. */
 const scratch: number[] = [];
 
-/** A leader's clock: heartbeats, the quorum check, the end of a transfer that does not come off. */
+/** Sends heartbeats, checks the quorum, and aborts a timed-out leadership transfer. */
 export function tickLeader(r: Raft): void {
   const { config } = r;
   r.electionElapsed++;
@@ -34,7 +34,7 @@ export function tickLeader(r: Raft): void {
   }
 }
 
-/** A leader's rules. Models etcd-io/raft: raft.go (stepLeader). */
+/** Handles a message as the leader. Models etcd-io/raft: raft.go (stepLeader). */
 export function stepLeader(r: Raft, m: Message): void {
   switch (m.type) {
     case "MsgProp":
@@ -50,7 +50,7 @@ export function stepLeader(r: Raft, m: Message): void {
       break;
   }
   const p = r.progressOf(m.from);
-  // Somebody who was removed, or is not in our configuration yet.
+  // The sender was removed, or is not in our configuration yet.
   if (p === undefined) return;
   if (m.type === "MsgAppResp") {
     p.recentActive = true;
@@ -62,7 +62,7 @@ export function stepLeader(r: Raft, m: Message): void {
   }
 }
 
-/** Takes proposals of this member's own host. All or none. */
+/** Accepts or rejects a batch of local proposals atomically. */
 export function handleProposals(r: Raft, proposals: readonly Proposal[]): ProposeResult {
   if (r.progressOf(r.id) === undefined) return "removed";
   if (r.transferee !== NONE) return "transferring";
@@ -83,7 +83,7 @@ function handleForwarded(r: Raft, m: Message): void {
   r.appendAsLeader(proposals);
 }
 
-/** One configuration change at a time: two majorities of neighbouring configurations must overlap. */
+/** Allows one configuration change at a time, so that the quorums of consecutive configurations overlap. */
 function mayPropose(r: Raft, proposal: Proposal): boolean {
   if (proposal.kind !== "conf") return true;
   if (r.pendingConfIndex > r.log.applied) return false;
@@ -98,7 +98,7 @@ function noteConfChanges(r: Raft, proposals: readonly Proposal[]): void {
   }
 }
 
-/** Moves the commit index to what a majority holds, if that is of our own term (§5.4.2). */
+/** Advances the commit index to the quorum's match index, if that entry is from the current term (§5.4.2). */
 export function maybeCommit(r: Raft): boolean {
   scratch.length = 0;
   for (const p of r.progress) if (!p.isLearner) scratch.push(p.match);
@@ -115,7 +115,7 @@ export function maybeCommit(r: Raft): boolean {
   return true;
 }
 
-/** Sends what is due: appends to followers that may get one, and the heartbeat round of waiting reads. */
+/** Sends pending appends to unpaused followers, and a heartbeat round for pending reads. */
 export function flushAppends(r: Raft): void {
   if (r.readQueue.due) broadcastHeartbeat(r, r.readQueue.quiet);
   // Fast path: this runs after every message, and an append is rarely due.
@@ -167,7 +167,7 @@ function isQuietAppend(r: Raft, p: Progress, m: Message): boolean {
 }
 
 function sendSnapshot(r: Raft, p: Progress): void {
-  // Not to somebody who seems to be gone: it would be sent in vain, and it is large.
+  // Snapshots are large, so skip inactive followers.
   if (!p.recentActive) return;
   const { snapshot } = r.log;
   assert(snapshot !== undefined, "the log was compacted without a snapshot");
@@ -179,7 +179,7 @@ function sendSnapshot(r: Raft, p: Progress): void {
 
 function handleRefusal(r: Raft, p: Progress, m: Message): void {
   let hint = m.hint;
-  // Skip from our side too: no entry of ours of a later term than the follower's can agree with its log.
+  // Also skip our own entries with a higher term than the follower's, which cannot match.
   if (m.logTerm > 0) hint = r.log.findConflictByTerm(m.hint, m.logTerm);
   if (!p.maybeDecrement(m.index, hint)) return;
   if (p.state === "replicate") p.becomeProbe();
@@ -193,7 +193,7 @@ function handleAcknowledgement(r: Raft, p: Progress, m: Message): void {
   if (p.state === "probe") {
     p.becomeReplicate();
   } else if (p.state === "snapshot") {
-    // It has the snapshot, or got by other ways to where our log can take over.
+    // The follower can now be caught up from the log, whether or not it received the snapshot.
     if (p.match + 1 >= r.log.firstIndex) p.becomeReplicate();
   } else {
     p.acknowledged(m.index);
@@ -214,7 +214,7 @@ function handleHeartbeatResponse(r: Raft, p: Progress, m: Message): void {
   }
   if (p.match < r.log.lastIndex || p.state === "probe") {
     p.appendDue = true;
-    // If an append got lost, only the next one's refusal shows it.
+    // A lost append is detected only when the next one is rejected.
     p.forceAppend = true;
   }
   if (m.context > p.readRound) {
@@ -228,7 +228,7 @@ function broadcastHeartbeat(r: Raft, quiet: boolean): void {
   for (const p of r.progress) {
     if (p.id === r.id) continue;
     const m = r.message("MsgHeartbeat", p.id);
-    // Not beyond what it is known to have: a follower must not commit what it may have to cut off.
+    // Cap at the match index: a follower must not commit entries that may be truncated.
     m.commit = Math.min(p.match, r.log.committed);
     m.context = r.readQueue.round;
     m.quiet = quiet;
@@ -236,7 +236,7 @@ function broadcastHeartbeat(r: Raft, quiet: boolean): void {
   }
 }
 
-/** A read is linearizable at our commit index if we were still leader after it came (§8). */
+/** A read is linearizable at the commit index if leadership is confirmed after it arrives (§8). */
 function handleReadIndex(r: Raft, m: Message): void {
   const { log } = r;
   if (log.term(log.committed) !== r.term) {
@@ -277,7 +277,7 @@ function handleTransfer(r: Raft, to: NodeId): void {
   const p = r.progressOf(to);
   if (to === r.id || p === undefined || p.isLearner || r.transferee === to) return;
   r.transferee = to;
-  // It has an election timeout's time from now.
+  // The transfer must finish within one election timeout.
   r.electionElapsed = 0;
   if (p.match === r.log.lastIndex) {
     r.send(r.message("MsgTimeoutNow", to));

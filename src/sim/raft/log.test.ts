@@ -26,19 +26,19 @@ const snapshotAt = (index: number, term: number): Snapshot => ({
 
 describe("maybeAppend", () => {
   it.each<[string, number, number, Entry[], number | undefined, number[]]>([
-    ["refuses another term before", 3, 2, [], undefined, [1, 2, 3]],
-    ["refuses a gap", 4, 3, [], undefined, [1, 2, 3]],
-    ["takes what follows", 3, 3, [entry(4, 4)], 4, [1, 2, 3, 4]],
-    ["keeps what it has", 1, 1, [entry(2, 2)], 2, [1, 2, 3]],
-    ["cuts from the first difference", 1, 1, [entry(2, 4)], 2, [1, 4]],
-    ["takes the new part only", 1, 1, [entry(2, 2), entry(3, 4), entry(4, 4)], 4, [1, 2, 4, 4]],
+    ["rejects a mismatched previous term", 3, 2, [], undefined, [1, 2, 3]],
+    ["rejects a gap", 4, 3, [], undefined, [1, 2, 3]],
+    ["appends new entries", 3, 3, [entry(4, 4)], 4, [1, 2, 3, 4]],
+    ["keeps matching entries", 1, 1, [entry(2, 2)], 2, [1, 2, 3]],
+    ["truncates at the first conflict", 1, 1, [entry(2, 4)], 2, [1, 4]],
+    ["appends only the new suffix", 1, 1, [entry(2, 2), entry(3, 4), entry(4, 4)], 4, [1, 2, 4, 4]],
   ])("%s", (_name, previous, term, entries, last, terms) => {
     const log = logOf(1, 2, 3);
     expect(log.maybeAppend(previous, term, entries)).toBe(last);
     expect(log.slice(1, log.lastIndex).map((e) => e.term)).toEqual(terms);
   });
 
-  it("never cuts off what is committed", () => {
+  it("never truncates committed entries", () => {
     const log = logOf(1, 2, 3);
     log.commitTo(2);
     expect(() => log.maybeAppend(1, 1, [entry(2, 4)])).toThrow("committed");
@@ -50,7 +50,7 @@ it.each([
   [[1, 1, 3], 2, 3, false],
   [[1, 1, 3], 9, 2, false],
   [[1, 1, 3], 3, 4, true],
-])("log %j against an end (%i, term %i)", (terms, index, term, later) => {
+])("compares log %j with last index %i, term %i", (terms, index, term, later) => {
   const log = logOf(...terms);
   expect(log.isUpToDate(index, term)).toBe(later || (term === 3 && index >= 3));
 });
@@ -82,7 +82,7 @@ describe("writes", () => {
     expect(log.applicable).toBe(3);
   });
 
-  it("does not take the write of a replaced entry for the write of its replacement", () => {
+  it("does not mark an entry stable when the write of the entry it replaced completes", () => {
     const log = logOf(1);
     log.append([entry(2, 1), entry(3, 1)]);
     log.takeUnwritten();
@@ -111,9 +111,9 @@ describe("compaction", () => {
 
   it.each<[string, number[], number, number, number]>([
     ["entries around it", [3, 4, 5, 6], 3, 6, UNKNOWN_TERM],
-    ["entries behind it", [5, 6], 5, 6, 1],
+    ["entries after it", [5, 6], 5, 6, 1],
     ["no entries", [], 5, 4, 1],
-    ["a log that it overtook", [2, 3], 5, 4, 1],
+    ["a log that ends before it", [2, 3], 5, 4, 1],
   ])("loads a snapshot at 4 with %s", (_name, indexes, first, last, termBefore) => {
     const log = new RaftLog();
     log.load(

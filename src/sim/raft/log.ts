@@ -6,10 +6,9 @@ import { NO_ENTRIES, RaftPanic } from "./types";
 export const UNKNOWN_TERM = -1;
 
 /**
- * A member's log. Five marks move along it:
- * `offset` (compacted up to here) ≤ `applied` ≤ `committed` ≤ `lastIndex`, and `stable` ≤ `offered` ≤
- * `lastIndex`: entries up to `offered` were handed to the host for writing, those up to `stable` are on disk.
- * Models etcd-io/raft: log.go and log_unstable.go.
+ * A member's log. Invariants: `offset` (last compacted) ≤ `applied` ≤ `committed` ≤ `lastIndex`, and `stable` ≤
+ * `offered` ≤ `lastIndex`. Entries up to `offered` were passed to the host for writing; those up to `stable` are on
+ * disk. Models etcd-io/raft: log.go and log_unstable.go.
  */
 export class RaftLog {
   #entries: Entry[] = [];
@@ -19,9 +18,9 @@ export class RaftLog {
   applied = 0;
   offered = 0;
   stable = 0;
-  /** The newest snapshot, for followers that need what was compacted. */
+  /** The latest snapshot, for followers that need compacted entries. */
   snapshot: Snapshot | undefined;
-  /** Last indexes of the writes under way, oldest first. */
+  /** The last index of each in-flight write, oldest first. */
   readonly #writes: number[] = [];
 
   get firstIndex(): number {
@@ -53,7 +52,7 @@ export class RaftLog {
     return assertDefined(this.#entries[index - this.#offset - 1], () => `the log has no entry ${index}`);
   }
 
-  /** Entries from `from` to `to`, both included. They must be there. */
+  /** Returns the entries in [from, to], which must exist. */
   slice(from: number, to: number): readonly Entry[] {
     if (from > to) return NO_ENTRIES;
     assert(from > this.#offset, () => `entry ${from} was compacted (up to ${this.#offset})`);
@@ -65,13 +64,13 @@ export class RaftLog {
     return this.term(index) === term;
   }
 
-  /** Is a log with this end at least as good as ours? (§5.4.1) */
+  /** Whether a log with this last entry is at least as up to date as ours (§5.4.1). */
   isUpToDate(lastIndex: number, lastTerm: number): boolean {
     const ours = this.lastTerm;
     return lastTerm > ours || (lastTerm === ours && lastIndex >= this.lastIndex);
   }
 
-  /** Puts new entries at the end (leader). */
+  /** Appends new entries on the leader. */
   append(entries: readonly Entry[]): void {
     for (const entry of entries) {
       assert(entry.index === this.lastIndex + 1, () => `entry ${entry.index} after ${this.lastIndex}`);
@@ -80,9 +79,8 @@ export class RaftLog {
   }
 
   /**
-   * Follower: takes over entries that follow `prevIndex`, whose term must be `prevTerm`. Gives the index of
-   * the last of them, or undefined when the logs do not agree there. Only from the first entry that differs is
-   * anything cut off.
+   * Appends the leader's entries after `prevIndex`, truncating from the first conflict. Returns the last new index, or
+   * undefined if the term at `prevIndex` is not `prevTerm`.
    */
   maybeAppend(prevIndex: number, prevTerm: number, entries: readonly Entry[]): number | undefined {
     if (!this.matches(prevIndex, prevTerm)) return undefined;
@@ -97,7 +95,7 @@ export class RaftLog {
     return last;
   }
 
-  /** The largest index up to `index` whose term is at most `term`. Where the log is silent, that index. */
+  /** The largest index up to `index` whose term is at most `term`, or unknown. */
   findConflictByTerm(index: number, term: number): number {
     let i = Math.min(index, this.lastIndex);
     while (i > this.#offset && (this.#entries[i - this.#offset - 1] as Entry).term > term) i--;
@@ -127,7 +125,7 @@ export class RaftLog {
     return entries;
   }
 
-  /** A write of all that was offered began. Each is ended by `writeDone`, in order. */
+  /** Marks the start of a write of all offered entries. `writeDone` completes writes in order. */
   writeStarted(): void {
     this.#writes.push(this.offered);
   }
@@ -142,7 +140,7 @@ export class RaftLog {
     return Math.min(this.committed, this.stable);
   }
 
-  /** Forgets entries up to `index`, which must have been applied and be in the snapshot. */
+  /** Discards entries up to `index`, which must be applied and covered by the snapshot. */
   compact(index: number): void {
     if (index <= this.#offset) return;
     assert(index <= this.applied, () => `compaction to ${index} is beyond applied ${this.applied}`);
@@ -169,7 +167,7 @@ export class RaftLog {
     this.#writes.fill(0);
   }
 
-  /** What was on disk at the last start: snapshot (if any), entries that follow it, and the commit index. */
+  /** Loads the persisted snapshot, entries and commit index at startup. */
   load(snapshot: Snapshot | undefined, entries: readonly Entry[], commit: number): void {
     assert(this.lastIndex === 0, "only an empty log can be loaded");
     if (snapshot !== undefined) {
@@ -178,7 +176,7 @@ export class RaftLog {
     }
     const first = entries[0];
     const last = entries[entries.length - 1];
-    // A snapshot that came from the leader may lie beyond the log that was written before it.
+    // A snapshot from the leader may be ahead of the persisted log.
     if (first !== undefined && last !== undefined && last.index >= this.#offset) {
       // The log on disk may begin before the snapshot: those entries serve slow followers.
       if (first.index > this.#offset + 1)
@@ -204,7 +202,7 @@ export class RaftLog {
     const last = from - 1;
     this.offered = Math.min(this.offered, last);
     this.stable = Math.min(this.stable, last);
-    // What is being written is no longer what counts from here on.
+    // In-flight writes must not mark truncated indexes as stable.
     for (let i = 0; i < this.#writes.length; i++) {
       if ((this.#writes[i] as number) > last) this.#writes[i] = last;
     }

@@ -5,9 +5,8 @@ import { NONE } from "./types";
 export const NO_MEMBERS: Membership = { voters: [], learners: [] };
 
 /**
- * The membership after one single-step change. Adding a voter that is a learner promotes it; adding a
- * learner that is a voter demotes it; removing somebody unknown changes nothing.
- * Models etcd-io/raft: confchange/confchange.go (Simple).
+ * Applies a single-step change. Adding a learner as a voter promotes it, and the reverse demotes it. Removing an
+ * unknown member is a no-op. Models etcd-io/raft: confchange/confchange.go (Simple).
  */
 export function changeMembership(members: Membership, change: ConfChange): Membership {
   assert(change.id !== NONE, "a configuration change needs a member");
@@ -19,7 +18,7 @@ export function changeMembership(members: Membership, change: ConfChange): Membe
   return { voters, learners };
 }
 
-/** Would this change leave the group without a voter? Such a change must not be proposed. */
+/** Whether a change would remove the last voter. Such a change must not be proposed. */
 export function leavesNoVoter(members: Membership, change: ConfChange): boolean {
   if (change.type === "add-voter") return false;
   return members.voters.every((id) => id === change.id);

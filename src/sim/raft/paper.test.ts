@@ -34,7 +34,7 @@ function message(
   return Object.assign(new MessageFields(type, from, 1, term), fields);
 }
 
-/** Everything that the member sends until it rests, its disk being instant. */
+/** Collects outgoing messages until the member is idle, persisting writes immediately. */
 function drain(r: Raft): Message[] {
   const out: Message[] = [];
   while (r.hasReady()) {
@@ -59,7 +59,7 @@ function leader(...terms: number[]): Raft {
 
 const proposal = (data: unknown): Proposal => ({ kind: "normal", data, cause: 0, quiet: false });
 
-it("campaigns at the same tick whether its host ticked or slept", () => {
+it("campaigns at the same tick whether or not ticks were skipped", () => {
   const [ticked, slept] = [member(1, 0), member(1, 0)];
   for (const r of [ticked, slept]) r.step(message("MsgHeartbeat", 2, 1));
   const rest = slept.restingTicks;
@@ -74,7 +74,7 @@ it("campaigns at the same tick whether its host ticked or slept", () => {
 
 describe("§5.1 terms", () => {
   it.each(["follower", "candidate", "leader"] as const)(
-    "a %s that sees a newer term takes it and follows",
+    "a %s that sees a higher term adopts it and becomes a follower",
     (role) => {
       const r = role === "leader" ? leader() : member(1, 0);
       if (role === "candidate") r.campaign();
@@ -99,7 +99,7 @@ describe("§5.2 leader election", () => {
     expect(beats.every((m) => m.quiet)).toBe(true);
   });
 
-  it("a follower that hears nothing raises its term, votes for itself, and asks the others", () => {
+  it("on election timeout, a follower increments its term, votes for itself and requests votes", () => {
     const r = member(1, 0);
     for (let i = 0; i < 20 && r.role === "follower"; i++) r.tick();
     expect([r.role, r.term, r.vote]).toEqual(["candidate", 2, 1]);
@@ -109,14 +109,14 @@ describe("§5.2 leader election", () => {
     ]);
   });
 
-  it("asks for votes only when its own vote is on disk", () => {
+  it("requests votes only after persisting its own vote", () => {
     const r = member(1, 0);
     r.campaign();
     const ready = r.ready();
     expect(ready.messages).toEqual([]);
     expect(ready.hardState).toMatchObject({ term: 2, vote: 1 });
     expect(ready.afterSync.map((m) => m.type)).toEqual(["MsgVote", "MsgVote"]);
-    // A vote from another does not make it leader as long as its own may still be lost.
+    // A peer's vote does not win the election until the self-vote is durable.
     r.step(message("MsgVoteResp", 2, 2));
     expect(r.role).toBe("candidate");
     r.persisted();
@@ -133,7 +133,7 @@ describe("§5.2 leader election", () => {
     expect(drain(r).map((m) => [m.type, !m.reject])).toEqual([["MsgVoteResp", granted]]);
   });
 
-  it("a candidate that hears from the leader of its term follows", () => {
+  it("a candidate becomes a follower on a message from the current term's leader", () => {
     const r = member(1, 0);
     r.campaign();
     r.step(message("MsgHeartbeat", 3, 2));
@@ -150,7 +150,7 @@ describe("§5.2 leader election", () => {
     expect([...seen].sort((a, b) => a - b)).toEqual([10, 11, 12, 13, 14, 15, 16, 17, 18, 19]);
   });
 
-  it("splits few votes: three members almost always elect in the first rounds", () => {
+  it("rarely splits the vote among three members", () => {
     for (let seed = 1; seed <= 30; seed++) {
       const cluster = new TestCluster({ members: 3, seed });
       expect(cluster.until(() => cluster.leader() !== undefined, 1000)).toBe(true);
@@ -184,14 +184,14 @@ describe("§5.3 log replication", () => {
     expect(r.log.committed).toBe(3);
   });
 
-  it("a follower acknowledges only what is on its disk", () => {
+  it("a follower acknowledges only durable entries", () => {
     const r = member(2, 0);
     const entries: Entry[] = [{ index: 2, term: 2, kind: "normal", data: 0, cause: 0, quiet: false }];
     r.step(message("MsgApp", 2, 2, { index: 1, logTerm: 1, entries }));
     const ready = r.ready();
     expect(ready.messages).toEqual([]);
     expect(ready.afterSync.map((m) => [m.type, m.index])).toEqual([["MsgAppResp", 2]]);
-    // The same again, while the first write is under way: still not durable.
+    // A duplicate append during the first write must not be acknowledged either.
     r.step(message("MsgApp", 2, 2, { index: 1, logTerm: 1, entries }));
     expect(r.ready().messages).toEqual([]);
   });
@@ -202,18 +202,18 @@ describe("§5.3 log replication", () => {
     [2, 3, true, 2, 2],
     [7, 3, true, 2, 2],
   ])(
-    "a follower with terms 1, 2 answers an append after (%i, term %i)",
+    "a follower with terms 1, 2 responds to an append after (%i, term %i)",
     (index, term, reject, hint, hintTerm) => {
       const r = member(3, 0, 2);
       r.step(message("MsgApp", 2, 3, { index, logTerm: term }));
-      const answer = drain(r)[0] as Message;
-      expect(answer.reject).toBe(reject);
-      if (reject) expect([answer.index, answer.hint, answer.logTerm]).toEqual([index, hint, hintTerm]);
-      else expect(answer.index).toBe(index);
+      const response = drain(r)[0] as Message;
+      expect(response.reject).toBe(reject);
+      if (reject) expect([response.index, response.hint, response.logTerm]).toEqual([index, hint, hintTerm]);
+      else expect(response.index).toBe(index);
     },
   );
 
-  it("figure 7: a leader brings every kind of diverged follower to its own log", () => {
+  it("figure 7: all diverged followers converge to the leader's log", () => {
     const leaderTerms = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6];
     const followers: number[][] = [
       [1, 1, 1, 4, 4, 5, 5, 6, 6],
@@ -247,7 +247,7 @@ describe("§5.4 safety", () => {
     [[2], 1, 2, false],
     [[2], 9, 1, false],
   ])(
-    "a voter with terms 1, %j answers a candidate whose log ends (%i, term %i): %j",
+    "a voter with terms 1, %j responds to a candidate whose log ends at (%i, term %i): %j",
     (terms, index, term, granted) => {
       const r = member(3, 0, ...terms);
       r.step(message("MsgVote", 2, 4, { index, logTerm: term }));

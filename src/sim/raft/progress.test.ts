@@ -3,9 +3,9 @@ import { Progress } from "./progress";
 
 describe("maybeDecrement", () => {
   it.each<[string, "probe" | "replicate", number, number, number, number, boolean, number]>([
-    ["replicate: an old refusal", "replicate", 5, 10, 5, 5, false, 10],
+    ["replicate: a stale rejection", "replicate", 5, 10, 5, 5, false, 10],
     ["replicate: back to match", "replicate", 5, 10, 9, 7, true, 6],
-    ["probe: not the one that is out", "probe", 0, 10, 5, 5, false, 10],
+    ["probe: a stale rejection", "probe", 0, 10, 5, 5, false, 10],
     ["probe: to the hint", "probe", 0, 10, 9, 2, true, 3],
     ["probe: one back without a better hint", "probe", 0, 10, 9, 9, true, 9],
     ["probe: never below match", "probe", 4, 10, 9, 1, true, 5],
@@ -48,7 +48,7 @@ describe("window", () => {
     expect([p.paused, p.next]).toEqual([false, 7]);
   });
 
-  it("probes behind a snapshot that arrived, at match after one that did not", () => {
+  it("probes after a delivered snapshot, or from match after a lost one", () => {
     const p = new Progress(2, 1, false, 3);
     p.match = 2;
     p.becomeSnapshot(9);

@@ -2,15 +2,15 @@ import { assert } from "../../shared/assert";
 import type { NodeId } from "./types";
 
 /**
- * - `probe`: the follower's log is not known; one append at a time.
+ * - `probe`: the follower's match index is unknown; one append at a time.
  * - `replicate`: appends are pipelined, up to the window.
- * - `snapshot`: it needs what the log no longer has; nothing is sent until the snapshot arrived.
+ * - `snapshot`: the follower needs compacted entries; appends pause until the snapshot arrives.
  */
 export type ProgressState = "probe" | "replicate" | "snapshot";
 
 /**
- * What a leader knows of one member's log. Models etcd-io/raft: tracker/progress.go and inflights.go.
- * Invariant: `match < next`.
+ * A member's replication progress, as tracked by the leader. Invariant: `match < next`. Models etcd-io/raft:
+ * tracker/progress.go and inflights.go.
  */
 export class Progress {
   readonly id: NodeId;
@@ -19,19 +19,19 @@ export class Progress {
   /** The next index to send. */
   next: number;
   state: ProgressState = "probe";
-  /** In `probe`: an append is out and unanswered. */
+  /** In `probe`: an append is in flight. */
   probeSent = false;
-  /** In `snapshot`: index of the snapshot that is out. */
+  /** In `snapshot`: the index of the in-flight snapshot. */
   pendingSnapshot = 0;
   /** In `snapshot`: ticks since it was sent. */
   snapshotTicks = 0;
   /** True if the member has responded since the last quorum check. */
   recentActive = false;
   readonly isLearner: boolean;
-  /** An append is due at the next flush; `forceAppend`: even one without news. */
+  /** An append is due at the next flush. `forceAppend` sends it even if empty. */
   appendDue = false;
   forceAppend = false;
-  /** Highest commit index that was sent along. */
+  /** The highest commit index sent to the member. */
   sentCommit = 0;
   /** Highest read round that the member confirmed. */
   readRound = 0;
@@ -52,16 +52,16 @@ export class Progress {
     return this.#window.length - this.#head;
   }
 
-  /** Nothing may be sent now. */
+  /** Whether appends to this member are paused. */
   get paused(): boolean {
     if (this.state === "probe") return this.probeSent;
     if (this.state === "replicate") return this.windowFull;
     return true;
   }
 
-  /** Forgets all but `match`. */
+  /** Switches to `probe`, keeping only `match`. */
   becomeProbe(): void {
-    // After a snapshot, probing goes on behind it: the follower may have it already.
+    // Probe after the pending snapshot, which the follower may already have.
     const behind = this.state === "snapshot" ? this.pendingSnapshot : 0;
     this.#reset("probe");
     this.next = Math.max(this.match, behind) + 1;
@@ -78,7 +78,7 @@ export class Progress {
     this.next = index + 1;
   }
 
-  /** Notes an append with entries up to `lastIndex` as sent. */
+  /** Records a sent append that ends at `lastIndex`. */
   sent(lastIndex: number, entries: number): void {
     if (this.state === "probe") {
       this.probeSent = true;
@@ -91,7 +91,7 @@ export class Progress {
     this.#window.push(lastIndex);
   }
 
-  /** The member holds everything up to `index`. False when that is no news. */
+  /** Advances `match` to `index`. Returns false if the acknowledgment is stale. */
   maybeUpdate(index: number): boolean {
     if (index <= this.match) return false;
     this.match = index;

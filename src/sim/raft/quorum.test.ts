@@ -26,7 +26,7 @@ describe("reachedByMajority", () => {
     expect(reachedByMajority([...reached])).toBe(index);
   });
 
-  it("agrees with counting, value by value", () => {
+  it("matches a brute-force count", () => {
     const random = seededRandom(3);
     for (let round = 0; round < 500; round++) {
       const reached = Array.from({ length: 1 + random.below(7) }, () => random.below(6));

@@ -12,15 +12,14 @@ import type { ConfChange, Entry, Membership, Message, MessageType } from "./type
 import type { NodeId, Proposal, ReadState, Role, Snapshot } from "./types";
 import { MessageFields, NO_ENTRIES, NONE } from "./types";
 
-/** Never added to. */
+/** Shared empty array. Must not be mutated. */
 const NO_MESSAGES: Message[] = [];
 const NO_READS: readonly ReadState[] = [];
 
 /**
- * One member of a Raft group as a pure state machine: `tick`, `step` and `propose` in, `ready` out. It knows no
- * clock, disk or network; see `Ready` for what the host has to do.
- * Fields are public for the modules of this folder that hold the roles' rules (election, leader, follower).
- * Models etcd-io/raft: raft.go and rawnode.go.
+ * A Raft member as a pure state machine: `tick`, `step` and `propose` in, `ready` out. It has no clock, disk or
+ * network; see `Ready` for the host's responsibilities. Fields are public for the election, leader and follower
+ * modules. Models etcd-io/raft: raft.go and rawnode.go.
  */
 export class Raft {
   readonly id: NodeId;
@@ -31,13 +30,13 @@ export class Raft {
   role: Role = "follower";
   lead: NodeId = NONE;
   membership: Membership = NO_MEMBERS;
-  /** What is known of each member, sorted by id; meaningful on the leader. */
+  /** Each member's progress, sorted by ID. Only meaningful on the leader. */
   progress: readonly Progress[] = [];
   /** Vote responses in the current campaign. */
   votes = new Map<NodeId, boolean>();
-  /** So many votes made it the leader of its term. */
+  /** The number of votes that elected this leader. */
   electedBy = 0;
-  /** Ticks since the last election timeout or word from the leader. */
+  /** Ticks since the last election timeout or message from the leader. */
   electionElapsed = 0;
   heartbeatElapsed = 0;
   randomizedTimeout = 0;
@@ -56,7 +55,7 @@ export class Raft {
   #savedTerm = 0;
   #savedVote: NodeId = NONE;
   #savedCommit = 0;
-  /** Term and vote as they are on disk, and as each write under way will leave them. */
+  /** The durable term and vote, and those of each in-flight write. */
   #syncedTerm = 0;
   #syncedVote: NodeId = NONE;
   readonly #writes: { term: number; vote: NodeId }[] = [];
@@ -77,9 +76,9 @@ export class Raft {
     this.becomeFollower(this.term, NONE);
   }
 
-  // ---- what the host calls ----
+  // ---- host API ----
 
-  /** One unit of time has passed. */
+  /** Advances the logical clock by one tick. */
   tick(): void {
     if (this.role === "leader") {
       tickLeader(this);
@@ -101,7 +100,7 @@ export class Raft {
     return Math.max(1, this.randomizedTimeout - this.electionElapsed);
   }
 
-  /** So many units of time have passed without a tick. */
+  /** Accounts for ticks that the host skipped. */
   slept(ticks: number): void {
     this.electionElapsed += ticks;
   }
@@ -112,7 +111,7 @@ export class Raft {
     campaign(this, this.config.preVote ? "pre-vote" : "vote");
   }
 
-  /** Takes a message from another member. */
+  /** Handles a message from another member. */
   step(m: Message): void {
     if (m.term !== 0 && m.term !== this.term && !this.#stepOtherTerm(m)) return;
     if (m.type === "MsgVote" || m.type === "MsgPreVote") handleVoteRequest(this, m);
@@ -161,7 +160,7 @@ export class Raft {
     else this.send(m);
   }
 
-  /** Takes over a committed configuration change. Gives the new membership. */
+  /** Applies a committed configuration change and returns the new membership. */
   applyConfChange(change: ConfChange): Membership {
     this.#setMembership(changeMembership(this.membership, change));
     if (this.role !== "leader") return this.membership;
@@ -176,7 +175,7 @@ export class Raft {
     return this.membership;
   }
 
-  /** Keeps `data`, the state machine's content as applied now, as the snapshot for followers far behind. */
+  /** Stores `data`, the state at the applied index, as the snapshot for lagging followers. */
   takeSnapshot(data: unknown): Snapshot {
     const index = this.log.applied;
     const snapshot = { index, term: this.log.term(index), membership: this.membership, data };
@@ -189,7 +188,7 @@ export class Raft {
     this.log.compact(index);
   }
 
-  /** Is there anything for the host to do? */
+  /** Whether the host has pending work. */
   hasReady(): boolean {
     if (this.role === "leader") flushAppends(this);
     const { log } = this;
@@ -244,7 +243,7 @@ export class Raft {
     };
   }
 
-  /** The oldest `Ready` with `sync` set is on disk. */
+  /** Reports that the oldest `Ready` with `sync` set is durable. */
   persisted(): void {
     const write = this.#writes.shift();
     assert(write !== undefined, "no write is under way");
@@ -254,26 +253,26 @@ export class Raft {
     if (this.role === "candidate" && !this.votes.has(this.id) && this.#voteIsSynced()) {
       recordVote(this, this.id, true);
     } else if (this.role === "leader") {
-      // Our own disk is one of the majority, no more and no less.
+      // The leader's own durable log counts toward the quorum like any follower's.
       const own = this.progressOf(this.id);
       if (own?.maybeUpdate(this.log.stable)) maybeCommit(this);
     }
   }
 
-  /** The state machine holds everything up to `index`. */
+  /** Reports that entries up to `index` have been applied. */
   appliedTo(index: number): void {
     this.log.appliedTo(index);
   }
 
-  // ---- what the roles' rules call ----
+  // ---- internal API for the role modules ----
 
-  /** undefined: no member has this id. */
+  /** Returns undefined for an unknown member. */
   progressOf(id: NodeId): Progress | undefined {
     for (const p of this.progress) if (p.id === id) return p;
     return undefined;
   }
 
-  /** May this member become leader? */
+  /** Whether this member may become leader. */
   get promotable(): boolean {
     const p = this.progressOf(this.id);
     return p !== undefined && !p.isLearner && this.incomingSnapshot === undefined;
@@ -286,13 +285,13 @@ export class Raft {
     else this.#messages.push(m);
   }
 
-  /** Sends once all that was decided so far is on disk: for promises that must survive a crash. */
+  /** Sends a message after all pending state is durable, for votes and acknowledgments. */
   sendAfterSync(m: Message): void {
     assert(m.to !== this.id, () => `${m.type} to oneself`);
     this.#afterSync.push(m);
   }
 
-  /** Is everything up to `index`, and our term, on disk already? */
+  /** Whether the current term and all entries up to `index` are durable. */
   isDurable(index: number): boolean {
     return index <= this.log.stable && this.#syncedTerm === this.term && this.#afterSync.length === 0;
   }
@@ -313,7 +312,7 @@ export class Raft {
 
   becomePreCandidate(): void {
     assert(this.role !== "leader", "impossible transition: leader → pre-candidate");
-    // The term stays: nothing is decided yet.
+    // A pre-vote does not increment the term.
     this.votes = new Map();
     this.lead = NONE;
     this.role = "pre-candidate";
@@ -335,13 +334,13 @@ export class Raft {
     const own = this.progressOf(this.id) as Progress;
     own.becomeReplicate();
     own.recentActive = true;
-    // There may be changes among the entries taken over; wait until all of those are applied.
+    // Inherited entries may include configuration changes, so wait until all are applied.
     this.pendingConfIndex = this.log.lastIndex;
-    // Older entries commit by way of this one: only entries of its own term count for a leader (§5.4.2).
+    // Append an empty entry: older entries commit only with one from the current term (§5.4.2).
     this.appendAsLeader([{ kind: "normal", data: null, cause: 0, quiet: false }]);
   }
 
-  /** Puts proposals into the leader's log; they go out with the next flush. */
+  /** Appends proposals to the leader's log. The next flush replicates them. */
   appendAsLeader(proposals: readonly Proposal[]): void {
     let index = this.log.lastIndex;
     const entries = proposals.map(({ kind, data, cause, quiet }): Entry => {
@@ -392,7 +391,7 @@ export class Raft {
     });
   }
 
-  /** A snapshot from the leader brings its membership along. */
+  /** Restores the log and membership from a leader's snapshot. */
   restoreSnapshot(snapshot: Snapshot): void {
     this.log.restore(snapshot);
     this.incomingSnapshot = snapshot;
@@ -418,7 +417,7 @@ export class Raft {
     return false;
   }
 
-  /** Deals with a message of another term. False when that was all. */
+  /** Handles a message from a different term. Returns false if it needs no further processing. */
   #stepOtherTerm(m: Message): boolean {
     const isVote = m.type === "MsgVote" || m.type === "MsgPreVote";
     if (m.term > this.term) {

@@ -30,7 +30,7 @@ export class ReadQueue {
     return this.#pending.length;
   }
 
-  /** Notes a read that may be served at `index` once the round is confirmed. */
+  /** Queues a read to be served at `index` once the round is confirmed. */
   add(index: number, from: NodeId, context: number, quiet: boolean): void {
     if (!this.due) {
       this.due = true;
@@ -41,7 +41,7 @@ export class ReadQueue {
     this.#pending.push({ round: this.round, index, from, context, quiet });
   }
 
-  /** Takes the reads of all rounds up to `round`. */
+  /** Removes and returns the reads of all rounds up to `round`. */
   confirm(round: number): readonly ConfirmedRead[] {
     let n = 0;
     while (n < this.#pending.length && (this.#pending[n] as PendingRead).round <= round) n++;

@@ -64,7 +64,7 @@ describe("safety under random faults, then convergence", () => {
     applied += all[0]?.applied.length ?? 0;
   });
 
-  it("got work done in spite of the faults", () => {
+  it("makes progress despite the faults", () => {
     expect(applied).toBeGreaterThan(40 * seeds.length);
   });
 });

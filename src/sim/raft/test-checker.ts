@@ -5,12 +5,12 @@ import type { Entry, NodeId } from "./types";
 
 /** The paper's safety properties (figure 3), checked from outside while a group runs. */
 export class SafetyChecker {
-  /** Every entry that any member ever applied, by index: what is committed. */
+  /** Every entry applied by any member, by index. */
   readonly committed = new Map<number, Entry>();
   readonly #leaders = new Map<number, NodeId>();
   #checkedLeader = new Map<NodeId, number>();
 
-  /** State machine safety: nobody applies another entry at the same index. */
+  /** State machine safety: no two members apply different entries at the same index. */
   applied(member: TestMember, entry: Entry): void {
     const known = this.committed.get(entry.index);
     if (known === undefined) {
@@ -25,7 +25,7 @@ export class SafetyChecker {
     for (const member of members) if (member.up && member.raft.role === "leader") this.#checkLeader(member);
   }
 
-  /** Log matching: where two logs hold the same index and term, they agree on all before. */
+  /** Log matching: logs with the same index and term agree on all preceding entries. */
   checkLogs(members: readonly TestMember[]): void {
     for (const a of members) {
       for (const b of members) {
@@ -40,7 +40,7 @@ export class SafetyChecker {
     this.#leaders.set(raft.term, id);
     if (this.#checkedLeader.get(id) === raft.term) return;
     this.#checkedLeader.set(id, raft.term);
-    // Leader completeness: a new leader's log has all that was committed in earlier terms.
+    // Leader completeness: a new leader has every entry committed in earlier terms.
     for (const [index, entry] of this.committed) {
       if (entry.term >= raft.term || index < raft.log.firstIndex) continue;
       const ours = raft.log.term(index);

@@ -7,7 +7,7 @@ import { Raft } from "./raft";
 import { SafetyChecker } from "./test-checker";
 import type { ConfChange, Entry, HardState, Message, NodeId, RandomSource, Snapshot } from "./types";
 
-/** A small seeded generator (mulberry32), so that the protocol's tests need nothing of the kernel. */
+/** A small seeded generator (mulberry32), which keeps these tests independent of the kernel. */
 export function seededRandom(seed: number): RandomSource {
   let state = seed | 0;
   return {
@@ -23,11 +23,11 @@ export function seededRandom(seed: number): RandomSource {
 interface Write {
   readonly doneAt: number;
   readonly apply: () => void;
-  /** Messages that wait for it. */
+  /** Messages to send after the write completes. */
   readonly after: readonly Message[];
 }
 
-/** A member with its disk and a state machine that is the list of what was applied. */
+/** A member with a disk, and a state machine that lists the applied entries. */
 export class TestMember {
   readonly id: NodeId;
   raft: Raft;
@@ -112,12 +112,12 @@ export class TestCluster {
     return best;
   }
 
-  /** Lets time pass until there is a leader. */
+  /** Runs until a leader is elected. */
   elect(): TestMember {
     return this.until(() => this.leader() !== undefined) && (this.leader() as TestMember);
   }
 
-  /** Makes this member leader by its own campaign. */
+  /** Makes this member campaign and become leader. */
   electMember(id: NodeId): Raft {
     this.raft(id).campaign();
     this.pump(this.member(id));
@@ -126,7 +126,7 @@ export class TestCluster {
     return this.raft(id);
   }
 
-  /** Lets time pass until `done`; fails after `limit` units. */
+  /** Runs until `done` returns true; fails after `limit` units. */
   until(done: () => boolean, limit = 2000): true {
     for (let i = 0; i < limit; i++) {
       if (done()) return true;
@@ -139,7 +139,7 @@ export class TestCluster {
     for (let i = 0; i < units; i++) this.advance();
   }
 
-  /** Delivers and writes until nothing is under way; no clock ticks. */
+  /** Completes all in-flight messages and writes without ticking. */
   settle(): void {
     for (let i = 0; i < 1000; i++) {
       if (this.#inFlight.length === 0 && [...this.members.values()].every((m) => m.writes.length === 0))
@@ -151,7 +151,7 @@ export class TestCluster {
     throw new Error("messages without end");
   }
 
-  /** One unit of time. */
+  /** Advances time by one unit. */
   advance(): void {
     this.now++;
     this.#deliver();
@@ -183,17 +183,17 @@ export class TestCluster {
 
   readIndex(id: NodeId, context: number): boolean {
     const m = this.member(id);
-    const asked = m.raft.readIndex(context, false);
+    const accepted = m.raft.readIndex(context, false);
     this.pump(m);
-    return asked;
+    return accepted;
   }
 
-  /** Cuts what goes from one member to another (one way). */
+  /** Drops messages from one member to another, in that direction only. */
   cut(from: NodeId, to: NodeId): void {
     this.#cut.add(`${from}>${to}`);
   }
 
-  /** Cuts a member off from all others, both ways. */
+  /** Partitions a member from all others. */
   isolate(id: NodeId): void {
     for (const other of this.members.keys()) {
       if (other === id) continue;
@@ -206,7 +206,7 @@ export class TestCluster {
     this.#cut.clear();
   }
 
-  /** Power cut: what was not synced is lost. */
+  /** Simulates power loss, discarding unsynced writes. */
   crash(id: NodeId): void {
     const m = this.member(id);
     m.up = false;
@@ -270,7 +270,7 @@ export class TestCluster {
 
   #startWrite(m: TestMember, apply: () => void, sync: boolean, after: readonly Message[]): void {
     if (!sync) {
-      // Without a sync it is written some time; only the commit index is at stake. Keep the order.
+      // An unsynced write carries only the commit index, so it may land at any time, but in order.
       const behind = m.writes[m.writes.length - 1];
       if (behind === undefined) apply();
       return;

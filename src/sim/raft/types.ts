@@ -3,7 +3,7 @@
  * and carries messages. Models etcd-io/raft: raftpb/raft.proto.
  */
 
-/** A member of the group; positive. `NONE` stands for nobody. */
+/** A positive member ID, or `NONE`. */
 export type NodeId = number;
 export const NONE: NodeId = 0;
 
@@ -12,11 +12,11 @@ export interface Entry {
   readonly term: number;
   readonly index: number;
   readonly kind: EntryKind;
-  /** What the host proposed; a `ConfChange` in a `conf` entry, null in the entry that opens a leader's term. */
+  /** The proposed payload: a `ConfChange` in a `conf` entry, or null in a new leader's empty entry. */
   readonly data: unknown;
   /** Opaque to the protocol: the host's tag for what caused the proposal. */
   readonly cause: number;
-  /** Opaque to the protocol: the host marks proposals of a heartbeat's importance. */
+  /** Opaque to the protocol: the host's tag for background traffic such as heartbeats. */
   readonly quiet: boolean;
 }
 
@@ -32,7 +32,7 @@ export interface Proposal {
 
 export type ConfChangeType = "add-voter" | "add-learner" | "remove";
 
-/** A change of one member. `add-voter` on a learner promotes it. */
+/** A single-member configuration change. `add-voter` on a learner promotes it. */
 export interface ConfChange {
   readonly type: ConfChangeType;
   readonly id: NodeId;
@@ -40,7 +40,7 @@ export interface ConfChange {
   readonly context: unknown;
 }
 
-/** Who belongs to the group. Both lists are sorted by id. */
+/** The voters and learners, each sorted by ID. */
 export interface Membership {
   readonly voters: readonly NodeId[];
   readonly learners: readonly NodeId[];
@@ -94,7 +94,7 @@ export class MessageFields {
   type: MessageType;
   from: NodeId;
   to: NodeId;
-  /** Sender's term; 0 for what is not bound to a term (MsgProp, MsgReadIndex, MsgTransferLeader). */
+  /** The sender's term; 0 for MsgProp, MsgReadIndex and MsgTransferLeader. */
   term: number;
   index = 0;
   logTerm = 0;
@@ -107,10 +107,10 @@ export class MessageFields {
   snapshot: Snapshot | null = null;
   /** The host's group tag, used to reject other groups' messages. Opaque to the protocol. */
   group = 0;
-  /** True for what only keeps the group alive: heartbeats, and appends all of whose news is quiet. */
+  /** True for heartbeats, and for appends whose new content is all quiet. */
   quiet = false;
 
-  /** All other fields are at rest; the sender fills in what its type uses. */
+  /** Other fields start at their zero values. The sender sets those that the type uses. */
   constructor(type: MessageType, from: NodeId, to: NodeId, term: number) {
     this.type = type;
     this.from = from;
