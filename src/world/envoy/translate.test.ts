@@ -144,7 +144,7 @@ describe("error conditions", () => {
   } as unknown as ReferenceGrant;
 
   it.each([
-    ["nothing", one({ rules }), ["Accepted: Accepted", "ResolvedRefs: ResolvedRefs"]],
+    ["a valid route", one({ rules }), ["Accepted: Accepted", "ResolvedRefs: ResolvedRefs"]],
     [
       "a missing Service",
       one({ rules: [{ backendRefs: [to("z")] }] }),
@@ -156,12 +156,12 @@ describe("error conditions", () => {
       ["Accepted: Accepted", "ResolvedRefs: PortNotFound"],
     ],
     [
-      "a foreign Service",
+      "a Service in another namespace",
       one({ rules: [{ backendRefs: [to("c", { namespace: "other" })] }] }),
       ["Accepted: Accepted", "ResolvedRefs: RefNotPermitted"],
     ],
     [
-      "nothing, once it is granted",
+      "a reference allowed by a ReferenceGrant",
       one({ rules: [{ backendRefs: [to("c", { namespace: "other" })] }] }, { grants: [grant] }),
       ["Accepted: Accepted", "ResolvedRefs: ResolvedRefs"],
     ],
@@ -171,12 +171,12 @@ describe("error conditions", () => {
       ["Accepted: NoMatchingParent", "ResolvedRefs: ResolvedRefs"],
     ],
     [
-      "another host",
+      "a hostname mismatch",
       one({ rules, hostnames: ["b"] }, {}, { hostname: "a" }),
       ["Accepted: NoMatchingListenerHostname", "ResolvedRefs: ResolvedRefs"],
     ],
     [
-      "a listener for others",
+      "a listener that does not allow the route",
       one(
         { rules },
         {},

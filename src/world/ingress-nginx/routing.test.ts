@@ -65,9 +65,9 @@ describe("precedence of an Exact path over an identical Prefix path", () => {
   const exact: Path = ["/foo", "exact", "Exact"];
   const prefix: Path = ["/foo", "prefix"];
   it.each([
-    ["after it", [ingress("a", [prefix, exact])]],
-    ["before it", [ingress("a", [exact, prefix])]],
-    ["in a younger Ingress", [ingress("a", [prefix]), ingress("a", [exact])]],
+    ["listed after the prefix", [ingress("a", [prefix, exact])]],
+    ["listed before the prefix", [ingress("a", [exact, prefix])]],
+    ["in a newer Ingress", [ingress("a", [prefix]), ingress("a", [exact])]],
   ])("%s", (_where, rules) => {
     expect(["a/foo", "a/foo/", "a/foo/bar"].map((url) => routeRequest(rules, url))).toEqual([
       "exact /foo",

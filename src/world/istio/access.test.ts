@@ -14,12 +14,12 @@ describe("modeOf", () => {
   });
   const web = { selector: { matchLabels: { app: "web" } } };
   it.each<[string, Authentication[], string]>([
-    ["nothing", [], "PERMISSIVE"],
+    ["the default", [], "PERMISSIVE"],
     ["the mesh", [of("istio-system", "STRICT")], "STRICT"],
     ["another namespace", [of("other", "STRICT")], "PERMISSIVE"],
     ["its namespace first", [of("istio-system", "STRICT"), of("shop", "DISABLE")], "DISABLE"],
     ["its labels first", [of("shop", "STRICT"), of("shop", "PERMISSIVE", web)], "PERMISSIVE"],
-    ["what is inherited", [of("shop", "STRICT"), of("shop", "UNSET", web)], "STRICT"],
+    ["an inherited policy", [of("shop", "STRICT"), of("shop", "UNSET", web)], "STRICT"],
     [
       "its port first",
       [of("shop", "STRICT", { ...web, portLevelMtls: { 80: { mode: "DISABLE" } } })],
@@ -39,8 +39,8 @@ describe("denial", () => {
     ["a policy without rules", [{}], {}, "none"],
     ["an empty rule", [{ rules: [{}] }], {}, undefined],
     ["a namespace", [shop], {}, undefined],
-    ["a namespace that is not proved", [shop], { principal: "" }, "none"],
-    ["an account", [{ rules: [{ from: [{ source: { serviceAccounts: ["page"] } }] }] }], {}, undefined],
+    ["a namespace rule for an unauthenticated client", [shop], { principal: "" }, "none"],
+    ["a ServiceAccount", [{ rules: [{ from: [{ source: { serviceAccounts: ["page"] } }] }] }], {}, undefined],
     ["addresses", [{ rules: [{ from: [{ source: { notIpBlocks: ["10.244.0.0/16"] } }] }] }], {}, "none"],
     ["a header", [{ rules: [{ when: [{ key: "request.headers[Team]", values: ["red"] }] }] }], {}, undefined],
     [

@@ -25,46 +25,46 @@ const POD = {
 
 describe("Rego", () => {
   it.each([
-    ["a part that is there", "answer = input.labels.a", '"1"'],
-    ["a part that is not there", "answer = input.labels.b", "-"],
+    ["an existing field", "answer = input.labels.a", '"1"'],
+    ["a missing field", "answer = input.labels.b", "-"],
     ["every container", "answer[name] { name := input.containers[_].name }", '{"log", "web"}'],
-    ["what is missing", 'answer = {"a", "b"} - {x | input.labels[x]}', '{"b"}'],
+    ["set difference", 'answer = {"a", "b"} - {x | input.labels[x]}', '{"b"}'],
     [
-      "what must not hold",
+      "negation",
       'answer[c.name] { c := input.containers[_]; not startswith(c.image, "quay.io/") }',
       '{"web"}',
     ],
-    ["nobody knows whether it holds", "answer { not count(input.none) > 1 }", "-"],
+    ["negation with an undefined argument", "answer { not count(input.none) > 1 }", "-"],
     ["a default", "default answer = false\nanswer { input.labels.b }", "false"],
-    ["what else", 'answer = "a" { input.none } else = "b" { input.labels.a == "1" }', '"b"'],
-    ["a function by its cases", 'f("a") = 1\nf(x) = 2 { x != "a" }\nanswer = [f("a"), f("b")]', "[1, 2]"],
+    ["an else branch", 'answer = "a" { input.none } else = "b" { input.labels.a == "1" }', '"b"'],
     [
-      "a library, by its short and its long name",
+      "a function with multiple definitions",
+      'f("a") = 1\nf(x) = 2 { x != "a" }\nanswer = [f("a"), f("b")]',
+      "[1, 2]",
+    ],
+    [
+      "a library, by alias and by full path",
       'answer = [x | x := ["a", "long"][_]; texts.is_short(x); data.lib.texts.limit == 4]',
       '["a"]',
     ],
-    ["what a later line finds", "answer = y { y == x + 1; x := 1; y := 2 }", "2"],
-    ["a pattern that is none", 'answer = regex.split("(", "a")', "-"],
-    ["a base that is none", "answer = format_int(1, 99)", "-"],
-    ["a pair taken apart", 'answer = b { [a, b] := split("x/y", "/"); a == "x" }', '"y"'],
-    [
-      "an object that is collected",
-      "answer = {c.name: i | c := input.containers[i]}",
-      '{"log": 1, "web": 0}',
-    ],
+    ["a variable bound by a later expression", "answer = y { y == x + 1; x := 1; y := 2 }", "2"],
+    ["an invalid pattern", 'answer = regex.split("(", "a")', "-"],
+    ["an invalid base", "answer = format_int(1, 99)", "-"],
+    ["array destructuring", 'answer = b { [a, b] := split("x/y", "/"); a == "x" }', '"y"'],
+    ["an object comprehension", "answer = {c.name: i | c := input.containers[i]}", '{"log": 1, "web": 0}'],
     [
       "version 1: if, contains, in, every",
       "answer contains n if {\n some i, c in input.containers\n n := c.name\n every x in [i] { x < 1 }\n}",
       '{"web"}',
     ],
-    ["some hides what a name was outside", "x = 5\nanswer = [x | some x; x = [1, 2][_]]", "[1, 2]"],
+    ["some shadows an outer variable", "x = 5\nanswer = [x | some x; x = [1, 2][_]]", "[1, 2]"],
     [
-      "how Go prints",
+      "sprintf with Go's verbs",
       'answer = sprintf("%v of %s, %d%%, %v", [{"a"}, "b", 3, ["c"]])',
       String.raw`"{\"a\"} of b, 3%, [\"c\"]"`,
     ],
     ["quantities", 'answer = units.parse_bytes("1Ki") + units.parse("500m")', "1024.5"],
-    ["what the cluster has", "answer = data.inventory.a", "1"],
+    ["data.inventory", "answer = data.inventory.a", "1"],
   ])("%s", (_, rules, expected) => {
     expect(answer(rules, POD)).toBe(expected);
   });
