@@ -1,4 +1,4 @@
-/** German messages for "Keep and share" and the starting situations. */
+/** German messages for "Save and share" and the starting situations. */
 import type {
   compare as englishCompare,
   sharing as english,
