@@ -7,48 +7,48 @@ import type { Sites } from "./sites/sites";
 import type { ShellProgram } from "./userland/shell/shell-io";
 import { own } from "../shared/data/own";
 
-/** A program that people type. */
+/** A command-line tool. */
 export interface Tool {
   readonly run: ShellProgram;
-  /** The machines that have it before somebody installs it; default: all. */
+  /** The kinds of machine on which the tool is preinstalled; default: all. */
   readonly on?: readonly Host["kind"][];
-  /** It cannot run in a container. */
+  /** True if the tool cannot run in a container. */
   readonly needsMachine?: boolean;
-  /** Its line in the terminal's `help`. */
+  /** The tool's entry in the terminal's `help`. */
   readonly help?: readonly [args: string, does: string];
-  /** apt has a package of its name once the sources have such a line. */
+  /** The tool's apt package becomes available once an apt source matches this pattern. */
   readonly aptSource?: RegExp;
 }
 
-/** A service that every node has, switched off. Installing the package of its name starts it. */
+/** A systemd unit that is disabled on every node until the package of the same name is installed. */
 export interface InstalledUnit {
   readonly name: string;
   readonly aliases: readonly string[];
   readonly description: string;
   readonly program: Program;
-  /** Their texts by their paths, written when somebody looks. */
+  /** File contents by path, generated when first read. */
   readonly files: Readonly<Record<string, () => string>>;
 }
 
-/** What the core looks up about products, by a name that it meets. */
+/** Product-specific data that the core looks up by name. */
 interface Trait {
-  /** By a program that packages bring: the image that has its model. */
+  /** By the name of a program that a package installs: the image that models it. */
   readonly packaged: string;
-  /** By a plugin's file in /etc/cni/net.d: the process that gives addresses, and the error without it. */
+  /** By a plugin's file in /etc/cni/net.d: its IPAM process, and the error if that is not running. */
   readonly cniDaemons: { readonly process: string; readonly error: string };
-  /** By a RuntimeClass's handler: the kernel that it plays for its pods. */
+  /** By RuntimeClass handler: the guest kernel that its pods see. */
   readonly guestKernels: { readonly release: string; readonly log: readonly string[] };
   /** By user agent: the page served by a program that would otherwise return only its name. */
   readonly emptyPages: string;
-  /** By `spec.controller` of an IngressClass: it is modelled, and people reach it through such a Service. */
+  /** The modeled controllers, by IngressClass `spec.controller`. `service` matches their Service's name. */
   readonly ingressControllers: { readonly service?: RegExp };
 }
 
-/** A product's `traits.ts`: data alone. */
+/** The content of a product's `traits.ts`, which holds only data. */
 export type Traits = { readonly [K in keyof Trait]?: Readonly<Record<string, Trait[K]>> };
 
 export const world = {
-  /** These two alone are there before a cluster boots. */
+  /** Only `units` and `traits` are loaded before a cluster boots. */
   units: new Lazy<readonly InstalledUnit[]>("the services of other products"),
   traits: new Lazy<readonly Traits[]>("the traits of other products"),
   images: new Lazy<Registries>("the images of the world"),

@@ -1,10 +1,10 @@
 import type { ApiObject } from "../api/types";
 import type { Informer } from "./informer";
 
-/** Name of the index that `indexByNamespace` makes. */
+/** The name of the index that `indexByNamespace` adds. */
 export const BY_NAMESPACE = "namespace";
 
-/** Name of the index that `indexByController` makes. */
+/** The name of the index that `indexByController` adds. */
 export const BY_CONTROLLER = "controller";
 
 export function indexByNamespace<T extends ApiObject>(informer: Informer<T>): void {

@@ -1,4 +1,4 @@
-/** The things that controllers count. */
+/** The kinds of item that controllers count. */
 export type Noun =
   | "pod"
   | "healthy pod"

@@ -10,7 +10,7 @@ interface PodProgram {
 
 export const TOKEN = "/var/run/secrets/kubernetes.io/serviceaccount/token";
 
-/** A client in the name of the pod's ServiceAccount; undefined where there is no token. */
+/** Returns a client that authenticates as the pod's ServiceAccount, or undefined if no token is mounted. */
 export function podClient(
   { process, variables, files }: PodProgram,
   userAgent: string,

@@ -245,9 +245,9 @@ export class Provisioner {
 
   *#removeFinalizer(name: string): Task<boolean> {
     const { client } = this.#deps;
-    const live = yield* client.get(persistentVolumes, undefined, name);
-    if (!live.ok) return isNotFound(live.error);
-    const { finalizers = [], resourceVersion } = live.value.metadata;
+    const current = yield* client.get(persistentVolumes, undefined, name);
+    if (!current.ok) return isNotFound(current.error);
+    const { finalizers = [], resourceVersion } = current.value.metadata;
     const left = finalizers.filter((finalizer) => finalizer !== FINALIZER);
     const body = { metadata: { resourceVersion, finalizers: left } };
     const freed = yield* client.patch(persistentVolumes, undefined, name, { type: "merge", body });

@@ -1,5 +1,5 @@
 /**
- * The API client: builds paths from resource definitions, rate-limits requests and honours Retry-After (client-go
+ * The API client: builds paths from resource definitions, rate-limits requests and honors Retry-After (client-go
  * `rest/request.go`, `rest/with_retry.go`). Failures are returned as values: the server's Status, or one with code 0
  * and reason `Transport`.
  */

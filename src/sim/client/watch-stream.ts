@@ -18,7 +18,7 @@ export class WatchStream<T> {
     return this.exchange.endError;
   }
 
-  /** The next event; undefined when the stream is over. */
+  /** Returns the next event, or undefined when the stream has ended. */
   *next(): Task<WatchEvent<T> | undefined> {
     const item = yield* this.inbox.receive();
     return item === STREAM_END ? undefined : (item as WatchEvent<T>);

@@ -37,7 +37,7 @@ export interface ClusterConfig {
   readonly cloud: boolean;
   /** The workload to deploy once the control plane is up. */
   readonly workload: "none" | "web";
-  /** Requests a second that users send to the Service `web`; 0 for none. */
+  /** Requests per second that users send to the Service `web`; 0 for none. */
   readonly traffic: number;
   /** Starts with no component running, except the masters' kubelet and containerd. */
   readonly empty?: boolean;
@@ -47,7 +47,7 @@ export interface ClusterConfig {
   readonly twin?: string;
 }
 
-/** A request of the operator's workstation to the API server, as an HTTP client would send it. */
+/** An HTTP request from the operator's workstation to the API server. */
 export interface HttpRequestSpec {
   readonly method: "GET" | "POST" | "PUT" | "PATCH" | "DELETE";
   /** Path with query, e.g. `/api/v1/namespaces/default/pods?limit=5`. */
@@ -108,7 +108,7 @@ type UserAction =
   | { readonly type: "add-worker" }
   /** Power off a worker and remove it permanently from the cloud or rack. */
   | { readonly type: "remove-worker"; readonly host: string }
-  /** Requests a second that users send to a Service's outside address or node port. */
+  /** Set the rate of user requests to a Service's external address or node port. */
   | { readonly type: "set-traffic"; readonly requestsPerSecond: number }
   /**
    * Send one request to a Service through the rules of `host`: from a user to the node port, or, if there is none,

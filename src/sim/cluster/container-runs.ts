@@ -1,4 +1,4 @@
-/** Records how containers ended and which model gaps they met. The records outlive their pods. */
+/** Records how containers ended and which model gaps they hit. The records outlive their pods. */
 import type { Kernel } from "../kernel/kernel";
 import type { ModelGap } from "../kernel/model-gap";
 import type { Process } from "../kernel/process";
@@ -10,7 +10,7 @@ import { InputUsage } from "./input-usage";
 
 export interface RecordedGap extends ModelGap {
   readonly sequence: number;
-  /** The script ignored the result of the command that met the gap. */
+  /** The script ignored the result of the command that hit the gap. */
   ignored: boolean;
 }
 
@@ -25,7 +25,7 @@ export interface RecentRuns {
   readonly previous: ContainerRun | undefined;
 }
 
-/** Bounds the work for a script that looks up ever new names. The oldest gaps are dropped. */
+/** Bounds the work for a script that keeps looking up new names. The oldest gaps are dropped. */
 const MAX_GAPS_PER_RUN = 100;
 
 /** Starts recording. @returns a live map with one entry for each container of each pod */

@@ -122,8 +122,8 @@ export class RecordedTable<T extends ApiObject> {
 }
 
 /**
- * The desired and believed state in etcd, read from the member with the highest applied revision. Used only by read
- * models, invariants and the history's hash, never by components.
+ * The objects stored in etcd, read from the member with the highest applied revision. Used only by read models,
+ * invariants and the history's hash, never by components.
  */
 export class Recorded {
   readonly pods = new RecordedTable<Pod>(PREFIXES.pods);

@@ -47,7 +47,7 @@ export function masterIp(i: number): string {
   return `10.0.0.${10 + i}`;
 }
 
-/** worker-1 is 10.0.1.1; 250 to a /24. */
+/** worker-1 is 10.0.1.1. Each /24 holds 250 workers. */
 export function workerIp(i: number): string {
   return `10.0.${1 + Math.floor((i - 1) / 250)}.${1 + ((i - 1) % 250)}`;
 }

@@ -1,4 +1,4 @@
-/** Faults that the container's environment asks for, so that they are part of the history. */
+/** Injected faults. They are configured through the container's environment, so they are part of the history. */
 import { FAULT_VARIABLES } from "../../shared/contracts/controller";
 import { applyMergePatch } from "../../shared/data/merge-patch";
 import { at } from "../../shared/data/record";
@@ -14,7 +14,7 @@ import type { Call } from "../node/runtime/programs/call";
 import { FatalProblem, printable } from "./limits";
 import type { Write } from "./writes";
 
-/** Delivers all but the first list late, in order. */
+/** Delays every update after the initial list, and preserves their order. */
 class DelayedInformer extends Informer<ApiObject> {
   readonly #process: Process;
   readonly #delay: Micros;

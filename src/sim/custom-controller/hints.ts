@@ -1,4 +1,4 @@
-/** Names the cause and the fix of common mistakes, for which QuickJS's own errors say little. */
+/** Explains the cause and fix of common mistakes for which QuickJS's own errors are unhelpful. */
 import type { ControllerProblem } from "../../shared/contracts/controller";
 import { own } from "../../shared/data/own";
 

@@ -109,7 +109,7 @@ export class Connection {
     return this.#certificate;
   }
 
-  /** The hosts from client to server, as far as the dial has got. */
+  /** The hosts from client to server; incomplete while dialing. */
   get route(): readonly Host[] {
     return this.#toServer?.route ?? this.#dial?.route ?? [this.client.host];
   }

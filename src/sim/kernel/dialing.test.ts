@@ -39,7 +39,7 @@ describe("dialing by packet rules", () => {
     expect(connection.route.map((h) => h.name)).toEqual(["a", "c"]);
   });
 
-  it("is translated on the way out, to another host or to its own", () => {
+  it("applies outbound NAT to a remote or local destination", () => {
     const { a, c } = withPod();
     a.packetRules = service;
     c.packetRules = service;
@@ -49,7 +49,7 @@ describe("dialing by packet rules", () => {
     expect(local.connection.route.map((h) => h.name)).toEqual(["c", "c"]);
   });
 
-  it("is translated on the way in: a node port leads on to the pod's host", () => {
+  it("applies inbound NAT: a node port forwards to the pod's host", () => {
     const { a, b } = withPod();
     b.packetRules = ({ port }, incoming) => (incoming && port === 30080 ? { ip: POD, port: 80 } : undefined);
     const { result, connection } = sendRequest(a, b.ip, 30080);
@@ -296,7 +296,7 @@ describe("dialing past firewalls", () => {
       host.packetFilter = (_packet, incoming) => (incoming === (way === "in") ? "deny" : undefined);
       const { result, x } = sendRequest(w.a, POD, 80, 20 * SECOND, 4 * SECOND);
       expect(result).toBeUndefined();
-      // Sent again after one second, and after two more.
+      // The SYN is retransmitted after 1 s, and again 2 s later.
       const found = stopped(w);
       expect(found.map(({ payload }) => payload)).toEqual(["deny", "deny", "deny"]);
       expect(found.every(({ dropped }) => dropped)).toBe(true);

@@ -117,7 +117,7 @@ describe("disk", () => {
     expect(a.disk.read("f")).toBe("v2");
   });
 
-  it("drops the head of a log, durable or not, and goes on appending", () => {
+  it("supports appends after dropping a log's synced or unsynced head", () => {
     const { kernel, a } = createTestNetwork();
     a.disk.openLog("wal").append([1, 2, 3, 4]);
     void a.disk.fsync();

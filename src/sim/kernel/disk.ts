@@ -151,7 +151,7 @@ export class Disk {
     for (const [prefix, signal] of this.#watchers) if (name.startsWith(prefix)) signal.notify();
   }
 
-  /** Puts a file on the disk before the machine is ever switched on: durable at once. */
+  /** Writes a file that is immediately durable. Used before the machine's first boot. */
   provision(name: string, content: unknown): void {
     this.#files.set(name, content);
     this.#durable.set(name, content);

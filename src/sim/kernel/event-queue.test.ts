@@ -19,10 +19,10 @@ class ReferenceQueue {
 describe("event queue", () => {
   it("pops events in order of time, then id", () => {
     const q = new EventQueue();
-    const [late, first, second] = [event(9), event(5), event(5)];
-    for (const e of [second, late, first]) q.push(e);
+    const [last, first, second] = [event(9), event(5), event(5)];
+    for (const e of [second, last, first]) q.push(e);
     expect(q.peekTime()).toBe(5);
-    expect([q.pop(), q.pop(), q.pop(), q.pop()]).toEqual([first, second, late, undefined]);
+    expect([q.pop(), q.pop(), q.pop(), q.pop()]).toEqual([first, second, last, undefined]);
     expect(q.peekTime()).toBeUndefined();
   });
 

@@ -60,7 +60,7 @@ export class EventQueue {
   #inSlots = 0;
   #cancelled = 0;
 
-  /** How many events will still run. */
+  /** The number of pending events, excluding canceled ones. */
   get size(): number {
     return this.#heap.length + this.#inSlots - this.#cancelled;
   }
@@ -70,7 +70,7 @@ export class EventQueue {
     else this.#defer(event);
   }
 
-  /** Time of the next event that will really run, or undefined. */
+  /** Returns the time of the next event that is not canceled, or undefined. */
   peekTime(): Micros | undefined {
     return this.#next()?.at;
   }
@@ -98,7 +98,7 @@ export class EventQueue {
       this.#sweep();
   }
 
-  /** The pending events in no particular order, cancelled ones (`over`) among them; for views only. */
+  /** Returns the pending events, unordered and including canceled ones (`over`). For views only. */
   pending(): readonly KernelEvent[] {
     return [...this.#heap, ...[...this.#slots.values()].flat()];
   }

@@ -185,7 +185,7 @@ describe("exchange", () => {
   });
 
   describe("keeps its quiet flag and its cause", () => {
-    it("also when it had to wait for the connection", () => {
+    it("when the request has to wait for the connection", () => {
       const { kernel, client, b } = setup();
       const connection = client.connect(b.ip, 80);
       const from = kernel.trace.messageCount;

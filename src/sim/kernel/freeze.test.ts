@@ -5,13 +5,13 @@ import { SECOND } from "./time";
 
 function served() {
   const { kernel, a, b } = createTestNetwork();
-  const heard: unknown[] = [];
+  const received: unknown[] = [];
   const server = b.start(
     "server",
-    serving(80, (x) => x.respond(heard.push(x.request))),
+    serving(80, (x) => x.respond(received.push(x.request))),
   );
   const wait = (seconds: number): void => kernel.runUntil(kernel.now + seconds * SECOND);
-  return { kernel, b, server, heard, wait, client: idle(a) };
+  return { kernel, b, server, heard: received, wait, client: idle(a) };
 }
 
 describe("a frozen process", () => {
@@ -51,8 +51,8 @@ describe("a frozen process", () => {
       }
     }
     server.spawn("ticker", ticker());
-    const late = server.after(3 * SECOND, (what) => fired.push(what), "cancelled");
-    server.after(2 * SECOND, () => kernel.cancel(late), undefined);
+    const laterTimer = server.after(3 * SECOND, (what) => fired.push(what), "cancelled");
+    server.after(2 * SECOND, () => kernel.cancel(laterTimer), undefined);
     server.after(4 * SECOND, (what) => fired.push(what), "kept");
     freezeProcess(server, true);
     wait(20);

@@ -63,7 +63,7 @@ export class Future<T> {
     if (i >= 0) others?.splice(i, 1);
   }
 
-  /** For `yield*` in a task: yields the future itself unless it is settled, and gives its value. */
+  /** Supports `yield*` in a task: waits until the future settles, and returns its value. */
   [Symbol.iterator](): Iterator<Future<T>, T, T> {
     return new Wait<T>(this);
   }

@@ -82,7 +82,7 @@ export interface HostOptions {
   readonly bootTime?: Micros;
 }
 
-/** A machine: power, a disk, addresses, processes. */
+/** A machine with its power state, disk, addresses and processes. */
 export class Host {
   readonly kernel: Kernel;
   readonly index: number;
@@ -100,7 +100,7 @@ export class Host {
   readonly devices = new Map<string, BlockDevice>();
   /** Running processes by name. */
   readonly processes = new Map<string, Process>();
-  /** Times that it was powered on. */
+  /** The number of times the host has been powered on. */
   boots = 0;
   /** When it was last powered on. */
   bootedAt: Micros = 0;
@@ -168,12 +168,12 @@ export class Host {
     this.#units.push(unit);
   }
 
-  /** Names of its services. */
+  /** The names of the host's systemd units. */
   get units(): readonly string[] {
     return this.#units.map((u) => u.name);
   }
 
-  /** Ends a service, and does not start it again. */
+  /** Stops a service without restarting it. */
   stopUnit(name: string): void {
     this.#stopped.add(name);
     this.#cancelRestart(name);
@@ -190,7 +190,7 @@ export class Host {
     return this.#restarts.has(name);
   }
 
-  /** Starts a service at once, unless it runs. */
+  /** Starts a service immediately, unless it is already running. */
   startUnit(name: string): void {
     this.#stopped.delete(name);
     this.#cancelRestart(name);
@@ -198,7 +198,7 @@ export class Host {
     if (unit !== undefined) this.#startUnit(unit);
   }
 
-  /** Power on: after its boot time the services start. */
+  /** Powers on the host. Its services start after the boot time. */
   powerOn(): void {
     if (this.powered) return;
     this.powered = true;
@@ -258,7 +258,7 @@ export class Host {
     return process;
   }
 
-  /** The listener behind an address and port of this host, if any. */
+  /** Returns the listener on an address and port of this host, if any. */
   listener(ip: string, port: number | string): Listener | undefined {
     const own = this.#ports.get(port)?.get(ip);
     return own ?? (typeof port === "number" ? this.#ports.get(ANY_PORT)?.get(ip) : undefined);
@@ -294,7 +294,7 @@ export class Host {
     this.redirects.delete(ip);
   }
 
-  /** Called by the process; false when another process has the port. */
+  /** Called by the process. Returns false if the port is in use. */
   openPort(ip: string, listener: Listener): boolean {
     let onPort = this.#ports.get(listener.port);
     if (onPort === undefined) this.#ports.set(listener.port, (onPort = new Map()));

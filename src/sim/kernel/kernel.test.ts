@@ -26,7 +26,7 @@ describe("kernel: events", () => {
     expect(kernel.nextTime()).toBeUndefined();
   });
 
-  it("counts whole microseconds: fractions are rounded up", () => {
+  it("rounds delays up to whole microseconds", () => {
     const kernel = new Kernel({ seed: 1 });
     expect(kernel.schedule(0.2, () => {}, 0).at).toBe(1);
   });
@@ -62,7 +62,7 @@ describe("kernel: events", () => {
     expect(p.alive).toBe(true);
   });
 
-  it("forgets the argument of an event that has run", () => {
+  it("releases an event's argument after it has run", () => {
     const kernel = new Kernel({ seed: 1 });
     const event = kernel.schedule(1, () => {}, { big: true });
     kernel.runUntil(1);
@@ -247,9 +247,9 @@ describe("kernel: external", () => {
       kernel.runUntil(20);
       return [...log, kernel.hash];
     };
-    const live = run((k) => void k.step());
-    expect(live.slice(0, 4)).toEqual(["1", "2", "3", "command"]);
-    expect(live).toEqual(run((k) => k.runUntil(10)));
+    const stepped = run((k) => void k.step());
+    expect(stepped.slice(0, 4)).toEqual(["1", "2", "3", "command"]);
+    expect(stepped).toEqual(run((k) => k.runUntil(10)));
   });
 
   it("runs woken tasks before it returns, and restores the context when it throws", () => {

@@ -17,7 +17,7 @@ import type { Span, Tracer } from "./tracing";
 
 /** Events between pulses: usually a few milliseconds of work, rarely a second. Must be a power of two. */
 const PULSE_EVENTS = 1024;
-/** How many events back the story of an event is still known (see `withCause`). */
+/** The number of recent events whose story is retained (see `withCause`). */
 const STORY_RING = 1 << 17;
 /** About 142 years. */
 const MAX_DELAY = 4.5e15;
@@ -28,9 +28,9 @@ const READY_CAPACITY = 64 * STRIDE;
 
 export interface KernelOptions {
   readonly seed: number;
-  /** Messages that the trace keeps, and a quarter as many quiet ones; default 1024. */
+  /** The number of messages in the trace, plus a quarter as many quiet ones; default 1024. */
   readonly traceMessages?: number;
-  /** Facts that the trace keeps at least; default 8000. */
+  /** The minimum number of facts that the trace keeps; default 8000. */
   readonly traceFacts?: number;
   /** Records rounds, so that processes can be inspected. */
   readonly rounds?: boolean;
@@ -68,8 +68,8 @@ export interface KernelRecorder {
 }
 
 /**
- * One virtual clock, one event queue, one seed. `runUntil` is synchronous: no promise, timer or microtask
- * takes part, so the same seed and the same calls give the same run, to the byte.
+ * The discrete-event loop, with a virtual clock and seeded randomness. `runUntil` is synchronous and uses no promises,
+ * timers or microtasks, so the same seed and calls always produce an identical run.
  */
 export class Kernel {
   readonly seed: number;
@@ -102,7 +102,7 @@ export class Kernel {
   readonly #rngs = new Map<string, Rng>();
   /** Ring buffer of each event's newest fact, indexed by event id. */
   readonly #stories = new Float64Array(STORY_RING);
-  /** The context outside of every event: no cause, no story. */
+  /** The context used outside events, which has no cause or story. */
   readonly #origin = new KernelEvent(0, 0, 0, 0, false);
   #now: Micros = 0;
   #lastId = 0;
@@ -150,7 +150,7 @@ export class Kernel {
     return hex8(this.#hashA) + hex8(this.#hashB);
   }
 
-  /** The random stream of this name; the same object each time. */
+  /** Returns the random stream with this name, creating it on first use. */
   rng(name: string): Rng {
     let r = this.#rngs.get(name);
     if (r === undefined) this.#rngs.set(name, (r = new Rng(this.seed, name)));
@@ -270,12 +270,12 @@ export class Kernel {
     this.#onFault(error, program);
   }
 
-  /** Time of the next event, or undefined when nothing is left to happen. */
+  /** Returns the time of the next event, or undefined if the queue is empty. */
   nextTime(): Micros | undefined {
     return this.#queue.peekTime();
   }
 
-  /** The events still to come, unordered, cancelled ones (`over`) among them; for views only. */
+  /** Returns the pending events, unordered and including canceled ones (`over`). For views only. */
   pending(): readonly KernelEvent[] {
     return this.#queue.pending();
   }
@@ -300,7 +300,7 @@ export class Kernel {
     }
   }
 
-  /** Executes the next event, whenever it is. False when there is none. */
+  /** Advances to the next event and executes it. Returns false if there is none. */
   step(): boolean {
     assert(!this.#busy, "step within an event");
     if (this.advanceChecks.length > 0) this.#checkAdvance();
@@ -363,14 +363,14 @@ export class Kernel {
     try {
       run(arg);
     } catch (e) {
-      // A process ended itself in a handler; it is gone already.
+      // EXIT means that a process exited in a handler, and has already been cleaned up.
       if (e !== EXIT) throw e;
     }
   }
 
   #drain(): void {
     const ready = this.#ready;
-    // Waiters may make others ready: the list grows while it is walked.
+    // Waiters may wake other waiters, so the list can grow during iteration.
     for (let i = 0; i < this.#readyCount; i += STRIDE) {
       this.#current = ready[i + 3] as KernelEvent;
       (ready[i] as Waiter).settled(ready[i + 1], ready[i + 2] as Future<unknown>);

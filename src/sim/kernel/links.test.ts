@@ -31,7 +31,7 @@ describe("links", () => {
     expect(links.faulty).toBe(false);
   });
 
-  it("need power at every host", () => {
+  it("are passable only if every host is powered on", () => {
     const { a, b } = createTestNetwork();
     const links = new Links(new Rng(1, "l"));
     expect(links.passable([a, b])).toBe(true);
@@ -46,10 +46,10 @@ describe("links", () => {
     links.change(a, b, { lossPpm: 300_000 });
     const lost = Array.from({ length: 2000 }, () => links.delay([a, b], false)).filter((d) => d < 0).length;
     expect(Math.abs(lost - 600)).toBeLessThan(80);
-    const late = Array.from({ length: 2000 }, () => links.delay([a, b], true)).filter(
+    const retransmitted = Array.from({ length: 2000 }, () => links.delay([a, b], true)).filter(
       (d) => d >= 200_200,
     ).length;
-    expect(Math.abs(late - 600)).toBeLessThan(80);
+    expect(Math.abs(retransmitted - 600)).toBeLessThan(80);
     links.change(a, b, { lossPpm: 1_000_000 });
     expect(Array.from({ length: 100 }, () => links.delay([a, b], false)).every((d) => d < 0)).toBe(true);
     expect(links.delay([a, b], true)).toBeGreaterThan(200);

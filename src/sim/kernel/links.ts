@@ -4,7 +4,7 @@ import { MS, type Micros } from "./time";
 
 /** Initial TCP retransmission timeout. It doubles with each retry. */
 export const RETRANSMIT: Micros = 200 * MS;
-/** Between two processes of one host. */
+/** The latency between two processes on the same host. */
 const LOOPBACK_DELAY: Micros = 15;
 /** Caps the loss rate so that retransmissions eventually succeed. */
 const MAX_RELIABLE_LOSS_PPM = 900_000;
@@ -33,7 +33,7 @@ export class Links {
     return this.#faults.size > 0;
   }
 
-  /** The fault of the link in one direction; undefined when it is fine. */
+  /** Returns a link's fault in one direction, or undefined if it is healthy. */
   fault(from: Host, to: Host): LinkFault | undefined {
     return this.#faults.get(keyOf(from, to));
   }

@@ -3,15 +3,15 @@
 export type ModelGapKind =
   /** A program that the image's model does not have. */
   | "program"
-  /** An option, package, account or operation that a modelled program does not know. */
+  /** An option, package, account or operation that a modeled program does not know. */
   | "feature"
-  /** An installed package whose contents are not all modelled. */
+  /** An installed package whose contents are not all modeled. */
   | "package"
   /** An absolute path that does not exist. */
   | "file"
-  /** A name that DNS does not have. */
+  /** A host name that does not resolve. */
   | "host"
-  /** An IP address that was dialled. */
+  /** An IP address that was dialed. */
   | "address"
   /** The image of a server without a model, which sent a generic response. */
   | "response";
@@ -20,6 +20,6 @@ export type ModelGapKind =
 export interface ModelGap {
   readonly kind: ModelGapKind;
   readonly subject: string;
-  /** Met by a probe or a hook, not by the container's main program. */
+  /** True if a probe or hook hit the gap, instead of the container's main program. */
   readonly inExec?: boolean | undefined;
 }

@@ -29,7 +29,7 @@ interface Datagram {
   readonly port: number;
 }
 
-/** Carries every message between hosts: latency, jitter, loss, cuts in both or in one direction. */
+/** Delivers messages between hosts, with latency, jitter, loss, and one-way or two-way partitions. */
 export class Network {
   readonly kernel: Kernel;
   readonly hosts = new Map<string, Host>();
@@ -72,7 +72,7 @@ export class Network {
     return h;
   }
 
-  /** Routes all addresses that begin with `prefix` (up to its last dot) to a host; null takes the route away. */
+  /** Routes all addresses that begin with `prefix` (up to its last dot) to a host. Null deletes the route. */
   setRoute(prefix: string, host: Host | null): void {
     if (host === null) this.#routes.delete(prefix);
     else this.#routes.set(prefix, { prefix, host });
@@ -83,7 +83,7 @@ export class Network {
     return new Map([...this.#routes.values()].map((r) => [r.prefix, r.host.name]));
   }
 
-  /** The machine behind an address: a host's own, or by route. `from` reaches its own processes without one. */
+  /** Resolves an IP to a host, directly or by route. `from` needs no route to reach its local addresses. */
   hostOf(ip: string, from?: Host): Host | undefined {
     const own = this.#byIp.get(ip);
     if (own !== undefined) return own;
@@ -97,7 +97,7 @@ export class Network {
     return this.#links.faulty;
   }
 
-  /** The fault of the link in one direction; undefined when it is fine. */
+  /** Returns a link's fault in one direction, or undefined if it is healthy. */
   fault(from: Host, to: Host): LinkFault | undefined {
     return this.#links.fault(from, to);
   }

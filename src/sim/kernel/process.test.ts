@@ -11,7 +11,7 @@ function exits(p: Process): ExitStatus[] {
 }
 
 describe("process", () => {
-  it("exits with 0 when its main program returns, whatever its other threads are called", () => {
+  it("exits with 0 when its main program returns, regardless of other threads' names", () => {
     const { kernel, a } = createTestNetwork();
     const p = a.start("p", function* (me) {
       me.spawn("main", (function* (): Task {})());
@@ -99,10 +99,10 @@ describe("process", () => {
     const early = call();
     kernel.runUntil(0.5 * SECOND);
     server.hang();
-    const late = call();
+    const laterCall = call();
     kernel.runUntil(10 * SECOND);
     const timeout = expect.objectContaining({ ok: false, error: "timeout" });
-    expect([early.response.value, late.response.value]).toEqual([timeout, timeout]);
+    expect([early.response.value, laterCall.response.value]).toEqual([timeout, timeout]);
     expect(server.alive).toBe(true);
     server.kill();
     expect(server.alive).toBe(false);
@@ -141,7 +141,7 @@ describe("process", () => {
     expect([p.view, p.cpuMilli, p.listening]).toEqual([undefined, 0, 0]);
   });
 
-  it("ends with an error when its port is taken, and the other keeps it", () => {
+  it("exits with an error if its port is in use, without affecting the existing listener", () => {
     const { kernel, a, b } = createTestNetwork();
     const server = serving(80, (x) => x.respond("first"));
     b.start("first", server);
@@ -152,7 +152,7 @@ describe("process", () => {
     expect(x.response.value).toEqual({ ok: true, value: "first" });
   });
 
-  it("may share a port number with a process that has an address of its own", () => {
+  it("can use the same port as a process with a different IP", () => {
     const { b } = createTestNetwork();
     b.addAddress("10.244.1.2");
     b.start(

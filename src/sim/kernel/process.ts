@@ -57,8 +57,8 @@ export interface ConnectOptions {
 }
 
 /**
- * A process on a host: memory of its own, threads, open ports and connections. It sees nothing but what
- * reaches it over the network and its own host's disk.
+ * A process on a host, with its own memory, threads, ports and connections. Its only inputs are network messages and
+ * its host's disk.
  */
 export class Process {
   readonly pid: number;
@@ -116,7 +116,7 @@ export class Process {
     return `${this.host.name}/${this.name}`;
   }
 
-  /** CPU that it uses right now, in millicores. */
+  /** Current CPU usage, in millicores. */
   get cpuMilli(): number {
     return this.#cpuMilli;
   }
@@ -128,7 +128,7 @@ export class Process {
     this.kernel.recorder?.processChanged(this);
   }
 
-  /** Memory that it uses right now, in bytes. */
+  /** Current memory usage, in bytes. */
   get memoryBytes(): number {
     return this.#memoryBytes;
   }
@@ -138,7 +138,7 @@ export class Process {
     this.kernel.recorder?.processChanged(this);
   }
 
-  /** CPU time that it has used since its start. */
+  /** Total CPU time used since the process started. */
   get cpuTime(): Micros {
     return this.#cpuTime + Math.round(((this.kernel.now - this.#cpuSince) * this.#cpuMilli) / 1000);
   }
@@ -165,7 +165,7 @@ export class Process {
     return this.#threads;
   }
 
-  /** Number of its threads. */
+  /** The number of threads. */
   get threads(): number {
     return this.#threads.size;
   }
@@ -174,7 +174,7 @@ export class Process {
     return this.#listeners;
   }
 
-  /** Number of its open ports. */
+  /** The number of open ports. */
   get listening(): number {
     return this.#listeners.length;
   }
@@ -258,7 +258,7 @@ export class Process {
     throw EXIT;
   }
 
-  /** Kills it from outside (SIGKILL): peers see their connections reset. */
+  /** Kills the process (SIGKILL). Peers see their connections reset. */
   kill(status: ExitStatus = { code: 137, reason: "Error" }): void {
     this.#end(status, false);
   }
@@ -338,7 +338,7 @@ export class Process {
     this.#listen({ process: this, port, onDatagram: this.own(onDatagram) });
   }
 
-  /** Prepares a connection; it is made when the first request is sent. */
+  /** Creates a connection, which dials when the first request is sent. */
   connect(ip: string, port: number | string, options: ConnectOptions = {}): Connection {
     if (typeof port === "number") this.reportGap("address", ip);
     return this.kernel.network.connect(this, ip, port, options);
@@ -360,7 +360,7 @@ export class Process {
     this.kernel.recorder?.processChanged(this);
   }
 
-  /** Reports that it needed something that may exist in reality and has no model. The run stays the same. */
+  /** Reports that the process needed a feature or resource that is not modeled. Does not affect the run. */
   reportGap(kind: ModelGapKind, subject: string, inExec?: boolean): void {
     this.kernel.onModelGap?.(this, { kind, subject, inExec });
   }

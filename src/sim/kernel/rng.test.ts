@@ -7,7 +7,7 @@ const draws = (seed: number, name: string, n: number): number[] => {
 };
 
 describe("rng", () => {
-  it("gives known numbers: a change here changes every recorded history", () => {
+  it("produces the fixed sequence that recorded histories depend on", () => {
     expect(draws(1, "network", 4)).toMatchInlineSnapshot(`
       [
         407048475,
@@ -24,7 +24,7 @@ describe("rng", () => {
     `);
   });
 
-  it("gives every seed and every name a stream of its own", () => {
+  it("produces a distinct stream for each seed and name", () => {
     const streams = [
       draws(1, "a", 50),
       draws(1, "b", 50),
@@ -73,7 +73,7 @@ describe("rng", () => {
     expect(new Rng(5, "z").jitter(1000, 0)).toBe(1000);
   });
 
-  it("chance() honours probabilities from 0 to 1", () => {
+  it("chance() honors probabilities from 0 to 1", () => {
     const rng = new Rng(9, "chance");
     const hits = (ppm: number): number =>
       Array.from({ length: 10_000 }, () => rng.chance(ppm)).filter(Boolean).length;

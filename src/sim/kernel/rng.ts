@@ -12,7 +12,7 @@ export class Rng {
     this.#a = h | 0;
     this.#b = Math.imul(h ^ 0x9e3779b9, 0x85ebca6b) | 0;
     this.#c = (seed ^ 0x6a09e667) | 0;
-    // The first draws of sfc32 still show the seed; throw them away.
+    // Discard sfc32's first outputs, which are correlated with the seed.
     for (let i = 0; i < 12; i++) this.next();
   }
 
@@ -42,12 +42,12 @@ export class Rng {
     return ppm > 0 && this.below(1_000_000) < ppm;
   }
 
-  /** A duration around `value`: uniform in [value, value × (1 + percent/100)], as the jitter of client-go. */
+  /** Adds jitter like client-go: the result is uniform in [value, value × (1 + percent/100)]. */
   jitter(value: number, percent: number): number {
     return value + this.below(Math.floor((value * percent) / 100) + 1);
   }
 
-  /** One of the items; the list must not be empty. */
+  /** Returns a random item of a non-empty list. */
   pick<T>(items: readonly T[]): T {
     return items[this.below(items.length)] as T;
   }

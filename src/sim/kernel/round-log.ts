@@ -83,7 +83,7 @@ export class RoundLog {
     if (this.current === round) this.current = undefined;
   }
 
-  /** Keeps a round, also one that began quietly. */
+  /** Retains a round, even if it started as quiet. */
   keep<R extends Round>(round: R): R {
     if (round.id > 0) return round;
     round.id = ++this.#lastId;

@@ -83,7 +83,7 @@ describe("tasks", () => {
     ]);
   });
 
-  it("race: settled in one event, the one that was settled first wins", () => {
+  it("race: the first future to settle within an event wins", () => {
     const out = notes(function* (note, { kernel }) {
       const [x, y] = [new Future<void>(kernel), new Future<void>(kernel)];
       kernel.schedule(
@@ -99,7 +99,7 @@ describe("tasks", () => {
     expect(out).toEqual([[5, 1]]);
   });
 
-  it("leave nothing behind in futures that lost a race or a timed wait", () => {
+  it("remove their waiters from futures after a lost race or a timeout", () => {
     const { kernel, process } = setup();
     let waiting = 0;
     class Counted extends Future<void> {
@@ -153,7 +153,7 @@ describe("tasks", () => {
 });
 
 describe("mailbox", () => {
-  it("is first in, first out, however it is filled and emptied", () => {
+  it("preserves FIFO order under any interleaving of writes and reads", () => {
     const { kernel } = setup();
     const box = new Mailbox<number>(kernel);
     const rng = kernel.rng("test");

@@ -19,10 +19,10 @@ export class TimedWait {
 export type Effect = number | Future<unknown> | Future<never> | TimedWait;
 
 /**
- * A piece of a process's logic: a generator that yields effects and composes with `yield*`.
- * It reads like async code, but nothing of it can run once its process is gone.
+ * A coroutine of a process: a generator that yields effects and composes with `yield*`.
+ * It reads like async code, but never resumes after its process has ended.
  */
-// oxlint-disable-next-line typescript/no-explicit-any -- what comes back depends on the effect that was yielded
+// oxlint-disable-next-line typescript/no-explicit-any -- the result type depends on the yielded effect
 export type Task<T = void> = Generator<any, T, any>;
 
 /** Distinguishes a task from a plain value. */
@@ -34,13 +34,13 @@ export function* sleep(us: Micros): Task {
   yield us;
 }
 
-/** Waits for a future for at most `limit` microseconds: its value, or `TIMED_OUT`. */
+/** Waits up to `limit` microseconds for a future. Returns its value, or `TIMED_OUT`. */
 export function* within<T>(future: Future<T>, limit: Micros): Task<T | typeof TIMED_OUT> {
   if (future.settled) return future.value as T;
   return (yield new TimedWait(future as Future<unknown>, limit)) as T | typeof TIMED_OUT;
 }
 
-/** Waits for the first of several futures; gives its index. Ties go to the first in the list. */
+/** Waits for the first of several futures, and returns its index. The lowest index wins a tie. */
 export function* race(
   kernel: Kernel,
   futures: readonly Future<never>[] | readonly Future<unknown>[],
@@ -61,7 +61,7 @@ export function* race(
   }
 }
 
-/** A flag that tasks can wait for again and again: `wait()` gives a future of the next `notify()`. */
+/** A reusable notification. `wait()` returns a future that settles on the next `notify()`. */
 export class Signal {
   readonly #kernel: Kernel;
   #next: Future<void> | undefined;
@@ -127,7 +127,7 @@ export class Mailbox<T> {
     return item;
   }
 
-  /** A future that settles when there is something to take. */
+  /** Returns a future that settles when the mailbox is not empty. */
   nonEmpty(): Future<void> {
     this.#waiting ??= new Future<void>(this.#kernel);
     const w = this.#waiting;

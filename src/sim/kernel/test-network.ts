@@ -55,7 +55,7 @@ export abstract class TimedHarness {
   }
 }
 
-/** Waits for ever: the main program of a process that only serves. */
+/** Blocks forever. Used as the main program of a process that only handles requests. */
 export function* forever(): Task {
   for (;;) yield 3600 * SECOND;
 }

@@ -11,7 +11,7 @@ function setup() {
 }
 
 describe("thread", () => {
-  it("runs up to its first wait at once and gives its result", () => {
+  it("runs synchronously up to its first wait, and returns its result", () => {
     const { kernel, process, log } = setup();
     function* task(): Task<number> {
       log.push("begun");

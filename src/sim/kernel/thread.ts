@@ -21,7 +21,7 @@ const next = (Object.getPrototypeOf(function* () {}) as { readonly prototype: Ge
 /** A running task of a process. Ends with its generator, with `cancel`, or silently with its process. */
 export class Thread<T = unknown> implements Waiter {
   readonly name: string;
-  /** Settles with the result when the task ends by itself; never when it was cancelled or killed. */
+  /** Settles with the task's result. Never settles if the task is canceled or killed. */
   readonly done: Future<T>;
   /** Set while the thread is frozen. */
   freezer: Freezer | undefined;
@@ -75,8 +75,8 @@ export class Thread<T = unknown> implements Waiter {
   }
 
   /**
-   * Ends the task from within its process; its `finally` blocks run (they must not wait). A task that cancels
-   * itself goes on to its next wait.
+   * Cancels the task from within its process, and runs its `finally` blocks, which must not wait. A task that cancels
+   * itself continues until its next wait.
    */
   cancel(): void {
     if (this.#dead) return;
@@ -85,7 +85,7 @@ export class Thread<T = unknown> implements Waiter {
     else this.#unwind();
   }
 
-  /** Ends the task as a crash does: nothing of it runs again, not even `finally`. */
+  /** Ends the task like a crash, without running its `finally` blocks. */
   kill(): void {
     this.#dead = true;
     this.#cancelled = false;
@@ -127,7 +127,7 @@ export class Thread<T = unknown> implements Waiter {
       try {
         r = next.call(this.#task, value) as IteratorResult<unknown, T>;
       } catch (e) {
-        // An exit of another process that was called from here must not end this thread unnoticed.
+        // An EXIT thrown for another process must not silently end this thread.
         if (e !== EXIT || !this.#dead) this.#process.failed(e);
         return;
       }
@@ -191,7 +191,7 @@ export class Thread<T = unknown> implements Waiter {
     this.#resume(undefined);
   }
 
-  /** Called when a timed wait ran out. */
+  /** Called when a timed wait expires. */
   timeOut(): void {
     if (this.#dead) return;
     this.#timer = undefined;

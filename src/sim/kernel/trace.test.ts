@@ -27,7 +27,7 @@ describe("trace", () => {
     expect(trace.messagesSince(3).map((m) => m.id)).toEqual([4]);
   });
 
-  it("can keep no messages at all", () => {
+  it("supports a message capacity of zero", () => {
     const trace = new Trace({ messages: 0, facts: 10 });
     trace.addMessage(message(1));
     expect(trace.messageCount).toBe(1);
@@ -52,7 +52,7 @@ describe("trace", () => {
     expect(kept.map(boots)).toEqual([...kept.slice(2).map(() => 0), 1, 1]);
   });
 
-  it("numbers facts from 1 and forgets the oldest in bulk", () => {
+  it("numbers facts from 1 and evicts the oldest in bulk", () => {
     const trace = new Trace({ messages: 1, facts: 5 });
     expect(trace.lastFact).toBe(0);
     for (let i = 1; i <= 6; i++) expect(trace.addFact(fact(`s${i}`)).id).toBe(i);

@@ -18,14 +18,14 @@ export interface FactData {
 export type FactKind = keyof FactData;
 
 interface FactOf<K extends FactKind> {
-  /** Grows by one with each fact. */
+  /** A sequential id. */
   readonly id: number;
   /** The fact that led to this one; 0 for a user action or the passing of time. */
   readonly cause: number;
   /** Kernel event during which it was recorded. */
   readonly event: number;
   readonly at: Micros;
-  /** Where: host and process, "" for none. */
+  /** The host and process that recorded the fact; "" for none. */
   readonly host: string;
   readonly process: string;
   readonly kind: K;
@@ -34,7 +34,7 @@ interface FactOf<K extends FactKind> {
   readonly data: FactData[K];
 }
 
-/** A lasting record of something that changed: an object, a host, a process, a link, a decision. */
+/** A long-lived record of a decision, or of a change to an object, host, process or link. */
 export type Fact<K extends FactKind = FactKind> = { [Kind in K]: FactOf<Kind> }[K];
 
 /** Facts are evicted in bulk once their count exceeds the limit by this factor. */
@@ -126,7 +126,7 @@ export class Trace {
     this.#fresh = options.fresh ?? 4000;
   }
 
-  /** Messages seen so far, those already forgotten included. */
+  /** The total number of messages, including evicted ones. */
   get messageCount(): number {
     return this.#messages;
   }
@@ -180,7 +180,7 @@ export class Trace {
     return this.#facts.slice(Math.max(0, id + 1 - this.#firstFact));
   }
 
-  /** One fact by its id; undefined when forgotten or not there. */
+  /** Returns a fact by id, or undefined if it is unknown or was evicted. */
   fact(id: number): Fact | undefined {
     return this.#facts[id - this.#firstFact];
   }

@@ -12,15 +12,15 @@ export interface SiteResponse {
 }
 
 export interface Sites {
-  /** The names that lead there. */
+  /** The host names that resolve. */
   readonly hosts: readonly string[];
-  /** What helps whoever looks for something else. */
+  /** A hint shown when the requested site is not simulated. */
   readonly hint: string;
   /** Fetches from a site. `path` begins with a slash; `login` is `USER:PASSWORD`. */
   readonly visit: (host: string, path: string, login?: string) => SiteResponse;
 }
 
-/** The address (IPv4) behind a name of the world outside; undefined: it has no such name. */
+/** Resolves an external host name to an IPv4 address. Returns undefined for an unknown name. */
 export function outsideAddress(name: string): string | undefined {
   // nip.io and sslip.io resolve to the address embedded in the name: `shop.10.0.1.1.nip.io`.
   const own = /(?:^|[.-])((?:\d{1,3}[.-]){3}\d{1,3})\.(?:nip|sslip)\.io$/
@@ -31,10 +31,10 @@ export function outsideAddress(name: string): string | undefined {
   return at < 0 ? undefined : `${NETWORK}${at + 1}`;
 }
 
-/** The name server of the machines' network: it knows the world outside. */
+/** The machines' name server, which resolves external names. */
 export const RESOLVER = "10.255.0.53";
 
-/** Name servers of the world. People also ping them, to see whether that is there. */
+/** External name servers. Users also ping them to test internet connectivity. */
 export const NAME_SERVERS: ReadonlySet<string> = new Set([
   RESOLVER,
   "1.1.1.1",

@@ -2,12 +2,12 @@
 export const PODS = "/api/v1/namespaces/default/pods";
 export const CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
 
-/** Headers of each form of a patch. */
+/** Request headers for each patch type. */
 export const MERGE = { "content-type": "application/merge-patch+json" };
 export const STRATEGIC = { "content-type": "application/strategic-merge-patch+json" };
 export const JSON_PATCH = { "content-type": "application/json-patch+json" };
 
-/** A pod of one container; it needs the service account `default`. */
+/** A single-container pod. It requires the ServiceAccount `default`. */
 export function pod(metadata: object, spec: object = {}): object {
   return {
     apiVersion: "v1",

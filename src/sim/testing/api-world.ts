@@ -33,7 +33,7 @@ export interface RequestExtras {
   readonly duplicateFields?: readonly string[];
 }
 
-/** A watch of a test: what has come so far. */
+/** An open watch and the events received so far. */
 export interface Watching {
   readonly status: number;
   readonly events: WatchEvent<ApiObject>[];
@@ -41,7 +41,7 @@ export interface Watching {
   stop(): void;
 }
 
-/** etcd members and API servers on masters, and a host from which tests send requests. Nothing else. */
+/** A minimal control plane of etcd members and API servers, plus a client host for tests. */
 export class ApiWorld extends TimedHarness {
   readonly kernel: Kernel;
   readonly masters: Host[] = [];
@@ -75,10 +75,10 @@ export class ApiWorld extends TimedHarness {
 
   /** Sends a request and runs the simulation until the response arrives. */
   request(method: HttpMethod, path: string, extras: RequestExtras = {}): ApiResponse {
-    let answer: ApiResponse | undefined;
-    this.send(method, path, extras, (response) => (answer = response));
-    this.until(() => answer !== undefined, 70 * SECOND);
-    return answer as ApiResponse;
+    let received: ApiResponse | undefined;
+    this.send(method, path, extras, (response) => (received = response));
+    this.until(() => received !== undefined, 70 * SECOND);
+    return received as ApiResponse;
   }
 
   /** Sends a request and calls `done` with the response. A broken connection yields status 0. */
@@ -102,7 +102,7 @@ export class ApiWorld extends TimedHarness {
     return this.request("POST", path, { ...extras, body });
   }
 
-  /** Opens a watch and lets the first events come. */
+  /** Opens a watch and waits for its initial events. */
   watch(path: string, query: Readonly<Record<string, string>> = {}, extras: RequestExtras = {}): Watching {
     const exchange = this.#connect(extras).start(
       makeRequest("GET", path, { ...extras, query: { watch: "true", ...query } }),

@@ -5,7 +5,7 @@ import { MS, SECOND } from "../kernel/time";
 
 const DEFAULTS: ClusterConfig = { seed: 1, masters: 3, workers: 3, cloud: true, workload: "web", traffic: 0 };
 
-/** A booted cluster and the words in which tests talk to it. */
+/** A booted cluster with helper methods for tests. */
 export class ClusterHarness {
   readonly cluster: Cluster;
   #requests = 0;
@@ -19,19 +19,19 @@ export class ClusterHarness {
     return this.cluster.kernel.now;
   }
 
-  /** Carries out a command; throws when it is refused. */
+  /** Applies a command, and throws if it is rejected. */
   do(command: Command): void {
     const outcome = this.cluster.apply(command);
     if (!outcome.ok) throw new Error(outcome.error);
   }
 
-  /** Lets virtual time pass, in microseconds; then looks again at what is recorded. */
+  /** Advances virtual time by `us` microseconds, then refreshes `recorded`. */
   run(us: number): void {
     this.cluster.kernel.runUntil(this.now + us);
     this.cluster.recorded.refresh();
   }
 
-  /** Runs until something is so; throws with the seed when it is not within `limit` microseconds. */
+  /** Runs until the condition holds. Throws an error with the seed after `limit` microseconds. */
   until(what: string, holds: () => boolean, limit = 600 * SECOND): void {
     const end = this.now + limit;
     while (!holds()) {
@@ -43,12 +43,12 @@ export class ClusterHarness {
 
   /** Sends a request and runs the simulation until the response arrives. */
   request(spec: HttpRequestSpec): WorkstationResponse {
-    let answer: WorkstationResponse | undefined;
+    let received: WorkstationResponse | undefined;
     const id = `test-${++this.#requests}`;
-    this.cluster.onResponse(id, (a) => (answer = a));
+    this.cluster.onResponse(id, (a) => (received = a));
     this.do({ type: "http", id, request: spec });
-    this.until(`an answer to ${spec.method} ${spec.path}`, () => answer !== undefined, 80 * SECOND);
-    return answer as WorkstationResponse;
+    this.until(`an answer to ${spec.method} ${spec.path}`, () => received !== undefined, 80 * SECOND);
+    return received as WorkstationResponse;
   }
 
   get(path: string): WorkstationResponse {

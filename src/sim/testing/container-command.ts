@@ -67,7 +67,7 @@ export function machine(image = "busybox:1.37"): Place {
   return { kernel, process, context };
 }
 
-/** Runs a command with an input; what it wrote and its exit code. */
+/** Runs a command with the given stdin, and returns its output and exit code. */
 export function run(
   words: readonly string[],
   { input = "", image = "busybox:1.37", files = {} } = {},

@@ -39,7 +39,7 @@ export class ContainerMachine {
     this.kernel.runUntil(this.kernel.now + seconds * SECOND);
   }
 
-  /** Runs a container in a pod of its own, and gives it a while. */
+  /** Starts a container in its own pod, and advances time to let it run. */
   run(
     image: string,
     config: Partial<ContainerConfig> = {},
@@ -109,7 +109,7 @@ export class ContainerMachine {
     return this.#task((cri) => body(cri));
   }
 
-  /** Does something as a process of the machine, and waits for its end. */
+  /** Runs a task to completion in a process on the machine. */
   #task<T>(body: (cri: CriClient) => Task<T>): T {
     let result: { readonly value: T } | undefined;
     this.host.start(`test-${this.kernel.newPid()}`, function* main(process) {
@@ -122,7 +122,7 @@ export class ContainerMachine {
   }
 }
 
-/** A container that was started, as its user sees it. */
+/** A handle to a started container. */
 export class TestContainer {
   readonly #machine: ContainerMachine;
   readonly #shim: ContainerShim;
@@ -142,12 +142,12 @@ export class TestContainer {
     return this.#shim.sandbox.ip;
   }
 
-  /** What it wrote, without times. */
+  /** The container's output, without timestamps. */
   get log(): string {
     return this.#shim.logFile.asText().replaceAll(/^\S+ stdout F /gm, "");
   }
 
-  /** undefined: it runs. */
+  /** Undefined while the container is running. */
   get exitCode(): number | undefined {
     return this.#shim.exit?.code;
   }

@@ -33,12 +33,12 @@ interface Watch {
 export class FakeApiServer {
   readonly kernel: Kernel;
   readonly objects = new Map<string, Stored>();
-  /** Every request that came, oldest first. */
+  /** All received requests, oldest first. */
   readonly requests: ApiRequest[] = [];
   revision = 100;
   /** Watches from before this revision get a 410. */
   oldest = 0;
-  /** Refuses a request when it gives a Status. */
+  /** A hook that rejects a request by returning a Status. */
   refuse: (request: ApiRequest, path: ResourcePath) => Status | undefined = () => undefined;
   #watches: Watch[] = [];
   #log: { readonly revision: number; readonly key: string; readonly event: WatchEvent<Stored> }[] = [];
@@ -48,7 +48,7 @@ export class FakeApiServer {
     this.kernel = kernel;
   }
 
-  /** The program of a process that serves it. */
+  /** Returns the server's main program. */
   program(port = 6443): (process: Process) => Task {
     const serve = (x: Exchange) => this.#serve(x);
     return function* (process: Process): Task {
@@ -57,7 +57,7 @@ export class FakeApiServer {
     };
   }
 
-  /** The objects of a plural. */
+  /** Returns all objects of a resource. */
   all<T = any>(resource: string): T[] {
     const found: T[] = [];
     for (const [key, obj] of this.objects) if (key.startsWith(`${resource}/`)) found.push(obj as T);
@@ -68,7 +68,7 @@ export class FakeApiServer {
     return this.objects.get(`${resource}/${namespace}/${name}`) as T | undefined;
   }
 
-  /** Stores an object as a client would have created it. */
+  /** Creates an object directly, with the same effect as a POST. */
   create(def: ResourceDefinition<any>, obj: any): Stored {
     const { namespace = "" } = obj.metadata;
     const made = this.#create(def, namespace, obj);
@@ -83,7 +83,7 @@ export class FakeApiServer {
     this.#store(resource, fn(old), "MODIFIED");
   }
 
-  /** Takes an object away, as if its grace period and finalizers were over. */
+  /** Removes an object immediately, ignoring its grace period and finalizers. */
   remove(resource: string, namespace: string, name: string): void {
     const key = `${resource}/${namespace}/${name}`;
     const old = this.objects.get(key);
@@ -92,7 +92,7 @@ export class FakeApiServer {
     this.#publish(key, { type: "DELETED", object: this.#stamp(old) });
   }
 
-  /** Deletes as a client would. */
+  /** Deletes an object directly, with the same effect as a DELETE request. */
   delete(resource: string, namespace: string, name: string, options: DeleteOptions = {}): Stored | Status {
     const old = this.get<Stored>(resource, namespace, name);
     if (old === undefined) return notFound({ group: "", resource }, name);
@@ -114,7 +114,7 @@ export class FakeApiServer {
     return this.#store(resource, next, "MODIFIED");
   }
 
-  /** Ends every watch, as a server does from time to time. */
+  /** Closes all watches, like a server-side watch timeout. */
   endWatches(): void {
     for (const w of this.#watches) w.exchange.end();
     this.#watches = [];
@@ -165,14 +165,15 @@ export class FakeApiServer {
       ) as Stored;
       if (next === old) return old;
     }
-    const asked = next.metadata.resourceVersion;
+    const requestedVersion = next.metadata.resourceVersion;
     const uid = next.metadata.uid;
-    if (asked !== undefined && asked !== old.metadata.resourceVersion) return conflict(def, name);
+    if (requestedVersion !== undefined && requestedVersion !== old.metadata.resourceVersion)
+      return conflict(def, name);
     if (uid !== undefined && uid !== old.metadata.uid) return conflict(def, name);
     return this.#replace(def, path.subresource, old, next);
   }
 
-  /** What a POST to `pods/NAME/binding` does. */
+  /** Handles a POST to `pods/NAME/binding`. */
   #bind({ namespace, name }: ResourcePath, binding: unknown): Status {
     const pod = this.get<Stored>("pods", namespace, name);
     if (pod === undefined) return notFound({ group: "", resource: "pods" }, name);

@@ -4,8 +4,8 @@ import { SECOND } from "../kernel/time";
 import type { FakeApiServer } from "./fake-api-server";
 
 /**
- * Plays scheduler and kubelets on the objects of a fake API server: assigns pods to nodes, makes them
- * Ready, takes terminating ones away. Call `tick` as often as things shall move on.
+ * Fakes the scheduler and kubelets for a fake API server: binds pods to nodes, marks them Ready, and removes
+ * terminating pods. Each call to `tick` performs one step.
  */
 export class FakeKubelet {
   readonly #api: FakeApiServer;
@@ -13,9 +13,9 @@ export class FakeKubelet {
   #next = 0;
   /** Whether a pod may become Ready. */
   healthy: (pod: Pod) => boolean = () => true;
-  /** The node for a pod that has none; `""`: the next in turn. */
+  /** Picks the node for an unscheduled pod; `""` selects round-robin. */
   assign: (pod: Pod) => string = () => "";
-  /** Whether terminating pods may go. */
+  /** Whether terminating pods are removed. */
   reap = true;
 
   constructor(api: FakeApiServer, nodes = 3) {
@@ -23,7 +23,7 @@ export class FakeKubelet {
     this.#nodes = nodes;
   }
 
-  /** Moves every pod one step on. */
+  /** Advances every pod by one lifecycle step. */
   tick(): void {
     for (const pod of this.#api.all<Pod>("pods")) {
       const { namespace, name } = pod.metadata;
@@ -44,7 +44,7 @@ export class FakeKubelet {
     this.#api.change("pods", namespace, name, (p) => ({ ...p, status: { phase: "Running", conditions } }));
   }
 
-  /** Lets time pass, one step of every pod each second. */
+  /** Advances time, and calls `tick` once per second. */
   run(seconds: number, each: () => void = () => {}): void {
     for (let i = 0; i < seconds; i++) {
       this.#api.kernel.external(() => this.tick());

@@ -56,7 +56,7 @@ export function fakeWorld(seed = 7) {
     startServer(): void {
       server = master.start("kube-apiserver", api.program());
     },
-    /** Lets so many seconds pass. */
+    /** Advances virtual time. */
     run(seconds: number): void {
       kernel.runUntil(kernel.now + seconds * SECOND);
     },

@@ -1,5 +1,5 @@
 /* oxlint-disable typescript/no-explicit-any -- objects of any kind */
-/** Objects on their way into the store, without a server: what a kind's definition does to them. */
+/** Applies a kind's defaulting, strategy and validation to objects, without an API server. */
 import { errorText } from "../api/field-error";
 import { findKind } from "../api/registry";
 import { decodeObject } from "../api/schema/decode";
@@ -23,12 +23,12 @@ export function definitionOf(obj: ApiObject): NonNullable<ReturnType<typeof find
   return definition;
 }
 
-/** What the server reads in a body that is an object of its kind. */
+/** Decodes an object as the API server decodes a request body. */
 function decoded(obj: ApiObject): ApiObject {
   return decodeObject(obj.apiVersion ?? "v1", obj.kind ?? "", obj).object;
 }
 
-/** Does what the server does to a new object before it stores it. */
+/** Prepares a new object for storage, like the API server's create handler. */
 export function create(obj: ApiObject): any {
   const definition = definitionOf(obj);
   const { namespace: _dropped, ...clusterMeta } = obj.metadata;
@@ -50,7 +50,7 @@ export function updateErrors(before: ApiObject, change: (stored: any) => object)
   return definition.validateUpdate(next, stored).map(errorText);
 }
 
-/** What is wrong with a status after another one. */
+/** Returns the validation errors of a status update. */
 export function statusErrors(obj: ApiObject, next: object, before: object = {}): string[] {
   const made = create(obj);
   return definitionOf(made)

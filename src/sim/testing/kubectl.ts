@@ -10,33 +10,33 @@ import type { ObjectRef, ProgramIo } from "../userland/io";
 import type { Names } from "../userland/network/resolver";
 import type { ClusterHarness } from "./cluster-harness";
 
-/** What a run of kubectl printed and how it ended. */
+/** The output and exit code of a kubectl command. */
 export interface KubectlRun {
   readonly out: string;
   readonly err: string;
   /** Undefined while it runs, and after it was stopped. */
   readonly code: number | undefined;
-  /** Lines that name an object, with it. */
+  /** Output lines that name an object, each with its reference. */
   readonly refs: readonly { readonly text: string; readonly ref: ObjectRef }[];
 }
 
 export interface KubectlOptions {
   readonly stdin?: string;
   readonly env?: Readonly<Record<string, string>>;
-  /** Stops it after this long, as Ctrl+C does. Microseconds. */
+  /** Interrupts the command after this many microseconds, like Ctrl+C. */
   readonly stopAfter?: number;
-  /** What the editor makes of a text; undefined: it is closed unsaved. */
+  /** A fake editor. Returns the edited text, or undefined to quit without saving. */
   readonly edit?: (text: string) => string | undefined;
 }
 
-/** A machine's names: none of the cluster's. */
+/** A resolver configuration without cluster DNS. */
 const OUTSIDE: Names = { hosts: () => undefined, dns: { servers: [], searches: [], ndots: 1 } };
 const ADMIN = issue(KUBERNETES, [
   ["O", "system:masters"],
   ["CN", "kubernetes-admin"],
 ]);
 
-/** A workstation with a home folder, at which a test types commands of kubectl. */
+/** A workstation with a home directory, on which tests run kubectl. */
 export class KubectlStation {
   readonly files = new Map<string, string>();
   readonly #world: ClusterHarness;
@@ -46,7 +46,7 @@ export class KubectlStation {
     this.files.set("/home/operator/.kube/config", kubeconfigText());
   }
 
-  /** Runs a command line, words separated by spaces, with quotes where a word holds some; waits for its end. */
+  /** Runs a command line to completion. Arguments that contain spaces must be quoted. */
   run(line: string, options: KubectlOptions = {}): KubectlRun {
     return this.args(splitWords(line), options);
   }
@@ -144,7 +144,7 @@ users:
 `;
 }
 
-/** Words of a command line; `'…'` and `"…"` keep spaces. */
+/** Splits a command line into arguments, honoring single and double quotes. */
 function splitWords(line: string): string[] {
   const words: string[] = [];
   for (const [, a] of line.matchAll(/((?:[^\s'"]|'[^']*'|"[^"]*")+)/g)) {

@@ -19,7 +19,7 @@ const IMAGES = [
   "kubarium/slow-start:v1",
 ];
 
-/** What tests look at: the API's objects, and what really runs. */
+/** Accessors for the API objects and the node's actual state. */
 function observers(api: FakeApiServer, host: Host) {
   return {
     pod: (name: string, namespace = "default"): Pod => api.get<Pod>("pods", namespace, name) as Pod,
@@ -82,7 +82,7 @@ export function testNode(options: Partial<KubeletOptions> = {}, seed = 5) {
     host,
     api,
     run,
-    /** Powers the machine on and gives it a block of addresses as soon as it has registered. */
+    /** Powers on the machine, and assigns its pod CIDR once the Node has registered. */
     boot(): void {
       host.powerOn();
       run(2);
@@ -99,7 +99,7 @@ export function testNode(options: Partial<KubeletOptions> = {}, seed = 5) {
       return api.create(pods, pod) as unknown as Pod;
     },
     ...observers(api, host),
-    /** Runs until something is so. */
+    /** Runs until the condition holds. */
     until(holds: () => boolean, limit = 120): Micros {
       const from = kernel.now;
       while (!holds()) {

@@ -12,14 +12,14 @@ export class Operator {
     this.#terminal = new PageTerminal(world.cluster, "operator");
   }
 
-  /** Types a line and waits for its end. */
+  /** Runs a command line to completion. */
   type(line: string, seconds = 120): TypedLine {
     const typed = this.#terminal.type(line);
     if (!typed.finish(seconds)) throw new Error(`it does not end: ${line}\n${typed.screen}`);
     return typed;
   }
 
-  /** Types a line every second until its screen has a text. */
+  /** Reruns a command line every second until its output contains `text`. */
   until(line: string, text: string, seconds = 300): string {
     const end = this.#world.now + seconds * SECOND;
     for (;;) {

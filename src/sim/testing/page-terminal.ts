@@ -7,7 +7,7 @@ import { ClusterHarness } from "./cluster-harness";
 /** Columns of the terminal. */
 const WIDTH = 160;
 
-/** A terminal of the page, without the page: lines are typed, and what they print is read. */
+/** A headless version of the page's terminal, which runs command lines and captures their output. */
 export class PageTerminal {
   static #lines = 0;
   readonly #cluster: Cluster;
@@ -18,7 +18,7 @@ export class PageTerminal {
     this.#session = session;
   }
 
-  /** Types a line, or several that belong together; it has begun when this returns. */
+  /** Starts a command, which may span several lines, without waiting for it to finish. */
   type(line: string): TypedLine {
     const id = `line-${++PageTerminal.#lines}`;
     const typed = new TypedLine(this.#cluster, id);
@@ -28,15 +28,15 @@ export class PageTerminal {
   }
 }
 
-/** A line that was typed: what it printed so far, and how it ended. */
+/** A started command line, with its output so far and its exit code. */
 export class TypedLine {
   out = "";
   err = "";
-  /** Both, as they stand on the screen. */
+  /** Stdout and stderr, interleaved. */
   screen = "";
   /** Undefined while it runs. */
   code: number | undefined;
-  /** What the line has opened in the editor and waits for. */
+  /** The text that the command has opened in the editor. */
   edited: string | undefined;
   readonly #cluster: Cluster;
   readonly #id: string;
@@ -55,12 +55,12 @@ export class TypedLine {
     });
   }
 
-  /** Whether it has ended, or reads what is typed. */
+  /** True if the command has exited or is waiting for input. */
   get waits(): boolean {
     return this.#cluster.machines.terminals.state(this.#id) !== "running";
   }
 
-  /** Lets time pass until something is so, for so many seconds at most. @returns whether it is so */
+  /** Advances time until the condition holds or `seconds` have passed. @returns whether it holds */
   until(holds: () => boolean, seconds: number): boolean {
     const { kernel } = this.#cluster;
     const end = kernel.now + seconds * SECOND;
@@ -71,7 +71,7 @@ export class TypedLine {
     return true;
   }
 
-  /** Gives it something, as the page's terminal shows it; nothing happens when it has ended meanwhile. */
+  /** Sends input and echoes it like the page's terminal. Does nothing if the command has exited. */
   input(input: ShellInput): void {
     if (this.code !== undefined) return;
     if (input.kind === "text") this.screen += `${input.text}\n`;
@@ -79,7 +79,7 @@ export class TypedLine {
     this.#cluster.apply({ type: "shell-input", id: this.#id, input });
   }
 
-  /** Waits for its end, and stops it with Ctrl+C after so many seconds. @returns whether it ended by itself */
+  /** Waits for the command to exit, and sends Ctrl+C after `seconds`. @returns false on timeout */
   finish(seconds: number): boolean {
     const ended = (): boolean => this.code !== undefined;
     if (this.until(ended, seconds)) return true;
@@ -89,7 +89,7 @@ export class TypedLine {
   }
 }
 
-/** A small, empty cluster. @returns what types a line at its terminal, and gives what that has printed */
+/** Boots a small cluster without a workload. @returns a function that runs a command line and returns its output */
 export function smallTerminal(config: Partial<ClusterConfig> = {}): (line: string) => string {
   const world = new ClusterHarness({ masters: 1, workers: 2, workload: "none", ...config });
   world.run(40 * SECOND);

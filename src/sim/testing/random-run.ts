@@ -7,13 +7,13 @@ import { ClusterHarness } from "./cluster-harness";
 
 const ACTION_COUNT = 10;
 
-/** A session in which anything may be done to a cluster, and undone. */
+/** Records a session of random actions and undos. */
 export function randomRun(seed: number): RecordedRun {
   const rng = new Rng(seed, "random run");
   const config = { seed, masters: rng.pick([1, 3]), workers: rng.between(2, 4), traffic: rng.below(40) };
   let { cluster } = new ClusterHarness(config);
   const run = new RecordedRun(`random run ${seed}`, cluster.config);
-  for (let deeds = 0; deeds < ACTION_COUNT; deeds++) {
+  for (let actionCount = 0; actionCount < ACTION_COUNT; actionCount++) {
     if (rng.chance(150_000)) cluster = withoutSome(cluster, rng);
     else performRandomAction(cluster, rng);
     const { kernel } = cluster;
@@ -25,7 +25,7 @@ export function randomRun(seed: number): RecordedRun {
   return run;
 }
 
-/** The cluster as it was before something that was done to it. */
+/** Returns the cluster rewound to before a random action. */
 function withoutSome(cluster: Cluster, rng: Rng): Cluster {
   const { history } = cluster;
   if (history.entries.length === 0) return cluster;

@@ -4,9 +4,9 @@ import type { ClusterConfig, HistoryEntry } from "../cluster/commands";
 import { ENGINE } from "../cluster/history/engine";
 import type { Micros } from "../kernel/time";
 
-/** One look at a cluster: how it came there since the last one, and the hash of its run. */
+/** A sample of a run: the history's changes since the previous sample, and the run's hash. */
 export interface RunUpdate {
-  /** So much of the history still holds; the rest has been undone. */
+  /** The number of history entries that are kept. Later ones were undone. */
   readonly kept: number;
   readonly entries: readonly HistoryEntry[];
   readonly time: Micros;
@@ -32,7 +32,7 @@ export class RecordedRun {
     const parting = entries.findIndex(({ command }, i) => command !== this.#known[i]?.command);
     const kept = parting < 0 ? entries.length : parting;
     this.updates.push({ kept, entries: entries.slice(kept), time: kernel.now, hash: shortHash(kernel) });
-    // The list grows with the run.
+    // Copy the list, because the cluster keeps appending to it.
     this.#known = [...entries];
   }
 }

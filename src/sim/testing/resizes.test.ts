@@ -15,15 +15,15 @@ function pods(world: ClusterHarness): Pod[] {
 
 /** True if the pod has its desired resources or reports why not. */
 function isSettled({ spec, status }: Pod): boolean {
-  const given = status.containerStatuses?.[0];
-  if (given?.state?.running === undefined) return false;
+  const containerStatus = status.containerStatuses?.[0];
+  if (containerStatus?.state?.running === undefined) return false;
   const pending = status.conditions?.some(({ type }) => type === "PodResizePending") === true;
   const wants = spec.containers[0]?.resources?.requests?.["cpu"];
-  const has = given.resources?.requests?.["cpu"];
-  return has === given.allocatedResources?.["cpu"] && pending === (has !== wants);
+  const has = containerStatus.resources?.requests?.["cpu"];
+  return has === containerStatus.allocatedResources?.["cpu"] && pending === (has !== wants);
 }
 
-it.each([1, 2, 3])("resizes amid faults overcommit no node, and all of them settle (seed %i)", (seed) => {
+it.each([1, 2, 3])("resizes during faults all settle without overcommitting a node (seed %i)", (seed) => {
   const rng = new Rng(seed, "resizes");
   const world = new ClusterHarness({ seed, masters: 1, workers: 2 });
   const requests = { cpu: "200m", memory: "64Mi" };
@@ -74,7 +74,7 @@ it.each([1, 2, 3])("resizes amid faults overcommit no node, and all of them sett
   }
 });
 
-it("a pod that is resized to less makes room for one that waits, and one that wants more keeps others away", () => {
+it("a downsize frees capacity for a pending pod, and a deferred upsize reserves capacity", () => {
   const world = new ClusterHarness({ masters: 1, workers: 1 });
   const create = (name: string, cpu: string): void => {
     const containers = [{ name: "c", image: "kubarium/web:1.0", resources: { requests: { cpu } } }];
@@ -92,7 +92,7 @@ it("a pod that is resized to less makes room for one that waits, and one that wa
   expect(phase("b")).toBe("Pending");
   resize("a", "1");
   world.until("b runs", () => phase("b") === "Running", 10 * SECOND);
-  // More than there is: a waits for it, and nobody else gets it meanwhile.
+  // The resize of `a` does not fit yet, and no other pod gets the capacity while it is deferred.
   resize("a", "2500m");
   create("c", "500m");
   world.run(20 * SECOND);

@@ -6,8 +6,8 @@ import { FakeKubelet } from "./fake-kubelet";
 import { fakeWorld } from "./fake-world";
 
 /**
- * Starts controllers on the clients' machine of a fake world, without a manager and with a client that has no limits of
- * its own. Gives the list of them, which fills as soon as time passes.
+ * Starts controllers on a fake world's client machine, without a manager or client rate limits. The returned list is
+ * populated once time advances.
  */
 export function runControllers(
   world: ReturnType<typeof fakeWorld>,
@@ -25,7 +25,7 @@ export function runControllers(
   return controllers;
 }
 
-/** A fake world with controllers, the namespace `default`, and a kubelet that runs what pods they make. */
+/** A fake world with controllers, the namespace `default`, and a fake kubelet that runs their pods. */
 export function podWorld(makers: readonly ((context: ControllerContext) => Controller)[]) {
   const world = fakeWorld();
   const kubelet = new FakeKubelet(world.api);

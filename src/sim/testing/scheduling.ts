@@ -1,4 +1,4 @@
-/** Nodes and pods as the server would store them, and a scheduler without a cluster around it. */
+/** Node and pod fixtures, and a standalone scheduler for tests. */
 import type { Node, Pod, PodSpec, PodStatus } from "../api/types";
 import { Kernel } from "../kernel/kernel";
 import { Algorithm } from "../scheduler/algorithm";

@@ -1,6 +1,6 @@
 /** Human-readable transcripts of real tools' output. `userland/testdata/answers.txt` describes the format. */
 
-/** A line that was typed, and what came of it. */
+/** A command line and its result. */
 export interface Transcript {
   readonly line: string;
   readonly out: string;
@@ -13,9 +13,9 @@ export interface Transcript {
 /** A transcript, heading or comment. */
 export type TranscriptItem = Transcript | string;
 
-/** Characters that cannot be seen, but for tabs, have pictures: ␛ is Escape, ␠ a blank at a line's end. */
+/** Replaces invisible characters, except tabs, with control pictures: ␛ is Escape, ␠ a trailing space. */
 const pictured = (text: string): string =>
-  // oxlint-disable-next-line no-control-regex -- these are the ones
+  // oxlint-disable-next-line no-control-regex -- matches control characters on purpose
   text.replace(/[\0-\u0008\u000B-\u001F]| $/g, (c) => String.fromCharCode(0x2400 + c.charCodeAt(0)));
 const unpictured = (text: string): string =>
   text.replace(/[\u2400-\u2420]/g, (c) => String.fromCharCode(c.charCodeAt(0) - 0x2400));

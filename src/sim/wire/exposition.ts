@@ -4,7 +4,7 @@ export type Row = readonly [labels: Readonly<Record<string, string>>, value: num
 
 export const EXPOSITION = { "content-type": "text/plain; version=0.0.4; charset=utf-8" };
 
-/** All series of one name. Those that end in `_total` are counters. */
+/** Formats a metric family. Names that end in `_total` are counters. */
 export function family(name: string, help: string, rows: readonly Row[] | number): string {
   const lines = (typeof rows === "number" ? [[{}, rows] as const] : rows).map(([labels, value]) => {
     const pairs = Object.entries(labels).map(([key, text]) => `${key}=${JSON.stringify(text)}`);

@@ -3,20 +3,19 @@
  * (`pkg/kubelet/metrics/collectors/resource_metrics.go`). Times are virtual microseconds.
  */
 
-/** One container that runs. */
+/** The resource usage of a running container. */
 export interface ContainerUsage {
   readonly namespace: string;
   readonly pod: string;
   readonly container: string;
-  /** When it was started. */
   readonly startedAt: number;
-  /** CPU time that it has used since, in microseconds. */
+  /** Cumulative CPU time, in microseconds. */
   readonly cpuTime: number;
   readonly memoryBytes: number;
 }
 
 export interface ResourceMetrics {
-  /** When all this was so. */
+  /** The time of the sample. */
   readonly at: number;
   readonly node: { readonly startedAt: number; readonly cpuTime: number; readonly memoryBytes: number };
   readonly containers: readonly ContainerUsage[];

@@ -47,7 +47,7 @@ const CERTIFICATES: Readonly<Record<string, string>> = {
   "usr-share-ca-certificates": "/usr/share/ca-certificates",
 };
 
-/** kubeadm's fixed flags. They match the simulated components' built-in behaviour. */
+/** kubeadm's fixed flags. They match the simulated components' built-in behavior. */
 const API_SERVER_FLAGS = [
   "--allow-privileged=true",
   "--authorization-mode=Node,RBAC",

@@ -6,7 +6,7 @@ import type { ContainerContext } from "../../node/runtime/container-context";
 import { SERVICE_ACCOUNT_FILES } from "../bootstrap/certificates";
 import { flagValues, hostPathOf } from "./component-flags";
 
-/** Undefined stands for the key pair that the cluster was created with. */
+/** Undefined means the cluster's original key pair. */
 type Loaded<T> = Result<T | undefined, string>;
 
 export const keyFileReader = new Lazy<{

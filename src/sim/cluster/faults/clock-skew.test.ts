@@ -85,8 +85,9 @@ describe("clock skew", () => {
     type("kubectl run a --image nginx; sleep 20");
     const ofPod = type("kubectl exec a -- cat /var/run/secrets/kubernetes.io/serviceaccount/token");
     skew("master-1", 2 * DAY);
-    const late = type("kubectl create token default");
-    const good = (): boolean[] => [early, ofPod, late].map((one) => requestWith(one).includes("APIVersions"));
+    const skewedToken = type("kubectl create token default");
+    const good = (): boolean[] =>
+      [early, ofPod, skewedToken].map((one) => requestWith(one).includes("APIVersions"));
     expect(good()).toEqual([false, true, true]);
     expect(type("kubectl get pod a")).toMatch(/ 2d$/);
     on("master-1", 'date -s "-2 days"');

@@ -1,4 +1,4 @@
-/** Checks details of objects, Events and watches against a real control plane's behaviour. */
+/** Checks details of objects, Events and watches against a real control plane's behavior. */
 import { beforeAll, expect, it } from "vitest";
 import { at, recordsIn, textIn } from "../../../shared/data/record";
 import { serialized } from "../../api/requests/serialized";

@@ -7,9 +7,9 @@ const SYSTEM = "/api/v1/namespaces/kube-system/pods";
 let world: ClusterHarness;
 
 function log(pod: string, query = ""): string {
-  const answer = world.get(`${SYSTEM}/${pod}/log${query}`);
-  expect(answer.status, pod).toBe(200);
-  return String(answer.body);
+  const response = world.get(`${SYSTEM}/${pod}/log${query}`);
+  expect(response.status, pod).toBe(200);
+  return String(response.body);
 }
 
 function podsOf(prefix: string): string[] {

@@ -42,8 +42,8 @@ class Flood {
   }
 
   *#count({ response }: Exchange): Task {
-    const answer = yield* response;
-    const status = answer.ok ? (answer.value as ApiResponse).status : 0;
+    const result = yield* response;
+    const status = result.ok ? (result.value as ApiResponse).status : 0;
     this.statusCounts.set(status, (this.statusCounts.get(status) ?? 0) + 1);
   }
 }
@@ -71,17 +71,17 @@ it("lets kubelets renew their leases while a client floods the API server", () =
   const ready = () => view.list(nodes).filter((node) => isReady(node)).length;
   world.until("ready nodes", () => ready() === 3);
   network.host("workstation").start("flood", (process) => flood.run(process));
-  const late: string[] = [];
+  const overdue: string[] = [];
   for (let second = 0; second < 20; second++) {
     world.run(1 * SECOND);
     for (const node of view.list(nodes)) {
-      if (!isReady(node)) late.push(`${node.metadata.name} is not ready`);
+      if (!isReady(node)) overdue.push(`${node.metadata.name} is not ready`);
       const renewed = view.find(leases, "kube-node-lease", node.metadata.name)?.spec.renewTime;
       const age = world.now - (parseTime(renewed ?? "") ?? 0);
-      if (age > 15 * SECOND) late.push(`${node.metadata.name}'s lease is ${age / SECOND} s old`);
+      if (age > 15 * SECOND) overdue.push(`${node.metadata.name}'s lease is ${age / SECOND} s old`);
     }
   }
-  expect(late).toEqual([]);
+  expect(overdue).toEqual([]);
   expect(flood.statusCounts.get(429)).toBeGreaterThan(100);
   expect(flood.statusCounts.get(200)).toBeGreaterThan(100);
   expect([...flood.statusCounts.keys()].toSorted((a, b) => a - b)).toEqual([200, 429]);

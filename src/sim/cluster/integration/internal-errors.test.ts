@@ -23,10 +23,10 @@ function boot(errorMessage: string) {
 }
 
 function get(cluster: Cluster, path: string): unknown {
-  let answer: WorkstationResponse | undefined;
-  cluster.kernel.external(() => cluster.submit({ method: "GET", path }, (a) => (answer = a)));
+  let received: WorkstationResponse | undefined;
+  cluster.kernel.external(() => cluster.submit({ method: "GET", path }, (a) => (received = a)));
   cluster.kernel.runUntil(cluster.kernel.now + SECOND);
-  return answer?.body;
+  return received?.body;
 }
 
 it("restarts a component that throws, with a run hash independent of the error message", () => {

@@ -92,7 +92,7 @@ describe("encryption at rest", () => {
     expect(admin.run(GET)).toBe("secret/old");
   });
 
-  it("keeps other work going, and recovers when the value is deleted from etcd", () => {
+  it("does not block other requests, and recovers when the value is deleted from etcd", () => {
     const admin = withEncryptedSecret();
     admin.setProviders(TWO, IDENTITY);
     admin.restart();

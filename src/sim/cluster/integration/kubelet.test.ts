@@ -24,7 +24,7 @@ describe("the kubelet and the API server", () => {
     }
   });
 
-  it("honours a readiness gate whose condition another client sets", () => {
+  it("honors a readiness gate whose condition another client sets", () => {
     const type = "example.com/gate";
     world.request({
       method: "POST",

@@ -21,9 +21,9 @@ describe("with two of three masters powered off", () => {
       ["get pod x", 60],
       ["create namespace x", 34],
     ] as const) {
-      const asked = world.now;
+      const sentAt = world.now;
       expect(station.run(line).err).toMatch(/^Error from server \(Timeout\): /);
-      expect((world.now - asked) / SECOND).toBeCloseTo(seconds, 0);
+      expect((world.now - sentAt) / SECOND).toBeCloseTo(seconds, 0);
       expect(world.get(CACHED).status).toBe(429);
     }
     world.do({ type: "power-on", host: `master-${lost[0]}` });

@@ -32,7 +32,7 @@ test("a restarting API server does not rewrite unchanged built-in roles", () => 
   expect(versions()).toBe(before);
 });
 
-test("restores missing parts of built-in RBAC, keeps additions, and honours autoupdate=false", () => {
+test("restores missing parts of built-in RBAC, keeps additions, and honors autoupdate=false", () => {
   const rules = [{ apiGroups: [""], resources: ["secrets"], verbs: ["get"] }];
   const annotations = { "rbac.authorization.kubernetes.io/autoupdate": "false" };
   const reader = "role extension-apiserver-authentication-reader -n kube-system";

@@ -43,13 +43,13 @@ function setup(config: ConstructorParameters<typeof ClusterHarness>[0] = {}) {
   const pods = () => list<Pod>("/api/v1/namespaces/default/pods");
   const claims = () => list<PersistentVolumeClaim>("/api/v1/namespaces/default/persistentvolumeclaims");
   const volumes = () => list<PersistentVolume>("/api/v1/persistentvolumes");
-  const told = (name: string) =>
+  const eventsOf = (name: string) =>
     list<Event>("/api/v1/namespaces/default/events")
       .filter((event) => event.involvedObject.name === name)
       .map((event) => `${event.reason}: ${event.message}`);
   const running = (name: string) => () =>
     pods().some((p) => p.metadata.name === name && p.status.phase === "Running");
-  return { world, kubectl, list, apply, claim, pod, pods, claims, volumes, told, running };
+  return { world, kubectl, list, apply, claim, pod, pods, claims, volumes, told: eventsOf, running };
 }
 
 describe("in the cloud", () => {

@@ -49,7 +49,7 @@ function* connect(io: ShellIo, kubeconfig: string | undefined): Task<RestClient 
   return undefined;
 }
 
-/** As upstream, a failure is only a warning, and the data is deleted all the same. */
+/** As upstream, a failure is only a warning, and the data is still deleted. */
 function* removeMember(io: ShellIo, api: RestClient | undefined): Task {
   if (api === undefined)
     return io.err("[reset] No kubeadm config, using etcd pod spec to get data directory\n");

@@ -59,7 +59,7 @@ export class ConnectionRecord extends DialRecord implements ConnectionObserver, 
     return status ? { status } : {};
   }
 
-  /** Finds out why a client got no response, while the network is still as it was. */
+  /** Determines why a client got no response, before the network state changes. */
   #end(): void {
     if (this.#hasEnded) return;
     this.#hasEnded = true;

@@ -114,7 +114,7 @@ export class DialRecord {
     this.list.clearFailure();
     if (isAccepted && listener?.accept !== undefined) {
       this.#proxy = { process: listener.process, index: this.list.hops.length, tried: [] };
-      // Replaced by its choice, unless it is frozen.
+      // This placeholder is replaced when the proxy picks a target, which a frozen proxy never does.
       this.list.add(host, { ...loadBalancerHop(listener.process, undefined, []), cause: "no-response" });
       return;
     }

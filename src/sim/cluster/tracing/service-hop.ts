@@ -1,4 +1,4 @@
-/** Describes a node's Service rules at the moment that a packet meets them. */
+/** Describes a node's Service rules at the time that they are applied to a packet. */
 import type { NoEndpointsReason, ServiceHop, TraceEndpoint } from "../../../shared/contracts/request-trace";
 import { compareText } from "../../../shared/text/compare";
 import { serviceOfSlice } from "../../api/kinds/endpoint-slice";

@@ -38,9 +38,9 @@ function accessLog(marker: string): string[][] {
     });
 }
 
-const mostly = <T>(usual: T, ...others: T[]) =>
+const mostly = <T>(common: T, ...others: T[]) =>
   fc.oneof(
-    { weight: 4, arbitrary: fc.constant(usual) },
+    { weight: 4, arbitrary: fc.constant(common) },
     { weight: 1, arbitrary: fc.constantFrom(...others) },
   );
 

@@ -98,7 +98,7 @@ export class CallCounter implements CallObserver {
     if (ends) this.#count(client, ends, 0, failure);
   }
 
-  /** Calls fail while a cluster boots, which is no outage. */
+  /** Discards failures from the cluster's boot, which do not count as an outage. */
   clearFailures(): void {
     for (const [key, { failure }] of this.series) if (failure) this.series.delete(key);
   }

@@ -29,8 +29,8 @@ export class Users {
 
   /** The total number of failed requests. */
   get failures(): number {
-    const { total = 0, succeeded: answered = 0 } = this.#view ?? {};
-    return total - answered;
+    const { total = 0, succeeded = 0 } = this.#view ?? {};
+    return total - succeeded;
   }
 
   outcomes(window: Micros = WINDOW): TrafficOutcomes {

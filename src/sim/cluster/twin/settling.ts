@@ -31,7 +31,7 @@ export function* settle(
 }
 
 /**
- * A modelled program may fail because dumps lack its files, custom kinds or external database. Restarts such
+ * A modeled program may fail because dumps lack its files, custom kinds or external database. Restarts such
  * containers as stubs that behave as in the dump. Their replacements are stubs too.
  */
 function stubFailedContainers(cluster: Cluster, { stubs: casting, serving }: RestoredTwin): void {

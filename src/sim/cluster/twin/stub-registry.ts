@@ -82,7 +82,7 @@ export class TwinStubRegistry implements Cast {
     }
   }
 
-  /** The stub behaviour of a container; undefined if it runs its image's program. */
+  /** The stub behavior of a container; undefined if it runs its image's program. */
   stubOf(pod: PodRef, container: Container): StubBehavior | undefined {
     const { name, image = "" } = container;
     const own = this.#stubs.get(podContainerKey(pod.namespace, pod.name, name));

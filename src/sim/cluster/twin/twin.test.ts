@@ -43,8 +43,8 @@ const inDump = objects.filter(({ kind }) => kind === "Pod") as unknown as readon
 const web = inDump.find(({ metadata }) => metadata.name.startsWith("web-"));
 
 function begun(change: Partial<Twin> = {}): Cluster {
-  const deeds = [{ namespace: "default", container: "web", image: IMAGE, does: "runs" as const }];
-  const twin: Twin = { name: "shop", machines, objects, deeds, guesses: [], ...change };
+  const stubs = [{ namespace: "default", container: "web", image: IMAGE, does: "runs" as const }];
+  const twin: Twin = { name: "shop", machines, objects, deeds: stubs, guesses: [], ...change };
   const hash = registerTwin(twin);
   if (!hash.ok) throw new Error(hash.error);
   const config = twinConfig(twinByHash(hash.value)!, hash.value);

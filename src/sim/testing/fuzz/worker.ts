@@ -8,7 +8,7 @@ import { swarm, type SwarmRun } from "../swarm/swarm";
 
 export interface FuzzJob {
   readonly seed: number;
-  /** Promises whose breaking need not be made short any more. */
+  /** Invariants with a known violation, which need no further shrinking. */
   readonly known: readonly string[];
 }
 
@@ -16,9 +16,9 @@ export type FuzzMessage = { readonly seed: number } & (
   | {
       readonly kind: "lived";
       readonly problems: readonly string[];
-      /** The first that was broken. */
+      /** The first violated invariant. */
       readonly promise: string;
-      /** It is being made short. */
+      /** True if the run is now being shrunk. */
       readonly goesOn: boolean;
     }
   /** Shrinking progress: the number of actions left. */
@@ -37,14 +37,14 @@ function formatEntry({ at, command }: HistoryEntry): string {
 export function serve(): void {
   const main = parentPort;
   if (main === null) throw new Error("this is no thread of another program");
-  const answer = (what: FuzzMessage): void => main.postMessage(what);
+  const post = (what: FuzzMessage): void => main.postMessage(what);
   main.on("message", ({ seed, known }: FuzzJob) => {
-    const life = swarm(seed);
-    const promise = life.problems[0]?.promise ?? "";
+    const run = swarm(seed);
+    const promise = run.problems[0]?.promise ?? "";
     const goesOn = promise !== "" && !known.includes(promise);
-    answer({ kind: "lived", seed, problems: problemsOf(life), promise, goesOn });
+    post({ kind: "lived", seed, problems: problemsOf(run), promise, goesOn });
     if (!goesOn) return;
-    const short = shrink(life, (deeds) => answer({ kind: "shorter", seed, deeds }));
+    const short = shrink(run, (actionCount) => post({ kind: "shorter", seed, deeds: actionCount }));
     const { history, kernel, config } = short.cluster;
     const { masters, workers } = config;
     const story = [
@@ -52,6 +52,6 @@ export function serve(): void {
       ...short.deeds.map(formatEntry),
       ...problemsOf(short),
     ];
-    answer({ kind: "short", seed, session: writeSession(sessionOf(history, kernel.now)), story });
+    post({ kind: "short", seed, session: writeSession(sessionOf(history, kernel.now)), story });
   });
 }

@@ -18,16 +18,16 @@ const PROPAGATION_TIMEOUT = 60 * SECOND;
  */
 const RECOUNT = 2 * SECOND;
 
-/** Evictions leave what disruption budgets need, and no namespace has more pods than its quota. */
+/** Checks that evictions respect PodDisruptionBudgets, and that no namespace exceeds its pod quota. */
 export class Budgets implements Watcher {
   readonly #report: Report;
   readonly #ledger: Ledger;
-  /** When a pod was last lost that nobody evicted, by namespace. */
+  /** The time of the last pod loss that was not an eviction, by namespace. */
   readonly #lost = new Map<string, number>();
   /** Each quota's pod limit and when it was set. Pod creation may not yet reflect a new limit. */
   readonly #limits = new Map<string, { readonly most: string | undefined; readonly since: number }>();
 
-  /** When each quota was last counted anew. */
+  /** The time at which each quota's usage was last recalculated. */
   readonly #recounted = new Map<string, number>();
   /** Creation times of pods, by uid. */
   readonly #createdAt = new Map<string, number>();
@@ -64,9 +64,9 @@ export class Budgets implements Watcher {
   }
 
   #limited(subject: string, quota: ResourceQuota | undefined, at: number): void {
-    // Nothing is limited before the controller has counted.
-    const most = quota?.status.hard?.["pods"];
-    if (this.#limits.get(subject)?.most !== most) this.#limits.set(subject, { most, since: at });
+    // A quota is not enforced until the controller has written its status.
+    const maxPods = quota?.status.hard?.["pods"];
+    if (this.#limits.get(subject)?.most !== maxPods) this.#limits.set(subject, { most: maxPods, since: at });
   }
 
   #created({ metadata: { name, namespace, uid } }: Pod, at: number): void {
@@ -77,13 +77,16 @@ export class Budgets implements Watcher {
       if (limit?.most === undefined || at - limit.since < PROPAGATION_TIMEOUT) continue;
       const recounted = this.#recounted.get(subject) ?? -RECOUNT;
       if (at - recounted < RECOUNT) continue;
-      const most = Number(limit.most);
+      const maxPods = Number(limit.most);
       const counted = this.#in<Pod>(namespace, "pods").filter((pod) => isCounted(pod, at));
       const possiblyMissed = counted.filter(
         (pod) => Math.abs((this.#createdAt.get(pod.metadata.uid) ?? Infinity) - recounted) < RECOUNT,
       );
-      if (counted.length - possiblyMissed.length > most)
-        this.#report("quotas are kept", `${name} is pod ${counted.length}, ${metadata.name} allows ${most}`);
+      if (counted.length - possiblyMissed.length > maxPods)
+        this.#report(
+          "quotas are kept",
+          `${name} is pod ${counted.length}, ${metadata.name} allows ${maxPods}`,
+        );
     }
   }
 

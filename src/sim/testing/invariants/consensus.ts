@@ -3,7 +3,10 @@ import { memberOf } from "../../cluster/components/member-of";
 import type { Fact } from "../../kernel/trace";
 import type { Report, Watcher } from "./watcher";
 
-/** One leader a term; what was committed stays committed, with the same term, on every member; revisions only grow. */
+/**
+ * Checks Raft's safety: at most one leader per term, committed entries never change on any member, and revisions never
+ * decrease.
+ */
 export class Consensus implements Watcher {
   readonly #cluster: Cluster;
   readonly #report: Report;

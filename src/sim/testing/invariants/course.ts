@@ -13,11 +13,11 @@ import type {
 import type { Cluster } from "../../cluster/cluster";
 import type { Change, Report, Watcher } from "./watcher";
 
-/** What one write may not make of an object. It gives the evidence when the promise is broken. */
+/** An invariant over one update of an object. `broken` returns evidence of a violation. */
 interface Rule<T extends ApiObject> {
   readonly promise: string;
   readonly broken: (before: T, after: T) => string | undefined;
-  /** Nodes have forgotten what it is about when a restored cluster has it again. */
+  /** The rule depends on node state, which an etcd restore does not roll back. */
   readonly needsMemory?: boolean;
 }
 
@@ -26,14 +26,14 @@ const rule = <T extends ApiObject>(promise: string, broken: Rule<T>["broken"]): 
   broken,
 });
 
-/** Something that has a value keeps it. */
+/** Requires that a field never changes once it is set. */
 const lasts = <T extends ApiObject>(promise: string, of: (object: T) => string | undefined): Rule<T> =>
   rule(promise, (before, after) => {
     const [was, is] = [of(before) ?? "", of(after) ?? ""];
     return was !== "" && was !== is ? `${was} became ${is || "nothing"}` : undefined;
   });
 
-/** A number that only grows. */
+/** Requires that a number never decreases. */
 const grows = <T extends ApiObject>(promise: string, of: (object: T) => number | undefined): Rule<T> =>
   rule(promise, (before, after) => {
     const [was, is] = [of(before) ?? 0, of(after) ?? 0];
@@ -93,7 +93,7 @@ const JOBS: readonly Rule<Job>[] = [
   }),
 ];
 
-/** By the first part of a fact's subject. Each rule is for the kind that its resource holds. */
+/** Rules by resource, which is the first segment of a fact's subject. */
 const RULES: Readonly<Record<string, readonly Rule<never>[]>> = {
   pods: PODS,
   jobs: JOBS,
@@ -110,7 +110,7 @@ const RULES: Readonly<Record<string, readonly Rule<never>[]>> = {
   statefulsets: [lasts<StatefulSet>("a set keeps its selector", ({ spec }) => JSON.stringify(spec.selector))],
 };
 
-/** Nothing goes back on what it was: rules about two versions of one object. */
+/** Checks invariants between consecutive versions of an object. */
 export class Course implements Watcher {
   readonly #report: Report;
   #isRestored = false;
@@ -127,7 +127,7 @@ export class Course implements Watcher {
     if (prev === undefined || next === undefined) return;
     for (const { promise, broken, needsMemory } of [...ANY, ...(RULES[resource] ?? [])]) {
       if (needsMemory === true && this.#isRestored) continue;
-      // A rule stands under the resource whose objects it is for.
+      // `RULES` is keyed by resource, so the objects have the type that the rule expects.
       const evidence = broken(prev as never, next as never);
       if (evidence !== undefined) this.#report(promise, `${subject}: ${evidence}, written by ${user}`);
     }

@@ -6,7 +6,7 @@ import { ClusterHarness } from "../cluster-harness";
 import { sendWriteProbe } from "./acknowledged-writes";
 import { Invariants } from "./invariants";
 
-/** Lets time pass under the eyes of the invariants. */
+/** Advances time while checking the invariants. */
 function watch(world: ClusterHarness, invariants: Invariants, seconds: number): void {
   for (let i = 0; i < seconds * 20; i++) {
     world.run(SECOND / 20);
@@ -17,7 +17,7 @@ function watch(world: ClusterHarness, invariants: Invariants, seconds: number): 
 const broken = (invariants: Invariants): Set<string> =>
   new Set(invariants.violations.map((v) => v.invariant));
 
-/** All masters lose their power at once, and get it back. */
+/** Power-cycles all masters at the same time. */
 function blackout(world: ClusterHarness, invariants: Invariants): void {
   const masters = ["master-1", "master-2", "master-3"];
   for (const host of masters) world.do({ type: "power-off", host });
@@ -27,7 +27,7 @@ function blackout(world: ClusterHarness, invariants: Invariants): void {
 }
 
 describe("Invariants", () => {
-  it("find nothing wrong with an honest cluster that loses all its masters at once", () => {
+  it("report no violation when all masters of a correct cluster lose power", () => {
     const world = new ClusterHarness();
     const invariants = new Invariants(world.cluster);
     world.scale("web", 5);
@@ -38,7 +38,7 @@ describe("Invariants", () => {
     expect(invariants.violations).toEqual([]);
   });
 
-  it("catch disks that vouch for what is not on them yet", () => {
+  it("catch an fsync that succeeds without persisting data", () => {
     const world = new ClusterHarness();
     const { kernel } = world.cluster;
     for (const host of kernel.network.hosts.values()) {

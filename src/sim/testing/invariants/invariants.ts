@@ -11,7 +11,7 @@ import { Rollouts } from "./rollouts";
 import { Running } from "./running";
 import type { Watcher } from "./watcher";
 
-/** A promise that the cluster broke: which, and the evidence. */
+/** A violated invariant and its evidence. */
 export interface Violation {
   readonly invariant: string;
   readonly at: number;
@@ -19,8 +19,8 @@ export interface Violation {
 }
 
 /**
- * Watches a cluster from outside and notes every broken promise. Call `check` as often as wanted: after every
- * event in the smallest runs, every few events in long ones.
+ * Observes a cluster and records invariant violations. Call `check` at any frequency: after every event in short runs,
+ * or every few events in long ones.
  */
 export class Invariants {
   readonly violations: Violation[] = [];

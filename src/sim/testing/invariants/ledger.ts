@@ -5,7 +5,7 @@ import type { Cluster } from "../../cluster/cluster";
 import { listOf } from "./list-of";
 import type { Change } from "./watcher";
 
-/** All objects as they were when a write was made that is looked at only now: what is recorded has gone on. */
+/** All objects as of the write being checked. Writes are checked later, when etcd may already be further ahead. */
 export class Ledger {
   readonly #cluster: Cluster;
   readonly #objects = new Map<string, Map<string, ApiObject>>();
@@ -15,7 +15,7 @@ export class Ledger {
     this.startOver();
   }
 
-  /** Takes what is recorded now. */
+  /** Reloads all objects from etcd. */
   startOver(): void {
     for (const definition of resources) {
       const objects = listOf<StoredObject>(this.#cluster, definition);
@@ -30,7 +30,7 @@ export class Ledger {
     else objects?.set(key, next);
   }
 
-  /** @param resource its plural, as in the API; T is its kind */
+  /** @param resource the plural resource name of the kind T */
   all<T extends ApiObject>(resource: string): T[] {
     return [...(this.#objects.get(resource)?.values() ?? [])] as T[];
   }

@@ -5,7 +5,7 @@ import type { Cluster } from "../../cluster/cluster";
 import { memberOf } from "../../cluster/components/member-of";
 import type { EtcdView } from "../../etcd/view";
 
-/** The objects of a kind as they are recorded, of kinds that `Recorded` has no table for. */
+/** Lists the stored objects of a kind. Use it for kinds that have no table in `Recorded`. */
 export function listOf<T extends ApiObject>(
   { kernel }: Cluster,
   { storagePrefix }: ResourceDefinition,
@@ -17,6 +17,6 @@ export function listOf<T extends ApiObject>(
     if (member !== undefined && member.revision > (newest?.revision ?? -1)) newest = member;
   }
   const prefix = namespace === undefined ? `${storagePrefix}/` : `${storagePrefix}/${namespace}/`;
-  // What lies under a kind's prefix is of that kind.
+  // All values under a kind's storage prefix are of that kind.
   return (newest?.list(prefix) ?? []).map((kv) => decode(kv.value, kv.modRevision) as T);
 }

@@ -8,11 +8,11 @@ import type { Change, Report, Watcher } from "./watcher";
 /** Upper bound for the controller to observe a pod change, under any network and disk conditions. */
 const PROPAGATION_TIMEOUT = 60 * SECOND;
 
-/** A StatefulSet makes its pods one after the other, each when those before it are ready. */
+/** Checks that a StatefulSet creates each pod only after its predecessors are ready. */
 export class OrderedSets implements Watcher {
   readonly #report: Report;
   readonly #ledger: Ledger;
-  /** When pods were last lost, by the first part of their names. */
+  /** The time of the last pod loss, by pod name prefix. */
   readonly #lost = new Map<string, number>();
 
   constructor(_cluster: Cluster, report: Report, ledger: Ledger) {
@@ -50,7 +50,7 @@ export class OrderedSets implements Watcher {
   }
 }
 
-/** A pod of a StatefulSet has its set's name and a number. */
+/** Splits a pod's name into its StatefulSet's key and its ordinal. */
 function placeOf({ metadata: { namespace, name } }: Pod): { readonly of: string; readonly ordinal: number } {
   const dash = name.lastIndexOf("-");
   return { of: `${namespace}/${name.slice(0, dash)}`, ordinal: Number(name.slice(dash + 1)) };

@@ -9,7 +9,7 @@ import type { Report, Watcher } from "./watcher";
 export class PlacementInvariants implements Watcher {
   readonly #cluster: Cluster;
   readonly #report: Report;
-  /** Nodes of pods, by uid. */
+  /** Node names by pod UID. */
   readonly #bound = new Map<string, string>();
   #seenRevision = -1;
   #restored = false;

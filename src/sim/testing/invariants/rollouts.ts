@@ -5,14 +5,14 @@ import { SECOND } from "../../kernel/time";
 import type { Ledger } from "./ledger";
 import type { Change, Report, Watcher } from "./watcher";
 
-/** How old a controller's view may be when its write arrives, where links are bad and disks are slow. */
+/** The maximum staleness of a controller's cache when its write arrives, with degraded links and slow disks. */
 const VIEW_AGE = 10 * SECOND;
 
-/** The Deployment controller itself never takes a rolling Deployment below its bound. */
+/** Checks that the Deployment controller never exceeds `maxUnavailable` during a rolling update. */
 export class Rollouts implements Watcher {
   readonly #report: Report;
   readonly #ledger: Ledger;
-  /** Available replicas of sets that lost some, before each recent loss, by uid. */
+  /** The available replicas before each recent loss, by ReplicaSet UID. */
   readonly #lost = new Map<string, readonly { readonly at: number; readonly available: number }[]>();
 
   constructor(_cluster: Cluster, report: Report, ledger: Ledger) {
@@ -49,7 +49,7 @@ export class Rollouts implements Watcher {
     }
   }
 
-  /** Available replicas as a controller may still have seen them when it decided what arrived now. */
+  /** The highest number of available replicas that the controller's stale cache could have shown. */
   #seenAvailable(set: ReplicaSet, now: number): number {
     const before = this.#recent(set, now).map(({ available }) => available);
     return Math.max(set.status.availableReplicas ?? 0, ...before);

@@ -5,11 +5,11 @@ import type { Fact } from "../../kernel/trace";
 import { containersOn, type ContainerShim } from "../../node/runtime/shims";
 import type { Change, Report, Watcher } from "./watcher";
 
-/** What really runs, whatever is recorded of it: each thing once, at an address of its own. */
+/** Checks the actual state on the nodes: nothing runs twice, and no two pods share an IP. */
 export class Running implements Watcher {
   readonly #cluster: Cluster;
   readonly #report: Report;
-  /** uids of pods that were forgotten at once: that is what no grace means, whatever runs of them still. */
+  /** UIDs of force-deleted pods, whose containers may legitimately still be running. */
   readonly #forgotten = new Set<string>();
 
   constructor(cluster: Cluster, report: Report) {

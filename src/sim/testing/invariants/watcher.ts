@@ -4,23 +4,23 @@ import type { Fact } from "../../kernel/trace";
 /** Reports a violated invariant with its evidence. */
 export type Report = (invariant: string, evidence: string) => void;
 
-/** What one write did to an object. */
+/** One write to an object. */
 export interface Change extends ObjectFact {
   readonly at: number;
   /** `pods/default/web-1`. */
   readonly subject: string;
-  /** The first part of it. */
+  /** The first segment of `subject`. */
   readonly resource: string;
 }
 
-/** Keeps an eye on some promises. */
+/** Checks a group of invariants. */
 export interface Watcher {
-  /** Something has been recorded, or time has passed. */
+  /** Called after a write, or when time has passed. */
   look?(): void;
-  /** Each write, in order. */
+  /** Called for each write, in order. */
   changed?(change: Change): void;
-  /** Each other fact. */
+  /** Called for each fact that is not a write. */
   happened?(fact: Fact): void;
-  /** Somebody has put an older state of the cluster in the place of this one: its past does not bind it. */
+  /** Called after an etcd restore, which invalidates earlier observations. */
   restored?(): void;
 }

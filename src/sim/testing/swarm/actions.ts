@@ -25,11 +25,11 @@ interface Hand {
   /** The machines of the cluster. */
   readonly hosts: readonly Host[];
   readonly host: Host;
-  /** A name that nothing has yet. */
+  /** An unused id. */
   readonly id: string;
 }
 
-/** How often something is done, of a hundred or so; and with what. Undefined: it cannot be done now. */
+/** An action's weight (the total is about 100) and its generator, which returns undefined if not applicable. */
 type WeightedAction<T extends Command["type"]> = readonly [
   weight: number,
   draw: (hand: Hand) => Extract<Command, { type: T }> | undefined,
@@ -152,18 +152,18 @@ const ACTIONS: {
 const ALL = Object.values(ACTIONS) as readonly WeightedAction<Command["type"]>[];
 const TOTAL = ALL.reduce((sum, [weight]) => sum + weight, 0);
 
-/** Lines that were typed and have not ended. */
+/** Returns the ids of the command lines that are still running. */
 export function runningLines({ history, machines }: Cluster): string[] {
   return history.entries
     .map(({ command }) => (command.type === "shell" ? command.id : ""))
     .filter((id) => id !== "" && machines.terminals.running(id) !== undefined);
 }
 
-/** The machines that a cluster is made of. */
+/** Returns the cluster's masters and workers. */
 export const machinesOf = ({ kernel }: Cluster): Host[] =>
   [...kernel.network.hosts.values()].filter(({ kind }) => kind === "master" || kind === "worker");
 
-/** Does something. What is refused (a dead host's process) is simply not done. */
+/** Applies a random action. Rejected commands, such as a crash on a powered-off host, are ignored. */
 export function performRandomAction(cluster: Cluster, rng: Rng): void {
   const hosts = machinesOf(cluster);
   const hand = { cluster, rng, hosts, host: rng.pick(hosts), id: `deed-${cluster.history.entries.length}` };

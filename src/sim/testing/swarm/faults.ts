@@ -7,7 +7,7 @@ import type { Host } from "../../kernel/host";
 import type { Rng } from "../../kernel/rng";
 import { machinesOf } from "./actions";
 
-/** There are more processes than anything else. */
+/** Process freezes get extra weight, because processes are the most numerous targets. */
 const FAULTS: readonly FaultName[] = [...FAULT_NAMES, "process-frozen", "process-frozen"];
 
 function targetOf(fault: FaultName, host: Host, cluster: Cluster, rng: Rng): string {
@@ -25,14 +25,14 @@ function targetOf(fault: FaultName, host: Host, cluster: Cluster, rng: Rng): str
   }
 }
 
-/** For each fault that was made, or has come by itself, the command that takes it back. */
+/** Returns the commands that revert all faults, whether injected or spontaneous. */
 export function waysBack({ history, kernel }: Cluster): FaultCommand[] {
   const made = history.entries.flatMap(({ command }) => (command.type === "fault" ? command : []));
   const all = new Map([...made, ...kernel.faults.active].map((one) => [`${one.fault} ${one.target}`, one]));
   return [...all.values()].map(({ fault, target }) => ({ type: "fault", fault, target, on: false }));
 }
 
-/** Makes a fault, or takes one back. What is refused is simply not done. */
+/** Injects or reverts a random fault. Rejected commands are ignored. */
 export function injectFault(cluster: Cluster, rng: Rng): void {
   const host = rng.pick(machinesOf(cluster));
   const back = waysBack(cluster);

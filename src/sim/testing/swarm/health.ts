@@ -40,7 +40,7 @@ import { containersOn } from "../../node/runtime/shims";
 import { listOf } from "../invariants/list-of";
 import { machinesOf } from "./actions";
 
-/** What is not so, in words. */
+/** Returns a message for each violation. */
 type HealthCheck = (cluster: Cluster) => string[];
 
 /** Kinds written even in an idle cluster: events, heartbeats and metrics. */
@@ -69,7 +69,7 @@ const nodes: HealthCheck = (cluster) => {
   ];
 };
 
-/** Members of a status, each with what it should be. */
+/** Compares status fields with their expected values. */
 function differing(
   object: ApiObject,
   wanted: Readonly<Record<string, readonly [is: number | undefined, want: number | undefined]>>,
@@ -155,7 +155,7 @@ const owned: HealthCheck = ({ recorded }) => {
   ];
 };
 
-/** Those of static pods, which kubelets name after their own machine, are there whatever is declared. */
+/** Mirror pods exist regardless of the desired state in the API. */
 const isStatic = ({ metadata }: Pod): boolean =>
   metadata.annotations?.["kubernetes.io/config.mirror"] !== undefined;
 
@@ -165,7 +165,7 @@ const pods: HealthCheck = ({ recorded }) =>
     return isPodTerminal(pod) || isPodReady(pod) ? [] : [`pod ${objectKey(pod)} is not Ready`];
   });
 
-/** Belief and truth agree. */
+/** The pod statuses in the API match the containers that are actually running. */
 const truth: HealthCheck = (cluster) => {
   const { recorded } = cluster;
   const wanted = new Map<string, string>();
@@ -222,7 +222,7 @@ const services: HealthCheck = (cluster) => {
   });
 };
 
-/** Each node sends connections to a Service's address to where its endpoints are. */
+/** Each node's rules route a Service's IP to its current endpoints. */
 const rules: HealthCheck = (cluster) => {
   const known = [...cluster.recorded.services.values()].filter(
     ({ spec }) => spec.selector !== undefined && spec.type !== "ExternalName" && spec.clusterIP !== "None",
@@ -249,13 +249,13 @@ const rules: HealthCheck = (cluster) => {
   });
 };
 
-/** What a port is of whose name is `namespace/name:port`. */
+/** Extracts the Service key from `namespace/name:port`. */
 const serviceOf = (port: string): string => port.slice(0, port.indexOf(":"));
 
 const cloudOf = ({ kernel }: Cluster): CloudApiView | undefined =>
   kernel.network.hosts.get("cloud")?.processes.get("cloud")?.view as CloudApiView | undefined;
 
-/** Nothing is rented that nobody needs, and packets for pods go to their node. */
+/** No cloud resources are leaked, and each pod CIDR is routed to its node. */
 const rented: HealthCheck = (cluster) => {
   const { recorded } = cluster;
   const { loadBalancers = [], routes = [] } = cloudOf(cluster) ?? {};
@@ -269,7 +269,7 @@ const rented: HealthCheck = (cluster) => {
   ];
 };
 
-/** Each API server shows what is recorded. */
+/** Each API server's watch cache matches etcd. */
 const caches: HealthCheck = (cluster) => {
   const versions = (objects: readonly ApiObject[]): string =>
     objects
@@ -294,7 +294,7 @@ const uses = (pod: Pod, claim: PersistentVolumeClaim | undefined): boolean =>
   pod.metadata.namespace === claim?.metadata.namespace &&
   pod.spec.volumes?.some((v) => v.persistentVolumeClaim?.claimName === claim?.metadata.name) === true;
 
-/** Claims, volumes and disks belong together, and disks are where they are used. */
+/** Claims, volumes and disks are consistent, and disks are attached to the nodes that use them. */
 const volumes: HealthCheck = (cluster) => {
   const { persistentVolumes, persistentVolumeClaims, pods: all } = cluster.recorded;
   const claimed = [...persistentVolumes.values()].flatMap(({ metadata, spec, status }) => {
@@ -307,7 +307,7 @@ const volumes: HealthCheck = (cluster) => {
   const orphans = (cloudOf(cluster)?.disks ?? [])
     .filter(({ name }) => persistentVolumes.get(name) === undefined)
     .map(({ name }) => `disk ${name} is no volume`);
-  // A pod was to use it: a disk is on its way, also when that pod has gone again.
+  // Once a node is selected, provisioning must finish even if the pod has been deleted.
   const waiting = [...persistentVolumeClaims.values()]
     .filter((claim) => claim.status.phase === "Pending" && annotationOf(claim, BINDING.selectedNode))
     .map((claim) => `claim ${objectKey(claim)} has no volume`);
@@ -323,14 +323,14 @@ const volumes: HealthCheck = (cluster) => {
       (claim) => compareQuantities(requestedStorage(claim), claim.status.capacity?.["storage"] ?? "0") > 0,
     )
     .map((claim) => `claim ${objectKey(claim)} has less than it asks for`);
-  // A disk grows for nobody, too: after an outage, once its driver tries again.
+  // Expansion must finish even for an unused disk, when the driver retries after an outage.
   const growing = [...persistentVolumeClaims.values()]
     .filter(({ status }) => conditionStatus(status.conditions, "Resizing") === "True")
     .map((claim) => `the disk of claim ${objectKey(claim)} has not grown`);
   return [...claimed, ...orphans, ...waiting, ...idle, ...tight, ...growing];
 };
 
-/** Nothing is left of what had an owner, and no namespace or Service is half gone. */
+/** No dependent outlives its owner, and no namespace or Service is stuck terminating. */
 const leftovers: HealthCheck = (cluster) => {
   const all = stored.flatMap((definition) => listOf<StoredObject>(cluster, definition));
   const uids = new Set(all.map(({ metadata }) => metadata.uid));
@@ -343,14 +343,14 @@ const leftovers: HealthCheck = (cluster) => {
     ...listOf<Namespace>(cluster, namespaces)
       .filter(({ status }) => status.phase !== "Active")
       .map(({ metadata }) => `namespace ${metadata.name} is not gone`),
-    // Its load balancer goes first.
+    // A Service's finalizer keeps it until its load balancer is deleted.
     ...[...cluster.recorded.services.values()]
       .filter(({ metadata }) => metadata.deletionTimestamp !== undefined)
       .map((service) => `service ${objectKey(service)} is not gone`),
   ];
 };
 
-/** What is counted is what is there. */
+/** The counts in statuses match the existing pods. */
 const counts: HealthCheck = (cluster) => {
   const all = [...cluster.recorded.pods.values()];
   const within = (namespace: string): Pod[] => all.filter(({ metadata }) => metadata.namespace === namespace);
@@ -363,7 +363,7 @@ const counts: HealthCheck = (cluster) => {
       const { currentHealthy, desiredHealthy, disruptionsAllowed, expectedPods, conditions } = budget.status;
       // A DaemonSet's expected pod count is unknown, so the budget allows no disruption.
       if (findCondition(conditions, "DisruptionAllowed")?.reason === "SyncFailed") return [];
-      // Pods that nobody leads are not expected: none of them may go either.
+      // Pods without a controller are not counted in `expectedPods`, so they allow no disruption either.
       const allowed = expectedPods > 0 ? Math.max(0, well.length - desiredHealthy) : 0;
       return differing(budget, {
         currentHealthy: [currentHealthy, well.length],
@@ -392,11 +392,11 @@ const HEALTH_CHECKS: readonly HealthCheck[] = [
   counts,
 ];
 
-/** All that is not as it should be. */
+/** Returns the violations of all health checks. */
 export const healthViolations = (cluster: Cluster): string[] =>
   HEALTH_CHECKS.flatMap((look) => look(cluster));
 
-/** What was written since a fact, though there was nothing to do. */
+/** Returns the unexpected writes of an idle cluster since the given fact. */
 export const unrest = ({ kernel }: Cluster, since: number): string[] =>
   kernel.trace
     .factsAfter(since)

@@ -4,15 +4,15 @@ import type { Cluster } from "../../cluster/cluster";
 import type { Rng } from "../../kernel/rng";
 import { ASTRAY, BAD_IMAGE, GOOD_IMAGES, MAIN, SETTINGS, TEAM, workload } from "./workloads";
 
-/** A line; undefined when there is nothing that it could be about. */
+/** Generates a command line, or undefined if there is no suitable object. */
 type Draw = (rng: Rng, cluster: Cluster) => string | undefined;
 
 type Tables = Readonly<Record<string, Iterable<ApiObject>>>;
 
-/** Where operators have things of their own. */
+/** The namespaces that hold user workloads. */
 const NAMESPACES: ReadonlySet<string | undefined> = new Set(["default", TEAM]);
 
-/** A line about some object, which kubectl finds as `what`. */
+/** Generates a command line for a random object. `what` identifies the object to kubectl. */
 const about =
   (tables: (cluster: Cluster) => Tables, line: (what: string, rng: Rng) => string): Draw =>
   (rng, cluster) => {
@@ -147,7 +147,7 @@ const LINES: readonly (readonly [weight: number, draw: Draw])[] = [
 
 const TOTAL = LINES.reduce((sum, [weight]) => sum + weight, 0);
 
-/** What is typed next. */
+/** Picks a random command line by weight. */
 export function typedLine(rng: Rng, cluster: Cluster): string | undefined {
   let left = rng.below(TOTAL);
   for (const [weight, draw] of LINES) {

@@ -30,7 +30,7 @@ import { waysBack } from "./faults";
 import { repairMasters } from "./masters";
 import { ASTRAY, BAD_IMAGE, GOOD_IMAGES, MAIN, SETTINGS } from "./workloads";
 
-/** So many workers are enough for all that swarms declare. */
+/** The number of workers that the generated workloads need. */
 const WORKERS = 2;
 const ENOUGH_PODS = "500";
 const WIDTH = 120;
@@ -55,9 +55,9 @@ export function endFaults(cluster: Cluster): void {
     cluster.apply({ type: "add-worker" });
 }
 
-/** Does what an operator would do about it, unless that is under way. @returns whether there was anything to do */
+/** Applies an operator's repairs, unless they are in progress. @returns whether any repair was needed */
 export function repair(cluster: Cluster): boolean {
-  // Some ways back need a cluster that works.
+  // Retry, because some faults can only be reverted in a working cluster.
   for (const { fault, target } of cluster.kernel.faults.active)
     cluster.apply({ type: "fault", fault, target, on: false });
   const changesMasters = repairMasters(cluster);
@@ -66,7 +66,7 @@ export function repair(cluster: Cluster): boolean {
   const crowdedOut = [...cluster.recorded.pods.values()].filter((pod) =>
     podCondition(pod, "PodScheduled")?.message?.includes("Insufficient"),
   );
-  // A DaemonSet's pod waits for its own machine.
+  // A new worker does not help a DaemonSet pod, which is tied to its node.
   if (crowdedOut.some((pod) => controllerOf(pod)?.kind !== "DaemonSet"))
     cluster.apply({ type: "add-worker" });
   const lines = [...nodeRepairs(cluster), ...workloadRepairs(cluster), ...podRepairs(cluster)];
@@ -79,7 +79,7 @@ export function repair(cluster: Cluster): boolean {
 function nodeRepairs(cluster: Cluster): string[] {
   const machines = new Set(machinesOf(cluster).map(({ name }) => name));
   return [...cluster.recorded.nodes.values()].flatMap(({ metadata: { name }, spec, status }) => {
-    // Where there is no cloud, nobody else knows that a machine will not come back.
+    // Without a cloud provider, the Node of a removed machine must be deleted manually.
     if (!machines.has(name)) return cluster.config.cloud ? [] : [`kubectl delete node ${name} --wait=false`];
     return [
       ...(conditionStatus(status.conditions, "Ready") === "True"
@@ -103,8 +103,8 @@ const suspended = (kind: string, object: ApiObject, suspend: boolean): string =>
   `kubectl patch ${named(kind, object)} -p '{"spec":{"suspend":${suspend}}}'`;
 
 /**
- * A Deployment that turns to Recreate amid an update and is scaled before its old pods are gone stands still for ever,
- * upstream as well: each look at it ends with the scaling, which is only shared out in a rolling update.
+ * As upstream, a Deployment gets stuck if it switches to Recreate during a rollout and is scaled before its old pods
+ * are gone. Every sync stops at the scaling event, and proportional scaling applies only to rolling updates.
  */
 const standsStill = (deployment: Deployment, { recorded }: Cluster): boolean =>
   deployment.spec.strategy?.type === "Recreate" &&
@@ -112,7 +112,7 @@ const standsStill = (deployment: Deployment, { recorded }: Cluster): boolean =>
     (set) => isControlledBy(set, deployment) && set.spec.replicas !== 0,
   ).length > 1;
 
-/** Others who are as important may fill a machine: a DaemonSet's pod gets no place there, unless it comes first. */
+/** Pods of equal priority can fill a node, so a DaemonSet pod needs a higher priority to preempt them. */
 const FIRST = '{"spec":{"template":{"spec":{"priorityClassName":"system-node-critical"}}}}';
 
 const isCrowdedOut = (set: DaemonSet, { recorded }: Cluster): boolean =>
@@ -123,7 +123,7 @@ const isCrowdedOut = (set: DaemonSet, { recorded }: Cluster): boolean =>
 
 const NO_PARTITION = '{"spec":{"updateStrategy":{"rollingUpdate":{"partition":0}}}}';
 
-/** Pods below the partition stay as the template was, as upstream: one that could never run comes back as it is. */
+/** As upstream, pods below the partition keep the old template, so they are recreated with the bad image. */
 const keepsBadImage = (set: StatefulSet, { recorded }: Cluster): boolean =>
   (set.spec.updateStrategy?.rollingUpdate?.partition ?? 0) > 0 &&
   [...recorded.pods.values()].some((pod) => isControlledBy(pod, set) && usesBadImage(pod.spec));
@@ -145,7 +145,7 @@ function workloadRepairs(cluster: Cluster): string[] {
     ...[...daemonSets.values()]
       .filter((set) => isCrowdedOut(set, cluster))
       .map((set) => `kubectl patch ${named("daemonset", set)} -p '${FIRST}'`),
-    // Its Deployment was deleted without it.
+    // ReplicaSets that were orphaned when their Deployment was deleted.
     ...[...replicaSets.values()]
       .filter((set) => controllerOf(set) === undefined && usesBadImage(set.spec.template?.spec))
       .map((set) => `kubectl delete ${named("replicaset", set)} --wait=false`),
@@ -161,7 +161,7 @@ function workloadRepairs(cluster: Cluster): string[] {
     ...[...jobs.values()]
       .filter(({ spec }) => spec.suspend === true)
       .map((job) => suspended("job", job, false)),
-    // Begun by a clock that was ahead: the API server refuses a completionTime before the startTime.
+    // Jobs started under clock skew: the API server rejects a completionTime before the startTime.
     ...[...jobs.values()]
       .filter(({ status }) => (status.startTime ?? "") > formatTime(cluster.kernel.now))
       .map((job) => `kubectl delete ${named("job", job)} --wait=false`),
@@ -188,7 +188,7 @@ const isLeftBehind = (pod: Pod): boolean =>
     ({ containerID }) => containerID !== undefined,
   );
 
-/** By a clock that was ahead: `minReadySeconds` count from that date. */
+/** True if clock skew put the Ready transition in the future. `minReadySeconds` counts from that time. */
 const hasPostdatedReadiness = (pod: Pod, { kernel }: Cluster): boolean =>
   pod.metadata.namespace !== "kube-system" &&
   isPodReady(pod) &&
@@ -203,14 +203,14 @@ const hasDeletedClaim = ({ metadata, spec }: Pod, { recorded }: Cluster): boolea
 
 const NO_SETTINGS = "CreateContainerConfigError";
 
-/** Pods that cannot get well by themselves, and that nobody replaces while they are there. */
+/** Repairs pods that cannot recover, and that no controller replaces while they exist. */
 function podRepairs(cluster: Cluster): string[] {
   const { recorded } = cluster;
   return [...recorded.pods.values()].flatMap((pod) => {
     const { namespace, deletionTimestamp, labels } = pod.metadata;
     const away = `kubectl delete ${named("pod", pod)} --wait=false`;
     if (deletionTimestamp !== undefined) return [];
-    // Its name may be that which a StatefulSet's next pod must have.
+    // An orphaned pod may hold the name that a StatefulSet needs for its next pod.
     if (labels?.["app"] === ASTRAY || isLeftBehind(pod)) return [away];
     if (hasPostdatedReadiness(pod, cluster)) return [away];
     if (isPodReady(pod) || isPodTerminal(pod)) return [];
@@ -226,9 +226,9 @@ function podRepairs(cluster: Cluster): string[] {
 }
 
 /**
- * Volumes of a cluster without a cloud are folders of one machine, and go with it. What somebody has deleted is
- * attached to no machine any more. As upstream, a volume that was deleted before its claim was bound is never
- * bound, and its provisioner's finalizer keeps it until the claim is gone.
+ * Without a cloud, a volume is a directory on one machine and is lost with it. A deleted volume can no longer be
+ * attached. As upstream, a volume that was deleted before its claim was bound is never bound, and its provisioner's
+ * finalizer keeps it until the claim is gone.
  */
 function lostClaims(pod: Pod, { recorded, config }: Cluster): string[] {
   const why = podCondition(pod, "PodScheduled")?.message ?? "";

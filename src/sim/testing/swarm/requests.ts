@@ -3,7 +3,7 @@ import type { Cluster } from "../../cluster/cluster";
 import type { Rng } from "../../kernel/rng";
 import { machinesOf } from "./actions";
 
-/** Sends a traced request between random places. Many are rejected or fail. */
+/** Sends a traced request with a random source and destination. Many are rejected or fail. */
 export function traceRandomRequest(cluster: Cluster, rng: Rng): void {
   const { pods, services } = cluster.recorded;
   const machine = rng.pick(machinesOf(cluster));

@@ -3,7 +3,7 @@ import type { ClusterConfig, HistoryEntry } from "../../cluster/commands";
 import type { Micros } from "../../kernel/time";
 import { executeRun, type SwarmRun } from "./swarm";
 
-/** More runs are not worth the wait. */
+/** Bounds the time spent shrinking. */
 const MAX_RUNS = 120;
 
 interface Script {
@@ -11,15 +11,15 @@ interface Script {
   readonly deeds: readonly HistoryEntry[];
 }
 
-/** Does again what was done, at the same times, up to `end`. What cannot be done any more is left out. */
+/** Replays the actions at their original times, up to `end`. Rejected actions are skipped. */
 function again({ config, deeds }: Script, end: Micros, until: string): SwarmRun {
   let done = 0;
   return executeRun(
     config,
     (cluster) => {
       const { now } = cluster.kernel;
-      for (let deed = deeds[done]; deed !== undefined && deed.at <= now; deed = deeds[++done])
-        cluster.apply(deed.command);
+      for (let action = deeds[done]; action !== undefined && action.at <= now; action = deeds[++done])
+        cluster.apply(action.command);
       return now < end;
     },
     until,
@@ -30,7 +30,10 @@ function again({ config, deeds }: Script, end: Micros, until: string): SwarmRun 
  * @param onProgress called with the number of actions left
  * @returns the shortest run found that violates the first invariant that `failedRun` violated
  */
-export function shrink(failedRun: SwarmRun, onProgress: (deeds: number) => void = () => undefined): SwarmRun {
+export function shrink(
+  failedRun: SwarmRun,
+  onProgress: (actionCount: number) => void = () => undefined,
+): SwarmRun {
   const { end } = failedRun;
   const promise = failedRun.problems[0]?.promise ?? "";
   let best = failedRun;
@@ -38,9 +41,9 @@ export function shrink(failedRun: SwarmRun, onProgress: (deeds: number) => void 
   let runs = 0;
   const holds = (shorter: Script): boolean => {
     if (runs++ >= MAX_RUNS) return false;
-    const lived = again(shorter, end, promise);
-    if (!lived.problems.some((problem) => problem.promise === promise)) return false;
-    best = lived;
+    const replayed = again(shorter, end, promise);
+    if (!replayed.problems.some((problem) => problem.promise === promise)) return false;
+    best = replayed;
     script = shorter;
     onProgress(script.deeds.length);
     return true;
@@ -48,8 +51,8 @@ export function shrink(failedRun: SwarmRun, onProgress: (deeds: number) => void 
   const fewer = (): void => {
     for (let size = Math.ceil(script.deeds.length / 2); size > 0; size = size === 1 ? 0 : Math.ceil(size / 2))
       for (let from = 0; from < script.deeds.length;) {
-        const deeds = [...script.deeds.slice(0, from), ...script.deeds.slice(from + size)];
-        if (!holds({ ...script, deeds })) from += size;
+        const actions = [...script.deeds.slice(0, from), ...script.deeds.slice(from + size)];
+        if (!holds({ ...script, deeds: actions })) from += size;
       }
   };
   fewer();

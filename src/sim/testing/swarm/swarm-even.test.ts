@@ -4,6 +4,9 @@ import { problemsOf } from "../fuzz/worker";
 import { KNOWN_SEEDS } from "./seeds";
 import { swarm } from "./swarm";
 
-it.each(KNOWN_SEEDS.filter((seed) => seed % 2 === 0))("seed %i keeps every promise and gets well", (seed) => {
-  expect(problemsOf(swarm(seed))).toEqual([]);
-});
+it.each(KNOWN_SEEDS.filter((seed) => seed % 2 === 0))(
+  "seed %i violates no invariant and recovers",
+  (seed) => {
+    expect(problemsOf(swarm(seed))).toEqual([]);
+  },
+);

@@ -14,22 +14,22 @@ import { PLAIN_SEEDS, SEEDS_WITH_FIXED_MASTERS, SEEDS_WITHOUT_STOPS, SEEDS_WITHO
 import { startOrStopRandomly } from "./start-stop";
 import { traceRandomRequest } from "./requests";
 
-/** Virtual time of random faults, and the time in which everything must be well again after they ended. */
+/** The duration of the fault phase, and the deadline for recovery after it, in virtual time. */
 const FAULTS = 90 * SECOND;
 const CONVERGENCE = 1200 * SECOND;
 /** Runs that change masters spread their actions over this many times as long, so that procedures can complete. */
 const CHURN_STRETCH = 3;
-/** How often promises are checked amid the faults, and later. */
+/** The intervals between invariant checks during and after the fault phase. */
 const LOOK = 20 * MS;
 const GLANCE = 500 * MS;
 const REPAIR_EVERY = 20 * SECOND;
-/** How long a cluster that is well may still do something, and how long it is then looked at. */
+/** The time that a recovered cluster gets to settle, and the time for which it must then stay idle. */
 const SETTLING = 60 * SECOND;
 const REST = 30 * SECOND;
-/** An autoscaler takes pods away when it has not wanted more for so long. */
+/** The HorizontalPodAutoscaler's scale-down stabilization window. */
 const STABILIZATION = 300 * SECOND;
 
-/** Something that Kubernetes would not do. */
+/** A violated invariant or failed health check. */
 export interface Problem {
   readonly promise: string;
   readonly evidence: string;
@@ -40,9 +40,9 @@ export interface Problem {
 export interface SwarmRun {
   readonly cluster: Cluster;
   readonly problems: readonly Problem[];
-  /** What was done before everything was put right. */
+  /** The actions before the repair phase. */
   readonly deeds: readonly HistoryEntry[];
-  /** When that began. */
+  /** The start of the repair phase. */
   readonly end: Micros;
 }
 
@@ -121,7 +121,7 @@ export function executeRun(config: ClusterConfig, act: SwarmActor, until?: strin
   return { cluster, problems, ...(before ?? faults()) };
 }
 
-/** Ends the faults and waits until all is well. @returns what is still wrong when it has taken too long */
+/** Reverts the faults and waits for recovery. @returns the violations that remain at the deadline */
 function recover(cluster: Cluster, pass: (time: Micros) => boolean): string[] {
   endFaults(cluster);
   const end = cluster.kernel.now + CONVERGENCE;
@@ -136,7 +136,7 @@ function recover(cluster: Cluster, pass: (time: Micros) => boolean): string[] {
   }
 }
 
-/** A cluster that is well does nothing, and stays well. @returns what it did */
+/** Checks that a recovered cluster stays idle and healthy. @returns the violations */
 function rest(cluster: Cluster, pass: (time: Micros) => boolean): string[] {
   const isScaled = listOf(cluster, horizontalPodAutoscalers).length > 0;
   const settling = isScaled ? STABILIZATION + SETTLING : SETTLING;

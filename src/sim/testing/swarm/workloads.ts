@@ -4,20 +4,20 @@ import type { Rng } from "../../kernel/rng";
 
 export const GOOD_IMAGES = ["kubarium/web:1.0", "kubarium/web:1.1", "kubarium/web:2.0"] as const;
 export const BAD_IMAGE = "kubarium/absent:1.0";
-/** The one container that matters in each pod. */
+/** The name of each pod's main container. */
 export const MAIN = "web";
 
-/** A namespace that comes and goes. */
+/** A namespace that is repeatedly created and deleted. */
 export const TEAM = "team";
 /** A ConfigMap that some pods need, and that may be missing. */
 export const SETTINGS = "settings";
-/** Label of pods that were taken away from their owner. */
+/** The label value that orphans a pod from its controller. */
 export const ASTRAY = "astray";
 
 type Manifest = Readonly<Record<string, unknown>>;
 type Draw = (rng: Rng) => Manifest;
 
-/** True for so many of a hundred. */
+/** Returns true with the given probability. */
 const often = (rng: Rng, percent: number): boolean => rng.below(100) < percent;
 
 const image = (rng: Rng): string => (often(rng, 8) ? BAD_IMAGE : rng.pick(GOOD_IMAGES));
@@ -43,7 +43,7 @@ const shell = (script: string, name = MAIN): Container => ({
   resources: { requests: { cpu: "10m" } },
 });
 
-/** Runs beside the main container, and ends after it. */
+/** A native sidecar, which terminates after the main container. */
 const sidecar = { ...shell("sleep 1000000", "beside"), restartPolicy: "Always" };
 
 function podSpec(rng: Rng, main: Container): PodSpec {
@@ -80,7 +80,7 @@ const manifest = (apiVersion: string, kind: string, name: string, body: object):
   ...body,
 });
 
-/** What Deployments, StatefulSets and DaemonSets have in common. */
+/** The spec fields shared by Deployments, StatefulSets and DaemonSets. */
 const managed = (name: string, spec: PodSpec): object => ({
   selector: { matchLabels: { app: name } },
   template: { metadata: { labels: { app: name } }, spec },
@@ -233,5 +233,5 @@ const DRAWS: readonly Draw[] = [
   scaler,
 ];
 
-/** Something that can be applied. */
+/** Returns a random manifest. */
 export const workload = (rng: Rng): Manifest => rng.pick(DRAWS)(rng);
