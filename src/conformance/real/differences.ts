@@ -12,7 +12,7 @@ function story(pattern: RegExp, reason: Difference["reason"]): Difference {
   return { in: "stories", pattern, reason };
 }
 
-const RARE_MESSAGE = { help: "text of a few rare messages" };
+const RARE_MESSAGE = { help: "A few rare messages also differ" };
 /** The immutable part of a suspended Job is `spec.template.spec` since 1.36; before, it was `spec.template`. */
 const SUSPENDED_JOB = { gate: "MutablePodResourcesForSuspendedJobs" };
 
@@ -40,13 +40,13 @@ const IN_STORIES: readonly Difference[] = [
   // After 60 s two timeouts race in a real server, which returns 504 or disconnects. The duration is still compared.
   story(
     /^quorum \| (get|list) without a majority \| (real: \.status = 0|simulated: .*(504|allotted timeout))/,
-    { help: "A real server may hang up instead" },
+    { help: "A real server may close the connection instead" },
   ),
   story(/^etcd-quota \| kubectl delete configmap spare \| /, {
     change: "Above its quota the recorded etcd refuses every transaction. 3.6 takes one that adds nothing.",
   }),
   story(/^frozen-scheduler \| end: pods .*\[PodScheduled\]\.(reason|status) /, {
-    help: "A real one may try to place such a pod again",
+    help: "A real one may try to schedule them again",
   }),
   story(/^budgets \| watched .* UnmanagedPods .*selector: &LabelSelector/, RARE_MESSAGE),
   story(
@@ -90,22 +90,19 @@ const IN_REQUESTS: readonly Difference[] = [
     /real 422 .*(csi\.driver|drivers\[0\]\.name|attacher) Invalid; \S*\1 Required.*simulated 422/,
   ),
   ...requests(
-    { help: "The API checks no ResourceSlices and DeviceClasses" },
+    { help: "ResourceSlices and DeviceClasses are not validated" },
     / (ResourceSlice|DeviceClass) (add|create|update).*real 422/,
   ),
   ...requests(
-    { help: "For rare fields, the API server checks the type but not every value" },
+    { help: "For rarely used fields, the API server validates the type but not every value" },
     / ResourceClaim(Template)? (add|create|update)/,
     /^v1 Pod add, spec\.volumes\.azureDisk\./,
   ),
   // A real server stores `limits: []` as null, so reapplying it conflicts.
-  ...requests(
-    { help: "It may accept what a real one refuses" },
-    / LimitRange life, apply.*real 409 \.spec\.limits/,
-  ),
+  ...requests({ help: "it may accept invalid objects" }, / LimitRange life, apply.*real 409 \.spec\.limits/),
   // Both reject these, with different causes.
   ...requests(
-    { help: "text of a few rare messages" },
+    { help: "A few rare messages also differ" },
     /^v1 Pod add, spec\.overhead: real 422 .*simulated 403/,
     ...[
       /Service create spec\.ports, twice/,
@@ -151,10 +148,10 @@ const ON_NODE: readonly Difference[] = [
     help: "iptables lacks the empty chains",
   }),
   node(/^(registration|kubelet-restart) \| worker-1: InvalidDiskCapacity from kubelet \| real: /, {
-    help: "A real kubelet often warns InvalidDiskCapacity",
+    help: "A real kubelet often reports InvalidDiskCapacity",
   }),
   node(/^containerd-stopped \| pod: .* simulated: Normal TaintManagerEviction Cancelling /, {
-    help: "The compared cluster had only one node",
+    help: "The reference cluster had only one node",
   }),
 ];
 
