@@ -43,7 +43,7 @@ export interface LoadBalancerSpec {
    * ports are checked. Otherwise every machine forwards them, and is health-checked for that.
    */
   readonly localOnly: boolean;
-  /** Names of the machines behind it. */
+  /** Names of the backend machines. */
   readonly machines: readonly string[];
 }
 
@@ -91,7 +91,7 @@ const POLL_LIMIT = 10 * SECOND;
 /** Provisioning a load balancer is slow. */
 const ORDER_LIMIT = 120 * SECOND;
 
-/** Talks to the cloud's API. */
+/** A client for the cloud API. */
 export class CloudClient {
   readonly #channel: Channel;
 

@@ -33,7 +33,7 @@ export interface CloudControllerManagerOptions {
 export interface CloudControllerManagerView {
   readonly leading: boolean;
   readonly leader: string;
-  /** Length of each controller's queue; empty while it does not lead. */
+  /** The length of each controller's queue; empty unless this process is the leader. */
   readonly queues: readonly { readonly name: string; readonly length: number }[];
 }
 

@@ -275,7 +275,7 @@ function info(balancer: LoadBalancer): LoadBalancerInfo {
   return { name, ip, service, ports, machines, localOnly };
 }
 
-/** `10.244.3.` of `10.244.3.0/24`. */
+/** Converts `10.244.3.0/24` to `10.244.3.`. */
 function prefixOf(cidr: string): string {
   assert(cidr.endsWith(".0/24"), () => `${cidr} is no /24`);
   return cidr.slice(0, -"0/24".length);

@@ -144,7 +144,7 @@ function sameAddresses(a: Addresses | undefined, b: Addresses): boolean {
   );
 }
 
-/** Whether a node is one of this provider's. */
+/** Whether the node belongs to this provider. */
 export function isOfProvider(node: Node): boolean {
   return node.spec.providerID?.startsWith(`${PROVIDER}://`) ?? false;
 }

@@ -8,7 +8,7 @@ import type { Result } from "../../shared/result";
 export { UNINITIALIZED } from "../../shared/kubernetes/cloud-taint";
 export const SHUTDOWN = "node.cloudprovider.kubernetes.io/shutdown";
 
-/** Writes a node's taints; fails with Conflict if the node is newer than `node`. */
+/** Writes a node's taints. Fails with Conflict if `node` is stale. */
 export function* writeTaints(
   client: RestClient,
   node: Node,

@@ -120,7 +120,7 @@ export class ServiceController {
     return true;
   }
 
-  /** The ports or the set of nodes changed. */
+  /** Updates the load balancer after a change to the ports or nodes. */
   *#update(key: string, service: Service, machines: readonly string[]): Task<boolean> {
     const made = yield* this.#tools.cloud.ensureLoadBalancer(
       balancerName(service),
@@ -193,7 +193,7 @@ export class ServiceController {
 
 const balancerTo = ({ length }: readonly string[]): Phrase => ["balancer", length];
 
-/** Whether a node belongs behind load balancers. */
+/** Whether a node is eligible as a load balancer backend. */
 function isEligible(node: Node): boolean {
   return (
     isOfProvider(node) &&

@@ -5,7 +5,7 @@ import type { InformerFactory } from "../client/informer-factory";
 import type { Task } from "../kernel/task";
 import type { CloudTools } from "./tools";
 
-/** The driver of the cloud's disks. */
+/** Starts the CSI disk driver. */
 export const startDiskDriver = new Lazy<(tools: CloudTools, informers: InformerFactory) => void>(
   "the driver of the cloud's disks",
 );

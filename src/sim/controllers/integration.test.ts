@@ -112,7 +112,7 @@ describe("Deployments", () => {
     }
   });
 
-  it("recreate: new pods only when no old one is left", () => {
+  it("never run old and new pods together with the Recreate strategy", () => {
     deploy(3, { strategy: { type: "Recreate" } });
     settle(3);
     setImage("kubarium/web:2.0");

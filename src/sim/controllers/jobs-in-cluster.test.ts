@@ -68,7 +68,7 @@ describe("a Job", () => {
     create(world, "jobs", "Job", "stubborn", { ...template(onFailure), backoffLimit: 2 });
     const pi = { image: "acme/pi", command: ["pi", "2000"], name: "pi" };
     create(world, "jobs", "Job", "pi", template({ restartPolicy: "Never", containers: [pi] }));
-    // The others are done by then.
+    // Index 1 fails only after the other indexes have completed.
     const index = ["sh", "-c", 'if [ "$JOB_COMPLETION_INDEX" = 1 ]; then sleep 20; exit 1; fi'];
     create(world, "jobs", "Job", "indexed", {
       ...template(podSpec(index)),

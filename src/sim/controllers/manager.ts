@@ -1,5 +1,5 @@
 /**
- * kube-controller-manager: one process that runs all controllers, as long as it leads
+ * kube-controller-manager: runs all controllers in one process while it is the leader
  * (`cmd/kube-controller-manager/app/controllermanager.go`).
  */
 import { clientValidity } from "../api/pki/validity";

@@ -42,7 +42,7 @@ beforeEach(() => {
 });
 
 describe("a StatefulSet", () => {
-  it("does not replace a pod on an unreachable node until the Pod is deleted", () => {
+  it("does not replace a pod on an unreachable node until it is force-deleted", () => {
     create("statefulsets", "StatefulSet", "db", { replicas: 2, serviceName: "db" });
     world.until("two pods", () => ready("db").length === 2);
     const first = pods("db").find((p) => p.metadata.name === "db-0")!;

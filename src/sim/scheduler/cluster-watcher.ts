@@ -188,7 +188,7 @@ function isBound(pod: Pod): boolean {
   return (pod.spec.nodeName ?? "") !== "" && !isPodTerminal(pod);
 }
 
-/** True if any of a pod's requests decreased, which requires a spec change. */
+/** True if a pod's CPU or memory request decreased, which requires a spec change. */
 function scaledDown(old: Pod, pod: Pod): boolean {
   if ((pod.metadata.generation ?? 1) <= 1) return false;
   const before = podRequests(old);

@@ -33,7 +33,7 @@ export class DefaultSelector {
     this.#listers = listers;
   }
 
-  /** A Service, ReplicaSet, StatefulSet or ReplicationController changed. */
+  /** Call when a Service, ReplicaSet, StatefulSet or ReplicationController changes. */
   invalidate(): void {
     this.#known.clear();
   }

@@ -44,5 +44,5 @@ export class SchedulingRound extends Round {
   }
 }
 
-/** The queue of each scheduler. No component reads it here. */
+/** Each scheduler's queue, for observers only. */
 export const schedulingQueues = new WeakMap<Process, SchedulingQueue>();

@@ -1,4 +1,4 @@
-/** Signs approved requests with the cluster's authority (`pkg/controller/certificates/signer/signer.go`). */
+/** Signs approved CSRs with the cluster CA (`pkg/controller/certificates/signer/signer.go`). */
 import { compareText } from "../../../shared/text/compare";
 import { decodeBase64, encodeBase64 } from "../../api/notation/base64";
 import { digest } from "../../api/notation/digest";

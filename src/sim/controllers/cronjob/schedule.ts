@@ -54,7 +54,7 @@ export function dueTime(cronJob: CronJob, schedule: Schedule, now: Micros): Due 
   return { at: newest, tooMany: missed > MANY_MISSED };
 }
 
-/** Seconds since 1970 of a virtual time. */
+/** Converts a virtual time to Unix seconds. */
 export function unixSeconds(at: Micros): number {
   return Math.floor(at / SECOND) + EPOCH;
 }

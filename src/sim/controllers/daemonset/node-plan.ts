@@ -37,7 +37,7 @@ export function isUpdated(pod: Pod, hash: string): boolean {
   return pod.metadata.labels?.[REVISION_HASH] === hash;
 }
 
-/** Oldest first, bound ones before others. */
+/** Sorts bound pods first, then oldest first. */
 export function byCreation(a: Pod, b: Pod): number {
   const bound = Number(!a.spec.nodeName) - Number(!b.spec.nodeName);
   if (bound !== 0) return bound;

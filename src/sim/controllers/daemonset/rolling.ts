@@ -1,6 +1,4 @@
-/**
- * Which pods a rolling update replaces now (`pkg/controller/daemon/update.go`).
- */
+/** Selects the next pods to replace in a rolling update (`pkg/controller/daemon/update.go`). */
 import { isPodAvailable, resolveIntOrPercent } from "../../api/objects/meta";
 import type { DaemonSet, Pod } from "../../api/types";
 import type { Micros } from "../../kernel/time";

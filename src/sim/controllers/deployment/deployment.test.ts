@@ -286,7 +286,7 @@ describe("scaling", () => {
   });
 });
 
-it("recreates: no new pod before the last old one is gone", () => {
+it("waits for all old pods to terminate with the Recreate strategy", () => {
   make(3, { strategy: { type: "Recreate" } });
   kubelet.run(8);
   kubelet.reap = false;

@@ -1,5 +1,5 @@
 /**
- * Finds or makes the ReplicaSet of a Deployment's current template, and keeps its revision the highest
+ * Finds or creates the ReplicaSet for a Deployment's current template, and ensures that it has the highest revision
  * (`pkg/controller/deployment/sync.go`, getNewReplicaSet).
  */
 import { POD_TEMPLATE_HASH, sameTemplate } from "../../api/objects/pod-template";

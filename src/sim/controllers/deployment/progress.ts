@@ -169,7 +169,7 @@ function progressConditions(
   return status.conditions;
 }
 
-/** Why ReplicaSets cannot create or delete pods, the newest one's reason first. */
+/** Derives the ReplicaFailure condition from the ReplicaSets, preferring the newest one. */
 function replicaFailure(
   all: readonly ReplicaSet[],
   newest: ReplicaSet | undefined,

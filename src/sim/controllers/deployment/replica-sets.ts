@@ -34,12 +34,12 @@ function bySizeOlder(a: ReplicaSet, b: ReplicaSet): number {
   return replicasOf(b) - replicasOf(a) || byAge(a, b);
 }
 
-/** The ReplicaSet of a Deployment's current template: the oldest one, should there be several. */
+/** Finds the oldest ReplicaSet that matches the Deployment's current template. */
 export function findNew(deployment: Deployment, sets: readonly ReplicaSet[]): ReplicaSet | undefined {
   return [...sets].sort(byAge).find((rs) => sameTemplate(rs.spec.template, deployment.spec.template));
 }
 
-/** Returns the ReplicaSets with desired replicas. */
+/** Returns the ReplicaSets with `spec.replicas` above zero. */
 export function activeOnes(sets: readonly ReplicaSet[]): ReplicaSet[] {
   return sets.filter((rs) => replicasOf(rs) > 0);
 }

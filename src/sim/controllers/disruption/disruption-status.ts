@@ -1,5 +1,5 @@
 /**
- * The arithmetic of disruption budgets (`pkg/controller/disruption/disruption.go`,
+ * Computes PodDisruptionBudget status (`pkg/controller/disruption/disruption.go`,
  * `k8s.io/component-helpers/apps/poddisruptionbudget`).
  */
 import { err, ok, type Result } from "../../../shared/result";

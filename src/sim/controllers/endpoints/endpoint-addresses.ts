@@ -50,7 +50,7 @@ interface Placed {
 export class EndpointAddresses {
   readonly #groups = new Map<string, Group>();
   readonly #byPod = new Map<string, Placed>();
-  /** Has anything changed since `settle`? */
+  /** Whether the addresses changed since the last `settle`. */
   changed = true;
 
   get size(): number {

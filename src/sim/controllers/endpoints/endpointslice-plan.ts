@@ -61,7 +61,7 @@ export function sameEndpoint(a: Endpoint, b: Endpoint): boolean {
 interface Draft {
   readonly slice: EndpointSlice;
   endpoints: Endpoint[];
-  /** Endpoints were added or removed, so the slice needs an update anyway. */
+  /** Endpoints were added, changed or removed, so the slice needs an update anyway. */
   changed: boolean;
 }
 

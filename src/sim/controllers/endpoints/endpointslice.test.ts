@@ -89,7 +89,7 @@ it("lists ready and unready pods with their port, node and zone", () => {
   expect([names(subset!.addresses), names(subset!.notReadyAddresses)]).toEqual([["p"], ["q"]]);
 });
 
-it("writes no Endpoints and a portless slice if no pod has the named port", () => {
+it("writes empty Endpoints and a portless slice if no pod has the named port", () => {
   service("web", { ports: [{ port: 80, targetPort: "web" }] });
   service("headless", { clusterIP: "None", ports: undefined });
   pod("p");

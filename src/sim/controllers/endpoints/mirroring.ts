@@ -1,5 +1,5 @@
 /**
- * Copies the Endpoints of a Service without a selector into EndpointSlices, which alone kube-proxy and the DNS read
+ * Mirrors the Endpoints of selectorless Services to EndpointSlices, because kube-proxy and DNS read only slices
  * (`pkg/controller/endpointslicemirroring`).
  */
 import { longHash } from "../../../shared/encoding/hash";
@@ -87,7 +87,7 @@ export function mirroringController(context: ControllerContext): Controller {
     const source = sources.get(key);
     for (const draft of wantedOf(key)) {
       const { name = "" } = draft.metadata;
-      // The garbage collector may be waiting for the last slice to go.
+      // Do not recreate a slice: the garbage collector may be waiting for the last one to be deleted.
       if (source !== undefined && isDeleting(source) && !there.has(name)) continue;
       const failed = yield* write(draft, namespace, there.get(name));
       if (failed !== undefined) return failed;

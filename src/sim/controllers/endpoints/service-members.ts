@@ -173,7 +173,7 @@ function firstPair(selector: Labels): string | undefined {
   return undefined;
 }
 
-/** Whether a pod may take traffic at all: it has an address and has not ended (`ShouldPodBeInEndpoints`). */
+/** Whether a pod has an IP and is not in a terminal phase (`ShouldPodBeInEndpoints`). */
 export function isListed(pod: Pod): boolean {
   return !isPodTerminal(pod) && (pod.status.podIP ?? "") !== "";
 }

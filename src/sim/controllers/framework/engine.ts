@@ -29,7 +29,7 @@ export interface Decision {
   readonly at: Micros;
 }
 
-/** A controller as the read model sees it. */
+/** A controller's state, as exposed to the read model. */
 export interface ControllerView {
   /** The name used in `--controllers`. */
   readonly name: string;
@@ -49,7 +49,7 @@ export interface EngineOptions {
   readonly workers: number;
   /** Formats a key for the log. Defaults to the key itself. */
   readonly describe?: (key: string) => string;
-  /** Reconciles one key. Reads only from informers, and writes through the API. */
+  /** Reconciles one key. */
   readonly sync: (key: string) => Task<SyncError>;
   readonly limiter?: RateLimiter | undefined;
   /** Drops a key after this many consecutive retries. Unlimited by default. */

@@ -1,6 +1,6 @@
 import type { ResourceDefinition } from "../../api/resource";
 
-/** Kinds that the garbage collector leaves alone: Events expire by themselves. */
+/** The garbage collector ignores Events, which expire by TTL. */
 function isIgnored(def: ResourceDefinition): boolean {
   return def.resource === "events" && def.custom === undefined;
 }

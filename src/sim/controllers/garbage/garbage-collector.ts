@@ -218,7 +218,7 @@ class GarbageCollector implements Controller {
       }
       const def = this.#kinds.find(ref.apiVersion, ref.kind);
       if (def === undefined) {
-        // Not served, so not known to be gone either: keep the dependent.
+        // The owner's kind is not served, so its absence cannot be verified. Keep the dependent.
         owners.solid.push(ref);
         continue;
       }

@@ -25,7 +25,7 @@ export interface GraphNode extends ObjectIdentity {
   deletingDependents: boolean;
   /** Being deleted with the Orphan policy. */
   orphaning: boolean;
-  /** Known only from a reference to it; perhaps it does not exist. */
+  /** Known only from an owner reference, so it may not exist. */
   virtual: boolean;
 }
 
@@ -151,7 +151,7 @@ export class OwnerGraph {
   }
 
   #checkReference(dependent: GraphNode, owner: GraphNode): void {
-    // A virtual owner without a namespace cannot be looked up if its kind needs one; this dependent can do so.
+    // A namespaced virtual owner cannot be looked up without a namespace, so verify it through this dependent.
     if (owner.virtual && owner.namespace === "" && dependent.namespace !== "")
       this.#listener.attemptToDelete(dependent);
     if (owner.virtual || refersTo(dependent, owner)) return;

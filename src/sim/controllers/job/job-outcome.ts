@@ -110,7 +110,7 @@ export function successByPolicy(job: Job, { succeededIndexes }: Tally): JobOutco
   return undefined;
 }
 
-/** Checks whether all completions are reached or the work queue is done. `active` counts running pods. */
+/** Checks whether all completions are reached or the work queue is done. `active` is the active pod count. */
 export function completion(job: Job, tally: Tally, active: number): JobOutcome | undefined {
   const { completions } = job.spec;
   const enough =

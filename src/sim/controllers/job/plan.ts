@@ -3,7 +3,7 @@ import type { Job, Pod } from "../../api/types";
 import type { Tally } from "./job-outcome";
 import { hasFailed, indexFailures, indexOf, isIndexed } from "./pods";
 
-/** Pods that should be active. */
+/** The desired number of active pods. */
 export function wantedActive(job: Job, tally: Tally): number {
   const parallelism = job.spec.parallelism ?? 1;
   const { completions } = job.spec;
@@ -34,7 +34,7 @@ export function superfluous(job: Job, active: readonly Pod[], tally: Tally): Pod
   });
 }
 
-/** Returns each index's failure count, taken from its latest finished pod. */
+/** Returns each index's failure count, taken from its latest failed pod. */
 export function failuresByIndex(job: Job, pods: readonly Pod[]): Map<number, { count: number; pod: Pod }> {
   const found = new Map<number, { count: number; pod: Pod }>();
   for (const pod of pods) {

@@ -25,7 +25,7 @@ export function withCount(
   return value === 0 ? rest : { ...rest, [key]: value };
 }
 
-/** Sets a condition, unless it is already set that way. */
+/** Sets a condition, unless it already has that status. */
 export function withCondition(
   conditions: readonly JobCondition[] | undefined,
   type: string,

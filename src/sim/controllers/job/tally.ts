@@ -95,7 +95,7 @@ function failedOf(job: Job, pods: readonly Pod[], succeeded: ReadonlySet<number>
   return indexes;
 }
 
-/** The indexes of a status in their shortest form. */
+/** Formats the completed and failed indexes as compressed ranges. */
 export function indexTexts(job: Job, count: Tally): Pick<JobStatus, "completedIndexes" | "failedIndexes"> {
   const texts: Pick<JobStatus, "completedIndexes" | "failedIndexes"> = {};
   if (!isIndexed(job)) return texts;

@@ -38,7 +38,7 @@ export function clusterRoleAggregation(context: ControllerContext): Controller {
   const client = context.client(NAME);
   const roles = context.informers.informer(clusterRoles);
   const engine = new Engine(context.process, { name: NAME, workers: WORKERS, sync });
-  // Any role may be part of any other.
+  // Any role change can affect any aggregated role, so enqueue them all.
   const wake = (): void => {
     for (const role of roles.list()) if (role.aggregationRule !== undefined) engine.enqueue(role);
   };

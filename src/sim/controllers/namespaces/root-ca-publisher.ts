@@ -1,5 +1,5 @@
 /**
- * Puts the cluster's certificate authority into each namespace, as ConfigMap `kube-root-ca.crt`
+ * Publishes the cluster's CA certificate to each namespace as the ConfigMap `kube-root-ca.crt`
  * (`pkg/controller/certificates/rootcacertpublisher/publisher.go`).
  */
 import { configMaps } from "../../api/kinds/config-map";

@@ -250,7 +250,7 @@ class NodeLifecycle {
     return queue;
   }
 
-  /** Whether the node has, or is queued for, one of this controller's NoExecute taints. */
+  /** Whether the node has or is queued for one of this controller's NoExecute taints, or has a pending retry. */
   #isMarked(node: Node): boolean {
     const { name } = node.metadata;
     return hasNoExecute(node) || this.#queue(this.#zone(node)).has(name) || this.#retry.has(name);

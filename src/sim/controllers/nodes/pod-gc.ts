@@ -1,6 +1,6 @@
 /**
- * Garbage-collects pods: excess terminated pods, pods of deleted nodes, terminating pods that were never scheduled,
- * and pods on out-of-service nodes (`pkg/controller/podgc/gc_controller.go`).
+ * Garbage-collects pods: excess terminated pods, pods of deleted nodes, and terminating pods that are unscheduled or on
+ * out-of-service nodes (`pkg/controller/podgc/gc_controller.go`).
  */
 import { compareText } from "../../../shared/text/compare";
 import { nodes } from "../../api/kinds/node";

@@ -3,7 +3,7 @@ import type { Node } from "../../api/types";
 /** Default node eviction rates (`cmd/kube-controller-manager/app/options/nodelifecyclecontroller.go`). */
 export const EVICTION_RATE = 0.1;
 export const SECONDARY_EVICTION_RATE = 0.01;
-/** Zones up to this size are not evicted at all while they are partly disrupted. */
+/** Evictions stop in a partially disrupted zone with at most this many nodes. */
 export const LARGE_ZONE = 50;
 export const UNHEALTHY_PERCENT = 55;
 

@@ -11,10 +11,10 @@ interface PodSpec {
   readonly use?: number;
   readonly phase?: string;
   readonly ready?: boolean;
-  /** Minutes ago. */
+  /** Minutes since the pod started. */
   readonly started?: number;
   readonly deleting?: boolean;
-  /** Of the Ready condition's last change, in seconds ago. */
+  /** Seconds since the Ready condition's last transition. */
   readonly changed?: number;
 }
 

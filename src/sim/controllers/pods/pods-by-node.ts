@@ -1,7 +1,7 @@
 import type { Pod } from "../../api/types";
 import type { Informer } from "../../client/informer";
 
-/** Name of the index that `podsByNode` makes. */
+/** The name of the index that `podsByNode` adds. */
 export const PODS_BY_NODE = "node";
 
 /** Indexes pods by node name. */

@@ -4,7 +4,7 @@ import type { Informer } from "../../client/informer";
 import { indexByController } from "../../client/lister";
 import type { ControllerContext } from "../framework/context";
 
-/** The revisions of all objects, by owner. */
+/** Returns the ControllerRevision informer, indexed by owner. */
 export function revisionInformer({ informers }: ControllerContext): Informer<ControllerRevision> {
   const informer = informers.informer(controllerRevisions);
   indexByController(informer);

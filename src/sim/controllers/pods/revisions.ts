@@ -1,5 +1,5 @@
 /**
- * The history of StatefulSets and DaemonSets: each template that they have had, as a ControllerRevision
+ * Stores the template history of StatefulSets and DaemonSets as ControllerRevisions
  * (`pkg/controller/history/controller_history.go`).
  */
 import { compareText } from "../../../shared/text/compare";
@@ -39,7 +39,7 @@ export function byRevision(a: ControllerRevision, b: ControllerRevision): number
   return compareText(a.metadata.name, b.metadata.name);
 }
 
-/** The revision of the current template, those before it, and how many hashes have collided so far. */
+/** The current revision, older revisions, and the hash collision count. */
 export interface History {
   readonly current: ControllerRevision;
   /** All but the current one, oldest first. */

@@ -125,7 +125,7 @@ export class ReplicaSetController {
     klogS(this.#process, "I", "replica_set.go:638", message, values);
   }
 
-  /** The pods of all owners that share this one's own owner, e.g. of all ReplicaSets of a Deployment. */
+  /** The active pods of all ReplicaSets with the same controller, such as a Deployment. */
   *#related(owner: ReplicaObject): Generator<Pod> {
     const parent = controllerOf(owner);
     const { owners } = this.#managed;

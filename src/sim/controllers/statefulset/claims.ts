@@ -24,7 +24,7 @@ export class Claims {
     this.#recorder = recorder;
   }
 
-  /** Creates the claims of a pod that are missing. */
+  /** Creates a pod's missing claims. */
   *ensure(set: StatefulSet, ordinal: number, pod: string): Task<SyncError> {
     if (this.#def === undefined) return undefined;
     const { namespace } = set.metadata;

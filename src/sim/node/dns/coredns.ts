@@ -32,7 +32,7 @@ const VERSION = [`CoreDNS-${COREDNS_VERSION}`, `linux/amd64, ${COREDNS_BUILD.go}
 const RESPONSE_TIME: readonly [Micros, Micros] = [80, 400];
 /** Where kubeadm's Deployment mounts the ConfigMap `coredns`. */
 const COREFILE_PATH = "/etc/coredns/Corefile";
-/** `plugin/reload`: 30 s, and up to 15 s more. */
+/** The `plugin/reload` interval: 30 s plus up to 15 s of jitter. */
 const RELOAD_INTERVAL: readonly [Micros, Micros] = [30 * SECOND, 45 * SECOND];
 const FORWARD_TIMEOUT: Micros = 2 * SECOND;
 /** Bounds forwarding loops. */

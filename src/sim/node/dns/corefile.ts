@@ -91,7 +91,7 @@ export function parseCorefile(text: string, file: string): Result<readonly Serve
   return ok(blocks);
 }
 
-/** `.:53` is the root, `Example.org.` is `example.org`. */
+/** Normalizes a zone: `.:53` becomes "" (the root), and `Example.org.` becomes `example.org`. */
 export function zoneOf(text: string): string {
   return text
     .replace(/^dns:\/\//, "")

@@ -12,7 +12,7 @@ const MAX_SIGHTINGS = 2;
 
 /** The plugin of one server block. */
 export interface LoopProbe {
-  /** Call it for each incoming query. Ends the process if the query proves a loop. */
+  /** Called for each incoming query. Exits the process if it detects a loop. */
   inspect(exchange: Exchange, query: DnsQuery): void;
 }
 

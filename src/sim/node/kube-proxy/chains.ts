@@ -157,7 +157,7 @@ class PortRules {
     this.#servesExternal = (port.externalLocal ? this.#local : port.cluster).length > 0;
   }
 
-  /** Stops the packets that `nat` leaves untranslated, and admits health checks. */
+  /** Drops or rejects packets that `nat` leaves untranslated, and accepts health checks. */
   filter(): ChainRule[] {
     const { cluster, clusterIps, externalIps, loadBalancerIps, nodePort, healthCheckPort, guarded } =
       this.#port;

@@ -193,7 +193,7 @@ class KubeProxy implements KubeProxyView {
 
 const NO_PORTS = [] as const;
 
-/** Serves `/healthz` and `/proxyMode` on the node. */
+/** Serves `/healthz` and `/proxyMode`. */
 const serveStatus =
   (mode: string) =>
   (exchange: Exchange): void => {

@@ -60,7 +60,7 @@ export function servicePorts(service: Service, slices: readonly EndpointSlice[])
 
 const DEFAULT_AFFINITY_SECONDS = 10_800;
 
-/** Bypasses the cache, whose identities decide whether a kube-proxy rewrites its rules. */
+/** Bypasses the cache: kube-proxy compares cached results by identity to decide whether to rewrite its rules. */
 export function computeServicePorts(service: Service, slices: readonly EndpointSlice[]): ServicePortInfo[] {
   const { spec, metadata, status } = service;
   const clusterIps = (spec.clusterIPs ?? [spec.clusterIP]).filter((ip): ip is string => isIp(ip));

@@ -12,7 +12,7 @@ export const SYNC_BACKOFF: Micros = 10 * SECOND;
 export const SYNC_FREQUENCY: Micros = 1 * MINUTE;
 /** pkg/kubelet/pod_workers.go: the delay between syncs while the network is not ready. */
 export const NETWORK_BACKOFF: Micros = 1 * SECOND;
-/** pkg/kubelet/kubelet.go: containers that fail, and images that cannot be pulled. */
+/** pkg/kubelet/kubelet.go: the backoff for container restarts and image pulls. */
 export const BACKOFF_INITIAL: Micros = 10 * SECOND;
 export const BACKOFF_MAX: Micros = 300 * SECOND;
 /** pkg/kubelet/status/status_manager.go: syncPeriod. */

@@ -33,7 +33,7 @@ describe("a node", () => {
     expect((n.kernel.executed - events) / 60).toBeLessThan(5);
   });
 
-  it("becomes NotReady 30 s after its runtime stops, and Ready when it returns", () => {
+  it("stays Ready during a brief runtime outage, and keeps its containers running", () => {
     const n = testNode();
     n.boot();
     n.create("web-1", { containers: [web()] });

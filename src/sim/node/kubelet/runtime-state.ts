@@ -8,7 +8,7 @@ import { noRuntimeAt } from "./launch";
 import type { KubeletControl } from "./machine/control";
 import { aggregated } from "./machine/node-object";
 
-/** If the runtime dies meanwhile, `Pleg` finds the next one. */
+/** Waits for a hung runtime to respond. If it exits instead, `Pleg` reconnects after its restart. */
 function* awaitStatus({ process, cri }: KubeletControl, onResponse: () => void): Task {
   for (;;) {
     const status = yield* cri.call("Status", {});

@@ -19,7 +19,7 @@ export interface KubeletPodView {
   readonly state: WorkerState;
   readonly timers: readonly KubeletTimer[];
   readonly probes: readonly ProbeView[];
-  /** Why containers wait, by name: `CrashLoopBackOff`, … */
+  /** Waiting reasons by container name, such as `CrashLoopBackOff`. */
   readonly waiting: Readonly<Record<string, string>>;
 }
 

@@ -106,7 +106,7 @@ export class Firewall {
 
   readonly #labelsOf: LabelsOf = (name) => this.#namespaces.get(name)?.metadata.labels;
 
-  /** Undefined for traffic that always passes: that of no local pod, or between a pod and itself or its node. */
+  /** Undefined for traffic that is always allowed: it involves no local pod, or only a pod and itself or its node. */
   #contactOf({ protocol, source, ip, port }: Packet, incoming: boolean): Contact | undefined {
     const [own, other] = incoming ? [ip, source] : [source, ip];
     const pod = this.#podHere(own);

@@ -62,7 +62,7 @@ function listenToPlugin(process: Process, changes: Changes): () => readonly Plug
   };
   const forget = (old: readonly PluginPolicy[]): void => (old === received ? take([]) : undefined);
   process.listen(PORTS.policyAgent.port, (exchange) => {
-    // Only the models of plugins can reach this socket.
+    // Only simulated network plugins can reach this socket.
     take((exchange.request as { readonly body: readonly PluginPolicy[] }).body);
     process.after(PLUGIN_POLICY_TTL, forget, received);
     exchange.respond({ status: 200, headers: {}, body: "" });
@@ -79,7 +79,7 @@ export interface Enforcing {
   readonly changes: Changes;
 }
 
-/** Writes the firewall of a node for as long as there are policies. */
+/** Syncs a node's firewall while any policies exist. */
 export const enforcement = new Lazy<(agent: Enforcing) => Task>("what enforces NetworkPolicies");
 
 /**

@@ -99,7 +99,7 @@ export class ContainerService {
     return found;
   }
 
-  /** @param isWaitedFor returns false if the caller has died; its successor creates a new container */
+  /** @param isWaitedFor returns false if the caller has exited; after a restart it creates a new container */
   *create(
     sandboxId: string,
     config: ContainerConfig,

@@ -71,7 +71,7 @@ export interface Image {
     readonly newest: string;
     readonly patched?: (tag: string) => string;
   };
-  /** In a pod with this label its program needs custom resources, and a twin has none. */
+  /** With this pod label, the program needs custom resources, which a twin does not have. */
   readonly gatewayLabel?: string;
   /** The process title in `ps`. Defaults to the command line. */
   readonly title?: string;
@@ -261,7 +261,7 @@ export function findImage(reference: ImageReference): Image | undefined {
   return typeof found === "string" ? undefined : found;
 }
 
-/** The image of a container that was created. */
+/** Resolves a container's image, including locally built ones. */
 export function imageOf(config: Pick<ContainerConfig, "image" | "runs" | "buildScope">): Image | undefined {
   const { image, runs = image, buildScope } = config;
   const reference = parseImageReference(runs);

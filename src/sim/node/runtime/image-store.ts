@@ -104,7 +104,7 @@ export class ImageStore {
     this.#save(this.list().filter((r) => r.reference !== reference?.full));
   }
 
-  /** Pulls an image, or joins a pull of it that is under way. */
+  /** Pulls an image, or joins an in-flight pull of it. */
   *pull({ image, podUid, logins = [] }: CriCalls["PullImage"]["in"]): Task<PullResult> {
     const reference = parseImageReference(image);
     if (reference === undefined) {

@@ -35,7 +35,7 @@ export interface UserRequestOutcome {
   readonly took: Micros;
   /** Empty on success, else `connection refused`, `timed out`, `HTTP 503`, … */
   readonly error: string;
-  /** It failed, and was sent to a Service's address at which no request had succeeded yet. */
+  /** The request failed before any request to this Service address had succeeded. */
   readonly isPremature?: boolean;
 }
 

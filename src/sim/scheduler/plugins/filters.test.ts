@@ -176,7 +176,7 @@ describe("topology spread", () => {
     expect(filter(makePod("p", { labels, spec: spread(1) }), nodes, going).fits).toHaveLength(3);
   });
 
-  it("rejects nodes without the topology label as unresolvable", () => {
+  it("rejects nodes without the topology label", () => {
     const bare = makeNode("bare");
     const { reasons } = filter(makePod("p", { labels, spec: spread(1) }), [...nodes, bare], bound);
     expect(reasons["bare"]).toBe(

@@ -57,7 +57,7 @@ export function splitByBudget(
 
 function covers(budget: PodDisruptionBudget, pod: PodInfo): boolean {
   if (budget.metadata.namespace !== pod.namespace) return false;
-  // A pod without labels is in no budget, and one that is being disrupted has been counted already.
+  // A pod without labels matches no budget, and one in `disruptedPods` has already been counted.
   let labelled = false;
   for (const _ in pod.labels) labelled = true;
   if (!labelled || budget.status.disruptedPods?.[pod.pod.metadata.name] !== undefined) return false;

@@ -3,7 +3,7 @@ import type { KernelEvent } from "../../kernel/event-queue";
 import type { Micros } from "../../kernel/time";
 import type { Sortable } from "../plugins/priority-sort";
 
-/** A pod that waits for a node (upstream `framework.QueuedPodInfo`). */
+/** A pod in the scheduling queue (upstream `framework.QueuedPodInfo`). */
 export interface QueuedPod extends Sortable {
   /** `namespace/name`. */
   readonly key: string;

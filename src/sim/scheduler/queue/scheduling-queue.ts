@@ -77,7 +77,7 @@ export class SchedulingQueue {
     return this.#changed.wait();
   }
 
-  /** Where a pod waits, for views. */
+  /** The queue that holds a pod, for views. */
   placeOf(key: string): "active" | "backoff" | "unschedulable" | "in-flight" | undefined {
     if (this.#active.get(key) !== undefined) return "active";
     if ((this.#backoff.get(key) ?? this.#errorBackoff.get(key)) !== undefined) return "backoff";
@@ -191,7 +191,7 @@ export class SchedulingQueue {
     this.#inFlight.delete(key);
     let oldest = this.#firstEvent + this.#events.length;
     for (const { since } of this.#inFlight.values()) {
-      // Pods are taken in order, so the first has waited longest.
+      // The map is in pop order, so the first entry is the oldest.
       oldest = since;
       break;
     }

@@ -2,7 +2,7 @@ import { formatBytes, formatMilli, milliValue, value } from "../../../api/notati
 import type { Container } from "../../../api/types";
 import type { ContainerResources, ContainerStatus as CriContainer } from "../../runtime/cri/types";
 
-/** A container's resources as its spec and its status state them. */
+/** The `resources` field of a container's spec or status. */
 export type Requirements = NonNullable<Container["resources"]>;
 
 const NONE: Requirements = Object.freeze({});

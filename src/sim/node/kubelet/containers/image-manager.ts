@@ -72,7 +72,7 @@ export class ImageManager {
     process.spawn("image puller", this.#pullSerially());
   }
 
-  /** Images are pulled one after the other (`serializeImagePulls`). */
+  /** Pulls images serially (`serializeImagePulls`). */
   *#pullSerially(): Task {
     for (;;) {
       const request: PullRequest = yield* this.#queue.receive();

@@ -24,7 +24,7 @@ function podWith(auths: Readonly<Record<string, object>>) {
 it.each([
   { "registry.example.com": { username: "ada", password: "secret" } },
   { "https://registry.example.com/v2/": { auth: encodeBase64("ada:secret") } },
-])("a private image is pulled with the login %j", (auths) => {
+])("pulls a private image with the credentials %j", (auths) => {
   const n = podWith(auths);
   n.until(() => n.condition("shop", "Ready")?.status === "True", 20);
   expect(n.reasons("shop")).toContain("Pulled");

@@ -79,7 +79,7 @@ export class NodeAgent {
       this.#reportCordon();
       yield* this.#report(reportPeriod);
       if (!this.#poked) {
-        // Up to 4 % of jitter, so that the nodes of a cluster spread over time.
+        // Add up to 4% jitter to spread the nodes' updates over time.
         yield* within(this.#poke.wait(), rng.jitter(statusPeriod, 4));
       }
       this.#process.kernel.setQuiet(!this.#poked);

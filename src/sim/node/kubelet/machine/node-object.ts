@@ -13,7 +13,7 @@ import { hugePagesOf } from "./huge-pages";
 
 type NodeStatus = Node["status"];
 
-/** Builds the Node object and status that a kubelet reports. */
+/** The fixed inputs of the Node object and status that a kubelet reports. */
 export interface NodeFacts {
   readonly nodeName: string;
   readonly host: Host;
@@ -118,7 +118,7 @@ export function bootId(host: Host): string {
   return `${host.index.toString(16).padStart(8, "0")}-0000-4000-8000-${tail}`;
 }
 
-/** The node's status at `now`. Heartbeat times are always fresh; `sameStatus` detects any other change. */
+/** The node's status at `now`, with updated heartbeat times. */
 export function nodeStatus(
   facts: NodeFacts,
   health: NodeHealth,

@@ -1,4 +1,4 @@
-/** Graceful node shutdown (`pkg/kubelet/nodeshutdown`): pods end in groups, the lowest priority first. */
+/** Graceful node shutdown (`pkg/kubelet/nodeshutdown`): terminates pods in groups, lowest priority first. */
 import { at } from "../../../../shared/data/record";
 import { klogS } from "../../../api/klog";
 import type { Pod } from "../../../api/types";

@@ -146,8 +146,8 @@ export class PodIntake {
   }
 
   /**
-   * A kubelet does not remember which pods it admitted. Once it knows its node and its pods it checks them all, oldest
-   * first, and kills those that no longer fit. Pressure and shutdown are left to their own managers.
+   * Admission results do not survive a kubelet restart. Once the Node and pods have synced, readmits all pods, oldest
+   * first, and kills those that no longer fit. Pressure and shutdown are handled by their own managers.
    */
   readmit(isExempt: (pod: Pod) => boolean): void {
     const nodeState = {

@@ -28,7 +28,7 @@ export function isCritical(pod: Pod): boolean {
   return isStatic(pod) || isMirror(pod) || (pod.spec.priority ?? 0) >= CRITICAL_PRIORITY;
 }
 
-/** An init container that keeps running beside the others. */
+/** Whether an init container is a sidecar. */
 export function isSidecar(container: Container): boolean {
   return container.restartPolicy === "Always";
 }

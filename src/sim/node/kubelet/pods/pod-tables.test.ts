@@ -173,7 +173,7 @@ describe("conditions", () => {
     expect(made.containerStatuses?.[0]?.state).toEqual({ waiting: { reason: "PodInitializing" } });
   });
 
-  it("follow external conditions in upstream's order, with observedGeneration", () => {
+  it("are listed after external conditions, in upstream's order, with observedGeneration", () => {
     const p = pod("Always", ["a"]);
     p.metadata.generation = 2;
     p.status.conditions = [

@@ -9,14 +9,14 @@ export interface Backoff {
   readonly end: Micros;
 }
 
-/** Adds up to 50 %. */
+/** Adds up to 50% jitter. */
 export function withJitter({ kernel, host }: Process, delay: Micros): Micros {
   return delay + kernel.rng(`kubelet/${host.name}`).below(Math.ceil(delay / 2));
 }
 
 /**
- * Returns the times of the syncs during a back-off. The last one retries the start. Upstream draws each delay after
- * the previous sync; drawing them in advance lets the page state the time of the retry.
+ * Returns the sync times during a back-off. The last sync retries the start. Upstream picks each delay after the
+ * previous sync; picking them in advance lets the UI show the retry time.
  */
 export function scheduleSyncs(process: Process, { kind, end }: Backoff): Micros[] {
   const times: Micros[] = [];

@@ -35,7 +35,7 @@ function setup(status: PodStatus) {
   return { api, run, statuses, stored, markNotReady };
 }
 
-it("corrects a foreign status that arrives before the pod's first sync ends", () => {
+it("corrects an external status write that arrives before the pod's first sync ends", () => {
   const { run, statuses, stored, markNotReady } = setup(READY);
   const stale = stored();
   markNotReady();
@@ -44,7 +44,7 @@ it("corrects a foreign status that arrives before the pod's first sync ends", ()
   expect(isPodReady(stored())).toBe(true);
 });
 
-it("corrects a foreign status that arrives while the first report is queued", () => {
+it("corrects an external status write that arrives while the first report is queued", () => {
   const { run, statuses, stored, markNotReady } = setup(READY);
   statuses.set(stored(), READY);
   markNotReady();
@@ -52,7 +52,7 @@ it("corrects a foreign status that arrives while the first report is queued", ()
   expect(isPodReady(stored())).toBe(true);
 });
 
-it("corrects a foreign status whose watch event overtakes the response to a report", () => {
+it("corrects an external status write whose watch event arrives before the patch response", () => {
   const { api, run, statuses, stored, markNotReady } = setup(NOT_READY);
   statuses.set(stored(), READY);
   while (!isPodReady(stored())) api.kernel.step();
@@ -62,7 +62,7 @@ it("corrects a foreign status whose watch event overtakes the response to a repo
 });
 
 it.each([unauthorized(), forbidden({ group: "", resource: "pods" }, "p", "denied")])(
-  "repeats a report that was rejected with $code",
+  "retries a status update that was rejected with $code",
   (rejection) => {
     const { api, run, statuses, stored } = setup(NOT_READY);
     api.refuse = () => rejection;

@@ -110,7 +110,8 @@ export class VolumeManager {
       const wait = Math.min(held.retryAt, end) - process.now;
       if (wait > 0 && (yield* within(cancel, wait)) !== TIMED_OUT) return "failed";
       if (process.now >= end)
-        // Upstream records no Event here. This one replaces the attach controller's, which knows only our driver.
+        // Upstream records no Event here. This stands in for the attach-detach controller's Event, because the
+        // simulated controller handles only the built-in driver.
         return last.some((problem) => "hasNoDriver" in problem)
           ? this.#reportMountFailure(held, "context deadline exceeded")
           : "timed out";
@@ -120,7 +121,7 @@ export class VolumeManager {
       if (cancel.settled) return "failed";
       const unknown = [...problems.values()].filter(({ kind }) => kind === "unknown");
       if (unknown.length > 0) return this.#reportMountFailure(held, unknown.map(textOf).join("; "));
-      // No attempt counts until the node has requested the disk.
+      // The backoff does not grow until the node has requested the disk.
       const tried = [...problems.values()].some((problem) => problem.kind !== "unattached" || problem.asked);
       if (held.backoff === 0 || !tried) held.backoff = RETRY_INITIAL;
       else held.backoff = Math.min(RETRY_MAX, held.backoff * 2);
@@ -203,7 +204,7 @@ export class VolumeManager {
     return undefined;
   }
 
-  /** Schedules the next content refresh. `renewal` is when tokens are due; omit it for new tokens. */
+  /** Schedules the next content refresh. `renewal` is the delay until token renewal; omit it for new tokens. */
   #follow(held: Held, renewal?: Micros): void {
     const { process } = this.#parts;
     const { now } = process;

@@ -312,7 +312,7 @@ export interface CriEventsRequest {
   readonly method: "GetContainerEvents";
 }
 
-/** Runs a command inside a container; a stream of `StreamOutput`s follows, and `StreamInput`s go the other way. */
+/** Runs a command in a container, then streams `StreamOutput` to the client and `StreamInput` from it. */
 export interface CriExecRequest {
   readonly method: "Exec";
   readonly containerId: string;

@@ -187,7 +187,7 @@ export class TreeFiles implements Folders {
     return { folder, name };
   }
 
-  /** A new file belongs to its creator, and inherits the group of a setgid folder. */
+  /** A new file belongs to its creator, and inherits the group of a setgid directory. */
   #newOwnership(folder: FolderNode, mode: number): { mode: number; uid: number; gid: number } {
     const { uid, gid } = this.#user;
     if ((folder.mode & SET_GROUP) === 0) return { mode, uid, gid };

@@ -9,7 +9,7 @@ import { namesOf, type Call } from "./call";
 
 /** Carries the caller's timeout down the chain. */
 const TIMEOUT_HEADER = "x-timeout-ms";
-/** Below the 2 s that users wait, so that they receive the 502. */
+/** Below the users' 2 s timeout, so that they receive the 502. */
 const MAX_TIMEOUT_MS = 1600;
 /** Each tier gives up this much sooner than its caller. This also ends a loop, after eight calls. */
 const MARGIN_MS = 200;

@@ -203,7 +203,7 @@ describe("a persistent volume", () => {
     expect(n.log("a").join("\n")).toMatch(/Input\/output error[^]*lost/);
   });
 
-  it("is owned by fsGroup unless it is read-only", () => {
+  it("is writable by the fsGroup unless it is read-only", () => {
     const n = node();
     n.bind(CSI);
     n.attach();

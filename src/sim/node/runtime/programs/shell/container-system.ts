@@ -76,7 +76,7 @@ function processesOf(process: Process, context: ContainerContext): Processes {
   return found;
 }
 
-/** The threads of the commands that shells have started in a container and that still run. */
+/** The threads of running commands started by a container's shells. */
 export function commandThreads(process: Process, sandbox: ContainerContext["sandbox"]): readonly Thread[] {
   const all = (known.get(sandbox) ?? known.get(process))?.all.values() ?? [];
   return [...all].flatMap(({ child: { thread }, of }) =>
