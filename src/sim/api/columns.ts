@@ -45,7 +45,7 @@ export function nameColumn<T extends ApiObject>(): Column<T> {
   };
 }
 
-/** The Name column of a class, which marks the default class by its annotation. */
+/** The Name column for kinds such as StorageClass. Appends "(default)" if the annotation is set. */
 export function classColumn<T extends ApiObject>(annotation: string): Column<T> {
   const cell = ({ metadata: { name = "", annotations } }: T): string =>
     annotations?.[annotation] === "true" ? `${name} (default)` : name;

@@ -4,7 +4,7 @@ import type { ApiObject, StoredMeta } from "./types";
 
 export const GROUP = "gateway.networking.k8s.io";
 
-/** A stored Gateway API object. */
+/** A stored Gateway API object. All kinds except GatewayClass are namespaced. */
 type Kind<Spec, Status = unknown> = ApiObject & {
   metadata: StoredMeta;
   spec: Spec;

@@ -1,5 +1,5 @@
 /**
- * Lines of the logs of Kubernetes' components, in klog's format:
+ * Formats component logs like klog:
  * `I0101 00:00:07.123456       1 leaderelection.go:258] "Successfully acquired lease" lock="kube-system/x"`.
  */
 import { formatMicroTime } from "./notation/time";
@@ -44,7 +44,7 @@ export function klogS(
   to.print(() => `${severity}${stamp(now)}       1 ${where}] ${structured(message, values)}`);
 }
 
-/** Formats the timestamp and PID, which is always 1 in a container. */
+/** Formats a klog timestamp: `MMDD hh:mm:ss.uuuuuu`. */
 function stamp(now: number): string {
   const time = formatMicroTime(now);
   return `${time.slice(5, 7)}${time.slice(8, 10)} ${time.slice(11, 26)}`;

@@ -75,7 +75,7 @@ export interface LazyRules {
     fromHub(object: ApiObject): ApiObject;
   };
   readonly certificateSigningRequest: Rules<CertificateSigningRequest> & {
-    /** The groups named in a base64-encoded request. */
+    /** Returns the subject organizations of a base64-encoded certificate request. */
     organizations(request: string): readonly string[];
   };
   readonly cronJob: WithDefaults<CronJob> & { readonly validateUpdate: CheckUpdate<CronJob> };

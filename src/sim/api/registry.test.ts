@@ -59,7 +59,7 @@ describe("registry", () => {
     expect(v1.fieldValue(core, "regarding.name")).toBe("p");
   });
 
-  it("has no duplicate paths, kinds or name columns", () => {
+  it("has unique paths, and columns and a valid trigger field for each resource", () => {
     expect(new Set(resources.map((r) => `${r.apiVersion}/${r.resource}`)).size).toBe(resources.length);
     for (const r of resources) {
       expect(r.columns.length).toBeGreaterThan(0);

@@ -155,7 +155,7 @@ for (const r of resources) {
   }
 }
 
-/** The resource of a path, e.g. `("apps", "v1", "deployments")`. */
+/** Looks up a resource by group, version and plural, e.g. `("apps", "v1", "deployments")`. */
 export function findResource(
   group: string,
   version: string,

@@ -45,7 +45,7 @@ export interface ScaleAccess<T> {
   statusReplicas(obj: T): number;
   /** The selector in its string form. */
   selector(obj: T): string;
-  /** A copy with another number of replicas. */
+  /** Returns a copy with a new replica count. */
   withReplicas(obj: T, replicas: number): T;
 }
 
@@ -78,7 +78,7 @@ export interface ResourceSpec<T extends ApiObject> {
   readonly conversion?: Conversion;
   /** Never stored: a POST only produces a response (reviews, bindings). */
   readonly virtual?: boolean;
-  /** False for kinds without `spec` whose generation upstream leaves alone. Default: has `generation`. */
+  /** False for kinds whose generation upstream does not track. */
   readonly generation?: boolean;
   /** Selects the fields whose changes increment the generation. Default: the spec. */
   counted?(obj: T): unknown;
@@ -142,7 +142,7 @@ export interface ResourceDefinition<T extends ApiObject = ApiObject> {
    * generation if the spec changed.
    */
   prepareForUpdate(next: T, prev: T): T;
-  /** Prepares a `/status` update. Everything except status, labels and annotations comes from `prev`. */
+  /** Prepares a `/status` update. Only status, labels, annotations, finalizers and managedFields can change. */
   prepareForStatusUpdate(next: T, prev: T): T;
   /** Empty if the object may be created. `obj` has been defaulted and prepared, and has its final name. */
   validateCreate(obj: T): FieldError[];
@@ -304,7 +304,7 @@ export function nextGeneration<T extends ApiObject>(obj: T): T {
   return { ...obj, metadata: { ...obj.metadata, generation: (obj.metadata.generation ?? 0) + 1 } };
 }
 
-/** Metadata of a write to `/status`: labels, annotations and the like may change, the rest is kept. */
+/** Merges metadata for a `/status` update: labels, annotations, finalizers and managedFields may change. */
 function statusMeta(next: ObjectMeta, prev: ObjectMeta): ObjectMeta {
   const meta: ObjectMeta = { ...prev };
   if (next.resourceVersion !== undefined) meta.resourceVersion = next.resourceVersion;

@@ -71,7 +71,7 @@ export type Stored<T> = Body<T> & { apiVersion: string; kind: string; metadata: 
 /** A stored object of a cluster-scoped kind. */
 export type StoredCluster<T> = Body<T> & { apiVersion: string; kind: string; metadata: StoredMeta };
 
-/** An object to be created: kind and metadata are there, but the server has not yet filled anything in. */
+/** An object to be created, before the server has populated its metadata. */
 export type Draft<T> = Omit<T, "apiVersion" | "kind" | "metadata"> & ApiObject;
 
 export type Pod = Stored<Omit<core.Pod, "spec"> & { spec?: PodSpec }>;
@@ -131,7 +131,7 @@ export type WebhookConfiguration = StoredCluster<
 export type ValidatingAdmissionPolicy = StoredCluster<admissionregistration.ValidatingAdmissionPolicy>;
 export type ValidatingAdmissionPolicyBinding =
   StoredCluster<admissionregistration.ValidatingAdmissionPolicyBinding>;
-/** This and the following kinds, down to ComponentStatus, are newer than `kubernetes-types`. */
+/** This type and those that follow, up to but excluding ComponentStatus, are newer than `kubernetes-types`. */
 export type MutatingAdmissionPolicy = StoredCluster<{
   spec?: Pick<
     ValidatingAdmissionPolicy["spec"],

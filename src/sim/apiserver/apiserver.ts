@@ -59,7 +59,7 @@ export interface ApiServerOptions {
   readonly commandLine?: CommandLine | undefined;
   /** Default: the key pair that the cluster was created with. */
   readonly tokenKeys?: TokenKeys | undefined;
-  /** Bearer tokens of operators. */
+  /** Static bearer tokens for users. */
   readonly tokens?: readonly StaticToken[];
   /** Replaces the etcd client in tests. */
   readonly etcd?: (process: Process) => EtcdPort;

@@ -128,7 +128,7 @@ interface WriteRequest {
   readonly body?: unknown;
   readonly query?: Readonly<Record<string, string>>;
   readonly type?: string;
-  /** A body that requests the dry run; by default the query does. */
+  /** A body that sets `dryRun`, used instead of the query parameter. */
   readonly dryBody?: unknown;
 }
 
@@ -259,7 +259,7 @@ describe("a dry run persists and allocates nothing", () => {
   });
 });
 
-/** Sample status updates that make two states of an object differ. */
+/** Status patches that change an object, by resource. */
 const STATUSES: Readonly<Record<string, object>> = {
   apiservices: { conditions: [{ type: "Available", status: "False", reason: "Asked", message: "" }] },
   certificatesigningrequests: {

@@ -22,7 +22,7 @@ describe("three API servers", () => {
     }
   });
 
-  it("let one of two racing creations win", () => {
+  it("accept exactly one of three concurrent creates with the same name", () => {
     const world = new ApiWorld(3);
     const statuses: number[] = [];
     for (const server of [1, 2, 3]) {
@@ -34,7 +34,7 @@ describe("three API servers", () => {
     expect(statuses.sort((a, b) => a - b)).toEqual([201, 409, 409]);
   });
 
-  it("give different addresses to services created at the same moment", () => {
+  it("allocate distinct cluster IPs to Services created concurrently", () => {
     const world = new ApiWorld(3);
     const ips: string[] = [];
     for (let i = 0; i < 30; i++) {

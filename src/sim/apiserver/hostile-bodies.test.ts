@@ -142,7 +142,7 @@ class FuzzClient {
     return status;
   }
 
-  /** Sends every write verb to one endpoint of an object, which is recreated whenever it is gone. */
+  /** Sends a body to an endpoint with each supported write verb. */
   write(endpoint: string, verbs: readonly string[], body: unknown, whole: unknown): void {
     if (verbs.includes("create")) this.send("POST", endpoint, body);
     if (verbs.includes("update")) for (const one of [body, whole]) this.send("PUT", endpoint, one);

@@ -71,7 +71,7 @@ describe("server-generated values", () => {
   });
 });
 
-it("are never reused", () => {
+it("never reuses generated names or UIDs", () => {
   const on = world();
   const uids = new Set<string | undefined>();
   const names = new Set<string | undefined>();

@@ -154,7 +154,7 @@ describe("invalid list options", () => {
     expect(response).toMatchObject({ status: code, body: { kind: "Status", message } });
   });
 
-  it("with a continue token and a revision", () => {
+  it("rejects a continue token combined with a resourceVersion", () => {
     const token = page({ limit: "1" }).metadata.continue ?? "";
     expect(world.get(MAPS, { continue: token, resourceVersion: "5" })).toMatchObject({
       status: 400,

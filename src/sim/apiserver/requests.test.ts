@@ -46,7 +46,7 @@ describe("list", () => {
     });
   });
 
-  it("shows events of both groups from one store", () => {
+  it("serves the same Events through the core and events.k8s.io APIs", () => {
     const involvedObject = { kind: "Pod", namespace: "default", name: "x" };
     const event = {
       metadata: { name: "e" },

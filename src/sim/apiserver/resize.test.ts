@@ -210,7 +210,7 @@ describe("a resize", () => {
     expect(details?.causes).toEqual([{ reason: "NodeCapacity" }]);
   });
 
-  it("is allowed for sidecars, but only through the subresource", () => {
+  it("is allowed for sidecars and init containers, but only through the subresource", () => {
     create();
     expect((resize({ requests: { cpu: "150m" } }, "initContainers", "side").body as Pod).kind).toBe("Pod");
     expect((resize({ requests: { cpu: "150m" } }, "initContainers", "once").body as Pod).kind).toBe("Pod");

@@ -31,7 +31,7 @@ export class ServedResources {
     caches.of(customResourceDefinitions).listeners.push((event) => this.#learn(event));
   }
 
-  /** The resource of a path, e.g. `("apps", "v1", "deployments")`. */
+  /** Looks up a resource by group, version and plural, e.g. `("apps", "v1", "deployments")`. */
   find(group: string, version: string, resource: string): ResourceDefinition | undefined {
     const own = findResource(group, version, resource);
     if (own !== undefined && this.#unserved?.has(own) === true) return undefined;

@@ -46,6 +46,6 @@ export interface Server {
   readonly eventTtl?: Extras["eventTtl"];
   readonly eventLeases: EventLeases;
   readonly services: ServiceAllocator;
-  /** Used for jitter. Names and UIDs are derived separately (see `identity`). */
+  /** Used for jitter and random choices such as proxy endpoints. Names and UIDs are derived in `identity`. */
   readonly rng: Rng;
 }

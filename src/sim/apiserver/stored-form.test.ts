@@ -1,4 +1,4 @@
-/** A real server's stored objects and error messages, which the recorded requests do not cover. */
+/** Checks that stored objects and error messages match upstream, in cases that the recorded requests do not cover. */
 import { expect, it } from "vitest";
 import { MERGE } from "../testing/api-samples";
 import { ApiWorld } from "../testing/api-world";

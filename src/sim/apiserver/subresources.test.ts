@@ -25,7 +25,7 @@ describe("subresources", () => {
     );
   });
 
-  it("lets only one of two bindings in flight win", () => {
+  it("accepts only one of two concurrent bindings", () => {
     world.create(PODS, pod({ name: "fought" }));
     const statuses: number[] = [];
     for (const name of ["n1", "n2"]) {
@@ -37,7 +37,7 @@ describe("subresources", () => {
     expect(statuses.sort((a, b) => a - b)).toEqual([201, 409]);
   });
 
-  it("scales", () => {
+  it("updates replicas through the scale subresource", () => {
     const path = "/apis/apps/v1/namespaces/default/replicasets";
     const labels = { app: "rs" };
     const template = { metadata: { labels }, spec: { containers: [{ name: "c", image: "i" }] } };

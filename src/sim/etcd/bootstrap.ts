@@ -22,7 +22,7 @@ export const discoveryFailure = (error: string): Program =>
     process.exit(1, "Error");
   };
 
-/** `--initial-cluster-state=new`. A founder that lost its data has forgotten its votes, and must not return. */
+/** `--initial-cluster-state=new`. A founding member that lost its data also lost its votes, so it must not rejoin. */
 export const foundingEtcd =
   (options: EtcdOptions): Program =>
   (process) => {

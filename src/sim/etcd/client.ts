@@ -120,7 +120,7 @@ export class EtcdClient {
     });
   }
 
-  /** Reads keys; linearizable unless `serializable` or at an old revision. */
+  /** Reads keys; linearizable unless `serializable` is set. */
   *range(range: EtcdRange, options: EtcdCallOptions = {}): Reply<EtcdRangeResult> {
     const { key, end } = boundsOf(range);
     const request: EtcdRequest = {

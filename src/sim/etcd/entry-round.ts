@@ -16,7 +16,7 @@ export class EntryRound extends Round {
   appended:
     | { readonly entry: Entry; readonly leader: string; readonly voters: number; readonly at: Micros }
     | undefined;
-  /** By machine: when it entered the log, reached the disk, and was applied. */
+  /** The times at which each host appended, persisted and applied the entry. */
   readonly receivedAt = new Map<string, Micros>();
   readonly storedAt = new Map<string, Micros>();
   readonly appliedAt = new Map<string, Micros>();

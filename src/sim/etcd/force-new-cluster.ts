@@ -6,7 +6,7 @@ import type { MemberInfo } from "./records";
 import { founder } from "./state-machine";
 import type { Wal } from "./wal";
 
-/** Drops the uncommitted end of the log, and commits entries that leave its owner as the only member. */
+/** Discards uncommitted entries, and commits configuration changes that remove all other members. */
 export function forceNewCluster(wal: Wal, name: string, ip: string): Restored {
   const self: MemberInfo = { id: wal.owner.member, name, ip, learner: false };
   const { hardState, snapshot, entries } = wal.recover();

@@ -1,4 +1,4 @@
-/** A member that joins learns all ids from a peer. Models etcd: etcdserver/cluster_util.go. */
+/** Joins an existing cluster, fetching the member IDs from a peer. Models etcd: etcdserver/cluster_util.go. */
 import type { Program } from "../kernel/process";
 import { discoveryFailure, firstPeer, hasData } from "./bootstrap";
 import type { EtcdOptions } from "./options";

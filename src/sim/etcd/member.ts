@@ -64,7 +64,7 @@ export class EtcdMember {
   readonly #kernel: Kernel;
   readonly #wal: Wal;
   readonly #snapshotCount: number;
-  /** `Ready`s being written, oldest first; the first `#covered` of them are covered by the fsync under way. */
+  /** In-flight `Ready` writes, oldest first. The current fsync covers the first `#covered`. */
   readonly #writes: Ready[] = [];
   #covered = 0;
   #syncing = false;
@@ -126,7 +126,7 @@ export class EtcdMember {
     this.reads = new ReadBarrier(this.raft, process.pid, serve, refuse, this.log);
   }
 
-  /** Joins the network and starts the clock. */
+  /** Starts listening for peer messages and ticking. */
   *start(): Task {
     // After a process crash, the page cache may hold unsynced entries. Sync before acknowledging any.
     yield* this.#wal.sync();

@@ -11,10 +11,10 @@ import type { EtcdMember } from "./member";
 
 export const runningMembers = new WeakMap<Process, EtcdMember>();
 
-/** By data directory, the peers that were seen with a leader. This replaces the founders' `publish` entries. */
+/** The peers observed to have a leader, by data directory. Substitutes for the founding members' `publish` entries. */
 const startedPeers = new WeakMap<object, Set<number>>();
 
-/** A removed member's message returns to it as `forbidden`. Models etcd: rafthttp/util.go (status 403). */
+/** A message from a removed member is echoed back with `forbidden`. Models etcd: rafthttp/util.go (status 403). */
 type PeerMessage = Message & { readonly forbidden?: true };
 
 const { port } = PORTS.etcdPeers;
@@ -34,7 +34,9 @@ export class Peers {
   /** When each peer was last found disconnected. */
   readonly disconnectedAt = new Map<number, Micros>();
   readonly #member: EtcdMember;
-  /** Senders that the log has not introduced yet: a new member must respond to its leader before it has caught up. */
+  /**
+   * Addresses of senders not yet in the membership. A new member must respond to its leader before it has caught up.
+   */
   readonly #remotes = new Map<number, string>();
   #nextCheck: Micros = 0;
 

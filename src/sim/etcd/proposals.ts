@@ -13,7 +13,7 @@ export interface PendingRequest {
 
 const NOTHING: readonly PendingRequest[] = [];
 
-/** An API server writes at least every 10 s. Without one, an old write does not predict the next. */
+/** A latency sample expires after this long. A running API server writes at least every 10 s. */
 const FORGOTTEN: Micros = 30 * SECOND;
 
 /** Tracks in-flight requests, and queues proposals while the leader's disk is busy or there is no leader. */

@@ -8,7 +8,7 @@ const refusal = (text: string): object => ({ error: { message: `etcdserver: ${te
 function startLearner(group: TestGroup, id: number): void {
   group.run(8 * SECOND);
   expect(group.do(group.connect(id - 1).memberAdd(learner(id))).ok).toBe(true);
-  // Without its peers' ids, as after a restart in mid-join.
+  // Start without the peers' IDs, as after a restart during the join.
   group.addHost(learner(id), [learner(id)], "existing");
   group.until(() => group.view(id - 1)?.members.at(-1)?.name === `m${id}`);
   group.run(SECOND);

@@ -235,7 +235,7 @@ export interface SnapshotResponse {
 
 export interface AlarmResponse {
   readonly revision: number;
-  /** The members whose alarm was on before the request. */
+  /** The members with an active alarm before the request. */
   readonly alarms: readonly number[];
 }
 

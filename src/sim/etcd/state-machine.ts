@@ -40,7 +40,7 @@ export interface MemberChange {
   readonly seq: number;
   readonly member: MemberInfo;
   readonly isPromotion?: boolean;
-  /** The proposer's `--max-learners`, so that all members decide alike. */
+  /** The proposer's `--max-learners`, so that all members reach the same decision. */
   readonly maxLearners?: number | undefined;
 }
 

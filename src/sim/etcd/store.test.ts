@@ -23,7 +23,7 @@ function keys(store: Store, prefix: string, revision = 0): string[] | string {
 }
 
 describe("revisions", () => {
-  it("grow by one with each transaction that writes, however many keys", () => {
+  it("increment once per write transaction, regardless of the number of keys", () => {
     const store = new Store();
     expect(store.revision).toBe(1);
     write(store, put("a"), put("b"));
@@ -42,7 +42,7 @@ describe("revisions", () => {
     expect(store.get("b")).toBeUndefined();
   });
 
-  it("restart for a recreated key", () => {
+  it("reset createRevision and version for a recreated key", () => {
     const store = new Store();
     write(store, put("a"));
     write(store, del("a"));

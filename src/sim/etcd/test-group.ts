@@ -1,4 +1,4 @@
-/** An etcd group on simulated hosts, and a client on a host of its own, for tests. */
+/** A test harness: an etcd cluster on simulated hosts, with a client on a separate host. */
 import { Kernel } from "../kernel/kernel";
 import type { Host } from "../kernel/host";
 import type { Process } from "../kernel/process";

@@ -24,7 +24,7 @@ export class EtcdView {
     return !this.#member.process.alive && !this.#member.dataInPlace;
   }
 
-  /** Whether another member on the same machine uses the same data. */
+  /** Whether two views, such as those before and after a restart, use the same data. */
   sharesData(other: EtcdView): boolean {
     return this.#member.dataIdentity === other.#member.dataIdentity;
   }

@@ -111,7 +111,7 @@ export class Wal {
       if (record.hardState !== undefined) this.#hardState = record.hardState;
       this.#noteEnd(record);
     }
-    // An applied membership change stays in force: with an older membership, this member would miscount its quorum.
+    // Keep applied membership changes committed. With an older membership, this member would use the wrong quorum.
     const commit = entries.findLast((e) => e.kind === "conf" && e.index <= this.appliedIndex)?.index ?? 0;
     if (this.#hardState && commit > this.#hardState.commit) this.#hardState = { ...this.#hardState, commit };
     return { hardState: this.#hardState, snapshot, entries };

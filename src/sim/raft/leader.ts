@@ -11,7 +11,7 @@ import { NO_ENTRIES, NONE } from "./types";
 /** The number of election timeouts after which an unacknowledged snapshot is considered lost. */
 const SNAPSHOT_TIMEOUT = 5;
 
-/** Scratch for `reachedByMajority`: commits are counted thousands of times a second. */
+/** Scratch array for `reachedByMajority`, which runs thousands of times a second. */
 const scratch: number[] = [];
 
 /** Sends heartbeats, checks the quorum, and aborts a timed-out leadership transfer. */
@@ -240,7 +240,7 @@ function broadcastHeartbeat(r: Raft, quiet: boolean): void {
 function handleReadIndex(r: Raft, m: Message): void {
   const { log } = r;
   if (log.term(log.committed) !== r.term) {
-    // Until we have committed in our own term, our commit index may be behind that of the leader before us.
+    // Until an entry from the current term commits, the commit index may be behind the previous leader's.
     r.earlyReads.push(m);
     return;
   }

@@ -127,7 +127,7 @@ describe("§5.2 leader election", () => {
     [0, 2, true],
     [2, 2, true],
     [3, 2, false],
-  ])("having voted for %i in this term, a request of %i is granted: %j", (voted, candidate, granted) => {
+  ])("after voting for %i in this term, grants a vote to %i: %j", (voted, candidate, granted) => {
     const r = member(2, voted);
     r.step(message("MsgVote", candidate, 2, { index: 1, logTerm: 1 }));
     expect(drain(r).map((m) => [m.type, !m.reject])).toEqual([["MsgVoteResp", granted]]);
@@ -150,7 +150,7 @@ describe("§5.2 leader election", () => {
     expect([...seen].sort((a, b) => a - b)).toEqual([10, 11, 12, 13, 14, 15, 16, 17, 18, 19]);
   });
 
-  it("rarely splits the vote among three members", () => {
+  it("elects a leader among three members for each of 30 seeds", () => {
     for (let seed = 1; seed <= 30; seed++) {
       const cluster = new TestCluster({ members: 3, seed });
       expect(cluster.until(() => cluster.leader() !== undefined, 1000)).toBe(true);
@@ -171,7 +171,7 @@ describe("§5.3 log replication", () => {
     expect(r.log.committed).toBe(4);
   });
 
-  it("counts itself only when the entry is on its own disk", () => {
+  it("a leader counts toward the quorum only after persisting the entry", () => {
     const r = leader();
     r.step(message("MsgAppResp", 2, 2, { index: 2 }));
     drain(r);

@@ -19,7 +19,7 @@ describe("maybeDecrement", () => {
 });
 
 describe("window", () => {
-  it("pauses when full and frees by acknowledgement", () => {
+  it("pauses when full and resumes on acknowledgment", () => {
     const p = new Progress(2, 1, false, 3);
     p.becomeReplicate();
     for (const last of [2, 4, 6]) p.sent(last, 2);

@@ -45,6 +45,6 @@ it.each([
   [4, 2, 1, "pending"],
   [4, 2, 2, "lost"],
   [1, 1, 0, "won"],
-])("of %i voters %i for and %i against: %s", (voters, granted, refused, result) => {
+])("with %i voters, %i grants and %i rejections, the vote is %s", (voters, granted, refused, result) => {
   expect(voteResult(voters, granted, refused)).toBe(result);
 });

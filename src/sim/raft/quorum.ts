@@ -12,7 +12,7 @@ export function quorumSize(members: number): number {
 export function reachedByMajority(reached: number[]): number {
   const n = reached.length;
   if (n === 0) return 0;
-  // Insertion sort: groups have a handful of members and no comparator call is worth it.
+  // Insertion sort avoids comparator calls, and clusters have few members.
   for (let i = 1; i < n; i++) {
     const value = reached[i] as number;
     let j = i - 1;

@@ -42,7 +42,7 @@ export class Raft {
   randomizedTimeout = 0;
   /** No further configuration change may be proposed before this index is applied. */
   pendingConfIndex = 0;
-  /** The member that leadership is being handed to. */
+  /** The target of a leadership transfer in progress. */
   transferee: NodeId = NONE;
   readQueue = new ReadQueue();
   /** Reads that came before the leader committed anything in its term. */

@@ -6,7 +6,7 @@ interface Written {
   readonly data: string;
 }
 
-/** Random faults on a group of `members` for `units` of time, then healing; every invariant is checked. */
+/** Runs a cluster under random faults for `units` of time, checking the invariants, then heals it. */
 function swarm(seed: number, members: number, units: number, lyingDisk = false): TestCluster {
   const cluster = new TestCluster({
     members,
@@ -69,8 +69,8 @@ describe("safety under random faults, then convergence", () => {
   });
 });
 
-it("catches a disk that reports writes before they are done", () => {
-  // The checkers must be able to fail: with acknowledgement before the write, committed entries get lost.
+it("detects a disk that acknowledges writes before they are durable", () => {
+  // Proves that the checkers can fail: early acknowledgments lose committed entries.
   let caught = 0;
   for (let seed = 1; seed <= 20; seed++) {
     try {

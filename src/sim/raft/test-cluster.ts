@@ -1,4 +1,4 @@
-/** A scripted group for tests: members on an in-memory network and disks that lose what was not synced. */
+/** A test harness: members on an in-memory network, with disks that lose unsynced writes. */
 import { assert } from "../../shared/assert";
 import type { RaftConfig } from "./config";
 import { DEFAULT_RAFT_CONFIG } from "./config";
@@ -48,9 +48,9 @@ export interface TestClusterOptions {
   readonly members: number;
   readonly seed?: number;
   readonly config?: Partial<RaftConfig>;
-  /** A message takes 1 to this many units of time; a tick is ten. Default 1. */
+  /** The maximum message delay in time units (ten per tick). Default 1. */
   readonly maxDelay?: number;
-  /** A write takes 1 to this many units. Default 1. */
+  /** The maximum write latency in time units. Default 1. */
   readonly maxWrite?: number;
   /** Percent of messages that get lost. */
   readonly lossPercent?: number;
@@ -67,7 +67,7 @@ export class TestCluster {
   readonly checker = new SafetyChecker();
   now = 0;
   lossPercent: number;
-  /** Messages of every kind that were delivered. */
+  /** Delivered messages, recorded if `keepDelivered` is set. */
   delivered: Message[] = [];
   keepDelivered = false;
   readonly #options: TestClusterOptions;
@@ -270,7 +270,7 @@ export class TestCluster {
 
   #startWrite(m: TestMember, apply: () => void, sync: boolean, after: readonly Message[]): void {
     if (!sync) {
-      // An unsynced write carries only the commit index, so it may land at any time, but in order.
+      // A write without `sync` holds only the commit index, so skip it rather than overtake pending writes.
       const behind = m.writes[m.writes.length - 1];
       if (behind === undefined) apply();
       return;

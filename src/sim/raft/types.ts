@@ -1,6 +1,6 @@
 /**
- * The records of the protocol. All of them are plain data: the host stores entries, hard state and snapshots,
- * and carries messages. Models etcd-io/raft: raftpb/raft.proto.
+ * Raft protocol types, all plain data. The host persists entries, hard state and snapshots, and transports messages.
+ * Models etcd-io/raft: raftpb/raft.proto.
  */
 
 /** A positive member ID, or `NONE`. */
@@ -54,7 +54,7 @@ export interface HardState {
   readonly commit: number;
 }
 
-/** The state machine's content after applying everything up to `index`, in place of those entries. */
+/** A snapshot of the state machine, which replaces the entries up to `index`. */
 export interface Snapshot {
   readonly index: number;
   readonly term: number;
@@ -84,11 +84,11 @@ export type MessageType =
  * | type | index | logTerm | commit | context | hint |
  * |---|---|---|---|---|---|
  * | MsgApp | entry before `entries` | its term | leader's commit | | |
- * | MsgAppResp | last index held, or the index refused | term at `hint` | | | where to try next |
- * | MsgHeartbeat(Resp) | | | commit the follower may take | read round | |
- * | Msg(Pre)Vote | candidate's last index | its term | | 1: by transfer | |
- * | MsgReadIndex(Resp) | index to wait for | | | asker's tag | |
- * | MsgTransferLeader | | | | the new leader's id | |
+ * | MsgAppResp | last matching index, or the rejected index | term at `hint` | | | where to try next |
+ * | MsgHeartbeat(Resp) | | | commit index, capped at match | read round | |
+ * | Msg(Pre)Vote | candidate's last index | its term | | 1 for a leadership transfer | |
+ * | MsgReadIndex(Resp) | index to wait for | | | requester's tag | |
+ * | MsgTransferLeader | | | | | transferee's ID |
  */
 export class MessageFields {
   type: MessageType;

@@ -38,7 +38,7 @@ const scalarOf = (schema: Schema | undefined): (typeof SCALARS)[string] | undefi
     ? undefined
     : own(SCALARS, schema?.type ?? "");
 
-/** A lower bound on the number of such values that fit in a request. */
+/** Estimates the maximum number of such values in one request; 1 if their minimum size is unknown. */
 function fitting(schema: Schema | undefined): number {
   const bytes = schema?.type === "array" ? 2 : scalarOf(schema)?.bytes;
   return bytes === undefined ? 1 : Math.floor(REQUEST_BYTES / (bytes + 1));

@@ -1,7 +1,4 @@
-/**
- * Fields that an applier wants to change and another manager owns
- * (apimachinery `pkg/util/managedfields/internal/conflict.go`).
- */
+/** Server-side apply conflicts (apimachinery `pkg/util/managedfields/internal/conflict.go`). */
 import { compareText } from "../../../shared/text/compare";
 import { applyConflict } from "../requests/status";
 import type { Status, StatusCause } from "../types";

@@ -86,7 +86,7 @@ function makeMany(elements: readonly string[], children: readonly FieldSet[], me
   );
 }
 
-/** Returns the subtree under an element. */
+/** Returns the subtree under a path element. */
 export function childOf(set: MaybeSet, element: string): MaybeSet {
   if (set === undefined || element === "") return undefined;
   const { elements, children } = set;

@@ -1,4 +1,4 @@
-/** The kinds through which CSI drivers describe themselves. */
+/** Resource definitions for CSIDriver, CSINode and CSIStorageCapacity. */
 import { ageColumn, column, nameColumn } from "../columns";
 import { lazyRules } from "../lazy-rules";
 import { NONE } from "../printing/cells";

@@ -1,4 +1,4 @@
-/** Devices that pods can claim. */
+/** Resource definitions for Dynamic Resource Allocation. */
 import { ageColumn, column, nameColumn } from "../columns";
 import { deepEqual } from "../deep-equal";
 import { invalid } from "../field-error";

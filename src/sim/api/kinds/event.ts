@@ -14,7 +14,7 @@ function objectCell(event: Event): string {
   return name === undefined || name === "" ? kind.toLowerCase() : `${kind.toLowerCase()}/${name}`;
 }
 
-/** Component and host or instance, from whichever generation of the API wrote the event. */
+/** Formats the source from `source`, or else from `reportingComponent` and `reportingInstance`. */
 function sourceCell(event: Event): string {
   const old = event.source?.component ?? "";
   const component = old === "" ? (event.reportingComponent ?? "") : old;
@@ -43,7 +43,10 @@ const columns: readonly Column<Event>[] = [
   column("Name", (event) => event.metadata.name, { wide: true }),
 ];
 
-/** An Event must be in its object's namespace, or `default` if cluster-scoped (`validation/events.go`). */
+/**
+ * A legacy Event must be in its object's namespace. Events for cluster-scoped objects must be in `default` or
+ * `kube-system` (`validation/events.go`).
+ */
 function validate(event: Event): FieldError[] {
   const { namespace } = event.metadata;
   const about = event.involvedObject?.namespace ?? "";

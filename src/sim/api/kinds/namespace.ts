@@ -11,7 +11,7 @@ import { isDns1123Label } from "../validation/names";
 
 /** The label for selecting a namespace by name. */
 export const NAMESPACE_NAME_LABEL = "kubernetes.io/metadata.name";
-/** The finalizer that keeps a namespace until its content is gone. */
+/** Blocks a namespace's deletion until all its objects are deleted. */
 export const NAMESPACE_FINALIZER = "kubernetes";
 
 const VERBS: readonly Verb[] = ["create", "delete", "get", "list", "patch", "update", "watch"];

@@ -13,7 +13,7 @@ import { validateTaints } from "../validation/scheduling";
 const ROLE_PREFIX = "node-role.kubernetes.io/";
 const UNKNOWN = "<unknown>";
 
-/** `Ready`, `NotReady` (not true, or not known) or `Unknown` (never reported), and whether it is cordoned. */
+/** The STATUS column. A Ready condition of Unknown prints as `NotReady`, and a missing one as `Unknown`. */
 export function nodeStatusText(node: Node): string {
   const ready = findCondition(node.status.conditions, "Ready");
   const text = ready === undefined ? "Unknown" : ready.status === "True" ? "Ready" : "NotReady";

@@ -21,7 +21,7 @@ function defaultLimited(limited: Limited): Limited {
   const { limitResponse } = limited;
   if (limitResponse?.queuing === undefined) return made;
   const queuing = { ...limitResponse.queuing };
-  // Zero stands for "not set".
+  // Zero means unset.
   for (const key of ["handSize", "queueLengthLimit", "queues"] as const)
     queuing[key] ||= DEFAULT_QUEUING[key];
   return { ...made, limitResponse: { ...limitResponse, queuing } };

@@ -31,7 +31,7 @@ function validate(set: ReplicaSet): FieldError[] {
   return errors;
 }
 
-/** Counts of a ReplicaSet's or ReplicationController's status. */
+/** Validates the replica counts in a ReplicaSet or ReplicationController status. */
 export function validateReplicaStatus(status: ReplicaSet["status"]): FieldError[] {
   const errors: FieldError[] = [];
   validateStatusCounts({ ...status }, STATUS_PARTS, errors);

@@ -5,7 +5,7 @@ import { defineResource } from "../resource";
 import { STATUS } from "../requests/subresources";
 import type { ResourceQuota } from "../types";
 
-/** `pods: 2/10, requests.cpu: 100m/1`, of requests or of limits. */
+/** Formats the REQUEST or LIMIT column, e.g. `pods: 2/10, requests.cpu: 100m/1`. */
 function usedCell(quota: ResourceQuota, limits: boolean): string {
   const { hard = {}, used = {} } = quota.status;
   const names = Object.keys(hard).filter((name) => name.startsWith("limits.") === limits);

@@ -34,7 +34,7 @@ export function storageClassOf({ metadata, spec }: Pick<Classed, "metadata" | "s
   return metadata.annotations?.[BETA_CLASS] ?? spec.storageClassName;
 }
 
-/** The columns that tables of volumes and of claims share. */
+/** Columns shared by the PV and PVC tables. */
 export const VOLUME_COLUMNS = {
   status: column("Status", (obj: Classed) => (isDeleting(obj) ? "Terminating" : (obj.status.phase ?? ""))),
   storageClass: column("StorageClass", (obj: Classed) => storageClassOf(obj) ?? ""),

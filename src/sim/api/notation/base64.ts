@@ -1,6 +1,4 @@
-/**
- * Base64 of UTF-8 text, as the data of Secrets is written; the simulated world has no `btoa`.
- */
+/** Base64 encoding of UTF-8 text, e.g. for Secret data. `btoa` is not available in the simulation. */
 const DIGITS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 
 /** Encodes a string as UTF-8. */

@@ -1,6 +1,4 @@
-/**
- * Schedules of CronJobs: five fields or a descriptor, as `robfig/cron` v3 `ParseStandard` reads them.
- */
+/** Parses CronJob schedules: five fields or a descriptor (`robfig/cron` v3 `ParseStandard`). */
 import { err, ok, type Result } from "../../../shared/result";
 import { parseGoDuration } from "./go-duration";
 import { civilFromDays, daysFromCivil, weekday } from "./civil";
@@ -134,7 +132,7 @@ function parseRange(text: string, bounds: Bounds): Result<Range, string> {
     const parsed = parseNumber(stepText);
     if (!parsed.ok) return parsed;
     step = parsed.value;
-    // `N/step` runs to the end.
+    // `N/step` means `N-max/step`.
     if (high === undefined) end = bounds.max;
     if (step > 1) star = false;
   }

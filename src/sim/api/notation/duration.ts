@@ -3,7 +3,7 @@ import { parseTime } from "./time";
 
 const MICROSECONDS = 1_000_000;
 
-/** Age of an RFC 3339 time seen from `nowUs`; `<unknown>` without one. */
+/** Formats the age of an RFC 3339 timestamp; `<unknown>` if it is missing or invalid. */
 export function translateTimestamp(time: string | undefined, nowUs: number): string {
   if (time === undefined || time === "") return "<unknown>";
   const us = parseTime(time);
@@ -30,7 +30,7 @@ export function humanDuration(us: number): string {
   return `${years}y`;
 }
 
-/** `3m20s`, or `3m` when nothing is left over. */
+/** Formats two units, e.g. `3m20s`, omitting the smaller one if it is zero. */
 function pair(large: number, largeUnit: string, small: number, smallUnit: string): string {
   return small === 0 ? `${large}${largeUnit}` : `${large}${largeUnit}${small}${smallUnit}`;
 }

@@ -1,4 +1,4 @@
-/** Durations as Go writes them: `1h30m`, `1.5s`, `300ms` (`time.ParseDuration`). */
+/** Parses and formats Go durations: `1h30m`, `1.5s`, `300ms` (`time.ParseDuration`). */
 
 const UNITS: Readonly<Record<string, number>> = {
   ns: 0.001,

@@ -1,4 +1,4 @@
-/** JSON values as Go prints them with `%v`. */
+/** Formats JSON values like Go's `%v`. */
 import { compareCodePoints } from "../../../shared/text/compare";
 import { isRecord } from "../../../shared/data/record";
 import { GoFloat } from "./go-float";

@@ -76,8 +76,8 @@ function fnv1a(hash: number, text: string): number {
 const templateHashes = new WeakMap<PodTemplateSpec, string>();
 
 /**
- * The `pod-template-hash` of a template: the same for equal templates whatever the order of their keys. With
- * `collisionCount`, another hash for the same template (`pkg/controller/controller_utils.go` ComputeHash).
+ * Computes the `pod-template-hash`, ignoring key order. Each `collisionCount` yields a different hash
+ * (`pkg/controller/controller_utils.go` ComputeHash).
  */
 export function podTemplateHash(template: PodTemplateSpec, collisionCount?: number): string {
   if (collisionCount === undefined) {

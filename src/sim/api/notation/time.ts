@@ -1,9 +1,9 @@
 /**
- * Virtual time as Kubernetes writes it.
+ * Formats and parses API timestamps.
  *
- * The simulation counts integer microseconds from 2026-01-01T00:00:00Z; objects carry RFC 3339 strings. All
- * arithmetic is on integers (civil-from-days), so the result is the same on every engine, and the date of the
- * current day and second is kept because most calls in a row fall into the same second.
+ * The simulation counts integer microseconds from 2026-01-01T00:00:00Z; objects use RFC 3339 strings. Integer
+ * arithmetic gives the same result on every engine. The last day and second are cached, because consecutive calls
+ * usually fall in the same second.
  */
 import { assert } from "../../../shared/assert";
 import { memoize } from "../../../shared/data/memoize";

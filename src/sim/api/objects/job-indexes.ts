@@ -1,6 +1,4 @@
-/**
- * Sets of completion indexes as Jobs write them: `0,3-5,9` (`pkg/controller/job/indexed_job_utils.go`).
- */
+/** Parses and formats Job completion indexes, e.g. `0,3-5,9` (`pkg/controller/job/indexed_job_utils.go`). */
 
 /** Parses ascending indexes below `limit`; undefined if invalid. */
 export function parseIndexes(text: string, limit: number): number[] | undefined {

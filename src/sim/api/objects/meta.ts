@@ -9,7 +9,7 @@ export function objectKey(obj: ApiObject): string {
   return namespace === undefined || namespace === "" ? (name ?? "") : `${namespace}/${name}`;
 }
 
-/** The key of a namespace and a name. */
+/** Builds a key from a namespace and a name. */
 export function joinKey(namespace: string | undefined, name: string): string {
   return namespace === undefined || namespace === "" ? name : `${namespace}/${name}`;
 }
@@ -98,8 +98,8 @@ export function conditionHolds(conditions: readonly ConditionLike[] | undefined,
 }
 
 /**
- * The conditions with `next` in place of the one of its type, or at the end. The time of the last transition is kept
- * while the status is the same. Returns the same list if nothing changes at all.
+ * Replaces or appends a condition. Preserves lastTransitionTime if the status is unchanged, and returns the same list
+ * for a no-op.
  */
 export function setCondition<C extends ConditionLike>(conditions: readonly C[] | undefined, next: C): C[] {
   const list = conditions ?? [];
@@ -181,10 +181,7 @@ export function untilAvailable(
   return next === Infinity ? undefined : next;
 }
 
-/**
- * An integer or a percentage of `total` as an integer; undefined if it is neither
- * (apimachinery `pkg/util/intstr`).
- */
+/** Resolves an integer or a percentage of `total`; undefined if invalid (apimachinery `pkg/util/intstr`). */
 export function resolveIntOrPercent(
   value: IntOrString | undefined,
   total: number,

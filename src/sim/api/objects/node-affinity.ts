@@ -1,6 +1,6 @@
 /**
- * Which nodes a pod may run on by labels: `nodeSelector` and required node affinity
- * (`staging/src/k8s.io/component-helpers/scheduling/corev1/nodeaffinity`). Shared by scheduler and kubelet.
+ * Matches nodes against `nodeSelector` and required node affinity
+ * (`staging/src/k8s.io/component-helpers/scheduling/corev1/nodeaffinity`). Shared by the scheduler and kubelet.
  */
 import { own } from "../../../shared/data/own";
 import { integer } from "../requests/selector";

@@ -26,7 +26,7 @@ export function restartsAfter(
   return policy === "Always" || (policy === "OnFailure" && exitCode !== 0);
 }
 
-/** Whether any container in the pod can restart. */
+/** Whether any regular container in the pod can restart. */
 export function canRestart({ containers, restartPolicy }: PodSpec): boolean {
   return containers.some((container: Container) => {
     const byRule = container.restartPolicyRules?.some(({ action }) => action === "Restart") === true;

@@ -56,7 +56,7 @@ export function toleratesAny(tolerations: readonly Toleration[] | undefined, tai
   return false;
 }
 
-/** The first taint with one of the effects that nothing tolerates. */
+/** Returns the first untolerated taint with one of the effects. */
 export function findUntolerated(
   taints: readonly Taint[] | undefined,
   tolerations: readonly Toleration[] | undefined,

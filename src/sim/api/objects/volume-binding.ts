@@ -37,7 +37,6 @@ export function capacityOf({ spec }: PersistentVolume): string {
   return spec.capacity?.["storage"] ?? "0";
 }
 
-/** Whether claims of a class wait for the first pod that uses them. */
 export function waitsForConsumer(storageClass: StorageClass | undefined): boolean {
   return storageClass?.volumeBindingMode === "WaitForFirstConsumer";
 }

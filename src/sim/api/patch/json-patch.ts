@@ -1,6 +1,6 @@
 /**
- * JSON patch (RFC 6902), copying only what lies on the paths that change. As lenient as the library that Kubernetes
- * uses (evanphx/json-patch v4): an absent key or value is null, and a negative index counts from the end.
+ * JSON patch (RFC 6902) with copy-on-write. As lenient as the library that Kubernetes uses (evanphx/json-patch v4): an
+ * absent key or value is null, and a negative index counts from the end.
  */
 import { isRecord } from "../../../shared/data/record";
 import { deepEqual } from "../deep-equal";
@@ -21,7 +21,7 @@ interface Work {
   copied: number;
 }
 
-/** `target` after all operations. Throws `PatchError` on a bad operation, a bad path or a failed test. */
+/** Applies a patch. Throws `PatchError` for an invalid operation or path, or a failed test. */
 export function applyJsonPatch(target: unknown, patch: unknown): unknown {
   if (!Array.isArray(patch)) throw new PatchError("a JSON patch is a list of operations");
   if (patch.length > OPERATIONS_MAX) {

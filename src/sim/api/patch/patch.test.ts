@@ -104,7 +104,7 @@ describe("hostile JSON patches", () => {
     );
   });
 
-  it("can have 10,000 operations at constant cost each", () => {
+  it("are limited to 10,000 operations", () => {
     const add = (n: number) =>
       Array.from({ length: n }, (_, i) => ({ op: "add", path: `/data/k${i}`, value: "v" }));
     const before = frozen({ data: {} });

@@ -138,7 +138,7 @@ function unknownDirective(directive: unknown, patch: JsonObject): PatchError {
   return new PatchError(`unknown patch type: ${goText(directive)} in map: ${goText(patch)}`, 500);
 }
 
-/** Checks that the items are either all scalars or all objects. */
+/** Rejects nested lists and items of mixed types. */
 function checkItems(before: readonly unknown[], patch: readonly unknown[]): void {
   const items = [...before, ...patch];
   if (items.some((item) => Array.isArray(item)))

@@ -1,4 +1,4 @@
-/** Writes ASN.1 in its distinguished encoding (DER), the form of keys, requests and certificates. */
+/** Encodes ASN.1 DER for keys, certificate requests and certificates. */
 
 export type Bytes = readonly number[];
 

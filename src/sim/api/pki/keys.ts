@@ -64,7 +64,7 @@ function newEc(curve: Curve, seed: string): PrivateKey {
   return { kind: `ec:${curve}`, publicKey: sequence(sequence(oid(EC), oid(id)), bits(point)), secret };
 }
 
-/** The key as `openssl genrsa` and `ecparam -genkey` write it. */
+/** Encodes a key as PEM, in the format of `openssl genrsa` or `openssl ecparam -genkey`. */
 export function keyText({ kind, secret }: PrivateKey): string {
   if (kind.startsWith("ec")) return pemText("EC PRIVATE KEY", secret);
   return pemText("PRIVATE KEY", sequence(integer(0), sequence(oid(RSA), NULL), octets(secret)));

@@ -20,7 +20,7 @@ export interface TokenKeys {
   readonly verifying: readonly string[];
 }
 
-/** Whether a token has the form that `signClaims` gives, whatever its key. */
+/** Whether a token has the header that `signClaims` writes. Does not verify the signature. */
 export const isSignedToken = (token: string): boolean => asIssued(token).startsWith(`${HEADER}.`);
 
 export function signClaims(key: string, claims: object): string {

@@ -43,7 +43,7 @@ export function clientValidity(kubeconfig: unknown): Validity {
   return readValidity(decodeBase64(data || "") ?? "") ?? FIRST_YEAR;
 }
 
-/** Seconds since 1970 as virtual time. */
+/** Converts Unix seconds to virtual microseconds. */
 export const fromUnix = (seconds: number): number => (seconds - EPOCH_SECONDS) * 1_000_000;
 
 /** Returns an error if the time is outside the validity period. */

@@ -13,7 +13,7 @@ export interface PodSummary {
   /** Phase or reason, e.g. `Running`, `CrashLoopBackOff`, `Init:1/2`, `Terminating`. */
   readonly status: string;
   readonly restarts: number;
-  /** Virtual microseconds of the latest restart's cause, NaN if there was none. */
+  /** The latest termination time of a restarted container, in virtual microseconds; NaN if none. */
   readonly lastRestart: number;
 }
 

@@ -1,6 +1,4 @@
-/**
- * Tables of roles and bindings.
- */
+/** Printer columns for roles and bindings. */
 import { ageColumn, column, nameColumn } from "../columns";
 import type { Column } from "../columns";
 import type { ApiObject, RoleRef, Subject } from "../types";

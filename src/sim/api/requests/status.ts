@@ -108,7 +108,7 @@ export function forbidden(of: GroupResource, name: string, why: string, causes?:
   return failure(403, "Forbidden", `${what}forbidden: ${why}`, details);
 }
 
-/** 410: a revision or continue token that history no longer covers. */
+/** 410 for an expired resourceVersion or continue token. */
 export function expired(message: string): Status {
   return failure(410, "Expired", message);
 }

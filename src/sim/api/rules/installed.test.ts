@@ -1,4 +1,4 @@
-/** Kinds that installers and other servers write. */
+/** Validation of kinds that are usually written by installers and controllers. */
 import { describe, expect, it } from "vitest";
 import { createErrors, draft, statusErrors, updateErrors } from "../../testing/kinds";
 import { refuses } from "../../testing/refusals";

@@ -51,7 +51,7 @@ function featureNameErrors(name: string): readonly string[] {
   ];
 }
 
-/** Allows at most one pod CIDR per IP family. */
+/** Validates swap capacity and pod CIDRs (at most one per IP family). */
 function validate({ spec, status }: Node): FieldError[] {
   const { podCIDRs = [] } = spec;
   const errors: FieldError[] = [];

@@ -86,7 +86,7 @@ export function validateContainerResourceName(name: string, field: string, error
   }
 }
 
-/** @returns whether the name is well-formed */
+/** @returns whether the name is valid */
 export function validateResourceName(name: string, field: string, errors: FieldError[]): boolean {
   const messages = [...isQualifiedName(name)];
   if (messages.length === 0 && !name.includes("/") && !isStandardResource(name)) {

@@ -51,7 +51,7 @@ describe("a new Service", () => {
         ],
       },
     ],
-  ])("%s", (_what, spec) => expect(createErrors(service(spec))).toEqual([]));
+  ])("is valid if it %s", (_what, spec) => expect(createErrors(service(spec))).toEqual([]));
 
   it("validates load balancer ingress status", () => {
     const ingressErrors = (spec: object, ...ingress: object[]): string[] => {
@@ -308,7 +308,7 @@ it.each<[object, ...string[]]>([
     { ports, clusterIP: "2001:db8::7" },
     'spec.clusterIPs[0]: Invalid value: ["2001:db8::7"]: IPv6 is not configured on this cluster',
   ],
-])("cannot allocate an IP for %j", (spec, ...messages) => {
+])("checks whether the cluster can allocate an IP for %j", (spec, ...messages) => {
   expect(
     lazyRules
       .get()
@@ -330,7 +330,7 @@ it.each<[object, ...string[]]>([
     "spec.SessionAffinity is ignored for headless services",
   ],
   [{ ports, externalName: "a.example" }, 'spec.externalName is ignored when spec.type is not "ExternalName"'],
-])("warns about %j", (spec, ...texts) => {
+])("returns the expected warnings for %j", (spec, ...texts) => {
   const object = service(spec);
   expect(definitionOf(object).warnings(create(object), undefined)).toEqual(texts);
 });

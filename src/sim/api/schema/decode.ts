@@ -39,7 +39,7 @@ interface Place {
 }
 
 export interface Decoded {
-  /** The object as Go would write it; the same reference if nothing about it changed. */
+  /** The normalized object; the same reference if unchanged. */
   readonly object: ApiObject;
   /** The decoding error, if any. */
   readonly problem: Problem | undefined;

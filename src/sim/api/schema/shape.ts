@@ -61,7 +61,7 @@ export interface StructShape {
 }
 export type Shape = ScalarShape | ListShape | MapShape | StructShape;
 
-/** Names of types in messages: `[]v1.Container`, `map[string]string`. */
+/** Returns the Go type name for error messages, e.g. `[]v1.Container` or `map[string]string`. */
 export function goType(shape: Shape): string {
   if (typeof shape === "string") return SCALAR_NAMES[shape] ?? shape;
   if ("list" in shape) return `[]${goType(shape.list)}`;

@@ -59,7 +59,7 @@ interface Tables {
   /** Schema name by letter. */
   readonly special: ReadonlyMap<string, string>;
   readonly lines: readonly string[];
-  /** Number of the line by schema name. */
+  /** Line index by schema name. */
   readonly lineOf: ReadonlyMap<string, number>;
   readonly names: readonly string[];
 }

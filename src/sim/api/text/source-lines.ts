@@ -8,7 +8,7 @@ export interface SourceObject {
   readonly object: Record<string, unknown>;
   /** The text of the document that contains the object, with its comments. */
   readonly document: string;
-  /** Counted from 1. */
+  /** One-based. */
   readonly line: number;
   /** The first line for each path. Paths have no list indices: `spec.ports.targetPort`. */
   readonly fields: ReadonlyMap<string, number>;

@@ -118,7 +118,7 @@ function valueOf(node: unknown, reading: Reading, path: string, depth: number): 
   reading.read++;
   if (reading.aliases > 0) reading.aliased++;
   if (isBomb(reading)) throw new Unreadable("document contains excessive aliasing");
-  // Aliases nest without brackets.
+  // Aliases can add depth that the parser does not see.
   if (depth >= MAX_DEPTH && (isSeq(node) || isMap(node))) throw new MaxDepthError();
   if (isAlias(node)) {
     const target = node.resolve(reading.doc);
@@ -192,7 +192,7 @@ function goSyntax(value: unknown): string {
   return `map[interface {}]interface {}{${members.join(", ")}}`;
 }
 
-/** Documents between lines that begin with `---`; a text that begins with `{` or `[` is a stream of JSON. */
+/** Splits a YAML stream at `---` lines. */
 export function splitDocuments(text: string): string[] {
   return text.split(/^---(?:[ \t].*)?(?:\r?\n|$)/m);
 }

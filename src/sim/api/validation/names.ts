@@ -45,7 +45,7 @@ function isAlphanumeric(c: number): boolean {
   return isLower(c) || isDigit(c) || isUpper(c);
 }
 
-/** Whether `value[from..to)` is a DNS-1123 label, its length not counted. */
+/** Whether `value[from..to)` is a DNS-1123 label, ignoring the length limit. */
 function labelShape(value: string, from: number, to: number): boolean {
   if (to <= from) return false;
   if (!isLowerAlphanumeric(value.charCodeAt(from)) || !isLowerAlphanumeric(value.charCodeAt(to - 1))) {
@@ -126,7 +126,7 @@ export const isDns1123Label: NameRule = (name, prefix) => {
   return errors;
 };
 
-/** DNS-1035 label, at most 63 bytes, starting with a letter: services. */
+/** DNS-1035 label: at most 63 bytes, starting with a letter. */
 export const isDns1035Label: NameRule = (name, prefix) => {
   const value = prefix ? maskTrailingDash(name) : name;
   const errors: string[] = [];

@@ -1,4 +1,4 @@
-/** References to objects of any kind. */
+/** Validation of object references. */
 import { invalid, required } from "../field-error";
 import type { FieldError } from "../field-error";
 import { isPathSegment } from "./names";

@@ -35,7 +35,7 @@ export function validateSelector(
   if (empty) errors.push(invalid(field, selector, `empty selector is invalid for ${kind}`));
 }
 
-/** The template is valid, always restarts its pods, and is matched by its own workload's selector. */
+/** The template must be valid, have `restartPolicy: Always`, and match the workload's selector. */
 export function validateWorkloadTemplate(
   template: PodTemplateSpec | undefined,
   selector: LabelSelector | undefined,
@@ -95,7 +95,7 @@ export function validateCounts(
 
 const NEVER_NEGATIVE = ["observedGeneration", "unavailableReplicas", "terminatingReplicas", "collisionCount"];
 
-/** Status counts must be non-negative and must not exceed `replicas`. */
+/** Status counts must be non-negative, and those in `parts` must not exceed `replicas`. */
 export function validateStatusCounts(
   status: Readonly<Record<string, unknown>>,
   parts: readonly string[],

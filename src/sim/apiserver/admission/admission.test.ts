@@ -185,7 +185,7 @@ describe("Priority", () => {
     expect(run(priority, attributes(pods, { object: pod(spec) }), env)?.message).toContain(message);
   });
 
-  it("allows one default class", () => {
+  it("allows only one globalDefault class", () => {
     const second = {
       apiVersion: "scheduling.k8s.io/v1",
       kind: "PriorityClass",

@@ -47,7 +47,7 @@ export type Verdict = Status | undefined;
 
 export interface AdmissionPlugin {
   readonly name: string;
-  /** Marks a validating plugin, which changes nothing and runs once the object is complete and valid. */
+  /** Marks a validating plugin, which runs after mutation and object validation. */
   readonly judges?: boolean;
   /** Called once per combination of resource, subresource and operation. */
   handles(def: ResourceDefinition, subresource: string, operation: Operation): boolean;

@@ -66,7 +66,7 @@ export function* callWebhooks(
   return undefined;
 }
 
-/** A write to the scale subresource is stored as one to its parent, but webhooks see a Scale. */
+/** A write to the scale subresource updates the parent object, but webhooks receive a Scale. */
 function asRequested(attributes: AdmissionAttributes): AdmissionAttributes {
   const { def, door: subresource, object, old } = attributes;
   if (subresource !== "scale" || !def.scale || !object || !old) return attributes;
@@ -108,8 +108,8 @@ function matches(rule: Rule, { def, subresource, operation }: AdmissionAttribute
 }
 
 /**
- * Returns the webhook's response, a string if the call failed, or undefined if the backend has no opinion, as with
- * unmodelled programs.
+ * Returns the webhook's response, or an error message if the call failed. Returns undefined for URL-based webhooks and
+ * for backends that send no AdmissionReview, such as stubs.
  */
 function* callWebhook(
   { clientConfig, timeoutSeconds = 10 }: Webhook,

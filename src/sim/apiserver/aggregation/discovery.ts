@@ -61,7 +61,7 @@ export function withRemotes(
   request: ApiRequest,
   serveLocal: (request: ApiRequest) => ApiResponse | undefined,
 ): ApiResponse | undefined {
-  // Omit backends that are only stand-ins, which would make every client report errors.
+  // Omit backends that are not API servers, such as stubs, which would make every client report errors.
   const remotes = remotesOf(server).filter((one) => findingOf(server, one).isPage !== true);
   const groups = byGroup(remotes);
   if (request.path !== "/apis" || groups.length === 0) {

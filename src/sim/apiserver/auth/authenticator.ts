@@ -18,7 +18,7 @@ import type { ServiceAccountTokens } from "./service-account-tokens";
 import { ANONYMOUS, AUTHENTICATED, makeUser, serviceAccountUser, type User } from "./user";
 import { serviceAccounts } from "../../api/kinds/service-account";
 
-/** An operator's static token and its user. */
+/** A static bearer token and its user. */
 export interface StaticToken {
   readonly token: string;
   readonly user: string;
@@ -78,7 +78,7 @@ export class Authenticator {
       : "token";
   }
 
-  /** The user behind a bearer token; undefined when it is not valid. */
+  /** Authenticates a bearer token; undefined if invalid. */
   ofToken(token: string, now: Micros): User | undefined {
     const operator = this.#static.get(token);
     if (operator !== undefined) return operator;

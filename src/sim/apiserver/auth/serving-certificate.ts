@@ -13,10 +13,7 @@ const SERVICE_NAMES = [
   "kubernetes.default.svc.cluster.local",
 ];
 
-/**
- * The certificate covers the names and addresses that pods and users reach the API by. Its validity period comes
- * from the file.
- */
+/** Builds the certificate with the SANs that pods and users connect to, and the validity period of the file. */
 export function loadServingCertificate(
   { process, services, commandLine }: Server,
   moreNames: readonly string[] = [],

@@ -134,7 +134,7 @@ describe("the authenticator", () => {
     ["bearer jane-token", "jane"],
     ["Bearer wrong", undefined],
     ["Basic YTpi", "system:anonymous"],
-  ])("%s is %s", (authorization, name) => {
+  ])("authenticates %s as %s", (authorization, name) => {
     expect(authenticate(authorization)?.name).toBe(name);
   });
 

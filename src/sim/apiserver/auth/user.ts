@@ -26,7 +26,7 @@ export function makeUser(
 }
 
 export const ANONYMOUS: User = makeUser("system:anonymous", [UNAUTHENTICATED]);
-/** The API server itself, when it writes its own objects. */
+/** The loopback identity, for the API server's own writes. */
 export const LOOPBACK: User = makeUser("system:apiserver", [MASTERS, AUTHENTICATED]);
 
 /** Returns the node name if the user is a kubelet, otherwise undefined. */

@@ -55,7 +55,7 @@ export class Cacher {
     return this.#objects.get(key);
   }
 
-  /** The object of this name; `namespace` `""` for cluster-scoped resources. */
+  /** Looks up an object by name. `namespace` is empty for cluster-scoped resources. */
   find(namespace: string, name: string): ApiObject | undefined {
     return this.#objects.get(this.prefix + joinKey(namespace, name));
   }

@@ -64,7 +64,7 @@ export class Caches {
 
   /** The cache that an etcd key belongs to; undefined for keys that hold no object. */
   forKey(key: string): Cacher | undefined {
-    // Keys are `/registry/pods/ns/name`, but `/registry/services/specs/ns/name`.
+    // Most prefixes have one segment (`/registry/pods/`), but some have two (`/registry/services/specs/`).
     const second = key.indexOf("/", 10);
     const found = this.#byPrefix.get(key.slice(0, second + 1));
     if (found !== undefined || second < 0) return found;

@@ -15,7 +15,7 @@ export class EventHistory {
   #head = 0;
   #floor = 0;
 
-  /** The lowest revision that a watch may still start after. */
+  /** The oldest revision that a watch can resume from. */
   get floor(): number {
     return this.#floor;
   }

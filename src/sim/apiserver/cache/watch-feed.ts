@@ -102,7 +102,9 @@ export class WatchFeed {
     }
   }
 
-  /** Armed only at half time, because an event in every normal start would change the hashes of saved runs. */
+  /**
+   * Arms the deadline only about halfway to the timeout: a timer in every start would change the hashes of saved runs.
+   */
   #armStartupDeadline(): void {
     const process = this.#process;
     const left = process.startedAt + ETCD_DIAL_TIMEOUT - process.now;

@@ -84,7 +84,7 @@ export class Watcher implements Waiter {
     this.#out.push({ type: "BOOKMARK", object }, initialEventsEnd ? undefined : true);
   }
 
-  /** Stops the watch when the client disconnects. */
+  /** Unregisters the watcher when the client disconnects or the watch ends. */
   settled(): void {
     this.#cacher.removeWatcher(this);
   }

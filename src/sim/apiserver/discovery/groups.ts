@@ -71,7 +71,7 @@ export function compareVersions(a: string, b: string): number {
 
 const STAGES = ["alpha", "beta"];
 
-/** Stage (stable is the highest), major and minor number. */
+/** Parses a version into stability level (GA is highest), major and minor number. */
 function versionParts(version: string): readonly number[] | undefined {
   const found = /^v([1-9]\d*)(?:(alpha|beta)([1-9]\d*))?$/.exec(version);
   if (found === null) return undefined;

@@ -15,7 +15,7 @@ const AES = [16, 24, 32];
 const SIZES: Readonly<Record<string, readonly number[]>> = { aescbc: AES, aesgcm: AES, secretbox: [32] };
 
 const KMS: EncryptionKey = { provider: "kms", prefix: "k8s:enc:kms:v2:", secret: "" };
-/** Each cipher's error for a key with the right name and another secret. */
+/** Each cipher's error when the key name matches but the secret differs. */
 const WRONG_SECRET: Readonly<Record<string, string>> = {
   aescbc: "invalid padding on input",
   aesgcm: "cipher: message authentication failed",
@@ -31,7 +31,7 @@ interface Rule {
   readonly keys: Keys;
 }
 
-/** @returns undefined when no file is named */
+/** @returns undefined if `--encryption-provider-config` is not set */
 export function readEncryption(
   flags: ReadonlyMap<string, string>,
   files: OwnFiles,

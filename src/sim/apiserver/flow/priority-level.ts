@@ -71,7 +71,7 @@ export class PriorityLevel {
     return this.#limits;
   }
 
-  /** Seats that the widest request may take. */
+  /** The maximum number of seats per request. */
   get widest(): number {
     const { seats, queuing } = this.#limits;
     if (queuing === undefined) return Math.min(WIDTH_MAX, Math.max(1, seats));
@@ -107,7 +107,7 @@ export class PriorityLevel {
    * Waits for seats in the shortest queue of the flow's hand.
    *
    * @param gone settles when the client cancels
-   * @returns false if the queue is full, the wait timed out, or the client cancelled
+   * @returns false if the queue is full, the wait timed out, or the client canceled
    */
   *wait(flow: string, seats: number, timeout: Micros, gone: Future<void>): Task<boolean> {
     const { queuing } = this.#limits;

@@ -20,7 +20,7 @@ const LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
 const PRIORITY = { own: { first: 18_000, step: 100, version: 15 }, custom: { group: 1000, version: 100 } };
 
 interface Wanted {
-  /** A label records a local APIService's lifetime: that of the server, or of its CRDs. */
+  /** A label records whether a local APIService is managed at server startup or for its CRDs. */
   readonly metadata: ObjectMeta;
   readonly spec: ApiService["spec"];
   readonly condition: Condition;

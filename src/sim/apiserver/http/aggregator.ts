@@ -24,7 +24,7 @@ export const METRICS = {
 export const storedApiServices = ({ caches }: Server): ApiService[] =>
   [...caches.of(apiServices).all()] as ApiService[];
 
-/** The Service of metrics-server while its APIService is yet to be written (`hooks/api-services`). */
+/** Returns the metrics-server Service if its APIService has not been created yet (`hooks/api-services`). */
 export function unregisteredMetrics(server: Server): ApiObject | undefined {
   const isWritten = storedApiServices(server).some(
     ({ metadata, spec }) => metadata.labels?.[AUTOMANAGED] === "onstart" || spec.group === METRICS.group,

@@ -48,7 +48,7 @@ export function tableOf(
   return { kind: "Table", apiVersion: "meta.k8s.io/v1", metadata, columnDefinitions, rows };
 }
 
-/** One object as a table of one row. */
+/** Converts one object to a single-row table. */
 export function tableRowOf(
   def: ResourceDefinition,
   item: ApiObject,

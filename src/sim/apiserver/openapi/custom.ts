@@ -8,7 +8,7 @@ import { refTo, type Json } from "../../api/schema/openapi";
 
 const META = "io.k8s.apimachinery.pkg.apis.meta.v1";
 
-/** `stable.example.com`, `v1`, `CronTab` are `com.example.stable.v1.CronTab`. */
+/** Builds a reverse-domain schema name, e.g. `com.example.stable.v1.CronTab`. */
 export function customSchemaName({
   group,
   version,

@@ -106,7 +106,7 @@ function bodyOf(schema: string | undefined): Json {
   return schema === undefined ? { type: "object" } : refTo(schema);
 }
 
-/** Custom kinds have no strategic merge. */
+/** Custom resources do not support strategic merge patch. */
 function patchTypesOf(def: ResourceDefinition): readonly string[] {
   return def.openAPISchema === undefined ? PATCH_TYPES : PATCH_TYPES.slice(0, 3);
 }

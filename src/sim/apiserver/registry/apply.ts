@@ -71,7 +71,7 @@ function groupVersion(apiVersion: string): string {
   return apiVersion.includes("/") ? apiVersion : `/${apiVersion}`;
 }
 
-/** Merges the configuration into the live object, and returns the storage version. */
+/** Merges the configuration into the live object, and returns the result in the hub version. */
 export function applied(
   server: Server,
   scope: Scope,
@@ -115,7 +115,7 @@ function* createApplied(server: Server, scope: Scope, config: ApiObject): Task<R
   }
   const { resourceVersion: _any, ...metadata } = made.value.metadata;
   const object = { ...made.value, metadata };
-  // The object is in its stored form by now.
+  // The object has already been converted to the hub version.
   const onHub: Scope = { ...scope, verb: "create", def: scope.hub };
   return yield* createObject(server, onHub, object, asManaged);
 }

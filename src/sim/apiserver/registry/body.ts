@@ -1,6 +1,6 @@
 /**
- * Checks on what clients send, before any strategy sees it
- * (apiserver `pkg/endpoints/handlers/{create,update,rest}.go`).
+ * Decodes and checks request bodies before the strategy runs (apiserver
+ * `pkg/endpoints/handlers/{create,update,rest}.go`).
  */
 import { afterFirst } from "../../../shared/text/path";
 import { textOrJson } from "../../../shared/data/read-json";
@@ -19,8 +19,8 @@ import type { Scope } from "./scope";
 export type Refuse = (problem: Problem) => Status;
 
 /**
- * Decodes the body to the storage version and sets the request's namespace. Skips fields that it shares by reference
- * with the stored object `known`.
+ * Decodes the body to the hub version and sets the request's namespace. Skips fields that it shares by reference with
+ * the stored object `known`.
  */
 export function readObject(
   scope: Scope,

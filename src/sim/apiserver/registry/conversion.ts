@@ -1,6 +1,6 @@
 /**
- * Serves custom kinds whose versions a webhook converts. As upstream, a request works in the version that it names,
- * and objects are converted on their way from and to etcd.
+ * Storage for custom resources with a conversion webhook. As upstream, a request is processed in the requested version,
+ * and objects are converted when read from or written to etcd.
  */
 import { err, ok, type Result } from "../../../shared/result";
 import type { WatchEvent } from "../../api/requests/http";

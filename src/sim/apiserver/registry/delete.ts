@@ -179,7 +179,7 @@ function markedFor(object: ApiObject, grace: number, now: Micros): ApiObject {
   return { ...object, metadata };
 }
 
-/** A definition stays until the objects of its kind are gone (`pkg/registry/customresourcedefinition/etcd.go`). */
+/** A CRD is removed only after all its objects are deleted (`pkg/registry/customresourcedefinition/etcd.go`). */
 function planDefinition(crd: CustomResourceDefinition, existing: ApiObject, now: Micros): Plan {
   if (existing.metadata.deletionTimestamp !== undefined) {
     if (!hasFinalizers(crd)) return { act: "remove" };

@@ -46,7 +46,7 @@ export function* listObjects(server: Server, scope: Scope): Task<Result<ApiList,
     return yield* listAt(server, scope, selection.value, { revision: requested, after: "", limit });
   }
   const notReady = server.feed.notReady();
-  // Without a cache only cheap lists are passed on to etcd.
+  // While the cache is not ready, only paginated lists without selectors are delegated to etcd.
   if (notReady && (limit === 0 || !selection.value.wholeNamespace)) return err(notReady);
   const behind = yield* catchUp(server, notReady ? undefined : requested);
   if (behind !== undefined) return err(behind);

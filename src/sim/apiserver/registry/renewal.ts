@@ -33,7 +33,7 @@ export function renewalOf(scope: Scope, body: unknown, known: ApiObject, now: Mi
   return withManagers(copyWith(known, { spec: body["spec"] }), [copyWith(entry, { time: formatTime(now) })]);
 }
 
-/** Whether two objects are shallowly equal, except for the field `name`. */
+/** Whether two objects differ in the field `name` and are otherwise shallowly equal. */
 function differsIn(name: string, value: unknown, other: unknown): value is Readonly<Record<string, unknown>> {
   if (!isRecord(value) || !isRecord(other)) return false;
   let members = 0;

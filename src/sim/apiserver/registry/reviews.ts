@@ -23,7 +23,7 @@ import type { Scope } from "./scope";
 
 type AccessSpec = NonNullable<SelfSubjectAccessReview["spec"]>;
 
-/** POST to one of the virtual kinds. */
+/** Handles a POST to a review resource. */
 export function handleReview(server: Server, scope: Scope, body: unknown): Result<ApiObject, Status> {
   if (typeof body !== "object" || body === null)
     return err(badRequest("the body of the request is no object"));

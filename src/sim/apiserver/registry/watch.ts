@@ -1,6 +1,4 @@
-/**
- * Begins watches (apiserver `pkg/endpoints/handlers/watch.go`, `pkg/storage/cacher/cacher.go` Watch).
- */
+/** Serves watch requests (apiserver `pkg/endpoints/handlers/watch.go`, `pkg/storage/cacher/cacher.go` Watch). */
 import { copyWith } from "../../api/copy";
 import { err, ok, type Result } from "../../../shared/result";
 import { isTrue } from "../../api/requests/request-info";

@@ -1,6 +1,6 @@
 /**
- * Keeps etcd's history short (apiserver `pkg/storage/etcd3/compact.go`): every five minutes one of the API servers,
- * the one that wins a transaction on a common key, compacts to the revision of five minutes before.
+ * Compacts etcd (apiserver `pkg/storage/etcd3/compact.go`). Every five minutes, the API server that wins a transaction
+ * on a shared key compacts to the revision from five minutes earlier.
  */
 import type { Task } from "../../kernel/task";
 import { MINUTE } from "../../kernel/time";

@@ -1,6 +1,4 @@
-/**
- * Objects in etcd: optimistic transactions on the revision of a key (apiserver `pkg/storage/etcd3/store.go`).
- */
+/** Stores objects in etcd, using compare-and-swap on the mod revision (apiserver `pkg/storage/etcd3/store.go`). */
 import { err, ok, type Result } from "../../../shared/result";
 import { internalError } from "../../api/requests/status";
 import type { ApiObject, Status } from "../../api/types";
@@ -143,7 +141,7 @@ export class Storage {
   #lost(entry: KeyValue | undefined, revision: number): Result<Swap, Status> {
     if (entry !== undefined) recordUnacknowledged(this.#kernel, [entry]);
     const claimTaken = (entry?.modRevision ?? 0) === revision;
-    // A create only learns that the key exists.
+    // A create conflict needs only the key's existence, so skip decryption.
     const current = revision === 0 ? ok(objectOf(entry)) : this.#decrypt(entry);
     return current.ok ? ok({ won: false, current: current.value, claimTaken }) : current;
   }

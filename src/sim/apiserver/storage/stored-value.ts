@@ -82,7 +82,7 @@ export function encode(object: ApiObject, write: Write, key?: EncryptionKey): St
   return new StoredValue(stored, write);
 }
 
-/** The object of a value that was last changed at `revision`, with its resourceVersion. */
+/** Decodes a value, setting its resourceVersion to `revision`. */
 export function decode(value: unknown, revision: number): ApiObject {
   assert(value instanceof StoredValue, "a key of a resource holds an object");
   if (value.revision === 0) {

@@ -1,4 +1,4 @@
-/** Encryption at rest (apiserver `pkg/storage/value`). Values are only labelled with their key, not encrypted. */
+/** Encryption at rest (apiserver `pkg/storage/value`). Values are only labeled with their key, not encrypted. */
 import type { ApiObject } from "../../api/types";
 import { encryptionKeyOf, type EncryptionKey } from "./stored-value";
 
@@ -9,7 +9,7 @@ export interface Transformer {
   readError(key: string, object: ApiObject): string | undefined;
 }
 
-/** Applies to resources that no EncryptionConfiguration names. */
+/** The transformer for resources that are not listed in the EncryptionConfiguration. */
 export const IDENTITY: Transformer = {
   writeKey: () => undefined,
   readError: (_key, object) => encryptionKeyOf(object) && "identity transformer tried to read encrypted data",

@@ -6,7 +6,7 @@ import { validateDescending } from "./paths";
 
 type Mount = NonNullable<Container["volumeMounts"]>[number];
 
-/** The valid volumes of a pod by their names. */
+/** A pod's valid volumes, by name. */
 export type Volumes = ReadonlyMap<string, Volume>;
 
 const PROPAGATIONS = ["Bidirectional", "HostToContainer", "None"];

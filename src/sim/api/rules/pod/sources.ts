@@ -1,4 +1,4 @@
-/** Validation of each type of volume source. */
+/** Validation of volume sources, by type. */
 import { forbiddenField, invalid, notSupported, required } from "../../field-error";
 import type { FieldError } from "../../field-error";
 import { parseQuantity, quantityProblem } from "../../notation/quantity";

@@ -26,8 +26,8 @@ const MAX_INT32 = 2_147_483_647;
 const NO_CLAIMS: ReadonlySet<string> = new Set();
 
 /**
- * Errors of a defaulted pod spec, under `field`, in upstream's order.
- * @param pod the name of the pod; undefined in templates
+ * Validates a defaulted pod spec. Errors are in upstream's order.
+ * @param pod the pod name; undefined in templates
  */
 export function validatePodSpec(spec: PodSpec, field: string, pod?: string): FieldError[] {
   const errors: FieldError[] = [];
