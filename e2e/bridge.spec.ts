@@ -215,7 +215,7 @@ test("ends what was asked of a simulation that hangs when it is stopped, and ser
   await hang(page);
   const { answer } = await requestUntilAccepted(MAPS);
   await page.clock.runFor(12_000);
-  await page.getByRole("button", { name: "Stop it and start afresh" }).click();
+  await page.getByRole("button", { name: "Stop and start over" }).click();
   const { status, body } = await answer;
   expect([status, body.message]).toEqual([503, "the tab with the cluster was closed"]);
   let last: string | undefined;
@@ -244,5 +244,5 @@ test("says so when it came from a server without a bridge", async ({ page }) => 
   await page.keyboard.press("Control+k");
   await page.getByRole("combobox").fill("connect");
   await page.keyboard.press("Enter");
-  await expect(page.getByRole("dialog", { name: "Connect kubectl" })).toContainText("cannot connect kubectl");
+  await expect(page.getByRole("dialog", { name: "Connect kubectl" })).toContainText("does not support kubectl");
 });

@@ -400,8 +400,8 @@ describe("scenarios", () => {
     expect(report.troubles).toEqual([]);
     const told = report.futures.map(({ what, holds, sentences }) => [what, holds, sentences[0]]);
     expect(told).toEqual([
-      ["without worker-1", false, "tied is gone, and not back after 10 min."],
-      ["worker-1 drained", false, "The drain does not end."],
+      ["without worker-1", false, "tied is still unavailable after 10 min."],
+      ["worker-1 drained", false, "The drain does not finish."],
     ]);
     expect(report.futures[0]?.least).toMatchObject({
       "Deployment/default/two": 1,
@@ -423,7 +423,7 @@ describe("scenarios", () => {
       budget("two", { minAvailable: 1 }),
     );
     expect(report.futures.map(({ what, holds, sentences }) => [what, holds, sentences[0]])).toEqual([
-      ["worker-1 drained", false, expect.stringMatching(/^one is gone for/)],
+      ["worker-1 drained", false, expect.stringMatching(/^one is unavailable for/)],
       ["one restarted", true, "No workload is affected."],
     ]);
   });
@@ -432,7 +432,7 @@ describe("scenarios", () => {
     const port = { ...nginx, ports: [{ containerPort: 80, hostPort: 80 }] };
     const { report } = await tryThem("--restart each", ...site("both", 2, port), ...site("one", 1, nginx));
     expect(report.futures.map(({ what, holds, sentences }) => [what, holds, ...sentences])).toEqual([
-      ["both restarted", false, "The rollout does not end.", expect.stringContaining("free ports")],
+      ["both restarted", false, "The rollout does not finish.", expect.stringContaining("free ports")],
       ["one restarted", true, "No workload is affected."],
     ]);
   });
@@ -464,7 +464,11 @@ describe("scenarios", () => {
       { id: "Ingress/default/pg", order: "Cluster pg" },
     ]);
     expect(report.futures.map(({ holds, sentences }) => [holds, ...sentences])).toEqual([
-      [false, expect.stringContaining("still lacks one replica"), expect.stringContaining("exceeded quota")],
+      [
+        false,
+        expect.stringContaining("still missing one replica"),
+        expect.stringContaining("exceeded quota"),
+      ],
     ]);
   });
 });

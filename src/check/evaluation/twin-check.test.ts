@@ -164,7 +164,7 @@ describe("a twin whose scheduler does not lead", () => {
     const read = await twinOf(node("a"), node("b"), pod("shop"));
     // Bypasses the import's repairs, as a saved session does.
     const twin = { ...read, objects: [...read.objects, role("kube-scheduler", OPT_OUT)] };
-    expect((await selfCheck(twin))[1]).toMatch(/kube-scheduler does not lead\. .*forbidden/);
+    expect((await selfCheck(twin))[1]).toMatch(/kube-scheduler has no leader\. .*forbidden/);
     const cluster = booted(twin);
     expect(without("a", cluster)).toMatchObject({ finding: { key: "no-verdict" }, strip: [] });
     runShell(
@@ -189,7 +189,7 @@ const UNREADY = {
 describe("a workload that did not start", () => {
   it("is reported with its reason, and never counts as unaffected", async () => {
     const twin = await twinOf(node("a"), node("b"), pod("shop"), STALLED);
-    expect((await selfCheck(twin))[1]).toMatch(/Pod shop\/db: 1 pod does not work\..*password/);
+    expect((await selfCheck(twin))[1]).toMatch(/Pod shop\/db: 1 pod is not running\..*password/);
     const cluster = booted(twin);
     const ground = { key: "not-started", values: { names: ["Pod/shop/db"] } };
     expect(without("b", cluster)).toMatchObject({ finding: { key: "no-verdict" }, grounds: [ground] });
@@ -208,7 +208,7 @@ describe("a workload that did not start", () => {
     const report = await runCheck(options.value, 1, () => undefined);
     expect(report).toMatchObject({ holds: false, unjudged: ["Pod/shop/db"], down: ["Pod/shop/broken"] });
     expect(tableOf(report)).toMatch(/shop\/db.*password.*Skipped: Pod shop\/broken.*No verdict: /s);
-    expect(tableOf(report)).not.toContain("Nothing is missed");
+    expect(tableOf(report)).not.toContain("No workload is affected");
     expect(junitOf(report)).toContain("shop/db");
   });
 

@@ -98,7 +98,7 @@ function complete<T extends ApiObject>(
   const result = applyDefaults({ ...object, metadata });
   const status = hasStatus ? { status: { ...statusOf(prepareForCreate(result)), ...statusOf(result) } } : {};
   const whole = { ...result, ...status, metadata };
-  assert(isOf(def, whole), "a CustomResourceDefinition cannot define its own kind");
+  assert(isOf(def, whole), "defaulting preserves the object's kind");
   return whole;
 }
 

@@ -22,7 +22,7 @@ export const TRY_FLAGS: Readonly<Record<Question, string | undefined>> = {
 
 const BASELINE = "kubarium-baseline.json";
 
-/** The README's command for GitHub Actions. */
+/** The GitHub Actions command from docs/checking-manifests.md. */
 const CI_COMMAND =
   "npx --yes --allow-git=root git+https://…/kubarium.git try k8s/ " +
   `--baseline ${BASELINE} --sarif kubarium.sarif --markdown "$GITHUB_STEP_SUMMARY"`;
