@@ -57,12 +57,15 @@ it.each<[image: string, port: number, command: string | readonly string[]]>([
   ["hashicorp/vault", 8200, ["server", "-dev", "-dev-listen-address=ADDRESS:8200"]],
   ["jenkins/jenkins", 8080, ["--httpListenAddress=ADDRESS"]],
   ["eclipse-mosquitto", 1883, withFile("/tmp/a.conf", "listener 1883 ADDRESS", "mosquitto -c /tmp/a.conf")],
-])("%s refuses its pod's IP on port %d only if bound to loopback: %j", (image, port, command) => {
-  const local = start(image, command, "127.0.0.1");
-  expect(machine.host.listener(local.ip, port)?.ips, local.log).toContain("127.0.0.1");
-  expect(local.get(`:${port}/`)).toBe("refused");
-  expect(start(image, command, "0.0.0.0").get(`:${port}/`)).not.toBe("refused");
-});
+])(
+  "%s refuses connections to the pod IP on port %d only if bound to loopback: %j",
+  (image, port, command) => {
+    const local = start(image, command, "127.0.0.1");
+    expect(machine.host.listener(local.ip, port)?.ips, local.log).toContain("127.0.0.1");
+    expect(local.get(`:${port}/`)).toBe("refused");
+    expect(start(image, command, "0.0.0.0").get(`:${port}/`)).not.toBe("refused");
+  },
+);
 
 it("exposes a loopback port only within the pod, and other ports to all clients", () => {
   const web = start("nginx", nginx("server { listen 127.0.0.1:81; listen 80; return 200 ok; }"), "");

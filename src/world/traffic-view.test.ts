@@ -83,7 +83,7 @@ describe("the three-tier sample", () => {
   });
 });
 
-it("shows no failure when the stage opens", () => {
+it("shows no failures in a newly started cluster", () => {
   expect(viewAfter(new ClusterHarness({ traffic: 10 }), 0).edges.map(summary)).toEqual([
     "users Service/web ok",
   ]);

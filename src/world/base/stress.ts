@@ -17,7 +17,7 @@ import {
 import { textIn } from "../kit/shared";
 import { hello } from "../kit/web-app";
 
-/** Parse sizes in stress syntax (`250M`) or as quantities (`150Mi`). */
+/** Size parsers for Kubernetes quantities (`150Mi`) and stress syntax (`250M`). */
 const bytesOf = (text: string): number => (quantityProblem(text) === undefined ? value(text) : 0);
 const binary = (text: string): number =>
   bytesOf(/^\d+[KMG]$/i.test(text) ? `${text.toUpperCase().replace("K", "k")}i`.replace("ki", "Ki") : text);

@@ -130,7 +130,7 @@ export const CALICO_OPERATORS: readonly ManagedKind[] = [
   ),
 ];
 
-/** Defines Calico's kinds, installs the requested components and reports their availability. */
+/** Creates Calico's CRDs, installs the requested components and reports their availability. */
 export function* tigera(client: RestClient, call: Call): Task {
   const column = (name: string, type: string, field: string, of = name) => ({
     name,

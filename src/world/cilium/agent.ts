@@ -1,4 +1,4 @@
-/** Cilium: the operator defines its kinds, the agent enforces them, and `cilium-dbg` shows the agent's state. */
+/** Cilium: the operator creates the CRDs, the agent enforces policies, and `cilium-dbg` shows the agent's state. */
 import { plain } from "../kit/responses";
 import {
   fitsRule,

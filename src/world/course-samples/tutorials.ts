@@ -63,7 +63,7 @@ function httpbin(asked: ProgramRequest, call: Call): ProgramResponse {
   }
 }
 
-/** Page text of a book's images, by tag. */
+/** Page text of the sample images from "The Kubernetes Book", by tag. */
 const K8S_BOOK: Readonly<Record<string, string>> = {
   "text-dev": "Hello from the DEV Namespace!",
   "text-prod": "Hello from the PROD Namespace!",

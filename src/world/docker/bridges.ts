@@ -9,7 +9,7 @@ import { loadDockerContainers, type DockerContainer, type Link } from "./contain
 const KEPT = "docker/networks";
 const DAEMON = "dockerd";
 const DNS = 53;
-/** The daemon's actual port for DNS queries sent to 127.0.0.11. */
+/** The port to which DNS queries for 127.0.0.11 are redirected. */
 const RESOLVER_PORT = 41_053;
 
 export interface Bridge {

@@ -30,7 +30,7 @@ export function knownNamed(io: ShellIo, name: string): DockerContainer | undefin
   return found;
 }
 
-/** Prints a container's log from a line offset, optionally following it until the container exits. */
+/** Prints a container's log from an offset, optionally following it until the container exits. */
 function* written(
   io: ShellIo,
   cri: CriClient,

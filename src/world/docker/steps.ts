@@ -17,7 +17,7 @@ const SIMPLE: ReadonlySet<string> = new Set(
     "true"
   ).split(" "),
 );
-/** User and group commands. Only the account names are modeled. */
+/** User, group and ownership commands. Only account creation is modeled. */
 const PEOPLE: readonly string[] = ["addgroup", "adduser", "chgrp", "chown", "groupadd", "useradd"];
 /** Package managers. */
 const INSTALLERS: readonly string[] = ["apk", "apt", "apt-get"];

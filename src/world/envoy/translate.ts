@@ -152,7 +152,7 @@ function opened(inputs: GatewayInputs, gateway: Gateway, listener: Listener): Op
   return { ...made, certificates: [{ host: hostname, text }], problem: undefined };
 }
 
-/** A cross-namespace reference needs a ReferenceGrant in the target namespace. */
+/** Whether a reference is allowed. Cross-namespace references need a ReferenceGrant in the target namespace. */
 function isGranted(
   grants: readonly ReferenceGrant[],
   from: { readonly kind: string; readonly namespace: string },

@@ -176,7 +176,7 @@ function* throwDice({ process, out }: Call): Task<number> {
 
 const frozen = new WeakSet<Process>();
 
-/** Unready for `APP_START_DELAY` seconds. `/freeze` makes it hang. */
+/** Reports unready for the first `APP_START_DELAY` seconds. `/freeze` makes all requests hang. */
 function delayed({ path }: ProgramRequest, { process, variables, context }: Call): ProgramResponse {
   const from = `Message from ${context.sandbox.name} :`;
   if (path === "/freeze") frozen.add(process);

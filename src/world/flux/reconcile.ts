@@ -12,7 +12,7 @@ const REQUESTED_AT_ANNOTATION = "reconcile.fluxcd.io/requestedAt";
 const FINALIZER = "finalizers.fluxcd.io";
 const SOON = 3 * SECOND;
 
-/** The `Ready` condition and other status fields after a sync. "Unknown" requeues soon. */
+/** The `Ready` condition and other status fields after a sync. "Unknown" triggers an early requeue. */
 export interface FluxSyncResult {
   readonly ready: "True" | "False" | "Unknown";
   readonly reason: string;

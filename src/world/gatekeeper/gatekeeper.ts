@@ -1,4 +1,4 @@
-/** Gatekeeper: creates kinds from templates, mutates and validates writes, and audits existing objects. */
+/** Gatekeeper: creates CRDs from templates, mutates and validates admission requests, and audits existing objects. */
 import type { AdmissionDecision, Review } from "../kit/admission-review";
 import {
   customResourceDefinitions,
@@ -278,7 +278,7 @@ export class Gatekeeper implements PolicyEngine {
   }
 }
 
-/** The kinds that a constraint matches. Defaults to kinds that users typically create. */
+/** The kinds that a constraint matches, by default all listable kinds. Events and Leases are always excluded. */
 function concernedBy(constraint: Custom): readonly ResourceDefinition[] {
   const wanted = recordsIn(at(constraint.spec, "match.kinds"));
   return resources.filter(

@@ -49,7 +49,7 @@ function* clusterOf(context: Context): Task<ClusterCapabilities> {
 
 /** Thrown when a template looks up an object that has not been fetched yet. */
 class PendingLookup extends Error {}
-/** Maximum number of `lookup` calls, well above what real charts need. */
+/** Maximum number of distinct `lookup` queries, well above what real charts need. */
 const MAX_LOOKUPS = 200;
 
 function* lookUp(

@@ -101,7 +101,7 @@ function* named<T>(what: string, work: Task<T>): Task<T> {
 
 const isDry = ({ flags }: Context): boolean => !["", "none", "false"].includes(flags.string("dry-run"));
 
-/** A dry run shows its objects; `--debug` shows the values, too. */
+/** Prints the release status, plus manifests for a dry run, and both values and manifests with `--debug`. */
 function printDone(context: Context, release: Release): void {
   const shown = isDry(context) ? become(release, release.info.status, "Dry run complete") : release;
   const isDebug = context.flags.bool("debug");

@@ -97,7 +97,7 @@ const upgrade: Command = {
   },
 };
 
-/** Compares two revisions; 0 is the newest. */
+/** Defines a subcommand that compares two revisions. Revision 0 means the latest. */
 const revisions = (
   name: string,
   summary: string,

@@ -10,7 +10,7 @@ import { printRows } from "./report";
 import { readValues, type Values } from "./values";
 
 export const PLUGINS = "~/.local/share/helm/plugins";
-/** Built-in models of downloadable plugins, by the name that `plugin.yaml` has in place of a command. */
+/** Built-in models of downloadable plugins, keyed by the `modelled` field of `plugin.yaml`. */
 const MODELLED: Readonly<Record<string, Command>> = { diff };
 const FILE = "plugin.yaml";
 /** Tracks the nesting depth, because plugins can invoke each other through Helm. */

@@ -1,4 +1,4 @@
-/** Charts in a local registry on the workstation, each stored as its version's manifest. */
+/** Charts in a local registry on the workstation. Each archive is stored as the OCI manifest of its version tag. */
 import type { Task } from "../kit/kernel";
 import { fail, outputOf, resolvePath, type Command, type Flag } from "../kit/kubectl";
 import { at, baseName, bytesOfText, readJson, sha256, textsIn } from "../kit/shared";

@@ -44,7 +44,7 @@ export function keep(io: ProgramIo, repositories: readonly Values[]): void {
   io.files.write(resolvePath(io, ADDRESSES), toYaml({ apiVersion: "", generated: null, repositories }));
 }
 
-/** Fetches a repository's index, which is followed by the manifest for charts without values. */
+/** Fetches and caches a repository's index. For charts without values, the same file also contains the manifest. */
 export function* fetchIndex(io: ProgramIo, name: string, url: string): Task<void> {
   const address = `${url.replace(/\/$/, "")}/index.yaml`;
   const answer = yield* io.download(address);
@@ -183,7 +183,7 @@ function inVersion(charts: readonly Values[], version: string): Values | undefin
 /** The cluster-scoped kinds that these charts use. */
 const CLUSTER_WIDE = /^kind: (?:Cluster|CustomResourceDefinition|IngressClass|\w+WebhookConfiguration)/m;
 
-/** Adapts a manifest, which has its own namespace or kubectl's, to the release's namespace. */
+/** Rewrites a manifest to use the release's namespace, whether or not it specifies its own. */
 function inAnyNamespace(objects: readonly string[]): string {
   const its = objects.find((text) => /^kind: Namespace$/m.test(text));
   const name = /^ {2}name: (\S+)$/m.exec(its ?? "")?.[1];

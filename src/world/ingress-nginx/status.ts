@@ -1,4 +1,4 @@
-/** The leading controller pod writes its addresses to each Ingress's status. */
+/** The leader writes the controller's addresses to each Ingress's status. */
 import {
   copyWith,
   deepEqual,

@@ -54,7 +54,7 @@ export function divert({ process: { host, ip } }: Call): void {
     if (!incoming)
       return isProxy || connection.ip === ip || connection.ip.startsWith("127.") ? undefined : OUTBOUND;
     const isInside = source === ip && (!isProxy || connection.seenFrom === INSIDE);
-    // Upstream redirects kubelet probes to a proxy port that bypasses the rules.
+    // Real Istio redirects kubelet probes to a proxy port that bypasses the rules.
     if (isInside || OWN_PORTS.includes(port) || client === host.processes.get("kubelet")) return undefined;
     originalPorts.set(connection, port);
     return INBOUND;

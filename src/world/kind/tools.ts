@@ -96,7 +96,7 @@ const COMPONENTS = {
   scheduler: "scheduler",
 };
 const PATCHED = "/etc/kubernetes/kind.yaml";
-/** Kubelets need some seconds to replace a static pod. */
+/** Waits for the API server. The initial sleep gives kubelets time to replace the static pods. */
 const AWAIT_API =
   "sleep 25; timeout 90 sh -c 'until kubectl get --raw /readyz; do sleep 2; done' 2> /dev/null";
 

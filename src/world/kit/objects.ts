@@ -1,4 +1,4 @@
-/** API calls for use in `reconcile`. A failure aborts the round, which is then retried. */
+/** API calls for use in `reconcile`. A failure aborts the reconciliation, which is then retried. */
 import { controllerRef, deepEqual, type ApiObject, type ResourceDefinition, type Status } from "./api";
 import { isNotFound, type RestClient } from "./client";
 import type { Task } from "./kernel";
@@ -22,7 +22,10 @@ export function* getObject<T extends ApiObject>(
   return orRetry(yield* client.get(def, namespace, name, { quiet: true }));
 }
 
-/** Lists across all namespaces, or only in `home` if that is forbidden. Undefined if the API did not respond. */
+/**
+ * Lists across all namespaces, or only in `home` if that is forbidden. Returns undefined on errors other than 403 and
+ * 404.
+ */
 export function* listPermitted<T extends ApiObject>(
   client: RestClient,
   def: ResourceDefinition<T>,

@@ -28,7 +28,7 @@ export const definedAs = (group: string | undefined, kind: string): ResourceDefi
     (def) => (group === undefined || def.group === group) && def.kind === kind && def.verbs.includes("list"),
   );
 
-/** Builds a CREATE review for an existing object. */
+/** Builds a review of an existing object for background evaluation. Its operation is empty. */
 export function reviewOf({ group, version, kind, resource }: ResourceDefinition, object: ApiObject): Review {
   const { uid = "", namespace = "", name = "" } = object.metadata;
   return {

@@ -72,7 +72,7 @@ export function reconcile<T extends ApiObject>(
     const { namespace, name } = cache.get(key)?.metadata ?? {};
     if (name === undefined) return true;
     try {
-      // The cache may lag behind the previous round's writes. Listing needs no permission beyond the informer's.
+      // The cache may lag behind the last reconciliation's writes. Listing needs only the informer's permissions.
       const found = yield* client.list(def, namespace, {
         fieldSelector: `metadata.name=${name}`,
         quiet: true,

@@ -54,7 +54,7 @@ export function serve(
   );
 }
 
-/** An image that runs one assembly, which a volume may have hidden. */
+/** An image that runs one .NET assembly. It fails to start if a volume mount hides the assembly. */
 export function dotnet(names: string, assembly: string, main: Executable, more: Partial<Entry> = {}): Entry {
   const run: Executable = function* (call) {
     if (call.files.isFile(resolvePath(call.cwd, call.words[1] ?? ""))) return yield* main(call);

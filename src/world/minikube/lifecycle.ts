@@ -61,7 +61,7 @@ export function* status(io: ShellIo): Task<number> {
   return isUp ? 0 : state === "Stopped" ? 7 : 2;
 }
 
-/** Removes minikube's names and leaves the cluster's objects intact. */
+/** Removes minikube's kubeconfig entries and leaves the cluster's objects intact. */
 export function* remove(io: ShellIo): Task<number> {
   yield* resume(io);
   const current = yield* io.output("kubectl config current-context");

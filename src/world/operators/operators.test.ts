@@ -136,7 +136,7 @@ it.each([
   ["ghcr.io/cloudnative-pg/cloudnative-pg:1.28.0", kindOf("Cluster")],
   ["bitnami/sealed-secrets-controller:0.33.1", "bitnami.com/v1alpha1 SealedSecret sealedsecrets"],
   ["ghcr.io/fluxcd/source-controller:v1.7.4", "source.toolkit.fluxcd.io/v1 GitRepository gitrepositories"],
-])("%s retries a rejected status update with a late CRD and namespaced, watch-less RBAC", (image, text) => {
+])("%s retries status updates with a late CRD and a Role without the watch verb", (image, text) => {
   const ask = smallTerminal({ workers: 3 });
   const [api, kind, plural] = text.split(" ");
   const role = (resources: string): string =>

@@ -11,7 +11,7 @@ interface Message {
   readonly queue: string;
   readonly body: string;
   readonly tag: string;
-  /** Time of its consumer's last heartbeat, or 0 if it has no consumer. */
+  /** Time of the consumer's last heartbeat, or 0 if the message is not assigned to a consumer. */
   readonly heard: number;
 }
 

@@ -163,7 +163,7 @@ function snapshotFor(
   return [offset, JSON.stringify([...values])];
 }
 
-/** Drops followers and listeners that have stopped polling. */
+/** Drops followers and subscribers that have stopped polling. */
 function forget({ followers, listeners }: Store, now: Micros): void {
   for (const [ip, { at }] of listeners) if (now - at > 3 * SECOND) listeners.delete(ip);
   for (const [ip, { at }] of followers) if (now - at > 3 * PERIOD) followers.delete(ip);
@@ -172,7 +172,7 @@ function forget({ followers, listeners }: Store, now: Micros): void {
 /** A follower's snapshot request. */
 const psync = ({ settings }: Store): readonly string[] => ["PSYNC", settings.get("port") ?? String(PORT)];
 
-/** Polls the leader for as long as there is one. */
+/** Polls the leader while replication is configured. */
 function* replicate(call: Call, store: Store): Task {
   for (;;) {
     const leader = leaderOf(store);

@@ -48,7 +48,7 @@ const reload: Controller = (client, call) => {
     reconcile<ApiObject>(client, call, { for: def, reconcile: (source) => sync(word, source) });
 };
 
-/** A workload's annotations select either all sources that it references or named ones. */
+/** Whether a workload's annotations request a reload for this ConfigMap or Secret, by name or with `auto`. */
 function uses(workload: ApiObject, word: string, source: ApiObject): boolean {
   const { name = "", namespace } = source.metadata;
   if (workload.metadata.namespace !== namespace) return false;

@@ -10,7 +10,7 @@ export interface Account {
 
 /** The database that every MySQL account can read. */
 const OPEN = "information_schema";
-/** A statement names its account within this many characters. */
+/** Only this many leading characters of a statement are searched for the account name. */
 const LONGEST_HEAD = 1000;
 const NAME = String.raw`["'\x60]?([\w.$-]+)["'\x60]?(?:@\S+)?`;
 const CHANGE = new RegExp(

@@ -70,7 +70,7 @@ function column(place: Place, table: string, keys: Key[]): Column {
       [counts, nullable] = [true, false];
     else if (reader.takes("default")) {
       const { at } = reader.next;
-      // Parse above operator precedence, so that a following `NOT NULL` is not consumed.
+      // Stop at comparison and logical operators, so that a following `NOT NULL` is not consumed.
       expression(reader, place, 3);
       usual = reader.since(at);
     } else if (reader.takes("comment")) reader.take();

@@ -1,6 +1,6 @@
 /**
- * A teaching sample of vulnerabilities from public databases. An image has those fixed after its last build. Its age
- * and OS are inferred from its name and version.
+ * A teaching sample of vulnerabilities from public databases. An image is affected by those that were fixed after its
+ * last build. The build date and OS are inferred from the image's name and version.
  */
 import { own, parseImageReference } from "../kit/shared";
 

@@ -79,7 +79,7 @@ const SETTINGS = [
 ] as const;
 
 interface Place {
-  /** The names of all servers. */
+  /** The hostnames of all ensemble members. */
   readonly peers: readonly string[];
   readonly self: string;
   /** The path of the data file. */

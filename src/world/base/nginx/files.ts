@@ -81,7 +81,7 @@ const MIME_TYPES = `types {\n${Object.entries(TYPES)
 
 const SCRIPT = "fastcgi_param  SCRIPT_FILENAME $document_root$fastcgi_script_name;\n";
 
-/** The parameters passed to a backend, prefixed with its protocol. */
+/** Builds a params file, such as `fastcgi_params`, for a backend protocol. */
 const parameters = (protocol: string): string =>
   [
     "QUERY_STRING $query_string",

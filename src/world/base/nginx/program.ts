@@ -33,7 +33,7 @@ const ERRORS: Readonly<Record<string, number>> = {
 /** The active configuration of an nginx process. `nginx -s reload` replaces it. */
 interface Running {
   site: Site;
-  /** Listens on one more port. */
+  /** Opens an additional listening port. */
   open?: (port: number, addresses: readonly string[]) => void;
 }
 

@@ -76,7 +76,7 @@ const SHORTEST_PAUSE = 0.1;
 /** The minimum number of real iterations that one simulated busy-loop iteration represents. */
 const SPINS = 1000;
 
-/** The resources that a program holds. If a shell started it, the process outlives it. */
+/** A program's resources, tracked separately because the process may be a shell that outlives the program. */
 interface Run extends Call {
   bytes: number;
   readonly timers: Thread[];

@@ -30,7 +30,7 @@ const LONGEST_RANGE = 200;
 const DECIMAL = /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$/i;
 const text = (value: Value): string => textOf(value, true);
 
-/** The access log line for Flask and http.server. */
+/** Writes an access log line for Flask or http.server, and returns the response unchanged. */
 function logged(
   world: ProgramEnvironment,
   { ip, method, text: path }: ProgramRequest,

@@ -58,10 +58,7 @@ export const counted = (first: Statement, test: Code, step: Code, body: Statemen
 /** Python exception base classes. */
 const WIDE = /^(?:(?:Base)?Exception|(?:Lookup|Arithmetic|OS|IO)Error)$/;
 
-/**
- * Only missing-file errors and Python exceptions can be caught.
- * @param named the tokens after `except`
- */
+/** Only file errors and Python exceptions can be caught. @param named the tokens after `except` */
 const trying =
   (body: Statement, instead: Statement, named: readonly string[] = []): Statement =>
   (scope) => {

@@ -11,7 +11,7 @@ interface Token {
 
 /** Maximum nesting depth of terms. */
 const DEEPEST = 100;
-/** Limit on the items, lines and operators before a term, since each uses stack space during evaluation. */
+/** Maximum number of consecutive items, lines and operators, since each uses stack space during evaluation. */
 const LONGEST = 500;
 const END: Token = { kind: "end", text: "", row: 0, apart: true };
 const TOKEN = new RegExp(
