@@ -39,14 +39,14 @@ describe("options", () => {
     const read = parseOptions(["--config", "a.yaml", "--seed", "9"], files);
     expect(read).toMatchObject({ value: { config: { seed: 9, workers: 2, cloud: false } } });
     expect(parseOptions(["--config=b.yaml"], files)).toEqual({ ok: false, error: "no such file: b.yaml" });
-    const wrong = "workers must be 2, as many as the machines name, not 3";
+    const wrong = "workers must be 2, to match the machines, not 3";
     expect(parseOptions(["--config=a.yaml", "--workers=3"], files)).toEqual({ ok: false, error: wrong });
   });
 
   it.each(["", " \n", "# none\n", "---\n", "cluster:\n", "\uFEFF"])("refuse the empty file %j", (text) => {
     expect(parseOptions(["--config=a.yaml"], () => text)).toEqual({
       ok: false,
-      error: expect.stringContaining("a.yaml: it is empty"),
+      error: expect.stringContaining("a.yaml: the configuration is empty"),
     });
   });
 

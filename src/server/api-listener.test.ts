@@ -241,7 +241,7 @@ describe("requests", () => {
     ["application/yaml", "a: [", 400, "error converting YAML to JSON"],
     ["application/yaml", "a: *b", 400, "error converting YAML to JSON"],
     ["application/yaml", "a: .inf", 400, "error converting YAML to JSON"],
-    ["application/yaml", "a: 9007199254740993", 400, "cannot be held exactly"],
+    ["application/yaml", "a: 9007199254740993", 400, "cannot be represented exactly"],
     ["application/yaml", "[".repeat(20_000), 400, "error converting YAML to JSON"],
     ["application/vnd.kubernetes.protobuf", "k8s\0", 400, 'no kind ""'],
     ["text/plain", "x", 415, "unknown format"],

@@ -22,7 +22,7 @@ export class Lazy<T> {
   }
 
   get(): T {
-    if (this.#value === undefined) throw new Error(`nobody has handed in ${this.#description}`);
+    if (this.#value === undefined) throw new Error(`not loaded yet: ${this.#description}`);
     return this.#value;
   }
 }

@@ -31,7 +31,7 @@ it("an unexpected exception fails only its request, and is logged", () => {
     message: "Internal error occurred: This request caused apiserver to panic. Look in the logs for details.",
   });
   expect(log.map((line) => line.slice(line.indexOf("]") + 2))).toEqual([
-    '"Observed a panic" panic="a fault of Kubarium\'s own, not of this program"',
+    '"Observed a panic" panic="an internal error in Kubarium, not in this program"',
     `"apiserver panic'd" method="POST" URI="${CONFIG_MAPS}"`,
   ]);
   expect(faults).toEqual([new TypeError("x is undefined")]);

@@ -13,11 +13,11 @@ export function requestError(request: HttpRequestSpec | undefined): string | und
   if (!["GET", "POST", "PUT", "PATCH", "DELETE"].includes(method as string))
     return `unknown method ${describeInput(method)}`;
   if (typeof path !== "string" || !path.startsWith("/")) return "a request needs a path";
-  if (path.length > MAX_TEXT) return "the path of a request is too long";
-  if (headers !== undefined && !isTexts(headers)) return "the headers of a request must be texts";
+  if (path.length > MAX_TEXT) return "the request path is too long";
+  if (headers !== undefined && !isTexts(headers)) return "request headers must be strings";
   if (duplicateFields !== undefined && !(Array.isArray(duplicateFields) && isTexts(duplicateFields)))
-    return "the duplicate fields of a request must be texts";
-  if (isTooDeep(body, MAX_DEPTH)) return "the body of a request is too deep";
+    return "duplicateFields must be strings";
+  if (isTooDeep(body, MAX_DEPTH)) return "the request body is nested too deeply";
   return undefined;
 }
 

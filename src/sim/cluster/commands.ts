@@ -185,7 +185,7 @@ const START_STOP: CommandDefinition<StartStopCommand> = {
   validate: ({ component }) =>
     isComponent(component)
       ? undefined
-      : `unknown component ${describeInput(component)}; there are: ${Object.keys(COMPONENTS).join(", ")}`,
+      : `unknown component ${describeInput(component)}; expected: ${Object.keys(COMPONENTS).join(", ")}`,
   subject: (c) => `${c.host}/${c.component}`,
   plan: planStartStop,
 };
@@ -199,19 +199,19 @@ export const COMMANDS: { readonly [T in keyof CommandByType]: CommandDefinition<
     plan: (cluster, c) =>
       withHost(cluster, c.host, (h) => {
         const process = h.processes.get(c.process);
-        return process ? ok(() => process.kill()) : err(`${c.process} does not run on ${c.host}`);
+        return process ? ok(() => process.kill()) : err(`${c.process} is not running on ${c.host}`);
       }),
   },
   "crash-container": {
     strings: ["namespace", "pod"],
     validate: ({ container, hangs }) => {
-      if (container !== undefined && typeof container !== "string") return "container must be a text";
+      if (container !== undefined && typeof container !== "string") return "container must be a string";
       return [undefined, true].includes(hangs) ? undefined : "hangs can only be true";
     },
     subject: (c) => `pods/${c.namespace}/${c.pod}`,
     plan: (cluster, { namespace, pod, container, hangs }) => {
       const processes = cluster.containerProcesses(namespace, pod, container);
-      if (processes.length === 0) return err(`no container of ${namespace}/${pod} runs anywhere`);
+      if (processes.length === 0) return err(`${namespace}/${pod} has no running container`);
       return ok(() => processes.forEach((p) => (hangs ? p.hang() : p.kill())));
     },
   },
@@ -241,7 +241,7 @@ export const COMMANDS: { readonly [T in keyof CommandByType]: CommandDefinition<
     strings: ["fault", "target"],
     validate: ({ fault, on, seconds }) => {
       if (!Object.hasOwn(FAULT_TARGETS, fault))
-        return `unknown fault ${describeInput(fault)}; there are: ${Object.keys(FAULT_TARGETS).join(", ")}`;
+        return `unknown fault ${describeInput(fault)}; expected: ${Object.keys(FAULT_TARGETS).join(", ")}`;
       if (typeof on !== "boolean") return "fault needs on: true or false";
       return rangeError("seconds", seconds ?? 0, -1e9, 1e9);
     },
@@ -253,13 +253,13 @@ export const COMMANDS: { readonly [T in keyof CommandByType]: CommandDefinition<
   "add-worker": {
     strings: [],
     plan: ({ machines }) =>
-      machines.canAddWorker ? ok(() => machines.addWorker()) : err("no more workers fit"),
+      machines.canAddWorker ? ok(() => machines.addWorker()) : err("worker limit reached"),
   },
   "remove-worker": {
     ...HOST,
     plan: (cluster, c) =>
       withHost(cluster, c.host, (h) =>
-        h.kind === "worker" ? ok(() => cluster.machines.removeWorker(h)) : err(`${h.name} is no worker`),
+        h.kind === "worker" ? ok(() => cluster.machines.removeWorker(h)) : err(`${h.name} is not a worker`),
       ),
   },
   "add-master": { strings: [], plan: (cluster, c) => masterPlanner.get()(cluster, c) },
@@ -288,7 +288,7 @@ export const COMMANDS: { readonly [T in keyof CommandByType]: CommandDefinition<
     strings: [],
     validate: ({ on }) => (typeof on === "boolean" ? undefined : "cloud-outage needs on: true or false"),
     plan: ({ machines: { cloud }, kernel }, { on }) => {
-      if (cloud === undefined) return err("this cluster is on-premises: there is no cloud");
+      if (cloud === undefined) return err("an on-premises cluster has no cloud");
       return ok(() => {
         cloud.outage = on;
         kernel.fact("cloud-outage", "cloud", { on });
@@ -309,7 +309,7 @@ export const COMMANDS: { readonly [T in keyof CommandByType]: CommandDefinition<
     validate: ({ input }) => {
       const { channel, data } = input ?? {};
       const known = channel === CHANNEL.stdin || channel === CHANNEL.resize || channel === CHANNEL.close;
-      return known && typeof data === "string" ? undefined : "http-input needs a channel and a text";
+      return known && typeof data === "string" ? undefined : "http-input needs a channel and data";
     },
     plan: (cluster, { id, input }) => withCall(cluster, id, (call) => ok(() => call.send(input))),
   },

@@ -10,11 +10,11 @@ export function readConfigText(text: string): Result<ClusterConfig, string> {
   const read = readYaml(text.replace(/^\uFEFF/, "").replaceAll(/\r\n?/g, "\n"));
   if (!read.ok) return err(read.error);
   const [duplicate] = read.duplicates;
-  if (duplicate !== undefined) return err(`it says ${duplicate} twice`);
+  if (duplicate !== undefined) return err(`duplicate key ${duplicate}`);
   const { value } = read;
   const isNamed = isRecord(value) && Object.keys(value).join() === "cluster";
   const input = isNamed ? value["cluster"] : value;
-  if (input === null || input === undefined) return err("it is empty: it says nothing about a cluster");
+  if (input === null || input === undefined) return err("the configuration is empty");
   const { config, faults } = readConfig(input);
   return faults.length === 0 ? ok(config) : err(faults.map(faultText).join("\n"));
 }

@@ -45,7 +45,7 @@ function faultsOf(config: Readonly<Record<string, unknown>>, maxWorkers: number)
     if (!fits(config[field])) faults.push({ field, what: field, takes, value: config[field] });
   const { twin } = config;
   if (twin !== undefined && !(typeof twin === "string" && /^[0-9a-f]{16}$/.test(twin)))
-    faults.push({ field: "twin", what: "twin", takes: "the hash of one", value: twin });
+    faults.push({ field: "twin", what: "twin", takes: "a twin's hash", value: twin });
   return [...faults, ...machineFaults(config)];
 }
 
@@ -57,7 +57,7 @@ export function configError(config: ClusterConfig): string | undefined {
 
 export const faultText = ({ what, takes, known = [], value }: ConfigFault): string =>
   takes === undefined
-    ? `there is no ${what}, only ${known.join(", ")}`
+    ? `unknown field ${what}; expected ${known.join(", ")}`
     : `${what} must be ${takes}, not ${describeInput(value)}`;
 
 /** Reads a user-written configuration. Missing and invalid fields get their defaults. */
@@ -66,7 +66,7 @@ export function readConfig(
   maxWorkers = MAX_WORKERS,
 ): { readonly config: ClusterConfig; readonly faults: readonly ConfigFault[] } {
   if (!isRecord(input)) {
-    const fault = { field: "cluster", what: "a configuration", takes: "lines below it", value: input };
+    const fault = { field: "cluster", what: "a configuration", takes: "a mapping", value: input };
     return { config: DEFAULT_CONFIG, faults: input === null ? [] : [fault] };
   }
   const known = [...Object.keys(fields(maxWorkers, false)), "machines"];

@@ -66,24 +66,24 @@ it("reads JSON, and a configuration without the top-level cluster key", () => {
 });
 
 it.each([
-  ["wrokers: 3", "there is no wrokers, only seed, masters, workers"],
+  ["wrokers: 3", "unknown field wrokers; expected seed, masters, workers"],
   ["workers: 5001", "workers must be an integer from 0 to 5000, not 5001"],
-  ["- a", "a configuration must be lines below it, not a list"],
+  ["- a", "a configuration must be a mapping, not a list"],
   ["machines: 3", "machines must be a list of machines, each with a name, not 3"],
-  ["machines: [{ cpu: 2 }]", "name of machine 1 must be a name as gpu-1"],
-  ["machines: [{ name: cloud }]", "name of machine 1 must be a name as gpu-1"],
+  ["machines: [{ cpu: 2 }]", "name of machine 1 must be a name like gpu-1"],
+  ["machines: [{ name: cloud }]", "name of machine 1 must be a name like gpu-1"],
   [
     "machines: [{ name: a, cpu: 0.5 }]",
-    'cpu of machine a must be an amount as 2 or 1500m, from 1 to 1024, not "0.5"',
+    'cpu of machine a must be a quantity like 2 or 1500m, from 1 to 1024, not "0.5"',
   ],
-  ["machines: [{ name: a, memory: lots }]", "memory of machine a must be an amount as 16Gi"],
+  ["machines: [{ name: a, memory: lots }]", "memory of machine a must be a quantity like 16Gi"],
   ["machines: [{ name: a, pods: 0 }]", "pods of machine a must be an integer from 1 to 1000, not 0"],
-  ["machines: [{ name: a, gpu: 1 }]", "there is no gpu of machine a, only name, role, cpu"],
+  ["machines: [{ name: a, gpu: 1 }]", "unknown field gpu of machine a; expected name, role, cpu"],
   ["machines: [{ name: a, taints: [{ key: b }] }]", "taints of machine a must be a list"],
   ["machines: [{ name: a, resources: { gpu: 1 } }]", "resources of machine a must be whole numbers"],
-  ["machines: [{ name: a }, { name: a }]", "name of machine 2 must be another one than before, not a"],
-  ["machines: [{ name: master-1 }]", "name of machine master-1 must be one that no master has"],
-  ["workers: 3\nmachines: [{ name: a }]", "workers must be 1, as many as the machines name, not 3"],
+  ["machines: [{ name: a }, { name: a }]", "name of machine 2 must be unique, not a"],
+  ["machines: [{ name: master-1 }]", "name of machine master-1 must be unused by any master"],
+  ["workers: 3\nmachines: [{ name: a }]", "workers must be 1, to match the machines, not 3"],
   ["machines: [{ name: a, role: master }, { name: b, role: master }]", "masters must be 1, 3, 5 or 7, not 2"],
 ])("reports the error in %s", (text, error) => {
   const config = readConfigText(text);

@@ -60,7 +60,7 @@ const isTaint = (value: unknown): boolean => {
 
 const FIELDS: Readonly<Record<keyof MachineSpec, FieldRule>> = {
   name: {
-    takes: `a name as gpu-1: small letters, digits, "-" and ".", at most 63, and not ${RESERVED_NAMES.join(", ")}`,
+    takes: `a name like gpu-1: up to 63 of a-z, 0-9, "-" and ".", and not ${RESERVED_NAMES.join(", ")}`,
     fits: (value) =>
       isText(value) &&
       value.length <= 63 &&
@@ -68,20 +68,20 @@ const FIELDS: Readonly<Record<keyof MachineSpec, FieldRule>> = {
       !RESERVED_NAMES.includes(value),
   },
   role: { takes: "master or worker", fits: (value) => value === "master" || value === "worker" },
-  cpu: amount("an amount as 2 or 1500m, from 1 to 1024", 1, 1024),
-  memory: amount("an amount as 16Gi, from 1Gi to 64Ti", GIB, 64 * 1024 * GIB),
+  cpu: amount("a quantity like 2 or 1500m, from 1 to 1024", 1, 1024),
+  memory: amount("a quantity like 16Gi, from 1Gi to 64Ti", GIB, 64 * 1024 * GIB),
   pods: integer(1, 1000),
-  zone: { takes: "a name as zone-a", fits: isZone },
+  zone: { takes: "a name like zone-a", fits: isZone },
   labels: {
     takes: "labels of Kubernetes",
     fits: (value) => table(value, (_, text) => isLabelValue(text).length === 0),
   },
   taints: {
-    takes: `a list, each with key, effect (${EFFECTS.join(", ")}) and perhaps value`,
+    takes: `a list, each with key, effect (${EFFECTS.join(", ")}) and optional value`,
     fits: (value) => Array.isArray(value) && value.every(isTaint),
   },
   resources: {
-    takes: "whole numbers by names as nvidia.com/gpu",
+    takes: "integers keyed by names like nvidia.com/gpu",
     fits: (value) => table(value, (key, text) => key.includes("/") && /^\d{1,9}$/.test(text)),
   },
 };
@@ -146,14 +146,14 @@ export function machineFaults(config: Readonly<Record<string, unknown>>): readon
       impliedRole !== machine["role"] &&
       !machines.some(({ role }) => role === impliedRole)
     )
-      faults.push(fault(`name of machine ${label}`, name, `one that no ${label.slice(0, 6)} has`));
-    if (names.has(name)) faults.push(fault(`name of machine ${i + 1}`, name, "another one than before"));
+      faults.push(fault(`name of machine ${label}`, name, `unused by any ${label.slice(0, 6)}`));
+    if (names.has(name)) faults.push(fault(`name of machine ${i + 1}`, name, "unique"));
     names.add(name);
   }
   for (const role of ["master", "worker"]) {
     const count = machines.filter((item) => item["role"] === role).length;
     if (count > 0 && config[`${role}s`] !== count)
-      faults.push(fault(`${role}s`, config[`${role}s`], `${count}, as many as the machines name`));
+      faults.push(fault(`${role}s`, config[`${role}s`], `${count}, to match the machines`));
   }
   return faults;
 }

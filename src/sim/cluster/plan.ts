@@ -23,7 +23,7 @@ export function withMachine(cluster: Cluster, name: string, act: (host: Host) =>
   return withHost(cluster, name, (h) =>
     h.kind === "master" || h.kind === "worker" || h.kind === "load-balancer"
       ? act(h)
-      : err(`${name} is outside the cluster: it has no plug here`),
+      : err(`${name} is not a machine of the cluster`),
   );
 }
 

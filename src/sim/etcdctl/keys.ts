@@ -64,7 +64,7 @@ export function* put(session: Session, words: readonly string[]): Task<number> {
     );
   if (key.startsWith(REGISTRY))
     throw new CommandFailure(
-      "objects of Kubernetes can only be written by its API servers here: they could not read another's value",
+      "writing Kubernetes objects directly is not simulated: the API servers could not decode the value",
     );
   const value = valueArg ?? (yield* session.io.input.rest());
   const { endpoint, status } = yield* session.reach("KV/Put");

@@ -22,8 +22,7 @@ export function* restore(session: Session, words: readonly string[]): Task<numbe
   const bump = flags.number("bump-revision", 0);
   if (bump > 0 !== flags.has("mark-compacted"))
     throw new CommandFailure("--mark-compacted required if --revision-bump > 0", EXIT.badArguments);
-  if (flags.text("wal-dir") !== undefined)
-    throw new CommandFailure("a --wal-dir beside the data-dir is not simulated");
+  if (flags.text("wal-dir") !== undefined) throw new CommandFailure("a separate --wal-dir is not simulated");
   const { id: cluster, members } = clusterOf(session);
   const self = members.find((m) => m.name === (flags.text("name") ?? DEFAULT_NAME));
   const folder = pathOf(session, dataDir).replace(/(?<=.)\/+$/, "");
@@ -54,7 +53,7 @@ export function* restore(session: Session, words: readonly string[]): Task<numbe
   // Real API servers also keep their stale caches, which is a common surprise.
   if (bump === 0)
     io.err(
-      "Kubarium: API servers go on listing what they have cached. Restart them once etcd runs with this data.\n",
+      "Kubarium: API servers keep serving their stale caches. Restart them once etcd runs with this data.\n",
     );
   return 0;
 }

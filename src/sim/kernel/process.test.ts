@@ -281,7 +281,7 @@ describe("a process that throws an unexpected error", () => {
     expect(faults).toEqual(["a/p", "a/p"]);
     expect(codes).toEqual([0, 0].map(() => ({ code: 2, reason: "Error", isFault: true })));
     expect(printed[0]).toBe(
-      "panic: a fault of Kubarium's own, not of this program\n\ngoroutine 1 [running]:",
+      "panic: an internal error in Kubarium, not in this program\n\ngoroutine 1 [running]:",
     );
     expect(other.alive).toBe(true);
   });

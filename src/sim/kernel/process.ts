@@ -23,7 +23,7 @@ export interface ExitStatus {
 }
 
 /** Printed by a program that ends through such a bug. */
-export const INTERNAL_FAULT_MESSAGE = "a fault of Kubarium's own, not of this program";
+export const INTERNAL_FAULT_MESSAGE = "an internal error in Kubarium, not in this program";
 
 /**
  * Matches engine errors for stack or memory exhaustion. The type is checked too, because a bug's message may contain

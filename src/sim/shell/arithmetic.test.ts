@@ -74,6 +74,6 @@ it.each(rows)("$((%s))", (expression, expected) => {
 
 it("aborts expressions that exceed the work or depth limit", () => {
   const names = Array.from({ length: 60 }, (_, i): [string, string] => [`v${i}`, `v${i + 1} + v${i + 1}`]);
-  expect(evaluate("v0", new Map(names))).toMatch(/Kubarium stops expressions that take so long/);
+  expect(evaluate("v0", new Map(names))).toMatch(/the expression exceeds Kubarium's step limit/);
   expect(evaluate(`${"(".repeat(5000)}1`, new Map())).toMatch(/expression recursion level exceeded/);
 });

@@ -226,7 +226,7 @@ class Evaluation {
   #operand(): bigint {
     const token = this.#tokens[this.#at];
     if (++this.#spent.operands > MAX_OPERANDS)
-      throw this.#wrong("Kubarium stops expressions that take so long");
+      throw this.#wrong("the expression exceeds Kubarium's step limit");
     if (token?.kind === "name") return this.#named(token.text);
     if (token?.kind === "number") {
       this.#at++;

@@ -15,7 +15,7 @@ export const lazyProcFiles = new Lazy<(host: Host, disk: Folders) => Folders>("t
 export const gzipped = new Lazy<{
   readonly pack: (text: string) => string;
   readonly unpack: (bytes: Uint8Array) => Uint8Array | string;
-}>("what packs files");
+}>("the archive tools");
 
 /** Provisions `/usr` on a node or the workstation. */
 export function furnishUsr({ disk }: Host): void {

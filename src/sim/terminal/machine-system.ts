@@ -74,8 +74,8 @@ export function machineSystem({ host, has }: Machine): System {
     elsewhere: (name) =>
       programNamed(name) !== undefined
         ? host.kind === "workstation"
-          ? `The machines of the cluster have it: ssh ${masterOf(host)}`
-          : "The workstation has it: exit"
+          ? `It is installed on the cluster's machines: ssh ${masterOf(host)}`
+          : "It is installed on the workstation: type exit"
         : /^(?:python3?|node)$/.test(name)
           ? NO_LANGUAGES
           : undefined,

@@ -66,7 +66,7 @@ export class Shell {
     const { Interpreter } = programs.get();
     const interpreter = new Interpreter(place, state, streamsOf(screen));
     const code = yield* interpreter.text(text);
-    if (interpreter.exited) screen.err("The terminal stays; close the panel to put it away.\n");
+    if (interpreter.exited) screen.err("This shell cannot exit. Close the panel instead.\n");
     return code;
   }
 

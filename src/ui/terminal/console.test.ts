@@ -92,7 +92,7 @@ class ConsoleHarness {
           return new Promise((resolve) => void (this.#end = resolve));
         },
         input: async (_, input) => {
-          if (this.hasExited) throw new Error("that line has ended");
+          if (this.hasExited) throw new Error("the command has exited");
           this.inputs.push(input);
         },
         complete: async (asked) => {

@@ -178,7 +178,7 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
   helm: {
     run: helm,
     on: ["workstation", "master"],
-    help: ["create shop", "makes a chart; helm install shop ./shop runs it; helm search hub lists others"],
+    help: ["create shop", "creates a chart; helm install shop ./shop runs it; helm search hub lists others"],
   },
 };
 

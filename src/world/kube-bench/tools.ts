@@ -110,7 +110,7 @@ function* runOnMaster(io: ShellIo): Task<number> {
 }
 
 export const TOOLS: Readonly<Record<string, Tool>> = {
-  "kube-bench": { run: kubeBench, help: ["", "looks for what is unsafe on this machine"] },
+  "kube-bench": { run: kubeBench, help: ["", "checks this machine against the CIS benchmark"] },
 };
 
 export const RELEASES: readonly Release[] = [archiveAtGitHub("kube-bench")];

@@ -229,7 +229,7 @@ export function* kubesec(io: ShellIo): Task<number> {
 }
 
 export const TOOLS: Readonly<Record<string, Tool>> = {
-  kubesec: { run: kubesec, help: ["scan FILE", "looks for what is unsafe in a manifest"] },
+  kubesec: { run: kubesec, help: ["scan FILE", "scans a manifest for security risks"] },
 };
 
 export const RELEASES: readonly Release[] = [archiveAtGitHub("kubesec")];

@@ -42,7 +42,7 @@ const tracee: Executable = function* ({ process, context, words, out, err }) {
   if (unknown !== undefined)
     return (
       err(
-        `tracee: ${unknown}: this one knows --events, and the scopes container, container=new, pid=new and comm\n`,
+        `tracee: ${unknown}: supports only --events and the scopes container, container=new, pid=new and comm\n`,
       ),
       1
     );

@@ -336,7 +336,7 @@ export function* bom(io: ShellIo): Task<number> {
 export const TOOLS: Readonly<Record<string, Tool>> = {
   trivy: {
     run: trivy,
-    help: ["image nginx", "looks for what is unsafe in an image"],
+    help: ["image nginx", "scans an image for vulnerabilities"],
     aptSource: /^deb .*(?:aquasecurity\.github\.io\/trivy-repo|get\.trivy\.dev)\/deb\b/m,
   },
   bom: { run: bom },

@@ -40,7 +40,7 @@ describe("inspectJson", () => {
     [String.raw`"\u12x4"`, String.raw`invalid character 'x' in \u hexadecimal character escape`],
     ["[".repeat(5000), "exceeded max depth"],
     ["1e400", "json: cannot unmarshal number 1e400 into Go value of type float64"],
-    ['{"a":9007199254740993}', "the number 9007199254740993 cannot be held exactly"],
+    ['{"a":9007199254740993}', "the number 9007199254740993 cannot be represented exactly"],
   ])("reports the error in %j", (text, problem) => {
     expect(inspectJson(text).problem).toContain(problem);
   });

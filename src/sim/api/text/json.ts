@@ -188,7 +188,7 @@ export function numberProblem(raw: string, path: string): string | undefined {
     return undefined;
   }
   if (IN_SCHEMA.test(path)) return undefined;
-  return `the number ${raw} cannot be held exactly: the simulation knows integers up to 2^53`;
+  return `the number ${raw} cannot be represented exactly: the simulation supports integers up to 2^53`;
 }
 
 function isDigit(c: string): boolean {

@@ -21,7 +21,7 @@ it.each([
   ["a: |x\n  b\n", "did not find expected comment or line break"],
   [String.raw`a: "C:\Users"`, "did not find expected hexdecimal number"],
   ["```yaml\na: b\n```\n", "found character that cannot start any token"],
-  ["a: 9007199254740993\n", "the number 9007199254740993 cannot be held exactly"],
+  ["a: 9007199254740993\n", "the number 9007199254740993 cannot be represented exactly"],
 ])("matches go-yaml's error for %j", (text, error) => {
   const read = readYaml(text);
   expect(read.ok ? read.value : read.error).toContain(`yaml: ${error}`);

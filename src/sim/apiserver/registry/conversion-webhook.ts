@@ -20,8 +20,7 @@ import { plainError } from "../storage/errors";
 import type { Scope } from "./scope";
 import { warn } from "./warnings";
 
-const NO_MODEL =
-  "Kubarium has no model of the program that is to convert this kind: only apiVersion was changed";
+const NO_MODEL = "Kubarium has no model of this kind's conversion webhook: only apiVersion was changed";
 
 function* post(
   { caches, process }: Server,

@@ -13,10 +13,10 @@ const CIPHERS = ["AES_128_GCM_SHA256", "AES_256_GCM_SHA384", "CHACHA20_POLY1305_
 const PLUGINS = `(${ON_BY_DEFAULT.join(", ")}). There are: ${ORDER.toSorted(compareText).join(", ")}.`;
 
 const DESCRIPTIONS: Readonly<Record<string, string>> = {
-  "disable-admission-plugins": `strings   admission plugins to turn off, of the default enabled ones ${PLUGINS}`,
-  "enable-admission-plugins": `strings   admission plugins to turn on beside the default enabled ones ${PLUGINS}`,
-  "tls-cipher-suites": `strings   cipher suites of the server, with commas. Preferred values: ${CIPHERS.join(", ")}.`,
-  "tls-min-version": "string   oldest version of TLS: VersionTLS10, VersionTLS11, VersionTLS12, VersionTLS13",
+  "disable-admission-plugins": `strings   admission plugins to disable, from the default enabled ones ${PLUGINS}`,
+  "enable-admission-plugins": `strings   admission plugins to enable besides the default enabled ones ${PLUGINS}`,
+  "tls-cipher-suites": `strings   comma-separated cipher suites. Preferred values: ${CIPHERS.join(", ")}.`,
+  "tls-min-version": "string   minimum TLS version: VersionTLS10, VersionTLS11, VersionTLS12, VersionTLS13",
 };
 
 export function helpOf(component: string): string | undefined {

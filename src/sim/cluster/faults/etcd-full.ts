@@ -50,7 +50,7 @@ export const planEtcdFull: MachineFaultPlanner = (host, { on }) => {
           stopFreeing(host);
           free(host);
         });
-  if (member === undefined) return err(`etcd does not run on ${host.name}`);
+  if (member === undefined) return err(`etcd is not running on ${host.name}`);
   if (member.backend.quota < 0) return err(`etcd on ${host.name} has no quota`);
   return ok(() => {
     stopFreeing(host);

@@ -19,7 +19,7 @@ const onMachine =
     const host = cluster.kernel.network.hosts.get(name);
     if (host?.kind !== "master" && host?.kind !== "worker") return err(`there is no machine "${name}"`);
     return kind === "master" && host.kind !== kind
-      ? err(`${name} is no master`)
+      ? err(`${name} is not a master`)
       : plan(host, command, cluster);
   };
 

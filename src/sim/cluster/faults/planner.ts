@@ -7,4 +7,4 @@ import type { Plan } from "../plan";
 export type FaultPlanner = (cluster: Cluster, command: FaultCommand) => Plan;
 export type MachineFaultPlanner = (host: Host, command: FaultCommand, cluster: Cluster) => Plan;
 
-export const faultPlanner = new Lazy<FaultPlanner>("what makes faults");
+export const faultPlanner = new Lazy<FaultPlanner>("the fault planner");

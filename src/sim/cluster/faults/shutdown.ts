@@ -13,5 +13,5 @@ export const planShutdown: MachineFaultPlanner = (host, { on }) => {
   if (host.frozen) return err(`${host.name} is frozen`);
   return host.powered
     ? ok(() => void shutDown(host, false, ASSUMED_GRACE_PERIODS))
-    : err(`${host.name} has no power`);
+    : err(`${host.name} is powered off`);
 };

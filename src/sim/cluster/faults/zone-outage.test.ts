@@ -9,7 +9,7 @@ it("powers off a zone's machines, and lasts until all are powered on again", () 
     world.do({ type: "fault", fault: "zone-outage", target, on });
   const poweredOff = (): string[] =>
     machinesOf(cluster).flatMap(({ name, powered }) => (powered ? [] : name));
-  expect(() => zone("moon", true)).toThrow("there are: zone-a, zone-b");
+  expect(() => zone("moon", true)).toThrow("available zones: zone-a, zone-b");
   world.patch("/api/v1/nodes/worker-3", {
     metadata: { labels: { "topology.kubernetes.io/zone": "zone-a" } },
   });

@@ -33,7 +33,7 @@ export const planZoneOutage: FaultPlanner = (cluster, { fault, target, on }) => 
     ...new Set([...((before && affectedHosts.get(before)) ?? []), ...(zones.get(target) ?? [])]),
   ];
   if (hosts.length === 0)
-    return err(`there is no zone "${target}"; there are: ${[...zones.keys()].join(", ") || "none"}`);
+    return err(`there is no zone "${target}"; available zones: ${[...zones.keys()].join(", ") || "none"}`);
   const poweredOff = (): Host[] =>
     hosts.filter((host) => !host.powered && network.hosts.get(host.name) === host);
   return ok(() => {

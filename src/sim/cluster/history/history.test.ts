@@ -39,12 +39,12 @@ describe("parseHistory", () => {
       "this history is from a newer release: its format has version 4, and this release reads up to 3",
     ],
     ["another version", { ...good, version: "two" }, "unknown history version two"],
-    ["no engine", { ...good, engine: 7 }, "a history needs the id of its engine, not 7"],
+    ["no engine", { ...good, engine: 7 }, "a history needs an engine id, not 7"],
     ["no checkpoints", { ...good, checkpoints: 1 }, "a history needs a list of checkpoints"],
     [
       "checkpoints at the same time",
       { ...good, checkpoints: [point, point] },
-      "checkpoints must be in order of time",
+      "checkpoints must be sorted by time",
     ],
     [
       "a hash that is none",
@@ -61,7 +61,7 @@ describe("parseHistory", () => {
     [
       "time running backwards",
       { ...good, entries: [entry, { ...entry, at: 4 }] },
-      "entry 2: its time must be whole microseconds, not before the last one's",
+      "entry 2: times must be whole microseconds in ascending order",
     ],
     [
       "an unknown command",
@@ -71,26 +71,30 @@ describe("parseHistory", () => {
     [
       "headers that are numbers",
       request({ headers: { accept: 1 } }),
-      "entry 1: the headers of a request must be texts",
+      "entry 1: request headers must be strings",
     ],
     [
       "doubled fields that are none",
       request({ duplicateFields: "a" }),
-      "entry 1: the duplicate fields of a request must be texts",
+      "entry 1: duplicateFields must be strings",
     ],
     [
       "a path without end",
       request({ path: `/${"x".repeat(100_000)}` }),
-      "entry 1: the path of a request is too long",
+      "entry 1: the request path is too long",
     ],
-    ["a body like a well", request({ body: deep(100_000) }), "entry 1: the body of a request is too deep"],
+    [
+      "a body like a well",
+      request({ body: deep(100_000) }),
+      "entry 1: the request body is nested too deeply",
+    ],
     [
       "a container that is none",
       {
         ...good,
         entries: [{ at: 1, command: { type: "crash-container", namespace: "a", pod: "b", container: 1 } }],
       },
-      "entry 1: container must be a text",
+      "entry 1: container must be a string",
     ],
     [
       "a program that hangs a little",
@@ -118,7 +122,7 @@ describe("parseHistory", () => {
     [
       "a missing field",
       { ...good, entries: [{ at: 1, command: { type: "power-on" } }] },
-      'entry 1: power-on needs a text "host"',
+      'entry 1: power-on needs a string "host"',
     ],
     [
       "a bad number",

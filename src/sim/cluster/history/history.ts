@@ -23,7 +23,7 @@ export function parseHistory(input: unknown): Result<History, string> {
   if (!entries.ok) return entries;
   const base = { version: HISTORY_VERSION, config: config.value, entries: entries.value } as const;
   if (version === 1) return ok({ ...base, engine: "", checkpoints: [] });
-  if (!isEngine(engine)) return err(`a history needs the id of its engine, not ${describeInput(engine)}`);
+  if (!isEngine(engine)) return err(`a history needs an engine id, not ${describeInput(engine)}`);
   const checkpoints = parseCheckpoints(input["checkpoints"]);
   return checkpoints.ok ? ok({ ...base, engine, checkpoints: checkpoints.value }) : checkpoints;
 }
@@ -55,7 +55,7 @@ export function parseEntries(input: unknown): Result<readonly HistoryEntry[], st
   let last = 0;
   for (const [i, entry] of (input as readonly (HistoryEntry | null)[]).entries()) {
     if (!Number.isSafeInteger(entry?.at) || entry!.at < last)
-      return err(`entry ${i + 1}: its time must be whole microseconds, not before the last one's`);
+      return err(`entry ${i + 1}: times must be whole microseconds in ascending order`);
     last = entry!.at;
     const problem = commandError(entry!.command);
     if (problem !== undefined) return err(`entry ${i + 1}: ${problem}`);
@@ -69,7 +69,7 @@ export function parseCheckpoints(input: unknown): Result<readonly Checkpoint[], 
   let last = -1;
   for (const point of input as readonly (Checkpoint | null)[]) {
     if (!Number.isSafeInteger(point?.at) || point!.at <= last)
-      return err("checkpoints must be in order of time");
+      return err("checkpoints must be sorted by time");
     last = point!.at;
     const { hash, seen = hash } = point!;
     if (![hash, seen].every((text) => typeof text === "string" && /^[0-9a-f]{8}$/.test(text)))
@@ -90,7 +90,9 @@ export function unknownFieldError(
   ...known: readonly (readonly string[])[]
 ): string | undefined {
   const unknownField = Object.keys(value).find((name) => !known.some((names) => names.includes(name)));
-  return unknownField === undefined ? undefined : `${what} has no ${describeInput(unknownField)}`;
+  return unknownField === undefined
+    ? undefined
+    : `${what} has an unknown field ${describeInput(unknownField)}`;
 }
 
 /** Validates a command's shape. Whether its host exists is checked when it executes. */
@@ -102,7 +104,7 @@ export function commandError(command: unknown): string | undefined {
   if (fields === undefined) return `unknown command ${describeInput(type)}`;
   for (const f of fields) {
     if (typeof (command as unknown as Record<string, unknown>)[f] !== "string")
-      return `${type} needs a text "${f}"`;
+      return `${type} needs a string "${f}"`;
   }
   // Unknown fields are allowed as the author's notes. They are ignored and preserved.
   return standInsError((command as Command).insteadOf) ?? definitionOf(type).validate?.(command as Command);

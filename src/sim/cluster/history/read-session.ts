@@ -29,7 +29,7 @@ import { registerTwin, twinByHash } from "../twin/twins";
 const MAX_NAME_LENGTH = 200;
 /** Limited to thirty days, because opening a session replays it. */
 const MAX_DURATION = 30 * 24 * 3600 * SECOND;
-const TOO_LONG = "a session lasts thirty days at most";
+const TOO_LONG = "a session cannot be longer than 30 days";
 /** The total over all branches. Shared entries count once per branch. */
 const MAX_TOTAL_ENTRIES = 4_000_000;
 
@@ -45,9 +45,10 @@ const LINE_FIELDS: readonly (keyof SerializedBranch)[] = [
 /** Reads the output of `writeSession`, a bare history, the result of `kubarium.history()`, or a twin. */
 export function readSession(text: string): Result<SavedSession, string> {
   const read = readJson(text);
-  if (!read.ok) return err(`this text is no saved session: ${read.error}`);
+  if (!read.ok) return err(`not a valid saved session: ${read.error}`);
   const input = read.value;
-  if (!isRecord(input)) return err(`this text is no saved session, but ${describeInput(input)}`);
+  if (!isRecord(input))
+    return err(`not a valid saved session: expected an object, got ${describeInput(input)}`);
   if (Object.hasOwn(input, "objects")) return sessionFromTwin(input);
   const kinds = ["lines", "history", "entries"].filter((name) => Object.hasOwn(input, name));
   switch (kinds.join(" and ")) {
@@ -58,9 +59,9 @@ export function readSession(text: string): Result<SavedSession, string> {
     case "entries":
       return parseHistoryExport({ history: input });
     case "":
-      return err("this text is no saved session: it has neither lines nor a history");
+      return err("not a valid saved session: it has neither lines nor a history");
     default:
-      return err(`this text contradicts itself: it has ${kinds.join(" and ")}, of which one is enough`);
+      return err(`ambiguous session: it has ${kinds.join(" and ")}, but only one is allowed`);
   }
 }
 
@@ -82,8 +83,8 @@ function parseSession(input: Readonly<Record<string, unknown>>): Result<SavedSes
   const twin = input["twin"] === undefined ? undefined : registerTwin(input["twin"]);
   if (twin !== undefined && !twin.ok) return twin;
   if (twin !== undefined && twin.value !== config.value.twin)
-    return err("its twin is not the one that its configuration names");
-  if (!isEngine(engine)) return err(`a session needs the id of its engine, not ${describeInput(engine)}`);
+    return err("the twin does not match the hash in the configuration");
+  if (!isEngine(engine)) return err(`a session needs an engine id, not ${describeInput(engine)}`);
   if (!Array.isArray(list) || list.length === 0) return err("a session needs a list of lines");
   const lines: SavedBranch[] = [];
   let entries = 0;
@@ -93,7 +94,7 @@ function parseSession(input: Readonly<Record<string, unknown>>): Result<SavedSes
     lines.push(line.value);
     entries += line.value.entries.length;
     if (entries > MAX_TOTAL_ENTRIES)
-      return err(`its lines have more than ${MAX_TOTAL_ENTRIES / 1e6} million entries together`);
+      return err(`the session has more than ${MAX_TOTAL_ENTRIES / 1e6} million entries in total`);
   }
   if (!Number.isInteger(current) || lines[current as number] === undefined)
     return err(
@@ -127,7 +128,7 @@ function parseLine(
   if (entries.length > MAX_ENTRIES) return err(`a line has at most ${MAX_ENTRIES} entries`);
   const first = own.value[0];
   if (first !== undefined && first.at < (shared.value.at(-1)?.at ?? 0))
-    return err("entries must be in order of time");
+    return err("entries must be sorted by time");
   if (!Number.isSafeInteger(time) || time! < (entries.at(-1)?.at ?? 0))
     return err("the time of a line must be a whole number of microseconds, not before its last entry");
   if (time! > MAX_DURATION) return err(TOO_LONG);
@@ -146,10 +147,10 @@ function sharedEntries(
   const [line, count] = Array.isArray(like) ? (like as readonly unknown[]) : [];
   const other = typeof line === "number" ? before[line] : undefined;
   if (typeof line !== "number" || other === undefined)
-    return err("it says to begin like a line that is not before it");
+    return err("the field like must refer to an earlier line");
   if (!Number.isInteger(count) || (count as number) < 1 || (count as number) > other.entries.length)
     return err(
-      `it says to begin like line ${line + 1}, but not with how many of its ${other.entries.length} entries`,
+      `the field like needs a count of at most ${other.entries.length}, the number of entries in line ${line + 1}`,
     );
   return ok(other.entries.slice(0, count as number));
 }

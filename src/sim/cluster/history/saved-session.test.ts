@@ -100,7 +100,7 @@ it.each(readdirSync(OLDER))("opens %s, and writes it in the current format", (fi
 it("rejects a session that is too long to replay", () => {
   const line = { name: "", time: 9e15, engine: "", entries: [], checkpoints: [] };
   const read = readSession(writeSession({ config: DEFAULT_CONFIG, lines: [line], current: 0 }));
-  expect(read).toEqual({ ok: false, error: "line 1: a session lasts thirty days at most" });
+  expect(read).toEqual({ ok: false, error: "line 1: a session cannot be longer than 30 days" });
 });
 
 it.each([

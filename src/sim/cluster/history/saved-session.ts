@@ -41,7 +41,7 @@ export interface SerializedBranch {
 }
 
 /** The lazily loaded session parser. */
-export const sessionReader = new Lazy<typeof readSession>("what reads saved sessions");
+export const sessionReader = new Lazy<typeof readSession>("the session reader");
 
 /** Serializes a session with one entry per text line. Entries shared by branches are written once. */
 export function writeSession({ config, lines, current }: SavedSession): string {

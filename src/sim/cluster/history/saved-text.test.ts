@@ -99,7 +99,7 @@ describe("a saved session", () => {
 });
 
 describe("invalid input", () => {
-  const none = "this text is no saved session: ";
+  const none = "not a valid saved session: ";
   const many = (unit: string, length: number): string => unit.repeat(length / unit.length);
   const body = (value: string): string =>
     JSON.stringify({ version: 1, config: DEFAULT_CONFIG, entries: [{ at: 1, command: http }] }).replace(
@@ -112,11 +112,11 @@ describe("invalid input", () => {
     ["white space", " \n", `${none}it is empty`],
     ["prose", "Here is my session", `${none}it is not JSON, but begins with "Here is my session"`],
     ["a web page", "<!doctype html>", `${none}it is not JSON, but begins with "<!doctype html>"`],
-    ["a number", "7", "this text is no saved session, but 7"],
-    ["a list", "[]", "this text is no saved session, but a list"],
+    ["a number", "7", "not a valid saved session: expected an object, got 7"],
+    ["a list", "[]", "not a valid saved session: expected an object, got a list"],
     ["another file", '{"name":"kubarium"}', `${none}it has neither lines nor a history`],
-    ["half a file", TEXT.slice(0, TEXT.indexOf("worker-1") + 9), `${none}it is cut off: its end is missing`],
-    ["a file that ends in a word", TEXT.slice(0, 12), `${none}it is cut off: it ends within a text`],
+    ["half a file", TEXT.slice(0, TEXT.indexOf("worker-1") + 9), `${none}it is truncated`],
+    ["a file that ends in a word", TEXT.slice(0, 12), `${none}it is truncated inside a string`],
     ["a slip", TEXT.replace('"at":10,', '"at":10;'), `${none}it is not JSON, in line 4, column 9`],
     [
       "a number that is none",
@@ -148,12 +148,12 @@ describe("invalid input", () => {
       body("[1]").replace('"version":1', '"version":4'),
       "this history is from a newer release: its format has version 4, and this release reads up to 3",
     ],
-    ["a text of 50 MB", many("x", 50e6), `${none}it has 50 million characters, and at most 48 are read`],
-    ["a well", many("[", 30e6), `${none}it is nested deeper than any object, in line 1, column 281`],
+    ["a text of 50 MB", many("x", 50e6), `${none}it has 50 million characters; the limit is 48 million`],
+    ["a well", many("[", 30e6), `${none}it is nested too deeply, in line 1, column 281`],
     [
       "a deep body",
       body(`${"[".repeat(260)}1${"]".repeat(260)}`),
-      "entry 1: the body of a request is too deep",
+      "entry 1: the request body is nested too deeply",
     ],
     ["a crowd", body(`[${many("0,", 30e6)}0]`), `${none}it has more than 2 million members`],
     [
@@ -165,12 +165,12 @@ describe("invalid input", () => {
     [
       "two answers to one question",
       TEXT.replace('"current":1', '"current":1,"current":0'),
-      expect.stringMatching(/it says "current" twice of the same thing, in line 1, column \d+$/),
+      expect.stringMatching(/duplicate key "current", in line 1, column \d+$/),
     ],
     [
       "two sessions in one",
       TEXT.replace('"current":1', '"current":1,"entries":[]'),
-      "this text contradicts itself: it has lines and entries, of which one is enough",
+      "ambiguous session: it has lines and entries, but only one is allowed",
     ],
     [
       "a command that never was",
@@ -181,7 +181,7 @@ describe("invalid input", () => {
     [
       "a line like one that comes later",
       TEXT.replace('"like":[0,5]', '"like":[1,5]'),
-      "line 2: it says to begin like a line that is not before it",
+      "line 2: the field like must refer to an earlier line",
     ],
     [
       "a line that is over before it is",

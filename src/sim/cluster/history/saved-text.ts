@@ -25,12 +25,12 @@ const CLOSE_LIST = 93;
 const OPEN_OBJECT = 123;
 const CLOSE_OBJECT = 125;
 
-/** Parses JSON. An error completes the sentence "this text is no saved session: …". */
+/** Parses JSON. An error completes the sentence "not a valid saved session: …". */
 export function readJson(text: string): Result<unknown, string> {
   if (text.length > MAX_SESSION_TEXT_LENGTH) {
     const millions = (n: number): number => Math.round(n / 1e6);
     return err(
-      `it has ${millions(text.length)} million characters, and at most ${millions(MAX_SESSION_TEXT_LENGTH)} are read`,
+      `it has ${millions(text.length)} million characters; the limit is ${millions(MAX_SESSION_TEXT_LENGTH)} million`,
     );
   }
   const plain = unwrap(text);
@@ -90,16 +90,16 @@ function prescan(text: string): string | undefined {
     const character = text.charCodeAt(i);
     if (character === QUOTE) {
       const end = endOfString(text, i);
-      if (end < 0) return "it is cut off: it ends within a text";
+      if (end < 0) return "it is truncated inside a string";
       const own = depth <= FORMAT_DEPTH ? names[depth] : undefined;
       if (own !== undefined && isKey(text, end)) {
         const name = text.slice(i, end);
-        if (own.includes(name)) return `it says ${name} twice of the same thing, ${positionOf(text, i)}`;
+        if (own.includes(name)) return `duplicate key ${name}, ${positionOf(text, i)}`;
         if (own.length < MAX_FORMAT_KEYS) own.push(name);
       }
       i = end - 1;
     } else if (character === OPEN_OBJECT || character === OPEN_LIST) {
-      if (++depth > MAX_DEPTH) return `it is nested deeper than any object, ${positionOf(text, i)}`;
+      if (++depth > MAX_DEPTH) return `it is nested too deeply, ${positionOf(text, i)}`;
       if (depth <= FORMAT_DEPTH) names[depth] = [];
       remaining[depth] = character === OPEN_OBJECT ? MAX_OBJECT_KEYS : MAX_MEMBERS;
       members++;
@@ -111,7 +111,7 @@ function prescan(text: string): string | undefined {
     }
     if (members > MAX_MEMBERS) return `it has more than ${MAX_MEMBERS / 1e6} million members`;
   }
-  return depth > 0 ? "it is cut off: its end is missing" : undefined;
+  return depth > 0 ? "it is truncated" : undefined;
 }
 
 /** True if the string that ends at `end` is an object key. */

@@ -41,6 +41,6 @@ it("restarts a component that throws, with a run hash independent of the error m
     lastState: { terminated: { exitCode: 2, reason: "Error" } },
   });
   expect(get(cluster, `${MANAGER}/log?previous=true`)).toMatch(
-    /\npanic: a fault of Kubarium's own, not of this program\n\ngoroutine 1 \[running\]:\n$/,
+    /\npanic: an internal error in Kubarium, not in this program\n\ngoroutine 1 \[running\]:\n$/,
   );
 });

@@ -190,7 +190,7 @@ describe("ssh", () => {
     };
     expect(typed("cd /etc; hostname | tr a-z A-Z")).toBe("WORKER-1\nroot@worker-1:/etc# ");
     expect(typed("etcdctl version")).toBe(
-      "bash: etcdctl: command not found\nThe workstation has it: exit\nroot@worker-1:/etc# ",
+      "bash: etcdctl: command not found\nIt is installed on the workstation: type exit\nroot@worker-1:/etc# ",
     );
     expect(typed("cat")).toBe("");
     expect(typed("echoed")).toBe("echoed\n");

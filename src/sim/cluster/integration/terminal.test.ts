@@ -105,14 +105,14 @@ it("lists etcd keys only with a client certificate, and survives the deletion of
 
 it.each([
   [{ type: "shell", id: "a", session: "1", line: "ls" }, "width must be"],
-  [{ type: "shell", id: "a", session: "../x", line: "ls", width: 80 }, "no name for a terminal"],
-  [{ type: "shell", id: "a", session: "1", line: 3, width: 80 }, "needs a text"],
+  [{ type: "shell", id: "a", session: "../x", line: "ls", width: 80 }, "invalid terminal name"],
+  [{ type: "shell", id: "a", session: "1", line: 3, width: 80 }, "needs a string"],
   [{ type: "shell-input", id: "a" }, "an input must be"],
-  [{ type: "shell-input", id: "a", input: { kind: "edited" } }, "needs a text or null"],
+  [{ type: "shell-input", id: "a", input: { kind: "edited" } }, "needs a string or null"],
   [{ type: "shell-input", id: "a", input: { kind: "no" } }, "unknown kind"],
-  [{ type: "write-file", path: "x", text: "" }, "no plain absolute path"],
-  [{ type: "write-file", path: "/a/../b", text: "" }, "no plain absolute path"],
-  [{ type: "remove-file", path: "/" }, "no plain absolute path"],
+  [{ type: "write-file", path: "x", text: "" }, "not a clean absolute file path"],
+  [{ type: "write-file", path: "/a/../b", text: "" }, "not a clean absolute file path"],
+  [{ type: "remove-file", path: "/" }, "not a clean absolute file path"],
 ])("rejects the command %j in an imported history", (command, problem) => {
   expect(commandError(command)).toContain(problem);
 });
@@ -124,8 +124,8 @@ it("rejects commands that cannot run, without changing state", () => {
     const outcome = cluster.apply(command);
     return outcome.ok ? "done" : outcome.error;
   };
-  expect(refused({ type: "shell-input", id: "x", input: { kind: "end" } })).toBe("that line has ended");
-  expect(refused({ type: "write-file", path: "/root", text: "" })).toBe("/root is a folder");
+  expect(refused({ type: "shell-input", id: "x", input: { kind: "end" } })).toBe("the command has exited");
+  expect(refused({ type: "write-file", path: "/root", text: "" })).toBe("/root is a directory");
   expect(refused({ type: "remove-file", path: "/root/none" })).toBe("there is no file /root/none");
   expect([cluster.hash(), cluster.history.entries]).toEqual([before, []]);
   type(cluster, "sleep 10");

@@ -88,7 +88,7 @@ function rangeProblem(pods: string, services: string): string | undefined {
     `networking.serviceSubnet: Invalid value: "${services}": ${why}`;
   const maskOf = (range: string): number => Number(range.split("/")[1]);
   const [podMask, serviceMask] = [maskOf(pods), maskOf(services)];
-  if ((pods + services).includes(":")) return "in Kubarium pods and Services have addresses of IPv4 alone";
+  if ((pods + services).includes(":")) return "Kubarium supports only IPv4 for pods and Services";
   if (parseCidr(pods) === undefined) return ofPods("couldn't parse subnet");
   if (parseCidr(services) === undefined) return ofServices("couldn't parse subnet");
   if (podMask > 24)
@@ -102,9 +102,7 @@ function rangeProblem(pods: string, services: string): string | undefined {
   if (serviceMask < 12)
     return ofServices("specified service subnet is too large; for 32-bit addresses, the mask must be >= 12");
   const [first] = defaultClusterNetwork(0).services.split("/");
-  return services.startsWith(`${first}/`)
-    ? undefined
-    : `in Kubarium the addresses of Services begin at ${first}`;
+  return services.startsWith(`${first}/`) ? undefined : `in Kubarium the Service CIDR must start at ${first}`;
 }
 
 /** Builds and validates the plan from the flags or the configuration file. */
@@ -132,12 +130,12 @@ function* planOf(io: ShellIo, flags: GoFlags): Task<Result<Plan, string>> {
   if (error !== undefined) return err(error);
   if (host.kind !== "master") return err("in Kubarium only masters run a control plane");
   if ((flags.value("node-name") ?? host.name) !== host.name)
-    return err(`in Kubarium a node has the name of its machine: ${host.name}`);
+    return err(`in Kubarium the node name must match the hostname: ${host.name}`);
   if (![undefined, "0.0.0.0", host.ip].includes(setting("apiserver-advertise-address", "advertiseAddress")))
     return err(`the API server's address must be that of this machine: ${host.ip}`);
   const version = (setting("kubernetes-version", "kubernetesVersion") ?? "stable").replace(/^(?=\d)/, "v");
   if (version.startsWith("v") && minorOf(version) !== minorOf(KUBERNETES_VERSION))
-    return err(`Kubarium has the control plane of ${KUBERNETES_VERSION}, not of ${version}`);
+    return err(`Kubarium can only initialize a ${KUBERNETES_VERSION} control plane, not ${version}`);
   const stableEndpoint = setting("control-plane-endpoint", "controlPlaneEndpoint");
   const [name = "", port = ADDRESSES.apiPort] = (stableEndpoint ?? host.ip).split(":");
   if (!isPort(String(port))) return err(`invalid port number ${port} in the control plane's endpoint`);
@@ -293,7 +291,7 @@ const SUBPHASES: ReadonlyMap<string, readonly string[]> = new Map([
 function* initPhase(io: ShellIo, plan: Plan, flags: GoFlags): Task<number> {
   const [word, phase = "", part = "all"] = flags.rest;
   if (word !== "phase" || SUBPHASES.get(phase)?.includes(part) !== true)
-    return fail(io, `of its phases, init has these here: certs, ${[...SUBPHASES.keys()].join(", ")}`);
+    return fail(io, `only these init phases are simulated: certs, ${[...SUBPHASES.keys()].join(", ")}`);
   if (phase === "upload-certs") {
     const key = yield* uploadCerts(io, flags);
     return key.ok ? 0 : fail(io, key.error, phase);
@@ -345,7 +343,7 @@ export function* init(io: ShellIo): Task<number> {
   if (others.length > 0)
     io.err(
       `\nThe old cluster still runs on ${others.map(({ name }) => name).join(", ")}, and Kubarium's load balancer ` +
-        "leads to both: `kubeadm reset` there ends that.\n",
+        "routes to both clusters. Run `kubeadm reset` on those machines.\n",
     );
   return 0;
 }

@@ -61,7 +61,7 @@ function usageError({ process: { host } }: ShellIo, flags: GoFlags): string | un
       "--discovery-token-unsafe-skip-ca-verification flag to continue"
     );
   const name = flags.value("node-name") ?? host.name;
-  return name === host.name ? undefined : `in Kubarium a node has the name of its machine: ${host.name}`;
+  return name === host.name ? undefined : `in Kubarium the node name must match the hostname: ${host.name}`;
 }
 
 /** Reads the cluster's CA and API address from `cluster-info`, and verifies the token's signature. */

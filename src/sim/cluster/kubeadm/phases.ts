@@ -98,7 +98,7 @@ export function* preflight(
   );
   fail(io, "preflight checks failed", "preflight");
   if (io.place.typed && leftovers.length > 0)
-    io.err("Kubarium's machines begin as parts of a cluster: `kubeadm reset` makes a blank one of this.\n");
+    io.err("Kubarium's machines start as members of a cluster. Run `kubeadm reset` first.\n");
   return false;
 }
 

@@ -29,7 +29,7 @@ function inhibitor(host: Host, assumed: KubeletSettings): Task | undefined {
   const groups = own.length > 0 ? own : shutdownGroups(assumed);
   if (groups.length === 0) return undefined;
   const seconds = groups.reduce((sum, group) => sum + group.seconds, 0);
-  if (own.length === 0) log(host, `Kubarium: no shutdownGracePeriod is set. This shutdown has ${seconds}s.`);
+  if (own.length === 0) log(host, `Kubarium: no shutdownGracePeriod is set. Assuming ${seconds}s.`);
   const { process } = control;
   let isReleased = false;
   process.after(

@@ -16,8 +16,8 @@ const MAX_COLUMNS = 2000;
 export function terminalError(command: TerminalCommand): string | undefined {
   switch (command.type) {
     case "shell":
-      if (!/^[\w-]{1,40}$/.test(command.session)) return `"${command.session}" is no name for a terminal`;
-      if (command.line.length > MAX_LINE_LENGTH) return "a line may be a million characters long";
+      if (!/^[\w-]{1,40}$/.test(command.session)) return `invalid terminal name "${command.session}"`;
+      if (command.line.length > MAX_LINE_LENGTH) return "the line exceeds a million characters";
       if (!Number.isInteger(command.width) || command.width < 1 || command.width > MAX_COLUMNS)
         return `width must be an integer from 1 to ${MAX_COLUMNS}`;
       if (command.hidden !== undefined && typeof command.hidden !== "boolean")
@@ -26,7 +26,7 @@ export function terminalError(command: TerminalCommand): string | undefined {
     case "shell-input":
       return inputError(command.input);
     case "write-file":
-      if (command.text.length > FILE_LIMIT) return `a file may hold ${FILE_LIMIT} characters`;
+      if (command.text.length > FILE_LIMIT) return `the file exceeds ${FILE_LIMIT} characters`;
       return pathError(command.path);
     case "remove-file":
       return pathError(command.path);
@@ -41,11 +41,11 @@ function inputError(input: unknown): string | undefined {
     case "end":
       return undefined;
     case "text":
-      return typeof text === "string" ? undefined : `input of kind text needs a text "text"`;
+      return typeof text === "string" ? undefined : `input of kind text needs a string "text"`;
     case "edited":
       return typeof text === "string" || text === null
         ? undefined
-        : "input of kind edited needs a text or null";
+        : "input of kind edited needs a string or null";
     default:
       return `unknown kind of input ${describeInput(kind)}`;
   }
@@ -54,7 +54,7 @@ function inputError(input: unknown): string | undefined {
 function pathError(path: string): string | undefined {
   return path !== "/" && resolvePath("/", path) === path
     ? undefined
-    : `"${path}" is no plain absolute path of a file`;
+    : `"${path}" is not a clean absolute file path`;
 }
 
 /** Returns a function that executes a terminal command, or the reason it cannot run. */
@@ -68,11 +68,11 @@ export function planTerminal({ machines }: Cluster, command: TerminalCommand): R
     }
     case "shell-input": {
       const session = terminals.running(command.id);
-      if (session === undefined) return err("that line has ended");
+      if (session === undefined) return err("the command has exited");
       return ok(() => session.input(command.input));
     }
     case "write-file":
-      if (files.isFolder(command.path)) return err(`${command.path} is a folder`);
+      if (files.isFolder(command.path)) return err(`${command.path} is a directory`);
       return ok(() => files.write(command.path, command.text));
     case "remove-file":
       if (files.read(command.path) === undefined) return err(`there is no file ${command.path}`);

@@ -68,7 +68,7 @@ export function addHostsEntry(workstation: Host, { name, ip }: Host): void {
 
 const etcdEnvironment = (
   endpoints: readonly string[],
-): string => `# What etcdctl needs to talk to the members: source etcd.env
+): string => `# Endpoints and certificates for etcdctl. Usage: source etcd.env
 export ETCDCTL_ENDPOINTS=${endpoints.join(",")}
 export ETCDCTL_CACERT=${ETCD_PKI}/ca.crt
 export ETCDCTL_CERT=${ETCD_PKI}/healthcheck-client.crt

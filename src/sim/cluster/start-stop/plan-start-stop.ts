@@ -31,7 +31,7 @@ export function planStartStop(cluster: Cluster, { type, host: name, component }:
       const requests = starts ? kubeProxy(defaultClusterNetwork(workers)) : [DELETE_KUBE_PROXY];
       return ok(() => changeKubeProxy(cluster, requests, starts));
     }
-    if (!host.powered) return err(`${name} has no power`);
+    if (!host.powered) return err(`${name} is powered off`);
     if (host.frozen) return err(`${name} is frozen`);
     if (cluster.masterProcedures[0]?.host === name) return err(`${name} is being added or removed`);
     return supervisor === "systemd"

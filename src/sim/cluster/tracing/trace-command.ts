@@ -49,7 +49,8 @@ export function planTraceRequest(
   const source = from.includes("/") ? podSource(cluster, from) : machineSource(cluster, from);
   if (!source.ok) return source;
   const { host, ip, names } = source.value;
-  if (!host.powered || host.frozen) return err(`${host.name} ${host.powered ? "is frozen" : "has no power"}`);
+  if (!host.powered || host.frozen)
+    return err(`${host.name} ${host.powered ? "is frozen" : "is powered off"}`);
   const { kernel } = cluster;
   function* client(process: Process, to: Target): Task {
     const trace = new TraceRecord(cluster, process, { from, url, origin: "command" });

@@ -6,7 +6,7 @@ import type { Recorded } from "../recorded";
 
 /** Finds the name that an Ingress or a Gateway gives to a Service. */
 export const namedSites = new Lazy<(recorded: Recorded, service: string) => Site | undefined>(
-  "what finds sites by their names",
+  "the site lookup",
 );
 
 /** The Service that external users call. */

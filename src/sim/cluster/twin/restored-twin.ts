@@ -51,7 +51,7 @@ export class RestoredTwin {
 
   constructor(config: ClusterConfig, hash: string) {
     const twin = twinByHash(hash);
-    if (twin === undefined) throw new Error("its twin is not here: open the file that has it");
+    if (twin === undefined) throw new Error("the twin is not loaded: open the file that contains it");
     this.#machines = new Map(twin.machines.map((machine) => [machine.name, machine]));
     const nodes = objectsOfKind(twin, "Node");
     this.#nodes = new Map(nodes.map((node) => [node.metadata.name, node]));

@@ -4,5 +4,5 @@ import type { RestoredTwin } from "./restored-twin";
 
 /** Builds a cluster's initial state from the twin named in its configuration. */
 export const twinRestorer = new Lazy<(config: ClusterConfig, hash: string) => RestoredTwin>(
-  "what restores a cluster from its dump",
+  "the twin restorer",
 );

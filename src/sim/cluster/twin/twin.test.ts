@@ -150,12 +150,12 @@ describe("a twin session", () => {
     const text = writeSession({ ...begun.value, lines: [line!, { ...line!, name: "other" }] });
     expect(text.split('"objects":')).toHaveLength(2);
     forgetTwinsExcept(undefined);
-    expect(() => new Cluster(begun.value.config)).toThrow(/its twin is not here/);
+    expect(() => new Cluster(begun.value.config)).toThrow(/the twin is not loaded/);
     const read = readSession(text);
     expect(read).toMatchObject({ ok: true, value: { config: { twin: hash } } });
     expect(twinByHash(hash!)).toEqual(twin);
     const other = readSession(text.replace('"name":"shop"', '"name":"another"'));
-    expect(other).toEqual({ ok: false, error: "its twin is not the one that its configuration names" });
+    expect(other).toEqual({ ok: false, error: "the twin does not match the hash in the configuration" });
   });
 
   it("rejects a malformed twin", () => {
@@ -163,7 +163,7 @@ describe("a twin session", () => {
     for (const wrong of [{}, { ...none, machines: [null] }, { ...none, objects: [{ kind: "Pod" }] }])
       expect(registerTwin(wrong)).toEqual({
         ok: false,
-        error: "this is no twin: it needs machines, objects, deeds, guesses",
+        error: "invalid twin: it needs machines, objects, deeds, guesses",
       });
   });
 });

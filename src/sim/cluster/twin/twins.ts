@@ -24,7 +24,7 @@ const isTwin = (value: unknown): value is Twin =>
 
 /** Validates and stores a twin. @returns its hash, or the validation error */
 export function registerTwin(twin: unknown): Result<string, string> {
-  if (!isTwin(twin)) return err(`this is no twin: it needs ${LISTS.join(", ")}`);
+  if (!isTwin(twin)) return err(`invalid twin: it needs ${LISTS.join(", ")}`);
   const text = JSON.stringify(twin);
   const hash = longHash(text, 2);
   if (!twinsByHash.has(hash)) twinsByHash.set(hash, { text, twin });

@@ -13,7 +13,7 @@ export const DRY_RUN_FLAG: Flag = {
   type: "string",
   default: "none",
   bare: "unchanged",
-  help: "client: only print what would be sent. server: send it, keep nothing.",
+  help: "client: print the object without sending it. server: send it without persisting it.",
   complete: ["none", "client", "server"],
 };
 
@@ -22,7 +22,7 @@ export const VALIDATE_FLAG: Flag = {
   type: "string",
   default: "strict",
   bare: "strict",
-  help: "What the server does about unknown fields: strict, warn or ignore.",
+  help: "How the server handles unknown fields: strict, warn or ignore.",
   complete: ["strict", "warn", "ignore"],
 };
 
@@ -31,7 +31,7 @@ export function fieldManagerFlag(manager: string): Flag {
     name: "field-manager",
     type: "string",
     default: manager,
-    help: "Name of the owner of the fields.",
+    help: "Name of the field manager.",
   };
 }
 

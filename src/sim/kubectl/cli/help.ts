@@ -31,7 +31,7 @@ export function helpText(path: readonly Command[]): string {
     command.commands === undefined
       ? ""
       : `Use "${commandPath(path)} <command> --help" for more about a command.\n`;
-  parts.push(`${more}Use "kubectl options" for the flags that every command understands.\n`);
+  parts.push(`${more}Use "kubectl options" for a list of global flags.\n`);
   return parts.join("\n");
 }
 

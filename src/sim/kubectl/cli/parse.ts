@@ -20,7 +20,12 @@ export interface Parsed {
 }
 
 /** `--record` stores the command line in an annotation on the object. */
-const RECORD: Flag = { name: "record", type: "bool", help: "Notes the command on the object.", hidden: true };
+const RECORD: Flag = {
+  name: "record",
+  type: "bool",
+  help: "Record the command in an annotation.",
+  hidden: true,
+};
 
 /** Returns the full command name, such as `kubectl config view`. */
 export function commandPath(path: readonly Command[]): string {

@@ -15,19 +15,19 @@ const FORMATS: readonly string[] = ["json", "kyaml", "name", "wide", "yaml"];
 
 export const apiResources: Command = {
   name: "api-resources",
-  summary: "Prints the kinds that the server serves",
+  summary: "Lists the API resources that the server supports",
   usage: "api-resources",
   flags: [
-    { name: "api-group", type: "string", help: "Only kinds of this group." },
-    { name: "cached", type: "bool", help: "As was learned before, if it was." },
-    { name: "categories", type: "strings", help: "Only kinds of these categories." },
+    { name: "api-group", type: "string", help: "Filter by API group." },
+    { name: "cached", type: "bool", help: "Use the discovery cache if available." },
+    { name: "categories", type: "strings", help: "Filter by category." },
     {
       name: "namespaced",
       type: "bool",
       default: "true",
-      help: "Only kinds that live in namespaces, or do not.",
+      help: "List only namespaced resources, or only cluster-scoped ones if false.",
     },
-    { name: "no-headers", type: "bool", help: "No headings." },
+    { name: "no-headers", type: "bool", help: "Omit the column headers." },
     {
       name: "output",
       short: "o",
@@ -35,9 +35,9 @@ export const apiResources: Command = {
       help: "wide, name, json, yaml or kyaml.",
       complete: FORMATS,
     },
-    { name: "show-managed-fields", type: "bool", help: "Has no effect here." },
+    { name: "show-managed-fields", type: "bool", help: "Ignored in Kubarium." },
     { name: "sort-by", type: "string", help: "name or kind.", complete: ["kind", "name"] },
-    { name: "verbs", type: "strings", help: "Only kinds that can all of this." },
+    { name: "verbs", type: "strings", help: "List only resources that support all these verbs." },
   ],
   *run(context) {
     const { flags, args } = context;

@@ -13,7 +13,7 @@ export const DETACH_FLAG: Flag = {
   name: "detach-keys",
   type: "string",
   default: "ctrl-p,ctrl-q",
-  help: "Makes no difference here: the terminal hands on whole lines.",
+  help: "Ignored in Kubarium, whose terminal sends whole lines.",
 };
 
 /** Attaches until the process exits, and returns its exit code. @throws Failure if the request is rejected */

@@ -9,7 +9,7 @@ import { SESSION_FLAGS, sessionTarget } from "./exec";
 export const attach: Command = {
   name: "attach",
   group: "debug",
-  summary: "Follows what a running container prints",
+  summary: "Attaches to the main process of a running container",
   usage: "attach (POD | TYPE/NAME) -c CONTAINER",
   examples: ["kubectl attach web-1"],
   flags: [...SESSION_FLAGS, DETACH_FLAG],

@@ -45,8 +45,8 @@ function decider(name: string, summary: string, decision: Decision): Command {
     examples: [`kubectl certificate ${name} csr-sqgzp`],
     flags: [
       ...PRINT_FLAGS,
-      ...fileFlags("what to decide on"),
-      { name: "force", type: "bool", help: "Write it even if it is so decided already." },
+      ...fileFlags("the requests to update"),
+      { name: "force", type: "bool", help: "Update the request even if it already has this condition." },
     ],
     complete: completeNamesOf("certificatesigningrequests"),
     run: (context) => decide(context, decision),
@@ -56,7 +56,7 @@ function decider(name: string, summary: string, decision: Decision): Command {
 export const certificate: Command = {
   name: "certificate",
   group: "cluster",
-  summary: "Decides on requests for certificates",
+  summary: "Approves or denies certificate signing requests",
   usage: "certificate SUBCOMMAND",
   helpIsSuccess: true,
   commands: [

@@ -20,17 +20,17 @@ export const SELECTOR_FLAG: Flag = {
   name: "selector",
   short: "l",
   type: "string",
-  help: "Only objects with these labels.",
+  help: "Filter by label selector.",
 };
-export const ALL_FLAG: Flag = { name: "all", type: "bool", help: "All objects of the kinds." };
+export const ALL_FLAG: Flag = { name: "all", type: "bool", help: "Select all objects of the given types." };
 export const LOCAL_FLAG: Flag = {
   name: "local",
   type: "bool",
-  help: "Change what the files hold, and ask no server.",
+  help: "Process the manifests locally, without contacting the server.",
 };
 /** Flags that select objects. */
 export const CHOOSE_FLAGS: readonly Flag[] = [
-  ...fileFlags("what to change"),
+  ...fileFlags("the objects to change"),
   SELECTOR_FLAG,
   ALL_FLAG,
   LOCAL_FLAG,

@@ -22,11 +22,11 @@ const DUMPED: readonly (readonly [resource: string, file: string])[] = [
 
 const dump: Command = {
   name: "dump",
-  summary: "Writes down much of the cluster's state, for those who look for a fault",
+  summary: "Dumps the cluster's state for troubleshooting",
   usage: "dump",
   flags: [
-    { name: "all-namespaces", short: "A", type: "bool", help: "Of all namespaces." },
-    { name: "namespaces", type: "strings", help: "Of these namespaces." },
+    { name: "all-namespaces", short: "A", type: "bool", help: "Include all namespaces." },
+    { name: "namespaces", type: "strings", help: "Namespaces to dump." },
     {
       name: "output",
       short: "o",
@@ -35,7 +35,7 @@ const dump: Command = {
       help: "Format of the objects.",
       complete: ["json"],
     },
-    { name: "output-directory", type: "string", help: "Folder to write to; `-`: standard output." },
+    { name: "output-directory", type: "string", help: "Output directory, or `-` for stdout." },
     { name: "pod-running-timeout", type: "duration", default: "20s", help: "How long to wait for a pod." },
   ],
   *run(context) {
@@ -106,7 +106,7 @@ function* dumpLogs(
 export const clusterInfo: Command = {
   name: "cluster-info",
   group: "cluster",
-  summary: "Tells where the control plane and its services are",
+  summary: "Shows the addresses of the control plane and cluster services",
   usage: "cluster-info",
   commands: [dump],
   *run(context) {

@@ -71,13 +71,17 @@ function takeFile(context: Context, entry: Entry, name: string): void {
   delete entry[name];
 }
 
-const EMBED: Flag = { name: "embed-certs", type: "bool", help: "Put the content of certificate files in." };
+const EMBED: Flag = {
+  name: "embed-certs",
+  type: "bool",
+  help: "Embed the certificate files in the kubeconfig.",
+};
 
 const setCluster: Command = {
   name: "set-cluster",
-  summary: "Sets a cluster of the kubeconfig",
+  summary: "Creates or updates a cluster in the kubeconfig",
   usage: "set-cluster NAME [--server=server]",
-  flags: [EMBED, { name: "proxy-url", type: "string", help: "Proxy on the way to the cluster." }],
+  flags: [EMBED, { name: "proxy-url", type: "string", help: "URL of the proxy for this cluster." }],
   complete: completeContexts("clusters"),
   *run(context) {
     const { args } = context;
@@ -98,10 +102,10 @@ const setCluster: Command = {
 
 const setContext: Command = {
   name: "set-context",
-  summary: "Sets a context of the kubeconfig",
+  summary: "Creates or updates a context in the kubeconfig",
   usage:
     "set-context [NAME | --current] [--cluster=cluster_nickname] [--user=user_nickname] [--namespace=namespace]",
-  flags: [{ name: "current", type: "bool", help: "The current context." }],
+  flags: [{ name: "current", type: "bool", help: "Update the current context." }],
   complete: completeContexts("contexts"),
   *run(context) {
     const { args, flags } = context;
@@ -122,24 +126,32 @@ const setContext: Command = {
 
 const setCredentials: Command = {
   name: "set-credentials",
-  summary: "Sets a user of the kubeconfig",
+  summary: "Creates or updates a user in the kubeconfig",
   usage: "set-credentials NAME [--client-certificate=FILE] [--client-key=FILE] [--token=TOKEN]",
   flags: [
     EMBED,
     {
       name: "auth-provider",
       type: "string",
-      help: "Who gives tokens. It is written down, and not asked here.",
+      help: "Name of the auth provider. Kubarium stores it but does not call it.",
     },
-    { name: "auth-provider-arg", type: "strings", help: "`key=value` for that; `key-` takes one away." },
+    {
+      name: "auth-provider-arg",
+      type: "strings",
+      help: "Auth provider argument as `key=value`; `key-` removes one.",
+    },
     {
       name: "exec-command",
       type: "string",
-      help: "Program that gives tokens. It is written down, and not run here.",
+      help: "Command of the credential plugin. Kubarium stores it but does not run it.",
     },
-    { name: "exec-api-version", type: "string", help: "In which version it answers." },
-    { name: "exec-arg", type: "strings", help: "Its arguments." },
-    { name: "exec-env", type: "array", help: "`key=value` for it; `key-` takes one away." },
+    { name: "exec-api-version", type: "string", help: "API version of the credential plugin." },
+    { name: "exec-arg", type: "strings", help: "Arguments of the credential plugin." },
+    {
+      name: "exec-env",
+      type: "array",
+      help: "Plugin environment variable as `key=value`; `key-` removes one.",
+    },
     { name: "exec-interactive-mode", type: "string", help: "Never, IfAvailable or Always." },
   ],
   complete: completeContexts("users"),

@@ -62,9 +62,9 @@ const view: Command = {
   usage: "view",
   flags: [
     ...PRINT_FLAGS.map((f): Flag => (f.name === "output" ? { ...f, default: "yaml" } : f)),
-    { name: "flatten", type: "bool", help: "Put the content of files in the place of their names." },
+    { name: "flatten", type: "bool", help: "Embed the contents of referenced files." },
     { name: "merge", type: "string", default: "true", bare: "true", help: "Merge all kubeconfig files." },
-    { name: "minify", type: "bool", help: "Only what the current context needs." },
+    { name: "minify", type: "bool", help: "Show only the entries that the current context uses." },
     { name: "raw", type: "bool", help: "Show certificates and tokens, too." },
   ],
   *run(context) {
@@ -99,10 +99,10 @@ const currentContext: Command = {
 
 const getContexts: Command = {
   name: "get-contexts",
-  summary: "Lists contexts, or shows some",
+  summary: "Lists all contexts, or the named ones",
   usage: "get-contexts [(-o|--output=)name)]",
   flags: [
-    { name: "no-headers", type: "bool", help: "No headings." },
+    { name: "no-headers", type: "bool", help: "Omit the column headers." },
     { name: "output", short: "o", type: "string", help: "name: only names.", complete: ["name"] },
   ],
   *complete(context) {
@@ -156,7 +156,7 @@ function getNames(name: string, what: string, section: Section): Command {
 const useContext: Command = {
   name: "use-context",
   aliases: ["use"],
-  summary: "Makes a context the current one",
+  summary: "Switches the current context",
   usage: "use-context CONTEXT_NAME",
   complete: completeContexts("contexts"),
   *run(context) {
@@ -172,7 +172,7 @@ const useContext: Command = {
 
 const renameContext: Command = {
   name: "rename-context",
-  summary: "Gives a context another name",
+  summary: "Renames a context",
   usage: "rename-context CONTEXT_NAME NEW_NAME",
   complete: completeContexts("contexts"),
   *run(context) {

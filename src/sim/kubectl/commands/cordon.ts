@@ -16,7 +16,7 @@ export const NODE_FLAGS: readonly Flag[] = [SELECTOR_FLAG, DRY_RUN_FLAG];
 export const cordon: Command = {
   name: "cordon",
   group: "cluster",
-  summary: "Keeps new pods away from a node",
+  summary: "Marks a node as unschedulable",
   usage: "cordon NODE",
   examples: ["kubectl cordon worker-1"],
   flags: NODE_FLAGS,
@@ -30,7 +30,7 @@ export const cordon: Command = {
 export const uncordon: Command = {
   name: "uncordon",
   group: "cluster",
-  summary: "Lets new pods come to a node again",
+  summary: "Marks a node as schedulable",
   usage: "uncordon NODE",
   examples: ["kubectl uncordon worker-1"],
   flags: NODE_FLAGS,

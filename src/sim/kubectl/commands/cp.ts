@@ -20,13 +20,13 @@ const PIECE = 64 * 1024;
 export const cp: Command = {
   name: "cp",
   group: "debug",
-  summary: "Copies files and folders to and from containers",
+  summary: "Copies files and directories to and from containers",
   usage: "cp <file-spec-src> <file-spec-dest>",
   examples: ["kubectl cp notes.txt web-1:/tmp/notes.txt", "kubectl cp web-1:/etc/nginx nginx -c web"],
   flags: [
     { name: "container", short: "c", type: "string", help: "The container.", complete: completeContainers },
     { name: "no-preserve", type: "bool", help: "Do not keep owners and permissions." },
-    { name: "retries", type: "int", default: "0", help: "How often to try again." },
+    { name: "retries", type: "int", default: "0", help: "Number of retries." },
   ],
   *run(context) {
     const { args } = context;

@@ -9,7 +9,7 @@ export const CASCADE_FLAG: Flag = {
   type: "string",
   default: "background",
   bare: "background",
-  help: "background, orphan or foreground: what becomes of what the object owns.",
+  help: "How dependents are deleted: background, orphan or foreground.",
   complete: ["background", "orphan", "foreground"],
 };
 

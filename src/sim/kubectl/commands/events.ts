@@ -29,22 +29,22 @@ interface EventObject extends AnyObject {
 export const events: Command = {
   name: "events",
   group: "debug",
-  summary: "Lists events, the newest last",
+  summary: "Lists events in chronological order",
   usage: "events [(-o|--output=)json|yaml|name|go-template|jsonpath|…] [--for TYPE/NAME] [--watch]",
   examples: ["kubectl events", "kubectl events --for pod/web-1 --watch", "kubectl events --types=Warning -A"],
   flags: [
     ...PRINT_FLAGS,
-    { name: "all-namespaces", short: "A", type: "bool", help: "Of all namespaces." },
+    { name: "all-namespaces", short: "A", type: "bool", help: "Include all namespaces." },
     {
       name: "chunk-size",
       type: "int64",
       default: "500",
-      help: "Events that are asked for at a time; 0 for all.",
+      help: "Page size for lists; 0 disables pagination.",
     },
     { name: "for", type: "string", help: "Only events about this object: TYPE/NAME.", complete: completeFor },
-    { name: "no-headers", type: "bool", help: "No headings." },
+    { name: "no-headers", type: "bool", help: "Omit the column headers." },
     { name: "types", type: "strings", help: "Normal or Warning.", complete: ["Normal", "Warning"] },
-    { name: "watch", short: "w", type: "bool", help: "Go on with new events after the list." },
+    { name: "watch", short: "w", type: "bool", help: "Watch for new events after listing." },
   ],
   run,
 };

@@ -15,11 +15,17 @@ import { byActivity, containerOf, firstPodOf, type PodObject } from "../resource
 import type { Stream } from "../rest/client";
 
 export const SESSION_FLAGS = [
-  { name: "container", short: "c", type: "string", help: "In this container.", complete: completeContainers },
+  {
+    name: "container",
+    short: "c",
+    type: "string",
+    help: "Name of the container.",
+    complete: completeContainers,
+  },
   { name: "pod-running-timeout", type: "duration", default: "1m0s", help: "How long to wait for a pod." },
-  { name: "quiet", short: "q", type: "bool", help: "Print only what the session prints." },
-  { name: "stdin", short: "i", type: "bool", help: "Pass standard input on." },
-  { name: "tty", short: "t", type: "bool", help: "Standard input is a terminal." },
+  { name: "quiet", short: "q", type: "bool", help: "Print only the session's output." },
+  { name: "stdin", short: "i", type: "bool", help: "Forward stdin to the container." },
+  { name: "tty", short: "t", type: "bool", help: "Allocate a TTY." },
 ] as const;
 
 export const exec: Command = {
@@ -28,7 +34,7 @@ export const exec: Command = {
   summary: "Runs a command in a container",
   usage: "exec (POD | TYPE/NAME) [-c CONTAINER] -- COMMAND [args...]",
   examples: ["kubectl exec web-1 -- hostname", "kubectl exec -it deploy/web -- sh"],
-  flags: [...SESSION_FLAGS, ...fileFlags("whose pod it is").filter((f) => f.name === "filename")],
+  flags: [...SESSION_FLAGS, ...fileFlags("the target pod or workload").filter((f) => f.name === "filename")],
   complete: completePods,
   *run(context) {
     const { args, argsBeforeDash } = context;

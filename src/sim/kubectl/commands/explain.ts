@@ -11,11 +11,11 @@ import { schemaText, type OpenApi, type Schema } from "./explain-text";
 export const explain: Command = {
   name: "explain",
   group: "intermediate",
-  summary: "Tells what a kind and its fields are",
+  summary: "Shows the documentation of a resource and its fields",
   usage: "explain TYPE [--recursive=FALSE|TRUE] [--api-version=api-version-group] [-o|--output=plaintext]",
   examples: ["kubectl explain pods", "kubectl explain deploy.spec.strategy"],
   flags: [
-    { name: "api-version", type: "string", help: "Of this group and version." },
+    { name: "api-version", type: "string", help: "API group and version of the resource." },
     {
       name: "output",
       short: "o",
@@ -24,7 +24,7 @@ export const explain: Command = {
       help: "plaintext.",
       complete: ["plaintext"],
     },
-    { name: "recursive", short: "R", type: "bool", help: "Names of all fields, to the bottom." },
+    { name: "recursive", short: "R", type: "bool", help: "List all nested fields." },
   ],
   *complete(context, before, typed) {
     return before.length > 0 ? [] : yield* completeTypes(context, typed);

@@ -136,7 +136,7 @@ describe("kubectl __complete", () => {
     ],
     [
       ["get", "--watch-o"],
-      ["--watch-only\tOnly the changes.", ":4"],
+      ["--watch-only\tWatch for changes without listing first.", ":4"],
     ],
   ])("%j", (words, lines) => {
     expect(

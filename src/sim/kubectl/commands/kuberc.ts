@@ -97,7 +97,7 @@ const POLICIES: readonly string[] = ["AllowAll", "DenyAll", "Allowlist"];
 
 const set: Command = {
   name: "set",
-  summary: "Sets defaults of flags, aliases of commands, and which credential plugins may run",
+  summary: "Sets flag defaults, command aliases and the credential plugin policy",
   usage: "set --section (defaults|aliases) --command COMMAND",
   examples: [
     "kubectl kuberc set --section defaults --command get --option output=wide",
@@ -105,14 +105,14 @@ const set: Command = {
   ],
   flags: [
     { name: "allowlist-entry", type: "array", help: "A plugin that may run, as command=NAME." },
-    { name: "appendarg", type: "array", help: "What the alias puts behind its arguments." },
-    { name: "command", type: "string", help: "Command that it is about: get, set env." },
+    { name: "appendarg", type: "array", help: "Argument that the alias appends." },
+    { name: "command", type: "string", help: "Command to configure, such as get or set env." },
     { name: "name", type: "string", help: "Name of the alias." },
     { name: "option", type: "array", help: "Default of a flag, as flag=value." },
-    { name: "overwrite", type: "bool", help: "What is there may become something else." },
+    { name: "overwrite", type: "bool", help: "Allow replacing an existing entry." },
     { name: "policy", type: "string", help: "Which plugins may run.", complete: POLICIES },
-    { name: "prependarg", type: "array", help: "What the alias puts before its arguments." },
-    { name: "section", type: "string", help: "Part to change.", required: true, complete: SECTIONS },
+    { name: "prependarg", type: "array", help: "Argument that the alias prepends." },
+    { name: "section", type: "string", help: "Section to change.", required: true, complete: SECTIONS },
   ],
   // eslint-disable-next-line require-yield
   *run(context) {
@@ -216,7 +216,7 @@ function replaced<T>(list: readonly T[], old: T | undefined, made: T): T[] {
 export const kuberc: Command = {
   name: "kuberc",
   group: "other",
-  summary: "Manages the file of your preferences",
+  summary: "Manages the kuberc preferences file",
   usage: "kuberc SUBCOMMAND",
   helpToStderr: true,
   commands: [view, set],

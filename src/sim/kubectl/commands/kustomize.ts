@@ -28,14 +28,14 @@ export const kustomizeCommand: Command = {
       name: "output",
       short: "o",
       type: "string",
-      help: "File to write them to, or a folder that gets a file for each.",
+      help: "Output file, or a directory for one file per object.",
     },
-    { name: "enable-helm", type: "bool", help: "Have Helm make what helmCharts names." },
+    { name: "enable-helm", type: "bool", help: "Render helmCharts with Helm." },
     {
       name: "load-restrictor",
       type: "string",
       default: "LoadRestrictionsRootOnly",
-      help: "LoadRestrictionsNone: resources may lie anywhere.",
+      help: "LoadRestrictionsNone allows files outside the kustomization's root.",
     },
   ],
   *run({ io, args, flags }) {

@@ -26,10 +26,10 @@ export function markFlags(what: string, manager: string): readonly Flag[] {
     ...CHOOSE_FLAGS,
     DRY_RUN_FLAG,
     fieldManagerFlag(manager),
-    { name: "field-selector", type: "string", help: "Only objects with these fields." },
+    { name: "field-selector", type: "string", help: "Filter by field selector." },
     { name: "list", type: "bool", help: `List each ${what}.` },
-    { name: "overwrite", type: "bool", help: "Values that are there may become others." },
-    { name: "resource-version", type: "string", help: "Only if the object is still of this version." },
+    { name: "overwrite", type: "bool", help: "Allow overwriting existing values." },
+    { name: "resource-version", type: "string", help: "Update only if the object has this resourceVersion." },
   ];
 }
 

@@ -12,12 +12,12 @@ import type { Context } from "../context";
 import type { AnyObject } from "../resource/info";
 
 export const OVERRIDE_FLAGS: readonly Flag[] = [
-  { name: "overrides", type: "string", help: "JSON that changes the object before it is sent." },
+  { name: "overrides", type: "string", help: "JSON patch applied to the generated object." },
   {
     name: "override-type",
     type: "string",
     default: "merge",
-    help: "How it changes it: merge, strategic or json.",
+    help: "Patch type of --overrides: merge, strategic or json.",
     complete: ["json", "merge", "strategic"],
   },
 ];

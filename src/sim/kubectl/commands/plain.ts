@@ -22,7 +22,7 @@ interface VersionInfo {
 /** Upstream keeps this group although it currently has no subcommands. */
 export const alpha: Command = {
   name: "alpha",
-  summary: "Commands that are tried out",
+  summary: "Experimental commands",
   usage: "alpha",
   hidden: true,
   // eslint-disable-next-line require-yield
@@ -37,7 +37,7 @@ export const version: Command = {
   summary: "Prints the versions of client and server",
   usage: "version",
   flags: [
-    { name: "client", type: "bool", help: "Only the client's." },
+    { name: "client", type: "bool", help: "Print only the client version." },
     { name: "output", short: "o", type: "string", help: "yaml or json.", complete: ["json", "yaml"] },
   ],
   *run(context) {
@@ -110,7 +110,7 @@ export const apiVersions: Command = {
 
 export const options: Command = {
   name: "options",
-  summary: "Prints the flags that every command understands",
+  summary: "Lists the global flags",
   usage: "options",
   hidden: true,
   *run(context) {
@@ -124,7 +124,7 @@ const SHELLS: readonly string[] = ["bash", "fish", "powershell", "zsh"];
 export const completion: Command = {
   name: "completion",
   group: "settings",
-  summary: "Tells how this shell completes commands",
+  summary: "Explains tab completion in this shell",
   usage: "completion SHELL",
   *complete() {
     return SHELLS;
@@ -137,7 +137,7 @@ export const completion: Command = {
     if (!SHELLS.includes(shell)) throw context.usage(`Unsupported shell type "${shell}".`);
     context.out(
       `# The shell of this workstation completes kubectl's commands, flags, kinds and names by itself: press Tab.\n` +
-        `# A script for ${shell} would have nothing to run in.\n`,
+        `# A script for ${shell} is not needed.\n`,
     );
     return 0;
   },

@@ -29,7 +29,7 @@ export const scale: Command = {
   name: "scale",
   records: true,
   group: "deploy",
-  summary: "Sets how many pods a deployment, replica set or stateful set has",
+  summary: "Sets the replica count of a deployment, replica set or stateful set",
   usage:
     "scale [--resource-version=version] [--current-replicas=count] --replicas=COUNT (-f FILENAME | TYPE NAME)",
   examples: [
@@ -38,14 +38,19 @@ export const scale: Command = {
   ],
   flags: [
     ...PRINT_FLAGS,
-    ...fileFlags("what to scale"),
+    ...fileFlags("the objects to scale"),
     SELECTOR_FLAG,
     ALL_FLAG,
     DRY_RUN_FLAG,
-    { name: "replicas", type: "int", help: "How many.", required: true },
-    { name: "current-replicas", type: "int", default: "-1", help: "Only if there are this many now." },
-    { name: "resource-version", type: "string", help: "Only if the object is still of this version." },
-    { name: "timeout", type: "duration", help: "How long to wait until so many run; 0: not at all." },
+    { name: "replicas", type: "int", help: "Desired number of replicas.", required: true },
+    {
+      name: "current-replicas",
+      type: "int",
+      default: "-1",
+      help: "Scale only if this is the current replica count.",
+    },
+    { name: "resource-version", type: "string", help: "Update only if the object has this resourceVersion." },
+    { name: "timeout", type: "duration", help: "How long to wait for the replicas; 0 does not wait." },
   ],
   complete: completeObjects,
   run,

@@ -29,7 +29,7 @@ export const taint: Command = {
     DRY_RUN_FLAG,
     VALIDATE_FLAG,
     fieldManagerFlag("kubectl-taint"),
-    { name: "overwrite", type: "bool", help: "Taints that are there may get another value." },
+    { name: "overwrite", type: "bool", help: "Allow overwriting existing taints." },
   ],
   *complete(context, before) {
     if (before.length === 0) return ["node"];

@@ -17,7 +17,7 @@ const POLL = 100_000;
 export const wait: Command = {
   name: "wait",
   group: "advanced",
-  summary: "Waits until something is so of one or many objects",
+  summary: "Waits until objects meet a condition",
   usage:
     "wait ([-f FILENAME] | resource.group/resource.name | resource.group [(-l label | --all)]) " +
     "[--for=create|--for=delete|--for condition=available|--for=jsonpath='{}'[=value]]",
@@ -27,23 +27,23 @@ export const wait: Command = {
   ],
   flags: [
     ...PRINT_FLAGS,
-    { name: "all", type: "bool", help: "All objects of the kinds, in the namespace." },
-    { name: "all-namespaces", short: "A", type: "bool", help: "In all namespaces." },
-    { name: "field-selector", type: "string", help: "Only objects with these fields." },
-    ...fileFlags("what to wait for"),
+    { name: "all", type: "bool", help: "Select all objects of the given types in the namespace." },
+    { name: "all-namespaces", short: "A", type: "bool", help: "Include all namespaces." },
+    { name: "field-selector", type: "string", help: "Filter by field selector." },
+    ...fileFlags("the objects to wait for"),
     {
       name: "for",
       type: "array",
-      help: "create, delete, condition=NAME[=VALUE] or jsonpath='{PATH}'[=VALUE]. Of several, one after the other.",
+      help: "create, delete, condition=NAME[=VALUE] or jsonpath='{PATH}'[=VALUE]. Several are checked in order.",
       complete: ["condition=", "create", "delete", "jsonpath="],
     },
-    { name: "local", type: "bool", help: "Ask no server." },
-    { name: "selector", short: "l", type: "string", help: "Only objects with these labels." },
+    { name: "local", type: "bool", help: "Do not contact the server." },
+    { name: "selector", short: "l", type: "string", help: "Filter by label selector." },
     {
       name: "timeout",
       type: "duration",
       default: "30s",
-      help: "How long to wait; 0: look once; negative: a week.",
+      help: "How long to wait. 0 checks once; a negative value waits for a week.",
     },
   ],
   complete: completeObjects,

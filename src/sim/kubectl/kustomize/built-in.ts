@@ -35,7 +35,7 @@ export function fieldsOf(transformer: Dict): Dict {
     case "ReplicaCountTransformer":
       return { replicas: [transformer["replica"]] };
     default:
-      throw fail(`Kubarium's kustomize does not know the transformer ${textOf(kind)}`);
+      throw fail(`Kubarium's kustomize does not support the transformer ${textOf(kind)}`);
   }
 }
 

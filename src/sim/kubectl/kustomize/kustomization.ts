@@ -55,7 +55,7 @@ export function readKustomization(files: Folder, folder: string): Dict {
     throw fail("invalid Kustomization: json: cannot unmarshal into Go value of type types.Kustomization");
   for (const field of Object.keys(value)) {
     if (NOT_SIMULATED.has(field))
-      throw fail(`Kubarium's kustomize does not know the field ${goQuote(field)} yet`);
+      throw fail(`Kubarium's kustomize does not support the field ${goQuote(field)} yet`);
     if (!FIELDS.has(field)) throw fail(`invalid Kustomization: json: unknown field ${goQuote(field)}`);
   }
   for (const [old, fresh] of DEPRECATED) {

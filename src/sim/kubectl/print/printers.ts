@@ -54,7 +54,7 @@ export const PRINT_FLAGS: readonly Flag[] = [
     name: "output",
     short: "o",
     type: "string",
-    help: `Format of the output: ${OBJECT_FORMATS.join(", ")}.`,
+    help: `Output format: ${OBJECT_FORMATS.join(", ")}.`,
     complete: OBJECT_FORMATS,
   },
   { name: "template", type: "string", help: "Template, or the file that holds it." },
@@ -62,9 +62,9 @@ export const PRINT_FLAGS: readonly Flag[] = [
     name: "allow-missing-template-keys",
     type: "bool",
     default: "true",
-    help: "Fields that are missing are no error in templates.",
+    help: "Ignore missing fields in templates.",
   },
-  { name: "show-managed-fields", type: "bool", help: "Show who manages which field, in JSON and YAML." },
+  { name: "show-managed-fields", type: "bool", help: "Include managedFields in JSON and YAML output." },
 ];
 
 export function printRequest(context: Pick<Context, "flags" | "out">, operation = ""): PrintRequest {

@@ -33,9 +33,9 @@ const EXTENSIONS = [".json", ".yaml", ".yml"];
 /** Returns the file input flags. `what` describes the purpose of the files in the help text. */
 export function fileFlags(what: string): readonly Flag[] {
   return [
-    { name: "filename", short: "f", type: "strings", help: `File, folder or \`-\` that says ${what}.` },
-    { name: "kustomize", short: "k", type: "string", help: "Folder of a kustomization." },
-    { name: "recursive", short: "R", type: "bool", help: "Go through folders of -f to the bottom." },
+    { name: "filename", short: "f", type: "strings", help: `File, directory or \`-\` (stdin) with ${what}.` },
+    { name: "kustomize", short: "k", type: "string", help: "Kustomization directory." },
+    { name: "recursive", short: "R", type: "bool", help: "Read the directories of -f recursively." },
   ];
 }
 

@@ -249,7 +249,7 @@ class Repository {
       return this.#io.complain(
         origin === ""
           ? "fatal: No configured push destination."
-          : `fatal: unable to access '${origin}': nobody can write to the simulated GitHub`,
+          : `fatal: unable to access '${origin}': the simulated GitHub is read-only`,
         128,
       );
     return 0;
@@ -319,7 +319,7 @@ export function* inFolder(io: ShellIo, verb: string, args: readonly string[]): T
       return it.remote(verb, opts);
     default:
       return io.complain(
-        `git: '${verb}' is not a git command that Kubarium has. See 'git status', 'git log'.`,
+        `git: '${verb}' is not a git command that Kubarium supports. See 'git status', 'git log'.`,
       );
   }
 }

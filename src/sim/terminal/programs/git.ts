@@ -40,9 +40,9 @@ function* clone(io: ShellIo, args: readonly string[]): Task<number> {
   if (listed?.status !== "200 OK")
     return io.complain(
       `fatal: repository '${address}' not found\n` +
-        "Of GitHub Kubarium has a few repositories, such as https://github.com/octocat/Spoon-Knife.\n" +
-        "Bring this one along: clone it on your own computer, or download and unpack its ZIP, and drop the folder\n" +
-        "on this page. It then lies in your home folder here, and you go on with `cd`.",
+        "Kubarium simulates only a few GitHub repositories, such as https://github.com/octocat/Spoon-Knife.\n" +
+        "To use this one, clone it on your own computer, or download and unpack its ZIP, and drop the folder\n" +
+        "on this page. It then appears in your home directory, where you can `cd` into it.",
       128,
     );
   for (const line of listed.body.split("\n").filter((one) => one.startsWith(raw))) {

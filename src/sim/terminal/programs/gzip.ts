@@ -72,7 +72,7 @@ export function unpacked(bytes: Uint8Array): Uint8Array | string {
   if (textOfBytes(bytes.subarray(257, 262)) === "ustar") return bytes;
   if (bytes[0] !== 0x1f || bytes[1] !== 0x8b) return "not in gzip format";
   const found = gunzip(bytes, MAX_OUTPUT_BYTES);
-  if (found === undefined) return "too large to be unpacked here";
+  if (found === undefined) return "too large to decompress in Kubarium";
   return found.isWhole ? found.bytes : "unexpected end of file";
 }
 

@@ -2,18 +2,18 @@ import type { Task } from "../../kernel/task";
 import type { ShellIo } from "../../userland/shell/shell-io";
 import { world } from "../../world";
 
-const HELP = `  kubectl (alias k)          talks to the API servers, as the real one does
-  etcdctl, etcdutl           talk to the etcd members (source etcd.env), and work on their data
-  ssh master-1 [COMMAND]     a shell on a machine of the cluster; scp FILE master-1: brings files there
-  crictl ps -a, crictl logs  what the container runtime of this machine has
-  systemctl restart kubelet  starts a service of this machine anew
+const HELP = `  kubectl (alias k)          manages the cluster through the API server
+  etcdctl, etcdutl           manage etcd and its data (run source etcd.env first)
+  ssh master-1 [COMMAND]     opens a shell on a node; scp FILE master-1: copies a file to it
+  crictl ps -a, crictl logs  show this machine's containers and their logs
+  systemctl restart kubelet  restarts a service on this machine
   iptables-save              lists the packet rules of this machine
-  journalctl -u kubelet      shows what a service of this machine has written
+  journalctl -u kubelet      shows a service's logs
   vi FILE, kubectl edit      open the editor
-  watch -n 2 COMMAND         runs a command again and again
-  curl http://ADDRESS:PORT   asks an address of the simulated network
+  watch -n 2 COMMAND         runs a command repeatedly
+  curl http://ADDRESS:PORT   sends an HTTP request in the simulated network
   xdg-open http://ADDRESS    shows a page in the browser, beside the stage
-  curl -L k8s.io/examples/   lists the manifests that kubectl apply -f finds at their addresses`;
+  curl -L k8s.io/examples/   lists the example manifests for kubectl apply -f URL`;
 
 const SHELL = `\
   cat ls cp mv rm mkdir touch tee head tail wc sort uniq grep cut tr sed awk diff xargs base64 jq openssl tar …
@@ -30,11 +30,11 @@ export function* help(io: ShellIo): Task<number> {
     const [, program] = /^ {2}([\w-]+)/.exec(line) ?? [];
     return program === undefined || io.known(program) !== undefined;
   });
-  io.out(`This is ${where}. What runs here:\n\n${lines.join("\n")}\n`);
+  io.out(`This is ${where}. Available commands:\n\n${lines.join("\n")}\n`);
   io.out(
     io.state.login
-      ? "Ctrl+C stops what runs, exit leaves this machine.\n"
-      : "Tab completes, Ctrl+R searches, Ctrl+C stops. Files live in /root until the page is closed.\n",
+      ? "Ctrl+C interrupts a command. Type exit to log out.\n"
+      : "Tab completes, Ctrl+R searches, Ctrl+C stops. Files in /root are kept until the page is closed.\n",
   );
   return 0;
 }

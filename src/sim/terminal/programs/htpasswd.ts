@@ -32,7 +32,7 @@ export function* htpasswd(io: ShellIo): Task<number> {
   if (!has("D")) {
     const password = passwordArg ?? (yield* has("i") ? io.input.line() : promptPassword(io));
     if (password === undefined) return reportToolError(io, "password verification error", 3);
-    if (has("B")) io.err("htpasswd: Kubarium has no bcrypt, and takes MD5\n");
+    if (has("B")) io.err("htpasswd: bcrypt is not simulated; using MD5\n");
     const rng = io.process.kernel.rng("salts");
     const salt = Array.from({ length: 8 }, () => SALT_LETTERS[rng.below(SALT_LETTERS.length)]).join("");
     kept.push(`${user}:${has("s") ? bySha(password) : apr1(password, salt)}`);

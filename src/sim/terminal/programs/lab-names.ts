@@ -14,5 +14,7 @@ export function labHint({ process, place }: ShellIo, name: string): string {
   // minikube numbers its workers from 2, and k3d from 0.
   const index = Math.max(0, Number(number) - (role === "m" ? 2 : role === "agent" ? 0 : 1));
   const equivalent = [...hosts.values()].filter((host) => host.kind === kind)[index];
-  return equivalent === undefined ? "" : `What courses call ${name} is ${equivalent.name} in this cluster.\n`;
+  return equivalent === undefined
+    ? ""
+    : `The machine that courses call ${name} is ${equivalent.name} in this cluster.\n`;
 }

@@ -11,7 +11,7 @@ export function* lsof(io: ShellIo): Task<number> {
   const opts = options(io.args, { flags: "nPta", optional: "i", values: "spc" });
   if (opts.problem !== undefined) return reportToolError(io, opts.problem);
   if (!opts.has("i")) {
-    io.err("lsof: Kubarium knows who listens, not which files are open: it lists sockets alone\n");
+    io.err("lsof: Kubarium lists only sockets, not open files\n");
     if (opts.rest.length > 0) return 1;
   }
   const addressFilter = opts.value("i") || opts.rest[0] || "";

@@ -127,7 +127,7 @@ const TEXTS: Readonly<Record<(typeof MACHINE_FILES)[number], Text>> = {
   "/etc/apt/sources.list.d/kubernetes.list": () =>
     "deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] " +
     `https://pkgs.k8s.io/core:/stable:/${KUBERNETES_VERSION.replace(/\.\d+$/, "")}/deb/ /\n`,
-  "/etc/modules-load.d/README": () => "Files here that end with .conf name modules of the kernel.\n",
+  "/etc/modules-load.d/README": () => "The .conf files in this directory list kernel modules.\n",
   "/etc/sysctl.d/README": () => "sysctl --system reads the files here that end with .conf.\n",
   [KERNEL_CONFIG]: () =>
     ["HAVE_ARCH_SECCOMP_FILTER", "SECCOMP", "SECCOMP_FILTER", "SECURITY_APPARMOR"]

@@ -193,7 +193,7 @@ function* nsenter(io: ShellIo): Task<number> {
   if (opts.value("t") !== "1")
     return machine === undefined
       ? yield* enterContainer(io, opts)
-      : reportToolError(io, "from a container only the namespaces of process 1 can be entered here");
+      : reportToolError(io, "in Kubarium a container can only enter the namespaces of PID 1");
   if (machine === undefined) return yield* io.run(opts.rest.length === 0 ? ["sh"] : opts.rest);
   if (isPrivileged !== true)
     return reportToolError(io, "reassociate to namespace 'ns/ipc' failed: Operation not permitted");

@@ -3,22 +3,22 @@ import type { ShellProgram } from "../../userland/shell/shell-io";
 import { reportToolError } from "../../userland/tools/inputs";
 
 const MACHINES =
-  "Kubarium's machines are there already: kubectl get nodes names them, and ssh NAME leads to one";
+  "Kubarium's machines already exist: list them with kubectl get nodes, and log in with ssh NAME";
 
 const INSTEAD: Readonly<Record<string, string>> = {
-  brew: "Kubarium's programs are there already: go on with the next step",
+  brew: "Kubarium's tools are already installed: continue with the next step",
   conntrack:
-    "Kubarium keeps no table of connections: ss -tan shows those that are open, iptables-save the rules",
-  figlet: "Kubarium writes no large letters: echo says the same",
+    "Kubarium has no conntrack table: use ss -tan for open connections and iptables-save for the rules",
+  figlet: "Kubarium does not simulate figlet: use echo",
   getcap:
-    "Kubarium's files have no capabilities: /proc/1/status has those of a container, capsh --decode names them",
-  htop: "Kubarium draws no bars: top -b -n1 and ps show what runs, in text",
+    "Kubarium has no file capabilities: see /proc/1/status in a container, and decode it with capsh --decode",
+  htop: "Kubarium does not simulate htop: use top -b -n1 or ps",
   k3d: MACHINES,
-  k9s: "Kubarium draws no screens in its terminal: the stage shows the same, and so does kubectl get pods -w",
+  k9s: "Kubarium has no full-screen terminal programs: use the stage or kubectl get pods -w",
   tcpdump:
-    "Kubarium has no packets to catch: the stage shows each message; ss -tln and iptables-save help, too",
-  pstree: "Kubarium's processes have no parents: ps -ef lists them, crictl ps says whose they are",
-  tmux: "Kubarium's terminal has no panes: a command with & behind it runs beside the next one",
+    "Kubarium does not simulate packet capture: the stage shows each message; see also ss -tln and iptables-save",
+  pstree: "Kubarium has no process tree: use ps -ef for processes and crictl ps for containers",
+  tmux: "Kubarium's terminal has no panes: append & to run a command in the background",
   multipass: MACHINES,
   vagrant: MACHINES,
 };

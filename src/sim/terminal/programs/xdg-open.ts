@@ -7,7 +7,7 @@ import { reportToolError } from "../../userland/tools/inputs";
 function* xdgOpen(io: ShellIo): Task<number> {
   const url = io.args.find((arg) => !arg.startsWith("-")) ?? "";
   if (parseUrl(url) === undefined)
-    return reportToolError(io, `Here it opens pages alone: ${io.name} http://ADDRESS:PORT`, 1);
+    return reportToolError(io, `only URLs are supported: ${io.name} http://ADDRESS:PORT`, 1);
   const { browse } = io.place.screen;
   if (browse === undefined) return reportToolError(io, `no method available for opening '${url}'`, 3);
   browse(url);

@@ -43,10 +43,10 @@ it.each([
 
 it.each([
   ["echo {1..1000000000}", "bash: brace expansion: failed to allocate memory for 1000000000 elements\n"],
-  ["printf '%1000000000d' 1", "bash: printf: %1000000000d: so wide a value is not to be had here\n"],
-  [`${LONG}; [[ $x =~ (1?){500}a ]]`, "bash: Kubarium stops searches that take so long\n"],
-  [`${LONG}; echo $x | grep -E '(1?){500}a'`, "grep: Kubarium stops searches that take so long\n"],
-  ["jq -n '[range(1e12)]'", "jq: error (at <unknown>): Kubarium stops filters that take so long\n"],
+  ["printf '%1000000000d' 1", "bash: printf: %1000000000d: the width exceeds Kubarium's limit\n"],
+  [`${LONG}; [[ $x =~ (1?){500}a ]]`, "bash: the search exceeds Kubarium's step limit\n"],
+  [`${LONG}; echo $x | grep -E '(1?){500}a'`, "grep: the search exceeds Kubarium's step limit\n"],
+  ["jq -n '[range(1e12)]'", "jq: error (at <unknown>): the filter exceeds Kubarium's step limit\n"],
   ["x=$(yes)", "bash: out of memory\n"],
 ])("rejects %s", (line, err) => {
   const t = new TestTerminal();

@@ -37,7 +37,7 @@ const MAX_WORK = 100_000_000;
 /** Whether a glob matches the entire text. */
 export function matches(text: string, pattern: string): boolean {
   if (text.length * pattern.length > MAX_WORK && pattern.includes("*"))
-    throw new LimitExceededError("Kubarium stops searches that take so long");
+    throw new LimitExceededError("the search exceeds Kubarium's step limit");
   return matchesWildcards(text, globPattern(pattern));
 }
 

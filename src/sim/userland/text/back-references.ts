@@ -35,7 +35,7 @@ const counted =
   (part: Part): Part =>
   (attempt, at, rest) => {
     if (++attempt.tries > MAX_TRIES || ++attempt.depth > MAX_DEPTH)
-      throw new LimitExceededError("Kubarium stops searches that take so long");
+      throw new LimitExceededError("the search exceeds Kubarium's step limit");
     const fits = part(attempt, at, rest);
     attempt.depth--;
     return fits;

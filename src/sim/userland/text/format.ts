@@ -42,7 +42,7 @@ export function filledFormat(
         text === "*" ? next({ flags: "", width: 0, precision: undefined, kind: "*", time }) : text,
       );
       if (Math.abs(value) > MAX_WIDTH)
-        throw new LimitExceededError(`%${text}${kind}: so wide a value is not to be had here`);
+        throw new LimitExceededError(`%${text}${kind}: the width exceeds Kubarium's limit`);
       return value || 0;
     };
     const columns = number(width);

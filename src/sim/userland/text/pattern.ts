@@ -29,7 +29,7 @@ export class Search {
 
   #checked(text: string): Finder {
     if (text.length * this.#expression.size > MAX_WORK)
-      throw new LimitExceededError("Kubarium stops searches that take so long");
+      throw new LimitExceededError("the search exceeds Kubarium's step limit");
     return this.#expression;
   }
 
@@ -85,7 +85,7 @@ export interface PatternKind {
 /** Maps Go's regexp errors to GNU's. */
 const PROBLEMS: readonly (readonly [string, string])[] = [
   ["back reference", "Invalid back reference"],
-  ["invalid perl operator", "look-around is known here at the ends of a pattern alone"],
+  ["invalid perl operator", "Kubarium supports look-around only at the start or end of a pattern"],
   ["missing closing \\)|unexpected \\)", "Unmatched ( or \\("],
   ["missing closing \\]", "Unmatched [, [^, [:, [., or [="],
   ["repetition operator", "Invalid preceding regular expression"],

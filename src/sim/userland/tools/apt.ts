@@ -125,7 +125,11 @@ function* remove(io: ShellIo, names: readonly string[]): Task<number> {
   io.out(READING);
   for (const [name] of names.length === 0 ? [] : installed(io, names)) {
     if (offered(io, name).length > 0)
-      return reportToolError(io, `Kubarium's machines keep ${name}; kubeadm reset makes a blank one`, FAILED);
+      return reportToolError(
+        io,
+        `removing ${name} is not simulated; use kubeadm reset to clean the machine`,
+        FAILED,
+      );
     yield SECOND;
     io.out(`Removing ${name} ...\n`);
     for (const tool of toolsIn(name)) uninstall(io, tool);
@@ -219,7 +223,7 @@ function* apt(io: ShellIo): Task<number> {
   if (verb === "clean" || verb === "autoclean") return 0;
   if (change !== undefined) return yield* change(io, names);
   const known = Object.keys({ ...CHANGES, ...QUERIES }).join(", ");
-  return reportToolError(io, `this one knows ${known}, not: ${verb}`, FAILED);
+  return reportToolError(io, `Kubarium supports only ${known}, not: ${verb}`, FAILED);
 }
 
 /** `dpkg -l`, `dpkg -i FILE`, `dpkg --print-architecture` */
@@ -241,7 +245,8 @@ function* dpkg(io: ShellIo): Task<number> {
       io.out(`Selecting previously unselected package ${name}.\nUnpacking ${name} ...\n`);
       yield* add(io, [name]);
     }
-  else return reportToolError(io, `this one knows -i, -l, -r and --print-architecture, not: ${verb}`, 2);
+  else
+    return reportToolError(io, `Kubarium supports only -i, -l, -r and --print-architecture, not: ${verb}`, 2);
   return 0;
 }
 
@@ -253,7 +258,7 @@ function* mark(io: ShellIo): Task<number> {
     return 0;
   }
   if (verb !== "hold" && verb !== "unhold")
-    return reportToolError(io, `this one knows hold, unhold and showhold, not: ${verb ?? ""}`);
+    return reportToolError(io, `Kubarium supports only hold, unhold and showhold, not: ${verb ?? ""}`);
   keep(io, HELD, names, verb === "hold");
   for (const name of names)
     io.out(verb === "hold" ? `${name} set on hold.\n` : `Canceled hold on ${name}.\n`);
@@ -263,7 +268,7 @@ function* mark(io: ShellIo): Task<number> {
 /** `apt-key add -`: stores the key. Signatures are not simulated. */
 function* key(io: ShellIo): Task<number> {
   const [verb, name = "-"] = io.args;
-  if (verb !== "add") return reportToolError(io, `this one knows add, not: ${verb ?? ""}`);
+  if (verb !== "add") return reportToolError(io, `Kubarium supports only add, not: ${verb ?? ""}`);
   io.err("Warning: apt-key is deprecated. Manage keyring files in trusted.gpg.d instead (see apt-key(8)).\n");
   const text = name === "-" ? yield* io.input.rest() : readNamed(io, name);
   if (text?.includes("PGP") !== true) return reportToolError(io, "gpg: no valid OpenPGP data found.", 2);

@@ -12,7 +12,7 @@ function* gpg(io: ShellIo): Task<number> {
   const long = { dearmor: "d", yes: "y", batch: "b", output: "o", "no-tty": "b" };
   const opts = options(io.args, { flags: "dyb", values: "o", long });
   if (opts.problem !== undefined) return unsupported(io, opts.problem, 2);
-  if (!opts.has("d")) return reportToolError(io, "this one knows --dearmor alone", 2);
+  if (!opts.has("d")) return reportToolError(io, "Kubarium supports only --dearmor", 2);
   const [name] = opts.rest;
   const text = name === undefined ? yield* io.input.rest() : readNamed(io, name);
   const key = /^-----BEGIN PGP [^\n]*\n(?:[^\n]+\n)*\n?([^-]+)/.exec(text ?? "")?.[1];

@@ -65,9 +65,7 @@ const rowsOf = (bytes: readonly number[], width: number): readonly (readonly num
 function undumped(io: ShellIo, text: string, isPlain: boolean): number {
   const digits = isPlain ? text : text.replaceAll(/^\w+: (.*?)(?: {2}.*)?$/gm, "$1");
   const made = fromUtf8((digits.match(/[\da-f]{2}/gi) ?? []).map((pair) => Number.parseInt(pair, 16)));
-  return made === undefined
-    ? io.complain("xxd: files are texts here, and these bytes are none")
-    : (io.out(made), 0);
+  return made === undefined ? io.complain("xxd: binary output is not simulated") : (io.out(made), 0);
 }
 
 const ESCAPES: Readonly<Record<number, string>> = {

@@ -157,7 +157,7 @@ export function* apk(io: ShellIo): Task<number> {
   if (verb === "del") for (const tool of names.flatMap(toolsIn)) uninstall(io, tool);
   if (verb === "update" || verb === "upgrade" || verb === "del") return 0;
   if (verb !== "add")
-    return reportToolError(io, `this one knows update, upgrade, add and del, not: ${verb ?? ""}`);
+    return reportToolError(io, `Kubarium supports only update, upgrade, add and del, not: ${verb ?? ""}`);
   // apk refreshes a missing or stale index automatically.
   const missing = unknown(names);
   if (missing.length > 0) {

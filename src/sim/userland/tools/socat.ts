@@ -60,7 +60,7 @@ export function* socat(io: ShellIo): Task<number> {
   if (other && among(STREAMS).length > 0) return yield* nc({ ...io, args: other });
   const number = Number(port);
   if (!(number > 0 && number < 65_536) || (name ?? command) === undefined)
-    return reportToolError(io, `this one knows ${KNOWN}`);
+    return reportToolError(io, `Kubarium supports only ${KNOWN}`);
   const { process } = io;
   if (process.host.isTaken(process.ip, number))
     return reportToolError(io, `bind(0.0.0.0:${port}): Address already in use`);

@@ -264,7 +264,7 @@ function* column(io: ShellIo): Task<number> {
   const long = { table: "t", separator: "s", "output-separator": "o", "table-columns": "N" };
   const opts = options(io.args, { flags: "tenLx", values: "socNR", long });
   if (opts.problem !== undefined) return unsupported(io, opts.problem);
-  if (!opts.has("t")) return reportToolError(io, "here it makes tables alone (-t)");
+  if (!opts.has("t")) return reportToolError(io, "Kubarium supports only tables (-t)");
   const by = opts.value("s");
   const lines = new Lines(io, opts.rest);
   const rows = (yield* lines.all())

@@ -59,7 +59,7 @@ describe("text tools", () => {
     ["sed '1,3d' conf", "c: 3\n"],
     ["sed '/^#/d' conf | wc -l", "3\n"],
     ["sed -E 's|([a-c]): ([0-9])|\\2=\\1|' conf | head -1", "1=a\n"],
-    ["printf '%0700d\\n' 0 | grep -cE '((a|0)+)\\1' 2>&1 | grep -c 'so long'", "1\n"],
+    ["printf '%0700d\\n' 0 | grep -cE '((a|0)+)\\1' 2>&1 | grep -c 'step limit'", "1\n"],
     ["tr -d ':\\n' < conf", "a 1b 2# notec 3"],
     ["tr a-z A-Z < conf | head -1", "A: 1\n"],
     ["tr -s ' ' < pods | cut -d' ' -f2 | tail -1", "1/1\n"],

@@ -17,10 +17,10 @@ import { MERGE } from "./patcher";
 
 export const viewLastApplied: Command = {
   name: "view-last-applied",
-  summary: "Shows what was applied last",
+  summary: "Shows the last applied configuration",
   usage: "view-last-applied (TYPE [NAME | -l label] | TYPE/NAME | -f FILENAME)",
   flags: [
-    { name: "all", type: "bool", help: "All objects of the kinds, in the namespace." },
+    { name: "all", type: "bool", help: "Select all objects of the given types in the namespace." },
     ...fileFlags("which objects"),
     {
       name: "output",
@@ -30,7 +30,7 @@ export const viewLastApplied: Command = {
       help: "yaml or json.",
       complete: ["yaml", "json"],
     },
-    { name: "selector", short: "l", type: "string", help: "Only objects with these labels." },
+    { name: "selector", short: "l", type: "string", help: "Filter by label selector." },
   ],
   complete: completeObjects,
   *run(context) {
@@ -67,12 +67,12 @@ function shown(context: Context, text: string): string {
 
 export const setLastApplied: Command = {
   name: "set-last-applied",
-  summary: "Has objects remember files as applied",
+  summary: "Sets the last applied configuration from a manifest",
   usage: "set-last-applied -f FILENAME",
   flags: [
-    { name: "create-annotation", type: "bool", help: "Also for objects that remember nothing yet." },
+    { name: "create-annotation", type: "bool", help: "Create the annotation if it is missing." },
     DRY_RUN_FLAG,
-    { name: "filename", short: "f", type: "strings", help: "File, folder or `-`." },
+    { name: "filename", short: "f", type: "strings", help: "File, directory or `-` (stdin)." },
     ...PRINT_FLAGS,
   ],
   *run(context) {

@@ -7,7 +7,7 @@ import { whoami } from "./whoami";
 export const auth: Command = {
   name: "auth",
   group: "debug",
-  summary: "Shows what one may do, and who one is",
+  summary: "Inspects your identity and permissions",
   usage: "auth",
   helpToStderr: true,
   commands: [canI, reconcile, whoami],

@@ -42,14 +42,14 @@ const REVIEWS = "/apis/authorization.k8s.io/v1";
 
 export const canI: Command = {
   name: "can-i",
-  summary: "Says whether one may do something",
+  summary: "Checks whether you are authorized to perform an action",
   usage: "can-i VERB [TYPE | TYPE/NAME | NONRESOURCEURL]",
   examples: ["kubectl auth can-i create pods", "kubectl auth can-i --list --as=ann"],
   flags: [
-    { name: "all-namespaces", short: "A", type: "bool", help: "In all namespaces." },
-    { name: "list", type: "bool", help: "List all that one may do." },
-    { name: "no-headers", type: "bool", help: "Without headers." },
-    { name: "quiet", short: "q", type: "bool", help: "Only the exit code." },
+    { name: "all-namespaces", short: "A", type: "bool", help: "Include all namespaces." },
+    { name: "list", type: "bool", help: "List all your permissions." },
+    { name: "no-headers", type: "bool", help: "Omit the column headers." },
+    { name: "quiet", short: "q", type: "bool", help: "Print nothing, and only set the exit code." },
     { name: "subresource", type: "string", help: "A subresource, e.g. log." },
   ],
   *complete(context, before, typed) {

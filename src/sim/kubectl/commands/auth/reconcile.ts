@@ -28,15 +28,15 @@ const GROUP = "rbac.authorization.k8s.io";
 
 export const reconcile: Command = {
   name: "reconcile",
-  summary: "Gives roles and bindings what files say of them",
+  summary: "Reconciles RBAC roles and bindings with manifests",
   usage: "reconcile -f FILENAME",
   examples: ["kubectl auth reconcile -f my-rbac-rules.yaml"],
   flags: [
     DRY_RUN_FLAG,
-    ...fileFlags("what to reconcile"),
+    ...fileFlags("the objects to reconcile"),
     ...PRINT_FLAGS,
-    { name: "remove-extra-permissions", type: "bool", help: "Take rules away that the files do not have." },
-    { name: "remove-extra-subjects", type: "bool", help: "Take subjects away that the files do not have." },
+    { name: "remove-extra-permissions", type: "bool", help: "Remove rules that are not in the manifests." },
+    { name: "remove-extra-subjects", type: "bool", help: "Remove subjects that are not in the manifests." },
   ],
   run,
 };

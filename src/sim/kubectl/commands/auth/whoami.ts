@@ -22,7 +22,7 @@ interface Review {
 
 export const whoami: Command = {
   name: "whoami",
-  summary: "Says who one is to the server",
+  summary: "Shows the user and groups that you are authenticated as",
   usage: "whoami",
   flags: PRINT_FLAGS,
   run,

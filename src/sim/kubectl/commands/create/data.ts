@@ -10,14 +10,14 @@ import { creator, literal, type Target } from "./maker";
 
 const SECRET: Target = { apiVersion: "v1", kind: "Secret", resource: "secrets", namespaced: true };
 const SOURCES: readonly Flag[] = [
-  { name: "from-file", type: "strings", help: "File, `key=file`, or folder to take values from." },
+  { name: "from-file", type: "strings", help: "File, `key=file` or directory to read values from." },
   { name: "from-literal", type: "array", help: "`key=value`." },
   { name: "from-env-file", type: "strings", help: "File with a `key=value` on each line." },
 ];
 const APPEND_HASH: Flag = {
   name: "append-hash",
   type: "bool",
-  help: "End the name with a hash of what is in it.",
+  help: "Append a hash of the content to the name.",
 };
 
 /** Collects the data entries from the `--from-*` flags. */
@@ -127,9 +127,9 @@ const createDockerRegistry = creator({
   usage: "docker-registry NAME --docker-username=user --docker-password=password --docker-email=email",
   flags: [
     { name: "docker-server", type: "string", default: "https://index.docker.io/v1/", help: "The registry." },
-    { name: "docker-username", type: "string", help: "User at the registry." },
-    { name: "docker-password", type: "string", help: "Password at the registry." },
-    { name: "docker-email", type: "string", help: "Address of the user." },
+    { name: "docker-username", type: "string", help: "Registry username." },
+    { name: "docker-password", type: "string", help: "Registry password." },
+    { name: "docker-email", type: "string", help: "Email address of the registry user." },
     APPEND_HASH,
   ],
   target: SECRET,
@@ -184,7 +184,7 @@ const createTls = creator({
 
 export const createSecret: Command = {
   name: "secret",
-  summary: "Creates a secret of a certain kind",
+  summary: "Creates a secret of the given type",
   usage: "secret (docker-registry | generic | tls)",
   commands: [createDockerRegistry, createGeneric, createTls],
 };

@@ -24,7 +24,7 @@ export const createQuota = creator({
   examples: ["kubectl create quota small --hard=pods=10,cpu=4"],
   flags: [
     { name: "hard", type: "string", help: "Limits, as `resource=quantity`, separated by commas." },
-    { name: "scopes", type: "string", help: "What counts, separated by commas." },
+    { name: "scopes", type: "string", help: "Comma-separated quota scopes." },
   ],
   target: { apiVersion: "v1", kind: "ResourceQuota", resource: "resourcequotas", namespaced: true },
   failure: "failed to create quota",
@@ -63,9 +63,13 @@ export const createBudget = creator({
   summary: "Creates a disruption budget",
   usage: "poddisruptionbudget NAME --selector=SELECTOR --min-available=N [--dry-run=server|client|none]",
   flags: [
-    { name: "min-available", type: "string", help: "How many pods must stay, or which percentage." },
-    { name: "max-unavailable", type: "string", help: "How many pods may be gone, or which percentage." },
-    { name: "selector", type: "string", help: "Labels of the pods." },
+    { name: "min-available", type: "string", help: "Number or percentage of pods that must stay available." },
+    {
+      name: "max-unavailable",
+      type: "string",
+      help: "Number or percentage of pods that may be unavailable.",
+    },
+    { name: "selector", type: "string", help: "Label selector for the pods." },
   ],
   target: {
     apiVersion: "policy/v1",
@@ -134,8 +138,8 @@ export const createPriorityClass = creator({
   usage: "priorityclass NAME --value=VALUE --global-default=BOOL [--dry-run=server|client|none]",
   flags: [
     { name: "value", type: "int32", default: "0", help: "The priority." },
-    { name: "global-default", type: "bool", help: "For pods that name no class." },
-    { name: "description", type: "string", help: "What it is for." },
+    { name: "global-default", type: "bool", help: "Use as the default for pods without a priority class." },
+    { name: "description", type: "string", help: "Description of when to use this class." },
     {
       name: "preemption-policy",
       type: "string",

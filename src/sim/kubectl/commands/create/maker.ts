@@ -45,7 +45,7 @@ export const CREATE_FLAGS: readonly Flag[] = [
   DRY_RUN_FLAG,
   VALIDATE_FLAG,
   fieldManagerFlag("kubectl-create"),
-  { name: "save-config", type: "bool", help: "Remember the object for a later apply." },
+  { name: "save-config", type: "bool", help: "Save the configuration in an annotation for kubectl apply." },
 ];
 
 /** Returns the NAME argument, ignoring arguments after `--` (NameFromCommandArgs). */

@@ -60,9 +60,9 @@ const clusterIp = service(
   "ClusterIP",
   {
     name: "clusterip",
-    summary: "Creates a service inside the cluster",
+    summary: "Creates a ClusterIP service",
     usage: "clusterip NAME [--tcp=<port>:<targetPort>] [--dry-run=server|client|none]",
-    flags: [TCP, { name: "clusterip", type: "string", help: "Its address; None for a headless one." }],
+    flags: [TCP, { name: "clusterip", type: "string", help: "Cluster IP, or None for a headless service." }],
   },
   ({ flags }, ports) => {
     const clusterIP = flags.string("clusterip");
@@ -76,9 +76,9 @@ const nodePort = service(
   "NodePort",
   {
     name: "nodeport",
-    summary: "Creates a service with a port on every node",
+    summary: "Creates a NodePort service",
     usage: "nodeport NAME [--tcp=port:targetPort] [--dry-run=server|client|none]",
-    flags: [TCP, { name: "node-port", type: "int", default: "0", help: "Port on every node." }],
+    flags: [TCP, { name: "node-port", type: "int", default: "0", help: "Port to open on every node." }],
   },
   ({ flags }, ports) => {
     if (ports.length === 0) throw fail("at least one tcp port specifier must be provided");
@@ -91,7 +91,7 @@ const loadBalancer = service(
   "LoadBalancer",
   {
     name: "loadbalancer",
-    summary: "Creates a service with a load balancer of the cloud",
+    summary: "Creates a LoadBalancer service",
     usage: "loadbalancer NAME [--tcp=port:targetPort] [--dry-run=server|client|none]",
     flags: [TCP],
   },
@@ -105,9 +105,9 @@ const externalName = service(
   "ExternalName",
   {
     name: "externalname",
-    summary: "Creates a service that stands for a name outside",
+    summary: "Creates an ExternalName service",
     usage: "externalname NAME --external-name external.name [--dry-run=server|client|none]",
-    flags: [TCP, { name: "external-name", type: "string", help: "The name outside.", required: true }],
+    flags: [TCP, { name: "external-name", type: "string", help: "External DNS name.", required: true }],
   },
   ({ flags }) => ({ externalName: flags.string("external-name") }),
 );
@@ -115,7 +115,7 @@ const externalName = service(
 export const createService: Command = {
   name: "service",
   aliases: ["svc"],
-  summary: "Creates a service of a certain type",
+  summary: "Creates a service of the given type",
   usage: "service",
   commands: [clusterIp, externalName, loadBalancer, nodePort],
 };
@@ -188,7 +188,11 @@ export const createIngress = creator({
   flags: [
     { name: "class", type: "string", help: "Class of the ingress." },
     { name: "rule", type: "array", help: "`host/path=service:port[,tls=secret]`." },
-    { name: "default-backend", type: "string", help: "`service:port` for what no rule matches." },
+    {
+      name: "default-backend",
+      type: "string",
+      help: "Backend for requests that match no rule, as `service:port`.",
+    },
     { name: "annotation", type: "array", help: "`key=value`." },
   ],
   target: { apiVersion: "networking.k8s.io/v1", kind: "Ingress", resource: "ingresses", namespaced: true },

@@ -15,9 +15,13 @@ const RBAC = "rbac.authorization.k8s.io/v1";
 const RBAC_GROUP = "rbac.authorization.k8s.io";
 
 const RULE_FLAGS: readonly Flag[] = [
-  { name: "verb", type: "strings", help: "What may be done." },
-  { name: "resource", type: "strings", help: "To what kinds: `pods`, `pods/log`, `deployments.apps`." },
-  { name: "resource-name", type: "array", help: "To which objects." },
+  { name: "verb", type: "strings", help: "Verbs that the rule allows." },
+  {
+    name: "resource",
+    type: "strings",
+    help: "Resources of the rule, such as `pods`, `pods/log` or `deployments.apps`.",
+  },
+  { name: "resource-name", type: "array", help: "Restrict the rule to objects with this name." },
 ];
 
 interface Rule {
@@ -83,8 +87,8 @@ export const createClusterRole = creator({
   usage: "clusterrole NAME --verb=verb --resource=resource.group [--resource-name=resourcename]",
   flags: [
     ...RULE_FLAGS,
-    { name: "non-resource-url", type: "strings", help: "Paths that are no resources." },
-    { name: "aggregation-rule", type: "map", help: "Labels of the roles that it is made of." },
+    { name: "non-resource-url", type: "strings", help: "Non-resource URL paths that the rule allows." },
+    { name: "aggregation-rule", type: "map", help: "Label selector for the cluster roles to aggregate." },
   ],
   target: { apiVersion: RBAC, kind: "ClusterRole", resource: "clusterroles", namespaced: false },
   *make(context, name): Task<AnyObject> {
@@ -192,15 +196,15 @@ export const createServiceAccount = creator({
 
 export const createToken: Command = {
   name: "token",
-  summary: "Asks for a token of a service account",
+  summary: "Requests a token for a service account",
   usage: "token SERVICE_ACCOUNT_NAME",
   flags: [
     ...PRINT_FLAGS,
-    { name: "audience", type: "array", help: "Whom the token is for." },
-    { name: "duration", type: "duration", default: "0s", help: "How long it is valid." },
-    { name: "bound-object-kind", type: "string", help: "Kind of the object that the token lives with." },
-    { name: "bound-object-name", type: "string", help: "Its name." },
-    { name: "bound-object-uid", type: "string", help: "Its uid." },
+    { name: "audience", type: "array", help: "Audience of the token." },
+    { name: "duration", type: "duration", default: "0s", help: "Lifetime of the token." },
+    { name: "bound-object-kind", type: "string", help: "Kind of the object that the token is bound to." },
+    { name: "bound-object-name", type: "string", help: "Name of the bound object." },
+    { name: "bound-object-uid", type: "string", help: "UID of the bound object." },
   ],
   *run(context) {
     const { flags } = context;

@@ -38,7 +38,7 @@ export const createDeployment = creator({
   flags: [
     { name: "image", type: "strings", help: "Images of the containers.", required: true },
     { name: "port", type: "int32", default: "-1", help: "Port of the containers." },
-    { name: "replicas", short: "r", type: "int32", default: "1", help: "How many pods." },
+    { name: "replicas", short: "r", type: "int32", default: "1", help: "Number of replicas." },
   ],
   target: { apiVersion: "apps/v1", kind: "Deployment", resource: "deployments", namespaced: true },
   failure: "failed to create deployment",
@@ -88,7 +88,7 @@ export const createJob = creator({
   ],
   flags: [
     { name: "image", type: "string", help: "Image of the container." },
-    { name: "from", type: "string", help: "CronJob to make a job of." },
+    { name: "from", type: "string", help: "CronJob to create the job from." },
   ],
   target: JOB,
   failure: "failed to create job",
@@ -142,7 +142,7 @@ export const createCronJob = creator({
   examples: ["kubectl create cronjob nightly --image=busybox --schedule='0 3 * * *' -- date"],
   flags: [
     IMAGE,
-    { name: "schedule", type: "string", help: "When it runs, in the notation of cron.", required: true },
+    { name: "schedule", type: "string", help: "Schedule in cron format.", required: true },
     { name: "restart", type: "string", default: "", help: "OnFailure or Never." },
   ],
   target: { apiVersion: "batch/v1", kind: "CronJob", resource: "cronjobs", namespaced: true },

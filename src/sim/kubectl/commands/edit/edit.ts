@@ -18,7 +18,7 @@ const FLAGS: readonly Flag[] = [
   ...fileFlags("which objects to edit"),
   ...PRINT_FLAGS,
   VALIDATE_FLAG,
-  { name: "windows-line-endings", type: "bool", help: "Makes no difference here." },
+  { name: "windows-line-endings", type: "bool", help: "Ignored in Kubarium." },
 ];
 
 export const edit: Command = {
@@ -32,7 +32,7 @@ export const edit: Command = {
     ...FLAGS,
     fieldManagerFlag("kubectl-edit"),
     { name: "output-patch", type: "bool", help: "Show the patch that is sent." },
-    { name: "save-config", type: "bool", help: "Have the objects remember what they are for kubectl apply." },
+    { name: "save-config", type: "bool", help: "Save the configuration in an annotation for kubectl apply." },
     { name: "subresource", type: "string", help: "Edit a subresource.", complete: ["status", "resize"] },
   ],
   complete: completeObjects,
@@ -45,7 +45,7 @@ export const edit: Command = {
 
 export const editLastApplied: Command = {
   name: "edit-last-applied",
-  summary: "Opens what was applied last in the editor",
+  summary: "Edits the last applied configuration",
   usage: "edit-last-applied (RESOURCE/NAME | -f FILENAME)",
   flags: [...FLAGS, fieldManagerFlag("kubectl-client-side-apply")],
   complete: completeObjects,

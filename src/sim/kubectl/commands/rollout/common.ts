@@ -7,7 +7,7 @@ import type { Selection } from "../../resource/builder";
 import { fileFlags, fileOptions, hasFiles } from "../../resource/files";
 import type { Info } from "../../resource/info";
 
-export const ROLLOUT_FLAGS: readonly Flag[] = fileFlags("whose rollout it is");
+export const ROLLOUT_FLAGS: readonly Flag[] = fileFlags("the target workloads");
 
 /** Completes the kinds that support rollouts, then object names. */
 export function completeRollout(kinds: readonly string[]): NonNullable<Command["complete"]> {

@@ -25,7 +25,7 @@ export const history: Command = {
     ...PRINT_FLAGS,
     ...ROLLOUT_FLAGS,
     SELECTOR_FLAG,
-    { name: "revision", type: "int64", help: "Show this one in detail." },
+    { name: "revision", type: "int64", help: "Show the details of this revision." },
   ],
   complete: completeRollout(ROLLED_OUT),
   *run(context) {

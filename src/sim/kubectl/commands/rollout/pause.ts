@@ -41,7 +41,7 @@ function withSpec(object: AnyObject, spec: object): AnyObject {
   return { ...object, spec };
 }
 
-export const pause = stepCommand("pause", "Holds a deployment's rollout", ["deployment"], {
+export const pause = stepCommand("pause", "Pauses a deployment's rollout", ["deployment"], {
   done: "paused",
   change(_context, info, object) {
     if (rolledOutKind(info) !== "Deployment") throw fail("pausing is not supported");
@@ -51,7 +51,7 @@ export const pause = stepCommand("pause", "Holds a deployment's rollout", ["depl
   },
 });
 
-export const resume = stepCommand("resume", "Lets a paused deployment go on", ["deployment"], {
+export const resume = stepCommand("resume", "Resumes a paused rollout", ["deployment"], {
   done: "resumed",
   change(_context, info, object) {
     if (rolledOutKind(info) !== "Deployment") throw fail("resuming is not supported");
@@ -61,7 +61,7 @@ export const resume = stepCommand("resume", "Lets a paused deployment go on", ["
   },
 });
 
-export const restart = stepCommand("restart", "Replaces all pods, one after the other", ROLLED_OUT, {
+export const restart = stepCommand("restart", "Restarts a workload with a new rollout", ROLLED_OUT, {
   done: "restarted",
   change(context, info, object) {
     const kind = rolledOutKind(info);

@@ -8,7 +8,7 @@ import { undo } from "./undo";
 export const rollout: Command = {
   name: "rollout",
   group: "deploy",
-  summary: "Follows and steers how new versions of pods come",
+  summary: "Manages the rollout of a workload",
   usage: "rollout SUBCOMMAND",
   examples: ["kubectl rollout status deploy/web", "kubectl rollout undo deploy/web"],
   commands: [history, pause, restart, resume, status, undo],

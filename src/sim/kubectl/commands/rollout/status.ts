@@ -17,15 +17,19 @@ const RELIST_AFTER = 1_000_000;
 
 export const status: Command = {
   name: "status",
-  summary: "Follows a rollout to its end",
+  summary: "Shows the progress of a rollout",
   usage: "status (TYPE NAME | TYPE/NAME) [flags]",
   examples: ["kubectl rollout status deploy/web --timeout=60s"],
   flags: [
     ...ROLLOUT_FLAGS,
     SELECTOR_FLAG,
-    { name: "watch", short: "w", type: "bool", default: "true", help: "Follow it until it is done." },
-    { name: "revision", type: "int64", help: "Only as long as this revision is the newest; 0: any." },
-    { name: "timeout", type: "duration", help: "How long to follow it; 0: without end." },
+    { name: "watch", short: "w", type: "bool", default: "true", help: "Watch until the rollout completes." },
+    {
+      name: "revision",
+      type: "int64",
+      help: "Revision to watch; fails if it is superseded. 0 means the latest.",
+    },
+    { name: "timeout", type: "duration", help: "How long to watch; 0 means no limit." },
   ],
   complete: completeRollout(ROLLED_OUT),
   *run(context) {

@@ -29,14 +29,14 @@ const ANNOTATIONS_TO_SKIP: ReadonlySet<string> = new Set([
 
 export const undo: Command = {
   name: "undo",
-  summary: "Goes back to an earlier revision",
+  summary: "Rolls back to an earlier revision",
   usage: "undo (TYPE NAME | TYPE/NAME) [flags]",
   examples: ["kubectl rollout undo deploy/web", "kubectl rollout undo ds/agent --to-revision=3"],
   flags: [
     ...PRINT_FLAGS,
     ...ROLLOUT_FLAGS,
     DRY_RUN_FLAG,
-    { name: "to-revision", type: "int64", help: "To this one; 0: to the one before." },
+    { name: "to-revision", type: "int64", help: "Revision to roll back to; 0 means the previous one." },
   ],
   complete: completeRollout(ROLLED_OUT),
   *run(context) {

@@ -18,7 +18,7 @@ export const CONTAINERS_FLAG: Flag = {
   short: "c",
   type: "string",
   default: "*",
-  help: "Only containers of these names; `*` stands for anything.",
+  help: "Names of the containers to change; `*` is a wildcard.",
 };
 
 /** @throws Failure if --local is combined with --dry-run=server */

@@ -18,7 +18,7 @@ export const setSelector: Command = {
   examples: ["kubectl set selector svc/web app=web"],
   flags: [
     ...SET_FLAGS,
-    { name: "resource-version", type: "string", help: "Only if the object is still of this version." },
+    { name: "resource-version", type: "string", help: "Update only if the object has this resourceVersion." },
   ],
   complete: completeObjects,
   *run(context) {

@@ -10,7 +10,7 @@ import { setSubject } from "./subject";
 export const set: Command = {
   name: "set",
   group: "beginner",
-  summary: "Sets a part of objects: images, environment, resources",
+  summary: "Updates specific fields, such as images, environment or resources",
   usage: "set SUBCOMMAND",
   commands: [setEnv, setImage, setResources, setSelector, setServiceAccount, setSubject],
   helpToStderr: true,

@@ -15,11 +15,11 @@ export const UNKNOWN = "<unknown>";
 
 /** Flags shared by `top node` and `top pod`. */
 export const TOP_FLAGS: readonly Flag[] = [
-  { name: "no-headers", type: "bool", help: "Without headers." },
-  { name: "selector", short: "l", type: "string", help: "Only those with these labels." },
+  { name: "no-headers", type: "bool", help: "Omit the column headers." },
+  { name: "selector", short: "l", type: "string", help: "Filter by label selector." },
   { name: "show-swap", type: "bool", help: "Also show swapped memory." },
   { name: "sort-by", type: "string", help: "cpu or memory.", complete: ["cpu", "memory"] },
-  { name: "use-protocol-buffers", type: "bool", default: "true", help: "Makes no difference here." },
+  { name: "use-protocol-buffers", type: "bool", default: "true", help: "Ignored in Kubarium." },
 ];
 
 /** Returns the resources to show as columns. */

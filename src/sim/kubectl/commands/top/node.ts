@@ -23,11 +23,11 @@ const PATH = "/apis/metrics.k8s.io/v1beta1/nodes";
 export const topNode: Command = {
   name: "node",
   aliases: ["nodes", "no"],
-  summary: "Shows what nodes use",
+  summary: "Shows the CPU and memory usage of nodes",
   usage: "node [NAME | -l label]",
   flags: [
     ...TOP_FLAGS,
-    { name: "show-capacity", type: "bool", help: "Percent of all that there is, not of what pods may use." },
+    { name: "show-capacity", type: "bool", help: "Show percentages of capacity instead of allocatable." },
   ],
   complete: completeNamesOf("nodes"),
   run,

@@ -7,7 +7,7 @@ export const top: Command = {
   name: "top",
   suggestFor: ["stats"],
   group: "cluster",
-  summary: "Shows what nodes and pods use of processor and memory",
+  summary: "Shows the CPU and memory usage of nodes or pods",
   usage: "top",
   helpToStderr: true,
   commands: [topNode, topPod],

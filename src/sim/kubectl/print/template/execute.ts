@@ -39,7 +39,7 @@ const MAX_LENGTH = 1_000_000;
 const MAX_FILE_LENGTH = 3_000_000;
 const MAX_WORK = 100_000_000;
 
-const tooMuch = (): TemplateError => new TemplateError("template: too much is to be done here");
+const tooMuch = (): TemplateError => new TemplateError("template: execution exceeds Kubarium's limit");
 
 export const nothingSpent = (): TemplateEnvironment["spent"] => ({
   steps: 0,

@@ -60,9 +60,7 @@ function problemOf(provider: Provider): string | undefined {
   if (lacking !== undefined) return `providers.${lacking}: Required value`;
   if (!VERSIONS.test(version)) return `providers.apiVersion: Unsupported value: "${version}"`;
   if (parseGoDuration(duration) === undefined) return `time: invalid duration "${duration}"`;
-  return "tokenAttributes" in provider
-    ? "providers.tokenAttributes: Kubarium gives plugins no tokens"
-    : undefined;
+  return "tokenAttributes" in provider ? "providers.tokenAttributes: not simulated in Kubarium" : undefined;
 }
 
 /** Parses a provider config file, or returns a startup error message. */

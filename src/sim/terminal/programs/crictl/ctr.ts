@@ -54,7 +54,7 @@ export function* ctr(io: ShellIo, pause: string, load: Load): Task<number> {
   if (isImages && verb === "import" && isOurs && flags.problem === undefined)
     return yield* importImages(io, name, load);
   if (flags.problem !== undefined || !/^(?:ls|list)$/.test(verb))
-    return reportToolError(io, flags.problem ?? `this one knows ${KNOWN}`);
+    return reportToolError(io, flags.problem ?? `Kubarium supports only ${KNOWN}`);
   const cri = new CriClient(io.process);
   const [containers, images] = [yield* cri.call("ContainerDetails", {}), yield* cri.call("ListImages", {})];
   if (!containers.ok) return reportToolError(io, criErrorText(containers.error));
@@ -90,7 +90,7 @@ export function* ctr(io: ShellIo, pause: string, load: Load): Task<number> {
     const rows = all.map(({ id, image }) => [id, image, RUNTIME]);
     return print("CONTAINER IMAGE RUNTIME", rows);
   }
-  if (!/^(?:t|tasks?)$/.test(noun)) return reportToolError(io, `this one knows ${KNOWN}`);
+  if (!/^(?:t|tasks?)$/.test(noun)) return reportToolError(io, `Kubarium supports only ${KNOWN}`);
   const rows = all.flatMap(({ id, pid }) => (pid === 0 ? [] : [[id, String(pid), "RUNNING"]]));
   return print("TASK PID STATUS", rows);
 }

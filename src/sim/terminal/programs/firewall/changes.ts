@@ -51,7 +51,7 @@ const withRule =
 
 const isFull = (chains: Chains): boolean =>
   Array.from(chains.values()).reduce((sum, { rules }) => sum + rules.length + 1, 0) >= MAX_RULES;
-const FULL: Refusal = [`Kubarium keeps ${MAX_RULES} rules and chains of your own on a machine.`, 1];
+const FULL: Refusal = [`Kubarium supports at most ${MAX_RULES} custom rules and chains per machine.`, 1];
 
 function insert(chain: Chain, rule: Rule, number: number, request: ChangeRequest): Refusal | undefined {
   const between = ofProxy(request);

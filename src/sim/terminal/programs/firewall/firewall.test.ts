@@ -11,7 +11,7 @@ it.each([
   ["-s 10.0.0.300 -j DROP", "host/network `10.0.0.300' not found"],
   ["-p gre -j DROP", 'unknown protocol "gre" specified'],
   ["-m state --state OLD -j DROP", 'Bad ctstate "OLD"'],
-  ["-m owner --uid-owner 0 -j DROP", "Kubarium's rules ask for addresses, ports and states: no -m owner"],
+  ["-m owner --uid-owner 0 -j DROP", "Kubarium's rules match only addresses, ports and states: no -m owner"],
   ["-j", 'option "-j" requires an argument'],
   ["DROP", "Bad argument `DROP'"],
 ])("iptables rejects %s", (text, error) => {

@@ -16,7 +16,7 @@ import { asListed, blockIn } from "./rule";
 type Table = "filter" | "nat";
 
 const VERSION = "v1.8.11 (nf_tables)";
-const NO_RULES = "a pod's own network has no rules here: nothing was done";
+const NO_RULES = "rules in a pod's network namespace are not simulated: nothing was changed";
 /** The built-in chains of each table. */
 const BUILT_IN: Readonly<Record<Table, readonly string[]>> = {
   filter: FILTER_CHAINS,
@@ -155,7 +155,7 @@ export function* iptables(io: ShellIo): Task<number> {
   if (/^(?:mangle|raw|security)$/.test(name)) {
     // These tables are always empty, so clearing them succeeds.
     if (/^[FXZ]$/.test(letterOf(io.args.at(-1) ?? ""))) return 0;
-    return reportToolError(io, `this one knows the tables filter and nat, not: ${name}`, 3);
+    return reportToolError(io, `Kubarium supports only the tables filter and nat, not: ${name}`, 3);
   }
   if (table === undefined)
     return reportToolError(io, `can't initialize iptables table \`${name}': Table does not exist`, 3);

@@ -118,7 +118,7 @@ export function readRule(words: readonly string[]): Result<Rule, string> {
     else if (flag === "--comment") comment = text;
     else if (!/^(?:-m|--match)$/.test(flag)) return err(`unknown option "${flag}"`);
     else if (!MATCHES.test(text))
-      return err(`Kubarium's rules ask for addresses, ports and states: no -m ${text}`);
+      return err(`Kubarium's rules match only addresses, ports and states: no -m ${text}`);
   }
   const port = conditions.find(({ about }) => about.endsWith("port"));
   if (

@@ -116,7 +116,7 @@ function add(io: ShellIo, words: readonly string[], number?: number): number {
   const rules = rulesOn(io.process.host);
   if (number !== undefined && rules[number - 1] === undefined)
     return fail(io, `Invalid position '${number}'`);
-  if (rules.length >= MAX_RULES) return fail(io, `Kubarium's ufw keeps ${MAX_RULES} rules`);
+  if (rules.length >= MAX_RULES) return fail(io, `Kubarium's ufw supports at most ${MAX_RULES} rules`);
   const same = rules.findIndex((one) => one.slice(1).join() === rule.slice(1).join());
   if (rules[same]?.[0] === rule[0] || (same >= 0 && number !== undefined)) {
     io.out(`Skipping ${number === undefined ? "adding" : "inserting"} existing rule\n`);

@@ -35,7 +35,7 @@ const checked =
 const COMMANDS: Readonly<Record<string, ShellProgram>> = {
   version,
   *completion(io) {
-    io.out("# A shell on Kubarium's machines has no Tab: there is nothing to set up.\n");
+    io.out("# Tab completion is not available on Kubarium's nodes, so there is nothing to set up.\n");
     return 0;
   },
   "token create": createToken,

@@ -275,8 +275,7 @@ export class Awk {
       if (name === "close") return literal(yield* this.#streams.close(text));
       return { t: "call", name, args: settled };
     }
-    if (++this.#depth > MAX_CALL_DEPTH)
-      throw new AwkError("Kubarium stops functions that call each other so deep");
+    if (++this.#depth > MAX_CALL_DEPTH) throw new AwkError("the recursion exceeds Kubarium's depth limit");
     const locals = new Map<string, Cell>();
     for (const [i, param] of own.params.entries()) {
       const arg = settled[i];

@@ -53,7 +53,7 @@ const OPERATORS: Readonly<Record<string, Operator>> = {
 const TOKEN = /\d+\.?\d*|\.\d+|[a-z]\w*|[=!<>]=|&&|\|\||\S/g;
 const BEYOND = /\b(?:define|for|if|while|print|[io]base)\b|[-+*/%^]=|\+\+|--|!(?!=)|\/\*/;
 const MAX_SCALE = 20_000;
-const TOO_LONG = `Numbers have ${MAX_DIGITS} digits at most here`;
+const TOO_LONG = `Kubarium limits numbers to ${MAX_DIGITS} digits`;
 const DEEPEST = 200;
 /** The line width at which long numbers wrap. */
 const WIDTH = 68;
@@ -82,7 +82,7 @@ class Calculator {
     if (name === undefined) return value;
     const kept = name === "scale" ? atScale(value, 0) : value;
     if (name === "scale" && (kept.digits < 0 || kept.digits > MAX_SCALE))
-      throw new DecimalError(`scale is from 0 to ${MAX_SCALE} here`);
+      throw new DecimalError(`scale must be from 0 to ${MAX_SCALE} in Kubarium`);
     this.#variables.set(name, kept);
     return undefined;
   }
@@ -136,7 +136,7 @@ export function* bc(io: ShellIo): Task<number> {
     const text = row.text.replace(/#.*/, "");
     const word = BEYOND.exec(text)?.[0];
     if (word !== undefined)
-      return reportToolError(io, `this one knows expressions and variables, not: ${word}`);
+      return reportToolError(io, `Kubarium supports only expressions and variables, not: ${word}`);
     try {
       for (const statement of text.split(";").filter((one) => one.trim() !== "")) {
         if (statement.trim() === "quit") return 0;

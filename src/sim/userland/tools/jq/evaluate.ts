@@ -321,8 +321,7 @@ export class Machine {
         values.map((value) => ({ ...scope, variables: new Map(scope.variables).set(param.slice(1), value) })),
       );
     }
-    if (++this.#depth > MAX_CALL_DEPTH)
-      throw new JqError("Kubarium stops functions that call each other so deep");
+    if (++this.#depth > MAX_CALL_DEPTH) throw new JqError("the recursion exceeds Kubarium's depth limit");
     try {
       for (const scope of scopes) yield* this.run(def.body, input, scope);
     } finally {

@@ -88,22 +88,22 @@ describe("jq", () => {
     ["echo '{a}' | jq .", "jq: parse error: Invalid literal at line 1, column 0\n", 2],
     [
       "jq -n '[range(1e9)] | length'",
-      "jq: error (at <unknown>): Kubarium stops filters that take so long\n",
+      "jq: error (at <unknown>): the filter exceeds Kubarium's step limit\n",
       5,
     ],
     [
       "jq -n 'reduce range(1e6) as $i ([]; . + [$i]) | length'",
-      "jq: error (at <unknown>): Kubarium stops filters that take so long\n",
+      "jq: error (at <unknown>): the filter exceeds Kubarium's step limit\n",
       5,
     ],
     [
       "jq -n 'reduce range(1e6) as $i ({}; .[$i | tostring] = 1) | length'",
-      "jq: error (at <unknown>): Kubarium stops filters that take so long\n",
+      "jq: error (at <unknown>): the filter exceeds Kubarium's step limit\n",
       5,
     ],
     [
       "jq -n 'def f: f | .; f'",
-      "jq: error (at <unknown>): Kubarium stops functions that call each other so deep\n",
+      "jq: error (at <unknown>): the recursion exceeds Kubarium's depth limit\n",
       5,
     ],
   ])("reports an error for %s", (line, err, code) => {
@@ -126,7 +126,7 @@ describe("jq", () => {
     "def f($a; $b): 1; f(range(9999); range(9999))",
   ])("aborts the runaway filter %s", (filter) => {
     terminal.run(`jq -n '${filter}'`, 5);
-    expect([terminal.err, terminal.code]).toEqual([expect.stringMatching(/Kubarium stops|too long/), 5]);
+    expect([terminal.err, terminal.code]).toEqual([expect.stringMatching(/exceeds Kubarium's|too long/), 5]);
   });
 
   it("processes 5000 objects within the work limit", () => {

@@ -18,14 +18,14 @@ export class JqError extends Error {
 /** Thrown when a simulation limit is exceeded. Filters cannot catch it. */
 export class JqStopped extends JqError {}
 
-export const tooLong = (): JqStopped => new JqStopped("Kubarium stops filters that take so long");
+export const tooLong = (): JqStopped => new JqStopped("the filter exceeds Kubarium's step limit");
 
 /** A fixed nesting limit, because stack sizes differ between JavaScript engines. */
 const MAX_DEPTH = 500;
 
 /** Charges for visiting one node of a value. With structural sharing, a cheap value can have billions of nodes. */
 export function visit(depth: number, units = 4): void {
-  if (depth > MAX_DEPTH) throw new JqStopped("Kubarium stops at values that are nested so deep");
+  if (depth > MAX_DEPTH) throw new JqStopped("the nesting exceeds Kubarium's depth limit");
   spend(units);
 }
 

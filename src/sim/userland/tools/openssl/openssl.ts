@@ -189,7 +189,7 @@ export function* openssl(io: ShellIo): Task<number> {
   const run = Object.hasOwn(COMMANDS, command) ? COMMANDS[command] : undefined;
   if (run === undefined) {
     if (command !== "help") io.err(`Invalid command '${command}'; type "help" for a list.\n`);
-    else io.err(`Commands of openssl here:\n${Object.keys(COMMANDS).join("  ")}\n`);
+    else io.err(`Supported commands:\n${Object.keys(COMMANDS).join("  ")}\n`);
     return command === "help" ? 0 : 1;
   }
   try {
