@@ -36,6 +36,18 @@ test("a clicker leads from empty machines to served users, and no machine moves"
   await expect(metLines(page)).toHaveCount(0);
 });
 
+test("a status that wraps to two lines moves no machine", async ({ page }) => {
+  await openEmpty(page, "&present=1");
+  const boxes = await machineBoxes(page);
+  await page.evaluate(() => window.kubarium.pause());
+  await startAndRun(page, "master-1/etcd");
+  await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-1" }));
+  const title = page.locator("[data-menu=problems] .health-title");
+  await title.evaluate((element) => (element.style.maxWidth = "3em"));
+  await runFor(page, 1);
+  expect(await machineBoxes(page)).toEqual(boxes);
+});
+
 test("the worst order is explained and ends complete; a link restores it, and Clear empties it", async ({
   page,
 }) => {
