@@ -19,7 +19,7 @@ const DESKTOP_STAGE_CHUNK = "stage";
  * Covers everything needed to run a cluster on the stage. The headroom is for behaviour that needs no input: code
  * triggered by a request or shell command belongs in `src/lazy/parts`.
  */
-const WORKER_KIB = 389.5;
+const WORKER_KIB = 390;
 /** QuickJS, which the worker fetches when a controller starts. */
 const WASM_KIB = 300;
 /** Budgets of the chunks that the worker fetches after the stage opens, by entry module. */
@@ -33,6 +33,7 @@ const LAZY_KIB = new Map([
   ["requests", 29],
   ["images", 281],
   ["sessions", 5],
+  ["standby", 3],
   ["scenarios", 10],
   ["descriptions", 142],
   ["workshop", 26],

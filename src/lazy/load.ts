@@ -8,6 +8,7 @@ const PAGE_PARTS = [
   "inside",
   "diagrams",
   "sessions",
+  "standby",
   "scenarios",
   "checklist",
   "controller-tests",

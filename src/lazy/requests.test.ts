@@ -42,6 +42,8 @@ function examples(now: number): Examples {
     stand: [{ t: "stand" }],
     history: [{ t: "history" }],
     save: [{ t: "save" }, { t: "save", brief: true }],
+    viewing: [{ t: "viewing", at: { done: 0, time: now } }],
+    "cancel-seek": [{ t: "cancel-seek" }],
     undo: [{ t: "undo" }],
     go: [
       { t: "go", branch, film: true },

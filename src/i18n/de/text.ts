@@ -84,6 +84,7 @@ export const text: Translations["text"] = {
     cut: "Leitungen trennen",
   },
 
+  seek: { replaying: "Verlauf wird neu berechnet…", cancel: "Abbrechen" },
   transport: {
     whole: "In Kubarium öffnen",
     label: "Zeit",

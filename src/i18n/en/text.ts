@@ -83,6 +83,7 @@ export const text = {
     cut: "Cut wires",
   },
 
+  seek: { replaying: "Replaying the cluster's history…", cancel: "Cancel" },
   transport: {
     whole: "Open in Kubarium",
     label: "Time",

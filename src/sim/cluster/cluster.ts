@@ -147,14 +147,18 @@ export class Cluster {
     for (const _ of this.bootInSteps());
   }
 
-  /** Like `boot`, but yields after each short step. */
-  *bootInSteps(): Generator<void, void, undefined> {
+  /** Like `boot`, but yields after each short step. `advance` may run up to each step's end in shorter steps. */
+  *bootInSteps(advance: (until: Micros) => Iterable<void> = () => []): Generator<void, void, undefined> {
     const { kernel } = this;
+    function* runUntil(until: Micros): Generator<void> {
+      yield* advance(until);
+      kernel.runUntil(until);
+    }
     while (kernel.now < BOOT_TIMEOUT && !this.#isSettled()) {
-      kernel.runUntil(kernel.now + 100 * MS);
+      yield* runUntil(kernel.now + 100 * MS);
       yield;
     }
-    kernel.runUntil(kernel.now + SETTLE_TIME);
+    yield* runUntil(kernel.now + SETTLE_TIME);
     muteEvents(kernel, false);
     if (this.machines.restored !== undefined) yield* twinSettling.get()(this);
     this.#openedAt = kernel.now;

@@ -32,6 +32,7 @@ import { UnresponsiveNote } from "./unresponsive-note";
 import { useKeys } from "./use-keys";
 import { ViewBar } from "./view-bar";
 import { CurrentView } from "./views";
+import { SeekProgress } from "./seek-progress";
 
 const Inspector = lazyComponent(() => import("../inspector/inspector").then((m) => m.Inspector));
 const CreatePanel = lazyComponent(() => import("../inspector/forms/create-panel").then((m) => m.CreatePanel));
@@ -208,6 +209,7 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
               <Staggered>{part(<RestorePrompt />)}</Staggered>
             </WhenStatus>
             <UnresponsiveNote />
+            <SeekProgress />
             {browsing && isTight && overlay(<BrowserPanel />)}
             {touring && overlay(<Tour />)}
             {!small && hasStage && !isInside && !touring && view !== "what-if" && <FloatingActions />}

@@ -16,6 +16,7 @@ import { onPartError } from "./part-error";
 import { UnresponsiveNote } from "./unresponsive-note";
 import { ThemeAndHelp } from "./theme-and-help";
 import "../classroom/classroom.css";
+import { SeekProgress } from "./seek-progress";
 
 const Goals = lazy(() => import("../lessons/class-goals").then((m) => ({ default: m.ClassGoals })));
 const loadTests = () => import("../controller/tests/class-tests");
@@ -59,6 +60,7 @@ export function Page(): ReactNode {
           )}
         </div>
         <UnresponsiveNote />
+        <SeekProgress />
       </div>
     );
   const top = (

@@ -24,6 +24,7 @@ import {
   type MoveFailure,
 } from "./moves";
 import { StepWatch } from "./step-watch";
+import { SeekCancelledError } from "../../worker/client/client";
 
 /** Time that commands from the previous step get to finish, so that the prompt is free. */
 const DRAIN_TIMEOUT = 40 * SECOND;
@@ -237,12 +238,30 @@ export class LessonNavigator {
   }
 
   #enqueue(work: () => Promise<void>, shouldContinue = (): boolean => true): Promise<void> {
-    const done = this.#queue.then(work).catch((error: unknown) => {
-      // The requests of an abandoned navigation are rejected when the next lesson replaces the worker.
-      if (shouldContinue()) throw error;
-    });
+    const done = this.#queue
+      .then(() => this.#restoreIfCancelled(work))
+      .catch((error: unknown) => {
+        // The requests of an abandoned navigation are rejected when the next lesson replaces the worker.
+        if (shouldContinue()) throw error;
+      });
     this.#queue = done.catch(() => undefined);
     return done;
+  }
+
+  /** Returns to the current step if the user cancels a rewind that `work` needs. */
+  async #restoreIfCancelled(work: () => Promise<void>): Promise<void> {
+    const saved = [this.#watch, [...this.#checkpoints], this.#failures, this.#hasDiverged] as const;
+    const { epoch } = useCluster.getState();
+    try {
+      await work();
+    } catch (error) {
+      if (error instanceof SeekCancelledError) {
+        [this.#watch, [...this.#checkpoints], this.#failures, this.#hasDiverged] = saved;
+        // An earlier rewind of this navigation has already replaced the cluster.
+        this.#hasDiverged ||= epoch !== useCluster.getState().epoch;
+      }
+      throw error;
+    }
   }
 
   async #toStep(at: number, shouldContinue: () => boolean): Promise<void> {

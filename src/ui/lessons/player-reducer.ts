@@ -102,6 +102,7 @@ export type PlayerEvent =
   | EventOf<"file-rejected", "faulty">
   | EventOf<"lesson-left", "recap">
   | { readonly type: "lesson-opened"; readonly entry: CatalogLesson; readonly saved?: SavedStep }
+  | { readonly type: "navigation-cancelled"; readonly previous: PlayerState }
   | { readonly type: "lesson-edited"; readonly entry: CatalogLesson };
 
 /** Returns the same object if the event does not apply in the current phase. */
@@ -115,6 +116,8 @@ export function reducePlayer(state: PlayerState, event: PlayerEvent): PlayerStat
       return { ...INITIAL_PLAYER_STATE, course: state.course, recap: event.recap };
     case "lesson-opened":
       return { ...INITIAL_PLAYER_STATE, course: state.course, playing: event.entry, ...event.saved };
+    case "navigation-cancelled":
+      return { ...event.previous, showing: false, hurry: null };
     case "lesson-edited":
       return withEditedLesson(state, event.entry);
     default:

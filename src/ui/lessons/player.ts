@@ -18,7 +18,7 @@ import { send } from "../store/session-transport";
 import { onNextBeatRequested, switchToBranch } from "../store/time-navigation";
 import { lessonMessages } from "./messages";
 import { isQuiet } from "./narration";
-import { isCheckingGoals } from "./player-reducer";
+import { isCheckingGoals, type PlayerState } from "./player-reducer";
 import { pauseUntilAction, resumeClock, syncBreakpoint, waitsForLearner, type Pacing } from "./step-clock";
 import { clearOutputCache } from "./lesson-shell";
 import { showFaultPollResults } from "./fault-poll";
@@ -37,6 +37,7 @@ import { LessonNavigator } from "./lesson-navigator";
 import { lessonsOf, positionInCourse, type CatalogLesson } from "./catalog";
 import { resetView, showRequestOf, showViewOf } from "./step-view";
 import type { StepWatch } from "./step-watch";
+import { SeekCancelledError } from "../../worker/client/client";
 
 const { getState: get } = usePlayer;
 
@@ -168,6 +169,7 @@ export async function toStep(at: number): Promise<void> {
   const step = get().playing?.lesson.steps[at];
   if (nav === undefined || step === undefined) return;
   const ownGeneration = ++generation;
+  const previous = get();
   const isNewLesson = get().asked === "";
   if (at === get().step && !isNewLesson) setLayerOpen({ name: "list" }, wasList);
   else wasList = isLayerOpen("list");
@@ -180,7 +182,7 @@ export async function toStep(at: number): Promise<void> {
   dispatch({ type: "step-started", names: nav.names, step: at, asked: newQuestionId() });
   syncBreakpoint(null);
   rememberPlace();
-  await lockDuring(nav.toStep(at, () => generation === ownGeneration));
+  await lockDuring(nav.toStep(at, () => generation === ownGeneration)).catch(restoreIfCancelled(previous));
   if (generation !== ownGeneration) return;
   // After the setup, which prints a notice when it replaces the cluster.
   if (mustClearTerminal) clearTerminal();
@@ -188,6 +190,19 @@ export async function toStep(at: number): Promise<void> {
   dispatch({ type: "setup-finished", names: nav.names, mishaps: nav.failures });
   openStepView(true);
   if (get().phase === "work") beginWork();
+}
+
+/** An error handler that ends a navigation whose rewind the user cancelled, and returns to `previous`. */
+function restoreIfCancelled(previous: PlayerState): (error: unknown) => void {
+  return (error) => {
+    if (!(error instanceof SeekCancelledError)) throw error;
+    if (!previous.ready) return showLessonList();
+    generation++;
+    dispatch({ type: "navigation-cancelled", previous });
+    rememberPlace();
+    openStepView(false);
+    if (previous.phase === "work") beginWork();
+  };
 }
 
 /** Opens the step's view. If the task is still to be done, hides earlier rounds that would reveal the result. */
@@ -257,6 +272,7 @@ async function runSolution(skipsWait: boolean): Promise<void> {
   const isCurrent = (): boolean => generation === ownGeneration;
   endFastForward();
   clearStage();
+  const previous = get();
   dispatch({ type: "demo-requested" });
   try {
     const before = useCluster.getState();
@@ -269,7 +285,7 @@ async function runSolution(skipsWait: boolean): Promise<void> {
       openTerminalForDemo(step);
       await send({ t: "play" });
     };
-    await nav.show(begun, isCurrent);
+    await nav.show(begun, isCurrent).catch(restoreIfCancelled(previous));
     if (skipsWait) await passTime(LESSON_WAIT_TIMEOUT, () => get().phase === "why", isCurrent);
   } finally {
     if (isCurrent()) dispatch({ type: "demo-finished", mishaps: nav.failures });

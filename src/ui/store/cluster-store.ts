@@ -36,6 +36,8 @@ export interface ClusterState {
   readonly config: ClusterConfig;
   /** Number of pending seeks, whose scenes have not arrived yet. */
   readonly rewinding: number;
+  /** Progress of a slow seek, from 0 to 1; null if there is none. */
+  readonly seekProgress: number | null;
   readonly looking: PastView | null;
   readonly branches: BranchesView;
   /** All captions so far, oldest first. */
@@ -89,6 +91,7 @@ const mainStore = createStore<ClusterState>()(() => ({
   reached: 0,
   config: DEFAULT_CONFIG,
   rewinding: 0,
+  seekProgress: null,
   looking: null,
   branches: NO_BRANCHES,
   story: [],
@@ -172,10 +175,11 @@ export function workerStarted(config: ClusterConfig, recovered: boolean): void {
     lookahead: NO_LOOKAHEAD,
     looking: null,
     rewinding: 0,
+    seekProgress: null,
   });
 }
 
-export const workerFailed = (fatal: Fatal): void => set({ status: "broken", fatal });
+export const workerFailed = (fatal: Fatal): void => set({ status: "broken", fatal, seekProgress: null });
 export const silenceChanged = (silent: boolean): void => set({ silent });
 export const replayReached = (reached: number): void => set({ reached });
 export const lookaheadChanged = (lookahead: LookaheadUpdate): void => set({ lookahead });
@@ -228,4 +232,5 @@ export const pastPlaybackToggled = (looking: PastView): void =>
 export const pastBranched = (): void => set({ looking: null });
 export const beatStepped = (): void => set({ turned: get().turned + 1 });
 export const seekBegan = (): void => set({ rewinding: get().rewinding + 1 });
+export const seekProgressed = (seekProgress: number | null): void => set({ seekProgress });
 export const seekEnded = (): void => set({ rewinding: Math.max(0, get().rewinding - 1) });

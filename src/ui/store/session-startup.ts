@@ -9,6 +9,7 @@ import {
   openingBegan,
   precomputedSceneShown,
   replayReached,
+  seekProgressed,
   silenceChanged,
   useCluster,
   workerFailed,
@@ -54,7 +55,7 @@ export async function openSession(text: string, origin: "own" | "external" = "ex
   resetSession("opened");
 }
 
-/** Phones lack the resources for a standby cluster. */
+/** Phones lack the resources for standby clusters. */
 const allowsStandby = (): boolean => !matchMedia("(width < 640px), (height < 480px)").matches;
 
 /** Starts a cluster in a fresh worker. */
@@ -139,6 +140,7 @@ export function restartWorker(
     film: onRecordedFrames,
     silent: silenceChanged,
     reached: replayReached,
+    seeking: seekProgressed,
     foreseen: lookaheadChanged,
     fatal(fatal) {
       markDisconnected();

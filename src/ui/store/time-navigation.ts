@@ -37,6 +37,17 @@ let shouldResume = false;
 let playbackTimer: ReturnType<typeof setTimeout> | undefined;
 const director = new Director();
 
+/** A standby cannot run backwards, so it follows the timeline only once that has rested this long. */
+const REST_MS = 150;
+let restTimer: ReturnType<typeof setTimeout> | undefined;
+
+useCluster.subscribe(({ looking }, previous) => {
+  if (looking === previous.looking) return;
+  clearTimeout(restTimer);
+  const at = looking ? { time: Math.floor(looking.time), done: looking.done } : undefined;
+  restTimer = setTimeout(() => void sendToWorker({ t: "viewing", at }).catch(() => undefined), REST_MS);
+});
+
 /** Shows a recorded instant and pauses the cluster. The latest instant returns to the present. */
 export function lookAt(instant: Instant, beat?: CaptionView): void {
   const recording = currentRecording();
@@ -242,7 +253,6 @@ export async function goBack(how: "undo" | "restart"): Promise<void> {
   if (entering !== undefined) await entering.catch(() => undefined);
   returnToPresent();
   const from = isAsEntered() ? entered?.from : undefined;
-  entered = undefined;
   if (how === "undo" && from !== undefined) return goTo(from);
   const recording = currentRecording();
   const { clock, rewinding } = useCluster.getState();
@@ -300,6 +310,9 @@ export async function compareWith(branch: number): Promise<void> {
   if (!isRecorded(branch)) await sendToWorker({ t: "film", branch });
   openLayer({ name: "compare", branch });
 }
+
+/** Abandons a slow seek and the actions that wait for it. The cluster and its branches stay as they were. */
+export const cancelSeek = (): void => void sendToWorker({ t: "cancel-seek" }).catch(() => undefined);
 
 /** The worker sends the snapshot before the response. */
 async function seek(request: Parameters<typeof sendToWorker>[0]): Promise<void> {

@@ -27,6 +27,7 @@ import type {
   PositionResponse,
   TerminalEvent,
   ToWorker,
+  Visibility,
 } from "../protocol/protocol";
 import { createChunkAssembler } from "../protocol/scene-chunks";
 import { takePreparedWorker } from "./prepared-worker";
@@ -63,6 +64,9 @@ interface ReplyValues {
 /** A rewind or another session cancelled the request. The user caused that, so it need not be reported. */
 export class RewoundError extends Error {}
 
+/** The user cancelled a slow seek, so the cluster is as it was before. */
+export class SeekCancelledError extends RewoundError {}
+
 export type ReplyTo<R extends PageRequest> = R["t"] extends keyof ReplyValues ? ReplyValues[R["t"]] : unknown;
 
 export type Snapshot = Extract<FromWorker, { t: "snapshot" }>;
@@ -82,6 +86,7 @@ export interface ClientHandlers {
   readonly film: (part: RecordingChunk) => void;
   /** Reports the virtual time that a replay has reached. */
   readonly reached: (time: number) => void;
+  readonly seeking: (progress: number | null) => void;
   readonly foreseen: (news: LookaheadUpdate) => void;
   readonly fatal: (fatal: Fatal) => void;
   /** Called when the worker becomes unresponsive, and when it recovers. */
@@ -137,6 +142,7 @@ function settle(pending: Map<number, PendingRequest>, reply: Reply): void {
   const entry = pending.get(reply.id);
   pending.delete(reply.id);
   if (reply.ok) entry?.resolve(reply.value as never);
+  else if (reply.cancelled) entry?.reject(new SeekCancelledError(reply.error));
   else entry?.reject(reply.rewound === true ? new RewoundError(reply.error) : new Error(reply.error));
 }
 
@@ -159,6 +165,9 @@ export function deliver(handlers: ClientHandlers, message: Exclude<FromWorker, R
       return;
     case "film":
       handlers.film(message);
+      return;
+    case "seeking":
+      handlers.seeking(message.progress);
       return;
     case "foreseen":
       handlers.foreseen(message);
@@ -210,7 +219,10 @@ export function startClient(handlers: ClientHandlers): ClusterClient {
     watchdog.sent();
   };
   const watchdog = createWatchdog(() => post({ ping: true }), handlers.silent);
-  const unsubscribeVisibility = onVisibilityChange(watchdog.looked);
+  const unsubscribeVisibility = onVisibilityChange((visible) => {
+    watchdog.looked(visible);
+    worker.postMessage({ hidden: !visible } satisfies Visibility);
+  });
 
   const close = (error: Error): void => {
     if (closed) return;

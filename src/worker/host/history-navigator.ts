@@ -1,46 +1,24 @@
-import { Cluster, type ClusterOptions } from "../../sim/cluster/cluster";
+import type { Cluster } from "../../sim/cluster/cluster";
 import { configError } from "../../sim/cluster/config";
-import { ENGINE, HISTORY_VERSION } from "../../sim/cluster/history/engine";
+import { ENGINE } from "../../sim/cluster/history/engine";
 import { forgetTwinsExcept } from "../../sim/cluster/twin/twins";
-import {
-  isUncomparable,
-  sessionReader,
-  writeSession,
-  type SavedBranch,
-} from "../../sim/cluster/history/saved-session";
-import { updateArchive } from "../../scene/inspection/archive";
+import { sessionReader, writeSession, type SavedBranch } from "../../sim/cluster/history/saved-session";
 import { gapLogOf } from "../../scene/gap/recorder";
 import type { GapLog } from "../../scene/gap/types";
-import type {
-  BranchesView,
-  BranchRecord,
-  ClusterConfig,
-  History,
-  HistoryEntry,
-  Moment,
-  PageRequest,
-  Places,
-  Scene,
-} from "../protocol/protocol";
+import type { BranchesView, BranchRecord, ClusterConfig, PageRequest } from "../protocol/protocol";
 import { isAction } from "./actions";
 import { Branches, type BranchState } from "./branches";
-import { FrameRecorder } from "./frame-recorder";
+import { runToEnd, type Replayer, type ReplayResult, type ReplayTarget } from "./replayer";
 import { requireStarted, RequestError } from "./request-error";
 import { SandboxBlocked } from "./sandbox-gate";
-import { StandbyCluster } from "./standby-cluster";
+import { Seek, type SeekRequest } from "./seek";
 
 const NO_BRANCH = "there is no such branch any more";
 
 /** The cluster that replaces the displayed one. */
-export interface NavigationResult {
-  readonly cluster: Cluster;
-  readonly film: FrameRecorder;
+export interface NavigationResult extends ReplayResult {
   /** The parent branch, and the number of entries shared with it. */
   readonly parent?: { readonly branch: number; readonly done: number };
-  /** The opening scene and the frames since, if a recording was requested. */
-  readonly past?: { readonly scene: Scene; readonly moments: readonly Moment[] };
-  /** The history is from another build, and has nothing to check divergence against. */
-  readonly mayDiffer?: boolean;
   /** Branches that the page does not know yet. */
   readonly records?: readonly BranchRecord[];
 }
@@ -52,18 +30,17 @@ type Request<T extends PageRequest["t"]> = Extract<PageRequest, { t: T }>;
  * as a branch.
  */
 export class HistoryNavigator {
-  readonly #options: ClusterOptions;
+  readonly #replayer: Replayer;
   readonly #branches = new Branches();
-  readonly #standby: StandbyCluster;
+  /** Replays that have begun before their request is handled. */
+  readonly #seeks = new WeakMap<SeekRequest, Seek>();
   /** By branch id; kept after their clusters are discarded. */
   readonly #gapLogs = new Map<number, GapLog>();
-  #hasStandby = false;
   #prepared: NavigationResult | undefined;
   #cluster: Cluster | undefined;
 
-  constructor(clock: () => number, options: ClusterOptions) {
-    this.#options = { ...options, onOpen: gapLogOf };
-    this.#standby = new StandbyCluster(clock, this.#options);
+  constructor(replayer: Replayer) {
+    this.#replayer = replayer;
   }
 
   get branch(): number {
@@ -72,11 +49,6 @@ export class HistoryNavigator {
 
   get view(): BranchesView {
     return this.#branches.view(this.#currentState());
-  }
-
-  /** True if the standby cluster has background work. */
-  get busy(): boolean {
-    return this.#standby.busy;
   }
 
   /** Boots a cluster ahead of `begin`. */
@@ -185,44 +157,30 @@ export class HistoryNavigator {
     return writeSession({ config, lines, current });
   }
 
-  /** Rewinds to just before the last action. Read-only commands do not count. */
-  undo({ places }: Request<"undo">): NavigationResult {
-    const { entries } = this.#requireCluster().history;
-    const last = entries.findLastIndex(isAction);
-    const action = entries[last];
-    if (action === undefined) throw new RequestError("there is nothing to undo");
-    return this.#branchAt({ entries: entries.slice(0, last), time: action.at }, places);
+  /** Replays a slice of a request's history. @returns the progress, or undefined once the request can be handled */
+  prepareSeek(request: SeekRequest, hasTimeLeft: () => boolean): number | undefined {
+    // A replay that throws is not put back, so a repeated request starts over.
+    const seek = this.#takeSeek(request);
+    const progress = seek.advance(hasTimeLeft);
+    this.#seeks.set(request, seek);
+    return progress;
   }
 
-  /** Rewinds to the moment when the stage opened. */
-  restart({ places }: Request<"restart">): NavigationResult {
-    return this.#branchAt({ entries: [], time: this.#requireCluster().openedAt }, places);
-  }
-
-  /** Starts a new branch at an instant of `branch`. Without `at`, resumes that branch at its end. */
-  go({ branch, at, film, places }: Request<"go">): NavigationResult {
-    const known = branch === this.branch ? this.#currentState() : this.#branches.get(branch);
-    if (known === undefined) throw new RequestError(NO_BRANCH);
-    if (at !== undefined) {
-      const { done, time, more } = at;
-      if (time > known.time && more === undefined) throw new RequestError("that has not happened yet");
-      const entries = [...known.entries.slice(0, done), ...(more ?? [])];
-      // The original branch's checkpoints do not apply to different entries.
-      const target = { ...known, entries, time, ...(more && { checkpoints: [] }) };
-      return this.#branchAt(target, places, branch, film);
-    }
-    const from = this.#currentState();
-    const arrival = this.#clusterAt(known, film, places);
-    this.#branches.leave(from, branch);
-    return this.#activate(arrival);
+  /** Starts a new branch at a past instant. A `go` without `at` resumes its branch at the end instead. */
+  go(request: Request<"go" | "undo" | "restart">): NavigationResult {
+    const arrival = this.#takeSeek(request).finish();
+    const branch = request.t === "go" ? request.branch : this.branch;
+    const resumes = request.t === "go" && request.at === undefined;
+    this.#branches.leave(this.#currentState(), resumes ? branch : undefined);
+    // Without its own recording, a new branch inherits its parent's.
+    const parent = { branch, done: arrival.cluster.history.entries.length };
+    return { ...this.#activate(arrival), ...(!resumes && arrival.past === undefined && { parent }) };
   }
 
   /** Replays another branch only to record its frames. */
-  recordBranch(branch: number): NavigationResult["past"] {
-    const known = this.#branches.get(branch);
-    if (known === undefined) throw new RequestError(NO_BRANCH);
-    const { cluster, past } = this.#replay(this.#requireCluster().config, known, true);
-    this.#gapLogs.set(branch, gapLogOf(cluster));
+  recordBranch(request: Request<"film">): NavigationResult["past"] {
+    const { cluster, past } = this.#takeSeek(request).finish();
+    this.#gapLogs.set(request.branch, gapLogOf(cluster));
     return past;
   }
 
@@ -244,78 +202,50 @@ export class HistoryNavigator {
     if (!this.#branches.drop(branch)) throw new RequestError(NO_BRANCH);
   }
 
-  /** Moves the standby cluster's target to just before this action. */
-  noteAction(place: number, action: HistoryEntry): void {
-    if (!this.#hasStandby || this.#cluster === undefined) return;
-    const { entries } = this.#cluster.history;
-    this.#standby.setTarget(this.#cluster, { entries: entries.slice(0, place), time: action.at });
-  }
-
-  /** Gives the standby cluster `ms` of idle time. */
-  work(ms: number): void {
-    this.#standby.work(ms);
-  }
-
-  /** Starts a new branch at a past instant. */
-  #branchAt(
-    target: BranchState,
-    places: Places | undefined,
-    branch = this.branch,
-    film = false,
-  ): NavigationResult {
-    const from = this.#currentState();
-    const arrival = this.#clusterAt(target, film, places);
-    this.#branches.leave(from);
-    // Without its own recording, the branch inherits its parent's.
-    const parent = { branch, done: target.entries.length };
-    return { ...this.#activate(arrival), ...(arrival.past === undefined && { parent }) };
-  }
-
-  /** Uses the standby cluster if possible, and otherwise replays the history. */
-  #clusterAt(target: BranchState, film?: boolean, places?: Places): NavigationResult {
+  #takeSeek(request: SeekRequest): Seek {
+    const begun = this.#seeks.get(request);
+    this.#seeks.delete(request);
+    if (begun) return begun;
+    const target = this.#targetOf(request);
+    const recorded = request.t === "film" || (request.t === "go" && request.film);
+    const places = request.t === "film" ? undefined : request.places;
     const { config } = this.#requireCluster();
-    // Another build's history needs a full replay, since names may have to be remapped.
-    const isSameEngine = (target.engine ?? ENGINE) === ENGINE;
-    const ready = film === true || !isSameEngine ? undefined : this.#standby.take(config, target);
-    if (ready !== undefined) return { cluster: ready, film: new FrameRecorder(ready, places) };
-    return this.#replay(config, target, film, places);
+    return new Seek(this.#replayer.fromNearest(config, target, recorded, places), target.time);
   }
 
-  #replay(config: ClusterConfig, target: ReplayTarget, recorded = false, places?: Places): NavigationResult {
-    const { entries, time, engine = ENGINE, checkpoints = [] } = target;
-    const history: History = { version: HISTORY_VERSION, config, engine, entries, checkpoints };
-    const replay = Cluster.replayInSteps(history, time, this.#options);
-    const mayDiffer = isUncomparable(history);
-    let film: FrameRecorder | undefined;
-    let scene: Scene | undefined;
-    for (;;) {
-      const { done, value: cluster } = replay.next();
-      updateArchive(cluster);
-      if (recorded && film === undefined && cluster.openedAt > 0) {
-        film = new FrameRecorder(cluster);
-        scene = film.begin();
-      }
-      film?.captureIfDue();
-      if (done !== true) continue;
-      if (film === undefined || scene === undefined)
-        return { cluster, mayDiffer, film: new FrameRecorder(cluster, places) };
-      return { cluster, mayDiffer, film, past: { scene, moments: film.takePassed() } };
+  #targetOf(request: SeekRequest): BranchState {
+    const { history, openedAt } = this.#requireCluster();
+    if (request.t === "restart") return { entries: [], time: openedAt };
+    if (request.t === "undo") {
+      // Read-only commands do not count.
+      const last = history.entries.findLastIndex(isAction);
+      const action = history.entries[last];
+      if (action === undefined) throw new RequestError("there is nothing to undo");
+      return { entries: history.entries.slice(0, last), time: action.at };
     }
+    const isCurrent = request.t === "go" && request.branch === this.branch;
+    const known = isCurrent ? this.#currentState() : this.#branches.get(request.branch);
+    if (known === undefined) throw new RequestError(NO_BRANCH);
+    if (request.t === "film" || request.at === undefined) return known;
+    const { done, time, more } = request.at;
+    if (time > known.time && more === undefined) throw new RequestError("that has not happened yet");
+    const entries = [...known.entries.slice(0, done), ...(more ?? [])];
+    // The original branch's checkpoints do not apply to different entries.
+    return { ...known, entries, time, ...(more && { checkpoints: [] }) };
   }
 
-  #activate(arrival: NavigationResult, withStandby = this.#hasStandby): NavigationResult {
-    if (this.#cluster?.config !== arrival.cluster.config) this.#standby.discard();
-    this.#hasStandby = withStandby;
+  #replay(config: ClusterConfig, target: ReplayTarget, recorded = false): NavigationResult {
+    return runToEnd(this.#replayer.fromStart(config, target, recorded));
+  }
+
+  #activate(arrival: NavigationResult, withStandby = this.#replayer.allowsStandbys): NavigationResult {
+    this.#replayer.allowsStandbys = withStandby;
     this.#prepared = undefined;
     this.#cluster = arrival.cluster;
     forgetTwinsExcept(arrival.cluster.config.twin);
     this.#branches.prune(this.#currentState());
     for (const id of this.#gapLogs.keys()) if (!this.#branches.get(id)) this.#gapLogs.delete(id);
     this.#gapLogs.set(this.branch, gapLogOf(arrival.cluster));
-    const { entries } = arrival.cluster.history;
-    const last = entries.findLastIndex(isAction);
-    const action = entries[last];
-    if (action !== undefined) this.noteAction(last, action);
     return arrival;
   }
 
@@ -329,6 +259,3 @@ export class HistoryNavigator {
     return requireStarted(this.#cluster);
   }
 }
-
-/** Without `time`, the replay ends at the last entry. */
-type ReplayTarget = Omit<BranchState, "time"> & { readonly time: number | undefined };

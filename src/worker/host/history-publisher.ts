@@ -1,5 +1,5 @@
 import type { Cluster } from "../../sim/cluster/cluster";
-import type { FromWorker, HistoryEntry, MarkView } from "../protocol/protocol";
+import type { FromWorker, HistoryEntry, MarkView, PageRequest } from "../protocol/protocol";
 import { isAction } from "./actions";
 import { commonEntryCount } from "./branches";
 import { userActionOf } from "./user-actions";
@@ -50,7 +50,6 @@ export class HistoryPublisher {
       onEntry();
       const place = cluster.history.entries.length - 1;
       this.#post({ t: "history", branch, kept: place, entries: [entry] });
-      if (isAction(entry)) this.#navigator.noteAction(place, entry);
     });
     if (past !== undefined) this.#postRecording(past, branch);
     if (records !== undefined) this.#post({ t: "branches", branches: this.#navigator.view, records });
@@ -88,9 +87,9 @@ export class HistoryPublisher {
   }
 
   /** Records another branch and sends it to the page. */
-  publishRecording(branch: number): void {
-    const past = this.#navigator.recordBranch(branch);
-    if (past !== undefined) this.#postRecording(past, branch);
+  publishRecording(request: Extract<PageRequest, { t: "film" }>): void {
+    const past = this.#navigator.recordBranch(request);
+    if (past !== undefined) this.#postRecording(past, request.branch);
   }
 
   #postRecording({ scene, moments }: NonNullable<NavigationResult["past"]>, branch: number): void {

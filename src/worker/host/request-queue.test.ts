@@ -21,7 +21,8 @@ class Harness {
   send(...requests: PageRequest[]): void {
     for (const request of requests) {
       const run = (error: string | undefined): void => void this.handled.push(error ?? request.t);
-      this.queue.add({ type: request.t, parts: requiredParts(request), run });
+      const cancel = (): void => run(`cancelled ${request.t}`);
+      this.queue.add({ type: request.t, parts: requiredParts(request), run, cancel });
     }
   }
 
@@ -81,4 +82,14 @@ it("prefetches one part at a time, and pauses while a request waits", async () =
   expect(worker.fetched).toEqual(["inspector", "diagrams", "inside"]);
   await worker.finish(ALL_PARTS);
   expect(worker.fetched.toSorted()).toEqual(ALL_PARTS.toSorted());
+});
+
+it("rejects the actions that wait for a cancelled seek, and runs the other jobs", () => {
+  const worker = new Harness();
+  worker.queue.setPaused(true);
+  worker.send(POWER_OFF, { t: "save" }, { t: "undo" });
+  worker.queue.add({ type: "request", parts: [], run: () => void worker.handled.push("external client") });
+  worker.queue.cancelDependents();
+  worker.queue.setPaused(false);
+  expect(worker.handled).toEqual(["cancelled command", "cancelled undo", "save", "external client"]);
 });

@@ -30,11 +30,26 @@ const BARRIERS: ReadonlySet<RequestType> = new Set([
   "restart",
 ]);
 
+/** These are meant for the instant that an earlier seek leads to, and must not run at another. */
+const DEPENDS_ON_SEEK: ReadonlySet<RequestType> = new Set([
+  "go",
+  "undo",
+  "restart",
+  "command",
+  "request",
+  "shell",
+  "trace",
+  "step",
+  "run-until",
+]);
+
 interface Job {
   readonly type: RequestType;
   readonly parts: readonly LazyPart[];
   /** `error` names those of the parts that failed to load. */
   readonly run: (error: string | undefined) => void;
+  /** Rejects the request. A job without it outlasts a cancelled seek. */
+  readonly cancel?: () => void;
 }
 
 /** Holds each request until its lazy parts have loaded. All but queries keep their order, as the run depends on it. */
@@ -66,6 +81,15 @@ export class RequestQueue {
   setPaused(paused: boolean): void {
     this.#isPaused = paused;
     this.#advance();
+  }
+
+  /** Rejects the waiting jobs that relied on a cancelled seek. */
+  cancelDependents(): void {
+    for (const job of this.#waiting) {
+      if (!job.cancel || !DEPENDS_ON_SEEK.has(job.type)) continue;
+      this.#waiting.delete(job);
+      job.cancel();
+    }
   }
 
   #fetch(part: LazyPart): void {

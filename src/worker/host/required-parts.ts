@@ -88,6 +88,8 @@ function partsOfRequest(request: PageRequest): Parts {
     case "alone":
     case "history":
     case "traces":
+    case "viewing":
+    case "cancel-seek":
     case "save":
     case "name-branch":
     case "drop-branch":

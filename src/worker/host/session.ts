@@ -41,10 +41,13 @@ import { stepTo } from "./step";
 import { shellState, TerminalManager } from "./terminal-manager";
 import { HistoryNavigator, type NavigationResult } from "./history-navigator";
 import { PendingRequests, type Refuse, type Reply } from "./pending-requests";
+import { BackgroundReplay } from "./background-replay";
+import { Replayer } from "./replayer";
+import { isSeekRequest } from "./seek";
 
 /** A request may take this much simulated time while the cluster is otherwise paused. */
 const REQUEST_TIMEOUT = 70 * SECOND;
-/** Wall time per tick for the standby cluster, while the main cluster plays and while it is paused. */
+/** Wall time per tick for the standbys and the lookahead, while the main cluster plays and while it is paused. */
 const PLAYING_BUDGET_MS = 5;
 const PAUSED_BUDGET_MS = 14;
 /** Returned by a handler that responds later through `reply`. */
@@ -89,6 +92,7 @@ export class Session {
   readonly #pending = new PendingRequests();
   readonly #publisher: HistoryPublisher;
   readonly #navigator: HistoryNavigator;
+  readonly background: BackgroundReplay;
   readonly #classSync: ClassSync;
   readonly #runTest: (request: Parameters<typeof runTestRequest>[0]) => unknown;
   readonly #runScenario: (request: ScenarioRequest) => unknown;
@@ -100,9 +104,11 @@ export class Session {
       carryOut: (command, narrate) => this.#command(command, narrate && isAction({ command })),
     });
     const pulse = createHeartbeat(clock, (at) => post({ t: "alive", at }));
-    this.#navigator = new HistoryNavigator(clock, { pulse, onFault: reportFault, rounds: true });
+    const replayer = new Replayer({ pulse, onFault: reportFault, rounds: true });
+    this.#navigator = new HistoryNavigator(replayer);
     this.clients = new ExternalClients(this);
     this.#publisher = new HistoryPublisher(this.#navigator, post);
+    this.background = new BackgroundReplay(clock, replayer, this.#publisher);
     this.pacer = new Pacer(clock);
     this.#fastForward = new FastForward(clock, this.pacer);
     const acted = (): void => this.acted();
@@ -118,8 +124,10 @@ export class Session {
 
   /** True if `tick` has work to do. */
   get busy(): boolean {
-    const others = this.#navigator.busy || this.#classSync.busy || this.#terminals.busy;
-    return this.#cluster !== undefined && (this.moving || others);
+    if (this.#cluster === undefined) return false;
+    return (
+      this.moving || this.#classSync.busy || this.#terminals.busy || this.background.hasWork(this.#cluster)
+    );
   }
 
   /** The cluster that is shown. */
@@ -143,6 +151,11 @@ export class Session {
     this.#resumesOnAction = false;
     this.#recorder?.acted();
     this.pacer.director.onAction(this.now ?? 0);
+  }
+
+  /** Replays for a request ahead of `handle`, without changing the session. @returns the progress, if unfinished */
+  prepareSeek(request: PageRequest, hasTimeLeft: () => boolean): number | undefined {
+    return isSeekRequest(request) ? this.#navigator.prepareSeek(request, hasTimeLeft) : undefined;
   }
 
   /** Handles a request, or throws a `RequestError`. Calls `refuse` if a rewind cancels the request. */
@@ -176,12 +189,7 @@ export class Session {
 
   readonly #handlers: RequestHandlers = {
     // Replacing the cluster.
-    init: ({ config, spare }, reply) => {
-      this.#activate(
-        this.#navigator.begin({ t: "init", config, ...(spare !== undefined && { spare }) }),
-        reply,
-      );
-    },
+    init: (request, reply) => this.#activate(this.#navigator.begin(request), reply),
     prepare: ({ config }) => this.#navigator.prepare(config),
     recover: (request, reply) => {
       this.#publisher.recover(request.branches.find(({ id }) => id === request.branch)?.entries ?? []);
@@ -192,9 +200,9 @@ export class Session {
       this.pacer.playing = false;
     },
     go: (request, reply) => this.#activate(this.#navigator.go(request), reply),
-    undo: (request, reply) => this.#activate(this.#navigator.undo(request), reply),
+    undo: (request, reply) => this.#activate(this.#navigator.go(request), reply),
     restart: (request, reply) => {
-      this.#activate(this.#navigator.restart(request), reply);
+      this.#activate(this.#navigator.go(request), reply);
       this.pacer.playing = false;
     },
 
@@ -280,7 +288,10 @@ export class Session {
     // History and branches.
     history: () => this.#historyResponse(),
     save: ({ brief }) => this.#navigator.save(brief),
-    film: ({ branch }) => this.#publisher.publishRecording(branch),
+    film: (request) => this.#publisher.publishRecording(request),
+    viewing: ({ at }) => void (this.background.viewed = at),
+    // The worker has already cancelled the seek, when the message arrived.
+    "cancel-seek": () => undefined,
     "name-branch": ({ branch, name }) => this.#publisher.renameBranch(branch, name),
     "drop-branch": ({ branch }) => this.#publisher.dropBranch(branch),
 
@@ -318,10 +329,9 @@ export class Session {
     else this.pacer.advance(cluster, wallMs, SLICE_MS / 2, recorder);
     const hasPassed = this.#terminals.busy && this.#terminals.work(cluster);
     const budget = this.flowing ? PLAYING_BUDGET_MS : PAUSED_BUDGET_MS;
-    const isStandbyBusy = this.#navigator.busy;
-    if (isStandbyBusy) this.#navigator.work(budget);
-    // Notify the lookahead of new actions immediately, even if it gets no budget in this tick.
-    this.#runLookahead(isStandbyBusy ? 0 : budget);
+    const hasStandbyWork = this.background.hasWork(cluster);
+    if (hasStandbyWork) this.background.work(this.#classSync.busy ? budget / 2 : budget);
+    this.#runLookahead(hasStandbyWork ? budget / 2 : budget);
     return moving || hasPassed;
   }
 
@@ -393,7 +403,8 @@ export class Session {
 
   /** Makes a cluster the displayed one. `current` is the reply to the request that caused this. */
   #activate(arrival: NavigationResult, current: Reply): void {
-    const { cluster, film: recorder } = arrival;
+    const { cluster, recorder } = arrival;
+    this.background.viewed = undefined;
     this.#fastForward.finish(this.#cluster);
     this.#pending.markStaleExcept(current);
     this.clients.abortAll("the cluster went back in time, or another one took its place");

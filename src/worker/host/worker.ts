@@ -6,7 +6,7 @@ import { loadPart, loadSandbox, SIMULATION_PARTS } from "../../lazy/load";
 import { sandboxCheck } from "../../sim/custom-controller/lazy-quickjs";
 import type { ConsentResponse } from "../protocol/sandbox";
 import { splitIntoChunks } from "../protocol/scene-chunks";
-import type { Ack, FromWorker, PageRequest, Ping, ToWorker } from "../protocol/protocol";
+import type { Ack, FromWorker, PageRequest, Ping, ToWorker, Visibility } from "../protocol/protocol";
 import { startBridge, type Bridge } from "./bridge";
 import type { ExternalClients } from "./clients";
 import { RequestError } from "./request-error";
@@ -16,11 +16,14 @@ import { SandboxBlocked, SandboxGate } from "./sandbox-gate";
 import { Session } from "./session";
 
 const FRAME_MS = 16;
+/** Wall time of a seek between two reports of its progress. */
+const SEEK_SLICE_MS = 100;
 
 const createSession = (): Session => new Session(() => performance.now(), post);
 
 let session = createSession();
-const queue = new RequestQueue(loadPart);
+// The standbys may have work as soon as their code has loaded.
+const queue = new RequestQueue((part) => loadPart(part).then(scheduleTick));
 let seq = 0;
 let acked = 0;
 let last = performance.now();
@@ -32,8 +35,10 @@ let bridge: Bridge | undefined;
 
 const gate = new SandboxGate(loadSandbox, post);
 sandboxCheck.provide((source, now) => gate.check(source, now));
-/** True while ticks and requests wait for the gate. */
+/** True while ticks and requests wait for the gate or a seek. */
 let isSuspended = false;
+/** Set between two slices of a seek. */
+let cancelSeek: (() => void) | undefined;
 /** A session that was opened only up to a controller that could not start, and its hash there. */
 let partlyOpened: { readonly text: string; readonly hash: string | undefined } | undefined;
 
@@ -72,10 +77,38 @@ function suspend({ source }: SandboxBlocked, next: (failure: string | undefined)
   void gate.open(source).then((failure) => {
     isSuspended = false;
     runAndPost(() => next(failure));
-    last = performance.now();
-    queue.setPaused(isSuspended);
-    scheduleTick();
+    resume();
   });
+}
+
+function resume(): void {
+  last = performance.now();
+  queue.setPaused(isSuspended);
+  scheduleTick();
+}
+
+const postCancelled = (id: number): void =>
+  post({ t: "reply", id, ok: false, error: "the rewind was cancelled", cancelled: true });
+
+/** Holds all other work, and continues a seek after the pending messages have been received. */
+function yieldSeek(message: ToWorker, progress: number): void {
+  isSuspended = true;
+  queue.setPaused(true);
+  post({ t: "seeking", progress });
+  const proceed = (next: () => void): void => {
+    clearTimeout(slice);
+    isSuspended = false;
+    cancelSeek = undefined;
+    next();
+    resume();
+    if (!cancelSeek) post({ t: "seeking", progress: null });
+  };
+  const slice = setTimeout(() => proceed(() => receive(message, undefined)));
+  cancelSeek = () =>
+    proceed(() => {
+      postCancelled(message.id);
+      queue.cancelDependents();
+    });
 }
 
 /** Handles an error of work on the displayed cluster. */
@@ -131,7 +164,7 @@ function tick(): void {
 
 /** Keeps ticking while the session has work. */
 function scheduleTick(): void {
-  if (!session.busy || timer !== undefined) return;
+  if (broken || isSuspended || timer !== undefined || !session.busy) return;
   timer = setTimeout(tick, session.moving ? FRAME_MS : 0);
 }
 
@@ -153,11 +186,14 @@ function receive(message: ToWorker, loadError: string | undefined, onRejected?: 
     }
   };
   const refuse = (error: string): void => post({ t: "reply", id, ok: false, error, rewound: true });
-  const wasBusy = session.busy;
+  const wasMoving = session.moving;
   const before = session.now;
   try {
     if (loadError !== undefined) throw new RequestError(loadError);
-    if (request.t === "bridge" || request.t === "focus") reply(handleBridgeRequest(request));
+    const deadline = performance.now() + SEEK_SLICE_MS;
+    const progress = session.prepareSeek(request, () => performance.now() < deadline);
+    if (progress !== undefined) yieldSeek(message, progress);
+    else if (request.t === "bridge" || request.t === "focus") reply(handleBridgeRequest(request));
     else session.handle(request, reply, refuse);
   } catch (error) {
     const isBlocked = error instanceof SandboxBlocked;
@@ -177,7 +213,7 @@ function receive(message: ToWorker, loadError: string | undefined, onRejected?: 
     postFrame();
   }
   postTerminalEvents();
-  if (!wasBusy) last = performance.now();
+  if (!wasMoving) last = performance.now();
   scheduleTick();
 }
 
@@ -197,6 +233,7 @@ function handleBridgeRequest(request: Extract<PageRequest, { t: "bridge" | "focu
 function actForClients(work: (clients: ExternalClients) => void, loadError: string | undefined): void {
   session.clients.problem = loadError;
   runAndPost(() => work(session.clients));
+  scheduleTick();
 }
 
 function runAndPost(work: () => void): void {
@@ -215,21 +252,26 @@ function runAndPost(work: () => void): void {
 const PREFETCH_DELAY_MS = 3000;
 let prefetchTimer: ReturnType<typeof setTimeout> | undefined;
 
-self.onmessage = (event: MessageEvent<ToWorker | Ack | Ping | ConsentResponse>) => {
+self.onmessage = (event: MessageEvent<ToWorker | Ack | Ping | Visibility | ConsentResponse>) => {
   const { data } = event;
   if ("ack" in data) {
     acked = data.ack;
     if (dirty) postFrame();
   } else if ("ping" in data) post({ t: "alive" });
   else if ("consent" in data) gate.receiveConsent(data.consent);
-  else {
+  else if ("hidden" in data) {
+    session.background.isTabHidden = data.hidden;
+    scheduleTick();
+  } else {
     const { request, needsConsent = false } = data;
     gate.needsConsent = needsConsent;
+    if (request.t === "cancel-seek") cancelSeek?.();
     const isOtherSession = request.t === "open" || request.t === "future";
     queue.add({
       type: request.t,
       parts: requiredParts(request),
       run: (error) => receive(data, error, isOtherSession ? gate.forgetSources() : undefined),
+      cancel: () => postCancelled(data.id),
     });
     prefetchTimer ??= setTimeout(() => queue.prefetch(), PREFETCH_DELAY_MS);
   }

@@ -91,9 +91,7 @@ export type TwinView = Pick<Twin, "name" | "takenAt" | "guesses"> & { readonly f
 
 /** A request from the page to the worker. */
 export type PageRequest =
-  /**
-   * Builds a cluster and runs it until the stage opens. `spare` allows a standby cluster, which makes undo instant.
-   */
+  /** Builds a cluster and runs it until the stage opens. `spare` allows standby clusters. */
   | { readonly t: "init"; readonly config: ClusterConfig; readonly spare?: boolean }
   /** Boots a cluster in a worker that has none yet. An `init` with an equal configuration then starts with it. */
   | { readonly t: "prepare"; readonly config: ClusterConfig }
@@ -132,6 +130,10 @@ export type PageRequest =
       readonly film?: boolean;
       readonly places?: Places;
     }
+  /** Reports the past instant on which the timeline rests, if any, so that a standby cluster advances to it. */
+  | { readonly t: "viewing"; readonly at: { readonly done: number; readonly time: number } | undefined }
+  /** Rejects the running seek, and the seeks and actions that wait for it. */
+  | { readonly t: "cancel-seek" }
   | { readonly t: "name-branch"; readonly branch: number; readonly name: string }
   | { readonly t: "drop-branch"; readonly branch: number }
   | { readonly t: "command"; readonly command: Command }
@@ -338,6 +340,11 @@ export interface Ping {
   readonly ping: true;
 }
 
+/** Sent when the tab is hidden or shown. Standby clusters do not advance in a hidden tab. */
+export interface Visibility {
+  readonly hidden: boolean;
+}
+
 /** The page has drawn the frame of this number; the worker may send the next. */
 export interface Ack {
   readonly ack: number;
@@ -443,6 +450,8 @@ export type FromWorker =
       readonly ok: false;
       readonly error: string;
       readonly rewound?: boolean;
+      /** The user cancelled this seek, or the one that this request waited for. */
+      readonly cancelled?: boolean;
     }
   /** A heartbeat, sent on load, on a ping and during long work. `at` is the time (µs) that a replay has reached. */
   | { readonly t: "alive"; readonly at?: number }
@@ -471,6 +480,8 @@ export type FromWorker =
     }
   /** The upcoming beats up to `until`, in order, assuming no user action. */
   | { readonly t: "foreseen"; readonly beats: readonly CaptionView[]; readonly until: number }
+  /** Progress of a slow seek, from 0 to 1; null once it has ended. */
+  | { readonly t: "seeking"; readonly progress: number | null }
   /** Progress of the scenario with this id. */
   | { readonly t: "progress"; readonly id: string; readonly progress: ScenarioProgress }
   /** The simulation crashed because of a bug. */

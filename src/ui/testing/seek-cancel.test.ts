@@ -1,0 +1,37 @@
+import { expect, it, vi } from "vitest";
+import { SeekCancelledError } from "../../worker/client/client";
+import { Session } from "../../worker/host/session";
+import { allLessons } from "../lessons/catalog";
+import { openLesson, predict, showMe, toStep } from "../lessons/player";
+import { usePlayer } from "../lessons/player-state";
+import { startSession } from "../store/session-startup";
+import { run } from "../store/session-transport";
+
+vi.mock("../store/worker-connection", () => import("./same-thread"));
+vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
+vi.stubGlobal("matchMedia", () => ({ matches: true }));
+vi.stubGlobal("requestAnimationFrame", () => 0);
+
+it("keeps a lesson's answer and attempt if the user cancels its rewind", async () => {
+  const entry = allLessons().find(({ id }) => id === "21-two-of-three-masters-die")!;
+  await startSession(entry.lesson.cluster);
+  await openLesson(entry);
+  predict(1);
+  await run({ type: "power-off", host: "master-1" });
+  const before = usePlayer.getState();
+  const handle = Reflect.get(Session.prototype, "handle");
+  const spy = vi.spyOn(Session.prototype, "handle").mockImplementation(function (this: Session, ...args) {
+    if (args[0].t === "go") throw new SeekCancelledError();
+    handle.apply(this, args);
+  });
+  try {
+    for (const navigate of [() => toStep(0), showMe, () => toStep(1)]) {
+      await navigate();
+      expect(usePlayer.getState()).toEqual(before);
+    }
+  } finally {
+    spy.mockRestore();
+  }
+  await run({ type: "power-off", host: "master-2" });
+  expect(usePlayer.getState().verdicts).not.toEqual(before.verdicts);
+});
