@@ -17,6 +17,8 @@ import { objectsCase } from "./objects";
 import { openingCase } from "./opening";
 import { crowdCase, formsCase, insideCase, pageCase, timeCase } from "./page";
 import { sequenceCase } from "./sequence";
+import { REWIND_SIZES, rewindCase } from "./rewind";
+import { standbyEstimateCase, standbyOverheadCase } from "./standby";
 
 /** A group of related measurements, run in its own process. */
 export interface Case {
@@ -153,6 +155,9 @@ export const CASES: readonly Case[] = [
   { name: "traffic.memory", run: trafficMemoryCase },
   { name: "sequence", run: sequenceCase },
   { name: "time", run: timeCase },
+  ...REWIND_SIZES.map((size) => ({ name: size.name, run: () => rewindCase([size]) })),
+  { name: "standby.estimate", run: standbyEstimateCase },
+  { name: "standby.overhead", run: standbyOverheadCase },
   { name: "http.creates", run: createsCase },
   { name: "http.table", run: tableCase },
   { name: "http.load", run: loadCase },

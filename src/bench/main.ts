@@ -7,13 +7,14 @@ import { CASES } from "./cases";
 import type { Measurement } from "./measure";
 import { openingCase } from "./opening";
 import { twinDumpCase } from "./twin";
+import { REWIND_SIZES, rewindCase } from "./rewind";
 
-const USAGE = `usage: npm run bench -- [--json] [--only CASE]… | --twin PLACE | --against DIR
+const USAGE = `usage: npm run bench -- [--json] [--only CASE]… [--against DIR] | --twin PLACE
 
   --json        one line {"name", "value", "unit"} a measurement, instead of a table
   --only CASE   only this case or this group of cases; may be given again
   --twin PLACE  only the cluster whose dump is in this file or folder
-  --against DIR only the case "opening", side by side with the built page in this folder
+  --against DIR alternate with the built page in this folder, for "opening" (default) or "--only rewind"
   --help        this text
 
 cases: ${CASES.map((c) => c.name).join(", ")}
@@ -87,7 +88,9 @@ async function main(): Promise<void> {
     return;
   }
   if (options.against !== undefined) {
-    for (const m of await openingCase(options.against)) show(m, options.json);
+    const sizes = REWIND_SIZES.filter(({ name }) => options.only.some((wanted) => matches(name, wanted)));
+    const figures = sizes.length > 0 ? rewindCase(sizes, options.against) : openingCase(options.against);
+    for (const m of await figures) show(m, options.json);
     return;
   }
   if (options.run !== undefined) {

@@ -93,10 +93,14 @@ async function compareBuilds(browser: Browser, folders: readonly string[]): Prom
   ]);
 }
 
-/** @param against the `dist` folder of the build to compare with */
+/** This build's folder, followed by `against`, the `dist` folder of the build to compare with. */
+export function buildFolders(against?: string): string[] {
+  if (against === undefined) return ["dist"];
+  if (!existsSync(path.join(against, "assets"))) throw new Error(`${against} is not a built page`);
+  return ["dist", against];
+}
+
 export function openingCase(against?: string): Promise<Measurement[]> {
-  if (against !== undefined && !existsSync(path.join(against, "assets")))
-    throw new Error(`${against} is not a built page`);
-  const folders = against === undefined ? ["dist"] : ["dist", against];
+  const folders = buildFolders(against);
   return inBrowser((page) => compareBuilds(assertDefined(page.context().browser(), "no browser"), folders));
 }

@@ -65,10 +65,10 @@ async function pageHeapMb(page: Page): Promise<number> {
   return usedSize / 1024 / 1024;
 }
 
-const wait = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
+export const wait = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** Runs one virtual hour with twelve actions. */
-export async function simulateHour(page: Page): Promise<void> {
+/** Runs one virtual hour with twelve actions, or the same actions in fewer `seconds`. */
+export async function simulateHour(page: Page, seconds = HOUR): Promise<void> {
   await page.evaluate(
     async ({ actions, hour }) => {
       const opened = kubarium.scene().openedAt;
@@ -78,12 +78,12 @@ export async function simulateHour(page: Page): Promise<void> {
       }
       await kubarium.runUntil(opened + hour);
     },
-    { actions: HOUR_ACTIONS, hour: HOUR * SECOND },
+    { actions: HOUR_ACTIONS, hour: seconds * SECOND },
   );
 }
 
 /** Time to rewind to before the last action. */
-const undoMs = (page: Page): Promise<number> =>
+export const undoMs = (page: Page): Promise<number> =>
   page.evaluate(async () => {
     const began = performance.now();
     await kubarium.undo();
@@ -127,7 +127,6 @@ export const timeCase = (): Promise<Measurement[]> =>
       await wait(5000);
       last.push(await undoMs(page));
     }
-    // No standby replay is ready right after an undo.
     const hour = await undoMs(page);
     return [
       { name: "back.last_ms", value: percentile(last), unit: "ms" },
