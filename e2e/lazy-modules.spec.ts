@@ -8,9 +8,16 @@ const PARTS = readdirSync("src/lazy/parts")
   .map((file) => path.basename(file, ".ts"))
   .filter(
     (part) =>
-      !["inspector", "inside", "diagrams", "sessions", "scenarios", "checklist", "controller-tests"].includes(
-        part,
-      ),
+      ![
+        "inspector",
+        "inside",
+        "diagrams",
+        "sessions",
+        "standby",
+        "scenarios",
+        "checklist",
+        "controller-tests",
+      ].includes(part),
   );
 
 test("parts that cannot be loaded are named to whoever may need them", async ({ page }) => {

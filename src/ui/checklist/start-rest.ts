@@ -61,7 +61,7 @@ function setMode(mode: Mode): void {
 }
 
 export function startRest(): void {
-  branchAtViewedInstant();
+  branchAtViewedInstant().catch(pauseStartRest);
   attempt(checklistMessages().startRest, send({ t: "play" }));
   attempts.clear();
   setMode("all");

@@ -37,7 +37,7 @@ async function skipStartup(source: string): Promise<void> {
 /** Rejects with kubectl's output if an object is refused. Leaves the cluster playing. */
 export async function runController(source: string, objects: RunObjects): Promise<void> {
   allowUserCode(source);
-  branchAtViewedInstant();
+  await branchAtViewedInstant();
   const before = await queryStatus();
   const isStuck = before.source === source && before.state !== "running";
   // A command in a paused cluster runs at full speed.

@@ -70,7 +70,7 @@ function useLastCaption({ round, picture }: InsideView, steps: readonly Station[
 /** Replays the history up to the place's time. Later events are kept as another branch. */
 function replayToPlace({ behind }: InsidePlace): void {
   if (behind) lookAtTime(behind.at);
-  branchAtViewedInstant();
+  void branchAtViewedInstant();
 }
 
 /** In lessons and while presenting, lists and YAML are hidden behind a button. */

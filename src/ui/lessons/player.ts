@@ -162,6 +162,8 @@ function rememberPlace(): void {
 
 /** Whether the list view was active when the step began. Restored when the step is restarted. */
 let wasList = false;
+/** The state before the first of the pending navigations. */
+let stateBeforeNavigation: PlayerState = get();
 
 /** Goes to any step, running the setup and solution of skipped steps. */
 export async function toStep(at: number): Promise<void> {
@@ -169,7 +171,7 @@ export async function toStep(at: number): Promise<void> {
   const step = get().playing?.lesson.steps[at];
   if (nav === undefined || step === undefined) return;
   const ownGeneration = ++generation;
-  const previous = get();
+  if (get().ready || get().asked === "") stateBeforeNavigation = get();
   const isNewLesson = get().asked === "";
   if (at === get().step && !isNewLesson) setLayerOpen({ name: "list" }, wasList);
   else wasList = isLayerOpen("list");
@@ -182,7 +184,10 @@ export async function toStep(at: number): Promise<void> {
   dispatch({ type: "step-started", names: nav.names, step: at, asked: newQuestionId() });
   syncBreakpoint(null);
   rememberPlace();
-  await lockDuring(nav.toStep(at, () => generation === ownGeneration)).catch(restoreIfCancelled(previous));
+  const setup = nav.toStep(at, () => generation === ownGeneration);
+  // The actions that wait for the lock were meant for the new step.
+  setup.catch(cancelWaitingActions);
+  await lockDuring(setup).catch(restoreIfCancelled(stateBeforeNavigation));
   if (generation !== ownGeneration) return;
   // After the setup, which prints a notice when it replaces the cluster.
   if (mustClearTerminal) clearTerminal();
@@ -196,7 +201,10 @@ export async function toStep(at: number): Promise<void> {
 function restoreIfCancelled(previous: PlayerState): (error: unknown) => void {
   return (error) => {
     if (!(error instanceof SeekCancelledError)) throw error;
-    if (!previous.ready) return showLessonList();
+    const reached = (lessonNavigator?.milestones.length ?? 0) - 1;
+    if (reached < 0) return showLessonList();
+    // An earlier navigation has already left that step.
+    if (!previous.ready || previous.step !== reached) return attempt("", toStep(reached));
     generation++;
     dispatch({ type: "navigation-cancelled", previous });
     rememberPlace();

@@ -32,6 +32,8 @@ import { sendToWorker } from "./worker-connection";
 const recordings = new Map<number, Recording>();
 /** The current branch. */
 let branch = 0;
+/** A snapshot that was not shown because another seek was pending. It is shown if that seek fails. */
+let skippedSnapshot: Snapshot | undefined;
 
 type SceneListener = (scene: MutableScene) => void;
 const sceneListeners = new Set<SceneListener>();
@@ -98,10 +100,17 @@ export function onSnapshot(snapshot: Snapshot): void {
   // The worker starts each snapshot with system pods left out.
   includesSystemPods = false;
   // Another seek is pending, and the stage already shows its target.
-  if (useCluster.getState().rewinding > 1) return snapshotSkipped(clock);
+  if (useCluster.getState().rewinding > 1) {
+    skippedSnapshot = snapshot;
+    snapshotSkipped(clock);
+  } else showSnapshot(snapshot, recording);
+}
+
+function showSnapshot(snapshot: Snapshot, recording: Recording): void {
+  skippedSnapshot = undefined;
   reuseEqualLists(recording.head, listsOf(useCluster.getState()));
   clearMessages();
-  displayClock.reset(clock, performance.now());
+  displayClock.reset(snapshot.clock, performance.now());
   snapshotShown(snapshot, recording.head, storyOf(recording));
   syncSystemPods();
   requestPaint();
@@ -179,6 +188,7 @@ export function showInstant(instant: Instant, looking: PastView | null, beat?: C
 export function showPresent(): void {
   const recording = currentRecording();
   if (!recording) return;
+  if (skippedSnapshot) return showSnapshot(skippedSnapshot, recording);
   clearMessages();
   displayClock.reset(useCluster.getState().clock, performance.now());
   instantShown(recording.head, null);

@@ -28,7 +28,7 @@ export function send<R extends PageRequest>(
   if (actionLock() && isMutation && origin === "user") return waitForUnlock().then(() => send(request));
   const isOrdered = isMutation || PLAYBACK_REQUESTS.has(t);
   if (isOrdered) flushDeferredActions();
-  if (isMutation) branchAtViewedInstant();
+  if (isMutation) void branchAtViewedInstant();
   if (t === "run-until" || t === "step") returnToPresent();
   const reply = sendToWorker(request);
   const mustWait = useCluster.getState().precomputed || useStartupProgress.getState().queued.length > 0;

@@ -13,12 +13,14 @@ import {
   lookAtTime,
   branchAtViewedInstant,
 } from "./time-navigation";
+import { SeekCancelledError } from "../../worker/client/client";
 
 const sent: PageRequest[] = [];
+const toCancel = new Set<PageRequest["t"]>();
 vi.mock("./worker-connection", () => ({
   sendToWorker: (request: PageRequest) => {
     sent.push(request);
-    return Promise.resolve();
+    return toCancel.delete(request.t) ? Promise.reject(new SeekCancelledError()) : Promise.resolve();
   },
 }));
 vi.stubGlobal("requestAnimationFrame", () => 0);
@@ -108,15 +110,33 @@ describe("viewing the past", () => {
 
   it("rewinds the cluster when the user acts there", () => {
     lookAtTime(30);
-    branchAtViewedInstant();
+    void branchAtViewedInstant();
     expect(sent).toEqual([
       { t: "pause" },
       { t: "go", branch: 1, at: { time: 30, done: 1 }, places: { a: ["w", 2] } },
       { t: "play" },
     ]);
     expect(shownPod()).toBe("30");
-    branchAtViewedInstant();
+    void branchAtViewedInstant();
     expect(sent).toHaveLength(3);
+  });
+});
+
+describe("a cancelled seek", () => {
+  it("returns to the viewed instant", async () => {
+    lookAtTime(30);
+    toCancel.add("go");
+    await expect(branchAtViewedInstant()).rejects.toBeInstanceOf(SeekCancelledError);
+    expect(useCluster.getState().looking).toMatchObject({ time: 30 });
+  });
+
+  it("shows the snapshot of the seek before it", async () => {
+    const { epoch, config } = useCluster.getState();
+    toCancel.add("restart");
+    const seeks = [goBack("undo"), goBack("restart")];
+    onSnapshot({ t: "snapshot", seq: 9, scene: scene(40, "40"), clock: clock(40), branch: 2, config });
+    await Promise.allSettled(seeks);
+    expect([shownPod(), useCluster.getState().epoch]).toEqual(["40", epoch + 1]);
   });
 });
 

@@ -2,6 +2,7 @@
  * Navigation through time. Viewing the past only shows the recording, while the cluster is paused. Acting there
  * rewinds the cluster to that instant, and keeps the later history as a branch.
  */
+import { SeekCancelledError } from "../../worker/client/client";
 import { Director } from "../../worker/pace/director";
 import type { CaptionView, HistoryEntry, Pace } from "../../worker/protocol/protocol";
 import { actionLock } from "./action-lock";
@@ -219,20 +220,25 @@ export function nextBeat(): void {
 
 /**
  * Call before an action. If the past is shown, rewinds the cluster to that instant and keeps the later history as a
- * branch.
+ * branch. The caller need not wait, since the worker handles requests in order.
  */
-export function branchAtViewedInstant(): void {
+export function branchAtViewedInstant(): Promise<void> {
   const { looking, branches, folded } = useCluster.getState();
-  if (!looking) return;
+  if (!looking) return Promise.resolve();
   const { time, done } = looking;
   stopPlayback();
   pastBranched();
   const plays = shouldResume;
   shouldResume = false;
   const at = { time: Math.floor(time), done };
-  // No need to wait: the worker handles requests in order.
-  seek({ t: "go", branch: branches.current, at, places: currentPodPlaces(folded) }).catch(() => undefined);
+  const rewound = seek({ t: "go", branch: branches.current, at, places: currentPodPlaces(folded) });
+  rewound.catch((error: unknown) => {
+    if (!(error instanceof SeekCancelledError)) return;
+    lookAt(looking);
+    shouldResume = plays;
+  });
   if (plays) void sendToWorker({ t: "play" }).catch(() => undefined);
+  return rewound;
 }
 
 /** State just after entering a scenario. Until the user acts, undo reverts the whole scenario to `from`, its start. */
@@ -253,7 +259,7 @@ export async function goBack(how: "undo" | "restart"): Promise<void> {
   if (entering !== undefined) await entering.catch(() => undefined);
   returnToPresent();
   const from = isAsEntered() ? entered?.from : undefined;
-  if (how === "undo" && from !== undefined) return goTo(from);
+  if (how === "undo" && from !== undefined) return goTo(from).then(forgetEnteredScenario);
   const recording = currentRecording();
   const { clock, rewinding } = useCluster.getState();
   const action = clock.marks.at(-1 - rewinding);

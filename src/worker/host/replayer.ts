@@ -10,8 +10,8 @@ import type { BranchState } from "./branches";
 import { FrameRecorder } from "./frame-recorder";
 
 const STANDBY_BUDGET_MB = 200;
-/** Chromium compresses pointers, so a cluster takes at most this share of its estimate there. */
-const HEAP_RATIO = globalThis.navigator?.userAgent.includes("Chrome/") ? 0.7 : 1;
+/** Chromium compresses pointers, so a cluster takes about this share of its estimate there. */
+const HEAP_RATIO = globalThis.navigator?.userAgent.includes("Chrome/") ? 0.52 : 1;
 
 /** Without `time`, the replay ends at the last entry. */
 export type ReplayTarget = Omit<BranchState, "time"> & { readonly time: number | undefined };

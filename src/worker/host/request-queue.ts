@@ -39,6 +39,7 @@ const DEPENDS_ON_SEEK: ReadonlySet<RequestType> = new Set([
   "request",
   "shell",
   "trace",
+  "play",
   "step",
   "run-until",
 ]);

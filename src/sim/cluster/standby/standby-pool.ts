@@ -132,19 +132,18 @@ export class StandbyPool {
       .map(({ at, done }) => targetAt(at, done))
       .reverse();
     const spaced = this.#spacedTimes(displayed, undos).map((time) => targetAt(time));
-    const wanted = new Set([...(view ? [view] : []), ...undos, ...spaced].slice(0, this.#capacity));
+    const urgent = [undos[0], view, ...undos.slice(1)].filter((target) => target !== undefined);
+    const jobs = [...urgent, ...spaced]
+      .slice(0, this.#capacity)
+      .map((target): Job => ({ target, standby: undefined }));
 
-    // The first Undo keeps its standby while the past is viewed. Otherwise later targets choose first.
-    const others = [...undos.slice(1), ...spaced.toReversed()];
+    // Among the spaced targets, later ones choose first, so that a new standby gets the shortest replay.
     const unassigned = new Set(this.#standbys);
-    this.#jobs = [];
-    for (const target of [undos[0], view, ...others]) {
-      if (target === undefined || !wanted.has(target)) continue;
-      const standby = nearest(unassigned, target);
-      if (standby) unassigned.delete(standby);
-      if (target === view) this.#jobs.unshift({ target, standby });
-      else this.#jobs.push({ target, standby });
+    for (const job of [...jobs.slice(0, urgent.length), ...jobs.slice(urgent.length).reverse()]) {
+      job.standby = nearest(unassigned, job.target);
+      if (job.standby) unassigned.delete(job.standby);
     }
+    this.#jobs = jobs.sort((a, b) => Number(b.target === view) - Number(a.target === view));
     for (const standby of unassigned) this.#standbys.delete(standby);
     this.#nextPlanAt = displayed.kernel.now + PLAN_INTERVAL;
   }
