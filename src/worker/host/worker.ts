@@ -149,6 +149,8 @@ function retry(message: ToWorker, blocked: SandboxBlocked, onRejected?: () => vo
 function tick(): void {
   timer = undefined;
   if (isSuspended) return;
+  // Browsers delay nested timers by 4 ms. Scheduled first, that delay passes during the background work.
+  if (!session.moving) scheduleTick();
   const now = performance.now();
   try {
     if (session.tick(now - last)) dirty = true;
