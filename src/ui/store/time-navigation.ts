@@ -2,6 +2,7 @@
  * Navigation through time. Viewing the past only shows the recording, while the cluster is paused. Acting there
  * rewinds the cluster to that instant, and keeps the later history as a branch.
  */
+import { SeekCancelledError } from "../../worker/client/client";
 import { Director } from "../../worker/pace/director";
 import type { CaptionView, HistoryEntry, Pace } from "../../worker/protocol/protocol";
 import { actionLock } from "./action-lock";
@@ -36,6 +37,17 @@ const MAX_SPEED = 1000;
 let shouldResume = false;
 let playbackTimer: ReturnType<typeof setTimeout> | undefined;
 const director = new Director();
+
+/** A standby cannot run backwards, so it follows the timeline only once that has rested this long. */
+const REST_MS = 150;
+let restTimer: ReturnType<typeof setTimeout> | undefined;
+
+useCluster.subscribe(({ looking }, previous) => {
+  if (looking === previous.looking) return;
+  clearTimeout(restTimer);
+  const at = looking ? { time: Math.floor(looking.time), done: looking.done } : undefined;
+  restTimer = setTimeout(() => void sendToWorker({ t: "viewing", at }).catch(() => undefined), REST_MS);
+});
 
 /** Shows a recorded instant and pauses the cluster. The latest instant returns to the present. */
 export function lookAt(instant: Instant, beat?: CaptionView): void {
@@ -208,20 +220,25 @@ export function nextBeat(): void {
 
 /**
  * Call before an action. If the past is shown, rewinds the cluster to that instant and keeps the later history as a
- * branch.
+ * branch. The caller need not wait, since the worker handles requests in order.
  */
-export function branchAtViewedInstant(): void {
+export function branchAtViewedInstant(): Promise<void> {
   const { looking, branches, folded } = useCluster.getState();
-  if (!looking) return;
+  if (!looking) return Promise.resolve();
   const { time, done } = looking;
   stopPlayback();
   pastBranched();
   const plays = shouldResume;
   shouldResume = false;
   const at = { time: Math.floor(time), done };
-  // No need to wait: the worker handles requests in order.
-  seek({ t: "go", branch: branches.current, at, places: currentPodPlaces(folded) }).catch(() => undefined);
+  const rewound = seek({ t: "go", branch: branches.current, at, places: currentPodPlaces(folded) });
+  rewound.catch((error: unknown) => {
+    if (!(error instanceof SeekCancelledError)) return;
+    lookAt(looking);
+    shouldResume = plays;
+  });
   if (plays) void sendToWorker({ t: "play" }).catch(() => undefined);
+  return rewound;
 }
 
 /** State just after entering a scenario. Until the user acts, undo reverts the whole scenario to `from`, its start. */
@@ -242,8 +259,7 @@ export async function goBack(how: "undo" | "restart"): Promise<void> {
   if (entering !== undefined) await entering.catch(() => undefined);
   returnToPresent();
   const from = isAsEntered() ? entered?.from : undefined;
-  entered = undefined;
-  if (how === "undo" && from !== undefined) return goTo(from);
+  if (how === "undo" && from !== undefined) return goTo(from).then(forgetEnteredScenario);
   const recording = currentRecording();
   const { clock, rewinding } = useCluster.getState();
   const action = clock.marks.at(-1 - rewinding);
@@ -300,6 +316,9 @@ export async function compareWith(branch: number): Promise<void> {
   if (!isRecorded(branch)) await sendToWorker({ t: "film", branch });
   openLayer({ name: "compare", branch });
 }
+
+/** Abandons a slow seek and the actions that wait for it. The cluster and its branches stay as they were. */
+export const cancelSeek = (): void => void sendToWorker({ t: "cancel-seek" }).catch(() => undefined);
 
 /** The worker sends the snapshot before the response. */
 async function seek(request: Parameters<typeof sendToWorker>[0]): Promise<void> {
