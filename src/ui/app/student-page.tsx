@@ -27,10 +27,11 @@ const TestRunBar = lazy(() => loadTests().then((m) => ({ default: m.ClassTestRun
 function OwnGoals(): ReactNode {
   const goals = useStudent(({ alone, board }) => (alone ? board?.goals : undefined));
   const running = useCluster(({ status }) => status === "running");
+  const hidesResults = useStudent(({ board }) => board?.question?.right === null && !board.question.breaks);
   if (goals === undefined || !running) return null;
   return (
     <LazyBoundary failed={onPartError} fallback={<Loading />}>
-      <Goals key={goals.at} goals={goals} tell={reportGoalsMet} />
+      <Goals key={goals.at} goals={goals} hidesResults={hidesResults} tell={reportGoalsMet} />
     </LazyBoundary>
   );
 }
