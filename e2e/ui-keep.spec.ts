@@ -79,7 +79,7 @@ test("a link opens the same pods on the same nodes, elsewhere; a broken one says
   await expect(offer(other)).toBeHidden();
 
   for (const [bad, why] of [
-    [link.slice(0, link.indexOf("s=") + 200), /not whole/],
+    [link.slice(0, link.indexOf("s=") + 200), /incomplete/],
     [link.replace("s=1.", "s=2."), /format 2/],
   ] as const) {
     await other.evaluate((fragment) => {

@@ -57,7 +57,7 @@ function replayCase(): Measurement[] {
   const { wallMs } = measureCost(() => {
     replayed = Cluster.replay(session.history, until);
   });
-  if (replayed?.hash() !== session.hash()) throw new Error("the replay is not what was");
+  if (replayed?.hash() !== session.hash()) throw new Error("the replay has a different hash");
   const value = until / SECOND / (wallMs / 1000);
   return withHeap("replay", replayed, [{ name: "replay.virtual_s_per_wall_s", value, unit: "s/s" }]);
 }

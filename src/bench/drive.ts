@@ -30,7 +30,7 @@ export function runUntil(
   const end = kernel.now + limit;
   while (!reached()) {
     if (kernel.now >= end)
-      throw new Error(`after ${limit / SECOND} virtual seconds it is not so that ${what}`);
+      throw new Error(`timed out after ${limit / SECOND} virtual seconds waiting until ${what}`);
     kernel.runUntil(kernel.now + step);
   }
 }

@@ -57,6 +57,6 @@ export function hourCase(): Measurement[] {
   const { cpuMs } = measureCost(() => {
     replayed = Cluster.replay(session.history, HOUR, { rounds: true });
   });
-  if (replayed?.hash() !== session.hash()) throw new Error("the replay is not what was");
+  if (replayed?.hash() !== session.hash()) throw new Error("the replay has a different hash");
   return [{ name: "replay.hour_ms", value: cpuMs, unit: "ms" }];
 }

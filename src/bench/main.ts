@@ -11,11 +11,11 @@ import { REWIND_SIZES, rewindCase } from "./rewind";
 
 const USAGE = `usage: npm run bench -- [--json] [--only CASE]… [--against DIR] | --twin PLACE
 
-  --json        one line {"name", "value", "unit"} a measurement, instead of a table
-  --only CASE   only this case or this group of cases; may be given again
-  --twin PLACE  only the cluster whose dump is in this file or folder
+  --json        print one line {"name", "value", "unit"} per measurement, instead of a table
+  --only CASE   run only this case or group of cases; can be repeated
+  --twin PLACE  measure only the cluster whose dump is in this file or folder
   --against DIR alternate with the built page in this folder, for "opening" (default) or "--only rewind"
-  --help        this text
+  --help        show this help
 
 cases: ${CASES.map((c) => c.name).join(", ")}
 `;

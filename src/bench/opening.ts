@@ -33,7 +33,8 @@ async function timeVisit(): Promise<Timings> {
     return performance.now();
   };
   const machines = drawn("section[data-host^=master-], section[data-host^=worker-]", 6);
-  const plus = "button[aria-label^='One more web']:enabled";
+  // The second label is that of older builds, for `--against`.
+  const plus = "button:is([aria-label^='Scale web up'], [aria-label^='One more web']):enabled";
   await drawn(plus, 1);
   document.querySelector<HTMLElement>(plus)?.click();
   return {

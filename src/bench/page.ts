@@ -169,7 +169,7 @@ export async function longestTaskMs(page: Page, work: () => Promise<unknown>): P
 /** Simulates a short user session. */
 async function interact(page: Page): Promise<void> {
   await page.keyboard.press("k");
-  for (let i = 0; i < 10; i++) await page.getByRole("button", { name: "One more web" }).click();
+  for (let i = 0; i < 10; i++) await page.getByRole("button", { name: "Scale web up" }).click();
   await wait(15_000);
   const track = page.getByRole("slider", { name: "Timeline" });
   for (const key of ["PageDown", "ArrowLeft", "Home", "End"]) await track.press(key);

@@ -124,7 +124,7 @@ async function runUntil(
   let chunk = FIRST_CHUNK;
   while (!until(now)) {
     const passed = now.time - start;
-    if (passed >= limit) throw new Error(`not so within ${limit / 1e6} virtual seconds`);
+    if (passed >= limit) throw new Error(`the condition was not met within ${limit / 1e6} virtual seconds`);
     now = await runTo(now.time + Math.min(chunk, limit - passed));
     if (passed > 20 * chunk) chunk = Math.min(MAX_CHUNK, chunk * 2);
   }
@@ -133,7 +133,7 @@ async function runUntil(
 
 function goTo(time: number): Promise<PublicScene> {
   if (!Number.isFinite(time))
-    return Promise.reject(new Error(`a time is a number of microseconds, not ${time}`));
+    return Promise.reject(new Error(`the time must be a number of microseconds, not ${time}`));
   lookAtTime(time);
   return Promise.resolve(scene());
 }

@@ -121,7 +121,7 @@ function sendStart(start: MissingStart): void {
   attempt(checklistMessages().startRest, reply);
 }
 
-/** True if going on would override the user, who went back in time, stopped a component or left the cluster. */
+/** True if continuing would override the user, who rewound, stopped a component or left the cluster. */
 function isInterrupted(state: ClusterState, before: ClusterState): boolean {
   return (
     state.status !== "running" ||

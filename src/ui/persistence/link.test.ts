@@ -37,7 +37,7 @@ describe("session link", () => {
     const whole = await fragmentOf(`{"a":"${"b".repeat(99)}${Math.PI}"}`, VIEW);
     const data = whole.slice(0, whole.indexOf("&"));
     for (const bad of [data.slice(0, -5), data.replace("s=1.", "s=1.!"), "#s=1.", "#s="])
-      await expect(readLink(bad)).rejects.toThrow(/not whole/);
+      await expect(readLink(bad)).rejects.toThrow(/incomplete/);
     await expect(readLink(whole.replace("s=1.", "s=7."))).rejects.toThrow(/format 7/);
   });
 

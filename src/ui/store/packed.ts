@@ -1,6 +1,6 @@
 /** Encodes text for URLs with deflate and base64url. */
 
-const TRUNCATED_MESSAGE = "This link is not whole: part of it got lost on the way.";
+const TRUNCATED_MESSAGE = "This link is incomplete: part of it was cut off.";
 
 async function transform(bytes: Uint8Array, by: TransformStream, maxBytes = Infinity): Promise<Uint8Array> {
   const stream = new Blob([bytes as Uint8Array<ArrayBuffer>]).stream().pipeThrough(by);

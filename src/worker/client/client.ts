@@ -119,7 +119,7 @@ function rejectApiRequests(pending: Map<number, PendingRequest>): void {
   for (const [id, { t, reject }] of pending) {
     if (t !== "request") continue;
     pending.delete(id);
-    reject(new RewoundError("time goes back to before this was asked"));
+    reject(new RewoundError("a rewind cancelled this request"));
   }
 }
 

@@ -13,7 +13,7 @@ import { requireStarted, RequestError } from "./request-error";
 import { SandboxBlocked } from "./sandbox-gate";
 import { Seek, type SeekRequest } from "./seek";
 
-const NO_BRANCH = "there is no such branch any more";
+const NO_BRANCH = "the branch no longer exists";
 
 /** The cluster that replaces the displayed one. */
 export interface NavigationResult extends ReplayResult {
@@ -228,7 +228,8 @@ export class HistoryNavigator {
     if (known === undefined) throw new RequestError(NO_BRANCH);
     if (request.t === "film" || request.at === undefined) return known;
     const { done, time, more } = request.at;
-    if (time > known.time && more === undefined) throw new RequestError("that has not happened yet");
+    if (time > known.time && more === undefined)
+      throw new RequestError("that time is after the branch's end");
     const entries = [...known.entries.slice(0, done), ...(more ?? [])];
     // The original branch's checkpoints do not apply to different entries.
     return { ...known, entries, time, ...(more && { checkpoints: [] }) };

@@ -1,7 +1,7 @@
 export type Reply = (value: unknown) => void;
 export type Refuse = (error: string) => void;
 
-const REWOUND_MESSAGE = "time went back to before this was asked";
+const REWOUND_MESSAGE = "a rewind cancelled this request";
 
 /** Tracks the page's pending requests, and those that a rewind has made stale. */
 export class PendingRequests {

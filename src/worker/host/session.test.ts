@@ -85,7 +85,7 @@ describe("rewinding", () => {
     expect(events).toEqual(["reached", "there"]);
     expect(session.frame(1)?.t).toBe("snapshot");
     session.rejectStaleRequests();
-    const rewound = "time went back to before this was asked";
+    const rewound = "a rewind cancelled this request";
     expect(events).toEqual(["reached", "there", rewound]);
     session.handle({ t: "pause" }, () => undefined);
     session.handle(create("kept"), (value) => events.push(String((value as WorkerApiResponse).status)));

@@ -407,7 +407,7 @@ export class Session {
     this.background.viewed = undefined;
     this.#fastForward.finish(this.#cluster);
     this.#pending.markStaleExcept(current);
-    this.clients.abortAll("the cluster went back in time, or another one took its place");
+    this.clients.abortAll("the cluster was rewound or replaced");
     // Avoid the ids that its history already uses.
     const highestId = highestNumber(cluster.history.entries);
     this.#requests = Math.max(this.#requests, highestId);

@@ -14,4 +14,4 @@ export interface Cel {
   schemaRuleProblems(schema: Schema, field: string): FieldError[];
 }
 
-export const cel = new Lazy<Cel>("what reads CEL");
+export const cel = new Lazy<Cel>("the CEL interpreter");

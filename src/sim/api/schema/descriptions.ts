@@ -7,7 +7,7 @@ import { Lazy } from "../../../shared/lazy";
 /** Descriptions by schema name and field. The type's own is under `""`. */
 export type Descriptions = Readonly<Record<string, Readonly<Record<string, string>>>>;
 
-export const descriptions = new Lazy<Descriptions>("what is said of the API's types");
+export const descriptions = new Lazy<Descriptions>("the API descriptions");
 
 /** The description of a type or one of its fields, if any. */
 export function descriptionOf(schema: string, field = ""): string | undefined {

@@ -51,4 +51,4 @@ export interface LazyHandlers {
   readonly reconcilePolicy: typeof reconcilePolicy;
 }
 
-export const lazyHandlers = new Lazy<LazyHandlers>("what only people ask an API server for");
+export const lazyHandlers = new Lazy<LazyHandlers>("the API server's lazy handlers");

@@ -80,7 +80,7 @@ export interface Enforcing {
 }
 
 /** Syncs a node's firewall while any policies exist. */
-export const enforcement = new Lazy<(agent: Enforcing) => Task>("what enforces NetworkPolicies");
+export const enforcement = new Lazy<(agent: Enforcing) => Task>("NetworkPolicy enforcement");
 
 /**
  * The network plugin's node agent, which turns NetworkPolicies into firewall rules. It watches only policies until one

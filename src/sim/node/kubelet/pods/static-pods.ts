@@ -17,7 +17,7 @@ import { CONFIG_HASH, CONFIG_SOURCE, fullName } from "./pod-kind";
 export type StaticPodsChanged = (pods: readonly Pod[]) => void;
 
 /** Loaded lazily, because only user-written manifests can reference API objects. */
-export const apiReference = new Lazy<(pod: Pod) => string | undefined>("what static pods may not name");
+export const apiReference = new Lazy<(pod: Pod) => string | undefined>("static pod validation");
 
 /** Fetches a manifest from a URL. Needed only by a user-edited configuration. */
 export const manifestAt = new Lazy<(process: Process, url: string) => Task<Result<string, string>>>(

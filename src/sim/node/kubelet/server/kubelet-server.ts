@@ -18,7 +18,7 @@ const METRICS = "/metrics/resource";
 const FORWARDED = "x-forwarded-uri";
 
 /** Endpoints that only users request. */
-export const lazyUserHandlers = new Lazy<typeof handleUserRequest>("what people ask a kubelet for");
+export const lazyUserHandlers = new Lazy<typeof handleUserRequest>("the kubelet's lazy handlers");
 export const lazyBearerAuth = new Lazy<typeof bearerOf>("tokens at a kubelet");
 
 /** Starts the server, with one thread per request. */

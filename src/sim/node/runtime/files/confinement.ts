@@ -18,7 +18,7 @@ export interface Confinement {
   allows(host: Host, config: ContainerConfig, call: SystemCall, program: string | undefined): boolean;
 }
 
-export const confinement = new Lazy<Confinement>("what reads profiles of AppArmor and seccomp");
+export const confinement = new Lazy<Confinement>("AppArmor and seccomp");
 
 const textAt = (host: Host, path: string): string | undefined => {
   const content = host.disk.read(path);
