@@ -10,6 +10,7 @@ import { actionsFor, contextOf, isEnabled, perform } from "../actions/registry";
 import type { Action, ActionContext } from "../actions/types";
 import { closeLayer, isLayerOpen, useLayer } from "../store/navigation";
 import type { LayerOf } from "../store/navigation/layers";
+import { useUi } from "../store/ui-store";
 import { focusEntity } from "../store/entity-mark";
 
 function KubectlLine({ action, context }: RowProps): ReactNode {
@@ -65,6 +66,7 @@ const close = (): void => closeLayer("menu");
 
 function Opened({ menu }: { readonly menu: LayerOf<"menu"> }): ReactNode {
   const { entity, x, y } = menu;
+  const isPresenting = useUi((state) => state.present);
   const own = menuRows.get(menu);
   const context = contextOf(entity);
   const actions = own ?? actionsFor(context);
@@ -84,7 +86,9 @@ function Opened({ menu }: { readonly menu: LayerOf<"menu"> }): ReactNode {
       </DropdownMenu.Trigger>
       <DropdownMenu.Portal>
         <DropdownMenu.Content
-          className="menu"
+          className="menu context-menu"
+          // Beside the pointer, the enlarged menu can use the full height of the screen.
+          side={isPresenting ? "right" : "bottom"}
           style={own && { maxHeight: "var(--radix-popper-available-height)" }}
           align="start"
           sideOffset={2}
