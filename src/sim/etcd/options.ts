@@ -10,7 +10,7 @@ export interface EtcdOptions {
   readonly name: string;
   /** The initial members. For a joining member, the existing members plus itself. */
   readonly members: readonly MemberInfo[];
-  /** `new`: a founder. `existing`: joins a running cluster that has added it. Only read on an empty disk. */
+  /** `new`: an initial member. `existing`: joins a running cluster that has added it. Only read on an empty disk. */
   readonly initialState: "new" | "existing";
   /** `--force-new-cluster`: at each start, keeps the data and removes all other members. */
   readonly forceNewCluster?: boolean;

@@ -6,8 +6,8 @@ import { setPendingLesson } from "../store/ui-store";
 import { decode } from "./decode";
 import { openWithConsent } from "./sensitive-content";
 import { uploadFiles, uploadFolders, isManifest, type TextFile } from "./manifests";
+import { MAX_FILE_BYTES } from "../../shared/contracts/file-limit";
 
-const MAX_FILE_BYTES = 50 * 1024 * 1024;
 /** Larger files are treated as possible dumps and read off the main thread. */
 const DUMP_THRESHOLD_BYTES = 1024 * 1024;
 

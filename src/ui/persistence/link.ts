@@ -7,6 +7,7 @@ import { pathOfView, viewOfPath, type ViewState } from "../../shared/contracts/v
 import { type Entity, ENTITY_KINDS, entityMark, entityOfMark } from "../store/entity-mark";
 import { pack, unpack } from "../store/packed";
 import type { Camera } from "../store/ui-store";
+import { MAX_FILE_BYTES } from "../../shared/contracts/file-limit";
 
 /** The view state that a link restores. */
 export interface LinkedView {
@@ -26,8 +27,6 @@ export interface LinkedView {
 const VERSION = "1";
 /** Longer links are cut off by mail programs and chats. */
 export const MAX_LINK_LENGTH = 8000;
-/** Guards against decompression bombs. */
-const MAX_INFLATED_BYTES = 50 * 1024 * 1024;
 
 const encodePath = (path: string): string => encodeURIComponent(path).replaceAll("%2F", "/");
 
@@ -71,7 +70,7 @@ export async function readLink(link: string): Promise<{ readonly text: string; r
     throw new Error(
       `This link uses format ${version}, but this Kubarium reads format ${VERSION}. Try a newer version.`,
     );
-  const text = await unpack(data, MAX_INFLATED_BYTES);
+  const text = await unpack(data, MAX_FILE_BYTES);
   const at = Number(values.get("at") ?? Number.NaN);
   const diagram = viewOfPath(values.get("view") ?? "");
   const view = {

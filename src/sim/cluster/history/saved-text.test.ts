@@ -148,7 +148,7 @@ describe("invalid input", () => {
       body("[1]").replace('"version":1', '"version":4'),
       "this history is from a newer release: its format has version 4, and this release reads up to 3",
     ],
-    ["a text of 50 MB", many("x", 50e6), `${none}it has 50 million characters; the limit is 48 million`],
+    ["a text over 50 MB", many("x", 53e6), `${none}it is larger than 50 MB`],
     ["a well", many("[", 30e6), `${none}it is nested too deeply, in line 1, column 281`],
     [
       "a deep body",

@@ -2,9 +2,8 @@
 import { err, ok, type Result } from "../../../shared/result";
 import { endOfString } from "../../../shared/data/read-json";
 import { jsonErrorOffset } from "./json-error-offset";
+import { MAX_FILE_BYTES } from "../../../shared/contracts/file-limit";
 
-/** In characters. */
-export const MAX_SESSION_TEXT_LENGTH = 48_000_000;
 /** The total members of all objects and arrays. A twin with 5,000 pods has a million. */
 const MAX_MEMBERS = 2_000_000;
 /** Objects with more keys are slow to parse. */
@@ -27,12 +26,7 @@ const CLOSE_OBJECT = 125;
 
 /** Parses JSON. An error completes the sentence "not a valid saved session: …". */
 export function readJson(text: string): Result<unknown, string> {
-  if (text.length > MAX_SESSION_TEXT_LENGTH) {
-    const millions = (n: number): number => Math.round(n / 1e6);
-    return err(
-      `it has ${millions(text.length)} million characters; the limit is ${millions(MAX_SESSION_TEXT_LENGTH)} million`,
-    );
-  }
+  if (text.length > MAX_FILE_BYTES) return err(`it is larger than ${MAX_FILE_BYTES / 1024 / 1024} MB`);
   const plain = unwrap(text);
   if (plain === undefined) return err("it was saved as UTF-16 and read as UTF-8; save it as UTF-8");
   if (plain === "") return err("it is empty");

@@ -102,7 +102,7 @@ describe("a pod", () => {
     expect(n.status("web-1")?.state?.waiting?.reason).toBe("ContainerCreating");
   });
 
-  it("has an external status write corrected when it races with a report", () => {
+  it("corrects an external status write that races with a status update", () => {
     const n = testNode();
     n.boot();
     n.create("web-1", { containers: [web()] });

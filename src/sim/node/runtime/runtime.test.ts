@@ -183,7 +183,7 @@ describe("container", () => {
 });
 
 describe("images", () => {
-  it("takes time on the first pull, and uses the cache on the second", () => {
+  it("downloads on the first pull, and uses the cache on the second", () => {
     const { kernel, host } = machine();
     const times = run(
       kernel,
