@@ -70,6 +70,7 @@ export async function readLink(link: string): Promise<{ readonly text: string; r
     throw new Error(
       `This link uses format ${version}, but this Kubarium reads format ${VERSION}. Try a newer version.`,
     );
+  // The limit guards against decompression bombs.
   const text = await unpack(data, MAX_FILE_BYTES);
   const at = Number(values.get("at") ?? Number.NaN);
   const diagram = viewOfPath(values.get("view") ?? "");
