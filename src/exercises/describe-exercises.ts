@@ -1,4 +1,4 @@
-/** Public exercises, done by a learner at the page's terminal. */
+/** Runs public exercises as tests in the page's terminal. */
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, it } from "vitest";
 import { Cluster } from "../sim/cluster/cluster";
@@ -6,7 +6,7 @@ import { SECOND } from "../sim/kernel/time";
 import { readExercises } from "./exercise";
 import { Learner } from "./learner";
 
-/** When the cluster of a file is ready to be used, in virtual seconds. */
+/** The time allowed for the cluster to boot, in virtual seconds. */
 const READY = 60;
 
 function classroom(): Learner {
@@ -16,7 +16,7 @@ function classroom(): Learner {
   return new Learner(cluster);
 }
 
-/** Makes tests of the files in a folder. The exercises of a file share a cluster, and may go on from each other. */
+/** Registers tests for each file in a folder. A file's exercises share a cluster and may depend on earlier ones. */
 export function describeExercises(folder: string): void {
   describe.each(readdirSync(folder).filter((file) => file.endsWith(".txt")))("%s", (file) => {
     let learner: Learner | undefined;

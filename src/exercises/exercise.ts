@@ -1,15 +1,15 @@
 /** Exercise types and their file format. */
 
-/** Something that happens while a line runs, in this order. */
+/** An expected output or a user input while a command runs. Moments are processed in order. */
 export type Moment =
-  /** A line comes; `…` stands for anything. */
+  /** An expected output line, in which `…` matches any text. */
   | { readonly kind: "answer"; readonly text: string }
-  /** The learner types into what runs. */
+  /** Input typed into the running command. */
   | { readonly kind: "typed"; readonly text: string }
   /** The learner presses Ctrl+C or Ctrl+D. */
   | { readonly kind: "key"; readonly key: "interrupt" | "end" };
 
-/** A line that the learner types, and what comes of it. */
+/** A command line and its expected result. */
 export interface Step {
   readonly line: string;
   /** Retry the command until its output matches. */
@@ -22,7 +22,7 @@ export interface Step {
 
 export interface Exercise {
   readonly title: string;
-  /** Why it cannot be done yet. */
+  /** If set, the reason that the exercise is expected to fail. */
   readonly notYet: string | undefined;
   readonly steps: readonly Step[];
 }
@@ -35,10 +35,10 @@ interface Draft {
 
 const KEYS = { "^C": "interrupt", "^D": "end" } as const;
 const ROW = /^(?<mark>==|not yet:|exit:|[$?>!<]|\^[CD])(?: (?<rest>.*))?$/;
-/** Opens a here-document; what follows is typed, too, up to its last word. */
+/** Matches the start of a here-document. The lines up to its delimiter belong to the command. */
 const HERE_DOCUMENT = /<<-?\s*["']?(?<word>\w+)/;
 
-/** Reads the exercises of a source; README.md has the form. What stands before the first is about the source. */
+/** Parses an exercise file (see README.md for the format). Text before the first exercise describes its source. */
 export function readExercises(text: string): readonly Exercise[] {
   const exercises: Draft[] = [];
   let typedUntil: string | undefined;

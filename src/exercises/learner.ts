@@ -7,21 +7,21 @@ import type { Exercise, Moment, Step } from "./exercise";
 const TIMEOUT_SECONDS = 300;
 /** The pause between reading output and typing the next command. */
 const TYPING_PAUSE = 1;
-/** Between looking and looking again. */
+/** The delay before a command is retried, in virtual seconds. */
 const PAUSE = 3;
-/** A shell's exit code for a command that Ctrl+C has ended. */
+/** The exit code of a command interrupted by Ctrl+C. */
 const INTERRUPTED = 130;
 
 const plain = (line: string): string => line.replaceAll(/\s+/g, " ").trim();
 
-/** Whether a line is the one that was expected: white space counts once, `…` stands for anything. */
+/** Matches a line against the expected text. Whitespace is collapsed, and `…` matches any text. */
 function matchesExpected(line: string, expected: string): boolean {
   const parts = plain(expected).split("…");
   const pattern = parts.map((part) => part.replaceAll(/[\\^$.*+?()[\]{}|]/g, String.raw`\$&`)).join(".*");
   return new RegExp(`^${pattern}$`, "s").test(plain(line));
 }
 
-/** Reads the screen from top to bottom. */
+/** Matches expected lines against the output, in order. */
 class Reader {
   readonly #typed: TypedLine;
   #next = 0;
@@ -39,7 +39,7 @@ class Reader {
   }
 }
 
-/** Somebody at the page's terminal who does exercises one after the other, each in a namespace of its own. */
+/** A simulated user who runs exercises in the page's terminal, each in a separate namespace. */
 export class Learner {
   readonly #cluster: Cluster;
   #exercises = 0;
@@ -48,7 +48,7 @@ export class Learner {
     this.#cluster = cluster;
   }
 
-  /** Does an exercise; throws at the first line that does not do what it should. */
+  /** Runs an exercise, and throws at the first step with an unexpected result. */
   do(exercise: Exercise): void {
     const name = `exercise-${++this.#exercises}`;
     const terminal = new PageTerminal(this.#cluster, name);
@@ -128,7 +128,7 @@ export class Learner {
   }
 }
 
-/** Changes what is in the editor by a command of vi, `:%s/old/new/`, and saves it. */
+/** Applies a vi substitution (`:%s/old/new/`) to the text in the editor, and saves it. */
 function edit(typed: TypedLine, command: string): void {
   const [, old, by] = /^:%s\/(.+)\/(.*)\/$/.exec(command) ?? [];
   const text = typed.edited as string;

@@ -25,7 +25,7 @@ const readsStatus = (command: Command): boolean =>
 export const capturesOutput = ({ commands }: Pipeline): boolean =>
   commands.length > 1 || commands.some(storesResult);
 
-/** True if the script continues in the same way whatever `script[index]` returns, as after `a || true` or `a; b`. */
+/** Whether the script behaves the same for any exit code of `script[index]`, as in `a || true` or `a; b`. */
 export function ignoresResult(
   script: Script,
   index: number,

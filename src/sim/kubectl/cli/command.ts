@@ -58,7 +58,7 @@ export interface Command {
   /** Flags that subcommands inherit. */
   readonly persistentFlags?: readonly Flag[];
   readonly commands?: readonly Command[];
-  /** Stops flag parsing at the first positional argument and passes the rest through, as for `exec`. */
+  /** Stops flag parsing at the first positional argument and passes the rest through. */
   readonly stopsAtFirstArgument?: boolean;
   readonly hidden?: boolean;
   /** Whether the command accepts the deprecated `--record` flag. */

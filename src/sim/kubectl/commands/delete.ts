@@ -183,7 +183,7 @@ export function* deleteObjects(
   return 0;
 }
 
-/** Deletes an object, and returns its uid if the response has one. */
+/** Deletes an object. Returns its UID if the response has one, or the Failure if the request fails. */
 function* deleteOne(
   context: Context,
   options: DeleteOptions,

@@ -227,7 +227,7 @@ function* passOutput(context: SessionIo, stream: Stream, print: (data: string) =
   }
 }
 
-/** @throws Failure with the remote command's exit code */
+/** Converts the final status to an exit code. @throws Failure if the remote command failed */
 export function outcome(status: Status): number {
   if (status.status === "Success") return 0;
   const code = status.details?.causes?.find((c) => c.reason === "ExitCode")?.message;

@@ -61,7 +61,7 @@ function showObjects(context: Context, info: Info): Show {
   };
 }
 
-/** Emits every change after a revision, until the server ends the watch. */
+/** Prints watch events after `resourceVersion`, except the first `skip`, until the server ends the watch. */
 function* follow(
   context: Context,
   info: Info,

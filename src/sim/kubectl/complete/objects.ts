@@ -44,7 +44,7 @@ export function completeNamesOf(type: string) {
   };
 }
 
-/** Completes the last item of a comma-separated list with listable resource types. */
+/** Completes the last item of a comma-separated list with the resource types that support `get`. */
 export function* completeTypes(context: Context, typed: string): Task<readonly string[]> {
   const comma = typed.lastIndexOf(",") + 1;
   const all = yield* context.mapper.discovered();

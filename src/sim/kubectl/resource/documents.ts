@@ -59,7 +59,7 @@ function checked(document: unknown, source: string): LoadedObject | Failure {
   return { object: withHead(JSON.parse(compactJson(object)) as Record<string, unknown>), source };
 }
 
-/** Drops empty or non-string values from the name and kind fields, so that they count as absent. */
+/** Drops a non-string apiVersion, and a null metadata, name, namespace or generateName. */
 function withHead(object: Record<string, unknown>): Record<string, unknown> {
   const { metadata } = object as { metadata?: Record<string, unknown> | null };
   if (typeof object["apiVersion"] !== "string") delete object["apiVersion"];

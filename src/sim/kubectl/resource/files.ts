@@ -70,7 +70,7 @@ function* attempted<T>(step: Task<T>): Task<T | Failure> {
   }
 }
 
-/** @throws Failure if a file is missing or unreadable, or contains an unknown kind */
+/** Loads the files' objects, collecting per-object errors. @throws Failure if a file is missing or unreadable */
 export function* fileInfos(
   context: Context,
   options: FileOptions,

@@ -78,7 +78,7 @@ export function goTypeOf({ mapping }: Info): string {
   return `*${mapping.version}.${mapping.kind}`;
 }
 
-/** Lists the matching pods, with the best candidate for logs first. */
+/** Lists the pods that match a label selector. */
 export function* podsBySelector(
   context: Context,
   namespace: string,
@@ -139,7 +139,7 @@ function restartsOf(pod: PodObject): number {
   return Math.max(0, ...(pod.status?.containerStatuses ?? []).map((s) => s.restartCount ?? 0));
 }
 
-/** Waits until the object selects a pod, then returns the first pod and the pod count. */
+/** Waits until the object selects a pod, then returns the best pod by `order` and all matching pods. */
 export function* firstPodOf(
   context: Context,
   info: Info,
@@ -192,7 +192,7 @@ export function containerOf(context: Pick<Context, "err">, pod: PodObject, name:
   throw fail(`container ${wanted} is not valid for pod ${podName} out of: ${containerNames(pod)}`);
 }
 
-/** Prints the choice if the pod has several containers. */
+/** Returns the first container's name, and prints a notice if the pod has several containers. */
 export function firstContainer(context: Pick<Context, "err">, pod: PodObject): string {
   const first = pod.spec?.containers?.[0]?.name ?? "";
   if (containersOf(pod).length > 1)

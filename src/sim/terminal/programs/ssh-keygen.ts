@@ -40,7 +40,7 @@ const NAMES = { ed25519: "ssh-ed25519", rsa: "ssh-rsa", ecdsa: "ecdsa-sha2-nistp
 /** The header that precedes the public key in a private key file. */
 const PRIVATE: Bytes = [...utf8("openssh-key-v1\0"), ...words("none"), ...words("none")];
 
-/** Extracts the public key in `authorized_keys` format. Returns undefined if the private key is invalid. */
+/** Extracts the base64 public key from a private key file. Returns undefined if the file is invalid. */
 export function publicHalfOf(text = ""): string | undefined {
   const encoded = /-BEGIN OPENSSH PRIVATE KEY-+([^-]+)/.exec(text)?.[1] ?? "";
   const [, , high = 0, low = 0, ...rest] =

@@ -59,7 +59,7 @@ function* ssh(io: ShellIo): Task<number> {
   return FAILED;
 }
 
-/** Opens the tunnels' ports. @returns false if one is in use and ssh is configured to exit on that */
+/** Listens on the tunnels' ports. @returns false if a port is in use and ExitOnForwardFailure is set */
 function openTunnels(
   io: ShellIo,
   process: Process,

@@ -86,7 +86,7 @@ function show({ io, given, unit }: Call): number {
   return 0;
 }
 
-/** Lines of sshd_config that would move the listener or restrict sessions. */
+/** Unsupported sshd_config directives, which change the listen address or restrict sessions. */
 const UNSUPPORTED_SSHD =
   /^[ \t]*(Port(?![ \t=]+22\b)|ListenAddress(?![ \t=]+0\.0\.0\.0$)|Match|ForceCommand|ChrootDirectory)[ \t=]/im;
 

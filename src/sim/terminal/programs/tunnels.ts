@@ -14,7 +14,7 @@ export interface Tunnel {
   readonly port: number;
   /** The bind address. */
   readonly address: string;
-  /** Undefined if each client chooses it through SOCKS. */
+  /** The destination, or undefined for a dynamic (SOCKS) tunnel. */
   readonly to: Destination | undefined;
 }
 
@@ -26,7 +26,7 @@ export function* forward(
   { host, port }: Destination,
 ): Task {
   const found = yield* resolve(process, host, names);
-  // A client's certificate travels inside the tunnel.
+  // Pass the client certificate through the tunnel.
   const { identity } = exchange.connection;
   const far = found.ok ? process.connect(found.value.address, port, { identity }) : undefined;
   const error = yield* far?.open() ?? [];

@@ -14,7 +14,7 @@ export const FILE_LIMIT = 4_000_000;
 /** The disk key under which modified file modes are stored. */
 const MODES = "modes";
 
-/** Key prefixes for a file's owner and group in that table. */
+/** Key prefixes for a file's owner and group in the `MODES` table. */
 const [OWNER, GROUP] = ["owner ", "group "];
 
 /** Paths that kubeadm makes readable only by root. */

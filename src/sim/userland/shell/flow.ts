@@ -136,7 +136,7 @@ function* jobs(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** Resumes the specified job, or the most recent one, if it is stopped. */
+/** Returns the specified or most recent job, resuming it if it is stopped. */
 function continued(io: ShellIo): ReturnType<typeof jobOf> {
   const job = io.args[0] === undefined ? io.state.jobs.at(-1) : jobOf(io.state, io.args[0]);
   if (job !== undefined && isStopped(job.child)) sendSignal(io, job.child, "CONT");

@@ -123,7 +123,7 @@ export class Pipe implements RowInput {
     this.#changed.notify();
   }
 
-  /** @param minChars a partial line of this length is enough */
+  /** Waits for a complete line, EOF, or a partial line of at least `minChars` characters. */
   *#wait(minChars: number): Task {
     const isEmpty = (): boolean =>
       this.#head === this.#pieces.length && !this.#ended && this.#partial.length < minChars;

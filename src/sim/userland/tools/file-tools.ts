@@ -1,4 +1,4 @@
-/** File management tools: cat, ls, cp, mv, rm, mkdir, touch, tee. */
+/** File management tools, such as ls, cp, mv, rm and mkdir. */
 import { baseName, resolvePath } from "../../../shared/text/path";
 import type { Task } from "../../kernel/task";
 import { dateText, timeOfFile } from "../text/dates";
@@ -171,7 +171,7 @@ const transfer = (program: "cp" | "mv"): ShellProgram =>
       const isContents = opts.has("T") || (program === "cp" && /(?:^|\/)\.\/?$/.test(name));
       const end = intoFolder && !isContents ? resolvePath(to, baseName(from)) : to;
       if (io.files.stat(from) === undefined && supposed(io, from, folders)) continue;
-      // Do not overwrite existing files.
+      // `-n` and `--update=none` skip existing files.
       if (io.files.isFile(end) && (opts.has("n") || opts.value("U")?.startsWith("none") === true)) continue;
       const problem = transferProblem(io, program, { name, from, target, end }, folders);
       if (io.files.stat(from) === undefined) io.reportGap("file", from);

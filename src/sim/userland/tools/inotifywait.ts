@@ -9,7 +9,7 @@ import { options } from "./options";
 
 const LONG = { monitor: "m", quiet: "q", recursive: "r", event: "e", timeout: "t" };
 
-/** The content of a file or of a folder's files, keyed by reported name: `/etc/config/ ` and `a.conf`. */
+/** Returns the contents of a file or of a directory's files, keyed by `WATCHED_PATH\nFILE_NAME`. */
 function contentsOf(
   files: Folders,
   cwd: string,

@@ -297,7 +297,7 @@ const MTU = 1500;
 /** The combined size of the IP and ICMP headers, in bytes. */
 const HEADERS = 28;
 
-/** Pings by connecting to a closed port: a reachable host refuses, an unreachable one stays silent. */
+/** Simulates ICMP by connecting to a closed port: a refusal counts as a reply, and a timeout as a lost packet. */
 function* ping(io: ShellIo): Task<number> {
   const opts = options(io.args, { flags: "q46n", values: "cWiwsM" });
   if (opts.problem !== undefined) return unsupported(io, opts.problem);

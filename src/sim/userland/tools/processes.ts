@@ -104,7 +104,7 @@ function* byName(io: ShellIo): Task<number> {
   return Number(found.length === 0);
 }
 
-/** Signals all processes except PID 1 and the caller. */
+/** Signals all processes except PID 1, the caller and its shell. */
 function* killall5(io: ShellIo): Task<number> {
   const signal = signalOf(optionsOf(io));
   for (const one of othersOf(io)) if (one.pid !== 1 && one.pid !== io.place.pid) sendSignal(io, one, signal);

@@ -17,7 +17,7 @@ function commandOf({ args, argsBeforeDash }: Context): readonly string[] {
 }
 
 /**
- * Derives a container name from the image's base name, without the tag or digest. If it has invalid characters, they
+ * Derives a container name from the image's base name, without the tag or digest. If it has dots or underscores, they
  * are replaced with dashes and a random suffix is added.
  */
 function containerName(process: Process, image: string): string {

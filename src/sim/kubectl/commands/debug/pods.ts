@@ -54,7 +54,7 @@ export function podCopy(
   return { pod: bare(context, options, copy(containers)), container: name };
 }
 
-/** Strips the metadata that would make other components treat the copy as the original. */
+/** Strips labels, annotations, probes and init containers from the copy, according to the `--keep-*` flags. */
 function bare({ flags }: Context, { profile }: DebugOptions, pod: AnyObject): AnyObject {
   const { labels, annotations, ...metadata } = pod.metadata ?? {};
   // The legacy profile ignores the `--keep-*` flags.

@@ -71,7 +71,7 @@ describe("kubectl edit", () => {
     expect(station.run(`get pod sized -o jsonpath=${cpu}`).out).toBe("200m");
   });
 
-  it("reopens the editor with the server's error until the object is valid", () => {
+  it("reopens the editor with the server's error, and cancels if the change is reverted", () => {
     const { run, texts } = edit("edit cm c", replace("data:", "datax:"), replace(/^datax:/m, "data:"));
     expect(run.err).toBe('error: configmaps "c" is invalid\nEdit cancelled, no changes made.\n');
     expect(texts[1]).toContain(

@@ -55,7 +55,7 @@ export function sumOf(list: readonly Amounts[], resources: readonly string[]): A
   return Object.fromEntries(sums) as Amounts;
 }
 
-/** Sorts by descending usage, otherwise by key. */
+/** Sorts by descending usage of the resource `by`, or by key if `by` is empty. */
 export function sortedBy<T>(
   items: readonly T[],
   by: string,

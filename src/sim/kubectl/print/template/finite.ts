@@ -1,6 +1,6 @@
 /**
- * Guards against cyclic maps, which templates can build with `set`. Charts do hold such maps; only traversing one
- * would not terminate.
+ * Guards against cyclic maps, which templates can build with `set`. Real charts do this, so only traversing such a map
+ * is an error.
  */
 import { lengthOf, spend } from "../../../../shared/programs/work-budget";
 import { isGoMap } from "../../../api/notation/go-float";

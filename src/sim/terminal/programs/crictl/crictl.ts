@@ -143,7 +143,7 @@ function written({ io, given }: Call, value: () => object, defaultFormat = "tabl
 const isLike = (text: string, wanted: string | undefined): boolean =>
   text.toLowerCase().includes((wanted ?? "").replace(/^\^|\$$/g, "").toLowerCase());
 
-/** The number of most recent items requested, or 0 for all. */
+/** The number of most recent items requested, or Infinity for all. */
 function limitOf({ given }: Call): number {
   const last = given.value("last") ?? "0";
   if (!/^[-+]?\d+$/.test(last)) throw new Fatal(`invalid value "${last}" for flag -n: parse error`);

@@ -38,7 +38,7 @@ function applyKeystream(key: string, tag: Bytes, bytes: Bytes): Bytes {
   return bytes.map((byte, i) => byte ^ (stream[i] ?? 0));
 }
 
-/** Returns base64. */
+/** Encrypts the text, and returns the tag and ciphertext as base64. */
 export function encrypt(text: string, key: string): string {
   const plain = utf8(text);
   const tag = tagOf(key, plain);

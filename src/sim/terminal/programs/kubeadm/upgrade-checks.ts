@@ -43,7 +43,7 @@ function* runTestJob(io: ShellIo): Task<string | undefined> {
   return `${subject} did not complete in ${JOB_TIMEOUT_SECONDS}s: no condition of type Complete`;
 }
 
-/** Prints ignored failures as warnings. @returns the error for the others */
+/** Runs the health checks, printing ignored failures as warnings. @returns an error for any other failures */
 export function* checkHealth(io: ShellIo, nodes: readonly Node[], flags: GoFlags): Task<string | undefined> {
   io.out("[upgrade] Running cluster health checks\n");
   const runsJob = !flags.has("dry-run") && nodes.some(({ spec }) => spec.unschedulable !== true);

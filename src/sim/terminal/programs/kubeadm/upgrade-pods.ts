@@ -46,13 +46,13 @@ export function newManifest(io: ShellIo, component: string, { target, configurat
   const old = io.files.read(manifestPath(component)) ?? "";
   if (configuration === undefined) return old.replace(/(k8s\.io\/kube-[\w-]+):\S+/, `$1:${target}`);
   const pods = manifestGenerator.get()(io.process.host, { ...configuration, kubernetesVersion: target });
-  // These flags matter only at a member's first start, so they are no reason to restart it.
+  // These flags apply only at an etcd member's first start, so keep the old values to avoid a restart.
   const keepMembers = (generated: string): string =>
     INITIAL_CLUSTER.exec(old)?.[0].replaceAll(/^ *-/gm, /^ *-/.exec(generated)?.[0] ?? "") ?? generated;
   return toYaml(pods.get(`${component}.yaml`)).replace(INITIAL_CLUSTER, keepMembers);
 }
 
-/** For flags that default to true. */
+/** Reads a boolean flag that defaults to true. */
 const isEnabled = (flags: GoFlags, name: string): boolean =>
   flags.value(name) === undefined || flags.has(name);
 
@@ -73,7 +73,7 @@ function* mirrorPod(io: ShellIo, component: string): Task<{ hash: string; isRead
   return { hash, isReady: ready === "true" };
 }
 
-/** @returns whether the kubelet runs the new manifest in time */
+/** Writes a static pod manifest. @returns whether the new pod became ready before the timeout */
 function* replaceManifest(io: ShellIo, component: string, text: string): Task<boolean> {
   const before = yield* mirrorPod(io, component);
   io.files.write(manifestPath(component), text);

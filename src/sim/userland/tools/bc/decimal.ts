@@ -86,7 +86,7 @@ export function root(a: Decimal, minScale: number): Decimal {
   return { digits: wholeRoot(atScale(a, 2 * scale).digits), scale };
 }
 
-/** Fixed-point context with `places` decimals. `work` is called for each step. */
+/** A fixed-point context: `one` is the scaled value of 1, and `work` is called for each step. */
 interface Fixed {
   readonly one: bigint;
   readonly work: () => Task;
