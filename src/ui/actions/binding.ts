@@ -8,7 +8,7 @@ import type { Action, ActionContext } from "./types";
 
 /** Drag data type for a pod's uid. */
 export const POD_DRAG_TYPE = "application/x-kubarium-pod";
-/** Further node names must be typed. */
+/** Maximum number of nodes offered as choices. Other node names must be typed. */
 const MAX_CHOICES = 8;
 
 /** Sends the same request as the scheduler. Only the kubelet checks whether the pod fits. */

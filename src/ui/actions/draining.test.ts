@@ -10,5 +10,7 @@ describe("error messages of kubectl drain", () => {
       "It would violate its budget. Retrying every 5s.",
     ],
     ["error: unable to drain node", "unable to drain node"],
-  ])("%#", (line, expected) => expect(drainErrorText(line)).toBe(expected));
+  ])("converts stderr line %# to its toast text, or to none", (line, expected) =>
+    expect(drainErrorText(line)).toBe(expected),
+  );
 });

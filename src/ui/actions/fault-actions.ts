@@ -122,7 +122,7 @@ export const recoveryActions = (scene: MutableScene): readonly Action[] =>
     .filter(({ on }) => !on)
     .map(actionOf);
 
-/** Further machines are offered only when selected. */
+/** Maximum number of machines whose faults the palette lists. Other machines must be selected first. */
 const MAX_MACHINES = 12;
 
 /** All fault actions by label, for the command palette. */

@@ -140,7 +140,7 @@ const view = (id: string, key: string, label: () => string, perform: () => void)
   perform,
 });
 
-/** Its key is the only one that an open terminal passes to the page. It closes the terminal. */
+/** Toggles the terminal. Its shortcut is the only one that an open terminal passes to the page. */
 export const terminalAction: Action = {
   ...view(
     "terminal",

@@ -12,7 +12,7 @@ import { drain, stopDraining, useDrains } from "./draining";
 import { requestOrToast, attempt, cordonRequest } from "./requests";
 import type { Action, ActionContext } from "./types";
 
-/** With more hosts, the inspector's checklist is used instead. */
+/** Maximum number of hosts in the menu. Larger clusters use the inspector's checklist instead. */
 const MAX_HOSTS_IN_MENU = 12;
 
 export function hostOf({ scene, entity }: ActionContext): HostView | undefined {

@@ -12,7 +12,7 @@ const exists = (image: string): boolean => {
 
 describe("image suggestions", () => {
   it.each(["kubarium/web:1.0", "nginx:1.27", "registry.k8s.io/coredns/coredns:v1.13.1"])(
-    "for %s all exist, except the one labelled as missing",
+    "suggests only existing images for %s, except the one labeled as missing",
     (current) => {
       const choices = imageChoices(current);
       expect(choices).toHaveLength(4);
@@ -20,7 +20,7 @@ describe("image suggestions", () => {
     },
   );
 
-  it("start with the next version if the tag is numeric", () => {
+  it("suggests the next version first if the tag is numeric", () => {
     expect(imageChoices("kubarium/web:1.0")[0]?.value).toBe("kubarium/web:2.0");
     expect(imageChoices("localhost:5000/web")).toHaveLength(3);
   });

@@ -4,7 +4,7 @@ import type { PromptChoice } from "../store/navigation/layers";
 
 const DEMO_IMAGE_PREFIX = "kubarium/";
 
-/** The same image, one version on: `web:1.0` → `web:2.0`, but `nginx:1.28` → `nginx:1.29`. */
+/** Increments the image's version: `web:1.0` → `web:2.0`, but `nginx:1.28` → `nginx:1.29`. */
 function nextVersion(image: string): string | undefined {
   const [, name, major, minor] = /^(.+:v?)(\d+)(?:\.(\d+))?[^/:]*$/.exec(image) ?? [];
   if (name === undefined) return undefined;

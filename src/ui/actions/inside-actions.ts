@@ -26,7 +26,7 @@ export function placeOfEntity(entity: Entity | null): InsidePlace | null {
   return process?.kind === "process" ? placeOfPath(process.id) : null;
 }
 
-/** The element of the diagram that opens a place. */
+/** The diagram element that opens the given inside view. */
 export const cardOfPlace = ({ pod, host, component }: InsidePlace): HTMLElement | null =>
   document.querySelector(
     pod
@@ -59,7 +59,7 @@ export const lookInsideAction: Action = {
   },
 };
 
-/** For machines that are drawn too small to click their parts. */
+/** Lists a machine's components, for machines that are drawn too small to click them. */
 export const lookInsidePartsAction: Action = {
   id: "look-inside-parts",
   group: "selected",
@@ -82,7 +82,7 @@ export const followItAction: Action = {
   perform: () => {
     const trace = currentScene()?.lastTrace;
     if (trace && isOfLastAction(trace)) {
-      // The terminal in which the request was typed would take the arrow keys, and the space of the card.
+      // Close the terminal, which would capture the arrow keys and take the space that the tour's card needs.
       closeLayer("dock");
       return openRequestTour(trace.id);
     }

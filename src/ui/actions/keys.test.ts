@@ -19,7 +19,7 @@ describe("keys", () => {
     ["l", () => isLayerOpen("legend")],
     ["?", () => isLayerOpen("help")],
     ["0", () => !useUi.getState().ownsCamera],
-  ] as const)("%s does what help says", (key, done) => {
+  ] as const)("performs the documented action for key %s", (key, done) => {
     expect(pressKey(press(key))).toBe(true);
     expect(done()).toBe(true);
   });
@@ -31,13 +31,13 @@ describe("keys", () => {
     expect(isLayerOpen("palette")).toBe(false);
   });
 
-  it("are ignored by the stage while the palette loads", () => {
+  it("ignores stage shortcuts while the palette loads", () => {
     openLayer({ name: "palette" });
     pressKey(press("l"));
     expect(isLayerOpen("legend")).toBe(false);
   });
 
-  it("leaves the browser's own keys alone", () => {
+  it("does not handle browser shortcuts or unbound keys", () => {
     expect(pressKey(press("l", { ctrlKey: true }))).toBe(false);
     expect(pressKey(press("j"))).toBe(false);
     expect(isLayerOpen("legend")).toBe(false);
@@ -74,7 +74,7 @@ describe("help", () => {
   ): (readonly [string, string, string | undefined])[] =>
     rows.flatMap(({ id, keys }) => keys.map((key) => [id, key, actionForKey(pressOf(key))?.id] as const));
 
-  it.each([false, true])("lists each key with what it does, presenting: %s", (present) => {
+  it.each([false, true])("lists each key with the action that it triggers (presenting: %s)", (present) => {
     useUi.setState({ present });
     const rows = resolved([...(present ? presentingKeys() : []), ...generalKeys(present)]);
     for (const [id, key, does] of rows) if (does !== undefined) expect(`${key} ${does}`).toBe(`${key} ${id}`);

@@ -14,7 +14,7 @@ export const useLanguage = create<{ readonly language: Language }>()(() => ({ la
 
 const isLanguage = (word: string | null): word is Language => word !== null && Object.hasOwn(LANGUAGES, word);
 
-/** @returns false when another was chosen meanwhile */
+/** @returns false if another language was chosen while this one was loading */
 async function show(language: Language): Promise<boolean> {
   if (!(await activateLanguage(language))) return false;
   document.documentElement.lang = language;

@@ -24,7 +24,10 @@ const fixedReason = (): string | undefined => (useCluster.getState().twin ? text
 const busyReason = ({ scene, entity }: ActionContext): string | undefined =>
   scene?.health.masterProcedures?.some(({ host }) => host === entity?.id) ? text.masters.busy : undefined;
 
-/** Removes first, because etcd adds no member while one is down. The only master needs its successor first. */
+/**
+ * Removes the old master first, because etcd rejects new members while one is down. With a single master, adds the new
+ * one first.
+ */
 async function replace(context: ActionContext): Promise<void> {
   const removal = removalOf(context);
   const [first, second] = plannedCount(context) > 1 ? [removal, ADD] : [ADD, removal];

@@ -41,13 +41,13 @@ export function stepBack(): void {
 
 const previousAction = presenting("previous-beat", ["←", "PageUp"], () => text.help.previousBeat, stepBack);
 
-/** These take precedence in views with steps, also outside presenter mode. */
+/** Shortcuts that take precedence in views with steps, even outside presenter mode. */
 export const stepKeyActions: readonly Action[] = [nextAction, previousAction];
 
-/** These take precedence in a component's inside view. */
+/** Shortcuts that take precedence in a component's inside view. */
 export const insideKeyActions: readonly Action[] = [...stepKeyActions, closeAction];
 
-/** These override the keys' normal actions while presenting. */
+/** Shortcuts that override the normal ones in presenter mode. */
 export const presentActions: readonly Action[] = [
   nextAction,
   previousAction,

@@ -63,7 +63,7 @@ export interface PaletteEntry {
   readonly context: ActionContext;
 }
 
-/** Further machines must be found by name first. */
+/** Maximum number of machines whose actions the palette lists. Other machines must be selected first. */
 const MAX_MACHINES = 100;
 
 function namedEntities(): readonly Entity[] {
@@ -91,7 +91,7 @@ const byName = (): readonly PaletteEntry[] =>
     );
   });
 
-/** Components of further machines must be selected first. */
+/** Maximum number of machines whose components the palette lists. Other components must be selected first. */
 const MAX_MACHINES_WITH_COMPONENTS = 12;
 
 function startStopEntries(selected: ActionContext): readonly PaletteEntry[] {

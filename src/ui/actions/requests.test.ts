@@ -15,15 +15,17 @@ describe("requests", () => {
     ["ReplicaSet", "/apis/apps/v1/namespaces/default/replicasets/web/scale"],
     ["StatefulSet", "/apis/apps/v1/namespaces/default/statefulsets/web/scale"],
     ["ReplicationController", "/api/v1/namespaces/default/replicationcontrollers/web/scale"],
-  ])("scale a %s", (kind, path) => {
+  ])("builds a PATCH of the scale subresource for a %s", (kind, path) => {
     const request = scaleRequest({ kind, namespace: "default", name: "web" }, 7);
     expect(request).toMatchObject({ method: "PATCH", path, body: { spec: { replicas: 7 } } });
     expect(isScalable(kind)).toBe(true);
   });
 
-  it.each(["Pod", "DaemonSet", "Job"])("do not scale a %s", (kind) => expect(isScalable(kind)).toBe(false));
+  it.each(["Pod", "DaemonSet", "Job"])("reports a %s as not scalable", (kind) =>
+    expect(isScalable(kind)).toBe(false),
+  );
 
-  it("cordon and delete", () => {
+  it("builds the requests that cordon a node and delete a pod", () => {
     expect(cordonRequest("worker-1", true).body).toEqual({ spec: { unschedulable: true } });
     expect(deletePodRequest("shop", "web-1").path).toBe("/api/v1/namespaces/shop/pods/web-1");
   });
@@ -36,5 +38,7 @@ describe("failureOf", () => {
     [response(0, null, "connection refused"), "connection refused"],
     [response(403, { message: "forbidden: no" }), "forbidden: no (403)"],
     [response(500, "boom"), "error (500)"],
-  ])("%#", (input, expected) => expect(failureOf(input)).toBe(expected));
+  ])("returns an error message only for a failed response (case %#)", (input, expected) =>
+    expect(failureOf(input)).toBe(expected),
+  );
 });

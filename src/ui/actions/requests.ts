@@ -59,7 +59,7 @@ export function failureOf(response: WorkerApiResponse): string | undefined {
   return `${message ?? reason ?? "error"} (${response.status})`;
 }
 
-/** Undefined for a request that a rewind or another session cancelled, which is expected to fail. */
+/** Returns the error's message, or undefined if a rewind or a session switch canceled the request. */
 export function failureText(error: unknown): string | undefined {
   if (error instanceof RewoundError) return undefined;
   return error instanceof Error ? error.message : String(error);

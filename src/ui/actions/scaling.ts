@@ -10,7 +10,7 @@ import { namespaceFlag } from "./kubectl-args";
 import { requestOrToast, scaleRequest } from "./requests";
 import { without } from "./without";
 
-/** Applies only to the stage. kubectl can scale higher. */
+/** Maximum replica count for the stage's controls. kubectl can scale higher. */
 export const MAX_STAGE_REPLICAS = 1000;
 
 /**

@@ -24,7 +24,7 @@ const mastersOf = ({ hosts }: Scene): string[] =>
 const request = (id: SituationId, spec: HttpRequestSpec): Promise<unknown> =>
   requestOrToast(text.situations[id].label, spec);
 
-/** Applied as user actions, so that they can be undone. */
+/** The faults of each preset. They are applied as user actions, so that they can be undone. */
 const SITUATIONS: Readonly<Record<SituationId, Step>> = {
   worker: () => off("worker-2"),
   leader: (scene) => off(mastersOf(scene)[0]),
@@ -59,7 +59,7 @@ const SITUATIONS: Readonly<Record<SituationId, Step>> = {
 
 async function begin(id: SituationId): Promise<void> {
   const { machines: _, twin: _twin, empty: _empty, ...config } = useCluster.getState().config;
-  // Three masters survive one loss but not two, and the other workers can take over.
+  // Three masters tolerate one failure but not two. With three workers, pods can be rescheduled.
   await startSession({ ...config, masters: 3, workers: 3, workload: "web" });
   const scene = currentScene();
   if (scene) await SITUATIONS[id](scene);

@@ -1,4 +1,4 @@
-/** Start and Stop of a component. */
+/** Actions that start and stop a component. */
 import { text } from "../../i18n/text";
 import { isComponent } from "../../shared/contracts/components";
 import { canStartAndStop, shellLineOf, type StartStopCommand } from "../../shared/contracts/start-stop";

@@ -69,7 +69,7 @@ export const whatIfOfAction: Action = {
 const kindOf = ({ entity, scene }: ActionContext): string =>
   (entity?.kind === "workload" && scene?.workloads[entity.id]?.kind) || "";
 
-/** A rollout can stall even without any failure. */
+/** Opens the scenarios for a rolling restart, which can stall even without a failure. */
 export const whatIfRestartAction: Action = {
   id: "what-if-restart",
   group: "selected",

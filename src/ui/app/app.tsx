@@ -96,9 +96,9 @@ function StagePanels(): ReactNode {
   );
 }
 
-/** An embedded frame needs page width for two columns. */
+/** Below this width, an embedded page has no space for two columns. */
 const FRAMED = "(width < 1000px)";
-/** Here the cards have no column, or an editor may cover the grid, so toasts go below it. */
+/** In narrow windows, toasts go below the grid, because the cards have no column and an editor may cover it. */
 const NARROW = "(width < 1000px), (orientation: portrait)";
 /** An ordinary window at 400% zoom. No phone is this small. */
 const ENLARGED = "(width < 340px) and (height < 400px)";

@@ -42,7 +42,7 @@ export interface Kubarium {
   pause(): Promise<unknown>;
   resume(): Promise<unknown>;
   setPace(pace: Pace): Promise<unknown>;
-  /** One kernel event, the next message that matters, or the next decision. */
+  /** Advances by one kernel event, to the next significant message, or to the next decision. */
   step(kind?: StepKind): Promise<unknown>;
   /**
    * Sends a request to the simulated API server as cluster admin. Simulated time must run for the response to
@@ -51,9 +51,9 @@ export interface Kubarium {
   request(request: HttpRequestSpec): Promise<WorkerApiResponse>;
   /** Sends one request to an application, advances time until it ends, and returns its path. */
   trace(request: TraceRequest): Promise<RequestTrace>;
-  /** Back to just before the last command. */
+  /** Rewinds to just before the last command. */
   undo(): Promise<unknown>;
-  /** Back to the moment when the stage opened. */
+  /** Rewinds to the time at which the stage opened. */
   restart(): Promise<unknown>;
   /** Seed, configuration and commands, with the hash of everything that happened. */
   history(): Promise<HistoryResponse>;

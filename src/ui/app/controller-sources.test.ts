@@ -51,7 +51,7 @@ it("reads the current branch up to its time, including the entries that it share
   expect(controllerSources(session, "a")).toEqual(["a", "b"]);
 });
 
-it("returns only the pending code if the session does not state it", () => {
+it("returns only the pending code if the session does not contain it", () => {
   expect(controllerSources(sessionOf([[run("decoy")]]), "computed")).toEqual(["computed"]);
   expect(controllerSources(undefined, "dropped")).toEqual(["dropped"]);
 });

@@ -71,7 +71,7 @@ function DockTabs({ dock }: { readonly dock: DockTab }): ReactNode {
   );
 }
 
-/** Not a tab stop, since its content takes the focus. */
+/** A dock panel. It is not a tab stop, since its content takes the focus. */
 const DockPanel = (props: ComponentProps<typeof TabPanel>): ReactNode => (
   <TabPanel
     id={`dock-${props.value}`}

@@ -13,7 +13,7 @@ import { stageReady } from "./automation";
 /** Reads the snapshot that `.config/opening-scene.mjs` embeds. */
 function embeddedSnapshot(): Snapshot | undefined {
   const json = document.getElementById("opening-scene")?.textContent;
-  // The same build wrote it.
+  // The cast is safe, because the same build wrote the JSON.
   return json ? (JSON.parse(json) as Snapshot) : undefined;
 }
 

@@ -28,7 +28,9 @@ const SHOWN_WHILE_BUILDING: ReadonlySet<ProblemKey> = new Set([
   "component-frozen",
 ]);
 
-/** Failing requests count once some succeed, and crashing pods always. */
+/**
+ * While a cluster is being built, failing requests are shown only once some succeed. Crashing pods are always shown.
+ */
 const isShownWhileBuilding = ({ key, severity, system }: Problem, okShare: number): boolean =>
   SHOWN_WHILE_BUILDING.has(key) ||
   (key === "requests" && okShare > 0) ||
@@ -67,7 +69,7 @@ export function Health(): ReactNode {
   // An incident hides its cause.
   const isHidden = useIsOpen("terminal");
   const progress = useBuildProgress();
-  // The menu outlives the last problem while the keyboard's focus is in it.
+  // Keep the menu open while it has keyboard focus, even after the last problem is resolved.
   const [hasFocus, setHasFocus] = useState(false);
   if (!health || !traffic || !all) return <div className="flex-1" role="status" />;
   const problems = progress

@@ -15,7 +15,7 @@ it("counts the machines that do not fit", () => {
   expect(machineRows({ ...config, workers: 500 })[1]?.slice(-2)).toEqual(["worker-11", "+489"]);
 });
 
-it("invents no names for a twin's machines", () => {
+it("uses generic labels for a twin's machines", () => {
   expect(machineRows({ ...config, twin: "abc" })).toEqual([["master"], ["worker", "worker"]]);
 });
 

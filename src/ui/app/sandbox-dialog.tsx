@@ -29,7 +29,7 @@ const Listing = ({ children }: { readonly children: string | undefined }): React
   </FloatingCard>
 );
 
-/** Shows the newest version of the code first. Agreeing runs them all, so each can be read. */
+/** Shows every version of the code, starting with the newest, because consent applies to all of them. */
 function Versions({ source, session }: Extract<SandboxPrompt, { source: string }>): ReactNode {
   const sources = useMemo(() => controllerSources(session, source), [session, source]);
   const [chosen, setChosen] = useState(Infinity);

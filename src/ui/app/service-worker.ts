@@ -15,9 +15,9 @@ const PREFIX = `kubarium ${scope} `;
 const CACHE_NAME = PREFIX + BUILD.id;
 /** These files have content hashes in their names, so any build's cache can serve them. */
 const HASHED = "assets/";
-/** After this long, the cached page is shown. */
+/** Time to wait for the network before serving the cached page. */
 const NETWORK_TIMEOUT_MS = 4000;
-/** More would take the bandwidth from code that the user is waiting for. */
+/** Limits parallel downloads, to leave bandwidth for code that the user is waiting for. */
 const MAX_PARALLEL_DOWNLOADS = 2;
 
 async function fetchFile(file: string): Promise<Response> {

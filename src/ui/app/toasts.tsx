@@ -9,7 +9,7 @@ import { text } from "../../i18n/text";
 import { dismiss, useUi } from "../store/ui-store";
 import type { Toast } from "../store/ui-store";
 
-/** Long enough to read it twice (ms). */
+/** How long a toast is shown: enough time to read it twice. */
 const SHOWN_MS = 20_000;
 
 function Note({ toast }: { readonly toast: Toast }): ReactNode {

@@ -15,7 +15,7 @@ import { momentText } from "../../i18n/units";
 import { useCluster } from "../store/cluster-store";
 import type { TwinView } from "../../worker/protocol/protocol";
 
-/** Further subjects are only counted. */
+/** Maximum number of subjects listed by name. The rest are shown as a count. */
 const MAX_LISTED = 12;
 
 function Mark({ twin }: { readonly twin: TwinView }): ReactNode {

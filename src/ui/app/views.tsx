@@ -15,7 +15,7 @@ interface DiagramDefinition {
   /** The shortcut, as the help shows it. */
   readonly key: string;
   readonly Component: ComponentType<ViewProps>;
-  /** Without this, `Diagram` adds the caption and handles the selection. */
+  /** The view renders its own frame. Otherwise `Diagram` adds the caption and handles the selection. */
   readonly hasOwnFrame?: true;
 }
 

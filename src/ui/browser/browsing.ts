@@ -9,13 +9,13 @@ import { curlCommandOf, pageOf, type Page, type SiteSettings, type Visit } from 
 const SESSION = "browser";
 
 interface Browsing {
-  /** null: the start page. */
+  /** The current page, or null for the start page. */
   readonly page: Page | null;
   /** The visit in progress. */
   readonly loading: Visit | null;
   /** Previous URLs, oldest first. */
   readonly before: readonly string[];
-  /** By origin. */
+  /** Site settings, keyed by origin. */
   readonly sites: ReadonlyMap<string, SiteSettings>;
 }
 

@@ -23,9 +23,9 @@ const EFFECT_TIMEOUT_MS = 8000;
 const CAPTION_DELAY = 500_000;
 /** Virtual microseconds to wait for an effect, since a slow device simulates little before the timeout. */
 const MIN_EFFECT_WAIT = 8_000_000;
-/** The API may keep rejecting kube-proxy. */
+/** Maximum start attempts per component, since the API server may keep rejecting kube-proxy. */
 const MAX_ATTEMPTS = 3;
-/** A component that is missing on more machines starts on all of them at once. */
+/** If a component is missing on more than this many machines, it is started on all of them at once. */
 const MAX_SINGLE_STARTS = 3;
 
 /** `one`: a clicker has requested the next sentence, which is a Start unless a caption comes first. */

@@ -4,7 +4,7 @@ import { parseStudentEntry } from "../../class/student-entry";
 
 /** Devices report every ten seconds. One that is silent this long has left. */
 const DEVICE_TIMEOUT_MS = 25_000;
-/** Larger than any real class. Further devices are ignored. */
+/** Maximum number of tracked devices, larger than any real class. Further devices are ignored. */
 const MAX_DEVICES = 20_000;
 /** Minimum time between prunes while the device table is full. */
 const PRUNE_INTERVAL_MS = 1000;

@@ -15,7 +15,7 @@ import { useTestReports } from "../store/test-report";
 export const broadcastLog = new MemoryLog<ClassEntry>(COMPACTION_KEYS.class);
 
 function broadcast(entry: ClassEntry): void {
-  // Entries before the cluster's `begin` have nothing to refer to.
+  // Drop entries that precede the cluster's `begin` entry.
   if (entry.t === "begin" || broadcastLog.size > 0)
     for (const piece of splitClassEntry(entry)) void broadcastLog.append(piece);
 }

@@ -128,8 +128,8 @@ it("honours a takeover request made while it is still retrying", async () => {
 });
 
 it.each([
-  ["takes the class back from a stage that began in the same moment", 0, ["leads", "elsewhere"]],
-  ["leaves the class to a stage that began while it was away", 60_000, ["elsewhere", "leads"]],
+  ["takes over from a stage that started at the same time", 0, ["leads", "elsewhere"]],
+  ["does not take over after a long disconnection", 60_000, ["elsewhere", "leads"]],
 ])("%s", async (_what, away, states) => {
   const server = new FakeClassServer();
   const [wanted, other] = [stage(server, begin), stage(server, begin)];

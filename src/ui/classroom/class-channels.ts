@@ -61,7 +61,7 @@ function mayServeConsole(): boolean {
 
 let stopTurningAway: (() => void) | undefined;
 
-/** While another stage leads, a console in this browser would wait for this one forever. */
+/** Rejects this browser's consoles while another stage leads, so that they do not wait forever. */
 function rejectWaitingConsoles(): void {
   const inVain = useClasses.getState().console && channels.get("class")?.state === "elsewhere";
   if (inVain) stopTurningAway ??= announceOtherLeader();

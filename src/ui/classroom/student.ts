@@ -75,7 +75,7 @@ function followStage(entry: ClassEntry): void {
   if (entry.t === "begin" || entry.t === "view") {
     updateDiagram(entry.t === "view" ? entry.view : DEFAULT_VIEW);
     showGap(entry.t === "view" && entry.gap);
-    // The rows of Sequence, which are mirrored by index, depend on this.
+    // Sequence rows are mirrored by index, so the system pod filter must match the teacher's.
     showSystemPods(entry.t === "view" && entry.systemPods === true);
   }
   if (entry.t === "begin" || entry.t === "tests")

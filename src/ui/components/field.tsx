@@ -35,7 +35,7 @@ const LAYOUTS = {
   stacked: { row: "grid gap-1.5", label: "font-semibold" },
   /** The label at the left, the control at the right. */
   inline: { row: "flex flex-wrap items-center justify-between gap-2", label: "" },
-  /** The control first, and the whole row as its target. */
+  /** The control precedes the label, and the whole row is clickable. */
   checkbox: { row: "flex min-h-7 flex-row-reverse items-center gap-2", label: "flex-1 py-1" },
 } as const;
 

@@ -120,7 +120,7 @@ function SyncWarning(): ReactNode {
   );
 }
 
-/** An open stage responds within this time. */
+/** Time to wait for an open stage to respond. */
 const DISCOVERY_TIMEOUT_MS = 4000;
 
 function Waiting(): ReactNode {

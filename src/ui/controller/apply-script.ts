@@ -8,9 +8,9 @@ import {
 import { shellWord } from "../../shared/text/shell-word";
 
 export interface RunObjects {
-  /** Applied on every run. */
+  /** Objects that are applied on every run. */
   readonly setup: readonly Manifest[];
-  /** Created only if absent, which keeps the user's changes to them. */
+  /** Sample objects. They are created only if absent, to preserve the user's changes. */
   readonly samples: readonly Manifest[];
 }
 

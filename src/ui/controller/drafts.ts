@@ -61,7 +61,7 @@ export function replaceDraft(id: DraftId, text: string, builtIn: readonly (strin
   );
 }
 
-/** Follows other tabs, so that typing in a stale one does not overwrite their work. */
+/** Syncs drafts from other tabs, so that typing in a stale tab does not overwrite their changes. */
 function handleStorage({ key, newValue }: StorageEvent): void {
   const id = DRAFT_IDS.find((candidate) => keyOf(candidate) === key);
   if (id && newValue && useDrafts.getState()[id]?.storage !== "memory")
@@ -72,7 +72,7 @@ function handleBeforeUnload(event: Event): void {
   if (DRAFT_IDS.some((id) => useDrafts.getState()[id]?.storage === "memory")) event.preventDefault();
 }
 
-/** Idempotent. The listeners stay when the editor closes, as the drafts do. */
+/** Registers the listeners; safe to call repeatedly. Like the drafts, they outlive the editor. */
 export function addDraftListeners(): void {
   addEventListener("storage", handleStorage);
   addEventListener("beforeunload", handleBeforeUnload);

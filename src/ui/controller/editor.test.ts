@@ -30,7 +30,7 @@ it("finds a syntax error's line, and none in the built-in code", () => {
     expect(syntaxErrorLine(stateOf(code))).toBeUndefined();
 });
 
-it("parses sample manifests, and names a faulty one", () => {
+it("parses sample manifests, and reports the position of an invalid one", () => {
   expect(parseSamples(`${OWN_SAMPLES}---\n`)).toHaveLength(2);
   expect(() => parseSamples(`${OWN_SAMPLES}---\nkind: Pod`)).toThrow("object 3 needs");
   expect(() => parseSamples("a: 1\nb: }")).toThrow("line 2");
@@ -78,7 +78,7 @@ describe("drafts", () => {
     }
   });
 
-  it("keeps each replaced text of the user, even without storage", async () => {
+  it("backs up each replaced draft, even without storage", async () => {
     stubStorage("localStorage", 0);
     stubStorage("sessionStorage", 0);
     const { replaceDraft, useDrafts } = await reload();

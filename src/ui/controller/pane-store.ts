@@ -84,7 +84,7 @@ export function editText(id: DraftId, text: string): void {
 }
 
 export function replaceText(id: DraftId, text: string): void {
-  // The editor knows only LF.
+  // The editor supports only LF line endings.
   replaceDraft(id, text.replaceAll(/\r\n?/g, "\n"), [starterOf(id), solutionOf(id)]);
   set({ file: { type: id === "samples" ? id : "code" }, failure: "" });
 }

@@ -26,7 +26,7 @@ it.each([0.5, 1, 3])(
   },
 );
 
-it("names simultaneous faults together, except those that cost no replica", () => {
+it("merges the labels of simultaneous faults, except those that affected no replica", () => {
   const scale: Scale = { x: Number, y: Number, top: 1, widthOf: ({ length }) => length };
   const marks = ["worker-1", "worker-2", "master-3"].map((words, index) => ({
     at: 5,

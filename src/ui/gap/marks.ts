@@ -11,9 +11,9 @@ import type { Scale } from "./scale";
 export interface Mark {
   readonly at: number;
   readonly words: string;
-  /** undefined for an action. */
+  /** The marked caption; undefined if the mark is a user action. */
   readonly caption?: CaptionView;
-  /** A fault on a machine where the workload lost nothing. It yields its place to other actions. */
+  /** True for a fault that did not affect the workload. Other actions take priority in the layout. */
   readonly isUnrelated?: boolean;
 }
 

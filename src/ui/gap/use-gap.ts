@@ -12,7 +12,7 @@ const MAX_CAPTIONS_SEARCHED = 40;
 
 export interface GapOptions {
   readonly workload: string | undefined;
-  /** null: since the last action. */
+  /** Start of the time range; null starts at the last action. */
   readonly from: number | null;
   readonly other: number | undefined;
 }

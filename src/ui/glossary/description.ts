@@ -1,4 +1,4 @@
-/** Says what an entity is, and what state it is in. */
+/** Builds the definition and state description of an entity. */
 import { aboutMessages } from "../../i18n/about";
 import { text } from "../../i18n/text";
 import { titleText } from "../../i18n/views";

@@ -4,7 +4,7 @@ import type { Word } from "../../i18n/en/glossary";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
 
-/** By the kind of a machine or an object, or the name of a process. */
+/** Glossary terms, keyed by machine kind, object kind or process name. */
 const TERMS: Readonly<Record<string, readonly Word[]>> = {
   master: ["master", "controlPlane", "kubelet", "staticPod", "taint"],
   worker: ["worker", "lease", "kubelet", "containerd", "kubeProxy", "requests"],

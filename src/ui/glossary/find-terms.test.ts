@@ -33,7 +33,9 @@ it.each([
   ],
   ["de", "5 statische Pods, ein statischer Pod", "5 [statische Pods], ein statischer Pod"],
   ["de", "Ein Podest, die Leasingrate, der API-Server", "Ein Podest, die Leasingrate, der [API-Server]"],
-] as const)("%s: %s", (language, text, wanted) => expect(marked(language, text)).toBe(wanted));
+] as const)("marks the glossary terms in %s text: %s", (language, text, wanted) =>
+  expect(marked(language, text)).toBe(wanted),
+);
 
 it("skips terms that were already seen", () => {
   const seen = new Set<Word>();

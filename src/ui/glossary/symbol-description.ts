@@ -9,9 +9,9 @@ import type { ClusterConfig, HostView, Inspection, LinkView, Scene } from "../..
 export interface DescriptionInput {
   readonly scene: Scene;
   readonly config: ClusterConfig;
-  /** Undefined while it loads, and for entities that cannot be inspected. */
+  /** The inspection result. Undefined while loading, and for entities that cannot be inspected. */
   readonly found: Inspection | undefined;
-  /** Undefined while it loads. */
+  /** Undefined until the glossary has loaded. */
   readonly glossary: Glossary | undefined;
   /** False limits the state to what the API reports. */
   readonly truth: boolean;

@@ -42,7 +42,7 @@ function namesOf(symbol: Element): string[] {
   ].flat();
 }
 
-/** A machine's name stands for the symbols on its card that cannot take the focus. */
+/** Returns the focused element's symbols. For a machine's name, includes the unfocusable symbols on its card. */
 function symbolsOf(focused: Element): Element[] {
   const card = focused.matches(".name") ? focused.closest(".card") : null;
   return [focused, ...(card ?? focused).querySelectorAll(ANY_SYMBOL)].filter(

@@ -4,7 +4,7 @@ import { useEffect, useRef, useState, type RefObject } from "react";
 const listeners = new WeakMap<Element, (isNear: boolean) => void>();
 let observer: IntersectionObserver | undefined;
 
-/** Shared, because hundreds of observers would cost more than they save. */
+/** All items share one observer, because hundreds of observers would be too expensive. */
 const sharedObserver = (): IntersectionObserver =>
   (observer ??= new IntersectionObserver((entries) => {
     for (const { target, isIntersecting } of entries) listeners.get(target)?.(isIntersecting);

@@ -21,7 +21,7 @@ const measureWindow = (): void => {
   size = `${window.innerWidth} ${window.innerHeight}`;
 };
 
-/** Cached, because reading the window size forces a layout. */
+/** Returns the cached window size, because reading it forces a layout. */
 function cachedSize(): string {
   if (size === "") {
     measureWindow();

@@ -133,7 +133,7 @@ function panelOf(tab: InspectorTab, entity: Entity, found: Inspection, opened: n
 
 const TABS: readonly InspectorTab[] = ["summary", "edit", "yaml", "logs", "events", "conditions", "why"];
 
-/** **Edit…** may come from a workload card, which the inspector hides, so the keyboard continues at the tab. */
+/** Focuses the tab, because the inspector hides the workload card whose **Edit…** button may have opened it. */
 const focusOnMount = (tab: HTMLElement | null): void => tab?.focus();
 
 const close = (): void => closeLayer("inspector");

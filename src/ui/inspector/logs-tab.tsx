@@ -64,7 +64,7 @@ function Lines({ log }: { readonly log: PodLog }): ReactNode {
 
 interface LogsTabProps {
   readonly found: Inspection | null;
-  /** The user's choice, which `found` follows a moment later. */
+  /** The log that the user selected. `found` lags behind until the worker responds. */
   readonly request: LogRequest;
 }
 

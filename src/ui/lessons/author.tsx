@@ -70,7 +70,7 @@ function Conditions({
   readonly shelved: CatalogLesson;
   readonly step: number;
 }): ReactNode {
-  // Twice a second is often enough to watch them change.
+  // Re-evaluate the conditions twice a second during playback.
   useCluster(({ clock, frame }) => (clock.playing ? Math.floor(performance.now() / 500) : frame));
   const sight = currentConditionContext();
   const { place, begins } = lessonMessages();

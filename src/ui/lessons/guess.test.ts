@@ -109,7 +109,7 @@ describe.each(["en", "de"] as const)("quiz answers in %s", (language) => {
     useLanguage.setState({ language });
   });
 
-  it.each(IDS)("%s", async (id) => {
+  it.each(IDS)("accepts every answer and shows the explanation in %s", async (id) => {
     const shelved = allLessons().find((one) => one.id === id) as CatalogLesson;
     showNextScene(false, shelved);
     await openLesson(shelved);

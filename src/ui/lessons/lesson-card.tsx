@@ -4,7 +4,7 @@ import { Card } from "../components/card";
 
 interface LessonCardProps {
   readonly description: ReactNode;
-  /** The text that marks it as completed. */
+  /** The "completed" label, or false if the item is unfinished. */
   readonly done: string | false;
   readonly onOpen: () => void;
   readonly children: ReactNode;

@@ -23,7 +23,7 @@ import "../theme/lesson.css";
 import "../theme/votes.css";
 import { lessonMessages } from "./messages";
 
-/** "45 minutes: 5 of 6". */
+/** Formats the lesson's position in its course, such as "45 minutes: 5 of 6". */
 function placeInCourse(): string {
   const { course, playing } = usePlayer.getState();
   const place = playing && positionInCourse(playing.id, course);

@@ -10,7 +10,7 @@ import { send, traceRequest } from "../store/session-transport";
 import { cachedOutputOf, typeLine } from "./lesson-shell";
 
 export const SECOND = 1_000_000;
-/** In virtual time. */
+/** Timeout for a lesson's waits, in virtual time. */
 export const LESSON_WAIT_TIMEOUT = 20 * 60 * SECOND;
 
 export const isAction = ({ kind }: Move): boolean => kind === "typed" || kind === "done";

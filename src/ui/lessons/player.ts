@@ -49,7 +49,7 @@ let generation = 0;
 /** True until a step of the newly opened lesson is set up. */
 let mustClearTerminal = false;
 
-/** Random, so that it is unique across tabs and reloads. */
+/** Returns a random id, which is unique across tabs and reloads. */
 const newQuestionId = (): string =>
   crypto.getRandomValues(new Uint32Array(3)).reduce((name, part) => name + part.toString(36), "");
 
@@ -83,7 +83,7 @@ export async function startCourse(course: string): Promise<void> {
   if (entry !== undefined) await openLesson(entry);
 }
 
-/** Keeps user actions out until `setup` settles. */
+/** Blocks user actions until `setup` settles. */
 function lockDuring(setup: Promise<void>): Promise<void> {
   lockActionsDuring(setup, () => toast("info", lessonMessages().preparing, lessonMessages().tryAgainSoon));
   return setup;
@@ -189,7 +189,7 @@ export async function toStep(at: number): Promise<void> {
   setup.catch(cancelWaitingActions);
   await lockDuring(setup).catch(restoreIfCancelled(stateBeforeNavigation));
   if (generation !== ownGeneration) return;
-  // After the setup, which prints a notice when it replaces the cluster.
+  // Clear the terminal after the setup, which prints a notice when it replaces the cluster.
   if (mustClearTerminal) clearTerminal();
   mustClearTerminal = false;
   dispatch({ type: "setup-finished", names: nav.names, mishaps: nav.failures });
@@ -234,7 +234,7 @@ function syncPlayback(): void {
   else resumeClock();
 }
 
-/** The tour opens after the pause, because on closing it restores the clock that it found. */
+/** Pauses before opening the tour, because closing the tour restores the previous playback state. */
 function pauseAtGoal(): void {
   const ownGeneration = generation;
   pauseUntilAction(() => {

@@ -50,7 +50,7 @@ export const useProgress = create<Progress>()(() => ({
 }));
 
 export function markLessonsDone(...ids: readonly string[]): void {
-  // Another tab may have finished some meanwhile.
+  // Merge with storage, since another tab may have finished lessons meanwhile.
   const done = [...new Set([...namesIn(load(DONE_KEY)), ...useProgress.getState().done, ...ids])];
   useProgress.setState({ done });
   save(DONE_KEY, done);

@@ -40,8 +40,8 @@ export function clearTerminal(): void {
 }
 
 /**
- * In presenter mode, opens unless an inside view or diagram needs the height. Otherwise opens only if the step's
- * text contains a command, and on a phone not below an inside view.
+ * Opens the terminal for a demonstration. In presenter mode, it stays closed if an inside view or diagram needs the
+ * height. Otherwise it opens only if the step's text contains a command, and never below an inside view on a phone.
  */
 export function openTerminalForDemo(step: Step): void {
   const { moves, inside, view } = step;

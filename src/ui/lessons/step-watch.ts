@@ -19,7 +19,7 @@ import { isAction, SECOND } from "./moves";
 
 /** Virtual time between checks while the scene does not change. */
 const CHECK_INTERVAL = 5 * SECOND;
-/** The same for command output and traffic, whose changes trigger no breakpoint. */
+/** Virtual time between checks of command output and traffic, whose changes trigger no breakpoint. */
 const POLL_INTERVAL = SECOND;
 
 const isAboutLearner = ({ condition: { left } }: Check): boolean =>

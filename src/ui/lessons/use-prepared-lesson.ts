@@ -3,9 +3,9 @@ import { prepareWorker } from "../store/worker-connection";
 import { lessonAfter } from "./player";
 import { usePlayer } from "./player-state";
 
-/** Leaves the processor to the step's first frames, and skips steps that the learner only passes through. */
+/** Delays the boot, to leave CPU time for the step's first frames and to ignore steps that are only passed through. */
 const START_DELAY_MS = 2000;
-/** The player leaves the last step before the next lesson takes the worker. */
+/** Delays discarding the prepared worker, because the player leaves the last step before the next lesson claims it. */
 const DISCARD_DELAY_MS = 15_000;
 
 /** Boots the next lesson's cluster while the learner is on the last step. */

@@ -20,7 +20,7 @@ import type { HostView, PodView, ProcessView } from "../../worker/protocol/proto
 import { isPodVisible, useVisibility } from "../store/pod-visibility";
 import { useVoterCount } from "../store/quorum";
 
-/** Per table. */
+/** Maximum number of rows per table. */
 const MAX_ROWS = 200;
 
 function openFrom(event: MouseEvent<HTMLElement>, entity: Entity): void {
@@ -206,7 +206,7 @@ function WorkloadTable(): ReactNode {
   );
 }
 
-/** Omitted if the user has no Services. */
+/** Lists the user's Services. Renders nothing if there are none. */
 function ServiceTable(): ReactNode {
   const services = useCluster(useShallow((state) => userServices(sceneOf(state)?.services ?? {})));
   if (services.length === 0) return null;
@@ -254,7 +254,7 @@ const PolicyRow = memo(function PolicyRow({ id }: { readonly id: string }): Reac
   );
 });
 
-/** Omitted if there are no policies. */
+/** Lists the NetworkPolicies. Renders nothing if there are none. */
 function PolicyTable(): ReactNode {
   const ids = useCluster((state) => listsOf(state).policies);
   if (ids.length === 0) return null;

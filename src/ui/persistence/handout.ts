@@ -19,7 +19,7 @@ import { MAX_LINK_LENGTH } from "./link";
 import { dataUrl, screenshotOfView } from "./screenshot";
 import { currentSessionLink } from "./share";
 
-/** Eight pages. A longer story keeps its first beats and its last. */
+/** Limits a handout to eight pages. A longer story keeps its first beats and its last beat. */
 const MAX_BEATS = 24;
 /** Time for views to query the worker and for animations to finish. */
 const SETTLE_MS = 700;

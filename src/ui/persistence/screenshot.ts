@@ -51,7 +51,7 @@ function stageElement(): HTMLElement {
 
 const hide = (selector: string): string => `:is(${selector}){visibility:hidden!important}`;
 
-/** These share the stage's grid, but belong in no picture. */
+/** Page controls that share the stage's grid but are excluded from screenshots. */
 const PAGE_CONTROLS = ".view-bar, .toasts, .doings-at";
 
 /** Captures the stage as it is at the time of the call. */

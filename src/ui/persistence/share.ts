@@ -44,7 +44,7 @@ export async function openLink(link: string, open: typeof openSession): Promise<
 
 const openOwn = (saved: string): Promise<void> => openSession(saved, "own");
 
-/** Opens a session from its serialized text or from a link. For scripts, so it asks no question. */
+/** Opens a session from its serialized text or from a link. Used by scripts, so it does not prompt for consent. */
 export const openAny = (input: string): Promise<void> =>
   hasSession(input) ? openLink(input, openOwn) : openOwn(input);
 

@@ -33,7 +33,7 @@ const isValidEntry = (entry: Partial<StoredSessionInfo> | null | undefined): ent
   typeof entry.name === "string" &&
   [entry.saved, entry.span, entry.actions].every(Number.isFinite);
 
-/** Newest first. */
+/** Lists the stored sessions, newest first. */
 export async function listStoredSessions(): Promise<readonly StoredSessionInfo[]> {
   const all = await entries<string, Partial<StoredSessionInfo> | null | undefined>(open().about);
   return all

@@ -8,7 +8,7 @@ import { Button } from "../components/button";
 import { scenarioMessages } from "../../i18n/scenarios";
 import { toast } from "../store/ui-store";
 
-/** Undefined for questions that `try` does not support. */
+/** The `kubarium try` flags for each question; undefined if the command does not support it. */
 export const TRY_FLAGS: Readonly<Record<Question, string | undefined>> = {
   "lose worker": "--lose each",
   "lose zone": "--lose each-zone",

@@ -52,7 +52,7 @@ export function nameOf(lane: Lane): LaneName {
 
 export const fullName = (lane: Lane): string => `${nameOf(lane).title} ${nameOf(lane).below}`;
 
-/** 12 ms, 1.26 s, 346 s. */
+/** Formats a duration, such as 12 ms, 1.26 s or 346 s. */
 export const timeText = (us: number): string =>
   us >= 1e6 && us < 1e7 ? `${(us / 1e6).toFixed(2)} s` : formatShortDuration(us);
 

@@ -6,7 +6,7 @@ import type { Layout } from "./layout";
 import { rowText } from "./labels";
 
 const KINDS = ["request", "watch", "answer", "write"] as const;
-/** In em. */
+/** Legend dimensions, in em. */
 const SIZE = { width: 14, line: 1.5, letter: 0.6 };
 
 export function Legend({

@@ -4,7 +4,7 @@ import type { Size } from "./layout";
 
 export interface Viewport extends Size {
   readonly top: number;
-  /** In pixels; 0 until it is measured. */
+  /** The size of one em in pixels; 0 until measured. */
   readonly em: number;
 }
 

@@ -1,4 +1,4 @@
-/** Keeps user actions out of a cluster while a lesson sets it up. */
+/** Blocks user actions while a lesson sets up the cluster. */
 import { RewoundError } from "../../worker/client/client";
 
 interface ActionLock {

@@ -10,7 +10,7 @@ it("round-trips an empty cluster's options, and keeps other parameters", () => {
 });
 
 it.each(["masters=2", "workers=", "workers=-1", "workers=5001", "seed=1.5", "seed=x"])(
-  "ignores %s",
+  "ignores the invalid option %s",
   (option) => {
     expect(buildConfigOf(`?build&${option}`)).toEqual(EMPTY_CONFIG);
   },

@@ -24,5 +24,8 @@ function buildProgressOf(state: ClusterState): BuildProgress | undefined {
   return started < total ? { started, total } : undefined;
 }
 
-/** Counts the started components of a cluster that began empty. Undefined in other clusters, and once all are. */
+/**
+ * Counts the started components of a cluster that began empty. Returns undefined for other clusters, and once all
+ * components have started.
+ */
 export const useBuildProgress = (): BuildProgress | undefined => useCluster(useShallow(buildProgressOf));

@@ -15,7 +15,7 @@ export const toggleCapacity = (): void => useCapacitySetting.setState(({ isOn })
 export const isUnschedulable = ({ node, status, why }: PodView): boolean =>
   node === "" && status === "Pending" && why !== "";
 
-/** True if a worker is at least half full, or a user's pod fits nowhere. */
+/** True if at least half of a worker's CPU or memory is requested, or a user's pod is unschedulable. */
 export function isCapacityRelevant({ scene, lists }: IndexedScene): boolean {
   const isHalf = (requested: number, total: number): boolean => total > 0 && 2 * requested >= total;
   return (

@@ -124,7 +124,7 @@ const EMPTY_LISTS = emptyLists();
 export const sceneOf = (state: ClusterState): MutableScene | null => state.folded?.scene ?? null;
 export const listsOf = (state: ClusterState): SceneLists => state.folded?.lists ?? EMPTY_LISTS;
 
-/** The lists right now, outside of React. */
+/** Returns the current scene lists, for use outside React. */
 export const currentLists = (): SceneLists => listsOf(useCluster.getState());
 
 /**
@@ -138,7 +138,7 @@ export const isHeld = ({ clock, looking }: Pick<ClusterState, "clock" | "looking
 export const playbackOf = ({ clock, looking }: ClusterState): Pick<ClockView, "playing" | "speed"> =>
   looking ?? clock;
 
-/** The scene right now, outside of React; null before the first. */
+/** Returns the current scene, for use outside React; null until the first scene arrives. */
 export const currentScene = (): MutableScene | null => sceneOf(useCluster.getState());
 
 export const isSameCluster = (a: ClusterConfig, b: ClusterConfig): boolean =>

@@ -5,15 +5,15 @@ import { closeLayer, onLayerClosed, openLayer } from "./navigation";
 
 /** The session has content from a link or a file, and the user has not agreed to run its code. */
 let needsConsent = false;
-/** The same for the open lesson, which may start further sessions. */
+/** Like `needsConsent`, for the open lesson, which may start further sessions. */
 let lessonNeedsConsent = false;
 let openedSession: string | undefined;
-/** Sources that the user started from the editor since then. */
+/** Sources that the user has run from the editor since the last `requireCodeConsent`. */
 const ownSources = new Set<string>();
-/** Scenario workers may all ask at once. */
+/** Pending consent requests. Several scenario workers may request consent at once. */
 const waiting: ((consent: Consent) => void)[] = [];
 
-/** Lets the user's own code run without a question, even in a session from a link or a file. */
+/** Lets the user's own code run without a prompt, even in a session from a link or a file. */
 export function allowUserCode(source: string): void {
   ownSources.add(source);
 }
@@ -27,7 +27,10 @@ export function closeSandboxPrompt(agreed: boolean): void {
 // The worker must not wait for a dialog that is gone.
 onLayerClosed("sandbox", () => closeSandboxPrompt(false));
 
-/** Call before content enters the worker. Declines an open question, whose answer must not cover that content. */
+/**
+ * Call before sending content to the worker. Declines any open prompt, so that its consent cannot apply to the new
+ * content.
+ */
 export function requireCodeConsent(required: boolean = lessonNeedsConsent, session?: string): void {
   closeSandboxPrompt(false);
   ownSources.clear();

@@ -90,7 +90,7 @@ export function onSnapshot(snapshot: Snapshot): void {
   const { scene, clock, branch: to, parent } = snapshot;
   const { time } = scene;
   const { done } = clock;
-  // The opening has no past; a recording may begin with the actions taken at that instant.
+  // The opening scene inherits no recording, since a recording may begin with actions taken at that same instant.
   const isOpening = time <= scene.openedAt && !clock.canUndo;
   const past = isOpening ? undefined : recordings.get(parent?.branch ?? to);
   const recording =

@@ -3,7 +3,7 @@ import { placeOfPod, type InsidePlace } from "../../shared/contracts/components"
 import { closeLayer, getLayer, isLayerOpen, navigate } from "./navigation";
 import type { LayerOf } from "./navigation/layers";
 
-/** The details stay shown from one component to the next. */
+/** Builds the inside view's layer. The details setting carries over between components. */
 export function insideLayer(place: InsidePlace, origin?: DOMRect): LayerOf<"inside"> {
   return {
     name: "inside",

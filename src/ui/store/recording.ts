@@ -39,7 +39,7 @@ const STEPS_PER_SEGMENT = 64;
 const AGE_TO_SPACING_RATIO = 500;
 /** Above this count, significant steps are thinned too. */
 const MAX_STEPS = 8000;
-/** Limit for the whole run. */
+/** Maximum number of captions kept for the whole run. */
 const MAX_CAPTIONS = 5000;
 const MAX_BEATS = 1000;
 /** Number of earlier steps to search for messages still in flight. */

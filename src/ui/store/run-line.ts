@@ -5,7 +5,7 @@ import { onTerminalEvent } from "./terminal-events";
 
 const WIDTH = 200;
 
-/** The shell sessions in which a line is running. Another line there would interrupt it. */
+/** Shell sessions that are running a command. A second command in the same session would interrupt the first. */
 const busy = new Set<string>();
 
 /**

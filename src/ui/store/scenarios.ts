@@ -190,7 +190,7 @@ export function chosenScenarios(variations: readonly Scenario[]): readonly Scena
   return chosen.length > 0 ? chosen : variations;
 }
 
-/** Does not wait for votes, but also runs those that arrive meanwhile. */
+/** Runs the chosen scenarios immediately, then any that receive votes in the meantime. */
 async function runChosen(): Promise<void> {
   const ownGeneration = generation;
   const { tally } = useBoard.getState();

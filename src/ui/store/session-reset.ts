@@ -15,7 +15,9 @@ const featureResets: (() => void)[] = [];
 /** Adds the state of a lazy feature, which this module cannot import. */
 export const onSessionReset = (reset: () => void): void => void featureResets.push(reset);
 
-/** @param cause a started session has no worker yet; the worker has already sent an opened one's history and scene */
+/**
+ * @param cause `started`: the session has no worker yet. `opened`: the worker has already sent its history and scene.
+ */
 export function resetSession(cause: "started" | "opened"): void {
   // Keep the view for the first session, since the URL may have selected it.
   if (useCluster.getState().session > 0) resetNavigation();

@@ -2,7 +2,7 @@
 import { create } from "zustand";
 import type { TestReport } from "../../worker/protocol/controller-test";
 
-/** Each is null while neither results nor a test's run are shown. */
+/** Each report is null unless test results or a test's run are shown. */
 interface TestReports {
   /** This page's tests, which a teacher broadcasts. */
   readonly own: TestReport | null;

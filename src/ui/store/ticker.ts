@@ -15,7 +15,7 @@ const SLOW_MS = 100;
 export const displayClock = createDisplayClock();
 
 const painters = new Set<Painter>();
-/** These update positions, so they run before the painters. */
+/** Callbacks that update positions. They run before the painters. */
 const movers = new Set<Painter>();
 const slowPainters = new Set<SlowPainter>();
 let request = 0;

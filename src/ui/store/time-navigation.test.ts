@@ -108,7 +108,7 @@ describe("viewing the past", () => {
     expect(useCluster.getState().looking).toMatchObject({ time: 40, done: 1 });
   });
 
-  it("rewinds the cluster when the user acts there", () => {
+  it("rewinds the cluster when the user acts at a past instant", () => {
     lookAtTime(30);
     void branchAtViewedInstant();
     expect(sent).toEqual([
@@ -130,7 +130,7 @@ describe("a cancelled seek", () => {
     expect(useCluster.getState().looking).toMatchObject({ time: 30 });
   });
 
-  it("shows the snapshot of the seek before it", async () => {
+  it("falls back to the snapshot of the previous seek", async () => {
     const { epoch, config } = useCluster.getState();
     toCancel.add("restart");
     const seeks = [goBack("undo"), goBack("restart")];

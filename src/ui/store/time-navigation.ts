@@ -38,7 +38,7 @@ let shouldResume = false;
 let playbackTimer: ReturnType<typeof setTimeout> | undefined;
 const director = new Director();
 
-/** A standby cannot run backwards, so it follows the timeline only once that has rested this long. */
+/** Debounces moving the standby cluster to the viewed instant, because a standby cannot run backwards. */
 const REST_MS = 150;
 let restTimer: ReturnType<typeof setTimeout> | undefined;
 
@@ -68,7 +68,7 @@ export function lookAt(instant: Instant, beat?: CaptionView): void {
   showInstant(found, { ...found, playing: false, speed: 0 }, beat);
 }
 
-/** Also resumes the cluster if it was playing. */
+/** Shows the present, and resumes the cluster if it was playing. */
 export function returnToPresent(): void {
   stopPlayback();
   if (useCluster.getState().looking === null) return;

@@ -29,7 +29,7 @@ export interface Explained {
   readonly first: number;
   /** The scheduler's reason for rejecting each node. */
   readonly verdicts: readonly Verdict[];
-  /** Drawn instead of the chain's path. */
+  /** A traced request's path, drawn instead of the causal chain's. */
   readonly request?: RequestPath;
 }
 
@@ -140,7 +140,7 @@ export const setEditsRequests = (editsRequests: boolean): void => set({ editsReq
 export const setDensity = (density: Density): void => set({ density });
 export const setSpotlight = (spotlight: boolean): void => set({ spotlight });
 export const setBlackout = (blackout: boolean): void => set({ blackout });
-/** Also starts presenting, which has the keys to end a blackout. */
+/** Toggles the blackout. Also enters presenter mode, which handles the keys that end a blackout. */
 export const toggleRemoteBlackout = (): void =>
   set(({ present, blackout }) => ({ present: true, blackout: !(present && blackout) }));
 export const stopPresenting = (): void => set({ present: false, blackout: false, spotlight: false });

@@ -8,7 +8,7 @@ import { useUi } from "./ui-store";
 import type { Inspection, InspectTarget } from "../../worker/protocol/protocol";
 import type { LogRequest } from "../../scene/inspection/inspect-types";
 
-/** At most twice a second. */
+/** Minimum interval between refreshes. */
 const REFRESH_MS = 500;
 
 export function targetOf(entity: Entity): InspectTarget | undefined {

@@ -64,7 +64,7 @@ function canRepair(state: ClusterState): boolean {
   return [scene.health, ...Object.values(scene.hosts)].some((one) => one.faults ?? "diskSlowdown" in one);
 }
 
-/** More buttons do not fit beside the caption. */
+/** Maximum number of buttons that fit beside the caption. */
 const MAX_OFFERS = 2;
 
 /** After more actions than this, only the Learn menu offers the course. */

@@ -25,7 +25,7 @@ describe("LineEditor", () => {
     ["ab\u0001\u0004", "|b"],
     ["a\u001Bb\u001Bfb", "ab|"],
     ["ä🚀\u0001", "|ä🚀"],
-  ])("%j shows %s", (keys, line) => {
+  ])("turns the keys %j into the line %s", (keys, line) => {
     expect(shown(typed(keys))).toBe(line);
   });
 

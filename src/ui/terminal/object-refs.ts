@@ -14,7 +14,7 @@ const WORKLOADS: Readonly<Record<string, string>> = {
   replicationcontrollers: "ReplicationController",
 };
 
-/** Kinds that lead to Services from outside. */
+/** Kinds that route external traffic to Services. */
 const INGRESS_KINDS: Readonly<Record<string, string>> = { ingresses: "Ingress", gateways: "Gateway" };
 
 const matchesRef = (object: ObjectRef) => (view: { readonly namespace: string; readonly name: string }) =>

@@ -5,7 +5,7 @@ import { setOutputHeight, useUi } from "../store/ui-store";
 /** The minimum fits a command that wraps; output above the maximum scrolls. */
 const MIN_ROWS = 4;
 const MAX_ROWS = 8;
-/** Higher, since a presenter with only a clicker cannot scroll. */
+/** Demonstrations get more rows, since a presenter with only a clicker cannot scroll. */
 const MAX_DEMONSTRATION_ROWS = 12;
 /** Output may arrive in many chunks. */
 const MEASURE_DELAY_MS = 120;

@@ -70,7 +70,7 @@ it("draws a new pod only with its caption when a beat's window takes several fra
   expect([...drawn].slice(0, EXPECTED.length)).toEqual(EXPECTED);
 });
 
-it("does the same for a student who follows a teacher", () => {
+it("draws a new pod only with its caption for a student who follows a teacher", () => {
   const teacher = playingSession(() => 0);
   const student = new Session(() => 0);
   // `stand` responds with the position.

@@ -133,7 +133,7 @@ it.each([
   expect(harness.scene.health).toMatchObject(health);
 });
 
-it("a frozen machine opens a gap and a sequence, and is awaited despite clock skew", () => {
+it("shows a frozen machine in the gap chart and the sequence, despite clock skew", () => {
   const harness = new FaultHarness();
   const { cluster } = harness.world;
   harness.break("clock-skew", "worker-1", 15);

@@ -1,4 +1,4 @@
-/** Runs the lines of the forms against a cluster, and compares the result with their previews. */
+/** Runs the forms' kubectl commands against a cluster, and compares the results with their previews. */
 import { beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
 import { createLine } from "../inspector/forms/create-command";
 import { CREATE_FORMS } from "../inspector/forms/create-forms";
@@ -82,7 +82,7 @@ describe("creating", () => {
     },
   );
 
-  it("gives workloads whose pods become ready, and a Job that completes", async () => {
+  it("the default workloads results in ready pods and a completed Job", async () => {
     await send({ t: "run-until", time: useCluster.getState().clock.time + 40e6 });
     const ready = [
       (await get("deployment/api")).status.readyReplicas,
@@ -198,7 +198,7 @@ describe("editing", () => {
     );
   });
 
-  it("edits each of the other kinds", async () => {
+  it("applies edits to kinds other than Deployment", async () => {
     for (const kind of [
       "Pod",
       "Ingress",
@@ -280,7 +280,7 @@ describe("editing", () => {
     );
   });
 
-  it("adds a variable after those that it may refer to", async () => {
+  it("appends a new environment variable after the existing ones, which it may reference", async () => {
     await edit(WEB, { env: [["Z", "1"]] });
     await edit(WEB, {
       env: [

@@ -103,7 +103,7 @@ it("starts the clock on the first action after another view has paused it", asyn
   expect(useCluster.getState().clock.playing).toBe(true);
 });
 
-it("applies an action made during a setup only after it", async () => {
+it("defers an action made during a setup until the setup ends", async () => {
   const setup = block("setup", "scale web to 4\nwait until web.ready is 4");
   await open("worker-1.powered is no", `## Two\nLook.\n${setup}`);
   await Promise.all([toStep(1), powerOff("master-1")]);
@@ -141,7 +141,7 @@ describe("an unfinished setup or demonstration", () => {
     expect(useCluster.getState()).toMatchObject({ config: next.lesson.cluster, clock: { marks: [] } });
   }
 
-  it("gives way to the next lesson in a new session, and drops waiting actions", async () => {
+  it("is replaced by the next lesson in a new session, and drops waiting actions", async () => {
     await startSession(slow.lesson.cluster);
     const { session } = useCluster.getState();
     const setup = openLesson(slow);

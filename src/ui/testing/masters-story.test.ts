@@ -59,7 +59,7 @@ it("narrates a join through a learner, then the removal of master-1", async () =
   await expect(play(1, [ADD], [remove("master-1")])).toMatchFileSnapshot("transcripts/masters-grow.txt");
 });
 
-it("quotes etcd's refusal to add a member while one is down, then replaces that one", async () => {
+it("reports that etcd rejects a new member while one is down, then replaces the failed master", async () => {
   const transcript = play(3, [{ type: "power-off", host: "master-2" }], [ADD], [remove("master-2"), ADD]);
   await expect(transcript).toMatchFileSnapshot("transcripts/masters-replace.txt");
 });

@@ -41,7 +41,7 @@ const typedIn = (step: Step | undefined): readonly string[] =>
 /** Swaps the last two letters: `--image=nginx` becomes `--image=ngixn`. */
 const withTypo = (line: string): string => line.replace(/(\w)(\w)(\W*)$/, "$2$1$3");
 
-/** Lets time pass until the step is solved. @returns whether it was */
+/** Advances time until the step is solved. @returns whether it was solved in time */
 async function solved(seconds = 20 * 60, run?: RecordedRun): Promise<boolean> {
   const end = useCluster.getState().clock.time + seconds * SECOND;
   while (usePlayer.getState().phase !== "why") {
@@ -148,7 +148,7 @@ it.each([
   },
 );
 
-it("takes back an unplanned Start after the goal when the next step begins", async () => {
+it("reverts an unplanned Start made after the goal was met, when the next step begins", async () => {
   await openAt("57-the-control-plane", 0);
   await press("start etcd on master-1");
   expect(await solved(40)).toBe(true);

@@ -54,7 +54,7 @@ describe("normal progress", () => {
   });
 
   it.each([{ cloud: false }, { workload: "none" }, { masters: 5 }] as const)(
-    "opens Healthy with %o",
+    "reports Healthy from the start with config %o",
     (config) => {
       expect(start(config).statusesFor(20)).toEqual(["Healthy"]);
     },
@@ -110,7 +110,7 @@ describe("workloads", () => {
     ],
     ["kubectl rollout pause deploy/web; kubectl set env deploy/web A=b", "rollout of web is paused"],
     ["kubectl create service clusterip lost --tcp 80", "Service lost selects no pods"],
-  ])("keeps reporting: %s", (line, expected) => {
+  ])("keeps reporting the problem caused by: %s", (line, expected) => {
     const { shell, statusesFor, reported } = start();
     shell(`${line}; sleep 100`);
     expect(statusesFor(90)).toEqual([expected]);
@@ -162,7 +162,7 @@ describe("workloads", () => {
     ]);
   });
 
-  it("returns to Healthy after a single crash, and knows of a hang before the API does", () => {
+  it("returns to Healthy after a single crash, and reports a hang before the API does", () => {
     const { harness, scene, statusesFor, texts, reported } = start();
     const [first, second] = Object.values(scene().pods).filter(({ namespace }) => namespace === "default");
     harness.run(15 * SECOND);
@@ -232,7 +232,7 @@ describe("machines and components", () => {
     }
   });
 
-  it("reports only progress from the last Start of a build on", () => {
+  it("reports only progress once an empty cluster's last component has been started", () => {
     const { harness, scene, statusesFor } = start({ empty: true, traffic: 10 });
     for (let step = 0; step < 30; step++) {
       const next = scene().checklist?.missing.find(({ blockedBy }) => !blockedBy);
@@ -244,7 +244,7 @@ describe("machines and components", () => {
     expect([...new Set(statusesFor(90))]).toEqual(["Updating", "Healthy"]);
   });
 
-  it("bounds the list, and still counts every node", () => {
+  it("limits the length of the problem list, and still counts every node", () => {
     const { harness, scene } = start({ workers: 20, workload: "none" });
     for (let worker = 1; worker <= 20; worker++) harness.do({ type: "power-off", host: `worker-${worker}` });
     const { problems } = scene();

@@ -1,4 +1,4 @@
-/** Nothing of one session reaches the next, however the next one begins. */
+/** Tests that no state leaks into the next session, however that session starts. */
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import { runScenariosInWorkers } from "../../worker/client/scenario-pool";
 import { performByKey } from "../actions/confirmation";

@@ -78,7 +78,7 @@ it.each([...new Set([...FAULT_NAMES, ...Object.keys(FAULT_MESSAGES)])])(
     faultActions(context)
       .find((action) => action.id === fault)
       ?.perform(context);
-    // The API has noticed nothing yet.
+    // The control plane has not detected the fault yet.
     expect(scene().reportedProblems.filter(({ key }) => key !== "no-space")).toEqual([]);
     harness.run(SECOND / 2);
     expect(title()).toBe(expected);

@@ -89,7 +89,7 @@ function DockButton(props: {
   );
 }
 
-/** Names the action that it would undo. */
+/** The Undo button, labeled with the action that it would undo. */
 function UndoButton(): ReactNode {
   const action = useCluster(({ clock }) => {
     const mark = clock.marks.at(-1);

@@ -15,7 +15,7 @@ export const progressOf = ({ subject, running, finished, expanded, error }: Test
   error,
 });
 
-/** A history is large, and a class receives that of a shown run as the cluster's own. */
+/** Strips the large history from a result. When a run is shown, the class receives it as the cluster's history. */
 const withoutHistory = (result: TestResult): TestResult => ({
   ...result,
   replay: { ...result.replay, history: { ...result.replay.history, entries: [], checkpoints: [] } },

@@ -45,12 +45,12 @@ export const selectedResult = (progress: TestProgress): TestResult | undefined =
 
 interface ResultListProps {
   readonly progress: TestProgress;
-  /** Beside the heading. */
+  /** Content shown beside the heading. */
   readonly action?: ReactNode;
-  /** Above the rows. */
+  /** Content shown above the rows. */
   readonly note?: ReactNode;
   readonly onExpand: (id: TestId | null) => void;
-  /** Opens a test's run. Without it there is no such button. */
+  /** Opens a test's run. If omitted, the button is hidden. */
   readonly onShow?: (id: TestId) => void;
 }
 

@@ -21,13 +21,13 @@ interface ShownRun {
   readonly restore: () => Promise<void>;
 }
 
-/** The test whose run is on the stage. Any other session ends the visit. */
+/** The test whose run is on the stage. Cleared when another session starts. */
 export const useShownRun = create<ShownRun | null>()(() => null);
 onSessionReset(() => useShownRun.setState(null, true));
 
 export const useShownResult = (): TestResult | undefined => useShownRun((run) => run?.result);
 
-/** Switches run in turn, or a second click could save a test's run as the user's cluster. */
+/** Serializes session switches. Otherwise a second click could save a test's run as the user's cluster. */
 let lastSwitch: Promise<void> = Promise.resolve();
 const inTurn = (work: () => Promise<void>): Promise<void> => (lastSwitch = lastSwitch.then(work, work));
 
@@ -63,7 +63,7 @@ export function leaveTests(): void {
 
 onExerciseLeft(leaveTests);
 
-// Otherwise the editor would show the old run's pod status beside the new results.
+// Restore the user's cluster when new tests start, so that the editor does not show the old run's pod status.
 useTests.subscribe(({ subject }, before) => {
   if (subject && subject !== before.subject) attempt(testResultMessages().toCluster, returnToOwnCluster());
 });

@@ -12,14 +12,14 @@ import type {
 import { onExerciseLeft, showTests } from "../../store/controller";
 import { useDrafts } from "../drafts";
 
-/** Work inside JavaScript's built-ins escapes the sandbox's budget, so only the wall clock can end it. */
+/** Wall-clock timeout. JavaScript built-ins do not count against the sandbox's budget, so only this stops them. */
 const TIMEOUT_SECONDS = 30;
 
 export interface TestsState extends Pick<TestProgress, "running" | "expanded" | "error"> {
   readonly subject: TestSubject | null;
   /** The draft of the sample manifests when the run started. */
   readonly samples: string | undefined;
-  /** In order of arrival. */
+  /** Finished tests, in order of completion. */
   readonly finished: readonly FinishedTest[];
 }
 

@@ -7,7 +7,7 @@ import { useIsOpen } from "../../store/navigation";
 import { leaveTests, useShownResult } from "./show-run";
 import "./tests.css";
 
-/** Marks the stage as a test's run, and leads back from it. */
+/** A bar indicating that the stage shows a test's run, with controls to leave the run. */
 export function TestRunBar(): ReactNode {
   const result = useShownResult();
   const showsTests = useIsOpen("tests");

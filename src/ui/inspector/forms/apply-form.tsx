@@ -69,10 +69,10 @@ function YamlDiff({ before, after }: Pick<ApplyFormProps, "before" | "after">): 
 export interface ApplyFormProps {
   readonly draftKey: string;
   readonly draft: Draft;
-  /** Undefined for a new object. */
+  /** The object before the edit; undefined for a new object. */
   readonly before?: unknown;
   readonly after: unknown;
-  /** "" if there is nothing to apply. */
+  /** The kubectl command; "" if there is nothing to apply. */
   readonly line: string;
   /** An error that belongs to no field. */
   readonly error: string | undefined;

@@ -1,4 +1,4 @@
-/** The kubectl line that creates a manifest: the command that is made for its kind, or else `create -f -`. */
+/** Builds the kubectl command that creates an object: the imperative command for its kind, or else `create -f -`. */
 import { isRecord, listIn, textsIn } from "../../../shared/data/record";
 import { containerNameOf } from "./create-forms";
 import { editFieldsOf } from "./edit-fields";
@@ -10,7 +10,7 @@ import { isSameJson } from "./patch";
 interface Command {
   /** The words before the flags. */
   readonly words: readonly string[];
-  /** Flags by name. A value that is not plain needs the manifest; undefined omits the flag. */
+  /** Flags by name. Undefined omits the flag. A value that fails `isPlain` forces `create -f -`. */
   readonly flags: Readonly<Record<string, string | undefined>>;
   /** Flags that kubectl reads verbatim. */
   readonly verbatim?: readonly string[];
@@ -25,10 +25,10 @@ const isCount = (text: string): boolean => /^\d{1,9}$/.test(text);
 
 interface Subject {
   readonly manifest: unknown;
-  /** The workload that the object is made for, if any. */
+  /** The workload that the object targets, if any. */
   readonly workload: unknown;
   readonly name: string;
-  /** Reads a member of the manifest. */
+  /** Reads a field of the manifest. */
   readonly at: (path: string) => string;
 }
 
@@ -155,7 +155,7 @@ const COMMANDS: Readonly<Record<string, CommandBuilder | undefined>> = {
   Secret: dataCommand("secret", "generic"),
 };
 
-/** @param workload the workload that the object is made for, if any */
+/** @param workload the workload that the object targets, if any */
 export function createLine(manifest: unknown, workload?: unknown): string {
   const at = (path: string): string => textAt(manifest, path);
   const found = COMMANDS[at("kind")]?.({ manifest, workload, name: at("metadata.name"), at });

@@ -8,7 +8,7 @@ import { errorsAt, inGroup, scalarField, textOf, type FormField } from "./fields
 import { getAt, setAt, textAt } from "./object-path";
 
 export interface CreateForm {
-  /** The kinds of workload that the object is made for. Without them, `workload` is undefined. */
+  /** The workload kinds that the object can target. If omitted, `workload` is undefined. */
   readonly workloadKinds?: readonly string[];
   readonly manifest: (workload: unknown) => unknown;
   readonly fields: (manifest: unknown) => readonly FormField[];
@@ -17,7 +17,7 @@ export interface CreateForm {
 const WEB_IMAGE = "kubarium/web:1.0";
 const POD = "spec.template.spec";
 
-/** @param copies further members that hold the name */
+/** @param copies paths of other fields that repeat the name */
 function nameField(...copies: readonly string[]): FormField {
   const field = scalarField("name", "metadata.name");
   return {
@@ -51,7 +51,7 @@ const CONTAINER = `${POD}.containers[0]`;
 const PORT = `${CONTAINER}.ports[0].containerPort`;
 const imageField = scalarField("image", `${CONTAINER}.image`, { type: "image" });
 
-/** The container's name and default port follow the image. */
+/** An image field that also updates the container's name and default port. */
 const workloadImageField: FormField = {
   ...imageField,
   write(object, value) {
@@ -133,13 +133,13 @@ const jobSpec = (name: string, restartPolicy: string): object => ({
   template: { spec: { restartPolicy, containers: [{ name, image: "kubarium/job:1.0" }] } },
 });
 
-/** An object with a name and the fields that its **Edit** tab has. */
+/** Builds a form with a name field and the fields of the kind's **Edit** tab. */
 const namedForm = (apiVersion: string, kind: string, name: string, body: object): CreateForm => ({
   manifest: () => ({ apiVersion, kind, metadata: metadataOf(name), ...body }),
   fields: (manifest) => [nameField(), ...editFieldsOf(manifest), ...NAMESPACE],
 });
 
-/** The same for an object that belongs to a workload, and takes its name and namespace. */
+/** Like `namedForm`, for an object that takes its name and namespace from a workload. */
 const formFor = (
   workloadKinds: readonly string[],
   apiVersion: string,

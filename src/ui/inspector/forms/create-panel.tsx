@@ -63,7 +63,7 @@ function freeName(kind: string, manifest: unknown): string {
   return free;
 }
 
-/** The map shows that one of these was created. Any other kind gets a toast. */
+/** Kinds that appear on the stage when created. Creating any other kind shows a toast. */
 const DRAWN_KINDS: ReadonlySet<CreatableKind> = new Set([
   "Deployment",
   "StatefulSet",
@@ -75,7 +75,7 @@ const DRAWN_KINDS: ReadonlySet<CreatableKind> = new Set([
 
 interface CreateFormProps {
   readonly kind: CreatableKind;
-  /** The workload that the object is made for. */
+  /** The workload that the object targets. */
   readonly found?: Inspection;
   readonly children?: ReactNode;
 }
@@ -128,7 +128,7 @@ function FormOfWorkload({ id, ...props }: CreateFormProps & { readonly id: strin
   );
 }
 
-/** Asks for the workload, and proposes the last one that has no Service of its name. */
+/** A workload picker. Defaults to the last workload that has no Service of the same name. */
 function WorkloadChoice({
   kind,
   workload,
@@ -182,7 +182,7 @@ export function CreatePanel({ kind, workload, opener }: LayerOf<"create">): Reac
   const words = formMessages();
   const title = kind ? words.create(kind) : words.add;
   const heading = useRef<HTMLHeadingElement>(null);
-  // The pressed button is gone, so the keyboard continues from the new title.
+  // The pressed button has unmounted, so move the focus to the new title.
   useEffect(() => void (title && heading.current?.focus()), [title]);
   return (
     <aside className="inspector" aria-label={title} data-create={kind ?? ""}>

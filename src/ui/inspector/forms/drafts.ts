@@ -1,4 +1,4 @@
-/** Input of the forms, which outlives their panel, and the state of the line that one of them runs. */
+/** Stores form input, which outlives its panel, and the state of each form's running command. */
 import { create } from "zustand";
 import { failureText } from "../../actions/requests";
 import { without } from "../../actions/without";
@@ -9,12 +9,12 @@ import { send } from "../../store/session-transport";
 import type { Value, Values } from "./fields";
 
 export interface Draft {
-  /** The object that the last input was made on. */
+  /** The object as it was at the time of the last input. */
   readonly base?: unknown;
   readonly values: Values;
   /** The index of the workload's container that the values apply to. */
   readonly container?: number | undefined;
-  /** The id of the running line; "" until it starts. */
+  /** The id of the running command; "" until it starts. */
   readonly running?: string | undefined;
   /** kubectl's output for the last **Apply**. */
   readonly result?: { readonly isOk: boolean; readonly text: string } | undefined;
@@ -33,7 +33,7 @@ const updateDraft = (key: string, changes: Partial<Draft>): void =>
   useDrafts.setState({ [key]: { ...draftOf(key), ...changes } });
 
 export function enterValue(key: string, base: unknown, id: keyof Values, value: Value): void {
-  // The two numbers of a budget exclude each other.
+  // A PodDisruptionBudget's `minAvailable` and `maxUnavailable` are mutually exclusive.
   const other =
     id === "minAvailable" ? "budgetMaxUnavailable" : id === "budgetMaxUnavailable" ? "minAvailable" : "";
   const values = { ...without<Value | undefined>(draftOf(key).values, other), [id]: value };
@@ -51,7 +51,7 @@ export const chooseContainer = (key: string, container: number): void => updateD
 export const discardDraft = (key: string): void =>
   updateDraft(key, { base: undefined, values: {}, result: undefined });
 
-/** Runs a form's line. A failure keeps the input. @returns kubectl's output if it succeeded */
+/** Runs a form's command, and keeps the input on failure. @returns kubectl's output on success */
 export async function applyDraft(key: string, line: string): Promise<string | undefined> {
   const { values } = draftOf(key);
   updateDraft(key, { running: "", result: undefined });
@@ -62,13 +62,13 @@ export async function applyDraft(key: string, line: string): Promise<string | un
       return text === undefined ? undefined : { isOk: false, text };
     },
   );
-  // Input that was made while the line ran has not been applied.
+  // Keep input that was entered while the command ran, since it has not been applied.
   if (result?.isOk && draftOf(key).values === values) discardDraft(key);
   updateDraft(key, { running: undefined, result });
   return result?.isOk ? result.text : undefined;
 }
 
-/** Like Ctrl+C. */
+/** Interrupts the form's running command, like Ctrl+C. */
 export async function cancelApply(key: string): Promise<void> {
   const id = draftOf(key).running;
   if (id) await send({ t: "shell-input", id, input: { kind: "interrupt" } });

@@ -1,4 +1,4 @@
-/** The kubectl line for an edit: the command that is made for it, or else a patch. */
+/** Builds the kubectl command for an edit: a dedicated subcommand if there is one, or else `kubectl patch`. */
 import { own } from "../../../shared/data/own";
 import { isRecord, listIn } from "../../../shared/data/record";
 import { ROLLOUT_KINDS } from "../../../shared/kubernetes/kubectl-rollout";
@@ -40,7 +40,7 @@ function containerCommand(target: string, patch: unknown): Words | undefined {
   if (typeof image === "string")
     return isPlain(image) ? ["set", "image", target, `${String(name)}=${image}`] : undefined;
   const flags = entriesOf(soleChange(changes, "resources")).map(([list, amounts]) => {
-    // `set resources` cannot remove an amount.
+    // `kubectl set resources` cannot remove a request or limit.
     const words = entriesOf(amounts).some(([, amount]) => amount === null) ? undefined : assignments(amounts);
     return words ? `--${list}=${words.join(",")}` : "";
   });
@@ -87,7 +87,10 @@ function overwrites(patch: unknown, before: unknown, live: unknown): boolean {
   return Object.keys(patch).some((key) => overwrites(patch[key], member(before, key), member(live, key)));
 }
 
-/** A patch that would undo another change names its base version, so that the API server reports a conflict. */
+/**
+ * Includes `resourceVersion` if the patch would overwrite a concurrent change, so that the API server reports a
+ * conflict.
+ */
 function patchCommand(before: unknown, patch: unknown, isStrategic: boolean, live: unknown): Words {
   const version = "metadata.resourceVersion";
   const body =
@@ -95,7 +98,7 @@ function patchCommand(before: unknown, patch: unknown, isStrategic: boolean, liv
   return ["patch", resourceArg(before), ...(isStrategic ? [] : ["--type=merge"]), "-p", JSON.stringify(body)];
 }
 
-/** The line for a form's edit; "" if nothing has changed. `live` is the stored object, which may be newer. */
+/** The command for a form's edit; "" if nothing has changed. `live` is the stored object, which may be newer. */
 export function editLine(before: unknown, after: unknown, live?: unknown): string {
   const isStrategic = ROLLOUT_KINDS.has(textAt(before, "kind"));
   const patch = patchOf(before, after, isStrategic);
@@ -106,7 +109,7 @@ export function editLine(before: unknown, after: unknown, live?: unknown): strin
   );
 }
 
-/** The same for an edit of the YAML, which may change any list, so each is sent as a whole. */
+/** Like `editLine`, for a YAML edit. Uses a JSON merge patch, since any list may have changed. */
 export function yamlEditLine(before: unknown, after: unknown, live?: unknown): string {
   const patch = patchOf(before, after, false);
   return patch === undefined ? "" : kubectlLine(before, patchCommand(before, patch, false, live));

@@ -208,7 +208,7 @@ const autoscalerFields: readonly FormField[] = [
   ),
 ];
 
-/** A budget has only one of its two numbers, so setting one clears the other. */
+/** `minAvailable` and `maxUnavailable` are mutually exclusive, so setting one clears the other. */
 function budgetField(id: "minAvailable" | "maxUnavailable", other: string): FormField {
   const field = scalarField(id === "minAvailable" ? id : "budgetMaxUnavailable", `spec.${id}`, {
     type: "count",
@@ -226,7 +226,7 @@ const encodeBase64 = (text: string): string =>
 const decodeBase64 = (text: string): string =>
   new TextDecoder().decode(Uint8Array.from(atob(text), (char) => char.codePointAt(0) ?? 0));
 
-/** Shows the values decoded. Binary values do not survive that, and make the field read-only. */
+/** Shows a Secret's values decoded. Binary values do not round-trip, so they make the field read-only. */
 const secretDataField: FormField = {
   ...dataField,
   id: "secretData",
@@ -249,7 +249,7 @@ const taintsField: FormField = {
     columns: [{ id: "key" }, { id: "value" }, { id: "effect", options: EFFECTS }],
     newRow: ["gpu", "yes", "NoSchedule"],
   }),
-  // The API server reports these as `metadata.taints`.
+  // The API server reports taint errors under `metadata.taints`.
   errors: /\.taints\b/,
 };
 

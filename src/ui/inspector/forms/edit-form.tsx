@@ -27,7 +27,10 @@ export const DeletedNote = (): ReactNode => (
   </p>
 );
 
-/** The stored object, unless it is gone or an edited table has changed in it: rows refer to the base's items. */
+/**
+ * Returns the live object, or the draft's base if the object was deleted or an edited list has changed. Table rows
+ * refer to the base's items.
+ */
 export function objectToEdit({ base, values }: Draft, live: unknown, container = 0): unknown {
   if (!base || !live) return live ?? base;
   const tables = editFieldsOf(base, container).filter(({ id }) => typeof values[id] === "object");

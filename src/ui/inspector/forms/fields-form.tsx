@@ -1,4 +1,4 @@
-/** Renders a table of fields over an object, and puts each of the API server's messages at its field. */
+/** Renders an object's form fields, and shows each API validation error beside its field. */
 import { useEffect, type ReactNode } from "react";
 import { formMessages } from "../../../i18n/forms";
 import { groupBy } from "../../../shared/data/group-by";
@@ -22,7 +22,7 @@ export function errorsByField(
   const fieldOf = (line: string): FormField | undefined =>
     fields.find(({ errors }) => errors.test(line)) ?? (/quantit/.test(line) ? malformed : undefined);
   const grouped = groupBy(lines, (line) => fieldOf(line)?.id ?? "");
-  // An invalid name is reported again for each member that holds it.
+  // Show only the first name error: the API server repeats it for each field that contains the name.
   return new Map(
     [...grouped].map(([id, own]) => [id, own.slice(0, id === "name" ? 1 : undefined).join("\n")]),
   );

@@ -33,7 +33,7 @@ export type Control =
 export interface FormField {
   readonly id: FieldId;
   readonly control: Control;
-  /** The folded section; none for the most used fields. */
+  /** The collapsible section that contains the field; undefined for the most used fields. */
   readonly group?: keyof FormMessages["groups"];
   /** Matches the API server's messages about this field, which name it by its path. */
   readonly errors: RegExp;
@@ -48,7 +48,7 @@ export const rowsOf = (value: Value | undefined): Rows => (typeof value === "obj
 export const errorsAt = (path: string, suffix = "\\b"): RegExp =>
   new RegExp(path.replaceAll(/[.[\]]/g, "\\$&") + suffix);
 
-/** Other text is sent as it is, for the API server to accept or reject. */
+/** Parses integers in numeric fields. Other text is sent unchanged, for the API server to validate. */
 function scalarOf(text: string, isNumeric = false): string | number | undefined {
   if (text === "") return undefined;
   return isNumeric && /^-?\d{1,15}$/.test(text) ? Number(text) : text;
@@ -92,7 +92,7 @@ export function pairsField(id: FieldId, path: string, isMultiline = false): Form
 interface ListOptions {
   readonly columns: readonly Column[];
   readonly newRow: readonly string[];
-  /** The member is one item, not a list of them. */
+  /** The field holds a single item instead of a list. */
   readonly isSingle?: boolean;
   readonly supports?: (item: unknown) => boolean;
   /** Completes an item that the user has added or changed. */

@@ -21,7 +21,7 @@ it.each([
   ["memory", "1 gb", "1Gi"],
   ["memory", "512 Mi", "512Mi"],
   ["memory", "512", "512Mi"],
-] as const)("suggests for %s %s: %s", (type, text, value) => {
+] as const)("for the %s quantity %s, suggests %s", (type, text, value) => {
   expect(suggestQuantity(type, text)?.value).toBe(value);
   expect(suggestQuantity(type, value)).toBeUndefined();
 });
@@ -67,7 +67,7 @@ it("reads scalars as kubectl does", () => {
   });
 });
 
-it("keeps a quote that is not closed in a command", () => {
+it("treats an unclosed quote in a command as a literal character", () => {
   const { manifest, fields } = CREATE_FORMS.Pod;
   const pod = applyValues(manifest(undefined), fields(undefined), { command: "echo it's ok" });
   expect(pod).toMatchObject({ spec: { containers: [{ command: ["echo", "it's", "ok"] }] } });

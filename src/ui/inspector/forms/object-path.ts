@@ -1,4 +1,4 @@
-/** Reads and replaces a member of an API object, without changing the original. */
+/** Reads and replaces a field of an API object, without mutating the original. */
 import { own } from "../../../shared/data/own";
 import { isRecord, listIn } from "../../../shared/data/record";
 
@@ -13,7 +13,7 @@ const memberOf = (value: unknown, key: string | number): unknown =>
 
 export const getAt = (object: unknown, path: string): unknown => pathOf(path).reduce(memberOf, object);
 
-/** The member as text; "" if it is missing or no scalar. */
+/** Returns the field as text; "" if it is missing or not a scalar. */
 export function textAt(object: unknown, path: string): string {
   const value = getAt(object, path);
   return typeof value === "string" || typeof value === "number" ? String(value) : "";
@@ -30,6 +30,6 @@ function replace(object: unknown, [key, ...rest]: Path, value: unknown): unknown
   return record;
 }
 
-/** Creates missing parents. `undefined` removes the member. */
+/** Sets a field, creating missing parents. `undefined` removes the field. */
 export const setAt = (object: unknown, path: string, value: unknown): unknown =>
   replace(object, pathOf(path), value);

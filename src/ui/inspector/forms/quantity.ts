@@ -1,13 +1,13 @@
-/** Recognizes common mistakes in amounts of CPU and memory. The API server remains the one that validates. */
+/** Detects common mistakes in CPU and memory quantities. Validation is left to the API server. */
 
 export interface Suggestion {
   readonly reason: "decimal-comma" | "unit" | "millibytes" | "bytes" | "cores";
   readonly value: string;
 }
 
-/** A bare number below this was hardly meant as bytes. */
+/** A memory quantity below this value is probably missing its unit. */
 const MIN_PLAUSIBLE_BYTES = 100_000;
-/** A bare number from this on was hardly meant as whole CPUs. */
+/** A CPU quantity of at least this value is probably missing the `m` suffix. */
 const MIN_IMPLAUSIBLE_CPUS = 100;
 
 function suggestMemory(amount: string, unit: string): Suggestion | undefined {
@@ -40,10 +40,10 @@ export function suggestQuantity(type: "cpu" | "memory", text: string): Suggestio
   return { reason: amount === digits ? "unit" : "decimal-comma", value: amount + unit };
 }
 
-/** True for an empty text too, which removes the amount. */
+/** True for a well-formed quantity, or for empty text, which removes the value. */
 export const isQuantity = (text: string): boolean =>
   /^(?:[+-]?[\d.]+(?:[numkMGTPE]|[KMGTPE]i|[eE][+-]?\d+)?)?$/.test(text.trim());
 
-/** An amount of CPU in thousandths; 0 if it is not a plain one. */
+/** Converts a CPU quantity to millicores; 0 if it cannot be parsed. */
 export const milliCpuOf = (text: string): number =>
   (text.endsWith("m") ? Number(text.slice(0, -1)) : Number(text) * 1000) || 0;

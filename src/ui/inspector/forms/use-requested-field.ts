@@ -1,4 +1,4 @@
-/** Moves to the member that the inspector was opened for: to its input, or else to the YAML editor. */
+/** Focuses the field that the inspector was opened for, falling back to the YAML editor. */
 import { useEffect } from "react";
 import { openLayer, useLayer } from "../../store/navigation";
 import type { FormField } from "./fields";

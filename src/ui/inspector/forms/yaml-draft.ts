@@ -4,10 +4,10 @@ import { formMessages } from "../../../i18n/forms";
 import { isRecord } from "../../../shared/data/record";
 import { setAt } from "./object-path";
 
-/** Longer text could not be parsed and compared on each key press. */
+/** Maximum draft length. Longer text is too slow to parse and diff on each key press. */
 const MAX_YAML_CHARS = 100_000;
 
-/** As kubectl reads it: YAML 1.1, with `0644` and `yes`, but dates and `1:30` stay text. */
+/** Parses like kubectl: YAML 1.1, with `0644` and `yes`, except that dates and `1:30` stay strings. */
 const PARSE_OPTIONS: SchemaOptions & DocumentOptions = {
   version: "1.1",
   logLevel: "error",
@@ -17,7 +17,7 @@ const PARSE_OPTIONS: SchemaOptions & DocumentOptions = {
     ),
 };
 
-/** Leaves out the members that only the cluster writes. */
+/** Omits the server-managed fields. */
 export const editablePart = (object: unknown): unknown =>
   ["status", "metadata.managedFields", "metadata.generation"].reduce(
     (rest, path) => setAt(rest, path, undefined),
@@ -27,7 +27,7 @@ export const editablePart = (object: unknown): unknown =>
 export function parseDraft(text: string): { readonly object: unknown } | { readonly error: string } {
   if (text.length > MAX_YAML_CHARS) return { error: formMessages().yamlTooLong(MAX_YAML_CHARS) };
   try {
-    // The copy through JSON rejects an alias that contains itself.
+    // The JSON round trip rejects circular aliases.
     const object: unknown = JSON.parse(JSON.stringify(parse(text, PARSE_OPTIONS) ?? null));
     return isRecord(object) ? { object } : { error: formMessages().yamlNoObject };
   } catch (error) {

@@ -18,11 +18,11 @@ interface YamlEditorProps {
   readonly draft: Draft;
   /** The stored object, if it still exists. */
   readonly live: unknown;
-  /** The path of the member at which the cursor starts. */
+  /** The path of the field at which the cursor starts. */
   readonly field: string | undefined;
 }
 
-/** The position of a member in the text, or else that of its nearest parent. */
+/** The offset of a field in the text, falling back to its nearest parent. */
 function offsetOf(yaml: string, field: string): number {
   const parsed = parseDocument(yaml);
   const nodes = pathOf(field).map((_, at, path) => parsed.getIn(path.slice(0, at + 1), true));
@@ -39,7 +39,7 @@ export function YamlEditor({ draftKey, draft, live, field }: YamlEditorProps): R
       onChange: (text) => enterValue(draftKey, useDrafts.getState()[draftKey]?.base, "yaml", text),
       keys: {
         "Mod-s": () => element.closest("form")?.requestSubmit(),
-        // Tab indents, so this is the keyboard's way out.
+        // Tab indents, so Escape moves the focus out of the editor.
         Escape: () => element.closest("form")?.querySelector<HTMLElement>("[type=submit]")?.focus(),
       },
     });

@@ -82,7 +82,7 @@ type Overlay =
   | { readonly name: "tour"; readonly stop: number; readonly trace?: number | undefined }
   /** The form for a traced request, with its initial values. */
   | ({ readonly name: "request" } & TraceRequest)
-  /** `field` is the path of a member to edit, such as `spec.ports[0].targetPort`. */
+  /** `field` is the path of the field to edit, such as `spec.ports[0].targetPort`. */
   | {
       readonly name: "inspector";
       readonly tab: InspectorTab;
@@ -91,7 +91,7 @@ type Overlay =
       readonly container?: string;
       readonly previous?: boolean;
     }
-  /** Without a `kind`, the panel lists the kinds. `workload` is the id of the one that the object is for. */
+  /** Without a `kind`, the panel lists the kinds. `workload` is the id of the workload that the object targets. */
   | {
       readonly name: "create";
       readonly kind?: CreatableKind;
@@ -119,7 +119,7 @@ export interface NavigationState {
   /** The diagram at the bottom of the stack. Its settings persist while another view is shown. */
   readonly diagram: ViewState;
   readonly selected: Entity | null;
-  /** Bottom first, sorted by level and then by the time of opening. Each name occurs at most once. */
+  /** The open layers, bottom first, sorted by level and then by opening time. Each name occurs at most once. */
   readonly layers: readonly Layer[];
 }
 

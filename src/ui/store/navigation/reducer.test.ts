@@ -155,14 +155,14 @@ describe("the inside view and the tour", () => {
     expect(after(tour, { type: "update-diagram", changes: { view: "objects" } }).layers).toEqual([]);
   });
 
-  it("releases a selected round after an action, and also its station on another branch", () => {
+  it("clears the selected round after an action, and also the station after a branch change", () => {
     const released = { ...inside({ component: "etcd" }), showsDetails: true };
     expect(after(etcd, showStation, { type: "user-action" }).layers).toEqual([{ ...released, station }]);
     expect(after(etcd, showStation, { type: "branch-change" }).layers).toEqual([released]);
   });
 });
 
-it("closes the inspector and the menu with the cluster, and keeps the lesson and the dock", () => {
+it("closes the inspector and the menu on reset, and keeps the lesson and the dock", () => {
   const opened = LAYERS.filter(({ name }) => ["lesson", "dock", "inspector", "menu"].includes(name)).map(
     open,
   );

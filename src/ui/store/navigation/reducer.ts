@@ -58,7 +58,7 @@ const closeViewsAbove = (state: NavigationState, level: number): NavigationState
   remove(state, (layer) => LAYER_RULES[layer.name].isView && levelOf(layer) > level);
 
 function open(state: NavigationState, layer: Layer): NavigationState {
-  // These two narrate in the stage's area, so nothing may cover them.
+  // The inside view and the tour use the stage's area, so close everything that would cover them.
   if (layer.name === "inside" || layer.name === "tour")
     return put(
       closeViewsAbove(close({ ...state, selected: null }, "create", "legend", "cutting"), levelOf(layer)),
@@ -67,7 +67,7 @@ function open(state: NavigationState, layer: Layer): NavigationState {
   return put(LAYER_RULES[layer.name].isView ? closeViewsAbove(state, levelOf(layer)) : state, layer);
 }
 
-/** The selection lies between the dock and the other layers. */
+/** Escape closes the other layers first, then clears the selection, and closes the dock last. */
 function escape(state: NavigationState): NavigationState {
   const top = layersClosedBy(state, "escape").at(-1);
   if (top && (top.name !== "dock" || state.selected === null)) return close(state, top.name);

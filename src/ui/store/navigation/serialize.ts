@@ -17,7 +17,7 @@ export function queryOf(
   };
 }
 
-/** Ignores values that it does not know. */
+/** Parses the navigation state from a URL, ignoring unknown values. */
 export function navigationOfAddress(search: string, hash: string): NavigationState {
   const params = new URLSearchParams(search);
   const place = placeOfPath(params.get("inside") ?? "");
