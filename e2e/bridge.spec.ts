@@ -46,7 +46,7 @@ async function requestUntilAccepted(
   return { answer };
 }
 
-/** Follows a watch: each event as a word and a name, and in the end "end". */
+/** Yields each watch event as its type and object name, then "end" when the stream closes. */
 async function* follow(path: string): AsyncGenerator<string> {
   const response = await fetch(server.api + path);
   expect(response.status).toBe(200);
@@ -75,13 +75,16 @@ async function openPage(page: Page): Promise<void> {
   await expect.poll(async () => (await call("GET", `${MAPS}/${name}`)).status).toBe(200);
 }
 
-test("says where to go while no tab is open", async () => {
+test("responds with 503 and the URL to open while no tab is connected", async () => {
   const { status, body } = await call("GET", "/api/v1/pods");
   expect(status).toBe(503);
   expect(body.message).toMatch(/^no tab is open: open http:\/\/127\.0\.0\.1:\d+\/#key=\S+ in a browser$/);
 });
 
-test("lets a browser in that has the address, with all its tabs, and no other", async ({ page, browser }) => {
+test("authorizes all tabs of the browser that opened the keyed URL, and no other browser", async ({
+  page,
+  browser,
+}) => {
   const address = await server.address();
   await page.goto(`${address.replace("/#", "/?lang=en#")}&at=5`);
   await page.evaluate(() => kubarium.ready);
@@ -91,7 +94,7 @@ test("lets a browser in that has the address, with all its tabs, and no other", 
   await page.evaluate(() => kubarium.ready);
   await expect.poll(async () => (await call("POST", MAPS, map("reloaded"))).status).toBe(201);
 
-  // It was good once; a mark leads to what can be done, and the keyboard stays with the stage.
+  // The key is single-use. A second browser shows a "not connected" button, which does not take the focus.
   const stranger = await browser.newPage();
   await stranger.goto(address);
   await stranger.evaluate(() => kubarium.ready);
@@ -108,16 +111,14 @@ test("lets a browser in that has the address, with all its tabs, and no other", 
   await expect(note).toContainText("Open the last address that npm start printed");
   await presenter.close();
   expect((await call("GET", `${MAPS}/reloaded`)).status).toBe(200);
-  // The next one lets it in as it stands there.
+  // The next key authorizes the page that is already open.
   await stranger.goto(await server.address());
   await expect(panel).toContainText("Connected.");
   await expect.poll(async () => (await call("GET", `${MAPS}/reloaded`)).status).toBe(404);
   await stranger.close();
 });
 
-test("serves the cluster of the tab, paused too, and the session can be lived through again", async ({
-  page,
-}) => {
+test("serves the tab's cluster even while paused, and records a replayable session", async ({ page }) => {
   await openPage(page);
   await page.evaluate(() => kubarium.pause());
   const events = follow(`${MAPS}?watch=true`);
@@ -148,7 +149,7 @@ test("serves the cluster of the tab, paused too, and the session can be lived th
   const live: HistoryResponse = await page.evaluate(() => kubarium.history());
   expect(await replayInNode(live)).toBe(live.hash);
 
-  // Back to before the deletion: the watch ends as when a server closes, and the object is there again.
+  // Undoing the deletion closes the watch and restores the object.
   await page.evaluate(() => kubarium.undo());
   await until("end");
   expect((await call("GET", `${MAPS}/from-outside`)).status).toBe(200);
@@ -165,7 +166,7 @@ test("fails as a real cluster does when its masters are down", async ({ page }) 
   expect(body.message).toMatch(/10\.0\.0\.10:6443/);
 });
 
-test("ends what is open when the tab is closed", async ({ page }) => {
+test("ends open watches when the tab is closed", async ({ page }) => {
   await openPage(page);
   const events = follow(`${MAPS}?watch=true`);
   await events.next();
@@ -176,7 +177,7 @@ test("ends what is open when the tab is closed", async ({ page }) => {
   expect((await call("GET", "/api/v1/nodes")).body.message).toContain("no tab is open");
 });
 
-test("asks the tab that was opened last", async ({ context }) => {
+test("forwards requests to the most recently opened tab", async ({ context }) => {
   const first = await context.newPage();
   await openPage(first);
   expect((await call("POST", MAPS, map("in-the-first"))).status).toBe(201);
@@ -188,7 +189,7 @@ test("asks the tab that was opened last", async ({ context }) => {
   await expect.poll(async () => (await call("GET", `${MAPS}/in-the-first`)).status).toBe(200);
 });
 
-test("connects again when the server was started anew, and says so until then", async ({ page }) => {
+test("shows a lost connection, and reconnects after a server restart", async ({ page }) => {
   await openPage(page);
   expect((await call("POST", MAPS, map("before-the-restart"))).status).toBe(201);
   await chooseFromMenu(page, "cluster", "Connect kubectl");
@@ -198,16 +199,14 @@ test("connects again when the server was started anew, and says so until then", 
   await server.stop();
   await expect(panel).toContainText("Is npm start still running?");
   server = await startBridgeServer(Number(port));
-  // A new server has keys of its own. Its address brings them to the tab, which goes on with what it has.
+  // The restarted server has new keys. Opening its URL passes them to the tab, which keeps its cluster.
   await expect(panel).toContainText("Open the last address that npm start printed");
   await page.goto(await server.address());
   await expect(panel).toContainText(server.command);
   expect((await call("GET", `${MAPS}/before-the-restart`)).status).toBe(200);
 });
 
-test("ends what was asked of a simulation that hangs when it is stopped, and serves the next", async ({
-  page,
-}) => {
+test("ends pending requests when a hung simulation is stopped, and serves new ones", async ({ page }) => {
   await page.clock.install();
   await openPage(page);
   const events = follow(`${MAPS}?watch=true`);
@@ -225,7 +224,7 @@ test("ends what was asked of a simulation that hangs when it is stopped, and ser
 });
 
 for (const theme of ["dark", "light"]) {
-  test(`shows the line to paste, in the ${theme}`, async ({ page }) => {
+  test(`shows the shell command for connecting kubectl, in the ${theme} theme`, async ({ page }) => {
     await page.goto((await server.address()).replace("/#", `/?theme=${theme}#`));
     await page.evaluate(() => kubarium.ready);
     await chooseFromMenu(page, "cluster", "Connect kubectl");
@@ -238,11 +237,13 @@ for (const theme of ["dark", "light"]) {
   });
 }
 
-test("says so when it came from a server without a bridge", async ({ page }) => {
+test("explains that kubectl cannot connect if the server has no bridge", async ({ page }) => {
   await page.goto("/");
   await page.evaluate(() => kubarium.ready);
   await page.keyboard.press("Control+k");
   await page.getByRole("combobox").fill("connect");
   await page.keyboard.press("Enter");
-  await expect(page.getByRole("dialog", { name: "Connect kubectl" })).toContainText("does not support kubectl");
+  await expect(page.getByRole("dialog", { name: "Connect kubectl" })).toContainText(
+    "does not support kubectl",
+  );
 });

@@ -40,7 +40,7 @@ const COMMANDS: readonly Command[] = [
   { type: "power-on", host: "worker-2" },
 ];
 
-test("a session in the page and its replay in Node are the same to the byte", async ({ page }) => {
+test("a session in the page and its replay in Node are byte-identical", async ({ page }) => {
   await page.goto("/");
   await page.evaluate(() => kubarium.ready);
   await page.evaluate(() => kubarium.pause());

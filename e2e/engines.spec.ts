@@ -7,22 +7,22 @@ import { expect, test } from "@playwright/test";
 import { firefoxPath, jscPath, startFirefox } from "../.ci/firefox.mjs";
 import { followCode, runsInNode, type Run } from "./fixtures/follow";
 
-/** A text of the same site: no other cluster is simulated meanwhile. */
+/** A same-origin text file, so that no other cluster runs during the test. */
 const EMPTY = "/notices.txt";
-/** Of what takes half a minute, in milliseconds: there are slow machines, and busy ones. */
+/** The timeout in milliseconds. A test usually takes 30 s, but far longer on a slow or busy machine. */
 const SLOWEST = 450_000;
-/** Every so many lessons, each engine others, and the runs that are none. */
+/** Selects every nth lesson, from a different offset for each engine, and all runs that are not lessons. */
 const some =
   (every: number, from: number) =>
   ({ name }: Run, at: number): boolean =>
     !name.endsWith(".md") || at % every === from;
-/** It has the engine of Node. */
+/** Chromium uses V8, as Node does. */
 const IN_CHROMIUM = some(3, 1);
 const IN_FIREFOX = some(6, 0);
-/** One run has a false hash, to see that it is noticed. */
+/** One run has a deliberately wrong hash, to prove that divergence is detected. */
 const FALSE_ALONE = [expect.stringMatching(/^false/)];
 
-test("lives the same run in JavaScriptCore as in Node", () => {
+test("produces the same run in JavaScriptCore as in Node", () => {
   const program = jscPath();
   test.skip(program === undefined, "no jsc on PATH");
   const folder = mkdtempSync(path.join(tmpdir(), "kubarium-jsc-"));
@@ -41,7 +41,7 @@ test("lives the same run in JavaScriptCore as in Node", () => {
   }
 });
 
-test.describe("lives lessons, and whatever else is done, as Node does", () => {
+test.describe("replays lessons and random runs with the same hashes as Node", () => {
   // The engines are tested serially, so that the reference runs in Node are computed only once.
   test.describe.configure({ mode: "default", timeout: SLOWEST });
   let runs: readonly Run[] = [];
@@ -56,7 +56,7 @@ test.describe("lives lessons, and whatever else is done, as Node does", () => {
     expect(await page.evaluate(followCode(runs.filter(IN_CHROMIUM)))).toEqual(FALSE_ALONE);
   });
 
-  test("in Firefox, where the page comes up as well", async ({ baseURL }) => {
+  test("in Firefox, which also loads the page", async ({ baseURL }) => {
     const program = firefoxPath();
     test.skip(program === undefined, "no Firefox on PATH");
     const firefox = await startFirefox(program ?? "");

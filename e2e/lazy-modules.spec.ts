@@ -20,12 +20,12 @@ const PARTS = readdirSync("src/lazy/parts")
       ].includes(part),
   );
 
-test("parts that cannot be loaded are named to whoever may need them", async ({ page }) => {
+test("an error names the lazy parts that failed to load", async ({ page }) => {
   const faults: string[] = [];
   page.on("console", (message) => {
     if (message.text().includes("A bug in Kubarium")) faults.push(message.text());
   });
-  // All of them, and one alone.
+  // Block all parts, then only one.
   for (const parts of [PARTS, PARTS.slice(0, 1)]) {
     const blocked = new RegExp(`/assets/(?:${parts.join("|")})-`);
     await page.route(blocked, (route) => route.abort());
@@ -35,9 +35,9 @@ test("parts that cannot be loaded are named to whoever may need them", async ({ 
       window.kubarium.request({ method: "GET", path: "/version" }).then(String, String),
     );
     const [, named = ""] = /could not be loaded \((.+)\): reload the page/.exec(said) ?? [];
-    // What two parts share is missing to both.
+    // A shared chunk fails both parts that import it, so the error may name additional parts.
     expect(named.split(", ")).toEqual(expect.arrayContaining(parts));
-    // What needs none goes on.
+    // Actions that need no lazy part still work.
     await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-1" }));
     await page.evaluate(() => window.kubarium.runUntil(window.kubarium.scene().time + 120e6));
     expect(faults).toEqual([]);
@@ -45,7 +45,9 @@ test("parts that cannot be loaded are named to whoever may need them", async ({ 
   }
 });
 
-test("a terminal opens before the parts are there, and its first line waits for them", async ({ page }) => {
+test("the terminal opens before the lazy parts load, and its first command waits for them", async ({
+  page,
+}) => {
   let letThrough = (): void => {};
   const held = new Promise<void>((resolve) => (letThrough = resolve));
   const asked = page.waitForRequest(new RegExp(`/assets/${PARTS[0]}-`));

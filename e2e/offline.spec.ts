@@ -7,7 +7,7 @@ import type { Page } from "@playwright/test";
 import { startStaticHost } from "./fixtures/static-host";
 
 test.use({ serviceWorkers: "allow" });
-/** The build as if something had changed in it. @returns its folder */
+/** Creates a modified copy of the build. @returns its folder */
 function anotherBuild(): string {
   const folder = mkdtempSync(path.join(tmpdir(), "kubarium-build-"));
   cpSync("dist", folder, { recursive: true });
@@ -20,7 +20,7 @@ function anotherBuild(): string {
   return folder;
 }
 
-/** Which builds the browser keeps for this page, the newest last; none while it fetches one. */
+/** Lists the cached builds, newest last. The list is empty while a service worker is installing. */
 const builds = (page: Page): Promise<string[]> =>
   page.evaluate(async () => {
     const { installing, waiting, active } = await navigator.serviceWorker.ready;
@@ -32,9 +32,7 @@ const builds = (page: Page): Promise<string[]> =>
 const isWaiting = (page: Page): Promise<boolean> =>
   page.evaluate(async () => (await navigator.serviceWorker.ready).waiting !== null);
 
-test("works in any folder, offline after one visit, and a new build takes the place of the old one", async ({
-  page,
-}) => {
+test("works under any path, works offline after one visit, and updates to a new build", async ({ page }) => {
   const host = await startStaticHost("/some/path/", "dist");
   const another = anotherBuild();
   try {

@@ -18,7 +18,7 @@ import { firstOutput } from "./fixtures/bridge-server";
 
 const KUBECTL = clientPath("1.36", "kubectl");
 
-// All tests share what is installed.
+// All tests share one installation.
 test.describe.configure({ mode: "default" });
 
 let folder: string;
@@ -43,12 +43,12 @@ interface Served {
   readonly kubectl: (...args: string[]) => string;
 }
 
-/** Starts a program by the line that users type, and ends it when `act` is done. */
+/** Starts a server from a command line, and stops it when `act` finishes. */
 async function serving(line: string, act: (served: Served) => Promise<void>): Promise<void> {
   const [command = "", ...args] = line.split(" ");
   const cwd = command === "npm" ? "." : folder;
   const env = { ...process.env, PATH: `${path.join(folder, "bin")}:${process.env["PATH"]}` };
-  // npm has it run by others: they are a group, and end together.
+  // npm spawns subprocesses, so start a process group that can be killed as a whole.
   const server = spawn(command, args, { cwd, env, stdio: ["ignore", "pipe", "inherit"], detached: true });
   const ended = once(server, "close");
   try {
@@ -68,14 +68,14 @@ async function serving(line: string, act: (served: Served) => Promise<void>): Pr
   }
 }
 
-/** Opens the page that a program serves, and stops the time of its cluster. */
+/** Opens the server's page and pauses its cluster. */
 async function open(page: Page, { said }: Served): Promise<void> {
   await page.goto(/http:\S+#key=\S+/.exec(said)?.[0] ?? "");
   await page.evaluate(() => kubarium.ready);
   await page.evaluate(() => kubarium.pause());
 }
 
-/** Has a shell run in a container. */
+/** Runs a shell command in a Job. */
 async function runJob({ kubectl }: Served, page?: Page): Promise<void> {
   test.skip(!existsSync(KUBECTL), "no kubectl for this machine");
   kubectl("create", "job", "hello", "--image=busybox:1.36", "--", "sh", "-c", "echo hello | grep -o ell");
@@ -84,7 +84,7 @@ async function runJob({ kubectl }: Served, page?: Page): Promise<void> {
   expect(kubectl("logs", "job/hello")).toBe("ell\n");
 }
 
-test("brings nothing with it, and says what is wrong with its flags", () => {
+test("installs without dependencies, and reports invalid flags", () => {
   expect(readdirSync(path.join(folder, "node_modules")).filter((name) => !name.startsWith("."))).toEqual([
     "kubarium",
   ]);
@@ -94,9 +94,7 @@ test("brings nothing with it, and says what is wrong with its flags", () => {
   expect([status, stderr]).toEqual([2, expect.stringContaining("--prot")]);
 });
 
-test("opens the page, which lives the same run as the headless cluster and answers kubectl", async ({
-  page,
-}) => {
+test("opens the page, which matches the headless cluster's run and serves kubectl", async ({ page }) => {
   const opened = path.join(folder, "opened");
   mkdirSync(path.join(folder, "bin"));
   writeFileSync(path.join(folder, "bin/xdg-open"), `#!/bin/sh\necho "$1" > ${opened}\n`, { mode: 0o755 });

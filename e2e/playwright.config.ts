@@ -22,7 +22,7 @@ export default defineConfig({
   // Most tests spend part of their time waiting.
   workers: 3,
   reporter: "list",
-  // What is slow is measured elsewhere: a busy machine fails no test.
+  // Timeouts are generous, so that a busy machine fails no test. Benchmarks measure performance.
   timeout: 240_000,
   expect: { timeout: 60_000, toHaveScreenshot: { maxDiffPixelRatio: 0.01, animations: "disabled" } },
   use: {
@@ -34,7 +34,7 @@ export default defineConfig({
     trace: { mode: "retain-on-failure", screenshots: false, snapshots: false },
     screenshot: "only-on-failure",
     contextOptions: { reducedMotion: "reduce" },
-    // Each test has a browser that knows nothing: it would fetch the whole build to keep it.
+    // Each test has a fresh browser context, whose service worker would cache the whole build again.
     serviceWorkers: "block",
     launchOptions: { ...launch, args: [...launch.args, `--js-flags=${V8_FLAGS.join(" ")}`] },
   },

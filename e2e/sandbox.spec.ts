@@ -89,7 +89,9 @@ test("fetches QuickJS on first use, retries a failed download, and keeps Node's 
   expect(await replayInNode(history)).toBe(history.hash);
 });
 
-test("asks for a link's code, stays paused if refused, and opens the rest on Play", async ({ page }) => {
+test("asks for consent to run a link's code, stays paused if refused, and continues on Play", async ({
+  page,
+}) => {
   await deploy(page);
   await expectCodeToRun(page);
   await runFor(page, 1);
@@ -116,7 +118,9 @@ test("asks for a link's code, stays paused if refused, and opens the rest on Pla
   expect((await historyOf(page)).hash).toBe(saved.hash);
 });
 
-test("asks for a dropped manifest's code in steps, API requests and scenarios", async ({ page }) => {
+test("asks for consent to run a dropped manifest's code in steps, API requests and scenarios", async ({
+  page,
+}) => {
   await runFor(page, 1);
   await drop(page, "c.yaml", manifestOf(SOURCE));
   await expect(page.getByText(/pod\/code-\d+ created/).first()).toBeVisible();
@@ -135,7 +139,7 @@ test("asks for a dropped manifest's code in steps, API requests and scenarios", 
   await expectCodeToRun(page);
 });
 
-test("asks for code in the cluster of a lesson file", async ({ page }) => {
+test("asks for consent to run code in the cluster of a lesson file", async ({ page }) => {
   await runFor(page, 1);
   const header = "---\nformat: 1\ntitle: Mine\nminutes: 1\ncluster: { masters: 1, workers: 1 }\n---\n";
   await drop(page, "mine.md", `${header}## One\nLook.\n`);
@@ -144,7 +148,7 @@ test("asks for code in the cluster of a lesson file", async ({ page }) => {
   await Promise.all([expectCodeToRun(page), click(page, "Run the code")]);
 });
 
-test("restores a saved session without a question only if it ended well", async ({ page }) => {
+test("restores a saved session without a prompt only if it ended cleanly", async ({ page }) => {
   await deploy(page);
   await expectCodeToRun(page);
   await runFor(page, 1);
@@ -165,7 +169,7 @@ async function hangInBuiltIn(page: Page): Promise<void> {
   await expect(page.locator("[data-silence]")).toBeVisible({ timeout: 60_000 });
 }
 
-test("recovers from a hang in a built-in to before that code", async ({ page }) => {
+test("recovers from a hang in a built-in by undoing the last code change", async ({ page }) => {
   await deploy(page);
   await expectCodeToRun(page);
   const before = await historyOf(page);

@@ -1,10 +1,10 @@
-/** The top and bottom bars: few controls, each with a word, and menus for the rest. */
+/** The top and bottom bars have a few labeled controls, and menus for the rest. */
 import { expect, test, type Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { chooseFromMenu, menuItem } from "./fixtures/menu";
 import { open, runFor } from "./fixtures/page";
 
-/** Controls outside the drawing. Of the Deployment's card, + and − count. The skip link is off screen. */
+/** Selects the controls outside the drawing, and the Deployment's + and −. The skip link is off screen. */
 const CONTROLS =
   ":is(button, a, input, select, summary, [role=slider]):not(.react-flow *, .ledger *, .skip):visible, .scaler button";
 

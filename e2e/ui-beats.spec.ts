@@ -7,14 +7,14 @@ import { places, unseen } from "./fixtures/visibility";
 
 const captionFor = (page: Page, key: string): Locator => page.locator(`[data-caption="${key}"]`);
 
-/** Each is read out as well, for those who do not see the stage. */
+/** The live region that announces each caption to screen readers. */
 const spoken = (page: Page): Locator => page.locator("[aria-live=polite]");
 
-test("the death of a worker reads like a comic, from one click on", async ({ page }) => {
+test("one click powers off a worker, and captions narrate the recovery in order", async ({ page }) => {
   await page.goto("/");
   await page.getByRole("button", { name: /^Power off worker-/ }).click();
   await expect(captionFor(page, "power-lost")).toContainText("lost power");
-  // Who is away is lit, and the others are not.
+  // Only the failed machine is highlighted.
   await expect(page.locator("section[data-lit]")).toHaveCount(1);
   // The Service still sends to the dead pod.
   await expect(page.locator("[data-wire=endpoint]")).toHaveCount(3);
@@ -26,17 +26,17 @@ test("the death of a worker reads like a comic, from one click on", async ({ pag
     await expect(spoken(page)).not.toBeEmpty();
     expect(await unseen(page), key).toEqual([]);
     expect(await places(page), key).toEqual((first ??= await places(page)));
-    // Of a workload its pods are lit: among them those that still end.
+    // All pods of the workload are highlighted, including terminating ones.
     if (key === "deployments-done")
       for (const pod of await page.locator('[data-pod^="default/web-"]').all())
         await expect(pod).toHaveAttribute("data-lit", "");
     if (key === "pods-placed") await expect(page.locator(".beat-path text").first()).toHaveText("1");
     if (key === "pods-created")
       await expect(page.locator('[data-process$="/etcd"][data-lit]').first()).toBeVisible();
-    // Who has read goes on.
+    // Advance to the next caption.
     await page.keyboard.press("PageDown");
   }
-  // And back, a beat at a time.
+  // Step back one beat at a time.
   await page.keyboard.press("PageUp");
   await page.keyboard.press("PageUp");
   await expect(page.locator("[data-past]")).toBeVisible();
@@ -44,8 +44,8 @@ test("the death of a worker reads like a comic, from one click on", async ({ pag
   await expect(page.getByRole("group", { name: "Health of the cluster" })).toBeVisible();
 });
 
-test("on a phone the same is told, and a thumb is enough", async ({ page }) => {
-  // Nobody turns the pages: each sentence stays as long as it takes to read.
+test("a phone narrates a worker failure without needing a keyboard", async ({ page }) => {
+  // No caption is skipped here, so each stays for its full reading time.
   test.slow();
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto("/");
@@ -64,7 +64,7 @@ test("on a phone the same is told, and a thumb is enough", async ({ page }) => {
   await expect(captionFor(page, "")).toContainText("The desired state is 3 replicas of web");
 });
 
-test("a situation begins with what goes wrong, says who decided it, and opens its controllers", async ({
+test("a preset situation shows its failure and the responsible component, and opens its controllers", async ({
   page,
 }) => {
   await page.goto("/");

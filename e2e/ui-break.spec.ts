@@ -1,7 +1,7 @@
 import { expect } from "@playwright/test";
 import { test } from "./fixtures/tab";
 
-test("a fault is chosen under Break…, has its sign, and is taken back", async ({ page }) => {
+test("a fault chosen under Break… shows its icon and can be cleared", async ({ page }) => {
   await page.goto("/");
   await page.evaluate(() => window.kubarium.ready);
   const worker = page.locator("section[data-host=worker-2]");

@@ -8,7 +8,7 @@ import { test } from "./fixtures/tab";
 
 const browserOf = (page: Page): Locator => page.getByRole("region", { name: "Browser of the workstation" });
 
-/** Opens the page and its terminal. Time stands, and passes for each line as far as that needs it. */
+/** Opens the page and its terminal. The cluster is paused, and advances only as far as each command needs. */
 async function open(page: Page): Promise<void> {
   await page.goto("/");
   await page.evaluate(() => window.kubarium.ready);
@@ -31,7 +31,9 @@ const HOSTILE = [
   "<form action=next.html style=position:relative><input name=action aria-label=Word></form>",
 ].join("");
 
-test("a pod's page is shown, runs nothing, and leads into the simulation alone", async ({ page }) => {
+test("renders a pod's page without running scripts, and keeps its links inside the simulation", async ({
+  page,
+}) => {
   await open(page);
   const fetched: string[] = [];
   page.on("request", (request) => void fetched.push(request.url()));
@@ -56,7 +58,7 @@ test("a pod's page is shown, runs nothing, and leads into the simulation alone",
   expect(await page.evaluate(() => "wasRun" in window)).toBe(false);
   expect(fetched.filter((url) => /leak|next/.test(url))).toEqual([]);
 
-  // The link that had the focus has gone, and the next key is still for the browser.
+  // The focused link was removed, but the focus must stay in the browser panel.
   await expect(browser.getByRole("region", { name: "The page" })).toBeFocused();
 
   await browser.getByLabel("Address").fill("localhost:9");
@@ -65,7 +67,7 @@ test("a pod's page is shown, runs nothing, and leads into the simulation alone",
   await page.keyboard.press("Escape");
   await expect(browser).toHaveCount(0);
 
-  // The port goes on being forwarded while its line holds the terminal.
+  // The port stays forwarded while the command runs in the terminal.
   await run(page, "k port-forward own 8081:80");
   const said = page.locator(".xterm-rows > div", { hasText: "Forwarding from 127.0.0.1:8081" });
   const { x = 0, y = 0 } = (await said.boundingBox()) ?? {};

@@ -7,7 +7,7 @@ import { faults } from "./fixtures/faults";
 type Device = (address: string) => Promise<Page>;
 
 const test = base.extend<{ device: Device }>({
-  /** Opens an address on another device, with a browser that knows nothing. */
+  /** Opens a URL in a fresh browser context, as on another device. */
   device: async ({ browser }, play) => {
     const devices: BrowserContext[] = [];
     await play(async (address) => {
@@ -17,7 +17,7 @@ const test = base.extend<{ device: Device }>({
       await page.goto(address);
       return page;
     });
-    // Their clusters would go on beside the tests that follow.
+    // Otherwise the devices' clusters would keep running during later tests.
     for (const context of devices) await context.close();
   },
 });
@@ -31,7 +31,7 @@ const where = (page: Page): Promise<string> =>
 
 const answer = (page: Page, name: string) => page.locator(".class-board").getByLabel(name);
 
-/** A device waits until the class begins. */
+/** Joins a student before the class starts, then opens the teacher's lesson. */
 async function begin(device: Device, teacher: Page, server: ClassServer, lesson: string): Promise<Page> {
   const early = await device(server.address);
   await expect(early.getByText("The cluster appears here when the class starts.")).toBeVisible();
@@ -47,7 +47,7 @@ async function areTogether(teacher: Page, ...students: readonly Page[]): Promise
   for (const page of students) await expect.poll(() => where(page)).toBe(there);
 }
 
-/** Each device breaks something; the stage shows what comes of all that was chosen, and one of it happening. */
+/** Each student picks a fault. The teacher sees the result of every chosen fault, and opens one on the stage. */
 async function breakThings(device: Device, teacher: Page, early: Page, other: Page, server: ClassServer) {
   await answer(early, "A worker loses power").check();
   await answer(other, "A worker loses power").check();
@@ -56,7 +56,7 @@ async function breakThings(device: Device, teacher: Page, early: Page, other: Pa
     const page = await device(server.address);
     await answer(page, name).check();
     await expect(teacher.getByRole("button", { name: `Show the answers (${i + 3})` })).toBeVisible();
-    // Whoever leaves has chosen all the same.
+    // A vote still counts after the student leaves.
     await page.context().close();
   }
   await teacher.getByRole("button", { name: "Break it" }).click();
@@ -73,7 +73,7 @@ async function breakThings(device: Device, teacher: Page, early: Page, other: Pa
 async function playClass(device: Device, teacher: Page, server: ClassServer): Promise<void> {
   const early = await begin(device, teacher, server, "38-what-do-you-break");
   const other = await device(server.address);
-  // On a phone all of the lesson's head puts it away.
+  // On a phone, a tap anywhere on the lesson's header collapses the lesson.
   const desk = early.viewportSize();
   await early.setViewportSize({ width: 390, height: 844 });
   await early.locator(".class-board h2").click({ force: true });
@@ -115,7 +115,7 @@ async function playClass(device: Device, teacher: Page, server: ClassServer): Pr
   await question.dismiss();
 }
 
-/** What travels between the devices of a class: all that another way may lose. */
+/** A short class that exercises the messages between devices, for testing other transports. */
 async function playBriefly(device: Device, teacher: Page, server: ClassServer): Promise<void> {
   const early = await begin(device, teacher, server, "01-want-three-have-three");
   await answer(early, "Two pods").check();
@@ -137,7 +137,7 @@ async function playBriefly(device: Device, teacher: Page, server: ClassServer): 
   await expect(late.locator("[data-station][aria-current]")).toHaveAttribute("data-station", "filter");
 }
 
-/** Servers that ended with their test. */
+/** Runs `play` with a class server, and stops the server afterwards. */
 async function withClass(words: readonly string[], play: (server: ClassServer) => Promise<void>) {
   const server = await startClassServer(...words);
   try {
@@ -147,7 +147,7 @@ async function withClass(words: readonly string[], play: (server: ClassServer) =
   }
 }
 
-test("a class follows, answers, tries it alone and comes back", async ({ device, page }) => {
+test("students follow the teacher, answer a quiz, branch off and rejoin", async ({ device, page }) => {
   // Several pages each run a cluster, which can exceed the default timeout on a busy machine.
   test.slow();
   await withClass([], async (server) => playClass(device, page, server));
@@ -210,7 +210,7 @@ export function reconcile() {}`);
   });
 });
 
-test("a class goes on when its server is started again, in another room", async ({ device, page }) => {
+test("a class continues after its server restarts with a new room", async ({ device, page }) => {
   test.skip(natsServerPath() === undefined, "there is no nats-server");
   await withNats(async (nats) => {
     const words = ["--nats", nats, "--port", String(await twoFreePorts())];
@@ -228,10 +228,7 @@ test("a class goes on when its server is started again, in another room", async 
   });
 });
 
-test("a class with two servers over NATS comes together, and is led from either", async ({
-  device,
-  page,
-}) => {
+test("two servers share a class over NATS, and the teacher can use either", async ({ device, page }) => {
   test.skip(natsServerPath() === undefined, "there is no nats-server");
   await withNats(async (nats) => {
     const words = ["--nats", nats, "--room", "hall"];

@@ -17,7 +17,7 @@ interface Story {
 
 /** Worker failure is covered in `ui-beats.spec.ts`. */
 const STORIES: Readonly<Record<string, Story>> = {
-  "a leader dies": {
+  "a leader fails": {
     begin: (page: Page) =>
       page.evaluate(() => {
         const hosts = Object.values(window.kubarium.scene()?.hosts ?? {});
@@ -26,7 +26,7 @@ const STORIES: Readonly<Record<string, Story>> = {
       }),
     beats: ["power-lost", "etcd-leads", "leases-taken"],
   },
-  "the majority is lost": {
+  "etcd loses quorum": {
     begin: async (page: Page) => {
       for (const host of ["master-1", "master-2"])
         await page.evaluate((one) => window.kubarium.run({ type: "power-off", host: one }), host);
@@ -38,7 +38,7 @@ const STORIES: Readonly<Record<string, Story>> = {
       await expect(told(page, "quorum-back")).toBeVisible();
     },
   },
-  "an image that is not there": {
+  "an image does not exist": {
     begin: async (page: Page) => {
       await page.keyboard.press("`");
       await page.keyboard.type("kubectl set image deployment web web=nothing:9");
@@ -65,7 +65,7 @@ async function nextAfter(page: Page, { said: before }: ShownCaption): Promise<Sh
 }
 
 for (const [name, { begin, beats, end }] of Object.entries(STORIES)) {
-  test(`the back row reads how ${name}`, async ({ page }) => {
+  test(`captions are legible when presenting: ${name}`, async ({ page }) => {
     await page.goto("/?present=1&theme=light");
     await page.evaluate(() => window.kubarium.ready);
     expect(await unseen(page)).toEqual([]);
@@ -77,7 +77,7 @@ for (const [name, { begin, beats, end }] of Object.entries(STORIES)) {
       expect(await unseen(page), now.said).toEqual([]);
       expect(await places(page), now.said).toEqual((first ??= await places(page)));
       wanted.delete(now.key);
-      // Who has read goes on.
+      // Advance to the next caption.
       await page.keyboard.press("PageDown");
     }
     await end?.(page);
@@ -93,7 +93,7 @@ const FIRST_TASKS = [
 ] as const;
 
 for (const [lesson, thing, button] of FIRST_TASKS) {
-  test(`nobody scrolls in lesson ${lesson}`, async ({ page }) => {
+  test(`lesson ${lesson} fits without scrolling`, async ({ page }) => {
     await page.goto(`/?present=1&lesson=${lesson}`);
     const panel = page.locator(".lesson");
     await panel.getByRole("radio").first().check();
@@ -109,7 +109,7 @@ for (const [lesson, thing, button] of FIRST_TASKS) {
 }
 
 const LEADERS = ["kube-controller-manager", "kube-scheduler", "cloud-controller-manager"];
-/** The greeting, two lines with a smaller one, and a sentence without an end. */
+/** Sample captions: the greeting, two lines with a subtitle, and an overlong one. */
 const SENTENCES: Readonly<Record<string, CaptionView | null>> = {
   greeting: null,
   long: { ...BEAT, key: "leases-taken", values: { hosts: ["master-2", "master-1"], processes: LEADERS } },
@@ -123,7 +123,7 @@ const SCREENS = [
 ] as const;
 
 for (const address of ["present=1&lesson=01-want-three-have-three", "lang=de"]) {
-  test(`no sentence lies over a machine with ?${address}`, async ({ page }) => {
+  test(`no caption covers a machine with ?${address}`, async ({ page }) => {
     const lies = async (): Promise<readonly string[]> =>
       (await unseen(page)).filter((what) => !what.endsWith("is small"));
     const worker = page.locator("section[data-host=worker-3]");
@@ -139,8 +139,8 @@ for (const address of ["present=1&lesson=01-want-three-have-three", "lang=de"]) 
         await expect(worker).toBeVisible();
         expect(await lies(), `${name} at ${screen.width}`).toEqual([]);
         if (name === "endless") continue;
-        // What would be cut off is a line.
-        // Polled, because the greeting is replaced when the lesson arrives.
+        // A clipped caption would overflow by a whole line. Poll, because the greeting is replaced when the lesson
+        // loads.
         const overflow = (): Promise<number> => said.evaluate((p) => p.scrollHeight / p.clientHeight);
         await expect.poll(overflow, `${name} at ${screen.width} is whole`).toBeLessThan(1.25);
       }

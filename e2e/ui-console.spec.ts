@@ -4,7 +4,7 @@ import { chooseFromMenu } from "./fixtures/menu";
 import { faults } from "./fixtures/faults";
 import { test } from "./fixtures/tab";
 
-test("the console foretells what the stage then shows, and acts on it", async ({ page: stage, context }) => {
+test("the console previews upcoming captions and controls the stage", async ({ page: stage, context }) => {
   await stage.goto("/");
   await stage.evaluate(() => window.kubarium.ready);
   const opening = context.waitForEvent("page");

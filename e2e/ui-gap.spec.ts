@@ -4,7 +4,7 @@ import { faults } from "./fixtures/faults";
 import { test } from "./fixtures/tab";
 import { unseen } from "./fixtures/visibility";
 
-test("a dead worker can be read in the gap, from the last row and by keyboard", async ({ page }) => {
+test("the replica chart shows a worker failure legibly, and works by keyboard", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.goto("/?present=1&lesson=01-want-three-have-three");
   await page.locator("[data-phase=predict]").waitFor();

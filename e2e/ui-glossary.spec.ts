@@ -3,7 +3,9 @@ import { expect } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { test } from "./fixtures/tab";
 
-test("a word of a lesson is explained by mouse and by keyboard, and stays text", async ({ page }) => {
+test("a term in a lesson opens its definition by mouse and by keyboard, and remains text", async ({
+  page,
+}) => {
   await page.goto("/?lesson=16-five-minutes-of-nothing");
   const lesson = page.locator(".lesson");
   const said = page.getByRole("dialog");
@@ -29,10 +31,10 @@ test("a word of a lesson is explained by mouse and by keyboard, and stays text",
   expect(await page.evaluate(() => getSelection()?.toString())).toContain("in three pods. One of them");
 });
 
-test("the story waits for those who ask for one of its words", async ({ page }) => {
+test("a caption stays while the definition of one of its terms is open", async ({ page }) => {
   await page.goto("/");
   const caption = page.locator(".caption");
-  // The sentence stays for as long as it takes to read: who is slower deletes another pod.
+  // The caption may disappear before the click, so retry with another pod.
   await expect(async () => {
     await page.locator('[data-pod^="default/web-"]').first().click({ button: "right" });
     await page.getByRole("menuitem", { name: "Delete pod" }).click();
@@ -42,7 +44,7 @@ test("the story waits for those who ask for one of its words", async ({ page }) 
   const told = await caption.textContent();
   await expect(page.getByRole("dialog")).toContainText("Keeps a specified number of identical pods running.");
   expect(await faults(page, ".caption")).toEqual([]);
-  // The cluster goes on.
+  // The cluster keeps running.
   const desired = await page.getByRole("textbox", { name: "Desired replicas of web" }).inputValue();
   await expect(page.locator("[data-count=actual]").first()).toHaveText(desired);
   await expect(caption).toHaveText(told ?? "");
@@ -50,7 +52,7 @@ test("the story waits for those who ask for one of its words", async ({ page }) 
   await expect(caption).not.toHaveText(told ?? "");
 });
 
-test("Help has things to try, and does them", async ({ page }) => {
+test("Help lists suggested actions and runs them", async ({ page }) => {
   await page.goto("/");
   await page.evaluate(() => window.kubarium.ready);
   await page.getByRole("button", { name: "Help" }).click();
@@ -66,9 +68,9 @@ test("Help has things to try, and does them", async ({ page }) => {
   await expect(page.locator(`section[data-host=${worker}]`)).toHaveAttribute("data-actual", "off");
 });
 
-test("all words are in Help, and the palette finds them", async ({ page }) => {
+test("Help lists all glossary terms, and the command palette finds them", async ({ page }) => {
   await page.goto("/?lang=de");
-  // Another language comes after the page has loaded, and the keys with it.
+  // Translations load lazily, and shortcuts work only afterwards.
   await expect(page.locator("#stage")).toBeVisible();
   await page.keyboard.press("Control+k");
   await page.getByRole("combobox").fill("lease");

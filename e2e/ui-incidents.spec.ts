@@ -2,7 +2,7 @@ import { expect } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { test } from "./fixtures/tab";
 
-test("an incident hides its cause, is ended at the terminal, and has a debrief", async ({ page }) => {
+test("an incident hides its cause, is resolved in the terminal, and has a debrief", async ({ page }) => {
   await page.goto("/?lesson=51-the-repair-cannot-begin");
   const panel = page.locator(".lesson");
   const press = (name: string) => panel.getByRole("button", { name }).click();

@@ -29,13 +29,13 @@ const makePod = (page: Page, name: string, cpu: string): Promise<unknown> =>
     },
   );
 
-/** Words that are too small, lie over each other or leave the view. A phone may scroll down. */
+/** Lists text that is too small, overlaps or overflows the view. On a phone, vertical scrolling is allowed. */
 const unreadable = (page: Page): Promise<string[]> =>
   page.locator(".opened").evaluate((view) => {
     const isPhone = innerWidth < 700;
     const words: { readonly text: string; readonly box: DOMRect; readonly size: number }[] = [];
     const walker = document.createTreeWalker(view, NodeFilter.SHOW_TEXT);
-    /** What its ancestors leave of it. */
+    /** Clips a box to the visible area of the element's ancestors. */
     const clipped = (box: DOMRect, element: Element | null): DOMRect => {
       if (!element || element === view) return box;
       if (getComputedStyle(element).overflow === "visible") return clipped(box, element.parentElement);
@@ -107,9 +107,7 @@ for (const [width, height, query] of [
   [960, 720, "?present=1&lang=de"],
   [390, 844, "?lang=de&theme=dark"],
 ] as const)
-  test(`a scale is followed through all components, and all can be read: ${width} ${query}`, async ({
-    page,
-  }) => {
+  test(`follows a scale-up through all components with legible text: ${width} ${query}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await open(page, query);
     await page.keyboard.press("+");
@@ -126,7 +124,7 @@ for (const [width, height, query] of [
     await expect(page.locator("section[data-host=worker-1]")).toBeVisible();
   });
 
-test("a refused pod stops at its gate, and a dead worker is noticed by the node controller", async ({
+test("shows where a pod is rejected, and how the node controller detects a failed worker", async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1920, height: 1080 });
@@ -148,7 +146,9 @@ test("a refused pod stops at its gate, and a dead worker is noticed by the node 
   expect(new Set(components)).toEqual(new Set(COMPONENTS.slice(2)));
 });
 
-test("a part opens by its button, Enter, How? and the address; Esc and Back lead out", async ({ page }) => {
+test("an inside view opens by button, Enter, How? and URL, and closes with Esc and Back", async ({
+  page,
+}) => {
   await open(page, "?inside=worker-2/kubelet");
   const view = page.locator(".opened");
   await expect(view).toHaveAttribute("data-component", "worker-2/kubelet");

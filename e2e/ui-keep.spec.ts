@@ -24,7 +24,7 @@ async function kill(page: Page, host: string, seconds: number): Promise<void> {
   await page.evaluate((s) => window.kubarium.runUntil(window.kubarium.scene().time + s * 1e6), seconds);
 }
 
-/** Until the browser has it. */
+/** Waits until the session is saved in the browser. */
 async function kept(page: Page): Promise<void> {
   await chooseFromMenu(page, "share", "Save and share");
   await expect(page.locator("[data-kept]").first()).toBeVisible();
@@ -32,7 +32,7 @@ async function kept(page: Page): Promise<void> {
   await page.keyboard.press("Escape");
 }
 
-test("a reload in mid-failure offers to go on, and a second tab goes on with a copy", async ({
+test("a reload during a failure offers to resume, and a second tab opens a copy", async ({
   page,
   context,
 }) => {
@@ -58,7 +58,7 @@ test("a reload in mid-failure offers to go on, and a second tab goes on with a c
   await expect(other.locator("[data-kept]")).toHaveCount(2);
 });
 
-test("a link opens the same pods on the same nodes, elsewhere; a broken one says so", async ({
+test("a link restores pod placement in another browser, and a corrupt link shows an error", async ({
   page,
   browser,
 }) => {
@@ -73,7 +73,7 @@ test("a link opens the same pods on the same nodes, elsewhere; a broken one says
   const context = await browser.newContext();
   const other = await context.newPage();
   await open(other, link);
-  // At once: a script that waits for the page means the session of the link.
+  // No polling is needed: `kubarium.ready` waits for the link's session.
   expect(await hash(other)).toBe(then);
   expect(await placed(other)).toEqual(there);
   await expect(offer(other)).toBeHidden();
@@ -91,7 +91,9 @@ test("a link opens the same pods on the same nodes, elsewhere; a broken one says
   await context.close();
 });
 
-test("a file opens as editors save it; anything else is refused in a sentence", async ({ page }) => {
+test("opens a session file that an editor has re-saved, and rejects other files with a message", async ({
+  page,
+}) => {
   await open(page);
   await kill(page, "worker-2", 5);
   await chooseFromMenu(page, "share", "Save and share");
@@ -121,7 +123,7 @@ test("a file opens as editors save it; anything else is refused in a sentence", 
   expect(await hash(page)).toBe(before);
 });
 
-test("the folder of a course lies on the workstation as a clone would, chosen or dropped", async ({
+test("a chosen or dropped course folder is copied to the workstation with its structure", async ({
   page,
 }, info) => {
   const course = (name: string): string => {
@@ -152,7 +154,7 @@ test("the folder of a course lies on the workstation as a clone would, chosen or
   await apply("dropped");
 });
 
-test("manifests that are opened lie on the workstation, are shown and applied; what is no text is refused", async ({
+test("opened manifests are copied to the workstation, shown and applied; binary files are rejected", async ({
   page,
 }) => {
   await open(page);
@@ -179,7 +181,7 @@ test("manifests that are opened lie on the workstation, are shown and applied; w
   await expect(page.getByText("It is an archive")).toBeVisible();
 });
 
-test("a reload right after an action keeps it", async ({ page }) => {
+test("an action survives an immediate reload", async ({ page }) => {
   await open(page);
   await kill(page, "worker-2", 1);
   await kept(page);
@@ -218,19 +220,21 @@ for (const [address, width, height] of [
   ["/?theme=light&present=1", 1280, 720],
   ["/", 390, 844],
 ] as const)
-  test(`the picture is what the screen shows, new pod included: ${address}`, async ({ browser }, info) => {
+  test(`the exported screenshot matches the screen, including a new pod: ${address}`, async ({
+    browser,
+  }, info) => {
     const page = await browser.newPage({
       viewport: { width, height },
       deviceScaleFactor: 2,
       reducedMotion: "no-preference",
     });
     await open(page, address);
-    // The picture has no bars.
+    // The exported screenshot omits the bars.
     await page.locator(".view-bar").evaluate((bar) => (bar.style.visibility = "hidden"));
     await page.getByRole("button", { name: "Scale web up" }).click();
     await expect(page.locator('[data-pod^="default/web-"]')).toHaveCount(4);
     await page.evaluate(() => window.kubarium.runUntil(window.kubarium.scene().time + 3e5));
-    // Until all has come to rest.
+    // Retry until the animations have finished.
     await expect(async () => {
       await page.keyboard.press("Control+k");
       await page.getByRole("option", { name: "Save and share" }).click();
@@ -244,7 +248,7 @@ for (const [address, width, height] of [
     await page.close();
   });
 
-test("an untouched cluster offers its picture, and time waits for the dialog", async ({ page }) => {
+test("an untouched cluster offers a screenshot, and pauses while the dialog is open", async ({ page }) => {
   await open(page);
   const pause = page.getByRole("button", { name: /^Pause/, includeHidden: true });
   await expect(pause).toHaveCount(1);

@@ -9,7 +9,7 @@ import { test } from "./fixtures/tab";
 const hash = async (page: Page): Promise<string> =>
   (await page.evaluate(() => window.kubarium.history())).hash;
 
-test("German from the address, and back to English by keyboard, with the same cluster", async ({ page }) => {
+test("the URL selects German, and switching to English by keyboard keeps the cluster", async ({ page }) => {
   await page.goto("/?lang=de");
   await page.evaluate(async () => {
     await window.kubarium.ready;
@@ -40,7 +40,7 @@ test("German from the address, and back to English by keyboard, with the same cl
   await expect(page.locator("html")).toHaveAttribute("lang", "en");
   expect(await hash(page)).toBe(before);
 
-  // Who only looks something up goes on from where they were.
+  // Closing Help restores the focus.
   const lessons = page.getByRole("button", { name: "Learn", exact: true });
   await lessons.focus();
   await page.keyboard.press("?");
@@ -63,7 +63,7 @@ test("has no accessibility violations in German", async ({ page }) => {
   expect(await faults(page, "[role=dialog]")).toEqual([]);
 });
 
-test("on an upright tablet, presenting, nothing covers what a dead worker says", async ({ page }) => {
+test("a failed worker's status stays uncovered when presenting on a portrait tablet", async ({ page }) => {
   await page.setViewportSize({ width: 768, height: 1024 });
   await page.goto("/?present=1&lang=de");
   await page.evaluate(async () => {

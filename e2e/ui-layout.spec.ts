@@ -8,7 +8,7 @@ import { test } from "./fixtures/tab";
 type Step = (page: Page) => Promise<unknown>;
 
 interface Part {
-  /** Matches once the part has loaded. */
+  /** A selector that matches once the view or panel has loaded. */
   readonly shows: string;
   readonly open: Step;
   /** Default: Escape for a panel, and the key of the Machines view for a view. */

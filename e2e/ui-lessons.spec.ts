@@ -11,7 +11,9 @@ const panel = (page: Page) => page.locator(".lesson");
 /** Without the director, captions do not slow playback. */
 const hurry = (page: Page) => page.evaluate(() => window.kubarium.setPace({ mode: "speed", speed: 5 }));
 
-test("a lesson waits for the guess, sees what is done, and says why", async ({ page }) => {
+test("a lesson waits for a guess, detects the completed task, and shows the explanation", async ({
+  page,
+}) => {
   await page.goto("/");
   await chooseFromMenu(page, "learn", "All lessons");
   await panel(page)
@@ -29,7 +31,7 @@ test("a lesson waits for the guess, sees what is done, and says why", async ({ p
   await panel(page).getByRole("button", { name: "All lessons" }).last().click();
   await expect(panel(page).getByRole("button", { name: /Replicas and self-healing/ })).toContainText("done");
 
-  // The plan of a class has one page.
+  // The course plan prints on one page.
   await panel(page).getByLabel("Course").selectOption("45 minutes");
   await page.evaluate(() => (window.print = () => undefined));
   await panel(page).getByRole("button", { name: "Print the course plan" }).click();
@@ -37,7 +39,7 @@ test("a lesson waits for the guess, sees what is done, and says why", async ({ p
   expect(paper.toString("latin1").match(/\/Type\s*\/Page\b/g)).toHaveLength(1);
 });
 
-test("a lesson can be taken by keyboard, and shown", async ({ page }) => {
+test("a lesson, including Show me, works by keyboard", async ({ page }) => {
   await page.goto("/?lesson=02-a-crash-is-not-a-delete&lang=de");
   await panel(page).getByRole("radio").first().focus();
   await page.keyboard.press("ArrowDown");
@@ -83,7 +85,7 @@ test("a course ends with a recap that offers the next course", async ({ page }) 
 test("a lesson fits on a phone", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto("/?lesson=01-want-three-have-three");
-  // Whatever the question is about is seen above it.
+  // All machines are visible above the question.
   for (const host of ["master-1", "master-2", "master-3", "worker-1", "worker-2", "worker-3"])
     await expect(page.locator(`section[data-host=${host}]`)).toBeInViewport({ ratio: 1 });
   await panel(page).getByRole("radio").first().check();
@@ -100,12 +102,12 @@ test("a lesson fits on a phone", async ({ page }) => {
   }).toPass();
   await expect(panel(page)).toContainText("Lesson complete.");
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
-  // It names the button, and that is at hand.
+  // The button that the task names is in view.
   await expect(panel(page)).toContainText("press − beside web");
   await expect(page.getByRole("button", { name: "Scale web down" })).toBeInViewport({ ratio: 1 });
 });
 
-test("goals stay in view on a tablet while more is declared below them", async ({ page }) => {
+test("goals stay in view on a tablet when workloads are added below them", async ({ page }) => {
   await page.setViewportSize({ width: 820, height: 1180 });
   await page.goto("/?lesson=03-who-told-whom");
   await panel(page).getByRole("radio").first().check();
@@ -121,7 +123,7 @@ test("goals stay in view on a tablet while more is declared below them", async (
   await expect.poll(covered).toBe(0);
 });
 
-test("for an audience all that a lesson asks for is in view", async ({ page }) => {
+test("all goals of a lesson are in view when presenting", async ({ page }) => {
   await page.goto("/?present=1&lesson=03-who-told-whom");
   await panel(page).getByRole("radio").first().check();
   await panel(page).getByRole("button", { name: "Submit guess" }).click();
@@ -134,14 +136,16 @@ test("for an audience all that a lesson asks for is in view", async ({ page }) =
   expect(cut).toBeLessThanOrEqual(0);
 });
 
-test("below a question an audience goes on seeing what is declared when a machine dies", async ({ page }) => {
+test("when presenting, replica counts stay visible below a question after a machine fails", async ({
+  page,
+}) => {
   await page.goto("/?present=1&lesson=01-want-three-have-three");
   await expect(page.locator(".ledger .workload-name").first()).toBeInViewport({ ratio: 1 });
   await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-2" }));
   await expect(page.locator(".ledger [data-count=actual]").first()).toBeInViewport({ ratio: 1 });
 });
 
-test("an audience sees the first question of each lesson with its button", async ({ page }) => {
+test("when presenting, each lesson's first question and its button are in view", async ({ page }) => {
   await page.goto("/?present=1&lesson=01-want-three-have-three&course=all");
   await panel(page).getByRole("button", { name: "All lessons" }).first().click();
   await page.locator("[data-lessons] button").last().waitFor();
@@ -167,14 +171,14 @@ test("an audience sees the first question of each lesson with its button", async
   expect(seen.count).toBeGreaterThan(30);
 });
 
-/** What stands in a lesson's file in a block of this name. */
+/** Returns the content of the named fenced block in a lesson file. */
 const blockIn = (text: string, name: string): string =>
   new RegExp(`^\`\`\`${name}\\n(.*?)^\`\`\`$`, "ms").exec(text)?.[1] ?? "";
 
-/** A name as long as they are. */
+/** Replaces placeholders with a pod name of realistic length. */
 const named = (text: string): string => text.replaceAll(/\{\w+\}/g, "web-6d4cf56db6-mnmbb");
 
-/** What an audience reads when a step is done: what happened, and why. */
+/** The outcome and explanation shown at the end of each step. */
 const endings = ["", "de/"].flatMap((language) =>
   readdirSync(`src/lessons/${language}`)
     .filter((name) => /^\d\d-/.test(name))
@@ -191,7 +195,7 @@ const endings = ["", "de/"].flatMap((language) =>
     ),
 );
 
-test("an audience reads why without scrolling, in each lesson", async ({ page }) => {
+test("when presenting, every lesson's explanations fit without scrolling", async ({ page }) => {
   await page.goto("/?present=1&lesson=37-how-many-copies");
   await panel(page).getByRole("radio").first().check();
   await panel(page).getByRole("button", { name: "Submit guess" }).click();
@@ -199,7 +203,7 @@ test("an audience reads why without scrolling, in each lesson", async ({ page })
   await panel(page).getByRole("button", { name: "Show me" }).click();
   for (const seen of ["What happened: Two", "With one replica", "Next lesson"])
     await expect(panel(page).getByText(seen)).toBeInViewport({ ratio: 1 });
-  // The words of all others in the place of these.
+  // Measure the texts of all other steps by substituting them into this panel.
   const below = await panel(page).evaluate((lesson, all) => {
     const part = (selector: string): HTMLElement => {
       const found = lesson.querySelector<HTMLElement>(selector);
@@ -227,13 +231,13 @@ test("an audience reads why without scrolling, in each lesson", async ({ page })
   expect(endings.length).toBeGreaterThan(80);
 });
 
-test("steps can be skipped and gone back to; where one was is offered again", async ({ page }) => {
+test("Skip and Back change the step, and a later visit offers to resume it", async ({ page }) => {
   await page.goto("/?lesson=04-switch-the-brain-off");
   const heading = panel(page).locator("h3").first();
   await panel(page).getByRole("button", { name: "Skip" }).click();
   await panel(page).getByRole("button", { name: "Skip" }).click();
   await expect(heading).toHaveText("Restart both components");
-  // What the steps between would have done is there.
+  // The actions of the skipped steps have been applied.
   await expect(page.locator(".ledger")).toContainText("hello");
   await panel(page).getByRole("button", { name: "Back", exact: true }).click();
   await expect(heading).toHaveText("Without controllers");
@@ -246,7 +250,7 @@ test("steps can be skipped and gone back to; where one was is offered again", as
   await expect(heading).toHaveText("Without controllers");
 });
 
-test("a lesson begins at its title, but who types goes on typing", async ({ page }) => {
+test("a lesson opens at its title, but does not take the focus while the user types", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 500 });
   await page.goto("/");
   const opener = page.getByRole("button", { name: "Learn", exact: true });
@@ -271,7 +275,7 @@ test("a lesson begins at its title, but who types goes on typing", async ({ page
   await expect(terminal).toBeFocused();
 });
 
-test("a teacher's own file is told what is wrong with it, played, and sent as a link", async ({ page }) => {
+test("a custom lesson file is validated, played, and shared as a link", async ({ page }) => {
   await page.goto("/");
   await page.evaluate(() => window.kubarium.ready);
   const drop = (text: string) =>
@@ -285,7 +289,7 @@ test("a teacher's own file is told what is wrong with it, played, and sent as a 
       ...["---", "format: 1", "title: My own", "minutes: 2", "---", "<b>Look.</b>", "", "```wait", "2 min"],
       ...["```", "", "```check", `- Three \`${condition}\``, "```", ""],
     ].join("\r\n");
-  // Files are taken a moment after the stage has opened.
+  // The drop handler is installed shortly after the stage opens.
   await expect(async () => {
     await drop(lesson("web.redy is 3"));
     await expect(panel(page)).toContainText(/line 13.*unknown property "redy"; did you mean "ready"/, {
@@ -312,7 +316,9 @@ test("a teacher's own file is told what is wrong with it, played, and sent as a 
   await expect(panel(page)).toContainText("Lesson complete.");
 });
 
-test("a clicker shows commands and their answers, and keeps its keys", async ({ page }) => {
+test("a clicker shows commands and their output, and keeps working with the terminal open", async ({
+  page,
+}) => {
   await page.goto("/?present=1&lesson=33-unauthorized-or-forbidden");
   await panel(page).getByRole("radio").first().check();
   await panel(page).getByRole("button", { name: "Submit guess" }).click();

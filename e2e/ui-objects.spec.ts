@@ -6,7 +6,7 @@ import { test } from "./fixtures/tab";
 const pass = (page: Page, seconds: number): Promise<unknown> =>
   page.evaluate((span) => window.kubarium.runUntil(window.kubarium.scene().time + span), seconds * 1e6);
 
-/** Words that are too small, cut short or out of sight. */
+/** Lists text that is too small, truncated or out of view. */
 const unreadable = (page: Page): Promise<(string | null)[]> =>
   page.locator(".objects").evaluate((view) =>
     [...view.querySelectorAll<HTMLElement>(".object :is(span, b):not(:empty)")]

@@ -2,7 +2,9 @@
 import { expect } from "@playwright/test";
 import { test } from "./fixtures/tab";
 
-test("whoever asks a number guesses the end, sees all values, and opens one", async ({ page }) => {
+test("a numeric What if takes a guess, shows each value's result, and opens one scenario", async ({
+  page,
+}) => {
   await page.goto("/");
   await page.evaluate(() => window.kubarium.ready);
   await page.keyboard.press("q");
@@ -36,7 +38,7 @@ test("on a phone the answers to a lesson's question are in view", async ({ page 
   await expect(ask).toBeInViewport({ ratio: 1 });
 });
 
-test("a number is asked where the inspector shows it", async ({ page }) => {
+test("a numeric field in the inspector opens What if for that field", async ({ page }) => {
   await page.goto("/");
   await page.evaluate(() => window.kubarium.ready);
   await page.getByRole("button", { name: "web", exact: true }).first().click();

@@ -3,7 +3,7 @@ import { expect } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { test } from "./fixtures/tab";
 
-test("a scale is walked row by row, and an arrow shows its request", async ({ page }) => {
+test("steps through a scale-up row by row, and shows an arrow's request", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.goto("/?view=sequence&present=1");
   await page.evaluate(() => window.kubarium.ready.then(() => window.kubarium.pause()));

@@ -16,14 +16,14 @@ const open = async (
   await fakeWorker(page, { scene, clock: CLOCK, messages: MESSAGES });
   await page.goto(`/?theme=${options.theme ?? "dark"}`);
   await page.locator("section[data-host=master-1]").waitFor();
-  // The last to come.
+  // The last worker is rendered last.
   await page.locator(`[data-host=worker-${shape.workers}]`).waitFor({ state: "attached" });
 };
 
 const sent = (page: Page): Promise<readonly { readonly t: string }[]> =>
   page.evaluate(() => (window as unknown as { sentToWorker: { t: string }[] }).sentToWorker);
 
-test("shows the three truths", async ({ page }) => {
+test("shows both the reported and the actual state of a failed worker", async ({ page }) => {
   await open(page);
   const dead = page.locator("section[data-host=worker-2]");
   await expect(dead).toHaveAttribute("data-believed", "Ready");
@@ -47,7 +47,9 @@ test("shows the three truths", async ({ page }) => {
   await expect(page.locator('[data-workload="Deployment/default/web"]')).not.toContainText("Running");
 });
 
-test("one menu, by mouse and keyboard, with the kubectl of each entry", async ({ page }) => {
+test("the context menu opens by mouse and keyboard, and shows each item's kubectl command", async ({
+  page,
+}) => {
   await open(page);
   await page.locator("section[data-host=worker-3] .name").focus();
   await page.keyboard.press("Enter");
@@ -69,7 +71,7 @@ test("one menu, by mouse and keyboard, with the kubectl of each entry", async ({
   await page.keyboard.press("Escape");
   await expect(page.locator(".doings-at")).toBeHidden();
 
-  // Also where the menu of another thing is open.
+  // A right click also works while another pod's menu is open.
   const title = page.locator(".menu-title");
   for (const other of [page.locator('[data-pod^="default/web-"]').last(), pod]) {
     const { x = 0, y = 0 } = (await other.boundingBox()) ?? {};
@@ -86,7 +88,7 @@ test("one menu, by mouse and keyboard, with the kubectl of each entry", async ({
   });
 });
 
-test("a menu heeds the keys that it shows, and asks before harm", async ({ page }) => {
+test("a menu handles its shortcuts, and confirms destructive actions", async ({ page }) => {
   await open(page);
   const machine = page.locator("section[data-host=worker-3] .name");
   await machine.focus();
@@ -111,7 +113,7 @@ test("a menu heeds the keys that it shows, and asks before harm", async ({ page 
   await expect(page.locator("[data-present]").first()).toBeAttached();
 });
 
-test("offers what is mostly done beside what is selected", async ({ page }) => {
+test("shows the common actions next to the selection", async ({ page }) => {
   await open(page);
   const bar = page.getByRole("region", { name: "Available actions" });
   await expect(bar).toBeHidden();
@@ -128,7 +130,7 @@ test("offers what is mostly done beside what is selected", async ({ page }) => {
   await expect(page.getByRole("menuitem", { name: /YAML/ })).toBeVisible();
 });
 
-test("a node's key takes the focus there, and the search finds actions for what is not selected", async ({
+test("a node's shortcut focuses it, and the search finds actions for unselected objects", async ({
   page,
 }) => {
   await open(page);
@@ -143,7 +145,7 @@ test("a node's key takes the focus there, and the search finds actions for what 
   expect(await sent(page)).toContainEqual({ t: "command", command: { type: "power-off", host: "worker-1" } });
 });
 
-test("scales with a button, a number and a key, and tells what the API refused", async ({ page }) => {
+test("scales by button, number field and shortcut, and shows API errors", async ({ page }) => {
   await open(page);
   const scaleTo = (replicas: number): object =>
     expect.objectContaining({
@@ -159,12 +161,12 @@ test("scales with a button, a number and a key, and tells what the API refused",
   await expect.poll(() => sent(page)).toContainEqual(scaleTo(17));
 });
 
-test("keys move time, and not while typing", async ({ page }) => {
+test("shortcuts control playback, except while typing", async ({ page }) => {
   await open(page);
   await page.keyboard.press("Space");
   await page.keyboard.press("ArrowRight");
   await page.keyboard.press("z");
-  // How long a sentence stays and when the session is kept are the page's own affair.
+  // Ignore caption timing and autosave, which the page sends on its own.
   const kinds = async (): Promise<readonly string[]> =>
     (await sent(page)).map(({ t }) => t).filter((t) => t !== "linger" && t !== "save");
   expect(await kinds()).toEqual(["init", "play", "pause", "step", "undo"]);
@@ -174,7 +176,7 @@ test("keys move time, and not while typing", async ({ page }) => {
   expect(await kinds()).toHaveLength(5);
 });
 
-test("a double click on what is done to a machine does it once", async ({ page }) => {
+test("a double click on a machine's action runs it once", async ({ page }) => {
   await open(page);
   await page.locator("section[data-host=worker-3] .name").click();
   const bar = page.getByRole("region", { name: "Available actions" });
@@ -201,7 +203,7 @@ test("single-letter keys are switched off in Help, and stay off", async ({ page 
   await expect(await menuItem(page, "view", /^Actual stateH$/)).not.toBeChecked();
 });
 
-test("a stroke across a wire cuts it", async ({ page }) => {
+test("dragging across a network link cuts it", async ({ page }) => {
   await open(page);
   await page.keyboard.press("c");
   const card = await page.locator("section[data-host=worker-3]").boundingBox();
@@ -230,8 +232,8 @@ test("the inspector opens on a double click and closes with Escape", async ({ pa
   await expect(inspector).toBeHidden();
 });
 
-test("becomes a list where there is no room for pictures, with the same actions", async ({ page }) => {
-  // What a window of 1280 × 1024 has left when it is enlarged four times.
+test("falls back to a list with the same actions in a tiny viewport", async ({ page }) => {
+  // This viewport equals a 1280 × 1024 window at 400% zoom.
   await page.setViewportSize({ width: 320, height: 256 });
   await fakeWorker(page, { scene: makeScene(), clock: CLOCK, messages: [] });
   await page.goto("/");
@@ -266,7 +268,7 @@ for (const [width, height, theme] of [
     const middles = await time.evaluateAll((all) =>
       all.map((e) => e.getBoundingClientRect()).map(({ top, height }) => Math.round(top + height / 2)),
     );
-    // On one line.
+    // The controls are on one row.
     expect(new Set(middles.filter((middle) => middle > 0)).size).toBe(1);
     const bar = page.getByRole("region", { name: "Available actions" });
     for (const button of [
@@ -311,7 +313,7 @@ test("a phone shows a pod in the first lesson", async ({ page }) => {
   await expect(page.locator(".workers .pod:visible").first()).toBeInViewport({ ratio: 0.9 });
 });
 
-test("symbols name themselves on hover and on focus", async ({ page }) => {
+test("icons show a tooltip on hover and on focus", async ({ page }) => {
   await open(page);
   const tooltip = page.getByRole("tooltip");
   // The tooltip's code is loaded after the stage.
@@ -347,7 +349,7 @@ for (const theme of ["dark", "light"]) {
   });
 }
 
-test("groups what is too much to draw one by one, and says how much", async ({ page }) => {
+test("groups the pods of a large cluster and shows counts", async ({ page }) => {
   await open(page, { shape: { masters: 3, workers: 70, pods: 700, cloud: true } });
   await expect(page.locator("[data-host=worker-70]")).toHaveAttribute("data-believed", "Ready");
   await expect(page.locator("[data-host=worker-2]")).toHaveAttribute("data-actual", "off");
@@ -355,7 +357,7 @@ test("groups what is too much to draw one by one, and says how much", async ({ p
   await expect(page.locator("[data-pod]")).toHaveCount(1);
 });
 
-test("a broken simulation offers the way back", async ({ page }) => {
+test("offers recovery after the simulation crashes", async ({ page }) => {
   await open(page);
   await page.evaluate(() => {
     const { Worker } = window as unknown as {
@@ -369,7 +371,7 @@ test("a broken simulation offers the way back", async ({ page }) => {
   await expect(page.locator("section[data-host=master-1]")).toBeVisible();
 });
 
-test("a part of the page that cannot be loaded is said, and takes no other with it", async ({ page }) => {
+test("reports a chunk that fails to load, and keeps the rest of the page working", async ({ page }) => {
   await page.route(/help-overlay/, (route) => route.abort());
   await page.goto("/");
   await page.evaluate(() => window.kubarium.ready);

@@ -35,7 +35,7 @@ interface Deployment {
   readonly status: { readonly readyReplicas?: number; readonly updatedReplicas?: number };
 }
 
-/** Seconds of the processor that a page and its cluster have taken. */
+/** The CPU seconds used by the page and its cluster. */
 async function spent(page: Page): Promise<number> {
   const session = await page.context().newCDPSession(page);
   await session.send("Performance.enable", { timeDomain: "threadTicks" });
@@ -44,7 +44,7 @@ async function spent(page: Page): Promise<number> {
   return metrics.find(({ name }) => name === "ProcessTime")?.value ?? Number.NaN;
 }
 
-/** What this machine, which may be slow, takes for a piece of work that is always the same. */
+/** Measures the CPU time of a fixed workload, to normalize for this machine's speed. */
 async function yardstick(page: Page): Promise<number> {
   const before = await spent(page);
   await page.evaluate(() => {
@@ -55,15 +55,15 @@ async function yardstick(page: Page): Promise<number> {
   return (await spent(page)) - before;
 }
 
-test("a cluster runs within moments, and messages travel", async ({ browser }) => {
-  // What other pages took does not count.
+test("the cluster starts within its CPU budget, and shows messages in flight", async ({ browser }) => {
+  // Use a new page, so that the CPU time of earlier pages is not counted.
   const page = await browser.newPage();
   await page.goto("/");
   await page.evaluate(() => window.kubarium.ready);
   await expect(card(page, "worker-3")).toHaveAttribute("data-believed", "Ready");
   const opening = await spent(page);
   await page.evaluate(() => window.kubarium.pause());
-  // It is about five of these. The bench holds the real figure.
+  // The ratio is usually about 5. The benchmark measures startup precisely.
   expect(opening / (await yardstick(page))).toBeLessThan(15);
   await page.evaluate(() => window.kubarium.resume());
   await expect(health(page)).toContainText("etcd 3 of 3");
@@ -74,7 +74,7 @@ test("a cluster runs within moments, and messages travel", async ({ browser }) =
   await page.close();
 });
 
-test("a worker loses its power, is found out, and comes back", async ({ page }) => {
+test("a powered-off worker is detected, and recovers after power-on", async ({ page }) => {
   await open(page);
   const lost = card(page, "worker-2");
   await onHost(page, "worker-2", /Power off/);
@@ -107,7 +107,7 @@ test("a worker loses its power, is found out, and comes back", async ({ page }) 
   await expect(health(page)).toContainText("6 of 6 nodes ready");
 });
 
-test("two masters lose their power: no writes, but the pods live on", async ({ page }) => {
+test("with two masters powered off, writes fail but pods keep running", async ({ page }) => {
   await open(page);
   await onHost(page, "master-1", /Power off/);
   await runFor(page, 30);
@@ -143,7 +143,7 @@ test("two masters lose their power: no writes, but the pods live on", async ({ p
 
 test("a crashed process is restarted, a deleted pod replaced", async ({ page }) => {
   await open(page);
-  // A machine that stands in one line opens when it is selected.
+  // A collapsed machine expands when it is selected.
   await page.locator("section[data-host=master-1] .name").click();
   const scheduler = page.locator('[data-process="master-1/kube-scheduler"]');
   await scheduler.click({ button: "right" });
@@ -213,7 +213,7 @@ test("workers join, are cordoned, and leave", async ({ page }) => {
   await expect(card(page, "worker-4")).toHaveCount(0);
 });
 
-test("the network is cut and healed", async ({ page }) => {
+test("a network partition is created and healed", async ({ page }) => {
   await open(page);
   await card(page, "worker-3").locator(".name").click();
   await page.keyboard.press("x");
@@ -230,7 +230,7 @@ test("the network is cut and healed", async ({ page }) => {
 
 const history = (page: Page): Promise<HistoryResponse> => page.evaluate(() => window.kubarium.history());
 
-test("time steps, and goes back to the byte", async ({ page }) => {
+test("stepping forward and rewinding restores a byte-identical history", async ({ page }) => {
   await open(page);
   await page.keyboard.press("Home");
   await expect(page.locator("[data-clock]")).toHaveText("00:00.0");
@@ -251,7 +251,7 @@ test("time steps, and goes back to the byte", async ({ page }) => {
   await expect.poll(async () => (await history(page)).hash).toBe(start.hash);
 });
 
-test("another cluster: one master, on-premises", async ({ page }) => {
+test("creates an on-premises cluster with one master", async ({ page }) => {
   await open(page);
   await chooseFromMenu(page, "cluster", "New cluster");
   await page.getByText("1", { exact: true }).click();
@@ -263,7 +263,7 @@ test("another cluster: one master, on-premises", async ({ page }) => {
   await expect(page.locator("[data-process$=cloud-controller-manager]")).toHaveCount(0);
 });
 
-test("what is told can be read where its animations did not arrive", async ({ page }) => {
+test("captions stay readable if their animation chunk fails to load", async ({ page }) => {
   await page.route(/animated-frame/, (route) => route.abort());
   await open(page);
   await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-2" }));

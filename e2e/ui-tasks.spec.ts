@@ -6,7 +6,7 @@ import { test } from "./fixtures/tab";
 
 const LESSONS = join(import.meta.dirname, "../src/lessons");
 
-/** One step as a lesson of its own, for a cluster to which nothing has to be done. */
+/** Wraps one step in a standalone lesson that needs no setup. */
 const alone = (title: string, step: string): string =>
   ["---", "format: 1", `title: ${title}`, "minutes: 1", "---", "", `## ${step}`]
     .join("\n")
@@ -16,7 +16,7 @@ const alone = (title: string, step: string): string =>
       block.replaceAll(/ `[^`\n]+`$/gm, " `kubectl get ns prints nothing`"),
     );
 
-/** The steps of all lessons as they are read in a language: some are not translated. */
+/** Returns the steps of all lessons in a language, falling back to English. */
 function stepsIn(lang: string): (readonly [string, string])[] {
   const files = readdirSync(LESSONS).filter((name) => /^\d.*\.md$/.test(name));
   return files.flatMap((name) => {
@@ -26,7 +26,7 @@ function stepsIn(lang: string): (readonly [string, string])[] {
   });
 }
 
-/** What is dropped again under the same name goes on at the same step, with its new text. */
+/** Drops a lesson file. The name is always the same, so the lesson reloads at the current step. */
 const drop = (page: Page, text: string): Promise<void> =>
   page.evaluate((content) => {
     const dataTransfer = new DataTransfer();
@@ -34,7 +34,7 @@ const drop = (page: Page, text: string): Promise<void> =>
     window.dispatchEvent(new DragEvent("drop", { dataTransfer, cancelable: true }));
   }, text);
 
-/** How much more height a task takes than there is, with its help; undefined where its lesson is not played. */
+/** The overflow of a task and its help, in pixels; undefined if the lesson is not running. */
 const over = (page: Page): Promise<number | undefined> =>
   page.evaluate(() => {
     const find = (selector: string) => document.querySelector<HTMLElement>(selector);
@@ -46,10 +46,10 @@ const over = (page: Page): Promise<number | undefined> =>
   });
 
 for (const lang of ["en", "de"]) {
-  test(`an audience sees each task whole: ${lang}`, async ({ page }) => {
+  test(`every task is fully visible when presenting: ${lang}`, async ({ page }) => {
     await page.goto(`/?present=1&lang=${lang}`);
     await page.evaluate(() => window.kubarium.ready);
-    // Files are taken a moment after the stage has opened.
+    // The drop handler is installed shortly after the stage opens.
     await expect(async () => {
       await drop(page, alone("Begin", "One\n\nLook.\n"));
       await expect(page.locator(".lesson[data-ready=true] h2")).toHaveText("Begin", { timeout: 2000 });

@@ -7,7 +7,7 @@ import { test } from "./fixtures/tab";
 const screenOf = (page: Page): Locator => page.locator(".xterm-rows");
 const row = (page: Page, text: string | RegExp): Locator =>
   screenOf(page).locator("> div").filter({ hasText: text });
-/** The prompt, with nothing behind it. */
+/** An empty prompt. */
 const prompt = (page: Page): Locator => row(page, /^~ \$\s*$/);
 
 /** Opens the page, pauses the cluster and opens the terminal by its key. */
@@ -26,7 +26,7 @@ async function run(page: Page, line: string): Promise<void> {
   await page.keyboard.press("Enter");
 }
 
-test("kubectl answers in the page, pipes filter, and Escape leaves", async ({ page }) => {
+test("runs kubectl and pipes, and Escape leaves the terminal", async ({ page }) => {
   await open(page);
   await run(page, "kubectl get nodes");
   await expect(row(page, /^worker-2\s+Ready/)).toHaveCount(1);
@@ -43,14 +43,14 @@ test("kubectl answers in the page, pipes filter, and Escape leaves", async ({ pa
   await expect(screenOf(page)).toBeHidden();
   await page.keyboard.press("`");
   await expect(row(page, /^worker-2\s+Ready/)).toHaveCount(1);
-  // Who presses its button to type, though it is open, types there.
+  // The Terminal button focuses a terminal that is already open.
   await page.keyboard.press("Escape");
   await page.locator(".transport").getByRole("button", { name: "Terminal" }).click();
   await run(page, "");
   await expect(row(page, "v: command not found")).toHaveCount(1);
 });
 
-test("the short name of a pod is answered with its whole name", async ({ page }) => {
+test("using a pod's short name prints a hint with its full name", async ({ page }) => {
   await open(page);
   const pods = page.locator('[data-pod^="default/web-"]');
   const whole = (await pods.first().getAttribute("data-pod"))?.split("/")[1] ?? "";
@@ -63,9 +63,7 @@ test("the short name of a pod is answered with its whole name", async ({ page })
   await expect(row(page, "Type ")).toHaveCount(0);
 });
 
-test("what is typed beside the open terminal goes into it, and the cluster stays as it is", async ({
-  page,
-}) => {
+test("keys typed outside the open terminal go to the terminal and trigger no shortcut", async ({ page }) => {
   await open(page);
   const card = page.locator("section[data-host=worker-2]");
   await card.locator(".name").click();
@@ -77,7 +75,7 @@ test("what is typed beside the open terminal goes into it, and the cluster stays
   await card.locator(".name").click();
   await run(page, "kubectl get nodes");
   await expect(row(page, /^worker-2\s+Ready/)).toHaveCount(1);
-  // A file is open: the editor takes what is typed.
+  // While a file is open, the editor receives the keys.
   await run(page, "vi note");
   await expect(page.getByRole("textbox", { name: "Editor: note" })).toBeFocused();
   await card.locator(".name").click();
@@ -87,7 +85,7 @@ test("what is typed beside the open terminal goes into it, and the cluster stays
   await expect(page.locator("[data-cut]")).toHaveCount(0);
 });
 
-test("a key that does harm asks, and no line that is typed answers", async ({ page }) => {
+test("a destructive shortcut needs confirmation, which stray typing cannot give", async ({ page }) => {
   await open(page);
   await page.keyboard.press("Escape");
   await expect(screenOf(page)).toBeHidden();
@@ -139,7 +137,7 @@ test("Tab completes programs, kinds, names and files; the history can be walked 
   await expect(row(page, /^web\s+3\/3/)).toHaveCount(2);
 });
 
-test("the stage follows a line, and undo takes it back with what was typed later", async ({ page }) => {
+test("a command updates the stage, and Undo reverts it together with later input", async ({ page }) => {
   await open(page);
   const ready = page.locator('[data-pod^="default/web-"][data-fill=full]');
   await expect(ready).toHaveCount(3);
@@ -168,9 +166,7 @@ test("the terminal distinguishes an opened session from a rewind", async ({ page
   await expect(row(page, /──/)).toHaveText([/another cluster/, /rewound to/]);
 });
 
-test("a watch goes on until Ctrl+C, and the ledger's button says what it is with kubectl", async ({
-  page,
-}) => {
+test("a watch runs until Ctrl+C, and a workload's button shows its kubectl equivalent", async ({ page }) => {
   await open(page);
   await run(page, "kubectl get pods -w");
   await expect(row(page, /^web-\S+\s+1\/1/)).toHaveCount(3);
@@ -186,7 +182,7 @@ test("a watch goes on until Ctrl+C, and the ledger's button says what it is with
   await expect(row(page, /^130/)).toHaveCount(1);
 });
 
-test("a line of output lights its pod up on the stage, and a click selects it", async ({ page }) => {
+test("an output line highlights its pod on the stage, and a click selects the pod", async ({ page }) => {
   await open(page);
   await run(page, "kubectl get pods");
   const line = row(page, /^web-\S+\s+1\/1/).first();
@@ -227,9 +223,7 @@ test("vi opens the editor; saved text is in the file, unsaved changes can be bro
 });
 
 for (const where of ["on the workstation", "in a pod"]) {
-  test(`${where} the editor names its keys, and opens again by the line that had opened it`, async ({
-    page,
-  }) => {
+  test(`${where} the editor shows its shortcuts, and the same command reopens it`, async ({ page }) => {
     await open(page);
     await page.evaluate(() => window.kubarium.resume());
     if (where === "in a pod") {
@@ -240,7 +234,7 @@ for (const where of ["on the workstation", "in a pod"]) {
     const editor = page.getByRole("region", { name: "Editor: /tmp/note" });
     await expect(editor.getByRole("textbox")).toBeFocused();
     await expect.soft(editor).toContainText("Close without saving (Esc)");
-    // As fingers do that know vi.
+    // Type as a vi user would.
     await page.keyboard.type("mine");
     await page.keyboard.press("Escape");
     await expect(editor).toHaveCount(0);
@@ -294,7 +288,7 @@ test("lines typed while another still runs are run after it", async ({ page }) =
   await expect(row(page, /\$ echo begun\s*$/)).toHaveCount(1);
 });
 
-test("the page shows the time that a line has taken of a paused cluster, though it goes on", async ({
+test("the clock shows the time that a still-running command has used in a paused cluster", async ({
   page,
 }) => {
   await open(page);
@@ -307,7 +301,7 @@ test("the page shows the time that a line has taken of a paused cluster, though 
   expect(await now()).toBeLessThan(from + 80_000_000);
 });
 
-test("what is typed while the terminal is still loaded is not lost", async ({ page }) => {
+test("keeps input that is typed while the terminal is loading", async ({ page }) => {
   await page.goto("/");
   await page.evaluate(() => window.kubarium.ready);
   await page.locator("section[data-host=master-1]").waitFor();
@@ -350,7 +344,7 @@ test("the dock can be made taller by keys and by dragging, and the editor leaves
   await expect.poll(height).toBe(first);
 });
 
-test("etcdctl wants etcd's certificate, and shows the members with it", async ({ page }) => {
+test("etcdctl lists the members when given etcd's certificate", async ({ page }) => {
   await open(page);
   await run(page, "source etcd.env; etcdctl member list");
   await expect(row(page, /^3, started, master-3/)).toHaveCount(1);

@@ -21,7 +21,7 @@ const stage = (page: Page): Promise<string[]> =>
     }),
   );
 
-/** Where a time lies on the track, from its labels. */
+/** The screen position of a time on the timeline, computed from its ARIA attributes. */
 async function pointOf(page: Page, time: number): Promise<{ x: number; y: number }> {
   const box = await track(page).boundingBox();
   const elapsed = (time - (await page.evaluate(() => window.kubarium.scene().openedAt))) / SECOND;
@@ -34,14 +34,16 @@ async function pointOf(page: Page, time: number): Promise<{ x: number; y: number
   };
 }
 
-test("go back to before a kill, do something else, and switch between both futures", async ({ page }) => {
+test("acting before an earlier power-off creates a branch, and both branches can be opened", async ({
+  page,
+}) => {
   await open(page);
   await runFor(page, 2);
   await onHost(page, "worker-2", /Power off/);
   await runFor(page, 60);
   const killed = { stage: await stage(page), hash: await hash(page) };
 
-  // The last key press before the mark, then something else at that instant.
+  // Rewind to just before the power-off, and perform a different action there.
   await track(page).press("PageDown");
   await expect(past(page)).toContainText("Looking back");
   await expect(page.locator("section[data-host=worker-2]")).toHaveAttribute("data-actual", "on");
@@ -67,7 +69,7 @@ test("go back to before a kill, do something else, and switch between both futur
   expect(await hash(page)).toBe(other.hash);
 });
 
-test("drag across a run and see each instant as it was", async ({ page }) => {
+test("dragging along the timeline shows the state at each instant", async ({ page }) => {
   await open(page);
   const seen: { time: number; stage: string[] }[] = [];
   const commands = [
@@ -78,7 +80,7 @@ test("drag across a run and see each instant as it was", async ({ page }) => {
   for (const command of commands) {
     await page.evaluate((one) => window.kubarium.run(one), command);
     await runFor(page, 60);
-    // By then nothing changes any more: a pixel of the track is half a second.
+    // Pick a time at which the state is stable, because one pixel of the timeline is half a second.
     seen.push({ time: (await now(page)) + 2 * SECOND, stage: await stage(page) });
     await runFor(page, 4);
   }
@@ -93,13 +95,13 @@ test("drag across a run and see each instant as it was", async ({ page }) => {
   }
   await page.mouse.up();
   await expect(past(page)).toBeVisible();
-  // Looking has changed nothing.
+  // Viewing the past has not changed the history.
   expect(await hash(page)).toBe(end);
   await past(page).getByRole("button").click();
   await expect.poll(() => stage(page)).toEqual(seen.at(-1)?.stage);
 });
 
-test("undo in the middle of anything, and all buttons live", async ({ page }) => {
+test("Undo works during playback, and the buttons keep working", async ({ page }) => {
   await open(page);
   const wanted = (): Promise<number | undefined> =>
     page.evaluate(() => window.kubarium.scene().workloads["Deployment/default/web"]?.want);
@@ -125,7 +127,9 @@ test("undo in the middle of anything, and all buttons live", async ({ page }) =>
   await expect.poll(wanted).toBe(4);
 });
 
-test("the handle saves, opens, shows and lists; a text that is none changes nothing", async ({ page }) => {
+test("window.kubarium saves, opens and lists histories, and invalid text changes nothing", async ({
+  page,
+}) => {
   await open(page);
   await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-3" }));
   await runFor(page, 5);
@@ -150,9 +154,7 @@ test("the handle saves, opens, shows and lists; a text that is none changes noth
   expect(await page.evaluate(() => window.kubarium.save())).toBe(text);
 });
 
-test("a history of the first version opens, and the page says from when on it goes differently", async ({
-  page,
-}) => {
+test("opens a version 1 history, and reports the time at which its replay diverges", async ({ page }) => {
   await open(page);
   const text = readFileSync("src/sim/cluster/testdata/history-1.json", "utf8");
   await page.evaluate((one) => window.kubarium.open(one), text);
@@ -165,11 +167,11 @@ test("a history of the first version opens, and the page says from when on it go
   await expect(page.getByRole("region", { name: "Timeline" })).toContainText(note);
 });
 
-test("two futures stand side by side, and say where they differ", async ({ page }) => {
+test("compares two branches side by side, and shows their differences", async ({ page }) => {
   await open(page);
   for (const host of ["worker-2", "master-3"]) {
     await page.evaluate((one) => window.kubarium.run({ type: "power-off", host: one }), host);
-    // A silent worker is noticed by then. A leading master is not: a new leader has to count first.
+    // 60 s is enough to detect a failed worker, but not a leading master: a new leader restarts the grace period.
     await runFor(page, 60);
     if (host === "worker-2") await page.evaluate(() => window.kubarium.undo());
   }

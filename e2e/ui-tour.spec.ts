@@ -3,7 +3,9 @@ import { expect } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { test } from "./fixtures/tab";
 
-test("a running scale takes one press per stop, and Look inside leads back", async ({ page }) => {
+test("the tour of a scale-up takes one key press per stop, and resumes after Look inside", async ({
+  page,
+}) => {
   await page.goto("/?present=1");
   await page.evaluate(() => window.kubarium.ready);
   await page.keyboard.press("+");

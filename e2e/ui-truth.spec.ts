@@ -4,7 +4,7 @@ import type { Page } from "@playwright/test";
 import type { WorkerApiResponse, Command } from "../src/worker/protocol/protocol";
 import { test } from "./fixtures/tab";
 
-/** Small and seeded, so that a failure can be had again. */
+/** A small seeded random generator, so that failures are reproducible. */
 function randomFrom(seed: number): (below: number) => number {
   let state = seed;
   return (below) => {
@@ -120,13 +120,13 @@ function randomCommand(random: (below: number) => number): Command {
 }
 
 for (const seed of [1, 2, 3]) {
-  test(`what is shown is what is true (run ${seed})`, async ({ page }) => {
+  test(`the stage matches the API and the machines (run ${seed})`, async ({ page }) => {
     const random = randomFrom(seed);
     await page.goto("/");
     await page.evaluate(() => window.kubarium.ready);
     await page.evaluate(() => window.kubarium.pause());
     for (let instant = 0; instant < 6; instant++) {
-      // A command may be refused (powering on what is on); then nothing happens, which is a state, too.
+      // A rejected command, such as powering on a running machine, still leaves a valid state to check.
       await page.evaluate(
         (command) => window.kubarium.run(command).catch(() => undefined),
         randomCommand(random),

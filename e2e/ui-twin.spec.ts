@@ -33,7 +33,7 @@ const deployment = (name: string) => ({
     template: { metadata: { labels: { name } }, spec: pod(name, undefined).spec },
   },
 });
-/** What else people have: the rules of some kinds are fetched only when they are needed. */
+/** Objects of further kinds, some of whose API rules are loaded lazily. */
 const metadata = { name: "cart", namespace: "shop" };
 const template = { spec: { restartPolicy: "Never", containers: [{ name: "app", image: "busybox" }] } };
 const others = [
@@ -81,61 +81,60 @@ async function openDump(page: Page, items: readonly object[]): Promise<void> {
 }
 
 // Uses a worker that has not loaded any lazy module.
-cold(
-  "a cluster that kubectl wrote into a file stands on the stage, each pod where it was",
-  async ({ page }) => {
-    await openDump(page, items);
-    const mark = page.locator("[data-twin]");
-    const places = () =>
-      page.evaluate(() => Object.values(window.kubarium.scene().pods).map((one) => [one.name, one.node]));
-    const placed = await places();
-    expect(placed).toEqual(
-      expect.arrayContaining([
-        ["cart-0", WORKERS[1]],
-        ["cart-1", WORKERS[1]],
-        ["search-0", WORKERS[0]],
-      ]),
-    );
-    // Node names are shortened, and zones come from the dump.
-    await expect(page.locator(`section[data-host="${WORKERS[0]}"] .name`)).toHaveText("10-0-1-17");
-    await expect(page.locator("[data-zone]")).toHaveText(["zone eu-west-1a", "zone eu-west-1b"]);
-    await mark.click();
-    await expect(page.getByText("No data leaves this tab.")).toBeVisible();
-    expect(await faults(page, "[role=dialog]")).toEqual([]);
-    await page.keyboard.press("Escape");
+cold("a kubectl dump opens on the stage with each pod on its original node", async ({ page }) => {
+  await openDump(page, items);
+  const mark = page.locator("[data-twin]");
+  const places = () =>
+    page.evaluate(() => Object.values(window.kubarium.scene().pods).map((one) => [one.name, one.node]));
+  const placed = await places();
+  expect(placed).toEqual(
+    expect.arrayContaining([
+      ["cart-0", WORKERS[1]],
+      ["cart-1", WORKERS[1]],
+      ["search-0", WORKERS[0]],
+    ]),
+  );
+  // Node names are shortened, and zones come from the dump.
+  await expect(page.locator(`section[data-host="${WORKERS[0]}"] .name`)).toHaveText("10-0-1-17");
+  await expect(page.locator("[data-zone]")).toHaveText(["zone eu-west-1a", "zone eu-west-1b"]);
+  await mark.click();
+  await expect(page.getByText("No data leaves this tab.")).toBeVisible();
+  expect(await faults(page, "[role=dialog]")).toEqual([]);
+  await page.keyboard.press("Escape");
 
-    // What if each machine died? The worst comes first, and its worst moment can be entered.
-    await page.getByRole("button", { name: "What if…" }).click();
-    const worst = page.locator("[data-future]").first();
-    await expect(page.locator(".futures:not([data-busy])")).toContainText("2 runs simulated in");
-    await expect(worst).toHaveAttribute("data-future", `lose ${WORKERS[1]}`);
-    await expect(worst).toContainText(/cart-0 and 1 other are (still )?unavailable/);
-    expect(await faults(page, ".futures")).toEqual([]);
-    // A time stands above its place on the strips.
-    const strip = await worst.locator(".future-strip").boundingBox();
-    const eight = await page.locator(".hours i", { hasText: "8 min" }).boundingBox();
-    const middle = (eight?.x ?? 0) + (eight?.width ?? 0) / 2;
-    expect((middle - (strip?.x ?? 0)) / (strip?.width ?? 0)).toBeCloseTo(0.8, 2);
-    await worst.locator(".future-strip").press("Enter");
-    const machine = page.locator(`section[data-host="${WORKERS[1]}"]`);
-    await expect(machine).toHaveAttribute("data-actual", "off");
-    await expect(page.locator(".caption")).toContainText("10-0-2-8 lost power.");
-    await page.evaluate((host) => window.kubarium.run({ type: "power-on", host }), WORKERS[1] ?? "");
-    await expect(machine).toHaveAttribute("data-actual", "on");
+  // Simulate the failure of each machine. The worst scenario is listed first, and opens at its worst moment.
+  await page.getByRole("button", { name: "What if…" }).click();
+  const worst = page.locator("[data-future]").first();
+  await expect(page.locator(".futures:not([data-busy])")).toContainText("2 runs simulated in");
+  await expect(worst).toHaveAttribute("data-future", `lose ${WORKERS[1]}`);
+  await expect(worst).toContainText(/cart-0 and 1 other are (still )?unavailable/);
+  expect(await faults(page, ".futures")).toEqual([]);
+  // The time labels are aligned with the availability strips.
+  const strip = await worst.locator(".future-strip").boundingBox();
+  const eight = await page.locator(".hours i", { hasText: "8 min" }).boundingBox();
+  const middle = (eight?.x ?? 0) + (eight?.width ?? 0) / 2;
+  expect((middle - (strip?.x ?? 0)) / (strip?.width ?? 0)).toBeCloseTo(0.8, 2);
+  await worst.locator(".future-strip").press("Enter");
+  const machine = page.locator(`section[data-host="${WORKERS[1]}"]`);
+  await expect(machine).toHaveAttribute("data-actual", "off");
+  await expect(page.locator(".caption")).toContainText("10-0-2-8 lost power.");
+  await page.evaluate((host) => window.kubarium.run({ type: "power-on", host }), WORKERS[1] ?? "");
+  await expect(machine).toHaveAttribute("data-actual", "on");
 
-    // And back to what it was before anything was lost.
-    for (const deed of ["power on", "power off"])
-      await page.getByRole("button", { name: new RegExp(`^Undo: ${deed}`) }).click();
-    await expect(page.getByRole("button", { name: /^Undo: / })).toBeHidden();
-    expect(await places()).toEqual(placed);
-    await expect(page.locator(".caption")).not.toContainText("lost power");
-  },
-);
+  // Undo both actions to restore the state before the failure.
+  for (const deed of ["power on", "power off"])
+    await page.getByRole("button", { name: new RegExp(`^Undo: ${deed}`) }).click();
+  await expect(page.getByRole("button", { name: /^Undo: / })).toBeHidden();
+  expect(await places()).toEqual(placed);
+  await expect(page.locator(".caption")).not.toContainText("lost power");
+});
 
-test("the keyboard alone finds the worst moment of a twin, and gives its machine power", async ({ page }) => {
+test("a twin's worst scenario can be opened, and its machine powered on, by keyboard alone", async ({
+  page,
+}) => {
   const more = Array.from({ length: 12 }, (_, at) => `more-${at}`);
   await openDump(page, [...items, ...more.map(deployment), ...more.map((name) => pod(name, WORKERS[1]))]);
-  // However long the ledger is.
+  // The note stays in view even with a long workload list.
   await expect(page.getByText("Programs in pods are stand-ins.")).toBeInViewport({ ratio: 1 });
   await page.keyboard.press("q");
   await expect(page.locator(".futures:not([data-busy])")).toBeFocused();
@@ -148,7 +147,7 @@ test("the keyboard alone finds the worst moment of a twin, and gives its machine
   await expect(machine).toHaveAttribute("data-actual", "on");
 });
 
-test("a phone says what was guessed of a twin, and asks what if", async ({ page }) => {
+test("a phone shows a twin's assumptions and runs What if", async ({ page }) => {
   await page.setViewportSize({ width: 375, height: 667 });
   await openDump(page, items);
   await page.locator("[data-twin]").click();
@@ -167,7 +166,7 @@ test("a twin says which pods did not start, and gives no verdict on them", async
     ...node("solo", "a"),
     metadata: { name: "solo", labels: { "node-role.kubernetes.io/master": "" } },
   };
-  // It fails for want of a password, and may not start again.
+  // The pod fails because it has no password, and is never restarted.
   const spec = {
     nodeName: "solo",
     restartPolicy: "Never",

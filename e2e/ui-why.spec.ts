@@ -5,7 +5,7 @@ import { test } from "./fixtures/tab";
 
 const SECOND = 1e6;
 
-test("why a pod is not served leads back to the plug that was pulled", async ({ page }) => {
+test("Why traces a pod that gets no traffic back to the power-off", async ({ page }) => {
   await page.goto("/");
   await page.evaluate(() => window.kubarium.ready);
   await page.locator("section[data-host=master-1]").waitFor();

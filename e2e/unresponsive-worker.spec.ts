@@ -3,7 +3,7 @@ import { expect, test } from "@playwright/test";
 import type { Page } from "@playwright/test";
 import { hang } from "./fixtures/hang";
 
-/** Opens the page with a clock that can be put forward, and does one thing to a cluster that is paused. */
+/** Opens the page with a fake clock, pauses the cluster and performs one action. */
 async function open(page: Page): Promise<void> {
   await page.clock.install();
   await page.goto("/");
@@ -12,14 +12,14 @@ async function open(page: Page): Promise<void> {
   await page.evaluate(() => kubarium.run({ type: "power-off", host: "worker-1" }));
 }
 
-/** The simulation hangs; nobody touches the page, and twelve seconds pass. */
+/** Blocks the worker, and advances the page's clock by 12 s without user input. */
 async function hangs(page: Page): Promise<() => void> {
   const release = await hang(page);
   await page.clock.runFor(12_000);
   return release;
 }
 
-test("a simulation that hangs can be stopped, and nothing that was done is lost", async ({ page }) => {
+test("a hung simulation can be stopped without losing any action", async ({ page }) => {
   await open(page);
   await page.evaluate(() => kubarium.run({ type: "power-off", host: "worker-2" }));
   const before = await page.evaluate(() => kubarium.history());
@@ -40,7 +40,7 @@ test("a simulation that hangs can be stopped, and nothing that was done is lost"
   expect(history.entries).toEqual(before.history.entries.slice(0, 1));
 });
 
-test("a simulation that comes back takes the note away", async ({ page }) => {
+test("the warning disappears when the simulation responds again", async ({ page }) => {
   await open(page);
   const release = await hangs(page);
   const note = page.locator("[data-silence]");

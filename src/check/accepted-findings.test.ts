@@ -119,7 +119,7 @@ describe("a baseline", () => {
     expect(() => readBaseline(written("b.json", text))).toThrow(said),
   );
 
-  it("has its names in the manual", () => {
+  it("uses only finding and scenario kinds that the manual lists", () => {
     const manual = readFileSync(new URL("../../docs/checking-manifests.md", import.meta.url), "utf8");
     for (const kinds of [FINDING_KINDS, SCENARIO_KINDS])
       expect(manual).toContain(Object.keys(kinds).join("`, `"));

@@ -14,7 +14,7 @@ export type AssumptionKind =
 
 export interface Assumption {
   readonly kind: AssumptionKind;
-  /** As `Deployment/shop/web`; absent if the assumption concerns the whole cluster. */
+  /** The workload's id, such as `Deployment/shop/web`; absent for a cluster-wide assumption. */
   readonly workload?: string;
   /** The container, image, object, volume or label that is assumed. */
   readonly subject: string;

@@ -229,7 +229,7 @@ describe("permanent failures", () => {
         { ...nginx, volumeMounts: [{ name: "logs", mountPath: "/logs" }] },
         { volumes: [{ name: "logs", hostPath: { path: "/data/logs", type: "Directory" } }] },
       ),
-      // It selects the pods of another site, too.
+      // This Service also selects the pods of another workload.
       { ...site("all", 1, nginx)[1], spec: { selector: { part: "shop" }, ports: [{ port: 80 }] } },
       ...["front", "queue"].map((name) => ({
         apiVersion: "v1",
@@ -350,7 +350,7 @@ describe("manifests", () => {
     ["JSON, then YAML", '{"kind": "A"}\n---\nkind: B\n'],
     ["a stream of JSON", '{"kind": "A"}\n{"kind": "B"}\n'],
     ["a list", "# both\r\nkind: List\r\nitems:\r\n- kind: A\r\n- kind: B\r\n"],
-    ["lists that say the kind of their items", "kind: AList\nitems: [{}]\n---\nkind: BList\nitems: [{}]\n"],
+    ["typed lists whose items omit their kind", "kind: AList\nitems: [{}]\n---\nkind: BList\nitems: [{}]\n"],
   ])("are parsed completely, as by kubectl: %s", (_, text) => {
     expect(objectsIn([{ place: "a.yaml", text }])).toEqual([{ kind: "A" }, { kind: "B" }]);
   });

@@ -1,4 +1,4 @@
-/** `kubarium try`: do manifests hold when machines fail? */
+/** `kubarium try`: checks whether the manifests' workloads stay available when machines fail. */
 import { availableParallelism } from "node:os";
 import process from "node:process";
 import { inspect } from "node:util";

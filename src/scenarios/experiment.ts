@@ -6,7 +6,7 @@ import type { Reason } from "../scene/why/reasons";
 /** Replaced by a unique ID when the command is applied. */
 export const PLACEHOLDER_COMMAND_ID = "what-if";
 
-/** In microseconds. */
+/** The default duration of a scenario, in microseconds. */
 export const DEFAULT_SCENARIO_DURATION = 600e6;
 
 /** Workload settings that an experiment can vary, by API field name, in display order. */
@@ -33,15 +33,15 @@ export interface KnobSetting {
 
 /** A fault to inject into a workload. */
 export type WorkloadFault =
-  /** The machine with most of its pods loses power. */
+  /** The machine with most of the workload's pods loses power. */
   | "lost"
-  /** A rollout replaces all its pods. */
+  /** A rollout replaces all of the workload's pods. */
   | "renewed"
-  /** All its machines are drained at once, and as many new ones are added. */
+  /** All nodes that run the workload are drained at once, and the same number of nodes is added. */
   | "replaced"
-  /** One of its pods keeps running but stops responding. */
+  /** One pod keeps running but stops responding. */
   | "hung"
-  /** Its traffic keeps rising. */
+  /** Traffic to the workload keeps rising. */
   | "rushed";
 
 /** Describes a scenario for labels and reports. */
@@ -127,7 +127,7 @@ export interface Findings {
   readonly frozen: { readonly time?: number };
   /** The twin does not work well enough to evaluate. */
   readonly "no-verdict": object;
-  /** The setting or the fault did not take effect. The first ground is the reason. */
+  /** The setting or the fault did not take effect. `grounds[0]` gives the reason. */
   readonly "not-run": object;
   readonly nothing: object;
 }
@@ -217,7 +217,7 @@ export interface ScenarioResult {
   readonly undone?: true;
   /** Minimum number of serving replicas, for each workload that fell below its desired count. */
   readonly least: Readonly<Record<string, number>>;
-  /** The individual verdict for each of those workloads. */
+  /** The individual verdict for each workload in `least`. */
   readonly byWorkload?: Readonly<Record<string, Pick<ScenarioResult, "finding" | "grounds">>>;
   /** If `undone` is set: the blocking workloads, with reasons. */
   readonly blockers?: Readonly<Record<string, readonly FindingReason[]>>;

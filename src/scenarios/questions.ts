@@ -7,7 +7,7 @@ import { restartCommandLine, ROLLOUT_KINDS } from "../shared/kubernetes/kubectl-
 import type { Command } from "../sim/cluster/commands";
 import { PLACEHOLDER_COMMAND_ID, type Scenario, type ScenarioDescription } from "./experiment";
 
-/** Each names a fault and the kind of its targets. */
+/** Each question names a fault and the kind of its targets. */
 export const QUESTIONS = [
   "lose worker",
   "lose zone",

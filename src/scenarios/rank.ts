@@ -1,7 +1,7 @@
 /** Ranks scenario results by severity. */
 import type { Finding, Findings, ScenarioResult } from "./experiment";
 
-/** The worst first. */
+/** Finding keys, most severe first. */
 const ORDER: readonly (keyof Findings)[] = [
   "gone-for-good",
   "stuck",

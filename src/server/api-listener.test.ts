@@ -164,11 +164,11 @@ describe("access control", () => {
     ["a wrong token", { authorization: "Bearer secret-tokem" }, 401],
     ["a token of another length", { authorization: "Bearer s" }, 401],
     ["another scheme", { authorization: `Basic ${TOKEN}` }, 401],
-    ["a foreign name", { host: "evil.example:80" }, 403],
-    ["no port in the name", { host: "127.0.0.1" }, 403],
-    ["an origin", { origin: "http://localhost:5173" }, 403],
+    ["a foreign Host header", { host: "evil.example:80" }, 403],
+    ["a Host header without a port", { host: "127.0.0.1" }, 403],
+    ["an Origin header", { origin: "http://localhost:5173" }, 403],
     ["the origin null", { origin: "null" }, 403],
-    ["a browser's mark of another site", { "sec-fetch-site": "cross-site" }, 403],
+    ["a cross-site browser request", { "sec-fetch-site": "cross-site" }, 403],
   ])("refuses %s", async (_what, headers, status) => {
     const result = await send({ headers });
     expect(result.status).toBe(status);
@@ -312,8 +312,8 @@ describe("responses", () => {
   });
 
   it.each([
-    ["of any script, as UTF-8", 'unknown field "spec.fö→o😀"', 'unknown field "spec.fö→o😀"'],
-    ["with half a character", "a\uD800b", "a\uFFFDb"],
+    ["with non-ASCII text, as UTF-8", 'unknown field "spec.fö→o😀"', 'unknown field "spec.fö→o😀"'],
+    ["with a lone surrogate", "a\uD800b", "a\uFFFDb"],
   ])("may have headers %s", async (_what, value, expected) => {
     respond = ({ sink }) =>
       sink.onResponse({ status: 200, headers: { warning: value }, body: {}, error: "" }, false);

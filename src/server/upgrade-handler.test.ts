@@ -180,8 +180,8 @@ describe("upgrades are rejected", () => {
 
   it.each<[string, Record<string, string>, number]>([
     ["without the token", { authorization: "" }, 401],
-    ["to web pages", { origin: "http://evil.example" }, 403],
-    ["under a foreign name", { host: "evil.example" }, 403],
+    ["from web pages", { origin: "http://evil.example" }, 403],
+    ["with a foreign Host header", { host: "evil.example" }, 403],
   ])("%s", async (_what, headers, status) => {
     const answer = await refused(EXEC, { ...WEBSOCKET, ...headers });
     expect([answer.status, answer.body.kind]).toEqual([status, "Status"]);
@@ -208,7 +208,7 @@ describe("upgrades are rejected", () => {
     ["SPDY", EXEC, { upgrade: "SPDY/3.1" }, 403, "exec is served over WebSocket only"],
     ["other protocols", EXEC, { ...WEBSOCKET, "sec-websocket-protocol": "x" }, 400, "client supports [x]"],
     [
-      "ports in another protocol",
+      "an unsupported port-forward protocol",
       EXEC.replace("exec", "portforward"),
       WEBSOCKET,
       400,

@@ -15,7 +15,7 @@ const TIMEOUT_PARAM = /(?<=[?&]timeoutSeconds=)\d*(?=&|$)/;
 export interface WatchTimeout {
   /** Path and query, with the simulated server's timeout effectively disabled. */
   readonly path: string;
-  /** In wall time. */
+  /** The watch's timeout in wall-clock seconds. */
   readonly seconds: number;
 }
 

@@ -9,7 +9,7 @@ function half(n: number): Result<number, string> {
 it.each([
   [4, 2, undefined],
   [3, undefined, "3 is odd"],
-])("half of %i", (n, value, error) => {
+])("halving %i gives the value %s and the error %s", (n, value, error) => {
   const result = half(n);
   expect(result.ok ? result.value : undefined).toBe(value);
   expect(result.ok ? undefined : result.error).toBe(error);

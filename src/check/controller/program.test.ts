@@ -18,7 +18,7 @@ function write(name: string, content: string | Uint8Array = name): string {
   return path.join(folder, name);
 }
 
-/** The source names the outcome. */
+/** Returns a fake outcome, chosen by the controller's source text. */
 function outcomeOf(request: TestRequest): TestOutcome | "timeout" {
   const { source, test: id } = request;
   if ("manifests" in request)

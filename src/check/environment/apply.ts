@@ -28,7 +28,7 @@ export function applyManifests(
   return done.ok ? runApply(cluster, id, "kubectl apply", small) : done;
 }
 
-/** `try` has no such flag. */
+/** kubectl's hint about `--validate`, which is removed because `try` has no such flag. */
 const ADVICE = /; if you choose to ignore these errors, turn validation off with --validate=false/g;
 
 function runApply(

@@ -110,7 +110,7 @@ function workersPerDomain(
   return isConfined ? Math.ceil((hosts - 1) / domains) + 1 : 1;
 }
 
-/** Zero for pods that exceed a default worker: only larger machines help them. */
+/** The number of workers that the replicas fill; zero if one pod exceeds a default worker. */
 function workersFilledBy({ requests, replicas }: Demand, free: Amounts): number {
   const fits = [...requests].flatMap(([name, amount]) => (amount > 0 ? (free.get(name) ?? 0) / amount : []));
   const podsPerWorker = Math.floor(Math.min(...fits));

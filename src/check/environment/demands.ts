@@ -18,7 +18,7 @@ export interface Demand {
   readonly namespace: string;
   readonly spec: PodSpec;
   readonly labels: Labels | undefined;
-  /** Of one pod. */
+  /** The resource requests of one pod. */
   readonly requests: Amounts;
   /** For a DaemonSet, this and `surge` are per node. */
   readonly replicas: number;

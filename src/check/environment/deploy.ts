@@ -47,15 +47,15 @@ export interface Deployed {
   readonly stateful: ReadonlySet<string>;
   /** True if the workload is evaluated. */
   readonly isTried: (id: string) => boolean;
-  /** Workloads that keep no pod here. */
+  /** Workloads that have no pods in this cluster. */
   readonly idle: readonly string[];
   /** Objects that select pods by a label that their program would set. */
   readonly unlabelled: readonly string[];
-  /** There are manifests, and none of them has a pod here. */
+  /** True if manifests were supplied, but none of them results in a pod. */
   readonly isEmpty: boolean;
   /** Failures of the twin's self-check. */
   readonly faults: readonly TwinFault[];
-  /** Of these, the workloads that were to be evaluated: with any, there is no verdict. */
+  /** Workloads under test that failed the twin's self-check. If there are any, the check gives no verdict. */
   readonly unjudged: readonly string[];
   /** Workloads of a twin that had no ready replica in its dump either. */
   readonly down: readonly string[];

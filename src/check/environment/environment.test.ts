@@ -148,7 +148,7 @@ describe("the generated cluster", () => {
 describe("a missing object", () => {
   const similar = core("Secret", "web-keys");
 
-  it("is an assumption of its workload, and short names are never near", () => {
+  it("is reported as an assumption, and short names never count as typos", () => {
     const { assumptions, failures } = generate("", reading("db"), core("Secret", "ca"));
     expect(failures).toEqual([]);
     expect(assumptions).toMatchObject([

@@ -52,7 +52,7 @@ describe("workers", () => {
     [[{ [ZONE]: "north" }], true, [3], 5],
     [[{ [HOSTNAME]: "nas" }, { [HOSTNAME]: "worker-1" }], true, [1, 1], 3],
     [[{ "kubernetes.io/os": "windows" }], true, [0], 3],
-  ])("are labelled for %j; more may come: %s", (selectors, mayGrow, homes, all) => {
+  ])("are labeled to match the selectors %j (mayGrow: %s)", (selectors, mayGrow, homes, all) => {
     const specs = selectors.map(on);
     const workers = labelWorkers(usual, specs, mayGrow);
     expect(specs.map((spec) => workers.filter((one) => isEligible(spec, one)).length)).toEqual(homes);

@@ -16,7 +16,7 @@ export interface Installed extends Deployed {
   readonly untried: readonly { readonly id: string; readonly order: string }[];
 }
 
-/** @returns in `Err` what the API server refuses */
+/** @returns an `Err` with the API server's message if a manifest is rejected */
 export async function install(
   manifests: readonly Manifest[],
   options: Pick<TryOptions, "config" | "managed" | "mayGrow" | "twin" | "external" | "strict">,

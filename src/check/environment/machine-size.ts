@@ -55,9 +55,9 @@ export function growMachines(
 /** One pod that has to be scheduled after all others. */
 interface Placement {
   readonly requests: Amounts;
-  /** The fewest machines that its scheduling rules may leave it. */
+  /** The minimum number of machines that the pod's scheduling rules allow. */
   readonly candidates: number;
-  /** The pods that can be on those machines. */
+  /** The other pods that can run on the candidate machines. */
   readonly others: readonly Pick<Demand, "requests" | "replicas">[];
 }
 

@@ -14,7 +14,7 @@ export type MissingPolicy = Partial<Pick<TryOptions, "external" | "strict">>;
 interface MissingObject {
   readonly object: Fields;
   readonly title: string;
-  /** Ids of the workloads that refer to it. */
+  /** Ids of the workloads that refer to the missing object. */
   readonly workloads: readonly string[];
 }
 

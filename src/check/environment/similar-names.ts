@@ -14,9 +14,9 @@ const REPLICATION =
   /^(?:reflector\.v1\.k8s\.emberstack\.com|replicator\.v1\.mittwald\.de|kubed\.appscode\.com)\//;
 
 export interface SimilarObject {
-  /** Its name, with the namespace if that differs. */
+  /** The object's name, with its namespace if that differs from the reference's. */
   readonly name: string;
-  /** Nothing else uses it, so the reference is taken to be a mistake. */
+  /** True if the object is otherwise unused, which suggests that the reference is a typo. */
   readonly isTypo: boolean;
 }
 

@@ -12,7 +12,7 @@ import { toStoredObjects } from "./generated-objects";
 /** A container in a pod template of the manifests. */
 export interface DeclaredContainer {
   readonly key: string;
-  /** As `Deployment/shop/web`. */
+  /** The workload's id, such as `Deployment/shop/web`. */
   readonly workload: string;
   readonly namespace: string;
   readonly pod: PodSpec;
@@ -25,7 +25,7 @@ export interface StubReason {
   readonly subject: string;
 }
 
-/** By container key. */
+/** The reason for each stub, by container key. */
 export type Stubs = ReadonlyMap<string, StubReason>;
 
 /** Identifies a container of the manifests in any of its pods. */

@@ -13,7 +13,7 @@ export const SCENARIO_KINDS = {
 } as const;
 export type ScenarioKind = keyof typeof SCENARIO_KINDS;
 
-/** Worst first. Baselines store these keys. */
+/** The kinds of findings, most severe first. Baselines store these keys. */
 export const FINDING_KINDS = {
   "never-works": "An object never becomes ready",
   "blocks-drain": "A workload's pods cannot be evicted",
@@ -35,7 +35,7 @@ export interface Violation {
 }
 
 export interface WorkloadFinding extends Violation {
-  /** `known`: the baseline has it; `worse`: it has a milder one. */
+  /** `known`: the finding is in the baseline. `worse`: the baseline has a milder version. */
   readonly status: "new" | "worse" | "known" | "excused";
   /** Titles of the scenarios with this finding, worst first. */
   readonly futures: readonly string[];
@@ -44,11 +44,11 @@ export interface WorkloadFinding extends Violation {
   readonly fix: string;
   /** Paths of the fields that the fix changes, without list indices, the most likely first. */
   readonly fixFields?: readonly string[];
-  /** Ids of the objects that have these fields, if the fix is not in the failing object. */
+  /** Ids of the objects that contain `fixFields`, if the fix is not in the failing object. */
   readonly fixObjects?: readonly string[];
-  /** The first of these fields in `fixObjects`, or else in the object, its disruption budget or its autoscaler. */
+  /** The location of the first of `fixFields`: in `fixObjects`, or else in the object, its budget or autoscaler. */
   readonly fixAt?: { readonly file: string; readonly line?: number };
-  /** With `line`, the start of the object's manifest. */
+  /** The file that contains the object's manifest, which starts at `line`. */
   readonly file?: string;
   readonly line?: number;
   /** The session file that shows the finding in the page. */

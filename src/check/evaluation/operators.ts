@@ -56,7 +56,7 @@ export const backendsOf = ({ spec }: Ingress): readonly string[] =>
     .map((backend) => backend?.service?.name)
     .filter((name) => name !== undefined);
 
-/** @returns the ids of those objects, each with the title of the custom resource or workload responsible */
+/** @returns the ids of operator-managed objects, each with the responsible custom resource or workload */
 export function findOperatorManaged(
   manifests: readonly Fields[],
   cluster: TwinDraft,

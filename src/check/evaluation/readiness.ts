@@ -17,21 +17,21 @@ import type { Pod } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";
 import { MINUTE, SECOND } from "../../sim/kernel/time";
 
-/** An object that is not ready by then counts as failed. */
+/** An object that is not ready within this time counts as failed. */
 const READINESS_TIMEOUT = 10 * MINUTE;
 /** Everything has to stay ready for this long, and until each liveness probe has passed once. */
 const STABLE_PERIOD = 60 * SECOND;
 const POLL_INTERVAL = SECOND;
 
-/** Something that does not work. */
+/** An object that fails without any injected fault. */
 export interface StartupFailure {
-  /** As `Deployment/default/web`. */
+  /** The object's id, such as `Deployment/default/web`. */
   readonly id: string;
   readonly reasons: readonly string[];
   readonly cause?: FailureCause;
 }
 
-/** These describe a state, not its cause. */
+/** Reason keys that describe a state rather than its cause. */
 const NO_REASONS: ReadonlySet<ReasonKey> = new Set(["lacks", "as-declared", "rolling", "selects-unready"]);
 
 /** Advances the cluster until all objects work or the timeout passes. @returns the failures */

@@ -10,7 +10,7 @@ import { runShell } from "../environment/run-shell";
 /** Labels that the controllers of Kubernetes put on pods. */
 const CONTROLLER_LABELS = /^(?:statefulset|apps|batch)\.kubernetes\.io\//;
 
-/** @returns those of the ids that are such Services, or Ingresses that lead to one */
+/** @returns the ids of Services that select a self-assigned label, and of Ingresses that route to them */
 export function selfLabelled(cluster: Cluster, ids: readonly string[]): readonly string[] {
   const { recorded } = cluster;
   recorded.refresh();

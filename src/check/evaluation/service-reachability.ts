@@ -241,7 +241,7 @@ function takesOnlyTcp({ kernel }: Cluster, pod: Pod): boolean {
   return running?.every(({ onlyTcp }) => onlyTcp) === true;
 }
 
-/** Such peers may exist outside the manifests. */
+/** True if the policy allows IP blocks or namespaces, whose clients may exist outside the manifests. */
 const allowsExternalPeers = ({ spec }: NetworkPolicy): boolean =>
   spec.ingress?.some(({ from }) =>
     from?.some((peer) => peer.ipBlock !== undefined || peer.namespaceSelector !== undefined),

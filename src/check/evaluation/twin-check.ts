@@ -9,7 +9,7 @@ import { faultText } from "../../i18n/twin-faults";
 import { reportFault } from "../../worker/report-fault";
 import { configOf } from "../environment/cluster-config";
 
-/** Starts a twin as the page does, and says what does not work in it. A server goes on answering meanwhile. */
+/** Boots a twin and reports its failures. Yields between steps, so that a server stays responsive. */
 export async function selfCheck(twin: Twin): Promise<readonly string[]> {
   const cluster = new Cluster(configOf(twin, [], 1), { onFault: reportFault });
   for (const _ of cluster.bootInSteps()) await setImmediate();

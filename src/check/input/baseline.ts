@@ -1,4 +1,4 @@
-/** Findings that a repository has accepted: only what is new or worse fails. */
+/** The baseline lists a repository's accepted findings. Only new or worse findings fail the check. */
 import { existsSync } from "node:fs";
 import { UserError } from "../../shared/user-error";
 import { compareText } from "../../shared/text/compare";
@@ -19,7 +19,7 @@ const MARK = new RegExp(`^(?:\\{?[ \\t]{0,4}"format"|format): ?"?${FORMAT}\\b`, 
 
 export const isBaseline = (text: string): boolean => MARK.test(text) && !text.includes("apiVersion");
 
-/** Sorted, so that a change of it is easy to review. */
+/** Serializes a baseline. Findings are sorted to keep diffs easy to review. */
 export function baselineOf(all: readonly WorkloadFinding[]): string {
   const findings = all
     .filter(({ status }) => status !== "excused")

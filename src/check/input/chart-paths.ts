@@ -1,4 +1,4 @@
-/** Helm names a template by its chart, whose folder may have another name and lie anywhere. */
+/** Resolves Helm template paths, which start with the chart's name rather than its folder. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { textIn } from "../../shared/data/record";

@@ -13,7 +13,7 @@ interface Source extends SourceObject {
   readonly isTemplate: boolean;
 }
 
-/** By object id. Piped objects have a source only if Helm names their template. */
+/** Maps object ids to their sources. Piped objects have a source only if Helm names their template. */
 function sourcesOf(manifests: readonly Manifest[], root: string): ReadonlyMap<string, Source> {
   const resolve = chartPaths(root);
   const sources = new Map<string, Source>();

@@ -30,7 +30,7 @@ const KUSTOMIZATION = /^(?:kustomization\.ya?ml|Kustomization)$/;
 
 const CHART = "Chart.yaml";
 
-/** The folder of the topmost chart among these files, or of the one whose templates they are. */
+/** Returns the folder of the topmost chart in `files`, or of the chart that `place` belongs to. */
 function chartAt(place: string, files: readonly string[]): string | undefined {
   const above = path.join(place, "..");
   if (["templates", CHART].includes(path.basename(place)) && existsSync(path.join(above, CHART)))
@@ -83,7 +83,10 @@ export const objectsIn = (manifests: readonly Manifest[]): readonly Fields[] =>
     .flatMap(({ text }) => valuesIn(text))
     .flatMap((read) => (read.ok && isRecord(read.value) ? itemsOf(read.value) : []));
 
-/** `Deployment/shop/web`. A custom kind named like a built-in one has its group: `Job.batch.volcano.sh/a/b`. */
+/**
+ * Returns an id such as `Deployment/shop/web`. A custom kind with a built-in kind's name includes its group:
+ * `Job.batch.volcano.sh/a/b`.
+ */
 export function idOf({ apiVersion, kind, metadata }: Fields): string {
   const { namespace, name } = isRecord(metadata) ? metadata : {};
   const isNamesake = findByName(String(kind).toLowerCase()) && !findKind(String(apiVersion), String(kind));

@@ -18,7 +18,7 @@ function wholeNumber(text: string, of: string): number {
   return number;
 }
 
-/** @param args each `N` or `NAME=N` @throws where N is no number */
+/** @param args each `N` or `NAME=N` @throws if N is not a whole number */
 export const parseMinimums = (args: readonly string[], of: string): Minimums =>
   new Map(
     args.map((text) => {
@@ -29,7 +29,10 @@ export const parseMinimums = (args: readonly string[], of: string): Minimums =>
     }),
   );
 
-/** Many charts let their users annotate only the pods. @throws where an annotation is no number */
+/**
+ * Reads minimums from the annotations of workloads and pod templates, since many charts expose only the latter.
+ * @throws if an annotation is not a whole number
+ */
 export const annotatedMinimums = (objects: readonly Fields[]): Minimums =>
   new Map(
     objects.flatMap((object) =>

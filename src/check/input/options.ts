@@ -14,7 +14,7 @@ export interface TryOptions {
   readonly managed: boolean;
   /** Neither `--workers` nor `--config` is set, so the cluster is sized to fit the manifests. */
   readonly mayGrow: boolean;
-  /** File or folder of a dump: that cluster, instead of `config`. */
+  /** The file or folder of a cluster dump to use instead of `config`. */
   readonly twin?: string;
   /** `each`, `each-master`, `each-zone`, `each-pod`, or names of machines and zones. */
   readonly lose: readonly string[];

@@ -8,7 +8,7 @@ import { sessionFileNotes, verdictText } from "./verdict";
 /** GitHub shows no summary of more than 1 MiB. */
 const MAX_BYTES = 1_000_000;
 
-/** Only in code does GitHub make no link, mention, emoji or formula of users' text. */
+/** Wraps user text in a code span, so that GitHub renders no links, mentions, emoji or formulas in it. */
 function code(input: string): string {
   const text = printable(input);
   const longest = (text.match(/`+/g) ?? []).reduce((max, run) => Math.max(max, run.length), 0);

@@ -12,7 +12,7 @@ import { sarifOf } from "./sarif";
 
 export function writeOutput(file: string, text: string): void {
   mkdirSync(path.dirname(file), { recursive: true });
-  // Other commands of a step write into its summary, too.
+  // Append to GitHub's step summary, because other commands write to it too.
   writeFileSync(file, text, { flag: file === process.env["GITHUB_STEP_SUMMARY"] ? "a" : "w" });
 }
 

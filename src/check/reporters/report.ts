@@ -16,7 +16,7 @@ export interface Report {
   readonly atLeastOf: Readonly<Record<string, number>>;
   /** Names under `at-least` in the settings that fit no workload. */
   readonly unknownNames: readonly string[];
-  /** Deduplicated, worst first. Includes accepted findings. */
+  /** All findings, including accepted ones, deduplicated and sorted by severity. */
   readonly findings: readonly WorkloadFinding[];
   /** `unmatched`: entries that were not found although their scenarios ran. */
   readonly baseline?: {

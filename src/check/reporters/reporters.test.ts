@@ -43,7 +43,7 @@ it.each([tableOf, markdownOf])("groups assumptions by workload, and counts unkno
   expect(text).toMatch(/^Check passed with 5 assumptions.* Some scenarios were skipped.$/m);
 });
 
-it("does not say that it holds if no scenario ran", () => {
+it('does not print "Check passed" if no scenario ran', () => {
   expect(tableOf({ ...REPORT, futures: [] })).not.toContain("Check passed");
 });
 

@@ -35,7 +35,7 @@ export function setupLines(report: Report): readonly string[] {
   return lines;
 }
 
-/** Includes the namespace, even the default one. */
+/** Formats an id as a title that always includes the namespace. */
 export const fullTitleOf = (id: string): string => id.replace("/", " ");
 
 export function findingLine({ futures, sentences, status }: WorkloadFinding): string {
@@ -50,14 +50,14 @@ export function findingLine({ futures, sentences, status }: WorkloadFinding): st
 
 interface FailingWorkload {
   readonly title: string;
-  /** File and line; "" where it has no manifest. */
+  /** The manifest's file and line, or "" if the workload has no manifest. */
   readonly place: string;
   readonly lines: readonly string[];
   readonly fixes: readonly string[];
   readonly sessions: readonly string[];
 }
 
-/** Ordered by their worst finding. */
+/** Returns the failing workloads, ordered by their most severe finding. */
 export const failingWorkloads = ({ findings }: Report): readonly FailingWorkload[] =>
   [...groupBy(findings.filter(fails), ({ workload }) => workload)].map(([id, own]) => ({
     title: fullTitleOf(id),

@@ -6,7 +6,7 @@ import { pemText } from "../../sim/api/pki/pem";
 import { isSignedBy, readCertificate } from "../../sim/api/pki/read-certificate";
 import { readKey } from "../../sim/api/pki/read-key";
 
-/** For `split`: each second part is a block. */
+/** Captures a PEM block, so that `split` returns the blocks at odd indices. */
 export const PEM_BLOCK = /(-----BEGIN [A-Z\d ]+-----[^-]*(?:-[^-]+)*-----END [A-Z\d ]+-----)/;
 
 export const blocksIn = (text: string): readonly string[] =>

@@ -5,7 +5,7 @@ import type { Deployed } from "../environment/deploy";
 import { err, ok, type Result } from "../../shared/result";
 import { redactManifests } from "./redact";
 
-/** `none`: none were found. `real`: they are in the run, which is therefore not saved. */
+/** `none`: the manifests have no secrets. `real`: the run uses the real values, so it is not saved. */
 export type SecretsUsed = "none" | "replaced" | "real";
 
 export interface WithSecretsUsed<T> {

@@ -10,19 +10,22 @@ const SECRET_NAME = new RegExp(
 );
 /** Suffixes of names that describe a secret's location or use, not its value. */
 const ABOUT_A_SECRET = /(?:file|path|dir|name|namespace|method|mode|type|ttl|timeout|host|port)$/i;
-/** Stricter, since in fields `key` and `secret` are usually references. A checksum would allow guessing. */
+/**
+ * Matches fields that hold secrets. `key` and `secret` are excluded, as they are usually references. Checksums are
+ * included, as they would allow guessing the value.
+ */
 const SECRET_FIELD =
   /(?:password|passwd|passphrase|token|(?:api|access|private)[_-]?key|client[_-]?secret)$|^checksum\//i;
 
 const looksSecret = (name: string): boolean => SECRET_NAME.test(name) && !ABOUT_A_SECRET.test(name);
 
-/** `--password=x`, `token: "x"`. */
+/** Matches settings such as `--password=x` and `token: "x"`. */
 const SETTING =
   /(?<![\w.-])([\w.-]+)["']?[ \t]*[=:][ \t]*(?=(?:"([^"\n]+)"|'([^'\n]+)'|([^\s"'&;,]{1,4096})))/g;
-/** For settings and flags only: as fields, these refer to a Secret or its key. */
+/** Names that indicate a secret only in settings and flags. API fields with these names are references. */
 const SECRET_SETTING =
   /(?:pwd|(?:secret|account|encryption|license)[._-]?key|(?:cookie|jwt|session)[._-]?secret)$/i;
-/** `--token x`. */
+/** Matches a flag with a separate value, such as `--token x`. */
 const FLAG = /(?<![\w.-])--?([\w.-]+) +(?=(?:"([^"\n]+)"|'([^'\n]+)'|([^\s"'-][^\s"']{0,4096})))/g;
 /** A password in a URL or after a client's short flag, or a token in a header. */
 const CREDENTIAL = new RegExp(
@@ -35,13 +38,13 @@ const CREDENTIAL = new RegExp(
 /** A token in place of a URL's user name: alone, or with a dummy password. In ssh or SQL URLs that is a real name. */
 const URL_TOKEN =
   /(?:https?|wss?|nats|rediss?):\/\/(?!git@)([^\s/:@?#"',]+)(?::(?:x|x-oauth-basic|api_token)?)?@/gi;
-/** Filled in later, by the kubelet, a shell or a template. */
+/** Matches values that the kubelet, a shell or a template substitutes later. */
 const PLACEHOLDER = /^(?:\$[({]|\$\w+$|[{[|>`<])/;
 
-/** Under these keys of a Secret the API server wants JSON. */
+/** Secret keys whose values the API server requires to be JSON. */
 export const DOCKER_CONFIG = /^\.docker(?:cfg|configjson)$/;
 
-/** A value under `data` of a Secret; bytes that are no text stay in base64. */
+/** Decodes a value of a Secret's `data`. Binary values stay in base64. */
 export const decodedData = (encoded: string): string =>
   decodeBase64(encoded.replaceAll(/[\r\n]/g, "")) ?? encoded;
 

@@ -1,4 +1,4 @@
-/** Manifests without their secrets. */
+/** Replaces the secrets in manifests with placeholders. */
 import { readJson } from "../../shared/data/read-json";
 import { isRecord, textIn } from "../../shared/data/record";
 import { LAST_APPLIED } from "../../sim/api/fields/last-applied";
@@ -16,13 +16,13 @@ export interface Redacted {
 
 type Replace = (text: string, isKeyword?: boolean) => string;
 
-/** Fields of the API with names and keywords: the password `postgres` is not the image of that name. */
+/** API fields that hold names or keywords. A password `postgres` must not cause that image name to be replaced. */
 const KEYWORD_FIELD = new RegExp(
   "^(?:apiVersion|kind|image|name|key|path|type|protocol|scheme|port|targetPort|operator" +
     "|resources|verbs|apiGroups?|group|names|openAPIV3Schema|nodeAffinity|nodeSelector|tolerations" +
     String.raw`|topologyKey|\w+(?:Name|Path|Policy))$`,
 );
-/** Fields whose keys are the user's. */
+/** Maps with user-defined keys. */
 const USERS_KEYS = /^(?:data|stringData|annotations|labels|matchLabels|selector)$/;
 const BASE64 = /[A-Za-z\d+/]{6,}={0,2}/g;
 

@@ -2,7 +2,7 @@
 import { percentDecode } from "../../shared/text/percent-decode";
 
 const NUMBER_OR_BOOLEAN = /^(?:-?\d{1,15}(?:\.\d{1,15})?|true|false|yes|no|on|off|)$/i;
-/** `db`, `db.shop.svc:5432`. */
+/** Matches Service addresses such as `db` and `db.shop.svc:5432`. */
 const SERVICE = /^([a-z\d.-]+?)(?:\.svc(?:\.cluster\.local)?)?(?::\d{1,5})?$/;
 const HOST = /^[a-z\d-]+(?:\.[a-z\d-]+)+$/;
 const URL_PARTS = new RegExp(
@@ -10,10 +10,10 @@ const URL_PARTS = new RegExp(
     String.raw`([\w.-]+)(:\d{1,5})?(?:\/([^\s?]*))?(?:\?(\S*))?$`,
 );
 
-/** Such as `postgres` or `admin`: it is also part of words that mean something else. */
+/** True for a short or ordinary word, such as `admin`, that may also occur in unrelated text. */
 const isCommon = (value: string): boolean => value.length < 6 || /^[A-Z]?[a-z]{1,10}$/.test(value);
 
-/** As a word of its own, or as in `mysql -pWORD`. */
+/** True if the match is a whole word, or follows a short flag as in `mysql -pWORD`. */
 const standsAlone = (text: string, from: number, to: number): boolean =>
   /(?:^|[^\w-]|(?:^|\s)-[a-z]|:-)$/.test(text.slice(Math.max(0, from - 3), from)) &&
   !/[\w-]/.test(text.charAt(to));
@@ -23,7 +23,7 @@ export class SecretTable {
   readonly #placeholders = new Map<string, string>();
   #count = 0;
 
-  /** @param names of objects: they stay, also where a value is part of one */
+  /** @param names object names, which are kept even if they contain a secret value */
   constructor(values: readonly string[], names: ReadonlySet<string>) {
     this.#names = names;
     for (const value of values) this.#add(value.trim());
@@ -34,7 +34,7 @@ export class SecretTable {
     return this.#count === 0;
   }
 
-  /** @param isKeyword the text names something, such as an image or a key: common words in it stay */
+  /** @param isKeyword the text is an identifier, such as an image or a key, so common words in it are kept */
   replace(text: string, isKeyword = false): string {
     const hits: { readonly from: number; readonly to: number; readonly placeholder: string }[] = [];
     for (const [value, placeholder] of this.#placeholders)

@@ -56,7 +56,7 @@ function servedPods({ recorded }: Cluster): ReadonlySet<string> {
     const service = recorded.services.get(
       `${metadata.namespace}/${metadata.labels?.["kubernetes.io/service-name"]}`,
     );
-    // Such Services are for peer discovery; clients use another.
+    // Services that publish unready addresses are for peer discovery, not for clients.
     if (service?.spec.publishNotReadyAddresses === true) continue;
     for (const { conditions, targetRef } of endpoints ?? [])
       if (conditions?.ready !== false && targetRef?.kind === "Pod")

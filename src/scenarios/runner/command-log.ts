@@ -8,9 +8,9 @@ import type { Micros } from "../../sim/kernel/time";
 export interface ShellRun {
   /** The last write to stderr, for display only. */
   lastError: string;
-  /** When it last printed something new. */
+  /** The time at which the command last printed new output. */
   progressAt: Micros;
-  /** Undefined while it runs. */
+  /** The exit code; undefined while the command runs. */
   code: number | undefined;
   /** The uid of each pod that kubectl acted on, by `namespace/name`. */
   readonly pods: Map<string, string | undefined>;

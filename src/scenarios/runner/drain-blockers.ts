@@ -36,7 +36,7 @@ export function drainWaitsForGrace(cluster: Cluster, host: string, log: DrainLog
 export const rolloutWaitsForGrace = (cluster: Cluster, id: string): boolean =>
   /^(?:StatefulSet|DaemonSet)\//.test(id) && workloadsWith(cluster, (pod) => isInGrace(cluster, pod)).has(id);
 
-/** Without --force, kubectl evicts nothing from a node with such a pod. */
+/** True for an unmanaged pod, which makes `kubectl drain` refuse to start without --force. */
 function isUnmanaged({ recorded }: Cluster, pod: Pod): boolean {
   if (isPodTerminal(pod) || isMachinePart(pod)) return false;
   const owner = controllerOf(pod);
@@ -60,7 +60,7 @@ export function evictionRefusal(
   return lines.find((line) => hasFailed(line) && line.pods.size === 0)?.lastError;
 }
 
-/** The reasons, by workload id. */
+/** Returns the reasons that block the drain, by workload id. */
 export function drainBlockers(
   cluster: Cluster,
   host: string,

@@ -86,19 +86,19 @@ describe("rollouts", () => {
     expect([finding.key, grounds.at(-1)?.key]).toEqual(["short", "partition"]);
   });
 
-  it("skips a template setting and a renewal of a paused Deployment", () => {
+  it("skips a template setting and a rollout of a paused Deployment", () => {
     const id = workload("Deployment", "held");
     shell("kubectl rollout pause deployment held");
     expect(reasonOf(setting("tolerationSeconds", id))).toBe("paused");
     expect(reasonOf(setting("maxUnavailable", id))).toBe("paused");
   });
 
-  it("renews the same Deployment twice", () => {
+  it("rolls out the same Deployment twice", () => {
     const renew = knobScenarios("maxUnavailable", web)[0]!;
     expect([reasonOf(renew), reasonOf(renew)]).toEqual(["ran", "ran"]);
   });
 
-  it("reports an exceeded deadline as a finding, and a renewal without new pods as not run", () => {
+  it("reports an exceeded deadline as a finding, and a rollout without new pods as not run", () => {
     const id = workload("Deployment", "brief", { progressDeadlineSeconds: 10 });
     denying("CREATE", "pods", () => {
       expect(run(restart(id)).finding.key).toBe("halted");

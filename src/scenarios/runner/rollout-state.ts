@@ -7,7 +7,7 @@ import type { Cluster } from "../../sim/cluster/cluster";
 export const RESTARTED_AT = "kubectl.kubernetes.io/restartedAt";
 
 export interface RolloutState {
-  /** Neither finished nor terminating. */
+  /** The workload's pods that are neither finished nor terminating. */
   readonly pods: readonly Pod[];
   readonly replicas: number | undefined;
   readonly restartedAt: string | undefined;

@@ -50,7 +50,7 @@ const summarize = ({ strip, finding, grounds }: ScenarioResult): unknown => ({
   grounds: grounds.map(({ key }) => key),
 });
 
-/** Escaped for a double-quoted shell string. */
+/** A patch that adds an owner reference, escaped for a double-quoted shell string. */
 const OWNED = JSON.stringify({
   metadata: {
     ownerReferences: [
@@ -71,7 +71,7 @@ const two = "Deployment/default/two";
 it("reports which workloads a machine failure affects, for how long and why", () => {
   const { past, ask } = after(
     "kubectl create deployment one --image=nginx --port=80",
-    // Give it an owner, like a Deployment managed by an operator.
+    // Add an owner reference, as an operator would.
     `kubectl patch deployment one -p "${OWNED}"`,
     "kubectl create deployment two --image=nginx --port=80 --replicas=2",
     "kubectl expose deployment two",
@@ -242,7 +242,7 @@ it("reports rollouts that stall or cause downtime", () => {
     "kubectl scale deployment apart --replicas=2",
     "kubectl create deployment swapped --image=nginx --replicas=2",
     patch("swapped", { strategy: { type: "Recreate", rollingUpdate: null } }),
-    // Its replicas have no readiness probe.
+    // This workload has no readiness probe.
     `echo '${JSON.stringify(fine)}' | kubectl create -f -`,
     "kubectl create deployment held --image=nginx",
     "kubectl rollout pause deployment held",
@@ -259,7 +259,7 @@ it("reports rollouts that stall or cause downtime", () => {
   ]);
   const halted = results.filter(({ undone }) => undone);
   expect(halted.map(({ id }) => id)).toEqual([found[0]?.[0]]);
-  // The waiting pod is visible by then.
+  // `worstAt` must be late enough for the blocked pod to be visible.
   expect(halted[0]?.worstAt).toBeGreaterThan(5 * SECOND);
 });
 

@@ -22,7 +22,7 @@ import { AvailabilityMonitor } from "./availability-monitor";
 
 /** Interval between availability samples. */
 const SAMPLE_INTERVAL: Micros = SECOND;
-/** Used in the first minute, unless a machine is lost: a pod may be replaced in under a second. */
+/** The sample interval for the first minute, unless a machine fails. A pod can be replaced in under a second. */
 const FINE_SAMPLE_INTERVAL: Micros = 100 * MS;
 
 /** Time for a setting to take effect, as pods are replaced one at a time. */

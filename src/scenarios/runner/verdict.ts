@@ -45,7 +45,7 @@ interface WorkloadTimeline {
   readonly missing: number;
 }
 
-/** These describe a state, not its cause. */
+/** Reason keys that describe a state rather than its cause. */
 const STATUS_ONLY_REASONS: ReadonlySet<ReasonKey> = new Set(["lacks", "as-declared", "rolling"]);
 
 function timelineOf(id: string, looks: readonly TimedSample[], length: Micros): WorkloadTimeline {

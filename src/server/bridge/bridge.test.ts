@@ -161,14 +161,14 @@ describe("the page's server", () => {
   });
 
   it.each<[string, string, Record<string, string>, number]>([
-    ["the page under a foreign name", "/", { host: "evil.example" }, 403],
+    ["the page for a foreign Host header", "/", { host: "evil.example" }, 403],
     ["the offer to another site", "/bridge", { "sec-fetch-site": "cross-site" }, 403],
     ["the offer to another port", "/bridge", { "sec-fetch-site": "same-site" }, 403],
-    ["the offer to one who does not say where from", "/bridge", { "sec-fetch-site": "" }, 403],
-    ["the offer under a foreign name", "/bridge", { host: "evil" }, 403],
+    ["the offer without Sec-Fetch-Site", "/bridge", { "sec-fetch-site": "" }, 403],
+    ["the offer for a foreign Host header", "/bridge", { host: "evil" }, 403],
     ["the offer to another origin", "/bridge", { origin: "http://x" }, 403],
-    ["the offer to one without the key", "/bridge", { "kubarium-key": "" }, 403],
-    ["the offer to one with another key", "/bridge", { "kubarium-key": "x" }, 403],
+    ["the offer without a key", "/bridge", { "kubarium-key": "" }, 403],
+    ["the offer with a wrong key", "/bridge", { "kubarium-key": "x" }, 403],
   ])("refuses %s", async (_what, target, headers, status) => {
     expect((await send(bridge.url + target, { ...withKey(), ...headers })).status).toBe(status);
   });
@@ -295,12 +295,12 @@ describe("the bridge", () => {
 
   it.each<[string, string]>([
     ["nothing", "null\n"],
-    ["no call", '{"t":"end","error":""}\n'],
-    ["a status that is none", responseMessage({ status: 99_999 })],
-    ["a status that is a text", responseMessage({ status: "200 OK\r\nx: y" })],
-    ["headers that are none", responseMessage({ headers: { a: 1 } })],
+    ["a message without a call id", '{"t":"end","error":""}\n'],
+    ["an out-of-range status", responseMessage({ status: 99_999 })],
+    ["a string as the status", responseMessage({ status: "200 OK\r\nx: y" })],
+    ["a non-string header value", responseMessage({ headers: { a: 1 } })],
     ["a payload of an unknown form", responseMessage({ form: "xml" })],
-    ["no time", responseMessage({ time: null })],
+    ["a null timestamp", responseMessage({ time: null })],
   ])("disconnects a tab that sends %s, and keeps running", async (_what, message) => {
     const tab = await FakeTab.open();
     const closed = new Promise((resolve) => tab.socket.once("close", resolve));

@@ -152,7 +152,7 @@ describe("the log of a class", () => {
     await expect.poll(() => received).toHaveLength(2);
     expect(received.join("\n")).toMatch(/device-b.*"choice":1[^]*device-a.*"choice":2/);
     a.close();
-    // The server notices a moment later; until then, readers get both entries.
+    // The server detects the disconnect with a delay; until then, readers get both entries.
     await vi.waitFor(async () => {
       const later = receivedFrom(teacher().students);
       await expect.poll(() => later, { timeout: 2000 }).toHaveLength(1);
@@ -193,29 +193,33 @@ const appendMessage = (entry: unknown, log = "students"): object =>
 
 describe("a student", () => {
   it.each<[string, readonly unknown[], string]>([
-    ["write to the class", [appendMessage(BEGIN, "class")], "only the teacher may send this message"],
+    ["write to the class log", [appendMessage(BEGIN, "class")], "only the teacher may send this message"],
     [
-      "write to the desk",
+      "write to the console log",
       [appendMessage({ t: "do", deed: "pause" }, "desk")],
       "only the teacher may send this message",
     ],
-    ["read the desk", [{ t: "read", id: 1, log: "desk", from: 0 }], "1003"],
-    ["read of the others", [{ t: "read", id: 1, log: "students", from: 0 }], "1003"],
-    ["read what is no log", [{ t: "read", id: 1, log: "constructor", from: 0 }], "1003"],
+    ["read the console log", [{ t: "read", id: 1, log: "desk", from: 0 }], "1003"],
+    ["read other students' entries", [{ t: "read", id: 1, log: "students", from: 0 }], "1003"],
+    ["read an unknown log", [{ t: "read", id: 1, log: "constructor", from: 0 }], "1003"],
     [
-      "be two",
+      "use two device ids",
       [appendMessage({ who: "device-a", alone: true }), appendMessage({ who: "device-b", alone: true })],
       "1003",
     ],
-    ["say anything", [appendMessage({ who: "<script>", alone: true })], "1003"],
-    ["say much", [appendMessage({ who: "device-a", alone: true, more: "x".repeat(5000) })], "1009"],
+    ["send an invalid device id", [appendMessage({ who: "<script>", alone: true })], "1003"],
     [
-      "say it often",
+      "send an oversized message",
+      [appendMessage({ who: "device-a", alone: true, more: "x".repeat(5000) })],
+      "1009",
+    ],
+    [
+      "exceed the rate limit",
       Array.from({ length: 40 }, () => appendMessage({ who: "device-a", alone: true })),
       "1008",
     ],
-    ["talk nonsense", ["nonsense"], "1003"],
-    ["say nothing", ["null"], "1003"],
+    ["send invalid JSON", ["nonsense"], "1003"],
+    ["send null", ["null"], "1003"],
   ])("cannot %s", async (_what, messages, end) => {
     expect(await endOf(messages)).toContain(end);
   });
@@ -342,7 +346,7 @@ describe("the class's address", () => {
     expect(await outcome(classServer.url)).toBe("open");
   });
 
-  it("can be that of a tunnel", async () => {
+  it("can be a tunnel's public URL", async () => {
     await classServer.close();
     classServer = await serveClass({ dir, host: "127.0.0.1", port: 0, address: "https://class.example.org" });
     expect(classServer.offer.address).toBe("https://class.example.org");

@@ -13,7 +13,7 @@ import type { ClassLogStore } from "./log-store";
 const UNSUPPORTED = 1003;
 const POLICY = 1008;
 
-/** Per page. */
+/** The maximum number of log subscriptions per page. */
 const MAX_SUBSCRIPTIONS = 8;
 /** Student updates reach the teacher's page at most this often, regardless of class size. */
 const BATCH_MS = 100;

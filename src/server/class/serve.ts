@@ -20,7 +20,7 @@ export interface ClassServerOptions {
   /** The folder of the built page. */
   readonly dir: string;
   readonly host: string;
-  /** 0 for any free one. */
+  /** The TCP port, or 0 for any free port. */
   readonly port: number;
   /** The public URL, if it differs from this server's own address. */
   readonly address?: string;

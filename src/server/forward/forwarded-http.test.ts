@@ -44,7 +44,7 @@ it("survives a client that disconnects mid-request", async () => {
 
 it.each([
   ["a header with a line break", { status: 302, headers: { location: "/a\r\nb: c" }, body: "" }],
-  ["a status that is none", { status: 7, headers: {}, body: "" }],
+  ["an out-of-range status", { status: 7, headers: {}, body: "" }],
 ])("returns 502 for %s, which is invalid in HTTP", async (_what, response) => {
   const { connection, heard: received } = client((_request, sink) => {
     sink.onAnswer(response, false);

@@ -8,7 +8,7 @@ import type { ForwardInput, ForwardOutput } from "../../sim/api/objects/forwardi
 import { serveHttp, type ForwardedResponseSink } from "./forwarded-http";
 import { Spdy, type SpdyStream } from "./spdy";
 
-/** Per client. */
+/** The maximum number of forwarded connections per client. */
 const MAX_CONNECTIONS = 256;
 /** First byte of a TLS handshake, which simulated servers cannot handle. */
 const TLS = 0x16;
@@ -19,7 +19,7 @@ const ONLY_HTTP = "only HTTP can be forwarded to a simulated pod";
 export class Tunnel {
   readonly #spdy: Spdy;
   readonly #sendToPod: (input: StreamInput) => void;
-  /** By the request id that the client assigns to each stream pair. */
+  /** Open connections, keyed by the request id that the client assigns to each stream pair. */
   readonly #connections = new Map<string, ForwardedConnection>();
   readonly #byStream = new Map<number, ForwardedConnection>();
   #count = 0;

@@ -41,7 +41,7 @@ const named = (name: string): Part =>
 describe("decodeProtobuf", () => {
   it.each<[string, string, string, Part[], unknown]>([
     [
-      "drops empty texts, empty times, and zeros that mean nothing",
+      "empty strings, empty times and default zeros as unset",
       "v1",
       "Namespace",
       [named("a"), sub(2), sub(3, text(1, ""))],
@@ -60,14 +60,14 @@ describe("decodeProtobuf", () => {
       { metadata: { name: "a" }, data: JSON.parse('{"k":"v","__proto__":""}'), binaryData: { b: "AP8=" } },
     ],
     [
-      "zeros that count",
+      "significant zero values",
       "apps/v1",
       "Deployment",
       [sub(2, int(1, 0), int(5, 0), int(7, 0), int(6, 3))],
       { spec: { replicas: 0, revisionHistoryLimit: 3 } },
     ],
     [
-      "numbers or texts",
+      "IntOrString values",
       "apps/v1",
       "Deployment",
       [
@@ -124,7 +124,7 @@ describe("decodeProtobuf", () => {
       },
     ],
     [
-      "empty texts in lists",
+      "empty strings in lists",
       "rbac.authorization.k8s.io/v1",
       "Role",
       [named("r"), sub(2, text(1, "get"), text(2, ""), text(3, "pods"))],
@@ -162,35 +162,29 @@ describe("decodeProtobuf", () => {
       { metadata: { name: "a", managedFields: [{ manager: "kubectl", fieldsV1: { "f:data": {} } }] } },
     ],
     [
-      "lists of texts in a map",
+      "string lists in a map",
       "authorization.k8s.io/v1",
       "SubjectAccessReview",
       [sub(2, text(3, "me"), sub(5, text(1, "k"), sub(2, text(1, "a"), text(1, "b"))))],
       { spec: { user: "me", extra: { k: ["a", "b"] } } },
     ],
     [
-      "the other names of some fields",
+      "fields whose JSON name differs",
       "authentication.k8s.io/v1",
       "TokenRequest",
       [sub(2, text(1, "aud"), sub(3, text(1, "Pod"), text(4, "u-1")), int(4, 600))],
       { spec: { audiences: ["aud"], boundObjectRef: { kind: "Pod", uid: "u-1" }, expirationSeconds: 600 } },
     ],
     [
-      "an empty class of storage",
+      "an empty storageClassName",
       "v1",
       "PersistentVolumeClaim",
       [sub(2, text(5, ""))],
       { spec: { storageClassName: "" } },
     ],
+    ["an explicit false", "v1", "ServiceAccount", [int(4, 0)], { automountServiceAccountToken: false }],
     [
-      "false where it says something",
-      "v1",
-      "ServiceAccount",
-      [int(4, 0)],
-      { automountServiceAccountToken: false },
-    ],
-    [
-      "unknown fields not at all",
+      "a message with unknown fields, which are skipped",
       "v1",
       "Secret",
       [sub(99, text(1, "x")), int(98, 3), text(3, "Opaque")],
@@ -219,13 +213,13 @@ describe("decodeProtobuf", () => {
 
   it.each<[string, Uint8Array, string]>([
     ["nothing", new Uint8Array(), "expected prefix"],
-    ["other bytes", Buffer.from("{}"), "expected prefix"],
+    ["a body without the protobuf prefix", Buffer.from("{}"), "expected prefix"],
     [
-      "another kind",
+      "an unknown kind",
       envelope("v1", "Nothing", new Uint8Array()),
       'no kind "Nothing" is registered for version "v1"',
     ],
-    ["another group", envelope("nobody.example/v1", "Pod", new Uint8Array()), 'no kind "Pod"'],
+    ["an unknown group", envelope("nobody.example/v1", "Pod", new Uint8Array()), 'no kind "Pod"'],
     ["no kind", Buffer.from("k8s\0"), 'no kind ""'],
     [
       "a text for a message's number",
@@ -233,12 +227,12 @@ describe("decodeProtobuf", () => {
       "wrong wireType = 2 for field replicas",
     ],
     [
-      "a number for a text",
+      "a number in a string field",
       envelope("v1", "Secret", message(int(3, 1))),
       "wrong wireType = 0 for field type",
     ],
     ["a length beyond the end", envelope("v1", "Secret", Uint8Array.of(0x1a, 100, 1)), ""],
-    ["a number without an end", envelope("v1", "ServiceAccount", new Uint8Array(20).fill(0xff)), ""],
+    ["an unterminated varint", envelope("v1", "ServiceAccount", new Uint8Array(20).fill(0xff)), ""],
     [
       "a number that JSON cannot hold",
       envelope(
@@ -253,8 +247,12 @@ describe("decodeProtobuf", () => {
       envelope("v1", "Namespace", message(sub(1, sub(8, int(1, 1e15))))),
       "out of range",
     ],
-    ["text that is no UTF-8", envelope("v1", "Secret", message(bytes(3, Uint8Array.of(0xff)))), ""],
-    ["JSON that is none", envelope("v1", "ConfigMap", message(sub(1, sub(17, sub(7, text(1, "{")))))), ""],
+    ["invalid UTF-8", envelope("v1", "Secret", message(bytes(3, Uint8Array.of(0xff)))), ""],
+    [
+      "invalid embedded JSON",
+      envelope("v1", "ConfigMap", message(sub(1, sub(17, sub(7, text(1, "{")))))),
+      "",
+    ],
   ])("refuses %s", (_what, body, error) => {
     const decoded = decodeProtobuf(body);
     expect(decoded.ok).toBe(false);

@@ -82,7 +82,7 @@ export type ProblemType =
 
 export interface ControllerProblem {
   readonly type: ProblemType;
-  /** In English, as in the container's log. It may contain the user's text. */
+  /** The error message, in English as in the container's log. It may contain user text. */
   readonly message: string;
   readonly line: number | undefined;
   /** The Status reason, if a failed request was thrown. */

@@ -1,4 +1,4 @@
-/** Adding and removing masters, as the page, lessons and simulation all see it. */
+/** Types for adding and removing masters, shared by the page, lessons and simulation. */
 
 export const MAX_MASTERS = 7;
 

@@ -27,7 +27,7 @@ export interface TraceRequest {
 }
 
 export interface RequestTrace extends TraceRequest {
-  /** Counts from 1, and is the same in every replay. */
+  /** The trace's sequence number, from 1. It is the same in every replay. */
   readonly id: number;
   /** `terminal` for `curl` and `wget`; `port-forward` for any other client of a forwarded port. */
   readonly origin: "command" | "terminal" | "port-forward";
@@ -59,7 +59,7 @@ export interface FieldToCheck {
   readonly kind: string;
   readonly namespace: string;
   readonly name: string;
-  /** Such as `spec.ports[0].targetPort`. */
+  /** The field's path, such as `spec.ports[0].targetPort`. */
   readonly field: string;
 }
 
@@ -111,9 +111,9 @@ export interface LoadBalancerHop extends HopBase {
   readonly service?: string | undefined;
   readonly nodes: readonly { readonly name: string; readonly healthy: boolean }[];
   readonly chosen?: string | undefined;
-  /** Nodes that it tried first, without success. The following hops are those of the last attempt. */
+  /** Nodes that the load balancer tried without success. The following hops belong to the last attempt. */
   readonly tried: readonly string[];
-  /** For `not-listening`. With the cause `unreachable`, it has no node to choose. */
+  /** The load balancer's ports, set for `not-listening`. The cause `unreachable` means that no node is eligible. */
   readonly openPorts?: readonly number[] | undefined;
 }
 
@@ -133,7 +133,7 @@ export type NoEndpointsReason =
   | "port-not-found"
   | "stale";
 
-/** The rules on `host`. */
+/** The hop through kube-proxy's Service rules on `host`. */
 export interface ServiceHop extends HopBase {
   readonly kind: "service";
   /** Absent if no Service has the address. */
@@ -161,7 +161,7 @@ export interface ServiceHop extends HopBase {
   /** The rules differ from the Service and its EndpointSlices in etcd. */
   readonly stale: boolean;
   readonly proxyRunning: boolean;
-  /** For `no-endpoints`. With the cause `unreachable`, `loadBalancerSourceRanges` dropped the packet. */
+  /** Set for the cause `no-endpoints`. The cause `unreachable` means a drop by `loadBalancerSourceRanges`. */
   readonly reason?: NoEndpointsReason | undefined;
 }
 
@@ -171,7 +171,10 @@ export interface RouteHop extends HopBase {
   /** Absent if no machine has the address. */
   readonly to?: string | undefined;
   readonly podCidr?: string | undefined;
-  /** For `unreachable`. `cluster-ip`: only nodes translate the address. `no-pod`: no pod on `to` has it. */
+  /**
+   * The reason for `unreachable`. `cluster-ip`: only nodes translate the address. `no-pod`: no pod on `to` has the
+   * address.
+   */
   readonly reason?:
     | "powered-off"
     | "frozen"
@@ -220,7 +223,7 @@ export interface IngressHop extends HopBase, IngressMatch {
   readonly reason?: NoEndpointsReason | undefined;
 }
 
-/** One station of `kubectl port-forward`. */
+/** One component on the path of `kubectl port-forward`. */
 export interface TunnelHop extends HopBase {
   readonly kind: "tunnel";
   readonly component: "kubectl" | "kube-apiserver" | "kubelet";
@@ -233,12 +236,12 @@ export interface PodHop extends HopBase {
   readonly pod?: string | undefined;
   /** The container, or the process on a machine. Absent if nothing listens. */
   readonly container?: string | undefined;
-  /** Such as `0.0.0.0:8080`. */
+  /** The listen address, such as `0.0.0.0:8080`. */
   readonly listening?: string | undefined;
-  /** For `not-listening`. Empty if no container listens at all. */
+  /** The ports that are open, set for `not-listening`. Empty if no container listens. */
   readonly openPorts?: readonly number[] | undefined;
   readonly status?: number | undefined;
-  /** For `no-response`. `protocol`: it does not speak HTTP. */
+  /** The reason for `no-response`. `protocol` means that the listener is not an HTTP server. */
   readonly reason?: "hung" | "frozen" | "exited" | "slow" | "protocol" | undefined;
   /** The image is unknown, so its listening port is assumed. */
   readonly assumed?: boolean | undefined;

@@ -1,4 +1,4 @@
-/** Start and Stop of a Kubernetes component, as the page, lessons and simulation all see them. */
+/** Commands that start and stop a Kubernetes component, shared by the page, lessons and simulation. */
 import type { Component } from "./components";
 
 export interface StartStopCommand<T = "start-component" | "stop-component"> {
@@ -27,7 +27,7 @@ export function canStartAndStop(hostKind: string, component: Component): boolean
 export const MANIFEST_DIRECTORY = "/etc/kubernetes/manifests";
 /** Holds the manifests of stopped components. */
 export const STOPPED_MANIFEST_DIRECTORY = "/etc/kubernetes";
-/** A file on the workstation. */
+/** The path of the kube-proxy manifest on the workstation. */
 export const KUBE_PROXY_MANIFEST = "/usr/share/addons/kube-proxy.json";
 
 /** The shell line that has the same effect when typed on the workstation. */

@@ -8,12 +8,12 @@ const TEXT = Array.from(
 ).join("");
 
 it.each([
-  ["nothing", "", {}],
-  ["a few letters", "hello hello hello", {}],
-  ["much", TEXT, { level: 9 }],
-  ["much, with codes that everybody knows", TEXT, { strategy: constants.Z_FIXED }],
-  ["much, not packed", TEXT, { level: 0 }],
-  ["the same again and again", "a".repeat(100_000), {}],
+  ["empty input", "", {}],
+  ["a short text", "hello hello hello", {}],
+  ["a long text", TEXT, { level: 9 }],
+  ["fixed Huffman blocks", TEXT, { strategy: constants.Z_FIXED }],
+  ["stored blocks", TEXT, { level: 0 }],
+  ["highly repetitive input", "a".repeat(100_000), {}],
 ])("decompresses %s", (_, text, options) => {
   const found = gunzip(gzipSync(text, options), 1_000_000);
   expect(found?.isWhole).toBe(true);

@@ -2,7 +2,7 @@
 import { bytesOfText, textOfBytes } from "./bytes-text";
 
 export interface TarEntry {
-  /** Without a trailing slash. */
+  /** The entry's path, without a trailing slash. */
   readonly name: string;
   readonly kind: "file" | "folder" | "link";
   /** Permission bits. */

@@ -1,6 +1,6 @@
 /** A parsed image name. */
 export interface ImageReference {
-  /** With registry and namespace: `docker.io/library/nginx`. */
+  /** The repository, including registry and namespace: `docker.io/library/nginx`. */
   readonly repository: string;
   readonly tag: string;
   /** `repository:tag`, or `repository@digest`. */

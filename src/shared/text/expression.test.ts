@@ -48,7 +48,7 @@ describe("wildcard patterns", () => {
     ["*ab", "aab", true],
     [`${"*a".repeat(1000)}b`, A, false],
     ["*".repeat(2000), A, true],
-  ])("%s", (pattern, text, fitting) => {
+  ])("matches text against the pattern %s (case %#)", (pattern, text, fitting) => {
     expect(matchesWildcards(text, parseWildcards(pattern, "*"))).toBe(fitting);
   });
 });

@@ -1,4 +1,4 @@
-/** In characters. Bounds the buffer if a program never writes a newline. */
+/** The maximum line length in characters. Bounds the buffer if a program never writes a newline. */
 const MAX_LINE_LENGTH = 100_000;
 
 /** Buffers text and emits complete lines. `flush` emits the unterminated remainder. */

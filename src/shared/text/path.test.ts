@@ -11,7 +11,7 @@ it.each([
   ["/root", "a/../b", "/root/b"],
   ["/root", "/a//b/./", "/a/b"],
   ["/", "../..", "/"],
-])("resolves from %s: %s", (folder, path, whole) => {
+])("in the folder %s, resolves %s to %s", (folder, path, whole) => {
   expect(resolvePath(folder, path)).toBe(whole);
 });
 

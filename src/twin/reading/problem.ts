@@ -15,7 +15,7 @@ export class UnreadableError extends Error {
   }
 }
 
-/** `pods.json, line 12: …` */
+/** Formats a problem as `pods.json, line 12: …`. */
 export const formatReadProblem = ({ path, line, what }: ReadProblem): string =>
   `${path}${line === undefined ? "" : `, line ${line}`}: ${what}`;
 

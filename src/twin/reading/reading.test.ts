@@ -49,7 +49,7 @@ describe("a dump", () => {
       ],
     ],
     [
-      "one list a file, without kinds",
+      "one list per file, without kinds",
       inFolders.map(([name, text]) => file(name, text.replace(/^.*"kind": "List".*$/m, ""))),
     ],
     [
@@ -57,7 +57,7 @@ describe("a dump", () => {
       [file("dump.txt", streamed.join(`\n${LOG}==== END logs for c ====\n`))],
     ],
     ["from PowerShell", [file("cluster.json", utf16(list(CLUSTER).replaceAll("\n", "\r\n")))]],
-    ["from a page of notes", [file("c.json", `\`\`\`json\n${list(CLUSTER)}\n\`\`\`\n`)]],
+    ["in a Markdown code fence", [file("c.json", `\`\`\`json\n${list(CLUSTER)}\n\`\`\`\n`)]],
     [
       "with warnings before it",
       [file("c.json", `Warning: v1 ComponentStatus is deprecated in v1.19+\n${list(CLUSTER)}`)],
@@ -71,13 +71,13 @@ describe("a dump", () => {
         ),
       ],
     ],
-    ["packed by gzip", [file("cluster.json.gz", gzipSync(strToU8(list(CLUSTER))))]],
+    ["as a gzip file", [file("cluster.json.gz", gzipSync(strToU8(list(CLUSTER))))]],
     [
-      "packed by zip",
+      "as a zip archive",
       [file("c.zip", zipSync(Object.fromEntries(inFolders.map(([name, text]) => [name, strToU8(text)]))))],
     ],
     [
-      "packed by tar and gzip",
+      "as a tar.gz archive",
       [
         file(
           "bundle.tgz",
@@ -219,7 +219,7 @@ describe("unreadable input is reported", () => {
     ],
     ["a.json.gz", gzipSync(strToU8(whole)).subarray(0, 900), /^a\.json\.gz: this archive is truncated/m],
     ["a.zip", zipSync({ "a.json": strToU8(whole) }).subarray(0, 900), /^a\.zip: this archive is truncated/],
-  ])("%s", async (path, content, sentence) => {
+  ])("with a message that names the problem: %s (case %#)", async (path, content, sentence) => {
     const { problems } = await readDump([file(path, content)]);
     expect(problems.map(formatReadProblem).join("\n")).toMatch(sentence);
   });

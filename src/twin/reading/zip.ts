@@ -15,7 +15,7 @@ const MAX_COMMENT_LENGTH = 0xffff;
 /** The real value is in the Zip64 extra field. */
 const ZIP64_MARKER = 0xffffffff;
 
-/** Little-endian; zero beyond the ends. */
+/** Reads a little-endian integer. Bytes out of range count as zero. */
 function numberAt(bytes: Uint8Array, at: number, size: number): number {
   let value = 0;
   for (let i = size - 1; i >= 0; i--) value = value * 256 + (bytes[at + i] ?? 0);

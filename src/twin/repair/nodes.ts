@@ -7,10 +7,10 @@ import type { Labels, Node } from "../../sim/api/types";
 import type { TwinDraft, Repair } from "./twin-draft";
 import { isApiServerPod } from "./synthetic-nodes";
 
-/** The configuration's limit. Cluster simulators report a million. */
+/** The maximum pods per node that a configuration allows. Nodes of cluster simulators report a million. */
 const MAX_PODS = 1000;
 
-/** The simulation's limit. Further masters become workers. */
+/** The maximum number of simulated masters. Further masters become workers. */
 const MAX_MASTERS = 7;
 
 const ZONE_LABELS = ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"];

@@ -32,7 +32,7 @@ const CLIENT_FLAGS: Readonly<Record<string, string>> = {
 const RISKY_FLAG = /^-[pPawuk]$/;
 
 const isSecret = (name: string): boolean => SECRET.test(name) && !/^(?:proxy|fastcgi)_pass$/.test(name);
-/** Also `PASSWORD_DB`, but not `PASSWORD_FILE`. */
+/** True for names that suggest a secret value, including `PASSWORD_DB` but not `PASSWORD_FILE`. */
 const namesSecret = (name: string): boolean =>
   isSecret(name) ||
   (/^[\w.-]+$/.test(name) &&

@@ -287,8 +287,8 @@ describe("a dump without Nodes", () => {
   };
 
   it.each([
-    ["none", ["Node"]],
-    ["only some", []],
+    ["all Nodes missing", ["Node"]],
+    ["some Nodes missing", []],
   ])("%s: infers machines and their roles from the pods", async (_some, left) => {
     const items = renamed(without(...left)).filter(({ metadata }) => at(metadata, "name") !== "master-1");
     const twin = await twinOf([...items, apiServer]);
