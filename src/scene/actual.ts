@@ -8,10 +8,10 @@ import { shimsOf, type ContainerShim } from "../sim/node/runtime/shims";
 export interface ActualContainer {
   readonly name: string;
   readonly image: string;
-  /** A live process on the host. */
+  /** Whether the container's process is alive on the host. */
   readonly alive: boolean;
   readonly exited: boolean;
-  /** Whether it has opened a port. */
+  /** Whether the container listens on a port. */
   readonly listening: boolean;
   /** Running, but no longer responding. */
   readonly hangs: boolean;
@@ -26,13 +26,13 @@ export interface ActualPodState {
   readonly namespace: string;
   readonly name: string;
   readonly ip: string;
-  /** In the host's network, as the pods of the control plane are. */
+  /** Whether the pod uses the host network, as control plane pods do. */
   readonly hostNetwork: boolean;
   /** The latest attempt of each container. */
   readonly containers: readonly ActualContainer[];
 }
 
-/** By the uid that the API knows (for static pods: the manifest's). */
+/** Keyed by pod UID. A static pod uses the UID of its manifest. */
 export type ActualPods = ReadonlyMap<string, ActualPodState>;
 
 /** Each program defines its own view; only container programs have these flags. */

@@ -1,4 +1,4 @@
-/** The failover timers that are in force, which flags of the control plane can change. */
+/** The effective failover timers, which control plane flags can override. */
 import type { Toleration } from "../sim/api/types";
 import type { Cluster } from "../sim/cluster/cluster";
 import type { Recorded } from "../sim/cluster/recorded";
@@ -7,7 +7,10 @@ import { MONITOR_GRACE } from "../sim/controllers/nodes/node-health";
 import type { Micros } from "../sim/kernel/time";
 import type { CaptionView } from "./model/captions";
 
-/** The grace period of the leading manager, else of a standby. Undefined: its node controller is disabled. */
+/**
+ * The node monitor grace period of the leading controller manager, or else of a standby. Returns undefined if the node
+ * lifecycle controller is disabled.
+ */
 export function nodeMonitorGrace({ kernel }: Cluster): Micros | undefined {
   let manager: ControllerManagerView | undefined;
   for (const host of kernel.network.hosts.values()) {

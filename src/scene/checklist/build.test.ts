@@ -1,4 +1,4 @@
-/** Builds a cluster as quickly as a clicker does, and samples the checklist and the traffic throughout. */
+/** Starts a cluster's components in quick succession, and samples the checklist and the traffic throughout. */
 import { expect, it } from "vitest";
 import type { ClusterConfig } from "../../sim/cluster/commands";
 import { SITE } from "../../sim/cluster/traffic/published-site";
@@ -38,7 +38,7 @@ it.each<Partial<ClusterConfig>>([
   { seed: 2 },
   { seed: 3, masters: 3 },
   { seed: 4, cloud: false },
-])("stays complete with all requests served once it is complete: %o", (config) => {
+])("a completed checklist stays complete, and no request fails: %o", (config) => {
   const scenes = build(config);
   const first = scenes.findIndex(isComplete);
   expect(first).toBeGreaterThan(0);

@@ -1,4 +1,4 @@
-/** Chooses the "Why" diagnosis that explains an open line. */
+/** Chooses the "Why" diagnosis that explains an unmet checklist item. */
 import type { Component } from "../../shared/contracts/components";
 import { SITE } from "../../sim/cluster/traffic/published-site";
 import type { Goal } from "../model/checklist";
@@ -16,7 +16,7 @@ import { whyService } from "../why/service";
 import { mostAffectedPod, whyWorkload } from "../why/workload";
 import { isRunning, type ProbeInput } from "./probes";
 
-/** These describe a healthy state, or only repeat the open line. */
+/** Reasons that describe a healthy state, or only restate the unmet item. */
 const NOT_A_CAUSE: ReadonlySet<ReasonKey> = new Set(["lacks", "serves", "users-served"] as const);
 
 const reasonsOf = ({ really, reasons }: Pick<Why, "really" | "reasons">): readonly Reason[] => [
@@ -34,7 +34,7 @@ function diagnose(
 ): readonly Reason[] {
   switch (goal) {
     case "leader":
-      // An election has no obstacle, and the control plane's other problems do not explain it.
+      // A running election is not an error, and other control plane problems do not explain it.
       if (health.writes === "electing") return [];
       return [...whyDown(source, masters, "etcd"), ...controlPlaneProblems(source)];
     case "api": {
@@ -73,7 +73,7 @@ function diagnose(
   }
 }
 
-/** Empty unless the load balancer is all that users lack. */
+/** Returns reasons only if the pending load balancer is the last unmet prerequisite. */
 function whyNoBalancer(source: Source): readonly Reason[] {
   const { cluster } = source;
   if (loadBalancerState(cluster) !== "pending" || trafficView(cluster).okShare <= 0) return [];

@@ -9,14 +9,14 @@ import { SceneBuilder } from "../scene-builder";
 const read = ({ cluster }: ClusterHarness): ChecklistView | undefined =>
   new SceneBuilder(cluster).snapshot().checklist;
 
-/** The numbers of the met lines, and the cause. */
+/** Formats the numbers of the completed checklist items, followed by the blocking cause. */
 function summary(world: ClusterHarness): string {
   const { lines = [], cause } = read(world) ?? {};
   const met = lines.map((line, i) => (line.met ? i + 1 : "-")).join("");
   return `${met} ${cause?.key === "component-missing" ? cause.values.component : (cause?.key ?? "")}`.trim();
 }
 
-it("explains the first open line, and keeps lines that stay true after a Stop", () => {
+it("explains the first unmet item, and keeps unaffected items checked after a component stops", () => {
   const world = new ClusterHarness({ ...EMPTY_CLUSTER, traffic: 1 });
   const after = (verb: "start" | "stop", component: Component, host = "master-1"): string => {
     world.do({ type: `${verb}-component`, host, component });

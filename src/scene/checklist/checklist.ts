@@ -13,7 +13,7 @@ import { because, type Reason } from "../why/reasons";
 import { causeOf } from "./causes";
 import { PROBES, type ProbeInput } from "./probes";
 
-/** The line that the earlier components meet, in the usual order. */
+/** For each component, the checklist goal that must be met before it is due to start. */
 const DUE_AFTER: Readonly<Partial<Record<Component, Goal>>> = {
   "kube-apiserver": "leader",
   "kube-controller-manager": "api",

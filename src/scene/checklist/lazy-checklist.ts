@@ -1,5 +1,5 @@
 import { Lazy } from "../../shared/lazy";
 import type { checklistOf } from "./checklist";
 
-/** Only clusters that start empty need it. */
+/** Loaded lazily, because only clusters that start empty have a checklist. */
 export const lazyChecklist = new Lazy<typeof checklistOf>("the checklist");

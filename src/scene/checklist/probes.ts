@@ -28,7 +28,7 @@ export const isRunning = ({ processes }: HostView, component: string): boolean =
 
 const hasLiveContainer = ({ containers }: PodView): boolean => containers.some(({ alive }) => alive);
 
-/** A leader that has just lost its majority does not count, although it has not stepped down yet. */
+/** A leader that has lost quorum does not count, even if it has not stepped down yet. */
 const hasLeader = ({ health }: ProbeInput): boolean => health.quorum && health.writes !== "no-quorum";
 
 /** Each API server uses the etcd member of its own machine. */
@@ -60,7 +60,7 @@ function areUsersServed({ cluster, pods }: ProbeInput): boolean {
   return users.outcomes(Math.max(1, RECENT_REQUESTS / rate) * SECOND).ok > 0;
 }
 
-/** In the order of the checklist. */
+/** The probe for each goal, in checklist order. */
 export const PROBES: readonly (readonly [Goal, (input: ProbeInput) => boolean])[] = [
   ["leader", hasLeader],
   ["api", (input) => hasLeader(input) && input.masters.some((one) => isApiServerReady(input.cluster, one))],

@@ -41,7 +41,7 @@ function actualState({ kernel, recorded, machines }: Cluster): Record<Goal, bool
 }
 
 it.each(Array.from({ length: 30 }, (_, i) => i + 1))(
-  "shows only true lines during random Starts and Stops, ends complete and keeps the hash, seed %i",
+  "the checklist tracks random starts and stops, completes, and leaves the hash unchanged (seed %i)",
   (seed) => {
     const config = { ...EMPTY_CLUSTER, seed, masters: seed % 5 === 0 ? 3 : 1, traffic: 1 };
     const { cluster } = new ClusterHarness(config);

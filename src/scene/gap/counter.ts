@@ -1,7 +1,7 @@
 import type { WorkloadView } from "../model/workloads";
 import { WAIT_REASONS, type ClosedGap, type GapPoint, type Series, type Wait } from "./types";
 
-/** Applies to each list in the log. */
+/** The maximum length of each list in the log. */
 const MAX_ENTRIES = 20_000;
 
 /** Appends to a bounded list. @returns whether its older half was dropped */

@@ -74,7 +74,7 @@ function after(act: (world: ClusterHarness) => void, seconds: number) {
   return { view: gapOf(world.cluster, { from }), endings };
 }
 
-it("shows a dead worker as unnoticed, then tolerated, and reports the recovery time", () => {
+it("labels a worker failure as undetected, then tolerated, and reports the recovery time", () => {
   const { view, endings } = after((world) => world.do({ type: "power-off", host: "worker-2" }), 500);
   const { points, outages } = view.curve;
   expect(points.map(({ desired, believed, actual }) => `${desired}${believed}${actual}`)).toEqual([
@@ -132,7 +132,7 @@ it("emits a closing caption after a scale-down", () => {
   ]);
 });
 
-it("folding keeps the shortest outage and both ends", () => {
+it("downsampling keeps a one-point outage and the first and last points", () => {
   const points = Array.from({ length: 9000 }, (_, at) => ({
     at,
     desired: 5,

@@ -97,7 +97,7 @@ function causeTime(series: Series | undefined, { from = 0, faults = [] }: GapQue
   return cause?.at ?? from;
 }
 
-/** A finished story keeps its width, however long the cluster idles afterwards. */
+/** The time of the last change, so that the chart does not keep growing while the cluster is idle. */
 function lastChange(branch: BranchLog, workload: string): number {
   const last = pointsOf(branch, workload).at(-1) ?? NONE;
   return isAtRest(last) ? Math.max(last.at, branch.log.failed.at(-1)?.to ?? 0) : branch.end;

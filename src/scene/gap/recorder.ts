@@ -32,7 +32,7 @@ class Recorder implements KernelObserver {
   readonly #cluster: Cluster;
   readonly #counters = new Map<string, ReplicaCounter>();
   readonly #gone = new Set<string>();
-  /** By the key of a pod. */
+  /** The counter that each pod belongs to, by pod key. */
   readonly #countedBy = new Map<string, ReplicaCounter>();
   readonly #dirtyMembers = new Set<Host>();
   readonly #dirtyPods = new Set<string>();
@@ -183,7 +183,7 @@ class Recorder implements KernelObserver {
   }
 }
 
-/** Drops the oldest keys, also from these maps. */
+/** Evicts the oldest keys over `limit` from the set and from `maps`. */
 function trim(keys: Set<string>, limit: number, ...maps: readonly Map<string, unknown>[]): void {
   for (const key of keys) {
     if (keys.size <= limit) return;

@@ -68,7 +68,7 @@ export interface Series {
   readonly points: GapPoint[];
   /** UIDs of the workload's past and present pods, and their machines. */
   readonly about: Set<string>;
-  /** By host: the last time that a replica there stopped responding, or waited for its node. */
+  /** For each host, the last time that a replica on it stopped responding or waited for its node. */
   readonly disruptedAt: Map<string, number>;
   /** Older points were dropped. */
   isCut?: true;
@@ -76,7 +76,7 @@ export interface Series {
 
 /** The recorded data of a run. Holds no reference to the cluster. */
 export interface GapLog {
-  /** By the id of the ledger's row. */
+  /** The series of each workload, by ledger row ID. */
   readonly series: Map<string, Series>;
   readonly closings: ClosedGap[];
   readonly asked: RequestRun[];
@@ -86,15 +86,17 @@ export interface GapLog {
 export interface GapQuery {
   /** The displayed time; default: now. */
   readonly at?: number | undefined;
-  /** Default: the opening of the stage. */
+  /** The start of the chart. Defaults to the time at which the stage opened. */
   readonly from?: number | undefined;
-  /** If a gap is open at `from`, the chart begins where that opened. */
+  /** If true and the counts already differ at `from`, the chart starts when they began to differ. */
   readonly fromRest?: boolean;
-  /** Faults on machines, oldest first. If the one at `from` cost no replica, the chart begins at the one that did. */
+  /**
+   * Machine faults, oldest first. If the fault at `from` disrupted no replica, the chart starts at the fault that did.
+   */
   readonly faults?: readonly { readonly at: number; readonly host: string }[];
   /** The chart extends at least to this time, even without further changes. */
   readonly until?: number | undefined;
-  /** Workloads or pods: the first that is known is drawn. */
+  /** Workload or pod IDs. The chart shows the workload of the first known ID. */
   readonly chosen?: readonly string[];
   /** The subjects of the narration, as a fallback for `chosen`. System workloads are ignored. */
   readonly told?: readonly string[];
@@ -147,6 +149,6 @@ export interface GapView extends Span {
   readonly stretches: readonly Stretch[];
   /** IDs whose captions become marks: the workload, its pods and their machines. */
   readonly about: readonly string[];
-  /** Machines on which it has lost a replica since `origin`. */
+  /** Machines on which the workload has lost a replica since `origin`. */
   readonly disruptedHosts: readonly string[];
 }

@@ -10,14 +10,14 @@ export interface GateView {
 export interface RequestBrief {
   readonly id: number;
   readonly at: number;
-  /** The program that sent it; "" for the operator. */
+  /** The program that sent the request, or "" for the user. */
   readonly client: string;
   readonly verb: string;
   /** Includes the subresource. For a non-resource request, the path. */
   readonly resource: string;
   readonly name: string;
   readonly gates: readonly GateView[];
-  /** Undefined without a response. */
+  /** The HTTP status, or undefined if there is no response. */
   readonly status: number | undefined;
 }
 
@@ -63,6 +63,6 @@ export interface RequestView extends RequestBrief {
 export interface ApiserverPicture {
   readonly kind: "apiserver";
   readonly request: RequestView | undefined;
-  /** The oldest first. */
+  /** Recent requests, oldest first. */
   readonly requests: readonly RequestBrief[];
 }

@@ -21,7 +21,7 @@ function follow(world: ClusterHarness, line: string, seconds = 2) {
   return { ...picture.request, stop: stop?.id, next: trail[1]?.component };
 }
 
-it("shows each request at the gate where it has stopped", () => {
+it("shows the gate at which each request completed or was rejected", () => {
   const world = new ClusterHarness({}, { rounds: true });
   const samples = SAMPLE_REQUESTS.map(([, line]) => follow(world, line));
   expect(samples).toMatchObject([
@@ -95,7 +95,7 @@ it.each([1, 2])("links each client write in random run %i to its request", (seed
   }
 });
 
-it("attributes no request of the installation to the user", () => {
+it("does not attribute installation requests to the user", () => {
   const { cluster } = new ClusterHarness({}, { rounds: true });
   const requests = ["master-1", "master-2", "master-3"].flatMap((host) => {
     const picture = lookInside(cluster, { component: "kube-apiserver", host })?.picture;

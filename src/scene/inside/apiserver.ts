@@ -29,7 +29,7 @@ function matters(round: Round): boolean {
 const isOperatorsWrite = (round: Round): boolean =>
   round instanceof RequestRound && isOperatorRequest(round) && !isRead(round);
 
-/** A read that only prepares a write, or may yet turn out to. */
+/** True for a read that precedes a write, or that a write may still follow. */
 function isAside(round: Round): boolean {
   if (!(round instanceof RequestRound) || !isRead(round)) return false;
   if (!isOperatorRequest(round)) return true;

@@ -26,7 +26,7 @@ export interface MemberView {
 
 /** A group of similar requests in one round. */
 export interface RequestGroupView {
-  /** `POST /pods`. */
+  /** The method and resource, for example `POST /pods`. */
   readonly line: string;
   readonly count: number;
   readonly isCloud: boolean;
@@ -52,12 +52,12 @@ export interface SyncView {
     | { readonly of: "pods" | "replicas" | "addresses"; readonly want: number; readonly have: number }
     | undefined;
   readonly addresses: AddressDiff | undefined;
-  /** In seconds. */
+  /** The age of the node's last heartbeat and the grace period, in seconds. */
   readonly silence: { readonly age: number; readonly limit: number } | undefined;
   /** The number of requests beyond those retained. */
   readonly unlisted: number;
   readonly acts: readonly RequestGroupView[];
-  /** In microseconds. */
+  /** The retry delay in microseconds. */
   readonly retryAfter: number | undefined;
 }
 

@@ -102,7 +102,7 @@ it("lists the reconciled and the written objects if there is no goal", () => {
   ]);
 });
 
-it("judges a pod's node as of the binding", () => {
+it("validates a pod's node against its state at binding time", () => {
   const { shell, apply, result } = start(
     { type: "scheduler", schedulerName: "mine" },
     `export const watch = { for: "Pod" };

@@ -67,7 +67,7 @@ function groupOf(
   };
 }
 
-/** Lists objects without judging each. Returns no group if there are none. */
+/** Lists objects without validating them. Returns no group if there are no objects. */
 function listing(
   type: ObjectGroup["type"],
   subject: string,
@@ -111,7 +111,10 @@ function siteGroups(stored: readonly ApiObject[]): ObjectGroup[] {
   return [...groups, ...listing("ownerless", "", ownerless, 0)];
 }
 
-/** A binding cannot be undone, so the node is judged as it was then. A binding that is no longer archived passes. */
+/**
+ * Validates the node against its state at binding time, because a binding is permanent. A binding that is no longer
+ * archived counts as valid.
+ */
 function bindingProblem(cluster: Cluster, pod: Pod): NodeProblem | undefined {
   const binding = versionsOf(cluster, `pods/${objectKey(pod)}`).find(
     ({ object }) => object?.metadata.uid === pod.metadata.uid && at(object, "spec.nodeName"),
@@ -183,7 +186,8 @@ function mirrorGroups(stored: readonly ApiObject[], labels: Readonly<Record<stri
   const namespaces = stored
     .filter((object) => builtInKind(object) === "Namespace" && isLabelled(object) && !isDeleting(object))
     .map(nameOf);
-  // A copy may carry the label too. The source is the oldest of its name that the controller did not write alone.
+  // A copy may have the label too. The source is the oldest ConfigMap of each name that has a field manager other than
+  // the controller.
   const sources = configMaps
     .filter((one) => isLabelled(one) && managersOf(one).some(({ manager }) => manager !== USER_CONTROLLER))
     .toSorted((a, b) => compareText(a.metadata.creationTimestamp ?? "", b.metadata.creationTimestamp ?? ""))
@@ -198,7 +202,7 @@ function mirrorGroups(stored: readonly ApiObject[], labels: Readonly<Record<stri
 }
 
 function groupsWithoutGoal({ kernel }: Cluster, stored: readonly ApiObject[]): ObjectGroup[] {
-  // A crashed attempt may have ended before it knew its kinds.
+  // An instance may have crashed before it registered its watched kinds.
   const [primary] = controllerActivityOf(kernel).instances.findLast(({ kinds }) => kinds[0])?.kinds ?? [];
   const written = stored.filter((object) => isWritten(object));
   const ofKind = (objects: readonly ApiObject[], kind: string): ApiObject[] =>
@@ -231,7 +235,7 @@ export function controllerResultOf(
 ): ControllerResult | undefined {
   const bySubject = storedAt(cluster, time);
   if (!bySubject) return undefined;
-  // Sorted, so that a past time lists objects in the order of the present.
+  // Sort, so that past and current objects are listed in the same order.
   const stored = [...bySubject].toSorted(([a], [b]) => compareText(a, b)).map(([, object]) => object);
   const groups = groupsOf(cluster, stored, goal).toSorted(
     (a, b) => Number(a.goal?.isMet === true) - Number(b.goal?.isMet === true),

@@ -24,7 +24,7 @@ export function controllerStatusOf({ recorded, kernel }: Cluster, preferredPod =
   const pod = pods.find((one) => objectKey(one) === preferredPod) ?? pods[0];
   const attempts = controllerActivityOf(kernel).instances.filter((one) => pod && one.pod === objectKey(pod));
   const [instance, previous] = attempts.toReversed();
-  // A restart must not hide the limit that this code exceeded.
+  // Keep reporting an exceeded limit after the same code restarts.
   const isRestarted = instance && stateOf(instance) === "running" && previous?.source === instance.source;
   const lastCrash = isRestarted && previous.problem?.type.endsWith("-limit") ? previous.problem : undefined;
   const replicas = pod ? 1 : recorded.deployments.get(`default/${USER_CONTROLLER}`)?.spec.replicas;

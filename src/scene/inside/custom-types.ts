@@ -23,7 +23,7 @@ export interface ControllerStatus {
 }
 
 export interface CallView extends ControllerCall {
-  /** Above 1 if the row also stands for later calls of that line with the same outcome. */
+  /** The number of calls merged into this row, all from the same line and with the same outcome. */
   readonly count: number;
   /** `spec.replicas` of the object that `get` returned. */
   readonly replicas: number | undefined;
@@ -40,9 +40,9 @@ export interface ReconcileView extends Pick<SyncView, "change" | "retryAfter"> {
   readonly retries: number;
   readonly cached: readonly { readonly kind: string; readonly count: number }[];
   readonly calls: readonly CallView[];
-  /** The number of calls that no row stands for. */
+  /** The number of calls omitted from `calls`. */
   readonly unlisted: number;
-  /** The index of the row that the place's `call` selects. */
+  /** The index of the row selected by `InsidePlace.call`. */
   readonly focus: number | undefined;
   /** `killed`: the process ended first, for a reason outside its code. */
   readonly outcome: "running" | "returned" | "threw" | "crashed" | "killed";
@@ -53,7 +53,7 @@ export interface ReconcileView extends Pick<SyncView, "change" | "retryAfter"> {
 export interface ReconcileBrief extends Pick<ReconcileView, "outcome" | "pod"> {
   readonly id: number;
   readonly at: number;
-  /** The number of successful writes, and their method if they all have the same. */
+  /** The number of successful writes. `method` is set if they all used the same one. */
   readonly writes: number;
   readonly method: ControllerCall["method"] | undefined;
   readonly hasFailedCall: boolean;

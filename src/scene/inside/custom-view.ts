@@ -1,4 +1,4 @@
-/** Selects a round of the user's controller. Its pods come and go, so the rounds of all of them form one list. */
+/** Selects a round of the user's controller. The rounds of all its past and present pods form one list. */
 import { USER_CONTROLLER, type InsidePlace } from "../../shared/contracts/components";
 import { CONTROLLER_LOOP } from "../../shared/contracts/controller";
 import type { Cluster } from "../../sim/cluster/cluster";
@@ -20,7 +20,7 @@ function knownRounds({ rings, trails, shown }: RoundLog, time: number): Round[] 
   return [...rounds].toSorted((a, b) => a.at - b.at || a.id - b.id);
 }
 
-/** After more rounds with a write than this, the first of them no longer represents what the controller does. */
+/** Above this number of rounds with writes, the view shows the newest round instead of the first. */
 const MAX_WRITING_ROUNDS = 8;
 
 const hasWritten = (round: Round, time: number): boolean =>
@@ -28,7 +28,9 @@ const hasWritten = (round: Round, time: number): boolean =>
     ({ result, endedAt = 0 }) => result.type === "written" && endedAt <= time,
   ) === true;
 
-/** The first reaction to the newest action that had one, or the newest reaction if the controller keeps writing. */
+/**
+ * Selects the first round of the latest action that triggered any, or the newest round if the controller keeps writing.
+ */
 function defaultRound(
   { trails }: RoundLog,
   rounds: readonly Round[],
@@ -43,7 +45,7 @@ function defaultRound(
   return { round, followsNewest: false };
 }
 
-/** The newest call by that time, preferably of that line. Among simultaneous calls, a write wins. */
+/** Finds the latest call at or before `at`, preferably from `line`. Among simultaneous calls, prefers a write. */
 function findCall(
   rounds: readonly Round[],
   { at, line }: NonNullable<InsidePlace["call"]>,

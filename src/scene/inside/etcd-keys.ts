@@ -1,4 +1,4 @@
-/** The keys of an etcd member as folders, and one value as `etcdctl get` gives it. */
+/** Lists an etcd member's keys as folders, and formats one value like `etcdctl get`. */
 import { StoredValue } from "../../sim/apiserver/storage/stored-value";
 import type { KeyValue } from "../../sim/etcd/records";
 import type { EtcdView } from "../../sim/etcd/view";

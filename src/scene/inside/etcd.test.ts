@@ -69,7 +69,7 @@ it("shows only ciphertext for values encrypted at rest", () => {
   expect(JSON.stringify(keys)).not.toContain("sesame");
 });
 
-it.each([1, 2])("marks an entry committed only with a majority, in random run %i", (seed) => {
+it.each([1, 2])("marks an entry as committed only after a quorum has stored it, in random run %i", (seed) => {
   const world = new ClusterHarness({ seed }, { rounds: true });
   const rng = new Rng(seed, "visits");
   for (let step = 0; step < 12; step++) {

@@ -50,7 +50,7 @@ export function backlogOf({ recorded }: Cluster, host: Host, component: string):
   };
 }
 
-/** @param name of the process whose rounds are shown */
+/** @param name the name of the process whose rounds are shown */
 export function faultsAffecting(host: Host, name: string): ComponentFault[] {
   const { faults, network } = host.kernel;
   const here = (fault: FaultName): boolean =>

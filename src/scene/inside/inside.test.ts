@@ -39,7 +39,7 @@ function simulate(seed: number, rounds: boolean) {
     performRandomAction(cluster, rng);
     if (step > 16) injectFault(cluster, rng);
     world.run(4 * SECOND);
-    // The last one is watched until the next step.
+    // The component that is inspected last stays watched until the next step.
     for (const component of [...components, components[step % components.length]!])
       structuredClone(
         lookInside(cluster, {

@@ -39,7 +39,7 @@ function expectedSteps(round: PodRound, notes: Notes): readonly StepId[] {
   return restarts ? RESTART : [];
 }
 
-/** Among each container's latest note, the one that blocks the pod. */
+/** Returns the note that blocks the pod, considering only each container's latest note. */
 function blockingNote(notes: Notes): PodNote | undefined {
   const newest = [...new Map(notes.map((note) => [note.container, note])).values()];
   return newest.find(({ state }) => state !== "done") ?? notes.at(-1);

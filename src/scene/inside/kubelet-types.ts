@@ -33,12 +33,12 @@ export interface StepView {
   readonly state: StepState;
   /** The step's volumes, image, probe or container; "" if the pod has none. */
   readonly what: string;
-  /** Verbatim from Kubernetes. */
+  /** The Kubernetes reason, verbatim. */
   readonly reason: string;
   readonly message: string;
   /** True if the step had to wait, for example for a pull or a back-off. */
   readonly hasWaited: boolean;
-  /** Microseconds until its timer ends. */
+  /** Microseconds until the step's timer expires. */
   readonly left: number | undefined;
 }
 
@@ -51,7 +51,7 @@ interface ContainerView {
 }
 
 export interface SandboxView {
-  /** undefined: there is no sandbox. */
+  /** The pod IP, or undefined if there is no sandbox. */
   readonly ip: string | undefined;
   readonly containers: readonly ContainerView[];
 }
@@ -79,18 +79,18 @@ export interface PodLine {
   readonly uid: string;
   readonly name: string;
   readonly isSystem: boolean;
-  /** Its newest round. */
+  /** The ID of the pod's latest round. */
   readonly round: number | undefined;
 }
 
 export interface KubeletPicture {
   readonly kind: "kubelet";
   readonly sync: PodSyncView | undefined;
-  /** The other pods: those that the kubelet wants, and those that have a sandbox. */
+  /** The node's other pods: `wanted` lists the desired pods, and `running` those with a sandbox. */
   readonly wanted: readonly PodLine[];
   readonly running: readonly (PodLine & { readonly containers: number })[];
   readonly isRuntimeDown: boolean;
-  /** `age` in seconds. */
+  /** The node's Lease, with its `age` in seconds. */
   readonly lease: { readonly age: number; readonly isLate: boolean } | undefined;
   readonly rounds: readonly {
     readonly id: number;

@@ -19,7 +19,7 @@ export interface RulesView {
   readonly address: string;
   readonly port: number;
   readonly isNodePort: boolean;
-  /** Only pods of this machine get a rule. */
+  /** True if only endpoints on this node get a rule. */
   readonly isLocal: boolean;
   readonly isSticky: boolean;
   /** Ready and total endpoints in kube-proxy's cache. */
@@ -60,9 +60,9 @@ export interface ProxyPicture {
   readonly hasChangedSince: boolean;
   /** True if no kube-proxy is running to update the rules. */
   readonly isOrphaned: boolean;
-  /** A machine without power that the API still calls Ready. */
+  /** A powered-off node that the API still reports as Ready. */
   readonly believed: string | undefined;
-  /** `rules`: undefined for a request. */
+  /** Recent rounds. `rules` is undefined for a round that routed a request. */
   readonly rounds: readonly {
     readonly id: number;
     readonly at: number;

@@ -40,7 +40,7 @@ it("shows a new rule, a rule to a dead pod, and rules that outlive kube-proxy", 
   );
 });
 
-it("sends to any Service, and refuses requests without a rule", () => {
+it("routes a request to the selected Service, and refuses it if there is no rule", () => {
   const world = new ClusterHarness({}, { rounds: true });
   expect(send(world, { service: "kubernetes" })).toBe("up answered");
   expect(send(world, { namespace: "kube-system", service: "kube-dns" })).toMatch(/^up /);

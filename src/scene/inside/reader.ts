@@ -17,7 +17,7 @@ export interface ReaderContext {
   readonly time: number;
   /** The round that is shown. */
   readonly round: Round | undefined;
-  /** The loop's rounds that had started by then, oldest first. Quiet rounds have negative IDs. */
+  /** The loop's rounds that had started by `time`, oldest first. Quiet rounds have negative IDs. */
   readonly rounds: readonly Round[];
 }
 

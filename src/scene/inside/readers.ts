@@ -26,7 +26,7 @@ export const READERS: Readonly<Record<PictureKind, Reader<InsidePicture>>> = {
   scheduler: schedulerReader,
 };
 
-/** undefined for a program in a pod that uses the same code as a component. */
+/** Returns undefined for a pod's program that only shares its code with a component. */
 export function componentOf({ process: { name }, loop }: Round): InsideComponent | undefined {
   if (loop === CONTROLLER_LOOP) return USER_CONTROLLER;
   return isComponent(name) ? name : undefined;

@@ -20,7 +20,7 @@ export type ObjectProblem =
   | "unlabelled-namespace";
 
 export interface ManagedObject {
-  /** With its namespace, unless that is `default`. */
+  /** The object's name, qualified with its namespace unless that is `default`. */
   readonly name: string;
   /** kubectl's STATUS column for a pod that is not ready, `Terminating` for any object being deleted, or "". */
   readonly status: string;
@@ -40,13 +40,13 @@ export interface ObjectGroup {
   readonly count: number;
   /** Undefined if there is no goal. */
   readonly goal: { readonly wanted: number; readonly isMet: boolean } | undefined;
-  /** The first few, those with a problem first. */
+  /** A truncated list of objects. Objects with a problem come first. */
   readonly objects: readonly ManagedObject[];
   readonly unlistedObjects: number;
 }
 
 export interface ControllerResult {
-  /** The first few, those that miss their goal first. */
+  /** A truncated list of groups. Groups with an unmet goal come first. */
   readonly groups: readonly ObjectGroup[];
   readonly unlistedGroups: number;
 }

@@ -2,14 +2,14 @@
 
 export type QueueName = "active" | "backoff" | "unschedulable";
 
-/** The first pods of each queue, and how many it has. */
+/** The first pod names and the length of each queue. */
 export type QueuesView = Readonly<
   Record<QueueName, { readonly names: readonly string[]; readonly count: number }>
 >;
 
 export interface FeasibleNode {
   readonly name: string;
-  /** Weighted, in the order of `plugins`. */
+  /** The weighted scores, in the order of `plugins`. */
   readonly points: readonly number[];
   /** The sum of `points`. */
   readonly total: number;
@@ -40,7 +40,7 @@ export interface AttemptView {
   /** The highest-scoring nodes, sorted by name. */
   readonly feasible: readonly FeasibleNode[];
   readonly dropped: readonly DroppedRow[];
-  /** "" for none. */
+  /** The selected node, or "" if there is none. */
   readonly chosen: string;
   /** The plugin that gave the winner its largest lead over the runner-up; undefined for a tie. */
   readonly decisive: string | undefined;

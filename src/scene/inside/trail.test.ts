@@ -45,7 +45,7 @@ it.each<Act>([(world) => world.scale("web", 4), typing("kubectl scale deployment
 );
 
 it.each(["kubectl run Bad_Name --image=nginx", "kubectl get pods --as=eve", "kubectl get pods"])(
-  "ends at the API server: %s",
+  "the trail of `%s` ends at the API server",
   (line) => expect(simulate(typing(line), 3).trail).toBe("kube-apiserver"),
 );
 

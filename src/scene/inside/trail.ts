@@ -8,10 +8,10 @@ import { isSignificantRound, readerOf } from "./readers";
 import { isOperatorRequest } from "./request-view";
 import type { TrailState } from "./types";
 
-/** A component that works again after this long gets another stop. */
+/** A component that becomes active again after this idle time gets another stop. */
 const PAUSE = 20 * SECOND;
 const MAX_STOPS = 16;
-/** All writes pass through these, so only their first round is a stop. */
+/** Every write passes through these components, so only their first round is a stop. */
 const SHOWN_ONCE: ReadonlySet<string> = new Set(["kube-apiserver", "etcd"]);
 
 /** Returns the matching rounds, or all of them if none match. */
@@ -91,7 +91,7 @@ function sortTimeOf(round: Round, now: number): number {
 const isMasterProxy = ({ process: { name, host } }: Round): boolean =>
   name === "kube-proxy" && host.kind === "master";
 
-/** With the user's action, a scale has nine stops. */
+/** Limits the tour of a scaling operation to nine stops, including the user's action. */
 const MAX_SCALE_STOPS = 8;
 const SCALING_LOOPS =
   /^(?:deployment|replicaset|statefulset|replicationcontroller|endpointslice)-controller$/;
@@ -123,7 +123,7 @@ export function trailOf(
   );
   // A request visits each loop once. A fault has phases, and their writes are incidental.
   const isReaction = ({ process }: Round): boolean => !SHOWN_ONCE.has(process.name);
-  // A Start or Stop may have no effect yet, and an unrelated write must not pass for one.
+  // Starting or stopping a component may have no effect yet. Do not mistake an unrelated write for its effect.
   const isStartOrStop = log?.trail?.type === "start-component" || log?.trail?.type === "stop-component";
   const selected = isFault
     ? stopsAmong(isStartOrStop ? relevant.filter(isReaction) : preferring(relevant, isReaction))

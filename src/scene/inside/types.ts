@@ -66,7 +66,7 @@ export interface InsideView<Picture extends InsidePicture = InsidePicture> {
   readonly isForgotten: boolean;
   /** The number of routine rounds, such as heartbeats, since the process started. */
   readonly quietRounds: number;
-  /** The machine whose process holds the lease now; "" for none, and in the past. */
+  /** The machine whose process holds the Lease, or "" if there is no holder or a past time is shown. */
   readonly leader: string;
   readonly stale: StaleCache | undefined;
   readonly picture: Picture;

@@ -14,7 +14,7 @@ interface Version {
 
 /** The stored objects at one point in time. */
 export interface Records {
-  /** `subject` as facts name it: `pods/default/web-1`, `nodes/worker-1`. */
+  /** Looks up an object by fact subject, such as `pods/default/web-1` or `nodes/worker-1`. */
   readonly get: (subject: string) => ApiObject | undefined;
   readonly podByUid: (uid: string) => Pod | undefined;
   readonly pods: () => readonly Pod[];

@@ -30,7 +30,7 @@ export type LogFailure =
   | "node-unavailable";
 
 export interface LogLineView {
-  /** Stays the same while the log grows. */
+  /** The line's position, which is stable as the log grows. */
   readonly position: number;
   readonly text: string;
   /** The number of characters cut from the end of a long line. */
@@ -163,7 +163,7 @@ export interface Inspection {
     readonly source: string;
   }[];
   readonly why: Why;
-  /** Only if requested. The inspection then has nothing else but its title. */
+  /** Set only if the log was requested. All other fields except `title` are then empty. */
   readonly log?: PodLog;
   readonly activity?: Activity;
   readonly relations?: readonly Relation[];
@@ -174,7 +174,7 @@ export interface Inspection {
     readonly labels: Readonly<Record<string, string>>;
     readonly count: number;
   }[];
-  /** Only for kube-proxy, and only for the present. */
+  /** Set only when inspecting kube-proxy at the current time. */
   readonly rules?: NodeRules;
   /** The control loops of a controller process. */
   readonly loops?: readonly LoopView[];

@@ -74,7 +74,7 @@ export function inspect(cluster: Cluster, target: InspectTarget, at?: Micros, is
   return { ...inspectTarget(source, target), ...(activity && { activity }) };
 }
 
-/** The stored object alone, for a form. Explaining a workload with many pods takes far longer. */
+/** Returns only the stored object, for forms. A full inspection of a workload with many pods is much slower. */
 function storedWorkload(source: Source, id: string): Inspection {
   const [kind = "", namespace = "", name = ""] = id.split("/");
   const object = source.get(subjectOf(kind, namespace, name)) ?? null;

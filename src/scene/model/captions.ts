@@ -5,7 +5,7 @@ import type { Phrase } from "../narration/phrases";
 export interface WriteView {
   readonly method: string;
   readonly resource: string;
-  /** 0 if the object no longer exists. */
+  /** The revision of the write, or 0 if the object no longer exists. */
   readonly revision: number;
 }
 
@@ -32,9 +32,9 @@ export type CaptionView = CaptionMessage & {
   /** Trace id of the event; increases with time. */
   readonly id: number;
   readonly at: number;
-  /** Trace id of the caption that caused it, or 0: the story is indented by this. */
+  /** The trace ID of the causing caption, or 0. Determines the indentation in the story. */
   readonly cause: number;
-  /** 0 = only for the story, 1 = worth the big caption, 2 = must be read (failures, decisions). */
+  /** Importance: 0 = story only, 1 = also the main caption, 2 = essential (failures and decisions). */
   readonly weight: 0 | 1 | 2;
   /** Routine activity of system pods, which is narrated only on request. */
   readonly background?: true;

@@ -16,8 +16,8 @@ export interface MissingStart {
 /** The progress of a cluster that started empty. */
 export interface ChecklistView {
   readonly lines: readonly { readonly goal: Goal; readonly met: boolean }[];
-  /** Why the first open line is open. Absent if no obstacle is known. */
+  /** The reason why the first unmet item is blocked, if known. */
   readonly cause?: Reason;
-  /** In dependency order. */
+  /** The stopped components, in dependency order. */
   readonly missing: readonly MissingStart[];
 }

@@ -58,11 +58,11 @@ export interface HostView {
   readonly index: number;
   /** Empty for hosts that are not cluster machines. */
   readonly zone: string;
-  /** Capacity. */
+  /** CPU capacity in millicores. */
   readonly cpuMilli: number;
   readonly memoryBytes: number;
   readonly processes: readonly ProcessView[];
-  /** Only on masters. */
+  /** The etcd member. Set only on masters. */
   readonly etcd?: EtcdView;
   /** Set while etcd lists this master as a learner, with the share of the log that it has copied. */
   readonly learner?: { readonly percent: number };
@@ -89,7 +89,7 @@ export interface NodeChip {
 }
 
 export interface NodeView {
-  /** The header word: Ready, NotReady, Unknown (no condition yet). */
+  /** The status in the card's header. `Unknown` means that there is no Ready condition yet. */
   readonly word: "Ready" | "NotReady" | "Unknown";
   /** Reason of the Ready condition: KubeletReady, NodeStatusUnknown … */
   readonly reason: string;

@@ -26,11 +26,11 @@ export interface ServiceView {
 
 /** A NetworkPolicy and the pods it selects. */
 export interface PolicyView {
-  /** `default/deny-all`. */
+  /** The namespace and name, for example `default/deny-all`. */
   readonly id: string;
   readonly namespace: string;
   readonly name: string;
-  /** Uids of the pods that it selects. */
+  /** UIDs of the pods that the policy selects. */
   readonly pods: readonly string[];
 }
 
@@ -39,7 +39,7 @@ export interface LinkView {
   readonly id: string;
   readonly a: string;
   readonly b: string;
-  /** blocked from a to b / from b to a */
+  /** `cutAB` blocks traffic from `a` to `b`, and `cutBA` the reverse direction. */
   readonly cutAB: boolean;
   readonly cutBA: boolean;
   readonly lossPpm: number;
@@ -68,7 +68,7 @@ export interface MessageView {
   /** Process ids `host/name`; outside: `users/users`, `workstation/kubectl`, `cloud/cloud`. */
   readonly from: string;
   readonly to: string;
-  /** Hosts it passes on the way, e.g. `load-balancer`, and the node whose rules translated its address. */
+  /** Intermediate hosts, such as `load-balancer` and the node that translated the destination address. */
   readonly via: readonly string[];
   readonly sent: number;
   readonly received: number;
@@ -79,9 +79,9 @@ export interface MessageView {
   readonly dropped: boolean;
   /** The NetworkPolicies that blocked the message, at the sender's or the receiver's node. */
   readonly stopped?: { readonly by: readonly string[]; readonly at: "sender" | "receiver" };
-  /** Heartbeats, renewals, unchanged status and what follows from them: hidden unless "All messages". */
+  /** True for heartbeats, renewals, unchanged status updates and their effects. Shown only with "All messages". */
   readonly quiet: boolean;
-  /** "PATCH pods/web-2 status · rev 418". */
+  /** The display label, for example "PATCH pods/web-2 status · rev 418". */
   readonly label: string;
   /** The object to highlight: `pods/default/web-2`. */
   readonly subject: string;

@@ -23,7 +23,7 @@ export type PodRevision = "old" | "new";
 export interface ContainerView {
   readonly name: string;
   readonly image: string;
-  /** As believed: `Running`, `Waiting: CrashLoopBackOff`, `Terminated: OOMKilled` … */
+  /** The reported state, such as `Running`, `Waiting: CrashLoopBackOff` or `Terminated: OOMKilled`. */
   readonly state: string;
   readonly ready: boolean;
   readonly restarts: number;
@@ -35,11 +35,11 @@ export interface PodView {
   readonly uid: string;
   readonly namespace: string;
   readonly name: string;
-  /** Without the hash of its template: `web-x7k2p`. */
+  /** The pod name without the template hash, for example `web-x7k2p`. */
   readonly shortName: string;
-  /** Node it is bound to (spec.nodeName), or "" while unscheduled. */
+  /** The pod's `spec.nodeName`, or "" while it is unscheduled. */
   readonly node: string;
-  /** Key of the workload it belongs to (Deployment, else its owner, else itself): `Deployment/default/web`. */
+  /** The ID of the pod's Deployment, or else of its owner or the pod itself: `Deployment/default/web`. */
   readonly workload: string;
   /** Uid of the direct owner (ReplicaSet …), or "". */
   readonly owner: string;
@@ -49,9 +49,9 @@ export interface PodView {
   readonly recorded: boolean;
   /** kubectl's STATUS column: Running, Pending, ContainerCreating, CrashLoopBackOff, Terminating … */
   readonly status: string;
-  /** status.phase as recorded. */
+  /** The `status.phase` stored in etcd. */
   readonly phase: string;
-  /** Condition Ready as recorded. */
+  /** The Ready condition stored in etcd. */
   readonly believedReady: boolean;
   readonly actual: ActualPod;
   readonly look: PodLook;
@@ -66,7 +66,7 @@ export interface PodView {
   readonly timers: readonly TimerView[];
   /** The Kubernetes message that explains why the pod is not running or ready, or "". */
   readonly why: string;
-  /** requests in millicores and bytes. */
+  /** Resource requests, in millicores and bytes. */
   readonly cpuMilli: number;
   readonly memoryBytes: number;
   /** A container is frozen or hangs: its process exists, and does not respond. */

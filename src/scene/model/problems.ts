@@ -48,7 +48,7 @@ export interface ProblemValues {
   "master-leaving": OnHost;
   /** A learner that no running procedure will promote. */
   "etcd-learner": OnHost;
-  /** `others` is the number of hosts that it cannot reach, and `other` the first of them. */
+  /** `others` is the number of hosts that `host` cannot reach, and `other` is the first of them. */
   "link-cut": OnHost & Readonly<{ other: string; others: number }>;
   "component-down": OnHost & Named;
   "component-frozen": OnHost & Named;
@@ -61,7 +61,7 @@ export interface ProblemValues {
   "rollout-paused": Named;
   "job-failed": Named;
   updating: Named & Readonly<{ ready: number; want: number; rollout: boolean }>;
-  /** A pod without a workload in the scene that starts or terminates. */
+  /** A starting or terminating pod that has no workload in the scene. */
   "pod-changing": Named & Readonly<{ terminating: boolean }>;
   "site-pods": Named & Readonly<{ count: number; want: number }>;
   "no-pods-selected": Named;

@@ -30,11 +30,11 @@ export interface Scene extends ProblemLists {
   readonly health: HealthView;
   readonly traffic: TrafficView;
   readonly cloud: CloudView;
-  /** Only in a cluster that started empty. */
+  /** Set only for a cluster that started empty. */
   readonly checklist?: ChecklistView;
   /** The newest traced request that has ended. */
   readonly lastTrace?: RequestTrace;
-  /** Newest last; bounded. */
+  /** The most recent captions, oldest first. */
   readonly captions: readonly CaptionView[];
   /** The beat currently shown. Null before the first action. */
   readonly beat: CaptionView | null;
@@ -53,7 +53,7 @@ export interface SceneDelta extends Partial<ProblemLists> {
     readonly links?: readonly LinkView[];
     readonly volumes?: readonly VolumeView[];
   };
-  /** Ids that are gone. */
+  /** IDs of removed entities. */
   readonly remove: {
     readonly hosts?: readonly string[];
     readonly pods?: readonly string[];

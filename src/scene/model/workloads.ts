@@ -8,7 +8,7 @@ export interface ReplicaSetView {
   readonly ready: number;
   readonly available: number;
   readonly images: readonly string[];
-  /** Whether it matches the Deployment's current template. */
+  /** Whether the ReplicaSet matches the Deployment's current template. */
   readonly current: boolean;
 }
 
@@ -33,20 +33,20 @@ export interface WorkloadSettings {
 
 /** A workload with its desired, reported and running replicas. */
 export interface WorkloadView {
-  /** `Deployment/default/web`. */
+  /** The kind, namespace and name, for example `Deployment/default/web`. */
   readonly id: string;
   readonly kind: "Deployment" | "ReplicaSet" | "ReplicationController" | "Pod" | (string & {});
   readonly namespace: string;
   readonly name: string;
   readonly want: number;
-  /** Pods that the cluster believes Ready. */
+  /** The number of pods that the API reports as Ready. */
   readonly believedReady: number;
-  /** Pods that really are ready on a host at this instant. */
+  /** The number of pods that are actually ready on their hosts. */
   readonly reallyReady: number;
   readonly images: readonly string[];
   readonly pods: readonly string[];
   readonly replicaSets: readonly ReplicaSetView[];
-  /** While rolling: at most this many pods in all, at least this many available. */
+  /** The rollout's bounds: the maximum number of pods, and the minimum number of available pods. */
   readonly maxTotal: number;
   readonly minAvailable: number;
   readonly rolling: boolean;
@@ -64,7 +64,7 @@ export interface WorkloadView {
 
 /** A claim and its volume, drawn at the last pod's position until another pod uses it. */
 export interface VolumeView {
-  /** `Volume/default/data-db-0`, after the claim. */
+  /** An ID derived from the claim, for example `Volume/default/data-db-0`. */
   readonly id: string;
   readonly namespace: string;
   readonly name: string;
@@ -74,7 +74,7 @@ export interface VolumeView {
   /** The volume's node ("" for none) and its pod's slot on that node (-1 for none). */
   readonly node: string;
   readonly slot: number;
-  /** Uid of the pod that uses it, or waits for it; "" for none. */
+  /** The UID of the pod that uses or waits for the volume, or "". */
   readonly pod: string;
   /** True for a node-local volume, which cannot move. */
   readonly tied: boolean;

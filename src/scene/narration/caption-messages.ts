@@ -161,14 +161,14 @@ export interface CaptionMessages extends StartStopMessages, MasterMessages {
   // Nodes.
   "node-registered": OfHost;
   "node-deleted": OfHost;
-  /** `taint` still keeps pods away. */
+  /** `taint` is a remaining taint that still prevents scheduling. */
   "node-ready": OfHost & { readonly taint?: "uninitialized" | "not-ready" | "control-plane" };
   "node-silent": OfHost;
   "node-unready": OfHost & { readonly message: string };
   "disk-pressure": OfHost & { readonly on: boolean };
   "node-cordoned": OfHost;
   "node-uncordoned": OfHost;
-  /** `seconds`: the shortest toleration of its pods. */
+  /** `seconds` is the shortest toleration among the node's pods. */
   "node-tainted": OfHost & { readonly seconds?: number };
   "node-untainted": OfHost;
 
@@ -238,7 +238,7 @@ export interface CaptionMessages extends StartStopMessages, MasterMessages {
   // NetworkPolicies.
   "policy-made": OfWorkload;
   "policy-gone": OfWorkload;
-  /** A user's write to a custom object, or their controller's to anything but a pod. */
+  /** The user wrote a custom object, or the user's controller wrote an object other than a pod. */
   "objects-written": OfWriter & {
     readonly kind: string;
     readonly names: readonly string[];

@@ -49,7 +49,7 @@ function sentenceOf(fact: Fact): Sentence | undefined {
       return masterStepSentence(fact.data);
     case "master-procedure": {
       const { operation, status: outcome, failure } = fact.data;
-      // A cancellation is no beat, so that the failure that caused it stays on the stage.
+      // A cancellation does not become a beat, so the failure that caused it stays on the stage.
       const weight = outcome === "cancelled" ? 0 : 2;
       return makeSentence(fact.kind, { host, operation, outcome, error: failure?.error ?? "" }, weight, [
         host,
@@ -206,7 +206,7 @@ function responseSentence(fact: Fact<"answer">): Sentence | undefined {
   const { status, error, message = "" } = fact.data;
   if (status === 0) return makeSentence("no-answer", { error }, 2, ["workstation"]);
   if (status < 400) return undefined;
-  // Clients routinely check for an object before creating it, so a 404 is no beat.
+  // Clients routinely check for an object before creating it, so a 404 does not become a beat.
   return makeSentence("refused", { status, message }, status === NOT_FOUND ? 0 : 2, ["workstation"]);
 }
 

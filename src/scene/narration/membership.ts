@@ -20,7 +20,10 @@ function newestMember({ machines }: Cluster): EtcdView | undefined {
   return newest;
 }
 
-/** Undefined unless the host is listed as a learner. A new member does not know that until it has the log. */
+/**
+ * Returns undefined unless the host is a learner. Queries the most up-to-date member, because a new member only learns
+ * its role from the log.
+ */
 export function learnerOf(cluster: Cluster, host: Host): HostView["learner"] {
   const newest = newestMember(cluster);
   if (!newest?.members.some(({ ip, learner }) => learner && ip === host.ip)) return undefined;
@@ -30,7 +33,7 @@ export function learnerOf(cluster: Cluster, host: Host): HostView["learner"] {
 export class MembershipCaptions {
   /** True once the membership has changed. */
   hasChanged = false;
-  /** By peer address. */
+  /** The known members, by peer address. */
   #members = new Map<string, { readonly host: string; readonly state: MemberState }>();
   #applied = 0;
 

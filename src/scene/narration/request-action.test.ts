@@ -17,7 +17,7 @@ it.each<[HttpRequestSpec["method"], string, unknown, UserAction["key"], readonly
   ["POST", "/api/v1/namespaces/default/configmaps", { metadata: { name: "a" } }, "create", ["configmaps/a"]],
   ["POST", "/api/v1/namespaces", "no object", "create", ["namespaces"]],
   ["DELETE", "/nothing", undefined, "sent", ["DELETE", "/nothing"]],
-])("%s %s", (method, path, body, key, values) => {
+])("maps %s %s to a user action", (method, path, body, key, values) => {
   const deed = requestAction({ method, path, body });
   expect([deed.key, Object.values(deed.values)]).toEqual([key, values]);
 });

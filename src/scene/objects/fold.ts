@@ -4,7 +4,7 @@ import type { Card, ObjectEdge, ObjectNode } from "./types";
 import type { Workloads } from "./workloads";
 
 const MAX_NAMED_PODS = 8;
-/** Total across all owners. */
+/** The maximum number of pod squares across all owners. */
 const MAX_SQUARES = 600;
 
 export interface Folded {

@@ -39,7 +39,7 @@ it.each([
   ["HTTPRoute", "attaches Listener shop/gate/https no-object", parent({ sectionName: "https" })],
   ["Gateway", "uses Secret cart no-object", tls({ name: "cart" })],
   ["Gateway", "uses ReferenceGrant → shop/cart no-object", tls(cart)],
-])("a %s %s", (kind, expected, spec) => {
+])("draws the edges of a %s as: %s", (kind, expected, spec) => {
   const { nodes, edges } = graphOf(new Map([...OTHERS, entry(kind, "default/a", spec)]), "default");
   const drawn = edges.map(({ type, to }) => {
     const node = nodes.get(to);

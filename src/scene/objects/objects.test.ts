@@ -38,7 +38,7 @@ function type(world: ClusterHarness, ...lines: readonly string[]): void {
 
 const apply = (object: object): string => `echo '${JSON.stringify(object)}' | kubectl apply -f -`;
 
-/** Each kind of edge once: `Deployment owns ReplicaSet`. */
+/** Lists the distinct kinds of edge, such as `Deployment owns ReplicaSet`. */
 function shapeOf({ cards, edges }: ObjectsView): string[] {
   const kindOf = (id: string): string | undefined => {
     const card = cards.find((one) => one.id === id);
@@ -144,7 +144,7 @@ describe("objects", () => {
     );
   });
 
-  it("folds many pods and old sets, and shows an earlier instant as it was", () => {
+  it("collapses large pod groups and old ReplicaSets, and returns the earlier graph for a past time", () => {
     const world = after();
     const [time, { cards, edges }] = [world.now, viewOf(world)];
     type(

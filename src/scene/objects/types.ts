@@ -71,7 +71,7 @@ export interface ObjectEdge {
 }
 
 export interface ObjectGraph {
-  /** The oldest first. */
+  /** The graph's nodes, oldest first. */
   readonly nodes: ReadonlyMap<string, ObjectNode>;
   readonly edges: readonly ObjectEdge[];
 }
@@ -83,7 +83,7 @@ export interface Card extends ObjectNode {
   readonly folded?: {
     readonly as: "squares" | "pile";
     readonly count: number;
-    /** May be fewer than `count`. */
+    /** The listed objects, which may be fewer than `count`. */
     readonly members: readonly ObjectNode[];
   };
 }
@@ -99,11 +99,11 @@ export interface ObjectsView {
   readonly version: string;
   readonly namespace: string;
   readonly namespaces: readonly string[];
-  /** Empty unless there are too many to draw at once. */
+  /** The workload list. Empty unless there are too many workloads to draw at once. */
   readonly workloads: readonly WorkloadRow[];
   readonly cards: readonly Card[];
   readonly edges: readonly ObjectEdge[];
-  /** Cards past the limit. */
+  /** The number of cards omitted because of the limit. */
   readonly omitted: number;
   /** Set if records for the requested time are no longer retained. */
   readonly forgotten?: true;

@@ -58,7 +58,7 @@ export class Workloads {
   #isRelevant({ id, kind, role, subject, note }: ObjectNode): boolean {
     if (API_SERVICE.test(subject)) return false;
     if (this.#into.has(id) || this.#outOf.has(id)) return true;
-    // A ConfigMap or Secret that nothing uses yet must be within reach of the user who wrote it.
+    // Show the user's unreferenced ConfigMaps and Secrets, so that they can be selected.
     if (role === "config") return note === "yours" && kind !== "ServiceAccount";
     const isCustom = /^[^/]*\./.test(subject);
     return role === "owner" ? isCustom || STANDS_ALONE.test(kind) : kind !== "Endpoints";

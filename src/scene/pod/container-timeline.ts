@@ -4,7 +4,7 @@ import type { Micros } from "../../sim/kernel/time";
 import type { ContainerEvent } from "../../sim/node/runtime/cri/pod-observer";
 import type { ActualState, ContainerActivity, ContainerExit, ContainerSpan, StopCause } from "./types";
 
-/** These start errors come with an exit, or are no error. */
+/** Waiting reasons that are either recorded as an exit or are not errors. */
 const NOT_BLOCKING = new Set(["ContainerCreating", "RunContainerError", "PostStartHookError"]);
 
 interface Run {
@@ -15,7 +15,7 @@ interface Run {
 
 export class ContainerTimeline {
   readonly exits: ContainerExit[] = [];
-  /** Undefined if no start is on record. */
+  /** The restart count, or undefined if no start was recorded. */
   restarts: number | undefined;
   /** Undefined unless the container's process is alive. */
   run: Run | undefined;

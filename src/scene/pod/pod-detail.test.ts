@@ -80,7 +80,7 @@ it("lists containers in order, with their usage, ports and volumes", () => {
   ]);
 });
 
-it("follows a hang to a liveness restart, and gives the same result for the past and in a replay", () => {
+it("records a hang and its liveness restart, identically for a past time and in a replay", () => {
   const world = new World();
   const httpGet = { port: 8080 };
   const container = { ...WEB, readinessProbe: { httpGet, periodSeconds: 2 }, livenessProbe: { httpGet } };
@@ -179,7 +179,7 @@ it("offers a replacement after a deletion or a rollout, and none after scaling d
   expect(replacements(outdated)).toEqual(world.webPods);
 });
 
-it("tells a StatefulSet's pods of the same name apart", () => {
+it("distinguishes StatefulSet pods that have the same name", () => {
   const world = new World();
   const labels = { app: "db" };
   const template = { metadata: { labels }, spec: { containers: [WEB] } };
@@ -231,7 +231,7 @@ it("reports a volume that cannot be mounted", () => {
   expect(world.pod()).toMatchObject({ setupError: expect.stringContaining('secret "missing" not found') });
 });
 
-it("bounds each log and the number of gone pods, and says where the records begin", () => {
+it("limits log sizes and retained deleted pods, and reports when the records begin", () => {
   const world = new World();
   const probe = (port: number): object => ({ tcpSocket: { port }, periodSeconds: 1, initialDelaySeconds: 5 });
   world.create({ containers: [{ ...WEB, readinessProbe: probe(1), livenessProbe: probe(8080) }] });
@@ -251,7 +251,7 @@ it("bounds each log and the number of gone pods, and says where the records begi
   expect([world.pod({ name: "p0" }), world.pod({ name: "p1" }).name]).toEqual([undefined, "p1"]);
 });
 
-it("follows a deletion in etcd and a restored backup", () => {
+it("reflects a direct deletion in etcd and a restored backup", () => {
   const world = new World();
   const type = (line: string): boolean => new PageTerminal(world.cluster, "test").type(line).finish(30);
   const [name = ""] = world.webPods;

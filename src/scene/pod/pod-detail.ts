@@ -105,7 +105,7 @@ function deletionOf(versions: readonly Timed<PodVersion>[]): PodDeletion | undef
   const deleting = versions.slice(lastIntact + 1);
   const [first] = deleting;
   if (first === undefined) return undefined;
-  // The kubelet confirms a shutdown with a grace period of zero, which is not the one that the pod was granted.
+  // Ignore the kubelet's final delete, whose grace period of zero is not the pod's real grace period.
   const requests = deleting.filter(
     (one) => one === first || !["Succeeded", "Failed"].includes(one.pod.status.phase ?? ""),
   );

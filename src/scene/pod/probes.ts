@@ -4,7 +4,7 @@ import { SECOND, type Micros } from "../../sim/kernel/time";
 import type { ProbeLane, ProbeResult, ProbeType } from "./types";
 
 const TYPES: readonly ProbeType[] = ["startup", "readiness", "liveness"];
-/** Bounds the response: one series can stand for days of results. */
+/** Limits the response size, because one series can represent days of probe results. */
 const MAX_RESULTS = 360;
 
 /** @param startedAt the start of the container's current run, if it runs */

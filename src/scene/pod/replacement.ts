@@ -1,4 +1,4 @@
-/** Infers which pod took another's place. Kubernetes itself records no such link. */
+/** Infers which pod replaced another. Kubernetes does not record this link. */
 import { conditionHolds, controllerOf } from "../../sim/api/objects/meta";
 import type { PodRecord, PodVersion, Timed } from "../../sim/cluster/pod-records/pod-record";
 import { MINUTE, type Micros } from "../../sim/kernel/time";
@@ -6,7 +6,7 @@ import { MINUTE, type Micros } from "../../sim/kernel/time";
 /** A pod of another revision that is created later than this after a deletion belongs to a later rollout. */
 const MAX_ROLLOUT_GAP = MINUTE;
 
-/** @param records those of the pod's namespace that had been created by `time`, oldest first */
+/** @param records the pods in the same namespace that had been created by `time`, oldest first */
 export function replacementOf(
   record: PodRecord,
   records: readonly PodRecord[],
@@ -33,7 +33,7 @@ export function replacementOf(
     .toSorted((a, b) => distance(a) - distance(b))[0];
 }
 
-/** Gives each lost pod the first unpaired one that its controller created afterwards. */
+/** Pairs each lost pod with the first unpaired pod that its controller created afterwards. */
 function pairInOrder(record: PodRecord, siblings: readonly PodRecord[], time: Micros): PodRecord | undefined {
   const losses = siblings.flatMap((lost) => {
     const loss = lossOf(lost, time);
@@ -48,7 +48,7 @@ function pairInOrder(record: PodRecord, siblings: readonly PodRecord[], time: Mi
   return undefined;
 }
 
-/** The first version that its controller no longer counted. Undefined if it counts at `time`. */
+/** The version in which the pod became inactive, or undefined if it is still active at `time`. */
 function lossOf(record: PodRecord, time: Micros): Timed<PodVersion> | undefined {
   const versions = record.versions.until(time);
   const isActive = ({ pod, isGone }: PodVersion): boolean =>

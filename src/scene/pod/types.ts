@@ -19,7 +19,7 @@ export interface PodIdentity {
 
 export interface Interval {
   readonly from: Micros;
-  /** Undefined if it still lasts at the view's time. */
+  /** The end time, or undefined if the interval is still open at the displayed time. */
   readonly to: Micros | undefined;
 }
 
@@ -77,7 +77,7 @@ export interface ReportedState {
 export interface ProbeResult {
   readonly at: Micros;
   readonly ok: boolean;
-  /** Equal results in a row, including this one. It can exceed the threshold. */
+  /** The number of consecutive equal results, including this one. May exceed the threshold. */
   readonly count: number;
 }
 
@@ -87,7 +87,7 @@ export interface ProbeLane {
   readonly failureThreshold: number;
   readonly successThreshold: number;
   readonly results: readonly ProbeResult[];
-  /** Failures in a row of the running container. Zero if it does not run. */
+  /** The number of consecutive failures, or 0 if the container is not running. */
   readonly failures: number;
   /** Set if results before this time were dropped. */
   readonly recordsFrom: Micros | undefined;
@@ -109,14 +109,14 @@ export interface PodContainer {
   readonly reported: ReportedState | undefined;
   /** The API reports a running container that does not run or hangs, or the reverse. */
   readonly differs: boolean;
-  /** Restarts on the node. */
+  /** The actual restart count on the node. */
   readonly restarts: number;
   readonly ports: readonly number[];
   readonly cpu: ResourceFigures;
   readonly memory: ResourceFigures;
   /** Usage and ports come from a model of the image, or are assumed for an unknown image. Nothing is measured. */
   readonly figures: "modelled" | "assumed";
-  /** In order, without overlaps. */
+  /** The container's activity spans, in chronological order and without overlaps. */
   readonly spans: readonly ContainerSpan[];
   readonly exits: readonly ContainerExit[];
   readonly probes: readonly ProbeLane[];
@@ -146,7 +146,7 @@ export interface ServiceLane {
 export interface PodDeletion {
   readonly requestedAt: Micros;
   readonly graceEndsAt: Micros;
-  /** Each finalizer, from the request until its removal. */
+  /** For each finalizer, the interval from the delete request to the finalizer's removal. */
   readonly finalizers: readonly (Interval & { readonly name: string })[];
 }
 
@@ -176,10 +176,10 @@ export interface PodDetail extends PodIdentity {
   /** Set if records before this time were dropped. */
   readonly recordsFrom: Micros | undefined;
   readonly deletion: PodDeletion | undefined;
-  /** The time at which the object left the API. Its containers may still run. */
+  /** The time at which the Pod object was removed. Its containers may still be running. */
   readonly goneAt: Micros | undefined;
   readonly replacement: PodIdentity | undefined;
-  /** In the order in which they start. */
+  /** The pod's containers, in start order. */
   readonly containers: readonly PodContainer[];
   readonly volumes: readonly PodVolume[];
   readonly services: readonly ServiceLane[];

@@ -32,7 +32,7 @@ export function addControlPlaneProblems(input: ProblemInput, found: ProblemColle
     return;
   }
   if (writes === "no-api" && !addStarting(input, found, "kube-apiserver", 1)) found.actual.push(noApi);
-  // The other list has the fault itself.
+  // `found.actual` already contains the underlying fault.
   if (writes === "no-space") found.reported.push({ ...error, key: "no-space", subject: etcd });
   if (writes === "electing") found.actual.push({ ...warning, key: "electing", values: {} });
   if (up < total) found.actual.push({ ...warning, key: "etcd-members", values: { up, total } });

@@ -37,7 +37,7 @@ export function addFaultProblems(input: ProblemInput, { actual }: ProblemCollect
       actual.push({ key: "component-frozen", values, severity: "warning", subject });
     } else if (FAULT_TARGETS[fault] === "zone")
       add(fault, target, [...hosts.values()].find(({ zone }) => zone === target)?.id);
-    // The stage draws no registry. The inspector explains its outage at the cloud, and at the workstation without one.
+    // The registry is not drawn, so its outage is attached to the cloud, or to the workstation if there is no cloud.
     else add(fault, target, target || (cloud.present ? "cloud" : "workstation"));
   }
   if (cloud.present && !cloud.up) add("cloud-outage", "", "cloud");
@@ -48,7 +48,7 @@ export function addFaultProblems(input: ProblemInput, { actual }: ProblemCollect
   addCuts(input, actual);
 }
 
-/** Attributes each cut link to the end that has more of them, so that an isolated machine is one problem. */
+/** Attributes each cut link to the host with more cut links, so that an isolated machine is one problem. */
 function addCuts({ links }: ProblemInput, actual: ProblemCollector["actual"]): void {
   // Sorted, because the order of the views depends on when each was first seen.
   const cuts = [...links.values()]

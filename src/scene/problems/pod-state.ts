@@ -13,7 +13,9 @@ import { START_TIMEOUT } from "./input";
 /** `settled` needs no further change, and `changing` is expected to settle by itself. */
 export type PodState = PodProblemCause | "settled" | "changing";
 
-/** The time after the grace period in which the kubelet removes a pod, or a restarted container proves itself. */
+/**
+ * The time allowed for the kubelet to remove a pod after its grace period, and for a restarted container to stabilize.
+ */
 const MARGIN = 10 * SECOND;
 /** From the second restart on, runs up to this length count as a loop. It covers the default liveness probe. */
 const MAX_LOOP_RUN = 2 * MINUTE;
@@ -50,7 +52,7 @@ export function reportedStateOf(cluster: Cluster, view: PodView): PodState {
   return isOverdue || hasLostReadiness(pod) ? "not-ready" : "changing";
 }
 
-/** A container in a crash loop is Running for a moment after each back-off, until it has outlived its last run. */
+/** True while a crash-looping container is briefly Running and has not yet outlasted its previous run. */
 function isBetweenCrashes({ state, lastState, restartCount }: ContainerStatus, now: Micros): boolean {
   const { startedAt, finishedAt, reason } = lastState?.terminated ?? {};
   const runningSince = state?.running?.startedAt;

@@ -78,7 +78,7 @@ function isBuildConverging({ cluster: { config, history, kernel } }: ProblemInpu
   );
 }
 
-/** Requests and pods that failed for want of a component recover by themselves after its Start. */
+/** Downgrades failures caused by a missing component to progress, since they resolve once it has started. */
 function asProgress(problem: Problem): Problem {
   const recovers =
     problem.key === "pods"
@@ -100,7 +100,7 @@ function kindOf(problem: Problem): string {
   return problem.key === "pods" ? `${kind}/${problem.values.cause}` : kind;
 }
 
-/** Sorts the problems. The last one that is kept of a kind counts those after it. */
+/** Sorts the problems and truncates each kind. The last problem kept of a kind holds the number omitted. */
 function worstFirst(problems: readonly Problem[]): readonly Problem[] {
   const kept: Problem[] = [];
   const kinds = new Map<string, { count: number; last: number }>();

@@ -61,7 +61,7 @@ function unsettledPodsByOwner(input: ProblemInput): ReadonlyMap<string, Unsettle
 
 function stateOf({ cluster, hosts }: ProblemInput, pod: PodView): ReturnType<typeof reportedStateOf> {
   if (!pod.recorded) return "orphan";
-  // The problem of the node covers its components.
+  // The node's own problem already covers its system pods.
   if (pod.system && hosts.get(pod.node)?.node?.word !== "Ready") return "settled";
   const state = reportedStateOf(cluster, pod);
   // A controller replaces or retries a failed pod, and keeps its object only as a record.
@@ -100,7 +100,7 @@ function addPodsProblem(
     ...detailsOf(first, first.why),
   };
   if (!isActualOnly) found.reported.push(problem);
-  // A component that is down is in the other list already.
+  // A component that is down is already in `found.actual`.
   if (!first.system || !found.actual.some((other) => other.subject.id === subject.id))
     found.actual.push(problem);
 }
@@ -145,7 +145,7 @@ function workloadProblemOf(
   return { key: "updating", values, severity: "progress", ...details };
 }
 
-/** True if the Job's CronJob has started another since. */
+/** True if the Job's CronJob has created a newer Job. */
 function hasLaterRun({ jobs }: Recorded, key: string): boolean {
   const job = jobs.get(key);
   const cronJob = job && controllerOf(job);

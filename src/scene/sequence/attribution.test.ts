@@ -53,7 +53,7 @@ it.each<Command>([
   { type: "fault", fault: "process-frozen", target: "worker-1/kubelet", on: true },
   { type: "fault", fault: "zone-outage", target: "zone-a", on: true },
   { type: "shell", id: "a", session: "a", width: 80, line: "ssh worker-1 sudo systemctl stop kubelet" },
-])("attributes a silent node to $type, not to later faults", (command) => {
+])("attributes a node's missed heartbeats to $type, not to later faults", (command) => {
   const { apply, rows } = setup();
   const roots = [
     apply(command, 3),
@@ -67,7 +67,7 @@ it.each<Command>([
   ]);
 });
 
-it("attributes a silent node to its fault after a longer grace period", () => {
+it("attributes missed heartbeats to the right fault when the grace period is extended", () => {
   const tuned = new TunedCluster();
   tuned.addFlags("kube-controller-manager", "--node-monitor-grace-period=200s", "--leader-elect=false");
   const { world } = tuned;
@@ -89,7 +89,7 @@ it("attributes an election to the repair that restored the quorum", () => {
 });
 
 it.each<Command>([off("worker-2"), { type: "cut", a: "worker-2", b: "*", direction: "both" }])(
-  "starts the gap at the $type that cost a replica, not at a later fault",
+  "starts the chart at the $type that disrupted a replica, not at a later fault",
   (command) => {
     const { world, apply } = setup();
     const worker = { ...apply(command, 10), host: "worker-2" };

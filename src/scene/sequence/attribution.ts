@@ -13,11 +13,11 @@ import { nodeMonitorGrace } from "../effective-timers";
 import { captionOf } from "../narration/captions";
 import { faultsAmong, isLoopFact, type Fault } from "./faults";
 
-/** For this long a fault can explain a detection. One that still stops its target has no limit. */
+/** The maximum time between a fault and its detection. Does not apply while the fault's target is still stopped. */
 export const ATTRIBUTION_WINDOW = 15 * MINUTE;
-/** A fact this long after its cause has waited for a timer. */
+/** A fact that follows its cause by this delay is considered timer-driven. */
 export const TIMER_THRESHOLD = 2 * SECOND;
-/** For this long a fault on the same part is preferred to later ones, though the part may be working again. */
+/** Within this time, a fault on the same component takes precedence over later faults, even after recovery. */
 const RECENT = 2 * MINUTE;
 
 export interface Attribution {
@@ -69,9 +69,9 @@ class Attributor {
   readonly #monitorGrace: Micros;
   /** The faults up to the current fact. */
   readonly #faults: Fault[] = [];
-  /** By fact id: the fault it follows from, or "request" for any other command. */
+  /** Maps a fact ID to the fault that caused it, or to "request" for any other command. */
   readonly #origins = new Map<number, Fault | "request" | undefined>();
-  /** By kubelet id: the fault behind the last change of the node's Ready condition. */
+  /** Maps a kubelet ID to the fault that caused the last change of the node's Ready condition. */
   readonly #nodes = new Map<string, Fault | undefined>();
   #election: Fact | undefined;
 
@@ -103,7 +103,7 @@ class Attributor {
     return reportedPart(fact, this.#election?.host ?? "");
   }
 
-  /** @returns undefined if the recorded cause holds */
+  /** Returns the fault that this fact detects, or undefined if the recorded cause is correct. */
   #detect(fact: Fact, latest: Fault): Fault | undefined {
     if (/^(?:cron)?jobs\//.test(fact.subject)) return undefined;
     const cause = this.#cluster.kernel.trace.fact(fact.cause);

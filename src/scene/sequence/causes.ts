@@ -6,9 +6,9 @@ import { ATTRIBUTION_WINDOW, TIMER_THRESHOLD, type Attribution } from "./attribu
 import { isLoopFact } from "./faults";
 
 export interface Consequences {
-  /** Starts with the root. */
+  /** The root fact, followed by its effects. */
   readonly facts: readonly Fact[];
-  /** Undefined if the trace no longer has all of them. */
+  /** The resulting messages, or undefined if some were evicted from the trace. */
   readonly messages: readonly Message[] | undefined;
 }
 

@@ -51,7 +51,7 @@ function targetsOf({ data, subject }: Fact<"command">): string[] {
   return "host" in data ? [data.host] : [];
 }
 
-/** Oldest first. A shell line counts if it reaches a machine before it writes to the API. */
+/** Lists faults, oldest first. A shell command is a fault if it affects a machine before it writes to the API. */
 export function faultsAmong({ kernel }: Cluster, facts: readonly Fact[]): readonly Fault[] {
   const faults = new Set<Fault>();
   /** Commands whose targets show only in the facts that follow, by the ids of those facts. */

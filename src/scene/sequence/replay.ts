@@ -6,7 +6,7 @@ import { Cluster } from "../../sim/cluster/cluster";
 import { ATTRIBUTION_WINDOW } from "./attribution";
 import type { Root } from "./types";
 
-/** Amounts to a few milliseconds of work. */
+/** One slice of this size takes a few milliseconds. */
 const EVENTS_PER_SLICE = 1500;
 /** The replay stops this many facts after the root, before its own trace starts dropping data. */
 const MAX_FACTS = 2500;

@@ -20,7 +20,7 @@ export interface Action {
 /** A fact this long after its cause is considered timer-driven. */
 const TIMER_DRIVEN_DELAY = 10 * SECOND;
 
-/** Actions have the even ids. */
+/** Builds a fact's root. Facts get odd root IDs, and actions get even ones. */
 const rootOfFact = (fact: Fact): Root => ({
   id: 2 * fact.id + 1,
   at: fact.at,
@@ -28,7 +28,7 @@ const rootOfFact = (fact: Fact): Root => ({
   told: captionOf(fact),
 });
 
-/** Oldest first. */
+/** Lists the possible roots of a sequence, oldest first. */
 export function rootsOf(
   { kernel: { trace }, openedAt }: Cluster,
   facts: readonly Fact[],

@@ -82,7 +82,7 @@ export function groupsOf(steps: readonly Step[], began: number): Group[] {
   return groups;
 }
 
-/** `web-a` and `web-b`: `web-…`. */
+/** Abbreviates names to their common prefix: `web-a` and `web-b` become `web-…`. */
 function commonPrefix(texts: readonly string[]): string {
   let [start = ""] = texts;
   if (texts.every((text) => text === start)) return start;

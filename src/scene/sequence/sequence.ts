@@ -10,7 +10,7 @@ import { rowOf } from "./rows";
 import { groupsAt, isSegmentComplete, MAX_ROWS, traceSegmentAt } from "./trace-segment";
 import type { Root, SequenceQuery, SequenceView } from "./types";
 
-/** Applies separately to actions and to timer-driven roots. */
+/** The maximum number of roots, applied separately to actions and to timer-driven events. */
 const MAX_ROOTS = 8;
 
 const replays = new WeakMap<Cluster, Replay>();

@@ -10,7 +10,7 @@ export interface Step extends RowContent {
   /** The step's fact. For a watch event, the write that it delivered. */
   readonly fact?: Fact;
   readonly message?: Message | undefined;
-  /** The nearest step among its causes. */
+  /** The nearest earlier step in this step's causal chain. */
   readonly cause?: Step | undefined;
 }
 

@@ -83,7 +83,7 @@ export interface Label {
 
 export interface Lane {
   readonly id: string;
-  /** "" for the user. */
+  /** The process name, or "" for the user's lane. */
   readonly process: string;
   /** The controller within the process; "" for none. */
   readonly loop: string;
@@ -140,7 +140,7 @@ export interface SequenceView {
   readonly began: number;
   /** The most recent roots, oldest first. */
   readonly roots: readonly Root[];
-  /** From left to right. */
+  /** The lanes, from left to right. */
   readonly lanes: readonly Lane[];
   readonly rows: readonly Row[];
   /** True if the rows are truncated. */

@@ -37,7 +37,7 @@ export function isDecision(fact: Write): boolean {
 
 const isOfSystem = ({ subject }: Fact): boolean => /^(?!leases)[^/]+\/kube-system\//.test(subject);
 
-/** The first API server's Start creates over a hundred roles and add-ons. Only Nodes and the workload are kept. */
+/** Omits the more than 100 roles and add-ons created when the first API server starts. Keeps Nodes and the workload. */
 function withoutBootstrap(consequences: Consequences): Consequences {
   const { facts } = consequences;
   const start = facts.find(({ subject }) => subject === "namespaces/kube-system");
@@ -54,7 +54,7 @@ class WriteStepBuilder {
   /** Watch events by write and receiver; responses by time and sender. */
   readonly #messages: Map<string, Message> | undefined;
   readonly #steps: Step[] = [];
-  /** By the id of a fact: its step, or the nearest among its causes. */
+  /** Maps a fact ID to the fact's step, or to the nearest step in its causal chain. */
   readonly #nearest = new Map<number, Step | undefined>();
   readonly #watchSteps = new Map<string, Step>();
   readonly #conflicts = new Map<string, Step>();
@@ -200,7 +200,7 @@ class WriteStepBuilder {
       message,
       cause: this.#nearest.get(reason.id),
     };
-    // Place it directly above its effect, unless the effect was delayed.
+    // Insert the watch event directly above its effect, unless the effect was delayed.
     this.#steps.splice(this.#steps.findLastIndex((one) => one.at < at + SECOND) + 1, 0, step);
     this.#watchSteps.set(key, step);
     return step;

@@ -2,9 +2,9 @@ import type { Cluster } from "../../sim/cluster/cluster";
 import { SITE } from "../../sim/cluster/traffic/published-site";
 
 /**
- * The state of the cloud load balancer through which users enter.
- * - `none`: they use a node port for good, or an Ingress or a Gateway.
- * - `pending`: it has no address, or no request has succeeded at that address. Until it has one, they use a node port.
+ * The state of the cloud load balancer for user traffic.
+ * - `none`: users always connect through a node port, an Ingress or a Gateway.
+ * - `pending`: no request has succeeded through it yet. Users connect to a node port until it has an address.
  */
 export function loadBalancerState({
   config,

@@ -9,9 +9,9 @@ import type { ComponentInstance, SimpleStartEffect, StartEffect, StopEffect } fr
  * of that fact. Ids are `host/component`.
  */
 export class ProcessTracker {
-  /** Started by a command, and not running yet. */
+  /** Components that a command has started, but that are not running yet. */
   readonly starting = new Set<string>();
-  /** Stopped by a command, and not started since. */
+  /** Components that a command has stopped, and that have not been restarted. */
   readonly stopped = new Set<string>();
   readonly #running = new Set<string>();
   /** The host of each component's latest leader. */
@@ -22,7 +22,7 @@ export class ProcessTracker {
    * A restore from a snapshot can leave fewer than there are masters.
    */
   #members: number;
-  /** An election during a procedure may already count its change. */
+  /** The member count before a master is added or removed. An election in between may already include the change. */
   #membersBeforeChange = 0;
 
   /** Undoes the retained facts to find the state before the oldest. */

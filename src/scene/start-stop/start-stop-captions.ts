@@ -66,7 +66,7 @@ export class StartStopCaptions {
     return sentence && ({ id: fact.id, at: fact.at, cause: fact.cause, ...sentence } as CaptionView);
   }
 
-  /** False for a change of cluster health that is no news, such as each restart of an API server without etcd. */
+  /** False for a health change that needs no caption, such as each restart of an API server without etcd. */
   isNews({ key }: Sentence): boolean {
     if (key === "quorum-back") return !this.#reach(key);
     if (key === "quorum-lost") this.#reach("quorum-back");

@@ -24,7 +24,7 @@ const LEADER_STARTUP = 2 * SECOND;
 /** The first exit and the back-off have captions. Later exits are not worth waiting for. */
 const CAPTIONED_EXITS = 2;
 
-/** True if pods without a node stay so until the user starts a component. */
+/** True if pending pods cannot be scheduled until the user starts a component. */
 export function isSchedulingBlocked(cluster: Cluster): boolean {
   const needed: Component[] = ["kube-controller-manager", "kube-scheduler", "kubelet", "containerd"];
   if ([...cluster.recorded.nodes.values()].some(isUninitialized)) needed.push("cloud-controller-manager");

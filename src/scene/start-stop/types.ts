@@ -28,7 +28,7 @@ export type SimpleStartEffect =
   | "no-scheduler"
   | "no-worker";
 
-/** `outage`: nothing does the component's job now. `failover`: it led, and another instance can take over. */
+/** `outage`: no working instance remains. `failover`: the leader stopped, and a standby can take over. */
 export type StopEffect = "outage" | "failover" | "redundant" | "majority-left";
 
 /** `back-off` is a repeated `no-etcd`. */
@@ -42,7 +42,7 @@ export interface StartStopMessages {
   /** `status` is 0 if no API server responded. */
   "kube-proxy-failed": { readonly starts: boolean; readonly status: number };
   "component-exited": ComponentInstance & { readonly exit: ExitReason };
-  /** A restart has found the process whose absence caused the earlier exits. */
+  /** The component restarted successfully, because its missing dependency is now running. */
   "component-recovered": ComponentInstance & { readonly needs: string };
   /** `names`: the Deployments outside kube-system. */
   "addons-installed": { readonly names: readonly string[] };

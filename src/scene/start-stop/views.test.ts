@@ -36,7 +36,7 @@ it("shows each Start's own effects in the sequence and the tour", () => {
   expect(stops.get("kube-scheduler")?.slice(0, 2)).toEqual(["kube-scheduler", "kubelet"]);
 });
 
-it("captions Starts the same after a replay as while they happen", () => {
+it("produces the same component start captions live and after a replay", () => {
   const world = new ClusterHarness(CONFIG);
   const live = new SceneBuilder(world.cluster);
   for (const command of missingStarts(world.cluster).toReversed()) {

@@ -11,7 +11,7 @@ import { builtInKind, isKind, type StoredObjects } from "../objects/stored";
 import { subjectOf } from "../source";
 import type { TrafficNode } from "./types";
 
-/** These are drawn even without a pod, a Service or a call. */
+/** Workload kinds that are drawn even without pods, a Service or calls. */
 export const LONG_RUNNING_KINDS: ReadonlySet<string> = new Set(["Deployment", "StatefulSet", "DaemonSet"]);
 
 const idOf = ({ kind, metadata }: ApiObject): string => `${kind}/${metadata.namespace}/${metadata.name}`;
@@ -40,7 +40,7 @@ export function nodeOfId(id: string): TrafficNode {
 
 export class Catalog {
   readonly nodes = new Map<string, TrafficNode>([["users", nodeOfId("users")]]);
-  /** By workload id. */
+  /** The pods of each workload, by workload ID. */
   readonly pods: ReadonlyMap<string, readonly Pod[]>;
   /** By namespace, the label sets of each workload's pods, or of its template if it has no pod. */
   readonly #labels = new Map<string, Map<string, readonly unknown[]>>();

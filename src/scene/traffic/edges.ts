@@ -9,14 +9,16 @@ import type { Catalog } from "./catalog";
 import type { TrafficEdge } from "./types";
 
 export const WINDOW_SECONDS = 10;
-/** The end of the window, which decides whether an edge still fails. */
+/** The most recent part of the window, which determines whether an edge is still failing. */
 const LATEST_SECONDS = 3;
-/** An edge without calls stays this long, so that an outage or a slow client moves no card. */
+/** How long an idle edge is retained, so that an outage or a slow client does not change the layout. */
 const IDLE_SECONDS = 600;
-/** The same for an edge to an unknown name, or one whose object was deleted. */
+/** How long an idle edge to an unknown name or a deleted object is retained. */
 const DANGLING_IDLE_SECONDS = 30;
 
-/** The calls in the whole seconds before `end`. The current second is left out, so the past reads as it did live. */
+/**
+ * Counts the calls in the whole seconds before `end`. Excludes the current second, so that past and live views agree.
+ */
 function countOf(all: readonly CallSeries[], end: number, seconds: number): number {
   let sum = 0;
   for (const { counts, firstSecond, lastSecond } of all) {
@@ -37,7 +39,9 @@ function senderOf({ ends }: CallSeries, catalog: Catalog): string | undefined {
   return names.includes(ends.pod) ? ends.pod : names.sort(compareText)[0];
 }
 
-/** A call that failed early has no request, or not even a port. Those are taken from the edge's other calls. */
+/**
+ * Builds an example request. If the call failed before it had a request or port, uses those of the edge's other calls.
+ */
 function requestLike(
   series: CallSeries,
   others: readonly CallSeries[],
@@ -61,7 +65,7 @@ function requestLike(
   return { from, url: origin + textIn(request, "path") };
 }
 
-/** How far a failed call came: to the lookup, the connection, the server, or a response. */
+/** The stage at which a call failed: DNS lookup (0), connection (1), timeout (2) or error response (3). */
 function stageOf({ failure }: CallSeries): number {
   if (failure === "no-dns") return 0;
   return typeof failure === "number" ? 3 : failure === "timeout" ? 2 : 1;
@@ -78,7 +82,7 @@ function edgeOf(all: readonly CallSeries[], catalog: Catalog, end: number): Traf
       compareText(`${a.failure}`, `${b.failure}`),
   );
   const failures = ranked.filter((series) => series.failure && countOf([series], end, WINDOW_SECONDS) > 0);
-  // If no call gets through, the one that came furthest shows the fault that none can avoid.
+  // If all calls fail, report the failure at the latest stage, since no call gets past it.
   if (countOf(failures, end, LATEST_SECONDS) === countOf(all, end, LATEST_SECONDS))
     failures.sort((a, b) => stageOf(b) - stageOf(a));
   const example = failures[0] ?? ranked[0];

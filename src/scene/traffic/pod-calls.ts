@@ -7,14 +7,14 @@ import type { Process } from "../../sim/kernel/process";
 import { ECHO_PORT } from "../../sim/userland/network/dial";
 import { workloadOf } from "../views/workload-views";
 
-/** Ping, DNS, the API server and the kubelet. */
+/** The ports of ping, DNS, the API server and the kubelet, whose traffic is not counted. */
 const IGNORED_PORTS: ReadonlySet<number | string> = new Set([ECHO_PORT, 53, 6443, 10_250]);
 const MAX_NAMES_PER_PROCESS = 256;
 
 interface Client {
   readonly caller: string;
   readonly pod: string;
-  /** The name that it last resolved to each address. */
+  /** For each address, the host name that the client last resolved to it. */
   readonly names: Map<string, string>;
 }
 

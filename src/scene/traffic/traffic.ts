@@ -37,7 +37,7 @@ function failureChainOf(edges: readonly TrafficEdge[], catalog: Catalog): Traffi
   return chain;
 }
 
-/** The nodes, their direct and indirect callers, and all that they call. */
+/** Returns the nodes with their transitive callers and callees. */
 function withCallPaths(
   ids: readonly string[],
   edges: readonly TrafficEdge[],

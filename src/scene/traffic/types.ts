@@ -11,11 +11,11 @@ export interface TrafficQuery {
 }
 
 export interface TrafficNode {
-  /** `users`, `KIND/NAMESPACE/NAME` or `address/HOST`. */
+  /** One of `users`, `KIND/NAMESPACE/NAME` and `address/HOST`. */
   readonly id: string;
   /** An `address` is a name or IP that belongs to no Service or pod. */
   readonly role: "users" | "service" | "workload" | "address";
-  /** A workload's kind, or a Service's type with `headless` as one more. */
+  /** The workload's kind, the Service's type, or `headless`. */
   readonly kind: string;
   readonly namespace: string;
   readonly name: string;
@@ -35,11 +35,11 @@ export interface TrafficEdge {
   readonly total: number;
   readonly failed: number;
   readonly perSecond: number;
-  /** The most frequent recent failure or, if all calls fail, that of the calls that came furthest. */
+  /** The most frequent recent failure or, if all calls fail, the failure at the latest stage. */
   readonly failure?: CallFailure | undefined;
-  /** `affected`: it fails, and so do the target's own calls. `recovered`: its latest calls all succeeded. */
+  /** `affected`: both this edge and the target's own calls fail. `recovered`: the latest calls all succeeded. */
   readonly state: "idle" | "ok" | "recovered" | "affected" | "failing";
-  /** A request like those counted. Absent if the caller has no running pod. */
+  /** An example of the counted requests. Absent if the caller has no running pod. */
   readonly request?: TraceRequest | undefined;
 }
 
@@ -50,7 +50,7 @@ export interface TrafficGraph {
   readonly edges: readonly TrafficEdge[];
   /** Failing calls, from the outermost caller to the deepest failure. In a loop, the last one is `affected`. */
   readonly failureChain: readonly TrafficEdge[];
-  /** Nodes past the limit. */
+  /** The number of nodes omitted because of the limit. */
   readonly omitted: number;
   /** Set if the requested time is no longer retained. */
   readonly forgotten?: true;

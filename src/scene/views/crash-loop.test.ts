@@ -40,7 +40,7 @@ it("captions a missing command with its error during the back-off", () => {
   expect(captions.at(-1)).toMatchObject({ key: "pods-waiting", values: { reason: "RunContainerError" } });
 });
 
-it("counts down for each container", () => {
+it("reports a separate back-off countdown for each container", () => {
   const { why } = runPod({ containers: [container("a", "exit 1"), container("b", "sleep 22; exit 1")] }, 53);
   const seconds = why.reasons.flatMap((reason) => (reason.key === "crashes" ? reason.values.seconds : []));
   expect(seconds[0]).toBeGreaterThan(15);

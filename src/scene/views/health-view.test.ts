@@ -24,11 +24,11 @@ const row = (want: number, believedReady: number): WorkloadView => ({
 const FINE = { members: 3, together: 3, api: true, masters: [], mastersUp: [], cutOff: new Set<string>() };
 
 it.each<[string, WorkloadView[], [number, number]]>([
-  ["all are there", [row(3, 3), row(2, 2)], [5, 5]],
-  ["one is missing", [row(3, 2), row(2, 2)], [4, 5]],
-  ["some are scaled away, and have not gone yet", [row(0, 1), row(3, 3)], [3, 3]],
-  ["what is too much of one makes up for nothing of another", [row(3, 4), row(2, 1)], [4, 5]],
-])("counts the pods that are wanted and ready: %s", (_what, workloads, counts) => {
+  ["all replicas are ready", [row(3, 3), row(2, 2)], [5, 5]],
+  ["one replica is not ready", [row(3, 2), row(2, 2)], [4, 5]],
+  ["a pod remains after scaling to zero", [row(0, 1), row(3, 3)], [3, 3]],
+  ["one workload's surplus does not offset another's shortfall", [row(3, 4), row(2, 1)], [4, 5]],
+])("counts desired and ready pods: %s", (_what, workloads, counts) => {
   const { podsReady, podsWanted } = healthView(FINE, [], workloads, []);
   expect([podsReady, podsWanted]).toEqual(counts);
 });
@@ -44,20 +44,20 @@ const master = (id: string, role: EtcdView["role"], processes = ["etcd", "kube-a
 
 it.each<[string, Partial<typeof FINE>, HostView[], string]>([
   [
-    "a leader and a follower of three",
+    "two of three members are up, with a leader",
     { together: 2 },
     [master("a", "leader"), master("b", "follower")],
     "ok",
   ],
   [
-    "two that have no leader yet",
+    "two of three members are up, without a leader",
     { together: 2 },
     [master("a", "candidate"), master("b", "follower")],
     "electing",
   ],
-  ["one of three", { together: 1 }, [master("a", "follower")], "no-quorum"],
+  ["one of three members is up", { together: 1 }, [master("a", "follower")], "no-quorum"],
   [
-    "nobody who could be asked",
+    "no API server is running",
     { api: false },
     [master("a", "leader", ["etcd"]), master("b", "follower", ["etcd"])],
     "no-api",

@@ -11,7 +11,7 @@ const NEARLY_ALL = 0.8;
 
 const BUILT_IN_OWNER = /^(?:Deployment|ReplicaSet|ReplicationController|StatefulSet|DaemonSet|Job|Node)\//;
 
-/** A custom object has no row in the ledger and no known replica count, so each of its active pods is wanted. */
+/** A custom owner has no ledger row or known replica count, so all its active pods count as desired. */
 const isWantedByCustomOwner = (pod: PodView): boolean =>
   pod.owner !== "" &&
   !BUILT_IN_OWNER.test(pod.workload) &&

@@ -4,7 +4,7 @@ import type { FaultView } from "../model/health";
 import type { HostFault, HostView } from "../model/hosts";
 import type { LinkView } from "../model/network";
 
-/** Adds the active faults to each host's view. A degraded link is attributed to the end that has more of them. */
+/** Adds the active faults to each host's view. A degraded link is attributed to the host with more degraded links. */
 export function addFaults(
   hosts: Map<string, HostView>,
   faults: readonly FaultView[],

@@ -1,6 +1,6 @@
 import type { Pod, PodTemplateSpec } from "../../sim/api/types";
 
-/** Static pods have mirrors in the API. */
+/** True for the mirror pod of a static pod. */
 export const isMirror = ({ metadata }: Pod): boolean =>
   metadata.annotations?.["kubernetes.io/config.mirror"] !== undefined;
 

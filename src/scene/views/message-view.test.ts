@@ -46,9 +46,9 @@ it("lists the node whose rules translate a Service address, and none for a pod's
 });
 
 it.each([
-  ["says the port of a program that no component is", "web-1/web", 8080, "request · port 8080"],
-  ["does not take a program for etcd that has its port", "web-1/db", PORTS.etcd.port, "request · port 2379"],
-  ["names a component by what it is", "kubelet", PORTS.kubelet.port, "request · kubelet"],
+  ["labels a request to an application with its port", "web-1/web", 8080, "request · port 8080"],
+  ["does not label an app on port 2379 as etcd", "web-1/db", PORTS.etcd.port, "request · port 2379"],
+  ["labels a request to a component with its name", "kubelet", PORTS.kubelet.port, "request · kubelet"],
 ])("%s", (_what, name, port, label) => {
   const { kernel, a, b } = hosts();
   b.start(

@@ -1,4 +1,4 @@
-/** Selects the taints and labels of a Node that people set, as opposed to Kubernetes or a cloud provider. */
+/** Selects a Node's user-defined taints and labels, excluding those set by Kubernetes or a cloud provider. */
 import { compareText } from "../../shared/text/compare";
 import type { Node } from "../../sim/api/types";
 import type { NodeChip } from "../model/hosts";

@@ -3,7 +3,7 @@ import { SITE } from "../../sim/cluster/traffic/published-site";
 import { policyNarrationOf } from "../narration/lazy-policy-narration";
 import type { CloudView, TrafficView } from "../model/health";
 
-/** Summarizes user requests over the last ten seconds. Failures during the building of a cluster do not linger. */
+/** Summarizes user requests over the last ten seconds, excluding failures from while the cluster was being built. */
 export function trafficView(cluster: Cluster): TrafficView {
   const { users } = cluster.machines;
   const { requestsPerSecond, target } = users.control;

@@ -66,7 +66,7 @@ const waiting = (reason: string) => ({
 describe("podView", () => {
   it.each([
     ["ready", pod(), actual({}), "ready", "ready"],
-    ["believed, but nothing runs", pod(), undefined, "ready", "believed"],
+    ["reported as Ready, but not running", pod(), undefined, "ready", "believed"],
     [
       "not ready",
       pod({ status: { conditions: [{ type: "Ready", status: "False" }] } }),
@@ -96,22 +96,22 @@ describe("podView", () => {
       "crash",
     ],
     [
-      "without its image",
+      "in ImagePullBackOff",
       pod({ status: { phase: "Pending", ...waiting("ImagePullBackOff") } }),
       actual(),
       "crash",
       "no-image",
     ],
     ["failed", pod({ status: { phase: "Failed" } }), undefined, "crash", "failed"],
-    ["done", pod({ status: { phase: "Succeeded" } }), undefined, "succeeded", "succeeded"],
+    ["succeeded", pod({ status: { phase: "Succeeded" } }), undefined, "succeeded", "succeeded"],
     [
-      "ending",
+      "terminating",
       pod({ metadata: { deletionTimestamp: "2026-01-01T00:00:30Z" } }),
       actual({}),
       "terminating",
       "terminating",
     ],
-  ] as const)("%s", (_what, object, state, look, word) => {
+  ] as const)("derives the look and label of a pod: %s", (_what, object, state, look, word) => {
     const view = podView(object, state, place);
     expect([view.look, view.word]).toEqual([look, word]);
   });
@@ -134,5 +134,7 @@ describe("actualOf", () => {
     [actual({ alive: false }), "starting"],
     [actual({ listening: false }), "running"],
     [actual({}), "ready"],
-  ] as const)("%#", (state, expected) => expect(actualOf(state, pod())).toBe(expected));
+  ] as const)("derives a pod's actual state from its containers (case %#)", (state, expected) =>
+    expect(actualOf(state, pod())).toBe(expected),
+  );
 });

@@ -62,7 +62,7 @@ function isStarting(cluster: Cluster, host: Host, name: string): boolean {
   if (twin !== undefined || supervisorOf(name) === "systemd" || isStopped(cluster, host, name)) return false;
   // An edited manifest is stored as text, and may never produce a container.
   if (typeof host.disk.read(`${MANIFEST_DIRECTORY}/${name}.yaml`) === "string") return false;
-  // In a cluster that is being built, kube-proxy may be applied before these two run.
+  // In a cluster that is being built, kube-proxy may be applied before the kubelet and containerd run.
   if (!empty && !(host.processes.has("kubelet") && host.processes.has("containerd"))) return false;
   const { containers, sandboxes } = shimsOf(host);
   return ![...containers.values()].some(

@@ -37,7 +37,7 @@ it("captions an empty Service, user failures and recovery once, and nothing on d
   expect(told().slice(before)).toEqual(["service-empty", "service-served"]);
 });
 
-it("keeps a dead pod among a Service's targets until the cluster notices", () => {
+it("keeps a pod on a failed node among the Service's endpoints until the failure is detected", () => {
   const world = new ClusterHarness();
   const builder = new SceneBuilder(world.cluster);
   const targets = () => {

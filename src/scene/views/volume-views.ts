@@ -70,7 +70,7 @@ export class VolumeViews {
     return { ...caption, key: "pods-back", values: { pods, nodes, from: home.from }, weight: 2, about };
   }
 
-  /** By id. */
+  /** Returns the volume views by ID. */
   build(recorded: Recorded, pods: ReadonlyMap<string, PodView>): ReadonlyMap<string, VolumeView> {
     if (recorded.persistentVolumeClaims.size === 0) return (this.#views = NONE);
     if (recorded.revision === this.#revision) return this.#views;

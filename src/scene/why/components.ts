@@ -11,7 +11,7 @@ import { because, type Reason } from "./reasons";
 /** A component that still does not run this long after its Start has a problem. */
 const STARTUP_TIME = 10 * SECOND;
 
-/** One reason for each of the components that is started nowhere. */
+/** Returns one reason for each component that is not started on any machine. */
 export const missingComponents = ({ cluster, standing }: Source, ...components: Component[]): Reason[] =>
   components
     .filter((component) => standing && isMissing(cluster, component))
@@ -54,7 +54,7 @@ export function notRunningReasons(source: Source, machine: Host, process: string
   ];
 }
 
-/** Explains why no worker takes pods, if none has joined or the cloud has initialized none. */
+/** Explains why no worker is schedulable: none has joined, or the cloud provider has initialized none. */
 export function noWorkerReasons(source: Source): Reason[] {
   const { hosts } = source.cluster.kernel.network;
   const workers = source.nodes().filter(({ metadata }) => hosts.get(metadata.name)?.kind === "worker");

@@ -232,7 +232,7 @@ function lastLogLine({ source, pod }: PodContext, { name, restartCount }: Contai
   return (lines.findLast((line) => /^\S/.test(line)) ?? "").slice(-MAX_LINE_LENGTH);
 }
 
-/** A long-running init container is usually waiting for something, and often logs what. */
+/** Reports a running init container. Its log often shows the dependency that it is waiting for. */
 function initReasons(context: PodContext): Reason[] {
   const { spec, status } = context.pod;
   const one = status.initContainerStatuses?.find(
@@ -279,7 +279,7 @@ function decisionOn({ cluster, time }: Source, { metadata }: Pod): Decision | un
 
 function verdictsOf({ source, pod, decision }: PodContext): readonly Verdict[] {
   const untoleratedOn = (name: string): string | undefined => {
-    // The subject names a Node, so the object is one.
+    // The cast is safe, because the subject names a Node.
     const node = source.get(`nodes/${name}`) as Node | undefined;
     return findUntolerated(node?.spec.taints, pod.spec.tolerations, ["NoSchedule", "NoExecute"])?.key;
   };

@@ -45,7 +45,7 @@ export interface Reasons {
   "back-off": Retried & { readonly process: string };
 
   // The cluster as a whole.
-  /** The component is started on no machine. */
+  /** The component is not started on any machine. */
   "component-missing": { readonly component: Component };
   "no-quorum": { readonly alive: number; readonly members: number };
   "no-api": object;
@@ -167,7 +167,7 @@ export interface Reasons {
     readonly way: Direction;
     readonly pod: string;
     readonly peers: readonly PolicyPeerView[];
-    /** For example `80/TCP`. */
+    /** The port and protocol, for example `80/TCP`. */
     readonly on: string;
   };
   /** Most user requests arrive through another node. */
@@ -226,7 +226,7 @@ export interface Verdict {
   readonly reason: string;
   /** The filter plugin that rejected the node. */
   readonly plugin?: string;
-  /** For TaintToleration, whose reason names no taint: the key of the first that the pod does not tolerate. */
+  /** The key of the first untolerated taint, which TaintToleration's reason omits. */
   readonly taint?: string;
   readonly score: number;
   readonly chosen: boolean;

@@ -15,7 +15,7 @@ export interface Station {
 }
 
 export interface Drawing {
-  /** In order. All are `ahead` if there is no round. */
+  /** The stations, in order. All are `ahead` if there is no round. */
   readonly stations: readonly Station[];
   /** Caption shown while there is no round. */
   readonly idle: CaptionText;

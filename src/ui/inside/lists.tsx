@@ -41,7 +41,7 @@ export function TruncatedList({
 interface RoundChipsProps {
   readonly view: InsideView;
   readonly title: string;
-  /** Oldest first. */
+  /** The selectable rounds, oldest first. */
   readonly rounds: readonly { readonly id: number; readonly at: number; readonly label: string }[];
   readonly maxChips?: number;
   /** A trailing button. */

@@ -7,7 +7,7 @@ import type { TrailState } from "../../scene/inside/types";
 import { useLayer } from "../store/navigation";
 
 interface TourLength {
-  /** 0 while there is no tour. */
+  /** The number of stops, or 0 if no tour is open. */
   readonly count: number;
   readonly state: TrailState;
 }

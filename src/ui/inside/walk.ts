@@ -11,7 +11,7 @@ export interface Walk {
   readonly status: "narrating" | "waiting" | "finished";
   /** The stations that have a caption. */
   readonly steps: readonly Station[];
-  /** Equal to the number of steps when finished. */
+  /** The index of the current step, or `steps.length` when finished. */
   readonly index: number;
 }
 

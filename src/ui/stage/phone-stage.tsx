@@ -292,7 +292,7 @@ function scrollToResult(cluster: HTMLElement): void {
   for (const selector of RESULT_SELECTORS) intoView(cluster.querySelector(selector));
 }
 
-/** Machines, pods and Services alone. */
+/** Renders only the machines, pods and Services. */
 export function PhoneMachines(): ReactNode {
   return (
     <div className="cluster">

@@ -18,7 +18,7 @@ export const podsOn = (host: string): readonly PodView[] => currentLists().podsO
 export const useSelected = (kind: EntityKind, id: string): boolean =>
   useNavigation((state) => state.selected?.kind === kind && state.selected.id === id);
 
-/** The id of the selected thing when it is of this kind, else "". */
+/** The ID of the selected entity if it is of this kind, or "". */
 export const useSelectedOf = (kind: EntityKind): string =>
   useNavigation((state) => (state.selected?.kind === kind ? state.selected.id : ""));
 

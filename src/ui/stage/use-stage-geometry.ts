@@ -44,7 +44,7 @@ const MAX_DRAWN_PODS = 600;
 const AS_BARS: PodPlaces = new Map();
 
 interface Needs {
-  /** By machine. */
+  /** The pod layout requirements of each machine. */
   readonly pods: Readonly<Record<string, PodNeeds>>;
   readonly services: ServiceRow;
 }

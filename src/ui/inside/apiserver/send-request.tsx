@@ -7,7 +7,7 @@ import { useCluster } from "../../store/cluster-store";
 import { lookInside } from "../../store/inside";
 import { send } from "../../store/session-transport";
 
-/** Any API server may get the request, so the view follows it. */
+/** Sends a sample request, and opens the view of the API server that receives it. */
 function sendSample(chosen: string): void {
   const [name, line] = SAMPLE_REQUESTS.find(([one]) => one === chosen) ?? SAMPLE_REQUESTS[0];
   const typed = send({ t: "shell", session: `sample-${name}`, line, width: 80 });

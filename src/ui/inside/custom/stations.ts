@@ -14,7 +14,7 @@ export interface CallStation extends Station {
 
 type Result = Pick<Station, "state" | "term" | "said">;
 
-/** Names the namespace only if it is not that of the key. */
+/** Formats a call's object, with its namespace only if that differs from the reconciled key's. */
 function objectOf({ kind, namespace, name }: CallView, { key }: ReconcileView): string {
   const isElsewhere = name !== "" && namespace !== "" && !key.startsWith(`${namespace}/`);
   return `${kind} ${isElsewhere ? `${namespace}/` : ""}${name}`.trim();

@@ -15,7 +15,7 @@ const FORMATS = {
   memory: bytesText,
 } as const;
 
-/** The bar ends at the limit, and a stroke marks the request. Without a limit, its end is open. */
+/** A usage bar that ends at the limit, with a tick at the request. Without a limit, the bar is open-ended. */
 function Usage({
   resource,
   used,

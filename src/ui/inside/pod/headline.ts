@@ -1,4 +1,4 @@
-/** Chooses the most important thing that is happening in a pod, and says what follows from it. */
+/** Builds the headline for a pod's most important current event and its consequence. */
 import { podMessages } from "../../../i18n/pod";
 import { text } from "../../../i18n/text";
 import { bytesText, spanText } from "../../../i18n/units";
@@ -6,7 +6,7 @@ import type { ContainerExit, ExitCause, PodContainer, PodDetail } from "../../..
 import { hasProcess, isUnready, timeLeft, wasKilled } from "./labels";
 
 export interface Headline {
-  /** Has no countdown, because screen readers announce each change. */
+  /** The headline. It contains no countdown, because screen readers announce each change. */
   readonly sentence: string;
   readonly more: string;
   /** The container that the sentence is about. */
@@ -179,7 +179,7 @@ function deletionHeadline({
     : compose(headline.terminating, detail.terminating);
 }
 
-/** @param showsActual false limits the headline to the API's knowledge */
+/** @param showsActual if false, the headline uses only the state reported by the API */
 export function headlineOf(pod: PodDetail, showsActual: boolean): Headline {
   const { headline, detail } = podMessages();
   if (!pod.node)

@@ -15,7 +15,7 @@ const fractionOf = ({ from, to }: Scale, time: number): number =>
 export const percentOf = (scale: Scale, time: number): string => `${fractionOf(scale, time) * 100}%`;
 const offsetOf = (scale: Scale, time: number): number => fractionOf(scale, time) * scale.width;
 
-/** An estimate in em, with padding. */
+/** Estimates a label's width in em, including padding. */
 const widthOf = (text: string): number => text.length * 0.53 + 0.7;
 
 const fittingText = ({ text, short = "" }: Label, space: number): string | undefined =>
@@ -51,7 +51,7 @@ interface MarksProps {
   readonly scale: Scale;
 }
 
-/** A label goes on the side that has space. The newest exit always has one, even if it hides older exits. */
+/** Labels each exit on the side that has space. The newest exit is always labeled, even if that hides older ones. */
 function Exits({ marks, scale }: MarksProps): ReactNode {
   const placed: ReactNode[] = [];
   let freeUntil = scale.width;

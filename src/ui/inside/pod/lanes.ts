@@ -169,6 +169,6 @@ export function lanesOf(pod: PodDetail, showsActual: boolean): readonly Lane[] {
   ];
 }
 
-/** In the past, the rows still reach the present, but their notes must agree with the drawing. */
+/** Combines the current lanes with the notes of the viewed time, so that the notes match the drawing. */
 export const withNotesOf = (viewed: readonly Lane[], present: readonly Lane[]): readonly Lane[] =>
   present.map((lane) => ({ ...lane, note: viewed.find(({ id }) => id === lane.id)?.note }));

@@ -1,4 +1,4 @@
-/** Chooses the part of a pod's life that its timeline shows. The scale is linear, so durations can be compared. */
+/** Chooses the time range of a pod's timeline. The scale is linear, so durations can be compared. */
 import type { PodDetail } from "../../../scene/pod/types";
 import { SECOND } from "./labels";
 import type { Lane } from "./lanes";

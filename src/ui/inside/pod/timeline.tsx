@@ -117,7 +117,7 @@ export function Timeline({
             ? timeline.now
             : `${exactSpanText(cursor - createdAt)} ${moments.findLast(({ at }) => at <= cursor)?.text ?? ""}`
         }
-        // A click must not take the arrow keys from a clicker.
+        // Do not take focus on click, or the timeline would capture a clicker's arrow keys.
         onMouseDown={(event) => event.preventDefault()}
         onClick={onClick}
         onKeyDown={onKeyDown}

@@ -296,7 +296,7 @@ function textOfKind(hop: TraceHop, nameOf: NameOf): HopText {
 export function hopText(hop: TraceHop, nameOf: NameOf): HopText {
   const { kind, cause } = hop;
   const own = textOfKind(hop, nameOf);
-  // These causes belong to a server. If none was reached, the last hop has them, whatever its kind.
+  // These are server-side failures. If no server was reached, they are attached to the last hop of any kind.
   const isOfServer = cause === "no-response" || cause === "http-error" || cause === "tls-error";
   return isOfServer && kind !== "pod" && kind !== "ingress"
     ? { ...own, caption: messages().endsHere[cause] }

@@ -13,7 +13,7 @@ import { send } from "../../store/session-transport";
 import { returnToPresent } from "../../store/time-navigation";
 import { entityToEdit } from "./trace-map";
 
-/** The time, in µs, that a change gets to reach the nodes' rules. Without it, a fix could seem to fail. */
+/** The time allowed for a change to propagate to the nodes' rules, in µs. An earlier retry could still fail. */
 const PROPAGATION_TIME = 2e6;
 
 interface TraceProps {

@@ -14,7 +14,7 @@ import { closeLayer } from "../../store/navigation";
 import { traceRequest } from "../../store/session-transport";
 import { useUi } from "../../store/ui-store";
 
-/** Any other pod can be chosen on the map. */
+/** The maximum number of pods listed. Other pods can be selected on the map. */
 const MAX_PODS = 200;
 const MAX_SUGGESTIONS = 50;
 

@@ -73,7 +73,7 @@ it.each([
   expect(`${last?.caption.sentence} ${last?.caption.more}`).toContain(explanation);
 });
 
-it("does not blame a Service's rules for a missing response", () => {
+it("does not attribute a missing response to the Service's rules", () => {
   const trace = send(requestTo("default/node"));
   const hops = trace.hops.slice(0, 1).map((hop) => ({ ...hop, cause: "no-response" as const }));
   expect(stopsOf({ ...trace, ok: false, failedHop: 0, hops })[0]?.caption.subject).toBe("no response");

@@ -5,7 +5,7 @@ import type { PacketAddresses, RequestTrace, TraceHop } from "../../../shared/co
 import { hopText, type HopText, type NameOf } from "./hop-text";
 
 export interface RequestStop extends HopText {
-  /** Absent for the response. */
+  /** The stop's hop. Absent for the final stop, which shows the response. */
   readonly hop?: TraceHop;
   readonly state: "done" | "failed";
   readonly before: PacketAddresses;

@@ -11,10 +11,10 @@ import type { NameOf } from "./hop-text";
 interface Place {
   /** The id to highlight. */
   readonly id: string;
-  /** The `data-entity` of its element. */
+  /** The element's `data-entity` value. */
   readonly mark: string;
   readonly host: string;
-  /** The end of a leg that leads here. Absent if the packet stays where it is. */
+  /** The route endpoint for this place. Absent if the packet does not move. */
   readonly end?: string | undefined;
 }
 

@@ -3,7 +3,7 @@ import { useLayoutEffect, useRef } from "react";
 import type { ReactNode } from "react";
 import { connector, placeCard } from "./placement";
 
-/** The map moves without rendering the card: by its camera, and while it mounts. */
+/** The polling interval. The map can move without re-rendering the card, when it pans or mounts. */
 const REPOSITION_MS = 150;
 const MARGIN = 10;
 

@@ -5,7 +5,7 @@ it.each([
   [0, 40],
   [450, 300],
   [900, 600],
-])("keeps the card in the area, and off a component at %i, %i", (x, y) => {
+])("keeps the card inside the area without covering a component at (%i, %i)", (x, y) => {
   const anchor = { x, y, width: 100, height: 40 };
   const area = { x: 0, y: 40, width: 1000, height: 600 };
   const card = placeCard({ x: 0, y: 0, width: 400, height: 200 }, area, anchor, [anchor]);

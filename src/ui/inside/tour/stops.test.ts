@@ -28,7 +28,7 @@ it.each([
   [40, "37 pods too few, and creates 37", /, 36 more$/],
   [1, "2 pods too many, and deletes 2", /, 1 more$/],
   [0, "3 pods too many, and deletes 3", /, 2 more$/],
-])("shows a scale to %i in at most nine stops", (replicas, sentence, written) => {
+])("shows scaling to %i replicas in at most nine stops", (replicas, sentence, written) => {
   const stops = tourOf(`kubectl scale deployment web --replicas=${replicas}`);
   expect(stops.length).toBeLessThanOrEqual(9);
   expect(names(stops)).toMatch(/^You, API server, etcd, Deployment, ReplicaSet, .*kubelet/);
@@ -43,7 +43,7 @@ it.each([
 it.each([
   "kubectl delete pod $(kubectl get pods -o jsonpath='{.items[0].metadata.name}')",
   "kubectl set image deployment/web web=kubarium/web:2.0",
-])("reaches the start of a new pod: %s", (line) => {
+])("the tour of `%s` includes the start of a new pod", (line) => {
   const stops = tourOf(line);
   expect(stops.length).toBeLessThanOrEqual(12);
   expect(stops.map(({ caption }) => caption.subject)).toContainEqual(expect.stringMatching(/^start web-/));
@@ -53,11 +53,11 @@ it.each([
   ["kubectl run Bad_Name --image=nginx", "API server"],
   ["kubectl set resources deployment web --requests=cpu=90 --limits=cpu=90", "scheduler"],
   ["kubectl set image deployment/web '*=web:nope'", "kubelet"],
-])("ends where the chain fails: %s", (line, name) => {
+])("the tour of `%s` ends at the component that fails", (line, name) => {
   expect(tourOf(line).at(-1)).toMatchObject({ name, state: "failed" });
 });
 
-it("keeps to nine stops when a scale also involves volumes, a quota and a budget", () => {
+it("limits the tour to nine stops when scaling involves volumes, a quota and a disruption budget", () => {
   const world = newWorld();
   const manifest = `{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {replicas: 0,
     selector: {matchLabels: {set: db}}, volumeClaimTemplates: [{metadata: {name: data},
@@ -75,13 +75,13 @@ it("keeps to nine stops when a scale also involves volumes, a quota and a budget
   expect(names(stops)).toMatch(/StatefulSet, .*scheduler, .*kubelet, .*kube-proxy$/i);
 });
 
-it("does not claim the result of a round that still runs", () => {
+it("shows an unfinished round as running, with its current status", () => {
   const last = tourOf("kubectl scale deployment web --replicas=4", 0.5).at(-1);
   expect(last).toMatchObject({ name: "kubelet", state: "running" });
   expect(last?.rows.at(-1)).toEqual({ label: "reports", value: "ContainerCreating" });
 });
 
-it("starts a power cut at its machine, and leaves out incidental writes", () => {
+it("starts the tour of a power-off at the affected machine, and omits incidental writes", () => {
   const world = newWorld();
   world.do({ type: "power-off", host: "worker-2" });
   const stops = stopsAfter(world, { key: "power-off", values: { host: "worker-2" } }, 380);

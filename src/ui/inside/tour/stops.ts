@@ -15,7 +15,7 @@ export interface Stop {
   readonly caption: CaptionText;
   /** `running`: time must pass for the round to finish. `stalled`: it has waited for too long. */
   readonly state: "done" | "failed" | "running" | "stalled";
-  /** The time at which its result is visible. */
+  /** The time at which the stop's result becomes visible. */
   readonly time: number;
   /** The acting process, then the one that it called. */
   readonly path: readonly string[];

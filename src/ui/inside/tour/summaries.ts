@@ -26,7 +26,7 @@ export interface Row {
   readonly label: keyof InsideMessages["tour"]["rows"];
   /** A row with an empty value is not shown. */
   readonly value: string;
-  /** Drawn as squares. Without `have`, they are outlines. */
+  /** Counts that are drawn as squares, or as outlines if `have` is absent. */
   readonly count?: { readonly want: number; readonly have?: number };
 }
 

@@ -25,7 +25,7 @@ import { Strip } from "./strip";
 import "./tour.css";
 import { useRestoredClock, useTourClock } from "./use-tour-clock";
 
-/** Always as of the present, although the map shows the past. */
+/** Queries the trail at the current time, even while the map shows the past. */
 const queryTrail = (): Promise<InsideView | null> =>
   sendToWorker({ t: "inside", query: { component: "kube-apiserver", withTrail: true } });
 
@@ -98,7 +98,7 @@ function DetailClock(): ReactNode {
   return null;
 }
 
-/** Switches to the tour of the request that the action sent, if that ends only during this tour. */
+/** Switches to the request tour if the action sent a request that completes during this tour. */
 function useSwitchToRequest(): void {
   const newest = useQuery(queryNewestTrace);
   useEffect(() => {

@@ -15,7 +15,7 @@ interface CapacityProps {
   readonly isShort?: boolean;
   /** Also marks the limits and the actual usage. */
   readonly isDetailed?: boolean;
-  /** Shown while the bars are not. */
+  /** Fallback content, shown when the bars are hidden. */
   readonly children?: ReactNode;
 }
 

@@ -1,4 +1,4 @@
-/** The place of a stopped component, with its Start button. */
+/** A placeholder for a stopped component, with its Start button. */
 import type { MouseEvent, ReactNode } from "react";
 import { text } from "../../../i18n/text";
 import type { ProcessView } from "../../../worker/protocol/protocol";
@@ -30,7 +30,7 @@ export function EmptySlot({ process, rect, children }: EmptySlotProps): ReactNod
   const isPowered = useHost(process.host)?.powered;
   const context = contextOf({ kind: "process", id: process.id });
   const start = (event: MouseEvent): void => {
-    // The stage would select the machine.
+    // Keep the click from selecting the machine.
     event.stopPropagation();
     if (event.detail < 2) perform(startAction, contextOf(context.entity));
   };

@@ -82,7 +82,7 @@ function FoldedParts({
   );
 }
 
-/** Fits "CPU 3.15 of 4" and "1.1 of 8 Gi" in every language. */
+/** The minimum width for "CPU 3.15 of 4" and "1.1 of 8 Gi" in every language. */
 const FULL_FIGURES_WIDTH = 244;
 
 function CapacityRow(props: {
@@ -107,7 +107,7 @@ function CapacityRow(props: {
   );
 }
 
-/** Fits the API server's name and its version. */
+/** The minimum width for the API server's name and version. */
 const API_VERSION_WIDTH = 165;
 
 const DENSITY = { figures: "full", names: "full", small: "medium", signs: "narrow" } as const;

@@ -1,4 +1,4 @@
-/** A node's network rules. They live in the kernel, so they are drawn whether or not kube-proxy runs. */
+/** A node's network rules. They are kernel state, so they are drawn whether or not kube-proxy runs. */
 import { clsx } from "clsx";
 import type { ReactNode } from "react";
 import { text } from "../../../i18n/text";

@@ -20,11 +20,11 @@ export interface CardPlan extends Size {
   readonly head: Rect;
   /** Reserved for the CPU and memory bars: below the head, or on the lower edge of a low card. */
   readonly capacity?: Rect;
-  /** Taints and labels; only on workers that have any. */
+  /** The area for taints and labels, on workers that have any. */
   readonly chips?: Rect;
-  /** The top of the scheduler's reason, if the bars take its place on the lower edge. */
+  /** The y coordinate of the scheduler's rejection reason, if the capacity bars occupy the lower edge. */
   readonly verdictY?: number;
-  /** By process name. Processes without an entry are collapsed. */
+  /** The box of each process, by name. Processes without an entry are collapsed. */
   readonly parts: ReadonlyMap<string, Rect>;
   /** containerd's box, which contains the pods. */
   readonly runtime?: Rect;
@@ -41,15 +41,15 @@ export const PAD = 8;
 const WIDE = 250;
 const TWO_COLUMN_WIDTH = { master: 228, worker: 190 };
 export const MIN_CARD_WIDTH = { master: 104, worker: 140, small: 96 };
-/** Fits containerd with one row of named pods. */
+/** The minimum height of containerd's box with one row of named pods. */
 export const MIN_RUNTIME_HEIGHT = 58;
 /** Width for a master's components when pods are placed beside them. */
 const MASTER_PARTS_WIDTH = 300;
 const MASTER_NAME_WIDTH = 104;
-/** Fits the unabbreviated name of the cloud controller. */
+/** The minimum width for the cloud controller's full name. */
 export const CLOUD_NAME_WIDTH = 148;
 
-/** Fits the icon of the network rules and their name. */
+/** The minimum width for the network rules' icon and name. */
 export const RULES_NAME_WIDTH = 76;
 
 /** `height`: the symbol reaches 8 px below the card, and must stay clear of the pods above. */
@@ -130,10 +130,10 @@ export function masterPlan(w: number, detail: Detail, cloud: boolean, forPods: n
 }
 
 const CAPACITY_HEIGHT = 22;
-/** Fits the short form of both figures with their names. */
+/** The minimum width for the labeled CPU and memory values in their short form. */
 const MIN_CAPACITY_WIDTH = 165;
 const CHIP_HEIGHT = 21;
-/** Fits containerd with two rows of named pods. */
+/** The minimum height of containerd's box with two rows of named pods. */
 const TWO_ROW_RUNTIME_HEIGHT = 90;
 
 function namedWorkerPlan({ w, h }: Size, detail: Detail, hasCapacityRow: boolean): CardPlan {

@@ -35,7 +35,7 @@ export function railY(layout: StageLayout): number {
   return etcd ? centreY(etcd) : 0;
 }
 
-/** From the lower edge of a card down to the height `y`, where the Services are. */
+/** The route from a card's lower edge down to the row of Services at `y`. */
 export function dataLane({ rows }: StageLayout, card: Rect, x: number, y: number): Point[] {
   const port: Point = [x, bottom(card)];
   const isLowest = bottom(card) + ROW_GAP > bottom(rows.workers);

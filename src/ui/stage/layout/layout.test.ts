@@ -95,7 +95,7 @@ describe("pods", () => {
     [6, "name"],
     [7, "square"],
     [110, "dot"],
-  ])("%i on a machine are drawn as a %s each", (slots, level) => {
+  ])("with %i on a machine, each is drawn at level %s", (slots, level) => {
     const plan = planIn(PROJECTOR);
     const places = placePods(plan, { ...needs, slots });
     expect([places.size, places.get(0)?.level]).toEqual([slots, level]);
@@ -141,11 +141,14 @@ it.each(Object.entries(SCREENS))("maps a link's camera to the same machine on a 
   expect(cameraInLink(layout, camera)).toEqual({ ...middleOfWorker2, zoom: expect.closeTo(2) });
 });
 
-it.each([230, 300, 420])("arranges a master of width %i alike at every height", (w) => {
-  const [tight, ...others] = (["tight", "names", "figures"] as const).map((detail) =>
-    [...masterPlan(w, detail, true, 0).parts]
-      .sort(([, a], [, b]) => a.y - b.y)
-      .map(([name, { x }]) => [name, x]),
-  );
-  expect(others).toEqual([tight, tight]);
-});
+it.each([230, 300, 420])(
+  "keeps the component arrangement of a master of width %i at every level of detail",
+  (w) => {
+    const [tight, ...others] = (["tight", "names", "figures"] as const).map((detail) =>
+      [...masterPlan(w, detail, true, 0).parts]
+        .sort(([, a], [, b]) => a.y - b.y)
+        .map(([name, { x }]) => [name, x]),
+    );
+    expect(others).toEqual([tight, tight]);
+  },
+);

@@ -36,7 +36,7 @@ export interface LayoutInput {
   readonly podsOnMasters: boolean;
   /** Machines differ in size. */
   readonly sized: boolean;
-  /** The cluster began empty, so pods wait long for a node. */
+  /** True if the cluster started empty, so that pods may stay unscheduled for a long time. */
   readonly empty?: boolean;
 }
 
@@ -52,10 +52,10 @@ export interface StageLayout {
   readonly workers: readonly string[];
   /** Machines, racks and external hosts, by id. A worker in a rack maps to its cell. */
   readonly hosts: ReadonlyMap<string, Rect>;
-  /** By the id of each card. */
+  /** The plan of each card, by card ID. */
   readonly plans: ReadonlyMap<string, CardPlan>;
   readonly racks: ReadonlyMap<string, readonly string[]>;
-  /** By worker. */
+  /** The rack ID of each worker. */
   readonly rackOf: ReadonlyMap<string, string>;
   /** The area for each kind of card. */
   readonly rows: Readonly<Record<"masters" | "workers", Rect>>;
@@ -74,7 +74,7 @@ export const RACK_SIZE = 100;
 const MAX_WORKERS = { card: 20, small: 60 };
 /** Up to this many workers keep their component names, even at the cost of smaller text. */
 const FEW_WORKERS = 5;
-/** A wider master would only be emptier. */
+/** A wider master card would only add empty space. */
 const MAX_MASTER_WIDTH = 480;
 const ZONE_LABEL_HEIGHT = 28;
 export const WAITING_ROW_HEIGHT = 28;

@@ -10,7 +10,7 @@ export interface PodPlace extends Rect {
   readonly level: PodLevel;
 }
 
-/** By slot. Empty if there are so many pods that they are drawn as bars. */
+/** Pod positions by slot. Empty if there are so many pods that they are drawn as bars. */
 export type PodPlaces = ReadonlyMap<number, PodPlace>;
 
 /** The pods that a machine's card must fit. */

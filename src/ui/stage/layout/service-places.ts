@@ -7,11 +7,11 @@ import type { StageLayout } from "./layout";
 
 export interface ShownService {
   readonly id: string;
-  /** Source of its requests: the users, an Ingress or a Gateway. Empty if none is on the stage. */
+  /** The source of the Service's requests: users, an Ingress or a Gateway. Empty if none is on the stage. */
   readonly from: string;
-  /** The width that its text needs. */
+  /** The width required by the card's text. */
   readonly width: number;
-  /** Draws lines to its pods. */
+  /** Whether to draw lines to the Service's pods. */
   readonly isWired: boolean;
 }
 
@@ -41,7 +41,7 @@ interface ServiceScene extends Pick<Scene, "services" | "traffic"> {
   readonly entry?: string;
 }
 
-/** Gives the place next to the users to the load balancer of a traced request. */
+/** Places a traced request's load balancer next to the users. */
 export const withEntry = (scene: ServiceScene, entry: string | undefined): ServiceScene =>
   entry
     ? { services: scene.services, traffic: { ...scene.traffic, service: entry, site: "" }, entry }
@@ -71,7 +71,7 @@ function widthOf({ services, entry }: ServiceScene, view: ServiceView, isCompact
   );
 }
 
-/** The width of the row without the cards' own. */
+/** The total width of the row's gaps and its "+N" button. */
 const overheadOf = ({ cards, hidden }: ServiceRow): number =>
   GAP * (cards.length - 1) + (hidden.length > 0 ? GAP + MORE_WIDTH : 0);
 
@@ -105,8 +105,8 @@ function sourcesOf(
 }
 
 /**
- * Chooses up to four Services, or fewer if their text would not fit `width`. The one that users call, the selected
- * one and the first narrated one are always among them. Next in line are those that await an address.
+ * Chooses up to four Services, or fewer if their text would not fit `width`. Always includes the Service that users
+ * call, the selected one and the first narrated one, then prefers those with a pending address.
  */
 export function serviceRow(
   scene: ServiceScene,

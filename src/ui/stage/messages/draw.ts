@@ -13,7 +13,7 @@ export interface CanvasPalette {
   readonly bad: string;
 }
 
-/** The theme's colours as the canvas needs them. */
+/** Resolves the theme's CSS colors for the canvas. */
 export function canvasPaletteOf(element: Element): CanvasPalette {
   const style = getComputedStyle(element);
   const read = (name: string): string => style.getPropertyValue(name).trim();
@@ -73,7 +73,7 @@ function square(ctx: Context, x: number, y: number, r: number): void {
   ctx.rect(x - r, y - r, 2 * r, 2 * r);
 }
 
-/** Plus or minus, in the middle of a reply. */
+/** Draws a plus or minus sign in the center of a response sprite. */
 function drawSign(ctx: Context, plus: boolean, x: number, y: number, r: number): void {
   ctx.beginPath();
   ctx.moveTo(x - r * 0.4, y);

@@ -21,7 +21,7 @@ interface PainterOptions {
   readonly camera: () => readonly [number, number, number];
 }
 
-/** Stored instead of the route, which changes with the layout. */
+/** A message's endpoints. The route is not stored, because it changes with the layout. */
 type Ends = Pick<MessageView, "from" | "to" | "via">;
 
 /** The fading route of a message that was too fast to see (wall time, ms). */
@@ -52,7 +52,7 @@ interface PolicyBlock {
 /** Size of messages and their labels relative to the stage's text. */
 const SCALE = 1.3;
 const TRACE_MS = 380;
-/** Longer with reduced motion, where only traces are visible. */
+/** Traces last longer with reduced motion, where they are the only sign of a message. */
 const STILL_TRACE_MS = 1400;
 const DROP_MS = 1000;
 const BLOCK_MS = 2500;
@@ -139,7 +139,7 @@ export class ScenePainter {
     return this.#options.camera()[2] * SCALE;
   }
 
-  /** Read on first paint: reading earlier would force a layout of the incomplete page. */
+  /** The palette is read on first paint, because an earlier read would force a layout of the incomplete page. */
   get #ink(): CanvasPalette {
     return (this.#colours ??= canvasPaletteOf(this.#canvas));
   }

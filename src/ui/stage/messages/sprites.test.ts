@@ -65,9 +65,11 @@ describe("density", () => {
     ["follow", message({ quiet: true, shape: "traffic" }), false],
     ["important", loud, true],
     ["follow", loud, false],
-  ] as const)("%s", (density, input, shown) => expect(isShown(input, density, new Set())).toBe(shown));
+  ] as const)("filters messages at density %s", (density, input, shown) =>
+    expect(isShown(input, density, new Set())).toBe(shown),
+  );
 
-  it("follows causes", () => {
+  it("follows messages caused by a workstation request, but not unrelated ones", () => {
     const followed = new Set<number>();
     const root = message({ from: "workstation/kubectl" });
     const effect = message({ cause: root.id });

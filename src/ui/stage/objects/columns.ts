@@ -7,10 +7,10 @@ export interface Column {
 }
 
 export interface Columns {
-  /** Indexed by depth in the ownership tree. */
+  /** The owner columns, indexed by depth in the ownership tree. */
   readonly owners: readonly Column[];
   readonly pods: Column;
-  /** Slices, Services, routes. */
+  /** The columns for EndpointSlices, Services and routes. */
   readonly finders: readonly Column[];
   readonly gap: number;
 }
@@ -31,7 +31,7 @@ const widthsOf = (owners: number, finders: number): number[] => [
 const requiredWidth = (widths: readonly number[]): number =>
   sum(widths) + (widths.length - 1) * MIN_WIDTH.gap;
 
-/** @param depth of the longest chain of owners above a pod */
+/** @param depth the length of the longest ownership chain above a pod */
 export function columnsOf(cards: readonly Card[], depth: number, width: number): Columns {
   const available = width - 2 * (BRACKET + 2);
   let owners = Math.max(2, depth);

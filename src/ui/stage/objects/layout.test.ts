@@ -34,7 +34,7 @@ function graphOf(sets: readonly string[], more: readonly Card[] = []): Pick<Obje
   };
 }
 
-it("moves nothing during a rolling update beside a lesson", () => {
+it("keeps card positions stable during a rolling update with a lesson open", () => {
   const area = { w: 940, h: 450 };
   let before = layoutOf(graphOf(["abc"]), area);
   expect(new Set([...before.places.values()].map(({ x }) => x)).size).toBe(5);

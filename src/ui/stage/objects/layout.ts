@@ -19,11 +19,11 @@ export interface LayoutArea {
 }
 
 export interface Layout {
-  /** In tab order. */
+  /** The position of each card, in tab order. */
   readonly places: ReadonlyMap<string, Place>;
   readonly columns: Columns;
   readonly height: number;
-  /** Pods have one line. */
+  /** True if pod cards have a single line of text. */
   readonly isCompact: boolean;
 }
 
@@ -32,11 +32,11 @@ type Graph = Pick<ObjectsView, "cards" | "edges">;
 const LINE = 21;
 const PADDING = 14;
 const GAP = 10;
-/** Includes the gap to the next square. */
+/** The size of a pod square, including the gap to the next. */
 const SQUARE = 24;
 /** Maximum vertical distance from its related objects at which a card keeps its position. */
 const MAX_DRIFT = 300;
-/** Average. */
+/** The average character width. */
 const CHAR_WIDTH = 9;
 
 function heightOf({ role, folded, summary, missing }: Card, width: number, isCompact: boolean): number {
@@ -87,7 +87,7 @@ class CardPlacer {
     return Math.max(0, ...owners.map((card) => 1 + this.#depthBelow(card.id)));
   }
 
-  /** Infinity for new cards, and for piles, which can fill any gap. */
+  /** A card's previous top coordinate. Returns Infinity for new cards and for piles, which can fill any gap. */
   #previousTop({ id, folded }: Card): number {
     const own = folded?.as === "pile" ? undefined : this.#before?.get(id)?.top;
     return own ?? Math.min(...(this.#children.get(id) ?? []).map((child) => this.#previousTop(child)));

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 
 const TAIL = 5;
-/** In em. */
+/** The character width in em. */
 const CHAR_WIDTH = 0.6;
 
 /** Shrinks a long name, then truncates it in the middle, because its suffix distinguishes it. */

@@ -1,4 +1,4 @@
-/** Pods look as they do on the machines: the outline is what etcd records, the fill is what runs. */
+/** Draws pods as in the machines view: the outline shows the reported state, and the fill the actual state. */
 import { clsx } from "clsx";
 import { memo } from "react";
 import type { ReactNode } from "react";

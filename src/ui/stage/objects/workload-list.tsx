@@ -1,4 +1,4 @@
-/** A namespace with many workloads opens as a list of them. */
+/** The list that replaces the graph in a namespace with many workloads. */
 import type { ReactNode } from "react";
 import type { WorkloadRow } from "../../../scene/objects/types";
 import { objectsMessages } from "../../../i18n/objects";

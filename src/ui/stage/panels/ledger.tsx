@@ -70,7 +70,7 @@ function Squares({ uids, want }: { readonly uids: readonly string[]; readonly wa
   );
 }
 
-/** More would push the buttons out of the row. */
+/** More digits would push the buttons out of the row. */
 const MAX_DIGITS = 6;
 
 /** Replica count field. Commits on Enter or blur. */

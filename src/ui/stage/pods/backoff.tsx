@@ -15,7 +15,7 @@ export function countdownText(micros: number): string {
     : `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
 }
 
-/** Repaints outside React. */
+/** A countdown label that updates without re-rendering. */
 export function Countdown({ id, end }: { readonly id: string; readonly end: number }): ReactNode {
   const label = useRef<HTMLElement>(null);
   useEffect(

@@ -1,4 +1,4 @@
-/** The slots of a machine on a phone: a pod keeps its slot for life, and a freed one stays empty until reused. */
+/** A machine's pod slots on a phone. A pod never changes its slot, and a freed slot stays empty until reused. */
 import { useEffect, useState } from "react";
 import type { ReactNode } from "react";
 import type { PodView } from "../../../worker/protocol/protocol";

@@ -46,7 +46,7 @@ describe("outline and fill", () => {
     ["terminating", "ready", "full"],
     ["pending", "none", "none"],
     ["succeeded", "exited", "full"],
-  ] as const)("recorded %s, really %s: %s", (look, actual, fill) => {
+  ] as const)("a pod reported as %s whose actual state is %s has the fill %s", (look, actual, fill) => {
     expect(fillOf(pod(look, actual), true)).toBe(fill);
   });
 

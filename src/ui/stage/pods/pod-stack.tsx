@@ -9,7 +9,7 @@ import { useTruth } from "../use-scene";
 
 type Look = ReturnType<typeof lookOf>;
 
-/** From healthy to unhealthy. */
+/** The order of the segments, from healthy to unhealthy. */
 const ORDER: readonly Look[] = [
   "ready",
   "succeeded",

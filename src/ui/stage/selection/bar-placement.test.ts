@@ -9,13 +9,13 @@ const label = (x: number, y: number) => ({ ...box(x, y, 90), worth: 3 });
 
 it.each([
   ["below a pod", box(200, 100), [], { x: 200, y: 170 }],
-  ["in it, beside its name, where there is room", box(200, 100, 420), [], { x: 310, y: 110 }],
-  ["above it, where others stand below", box(200, 300), [box(200, 370)], { x: 200, y: 250 }],
-  ["below others, where they stand all around", box(200, 300), [box(0, 0, 1000, 440)], { x: 210, y: 442 }],
+  ["inside a wide pod, beside its name", box(200, 100, 420), [], { x: 310, y: 110 }],
+  ["above a pod if the space below is taken", box(200, 300), [box(200, 370)], { x: 200, y: 250 }],
+  ["below the obstacles that surround a pod", box(200, 300), [box(0, 0, 1000, 440)], { x: 210, y: 442 }],
   ["in a machine, below its pods", box(200, 100, 400, 400), [box(200, 100, 400)], { x: 290, y: 280 }],
   ["within the screen at its right edge", box(950, 100), [], { x: 690, y: 170 }],
-  ["above what stands at the lower edge", box(200, 540), [], { x: 200, y: 490 }],
-] as const)("%s", (_where, anchor, others, place) => {
+  ["above a pod at the bottom of the screen", box(200, 540), [], { x: 200, y: 490 }],
+] as const)("places the bar %s", (_where, anchor, others, place) => {
   expect(placeBar(anchor, BAR, AROUND, [...others, label(anchor.x, anchor.y)])).toEqual(place);
 });
 
@@ -34,7 +34,7 @@ it("fits between two neighbours instead of covering either", () => {
   expect(y).toBeGreaterThanOrEqual(360);
 });
 
-it("does not move for a small improvement", () => {
+it("keeps the bar's position if another is only slightly better", () => {
   const [anchor, last] = [box(200, 300), { x: 200, y: 370 }];
   expect(placeBar(anchor, BAR, AROUND, [box(490, 370, 20)], last)).toEqual(last);
   expect(placeBar(anchor, BAR, AROUND, [box(200, 370)], last)).not.toEqual(last);

@@ -22,7 +22,7 @@ const distance = (a: Rect, b: Rect): number =>
 
 /** An area that the bar should not cover. */
 export interface Obstacle extends Rect {
-  /** Relative cost of covering it. */
+  /** The relative cost of covering this area. */
   readonly worth: number;
 }
 

@@ -15,7 +15,7 @@ import { inspect, isLayerOpen, openMenu, select } from "../../store/navigation";
 /** The closest entity element that contains an event's target. */
 export function entityAt(target: EventTarget | null): { entity: Entity; element: Element } | undefined {
   if (!(target instanceof Element)) return undefined;
-  // A workload's card stands for its name, except for the card's own controls.
+  // A click on a workload's card targets the workload, unless it hits one of the card's controls.
   const card = target.closest("button, input") ? null : target.closest("[data-workload]");
   const element = card?.querySelector("[data-entity]") ?? target.closest("[data-entity]");
   const entity = entityOfMark(element?.getAttribute("data-entity") ?? "");
@@ -27,7 +27,7 @@ let pressTimer: ReturnType<typeof setTimeout> | undefined;
 
 const cancelPress = (): void => clearTimeout(pressTimer);
 
-/** Only selects an entity that has no actions. */
+/** Opens the entity's menu, or just selects the entity if it has no actions. */
 function showMenu(entity: Entity, x: number, y: number): void {
   if (actionsFor(contextOf(entity)).length > 0) openMenu(entity, x, y);
   else select(entity);

@@ -112,7 +112,7 @@ interface AnchoredBarProps {
 function AnchoredBar({ entity, onDone }: AnchoredBarProps): ReactNode {
   const bar = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
-    /** Relative to the anchor's corner. */
+    /** The bar's last position, relative to the anchor's corner. */
     let last: BarPosition | undefined;
     const pointer = pointerObstacle();
     const place = (): void => {
@@ -174,7 +174,7 @@ export function FloatingActions(): ReactNode {
   usePodFlight();
   const selected = useNavigation((state) => state.selected);
   const cutting = useIsOpen("cutting");
-  // Beside a form, the map must stay free to show the result.
+  // Hide the bar while a form is open, so that the map can show the result.
   const isEditing = useNavigation(
     (state) => hasLayer(state, "create") || findLayer(state, "inspector")?.tab === "edit",
   );

@@ -122,7 +122,7 @@ function useHasActedOn(selected: Entity | null): boolean {
 export function SelectionBar({ plain = false }: LabelOptions): ReactNode {
   const selected = useNavigation((state) => state.selected);
   const exists = useCluster((state) => viewOf(state, selected)) !== undefined;
-  // After an action, the cluster needs the description's space.
+  // Hide the description after an action, to leave more space for the cluster.
   const hasActed = useHasActedOn(selected);
   return (
     <section className="selection" aria-label={text.selection.label}>

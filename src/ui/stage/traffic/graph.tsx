@@ -1,4 +1,4 @@
-/** Draws the cards and calls. On a phone they form one column, in which each call stands above its target. */
+/** Draws the cards and calls. On a phone they form one column, with each call above its target. */
 import { Fragment, useDeferredValue, useMemo, type CSSProperties, type ReactNode } from "react";
 import { trafficMessages } from "../../../i18n/traffic";
 import type { TrafficEdge, TrafficGraph } from "../../../scene/traffic/types";

@@ -25,7 +25,7 @@ function headlineOf(view: TrafficGraph): string {
   return first.from === "users" ? words.usersFail(cause) : words.callerFails(nameOf(view, first.from), cause);
 }
 
-/** A fact about the target's pods that bears on the failure, or "". */
+/** Describes the state of the target's pods if it is relevant to the failure. Otherwise returns "". */
 function targetStateOf(view: TrafficGraph, { to, failure }: TrafficEdge, state: ClusterState): string {
   const words = trafficMessages();
   const node = view.nodes.find(({ id }) => id === to);

@@ -14,11 +14,11 @@ const ROW_GAP = 2.4;
 const MARGIN = 0.8;
 /** The straight part of an edge before and after it changes height. */
 const STUB = 0.5;
-/** The room for slanted edges, after a column with several callers. */
+/** The width reserved for diagonal edges after a column with several callers. */
 const CROSSING_WIDTH = 3;
 const UNCONNECTED_PER_ROW = 4;
 
-/** Such a name does not fit beside the word "Service", and gets its own line. */
+/** True if the name does not fit beside the word "Service" and needs its own line. */
 export const hasLongServiceName = ({ role, name }: TrafficNode): boolean =>
   role === "service" && name.length > 9;
 
@@ -38,7 +38,7 @@ export interface PlacedEdge {
 export interface TrafficLayout {
   readonly width: number;
   readonly height: number;
-  /** In reading order. */
+  /** The cards, in reading order. */
   readonly cards: readonly {
     readonly node: TrafficNode;
     readonly box: Box;

@@ -27,7 +27,7 @@ function markOf({ kind, source, target, parts }: Wire): string {
 function WirePath({ wire }: { readonly wire: Wire }): ReactNode {
   const { kind, source, target, points, parts, pods } = wire;
   const truth = useTruth();
-  // A line to a dead pod stays until the cluster notices.
+  // The line to a failed pod remains until the pod is removed from the ready endpoints.
   const isBroken = useCluster((state) => {
     const scene = sceneOf(state);
     if (pods) return pods.some((uid) => isDown(scene?.pods[uid]));

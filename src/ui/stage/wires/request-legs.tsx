@@ -12,7 +12,7 @@ interface RequestLegsProps {
   readonly path: RequestPath;
 }
 
-/** Just before the end of a route, whose last segment may have no length and thus no direction. */
+/** The route fraction for the arrow tip. It is below 1, because a zero-length last segment has no direction. */
 const TIP = 0.9999;
 const LANE_OFFSET = 7;
 const BALANCER_CLEARANCE = 20;

@@ -52,7 +52,7 @@ describe("routes", () => {
     ["worker-1/web-1/web", "worker-1/web-2/web", ["worker-1"], ["worker-1"]],
     ["worker-1/web-1/web", "worker-1/rules", [], ["worker-1"]],
     ["worker-1/web-1/web", "worker-5/web-2/web", [], []],
-  ])("from %s to %s via %j touch the rules of %j, and no kube-proxy", (from, to, via, expected) => {
+  ])("a route from %s to %s via %j passes the rules of %j, but not kube-proxy", (from, to, via, expected) => {
     const touched = (boxOf: (host: string) => Rect | undefined): string[] =>
       layout.workers.filter((host) =>
         crossesRect(pointsOf(from, to, via), expandRect(boxOf(host)!, 1, 0, 0)),
@@ -61,7 +61,7 @@ describe("routes", () => {
     expect(touched((host) => processRect(layout, host, "kube-proxy"))).toEqual([]);
   });
 
-  it.each(PAIRS)("from %s to %s are axis-aligned", (from, to, via) => {
+  it.each(PAIRS)("a route from %s to %s is axis-aligned", (from, to, via) => {
     const way = route(from, to, via);
     expect(way).toBeDefined();
     const points = way?.points ?? [];
@@ -71,14 +71,14 @@ describe("routes", () => {
     }
   });
 
-  it("of a response reverse those of the request", () => {
+  it("a response takes its request's route in reverse", () => {
     const there = route("worker-1/kubelet", "master-2/kube-apiserver", ["load-balancer"]);
     const back = route("master-2/kube-apiserver", "worker-1/kubelet", ["load-balancer"]);
     expect(back?.length).toBeCloseTo(there?.length ?? -1);
     expect(back?.points.slice(0, 2)).toEqual(there?.points.slice(-2));
   });
 
-  it("to an API server pass through the load balancer", () => {
+  it("a route to an API server passes through the load balancer", () => {
     const way = pointsOf("worker-4/kubelet", "master-1/kube-apiserver", ["load-balancer"]);
     expect(way).toContainEqual(layout.hub);
   });
@@ -86,17 +86,17 @@ describe("routes", () => {
   it.each([
     ["master-2/cloud-controller-manager", "cloud/cloud"],
     ["cloud/lb-default-web", "worker-1/kube-proxy"],
-  ])("from %s to %s avoid the load balancer", (from, to) => {
+  ])("a route from %s to %s avoids the load balancer", (from, to) => {
     expect(crossesRect(pointsOf(from, to, []), layout.hosts.get("load-balancer")!)).toBe(false);
   });
 
-  it("to a pod end in its slot", () => {
+  it("a route to a pod ends at the pod's slot", () => {
     const way = route("users/users", "worker-5/web-1/web", ["cloud", "worker-2"]);
     const slot = slotRect(layout, "worker-5", 4);
     expect(way?.points.slice(-2)).toEqual([centreX(slot!), bottom(slot!)]);
   });
 
-  it.each(PAIRS)("from %s to %s cross no process box or pod", (from, to, via) => {
+  it.each(PAIRS)("a route from %s to %s crosses no process box or pod", (from, to, via) => {
     const points = pointsOf(from, to, via);
     const crossed = [...layout.plans].flatMap(([id, { parts }]) =>
       [...parts, ...layout.pods.get(id)!].flatMap(([name, box]) =>

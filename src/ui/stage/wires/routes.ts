@@ -10,7 +10,7 @@ import { POD_GAP, slotRect, type StagePlaces } from "../layout/pod-places";
 import type { ServicePlace, ServicePlaces } from "../layout/service-places";
 
 export interface Route {
-  /** x0, y0, x1, y1, … on the stage. */
+  /** Stage coordinates as a flat list: x0, y0, x1, y1, … */
   readonly points: readonly number[];
   readonly length: number;
 }

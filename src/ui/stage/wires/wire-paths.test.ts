@@ -31,7 +31,9 @@ describe("a stroke across the wires", () => {
   it.each([
     [[0, 0], [10, 10], [0, 10], [10, 0], true],
     [[0, 0], [1, 1], [0, 10], [10, 0], false],
-  ] as const)("%# crosses", (a, b, c, d, expected) => expect(crosses(a, b, c, d)).toBe(expected));
+  ] as const)("detects whether two segments intersect (case %#)", (a, b, c, d, expected) =>
+    expect(crosses(a, b, c, d)).toBe(expected),
+  );
 });
 
 it.each([
