@@ -22,9 +22,9 @@ export interface Goals {
   /** Identifies this run of the step; changes each time the step starts. */
   readonly at: string;
   readonly checks: readonly {
-    /** Markdown. */
+    /** The goal's description, in Markdown. */
     readonly text: string;
-    /** In the syntax of lesson files. */
+    /** The goal's condition, in the syntax of lesson files. */
     readonly condition: string;
   }[];
   /** Values of the placeholders in braces. */
@@ -34,7 +34,7 @@ export interface Goals {
 }
 
 export interface BoardQuestion {
-  /** Referenced by answers; changes each time the question is asked. */
+  /** The ID that students' answers refer to. It changes each time the question is asked. */
   readonly id: string;
   readonly text: string;
   readonly answers: readonly string[];

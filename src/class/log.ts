@@ -16,11 +16,11 @@ export interface Log<Entry> {
 
 /** The logs of a class. The transport enforces read and write permissions. */
 export interface ClassLogs {
-  /** The teacher writes, all read. */
+  /** The log that the teacher writes and every device reads. */
   readonly class: Log<ClassEntry>;
   /** Students write, the teacher reads. Only each device's last entry counts. */
   readonly students: Log<StudentEntry>;
-  /** Between the stage and the teacher's console. */
+  /** Messages between the stage and the teacher's console. */
   readonly desk: Log<ConsoleEntry>;
   /** Reports the connection state immediately and on each change. @returns an unsubscribe function */
   onConnected(listener: (connected: boolean) => void): () => void;

@@ -17,7 +17,7 @@ export interface NumberedEntry<Entry> {
 
 export class MemoryLog<Entry> implements Log<Entry> {
   readonly #keyOf: CompactionKeyOf<Entry>;
-  /** By sequence number, in order. */
+  /** The retained entries, keyed and ordered by sequence number. */
   readonly #entries = new Map<number, Entry>();
   /** Sequence number of the latest entry for each key. */
   readonly #lastByKey = new Map<string, number>();

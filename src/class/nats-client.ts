@@ -10,7 +10,7 @@ import type { NatsOffer } from "../shared/contracts/class-offer";
 import { parseStudentEntry } from "./student-entry";
 
 const RETRY_MS = 1000;
-/** Frees space on a shared server. No class lasts longer. */
+/** Entries expire after this time, to free space on a shared server. No class lasts longer. */
 const MAX_AGE_MS = 24 * 3600 * 1000;
 /** Window for deduplicating entries that are resent after a lost acknowledgement. */
 const DUPLICATE_WINDOW_MS = 120_000;

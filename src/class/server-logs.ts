@@ -55,7 +55,7 @@ export class ServerLogs implements ClassLogs {
   readonly #watchdog = setInterval(() => this.#checkIdleTimeout(), LOG_HEARTBEAT_MS / 4);
   readonly #online = (): void => this.#connect();
 
-  /** @param origin of the server */
+  /** @param origin the class server's origin */
   constructor(origin: string, token?: string) {
     this.#url = origin.replace(/^http/, "ws") + LOG_PATH;
     this.#protocols = token === undefined ? [LOG_PROTOCOL] : [LOG_PROTOCOL, token];

@@ -1,6 +1,6 @@
 import type { ClassEntry } from "./entry";
 
-/** In characters of JSON. Large messages delay later ones, and transports limit their size. */
+/** Maximum chunk size in JSON characters. Large messages delay later ones, and transports limit their size. */
 const MAX_LENGTH = 256 * 1024;
 
 /** Splits a long history entry, such as that of an opened file, into chunks. A single item is never split. */

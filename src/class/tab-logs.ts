@@ -10,7 +10,10 @@ import { isTransientAppend, TabLeader, type TabMessage } from "./tab-leader";
 
 const CHANNEL = "kubarium.class";
 const POLL_MS = 1000;
-/** Missed polls until the leader is considered gone. Not a timeout, because hidden windows poll rarely. */
+/**
+ * The leader is considered gone after this many missed polls. A timeout would not work, because hidden windows poll
+ * rarely.
+ */
 const MAX_MISSED_POLLS = 3;
 /** Time for an existing leader to respond. Randomized to break ties between simultaneous candidates. */
 const ELECTION_DELAY_MS = 200;

@@ -43,7 +43,7 @@ describe.skipIf(!HAVE_CLIENTS)("timestamps", () => {
     return outcome.stdout;
   };
 
-  it("in user data are preserved from the first request", async () => {
+  it("are preserved in user data, starting with the first request", async () => {
     expect(await printed("apply -f stamped.yaml")).toBe(
       "deployment.apps/stamped created\nconfigmap/stamped created\n",
     );

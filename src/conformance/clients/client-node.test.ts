@@ -17,7 +17,7 @@ describe("@kubernetes/client-node", () => {
   });
   afterAll(() => world.close());
 
-  it("creates, reads, lists and replaces", async () => {
+  it("creates, reads, lists and replaces a ConfigMap", async () => {
     const made = await core.createNamespacedConfigMap({ namespace: "default", body: CONFIG_MAP });
     expect(made.metadata?.uid).toBeTruthy();
     const read = await core.readNamespacedConfigMap({ namespace: "default", name: "settings" });
@@ -46,7 +46,7 @@ describe("@kubernetes/client-node", () => {
       { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "settings" }, data: { e: "apply" } },
       { e: "apply" },
     ],
-  ])("patches by %s", async (type, body, expected) => {
+  ])("patches a ConfigMap with content type %s", async (type, body, expected) => {
     const patched = await core.patchNamespacedConfigMap(
       { namespace: "default", name: "settings", body, fieldManager: "test" },
       k8s.setHeaderOptions("Content-Type", type),

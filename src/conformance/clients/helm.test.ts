@@ -65,7 +65,7 @@ describe.skipIf(!HAVE_CLIENTS).each(["1.30", "1.36"] as const)("Helm paired with
     return stdout;
   };
 
-  it("installs and waits", async () => {
+  it("installs a chart with --wait", async () => {
     const installed = await helm("install demo ./demo --wait");
     expect(installed.stdout).toContain("STATUS: deployed");
     expect(await image()).toBe("nginx:1.28");
@@ -86,7 +86,7 @@ describe.skipIf(!HAVE_CLIENTS).each(["1.30", "1.36"] as const)("Helm paired with
     expect((await helm("test demo")).stdout).toMatch(/Phase:\s+Succeeded/);
   });
 
-  it("uninstalls and leaves nothing", async () => {
+  it("removes the release's objects on uninstall", async () => {
     expect((await helm("uninstall demo --wait")).stdout).toBe('release "demo" uninstalled\n');
     const left = await world.home.kubectl(["get", "deploy,svc,cm,secret", "-o", "name"], {}, release);
     expect(left.stdout).not.toContain("demo");

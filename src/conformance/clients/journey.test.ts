@@ -100,7 +100,7 @@ describe.skipIf(!HAVE_CLIENTS)("a session with real kubectl", () => {
     expect(await printed("get deployment shop -o jsonpath={.spec.replicas}")).toBe("3");
   });
 
-  it("scales, rolls out, shows history and undoes", async () => {
+  it("scales a Deployment, updates its image, and rolls it back", async () => {
     expect(await printed("scale deployment shop --replicas=4")).toBe("deployment.apps/shop scaled\n");
     expect(await printed("set image deployment/shop nginx=nginx:1.29")).toBe(
       "deployment.apps/shop image updated\n",
@@ -141,7 +141,7 @@ describe.skipIf(!HAVE_CLIENTS)("a session with real kubectl", () => {
     );
   });
 
-  it("explains, logs, and runs commands in containers", async () => {
+  it("supports kubectl explain, logs and exec", async () => {
     expect(await printed("explain pods.spec.containers.image")).toMatch(/FIELD: image <string>/);
     expect(await printed("explain deploy --recursive")).toContain("minReadySeconds\t<integer>");
     const logs = await flowing("logs -f deployment/shop", { until: "start worker process" });
@@ -158,7 +158,7 @@ describe.skipIf(!HAVE_CLIENTS)("a session with real kubectl", () => {
     expect(await printed("top pods")).toMatch(/\nshop-/);
   });
 
-  it("drains, within the disruption budget", async () => {
+  it("drains a node within the PodDisruptionBudget", async () => {
     expect(await printed("apply -f pdb.yaml")).toBe("poddisruptionbudget.policy/shop created\n");
     const drained = await flowing("drain worker-1 --ignore-daemonsets --delete-emptydir-data");
     expect(drained.code).toBe(0);

@@ -112,7 +112,7 @@ describe.skipIf(natsServerPath() === undefined)("a class over NATS", () => {
     expect(received).toEqual([BEGIN, ...entries, stand(2)].map((entry) => JSON.stringify(entry)));
   });
 
-  it("has one teacher at a time", async () => {
+  it("rejects appends from a second teacher while the first one leads", async () => {
     const [first, second] = [logsOf(TEACHER, "one"), logsOf(TEACHER, "one")];
     const last = await first.class.append(BEGIN);
     await expect(second.class.append(BEGIN)).rejects.toThrow(AppendRefusedError);

@@ -16,7 +16,7 @@ describe.skipIf(!HAVE_CLIENTS)("kubectl 1.30 compared with 1.36", () => {
     return outcome.stdout;
   };
 
-  it("sees the same tables", async () => {
+  it("prints the same tables in both versions", async () => {
     for (const line of ["get nodes -o wide", "get pods -A", "get all -A", "get events -A", "api-resources"]) {
       const now = await world.home.kubectl(line.split(" "));
       expect(await old(line), line).toBe(now.stdout);
@@ -37,7 +37,7 @@ describe.skipIf(!HAVE_CLIENTS)("kubectl 1.30 compared with 1.36", () => {
     expect(await old("delete deployment a")).toBe('deployment.apps "a" deleted\n');
   });
 
-  it("describes and explains", async () => {
+  it("supports kubectl describe and explain", async () => {
     expect(await old("describe node worker-1")).toContain("Allocated resources:");
     expect(await old("explain service.spec.clusterIP")).toContain("clusterIP");
   });

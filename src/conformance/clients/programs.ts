@@ -46,7 +46,7 @@ export class ClientHome {
       KUBECTL_KUBERC: "false",
       // Short-lived processes gain nothing from more cores, and use up to 25% more CPU with them.
       GOMAXPROCS: "1",
-      // They gain nothing from garbage collection either.
+      // Short-lived processes do not benefit from garbage collection either.
       GOGC: "off",
       GOMEMLIMIT: "500MiB",
       HELM_CACHE_HOME: at("helm-cache"),

@@ -100,7 +100,7 @@ const IN_REQUESTS: readonly Difference[] = [
   ),
   // A real server stores `limits: []` as null, so reapplying it conflicts.
   ...requests({ help: "it may accept invalid objects" }, / LimitRange life, apply.*real 409 \.spec\.limits/),
-  // Both reject these, with different causes.
+  // Both servers reject these requests, but report different causes.
   ...requests(
     { help: "A few rare messages also differ" },
     /^v1 Pod add, spec\.overhead: real 422 .*simulated 403/,

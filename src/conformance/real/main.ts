@@ -1,4 +1,4 @@
-/** `npm run real`. */
+/** The entry point of `npm run real`. */
 import { parseArgs } from "node:util";
 import { runMain } from "../../cli/main";
 import { findBinaries } from "./binaries";

@@ -17,7 +17,7 @@ export type Manager = "kube-scheduler" | "kube-controller-manager";
 
 export interface FrozenProcess {
   resume(): void;
-  /** Undefined while the process runs. */
+  /** Returns the exit code, or undefined while the process is running. */
   exitCode(): number | undefined;
 }
 

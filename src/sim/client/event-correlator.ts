@@ -34,7 +34,7 @@ export interface EventRecord {
 
 /** A group of Events that count as one: those with the same message, or combined similar ones. */
 export interface EventKey {
-  /** Undefined for combined Events. */
+  /** The group's message; undefined for combined Events. */
   readonly message: string | undefined;
   written: EventRecord | undefined;
   used: Micros;
@@ -64,7 +64,7 @@ interface ObjectEvents {
 }
 
 export class EventCorrelator {
-  /** Ordered from least to most recently used. */
+  /** Events by source and object, ordered from least to most recently used. */
   readonly #cache = new Map<string, ObjectEvents>();
 
   /** Returns the write to make for an Event, or undefined to drop it. */

@@ -81,14 +81,14 @@ export class Informer<T extends ApiObject> implements ReflectorSink<T> {
     return this.#store.size;
   }
 
-  /** One object by its key, `namespace/name` or `name`. */
+  /** Returns the object with this key (`namespace/name` or `name`). */
   get(key: string): T | undefined {
     const object = this.#store.get(key);
     syncRound(this.#process)?.read({ def: this.def, key, object, revision: this.resourceVersion });
     return object;
   }
 
-  /** All objects in a new list. */
+  /** Returns all cached objects in a new array. */
   list(): T[] {
     return [...this.#store.values()];
   }

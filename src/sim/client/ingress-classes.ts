@@ -5,13 +5,13 @@ import type { Kernel } from "../kernel/kernel";
 
 /** An Ingress controller's class configuration. */
 export interface ClassOptions {
-  /** The `spec.controller` of its IngressClasses. */
+  /** The `spec.controller` value of the controller's IngressClasses. */
   readonly controller: string;
-  /** Its value of the ingress class annotation. */
+  /** The value of the ingress class annotation that selects the controller. */
   readonly annotation: string;
-  /** Whether it handles Ingresses without a class. */
+  /** Whether the controller handles Ingresses without a class. */
   readonly takesOthers: boolean;
-  /** Only Ingresses of this namespace; default: all. */
+  /** Restricts the controller to one namespace. Defaults to all namespaces. */
   readonly watchNamespace?: string | undefined;
 }
 

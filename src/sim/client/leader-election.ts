@@ -36,10 +36,10 @@ export interface LeaderElectionOptions extends ElectionConfig {
   readonly namespace: string;
   /** Name of the Lease. */
   readonly name: string;
-  /** Unique among the candidates, e.g. `master-1_4f0c…`. */
+  /** The candidate's unique identity, e.g. `master-1_4f0c…`. */
   readonly identity: string;
   readonly recorder?: EventRecorder | undefined;
-  /** Called once, when the lease has been won. */
+  /** Called once, when the lease is acquired. */
   readonly onStartedLeading: () => void;
 }
 
@@ -89,7 +89,7 @@ export class LeaderElector {
     if (this.#options.enabled === false) {
       this.#leading = true;
       this.#options.onStartedLeading();
-      // Never notified: there is no lease to lose.
+      // Block forever, because there is no lease to lose.
       yield* new Signal(this.#process.kernel).wait();
     }
     const rng = this.#process.kernel.rng(`leader/${this.#process.id}`);

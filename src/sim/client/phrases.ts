@@ -74,7 +74,7 @@ export interface Phrases {
   stop: Counted;
   suspend: Counted;
   remove: Counted;
-  /** These take the name of one object. */
+  /** The following phrases take an object name. */
   make: [name: string];
   drop: [name: string];
   await: [name: string];

@@ -58,7 +58,7 @@ export interface ProvisionerDeps {
   readonly informers: InformerFactory;
 }
 
-/** Stays on a volume until its backing storage is deleted. */
+/** The finalizer that stays on a volume until its backing storage is deleted. */
 const FINALIZER = "external-provisioner.volume.kubernetes.io/finalizer";
 const MIN_RETRY_DELAY = SECOND;
 const MAX_RETRY_DELAY = 5 * MINUTE;

@@ -16,7 +16,7 @@ import { isExpired, transportErrorOf } from "./transport-error";
 import type { WatchStream } from "./watch-stream";
 
 export interface ReflectorOptions {
-  /** Only this namespace; default all. */
+  /** Restricts the list and watch to one namespace. Defaults to all namespaces. */
   readonly namespace?: string | undefined;
   readonly fieldSelector?: string | undefined;
   readonly labelSelector?: string | undefined;

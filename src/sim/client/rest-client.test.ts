@@ -50,7 +50,7 @@ it.each([
 });
 
 describe("RestClient", () => {
-  it("creates, reads, lists, changes and deletes", () => {
+  it("creates, gets, lists, patches and deletes an object", () => {
     const world = fakeWorld();
     const seen = run(world, function* (c): Task<unknown[]> {
       const created = yield* c.create(configMaps, "default", map("a"));

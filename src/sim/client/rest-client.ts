@@ -323,7 +323,7 @@ export class RestClient {
         wait = retryAfter(result.value);
         if (wait === undefined || attempt >= MAX_RETRIES) return err(body as Status);
       } else {
-        // Of transport errors, retry only a connection reset during an idempotent request.
+        // The only transport error that is retried is a connection reset during a GET.
         if (method !== "GET" || attempt >= MAX_RETRIES) return result;
         if (result.error.details?.causes?.[0]?.reason !== "reset") return result;
         wait = 1;

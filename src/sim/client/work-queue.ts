@@ -105,7 +105,7 @@ export class WorkQueue {
     this.#limiter.forget(key);
   }
 
-  /** Failures in a row. */
+  /** Returns the number of consecutive failures of a key. */
   numRequeues(key: string): number {
     return this.#limiter.failures(key);
   }

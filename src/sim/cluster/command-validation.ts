@@ -5,7 +5,7 @@ import type { HttpRequestSpec } from "./commands";
 
 /** Maximum length of a path with its query, in characters; above any server's limit. */
 const MAX_TEXT = 64 * 1024;
-/** Deeper than any API object, and shallow enough to traverse a body recursively. */
+/** The nesting limit of a request body. It fits any API object, and keeps recursive traversal safe. */
 const MAX_DEPTH = 250;
 
 export function requestError(request: HttpRequestSpec | undefined): string | undefined {

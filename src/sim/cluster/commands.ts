@@ -33,7 +33,7 @@ export interface ClusterConfig {
   readonly masters: number;
   /** Number of workers the cluster starts with: 0 to 5000. */
   readonly workers: number;
-  /** With a cloud (machines, load balancers, routes, cloud-controller-manager), or on-premises without. */
+  /** True if the cluster has a cloud provider (machines, load balancers, routes); false for on-premises. */
   readonly cloud: boolean;
   /** The workload to deploy once the control plane is up. */
   readonly workload: "none" | "web";
@@ -336,7 +336,7 @@ export interface HistoryEntry {
 /** The run's rolling hash just before the command at time `at` (µs). */
 export interface Checkpoint {
   readonly at: number;
-  /** Eight hexadecimal digits. */
+  /** The hash, as eight hexadecimal digits. */
   readonly hash: string;
   /** A hash of the visible state: pod names and placement, and node readiness. Absent in older builds. */
   readonly seen?: string;

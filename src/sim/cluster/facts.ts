@@ -38,7 +38,7 @@ declare module "../kernel/trace" {
     readonly backend: { readonly healthy: boolean; readonly left: number };
     readonly "load-balancer": { readonly name: string; readonly ip: string };
     readonly "lb-target": { readonly service: string; readonly healthy: boolean };
-    /** Nodes. */
+    /** Facts emitted by node components. */
     readonly rules: { readonly changed: readonly { readonly service: string; readonly endpoints: number }[] };
     readonly firewall: { readonly policies: readonly string[] };
     readonly "container-start": ContainerFact & { readonly attempt: number };

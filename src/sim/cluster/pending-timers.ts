@@ -14,7 +14,7 @@ export function hasPendingTimer(kernel: Kernel, { metadata, spec }: Pod, deadlin
     const isServer = process.view !== undefined;
     // The network, not the thread, holds the timeout of a script's request.
     if (!isServer && commands.length > 0 && process.connections.size > 0) return true;
-    // The background threads of a modeled server never end it.
+    // A modeled server's background threads never cause it to exit.
     const threads = isServer ? [process.mainThread, ...commands] : [...process.activeThreads];
     return threads.some((thread) => (thread?.wakesAt ?? Infinity) <= deadline);
   });

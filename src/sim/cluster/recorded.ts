@@ -157,7 +157,7 @@ export class Recorded {
   #host: Host | undefined;
   #resetCount = 0;
   #revision = -1;
-  /** Computed on demand. */
+  /** The ready endpoints of each Service, computed on demand. */
   #endpoints: ReadonlyMap<string, readonly string[]> | undefined;
 
   constructor(network: Network) {

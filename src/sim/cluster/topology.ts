@@ -52,7 +52,7 @@ export function workerIp(i: number): string {
   return `10.0.${1 + Math.floor((i - 1) / 250)}.${1 + ((i - 1) % 250)}`;
 }
 
-/** `configured`: the zones from the configuration, if any. */
+/** Assigns zones to machines round-robin. Uses the `configured` zones if there are any. */
 export function zoneOf(i: number, configured: readonly string[] = []): string {
   const zones = configured.length > 0 ? configured : ZONES;
   return zones[(i - 1) % zones.length] as string;

@@ -3,8 +3,8 @@
 export const LOCALHOST = "127.0.0.1";
 
 /**
- * Addresses as a program's configuration has them: `127.0.0.1`, `localhost:80`, `[::1]:80`, `:80`, `80` or a URL. One
- * with a port applies only to that port. Undefined entries are settings that were left out.
+ * Bind addresses from a program's configuration: `127.0.0.1`, `localhost:80`, `[::1]:80`, `:80`, `80` or a URL. An
+ * address with a port applies only to that port. Undefined entries are omitted settings.
  */
 export type BindAddresses = readonly (string | undefined)[];
 

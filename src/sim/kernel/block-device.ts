@@ -13,7 +13,7 @@ export class BlockDevice {
   /** True once detached. Reads and writes through open handles stop working. */
   gone = false;
   readonly #host: Host;
-  /** The number of the host boot during which it was opened; 0 if closed. */
+  /** The host's boot count when the device was opened; 0 if the device is closed. */
   #openedInBoot = 0;
 
   constructor(host: Host, medium: Medium) {

@@ -153,7 +153,7 @@ describe("connection: order", () => {
     run(10);
     kernel.network.setFault(b, a, { cut: true });
     served.push(3);
-    // The first arrives at the cut, the second after the cut has healed.
+    // The first message arrives while the link is cut, and the second after it is restored.
     while (!kernel.trace.messagesSince(0).some((m) => m.payload === 1 && m.dropped)) kernel.step();
     kernel.network.setFault(b, a, { cut: false });
     served.push(4);
@@ -330,7 +330,7 @@ describe("connection: failures", () => {
 });
 
 describe("connection: memory", () => {
-  it("leaves nothing behind after ten thousand calls, connections and timers", () => {
+  it("leaks no state after 10,000 calls, connections and timers", () => {
     const { kernel, a, b } = createTestNetwork();
     const server = b.start("server", echo);
     a.start("client", function* (p) {

@@ -67,12 +67,12 @@ describe("dialing by packet rules", () => {
   });
 
   it.each<[string, (w: ReturnType<typeof withPod>) => void]>([
-    ["a rule drops it on the way out", ({ a }) => (a.packetRules = () => "drop")],
-    ["a rule drops it on the way in", ({ c }) => (c.packetRules = () => "drop")],
+    ["an outbound rule drops the SYN", ({ a }) => (a.packetRules = () => "drop")],
+    ["an inbound rule drops the SYN", ({ c }) => (c.packetRules = () => "drop")],
     ["there is no route", ({ kernel }) => kernel.network.setRoute("10.244.3.", null)],
     ["the host has no power", ({ c }) => c.powerOff()],
     [
-      "rules send it in circles",
+      "NAT rules form a loop",
       ({ a, b, c }) => {
         a.packetRules = () => ({ ip: b.ip, port: 1 });
         b.packetRules = () => ({ ip: c.ip, port: 1 });

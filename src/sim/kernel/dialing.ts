@@ -51,7 +51,7 @@ export class Dial {
     this.#routeSyn(own ?? to, false, SYN_RETRY);
   }
 
-  /** All of 127.0.0.0/8 leads to the dialer's own network namespace: Debian has its own name at 127.0.1.1. */
+  /** All of 127.0.0.0/8 maps to the dialer's network namespace, because Debian resolves its hostname to 127.0.1.1. */
   #beginLeg({ ip, port }: Address): Address {
     this.#loopback = isLoopback(ip) ? ip : undefined;
     return { ip: this.#loopback === undefined ? ip : this.#source, port };

@@ -55,7 +55,7 @@ export class EventQueue {
   /** Events at or after this time go into slots. Always a slot boundary. */
   #horizon: Micros = SLOT;
   readonly #slots = new Map<number, KernelEvent[]>();
-  /** Numbers of the slots in use, the latest first. */
+  /** The indexes of the slots in use, in descending order. */
   readonly #order: number[] = [];
   #inSlots = 0;
   #cancelled = 0;

@@ -24,7 +24,7 @@ export class ExchangeList {
     this.size--;
   }
 
-  /** Oldest first. */
+  /** Returns the exchanges, oldest first. */
   toArray(): Exchange[] {
     const all: Exchange[] = [];
     for (let x = this.#newest; x !== undefined; x = x.older) all.push(x);

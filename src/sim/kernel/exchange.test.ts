@@ -112,7 +112,7 @@ describe("exchange", () => {
   });
 
   it.each<[string, (x: Exchange, c: Connection, client: Process) => void]>([
-    ["gives up", (x) => x.cancel()],
+    ["cancels the request", (x) => x.cancel()],
     ["closes its connection", (_x, c) => c.close()],
     ["dies", (_x, _c, client) => client.kill()],
   ])("ends the input when the client %s", (_how, leave) => {

@@ -11,7 +11,7 @@ export interface ActiveFault {
  * Tracks active faults, whether caused by a command, a shell or the simulation. For views only: no process reads it.
  */
 export class FaultLog {
-  /** Replaced with each change. */
+  /** The active faults. The array is replaced on each change. */
   active: readonly ActiveFault[] = [];
   /** Every kind of fault that has occurred. */
   readonly everActive = new Set<FaultName>();

@@ -24,7 +24,7 @@ function syncFrozenState(process: Process): void {
   process.changed();
 }
 
-/** SIGSTOP or SIGCONT. `isFault`: whether to record it as a cluster fault. */
+/** Sends SIGSTOP or SIGCONT to a process. If `isFault` is true, the freeze is recorded as a cluster fault. */
 export function freezeProcess(process: Process, on: boolean, isFault = true): void {
   if (!process.alive || stopped.has(process) === on) return;
   if (on) stopped.add(process);
@@ -33,7 +33,7 @@ export function freezeProcess(process: Process, on: boolean, isFault = true): vo
   syncFrozenState(process);
 }
 
-/** Like pausing a virtual machine: its network stops too. */
+/** Freezes or resumes a host, including its network, like pausing a virtual machine. */
 export function freezeHost(host: Host, on: boolean): void {
   if (!host.powered || host.frozen === on) return;
   const { kernel, name, freezer } = host;

@@ -78,7 +78,7 @@ export interface HostOptions {
   readonly memoryBytes: number;
   /** One-way latency to the middle of the network. */
   readonly latency: Micros;
-  /** From power-on until its services start; default 8 s. */
+  /** The time from power-on until the host's services start; default 8 s. */
   readonly bootTime?: Micros;
 }
 
@@ -102,7 +102,7 @@ export class Host {
   readonly processes = new Map<string, Process>();
   /** The number of times the host has been powered on. */
   boots = 0;
-  /** When it was last powered on. */
+  /** The time at which the host was last powered on. */
   bootedAt: Micros = 0;
   powered = false;
   readonly poweredOn: Signal;
@@ -112,22 +112,27 @@ export class Host {
   clockOffset: Micros = 0;
   /** Controls `clockOffset`. */
   readonly clock = new WallClock(this);
-  /** Kernel state: it outlives the process that set it, but not a power cut. */
+  /** The NAT rules. As kernel state, they outlive the process that set them, but not a power cut. */
   packetRules: PacketRules | undefined;
   /** Port forwards, applied before all other rules. */
   readonly forwards = new Map<number, { readonly ip: string; readonly port: number }>();
-  /** Kernel state, like `packetRules`. */
+  /** The packet filter, which has the same lifetime as `packetRules`. */
   packetFilter: PacketFilter | undefined;
-  /** Kernel state, like `packetRules`. Code that changes the rules must notify the connections. */
+  /**
+   * The host firewall, which has the same lifetime as `packetRules`. Code that changes it must notify the connections.
+   */
   firewall: HostFirewall | undefined;
-  /** Kernel state, like `packetRules`. `masks` is true for destinations that see the host's IP as the source. */
+  /**
+   * Masquerade rules, with the same lifetime as `packetRules`. `masks` is true for destinations that see the host's IP
+   * as the source.
+   */
   masquerade: { readonly masks: (ip: string) => boolean; readonly rules: readonly NatRule[] } | undefined;
-  /** Keyed by the IP of their network namespace, and removed with it. */
+  /** Port redirects, keyed by the IP of their network namespace. They are removed with the namespace. */
   readonly redirects = new Map<string, PortRedirect>();
   #exitedCpuTime: Micros = 0;
   readonly #units: Unit[] = [];
   readonly journal = new Journal();
-  /** By port, then address. Nested to avoid building a compound key for every message. */
+  /** Listeners by port, then by address. The maps are nested to avoid building a compound key for every message. */
   readonly #ports = new Map<number | string, Map<string, Listener>>();
   /** Network namespace names by IP. */
   readonly #addresses = new Map<string, string>();

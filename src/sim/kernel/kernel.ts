@@ -19,7 +19,7 @@ import type { Span, Tracer } from "./tracing";
 const PULSE_EVENTS = 1024;
 /** The number of recent events whose story is retained (see `withCause`). */
 const STORY_RING = 1 << 17;
-/** About 142 years. */
+/** The maximum delay of an event: about 142 years. */
 const MAX_DELAY = 4.5e15;
 /** Slots per entry of the ready list: waiter, value, future, context. */
 const STRIDE = 4;
@@ -92,8 +92,8 @@ export class Kernel {
   /** Receives the gaps that processes report. It must not influence the run. */
   onModelGap: ((process: Process, gap: ModelGap) => void) | undefined;
   /**
-   * Checks to pass before the clock leaves this instant. One that throws stops `step` or `runUntil` between two
-   * events without affecting the run, and is repeated on the next attempt.
+   * Checks that run before the clock advances. A check that throws stops `step` or `runUntil` between two events
+   * without affecting the run, and is repeated on the next attempt.
    */
   readonly advanceChecks: (() => void)[] = [];
   readonly #queue = new EventQueue();

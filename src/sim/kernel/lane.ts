@@ -44,7 +44,7 @@ export class Lane {
   release(): Message[] {
     const held = this.#held;
     this.#held = [];
-    // Messages in flight at a cut are found lost later than those sent after it.
+    // Sort, because messages in flight when a link is cut are detected as lost after messages that were sent later.
     return held.sort((a, b) => a.seq - b.seq);
   }
 }

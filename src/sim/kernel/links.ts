@@ -21,7 +21,7 @@ export interface LinkFault {
 /** The links between hosts: how long a message takes over them, and whether it gets through. */
 export class Links {
   readonly #rng: Rng;
-  /** By `from.index * 65536 + to.index`; only links that have a fault. */
+  /** The faults of unhealthy links, keyed by `from.index * 65536 + to.index`. */
   readonly #faults = new Map<number, LinkFault>();
 
   constructor(rng: Rng) {

@@ -27,7 +27,7 @@ export interface Listener {
    * backend's certificate.
    */
   readonly onConnect?: (connection: Connection, accept: (certificate?: unknown) => void) => void;
-  /** The IPs that it is bound to; undefined for all of its network namespace. */
+  /** The listener's bind IPs; undefined for all addresses of its network namespace. */
   readonly ips?: readonly string[] | undefined;
   readonly accept?: Acceptor;
   /** A proxy's connect timeout, after which it tries another target; undefined for none. */

@@ -11,30 +11,33 @@ export type MessageKind = "syn" | "request" | "input" | "response" | "stream" | 
 
 /** A sent network message, whether or not it arrives. */
 export class Message {
-  /** Id of the event that delivers it, or an unused id if it does not get through. */
+  /** The ID of the event that delivers the message, or an unused ID if the message is dropped. */
   id = 0;
   readonly cause: number;
-  /** Newest fact in its chain of causes. */
+  /** The latest fact in the message's causal chain. */
   readonly story: number;
   readonly quiet: boolean;
   readonly kind: MessageKind;
   readonly from: Process;
-  /** Undefined while no receiver is known. */
+  /** The receiving process; undefined until it is known. */
   to: Process | undefined;
-  /** Hosts from sender to receiver, both included; one host twice for a message within it. */
+  /** The hosts from sender to receiver, inclusive. A local message lists its host twice. */
   readonly route: readonly Host[];
   /** The destination port of the connection or datagram, which identifies the protocol. */
   readonly port: number | string;
   readonly sent: Micros;
   received: Micros;
   readonly payload: unknown;
-  /** The exchange that it belongs to; undefined for datagrams. */
+  /** The message's exchange; undefined for datagrams. */
   readonly exchange: Exchange | undefined;
   /** Sequence number within its connection and direction, from 0. */
   readonly seq: number;
   dropped = false;
 
-  /** Sent now. The cause is the current context, or that of `original` for a retransmission. */
+  /**
+   * Creates a message sent at the current time. Its cause is the current context, or that of `original` for a
+   * retransmission.
+   */
   constructor(
     kind: MessageKind,
     from: Process,

@@ -84,11 +84,14 @@ describe("network: datagrams", () => {
   });
 
   it.each<[string, (w: ReturnType<typeof createTestNetwork>) => void]>([
-    ["the way is cut", ({ kernel, a, b }) => kernel.network.setFault(a, b, { cut: true })],
-    ["all is lost", ({ kernel, a, b }) => kernel.network.setFault(a, b, { lossPpm: 1_000_000 })],
+    ["the link is cut", ({ kernel, a, b }) => kernel.network.setFault(a, b, { cut: true })],
+    [
+      "the link drops every packet",
+      ({ kernel, a, b }) => kernel.network.setFault(a, b, { lossPpm: 1_000_000 }),
+    ],
     ["the host is down", ({ b }) => b.powerOff()],
     ["the host goes down meanwhile", ({ kernel, b }) => kernel.schedule(100, () => b.powerOff(), 0)],
-    ["nobody listens", ({ b }) => b.processes.get("receiver-10.0.0.2-53")?.kill()],
+    ["the port has no listener", ({ b }) => b.processes.get("receiver-10.0.0.2-53")?.kill()],
   ])("get lost when %s", (_why, fault) => {
     const w = createTestNetwork();
     const { got } = receiver(w.b, 53);

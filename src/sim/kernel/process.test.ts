@@ -42,7 +42,7 @@ describe("process", () => {
     ],
     ["before it has a thread", (p): Task => p.exit(3, "Error")],
     [
-      "in a thread that another thread of it has woken",
+      "in a spawned thread",
       function* (p) {
         function* other(): Task {
           yield 5;
@@ -53,7 +53,7 @@ describe("process", () => {
       },
     ],
     [
-      "in a callback of a timer",
+      "in a timer callback",
       function* (p) {
         p.kernel.schedule(5, () => p.exit(3, "Error"), 0);
         yield* forever();
@@ -108,7 +108,7 @@ describe("process", () => {
     expect(server.alive).toBe(false);
   });
 
-  it("does nothing more once it has ended", () => {
+  it("runs no code and sends no messages after it has exited", () => {
     const { kernel, a, b } = createTestNetwork();
     const got: unknown[] = [];
     b.start("server", function* (p) {
@@ -203,7 +203,7 @@ describe("a process that throws an unexpected error", () => {
       },
     ],
     [
-      "in a timer of its own",
+      "in a timer callback",
       function* (p) {
         p.after(5, fail, undefined);
         yield* forever();
@@ -234,13 +234,13 @@ describe("a process that throws an unexpected error", () => {
       },
     ],
     [
-      "by what no task may yield",
+      "by yielding an invalid value",
       function* () {
         yield "soon";
       },
     ],
     [
-      "as a thread of it is cancelled",
+      "during thread cancellation",
       function* (p) {
         const thread = p.spawn("t", cleaningUp());
         yield 5;

@@ -22,7 +22,7 @@ export interface ExitStatus {
   readonly isFault?: true;
 }
 
-/** Printed by a program that ends through such a bug. */
+/** The message that a program prints when a bug in its model crashes it. */
 export const INTERNAL_FAULT_MESSAGE = "an internal error in Kubarium, not in this program";
 
 /**
@@ -65,9 +65,9 @@ export class Process {
   readonly name: string;
   readonly host: Host;
   readonly kernel: Kernel;
-  /** The IP that it listens on and sends from: the host's or its pod's. */
+  /** The process's IP, which is either the host's or its pod's. */
   readonly ip: string;
-  /** The version that its binary reports; "" if none. */
+  /** The version of the process's binary; "" if it has none. */
   readonly version: string;
   readonly startedAt: Micros;
   readonly exited: Future<ExitStatus>;
@@ -76,9 +76,9 @@ export class Process {
   readonly paths = new Map<Host, DatagramPath>();
   /** State that the component exposes to the read model. No other code may read it. */
   view: unknown;
-  /** The cgroup that it is accounted under; undefined for its own name. */
+  /** The process's cgroup. Defaults to the process name. */
   group: string | undefined;
-  /** The consumer of its standard output, if any. */
+  /** Receives the process's stdout. */
   output: ((line: Line) => void) | undefined;
   /** The command line in process listings; undefined to show only the name. */
   commandLine: (() => string) | undefined;

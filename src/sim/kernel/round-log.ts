@@ -36,7 +36,7 @@ export class RoundLog {
   current: Round | undefined;
   /** The name of the processes being inspected. Their quiet rounds are kept too. */
   watched = "";
-  /** By the id of the process, then by loop. */
+  /** The rings, keyed by process ID and then by loop. */
   readonly rings = new Map<string, Map<string, RoundRing>>();
   /** The round that caused each fact, by fact id. */
   readonly roundByFact = new Map<number, Round>();

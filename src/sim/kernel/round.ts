@@ -18,22 +18,22 @@ export interface Call {
  */
 export abstract class Round {
   readonly process: Process;
-  /** Which of the process's loops it belongs to; "" where there is only one. */
+  /** The loop that the round belongs to; "" if the process has only one. */
   readonly loop: string;
-  /** `namespace/name`, or a name. */
+  /** The key being processed: `namespace/name` or `name`. */
   subject: string;
   readonly at: Micros;
-  /** The newest fact that led to it. */
+  /** The latest fact in the round's causal chain. */
   readonly cause: number;
-  /** The round whose call it serves. */
+  /** The round that sent the request that this round handles. */
   readonly caller: Round | undefined;
-  /** Positive and stable across replays. Negative for a sampled quiet round; 0 if not kept. */
+  /** The round's ID: positive and stable across replays if kept, negative for a sampled quiet round, otherwise 0. */
   id = 0;
-  /** Undefined while in progress, and forever if its process ended first. */
+  /** The end time; undefined if the round is in progress or its process exited before it finished. */
   endedAt: Micros | undefined;
-  /** The first calls and the newest one, from its thread and that thread's children. */
+  /** The first few calls and the latest call made by the round's thread and its child threads. */
   readonly calls: Call[] = [];
-  /** Includes the calls that were not kept. */
+  /** The total number of calls, including those omitted from `calls`. */
   callCount = 0;
 
   constructor(process: Process, loop: string, subject: string, caller?: Round) {

@@ -22,7 +22,7 @@ function setup() {
 }
 
 describe("tasks", () => {
-  it("sleep, also for negative and fractional durations", () => {
+  it("sleep for positive, negative and fractional durations", () => {
     const out = notes(function* (note) {
       yield* sleep(5 * MS);
       note("a");
@@ -38,7 +38,7 @@ describe("tasks", () => {
     ]);
   });
 
-  it("wait for futures, settled before or after", () => {
+  it("get a future's value whether it settles before or after the wait starts", () => {
     const out = notes(function* (note, { kernel }) {
       const f = new Future<string>(kernel);
       kernel.schedule(7, (x: Future<string>) => x.resolve("v"), f);

@@ -32,7 +32,7 @@ export class Thread<T = unknown> implements Waiter {
   #waitingFor: Future<unknown> | undefined;
   /** The current round, initially inherited from the spawning thread. */
   #round: Round | undefined;
-  /** The current span, inherited likewise. */
+  /** The current span, initially inherited from the spawning thread. */
   #span: Span | undefined;
   #dead = false;
   #running = false;
@@ -54,7 +54,7 @@ export class Thread<T = unknown> implements Waiter {
     return !this.#dead;
   }
 
-  /** When its sleep or timed wait ends; undefined if it has no timer. */
+  /** The time at which the thread's sleep or timed wait ends; undefined if it has no timer. */
   get wakesAt(): Micros | undefined {
     return this.#timer?.at;
   }

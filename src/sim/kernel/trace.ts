@@ -58,7 +58,7 @@ export interface TraceOptions {
    * every version in memory.
    */
   readonly slim?: ((fact: Fact) => Fact) | undefined;
-  /** Default 4000. */
+  /** The number of recent facts that are kept in full; default 4000. */
   readonly fresh?: number;
 }
 

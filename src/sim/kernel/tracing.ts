@@ -60,7 +60,7 @@ export interface ClientResult {
 
 export interface ActiveTrace {
   readonly span: Span;
-  /** Later calls do nothing. */
+  /** Ends the trace. Subsequent calls have no effect. */
   end(result: ClientResult): void;
 }
 
@@ -68,7 +68,7 @@ export interface Tracer {
   start(client: Process, url: string): ActiveTrace;
   /** An item is sent as a stream's input. A tunnel passes the same item over several connections. */
   onInput(exchange: Exchange, item: unknown): void;
-  /** The span that such an item carries. */
+  /** Returns the span associated with a stream input item. */
   spanOf(item: unknown): Span | undefined;
 }
 

@@ -1,10 +1,10 @@
 import type { Host } from "./host";
 import { SECOND, type Micros } from "./time";
 
-/** A clock set from another clock's whole seconds is off by less than this. */
+/** Smaller offsets do not count as skew, because setting a clock to whole seconds introduces a rounding error. */
 const SKEW_TOLERANCE = 2 * SECOND;
 
-/** A machine's own clock. Records keep the kernel's time, and get their date from here when they are shown. */
+/** A machine's wall clock. Records store virtual time, which this class converts to a date for display. */
 export class WallClock {
   /** The history of offsets, oldest first. */
   readonly steps: { readonly since: Micros; readonly offset: Micros }[] = [{ since: 0, offset: 0 }];
@@ -23,7 +23,7 @@ export class WallClock {
   readonly at = (instant: Micros): Micros =>
     instant + (this.steps.findLast(({ since }) => since <= instant)?.offset ?? 0);
 
-  /** @param persist also set the hardware clock; a correct time always does */
+  /** @param persist also set the hardware clock, which always happens if the new time is correct */
   set(offset: Micros, persist = false): void {
     const host = this.#host;
     const isWrong = Math.abs(offset) >= SKEW_TOLERANCE;

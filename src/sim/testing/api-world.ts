@@ -24,7 +24,7 @@ export interface RequestExtras {
   readonly body?: unknown;
   readonly query?: Readonly<Record<string, string>>;
   readonly headers?: Readonly<Record<string, string>>;
-  /** Default: an administrator. */
+  /** The client's identity. Defaults to an administrator. */
   readonly as?: ClientCertificate | undefined;
   readonly anonymous?: boolean;
   /** Number of the API server; default 1. */

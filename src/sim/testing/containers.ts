@@ -147,7 +147,7 @@ export class TestContainer {
     return this.#shim.logFile.asText().replaceAll(/^\S+ stdout F /gm, "");
   }
 
-  /** Undefined while the container is running. */
+  /** The exit code; undefined while the container is running. */
   get exitCode(): number | undefined {
     return this.#shim.exit?.code;
   }

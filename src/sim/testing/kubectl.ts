@@ -14,7 +14,7 @@ import type { ClusterHarness } from "./cluster-harness";
 export interface KubectlRun {
   readonly out: string;
   readonly err: string;
-  /** Undefined while it runs, and after it was stopped. */
+  /** The exit code; undefined if the command is still running or was interrupted. */
   readonly code: number | undefined;
   /** Output lines that name an object, each with its reference. */
   readonly refs: readonly { readonly text: string; readonly ref: ObjectRef }[];

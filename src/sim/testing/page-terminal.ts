@@ -34,7 +34,7 @@ export class TypedLine {
   err = "";
   /** Stdout and stderr, interleaved. */
   screen = "";
-  /** Undefined while it runs. */
+  /** The exit code; undefined while the command is running. */
   code: number | undefined;
   /** The text that the command has opened in the editor. */
   edited: string | undefined;

@@ -59,7 +59,7 @@ export function normalizeResult(
 /** Certificate validity is shifted to each client's clock. */
 const CERTIFICATE = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
 
-/** For a client that already uses cluster time. */
+/** The clock for a client that already uses cluster time. */
 const IDENTITY_CLOCK: Pick<TestClock, "original"> = { original: (time) => time };
 
 /**

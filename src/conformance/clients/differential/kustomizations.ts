@@ -193,7 +193,7 @@ export const BASE: Files = {
     "      value: {part: 'yes'}\n",
 };
 
-/** One directory each: a `kustomization.yaml` and any other files. */
+/** Fixtures by directory name. Each has a `kustomization.yaml`, and optionally other files. */
 export const KUSTOMIZATIONS: Readonly<Record<string, string | Files>> = {
   names: "resources: [../base]\nnamePrefix: dev-\nnameSuffix: -v2\n",
   namespace: "resources: [../base]\nnamespace: test\n",

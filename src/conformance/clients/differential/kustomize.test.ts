@@ -23,15 +23,18 @@ describe.skipIf(!HAVE_CLIENTS)("a kustomization", () => {
   });
   afterAll(() => world.close());
 
-  it.each(["base", ...Object.keys(KUSTOMIZATIONS)])("%s", async (name) => {
-    const fixture = KUSTOMIZATIONS[name] ?? {};
-    const files = typeof fixture === "string" ? { "kustomization.yaml": fixture } : fixture;
-    for (const [file, text] of Object.entries(files)) put(`${name}/${file}`, text);
-    const line = `kubectl kustomize ${name}`;
-    const theirs = await world.home.shell(line);
-    const { stdout, stderr, code } = page.run(line);
-    expect(stdout).toBe(theirs.stdout);
-    expect(stderr).toBe(theirs.stderr.replaceAll(world.home.folder, "/root"));
-    expect(code).toBe(theirs.code);
-  });
+  it.each(["base", ...Object.keys(KUSTOMIZATIONS)])(
+    "matches the output of real kubectl: %s",
+    async (name) => {
+      const fixture = KUSTOMIZATIONS[name] ?? {};
+      const files = typeof fixture === "string" ? { "kustomization.yaml": fixture } : fixture;
+      for (const [file, text] of Object.entries(files)) put(`${name}/${file}`, text);
+      const line = `kubectl kustomize ${name}`;
+      const theirs = await world.home.shell(line);
+      const { stdout, stderr, code } = page.run(line);
+      expect(stdout).toBe(theirs.stdout);
+      expect(stderr).toBe(theirs.stderr.replaceAll(world.home.folder, "/root"));
+      expect(code).toBe(theirs.code);
+    },
+  );
 });

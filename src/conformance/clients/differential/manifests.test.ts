@@ -27,7 +27,7 @@ describe.skipIf(!HAVE_CLIENTS)("manifests with common mistakes", () => {
     ...Object.keys(MANIFESTS).map((name) => ["create", name]),
     ...Object.keys(HEADER_MISTAKES).map((name) => ["apply", name]),
   ] as const;
-  it.each(lines)("%s: %s", async (verb, name) => {
+  it.each(lines)("kubectl %s matches real kubectl for the manifest %s", async (verb, name) => {
     const file = `${name}.yaml`;
     const text = MANIFESTS[name] ?? "";
     writeFileSync(path.join(real.home.folder, file), text);

@@ -2,7 +2,7 @@ import type { Cluster } from "../../../sim/cluster/cluster";
 import { PageTerminal } from "../../../sim/testing/page-terminal";
 import type { ClientResult } from "../programs";
 
-/** Per command line, in virtual time. */
+/** The timeout of each command line, in virtual time. */
 const TIMEOUT_SECONDS = 700;
 
 /** Runs the page's terminal headlessly, for comparison with real clients. */

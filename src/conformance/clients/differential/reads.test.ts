@@ -18,7 +18,7 @@ import { INVALID_FILES } from "./invalid-files";
 /** Commands whose ages kubectl computes itself. */
 const OWN_AGES = /^kubectl (describe|events)\b|--server-print=false|--subresource=/;
 
-describe.skipIf(!HAVE_CLIENTS)("the page's kubectl prints what the real one prints", () => {
+describe.skipIf(!HAVE_CLIENTS)("simulated kubectl matches real kubectl for read-only commands", () => {
   let world: ClientHarness;
   let page: PageShell;
   beforeAll(async () => {

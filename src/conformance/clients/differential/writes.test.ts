@@ -24,7 +24,7 @@ const WAITS = /^kubectl drain/;
 const KINDS =
   "deployments,statefulsets,daemonsets,services,configmaps,secrets,hpa,rolebindings,jobs,cronjobs,nodes";
 
-/** Written as a rollout progresses, so it depends on how long pods take to terminate. */
+/** This annotation is written during a rollout, so its value depends on how long pods take to terminate. */
 const REVISION = "deployment.kubernetes.io/revision";
 
 interface StateObject {
@@ -60,7 +60,7 @@ function stateOf(page: PageShell): unknown {
   });
 }
 
-describe.skipIf(!HAVE_CLIENTS)("the page's kubectl does what the real one does", () => {
+describe.skipIf(!HAVE_CLIENTS)("simulated kubectl matches real kubectl for mutating commands", () => {
   let real: ClientHarness;
   let ours: ClientHarness;
   let page: PageShell;

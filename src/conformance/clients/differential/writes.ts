@@ -64,7 +64,7 @@ export const SCRIPTS: readonly Script[] = [
     ],
   },
   {
-    name: "apply and what others do",
+    name: "apply with other writers",
     lines: [
       "kubectl apply -f site-1.yaml",
       "kubectl apply -f site-1.yaml",
@@ -213,7 +213,7 @@ export const SCRIPTS: readonly Script[] = [
     ],
   },
   {
-    name: "a deployment's life",
+    name: "Deployment lifecycle",
     lines: [
       "kubectl create deployment d --image=nginx:1.28 --replicas=2",
       "kubectl rollout status deploy/d",
@@ -292,7 +292,7 @@ export const SCRIPTS: readonly Script[] = [
     ],
   },
   {
-    name: "namespaces and rights",
+    name: "namespaces and RBAC",
     lines: [
       "kubectl create namespace n",
       "kubectl create sa robot -n n",
@@ -346,7 +346,7 @@ export const SCRIPTS: readonly Script[] = [
     ],
   },
   {
-    name: "what a deployment's pods are made of",
+    name: "Deployment pod templates",
     lines: [
       "kubectl create deployment e --image=nginx:1.28",
       "kubectl create configmap colors --from-literal=wall=red --from-literal=the.door=blue",
@@ -385,7 +385,7 @@ export const SCRIPTS: readonly Script[] = [
     ],
   },
   {
-    name: "revisions of sets",
+    name: "workload revisions",
     lines: [
       "kubectl create -f sets.yaml",
       "kubectl rollout status sts/set",
@@ -408,7 +408,7 @@ export const SCRIPTS: readonly Script[] = [
     ],
   },
   {
-    name: "services for what runs",
+    name: "Services for workloads",
     lines: [
       "kubectl run lone --image=nginx:1.28 --port=80 --expose --labels=app=lone --env=A=b",
       "kubectl expose pod lone --name=lone-2 --port=8080 --target-port=80 --type=NodePort",

@@ -8,7 +8,7 @@ export interface EtcdTarget {
   wipe(member: number): void;
   /** Waits until elections are over, and links have been up for more than 5 s. */
   settle(): Promise<void>;
-  /** Undefined while the member runs. */
+  /** Returns the member's exit code and log, or undefined while it is running. */
   exit(member: number): { readonly code: number; readonly log: string } | undefined;
 }
 

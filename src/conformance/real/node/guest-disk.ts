@@ -54,7 +54,7 @@ const FILES = {
   }),
 };
 
-/** @throws an error that names all that is missing */
+/** @throws an error that lists every missing prerequisite */
 export function checkHost(searchPath = process.env["PATH"] ?? ""): void {
   const folders = searchPath.split(path.delimiter);
   const missing = Object.entries(TOOLS).filter(

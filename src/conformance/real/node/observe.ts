@@ -20,7 +20,7 @@ const MACHINE_FIELDS = /(?<=(?:\.hostIP\S*|\.imageID) = ).*/;
 const normalize = (text: string): string =>
   normalizeText(REPLACEMENTS.reduce((result, [from, to]) => result.replace(from, to), text));
 
-/** Joins those of the fields that are set. */
+/** Joins the non-empty values at the given paths. */
 const fields = (record: unknown, ...paths: string[]): string =>
   paths
     .map((path) => at(record, path))
@@ -72,10 +72,10 @@ function observeChange({ plural, object, type }: Change): Observation[] {
   ];
 }
 
-/** The kubelet records these, and `Killing` for each sidecar, from goroutines that race with the others. */
+/** The kubelet emits Events with these reasons (and `Killing` for sidecars) from concurrent goroutines. */
 const CONCURRENT_REASONS = new Set(["ContainerGCFailed", "InvalidDiskCapacity", "NodeAllocatableEnforced"]);
 
-/** Each Event once, by first occurrence. Components race with each other, so each has its own sequence. */
+/** Lists distinct Events in order of first occurrence. Components race, so each has its own sequence. */
 function observeEvents(events: readonly unknown[]): Observation[] {
   const observations = events.map((event): Observation => {
     const source = fields(event, "reportingComponent") || fields(event, "source.component");
@@ -89,7 +89,7 @@ function observeEvents(events: readonly unknown[]): Observation[] {
   return [...new Map(observations.map((it) => [it.join(), it])).values()];
 }
 
-/** Rules by chain. The two sides have different system Services, whose rules are left out. */
+/** Groups iptables rules by chain. Omits system Services, which differ between the real and simulated cluster. */
 function observeRules(subject: string, text: string): Observation[] {
   let table = "";
   return text.split("\n").flatMap((line): Observation[] => {

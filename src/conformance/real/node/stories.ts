@@ -1,4 +1,4 @@
-/** The closed list of node stories. Those defined here concern the whole node, so they run one at a time. */
+/** The list of all node stories. The stories in this file affect the whole node, so they run sequentially. */
 import { has, includeObjects, mark, note, timed, until } from "../stories/steps";
 import type { Step, Stories, Suite } from "../stories/story-runner";
 import { POD_STORIES } from "./pod-stories";

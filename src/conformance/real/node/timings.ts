@@ -1,4 +1,4 @@
-/** Measures the durations in a node story that a timer sets. */
+/** Measures the timer-driven durations in a node story. */
 import { at, textIn } from "../../../shared/data/record";
 import { normalizeText } from "../stories/normalize";
 import type { Change, StoryRun, Timing } from "../stories/story-runner";

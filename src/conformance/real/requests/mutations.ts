@@ -69,7 +69,7 @@ const FIRST_ITEMS: Readonly<Record<string, object>> = {
   initContainers: { name: "i", image: "a" },
 };
 
-/** For each field that a value lacks: its path, and the whole value with that field set. */
+/** Yields the path of each unset field, together with a copy of the value that has this field set. */
 export function* withEachField(
   shape: Shape,
   value: unknown,

@@ -4,7 +4,7 @@ import type { Step, Stories } from "./story-runner";
 import { note, unrecorded, request, until } from "./steps";
 
 export const QUOTA_BYTES = 12_000_000;
-/** Outside the story's namespace, so the large object is not recorded. */
+/** The large ConfigMap is created outside the story's namespace, so that it is not recorded. */
 const MAPS = "/api/v1/namespaces/default/configmaps";
 
 const fill = note("the write that is too much", async ({ target }) => {

@@ -15,7 +15,7 @@ const REPLACEMENTS: readonly (readonly [RegExp, string])[] = [
 export const normalizeText = (text: string): string =>
   REPLACEMENTS.reduce((result, [from, to]) => result.replace(from, to), text);
 
-/** Bookkeeping, secrets, and the choice among equivalent nodes. */
+/** Matches server-generated metadata, credentials, and fields that depend on which node was chosen. */
 const IGNORED_FIELDS =
   /\.(managedFields|resourceVersion|uid|creationTimestamp|token|ca\.crt|nodeName|zone|matchFields)$/;
 const IGNORED_OBJECT_FIELDS = /^\.(kind|apiVersion|metadata\.(name|namespace))$|last-applied-configuration$/;

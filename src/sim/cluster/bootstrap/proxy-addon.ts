@@ -73,7 +73,7 @@ export function kubeProxy(network: ClusterNetwork, api: string = API): readonly 
   ];
 }
 
-/** The same objects as a file for `kubectl apply`. */
+/** Returns kube-proxy's objects as a manifest for `kubectl apply`. */
 export const kubeProxyManifest = (network: ClusterNetwork): string =>
   `${JSON.stringify({ apiVersion: "v1", kind: "List", items: kubeProxy(network).map(({ body }) => body) }, null, 2)}\n`;
 

@@ -22,7 +22,7 @@ const LIST_FLAG = /-admission-plugins$|^(?:authorization-mode|etcd-servers|runti
 interface Flag {
   readonly name: string;
   readonly value: string;
-  /** True if every cluster starts with this flag. */
+  /** True if this is one of the component's default flags. */
   readonly usual: boolean;
 }
 

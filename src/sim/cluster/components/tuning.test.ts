@@ -99,7 +99,7 @@ test.each([
   ["--leader-elect=x", "strconv.ParseBool"],
   ["--controllers=-foo", "is not in the list of known controllers"],
   ["--leader-elect-lease-duration=5s", "panic: leaseDuration must be greater than renewDeadline"],
-])("the controller manager refuses %s", (flag, message) => {
+])("the controller manager logs an error for the invalid flag %s", (flag, message) => {
   const tuned = new TunedCluster();
   tuned.addFlags(MANAGER, flag);
   expect(tuned.sh(`kubectl logs -n kube-system ${MANAGER}-master-1`)).toContain(message);
@@ -123,6 +123,6 @@ test.each([
   [{ nodeLeaseDurationSeconds: "8s" }, "", "cannot unmarshal string"],
   [{ nodeStatusUpdateFrequency: 4 }, "", "cannot unmarshal number"],
   [{}, "4", "missing unit"],
-])("the kubelet refuses %j with the flag %j", (file, flag, message) => {
+])("the kubelet rejects the configuration %j with the flag value %j", (file, flag, message) => {
   expect(parseHeartbeat(file, flag)).toEqual({ ok: false, error: expect.stringContaining(message) });
 });

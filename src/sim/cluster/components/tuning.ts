@@ -17,7 +17,7 @@ export interface Tuning {
 export type TunedComponent = "apiServer" | "manager" | "scheduler" | "cloudManager";
 export type TunedProgram = (context: ContainerContext, tuning: Tuning) => Program;
 
-/** The error is a program that reports the bad value and exits. */
+/** For an invalid value, the parser returns a program that prints the error and exits. */
 export const tuningParser = new Lazy<
   (component: TunedComponent, words: readonly string[]) => Result<Tuning, Program>
 >("the timers of components");
@@ -30,7 +30,7 @@ export const withTuning =
     const words = [...context.container.command, ...context.container.args];
     const isDefault =
       words.every((word) => KUBEADM_DEFAULT_FLAGS.has(word) || !TUNING_FLAG.test(word)) &&
-      // kubeadm's list enables two controllers that are off without it.
+      // kubeadm's `--controllers` flag enables two controllers that are disabled by default.
       (component !== "manager" || words.some((word) => word.startsWith("--controllers")));
     if (isDefault) return program(context, {});
     const tuning = tuningParser.get()(component, words);

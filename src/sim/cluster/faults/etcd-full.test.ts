@@ -54,7 +54,7 @@ it("one full member blocks all writes, and is freed once it restarts", () => {
   expect(typed(world, WRITE)).toContain("created");
 });
 
-it("a quota that is too small has to be raised", () => {
+it("rejects writes until an undersized quota is raised", () => {
   const world = new ClusterHarness({ masters: 1, workers: 1, workload: "none" });
   const edit = (script: string): string =>
     typed(world, `ssh master-1 'sed -i "${script}" /etc/kubernetes/manifests/etcd.yaml'; sleep 60; ${WRITE}`);

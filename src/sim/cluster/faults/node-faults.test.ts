@@ -147,7 +147,7 @@ it.each([
   ["kill -STOP $(pidof containerd)", "kill -CONT $(pidof containerd)", "DeadlineExceeded"],
   ["systemctl kill -s SIGSTOP containerd", "systemctl restart containerd", "FATA[0010]"],
   ["systemctl stop containerd", "systemctl start containerd", "Unavailable"],
-])("a node is not ready from `%s` to `%s`", (breakCommand, fixCommand, error) => {
+])("a node becomes NotReady after `%s`, and recovers after `%s`", (breakCommand, fixCommand, error) => {
   const { sh, ssh, run, wait, condition, status } = lab();
   run("old");
   wait(15);
@@ -175,31 +175,34 @@ it.each([
 });
 
 describe("a shutdown", () => {
-  it.each(["shell", "command"])("by %s terminates pods, which are replaced at once", (way) => {
-    const { sh, ssh, run, wait, fault, faults, configure, condition, status, isOn } = lab(2);
-    run("deaf");
-    wait(10);
-    if (way === "shell") configure("shutdownGracePeriod: 30s\nshutdownGracePeriodCriticalPods: 10s");
-    if (way === "shell") expect(ssh("shutdown -h now")).toBe("");
-    else fault("shutdown", true);
-    wait(1);
-    expect([condition("Ready")?.message, faults()]).toEqual(["node is shutting down", ["shutdown"]]);
-    run("late");
-    wait(35);
-    expect([status("deaf")?.reason, status("late")?.reason, isOn(), faults()]).toEqual([
-      "Terminated",
-      "NodeShutdown",
-      false,
-      [],
-    ]);
-    expect(sh("kubectl get pods -o wide").match(/1\/1 +Running.*worker-2/g)).toHaveLength(3);
-    fault("shutdown", false);
-    wait(60);
-    expect([condition("Ready")?.status, status("deaf")?.phase]).toEqual(["True", "Failed"]);
-    expect(ssh("crictl ps")).toContain("kube-proxy");
-  });
+  it.each(["shell", "command"])(
+    "terminates pods, which are replaced immediately (triggered by %s)",
+    (way) => {
+      const { sh, ssh, run, wait, fault, faults, configure, condition, status, isOn } = lab(2);
+      run("deaf");
+      wait(10);
+      if (way === "shell") configure("shutdownGracePeriod: 30s\nshutdownGracePeriodCriticalPods: 10s");
+      if (way === "shell") expect(ssh("shutdown -h now")).toBe("");
+      else fault("shutdown", true);
+      wait(1);
+      expect([condition("Ready")?.message, faults()]).toEqual(["node is shutting down", ["shutdown"]]);
+      run("late");
+      wait(35);
+      expect([status("deaf")?.reason, status("late")?.reason, isOn(), faults()]).toEqual([
+        "Terminated",
+        "NodeShutdown",
+        false,
+        [],
+      ]);
+      expect(sh("kubectl get pods -o wide").match(/1\/1 +Running.*worker-2/g)).toHaveLength(3);
+      fault("shutdown", false);
+      wait(60);
+      expect([condition("Ready")?.status, status("deaf")?.phase]).toEqual(["True", "Failed"]);
+      expect(ssh("crictl ps")).toContain("kube-proxy");
+    },
+  );
 
-  it("without a grace period does not notify the cluster, and can be delayed or cancelled", () => {
+  it("does not notify the cluster without a grace period, and can be delayed or canceled", () => {
     const { ssh, run, wait, status, isOn } = lab();
     run("one");
     expect(ssh("shutdown soon; shutdown; shutdown -c")).toMatch(/^Failed to parse.*\nShutdown scheduled for/);
@@ -211,7 +214,7 @@ describe("a shutdown", () => {
     expect([isOn(), status("one")?.phase]).toEqual([false, "Running"]);
   });
 
-  it("of the only master leaves it able to start", () => {
+  it("lets the only master restart its control plane afterward", () => {
     const { sh, wait, fault } = lab();
     fault("shutdown", true, "master-1");
     fault("shutdown", false, "master-1");

@@ -3,7 +3,7 @@ import { SECOND, type Micros } from "../../kernel/time";
 import type { Checkpoint } from "../commands";
 import type { Recorded } from "../recorded";
 
-/** Keeps a serialized history short. */
+/** This limit keeps a serialized history small. */
 export const MAX_CHECKPOINTS = 24;
 /** The minimum time between checkpoints. Doubles whenever there are too many. */
 const INITIAL_GAP = 5 * SECOND;

@@ -32,34 +32,34 @@ describe("parseHistory", () => {
   });
 
   it.each<[string, unknown, string]>([
-    ["no object", 7, "a history must be an object"],
+    ["a non-object value", 7, "a history must be an object"],
     [
       "a newer version",
       { ...good, version: 4 },
       "this history is from a newer release: its format has version 4, and this release reads up to 3",
     ],
-    ["another version", { ...good, version: "two" }, "unknown history version two"],
-    ["no engine", { ...good, engine: 7 }, "a history needs an engine id, not 7"],
-    ["no checkpoints", { ...good, checkpoints: 1 }, "a history needs a list of checkpoints"],
+    ["a non-numeric version", { ...good, version: "two" }, "unknown history version two"],
+    ["a non-string engine ID", { ...good, engine: 7 }, "a history needs an engine id, not 7"],
+    ["a non-array checkpoints field", { ...good, checkpoints: 1 }, "a history needs a list of checkpoints"],
     [
       "checkpoints at the same time",
       { ...good, checkpoints: [point, point] },
       "checkpoints must be sorted by time",
     ],
     [
-      "a hash that is none",
+      "a malformed checkpoint hash",
       { ...good, checkpoints: [{ at: 1, hash: "x" }] },
       "the hash of a checkpoint must have eight hexadecimal digits",
     ],
-    ["no configuration", { ...good, config: undefined }, "a history needs a configuration"],
+    ["a missing configuration", { ...good, config: undefined }, "a history needs a configuration"],
     [
       "four masters",
       { ...good, config: { ...DEFAULT_CONFIG, masters: 4 } },
       "masters must be 1, 3, 5 or 7, not 4",
     ],
-    ["no list", { ...good, entries: {} }, "a history needs a list of entries"],
+    ["a non-array entries field", { ...good, entries: {} }, "a history needs a list of entries"],
     [
-      "time running backwards",
+      "entries that are out of order",
       { ...good, entries: [entry, { ...entry, at: 4 }] },
       "entry 2: times must be whole microseconds in ascending order",
     ],
@@ -74,22 +74,22 @@ describe("parseHistory", () => {
       "entry 1: request headers must be strings",
     ],
     [
-      "doubled fields that are none",
+      "a non-array duplicateFields value",
       request({ duplicateFields: "a" }),
       "entry 1: duplicateFields must be strings",
     ],
     [
-      "a path without end",
+      "a request path that is too long",
       request({ path: `/${"x".repeat(100_000)}` }),
       "entry 1: the request path is too long",
     ],
     [
-      "a body like a well",
+      "a request body that is nested too deeply",
       request({ body: deep(100_000) }),
       "entry 1: the request body is nested too deeply",
     ],
     [
-      "a container that is none",
+      "a non-string container name",
       {
         ...good,
         entries: [{ at: 1, command: { type: "crash-container", namespace: "a", pod: "b", container: 1 } }],
@@ -97,7 +97,7 @@ describe("parseHistory", () => {
       "entry 1: container must be a string",
     ],
     [
-      "a program that hangs a little",
+      "a non-boolean hangs field",
       {
         ...good,
         entries: [{ at: 1, command: { type: "crash-container", namespace: "a", pod: "b", hangs: 1 } }],
@@ -105,17 +105,17 @@ describe("parseHistory", () => {
       "entry 1: hangs can only be true",
     ],
     [
-      "stand-ins that are none",
+      "a malformed insteadOf list",
       { ...good, entries: [{ at: 1, command: { type: "add-worker", insteadOf: [["a"]] } }] },
       "entry 1: insteadOf must be a list of pairs of names",
     ],
     [
-      "a type that is none",
+      "a non-string command type",
       { ...good, entries: [{ at: 1, command: { type: {} } }] },
       "entry 1: a command needs a type",
     ],
     [
-      "an inherited name",
+      "a command type named after an Object.prototype property",
       { ...good, entries: [{ at: 1, command: { type: "toString" } }] },
       "entry 1: unknown command toString",
     ],
@@ -125,7 +125,7 @@ describe("parseHistory", () => {
       'entry 1: power-on needs a string "host"',
     ],
     [
-      "a bad number",
+      "a fractional slow-disk factor",
       { ...good, entries: [{ at: 1, command: { type: "slow-disk", host: "a", factor: 0.5 } }] },
       "entry 1: factor must be an integer from 1 to 10000",
     ],
@@ -140,7 +140,7 @@ describe("toRequest", () => {
     ["/api/v1/pods?limit=5&watch=true", "/api/v1/pods", { limit: "5", watch: "true" }],
     ["/x?labelSelector=app%3Dweb&a=b+c", "/x", { labelSelector: "app=web", a: "b c" }],
     ["/x?bad=%zz", "/x", { bad: "%zz" }],
-  ])("splits %s", (path, plain, query) => {
+  ])("splits %s into path and query", (path, plain, query) => {
     const r = toRequest({ method: "GET", path, headers: { "Content-Type": "a/b" } });
     expect(r.path).toBe(plain);
     expect(r.query).toEqual(query);

@@ -8,7 +8,10 @@ import { COMMANDS, definitionOf } from "../commands";
 import { configError } from "../config";
 import { HISTORY_VERSION } from "./engine";
 
-/** Enough for a long day of polling clients. A history holds every request, because each one affects the cluster. */
+/**
+ * The limit allows for a long day of polling clients. A history holds every request, because each one affects the
+ * cluster.
+ */
 export const MAX_ENTRIES = 200_000;
 
 /** Validates an untrusted history (from a link or file), and migrates it to the current version. */

@@ -27,10 +27,10 @@ import { twinConfig } from "../twin/twin-config";
 import { registerTwin, twinByHash } from "../twin/twins";
 
 const MAX_NAME_LENGTH = 200;
-/** Limited to thirty days, because opening a session replays it. */
+/** A session is limited to 30 days, because opening it requires a replay. */
 const MAX_DURATION = 30 * 24 * 3600 * SECOND;
 const TOO_LONG = "a session cannot be longer than 30 days";
-/** The total over all branches. Shared entries count once per branch. */
+/** The maximum number of entries across all branches. Shared entries count once per branch. */
 const MAX_TOTAL_ENTRIES = 4_000_000;
 
 const LINE_FIELDS: readonly (keyof SerializedBranch)[] = [

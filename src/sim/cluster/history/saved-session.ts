@@ -7,7 +7,7 @@ import type { readSession } from "./read-session";
 
 /** One branch of a session: its commands and the time it has reached. */
 export interface SavedBranch {
-  /** "" selects the default name. */
+  /** The branch name; "" selects the default name. */
   readonly name: string;
   readonly time: number;
   /** The simulation build that recorded the branch; "" if unknown. */

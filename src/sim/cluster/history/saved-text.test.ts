@@ -60,20 +60,20 @@ describe("a saved session", () => {
   it.each([
     ["as it was written", TEXT],
     ["with a byte-order mark", `\uFEFF${TEXT}`],
-    ["with the lines of Windows", TEXT.replaceAll("\n", "\r\n")],
-    ["set by an editor", JSON.stringify(JSON.parse(TEXT), null, 4)],
-    ["amid white space", `\n\n  ${TEXT}\t\n`],
+    ["with CRLF line endings", TEXT.replaceAll("\n", "\r\n")],
+    ["after pretty-printing", JSON.stringify(JSON.parse(TEXT), null, 4)],
+    ["with surrounding whitespace", `\n\n  ${TEXT}\t\n`],
     ["in a code fence", `\`\`\`json\n${TEXT}\`\`\`\n`],
-    ["as a text within a text", JSON.stringify(TEXT)],
+    ["when encoded as a JSON string", JSON.stringify(TEXT)],
   ])("opens %s", (_what, text) => {
     expect(readSession(text)).toEqual({ ok: true, value: SESSION });
   });
 
   it.each([
-    ["UTF-16 with a mark", `\uFFFD\uFFFD${asUtf16(ASCII)}`],
-    ["UTF-16 without one", asUtf16(ASCII)],
-    ["UTF-16, the other way round", `\uFFFD\uFFFD${ASCII.replaceAll(/[^]/g, "\0$&")}`],
-    ["UTF-8 as another code page, with its mark", `ï»¿${ASCII}`],
+    ["UTF-16LE with a BOM", `\uFFFD\uFFFD${asUtf16(ASCII)}`],
+    ["UTF-16LE without a BOM", asUtf16(ASCII)],
+    ["UTF-16BE", `\uFFFD\uFFFD${ASCII.replaceAll(/[^]/g, "\0$&")}`],
+    ["text with a double-encoded BOM", `ï»¿${ASCII}`],
   ])("opens after %s was read as UTF-8", (_what, text) => {
     expect(readSession(text)).toEqual(readSession(ASCII));
   });
@@ -108,38 +108,38 @@ describe("invalid input", () => {
     );
 
   it.each([
-    ["nothing", "", `${none}it is empty`],
+    ["an empty file", "", `${none}it is empty`],
     ["white space", " \n", `${none}it is empty`],
     ["prose", "Here is my session", `${none}it is not JSON, but begins with "Here is my session"`],
     ["a web page", "<!doctype html>", `${none}it is not JSON, but begins with "<!doctype html>"`],
     ["a number", "7", "not a valid saved session: expected an object, got 7"],
     ["a list", "[]", "not a valid saved session: expected an object, got a list"],
-    ["another file", '{"name":"kubarium"}', `${none}it has neither lines nor a history`],
-    ["half a file", TEXT.slice(0, TEXT.indexOf("worker-1") + 9), `${none}it is truncated`],
-    ["a file that ends in a word", TEXT.slice(0, 12), `${none}it is truncated inside a string`],
-    ["a slip", TEXT.replace('"at":10,', '"at":10;'), `${none}it is not JSON, in line 4, column 9`],
+    ["an unrelated JSON object", '{"name":"kubarium"}', `${none}it has neither lines nor a history`],
+    ["a truncated file", TEXT.slice(0, TEXT.indexOf("worker-1") + 9), `${none}it is truncated`],
+    ["a file truncated inside a string", TEXT.slice(0, 12), `${none}it is truncated inside a string`],
     [
-      "a number that is none",
-      TEXT.replace('"at":10,', '"at":NaN,'),
-      `${none}it is not JSON, in line 4, column 7`,
+      "a semicolon instead of a comma",
+      TEXT.replace('"at":10,', '"at":10;'),
+      `${none}it is not JSON, in line 4, column 9`,
     ],
+    ["a NaN literal", TEXT.replace('"at":10,', '"at":NaN,'), `${none}it is not JSON, in line 4, column 7`],
     [
-      "another code page",
+      "a Unicode replacement character",
       TEXT.replace("ü", "\uFFFD"),
       expect.stringMatching(/: characters were lost, in line 18, column \d+; save it as UTF-8$/),
     ],
     [
-      "changed quotes",
+      "typographic quotes",
       TEXT.replace('{"at":0,"command"', '{“at”:0,"command"'),
       `${none}it is not JSON, in line 3, column 2; an editor may have changed its quotes`,
     ],
     [
-      "UTF-16 whose characters are lost",
+      "non-ASCII UTF-16 decoded as UTF-8",
       `\uFFFD\uFFFD${halvesOf(TEXT)}`,
       `${none}it was saved as UTF-16 and read as UTF-8; save it as UTF-8`,
     ],
     [
-      "a newer release's",
+      "a session from a newer release",
       TEXT.replace('"version":2', '"version":9'),
       "this session is from a newer release: its format has version 9, and this release reads up to 2",
     ],
@@ -149,42 +149,50 @@ describe("invalid input", () => {
       "this history is from a newer release: its format has version 4, and this release reads up to 3",
     ],
     ["a text over 50 MB", many("x", 53e6), `${none}it is larger than 50 MB`],
-    ["a well", many("[", 30e6), `${none}it is nested too deeply, in line 1, column 281`],
+    ["deeply nested arrays", many("[", 30e6), `${none}it is nested too deeply, in line 1, column 281`],
     [
-      "a deep body",
+      "a deeply nested request body",
       body(`${"[".repeat(260)}1${"]".repeat(260)}`),
       "entry 1: the request body is nested too deeply",
     ],
-    ["a crowd", body(`[${many("0,", 30e6)}0]`), `${none}it has more than 2 million members`],
     [
-      "an object without end",
+      "an array with too many elements",
+      body(`[${many("0,", 30e6)}0]`),
+      `${none}it has more than 2 million members`,
+    ],
+    [
+      "an object with too many keys",
       body(`{${Array.from({ length: 50_000 }, (_, i) => `"${i}":1`).join()}}`),
       expect.stringContaining("it has an object of more than 20000 members"),
     ],
     ["quotes only", many('"', 3e6), expect.stringContaining("it is not JSON")],
     [
-      "two answers to one question",
+      "a duplicate key",
       TEXT.replace('"current":1', '"current":1,"current":0'),
       expect.stringMatching(/duplicate key "current", in line 1, column \d+$/),
     ],
     [
-      "two sessions in one",
+      "both lines and entries at the top level",
       TEXT.replace('"current":1', '"current":1,"entries":[]'),
       "ambiguous session: it has lines and entries, but only one is allowed",
     ],
     [
-      "a command that never was",
+      "an unknown command",
       TEXT.replace('"add-worker"', '"add-moon"'),
       "line 1: entry 9: unknown command add-moon",
     ],
-    ["a line of a strange build", TEXT.replace('"0a1b"', "7"), "line 1: its engine must be an id, not 7"],
     [
-      "a line like one that comes later",
+      "a branch with an invalid engine ID",
+      TEXT.replace('"0a1b"', "7"),
+      "line 1: its engine must be an id, not 7",
+    ],
+    [
+      "a branch that refers to itself",
       TEXT.replace('"like":[0,5]', '"like":[1,5]'),
       "line 2: the field like must refer to an earlier line",
     ],
     [
-      "a line that is over before it is",
+      "a branch that ends before its last entry",
       TEXT.replace('"time":999', '"time":99'),
       "line 1: the time of a line must be a whole number of microseconds, not before its last entry",
     ],

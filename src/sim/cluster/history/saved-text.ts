@@ -8,7 +8,7 @@ import { MAX_FILE_BYTES } from "../../../shared/contracts/file-limit";
 const MAX_MEMBERS = 2_000_000;
 /** Objects with more keys are slow to parse. */
 const MAX_OBJECT_KEYS = 20_000;
-/** Deeper than any API object plus its envelope. */
+/** The nesting limit, which exceeds the depth of any API object plus its envelope. */
 const MAX_DEPTH = 280;
 /** The depth of the format's own objects. User payloads are nested below it. */
 const FORMAT_DEPTH = 6;

@@ -155,7 +155,7 @@ describe("HorizontalPodAutoscaler", () => {
       "spec.metrics[0].resource.target.averageUtilization: Required value: must set either a target",
     ],
     [{ metrics: [{ type: "Magic" }] }, 'spec.metrics[0].type: Unsupported value: "Magic"'],
-  ])("rejects %j", (spec, message) => {
+  ])("rejects the invalid spec %j with 422", (spec, message) => {
     const response = create(world, autoscaler("bad", spec));
     expect(response.status).toBe(422);
     expect((response.body as { message: string }).message).toContain(message);

@@ -108,7 +108,7 @@ it("keeps a manually created VolumeAttachment", () => {
   expect(world.get(`${path}/own`).status).toBe(200);
 });
 
-it("gives a ValidatingAdmissionPolicy its status", () => {
+it("populates the status of a ValidatingAdmissionPolicy", () => {
   const path = "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies";
   const resourceRules = [
     { apiGroups: [""], apiVersions: ["v1"], operations: ["CREATE"], resources: ["pods"] },

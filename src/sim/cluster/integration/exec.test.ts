@@ -200,16 +200,21 @@ describe("ephemeral containers", () => {
   });
 
   it.each<[string, string, object, string]>([
-    ["one of a taken name", "main", {}, 'spec.ephemeralContainers[0].name: Duplicate value: "main"'],
-    ["one of an unknown target", "x", { targetContainerName: "no" }, 'targetContainerName: Not found: "no"'],
+    ["a duplicate container name", "main", {}, 'spec.ephemeralContainers[0].name: Duplicate value: "main"'],
     [
-      "one with ports",
+      "an unknown targetContainerName",
+      "x",
+      { targetContainerName: "no" },
+      'targetContainerName: Not found: "no"',
+    ],
+    [
+      "container ports",
       "y",
       { ports: [{ containerPort: 1 }] },
       "ports: Forbidden: cannot be set for an Ephemeral",
     ],
     [
-      "another image for one",
+      "an image change",
       "look",
       { image: "alpine" },
       'existing ephemeral containers "look" may not be changed',

@@ -146,7 +146,7 @@ describe("kubeadm", () => {
     };
     expect(read("kubeadm-config", "ClusterConfiguration")).toMatchObject({
       kind: "ClusterConfiguration",
-      // The upgrade above has changed it.
+      // The upgrade test above changed the version.
       kubernetesVersion: NEXT,
       networking: { podSubnet: network.pods, serviceSubnet: network.services },
     });

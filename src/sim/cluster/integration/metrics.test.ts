@@ -92,7 +92,7 @@ describe("metrics.k8s.io", () => {
     expect(table.rows[0]?.cells[0]).toBe("master-1");
   });
 
-  it("follows the load", () => {
+  it("reports CPU usage that rises and falls with traffic", () => {
     const before = Math.max(...podMetrics().map((p) => milli(p.containers?.[0]?.usage)));
     world.do({ type: "set-traffic", requestsPerSecond: 100 });
     world.run(60 * SECOND);

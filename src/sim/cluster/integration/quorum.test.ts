@@ -9,7 +9,7 @@ describe("with two of three masters powered off", () => {
   it.each([
     ["1", "2"],
     ["2", "3"],
-  ])("(%s and %s) requests hang and fail until one master returns", (...lost) => {
+  ])("requests hang and fail without masters %s and %s, until one is powered on", (...lost) => {
     const world = new ClusterHarness();
     for (const n of lost) world.do({ type: "power-off", host: `master-${n}` });
     // First wait for connections to the powered-off masters to be detected as dead.

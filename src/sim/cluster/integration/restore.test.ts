@@ -231,14 +231,14 @@ describe("ssh", () => {
   const cannot = "ssh: connect to host worker-1 port 22:";
   it.each<[string, (harness: TerminalHarness) => void, string, string]>([
     [
-      "that nobody knows",
+      "with an unknown hostname",
       () => {},
       "ssh nowhere",
       "ssh: Could not resolve hostname nowhere: Name or service not known\n" +
         "The machines of this cluster: master-1, worker-1, worker-2",
     ],
     [
-      "as somebody else",
+      "that does not accept the user",
       () => {},
       "ssh -o BatchMode=yes joe@worker-1",
       "joe@worker-1: Permission denied (publickey,password).",
@@ -250,13 +250,13 @@ describe("ssh", () => {
       `${cannot} Connection refused`,
     ],
     [
-      "without power",
+      "that is powered off",
       (d) => void d.cluster.apply({ type: "power-off", host: "worker-1" }),
       "ssh worker-1",
       `${cannot} Connection timed out`,
     ],
     [
-      "that is cut off",
+      "behind a network partition",
       (d) => void d.cluster.apply({ type: "cut", a: "worker-1", b: "*", direction: "both" }),
       "ssh -o ConnectTimeout=5 worker-1 ls",
       `${cannot} Connection timed out`,
@@ -281,7 +281,7 @@ describe("ssh", () => {
       { type: "crash-process", host: "worker-1", process: "sshd" },
       "Connection to worker-1 closed by remote host.\n",
     ],
-  ] as const)("loses its session: %j", (command, message) => {
+  ] as const)("disconnects the session after the command %j", (command, message) => {
     const harness = new TerminalHarness(1);
     harness.type("ssh worker-1 sleep 1000");
     harness.wait(1);

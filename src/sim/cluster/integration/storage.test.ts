@@ -101,7 +101,7 @@ describe("in the cloud", () => {
     const at = (name: string) => ({ nodeSelector: { "kubernetes.io/hostname": name } });
     apply(claim("data"), pod("first", "data", at("worker-1")));
     world.until("the first runs", running("first"));
-    // In the same zone.
+    // worker-4 is in the same zone as worker-1.
     apply(pod("second", "data", at("worker-4")));
     const [volume] = list<PersistentVolume>("/api/v1/persistentvolumes");
     const error =

@@ -113,7 +113,7 @@ describe("master power loss", () => {
 
 describe("processes and containers crash", () => {
   it.each(["etcd", "kube-apiserver", "kube-scheduler", "kube-controller-manager", "kubelet", "containerd"])(
-    "%s on a master restarts",
+    "%s on a master restarts after a crash",
     (process) => {
       const world = new ClusterHarness();
       world.do({ type: "crash-process", host: "master-1", process });
@@ -169,7 +169,7 @@ describe("workloads change", () => {
       expect(world.scale("web", n).status).toBe(200);
       settled(world, n);
     }
-    // Plus two CoreDNS pods, metrics-server and one kube-proxy per machine.
+    // The count includes two CoreDNS pods, metrics-server and one kube-proxy per machine.
     world.until("really", () => actualReady(world.cluster) === 3 + 2 + 1 + 6, 60 * SECOND);
   });
 

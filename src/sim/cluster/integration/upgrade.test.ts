@@ -68,7 +68,7 @@ describe("kubeadm upgrade with three masters", () => {
     expect(proxy()).toContain("kube-proxy:v1.36.4");
   });
 
-  it("finds nothing to change on a master that joins afterwards", () => {
+  it("reports an empty diff on a master that joins after the upgrade", () => {
     world.do({ type: "add-master" });
     world.until("the master has joined", () => world.cluster.masterProcedures.length === 0);
     expect(on("master-4", "kubeadm upgrade diff v1.36.4")).toMatchObject({ code: 0, screen: "" });
@@ -109,7 +109,7 @@ describe("kubeadm upgrade with one master", () => {
     expect(on("master-1", `${APPLY} --force --dry-run`)).toMatchObject({ code: 0, screen });
   });
 
-  it("refuses if a Job cannot run", () => {
+  it("fails the health check if a Job cannot be scheduled", () => {
     world.do({ type: "stop-component", host: "master-1", component: "kube-scheduler" });
     world.run(30 * SECOND);
     expect(on("master-1", APPLY).screen).toMatch(/ERROR CreateJob.*\n.*ERROR StaticPodManifest/);

@@ -203,7 +203,7 @@ const phasesOf = (
     "upload-config",
     '[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace',
     [
-      // Created first, so that they take precedence over the default ones.
+      // These ConfigMaps are created first, so that they take precedence over the default ones.
       post("api/v1", "kube-system", "configmaps", {
         metadata: { name: "kubeadm-config" },
         data: { ClusterConfiguration: programs.get().yaml.write(configuration) },

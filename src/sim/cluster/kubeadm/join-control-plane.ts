@@ -64,7 +64,7 @@ Please ensure that:
 * The certificates that must be shared among control plane instances are provided.
 `;
 
-/** Returns its error, if any. */
+/** A join phase, which returns an error message if it fails. */
 type Phase = () => Task<string | undefined>;
 
 /** The phases that a master has in common with a worker. */

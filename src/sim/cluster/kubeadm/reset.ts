@@ -95,7 +95,7 @@ export function* reset(io: ShellIo): Task<number> {
     host.stopUnit("kubelet");
     yield* removePods(io);
   }
-  // After the pods have stopped, so that etcd cannot write there again.
+  // Delete the data only after the pods have stopped, so that etcd cannot recreate it.
   if (runs("remove-etcd-member") && io.files.isFolder(DATA_DIRECTORY)) {
     empty(io, DATA_DIRECTORY);
     logPhase(io, "reset", `Deleted contents of the etcd data directory: ${DATA_DIRECTORY}`);

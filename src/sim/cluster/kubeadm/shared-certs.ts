@@ -22,7 +22,7 @@ const SECRET = "kubeadm-certs";
 const LOCATION = `Secret "${SECRET}" in the "${NAMESPACE}" Namespace`;
 const LIFETIME = 120 * MINUTE;
 
-/** Each file, with its description in kubeadm's errors. */
+/** The shared files, each with the description that kubeadm uses in error messages. */
 const SHARED_FILES = [
   ["ca.crt", "certificate for CA"],
   ["ca.key", "key for CA"],

@@ -28,7 +28,7 @@ type Operation = (
   own: MemberInfo | undefined,
 ) => Task<Result<{ readonly members: Members }, Pick<EtcdError, "message">>>;
 
-/** Upstream reads an annotation that repeats `--advertise-client-urls`. */
+/** Returns the etcd pods' client addresses. Upstream reads an annotation that repeats `--advertise-client-urls`. */
 function* podAddresses(api: RestClient): Outcome<readonly string[]> {
   const labelSelector = "component=etcd,tier=control-plane";
   const list = yield* api.list(pods, "kube-system", { ...API_CALL, labelSelector });
@@ -43,7 +43,7 @@ export class StackedEtcd {
   readonly #io: ShellIo;
   readonly #options: ConnectOptions;
   readonly #clients = new Map<string, EtcdClient>();
-  /** In the order in which they are tried. */
+  /** The etcd endpoints, in the order in which they are tried. */
   #endpoints: readonly string[];
 
   private constructor(io: ShellIo, endpoints: readonly string[], certificate: string) {

@@ -19,7 +19,10 @@ export interface Backend {
 
 export interface LoadBalancerConfig {
   backends: readonly Backend[];
-  /** Set by the program. Applies a change of `backends`, and keeps the connections to those that remain. */
+  /**
+   * Applies a change of `backends`, keeping connections to the remaining backends. The load balancer sets this
+   * callback.
+   */
   reload?: () => void;
 }
 

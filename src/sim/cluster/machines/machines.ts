@@ -66,10 +66,10 @@ export class Machines {
   readonly terminals: Terminals;
   readonly workstationFiles: Folders;
   readonly users: Users;
-  /** Undefined on-premises. */
+  /** The cloud provider; undefined for an on-premises cluster. */
   readonly cloud: Cloud | undefined;
   readonly #workstation: Host;
-  /** Includes masters that are still joining. Replaced when a machine is created or deleted. */
+  /** All masters, including those that are still joining. The array is replaced when a master is created or deleted. */
   masters: readonly Host[];
   readonly loadBalancer: LoadBalancerConfig;
   /** The configured machines of each role, in order. */

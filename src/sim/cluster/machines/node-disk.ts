@@ -24,7 +24,7 @@ const PLUGINS = CNI_PLUGINS.map(
   (name) => [`/opt/cni/bin/${name}`, new ReleasedFile(() => programText(name, "v1.8.0"))] as const,
 );
 
-/** True for a program that only other machines have, until the user installs it on this one. */
+/** True if the program is not preinstalled on this machine and the user has not installed it. */
 const isNotInstalled = (host: Host, name: string): boolean =>
   (lacksTool(host, name) || (host.kind !== "master" && MASTER_ONLY_TOOLS.has(name))) &&
   host.disk.read(`/usr/local/bin/${name}`) === undefined;
@@ -35,7 +35,7 @@ export const machineOf = (host: Host): Machine => ({
 });
 const FOLDERS =
   "/etc/systemd/system /home /mnt /root /srv /tmp /usr/local/bin /usr/local/sbin /var/tmp".split(" ");
-/** Installed on masters, where lab exercises use them. */
+/** Tools that are installed only on masters, where lab exercises use them. */
 const MASTER_ONLY_TOOLS: ReadonlySet<string> = new Set(["etcdctl", "etcdutl"]);
 
 /** Generates a kubelet's client certificate and key, on demand. */

@@ -24,17 +24,17 @@ const HOST_SYSCTLS: Readonly<Record<string, string>> = {
   "vm.panic_on_oom": "0",
 };
 
-/** Turning these off would break a real node's network, but not the simulated one. */
+/** Disabling these sysctls would break a real node's network, but not the simulated one. */
 const ALWAYS_ON: ReadonlySet<string> = new Set([
   `${SETTINGS}/net/bridge/bridge-nf-call-iptables`,
   `${SETTINGS}/net/ipv4/conf/all/forwarding`,
 ]);
 
 const IP_FORWARD = `${SETTINGS}/net/ipv4/ip_forward`;
-/** kubeadm's preflight check reads the first, and the kubelet the second. */
+/** kubeadm's preflight check reads `ip_forward`, and the kubelet reads `nr_hugepages`. */
 const SIMULATED: ReadonlySet<string> = new Set([IP_FORWARD, `${SETTINGS}/vm/nr_hugepages`]);
 
-/** @throws FileError if the value changes and nothing acts on it */
+/** @throws FileError if the effect of the new value is not simulated */
 function writeSysctl(disk: Folders, path: string, current: string, text: string): void {
   // A redirection truncates and then appends, but a setting has one value and is never empty.
   const value = text.trim().split("\n").at(-1)?.replaceAll(/\s+/g, " ");

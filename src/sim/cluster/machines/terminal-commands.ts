@@ -8,7 +8,7 @@ import type { Command } from "../commands";
 
 type TerminalCommand = Extract<Command, { type: "shell" | "shell-input" | "write-file" | "remove-file" }>;
 
-/** Large because a manifest pasted into a here-document counts as one line. */
+/** The limit is high because a manifest pasted into a here-document counts as one line. */
 const MAX_LINE_LENGTH = 1_000_000;
 const MAX_COLUMNS = 2000;
 

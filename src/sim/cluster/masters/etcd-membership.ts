@@ -6,7 +6,7 @@ import { SECOND } from "../../kernel/time";
 import { ETCD_PKI } from "../bootstrap/manifests";
 import { sshLine, withRetries, type LineResult, type StepRunner } from "./step-runner";
 
-/** Slightly longer than etcdctl's own timeout. */
+/** The timeout of a health probe, slightly longer than etcdctl's own timeout. */
 export const PROBE_TIMEOUT = 6 * SECOND;
 const CLIENT = `${ETCD_PKI}/healthcheck-client`;
 
@@ -26,14 +26,14 @@ export function* chooseMaster(runner: StepRunner, candidates: readonly Host[]): 
   return candidates[0];
 }
 
-/** Matches by peer URL, because an unstarted member has no name. */
+/** Finds a host's member ID by peer URL, because an unstarted member has no name. */
 const memberId = (list: string, { ip }: Host): string | undefined =>
   list
     .split("\n")
     .map((row) => row.split(", "))
     .find((columns) => columns.includes(`https://${ip}:2380`))?.[0];
 
-/** Removes a master's etcd member, if it has one. Returns true if etcd confirms that it has none now. */
+/** Removes a master's etcd member, if it has one. Returns true if etcd confirms that the member is gone. */
 export function* removeMember(runner: StepRunner, survivor: Host, target: Host): Task<boolean> {
   const listLine = etcdctl(survivor, "member list");
   const before = yield* runner.step("list-members", listLine);

@@ -92,7 +92,7 @@ describe("add-master and remove-master", () => {
     expect(Cluster.replay(cluster.history, world.now).hash()).toBe(cluster.hash());
   });
 
-  it("grow one master to three, and shrink them to another one that survives a reboot", () => {
+  it("scale from one master to three and down to a different one, which survives a reboot", () => {
     const world = small(1);
     expect(world.perform(ADD, ADD)).toMatchObject([DONE, DONE]);
     world.expectMasters(1, 2, 3);
@@ -101,7 +101,7 @@ describe("add-master and remove-master", () => {
     world.expectMasters(3);
   });
 
-  it("report etcd's refusals while a member is dead, and work in the right order afterwards", () => {
+  it("fail while an etcd member is down, and succeed once that member is removed", () => {
     const world = small(3);
     world.do({ type: "power-off", host: "master-1" });
     world.run(60 * SECOND);
@@ -125,7 +125,7 @@ describe("add-master and remove-master", () => {
     world.expectMasters(1, 2);
   });
 
-  it("change nothing without a quorum", () => {
+  it("fail and leave the masters unchanged if etcd has no quorum", () => {
     const world = small(1);
     world.perform(ADD);
     world.do({ type: "power-off", host: "master-2" });

@@ -13,7 +13,7 @@ import { withHost, type Plan } from "../plan";
 import { addMaster, removeMaster } from "./procedures";
 import { StepRunner } from "./step-runner";
 
-/** This master has the last address of the masters' /24. */
+/** The highest master index, which maps to the last address of the masters' /24. */
 const MAX_INDEX = 244;
 
 /** Runs a cluster's procedures one at a time, as etcd requires for membership changes. */

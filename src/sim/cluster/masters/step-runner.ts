@@ -10,13 +10,13 @@ import type { Screen } from "../../userland/system";
 import type { Cluster } from "../cluster";
 import { machineOf } from "../machines/node-disk";
 
-/** Longer than the programs' own timeouts, so it ends only a line that hangs. */
+/** This timeout exceeds the programs' own timeouts, so it only ends a command that hangs. */
 const LINE_TIMEOUT = 15 * MINUTE;
-/** Together these outlast an election, and the 5 s for which etcd requires members to have been connected. */
+/** The retries outlast a leader election, and the 5 s for which etcd requires members to have been connected. */
 const ATTEMPTS = 3;
 const RETRY_DELAY = 5 * SECOND;
 
-/** A line's standard output, or its error message. */
+/** A command's stdout, or its error message. */
 export type LineResult = Result<string, string>;
 
 export const sshLine = ({ name }: Host, command: string): string => `ssh ${name} ${command}`;
@@ -51,7 +51,7 @@ export class StepRunner {
     this.#procedure = procedure;
   }
 
-  /** Runs a line in a new shell, without reporting a step. */
+  /** Runs a command line in a new shell, without reporting a step. */
   *shell(line: string, timeout: Micros = LINE_TIMEOUT): Task<LineResult> {
     const process = this.#process;
     const keyboard = new Pipe(process.kernel, false);
@@ -72,7 +72,7 @@ export class StepRunner {
     return code === 0 ? ok(stdout.trim()) : err(errorMessage(stderr) ?? `exit status ${code}`);
   }
 
-  /** Reports a step while `task` runs. By default that runs the line, with retries. */
+  /** Reports a step's progress while `task` runs. The default task runs `line` with retries. */
   *step(
     step: MasterStep,
     line: string,

@@ -6,10 +6,10 @@ export const MAX_LOG_ENTRIES = 200;
 
 export type Timed<T> = T & { readonly at: Micros };
 
-/** Keeps the newest entries, oldest first. */
+/** A bounded log that keeps the most recent entries in chronological order. */
 export class BoundedLog<T> {
   readonly entries: Timed<T>[] = [];
-  /** The time of the oldest entry, once an older one was dropped. */
+  /** The time of the oldest retained entry; undefined if no entry has been dropped. */
   truncatedAt: Micros | undefined;
 
   get last(): Timed<T> | undefined {
@@ -34,7 +34,7 @@ interface ProcessSample {
   readonly isStandIn: boolean;
 }
 
-/** `length` equal results, one period apart. `count` is that of the first. */
+/** A series of `length` identical probe results, one period apart. `count` refers to the first result. */
 export interface ProbeSeries extends ProbeOutcome {
   length: number;
 }
@@ -42,7 +42,7 @@ export interface ProbeSeries extends ProbeOutcome {
 export class ContainerRecord {
   readonly events = new BoundedLog<ContainerEvent>();
   readonly samples = new BoundedLog<ProcessSample>();
-  /** By the type of probe. */
+  /** Probe results, keyed by probe type. */
   readonly probes = new Map<string, BoundedLog<ProbeSeries>>();
   isHung = false;
 }
@@ -50,7 +50,7 @@ export class ContainerRecord {
 export interface PodVersion {
   readonly pod: Pod;
   readonly isGone: boolean;
-  /** The writer. Undefined if the version did not come from an API request. */
+  /** The user who wrote this version; undefined if it did not come from an API request. */
   readonly user: string | undefined;
 }
 

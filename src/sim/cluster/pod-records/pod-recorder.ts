@@ -19,7 +19,7 @@ import {
 import type { Recorded } from "../recorded";
 import { BoundedLog, ContainerRecord, PodRecord } from "./pod-record";
 
-/** Beyond this, the record of the pod that has been gone longest is dropped. */
+/** The maximum number of deleted pods whose records are kept. The earliest deleted pod is dropped first. */
 export const MAX_GONE_PODS = 200;
 /** A successful probe this close to its regular time extends a series, so a healthy pod's record does not grow. */
 const PROBE_TOLERANCE = 100 * MS;
@@ -27,7 +27,7 @@ const PROBE_TOLERANCE = 100 * MS;
 const kubeletUid = ({ metadata }: Pod): string => metadata.annotations?.[CONFIG_MIRROR] ?? metadata.uid;
 
 export class PodRecorder implements KernelRecorder, PodObserver {
-  /** By the kubelet's UID, oldest first. */
+  /** Pod records in creation order, keyed by the pod UID that the kubelet uses. */
   readonly records = new Map<string, PodRecord>();
   readonly #gone = new Set<string>();
   readonly #running = new Map<Process, ContainerRecord>();
@@ -107,7 +107,7 @@ export class PodRecorder implements KernelRecorder, PodObserver {
 
   record(uid: string, name: string, event: ContainerEvent): void {
     const events = this.#containerOf(uid, name)?.events;
-    // Each sync repeats the reason for which a container waits.
+    // Skip duplicates, because every sync reports a container's waiting reason again.
     if (events && !deepEqual(events.last, { ...event, at: events.last?.at }))
       events.add({ ...event, at: this.#kernel.now });
   }

@@ -1,6 +1,6 @@
 import { SERVER_FLAGS } from "./common-flags";
 
-/** From `kube-apiserver --help` of v1.34, plus hidden flags. */
+/** The flags listed by `kube-apiserver --help` in v1.34, plus hidden flags. */
 export const API_SERVER_FLAGS = `
   ${SERVER_FLAGS} admission-control admission-control-config-file advertise-address
   aggregator-reject-forwarding-redirect allow-privileged anonymous-auth api-audiences apiserver-count

@@ -15,7 +15,7 @@ const REMOVABLE: readonly string[] = `bind-address client-cert-auth controllers 
   /\s+/,
 );
 
-/** The real kubeadm also passes these to etcd. */
+/** Additional flags that real kubeadm passes to etcd. */
 const KUBEADM_ETCD_ARGS: readonly string[] = [
   "--feature-gates=InitialCorruptCheck=true",
   "--snapshot-count=10000",

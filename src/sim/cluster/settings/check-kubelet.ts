@@ -10,7 +10,7 @@ import { configLeaves, type ConfigLeaf } from "./config-leaves";
 import { unsimulatedParts } from "./tables";
 import { warnUnsimulated } from "./warning";
 
-/** The real kubeadm also writes these. */
+/** Additional fields that real kubeadm writes to the kubelet configuration. */
 const KUBEADM_FIELDS = {
   cgroupDriver: "systemd",
   containerRuntimeEndpoint: "unix:///var/run/containerd/containerd.sock",

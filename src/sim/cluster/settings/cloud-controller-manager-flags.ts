@@ -1,6 +1,6 @@
 import { CLIENT_FLAGS } from "./common-flags";
 
-/** From `k8s.io/cloud-provider/options` of v0.36. */
+/** The flags defined in `k8s.io/cloud-provider/options` v0.36. */
 export const CLOUD_CONTROLLER_MANAGER_FLAGS = `
   ${CLIENT_FLAGS} allocate-node-cidrs allow-untagged-cloud cidr-allocator-type cloud-config cloud-provider
   cluster-cidr cluster-name concurrent-node-status-updates concurrent-node-syncs concurrent-service-syncs

@@ -1,4 +1,4 @@
-/** Logging, metrics and secure serving: all components of the control plane except etcd. */
+/** Logging, metrics and secure serving flags, shared by all control plane components except etcd. */
 export const SERVER_FLAGS = `
   allow-metric-labels allow-metric-labels-manifest authentication-token-webhook-cache-ttl
   authorization-webhook-cache-authorized-ttl authorization-webhook-cache-unauthorized-ttl bind-address
@@ -11,7 +11,7 @@ export const SERVER_FLAGS = `
   tls-cert-file tls-cipher-suites tls-curve-preferences tls-min-version tls-private-key-file tls-sni-cert-key
   v version vmodule`;
 
-/** Adds the API client and leader election: the scheduler and both controller managers. */
+/** The server flags plus API client and leader election flags, used by the scheduler and both controller managers. */
 export const CLIENT_FLAGS = `
   ${SERVER_FLAGS} authentication-kubeconfig authentication-skip-lookup authentication-tolerate-lookup-failure
   authorization-always-allow-paths authorization-kubeconfig kube-api-burst kube-api-content-type kube-api-qps

@@ -1,6 +1,6 @@
 import { CLIENT_FLAGS } from "./common-flags";
 
-/** From `kube-controller-manager --help` of v1.34, plus hidden and newer flags. */
+/** The flags listed by `kube-controller-manager --help` in v1.34, plus hidden and newer flags. */
 export const CONTROLLER_MANAGER_FLAGS = `
   ${CLIENT_FLAGS} allocate-node-cidrs allow-untagged-cloud attach-detach-reconcile-sync-period
   cidr-allocator-type cloud-config cloud-provider cluster-cidr cluster-name cluster-signing-cert-file

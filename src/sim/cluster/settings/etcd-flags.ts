@@ -1,4 +1,4 @@
-/** From `server/embed/config.go` and `server/etcdmain/config.go` of etcd v3.6. */
+/** The flags defined in `server/embed/config.go` and `server/etcdmain/config.go` of etcd v3.6. */
 export const ETCD_FLAGS = `
   advertise-client-urls auth-token auth-token-ttl auto-compaction-mode auto-compaction-retention auto-tls
   backend-batch-interval backend-batch-limit backend-bbolt-freelist-type bcrypt-cost

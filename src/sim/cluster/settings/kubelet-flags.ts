@@ -1,4 +1,4 @@
-/** From `cmd/kubelet/app/options` and the kubelet's reference page. */
+/** The flags listed in `cmd/kubelet/app/options` and on the kubelet's reference page. */
 export const KUBELET_FLAGS = `
   address allowed-unsafe-sysctls anonymous-auth authentication-token-webhook
   authentication-token-webhook-cache-ttl authorization-mode authorization-webhook-cache-authorized-ttl

@@ -30,7 +30,7 @@ class Lab {
     return this.sh(`ssh master-1 'crictl logs $(crictl ps -a --name ${component} -q | head -1)'`);
   }
 
-  /** Takes flags, or YAML lines that replace one-line fields. Returns the kubelet's log. */
+  /** Applies kubelet flags, or YAML lines that replace single-line fields. Returns the kubelet's log. */
   setKubelet(settings: string): string {
     const removed = (settings.match(/^\w+:/gm) ?? []).map((field) => `/^${field}/d`).join(";");
     const edit = settings.startsWith("-")
@@ -91,7 +91,7 @@ describe("settings that are not simulated", () => {
       "maxPod: 3\ncgroupDriver: systemd\nevictionSoft: {memory.available: 1Gi}",
       "evictionSoft.memory.available",
     ],
-  ])("%s warns once of %j", (component, settings, expected) => {
+  ])("%s logs one warning for %j", (component, settings, expected) => {
     const lab = new Lab();
     expect(lab.set(component, settings).match(/not simulated.*/g)).toEqual([
       expect.stringContaining(JSON.stringify(expected.split(" "))),
@@ -107,7 +107,7 @@ describe("settings that are not simulated", () => {
     expect(lab.narrated()).toEqual(["podPidsLimit", "podsPerCore"]);
   });
 
-  it("stays silent after kubeadm init with other subnets", () => {
+  it("does not warn after kubeadm init with custom subnets", () => {
     const lab = new Lab();
     lab.sh(
       "ssh master-1 'echo >> /usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf; kubeadm reset -f'",
@@ -239,7 +239,7 @@ describe("simulated settings", () => {
       `${SLOW_POD} ssh worker-1 poweroff; sleep 10; ${NODE}`,
       /posting ready status/,
     ],
-  ])("%s acts on %j", (component, settings, command, expected) => {
+  ])("%s applies %j without a warning", (component, settings, command, expected) => {
     const lab = new Lab();
     const log = lab.set(component, settings);
     expect(log).not.toContain("not simulated");

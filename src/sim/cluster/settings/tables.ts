@@ -34,7 +34,7 @@ function isDefault(name: string, item: string): boolean {
   return name === "authorization-mode" && ["Node", "RBAC"].includes(item);
 }
 
-/** The flag, or those items of its value, that are not simulated. */
+/** Returns the unsimulated parts of a flag: either the whole flag or individual list items. */
 export function unsimulatedParts(component: ComponentName, [name, value]: FlagEntry): readonly string[] {
   const table = simulatedFlags(component);
   if (!table.has(name)) return [`--${name}`];

@@ -1,4 +1,4 @@
-/** Reports settings that are not simulated: in the log at each start, in the story once. */
+/** Reports settings that are not simulated. They are logged on every start, but narrated only once. */
 import type { ComponentName } from "../../../shared/simulated-settings";
 import { klogS } from "../../api/klog";
 import type { Host } from "../../kernel/host";

@@ -10,10 +10,12 @@ export interface StandbyTarget {
   readonly time: Micros;
 }
 
-/** Steps are counted in events, since 100 ms of a large scale-up take longer than a command may wait. */
+/**
+ * Steps are limited by event count, because simulating 100 ms of a large scale-up would block commands for too long.
+ */
 const EVENTS_PER_STEP = 8;
 
-/** Runs one step towards `time`. @returns whether it has arrived, and run all events of that instant */
+/** Runs one step toward `time`. @returns true once all events up to and including `time` have run */
 function stepUntil(kernel: Kernel, time: Micros): boolean {
   for (let count = 0; count < EVENTS_PER_STEP; count++) {
     if ((kernel.nextTime() ?? Infinity) > time) {
@@ -59,7 +61,7 @@ export class StandbyCluster {
     );
   }
 
-  /** Takes one step towards a target that it can reach. @returns whether it has arrived */
+  /** Advances one step toward the target, which must be reachable. @returns true once the target is reached */
   step({ entries, time }: StandbyTarget): boolean {
     const { cluster } = this;
     if (this.#boot?.next().done === false) return false;

@@ -3,21 +3,22 @@ import { Cluster, type ClusterOptions } from "../cluster";
 import { estimateMemoryMb } from "./memory-estimate";
 import { StandbyCluster, type StandbyTarget } from "./standby-cluster";
 
-/** Number of Undos in a row that each find a standby. */
+/** The number of consecutive undos for which a standby is kept. */
 const UNDO_DEPTH = 3;
 /**
- * Positions of the other standbys, as shares of the run. A fixed share only moves forward as the run grows, so no
- * standby must start over. If memory is short, the earliest stay, since they serve every later instant.
+ * Positions of the other standbys, as fractions of the run's length. These positions only move forward as the run
+ * grows, so no standby has to restart. If memory is low, the earliest standbys are kept, because they can reach any
+ * later time.
  */
 const SHARES = [0.1, 0.4, 0.7, 0.9];
-/** A standby within this share of such a position stays where it is. */
+/** A standby is not advanced while its distance from its ideal position is below this fraction of the run. */
 const TOLERANCE = 0.05;
-/** Shorter runs replay quickly enough without them. */
+/** Runs shorter than this replay quickly enough without standbys at the `SHARES` positions. */
 const MIN_RUN_FOR_SHARES = 8 * MINUTE;
 const PLAN_INTERVAL = 30 * SECOND;
 
 export interface StandbyOptions {
-  /** The limit for all standbys together, in terms of `estimateMemoryMb`. */
+  /** The total memory budget of all standbys, as estimated by `estimateMemoryMb`. */
   readonly budgetMb: number;
   readonly clusterOptions: ClusterOptions;
   /** Called after each step, for read models that must follow the replay. */
@@ -29,13 +30,13 @@ export interface StandbyDemand {
   readonly displayed: Cluster;
   /** The time and history index of each action that can be undone, oldest first. */
   readonly actions: readonly { readonly at: Micros; readonly done: number }[];
-  /** The past instant on which the timeline rests. */
+  /** The past time that is selected on the timeline, if any. */
   readonly viewed: { readonly time: Micros; readonly done: number } | undefined;
 }
 
 interface Job {
   readonly target: StandbyTarget;
-  /** Created on the first step, if no existing one can reach the target. */
+  /** The assigned standby. A new one is created on the first step if no existing standby can reach the target. */
   standby: StandbyCluster | undefined;
 }
 
@@ -45,7 +46,7 @@ function nearest(standbys: Iterable<StandbyCluster>, target: StandbyTarget): Sta
     .find((standby) => standby.canReach(target));
 }
 
-/** Keeps clusters at past instants of the displayed one, so that a rewind replays only the rest. */
+/** Keeps replays of the displayed cluster paused at earlier times, so that a rewind can resume from one of them. */
 export class StandbyPool {
   readonly #options: StandbyOptions;
   readonly #standbys = new Set<StandbyCluster>();
@@ -53,7 +54,7 @@ export class StandbyPool {
   #jobs: Job[] = [];
   #demand: StandbyDemand | undefined;
   #nextPlanAt: Micros = 0;
-  /** The largest estimate on this branch, whose past may have been larger than its present. */
+  /** The peak memory estimate on this branch. The cluster may have been larger earlier than it is now. */
   #peakMb = 0;
 
   constructor(options: StandbyOptions) {
@@ -137,7 +138,7 @@ export class StandbyPool {
       .slice(0, this.#capacity)
       .map((target): Job => ({ target, standby: undefined }));
 
-    // Among the spaced targets, later ones choose first, so that a new standby gets the shortest replay.
+    // Assign standbys to the later `SHARES` targets first, so that a new standby gets the shortest replay.
     const unassigned = new Set(this.#standbys);
     for (const job of [...jobs.slice(0, urgent.length), ...jobs.slice(urgent.length).reverse()]) {
       job.standby = nearest(unassigned, job.target);

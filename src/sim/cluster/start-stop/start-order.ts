@@ -3,7 +3,7 @@ import type { StartStopCommand } from "../../../shared/contracts/start-stop";
 import type { Cluster } from "../cluster";
 import { isStopped } from "./is-stopped";
 
-/** Each component comes after those that it needs. */
+/** The components in dependency order. */
 const START_ORDER: readonly Component[] = [
   "etcd",
   "kube-apiserver",

@@ -25,7 +25,7 @@ describe("an empty cluster", () => {
     expect(readConfig({ empty: "yes" }).faults).toMatchObject([{ field: "empty" }]);
   });
 
-  it("gets its objects without nodes or controllers, and replays from its saved history", () => {
+  it("installs API objects without nodes or controllers, and replays from its saved history", () => {
     const world = new ClusterHarness(EMPTY_CLUSTER);
     const { cluster } = world;
     expect(missingStarts(cluster)).toHaveLength(10);
@@ -75,7 +75,7 @@ describe("an empty cluster", () => {
     expect(factsOf(world, "kube-proxy-changed")).toMatchObject([{ data: { ok: false, status: 0 } }]);
   });
 
-  it("rejects commands that cannot work", () => {
+  it("rejects invalid start and stop commands", () => {
     const { cluster } = new ClusterHarness({ ...EMPTY_CLUSTER, cloud: false });
     cluster.apply({ type: "power-off", host: "worker-2" });
     for (const command of [
@@ -94,7 +94,7 @@ it.each([
   ["kube-scheduler", "master-1"],
   ["kubelet", "worker-1"],
   ["kube-proxy", "worker-1"],
-] as const)("undoes a command for %s with the opposite shell line, and the reverse", (component, host) => {
+] as const)("starts and stops %s interchangeably by command and from the shell", (component, host) => {
   const world = new ClusterHarness({ masters: 1, workers: 1 });
   const operator = new Operator(world);
   const [on, off] = [start(component, host), stop(component, host)];

@@ -117,7 +117,7 @@ export class ConnectionRecord extends DialRecord implements ConnectionObserver, 
     };
   }
 
-  /** Undefined if the call succeeded. */
+  /** Returns the hop with its failure cause, or undefined if the call succeeded. */
   #withCause(hop: PodHop | IngressHop): PodHop | IngressHop | undefined {
     const isNotHttp = hop.depth === 0 && this.#request?.method === "GET" && this.#isReceived && !hop.status;
     const reason = this.#silence ?? (isNotHttp ? "protocol" : undefined);

@@ -13,7 +13,7 @@ import { matchedRuleHop, missingRuleHop } from "./service-hop";
 import { closedPortHop, listenerHop, loadBalancerHop } from "./socket-hop";
 import type { SpanRecord } from "./span-record";
 
-/** The hops of a connection's SYN. A retransmission or a proxy's next attempt replaces the hops of the one before. */
+/** Records the hops of a connection's SYN. A retransmission or proxy retry replaces the previous attempt's hops. */
 export class DialRecord {
   protected readonly span: SpanRecord;
   protected readonly connection: Connection;

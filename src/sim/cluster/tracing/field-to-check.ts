@@ -71,13 +71,13 @@ function checkName(objects: Recorded, hop: DnsHop): Check {
   return checkCallerEnv(objects, hop, name) ?? checkIngressClass(objects, (host) => host === name);
 }
 
-/** The variable from which a server takes the address that it calls. */
+/** Finds the `env` field that configures the address that a server calls. */
 function checkCallerEnv(objects: Recorded, { caller, depth }: TraceHop, address: string): Check {
   const hasAddress = ({ env = [] }: Container): boolean => env.some(({ value }) => value?.includes(address));
   return depth === 0 ? undefined : containerField(objects, objects.pods.get(caller), hasAddress, "env");
 }
 
-/** An Ingress for a host that no controller has accepted, because its class is missing or unknown. */
+/** Finds an Ingress for the host that no controller has accepted because its class is missing or unknown. */
 function checkIngressClass(objects: Recorded, matches: (host: string | undefined) => boolean): Check {
   const isIgnored = ({ metadata, spec, status }: Ingress): boolean =>
     !status.loadBalancer?.ingress?.length &&
@@ -201,7 +201,7 @@ function checkPod(objects: Recorded, hop: PodHop, earlier: readonly TraceHop[]):
     );
   }
   if (sender.kind !== "ingress" && (sender.kind !== "service" || sender.stale)) return undefined;
-  // A probe keeps requests away from a pod that does not listen yet.
+  // A readiness probe would keep traffic away from a pod that is not listening yet.
   if (hop.openPorts?.length === 0)
     return containerField(objects, pod, ({ readinessProbe }) => !readinessProbe, "readinessProbe");
   const service = objects.services.get(sender.service ?? "");
@@ -223,7 +223,7 @@ function containerField(
   return pod && index >= 0 ? podField(objects, pod, `spec.containers[${index}].${field}`) : undefined;
 }
 
-/** A pod's field, in the workload that owns the pod. */
+/** Maps a pod's field to the corresponding field of the workload that owns the pod. */
 function podField(objects: Recorded, pod: Pod, path: string): Check {
   const { namespace } = pod.metadata;
   const parent = controllerOf(pod);

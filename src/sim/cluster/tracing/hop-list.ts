@@ -10,7 +10,7 @@ export type HopDetails<Hop = TraceHop> = Hop extends HopBase
 
 export const addressText = ({ ip, port }: Address): string => `${ip}:${port}`;
 
-/** The hops of one call. Each starts with the addresses that the previous one left. */
+/** The hops of one call. Each hop's input addresses are the previous hop's output addresses. */
 export class HopList {
   readonly hops: TraceHop[] = [];
   readonly #span: SpanRecord;
@@ -53,7 +53,7 @@ export class HopList {
     if (this.failure !== undefined) this.hops.pop();
   }
 
-  /** Adds a failed hop for the first broken link of a route, there or back. @returns whether there is one */
+  /** Adds a failed hop for the first broken link on the round trip. @returns true if a link is broken */
   addBrokenLink(route: readonly Host[]): boolean {
     const roundTrip = [...route, ...route.toReversed().slice(1)];
     for (const [index, to] of roundTrip.slice(1).entries()) {

@@ -8,7 +8,7 @@ import type { DnsAnswer } from "../../wire/dns";
 import { HopList, type HopDetails } from "./hop-list";
 import type { CallPath, CallRecord, SpanRecord } from "./span-record";
 
-/** `[HOSTNAME.]SERVICE.NAMESPACE.svc.DOMAIN`. */
+/** Matches `[HOSTNAME.]SERVICE.NAMESPACE.svc.DOMAIN`. */
 const SERVICE_NAME = /^(?:[^.]+\.)?([^.]+)\.([^.]+)\.svc\./;
 
 /** All DNS queries for one name, as one hop. */

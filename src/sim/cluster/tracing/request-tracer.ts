@@ -35,7 +35,7 @@ export class RequestTracer implements Tracer {
     const { kernel } = this.#cluster;
     const trace = this.#lastCommand;
     assert(trace !== undefined, "no request was sent");
-    // Its deadline is a pending event, so the loop ends.
+    // The trace's deadline is a pending event, so this loop terminates.
     while (trace.result === undefined) kernel.step();
     kernel.runUntil(kernel.now);
     return trace.result;

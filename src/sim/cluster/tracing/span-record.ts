@@ -28,9 +28,9 @@ export class SpanRecord implements Span {
   readonly process: Process;
   /** Set if the process is an ingress controller. */
   ingress: IngressMatch | undefined;
-  /** The packet that arrived, for a relay. */
+  /** The incoming packet's addresses, if the process is a relay. */
   incoming: PacketAddresses | undefined;
-  /** Set at the end of a tunnel, whose last hop has already shown the port. */
+  /** The client port to reuse at the end of a tunnel, because the tunnel's last hop already shows it. */
   clientPort: number | undefined;
   readonly #calls: CallRecord[] = [];
   /** The lookup whose query is about to be sent. */

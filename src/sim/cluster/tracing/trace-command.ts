@@ -19,12 +19,12 @@ import type { Plan } from "../plan";
 import type { Recorded } from "../recorded";
 import { TraceRecord } from "./trace-record";
 
-/** Allows for the resolver's two attempts. */
+/** The DNS timeout covers the resolver's two attempts. */
 const DNS_TIMEOUT: Micros = 10 * SECOND;
 const CONNECT_TIMEOUT: Micros = 5 * SECOND;
-/** Outlasts an ingress controller's three attempts to connect. */
+/** The response timeout covers an ingress controller's three connection attempts. */
 const RESPONSE_TIMEOUT: Micros = 19 * SECOND;
-/** Ends the trace of a client whose machine has stopped. */
+/** The overall deadline, which ends the trace if the client's machine has stopped. */
 const DEADLINE: Micros = 30 * SECOND;
 const MAX_URL_LENGTH = 2048;
 

@@ -40,7 +40,7 @@ export class TraceRecord implements ActiveTrace {
     return this.result === undefined && this.#calls < MAX_CALLS;
   }
 
-  /** The objects in etcd. They name and explain hops, and never decide the path. */
+  /** The objects in etcd. They are used only to label and explain hops, not to determine the path. */
   get objects(): Recorded {
     this.cluster.recorded.refresh();
     return this.cluster.recorded;
@@ -50,7 +50,7 @@ export class TraceRecord implements ActiveTrace {
     return FIRST_CLIENT_PORT + this.#calls++;
   }
 
-  /** Ends a trace whose client cannot: it was killed, or it is the unknown client of a forwarded port. */
+  /** Ends the trace on behalf of a client that was killed, or of an external port-forward client. */
   onCallEnd(depth: number, result: ClientResult): void {
     if (!this.#client.alive) this.end({ error: "cancelled" });
     else if (depth === 0 && this.#header.origin === "port-forward") this.end(result);
@@ -62,7 +62,7 @@ export class TraceRecord implements ActiveTrace {
     const { status, body, error } = result;
     const ok = error === undefined && (status ?? 0) < 400;
     const path = this.span.path();
-    // A forwarded port's client is unknown, and may have given up itself.
+    // A port-forward client is not observed, and may have closed the connection itself.
     const isReset = error === "reset" && this.#header.origin !== "port-forward";
     const { hops: all, failure } = ok
       ? { ...path, failure: undefined }
@@ -91,7 +91,7 @@ export class TraceRecord implements ActiveTrace {
   }
 }
 
-/** A running server that closes the connection without an HTTP response was not slow. */
+/** Reports a protocol error instead of a slow response if a running server closed the connection without responding. */
 function withProtocolError(path: CallPath): CallPath {
   const hop = path.failure;
   if (hop?.kind !== "pod" || hop.reason !== "slow" || hop.depth > 0 || hop.endsIn) return path;
@@ -109,7 +109,9 @@ function withFailure(path: CallPath, { error, status }: ClientResult): CallPath 
   return { hops: [...path.hops.slice(0, -1), failure], failure };
 }
 
-/** Keeps the first hops, and the failed or else the last one. */
+/**
+ * Truncates the list to `MAX_HOPS`. The final slot holds the failed hop if it would be dropped, otherwise the last hop.
+ */
 function limitHops(hops: readonly TraceHop[], failure: TraceHop | undefined): readonly TraceHop[] {
   if (hops.length <= MAX_HOPS) return hops;
   const first = hops.slice(0, MAX_HOPS - 1);

@@ -168,7 +168,7 @@ it("gives the same traces in a replay, and the same hash without tracing", () =>
   expect([untraced.traces, untraced.hash()]).toEqual([[], cluster.hash()]);
 });
 
-it("traces the first 20 requests of a loop, and the next line again", () => {
+it("traces at most 20 requests per command line", () => {
   harness = new ClusterHarness({ masters: 1, workers: 2, traffic: 0 });
   shell("kubectl exec deploy/web -- sh -c 'for i in $(seq 25); do curl -s web | cat; done'");
   expect(harness.cluster.traces).toHaveLength(20);

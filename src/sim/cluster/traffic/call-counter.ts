@@ -7,9 +7,9 @@ import type { Process } from "../../kernel/process";
 import { SECOND } from "../../kernel/time";
 import type { Recorded } from "../recorded";
 
-/** A little over an hour, at two bytes per second and series. */
+/** The retention period: just over an hour. Each series takes two bytes per second. */
 export const HISTORY_SECONDS = 4096;
-/** Beyond this, the series that has been idle longest is dropped. */
+/** The maximum number of series. The least recently active series is evicted first. */
 export const MAX_SERIES = 1000;
 
 /** A number is an HTTP status. `unreachable` is a timeout before any server accepted the connection. */
@@ -27,16 +27,16 @@ export interface CallEnds {
   readonly caller: string;
   /** The calling pod as `namespace/name`. */
   readonly pod?: string;
-  /** The name that was looked up, else the id of the workload that has the address, else the address. */
+  /** The host name that was looked up. Falls back to the ID of the workload at the address, then to the address. */
   readonly target: string;
 }
 
 /** The calls with the same caller, target, port and result. */
 export interface CallSeries {
   readonly failure: CallFailure | undefined;
-  /** 0 for failed lookups. */
+  /** The destination port; 0 for a failed DNS lookup. */
   readonly port: number;
-  /** A ring buffer, indexed by the second. */
+  /** Call counts per second, in a ring buffer. */
   readonly counts: Uint16Array;
   readonly firstSecond: number;
   lastSecond: number;
@@ -53,7 +53,7 @@ export interface PodCallAttribution extends Pick<CallObserver, "nameResolved"> {
   endsOfLookup(client: Process, name: string): CallEnds | undefined;
 }
 
-/** Loads with the programs that make calls, so no call is missed. */
+/** This module is loaded together with the programs that make calls, so no call is missed. */
 export const podCallAttribution = new Lazy<(recorded: Recorded) => PodCallAttribution>(
   "the attribution of calls",
 );
@@ -68,7 +68,7 @@ function failureOf({ server }: Connection, result: RpcResult): CallFailure | und
 }
 
 export class CallCounter implements CallObserver {
-  /** Ordered by the second of their last call. */
+  /** All series, ordered by the time of their last call. */
   readonly series = new Map<string, CallSeries>();
   readonly #recorded: Recorded;
   #attribution: PodCallAttribution | undefined;

@@ -3,7 +3,7 @@ import type { HttpRequestSpec } from "../commands";
 import type { WorkstationResponse, StreamCall, StreamSink, Workstation } from "../machines/workstation";
 
 export interface CallOutcome {
-  /** 0 if there was no response. */
+  /** The HTTP status, or 0 if there was no response. */
   readonly status: number;
   readonly error: string;
   readonly message?: string;

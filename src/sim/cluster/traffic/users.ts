@@ -5,7 +5,7 @@ import { usersProgram, type TrafficControl, type UsersView } from "../../node/tr
 import { publishedSite } from "./published-site";
 import type { Recorded } from "../recorded";
 
-/** By default, older request outcomes are ignored. */
+/** The default time window for request statistics. */
 const WINDOW = 10 * SECOND;
 
 /** Results of recent user requests. */
@@ -37,7 +37,9 @@ export class Users {
     return this.#view?.recent(window) ?? { total: 0, ok: 0, lastError: "" };
   }
 
-  /** Once requests succeed, leaves out those that failed before their address first worked. */
+  /**
+   * Returns recent outcomes. Once a request has succeeded, failures from before the address first worked are excluded.
+   */
   outcomesSinceLaunch(): TrafficOutcomes {
     const counted = this.#view?.recent(WINDOW, true);
     return counted && counted.ok > 0 ? counted : this.outcomes();

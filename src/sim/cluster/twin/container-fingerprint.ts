@@ -9,7 +9,7 @@ export function containerFingerprint(container: Container): string {
     command,
     args,
     env.map(({ name, value = "" }) => [name, value]),
-    // Admission mounts the service account's token there.
+    // Ignore the ServiceAccount token mount, which admission adds.
     volumeMounts.map(({ mountPath }) => mountPath).filter((path) => !path.startsWith("/var/run/secrets/")),
     probes.map((probe) => probe?.exec?.command),
   ];

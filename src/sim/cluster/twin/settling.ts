@@ -6,7 +6,7 @@ import type { RestoredTwin } from "./restored-twin";
 
 /** Programs must have started by this time. */
 const STARTUP_TIMEOUT = 60 * SECOND;
-/** Longer than any kubelet backoff, so that it retries everything and reports errors in Events. */
+/** The grace period exceeds every kubelet backoff, so that kubelets retry and report their errors in Events. */
 const GRACE = 330 * SECOND;
 
 /** Advances time until the twin passes its check or times out. */

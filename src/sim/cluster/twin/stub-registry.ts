@@ -93,7 +93,7 @@ export class TwinStubRegistry implements Cast {
     return this.#stubs.get(imageContainerKey(pod.namespace, name, image, containerFingerprint(container)));
   }
 
-  /** From now on, matching containers simply keep running, whatever their image's model does. */
+  /** Replaces the program of matching containers with a stub that keeps running. */
   addRunningStub(namespace: string, { name, image = "" }: ContainerRef): void {
     this.#stubs.set(imageContainerKey(namespace, name, image), {
       namespace,
@@ -125,7 +125,7 @@ export class TwinStubRegistry implements Cast {
     if (systemProgram !== undefined && (stub === undefined || stub.does === "runs"))
       return { program: systemProgram, stop: { kind: "ends", after: 0, code: 0 } };
     const seen = this.#dumpedPods.get(`${pod.namespace}/${pod.name}`);
-    // Of the pods that were running in the dump, only those of Jobs are known to exit.
+    // A pod that was running in the dump is expected to exit only if it belongs to a Job.
     const keepsRunning = seen !== undefined && (stub?.pod === pod.name || controllerOf(seen)?.kind !== "Job");
     return stub && { program: twinStubProgram(stub, keepsRunning), stop: { kind: "handled" } };
   }

@@ -4,7 +4,7 @@ import { milliValue, value } from "../../api/notation/quantity";
 import { DISK_DRIVER } from "../../api/kinds/storage-class";
 import type { ClusterConfig } from "../commands";
 
-/** The simulated components need this much. The Node still reports the dump's value. */
+/** The minimum memory that the simulated components need. The Node still reports the dump's value. */
 const MIN_MEMORY = 2 * 1024 * 1024 * 1024;
 const CLOUD_PROVIDER_ID = /^(?:aws|gce|azure|digitalocean|linode|openstack|vsphere|hcloud|kubarium)\b/;
 

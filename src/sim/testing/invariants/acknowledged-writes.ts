@@ -5,7 +5,7 @@ import type { Fact } from "../../kernel/trace";
 import type { Report, Watcher } from "./watcher";
 
 const PREFIX = "write-probe-";
-/** No random action deletes objects here. */
+/** Random actions never delete objects in this namespace. */
 const NAMESPACE = "kube-public";
 
 /** Creates a ConfigMap that `AcknowledgedWrites` tracks. */

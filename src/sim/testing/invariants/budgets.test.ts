@@ -44,6 +44,6 @@ it.each([
   [[99, 110], []],
   [[101, 110], []],
   [[99, 110, 120], ["p120 is pod 3, limits allows 1"]],
-])("allows an excess only for pods that a recount can have missed: %j", (createdAt, expected) => {
+])("tolerates a quota overrun only near a recount (pods created at %j seconds)", (createdAt, expected) => {
   expect(violations(createdAt)).toEqual(expected);
 });

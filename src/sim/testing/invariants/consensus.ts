@@ -42,7 +42,7 @@ export class Consensus implements Watcher {
     this.#revisions();
   }
 
-  /** Also sees a leader that lasts for less than the time between two checks. */
+  /** Checks election facts, to catch a leader whose term starts and ends between two periodic checks. */
   happened({ kind, host, data }: Fact): void {
     if (kind === "raft-leader") this.#leader(host, data.term);
   }

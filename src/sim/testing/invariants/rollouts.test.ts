@@ -7,7 +7,10 @@ import type { Change } from "./watcher";
 
 const { cluster } = new ClusterHarness({ masters: 1, workers: 1 });
 
-/** Violations if an available ReplicaSet is scaled to zero beside one of this size and desired-replicas annotation. */
+/**
+ * Scales an available ReplicaSet to zero and returns the violations. The arguments are a second ReplicaSet's size and
+ * desired-replicas annotation.
+ */
 function violations(replicas: number, desired: number): string[] {
   const found: string[] = [];
   const ledger = new Ledger(cluster);

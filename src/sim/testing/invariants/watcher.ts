@@ -7,7 +7,7 @@ export type Report = (invariant: string, evidence: string) => void;
 /** One write to an object. */
 export interface Change extends ObjectFact {
   readonly at: number;
-  /** `pods/default/web-1`. */
+  /** The object's path, e.g. `pods/default/web-1`. */
   readonly subject: string;
   /** The first segment of `subject`. */
   readonly resource: string;

@@ -6,7 +6,7 @@ export const PLAIN_SEEDS: readonly number[] = [
   4175586483, 4181271661, 1902122568, 3837323034, 872964179, 1795484418, 507466860, 3772800287,
 ];
 
-/** Seeds run without `start-stop.ts`, for the same reason. */
+/** These seeds run without `start-stop.ts`, so that they still reproduce their regressions. */
 export const SEEDS_WITHOUT_STOPS: readonly number[] = [
   ...PLAIN_SEEDS,
   1018,
@@ -17,7 +17,7 @@ export const SEEDS_WITHOUT_STOPS: readonly number[] = [
   3887871075,
 ];
 
-/** Seeds run without `requests.ts`, for the same reason. */
+/** These seeds run without `requests.ts`, so that they still reproduce their regressions. */
 export const SEEDS_WITHOUT_TRACES: readonly number[] = [
   ...SEEDS_WITHOUT_STOPS,
   5001,
@@ -34,7 +34,7 @@ export const SEEDS_WITHOUT_TRACES: readonly number[] = [
   3180076077,
 ];
 
-/** Seeds run without `masters.ts`, for the same reason. */
+/** These seeds run without `masters.ts`, so that they still reproduce their regressions. */
 export const SEEDS_WITH_FIXED_MASTERS: readonly number[] = [...SEEDS_WITHOUT_TRACES, 6001];
 
 /** Regression seeds, included in every test run. Add a seed after fixing a bug that it found. */

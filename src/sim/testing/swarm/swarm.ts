@@ -17,7 +17,7 @@ import { traceRandomRequest } from "./requests";
 /** The duration of the fault phase, and the deadline for recovery after it, in virtual time. */
 const FAULTS = 90 * SECOND;
 const CONVERGENCE = 1200 * SECOND;
-/** Runs that change masters spread their actions over this many times as long, so that procedures can complete. */
+/** Runs that add or remove masters extend the fault phase by this factor, so that the procedures can complete. */
 const CHURN_STRETCH = 3;
 /** The intervals between invariant checks during and after the fault phase. */
 const LOOK = 20 * MS;
