@@ -76,7 +76,7 @@ test("menus show system pods, open a course, and return the keyboard's focus", a
 test("bars and the selection's buttons grow with the screen", async ({ page }) => {
   await open(page);
   await page.locator("section[data-host=worker-1] .name").click();
-  for (const selector of [".top-bar .btn", ".transport .btn", ".doings-at .btn"]) {
+  for (const selector of [".top-bar .btn", ".transport .btn", ".floating-actions .btn"]) {
     await page.setViewportSize({ width: 1366, height: 768 });
     const before = await heightOf(page, selector);
     await page.setViewportSize({ width: 1920, height: 1080 });
@@ -88,9 +88,9 @@ test("Escape closes a component's card before it ends the presentation", async (
   await open(page);
   await page.getByRole("button", { name: "Present" }).click();
   await page.locator('[data-process="worker-1/kubelet"]').click();
-  await expect(page.locator(".doings-at")).toBeVisible();
+  await expect(page.locator(".floating-actions")).toBeVisible();
   await page.keyboard.press("Escape");
-  await expect(page.locator(".doings-at")).toBeHidden();
+  await expect(page.locator(".floating-actions")).toBeHidden();
   await expect(page.locator(".top-bar")).toBeHidden();
   await page.keyboard.press("Escape");
   await expect(page.locator(".top-bar")).toBeVisible();

@@ -54,7 +54,7 @@ test("workers show capacity, taints, labels and why a pod does not fit, in every
   await page.keyboard.press("v");
 
   await page.setViewportSize({ width: 390, height: 844 });
-  await expect(page.locator("#stage.pocket")).toBeVisible();
+  await expect(page.locator("#stage.phone-stage")).toBeVisible();
   await expectPlacement();
 
   await kubectl(page, "taint node worker-3 gpu-");

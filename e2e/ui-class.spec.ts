@@ -62,7 +62,7 @@ async function breakThings(device: Device, teacher: Page, early: Page, other: Pa
   await teacher.getByRole("button", { name: "Break it" }).click();
   await expect(early.locator(".votes b")).toHaveText(["2", "0", "1", "0", "1", "1"]);
   await expect(teacher.locator(".survived .count")).toHaveText(["2×", "1×", "1×", "1×"]);
-  const strips = teacher.locator(".survived .future-strip");
+  const strips = teacher.locator(".survived .scenario-strip");
   // Four scenarios compete with three clusters for the CPU.
   await expect(strips).toHaveCount(4, { timeout: 180_000 });
   await expect(strips.nth(1).locator("i")).toHaveCount(1);

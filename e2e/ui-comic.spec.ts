@@ -57,7 +57,7 @@ interface ShownCaption {
 async function nextAfter(page: Page, { said: before }: ShownCaption): Promise<ShownCaption> {
   const told = await page.waitForFunction((last) => {
     const caption = document.querySelector<HTMLElement>("#stage .caption");
-    const said = caption?.querySelector(".said")?.textContent ?? "";
+    const said = caption?.querySelector(".message")?.textContent ?? "";
     const key = caption?.dataset["caption"] ?? "";
     return key !== "" && said !== "" && said !== last ? { key, said } : null;
   }, before);
@@ -134,7 +134,7 @@ for (const address of ["present=1&lesson=01-want-three-have-three", "lang=de"]) 
         await page.setViewportSize(screen);
         await page.goto(`/?${address}`);
         await page.evaluate(() => Promise.all([window.kubarium.ready, document.fonts.ready]));
-        const said = page.locator("#stage .caption .said");
+        const said = page.locator("#stage .caption .message");
         await expect(said).toBeInViewport({ ratio: 1 });
         await expect(worker).toBeVisible();
         expect(await lies(), `${name} at ${screen.width}`).toEqual([]);

@@ -58,7 +58,7 @@ test("a click describes each part of the stage", async ({ page }) => {
   expect(await faults(page)).toEqual([]);
 
   await page.locator('[data-process="worker-1/kube-proxy"]').click();
-  await page.locator(".doings").getByRole("button", { name: /^Stop/ }).click();
+  await page.locator(".action-bar").getByRole("button", { name: /^Stop/ }).click();
   await runFor(page, 40);
   await page.keyboard.press("Escape");
   await expectDescription(page, "[data-rules=worker-1]", "kernel", "The rules still apply");
@@ -69,7 +69,7 @@ test("a tap describes each part of a phone's stage", async ({ page }) => {
   await open(page);
   for (const [target, definition, state] of ON_EVERY_STAGE)
     await expectDescription(page, target, definition, state);
-  await page.locator(".pocket .cluster").click({ position: { x: 3, y: 3 } });
+  await page.locator(".phone-stage .cluster").click({ position: { x: 3, y: 3 } });
   await expect(page.locator("[data-about]")).toBeHidden();
 });
 
@@ -77,7 +77,9 @@ test("a workload's bar and the inspector leave counts and buttons uncovered", as
   await open(page);
   await page.locator(".workload-name").click();
   await expect(page.locator("[data-definition]")).not.toBeEmpty();
-  await expect.poll(() => overlaps(page.locator(".doings-at"), page.locator(".ledger-row"))).toBe(false);
+  await expect
+    .poll(() => overlaps(page.locator(".floating-actions"), page.locator(".ledger-row")))
+    .toBe(false);
 
   await page.getByRole("button", { name: "Scale web up" }).click();
   await runFor(page, 20);

@@ -17,7 +17,7 @@ test("a term in a lesson opens its definition by mouse and by keyboard, and rema
   await expect(said).toBeHidden();
   // Only a term's first occurrence is marked, and never inside a quiz answer.
   await expect(pods).toHaveCount(1);
-  await expect(lesson.locator("label .asked-word")).toHaveCount(0);
+  await expect(lesson.locator("label .glossary-term")).toHaveCount(0);
 
   const node = lesson.getByRole("button", { name: "node", exact: true });
   await node.press("Enter");

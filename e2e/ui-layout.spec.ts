@@ -67,14 +67,14 @@ const VIEWS: Readonly<Record<string, Part>> = {
   compare: { shows: "[data-compare]", open: compare },
   tour: { shows: ".tour-card", open: press("g"), close: press("Escape") },
   request: { shows: "[data-trace] .tour-card", open: action("send-request"), close: press("Escape"), panels: ["edit"] },
-  whatIf: { shows: ".futures", open: press("q") },
+  whatIf: { shows: ".scenarios", open: press("q") },
 };
 
 const WITHOUT_DESCRIPTION = ["sequence", "list", "inside", "pod", "compare", "tour", "whatIf"];
 
 // prettier-ignore
 const PANELS: Readonly<Record<string, Part>> = {
-  description: { shows: ".doings", open: press("4"), notIn: WITHOUT_DESCRIPTION },
+  description: { shows: ".action-bar", open: press("4"), notIn: WITHOUT_DESCRIPTION },
   inspector: { shows: "[data-inspector]", open: press("4", "i"), notIn: ["whatIf"] },
   edit: { shows: "[data-field=taints]", open: editWorker, notIn: ["whatIf"] },
   create: { shows: "[data-create=Deployment] form", open: createDeployment, notIn: ["whatIf"] },
@@ -101,7 +101,7 @@ const ALL_PANELS = [
   ...Object.values(PANELS).map(({ shows }) => shows),
   ...Object.keys(COLUMNS),
   RESTORE_PROMPT,
-  ".doings-at, .tour-card, .tour-strip, .band",
+  ".floating-actions, .tour-card, .tour-strip, .band",
 ].join();
 
 async function load(page: Page, query: string): Promise<void> {

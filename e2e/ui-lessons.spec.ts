@@ -91,7 +91,7 @@ test("a lesson fits on a phone", async ({ page }) => {
   await panel(page).getByRole("radio").first().check();
   await panel(page).getByRole("button", { name: "Submit guess" }).click();
   await expect(panel(page).getByText("Click one of the three pods")).toBeInViewport();
-  const pods = page.locator('.pocket [data-pod^="default/web-"]');
+  const pods = page.locator('.phone-stage [data-pod^="default/web-"]');
   const names = () => pods.evaluateAll((all) => all.map((pod) => pod.getAttribute("data-pod")));
   const before = await names();
   await panel(page).getByRole("button", { name: "Show me" }).click();
@@ -116,7 +116,7 @@ test("goals stay in view on a tablet when workloads are added below them", async
   await expect(page.locator(".ledger")).toContainText("hello");
   const covered = () =>
     panel(page).evaluate((lesson) => {
-      const edge = lesson.querySelector(".lesson-doings")?.getBoundingClientRect().top ?? 0;
+      const edge = lesson.querySelector(".lesson-actions")?.getBoundingClientRect().top ?? 0;
       const goals = [...lesson.querySelectorAll("[data-check]")];
       return goals.filter((goal) => goal.getBoundingClientRect().bottom > edge).length;
     });
@@ -220,7 +220,8 @@ test("when presenting, every lesson's explanations fit without scrolling", async
     return all.flatMap((step) => {
       happened.textContent = `What happened: ${step.happened}`;
       task.hidden = !step.asks;
-      for (const old of why.querySelectorAll(":scope > :not(h3, .lesson-over, .lesson-doings)")) old.remove();
+      for (const old of why.querySelectorAll(":scope > :not(h3, .lesson-over, .lesson-actions)"))
+        old.remove();
       part(".lesson-why h3").insertAdjacentHTML("afterend", step.why);
       const first = task.offsetHeight > 0 ? task : answered;
       const high = why.getBoundingClientRect().bottom - first.getBoundingClientRect().top;

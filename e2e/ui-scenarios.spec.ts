@@ -1,4 +1,4 @@
-/** What if with a numeric parameter: a guess, the result for each value, then one scenario on the stage. */
+/** "What if" with a numeric parameter: a guess, the result for each value, then one scenario on the stage. */
 import { expect } from "@playwright/test";
 import { test } from "./fixtures/tab";
 
@@ -31,7 +31,7 @@ test("on a phone the answers to a lesson's question are in view", async ({ page 
   await page.getByRole("button", { name: "Submit guess" }).click();
   const ask = page.getByRole("button", { name: "Guess, then see all values" });
   await ask.click();
-  await page.locator(".futures").getByRole("button", { name: "Show me" }).click();
+  await page.locator(".scenarios").getByRole("button", { name: "Show me" }).click();
   for (const at of [0, 1, 2])
     await expect(page.locator("[data-future]").nth(at).getByRole("button")).toBeInViewport({ ratio: 1 });
   await page.getByRole("button", { name: "Back to the stage" }).click();

@@ -69,7 +69,7 @@ test("the context menu opens by mouse and keyboard, and shows each item's kubect
 
   // The selection's description covers neighbouring pods until Escape closes it.
   await page.keyboard.press("Escape");
-  await expect(page.locator(".doings-at")).toBeHidden();
+  await expect(page.locator(".floating-actions")).toBeHidden();
 
   // A right click also works while another pod's menu is open.
   const title = page.locator(".menu-title");
@@ -261,7 +261,7 @@ for (const [width, height, theme] of [
     await expect(ghost).toHaveAttribute("data-fill", "none");
     await page.locator("section[data-host=worker-3] .name").click();
     await expect(page.locator('[data-process^="worker-3/"]')).toHaveCount(3);
-    const cluster = page.locator(".pocket .cluster");
+    const cluster = page.locator(".phone-stage .cluster");
     expect(await cluster.evaluate((e) => e.scrollWidth - e.clientWidth)).toBe(0);
     expect(await faults(page)).toEqual([]);
     const time = page.getByRole("contentinfo").locator("button:not(.track *)");
@@ -288,7 +288,7 @@ test("a narrow phone shows all of a pod's buttons", async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 640 });
   await open(page);
   await page.locator('[data-pod="default/web-6d4cf56db6-x7k2p"]').click();
-  const buttons = page.locator(".selection .doings").getByRole("button");
+  const buttons = page.locator(".selection .action-bar").getByRole("button");
   await expect(buttons).toHaveCount(5);
   for (const button of await buttons.all()) await expect(button).toBeInViewport({ ratio: 0.99 });
 });

@@ -41,7 +41,7 @@ const over = (page: Page): Promise<number | undefined> =>
     const [panel, task] = [find(".taught"), find(".lesson-task")];
     if (!panel || !task || find(".lesson-faults")) return undefined;
     const top = (find(".lesson-answered") ?? find(".lesson h2"))?.getBoundingClientRect().bottom ?? 0;
-    const help = find(".lesson > .lesson-doings")?.offsetHeight ?? 0;
+    const help = find(".lesson > .lesson-actions")?.offsetHeight ?? 0;
     return task.getBoundingClientRect().bottom - top + help - panel.clientHeight;
   });
 

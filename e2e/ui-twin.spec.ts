@@ -105,16 +105,16 @@ cold("a kubectl dump opens on the stage with each pod on its original node", asy
   // Simulate the failure of each machine. The worst scenario is listed first, and opens at its worst moment.
   await page.getByRole("button", { name: "What if…" }).click();
   const worst = page.locator("[data-future]").first();
-  await expect(page.locator(".futures:not([data-busy])")).toContainText("2 runs simulated in");
+  await expect(page.locator(".scenarios:not([data-busy])")).toContainText("2 runs simulated in");
   await expect(worst).toHaveAttribute("data-future", `lose ${WORKERS[1]}`);
   await expect(worst).toContainText(/cart-0 and 1 other are (still )?unavailable/);
-  expect(await faults(page, ".futures")).toEqual([]);
+  expect(await faults(page, ".scenarios")).toEqual([]);
   // The time labels are aligned with the availability strips.
-  const strip = await worst.locator(".future-strip").boundingBox();
+  const strip = await worst.locator(".scenario-strip").boundingBox();
   const eight = await page.locator(".hours i", { hasText: "8 min" }).boundingBox();
   const middle = (eight?.x ?? 0) + (eight?.width ?? 0) / 2;
   expect((middle - (strip?.x ?? 0)) / (strip?.width ?? 0)).toBeCloseTo(0.8, 2);
-  await worst.locator(".future-strip").press("Enter");
+  await worst.locator(".scenario-strip").press("Enter");
   const machine = page.locator(`section[data-host="${WORKERS[1]}"]`);
   await expect(machine).toHaveAttribute("data-actual", "off");
   await expect(page.locator(".caption")).toContainText("10-0-2-8 lost power.");
@@ -137,11 +137,11 @@ test("a twin's worst scenario can be opened, and its machine powered on, by keyb
   // The note stays in view even with a long workload list.
   await expect(page.getByText("Programs in pods are stand-ins.")).toBeInViewport({ ratio: 1 });
   await page.keyboard.press("q");
-  await expect(page.locator(".futures:not([data-busy])")).toBeFocused();
-  await page.locator(".future-strip").first().press("Enter");
+  await expect(page.locator(".scenarios:not([data-busy])")).toBeFocused();
+  await page.locator(".scenario-strip").first().press("Enter");
   const machine = page.locator(`section[data-host="${WORKERS[1]}"]`);
   await expect(machine).toHaveAttribute("data-actual", "off");
-  await expect(page.locator(".doings").getByRole("button", { name: "Power on" })).toBeVisible();
+  await expect(page.locator(".action-bar").getByRole("button", { name: "Power on" })).toBeVisible();
   await expect(page.locator("#stage")).toBeFocused();
   await page.keyboard.press("k");
   await expect(machine).toHaveAttribute("data-actual", "on");
@@ -154,8 +154,8 @@ test("a phone shows a twin's assumptions and runs What if", async ({ page }) => 
   await expect(page.getByText("No data leaves this tab.")).toBeInViewport({ ratio: 1 });
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: "What if…" }).click();
-  await expect(page.locator(".futures:not([data-busy])")).toContainText("2 runs simulated in");
-  await page.locator(".future-strip").first().click();
+  await expect(page.locator(".scenarios:not([data-busy])")).toContainText("2 runs simulated in");
+  await page.locator(".scenario-strip").first().click();
   await expect(page.locator("section[data-actual=off]")).toBeInViewport({ ratio: 0.9 });
   await page.locator(".thumb .selection").getByRole("button", { name: "Power on" }).click();
   await expect(page.locator("section[data-actual=off]")).toHaveCount(0);
@@ -180,7 +180,7 @@ test("a twin says which pods did not start, and gives no verdict on them", async
   await page.getByRole("button", { name: "What if…" }).click();
   await expect(page.getByRole("heading", { name: /one master at a time loses power/ })).toBeVisible();
   await expect(page.locator("[data-future]")).toHaveAttribute("data-finding", "no-verdict");
-  await expect(page.locator(".futures [data-twin-faults]")).toContainText("shop/db");
+  await expect(page.locator(".scenarios [data-twin-faults]")).toContainText("shop/db");
   await page.getByRole("button", { name: "For CI" }).click();
   await expect(page.locator("[data-ci-line] code")).toHaveText([
     /^npx .* git\+/,

@@ -80,7 +80,7 @@ class Fuzz {
   #handleMessage(answer: FuzzMessage): boolean {
     const { seed } = answer;
     if (answer.kind === "shorter") {
-      this.#shrinking.set(seed, answer.deeds);
+      this.#shrinking.set(seed, answer.actions);
       return false;
     }
     if (answer.kind === "short") {

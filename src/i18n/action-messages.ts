@@ -4,5 +4,5 @@ import type { views } from "./en/views";
 /** Describes a user action using the given translations. */
 export const formatUserAction = (
   { key, values }: UserAction,
-  { deeds }: Pick<typeof views, "deeds">,
-): string => (deeds[key] as (values: UserActionValues[UserActionKey]) => string)(values);
+  { actions }: Pick<typeof views, "actions">,
+): string => (actions[key] as (values: UserActionValues[UserActionKey]) => string)(values);

@@ -8,5 +8,5 @@ interface Branch {
 }
 
 /** A branch's user-assigned name, falling back to its first action. */
-export const branchName = ({ name, deed }: Branch): string =>
-  name || (deed ? userActionText(deed) : text.branches.nothing);
+export const branchName = ({ name, deed: action }: Branch): string =>
+  name || (action ? userActionText(action) : text.branches.nothing);

@@ -42,7 +42,7 @@ describe("caption text", () => {
         state: "voter",
       },
     };
-    const listing = Object.keys(language.tellings).filter((key) =>
+    const listing = Object.keys(language.captions).filter((key) =>
       // One set of values serves all keys.
       /item-(?:4|19)\b/.test(captionToString({ key, values } as unknown as CaptionView, language)),
     );

@@ -48,10 +48,10 @@ function subjectOf(values: object, sentence: string, subjectPattern: RegExp): st
 
 export function formatCaption(
   caption: CaptionInput,
-  { tellings, who: subjectPattern, standIn }: StoryMessages = story(),
+  { captions, who: subjectPattern, standIn }: StoryMessages = story(),
 ): CaptionText {
   const { key, values, insteadOf = [] } = caption;
-  const words = (tellings[key] as CaptionFormatter<CaptionKey, CaptionLines>)(
+  const words = (captions[key] as CaptionFormatter<CaptionKey, CaptionLines>)(
     values,
     isByAutoscaler(caption),
   );

@@ -69,12 +69,12 @@ const LANGUAGES: Readonly<Record<string, Translations>> = {
     testResults,
     checklist,
     exporting,
-    desk: teacherConsole,
+    teacherConsole,
     controllerEditor,
     twin,
     browser,
-    keeping: persistence,
-    futures: scenarios,
+    persistence,
+    scenarios,
   },
   de: german,
 };
@@ -259,7 +259,7 @@ const OTHER_REASON: Values<Reasons> = {
   ports: ["80/TCP", "UDP"],
 };
 
-const DEED: Values<UserActionValues> = {
+const ACTION: Values<UserActionValues> = {
   url: "http://web/",
   component: "kubelet",
   fault: "disk-full",
@@ -343,65 +343,70 @@ const PHRASES: Readonly<Phrases> = {
 function textsIn(words: unknown, place = ""): readonly (readonly [place: string, text: string])[] {
   if (typeof words === "string") return [[place, words]];
   if (typeof words === "function") {
-    const say = words as (...values: string[]) => unknown;
+    const format = words as (...values: string[]) => unknown;
     return ["1", "7"].flatMap((value) =>
-      textsIn(say(...Array.from({ length: say.length }, () => value)), `${place}(${value})`),
+      textsIn(format(...Array.from({ length: format.length }, () => value)), `${place}(${value})`),
     );
   }
   return Object.entries(words as object).flatMap(([key, value]) => textsIn(value, `${place}.${key}`));
 }
 
-function saidOf<Table>(
+function messagesOf<Table>(
   table: { readonly [K in keyof Table]: (values: Table[K]) => unknown },
   ...examples: readonly Values<Table>[]
 ): readonly (readonly [place: string, text: string])[] {
-  return Object.entries(table).flatMap(([key, say]) =>
-    examples.flatMap((values) => textsIn((say as (values: Values<Table>) => unknown)(values), key)),
+  return Object.entries(table).flatMap(([key, format]) =>
+    examples.flatMap((values) => textsIn((format as (values: Values<Table>) => unknown)(values), key)),
   );
 }
 
-const isBroken = ([, said]: readonly [string, string]): boolean =>
-  said.trim() === "" || /undefined|\[object|NaN|null/.test(said);
+const isBroken = ([, message]: readonly [string, string]): boolean =>
+  message.trim() === "" || /undefined|\[object|NaN|null/.test(message);
 
-describe.each(Object.entries(LANGUAGES))("%s", (_, { text, views, phrases, story, why, simulated, desk }) => {
-  const { reasons, beginnings, ofPod: _ofPod, ...others } = why;
-  const { deeds, ...things } = views;
-  const { problems, ...health } = text.health;
+describe.each(Object.entries(LANGUAGES))(
+  "%s",
+  (_, { text, views, phrases, story, why, simulated, teacherConsole: consoleMessages }) => {
+    const { reasons, beginnings, ofPod: _ofPod, ...others } = why;
+    const { actions, ...things } = views;
+    const { problems, ...health } = text.health;
 
-  it("has a translation for every message", () => {
-    const probed = { ...REASON, message: "probe failed" };
-    const said = [
-      ...textsIn({ ...text, health }),
-      ...saidOf<ProblemValues>(problems, PROBLEM, {
-        ...PROBLEM,
-        count: 1,
-        others: 1,
-        bare: true,
-        rollout: true,
-      }),
-      ...textsIn(simulated),
-      ...textsIn(desk),
-      ...textsIn(others),
-      ...textsIn(things),
-      ...textsIn(phrases.sayings),
-      ...textsIn(phrases.compared),
-      ...Object.entries(PHRASES).map(([key, values]): readonly [string, string] => [
-        key,
-        (phrases.phrases[key as keyof Phrases] as (...values: unknown[]) => string)(...values),
-      ]),
-      ...saidOf<CaptionMessages>(story.tellings, ONE, SEVERAL),
-      ...saidOf<UserActionValues>(deeds, DEED),
-      ...saidOf<Reasons>(reasons, probed, OTHER_REASON),
-      ...saidOf<CaptionMessages>(beginnings as Required<typeof beginnings>, ONE, SEVERAL),
-    ];
-    expect(said.filter(isBroken)).toEqual([]);
-  });
+    it("has a translation for every message", () => {
+      const probed = { ...REASON, message: "probe failed" };
+      const messages = [
+        ...textsIn({ ...text, health }),
+        ...messagesOf<ProblemValues>(problems, PROBLEM, {
+          ...PROBLEM,
+          count: 1,
+          others: 1,
+          bare: true,
+          rollout: true,
+        }),
+        ...textsIn(simulated),
+        ...textsIn(consoleMessages),
+        ...textsIn(others),
+        ...textsIn(things),
+        ...textsIn(phrases.fixedPhrases),
+        ...textsIn(phrases.compared),
+        ...Object.entries(PHRASES).map(([key, values]): readonly [string, string] => [
+          key,
+          (phrases.phrases[key as keyof Phrases] as (...values: unknown[]) => string)(...values),
+        ]),
+        ...messagesOf<CaptionMessages>(story.captions, ONE, SEVERAL),
+        ...messagesOf<UserActionValues>(actions, ACTION),
+        ...messagesOf<Reasons>(reasons, probed, OTHER_REASON),
+        ...messagesOf<CaptionMessages>(beginnings as Required<typeof beginnings>, ONE, SEVERAL),
+      ];
+      expect(messages.filter(isBroken)).toEqual([]);
+    });
 
-  it("has no doubled or misplaced punctuation or spaces in captions", () => {
-    const said = saidOf<CaptionMessages>(story.tellings, ONE, SEVERAL).map(([, sentence]) => sentence);
-    expect(said.filter((sentence) => /\.\.|\s\s| [.,:]/.test(sentence))).toEqual([]);
-  });
-});
+    it("has no doubled or misplaced punctuation or spaces in captions", () => {
+      const messages = messagesOf<CaptionMessages>(story.captions, ONE, SEVERAL).map(
+        ([, sentence]) => sentence,
+      );
+      expect(messages.filter((sentence) => /\.\.|\s\s| [.,:]/.test(sentence))).toEqual([]);
+    });
+  },
+);
 
 describe("German", () => {
   beforeAll(() => activateLanguage("de"));
@@ -427,8 +432,8 @@ describe("German", () => {
   });
 
   it("is not activated if English was selected while it loaded", async () => {
-    const late = activateLanguage("de");
+    const pending = activateLanguage("de");
     await activateLanguage("en");
-    expect([await late, text.menu.powerOff]).toEqual([false, "Power off"]);
+    expect([await pending, text.menu.powerOff]).toEqual([false, "Power off"]);
   });
 });

@@ -3,11 +3,11 @@ import type { PodSuggestion } from "../shared/kubernetes/pod-suggestion";
 import { text } from "./text";
 
 export function formatNameHint(hint: PodSuggestion): string {
-  const { short, keeper: owner, namespace } = text.meant;
+  const { short, owner, namespace } = text.nameHints;
   switch (hint.key) {
     case "short":
       return short(hint.wanted);
-    case "keeper":
+    case "owner":
       return owner(hint.is, hint.wanted);
     case "namespace":
       return namespace(hint.name, hint.is, hint.wanted);

@@ -2,4 +2,4 @@
 import { persistence as english, type PersistenceMessages } from "./en/persistence";
 import { activeTranslations } from "./text";
 
-export const persistenceMessages = (): PersistenceMessages => activeTranslations?.keeping ?? english;
+export const persistenceMessages = (): PersistenceMessages => activeTranslations?.persistence ?? english;

@@ -13,7 +13,7 @@ import type { ScenarioMessages } from "./en/scenarios";
 import { activeTranslations, text } from "./text";
 import { reasonText } from "./why";
 
-export const scenarioMessages = (): ScenarioMessages => activeTranslations?.futures ?? english;
+export const scenarioMessages = (): ScenarioMessages => activeTranslations?.scenarios ?? english;
 
 export function findingText({ key, values }: Finding): string {
   // The compiler cannot correlate a key with the type of its values.
@@ -24,7 +24,7 @@ export function findingText({ key, values }: Finding): string {
 export function scenarioReasonText(reason: FindingReason): string {
   if (reason.key === "why") return reasonText(reason.values.reason);
   // As above.
-  const sentence = scenarioMessages().grounds[reason.key] as (
+  const sentence = scenarioMessages().reasons[reason.key] as (
     args: FindingReasons[keyof FindingReasons],
   ) => string;
   return sentence(reason.values);

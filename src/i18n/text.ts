@@ -64,12 +64,12 @@ export interface Translations {
   readonly gap: GapMessages;
   readonly controllerTests: ControllerTestMessages;
   readonly exporting: ExportMessages;
-  readonly desk: TeacherConsoleMessages;
+  readonly teacherConsole: TeacherConsoleMessages;
   readonly controllerEditor: EditorMessages;
   readonly twin: TwinMessages;
   readonly browser: BrowserMessages;
-  readonly keeping: PersistenceMessages;
-  readonly futures: ScenarioMessages;
+  readonly persistence: PersistenceMessages;
+  readonly scenarios: ScenarioMessages;
 }
 
 const TRANSLATION_LOADERS: Readonly<Record<Exclude<Language, "en">, () => Promise<Translations>>> = {

@@ -14,9 +14,9 @@ import { activeTranslations, text } from "./text";
 
 export function phraseText(
   phrase: Phrase,
-  { sayings, phrases }: PhraseMessages = activeTranslations?.phrases ?? englishPhrases,
+  { fixedPhrases, phrases }: PhraseMessages = activeTranslations?.phrases ?? englishPhrases,
 ): string {
-  if (typeof phrase === "string") return sayings[phrase] ?? phrase;
+  if (typeof phrase === "string") return fixedPhrases[phrase] ?? phrase;
   const [key, ...values] = phrase;
   return (phrases[key] as (...values: unknown[]) => string)(...values);
 }

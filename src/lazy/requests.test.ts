@@ -46,12 +46,12 @@ function examples(now: number): Examples {
     "cancel-seek": [{ t: "cancel-seek" }],
     undo: [{ t: "undo" }],
     go: [
-      { t: "go", branch, film: true },
+      { t: "go", branch, record: true },
       { t: "go", branch, at: { done: 1, time } },
       { t: "go", branch, at: { done: 0, time, more: done(LINE) } },
     ],
     restart: [{ t: "restart" }],
-    film: [{ t: "film", branch }],
+    recording: [{ t: "recording", branch }],
     "name-branch": [{ t: "name-branch", branch, name: "first" }],
     "drop-branch": [{ t: "drop-branch", branch }],
     follow: [{ t: "follow", lead: { config, engine: ENGINE, entries: done(LINE), stand } }],
@@ -99,7 +99,7 @@ it("needs no lazy module for requests that do not wait for them", () => {
     }
     expect(reply, request.t).toHaveBeenCalledOnce();
   };
-  send({ t: "init", config, spare: true });
+  send({ t: "init", config, withStandby: true });
   for (const request of Object.values(examples(session.now ?? 0)).flat())
     if (requiredParts(request).length === 0) send(request);
   expect(faults).not.toHaveBeenCalled();

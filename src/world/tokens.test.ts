@@ -52,5 +52,5 @@ it.each([
 });
 
 it("each image that reads its token declares it", { timeout: 120_000 }, () => {
-  expect(RUNNABLE.filter((image) => found(image)?.asksApi !== true && readsToken(image))).toEqual([]);
+  expect(RUNNABLE.filter((image) => found(image)?.callsApi !== true && readsToken(image))).toEqual([]);
 });

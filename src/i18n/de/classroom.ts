@@ -65,6 +65,6 @@ export const classroom: ClassroomMessages = {
   why: "Warum",
   hide: "Lektion ausblenden",
   unhide: "Lektion einblenden",
-  asked: "Eine Frage:",
+  questionNews: "Eine Frage:",
   answeredNews: "Die Klasse hat geantwortet.",
 };

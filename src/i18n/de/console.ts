@@ -9,7 +9,7 @@ export const teacherConsole: TeacherConsoleMessages = {
     work: "Jetzt sehen sie es und tun es selbst.",
     why: "Geschafft: Sag, warum.",
   },
-  say: "Sagen",
+  speakerNotes: "Sagen",
   next: "Als Nächstes",
   now: "jetzt",
   nothing: (span) => `In den nächsten ${span} geschieht nichts von selbst.`,

@@ -50,7 +50,7 @@ export const gap: GapMessages = {
     "workloads-settled": "wie gewünscht",
     "deployments-done": "wie gewünscht",
   },
-  copiesOf: "Replicas von",
+  replicasOf: "Replicas von",
   none: "Es gibt noch keinen Workload. Sobald es ein Deployment gibt, stehen hier seine Replicas.",
   desired: "gewünscht",
   believed: "gemeldet",

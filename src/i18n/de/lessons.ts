@@ -94,7 +94,7 @@ export const lessons: LessonMessages = {
   lostHint: "Von hier aus kannst du das nicht mehr erreichen. Geh mit Z zurück und versuch es noch einmal.",
   stopped: "Die Uhr steht.",
   resume: "Laufen lassen",
-  askValues: "Schätzen, dann vergleichen",
+  compareValues: "Schätzen, dann vergleichen",
   hint: "Tipp",
   show: "Vormachen",
   showing: "Sieh zu…",
@@ -105,7 +105,7 @@ export const lessons: LessonMessages = {
   vain: (condition, minutes, now) =>
     `wait until ${condition}\n${minutes} Minuten sind vergebens vergangen${now && `: jetzt ${now}`}`,
   nameless: (name) => `let ${name} = …\nes gibt nichts, was so heißen könnte`,
-  slips: {
+  mistakes: {
     unplanned: (starts, component, host) =>
       `**${component}**${host && ` auf **${host}**`} zu ${starts ? "starten" : "stoppen"} ` +
       "gehört nicht zu diesem Schritt. Mit **Noch einmal** nimmst du es zurück.",
@@ -155,8 +155,8 @@ export const lessons: LessonMessages = {
   begins: "gefragt, wenn der Schritt gespielt wird",
   problem: (line) => `Zeile ${line}: `,
   problems: {
-    "no-front-matter": ({ said }) =>
-      `die Datei muss mit einer Zeile --- beginnen, dann was die Lektion ist, dann wieder ---${said && ` (${said})`}`,
+    "no-front-matter": ({ said: text }) =>
+      `die Datei muss mit einer Zeile --- beginnen, dann was die Lektion ist, dann wieder ---${text && ` (${text})`}`,
     "other-format": ({ format }) => `Format ${format} ist hier nicht bekannt; diese Seite spielt Format 1`,
     "missing-field": ({ field }) => `„${field}:“ fehlt zwischen den Zeilen ---`,
     "wrong-field": ({ field, takes }) => `„${field}“ nimmt ${takes}`,
@@ -189,10 +189,10 @@ export const lessons: LessonMessages = {
     "wrong-wait": ({ text }) => `„${text}“ ist keine Zeit; schreib 10 min oder up to 10 min`,
     "incident-shape": () => "ein Störfall hat genau einen Schritt, und darin einen Block „check“",
     "no-steps": () => "nach dem zweiten --- steht kein Text",
-    "long-file": ({ length, most }) =>
-      `die Datei hat ${length} Zeichen, eine Lektion höchstens ${most}: ist es die richtige Datei?`,
-    "long-text": ({ length, most }) =>
-      `dieser Text hat ${length} Zeichen, möglich sind ${most}: mach mehrere Schritte daraus`,
+    "long-file": ({ length, most: max }) =>
+      `die Datei hat ${length} Zeichen, eine Lektion höchstens ${max}: ist es die richtige Datei?`,
+    "long-text": ({ length, most: max }) =>
+      `dieser Text hat ${length} Zeichen, möglich sind ${max}: mach mehrere Schritte daraus`,
   },
   yes: "ja",
   no: "nein",

@@ -53,10 +53,9 @@ export const panels: typeof english = {
     fresh: "Beenden und neu beginnen",
   },
 
-  meant: {
+  nameHints: {
     short: (wanted) => `Die Bühne zeigt kurze Namen. Tippe den ganzen: \`${wanted}\`.`,
-    keeper: (name, wanted) =>
-      `Die Pods von **${name}** haben eigene Namen. Tippe einen davon: \`${wanted}\`.`,
+    owner: (name, wanted) => `Die Pods von **${name}** haben eigene Namen. Tippe einen davon: \`${wanted}\`.`,
     namespace: (name, is, wanted) =>
       `**${name}** ist im Namespace **${is}**${wanted && `, nicht in **${wanted}**`}. ` +
       `Tippe deine Zeile noch einmal, mit \`-n ${wanted || is}\`.`,

@@ -52,7 +52,7 @@ export const persistence: PersistenceMessages = {
   openFolder: "Ordner öffnen…",
   drop: "Oder ziehe Dateien auf die Seite: Sitzungen, Manifeste, den Ordner eines Kurses oder andere Texte.",
   line: (actions, span) => `${plural(actions, "Handlung", "Handlungen")} · ${span}`,
-  last: (deed) => `zuletzt: ${deed}`,
+  last: (action) => `zuletzt: ${action}`,
   offer: "Dort weitermachen, wo du warst?",
   goOn: "Weitermachen",
   notNow: "Nicht jetzt",

@@ -20,7 +20,7 @@ const NOUNS: Readonly<Record<Noun, readonly [one: string, many: string]>> = {
 const counted = (count: number, noun: Noun): string => `${count} ${NOUNS[noun][count === 1 ? 0 : 1]}`;
 
 export const phrases: Translations["phrases"] = {
-  sayings: {
+  fixedPhrases: {
     nothing: "nichts",
     "nothing: suspended": "nichts: ausgesetzt",
     none: "nichts",

@@ -33,7 +33,7 @@ export const scenarios: ScenarioMessages = {
     terminationGracePeriodSeconds: "mehr oder weniger Zeit zum Beenden hätte",
     averageUtilization: "früher oder später mehr Replicas bekäme",
   },
-  fates: {
+  faults: {
     lost: (workload) => `Am Anfang verliert eine Maschine mit ${workload} den Strom.`,
     renewed: (workload) => `Am Anfang werden alle Replicas von ${workload} erneuert.`,
     replaced: (workload) =>
@@ -63,7 +63,7 @@ export const scenarios: ScenarioMessages = {
   asNow: "so ist es jetzt",
   byValue: "Was daraus folgt",
   guess: (workload) => `Erst schätzen: Wann hat ${workload} wieder alle Replicas, so wie es jetzt ist?`,
-  guessAnswers: (workload) =>
+  guessOutage: (workload) =>
     `Erst schätzen: Wie lange scheitern Anfragen an ${workload}, so wie es jetzt ist?`,
   guessHere: (time) => `nach ${time}`,
   noGuess: "Gleich zeigen",
@@ -81,8 +81,8 @@ export const scenarios: ScenarioMessages = {
   },
   from: (time, length) => `Ab ${time}, je ${length}. Mit dem Cluster auf der Bühne geschieht nichts.`,
   worstFirst: "Das Schlimmste zuerst",
-  lived: (count, seconds) => `${count === 1 ? "1 Lauf" : `${count} Läufe`} simuliert in ${seconds} s`,
-  living: (done, of) => `${done} von ${of} Läufen simuliert`,
+  finished: (count, seconds) => `${count === 1 ? "1 Lauf" : `${count} Läufe`} simuliert in ${seconds} s`,
+  progress: (done, of) => `${done} von ${of} Läufen simuliert`,
   waiting: "Wird simuliert…",
   none: "Diese Frage passt auf nichts in diesem Cluster.",
   all: (count, time) => `Alle ${count} simulieren${time && ` (etwa ${time})`}`,
@@ -113,8 +113,8 @@ export const scenarios: ScenarioMessages = {
   copied: "Kopiert",
   goThere: (time) => `${time} · klicken, um dorthin zu springen`,
   open: "Zum schlimmsten Moment",
-  columns: { what: "Was", result: "Was daraus folgt", least: "Wenigste Replicas" },
-  fares: {
+  columns: { what: "Was", result: "Was daraus folgt", minReplicas: "Wenigste Replicas" },
+  availability: {
     declared: "wie gewünscht",
     fewer: "weniger Replicas als gewünscht",
     failing: "manche Anfragen scheitern",
@@ -140,14 +140,14 @@ export const scenarios: ScenarioMessages = {
     "not-run": () => "Nicht ausprobiert",
     nothing: () => "Kein Workload ist betroffen",
   },
-  grounds: {
+  reasons: {
     "one-copy": () => "Es gibt nur eine Replica.",
-    together: ({ copies }) =>
-      copies === 2 ? "Beide Replicas liefen dort." : `Alle ${copies} Replicas liefen dort.`,
-    "ended-first": ({ copies }) =>
-      copies === 1
+    together: ({ copies: replicas }) =>
+      replicas === 2 ? "Beide Replicas liefen dort." : `Alle ${replicas} Replicas liefen dort.`,
+    "ended-first": ({ copies: replicas }) =>
+      replicas === 1
         ? "Die einzige Replica endete, bevor die neue lief."
-        : `Alle ${copies} Replicas endeten, bevor eine neue lief.`,
+        : `Alle ${replicas} Replicas endeten, bevor eine neue lief.`,
     "rolls-on": ({ length }) => `Auch nach ${span(length)} geht der Rollout noch weiter.`,
     "drains-on": ({ length }) => `Auch nach ${span(length)} geht das Leeren noch weiter: Pods enden langsam.`,
     unkept: () => "Der Pod steht für sich allein: Niemand ersetzt ihn.",

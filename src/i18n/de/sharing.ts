@@ -47,7 +47,7 @@ export const compare: typeof englishCompare = {
   nobody: "niemand",
   none: "keine",
   term: (host, term) => `${host}, Amtszeit ${term}`,
-  copies: (believed, really, want) =>
+  replicas: (believed, really, want) =>
     believed === really
       ? `${believed} von ${want} bereit`
       : `gemeldet ${believed} · laufend ${really} von ${want}`,

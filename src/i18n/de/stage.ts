@@ -12,7 +12,7 @@ const ROLES: Readonly<Record<string, string>> = {
 
 export const stage: Pick<
   Translations["text"],
-  "volume" | "stage" | "placement" | "pocket" | "pod" | "ledger" | "masters"
+  "volume" | "stage" | "placement" | "phone" | "pod" | "ledger" | "masters"
 > = {
   volume: {
     title: "Volumes",
@@ -88,7 +88,7 @@ export const stage: Pick<
     pods: (count) => plural(count, "Pod", "Pods"),
     slowDisk: (times) => `Ihre Platte ist ${times}-mal so langsam, wie sie sein sollte.`,
     badLink: (a, b) => `Das Netzwerk zwischen ${a} und ${b} ist schlecht. Ein Klick heilt es.`,
-    late: (ms) => `+${ms} ms`,
+    delay: (ms) => `+${ms} ms`,
     lost: (share) => `${share} % weg`,
     cutLink: (a, b) => `Das Netzwerk zwischen ${a} und ${b} ist getrennt. Ein Klick verbindet es.`,
     more: (count) => `+${count}`,
@@ -136,7 +136,7 @@ export const stage: Pick<
     },
   },
 
-  pocket: {
+  phone: {
     etcd: {
       leader: "etcd führt",
       follower: "etcd folgt",
@@ -171,7 +171,7 @@ export const stage: Pick<
     readyContainers: (ready, total) => `${ready} von ${total} Containern bereit`,
     backoff: "Im Back-off bis zum nächsten Versuch",
     standsIn: "Das Programm ist nicht simuliert. An seiner Stelle läuft eine Vertretung.",
-    mostStandIn: "Die Programme in den Pods sind nur vertreten.",
+    standInNote: "Die Programme in den Pods sind nur vertreten.",
     orphaned: "Das Objekt ist gelöscht, doch auf der Maschine läuft der Pod noch.",
   },
 
@@ -180,9 +180,9 @@ export const stage: Pick<
     desired: "Gewünscht",
     believed: "Gemeldet",
     actual: "Laufend",
-    asking: (now, wish) => `${now} → ${wish}, angefragt…`,
+    pendingScale: (now, desired) => `${now} → ${desired}, angefragt…`,
     tooMany: (replicas) => `${replicas} sind zu viele für die Bühne`,
-    mostOffered: (most) => `Sie fordert höchstens ${most} Replicas an. Mit kubectl scale geht mehr.`,
+    replicaLimit: (max) => `Sie fordert höchstens ${max} Replicas an. Mit kubectl scale geht mehr.`,
     job: (done, active) => (active > 0 ? `${done} fertig · ${active} aktiv` : `${done} fertig`),
     fewer: (name) => `${name}: eins weniger`,
     more: (name) => `${name}: eins mehr`,

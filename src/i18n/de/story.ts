@@ -31,9 +31,9 @@ const settled = ({
   if (names.length > 1) return `${name} sind wie gewünscht${gap ? after : ": Alle ihre Pods sind bereit."}`;
   const ready = `${name} ist wie gewünscht: ${want} von ${want} bereit`;
   if (!gap?.isAgain) return ready + after;
-  const copies = want === 2 ? "Beide Replicas" : `Alle ${want} Replicas`;
+  const replicas = want === 2 ? "Beide Replicas" : `Alle ${want} Replicas`;
   return [
-    `${want === 1 ? `${name} läuft` : `${copies} von ${name} laufen`} wieder${after}`,
+    `${want === 1 ? `${name} läuft` : `${replicas} von ${name} laufen`} wieder${after}`,
     gap.unnoticed < 1e6
       ? `${ready}.`
       : `${exactSpanText(gap.unnoticed)} davon meldete der Cluster mehr Replicas, als antworteten.`,
@@ -87,13 +87,13 @@ const REFUSALS: Readonly<Record<RefusalReason, string>> = {
   other: "lehnt deine Anfrage ab",
 };
 const NO_MAJORITY = "Deine Anfrage ist gescheitert: etcd hat kein Quorum.";
-const waiting = (said: string, noMajority = false): string | [string, string] =>
-  noMajority ? [said, "etcd hat kein Quorum. Anfragen warten darauf und scheitern dann."] : said;
+const waiting = (sentence: string, noMajority = false): string | [string, string] =>
+  noMajority ? [sentence, "etcd hat kein Quorum. Anfragen warten darauf und scheitern dann."] : sentence;
 
 const ofFault = ({ fault, target }: CaptionMessages["fault-began"], phase: "began" | "ended"): string =>
   faultCaptions[fault][phase].replace("%", target.replace(/(.*?)\/(.*)/, "$2 auf $1"));
 
-const captionMessages: StoryMessages["tellings"] = {
+const captionMessages: StoryMessages["captions"] = {
   ...startStopCaptions,
   ...masterCaptions,
   "you-cut-power": ({ host }) => `Du hast ${host} ausgeschaltet.`,
@@ -121,10 +121,10 @@ const captionMessages: StoryMessages["tellings"] = {
       `${byLesson ? "Die Lektion hat" : "Du hast"} ${byMouse ? "ausgeführt" : "eingegeben"}: ${line}`,
       noMajority,
     ),
-  "you-sent": ({ client, method, path, deed, noMajority }) =>
+  "you-sent": ({ client, method, path, deed: action, noMajority }) =>
     waiting(
-      deed
-        ? `Du hast gewählt: ${formatUserAction(deed, views)}`
+      action
+        ? `Du hast gewählt: ${formatUserAction(action, views)}`
         : client
           ? `${client} hat ${method} ${path} gesendet`
           : `Du hast ${method} ${path} gesendet`,
@@ -452,7 +452,7 @@ const captionMessages: StoryMessages["tellings"] = {
 };
 
 export const story: StoryMessages = {
-  tellings: captionMessages,
+  captions: captionMessages,
   who: /^(?:Du|Dein Controller|Nutzer|Die Lektion|Die Cloud)\b/,
   standIn: (old, now) => `${old} gibt es in diesem Cluster nicht; ${now} steht dafür.`,
 };

@@ -135,7 +135,7 @@ export const text: Translations["text"] = {
     switchTo: (name) => `Zu „${name}“ wechseln`,
     rename: (name) => `„${name}“ umbenennen`,
     drop: (name) => `„${name}“ löschen`,
-    ask: "Name des Branches",
+    namePrompt: "Name des Branches",
   },
 
   dock: {
@@ -288,7 +288,7 @@ export const text: Translations["text"] = {
     traffic: (rate) => (rate === 0 ? "Keine Anfragen" : `${rate} Anfragen pro Sekunde`),
   },
 
-  ask: {
+  prompts: {
     bind: (name) => `Welche Maschine für ${name}?`,
     scale: (name) => `Wie viele Replicas von ${name}?`,
     image: (name) => `Welches Image für ${name}?`,
@@ -323,6 +323,6 @@ export const text: Translations["text"] = {
     partMissing: "Ein Teil der Seite ließ sich nicht laden. Lade sie bei Gelegenheit neu",
     dismiss: "Schließen",
     failed: (action) => `Gescheitert: ${action}`,
-    noAnswer: "Keine Antwort von der API",
+    noResponse: "Keine Antwort von der API",
   },
 };

@@ -54,10 +54,10 @@ export const german: Translations = {
   testResults,
   checklist,
   exporting,
-  desk: teacherConsole,
+  teacherConsole,
   controllerEditor,
   twin,
   browser,
-  keeping: persistence,
-  futures: scenarios,
+  persistence,
+  scenarios,
 };

@@ -6,7 +6,7 @@ export const tries: typeof english = {
   items: {
     worker: {
       title: "Einen Worker ausschalten",
-      says:
+      explanation:
         "Seine Pods stehen sofort still. Der Cluster glaubt normalerweise an sie, " +
         "bis 50 s ein Lebenszeichen fehlt. Dann ist " +
         "der Node NotReady und bekommt einen Taint. Fünf Minuten später werden seine Pods verdrängt, und andere " +
@@ -15,25 +15,25 @@ export const tries: typeof english = {
     },
     masters: {
       title: "Den Master ausschalten, der etcd führt, dann noch einen",
-      says:
+      explanation:
         "Nach dem ersten wählen die anderen einen neuen Leader. Nach dem zweiten gibt es kein Quorum mehr: " +
         "Niemand kann etwas schreiben, aber was läuft, läuft weiter.",
     },
     pod: {
       title: "Einen Pod löschen, dann einen Container abstürzen lassen",
-      says:
+      explanation:
         "Ein neuer Pod mit neuem Namen ersetzt den gelöschten. Ein abgestürzter Container startet im selben Pod " +
         "neu und wartet nach jedem Absturz länger.",
     },
     update: {
       title: "Viele Replicas starten, dann ihr Image ändern",
-      says:
+      explanation:
         "Ein Rolling Update arbeitet mit zwei ReplicaSets. Sieh zu, wie es seine Grenzen einhält: Genug Pods sind " +
         "bereit, und nie gibt es zu viele.",
     },
     past: {
       title: "Zurückgehen und etwas anderes tun",
-      says:
+      explanation:
         "Trenne einen gesunden Worker vom Netz: Seine Pods laufen, und der Cluster weiß es nicht. Zieh dann die " +
         "Zeitleiste zurück oder klicke auf eine Zeile des Verlaufs, und tu dort etwas anderes. Ein neuer Branch " +
         "beginnt. Der alte bleibt unter „Branches“ neben der Uhr: Du kannst dort weitermachen oder beide " +
@@ -41,7 +41,7 @@ export const tries: typeof english = {
     },
     terminal: {
       title: "kubectl auf der Seite tippen",
-      says:
+      explanation:
         "Das Terminal hat `kubectl` (auch als `k`), `etcdctl` (nach `source etcd.env`), `vi`, Pipes und Dateien. Mit " +
         "`ssh` und `scp` erreichst du die Maschinen des Clusters. Versuch `kubectl apply -f web.yaml`, dann " +
         "`kubectl get pods -w`, und zeig auf eine Zeile: Die Bühne zeigt, worum es geht. Ein eigenes Manifest " +
@@ -50,13 +50,14 @@ export const tries: typeof english = {
     },
     client: {
       title: "kubectl in der eigenen Shell tippen",
-      says:
+      explanation:
         "Füge die Zeile ein, die `npm start` ausgibt, und behalte diese Seite im Blick. Tippe " +
         "`kubectl scale deployment/web --replicas=6`. Schalte dann die Master aus und frag noch einmal.",
     },
     controller: {
       title: "Schreibe deinen eigenen Controller",
-      says: "Etwa 20 Zeilen JavaScript laufen als Pod. Teste sie dann mit Abstürzen und anderen Störungen.",
+      explanation:
+        "Etwa 20 Zeilen JavaScript laufen als Pod. Teste sie dann mit Abstürzen und anderen Störungen.",
     },
   },
   off: (host) => `${host} ausschalten`,

@@ -4,7 +4,7 @@ import { faultCaptions } from "./faults";
 
 const other = (host: string): string => (host === "*" ? "alle anderen" : host);
 
-const actionMessages: Translations["views"]["deeds"] = {
+const actionMessages: Translations["views"]["actions"] = {
   "power-off": ({ host }) => `${host} ausschalten`,
   "power-on": ({ host }) => `${host} einschalten`,
   crash: ({ what, hangs }) => (hangs ? `${what} zum Hängen bringen` : `${what} abstürzen lassen`),
@@ -47,7 +47,7 @@ const actionMessages: Translations["views"]["deeds"] = {
 
 /** Formatters for the scene's message keys and values. */
 export const views: Translations["views"] = {
-  deeds: actionMessages,
+  actions: actionMessages,
   detail: {
     watches: (watches, revision) => `${watches} ${watches === 1 ? "Watch" : "Watches"} · Rev ${revision}`,
     queue: (length) => `Warteschlange ${length}`,

@@ -18,7 +18,7 @@ const one = (names: readonly string[], verb: string, verbs: string): string =>
 const and = (names: readonly string[]): string =>
   names.length < 2 ? (names[0] ?? "") : `${names.slice(0, -1).join(", ")} und ${names.at(-1)}`;
 
-/** Whom a rule is about. */
+/** Describes the peers that a rule selects. */
 function peerText({ pods, namespaces, block, except = [] }: PolicyPeerView): string {
   if (block !== undefined)
     return `${block.includes("/") ? "Adressen aus " : ""}${block}${except.length > 0 ? ` außer ${and(except)}` : ""}`;
@@ -47,7 +47,7 @@ const reasons: WhyMessages["reasons"] = {
   fault: ({ fault, target, seconds }) =>
     fault === "clock-skew"
       ? `Die Uhr von ${target} geht ${span(Math.abs(seconds))} ${seconds > 0 ? "vor" : "nach"}.`
-      : [story.tellings["fault-began"]({ fault, target })].flat().join(" "),
+      : [story.captions["fault-began"]({ fault, target })].flat().join(" "),
   "slow-disk": ({ host, times: count }) =>
     `Die Festplatte von ${host} ist ${count}-mal so langsam wie sonst.`,
   "bad-link": ({ host, ms, percent }) =>
@@ -291,8 +291,8 @@ export const why: WhyMessages = {
     "node-silent": ({ host }) => `${host} verstummt ist`,
     "deployment-made": ({ name, want }) => `du ${plural(want, "Pod", "Pods")} von ${name} wolltest`,
     "deployment-scaled": ({ name, want }, byAutoscaler) => {
-      const copies = `${plural(want, "Pod", "Pods")} von ${name}`;
-      return byAutoscaler ? `der Autoscaler ${copies} wollte` : `du ${copies} wolltest`;
+      const pods = `${plural(want, "Pod", "Pods")} von ${name}`;
+      return byAutoscaler ? `der Autoscaler ${pods} wollte` : `du ${pods} wolltest`;
     },
     "deployment-image": ({ name, images }) => `${name} ${images} ausführen soll`,
     "pods-deleted": ({ pods, byYou, byController }) =>

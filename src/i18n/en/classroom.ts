@@ -63,7 +63,7 @@ export const classroom = {
   why: "Why",
   hide: "Hide the lesson",
   unhide: "Show the lesson",
-  asked: "A question:",
+  questionNews: "A question:",
   answeredNews: "The class has answered.",
 };
 export type ClassroomMessages = typeof classroom;

@@ -8,7 +8,7 @@ export const teacherConsole = {
     work: "Students do the task and observe the result.",
     why: "The task is complete. Explain the result.",
   },
-  say: "Notes",
+  speakerNotes: "Notes",
   next: "Next",
   now: "now",
   nothing: (span: string) => `No events are expected in the next ${span}.`,

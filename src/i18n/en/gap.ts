@@ -57,7 +57,7 @@ const marks = {
 export const gap = {
   stretches,
   marks,
-  copiesOf: "Replicas of",
+  replicasOf: "Replicas of",
   none: "There is no workload yet. Create a Deployment to see its replicas here.",
   desired: "desired",
   believed: "reported",

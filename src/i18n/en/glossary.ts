@@ -10,398 +10,398 @@ export interface Entry {
    * A lowercase form also matches when capitalized, but "Service" does not match "service".
    */
   readonly as?: string;
-  readonly says: string;
+  readonly text: string;
 }
 
 export const glossary = {
   apiServer: {
     name: "API server",
     as: "API server|kube-apiserver",
-    says: "The front end of the control plane. Users and components read and change the cluster's state through it.",
+    text: "The front end of the control plane. Users and components read and change the cluster's state through it.",
   },
   authentication: {
     name: "authentication",
-    says: "The API server identifies the sender of a request, using a certificate or a token.",
+    text: "The API server identifies the sender of a request, using a certificate or a token.",
   },
   authorization: {
     name: "authorization",
-    says: "The API server checks whether the sender of a request has permission for it, usually based on roles.",
+    text: "The API server checks whether the sender of a request has permission for it, usually based on roles.",
   },
   autoscaler: {
     name: "HorizontalPodAutoscaler",
     as: "HorizontalPodAutoscaler|autoscaler",
-    says: "Adjusts the replica count of a workload based on metrics such as CPU utilization.",
+    text: "Adjusts the replica count of a workload based on metrics such as CPU utilization.",
   },
   believed: {
     name: "reported",
     as: "reported|believed|believes",
-    says:
+    text:
       "The last status that the control plane received. It can be stale, because a failed node sends no " +
       "updates.",
   },
   claim: {
     name: "PersistentVolumeClaim",
     as: "PersistentVolumeClaim|claim",
-    says: "A request for storage of a given size and class. A pod that references the claim mounts its volume.",
+    text: "A request for storage of a given size and class. A pod that references the claim mounts its volume.",
   },
   cloud: {
     name: "cloud",
     as: "",
-    says: "The provider outside the cluster that supplies machines, disks and load balancers.",
+    text: "The provider outside the cluster that supplies machines, disks and load balancers.",
   },
   cloudController: {
     name: "cloud controller",
     as: "cloud controller|cloud-controller-manager",
-    says:
+    text:
       "Connects the cluster to its cloud provider's API. It provisions load balancers, and removes the nodes of" +
       " deleted machines.",
   },
   clusterIp: {
     name: "ClusterIP",
     as: "ClusterIP|cluster IP",
-    says: "The default type of a Service. It gives the Service a virtual IP address, its cluster IP.",
+    text: "The default type of a Service. It gives the Service a virtual IP address, its cluster IP.",
   },
   commit: {
     name: "commit",
     as: "commit|committed",
-    says: "A write to etcd is committed once a quorum of members has it on disk. Only then does it take effect.",
+    text: "A write to etcd is committed once a quorum of members has it on disk. Only then does it take effect.",
   },
   condition: {
     name: "condition",
-    says: "One aspect of an object's status, such as Ready for a node. It is True, False or Unknown, with a reason.",
+    text: "One aspect of an object's status, such as Ready for a node. It is True, False or Unknown, with a reason.",
   },
   configMap: {
     name: "ConfigMap",
-    says: "Stores configuration separately from the image. Pods read it as environment variables or as files.",
+    text: "Stores configuration separately from the image. Pods read it as environment variables or as files.",
   },
   container: {
     name: "container",
-    says: "A running application with its dependencies, isolated from the other processes on its machine.",
+    text: "A running application with its dependencies, isolated from the other processes on its machine.",
   },
   containerd: {
     name: "containerd",
-    says: "The container runtime of a node. It pulls images and runs containers on behalf of the kubelet.",
+    text: "The container runtime of a node. It pulls images and runs containers on behalf of the kubelet.",
   },
   controller: {
     name: "controller",
-    says: "A control loop that compares the desired state with the actual state, and corrects any difference.",
+    text: "A control loop that compares the desired state with the actual state, and corrects any difference.",
   },
   controllerManager: {
     name: "controller manager",
     as: "controller manager|kube-controller-manager",
-    says: "Runs the built-in controllers, each of which moves the actual state toward the desired state.",
+    text: "Runs the built-in controllers, each of which moves the actual state toward the desired state.",
   },
   controlPlane: {
     name: "control plane",
-    says:
+    text:
       "The components that manage the cluster: API servers, schedulers, controllers and etcd. They run on the " +
       "masters.",
   },
   cordon: {
     name: "cordon",
     as: "cordon|cordoned",
-    says: "Marks a node as unschedulable. Its existing pods keep running.",
+    text: "Marks a node as unschedulable. Its existing pods keep running.",
   },
   coreDns: {
     name: "CoreDNS",
     as: "CoreDNS|coredns",
-    says: "The cluster's DNS server. Pods use it to find Services by name.",
+    text: "The cluster's DNS server. Pods use it to find Services by name.",
   },
   csi: {
     name: "CSI",
-    says:
+    text:
       "Container Storage Interface: the standard through which Kubernetes provisions volumes and attaches them " +
       "to nodes.",
   },
   daemonSet: {
     name: "DaemonSet",
-    says: "Runs one pod on every node, or on every node that matches a selector.",
+    text: "Runs one pod on every node, or on every node that matches a selector.",
   },
   deployment: {
     name: "Deployment",
-    says: "Runs a specified number of identical pods. When their template changes, it replaces them gradually.",
+    text: "Runs a specified number of identical pods. When their template changes, it replaces them gradually.",
   },
   desired: {
     name: "desired state",
     as: "desired state|desired",
-    says: "The state that you specify, such as three replicas. Controllers change the cluster until it matches.",
+    text: "The state that you specify, such as three replicas. Controllers change the cluster until it matches.",
   },
   drain: {
     name: "drain",
     as: "drain|drained",
-    says: "Prepares a node for maintenance: cordons it and evicts its pods, except those of DaemonSets.",
+    text: "Prepares a node for maintenance: cordons it and evicts its pods, except those of DaemonSets.",
   },
   endpoint: {
     name: "endpoint",
     as: "endpoint|EndpointSlice",
-    says: "The address and port of a pod behind a Service. Endpoints are listed in EndpointSlices.",
+    text: "The address and port of a pod behind a Service. Endpoints are listed in EndpointSlices.",
   },
   etcd: {
     name: "etcd",
-    says: "The database that stores the cluster's state. Each master runs one member, with a full copy of the data.",
+    text: "The database that stores the cluster's state. Each master runs one member, with a full copy of the data.",
   },
   event: {
     name: "event",
-    says: "A short report of what happened to an object, such as a failed start. It is kept for an hour.",
+    text: "A short report of what happened to an object, such as a failed start. It is kept for an hour.",
   },
   eviction: {
     name: "eviction",
     as: "eviction|evicted",
-    says: "The removal of a pod from its node. If a controller manages the pod, it creates a replacement.",
+    text: "The removal of a pod from its node. If a controller manages the pod, it creates a replacement.",
   },
   finalizer: {
     name: "finalizer",
-    says: "An entry in an object's metadata. It names cleanup work that a controller must do on deletion.",
+    text: "An entry in an object's metadata. It names cleanup work that a controller must do on deletion.",
   },
   follower: {
     name: "follower",
-    says: "An etcd member that replicates the leader's log. It starts an election if the leader's heartbeats stop.",
+    text: "An etcd member that replicates the leader's log. It starts an election if the leader's heartbeats stop.",
   },
   gateway: {
     name: "Gateway",
-    says: "An entry point for external traffic, implemented by a controller. Its routes send requests to Services.",
+    text: "An entry point for external traffic, implemented by a controller. Its routes send requests to Services.",
   },
   gracePeriod: {
     name: "termination grace period",
-    says: "The time that a pod's containers get to shut down before they are killed.",
+    text: "The time that a pod's containers get to shut down before they are killed.",
   },
   headless: {
     name: "headless Service",
     as: "headless Service|headless",
-    says: "A Service whose clusterIP is None, so it has no virtual IP address. StatefulSets use one.",
+    text: "A Service whose clusterIP is None, so it has no virtual IP address. StatefulSets use one.",
   },
   heartbeat: {
     name: "heartbeat",
-    says:
+    text:
       "Shows that a node is available: by default, its kubelet renews a lease every 10 seconds. After 50 " +
       "seconds without one, the node becomes NotReady.",
   },
   image: {
     name: "image",
-    says: "A package of an application and its dependencies, from which containers start. Registries store images.",
+    text: "A package of an application and its dependencies, from which containers start. Registries store images.",
   },
   ingress: {
     name: "Ingress",
-    says: "Rules that route external HTTP requests to Services. An ingress controller implements them.",
+    text: "Rules that route external HTTP requests to Services. An ingress controller implements them.",
   },
   initContainer: {
     name: "init container",
-    says: "A container that prepares a pod, for example by downloading files, and then exits.",
+    text: "A container that prepares a pod, for example by downloading files, and then exits.",
   },
   job: {
     name: "Job",
-    says: "Runs pods until a task is complete, for example a report or a backup.",
+    text: "Runs pods until a task is complete, for example a report or a backup.",
   },
   kubectl: {
     name: "kubectl",
     // In texts it is mostly the name of a button.
     as: "",
-    says: "The command line tool for Kubernetes. It turns your commands into requests to an API server.",
+    text: "The command line tool for Kubernetes. It turns your commands into requests to an API server.",
   },
   kubelet: {
     name: "kubelet",
-    says: "The agent on every node. It keeps the containers of its pods running, and reports their status.",
+    text: "The agent on every node. It keeps the containers of its pods running, and reports their status.",
   },
   kubeProxy: {
     name: "kube-proxy",
-    says: "Keeps the network rules of a node up to date, so that requests to a Service reach one of its pods.",
+    text: "Keeps the network rules of a node up to date, so that requests to a Service reach one of its pods.",
   },
   label: {
     name: "label",
-    says: "A key and a value on an object, such as app=web. Services and controllers find their pods by labels.",
+    text: "A key and a value on an object, such as app=web. Services and controllers find their pods by labels.",
   },
   leader: {
     name: "leader",
-    says:
+    text:
       "The active instance of a replicated component. etcd members elect their leader. Among schedulers and " +
       "controller managers, the leader holds a lease.",
   },
   learner: {
     name: "learner",
-    says: "A new member of etcd that copies the data, but has no vote until it is promoted.",
+    text: "A new member of etcd that copies the data, but has no vote until it is promoted.",
   },
   lease: {
     name: "lease",
-    says:
+    text:
       "An object that expires unless its holder renews it. Nodes use leases for heartbeats, and schedulers and " +
       "controllers for leader election.",
   },
   loadBalancer: {
     name: "load balancer",
-    says:
+    text:
       "Provides one address for several servers, such as the API servers, and forwards requests to healthy " +
       "ones.",
   },
   manifest: {
     name: "manifest",
-    says: "A YAML or JSON file that describes the desired state of one or more objects.",
+    text: "A YAML or JSON file that describes the desired state of one or more objects.",
   },
   master: {
     name: "master",
-    says: "A machine that runs the control plane. The Kubernetes documentation calls it a control plane node.",
+    text: "A machine that runs the control plane. The Kubernetes documentation calls it a control plane node.",
   },
   metricsServer: {
     name: "metrics-server",
-    says: "Collects the CPU and memory usage of pods and nodes, for autoscalers and kubectl top.",
+    text: "Collects the CPU and memory usage of pods and nodes, for autoscalers and kubectl top.",
   },
   namespace: {
     name: "namespace",
-    says: "A group of objects with its own names, permissions and quotas. Two namespaces can each have a “web”.",
+    text: "A group of objects with its own names, permissions and quotas. Two namespaces can each have a “web”.",
   },
   networkPolicy: {
     name: "NetworkPolicy",
     as: "NetworkPolicy|NetworkPolicies",
-    says:
+    text:
       "Specifies which connections are allowed to and from pods. A pod that no policy selects accepts all " +
       "traffic.",
   },
   node: {
     name: "node",
-    says: "A physical or virtual machine in the cluster that can run pods. Masters and workers are nodes.",
+    text: "A physical or virtual machine in the cluster that can run pods. Masters and workers are nodes.",
   },
   nodePort: {
     name: "NodePort",
     as: "NodePort|node port",
-    says: "A type of Service that is also reachable at a port of every node, by default between 30000 and 32767.",
+    text: "A type of Service that is also reachable at a port of every node, by default between 30000 and 32767.",
   },
   oomKill: {
     name: "OOM kill",
-    says: "The Linux kernel ends a process because its container or its node is out of memory.",
+    text: "The Linux kernel ends a process because its container or its node is out of memory.",
   },
   owner: {
     name: "owner",
-    says: "The object that another one belongs to. A Deployment owns its ReplicaSets, and they own their pods.",
+    text: "The object that another one belongs to. A Deployment owns its ReplicaSets, and they own their pods.",
   },
   pod: {
     name: "pod",
-    says: "The smallest unit that Kubernetes runs: one or more containers that share a node and an IP address.",
+    text: "The smallest unit that Kubernetes runs: one or more containers that share a node and an IP address.",
   },
   podDisruptionBudget: {
     name: "PodDisruptionBudget",
-    says: "Specifies how many pods must stay available during voluntary disruptions, such as a drain.",
+    text: "Specifies how many pods must stay available during voluntary disruptions, such as a drain.",
   },
   portForward: {
     name: "port-forward",
-    says: "A kubectl command that connects a port on your computer to a pod, for as long as the command runs.",
+    text: "A kubectl command that connects a port on your computer to a pod, for as long as the command runs.",
   },
   preStop: {
     name: "preStop hook",
-    says: "A command, request or pause that the kubelet runs before it stops a container.",
+    text: "A command, request or pause that the kubelet runs before it stops a container.",
   },
   probe: {
     name: "probe",
-    says:
+    text:
       "A periodic check by the kubelet. While a readiness probe fails, the pod gets no requests from Services. " +
       "When a liveness probe fails, the container is restarted.",
   },
   quorum: {
     name: "quorum",
     as: "majority|quorum",
-    says: "More than half of the etcd members. Without a quorum, etcd accepts no writes.",
+    text: "More than half of the etcd members. Without a quorum, etcd accepts no writes.",
   },
   registry: {
     name: "registry",
-    says: "A server that stores images. Developers push images to it, and nodes pull them.",
+    text: "A server that stores images. Developers push images to it, and nodes pull them.",
   },
   replica: {
     name: "replica",
-    says: "One of several identical pods that run the same application. If one fails, the others keep serving.",
+    text: "One of several identical pods that run the same application. If one fails, the others keep serving.",
   },
   replicaSet: {
     name: "ReplicaSet",
-    says: "Keeps a specified number of identical pods running. A Deployment has one for each revision.",
+    text: "Keeps a specified number of identical pods running. A Deployment has one for each revision.",
   },
   requests: {
     name: "requests and limits",
     as: "requests and limits|resource request",
-    says:
+    text:
       "A request reserves resources for a container, and is used for scheduling. A limit caps its usage. A " +
       "container that exceeds its memory limit is killed.",
   },
   resourceQuota: {
     name: "ResourceQuota",
     as: "ResourceQuota|quota",
-    says: "Limits the total resources of a namespace, for example its pods, CPU or memory.",
+    text: "Limits the total resources of a namespace, for example its pods, CPU or memory.",
   },
   revision: {
     name: "revision",
     as: "revision|rev",
-    says: "A version number. etcd increments its revision with each write, and a Deployment with each rollout.",
+    text: "A version number. etcd increments its revision with each write, and a Deployment with each rollout.",
   },
   role: {
     name: "Role",
-    says: "A set of permissions within a namespace. A RoleBinding grants it to users or ServiceAccounts.",
+    text: "A set of permissions within a namespace. A RoleBinding grants it to users or ServiceAccounts.",
   },
   rollingUpdate: {
     name: "rolling update",
     as: "rolling update|rollout",
-    says: "New pods replace the old ones a few at a time, so that enough pods are always ready.",
+    text: "New pods replace the old ones a few at a time, so that enough pods are always ready.",
   },
   scheduler: {
     name: "scheduler",
     as: "scheduler|kube-scheduler",
-    says: "Assigns each new pod to a node that has enough capacity and meets the pod's constraints.",
+    text: "Assigns each new pod to a node that has enough capacity and meets the pod's constraints.",
   },
   secret: {
     name: "Secret",
-    says: "Stores sensitive data, such as a password, for pods. By default, etcd stores it unencrypted.",
+    text: "Stores sensitive data, such as a password, for pods. By default, etcd stores it unencrypted.",
   },
   selector: {
     name: "selector",
-    says: "Matches objects by their labels. A Service uses one to find its pods.",
+    text: "Matches objects by their labels. A Service uses one to find its pods.",
   },
   service: {
     name: "Service",
-    says: "A stable address for a changing set of pods. Each request to it is routed to a ready pod.",
+    text: "A stable address for a changing set of pods. Each request to it is routed to a ready pod.",
   },
   serviceAccount: {
     name: "ServiceAccount",
-    says: "The identity that a pod uses to authenticate to the API server.",
+    text: "The identity that a pod uses to authenticate to the API server.",
   },
   sidecar: {
     name: "sidecar",
-    says: "A container that supports the application in the same pod, for example by forwarding its logs.",
+    text: "A container that supports the application in the same pod, for example by forwarding its logs.",
   },
   standby: {
     name: "standby",
-    says:
+    text:
       "An instance that waits to take over if the leader fails. Only one is active at a time, which prevents " +
       "conflicting decisions.",
   },
   statefulSet: {
     name: "StatefulSet",
-    says: "Runs pods that each have a stable name and their own storage. A replacement pod keeps both.",
+    text: "Runs pods that each have a stable name and their own storage. A replacement pod keeps both.",
   },
   staticPod: {
     name: "static pod",
-    says: "A pod that a kubelet runs from a manifest file on its node. The control plane runs as static pods.",
+    text: "A pod that a kubelet runs from a manifest file on its node. The control plane runs as static pods.",
   },
   storageClass: {
     name: "StorageClass",
-    says: "Describes a type of storage, and names the provisioner that creates volumes for its claims.",
+    text: "Describes a type of storage, and names the provisioner that creates volumes for its claims.",
   },
   taint: {
     name: "taint",
-    says: "A property of a node that repels pods. Only pods with a matching toleration are scheduled there.",
+    text: "A property of a node that repels pods. Only pods with a matching toleration are scheduled there.",
   },
   targetPort: {
     name: "targetPort",
-    says: "The port of a pod to which a Service forwards traffic: a number, or the name of a container port.",
+    text: "The port of a pod to which a Service forwards traffic: a number, or the name of a container port.",
   },
   term: {
     name: "term",
-    says: "A counter that increases with each etcd election. A leader steps down when it sees a higher term.",
+    text: "A counter that increases with each etcd election. A leader steps down when it sees a higher term.",
   },
   toleration: {
     name: "toleration",
-    says:
+    text:
       "Allows a pod on a node with a matching taint, indefinitely or for a set time. By default, pods tolerate " +
       "an unreachable node for 5 minutes.",
   },
   volume: {
     name: "volume",
     as: "volume|PersistentVolume",
-    says:
+    text:
       "A directory that the containers of a pod can mount. A PersistentVolume is backed by separate storage, " +
       "such as a cloud disk.",
   },
@@ -409,15 +409,15 @@ export const glossary = {
     name: "watch",
     // Avoids matching the verb, as in "Watch the pods".
     as: "watches",
-    says: "A long-running request on which the API server streams changes, so that clients do not have to poll.",
+    text: "A long-running request on which the API server streams changes, so that clients do not have to poll.",
   },
   worker: {
     name: "worker",
-    says: "A node that runs your applications. Masters are nodes too, but a taint keeps your pods off them.",
+    text: "A node that runs your applications. Masters are nodes too, but a taint keeps your pods off them.",
   },
   workload: {
     name: "workload",
-    says: "An application that runs in one or more pods, such as a Deployment or a Job.",
+    text: "An application that runs in one or more pods, such as a Deployment or a Job.",
   },
 } as const satisfies Readonly<Record<string, Entry>>;
 

@@ -104,7 +104,7 @@ export const lessons = {
   lostHint: "This goal can no longer be reached. Press Z to undo, and try again.",
   stopped: "The simulation is paused.",
   resume: "Resume the clock",
-  askValues: "Guess, then see all values",
+  compareValues: "Guess, then see all values",
   hint: "Hint",
   show: "Show me",
   showing: "Watch…",
@@ -114,8 +114,8 @@ export const lessons = {
   vain: (condition: string, minutes: number, now: string) =>
     `wait until ${condition}\ntimed out after ${minutes} minutes${now && `: now ${now}`}`,
   nameless: (name: string) => `let ${name} = …\nthe expression has no value`,
-  /** Markdown hints for common learner mistakes. More are in `text.meant`. */
-  slips: {
+  /** Markdown hints for common learner mistakes. More are in `text.nameHints`. */
+  mistakes: {
     unplanned: (starts: boolean, component: string, host: string) =>
       `You pressed ${starts ? "Start" : "Stop"} at **${component}**${host && ` on **${host}**`}. ` +
       "That is not part of this step. Press **Again** to undo it.",
@@ -166,8 +166,8 @@ export const lessons = {
   begins: "evaluated when you reach this step",
   problem: (line: number) => `line ${line}: `,
   problems: {
-    "no-front-matter": ({ said }) =>
-      `the file must begin with YAML front matter between two --- lines${said && ` (${said})`}`,
+    "no-front-matter": ({ said: text }) =>
+      `the file must begin with YAML front matter between two --- lines${text && ` (${text})`}`,
     "other-format": ({ format }) => `format ${format} is not supported; use format 1`,
     "missing-field": ({ field }) => `"${field}:" is missing from the front matter`,
     "wrong-field": ({ field, takes }) => `"${field}" expects ${takes}`,
@@ -198,10 +198,10 @@ export const lessons = {
     "wrong-wait": ({ text }) => `"${text}" is not a duration; write 10 min, or up to 10 min`,
     "incident-shape": () => 'an incident must have exactly one step, with a "check" block',
     "no-steps": () => "there is no text after the second ---",
-    "long-file": ({ length, most }) =>
-      `the file has ${length} characters, but the limit is ${most}; is it the right file?`,
-    "long-text": ({ length, most }) =>
-      `this text has ${length} characters, but the limit is ${most}; split it into several steps`,
+    "long-file": ({ length, most: max }) =>
+      `the file has ${length} characters, but the limit is ${max}; is it the right file?`,
+    "long-text": ({ length, most: max }) =>
+      `this text has ${length} characters, but the limit is ${max}; split it into several steps`,
   } satisfies ProblemMessages as ProblemMessages,
   yes: "yes",
   no: "no",

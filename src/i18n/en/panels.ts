@@ -48,9 +48,9 @@ export const panels = {
   },
 
   /** Markdown. */
-  meant: {
+  nameHints: {
     short: (wanted: string) => `The stage shows short names. Type the full name: \`${wanted}\`.`,
-    keeper: (name: string, wanted: string) =>
+    owner: (name: string, wanted: string) =>
       `Each pod of **${name}** has its own name. Type one of them: \`${wanted}\`.`,
     /** `is` is the object's namespace; `wanted` is the expected one, if the two differ. */
     namespace: (name: string, is: string, wanted: string) =>

@@ -4,7 +4,7 @@ import { plural } from "./plural";
 
 export interface PhraseMessages {
   /** A phrase without an entry is shown as its key, which is English. */
-  readonly sayings: Readonly<Partial<Record<FixedPhrase, string>>>;
+  readonly fixedPhrases: Readonly<Partial<Record<FixedPhrase, string>>>;
   readonly phrases: { readonly [K in keyof Phrases]: (...values: Phrases[K]) => string };
   readonly wanted: (want: string, have: string) => string;
   readonly compared: (want: string, have: string, action: string) => string;
@@ -16,7 +16,7 @@ const counted = (count: number, noun: Noun): string => {
 };
 
 export const phrases: PhraseMessages = {
-  sayings: {
+  fixedPhrases: {
     "not here": "not on this node",
     "one that waits for us": "an owner in foreground deletion",
     "a block of addresses": "a pod CIDR",

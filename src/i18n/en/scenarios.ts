@@ -39,7 +39,7 @@ export const scenarios = {
     averageUtilization: "were scaled up earlier or later",
   } satisfies Record<Knob, string>,
   /** Describes the injected fault. */
-  fates: {
+  faults: {
     lost: (workload: string) => `At the start, a node that runs ${workload} loses power.`,
     renewed: (workload: string) => `At the start, a rolling restart of ${workload} begins.`,
     replaced: (workload: string) =>
@@ -72,7 +72,7 @@ export const scenarios = {
   byValue: "Result",
   guess: (workload: string) =>
     `Predict first: with the current settings, when are all replicas of ${workload} available again?`,
-  guessAnswers: (workload: string) =>
+  guessOutage: (workload: string) =>
     `Predict first: with the current settings, how long do requests to ${workload} fail?`,
   guessHere: (time: string) => `after ${time}`,
   noGuess: "Show me",
@@ -92,8 +92,8 @@ export const scenarios = {
   from: (time: string, length: string) =>
     `Each scenario starts at ${time} and runs for ${length}. Your cluster is not affected.`,
   worstFirst: "Worst first",
-  lived: (count: number, seconds: string) => `${plural(count, "run")} simulated in ${seconds} s`,
-  living: (done: number, of: number) => `${done} of ${of} runs simulated`,
+  finished: (count: number, seconds: string) => `${plural(count, "run")} simulated in ${seconds} s`,
+  progress: (done: number, of: number) => `${done} of ${of} runs simulated`,
   waiting: "Simulating…",
   none: "This scenario does not apply to this cluster.",
   all: (count: number, time: string) => `Simulate all ${count}${time && ` (about ${time})`}`,
@@ -124,8 +124,8 @@ export const scenarios = {
   copied: "Copied",
   goThere: (time: string) => `${time} · click to go there`,
   open: "Go to its worst moment",
-  columns: { what: "Scenario", result: "Result", least: "Fewest replicas" },
-  fares: {
+  columns: { what: "Scenario", result: "Result", minReplicas: "Fewest replicas" },
+  availability: {
     declared: "as desired",
     fewer: "fewer replicas than desired",
     failing: "some requests fail",
@@ -151,14 +151,14 @@ export const scenarios = {
     "not-run": () => "Not run",
     nothing: () => "No workload is affected",
   } satisfies Formatters<Findings>,
-  grounds: {
+  reasons: {
     "one-copy": () => "It has one replica.",
-    together: ({ copies }) =>
-      copies === 2 ? "Both replicas ran there." : `All ${copies} replicas ran there.`,
-    "ended-first": ({ copies }) =>
-      copies === 1
+    together: ({ copies: replicas }) =>
+      replicas === 2 ? "Both replicas ran there." : `All ${replicas} replicas ran there.`,
+    "ended-first": ({ copies: replicas }) =>
+      replicas === 1
         ? "Its only replica was terminated before the new one was available."
-        : `All ${copies} replicas were terminated before a new one was available.`,
+        : `All ${replicas} replicas were terminated before a new one was available.`,
     "rolls-on": ({ length }) => `The rollout is still in progress after ${span(length)}.`,
     "drains-on": ({ length }) =>
       `The drain is still in progress after ${span(length)}: pods are slow to terminate.`,

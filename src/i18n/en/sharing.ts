@@ -36,7 +36,7 @@ export const compare = {
   nobody: "no leader",
   none: "none",
   term: (host: string, term: number) => `${host}, term ${term}`,
-  copies: (believed: number, really: number, want: number) =>
+  replicas: (believed: number, really: number, want: number) =>
     believed === really
       ? `${believed} of ${want} ready`
       : `reported ${believed} · running ${really} of ${want}`,

@@ -78,7 +78,7 @@ export const stage = {
     pods: (count: number) => plural(count, "pod"),
     slowDisk: (times: number) => `The disk is ${times} times slower than normal.`,
     badLink: (a: string, b: string) => `The network between ${a} and ${b} is degraded. Click to heal.`,
-    late: (ms: number) => `+${ms} ms`,
+    delay: (ms: number) => `+${ms} ms`,
     lost: (share: number) => `${share} % lost`,
     cutLink: (a: string, b: string) => `The network between ${a} and ${b} is cut. Click to heal.`,
     more: (count: number) => `+${count}`,
@@ -126,7 +126,7 @@ export const stage = {
   },
 
   /** The stage on a phone. */
-  pocket: {
+  phone: {
     etcd: {
       leader: "etcd leader",
       follower: "etcd follower",
@@ -162,7 +162,7 @@ export const stage = {
     readyContainers: (ready: number, total: number) => `${ready} of ${total} containers ready`,
     backoff: "In back-off until the next attempt",
     standsIn: "This program is not simulated. A generic stand-in runs instead.",
-    mostStandIn: "Programs in pods are stand-ins.",
+    standInNote: "Programs in pods are stand-ins.",
     orphaned: "The Pod object is deleted, but its containers are still running.",
   },
 
@@ -171,9 +171,9 @@ export const stage = {
     desired: "Desired",
     believed: "Reported",
     actual: "Running",
-    asking: (now: number, desired: number) => `${now} → ${desired}, sending…`,
+    pendingScale: (now: number, desired: number) => `${now} → ${desired}, sending…`,
     tooMany: (replicas: number) => `${replicas} replicas exceed the limit`,
-    mostOffered: (max: number) =>
+    replicaLimit: (max: number) =>
       `This control scales to at most ${max} replicas. Use kubectl scale for more.`,
     job: (done: number, active: number) => (active > 0 ? `${done} done · ${active} running` : `${done} done`),
     fewer: (name: string) => `Scale ${name} down`,

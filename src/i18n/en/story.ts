@@ -19,7 +19,7 @@ export type CaptionFormatter<K extends CaptionKey, Output> = (
 ) => Output;
 
 export interface StoryMessages {
-  readonly tellings: { readonly [K in CaptionKey]: CaptionFormatter<K, CaptionLines> };
+  readonly captions: { readonly [K in CaptionKey]: CaptionFormatter<K, CaptionLines> };
   /** Matches a subject at the start of a sentence, for captions whose values name none. */
   readonly who: RegExp;
   /** Shown when a command's target has a different name in this run. */
@@ -101,7 +101,7 @@ const waiting = (sentence: string, noMajority = false): string | [string, string
 const ofFault = ({ fault, target }: CaptionMessages["fault-began"], phase: "began" | "ended"): string =>
   faultCaptions[fault][phase].replace("%", target.replace(/(.*?)\/(.*)/, "$2 on $1"));
 
-const captionMessages: StoryMessages["tellings"] = {
+const captionMessages: StoryMessages["captions"] = {
   ...startStopCaptions,
   ...masterCaptions,
   "you-cut-power": ({ host }) => `You powered off ${host}.`,
@@ -118,9 +118,9 @@ const captionMessages: StoryMessages["tellings"] = {
   "you-set-traffic": ({ rate }) => `Users now send ${rate} requests per second.`,
   "you-typed": ({ line, byLesson = false, byMouse = false, noMajority }) =>
     waiting(`${byLesson ? "The lesson" : "You"} ${byMouse ? "ran" : "typed"}: ${line}`, noMajority),
-  "you-sent": ({ client, method, path, deed, noMajority }) =>
+  "you-sent": ({ client, method, path, deed: action, noMajority }) =>
     waiting(
-      deed ? `You chose: ${formatUserAction(deed, views)}` : `${client || "You"} sent ${method} ${path}`,
+      action ? `You chose: ${formatUserAction(action, views)}` : `${client || "You"} sent ${method} ${path}`,
       noMajority,
     ),
   "you-did": () => "You repeated an earlier action.",
@@ -434,7 +434,7 @@ const captionMessages: StoryMessages["tellings"] = {
 };
 
 export const story: StoryMessages = {
-  tellings: captionMessages,
+  captions: captionMessages,
   who: /^(?:Your controller|You|Users|The lesson|The cloud)\b/,
   standIn: (old, now) => `${old} is not in this cluster; ${now} is used instead.`,
 };

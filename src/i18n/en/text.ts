@@ -134,7 +134,7 @@ export const text = {
     switchTo: (name: string) => `Switch to “${name}”`,
     rename: (name: string) => `Rename “${name}”`,
     drop: (name: string) => `Delete “${name}”`,
-    ask: "Branch name",
+    namePrompt: "Branch name",
   },
 
   dock: {
@@ -289,7 +289,7 @@ export const text = {
     traffic: (rate: number) => (rate === 0 ? "No traffic" : `${rate} requests per second`),
   },
 
-  ask: {
+  prompts: {
     bind: (name: string) => `Which machine for ${name}?`,
     scale: (name: string) => `How many replicas of ${name}?`,
     image: (name: string) => `Which image for ${name}?`,
@@ -324,6 +324,6 @@ export const text = {
     partMissing: "Part of the page could not be loaded. Reload the page",
     dismiss: "Dismiss",
     failed: (action: string) => `${action} failed`,
-    noAnswer: "No response from the API",
+    noResponse: "No response from the API",
   },
 };

@@ -1,7 +1,7 @@
 /** Suggested experiments and tips, loaded with Help. Backticks mark code. */
 interface Try {
   readonly title: string;
-  readonly says: string;
+  readonly explanation: string;
 }
 
 export const tries = {
@@ -10,39 +10,39 @@ export const tries = {
   items: {
     worker: {
       title: "Power off a worker",
-      says:
+      explanation:
         "Its pods stop immediately, but are still reported as ready. By default, the node becomes NotReady and is" +
         " tainted 50 s after its last heartbeat. Five minutes later, its pods are evicted and replaced. Then " +
         "power the worker on again. For an explanation of an object's state, select it and press `W`.",
     },
     masters: {
       title: "Power off the etcd leader, then another master",
-      says:
+      explanation:
         "After the first failure, the other members elect a new leader. After the second, etcd loses its quorum: " +
         "writes fail, but existing pods keep running.",
     },
     pod: {
       title: "Delete a pod, then crash a container",
-      says:
+      explanation:
         "A deleted pod is replaced by one with a new name. A crashed container restarts in the same pod, with a " +
         "longer delay after each crash.",
     },
     update: {
       title: "Run many replicas, then change their image",
-      says:
+      explanation:
         "A rolling update scales one ReplicaSet up and another down, within the limits of `maxUnavailable` and " +
         "`maxSurge`.",
     },
     past: {
       title: "Rewind and try a different action",
-      says:
+      explanation:
         "Disconnect a healthy worker: its pods keep running, but it cannot report their status. Then drag the " +
         "slider back, or click a line in the Timeline, and take a different action. This starts a new branch. The" +
         " old one stays under “Branches”, beside the clock, where you can resume it or compare the two.",
     },
     terminal: {
       title: "Run kubectl in the browser",
-      says:
+      explanation:
         "The terminal has `kubectl` (also as `k`), `etcdctl` (after `source etcd.env`), `vi`, pipes and files. " +
         "Use `ssh` and `scp` to reach the machines. Try `kubectl apply -f web.yaml`, then `kubectl get pods -w`, " +
         "and point at a line to highlight its object. To apply your own manifest, drop it on the page. Examples " +
@@ -51,13 +51,13 @@ export const tries = {
     },
     client: {
       title: "Run kubectl in your own shell",
-      says:
+      explanation:
         "Paste the line that `npm start` prints, and keep this page visible. Run `kubectl scale deployment/web " +
         "--replicas=6`. Then power off the masters, and run it again.",
     },
     controller: {
       title: "Write your own controller",
-      says:
+      explanation:
         "Write about 20 lines of JavaScript that run as a pod. Then test them against a slow watch, a crash and " +
         "other faults.",
     },

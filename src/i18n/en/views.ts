@@ -53,7 +53,7 @@ const actionMessages: ActionMessages = {
 
 /** Formatters for the scene's message keys and values. */
 export const views = {
-  deeds: actionMessages,
+  actions: actionMessages,
   detail: {
     watches: (watches: number, revision: number) => `${watches} watches · rev ${revision}`,
     queue: (length: number) => `queue ${length}`,

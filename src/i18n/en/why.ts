@@ -77,7 +77,7 @@ const reasons: WhyMessages["reasons"] = {
   fault: ({ fault, target, seconds }) =>
     fault === "clock-skew"
       ? `The clock of ${target} is ${span(Math.abs(seconds))} ${seconds > 0 ? "ahead" : "behind"}.`
-      : [story.tellings["fault-began"]({ fault, target })].flat().join(" "),
+      : [story.captions["fault-began"]({ fault, target })].flat().join(" "),
   "slow-disk": ({ host, times: count }) => `The disk of ${host} is ${count} times slower than normal.`,
   "bad-link": ({ host, ms, percent }) =>
     `Between ${host} and the API, ` +

@@ -60,7 +60,7 @@ lazyWork.provide({
   deleteContent,
   isFinished,
   releasePod,
-  rollBack: rollbackDeployment,
+  rollback: rollbackDeployment,
   usageOf,
   usedOf,
 });

@@ -30,7 +30,7 @@ function metAfter(texts: readonly string[], ready: readonly number[]): readonly 
   const judge = new CheckEvaluator(texts.map(read));
   const begin = scene(0, ready[0] ?? 0);
   const evaluate = (count: number, at: number) =>
-    judge.evaluate({ begin, scene: scene(at, count), names: {}, ask: () => undefined }, 0);
+    judge.evaluate({ begin, scene: scene(at, count), names: {}, outputOf: () => undefined }, 0);
   return (
     ready
       .map(evaluate)
@@ -69,7 +69,10 @@ it("counts a `then` only after the `first` was met", () => {
 it("discards later observations after a rewind", () => {
   const judge = new CheckEvaluator([read("always web.ready at least 3")]);
   const evaluate = (at: number, ready: number) =>
-    judge.evaluate({ begin: scene(0, 3), scene: scene(at, ready), names: {}, ask: () => undefined }, 0)[0];
+    judge.evaluate(
+      { begin: scene(0, 3), scene: scene(at, ready), names: {}, outputOf: () => undefined },
+      0,
+    )[0];
   expect(evaluate(2, 2)).toMatchObject({ met: false, lost: true });
   judge.forgetFrom(SECOND);
   expect(evaluate(1, 3)).toMatchObject({ met: true, lost: false });
@@ -78,7 +81,7 @@ it("discards later observations after a rewind", () => {
 it("does not treat pending command output as a mismatch", () => {
   const judge = new CheckEvaluator([read("always kubectl get pods prints web")]);
   const evaluate = (at: number, printed: string | undefined) =>
-    judge.evaluate({ begin: scene(0, 3), scene: scene(at, 3), names: {}, ask: () => printed }, 0)[0];
+    judge.evaluate({ begin: scene(0, 3), scene: scene(at, 3), names: {}, outputOf: () => printed }, 0)[0];
   expect(evaluate(1, undefined)).toMatchObject({ met: false, lost: false });
   expect(evaluate(2, "web-1")).toMatchObject({ met: true, lost: false });
   expect(evaluate(3, "none")).toMatchObject({ met: false, lost: true });
@@ -96,14 +99,17 @@ it.each([
   [undefined, false],
 ])("evaluates `does not print` on %j", (printed, met) => {
   const now = scene(0, 3);
-  const sight = { begin: now, scene: now, names: {}, ask: () => printed };
+  const sight = { begin: now, scene: now, names: {}, outputOf: () => printed };
   expect(holds(read("kubectl get deployments does not print web"), sight)).toBe(met);
 });
 
 it("discards an interruption of a `for` after rewinding past it", () => {
   const judge = new CheckEvaluator([read("for 5 s web.ready is 3")]);
   const evaluate = (at: number, ready: number) =>
-    judge.evaluate({ begin: scene(0, 3), scene: scene(at, ready), names: {}, ask: () => undefined }, 0)[0];
+    judge.evaluate(
+      { begin: scene(0, 3), scene: scene(at, ready), names: {}, outputOf: () => undefined },
+      0,
+    )[0];
   evaluate(1, 3);
   evaluate(3, 2);
   expect(evaluate(6, 3)).toMatchObject({ met: false, heldSince: 6 * SECOND });

@@ -32,7 +32,7 @@ export interface CheckContext {
   readonly begin: Scene;
   readonly scene: Scene;
   readonly names: Names;
-  readonly ask: CommandOutputLookup;
+  readonly outputOf: CommandOutputLookup;
   /** The history since the step began. */
   readonly entries?: readonly HistoryEntry[];
 }
@@ -46,7 +46,7 @@ export function valueOf(value: Value, context: CheckContext, left?: Value): Prop
     case "before":
       return left === undefined ? undefined : valueOf(left, { ...context, scene: context.begin });
     case "line":
-      return context.ask(withNames(value.line, context.names));
+      return context.outputOf(withNames(value.line, context.names));
   }
 }
 

@@ -28,7 +28,7 @@ export type LearnerMistake =
 
 /** The actions since the step began, and the output of the learner's last command. */
 export interface LearnerActivity {
-  readonly deeds: readonly MarkView[];
+  readonly actions: readonly MarkView[];
   readonly printed: string;
 }
 
@@ -94,9 +94,9 @@ const letIn = (moves: readonly Move[], name: string): Value | undefined =>
 function wrongTarget(
   { moves }: Step,
   { begin, names }: CheckContext,
-  { deeds }: LearnerActivity,
+  { actions }: LearnerActivity,
 ): LearnerMistake | undefined {
-  const last = deeds.map(targetOfMark).findLast((aim) => aim !== undefined);
+  const last = actions.map(targetOfMark).findLast((aim) => aim !== undefined);
   const is = last && familyOf(last.words, begin);
   if (is === undefined) return undefined;
   const wanted = linesOf(moves).flatMap((line) => {

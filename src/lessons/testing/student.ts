@@ -54,7 +54,13 @@ export class Student {
   get #context(): CheckContext {
     const scene = this.#builder.snapshot();
     const entries = this.#cluster.history.entries.slice(this.#entriesBefore);
-    return { begin: this.#begin, scene, entries, names: this.#names, ask: (line) => this.#outputOf(line) };
+    return {
+      begin: this.#begin,
+      scene,
+      entries,
+      names: this.#names,
+      outputOf: (line) => this.#outputOf(line),
+    };
   }
 
   #outputOf(line: string): string {
@@ -115,16 +121,16 @@ export class Student {
   makeMistake(step: Step, lines: (scene: Scene) => readonly string[]): LearnerMistake | undefined {
     for (const move of step.setup) this.#move(move);
     this.#begin = this.#builder.snapshot();
-    const deeds: LearnerActivity["deeds"][number][] = [];
+    const actions: LearnerActivity["actions"][number][] = [];
     let printed = "";
     for (const line of lines(this.#begin)) {
       const typed = this.#terminal.type(line);
       typed.finish(600);
-      deeds.push({ at: this.#cluster.kernel.now, done: 0, deed: { key: "typed", values: { line } } });
+      actions.push({ at: this.#cluster.kernel.now, done: 0, deed: { key: "typed", values: { line } } });
       printed = typed.screen;
     }
     this.#until(() => false, 20 * SECOND);
-    return deeds.length > 0 ? findLearnerMistake(step, this.#context, { deeds, printed }) : undefined;
+    return actions.length > 0 ? findLearnerMistake(step, this.#context, { actions, printed }) : undefined;
   }
 
   /** Plays a step's moves. @returns whether its checks are met */

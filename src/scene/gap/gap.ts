@@ -74,13 +74,15 @@ export function gapOf(cluster: Cluster, query: GapQuery, other?: BranchLog): Gap
 function chooseWorkload(
   own: BranchLog,
   workloads: readonly string[],
-  { chosen = [], told = [], from = 0 }: GapQuery,
+  { chosen = [], narratedIds = [], from = 0 }: GapQuery,
 ): string {
   const named = (ids: readonly string[], among: readonly string[]): string | undefined =>
     ids.map((id) => among.find((one) => one === id || own.log.series.get(one)?.about.has(id))).find(Boolean);
   const others = workloads.filter(isUserWorkload);
   const hasChanged = (id: string): boolean => (pointsOf(own, id).at(-1)?.at ?? 0) > from;
-  return named(chosen, workloads) ?? named(told, others) ?? others.find(hasChanged) ?? workloads[0] ?? "";
+  return (
+    named(chosen, workloads) ?? named(narratedIds, others) ?? others.find(hasChanged) ?? workloads[0] ?? ""
+  );
 }
 
 function openedBefore(points: readonly GapPoint[], time: number): number {

@@ -99,7 +99,7 @@ export interface GapQuery {
   /** Workload or pod IDs. The chart shows the workload of the first known ID. */
   readonly chosen?: readonly string[];
   /** The subjects of the narration, as a fallback for `chosen`. System workloads are ignored. */
-  readonly told?: readonly string[];
+  readonly narratedIds?: readonly string[];
   /** Another branch to overlay on the chart. */
   readonly other?: number | undefined;
 }

@@ -78,7 +78,7 @@ it.each([1, 2])("marks an entry as committed only after a quorum has stored it, 
     const entries = [...inside(world).entries, ...inside(world, { at: world.now - SECOND }).entries];
     expect(entries).not.toEqual([]);
     for (const { state, copies, voters } of entries) {
-      const have = copies.filter((copy) => copy === "stored" || copy === "applied").length;
+      const have = copies.filter((replica) => replica === "stored" || replica === "applied").length;
       expect(state === "committed" ? have > voters / 2 : !copies.includes("applied")).toBe(true);
     }
   }
@@ -92,6 +92,6 @@ it.each([
   const world = new ClusterHarness({ masters }, { rounds: true });
   write(world, "one");
   const { copies, copiesAtQuorum } = inside(world).entry;
-  expect(copies.filter((copy) => copy === "applied")).toHaveLength(masters);
-  expect(copiesAtQuorum?.filter((copy) => copy === "stored")).toHaveLength(quorum);
+  expect(copies.filter((replica) => replica === "applied")).toHaveLength(masters);
+  expect(copiesAtQuorum?.filter((replica) => replica === "stored")).toHaveLength(quorum);
 });

@@ -54,7 +54,7 @@ function syncOf(round: PodRound, { cluster, time, process }: ReaderContext): Pod
       ? Math.min(100, Math.floor((100 * (time - pull.start)) / (pull.end - pull.start)))
       : 0);
   const probes = isLive ? kubeletOf(cluster, pod)?.pod(uid)?.probes : undefined;
-  const probeError = probes?.find((probe) => probe.complaint !== "")?.complaint ?? "";
+  const probeError = probes?.find((probe) => probe.failureMessage !== "")?.failureMessage ?? "";
   const now = runtime?.pods().find((one) => one.uid === uid) ?? lastOf(notes, "seen")?.runtime;
   return {
     uid,

@@ -32,7 +32,7 @@ const atPlugin = (gate: Gate, plugin: string): Stop => [
 function isBlockedByEtcd({ calls }: RequestRound, time: number): boolean {
   const last = calls.findLast((call) => call.at <= time);
   if (!last || !/^(?:txn|range|lease)/.test(textIn(last.request, "method"))) return false;
-  return (last.answeredAt ?? Infinity) > time || at(last.answer, "value.ok") !== true;
+  return (last.respondedAt ?? Infinity) > time || at(last.response, "value.ok") !== true;
 }
 
 function refusalOf(round: RequestRound, status: number, message: string): Stop {
@@ -147,7 +147,7 @@ export function requestView(round: RequestRound, time: number, openedAt: number)
     plugin,
     message: hindrance && response ? response.message.slice(0, 600) : "",
     storage: storageOf(round),
-    revision: Number(at(calls.at(-1)?.answer, "value.value.revision") ?? 0),
+    revision: Number(at(calls.at(-1)?.response, "value.value.revision") ?? 0),
     items: info.verb === "list" ? response?.items : undefined,
     watchers: [...watchers].map(([name, count]) => (count > 1 ? `${name} ×${count}` : name)),
     watcherCount: [...watchers.values()].reduce((sum, count) => sum + count, 0),

@@ -32,7 +32,7 @@ export interface AttemptView {
   readonly pod: string;
   /** The attempt number, starting at 1. */
   readonly number: number;
-  readonly asks: Readonly<Record<"cpu" | "memory", number>>;
+  readonly requests: Readonly<Record<"cpu" | "memory", number>>;
   readonly nodeCount: number;
   readonly feasibleCount: number;
   /** The plugins whose scores differ between nodes. The others cannot affect the choice. */

@@ -106,7 +106,7 @@ function attemptView(round: SchedulingRound, time: number): AttemptView {
   return {
     pod: nameOf(pod.key),
     number: decision.attempt,
-    asks: { cpu: pod.requests.cpuMilli, memory: pod.requests.memoryBytes },
+    requests: { cpu: pod.requests.cpuMilli, memory: pod.requests.memoryBytes },
     nodeCount: decision.total,
     feasibleCount: decision.feasible,
     ...scoresOf(decision, MAX_ROWS - dropped.length),

@@ -56,14 +56,14 @@ const API_PATH = new RegExp(`^/${GROUP}${NAMESPACE}(/[^/]+)(?:/[^/]+(/.+)?)?$`);
 
 /** Skips API reads and Events. */
 function requestGroupOf(
-  { request, answer, answeredAt = Infinity }: Call,
+  { request, response: result, respondedAt = Infinity }: Call,
   time: number,
 ): RequestGroupView | undefined {
   const [method, path] = [textIn(request, "method"), textIn(request, "path")];
   const [, resource, subresource = ""] = API_PATH.exec(path) ?? [];
   if (resource !== undefined && (method === "GET" || resource === "/events")) return undefined;
-  const response = answer?.ok ? answer.value : undefined;
-  const status = answeredAt > time ? undefined : Number(at(response, "status") ?? 0);
+  const response = result?.ok ? result.value : undefined;
+  const status = respondedAt > time ? undefined : Number(at(response, "status") ?? 0);
   const line = `${method} ${resource ?? path.replace(/^(?:\/v\d+)?(\/[^/]+).*/, "$1")}${subresource}`;
   return {
     line,

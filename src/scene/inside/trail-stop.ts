@@ -9,8 +9,8 @@ import { componentOf, readerOf } from "./readers";
 import type { TrailStop, WrittenObject } from "./types";
 
 /** The object in the response to a successful write, other than an Event. */
-function writtenBy({ request, answer }: Call): WrittenObject[] {
-  const body = at(answer?.ok ? answer.value : undefined, "body");
+function writtenBy({ request, response }: Call): WrittenObject[] {
+  const body = at(response?.ok ? response.value : undefined, "body");
   const [method, kind, metadata] = [textIn(request, "method"), textIn(body, "kind"), at(body, "metadata")];
   const [name, uid] = [textIn(metadata, "name"), textIn(metadata, "uid")];
   if (method === "GET" || kind === "Event" || uid === "") return [];

@@ -19,7 +19,10 @@ const EMPTY = { namespaces: [], workloads: [], cards: [], edges: [], omitted: 0 
  * Picks the namespace of the selection, else of the caption, else the last one shown, else one with pods. Captions
  * about system namespaces are ignored.
  */
-function namespaceOf(stored: StoredObjects, { selected, told = [], lastNamespace }: ObjectsQuery): string {
+function namespaceOf(
+  stored: StoredObjects,
+  { selected, narratedIds = [], lastNamespace }: ObjectsQuery,
+): string {
   let captionNamespace: string | undefined;
   const withPods = new Set<string>();
   for (const [subject, object] of stored) {
@@ -29,7 +32,7 @@ function namespaceOf(stored: StoredObjects, { selected, told = [], lastNamespace
     if (mark === selected) return namespace;
     if (isInSystemNamespace({ namespace })) continue;
     if (object.kind === "Pod") withPods.add(namespace);
-    const isCaptioned = told.includes(uid) || told.includes(mark.slice(mark.indexOf(":") + 1));
+    const isCaptioned = narratedIds.includes(uid) || narratedIds.includes(mark.slice(mark.indexOf(":") + 1));
     if (isCaptioned && (captionNamespace === undefined || namespace === lastNamespace))
       captionNamespace = namespace;
   }

@@ -10,7 +10,7 @@ export interface ObjectsQuery {
   /** The selection, in `data-entity` format. */
   readonly selected?: string;
   /** Ids from the caption's `about`. */
-  readonly told?: readonly string[];
+  readonly narratedIds?: readonly string[];
   /** The `version` that the page has. The response is null if it is still current. */
   readonly known?: string | undefined;
 }

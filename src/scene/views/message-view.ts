@@ -88,7 +88,7 @@ function styleOf(m: Message): MessageStyle {
   if (m.kind === "datagram") return raftStyle(m);
   const server = (m.exchange?.connection.server ?? m.to)?.name ?? "";
   const listener = listenerOf.get(`${baseName(server)} ${m.port}`);
-  switch (listener?.speech) {
+  switch (listener?.protocol) {
     case "api":
       return apiStyle(m);
     case "etcd":

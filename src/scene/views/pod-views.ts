@@ -145,5 +145,8 @@ function statusMessage(pod: Pod): string {
 /** The failure message of a probe that keeps a running pod unready, or "". */
 function failingProbe(pod: Pod, kubelet: KubeletView | undefined): string {
   if (kubelet === undefined || pod.status.phase !== "Running" || isPodReady(pod)) return "";
-  return kubelet.pod(hostUid(pod))?.probes.find(({ complaint }) => complaint !== "")?.complaint ?? "";
+  return (
+    kubelet.pod(hostUid(pod))?.probes.find(({ failureMessage }) => failureMessage !== "")?.failureMessage ??
+    ""
+  );
 }

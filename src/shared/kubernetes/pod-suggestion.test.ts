@@ -11,8 +11,8 @@ const PODS = [pod("kube-system", "coredns", "bgjs6"), pod("default", "web", "mnm
 
 it.each([
   ["web-mnmbb", { key: "short", wanted: "web-6d4cf56db6-mnmbb" }],
-  ["web", { key: "keeper", wanted: "web-6d4cf56db6-mnmbb" }],
-  ["coredns", { key: "keeper", wanted: "coredns-6d4cf56db6-bgjs6 -n kube-system" }],
+  ["web", { key: "owner", wanted: "web-6d4cf56db6-mnmbb" }],
+  ["coredns", { key: "owner", wanted: "coredns-6d4cf56db6-bgjs6 -n kube-system" }],
   ["coredns-6d4cf56db6-bgjs6", { key: "namespace", is: "kube-system" }],
 ])("suggests the intended pod for %s", (name, suggestion) => {
   for (const printed of [

@@ -12,7 +12,7 @@ export type PodSuggestion =
   /** The user typed the shortened name shown on the stage. */
   | { readonly key: "short"; readonly is: string; readonly wanted: string }
   /** The user typed the name of the pod's workload. */
-  | { readonly key: "keeper"; readonly is: string; readonly wanted: string }
+  | { readonly key: "owner"; readonly is: string; readonly wanted: string }
   /** The pod is in a different namespace. */
   | { readonly key: "namespace"; readonly is: string; readonly wanted: string; readonly name: string };
 
@@ -29,5 +29,5 @@ export function suggestPod(printed: string, pods: readonly PodNames[]): PodSugge
   const byShortName = pods.find(({ shortName }) => shortName === is);
   if (byShortName) return { key: "short", is, wanted: kubectlArgs(byShortName) };
   const owned = pods.find(({ workload }) => workload.endsWith(`/${is}`));
-  return owned && { key: "keeper", is, wanted: kubectlArgs(owned) };
+  return owned && { key: "owner", is, wanted: kubectlArgs(owned) };
 }

@@ -108,7 +108,7 @@ export interface LazyRules {
     validateV1(ofHub: readonly FieldError[], next: EventDraft, prev?: EventDraft): FieldError[];
   };
   goTypeOfField(struct: string, field: string, shape: Shape): string;
-  readonly ipAddress: Rules<IpAddress> & { nameComplaints(name: string): readonly string[] };
+  readonly ipAddress: Rules<IpAddress> & { nameErrors(name: string): readonly string[] };
   readonly ingress: Rules<Ingress> & {
     readonly validateUpdate: CheckUpdate<Ingress>;
     validateStatusUpdate(next: Ingress): FieldError[];
@@ -147,7 +147,7 @@ export interface LazyRules {
   readonly policy: WithDefaults<ValidatingAdmissionPolicy>;
   readonly policyBinding: WithDefaults<ValidatingAdmissionPolicyBinding>;
   /** Warnings about fields that the simulation ignores. */
-  unheeded(obj: ApiObject, prev: ApiObject | undefined): string[];
+  ignoredFieldWarnings(obj: ApiObject, prev: ApiObject | undefined): string[];
   readonly service: Rules<Service> & {
     readonly validateUpdate: CheckUpdate<Service>;
     /** Rejects requests that this cluster's addresses cannot satisfy. */

@@ -161,19 +161,20 @@ function send(sendRequest: WriteRequest, dry: boolean) {
   const before = store.revision;
   const response = world.request(method, path, extras);
   const changed = store.changesSince(before + 1)?.map(({ kv }) => kv.key) ?? ["compacted"];
-  return { answer: response, changed };
+  return { response, changed };
 }
 
 /** Sends the request as a dry run, then for real. */
 function both(sendRequest: WriteRequest): ApiObject {
   const dry = send(sendRequest, true);
-  expect([dry.changed, dry.answer.status], `${sendRequest.what}: ${JSON.stringify(dry.answer.body)}`).toEqual(
-    [[], sendRequest.method === "POST" ? 201 : 200],
-  );
+  expect(
+    [dry.changed, dry.response.status],
+    `${sendRequest.what}: ${JSON.stringify(dry.response.body)}`,
+  ).toEqual([[], sendRequest.method === "POST" ? 201 : 200]);
   const persisted = send(sendRequest, false);
-  expect(persisted.answer.status, sendRequest.what).toBe(dry.answer.status);
+  expect(persisted.response.status, sendRequest.what).toBe(dry.response.status);
   expect(persisted.changed.length, `${sendRequest.what} changes something`).toBeGreaterThan(0);
-  return dry.answer.body as ApiObject;
+  return dry.response.body as ApiObject;
 }
 
 function pathOf(def: ResourceDefinition): string {
@@ -251,8 +252,8 @@ describe("a dry run persists and allocates nothing", () => {
     ] as WriteRequest[]) {
       if (sendRequest.what.startsWith("delete collection") && !def.verbs.includes("deletecollection"))
         continue;
-      const { answer, changed } = send(sendRequest, true);
-      expect([answer.status, changed], sendRequest.what).toEqual([200, []]);
+      const { response, changed } = send(sendRequest, true);
+      expect([response.status, changed], sendRequest.what).toEqual([200, []]);
       expect(world.get(path).body).toMatchObject({ metadata: { uid: metadata.uid } });
     }
     expect(send({ what: "delete", method: "DELETE", path }, false).changed.length).toBeGreaterThan(0);
@@ -327,12 +328,12 @@ describe("a dry run on subresources", () => {
     const path = `${POD}/evicted/eviction`;
     const sendRequest: WriteRequest = { what: "eviction", method: "POST", path, body: eviction("evicted") };
     const byBody = send({ ...sendRequest, dryBody: eviction("evicted", { dryRun: ["All"] }) }, true);
-    expect([byBody.answer.status, byBody.changed]).toEqual([201, []]);
+    expect([byBody.response.status, byBody.changed]).toEqual([201, []]);
     const twice = send({ ...sendRequest, body: eviction("evicted", { dryRun: ["All"] }) }, true);
-    expect([twice.answer.status, twice.changed]).toEqual([201, []]);
+    expect([twice.response.status, twice.changed]).toEqual([201, []]);
     const mismatch = send({ ...sendRequest, body: eviction("evicted", { dryRun: ["Some"] }) }, true);
     expect(mismatch.changed).toEqual([]);
-    expect(mismatch.answer).toMatchObject({
+    expect(mismatch.response).toMatchObject({
       status: 400,
       body: { message: "Non-matching dry-run options in request and content: [All] and [Some]" },
     });
@@ -412,8 +413,8 @@ describe("a dry run on subresources", () => {
 
   it("a token request, which is never persisted", () => {
     const path = "/api/v1/namespaces/default/serviceaccounts/default/token";
-    const { answer, changed } = send({ what: "token", method: "POST", path, body: {} }, true);
-    expect([answer.status, changed]).toEqual([201, []]);
+    const { response, changed } = send({ what: "token", method: "POST", path, body: {} }, true);
+    expect([response.status, changed]).toEqual([201, []]);
   });
 
   it("rejects a duplicate name like a real create", () => {

@@ -26,7 +26,7 @@ export interface LazyWork {
   readonly deleteContent: typeof deleteContent;
   readonly isFinished: typeof isFinished;
   readonly releasePod: typeof releasePod;
-  readonly rollBack: typeof rollbackDeployment;
+  readonly rollback: typeof rollbackDeployment;
   readonly usageOf: typeof usageOf;
   readonly usedOf: typeof usedOf;
 }

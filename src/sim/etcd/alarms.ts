@@ -10,8 +10,8 @@ export function raiseAlarm(member: EtcdMember): void {
 /** Reports to observers whether the member is full, except while it replays its old log. */
 export function noteSpace(member: EtcdMember, index = member.raft.log.applied): void {
   const { file, isFull } = member.backend;
-  if (index < file.told) return;
-  file.told = index;
+  if (index < file.reportedIndex) return;
+  file.reportedIndex = index;
   member.process.kernel.faults.note(
     "etcd-full",
     member.process.host.name,

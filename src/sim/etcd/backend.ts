@@ -17,7 +17,7 @@ interface DatabaseFile {
   /** Synthetic old versions, which count toward the size until this revision is compacted. */
   padding: { readonly bytes: number; readonly revision: number };
   /** The log index at which fullness was last reported. */
-  told: number;
+  reportedIndex: number;
 }
 
 const files = new WeakMap<object, DatabaseFile>();
@@ -53,7 +53,12 @@ export class Backend {
   constructor(store: Store, data: object, quota = 0) {
     this.#store = store;
     this.quota = quota || DEFAULT_QUOTA;
-    this.file = files.get(data) ?? { size: 0, defragmented: 0, padding: { bytes: 0, revision: 0 }, told: 0 };
+    this.file = files.get(data) ?? {
+      size: 0,
+      defragmented: 0,
+      padding: { bytes: 0, revision: 0 },
+      reportedIndex: 0,
+    };
     files.set(data, this.file);
   }
 

@@ -342,7 +342,7 @@ export class EtcdMember {
     const { alarms } = this.state;
     const { reply, events } = this.state.apply(body, this.#kernel.now);
     if (body.method === "alarm") {
-      if (entry.index > this.backend.file.told) this.log.alarms(alarms, this.state.alarms);
+      if (entry.index > this.backend.file.reportedIndex) this.log.alarms(alarms, this.state.alarms);
       noteSpace(this, entry.index);
     }
     if (this.#kernel.rounds) entryRound(entry)?.applied(this.process, reply);

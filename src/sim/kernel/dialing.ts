@@ -213,8 +213,8 @@ export class Dial {
     this.#connection.observer?.onForward(listener.process, target);
     if (target === undefined) this.#refuse();
     else {
-      if (listener.patience !== undefined && this.#attempt < PROXY_RETRIES) {
-        this.#schedule(listener.patience, () => {
+      if (listener.connectTimeout !== undefined && this.#attempt < PROXY_RETRIES) {
+        this.#schedule(listener.connectTimeout, () => {
           if (!this.#found) this.#retryOrRefuse();
         });
       }

@@ -44,7 +44,7 @@ const NO_FILES = new Map<string, unknown>();
 interface Flush {
   readonly disk: Disk;
   readonly boot: number;
-  readonly asked: Micros;
+  readonly requestedAt: Micros;
   readonly logs: readonly { readonly log: LogFile; readonly end: number }[];
   readonly files: Map<string, unknown>;
   readonly done: Future<void>;
@@ -232,7 +232,7 @@ export class Disk {
     const files = this.#takeDirty();
     const done = new Future<void>(kernel);
     const took = (this.fsyncTime + this.#rng.below(this.fsyncTime)) * this.slowdown;
-    const flush: Flush = { disk: this, boot: this.#host.boots, asked: kernel.now, logs, files, done };
+    const flush: Flush = { disk: this, boot: this.#host.boots, requestedAt: kernel.now, logs, files, done };
     if (files.size > 0) this.#flushes.add(flush);
     const at = Math.max(kernel.now + Math.ceil(took), this.#lastFlush);
     this.#lastFlush = at;
@@ -267,7 +267,7 @@ export class Disk {
   flushed(flush: Flush): void {
     this.#flushes.delete(flush);
     if (flush.boot !== this.#host.boots || !this.#host.powered) return;
-    this.#syncedUntil = Math.max(this.#syncedUntil, flush.asked);
+    this.#syncedUntil = Math.max(this.#syncedUntil, flush.requestedAt);
     for (const { log, end } of flush.logs) log.durable = Math.max(log.durable, end);
     for (const [name, content] of flush.files) this.#persist(name, content);
     flush.done.resolve();

@@ -211,8 +211,8 @@ export class Exchange {
   #resolveResponse(result: RpcResult): void {
     this.#kernel.callObserver?.callEnded(this.connection, result, this.request);
     if (this.call !== undefined) {
-      this.call.answer = result;
-      this.call.answeredAt = this.#kernel.now;
+      this.call.response = result;
+      this.call.respondedAt = this.#kernel.now;
     }
     this.response.resolve(result);
   }

@@ -11,20 +11,20 @@ function served() {
     serving(80, (x) => x.respond(received.push(x.request))),
   );
   const wait = (seconds: number): void => kernel.runUntil(kernel.now + seconds * SECOND);
-  return { kernel, b, server, heard: received, wait, client: idle(a) };
+  return { kernel, b, server, received, wait, client: idle(a) };
 }
 
 describe("a frozen process", () => {
   it("accepts connections, and responds in order when resumed", () => {
-    const { b, server, client, heard, wait } = served();
+    const { b, server, client, received, wait } = served();
     freezeProcess(server, true);
     const connection = client.connect(b.ip, 80);
     const calls = ["a", "b", "c"].map((request) => connection.start(request));
     wait(50);
-    expect([connection.state, heard, server.freezer?.unread.length]).toEqual(["open", [], 3]);
+    expect([connection.state, received, server.freezer?.unread.length]).toEqual(["open", [], 3]);
     freezeProcess(server, false);
     wait(1);
-    expect(heard).toEqual(["a", "b", "c"]);
+    expect(received).toEqual(["a", "b", "c"]);
     expect(calls.map(({ response }) => response.value?.ok)).toEqual([true, true, true]);
     expect(server.freezer).toBeUndefined();
   });

@@ -31,7 +31,7 @@ export interface Listener {
   readonly ips?: readonly string[] | undefined;
   readonly accept?: Acceptor;
   /** A proxy's connect timeout, after which it tries another target; undefined for none. */
-  readonly patience?: Micros;
+  readonly connectTimeout?: Micros;
   readonly onDatagram?: DatagramHandler;
   /** The server's TLS certificate, if any. */
   readonly certificate?: unknown;

@@ -329,7 +329,7 @@ export class Process {
       port,
       accept: this.own(accept),
       ips: boundIps(addresses, port),
-      ...(connectTimeout === undefined ? {} : { patience: connectTimeout }),
+      ...(connectTimeout === undefined ? {} : { connectTimeout }),
     });
   }
 

@@ -98,7 +98,7 @@ export class RoundLog {
     const round = this.current;
     if (round === undefined || round.endedAt !== undefined) return undefined;
     if (!quiet) this.keep(round);
-    const call: Call = { round, request, at: round.process.now, answer: undefined, answeredAt: undefined };
+    const call: Call = { round, request, at: round.process.now, response: undefined, respondedAt: undefined };
     round.calls[Math.min(round.callCount++, ROUND_LOG_LIMITS.calls - 1)] = call;
     return call;
   }

@@ -8,8 +8,8 @@ export interface Call {
   readonly request: unknown;
   readonly at: Micros;
   /** Undefined while the response is pending. */
-  answer: RpcResult | undefined;
-  answeredAt: Micros | undefined;
+  response: RpcResult | undefined;
+  respondedAt: Micros | undefined;
 }
 
 /**

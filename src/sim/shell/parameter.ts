@@ -34,7 +34,12 @@ function changeOf(text: string, quoted: boolean, read: ReadWord): Change | undef
   const cut = /^(##?|%%?)(.*)$/s.exec(text);
   if (cut !== null) {
     const [, sign = "", pattern = ""] = cut;
-    return { kind: "cut", atEnd: sign.startsWith("%"), most: sign.length > 1, pattern: read(pattern, false) };
+    return {
+      kind: "cut",
+      atEnd: sign.startsWith("%"),
+      longest: sign.length > 1,
+      pattern: read(pattern, false),
+    };
   }
   const replace = /^\/([/#%]?)((?:[^/\\]|\\.)*)(?:\/(.*))?$/s.exec(text);
   if (replace !== null) {

@@ -31,7 +31,7 @@ export type Change =
   /** `-`, `=`, `?` and `+` test whether the variable is unset. With a colon, an empty value counts as unset. */
   | { readonly kind: "instead"; readonly sign: string; readonly empty: boolean; readonly word: Word }
   /** `#` and `%` remove a matching prefix or suffix. `##` and `%%` remove the longest match. */
-  | { readonly kind: "cut"; readonly atEnd: boolean; readonly most: boolean; readonly pattern: Word }
+  | { readonly kind: "cut"; readonly atEnd: boolean; readonly longest: boolean; readonly pattern: Word }
   | {
       readonly kind: "replace";
       /** `/` replaces the first match, `//` all matches, `/#` a prefix, and `/%` a suffix. */

@@ -23,7 +23,7 @@ export interface System {
   /** Whether the container is privileged. */
   readonly isPrivileged?: boolean;
   /** Returns the CPU available to a container, in millicores. */
-  readonly mostCpu?: () => number;
+  readonly maxCpu?: () => number;
   /** Allocates or frees memory. Absent if memory is not tracked. */
   readonly hold?: (bytes: number) => void;
   readonly user: {
@@ -54,7 +54,7 @@ export interface System {
   /** The name resolution configuration. */
   readonly names: Names;
   /** Reports non-file system calls to tracers. */
-  readonly tell?: (call: string, args: string) => void;
+  readonly traceSyscall?: (call: string, args: string) => void;
   /** The standard output of PID 1 (`/proc/1/fd/1`). */
   readonly console?: (text: string) => void;
 }

@@ -36,8 +36,10 @@ export const bindAction: Action = {
     if (!pod) return;
     const { workers, masters } = currentLists();
     const choices = [...workers, ...masters].slice(0, MAX_CHOICES).map((value) => ({ value, note: "" }));
-    void prompt({ title: text.ask.bind(pod.shortName), value: "", type: "text", choices }).then((answer) => {
-      if (answer?.trim()) bindPod(pod, answer.trim());
-    });
+    void prompt({ title: text.prompts.bind(pod.shortName), value: "", type: "text", choices }).then(
+      (input) => {
+        if (input?.trim()) bindPod(pod, input.trim());
+      },
+    );
   },
 };

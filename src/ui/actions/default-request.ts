@@ -132,6 +132,6 @@ export function defaultRequest({
     return { from, url: other?.url ?? "", needsInput: true };
   }
   const { site, service: called } = scene.traffic;
-  const usual = urls.find(({ target }) => target.id === called) ?? urls[0];
-  return complete(from, site === "" ? usual?.url : `http://${site}`);
+  const preferred = urls.find(({ target }) => target.id === called) ?? urls[0];
+  return complete(from, site === "" ? preferred?.url : `http://${site}`);
 }

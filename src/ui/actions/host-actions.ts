@@ -79,7 +79,7 @@ export const powerAction: Action = {
   id: "power",
   group: "selected",
   main: powerLabel,
-  plain: (context) => (hostOf(context)?.powered === false ? text.menu.powerOn : text.pocket.pullPlug),
+  plain: (context) => (hostOf(context)?.powered === false ? text.menu.powerOn : text.phone.pullPlug),
   keys: ["K"],
   label: powerLabel,
   of: (label, name) => text.menu.of(label, name),

@@ -72,8 +72,8 @@ const scaleToAction: Action = {
     const workload = scalable(context);
     if (!workload) return;
     const value = String(targetReplicasOf(workload));
-    void prompt({ title: text.ask.scale(workload.name), value, type: "number" }).then((answer) => {
-      if (answer !== null && /^\d+$/.test(answer)) scaleTo(workload, Number(answer));
+    void prompt({ title: text.prompts.scale(workload.name), value, type: "number" }).then((input) => {
+      if (input !== null && /^\d+$/.test(input)) scaleTo(workload, Number(input));
     });
   },
 };
@@ -83,9 +83,9 @@ export function changeImage(workload: WorkloadView): void {
   const [current = ""] = workload.images;
   const earlier = workload.replicaSets.flatMap(({ images }) => images.slice(0, 1));
   const choices = imageChoices(current, earlier);
-  const question = { title: text.ask.image(workload.name), value: current, choices };
-  void prompt({ ...question, type: "text" }).then((answer) => {
-    const image = answer?.trim();
+  const question = { title: text.prompts.image(workload.name), value: current, choices };
+  void prompt({ ...question, type: "text" }).then((input) => {
+    const image = input?.trim();
     if (!image) return;
     const { kind, name, namespace } = workload;
     noteKubectl(`kubectl set image ${kind.toLowerCase()}/${name} '*=${image}'${namespaceFlag(namespace)}`);

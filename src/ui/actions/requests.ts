@@ -54,7 +54,7 @@ interface StatusBody {
 /** The API's error message; undefined on success. */
 export function failureOf(response: WorkerApiResponse): string | undefined {
   if (response.status >= 200 && response.status < 300) return undefined;
-  if (response.status === 0) return response.error || text.toast.noAnswer;
+  if (response.status === 0) return response.error || text.toast.noResponse;
   const { message, reason } = (response.body ?? {}) as StatusBody;
   return `${message ?? reason ?? "error"} (${response.status})`;
 }

@@ -6,12 +6,12 @@ import { useUi } from "../store/ui-store";
 import { MAX_STAGE_REPLICAS, scaleBy, scaleTo, usePendingReplicas, targetReplicasOf } from "./scaling";
 
 const requested: number[] = [];
-const answers: ((status: number) => void)[] = [];
+const responders: ((status: number) => void)[] = [];
 vi.mock("../store/session-transport", () => ({
   requestApi: ({ body }: HttpRequestSpec) => {
     requested.push((body as { spec: { replicas: number } }).spec.replicas);
     return new Promise((resolve) => {
-      answers.push((status) => resolve({ status, headers: {}, body: {}, error: "" }));
+      responders.push((status) => resolve({ status, headers: {}, body: {}, error: "" }));
     });
   },
 }));
@@ -26,12 +26,12 @@ const web = (want: number): WorkloadView =>
   }) as WorkloadView;
 
 async function respond(status = 200): Promise<void> {
-  answers.shift()?.(status);
+  responders.shift()?.(status);
   await new Promise((resolve) => setTimeout(resolve));
 }
 
 beforeEach(async () => {
-  while (answers.length > 0) await respond();
+  while (responders.length > 0) await respond();
   requested.length = 0;
   useUi.setState({ toasts: [] });
 });

@@ -44,7 +44,7 @@ async function keepScaling(workload: WorkloadView): Promise<void> {
 /** Requests a replica count, or shows a toast if it is out of range. */
 export function scaleTo(workload: WorkloadView, replicas: number): void {
   if (!canScaleTo(workload, replicas)) {
-    toast("info", text.ledger.tooMany(replicas), text.ledger.mostOffered(MAX_STAGE_REPLICAS));
+    toast("info", text.ledger.tooMany(replicas), text.ledger.replicaLimit(MAX_STAGE_REPLICAS));
     return;
   }
   const inFlight = pendingFor(workload) !== undefined;

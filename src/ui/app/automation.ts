@@ -87,9 +87,9 @@ const DEFAULT_LIMIT = 3_600_000_000;
 const FRAME_TIMEOUT_MS = 3000;
 
 function scene(): PublicScene {
-  const live = currentScene();
-  if (!live) throw new Error("no cluster is on the stage yet: await kubarium.ready");
-  return toPublicScene(live);
+  const current = currentScene();
+  if (!current) throw new Error("no cluster is on the stage yet: await kubarium.ready");
+  return toPublicScene(current);
 }
 
 /** Waits until the store, which updates per frame, has reached this time. */

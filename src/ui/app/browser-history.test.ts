@@ -45,7 +45,7 @@ class Browser {
       go: (by: number) => this.go(by),
     };
     const window = {
-      addEventListener: (name: string, hear: () => void) => this.#listeners.set(name, hear),
+      addEventListener: (name: string, listener: () => void) => this.#listeners.set(name, listener),
       removeEventListener: (name: string) => this.#listeners.delete(name),
       parent: {},
     };

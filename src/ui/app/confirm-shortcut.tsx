@@ -62,11 +62,11 @@ export function ConfirmShortcut({ label, subject: name, confirm }: LayerOf<"conf
         <span className="mono">{name}</span>: {label}?
       </p>
       <p id="harm-typed" className="m-0 text-mut">
-        {text.ask.typed}
+        {text.prompts.typed}
       </p>
       <ButtonRow>
         <Button onClick={cancel}>
-          {text.ask.cancel} <kbd>{keyText("Esc")}</kbd>
+          {text.prompts.cancel} <kbd>{keyText("Esc")}</kbd>
         </Button>
         <Button tone="primary" onClick={confirm}>
           {label} <kbd>{keyText("Ctrl+Enter")}</kbd>

@@ -25,7 +25,7 @@ export function Diagram({ name, small, children }: DiagramProps): ReactNode {
   return (
     <section
       id="stage"
-      className={small ? "stage diagram pocket" : "stage diagram"}
+      className={small ? "stage diagram phone-stage" : "stage diagram"}
       aria-label={text.stage.label}
       tabIndex={-1}
       data-view={name}
@@ -33,7 +33,7 @@ export function Diagram({ name, small, children }: DiagramProps): ReactNode {
       {...entityHandlers}
     >
       {small && (
-        <div className="told">
+        <div className="caption-area">
           <Caption />
         </div>
       )}

@@ -116,10 +116,10 @@ const CHROME_HEIGHT = 44;
 /** The user's chosen height; else, when presenting, the height of the terminal's output; else the default. */
 function useHeight(): CSSProperties | undefined {
   const dock = useDockTab();
-  const height = useUi(({ dockHeight, answerHeight, present, editing }) => {
+  const height = useUi(({ dockHeight, outputHeight, present, editing }) => {
     if (dockHeight !== null) return dockHeight;
-    const fits = present && dock === "kubectl" && !editing && answerHeight !== null;
-    return fits ? answerHeight + CHROME_HEIGHT : null;
+    const fits = present && dock === "kubectl" && !editing && outputHeight !== null;
+    return fits ? outputHeight + CHROME_HEIGHT : null;
   });
   return height === null ? undefined : { height: `min(${height}px, 100vh - ${RESERVED_STAGE_HEIGHT}px)` };
 }

@@ -55,7 +55,7 @@ export function MachinesView({ small, hasSidePanel }: ViewProps): ReactNode {
     </>
   );
   return (
-    <PhoneStage told={captions} first={isTwin && !embedded && part(<TwinRow />)}>
+    <PhoneStage caption={captions} first={isTwin && !embedded && part(<TwinRow />)}>
       {running && <Offers />}
     </PhoneStage>
   );

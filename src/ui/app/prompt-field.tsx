@@ -52,9 +52,9 @@ export function PromptField({ title, value, type, choices, submit }: LayerOf<"pr
         </ul>
       )}
       <ButtonRow>
-        <Button onClick={cancel}>{text.ask.cancel}</Button>
+        <Button onClick={cancel}>{text.prompts.cancel}</Button>
         <Button tone="primary" type="submit">
-          {text.ask.ok}
+          {text.prompts.ok}
         </Button>
       </ButtonRow>
     </PromptCard>

@@ -31,7 +31,7 @@ function OwnGoals(): ReactNode {
   if (goals === undefined || !running) return null;
   return (
     <LazyBoundary failed={onPartError} fallback={<Loading />}>
-      <Goals key={goals.at} goals={goals} hidesResults={hidesResults} tell={reportGoalsMet} />
+      <Goals key={goals.at} goals={goals} hidesResults={hidesResults} onGoalsMet={reportGoalsMet} />
     </LazyBoundary>
   );
 }

@@ -33,8 +33,8 @@ function onKey(event: KeyboardEvent): void {
   const palette = (event.ctrlKey || event.metaKey) && event.key.toLowerCase() === "k";
   if (event.defaultPrevented || (!palette && ownsKey(event.target, event.key))) return;
   // With text selected, Ctrl+C copies.
-  const copies = event.ctrlKey && getSelection()?.isCollapsed === false;
-  if (isForTerminal(event) && !copies) {
+  const isCopyShortcut = event.ctrlKey && getSelection()?.isCollapsed === false;
+  if (isForTerminal(event) && !isCopyShortcut) {
     passToTerminal(event);
     return;
   }

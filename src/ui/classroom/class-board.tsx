@@ -56,7 +56,7 @@ function Answers({
 /** Announces changes to screen readers. */
 function Announcement({ board }: { readonly board: Board }): ReactNode {
   const shown = useStudent(({ tally }) => tally !== null && tally.question === board.question?.id);
-  const { asked, answeredNews, task, why } = classroomMessages();
+  const { questionNews, answeredNews, task, why } = classroomMessages();
   const { phase, question } = board;
   const news =
     phase === "why"
@@ -66,7 +66,7 @@ function Announcement({ board }: { readonly board: Board }): ReactNode {
         : shown
           ? answeredNews
           : question
-            ? `${asked} ${question.text}`
+            ? `${questionNews} ${question.text}`
             : "";
   return (
     <p className="sr-only" role="status">

@@ -26,11 +26,11 @@ class FakeClassServer {
       return this.log.append(entry, after);
     };
     const logs: ClassLogs = {
-      class: { append, read: (from, heard) => this.log.read(from, heard) },
+      class: { append, read: (from, received) => this.log.read(from, received) },
       students: this.students,
       desk: this.consoleLog,
-      onConnected(tell) {
-        tell(true);
+      onConnected(notify) {
+        notify(true);
         return () => {};
       },
       close: () => {
@@ -46,9 +46,9 @@ class FakeClassServer {
   }
 
   get entries(): string[] {
-    const said: string[] = [];
-    this.log.read(0, (entry) => said.push(entry.t === "history" ? `history ${entry.kept}` : entry.t))();
-    return said;
+    const statuses: string[] = [];
+    this.log.read(0, (entry) => statuses.push(entry.t === "history" ? `history ${entry.kept}` : entry.t))();
+    return statuses;
   }
 }
 
@@ -57,18 +57,18 @@ const history = (kept: number): ClassEntry => ({ t: "history", kept, entries: []
 const board: ClassEntry = { t: "board", board: null };
 
 function stage(server: FakeClassServer, ...entries: readonly ClassEntry[]) {
-  const told = new MemoryLog<ClassEntry>(COMPACTION_KEYS.class);
-  for (const entry of entries) void told.append(entry);
-  const heard: string[] = [];
+  const broadcastLog = new MemoryLog<ClassEntry>(COMPACTION_KEYS.class);
+  for (const entry of entries) void broadcastLog.append(entry);
+  const received: string[] = [];
   const way = new ClassChannel(() => server.open(), {
-    told,
-    desk: () => ({ say: "" }) as TeacherConsoleState,
-    hearStudent: (entry) => heard.push((entry as StudentEntry).who),
-    carryOut: (deed) => heard.push(deed),
+    broadcastLog,
+    consoleState: () => ({ say: "" }) as TeacherConsoleState,
+    onStudentEntry: (entry) => received.push((entry as StudentEntry).who),
+    carryOut: (action) => received.push(action),
     connected: () => {},
     changed: () => {},
   });
-  return { told, heard, way };
+  return { broadcastLog, received, way };
 }
 
 const pass = (ms: number): Promise<unknown> => vi.advanceTimersByTimeAsync(ms);
@@ -78,17 +78,17 @@ afterEach(() => void vi.useRealTimers());
 
 it("publishes all entries in order, also after a server restart", async () => {
   const server = new FakeClassServer();
-  const { told, way } = stage(server, begin, history(0), board);
+  const { broadcastLog, way } = stage(server, begin, history(0), board);
   way.lead(false);
-  void told.append(history(1));
+  void broadcastLog.append(history(1));
   await pass(0);
   expect(server.entries).toEqual(["begin", "history 0", "board", "history 1"]);
   server.restart();
-  void told.append(board);
+  void broadcastLog.append(board);
   await pass(1000);
   expect(server.entries).toEqual(["begin", "history 0", "history 1", "board"]);
   way.leave();
-  void told.append(history(2));
+  void broadcastLog.append(history(2));
   await pass(1000);
   expect(server.entries).toHaveLength(4);
 });
@@ -138,7 +138,7 @@ it.each([
   server.restart();
   other.way.lead(false);
   await pass(0);
-  void wanted.told.append(board);
+  void wanted.broadcastLog.append(board);
   await pass(10_000);
   expect([wanted, other].map(({ way }) => way.state)).toEqual(states);
 });
@@ -158,6 +158,6 @@ it("replaces another leader only on request, and then receives the class's entri
   expect(server.entries).toEqual(["begin", "history 7"]);
   await server.students.append({ who: "somebody", alone: false });
   await server.consoleLog.append({ t: "do", deed: "undo" });
-  expect(first.heard[0]).toBe("play");
-  expect(second.heard).toEqual(["somebody", "undo"]);
+  expect(first.received[0]).toBe("play");
+  expect(second.received).toEqual(["somebody", "undo"]);
 });

@@ -14,10 +14,10 @@ const TAKEOVER_WINDOW_MS = 30_000;
 /** The stage's interface to its channels. */
 export interface ChannelHost {
   /** The outgoing log, with all that a late joiner needs. */
-  readonly told: MemoryLog<ClassEntry>;
-  readonly desk: () => TeacherConsoleState;
-  readonly hearStudent: (entry: unknown) => void;
-  readonly carryOut: (deed: Exclude<ConsoleAction, "hand-over">) => void;
+  readonly broadcastLog: MemoryLog<ClassEntry>;
+  readonly consoleState: () => TeacherConsoleState;
+  readonly onStudentEntry: (entry: unknown) => void;
+  readonly carryOut: (action: Exclude<ConsoleAction, "hand-over">) => void;
   readonly connected: (connected: boolean) => void;
   /** Called when leadership changes, or the class log rejects an entry. */
   readonly changed: () => void;
@@ -61,7 +61,7 @@ export class ClassChannel {
     const logs = this.#open();
     this.#logs = logs;
     logs.onConnected(this.#host.connected);
-    this.#publisher = new LogPublisher(this.#host.told, logs.class, (status) => {
+    this.#publisher = new LogPublisher(this.#host.broadcastLog, logs.class, (status) => {
       this.#refused = status.t === "refused";
       if (this.#refused) {
         if (Date.now() < this.#takeOverUntil)
@@ -81,9 +81,9 @@ export class ClassChannel {
   /** Subscribes to student reports and console actions once this stage leads. */
   #subscribe(logs: ClassLogs): void {
     if (this.#consoleWriter !== undefined) return;
-    const { hearStudent, carryOut } = this.#host;
+    const { onStudentEntry, carryOut } = this.#host;
     this.#consoleWriter = new CoalescingWriter(logs.desk);
-    logs.students.read(0, hearStudent);
+    logs.students.read(0, onStudentEntry);
     logs.desk.read(0, (entry) => {
       if (entry.t !== "do" || this.#refused) return;
       if (entry.deed === "hand-over") this.leave();
@@ -94,7 +94,7 @@ export class ClassChannel {
 
   /** Sends the current state to the teacher's console. */
   updateConsole(): void {
-    void this.#consoleWriter?.write({ t: "desk", desk: this.#host.desk() });
+    void this.#consoleWriter?.write({ t: "desk", desk: this.#host.consoleState() });
   }
 
   /** Gives up the lead and closes the channel. */

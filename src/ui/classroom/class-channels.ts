@@ -102,9 +102,9 @@ const updateConsoles = (): void => {
 };
 
 const channelHost: ChannelHost = {
-  told: broadcastLog,
-  desk: currentConsoleState,
-  hearStudent: (entry) => attendance.record(entry, performance.now()),
+  broadcastLog,
+  consoleState: currentConsoleState,
+  onStudentEntry: (entry) => attendance.record(entry, performance.now()),
   carryOut: performConsoleAction,
   connected: noticeConnection,
   changed: () => {

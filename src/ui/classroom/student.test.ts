@@ -21,7 +21,9 @@ vi.mock("../../class/open-logs", () => ({
   fetchClassOffer: undefined,
   openLogs: () => ({
     onConnected: () => undefined,
-    class: { read: (_: number, hear: (entry: ClassEntry) => void) => LOG.map((entry) => hear(entry)) },
+    class: {
+      read: (_: number, listener: (entry: ClassEntry) => void) => LOG.map((entry) => listener(entry)),
+    },
     students: { append: () => Promise.resolve(1) },
   }),
 }));

@@ -79,10 +79,10 @@ export const invite = (inviting: boolean): void =>
 /** The state that the teacher's console shows. */
 export function currentConsoleState(): TeacherConsoleState {
   const { follow, alone, answered, counts, met, solved, inviting } = useTeaching.getState();
-  const { say, right, tally } = useBoard.getState();
+  const { speakerNotes, right, tally } = useBoard.getState();
   const { present, blackout } = useUi.getState();
   return {
-    ...{ say, right, follow, alone, answered, counts, met, solved, inviting },
+    ...{ say: speakerNotes, right, follow, alone, answered, counts, met, solved, inviting },
     shown: tally !== null,
     elapsed: Math.round(performance.now() - began),
     dark: present && blackout,

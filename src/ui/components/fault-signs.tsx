@@ -32,10 +32,10 @@ export const FAULT_SIGNS = [
 export interface FaultSignsProps {
   readonly faults: readonly string[];
   /** Show each icon's label beside it. */
-  readonly said?: boolean;
+  readonly showLabels?: boolean;
 }
 
-export function FaultSigns({ faults, said: showLabels = false }: FaultSignsProps): ReactNode {
+export function FaultSigns({ faults, showLabels = false }: FaultSignsProps): ReactNode {
   return FAULT_SIGNS.filter(([fault]) => faults.includes(fault)).map(([fault, Sign]) => {
     const { sign } = faultMessages()[fault];
     return (

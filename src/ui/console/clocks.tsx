@@ -29,7 +29,7 @@ export function Clocks(): ReactNode {
   if (began === -Infinity) return null;
   const { elapsed, clock } = consoleMessages();
   return (
-    <div className="desk-clocks">
+    <div className="console-clocks">
       <span role="timer" aria-label={elapsed} title={elapsed}>
         <Timer aria-hidden />
         {formatElapsed(now - began)}

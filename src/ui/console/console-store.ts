@@ -19,7 +19,7 @@ export interface ConsoleStoreState {
   /** There is a stage in this browser, but another one leads the class. */
   readonly elsewhere: boolean;
   /** Null until the stage sends its first status. */
-  readonly desk: TeacherConsoleState | null;
+  readonly stageState: TeacherConsoleState | null;
   readonly board: Board | null;
   /** Whether the stage is playing. */
   readonly playing: boolean;
@@ -32,7 +32,7 @@ export const useConsoleStore = create<ConsoleStoreState>()(() => ({
   silent: false,
   refused: "",
   elsewhere: false,
-  desk: null,
+  stageState: null,
   board: null,
   playing: false,
   began: -Infinity,
@@ -64,13 +64,13 @@ let heartbeatTimer: ReturnType<typeof setTimeout> | undefined;
 
 export function onConsoleEntry(entry: ConsoleEntry): void {
   if (entry.t !== "desk") return;
-  const { desk } = entry;
+  const { desk: stageState } = entry;
   clearTimeout(heartbeatTimer);
   heartbeatTimer = setTimeout(() => useConsoleStore.setState({ silent: true }), HEARTBEAT_TIMEOUT_MS);
   useConsoleStore.setState(({ began }) => ({
-    desk,
+    stageState,
     silent: false,
-    began: estimateClassStart(performance.now(), desk.elapsed, began),
+    began: estimateClassStart(performance.now(), stageState.elapsed, began),
   }));
 }
 

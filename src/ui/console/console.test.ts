@@ -38,18 +38,18 @@ describe("stage heartbeat", () => {
   beforeEach(() => void vi.useFakeTimers());
   afterEach(() => void vi.useRealTimers());
 
-  const DESK: TeacherConsoleState = {
+  const STAGE_STATE: TeacherConsoleState = {
     ...{ say: "", right: null, follow: 1, alone: 0, answered: 0, counts: [], met: [], solved: 0 },
     ...{ shown: false, elapsed: 0, dark: false, address: "", inviting: false },
   };
 
   it("marks the stage silent after a timeout, until its next status message", () => {
-    onConsoleEntry({ t: "desk", desk: DESK });
+    onConsoleEntry({ t: "desk", desk: STAGE_STATE });
     vi.advanceTimersByTime(20_000);
     expect(useConsoleStore.getState().silent).toBe(false);
     vi.advanceTimersByTime(10_000);
     expect(useConsoleStore.getState().silent).toBe(true);
-    onConsoleEntry({ t: "desk", desk: DESK });
+    onConsoleEntry({ t: "desk", desk: STAGE_STATE });
     expect(useConsoleStore.getState().silent).toBe(false);
   });
 });

@@ -37,15 +37,18 @@ function useLookahead(): void {
 
 /** Student counts and the invite button. */
 function Attendance(): ReactNode {
-  const desk = useConsoleStore((state) => state.desk);
-  if (desk === null || (desk.follow + desk.alone === 0 && desk.address === "")) return null;
+  const stageState = useConsoleStore((state) => state.stageState);
+  if (stageState === null || (stageState.follow + stageState.alone === 0 && stageState.address === ""))
+    return null;
   const { follow, alone, invite, bringBack } = consoleMessages();
   return (
-    <div className="desk-room">
-      <p>{[follow(desk.follow), ...(desk.alone > 0 ? [alone(desk.alone)] : [])].join(" · ")}</p>
-      {desk.alone > 0 && <Button onClick={() => sendStageCommand("bring-back")}>{bringBack}</Button>}
-      {desk.address !== "" && (
-        <Button aria-pressed={desk.inviting} onClick={() => sendStageCommand("invite")}>
+    <div className="console-attendance">
+      <p>
+        {[follow(stageState.follow), ...(stageState.alone > 0 ? [alone(stageState.alone)] : [])].join(" · ")}
+      </p>
+      {stageState.alone > 0 && <Button onClick={() => sendStageCommand("bring-back")}>{bringBack}</Button>}
+      {stageState.address !== "" && (
+        <Button aria-pressed={stageState.inviting} onClick={() => sendStageCommand("invite")}>
           <QrCode size="1.1em" aria-hidden />
           {invite}
         </Button>
@@ -58,7 +61,7 @@ function Header(): ReactNode {
   const board = useConsoleStore((state) => state.board);
   const { title, place } = consoleMessages();
   return (
-    <header className="desk-head">
+    <header className="console-head">
       <h1>{board ? board.lesson : title}</h1>
       {board && board.steps > 1 && <p>{place(board.step + 1, board.steps)}</p>}
       <Attendance />
@@ -70,8 +73,8 @@ function Header(): ReactNode {
 /** Shows the lesson's speaker notes, falling back to the text that the class currently sees. */
 function SpeakerNotes(): ReactNode {
   const board = useConsoleStore((state) => state.board);
-  const say = useConsoleStore((state) => state.desk?.say ?? "");
-  const { say: title, phases, untaught } = consoleMessages();
+  const speakerNotes = useConsoleStore((state) => state.stageState?.say ?? "");
+  const { speakerNotes: title, phases, untaught } = consoleMessages();
   if (board === null)
     return (
       <Section title={title}>
@@ -79,9 +82,9 @@ function SpeakerNotes(): ReactNode {
       </Section>
     );
   // At the end of a step, the explanation takes precedence.
-  const notes = board.why || say || board.task || board.see;
+  const notes = board.why || speakerNotes || board.task || board.see;
   return (
-    <Section title={title} className="desk-say">
+    <Section title={title} className="console-notes">
       {notes !== "" && <Markdown text={notes} />}
       <p>{phases[board.phase]}</p>
     </Section>
@@ -134,7 +137,7 @@ function Waiting(): ReactNode {
   const { title, seeking: seeks, waiting, waitingHint, waitingElsewhere, led, ledHint } = consoleMessages();
   const hint = elsewhere ? ledHint : readKey() === undefined ? waitingHint : waitingElsewhere;
   return (
-    <main className="desk items-center justify-center gap-[0.6em] p-[1em] text-center text-mut">
+    <main className="teacher-console items-center justify-center gap-[0.6em] p-[1em] text-center text-mut">
       <h1 className="text-[1.5em] font-[640] text-ink">{title}</h1>
       <p role="status">{refused || (seeking ? seeks : elsewhere ? led : waiting)}</p>
       {refused === "" && !seeking && <p>{hint}</p>}
@@ -149,7 +152,7 @@ const WIDE = "(width >= 1000px)";
 export function Console({ stage }: { readonly stage: ReactNode }): ReactNode {
   useKeys();
   useLookahead();
-  const hasStatus = useConsoleStore(({ desk }) => desk !== null);
+  const hasStatus = useConsoleStore(({ stageState }) => stageState !== null);
   const keptBack = useLockstep((state) => state.keptBack);
   const hasScene = useCluster((state) => state.folded !== null) && !keptBack;
   const hasLesson = useConsoleStore(({ board }) => board !== null);
@@ -160,7 +163,7 @@ export function Console({ stage }: { readonly stage: ReactNode }): ReactNode {
   // Scroll containers must be focusable.
   const [whole, column] = wide ? [undefined, 0] : [0, undefined];
   return (
-    <div className="desk">
+    <div className="teacher-console">
       <Header />
       <SyncWarning />
       <main data-taught={hasLesson} tabIndex={whole}>

@@ -52,14 +52,14 @@ const commandHandler = (command: ConsoleAction) => (): void => sendStageCommand(
 
 export function Controls(): ReactNode {
   const { connected, playing } = useConsoleStore();
-  const dark = useConsoleStore((state) => state.desk?.dark ?? false);
+  const dark = useConsoleStore((state) => state.stageState?.dark ?? false);
   const phase = useConsoleStore((state) => state.board?.phase);
   const canUndo = useCluster((state) => state.clock.canUndo);
   const w = consoleMessages();
   const off = { disabled: !connected };
   const main = { ...off, main: true };
   return (
-    <footer className="desk-controls" aria-label={w.controls}>
+    <footer className="console-controls" aria-label={w.controls}>
       <Control
         icon={Undo2}
         label={w.undo}

@@ -2,4 +2,4 @@ import { teacherConsole as english, type TeacherConsoleMessages } from "../../i1
 import { activeTranslations } from "../../i18n/text";
 
 /** Console messages in the current language. */
-export const consoleMessages = (): TeacherConsoleMessages => activeTranslations?.desk ?? english;
+export const consoleMessages = (): TeacherConsoleMessages => activeTranslations?.teacherConsole ?? english;

@@ -7,11 +7,11 @@ import { Section } from "./section";
 
 export function Progress(): ReactNode {
   const goals = useConsoleStore(({ board }) => board?.goals);
-  const desk = useConsoleStore((state) => state.desk);
-  if (goals === undefined || desk === null || desk.alone === 0) return null;
-  const { met = [], solved = 0, alone } = desk;
+  const stageState = useConsoleStore((state) => state.stageState);
+  if (goals === undefined || stageState === null || stageState.alone === 0) return null;
+  const { met = [], solved = 0, alone } = stageState;
   return (
-    <Section title={consoleMessages().progress(solved, alone)} className="desk-answers">
+    <Section title={consoleMessages().progress(solved, alone)} className="console-results">
       <ol data-counted>
         {goals.checks.map(({ text }, i) => (
           <li key={text} data-right={met[i] === alone}>

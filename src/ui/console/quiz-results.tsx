@@ -9,15 +9,18 @@ import { Section } from "./section";
 
 export function QuizResults(): ReactNode {
   const question = useConsoleStore((state) => state.board?.question ?? null);
-  const desk = useConsoleStore((state) => state.desk);
-  if (question === null || desk === null) return null;
+  const stageState = useConsoleStore((state) => state.stageState);
+  if (question === null || stageState === null) return null;
   const { answered, right: isRight, question: title, show, shown, silent } = consoleMessages();
-  const all = desk.follow + desk.alone;
-  const right = desk.right ?? question.right;
-  const missing = all - desk.answered;
-  const maxCount = Math.max(1, ...desk.counts);
+  const all = stageState.follow + stageState.alone;
+  const right = stageState.right ?? question.right;
+  const missing = all - stageState.answered;
+  const maxCount = Math.max(1, ...stageState.counts);
   return (
-    <Section title={all > 0 ? `${title} · ${answered(desk.answered, all)}` : title} className="desk-answers">
+    <Section
+      title={all > 0 ? `${title} · ${answered(stageState.answered, all)}` : title}
+      className="console-results"
+    >
       <Markdown text={question.text} />
       <ol data-counted={all > 0}>
         {question.answers.map((answer, i) => (
@@ -28,8 +31,8 @@ export function QuizResults(): ReactNode {
             </div>
             {all > 0 && (
               <>
-                <i style={{ width: `${(100 * (desk.counts[i] ?? 0)) / maxCount}%` }} aria-hidden />
-                <b>{desk.counts[i] ?? 0}</b>
+                <i style={{ width: `${(100 * (stageState.counts[i] ?? 0)) / maxCount}%` }} aria-hidden />
+                <b>{stageState.counts[i] ?? 0}</b>
               </>
             )}
           </li>
@@ -39,10 +42,10 @@ export function QuizResults(): ReactNode {
         <footer>
           <Button
             tone="primary"
-            disabled={desk.shown || desk.answered === 0}
+            disabled={stageState.shown || stageState.answered === 0}
             onClick={() => sendStageCommand("show-answers")}
           >
-            {desk.shown ? shown : show}
+            {stageState.shown ? shown : show}
           </Button>
           {missing > 0 && <p>{silent(missing)}</p>}
         </footer>

@@ -26,7 +26,7 @@ export function StagePreview({ children }: { readonly children?: ReactNode }): R
   return (
     <figure
       ref={frame}
-      className="desk-mirror"
+      className="console-preview"
       aria-label={consoleMessages().picture}
       style={{ aspectRatio: ratio }}
     >

@@ -53,19 +53,19 @@ export function UpcomingCaptions(): ReactNode {
   const minute = useCluster((state) => Math.ceil((sceneOf(state)?.time ?? 0) / MINUTE));
   const until = useCluster((state) => state.lookahead.until);
   const next = useUpcomingCaptions().filter(({ id }) => id !== beat?.id);
-  const told = beat && formatCaption(beat);
+  const narrated = beat && formatCaption(beat);
   const { next: title, now, nothing, soon } = consoleMessages();
   const span = until - minute * MINUTE;
   const isEmpty = next.length === 0;
   const quiet = isEmpty && span > MINUTE;
   return (
-    <Section title={title} className="desk-next">
-      <ol hidden={isEmpty && told === null}>
-        {told && (
+    <Section title={title} className="console-next">
+      <ol hidden={isEmpty && narrated === null}>
+        {narrated && (
           <li aria-current="step">
             <p>
-              {told.sentence}
-              {told.more !== "" && <small>{told.more}</small>}
+              {narrated.sentence}
+              {narrated.more !== "" && <small>{narrated.more}</small>}
             </p>
             <span>{now}</span>
           </li>
@@ -92,15 +92,15 @@ export function PastCaptions(): ReactNode {
   const story = useCluster((state) => state.story);
   const beat = useCluster((state) => sceneOf(state)?.beat ?? null);
   const until = beat?.at ?? Infinity;
-  const told = story.filter(
+  const narrated = story.filter(
     (caption) =>
       isBeatCaption(caption) && caption.at >= opened && caption.at <= until && caption.id !== beat?.id,
   );
-  if (hasQuestion || told.length === 0) return null;
+  if (hasQuestion || narrated.length === 0) return null;
   return (
-    <Section title={consoleMessages().before} className="desk-before">
+    <Section title={consoleMessages().before} className="console-previous">
       <ol>
-        {told
+        {narrated
           .slice(-MAX_CAPTIONS)
           .toReversed()
           .map((caption) => (

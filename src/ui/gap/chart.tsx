@@ -43,7 +43,7 @@ function Lines({
     <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden>
       {/* The next area covers this one except where believed exceeds actual. */}
       <path className="gap-unnoticed" d={`${believed}V100H0Z`} />
-      <path className="gap-answering" d={`${actual}V100H0Z`} />
+      <path className="gap-available" d={`${actual}V100H0Z`} />
       <path data-series="actual" d={actual} />
       <path className="gap-guides" d={marks.map(({ x, label }) => `M${x} ${label ? -5 : 92}V100`).join("")} />
       <path data-series="believed" d={believed} />

@@ -120,9 +120,9 @@ export function Gap(): ReactNode {
     <div className="gap" data-gap={view.workload}>
       <div className="gap-head">
         <div className="gap-title">
-          {words.copiesOf}
+          {words.replicasOf}
           <Picker
-            label={words.copiesOf}
+            label={words.replicasOf}
             value={view.workload}
             options={workloads.map((id) => [id, nameOf(id, workloads)])}
             onChange={pickWorkload}

@@ -7,7 +7,7 @@ it.each([0.5, 1, 3])(
   (letter) => {
     const scale: Scale = {
       x: (at) => at,
-      y: (copies) => copies,
+      y: (replicas) => replicas,
       top: 1,
       widthOf: ({ length }) => letter * length,
     };

@@ -45,10 +45,10 @@ export function marksOf(view: GapView): Mark[] {
     (one) =>
       isShown(one) && one.weight > 0 && (about.has(one.about[0] ?? "") || CLUSTER_WIDE_CAPTION.test(one.key)),
   );
-  const actions = clock.marks.filter(isShown).map(({ at, deed }): Mark => {
-    const hosts = faultedHosts(deed);
+  const actions = clock.marks.filter(isShown).map(({ at, deed: action }): Mark => {
+    const hosts = faultedHosts(action);
     const isUnrelated = hosts.length > 0 && !hosts.some((host) => view.disruptedHosts.includes(host));
-    return { at, words: userActionText(deed), isUnrelated };
+    return { at, words: userActionText(action), isUnrelated };
   });
   return [
     ...actions.sort((a, b) => Number(a.isUnrelated) - Number(b.isUnrelated)),

@@ -59,7 +59,7 @@ export function useGap({ workload, from: requestedFrom, other }: GapOptions): Ga
               : [],
           until: clock.marks.at(-1)?.at,
           chosen: [workload ?? [], selected ?? []].flat(),
-          told: captions.flatMap(({ about }) => about[0] ?? []),
+          narratedIds: captions.flatMap(({ about }) => about[0] ?? []),
         };
         const view = await sendToWorker({ t: "gap", query });
         shown.current = view && { view, action };

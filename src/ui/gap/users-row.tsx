@@ -14,16 +14,16 @@ interface UsersRowProps {
   readonly scale: Scale;
 }
 
-export function UsersRow({ name, curve: { asked, outages }, scale }: UsersRowProps): ReactNode {
+export function UsersRow({ name, curve: { asked: requests, outages }, scale }: UsersRowProps): ReactNode {
   const words = gapMessages();
   const { x, widthOf } = scale;
   return (
     <div className="gap-users">
       <span className="gap-name">{name}</span>
-      {asked.map((span, i) => (
+      {requests.map((span, i) => (
         <i key={i} style={placeOf(scale, span)} />
       ))}
-      {outages.length === 0 && <p>{asked.length > 0 ? words.noneFailed : words.nobody}</p>}
+      {outages.length === 0 && <p>{requests.length > 0 ? words.noneFailed : words.nobody}</p>}
       {outages.map((outage, i) => {
         const count = words.failedOf(outage.failed, outage.total);
         const label = outage.total < 10 ? count : words.failed(percentOf(outage));

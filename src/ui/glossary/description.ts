@@ -138,7 +138,7 @@ function definitionOf(entity: Entity, { scene, glossary }: DescriptionInput): st
   const hostKind = scene.hosts[entity.id]?.kind;
   if (hostKind === "users" || hostKind === "workstation") return definitions[hostKind];
   const [term] = termsOf(entity, hostKind);
-  if (term) return glossary?.[term].says ?? "";
+  if (term) return glossary?.[term].text ?? "";
   return entity.kind === "object" ? definitions.object : "";
 }
 

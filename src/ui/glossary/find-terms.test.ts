@@ -47,7 +47,7 @@ describe.each(Object.entries(LANGUAGES))("the glossary, %s", (_, glossary) => {
   it("has unique names and short definitions", () => {
     const entries = Object.values(glossary);
     expect(new Set(entries.map(({ name }) => name)).size).toBe(entries.length);
-    expect(entries.filter(({ says }) => says.length > 190 || !says.endsWith("."))).toEqual([]);
+    expect(entries.filter(({ text }) => text.length > 190 || !text.endsWith("."))).toEqual([]);
   });
 });
 

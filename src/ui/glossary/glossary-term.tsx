@@ -13,7 +13,7 @@ interface Props {
   /** The term as it appears in the text. */
   readonly children: string;
   /** Called when the popover opens or closes. */
-  readonly onAsk?: ((isOpen: boolean) => void) | undefined;
+  readonly onDefinitionToggle?: ((isOpen: boolean) => void) | undefined;
 }
 
 /** Distance between the term and its popover. */
@@ -25,16 +25,16 @@ function gapFor(word: HTMLElement): number {
   return caption ? word.getBoundingClientRect().top - caption.getBoundingClientRect().top + GAP : GAP;
 }
 
-export function GlossaryTermButton({ glossary, word, children, onAsk }: Props): ReactNode {
+export function GlossaryTermButton({ glossary, word, children, onDefinitionToggle }: Props): ReactNode {
   const id = useId();
   const [{ gap, byMouse }, setTrigger] = useState({ gap: GAP, byMouse: false });
-  const { name, says: definition } = glossary[word];
+  const { name, text: definition } = glossary[word];
   return (
-    <Popover.Root {...(onAsk ? { onOpenChange: onAsk } : {})}>
+    <Popover.Root {...(onDefinitionToggle ? { onOpenChange: onDefinitionToggle } : {})}>
       {/* Keeps a following full stop on the same line. */}
       <span className="whitespace-nowrap">
         <Popover.Trigger
-          className="asked-word"
+          className="glossary-term"
           data-word={word}
           onClick={({ currentTarget, detail }) =>
             setTrigger({ gap: gapFor(currentTarget), byMouse: detail > 0 })
@@ -46,7 +46,7 @@ export function GlossaryTermButton({ glossary, word, children, onAsk }: Props): 
       <Popover.Portal>
         <FloatingCard
           as={Popover.Content}
-          className="word-said"
+          className="glossary-definition"
           aria-labelledby={`${id}name`}
           aria-describedby={`${id}says`}
           align="start"

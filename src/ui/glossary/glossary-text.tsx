@@ -11,20 +11,25 @@ interface GlossaryTextOptions {
   /** Renders the text between terms. */
   readonly plain?: ComponentType<{ readonly children: string }>;
   /** Called when a definition opens or closes. */
-  readonly onAsk?: (isOpen: boolean) => void;
+  readonly onDefinitionToggle?: (isOpen: boolean) => void;
 }
 
 const renderWithTerms = (
   { glossary, find }: Dictionary,
   text: string,
   seen: Set<Word>,
-  { plain: Plain = Fragment, onAsk }: GlossaryTextOptions = {},
+  { plain: Plain = Fragment, onDefinitionToggle }: GlossaryTextOptions = {},
 ): ReactNode =>
   find(text, seen).map((piece, at) =>
     typeof piece === "string" ? (
       <Plain key={at}>{piece}</Plain>
     ) : (
-      <GlossaryTermButton key={at} glossary={glossary} word={piece.word} onAsk={onAsk}>
+      <GlossaryTermButton
+        key={at}
+        glossary={glossary}
+        word={piece.word}
+        onDefinitionToggle={onDefinitionToggle}
+      >
         {piece.text}
       </GlossaryTermButton>
     ),

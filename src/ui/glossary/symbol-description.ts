@@ -112,6 +112,6 @@ export function describeSymbol(id: string, input: DescriptionInput): Description
   const type = firstPart(id);
   if (!isSymbolType(type)) return { title: id, definition: "", state: [] };
   const definition =
-    id === "frame/masters" ? (input.glossary?.controlPlane.says ?? "") : aboutMessages().definitions[type];
+    id === "frame/masters" ? (input.glossary?.controlPlane.text ?? "") : aboutMessages().definitions[type];
   return { ...SYMBOLS[type](afterFirst(id), input), definition };
 }

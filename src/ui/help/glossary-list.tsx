@@ -25,10 +25,10 @@ export function GlossaryList(): ReactNode {
       </p>
       {/* The minimum height keeps the layout stable while filtering. */}
       <dl className="mt-2.5 grid min-h-[56vh] content-start gap-3.5">
-        {found.map(([word, { name, says }]) => (
+        {found.map(([word, { name, text: definition }]) => (
           <div key={word} className="grid grid-cols-[1fr_auto] gap-x-3 gap-y-px">
             <dt className="font-[640]">{name}</dt>
-            <dd className="col-span-full leading-[1.45]">{says}</dd>
+            <dd className="col-span-full leading-[1.45]">{definition}</dd>
             <dd className="col-2 row-1 text-[12px] leading-[1.45]">
               <LessonLink word={word} name={name} />
             </dd>

@@ -12,6 +12,6 @@ export function searchGlossary(glossary: Glossary, typed: string): readonly (rea
     low(`${name}|${as}`).includes(query);
   return [
     ...entries.filter(matchesName),
-    ...entries.filter((entry) => !matchesName(entry) && low(entry[1].says).includes(query)),
+    ...entries.filter((entry) => !matchesName(entry) && low(entry[1].text).includes(query)),
   ];
 }

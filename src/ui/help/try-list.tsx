@@ -95,7 +95,7 @@ export function TryList({ close }: { readonly close: () => void }): ReactNode {
         {availableButtons().map(([id, buttons]) => (
           <li key={id} data-try={id}>
             <h3 className="font-[600]">{items[id].title}</h3>
-            <p className="my-1">{withCode(items[id].says)}</p>
+            <p className="my-1">{withCode(items[id].explanation)}</p>
             <div className="flex flex-wrap gap-2">
               {buttons.map(({ label, perform: act }) => (
                 <Button

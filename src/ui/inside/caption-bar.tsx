@@ -9,22 +9,27 @@ import { useCluster } from "../store/cluster-store";
 import { stepInside } from "../store/inside";
 
 interface InsideCaptionBarProps {
-  readonly said: CaptionText;
+  readonly caption: CaptionText;
   readonly canGoBack: boolean;
   readonly canGoOn: boolean;
   /** Additional buttons. */
   readonly children: ReactNode;
 }
 
-export function InsideCaptionBar({ said, canGoBack, canGoOn, children }: InsideCaptionBarProps): ReactNode {
+export function InsideCaptionBar({
+  caption,
+  canGoBack,
+  canGoOn,
+  children,
+}: InsideCaptionBarProps): ReactNode {
   const short = withShortNames(useCluster((state) => state.config));
-  const [sentence, subject, more] = [short(said.sentence), short(said.subject), short(said.more)];
+  const [sentence, subject, more] = [short(caption.sentence), short(caption.subject), short(caption.more)];
   const at = subject === "" ? -1 : sentence.indexOf(subject);
   const { frame } = insideMessages();
   return (
     <div className="band">
       <div aria-live="polite" aria-atomic data-inside-caption>
-        <p className="said" style={styleVars({ "--letters": sentence.length })}>
+        <p className="message" style={styleVars({ "--letters": sentence.length })}>
           {at < 0 ? (
             sentence
           ) : (

@@ -11,7 +11,7 @@ export interface Station {
   /** `waiting`: the round is at this station. `ahead`: not reached yet. `skipped`: never reached. */
   readonly state: "done" | "failed" | "waiting" | "ahead" | "skipped";
   /** The caption. Stepping visits only stations that have one; `ahead` and `skipped` stations do not. */
-  readonly said?: CaptionText | undefined;
+  readonly caption?: CaptionText | undefined;
 }
 
 export interface Drawing {

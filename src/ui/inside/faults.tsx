@@ -16,7 +16,7 @@ function Frozen({ view, backlog }: { readonly view: InsideView; readonly backlog
     <div className="box backlog" data-backlog={unread}>
       <p>
         <b>{words.frozenFor(isMachine ? view.host : process, age(since))}</b>
-        {stale && <span>{words.oldCopy(age(stale.since), stale.missed)}</span>}
+        {stale && <span>{words.staleCache(age(stale.since), stale.missed)}</span>}
         {revisionsBehind > 0 && <span>{words.behind(revisionsBehind)}</span>}
       </p>
       <p>

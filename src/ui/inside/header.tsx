@@ -64,7 +64,7 @@ function MapRow({
 function HealthWarning(): ReactNode {
   const status = statusOf(useProblems() ?? []);
   return (
-    <p className="trouble">
+    <p className="inside-status">
       {status.tone !== "good" && (
         <>
           <i className={`dot ${status.tone}`} />

@@ -62,7 +62,7 @@ function useLastCaption({ round, picture }: InsideView, steps: readonly Station[
   const goesOn = useCluster(
     ({ clock }) => clock.playing && clock.pace.mode === "director" && clock.speed !== 1,
   );
-  const { said: caption, state } = steps.at(-1) ?? {};
+  const { caption, state } = steps.at(-1) ?? {};
   const isDone = state === "done" && (round?.id ?? 0) > 0 && picture.kind !== "custom";
   return caption && goesOn && isDone ? { ...caption, more: insideMessages().frame.meanwhile } : caption;
 }
@@ -104,7 +104,7 @@ function useStationInView(id: string | undefined): RefObject<HTMLDivElement | nu
 /** All captions of the round, for screen readers. */
 const StationList = ({ steps }: { readonly steps: readonly Station[] }): ReactNode => (
   <ol className="sr-only" aria-label={insideMessages().frame.stations}>
-    {steps.map(({ id, title, said: caption }) => (
+    {steps.map(({ id, title, caption }) => (
       <li key={id}>
         {title}: {caption?.sentence} {caption?.more}
       </li>
@@ -113,20 +113,20 @@ const StationList = ({ steps }: { readonly steps: readonly Station[] }): ReactNo
 );
 
 function ComponentView({
-  answer,
+  response,
   tools,
 }: {
-  readonly answer: InsideResponse;
+  readonly response: InsideResponse;
   readonly tools: ReactNode;
 }): ReactNode {
-  const { view, place } = answer;
+  const { view, place } = response;
   const { component, host, loop, leader, isForgotten } = view;
   const { frame } = insideMessages();
   const following = useIsOpen("tour");
   const condition = useCondition(view);
   const { stations, idle, warning, picture } = useMemo(() => draw(view), [view]);
   const problem = conditionCaption(view, condition);
-  const walk = useWalk(answer, stations, problem === undefined);
+  const walk = useWalk(response, stations, problem === undefined);
   const { steps } = walk;
   const current = steps[walk.index];
   const [details, detailsButton] = useDetails(view);
@@ -165,7 +165,7 @@ function ComponentView({
       </StationContext>
       <StationList steps={steps} />
       <InsideCaptionBar
-        said={captionOf(walk, captions, idle)}
+        caption={captionOf(walk, captions, idle)}
         canGoBack={following || walk.index > 0}
         canGoOn={following || current !== undefined}
       >
@@ -191,7 +191,7 @@ export function Inside({
   readonly place: InsidePlace;
   readonly tools: ReactNode;
 }): ReactNode {
-  const answer = useInsideView(place);
+  const response = useInsideView(place);
   const section = useRef<HTMLElement>(null);
   const { frame } = insideMessages();
   useHistoryEvents();
@@ -199,12 +199,12 @@ export function Inside({
   useMutedStory(place);
   return (
     <section ref={section} id="stage" className="inside" aria-label={frame.label} tabIndex={-1}>
-      {answer instanceof Error ? (
+      {response instanceof Error ? (
         <p role="alert" className="p-4">
-          {answer.message} <Button onClick={leaveInside}>{frame.machines}</Button>
+          {response.message} <Button onClick={leaveInside}>{frame.machines}</Button>
         </p>
-      ) : answer ? (
-        <ComponentView answer={answer} tools={tools} />
+      ) : response ? (
+        <ComponentView response={response} tools={tools} />
       ) : (
         <Loading />
       )}

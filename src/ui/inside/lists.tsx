@@ -21,18 +21,18 @@ export const showRound = ({ component, host, loop }: InsideView, round?: number)
 
 /** The first items of a list, and how many more there are. */
 export function TruncatedList({
-  most,
+  max,
   total,
   children,
 }: {
-  readonly most: number;
+  readonly max: number;
   readonly total?: number;
   readonly children: readonly ReactNode[];
 }): ReactNode {
-  const more = (total ?? children.length) - Math.min(most, children.length);
+  const more = (total ?? children.length) - Math.min(max, children.length);
   return (
     <>
-      {children.slice(0, most)}
+      {children.slice(0, max)}
       {more > 0 && <small>{insideMessages().frame.more(more)}</small>}
     </>
   );

@@ -25,7 +25,7 @@ export function useWalk(
   stations: readonly Station[],
   isHealthy: boolean,
 ): Walk {
-  const { place = null, station: told = null } = useLayer("inside") ?? {};
+  const { place = null, station: position = null } = useLayer("inside") ?? {};
   const following = useIsOpen("tour");
   const isLed = useCluster(({ clock }) => clock.led !== undefined);
   const plays = useCluster(({ clock, looking }) => clock.playing && looking === null);
@@ -35,7 +35,7 @@ export function useWalk(
   const isSteady = view.picture.kind !== "custom" || !view.picture.followsNewest;
   const shouldNarrate =
     requested.round !== undefined || (isHealthy && isSteady && round > 0 && (isDirected || !plays));
-  const walk = initialWalk(stations, round, told, shouldNarrate);
+  const walk = initialWalk(stations, round, position, shouldNarrate);
   const isLoading = place !== requested;
   const isNarrating = walk.status === "narrating" && !isLed;
   // The user's controller keeps its round on screen, and its pods should start while the calls are narrated.
@@ -49,7 +49,7 @@ export function useWalk(
     if (showsResult) showStation(round, stepCount);
   }, [showsResult, round, stepCount]);
 
-  const caption = walk.steps[walk.index]?.said;
+  const caption = walk.steps[walk.index]?.caption;
   const ms = isNarrating && plays && !isLoading && caption ? readingTime(caption) : 0;
   const afterTimeout = reduceWalk(walk, "timeout").index;
   useEffect(() => {

@@ -9,7 +9,7 @@ const stations = (...states: Station["state"][]): Station[] =>
     title: "",
     term: "",
     state,
-    said: state === "skipped" ? undefined : markedCaption(`station ${at}`),
+    caption: state === "skipped" ? undefined : markedCaption(`station ${at}`),
   }));
 
 it.each(["next", "timeout"] as const)("visits each captioned station on %s, then finishes", (event) => {

@@ -30,7 +30,7 @@ export function initialWalk(
   position: InsideState["told"],
   shouldNarrate: boolean,
 ): Walk {
-  const steps = stations.filter(({ said }) => said !== undefined);
+  const steps = stations.filter(({ caption }) => caption !== undefined);
   if (position?.round === round) return walkAt(steps, position.station);
   return walkAt(steps, shouldNarrate ? 0 : steps.length);
 }
@@ -48,5 +48,5 @@ const CAPTION_PRIORITY = ["evicted", "unhealthy", "warning", "result", "noRound"
 type Captions = Partial<Record<(typeof CAPTION_PRIORITY)[number], CaptionText | undefined>>;
 
 export function captionOf({ steps, index }: Walk, captions: Captions, idle: CaptionText): CaptionText {
-  return steps[index]?.said ?? CAPTION_PRIORITY.map((reason) => captions[reason]).find(Boolean) ?? idle;
+  return steps[index]?.caption ?? CAPTION_PRIORITY.map((reason) => captions[reason]).find(Boolean) ?? idle;
 }

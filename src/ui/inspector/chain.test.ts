@@ -16,7 +16,7 @@ function setup(): {
   const builder = new SceneBuilder(world.cluster);
   const keys = (target: InspectTarget, truth = true): readonly string[] =>
     causalChainOf(builder.snapshot().captions, inspect(world.cluster, target).why, truth).map(
-      ({ caption, deed }) => (deed ? `${deed.key} ${caption.key}` : caption.key),
+      ({ caption, action }) => (action ? `${action.key} ${caption.key}` : caption.key),
     );
   return { world, keys };
 }

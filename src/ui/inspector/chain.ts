@@ -4,7 +4,7 @@ import type { CaptionView, Why } from "../../worker/protocol/protocol";
 export interface Hop {
   readonly caption: CaptionView;
   /** The user action that directly caused this hop. It gets no hop of its own. */
-  readonly deed: CaptionView | undefined;
+  readonly action: CaptionView | undefined;
   /** Time since the hop before, in microseconds; 0 for the first. */
   readonly waited: number;
 }
@@ -146,11 +146,11 @@ const isDirectUserEffect = ({ path = [] }: CaptionView): boolean =>
 
 function hopsOf(chain: readonly CaptionView[]): readonly Hop[] {
   const [first, second] = chain;
-  const deed = second && first?.key.startsWith("you-") && isDirectUserEffect(second) ? first : undefined;
-  const shown = deed ? chain.slice(1) : chain;
+  const action = second && first?.key.startsWith("you-") && isDirectUserEffect(second) ? first : undefined;
+  const shown = action ? chain.slice(1) : chain;
   return shown.map((caption, at) => ({
     caption,
-    deed: at === 0 ? deed : undefined,
+    action: at === 0 ? action : undefined,
     waited: at === 0 ? 0 : caption.at - (shown[at - 1]?.at ?? caption.at),
   }));
 }

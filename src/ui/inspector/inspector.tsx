@@ -48,7 +48,7 @@ interface SummaryProps {
 }
 
 function Summary({ entity, found }: SummaryProps): ReactNode {
-  const { summary, loops = [], says = [], relations = [] } = found;
+  const { summary, loops = [], says: statements = [], relations = [] } = found;
   const words = whyMessages();
   const related = relations.map(([key, value]) => [words.relations[key], value || words.none] as const);
   const plain = [...related, ...summary.filter(([key]) => !RAW_ROWS.has(key)).map(rowText)];
@@ -56,9 +56,9 @@ function Summary({ entity, found }: SummaryProps): ReactNode {
   return (
     <>
       <About entity={entity} found={found} />
-      {says.length > 0 && (
+      {statements.length > 0 && (
         <ul className="mb-3.5 grid gap-1.5 text-[14px]/[1.4] wrap-anywhere">
-          {says.map(reasonText).map((line) => (
+          {statements.map(reasonText).map((line) => (
             <li key={line} className="first:font-semibold">
               <GlossaryText>{line}</GlossaryText>
             </li>

@@ -35,16 +35,17 @@ function explanationOf(
   const [first] = all;
   if (first?.key !== "kept") return all.map(reasonText);
   const wasCreated = hops.some(({ caption }) => caption.key === "pods-created");
-  for (const { deed, caption } of wasCreated ? hops : []) {
-    const text = (deed && rootCauseText(deed, time - deed.at)) ?? rootCauseText(caption, time - caption.at);
+  for (const { action, caption } of wasCreated ? hops : []) {
+    const text =
+      (action && rootCauseText(action, time - action.at)) ?? rootCauseText(caption, time - caption.at);
     if (text !== undefined) return [text];
   }
   return all.map(reasonText);
 }
 
-function evidenceOf({ caption, deed, waited }: Hop, verdicts: readonly Verdict[]): string {
+function evidenceOf({ caption, action, waited }: Hop, verdicts: readonly Verdict[]): string {
   const parts: string[] = [];
-  if (deed?.key === "you-typed") parts.push(deed.values.line);
+  if (action?.key === "you-typed") parts.push(action.values.line);
   else if (caption.key === "pods-placed" && verdicts.length > 1) parts.push(verdictsText(verdicts));
   else if (caption.wrote) {
     const { method, resource, revision } = caption.wrote;
@@ -73,9 +74,9 @@ function Chain({ hops, verdicts, onPoint }: ChainProps): ReactNode {
   return (
     <ol className="-mx-2 mt-3.5 wrap-anywhere" aria-label={whyMessages().chain}>
       {hops.map((hop, number) => {
-        const { caption, deed } = hop;
+        const { caption, action } = hop;
         const evidence = evidenceOf(hop, verdicts);
-        const actor = deed ? whyMessages().you : actorText(caption);
+        const actor = action ? whyMessages().you : actorText(caption);
         return (
           <li key={caption.id} className="relative">
             {number < hops.length - 1 && (

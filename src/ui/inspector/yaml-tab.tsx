@@ -52,7 +52,7 @@ export function YamlTab({ entity, found }: EditorProps): ReactNode {
       <YamlView
         object={found.object}
         label={`${text.inspector.tabs.yaml}: ${titleText(found)}`}
-        asks={whatIfHandlersOf(entity)}
+        whatIfHandlers={whatIfHandlersOf(entity)}
       />
     </>
   );

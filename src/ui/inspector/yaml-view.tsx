@@ -12,12 +12,12 @@ const SCALAR = /^\s*(?:-?\d[\d.]*%?|true|false|null)\s*$/;
 interface LineProps {
   readonly line: string;
   /** Opens "What if" for this field. */
-  readonly ask?: (() => void) | undefined;
+  readonly onWhatIf?: (() => void) | undefined;
 }
 
-const Line = memo(function Line({ line, ask }: LineProps): ReactNode {
+const Line = memo(function Line({ line, onWhatIf }: LineProps): ReactNode {
   const [, indent = "", key = "", rest = ""] = LINE.exec(line) ?? [];
-  if (ask !== undefined)
+  if (onWhatIf !== undefined)
     return (
       <>
         {indent}
@@ -26,7 +26,7 @@ const Line = memo(function Line({ line, ask }: LineProps): ReactNode {
           type="button"
           className="text-gold underline decoration-dotted underline-offset-3"
           title={text.top.whatIf}
-          onClick={ask}
+          onClick={onWhatIf}
         >
           {rest.trim()}
         </button>
@@ -55,10 +55,10 @@ function withoutManagedFields(object: unknown): unknown {
 interface YamlViewProps {
   readonly object: unknown;
   readonly label: string;
-  readonly asks: WhatIfHandlers;
+  readonly whatIfHandlers: WhatIfHandlers;
 }
 
-export function YamlView({ object, label, asks }: YamlViewProps): ReactNode {
+export function YamlView({ object, label, whatIfHandlers }: YamlViewProps): ReactNode {
   const yaml = useMemo(
     () => stringify(withoutManagedFields(object), { lineWidth: 0, aliasDuplicateObjects: false }),
     [object],
@@ -67,7 +67,9 @@ export function YamlView({ object, label, asks }: YamlViewProps): ReactNode {
   // Status fields are not settings, so they get no "What if" button.
   const status = lines.indexOf("status:");
   const handlerOf = (line: string, number: number): (() => void) | undefined =>
-    status >= 0 && number > status ? undefined : own(asks, LINE.exec(line)?.[2]?.slice(0, -1) ?? "");
+    status >= 0 && number > status
+      ? undefined
+      : own(whatIfHandlers, LINE.exec(line)?.[2]?.slice(0, -1) ?? "");
   return (
     <pre
       className="mono text-[12px]/[1.45] font-[450] whitespace-pre-wrap wrap-anywhere"
@@ -75,7 +77,7 @@ export function YamlView({ object, label, asks }: YamlViewProps): ReactNode {
       data-yaml
     >
       {lines.map((line, number) => (
-        <Line key={number} line={line} ask={handlerOf(line, number)} />
+        <Line key={number} line={line} onWhatIf={handlerOf(line, number)} />
       ))}
     </pre>
   );

@@ -91,7 +91,7 @@ function Conditions({
               key={condition.text}
               condition={condition}
               // Run commands only for the current step. All steps would need too many.
-              sight={i === step ? sight : { ...sight, ask: () => begins }}
+              sight={i === step ? sight : { ...sight, outputOf: () => begins }}
             />
           ))}
         </ul>
@@ -126,7 +126,7 @@ export function AuthorTools({
       <summary>{author}</summary>
       <p>{dropAgain}</p>
       <Conditions shelved={shelved} step={state.step} />
-      <div className="lesson-doings">
+      <div className="lesson-actions">
         <Button onClick={() => attempt(copyLink, copy())}>
           <Link size={14} aria-hidden /> {copyLink}
         </Button>
@@ -146,10 +146,10 @@ export function LessonErrors({ faulty }: { readonly faulty: NonNullable<PlayerSt
     <div className="lesson-faults" role="alert">
       <h3>{strange(faulty.name, faulty.faults.length)}</h3>
       <ol>
-        {faulty.faults.map(({ line, said, row }, i) => (
+        {faulty.faults.map(({ line, message, row }, i) => (
           <li key={i}>
             {problem(line)}
-            {said}
+            {message}
             {row !== "" && <pre>{row}</pre>}
           </li>
         ))}

@@ -28,7 +28,7 @@ const idOf = (path: string): string => path.slice(path.lastIndexOf("/") + 1, -".
 /** An error in a lesson file, with advice on fixing it. */
 export interface LessonFileError {
   readonly line: number;
-  readonly said: string;
+  readonly message: string;
   /** The text of the offending line. */
   readonly row: string;
 }
@@ -41,7 +41,7 @@ export function parseCustomLesson(name: string, source: string): CatalogLesson |
   const { problems } = lessonMessages();
   return reading.problems.map(({ line, key, values }) => ({
     line,
-    said: (problems[key] as (args: typeof values) => string)(values),
+    message: (problems[key] as (args: typeof values) => string)(values),
     row: (rows[line - 1] ?? "").trim().slice(0, 100),
   }));
 }

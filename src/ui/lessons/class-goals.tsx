@@ -33,10 +33,10 @@ interface GoalsProps {
   readonly goals: Goals;
   /** True while the answer to the step's question has not been shown. */
   readonly hidesResults?: boolean;
-  readonly tell: (met: { readonly at: string; readonly goals: readonly boolean[] }) => void;
+  readonly onGoalsMet: (met: { readonly at: string; readonly goals: readonly boolean[] }) => void;
 }
 
-export function ClassGoals({ goals, hidesResults = false, tell }: GoalsProps): ReactNode {
+export function ClassGoals({ goals, hidesResults = false, onGoalsMet }: GoalsProps): ReactNode {
   const [met, setMet] = useState<readonly boolean[]>(() => goals.checks.map(() => false));
   // The component is keyed by step, so one watch per mount is enough.
   const [watch] = useState(() => watchOf(goals));
@@ -50,9 +50,9 @@ export function ClassGoals({ goals, hidesResults = false, tell }: GoalsProps): R
       const now = watch.verdicts.map((verdict) => verdict.met && watch.since !== undefined);
       if (last === (last = String(now))) return;
       setMet(now);
-      tell({ at, goals: now });
+      onGoalsMet({ at, goals: now });
     });
-  }, [watch, at, tell]);
+  }, [watch, at, onGoalsMet]);
   const [isRevealed, setRevealed] = useState(false);
   const isHidden = (index: number): boolean => {
     const condition = watch?.step.checks[index]?.condition;

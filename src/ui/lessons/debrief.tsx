@@ -33,16 +33,16 @@ function mainCaptions(story: readonly CaptionView[], from: number): readonly Cap
 
 interface Row {
   readonly at: number;
-  readonly said: string | CaptionView;
+  readonly content: string | CaptionView;
 }
 
 function Timeline({ from }: { readonly from: number }): ReactNode {
   const opened = useCluster((state) => sceneOf(state)?.openedAt ?? 0);
   // Snapshot taken when the incident ends.
-  const [{ sentences, marks, deeds, calledAt }] = useState(() => ({
+  const [{ sentences, marks, actions, calledAt }] = useState(() => ({
     sentences: mainCaptions(useCluster.getState().story, from),
     marks: useCluster.getState().clock.marks,
-    deeds: currentStepActions(),
+    actions: currentStepActions(),
     calledAt: currentConditionContext()?.begin.time ?? from,
   }));
   const { call, setup, action, story } = lessonMessages().incident;
@@ -55,23 +55,25 @@ function Timeline({ from }: { readonly from: number }): ReactNode {
   }, []);
   const linesIn = (some: readonly MarkView[]): readonly TypedLine[] =>
     some.flatMap((mark) => linesOf(mark, entries));
-  const setupLines = linesIn(marks.slice(0, marks.length - deeds.length));
+  const setupLines = linesIn(marks.slice(0, marks.length - actions.length));
   const rows: readonly Row[] = [
-    { at: calledAt, said: call },
-    ...linesIn(deeds).map(({ at, text }) => ({ at, said: `${action} ${text}` })),
-    ...sentences.map((said) => ({ at: said.at, said })),
+    { at: calledAt, content: call },
+    ...linesIn(actions).map(({ at, text }) => ({ at, content: `${action} ${text}` })),
+    ...sentences.map((content) => ({ at: content.at, content })),
   ].toSorted((a, b) => a.at - b.at);
   return (
     <>
       <ol className="incident-story" aria-label={story}>
-        {rows.map(({ at, said }, i) => (
+        {rows.map(({ at, content }, i) => (
           <li key={i}>
             <button
               type="button"
-              onClick={() => (typeof said === "string" ? lookAtTime(at) : lookAtCaption(said))}
+              onClick={() => (typeof content === "string" ? lookAtTime(at) : lookAtCaption(content))}
             >
               <span className="mono text-mut">{clockText(at - opened)}</span>
-              <span>{typeof said === "string" ? <strong>{said}</strong> : formatCaption(said).sentence}</span>
+              <span>
+                {typeof content === "string" ? <strong>{content}</strong> : formatCaption(content).sentence}
+              </span>
             </button>
           </li>
         ))}

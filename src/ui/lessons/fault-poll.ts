@@ -9,17 +9,17 @@ import { currentStepOf, usePlayer } from "./player-state";
 /** @returns false if the step has no such question */
 export function showFaultPollResults(): boolean {
   const state = usePlayer.getState();
-  const { names, asked, answer } = state;
+  const { names, questionId, answer } = state;
   const question = currentStepOf(state)?.question;
   if (question === undefined || !isBreakQuestion(question)) return false;
   runBreakScenarios(
-    { question: asked, own: answer === null ? undefined : String(answer) },
+    { question: questionId, own: answer === null ? undefined : String(answer) },
     question.answers.map(({ text, moves = [] }, i) =>
       breakScenario(moves, String(i), markdownToText(withNames(text, names)), names),
     ),
     () => {
       const now = usePlayer.getState();
-      return now.playing !== null && now.asked === asked && !now.showing;
+      return now.playing !== null && now.questionId === questionId && !now.showing;
     },
   );
   return true;

@@ -43,7 +43,7 @@ vi.mock("../store/time-navigation", () => ({
 }));
 vi.mock("./moves", async (original) => ({
   ...(await original<object>()),
-  runMoves: (_moves: unknown, names: unknown) => Promise.resolve({ names, mishaps: [] }),
+  runMoves: (_moves: unknown, names: unknown) => Promise.resolve({ names, failures: [] }),
   passTime: () => Promise.resolve(true),
 }));
 vi.stubGlobal("requestAnimationFrame", () => 0);
@@ -63,7 +63,7 @@ function showNextScene(isAsWanted: boolean, { lesson }: CatalogLesson): void {
   >[0]);
 }
 
-const told = (text: string): string => renderToStaticMarkup(createElement(LessonText, { text }));
+const render = (text: string): string => renderToStaticMarkup(createElement(LessonText, { text }));
 
 /** The summary line of a collapsed question. */
 const line = (shown: string): string => /<summary.*?<\/summary>/s.exec(shown)?.[0] ?? "";
@@ -87,17 +87,17 @@ async function play(shelved: CatalogLesson, at: number, chosen: number | null | 
   const shown = draw();
   // The question appears exactly once, even if a teacher skips it.
   for (const drawn of question ? [before, shown] : [])
-    expect(drawn.split(told(question?.text ?? ""))).toHaveLength(2);
+    expect(drawn.split(render(question?.text ?? ""))).toHaveLength(2);
   const { right, wrong, answered } = lessonMessages();
   const guess = question?.answers[chosen ?? -1];
   const happened = question?.answers.find((answer) => answer.right);
   if (guess !== undefined && happened !== undefined) {
-    expect(line(before)).toContain(`${wrong} ${told(guess.text)}`);
+    expect(line(before)).toContain(`${wrong} ${render(guess.text)}`);
     expect(line(before)).not.toContain(answered);
-    const said = guess.right ? [right] : [`${wrong} ${told(guess.text)}`, answered];
-    for (const part of [...said, told(happened.text)]) expect(line(shown)).toContain(part);
+    const expected = guess.right ? [right] : [`${wrong} ${render(guess.text)}`, answered];
+    for (const part of [...expected, render(happened.text)]) expect(line(shown)).toContain(part);
   }
-  expect(shown).toContain(told(why));
+  expect(shown).toContain(render(why));
   const isLast = at === steps.length - 1;
   expect(useProgress.getState().done).toEqual(isLast ? [shelved.id] : []);
   expect(shown).toContain(isLast ? lessonMessages().finished : lessonMessages().next);

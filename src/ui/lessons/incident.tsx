@@ -71,7 +71,7 @@ function Help({ step, state }: Props): ReactNode {
           </div>
         ))}
       </div>
-      <div className="lesson-doings">
+      <div className="lesson-actions">
         <Button onClick={() => hideStage(!stageHidden)}>
           {stageHidden ? incident.showStage : incident.hideStage}
         </Button>

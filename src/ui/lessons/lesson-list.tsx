@@ -68,7 +68,7 @@ function ResumeButton(): ReactNode {
   const builtIn = place.source === undefined ? allLessons().find(({ id }) => id === place.id) : undefined;
   const { goOn, atStep } = lessonMessages();
   return (
-    <div className="lesson-doings">
+    <div className="lesson-actions">
       <Button tone="primary" onClick={() => resume(place)}>
         {goOn}: {builtIn?.lesson.title ?? place.title}
         {place.step > 0 && `, ${atStep(place.step + 1)}`}

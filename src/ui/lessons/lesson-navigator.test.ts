@@ -5,25 +5,25 @@ import type { MutableScene } from "../store/indexed-scene";
 import { LessonNavigator } from "./lesson-navigator";
 
 /** Requests sent to the worker, and callbacks of earlier requests that resolve first. */
-const worker = vi.hoisted(() => ({ asked: [] as string[], first: [] as (() => void)[] }));
+const worker = vi.hoisted(() => ({ requests: [] as string[], first: [] as (() => void)[] }));
 /** Queue of failures to return for the next runs of moves. */
-const mishaps = vi.hoisted((): { kind: "nameless"; name: string }[][] => []);
+const failures = vi.hoisted((): { kind: "nameless"; name: string }[][] => []);
 
 vi.mock("../store/session-startup", () => ({ startSession: () => Promise.resolve() }));
 vi.mock("../store/session-transport", () => ({
   async send({ t }: { readonly t: string }) {
-    worker.asked.push(t);
+    worker.requests.push(t);
     await Promise.resolve();
-    for (const answer of worker.first.splice(0)) answer();
+    for (const respond of worker.first.splice(0)) respond();
   },
 }));
 vi.mock("../store/time-navigation", () => ({
-  goBack: (how: string) => Promise.resolve(worker.asked.push(how)),
-  goTo: () => Promise.resolve(worker.asked.push("go")),
+  goBack: (how: string) => Promise.resolve(worker.requests.push(how)),
+  goTo: () => Promise.resolve(worker.requests.push("go")),
 }));
 vi.mock("./lesson-shell", () => ({ cachedOutputOf: () => undefined }));
 vi.mock("./moves", () => ({
-  runMoves: () => Promise.resolve({ names: {}, mishaps: mishaps.shift() ?? [] }),
+  runMoves: () => Promise.resolve({ names: {}, failures: failures.shift() ?? [] }),
   passTime: () => Promise.resolve(true),
   sceneNow: () => ({ time: 5, pods: {}, workloads: {} }),
   LESSON_WAIT_TIMEOUT: 1,
@@ -62,22 +62,22 @@ it("detects that a step's setup was undone", async () => {
 });
 
 it("pauses a cluster that was starting, even if its opener then plays it", async () => {
-  worker.asked = [];
+  worker.requests = [];
   useCluster.setState({ status: "starting" });
   const arrived = new LessonNavigator(lesson).toStep(0, () => true);
   await Promise.resolve();
-  expect(worker.asked).toEqual([]);
-  worker.first.push(() => worker.asked.push("play"));
+  expect(worker.requests).toEqual([]);
+  worker.first.push(() => worker.requests.push("play"));
   at(0);
   await arrived;
-  expect(worker.asked).toEqual(["pause", "play", "pause"]);
+  expect(worker.requests).toEqual(["pause", "play", "pause"]);
 });
 
 const FAILURE = { kind: "nameless", name: "pod" } as const;
 
 it("reports failed moves, and restarts only if that can help", async () => {
   at(0);
-  mishaps.push([FAILURE]);
+  failures.push([FAILURE]);
   const nav = new LessonNavigator(lesson);
   await nav.toStep(0, () => true);
   expect(nav.failures).toEqual([FAILURE]);
@@ -85,12 +85,12 @@ it("reports failed moves, and restarts only if that can help", async () => {
   useCluster.setState(({ clock }) => ({
     clock: { ...clock, done: 1, marks: [{ at: 5, done: 0, deed: { key: "input", values: {} } }] },
   }));
-  worker.asked = [];
-  mishaps.push([FAILURE]);
+  worker.requests = [];
+  failures.push([FAILURE]);
   await nav.show(
     () => Promise.resolve(),
     () => true,
   );
-  expect(worker.asked).toEqual(["go", "pause"]);
+  expect(worker.requests).toEqual(["go", "pause"]);
   expect(nav.failures).toEqual([FAILURE]);
 });

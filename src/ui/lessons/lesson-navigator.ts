@@ -284,7 +284,7 @@ export class LessonNavigator {
       if (now === undefined || !shouldContinue()) return;
       await begun();
       this.#shown = now;
-      this.#failures = (await runMoves(now.watch.step.moves, now.watch.names, shouldContinue, true)).mishaps;
+      this.#failures = (await runMoves(now.watch.step.moves, now.watch.names, shouldContinue, true)).failures;
       if (this.#failures.length === 0 || mustRestart || this.#isFaulty || !shouldContinue()) return;
       mustRestart = true;
     }
@@ -327,20 +327,26 @@ export class LessonNavigator {
     const isStray = before !== undefined && (before.isStray || before.watch.actions.length > expected);
     this.#watch = undefined;
     await send({ t: "pause", drain: DRAIN_TIMEOUT });
-    const { names, mishaps } = await runMoves(step.setup, known, shouldContinue);
+    const { names, failures } = await runMoves(step.setup, known, shouldContinue);
     if (!shouldContinue()) return;
-    this.#failures = mishaps;
+    this.#failures = failures;
     const { clock } = useCluster.getState();
     const watch = new StepWatch(step, names, sceneNow(), clock.done);
-    this.#checkpoints.push({ time: clock.time, watch, last: entryBefore(clock.done), isStray, mishaps });
+    this.#checkpoints.push({
+      time: clock.time,
+      watch,
+      last: entryBefore(clock.done),
+      isStray,
+      mishaps: failures,
+    });
     this.#watch = watch;
   }
 
   async #rewindTo(at: number): Promise<void> {
     const checkpoint = this.#checkpoints[at] as Checkpoint;
-    const { time, watch, mishaps } = checkpoint;
+    const { time, watch, mishaps: failures } = checkpoint;
     this.#watch = undefined;
-    this.#failures = mishaps;
+    this.#failures = failures;
     await goTo({ done: watch.done, time });
     // A check may have started a command meanwhile. Suspended, it would block the lesson's shell.
     await send({ t: "pause", drain: DRAIN_TIMEOUT });

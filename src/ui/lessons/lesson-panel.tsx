@@ -108,7 +108,7 @@ export function LessonPanel(): ReactNode {
           {playing.lesson.steps.length > 1 && <StepProgress state={state} />}
           {state.faulty && <LessonErrors faulty={state.faulty} />}
           {playing.lesson.kind === "incident" ? (
-            <Incident key={state.asked} state={state} />
+            <Incident key={state.questionId} state={state} />
           ) : (
             <LessonStep state={state} />
           )}

@@ -57,7 +57,7 @@ export function typeLine(line: string, isShown = false): Promise<LineResult> {
   return typed;
 }
 
-const outputCache = new Map<string, { text: string | undefined; at: number; asking: boolean }>();
+const outputCache = new Map<string, { text: string | undefined; at: number; isPending: boolean }>();
 
 export function clearOutputCache(): void {
   outputCache.clear();
@@ -68,13 +68,13 @@ onSessionReset(clearOutputCache);
 /** Returns a command's cached output, and reruns it in the background if that is stale. */
 export function cachedOutputOf(line: string, time: number): string | undefined {
   const cached = outputCache.get(line);
-  if (cached?.asking || (cached !== undefined && time >= cached.at && time < cached.at + CACHE_TTL))
+  if (cached?.isPending || (cached !== undefined && time >= cached.at && time < cached.at + CACHE_TTL))
     return cached.text;
-  const entry = { text: cached?.text, at: time, asking: true };
+  const entry = { text: cached?.text, at: time, isPending: true };
   outputCache.set(line, entry);
   void typeLine(line)
     .then((typed) => (entry.text = typed.printed))
     .catch(() => undefined)
-    .finally(() => (entry.asking = false));
+    .finally(() => (entry.isPending = false));
   return entry.text;
 }

@@ -62,7 +62,7 @@ export function ContinueButtons({ state }: Props): ReactNode {
   return (
     <>
       <p className="lesson-over">{finished}</p>
-      <div className="lesson-doings">
+      <div className="lesson-actions">
         {ending === CONTROLLER_COURSE && (
           <Button tone="primary" onClick={() => writeController("site")}>
             {text.top.controller}
@@ -155,7 +155,9 @@ export function LessonStep({ state }: Props): ReactNode {
       {step.title !== "" && stepsOf(state).length > 1 && <h3 lang={state.playing?.lang}>{step.title}</h3>}
       <OffTrackNotice state={state} />
       {!folded && <LessonText text={step.see} typed={step.question === undefined} />}
-      {step.question && phase === "predict" && <QuestionForm key={state.asked} question={step.question} />}
+      {step.question && phase === "predict" && (
+        <QuestionForm key={state.questionId} question={step.question} />
+      )}
       {phase === "work" && guess}
       {phase !== "predict" && <Work step={step} state={state} />}
       <Notes state={state} />

@@ -52,7 +52,7 @@ export type MoveFailure =
 /** The variable bindings after the moves, and any failures. */
 export interface MovesOutcome {
   readonly names: Names;
-  readonly mishaps: readonly MoveFailure[];
+  readonly failures: readonly MoveFailure[];
 }
 
 /** Runs the moves in order, continuing after failures, until `shouldContinue` returns false. */
@@ -63,10 +63,10 @@ export async function runMoves(
   isShown = false,
 ): Promise<MovesOutcome> {
   let names = known;
-  const mishaps: MoveFailure[] = [];
+  const failures: MoveFailure[] = [];
   const sight = () => {
     const scene = sceneNow();
-    return { begin: scene, scene, names, ask: (line: string) => cachedOutputOf(line, scene.time) };
+    return { begin: scene, scene, names, outputOf: (line: string) => cachedOutputOf(line, scene.time) };
   };
   for (const move of moves) {
     if (!shouldContinue()) break;
@@ -74,14 +74,14 @@ export async function runMoves(
       case "typed": {
         const line = withNames(move.line, names);
         const { code, printed } = await typeLine(line, isShown);
-        if (code !== 0) mishaps.push({ kind: "failed", move: line, said: printed });
+        if (code !== 0) failures.push({ kind: "failed", move: line, said: printed });
         break;
       }
       case "done": {
         const text = withNames(move.text, names);
         const command = commandOf(text);
         const refused = command && (await tryCommand(command));
-        if (refused !== undefined) mishaps.push({ kind: "failed", move: text, said: refused });
+        if (refused !== undefined) failures.push({ kind: "failed", move: text, said: refused });
         break;
       }
       case "wait":
@@ -95,7 +95,7 @@ export async function runMoves(
           shouldContinue,
         );
         if (!isReached && shouldContinue())
-          mishaps.push({ kind: "vain", condition, now: valueOf(condition.left, sight()) });
+          failures.push({ kind: "vain", condition, now: valueOf(condition.left, sight()) });
         break;
       }
       case "let": {
@@ -104,12 +104,12 @@ export async function runMoves(
           from.kind === "line"
             ? (await typeLine(withNames(from.line, names))).printed
             : valueOf(from, sight());
-        if (value === undefined) mishaps.push({ kind: "nameless", name: move.name });
+        if (value === undefined) failures.push({ kind: "nameless", name: move.name });
         names = addName(names, move.name, value);
       }
     }
   }
-  return { names, mishaps };
+  return { names, failures };
 }
 
 /** Runs a command and returns its error message, or undefined on success. A traced request runs until it ends. */

@@ -30,42 +30,42 @@ function failureText(failure: MoveFailure): string {
   }
 }
 
-function mistakeText(slip: Exclude<LearnerMistake, { readonly key: "foreseen" }>): string {
-  const { image, other, name, unplanned } = lessonMessages().slips;
-  switch (slip.key) {
+function mistakeText(mistake: Exclude<LearnerMistake, { readonly key: "foreseen" }>): string {
+  const { image, other, name, unplanned } = lessonMessages().mistakes;
+  switch (mistake.key) {
     case "image":
-      return image(slip);
+      return image(mistake);
     case "other":
-      return other(slip);
+      return other(mistake);
     case "name":
-      return name(slip);
+      return name(mistake);
     case "unplanned":
-      return unplanned(slip.starts, slip.component, slip.host);
+      return unplanned(mistake.starts, mistake.component, mistake.host);
     default:
-      return formatNameHint(slip);
+      return formatNameHint(mistake);
   }
 }
 
 export function Notes({ state }: { readonly state: PlayerState }): ReactNode {
-  const { mishaps, aside, phase, slip } = state;
+  const { failures, aside, phase, mistake } = state;
   const { faulty, putAside, takeUp: back } = lessonMessages();
   return (
     <>
       <div role="status">
-        {slip !== null && phase === "work" && (
+        {mistake !== null && phase === "work" && (
           <div className="lesson-hint" ref={revealAndKeepInView}>
-            {slip.key === "foreseen" ? (
-              <LessonText text={slip.text} />
+            {mistake.key === "foreseen" ? (
+              <LessonText text={mistake.text} />
             ) : (
-              <Markdown text={mistakeText(slip)} />
+              <Markdown text={mistakeText(mistake)} />
             )}
           </div>
         )}
       </div>
-      {mishaps.length > 0 && phase !== "why" && (
+      {failures.length > 0 && phase !== "why" && (
         <div className="lesson-hint" role="alert">
           <p>{faulty}</p>
-          {mishaps.map((failure, i) => (
+          {failures.map((failure, i) => (
             <pre key={i}>{failureText(failure)}</pre>
           ))}
         </div>

@@ -112,7 +112,7 @@ export function PrintPlanButton(props: PlanProps): ReactNode {
     return () => window.removeEventListener("afterprint", done);
   }, [isPrinting]);
   return (
-    <div className="lesson-doings">
+    <div className="lesson-actions">
       <Button onClick={() => setPrinting(true)}>
         <Printer size={14} aria-hidden /> {lessonMessages().plan}
       </Button>

@@ -5,14 +5,14 @@ import { allLessons, courseAfter, courses, lessonsOf } from "./catalog";
 import { INITIAL_PLAYER_STATE, reducePlayer, type PlayerEvent, type PlayerState } from "./player-reducer";
 
 const entry = allLessons()[0]!;
-const START: PlayerEvent = { type: "step-started", step: 0, asked: "a", names: {} };
-const READY: PlayerEvent = { type: "setup-finished", names: {}, mishaps: [] };
+const START: PlayerEvent = { type: "step-started", step: 0, questionId: "a", names: {} };
+const READY: PlayerEvent = { type: "setup-finished", names: {}, failures: [] };
 const ANSWER: PlayerEvent = { type: "answered", answer: 1 };
 const checked = (met: boolean): PlayerEvent => ({
   type: "goals-checked",
   verdicts: [{ met, lost: false, now: 3 }],
   acted: true,
-  slip: null,
+  mistake: null,
   isSolved: met,
 });
 

@@ -24,13 +24,13 @@ export interface PlayerState {
   /** The cluster has been set up for the step. Until then the learner can read and answer the question. */
   readonly ready: boolean;
   /** Question id, unique for each time that the question is asked. */
-  readonly asked: string;
+  readonly questionId: string;
   /** Index of the chosen answer. */
   readonly answer: number | null;
   readonly names: Names;
   readonly verdicts: readonly Verdict[];
   /** A common mistake that the learner made, for which there is a hint. */
-  readonly slip: LearnerMistake | null;
+  readonly mistake: LearnerMistake | null;
   /** Whether the learner has acted in this step. */
   readonly acted: boolean;
   readonly hint: boolean;
@@ -41,7 +41,7 @@ export interface PlayerState {
   /** The branch that holds the learner's attempt from before "Show me", if any. */
   readonly aside: number | null;
   /** Failures of the lesson's scripted moves. */
-  readonly mishaps: readonly MoveFailure[];
+  readonly failures: readonly MoveFailure[];
   /** The active fast-forward. `before` is the pace to restore afterwards. */
   readonly hurry: { readonly from: number; readonly until: number; readonly before: Pace } | null;
   /** The cluster was rewound to before the step, or replaced. */
@@ -52,17 +52,17 @@ const INITIAL_STEP_STATE = {
   step: 0,
   phase: "predict",
   ready: false,
-  asked: "",
+  questionId: "",
   answer: null,
   names: {},
   verdicts: [],
-  slip: null,
+  mistake: null,
   acted: false,
   hint: false,
   showing: false,
   demonstrated: false,
   aside: null,
-  mishaps: [],
+  failures: [],
   hurry: null,
   astray: false,
 } as const;
@@ -76,7 +76,7 @@ export const INITIAL_PLAYER_STATE: PlayerState = {
 };
 
 /** The part of a step's state that survives a reload. */
-export type SavedStep = Pick<PlayerState, "step" | "phase" | "asked" | "answer" | "names">;
+export type SavedStep = Pick<PlayerState, "step" | "phase" | "questionId" | "answer" | "names">;
 
 type EventOf<T extends string, K extends keyof PlayerState = never> = { readonly type: T } & Pick<
   PlayerState,
@@ -84,15 +84,15 @@ type EventOf<T extends string, K extends keyof PlayerState = never> = { readonly
 >;
 
 type StepEvent =
-  | EventOf<"step-started", "step" | "asked" | "names">
-  | EventOf<"setup-finished", "names" | "mishaps">
+  | EventOf<"step-started", "step" | "questionId" | "names">
+  | EventOf<"setup-finished", "names" | "failures">
   | EventOf<"answered", "answer">
   | EventOf<"hint-revealed">
   | EventOf<"track-checked", "astray">
-  | (EventOf<"goals-checked", "verdicts" | "acted" | "slip"> & { readonly isSolved: boolean })
+  | (EventOf<"goals-checked", "verdicts" | "acted" | "mistake"> & { readonly isSolved: boolean })
   | EventOf<"demo-requested">
   | EventOf<"demo-started", "names" | "aside">
-  | EventOf<"demo-finished", "mishaps">
+  | EventOf<"demo-finished", "failures">
   | EventOf<"attempt-restored">
   | EventOf<"fast-forward-changed", "hurry">;
 
@@ -128,12 +128,12 @@ export function reducePlayer(state: PlayerState, event: PlayerEvent): PlayerStat
 function reduceStep(state: PlayerState, event: StepEvent): PlayerState {
   switch (event.type) {
     case "step-started": {
-      const { step, asked, names } = event;
+      const { step, questionId, names } = event;
       const phase = state.playing?.lesson.steps[step]?.question === undefined ? "work" : "predict";
-      return { ...state, ...INITIAL_STEP_STATE, step, asked, names, phase };
+      return { ...state, ...INITIAL_STEP_STATE, step, questionId, names, phase };
     }
     case "setup-finished":
-      return { ...state, ready: true, names: event.names, mishaps: event.mishaps };
+      return { ...state, ready: true, names: event.names, failures: event.failures };
     case "answered":
       return state.phase === "predict" ? { ...state, phase: "work", answer: event.answer } : state;
     case "hint-revealed":
@@ -142,18 +142,19 @@ function reduceStep(state: PlayerState, event: StepEvent): PlayerState {
       return event.astray === state.astray ? state : { ...state, astray: event.astray };
     case "goals-checked": {
       if (!isCheckingGoals(state)) return state;
-      const { verdicts, acted, slip, isSolved } = event;
-      if (isSolved) return { ...state, phase: "why", verdicts, acted, slip: null };
+      const { verdicts, acted, mistake, isSolved } = event;
+      if (isSolved) return { ...state, phase: "why", verdicts, acted, mistake: null };
       const isUnchanged =
-        JSON.stringify([verdicts, acted, slip]) === JSON.stringify([state.verdicts, state.acted, state.slip]);
-      return isUnchanged ? state : { ...state, verdicts, acted, slip };
+        JSON.stringify([verdicts, acted, mistake]) ===
+        JSON.stringify([state.verdicts, state.acted, state.mistake]);
+      return isUnchanged ? state : { ...state, verdicts, acted, mistake };
     }
     case "demo-requested":
-      return { ...state, showing: true, demonstrated: false, aside: null, mishaps: [] };
+      return { ...state, showing: true, demonstrated: false, aside: null, failures: [] };
     case "demo-started":
       return { ...state, phase: "work", names: event.names, aside: event.aside };
     case "demo-finished":
-      return { ...state, showing: false, demonstrated: true, mishaps: event.mishaps };
+      return { ...state, showing: false, demonstrated: true, failures: event.failures };
     case "attempt-restored":
       return { ...state, phase: "work", demonstrated: false, aside: null, verdicts: [] };
     case "fast-forward-changed":

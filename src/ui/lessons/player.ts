@@ -113,8 +113,8 @@ export async function reopenLesson(entry: CatalogLesson, step: number): Promise<
   const nav = new LessonNavigator(entry.lesson);
   lessonNavigator = nav;
   const ownGeneration = ++generation;
-  const { phase, asked, answer, names } = saved;
-  dispatch({ type: "lesson-opened", entry, saved: { step, phase, asked, answer, names } });
+  const { phase, asked: questionId, answer, names } = saved;
+  dispatch({ type: "lesson-opened", entry, saved: { step, phase, questionId, answer, names } });
   try {
     await lockDuring(nav.resume(saved.road, saved.session));
   } catch {
@@ -123,7 +123,7 @@ export async function reopenLesson(entry: CatalogLesson, step: number): Promise<
     return;
   }
   if (generation !== ownGeneration) return;
-  dispatch({ type: "setup-finished", names, mishaps: nav.failures });
+  dispatch({ type: "setup-finished", names, failures: nav.failures });
   openStepView(phase === "predict");
   rememberPlace();
   checkGoals();
@@ -171,8 +171,8 @@ export async function toStep(at: number): Promise<void> {
   const step = get().playing?.lesson.steps[at];
   if (nav === undefined || step === undefined) return;
   const ownGeneration = ++generation;
-  if (get().ready || get().asked === "") stateBeforeNavigation = get();
-  const isNewLesson = get().asked === "";
+  if (get().ready || get().questionId === "") stateBeforeNavigation = get();
+  const isNewLesson = get().questionId === "";
   if (at === get().step && !isNewLesson) setLayerOpen({ name: "list" }, wasList);
   else wasList = isLayerOpen("list");
   endFastForward();
@@ -181,7 +181,7 @@ export async function toStep(at: number): Promise<void> {
   resetView();
   closeUnusedTerminal(isNewLesson ? undefined : step);
   clearOutputCache();
-  dispatch({ type: "step-started", names: nav.names, step: at, asked: newQuestionId() });
+  dispatch({ type: "step-started", names: nav.names, step: at, questionId: newQuestionId() });
   syncBreakpoint(null);
   rememberPlace();
   const setup = nav.toStep(at, () => generation === ownGeneration);
@@ -192,7 +192,7 @@ export async function toStep(at: number): Promise<void> {
   // Clear the terminal after the setup, which prints a notice when it replaces the cluster.
   if (mustClearTerminal) clearTerminal();
   mustClearTerminal = false;
-  dispatch({ type: "setup-finished", names: nav.names, mishaps: nav.failures });
+  dispatch({ type: "setup-finished", names: nav.names, failures: nav.failures });
   openStepView(true);
   if (get().phase === "work") beginWork();
 }
@@ -296,7 +296,7 @@ async function runSolution(skipsWait: boolean): Promise<void> {
     await nav.show(begun, isCurrent).catch(restoreIfCancelled(previous));
     if (skipsWait) await passTime(LESSON_WAIT_TIMEOUT, () => get().phase === "why", isCurrent);
   } finally {
-    if (isCurrent()) dispatch({ type: "demo-finished", mishaps: nav.failures });
+    if (isCurrent()) dispatch({ type: "demo-finished", failures: nav.failures });
   }
   if (!isCurrent()) return;
   if (get().phase === "why") pauseAtGoal();
@@ -424,9 +424,10 @@ registerLessonActions({
 
 /** Built-in hints for mistakes reveal the solution, so incidents show only their author's hints. */
 const showableMistake = (
-  slip: LearnerMistake | undefined,
+  mistake: LearnerMistake | undefined,
   { lesson }: CatalogLesson,
-): LearnerMistake | null => (slip && (lesson.kind !== "incident" || slip.key === "foreseen") ? slip : null);
+): LearnerMistake | null =>
+  mistake && (lesson.kind !== "incident" || mistake.key === "foreseen") ? mistake : null;
 
 function onSolved({ id, lesson }: CatalogLesson): void {
   explainedAt = performance.now();
@@ -454,8 +455,8 @@ function onScene(scene: MutableScene): void {
   const mustSync = hasBegun !== hadBegun && !hasEnteredBranch && !showing;
   hadBegun = hasBegun;
   if (isCheckingGoals(get())) {
-    const slip = isSolved || showing ? null : showableMistake(watch.findMistake(scene), playing);
-    dispatch({ type: "goals-checked", verdicts, acted: watch.since !== undefined, slip, isSolved });
+    const mistake = isSolved || showing ? null : showableMistake(watch.findMistake(scene), playing);
+    dispatch({ type: "goals-checked", verdicts, acted: watch.since !== undefined, mistake, isSolved });
     if (isSolved) onSolved(playing);
     else if (mustSync) syncPlayback();
   }

@@ -7,19 +7,20 @@ import { currentStepOf, usePlayer, type PlayerState } from "./player-state";
 
 const goalsOf = (
   { checks, moves }: Step,
-  { asked, names }: PlayerState,
+  { questionId, names }: PlayerState,
   interpolate: (text: string) => string,
 ): Goals => ({
-  at: asked,
+  at: questionId,
   checks: checks.map(({ text, condition }) => ({ text: interpolate(text), condition: condition.text })),
   names,
   waits: moves.length === 0,
 });
 
 function boardUpdateOf(state: PlayerState): LessonContent {
-  const { playing, phase, names, asked, ready } = state;
+  const { playing, phase, names, questionId, ready } = state;
   const step = currentStepOf(state);
-  if (playing === null || step === undefined) return { board: null, say: "", right: null, shown: null };
+  if (playing === null || step === undefined)
+    return { board: null, speakerNotes: "", right: null, shown: null };
   // Variables are not all bound until the cluster is ready.
   const interpolate = (text: string): string => (ready ? withNames(text, names).trim() : "");
   const { question } = step;
@@ -35,7 +36,7 @@ function boardUpdateOf(state: PlayerState): LessonContent {
     question:
       question !== undefined && ready
         ? {
-            id: asked,
+            id: questionId,
             text: interpolate(question.text),
             answers: question.answers.map(({ text }) => interpolate(text)),
             right: phase === "why" ? right : null,
@@ -49,7 +50,12 @@ function boardUpdateOf(state: PlayerState): LessonContent {
       step.checks.length > 0 && { goals: goalsOf(step, state, interpolate) }),
   };
   const picture = ready ? step.show : undefined;
-  return { board, say: interpolate(step.say), right, shown: picture ? { at: asked, picture } : null };
+  return {
+    board,
+    speakerNotes: interpolate(step.say),
+    right,
+    shown: picture ? { at: questionId, picture } : null,
+  };
 }
 
 let last = "";

@@ -24,7 +24,7 @@ export function Recap({ course }: { readonly course: string }): ReactNode {
       </ul>
       {course === CONTROLLER_COURSE && <ControllerExercises />}
       <p className="lesson-over">{recap.progress(finished, lessons.length)}</p>
-      <div className="lesson-doings">
+      <div className="lesson-actions">
         {next !== undefined && (
           <Button tone="primary" onClick={() => attempt(courseTitle(next), startCourse(next))}>
             {recap.next(courseTitle(next))}

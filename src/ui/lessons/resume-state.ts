@@ -10,7 +10,10 @@ const KEY = "kubarium.left";
 const POLL_MS = 500;
 const SAVE_INTERVAL = 5_000_000;
 
-export interface ResumeState extends SavedStep {
+/** The stored format. Its member names must not change. */
+export interface ResumeState extends Omit<SavedStep, "questionId"> {
+  /** The question's id. */
+  readonly asked: string;
   /** The lesson's id. */
   readonly id: string;
   readonly road: readonly Milestone[];
@@ -47,14 +50,14 @@ function store(state: ResumeState | null): void {
 export function persistResumeState(getMilestones: () => readonly Milestone[]): () => void {
   let last = "";
   const saveIfChanged = async (): Promise<void> => {
-    const { playing, ready, astray, showing, step, phase, asked, answer, names } = usePlayer.getState();
+    const { playing, ready, astray, showing, step, phase, questionId, answer, names } = usePlayer.getState();
     const { clock, status, session: number } = useCluster.getState();
     if (status !== "running") return;
     // A custom lesson cannot be reopened from the URL.
     const isResumable = playing !== null && playing.source === undefined && ready && !astray && !showing;
     const passed = Math.floor(clock.time / SAVE_INTERVAL);
     const now = isResumable
-      ? [number, asked, phase, answer, clock.done, clock.playing, passed].join(" ")
+      ? [number, questionId, phase, answer, clock.done, clock.playing, passed].join(" ")
       : "";
     if (now === last) return;
     last = now;
@@ -62,7 +65,7 @@ export function persistResumeState(getMilestones: () => readonly Milestone[]): (
     const state = {
       step,
       phase,
-      asked,
+      asked: questionId,
       answer,
       names,
       id: playing.id,

@@ -128,16 +128,19 @@ export class StepWatch {
     const entries = knownHistory()
       .slice(this.done)
       .filter(({ at }) => at <= scene.time);
-    return { begin, scene, names, entries, ask: (line) => cachedOutputOf(line, scene.time) };
+    return { begin, scene, names, entries, outputOf: (line) => cachedOutputOf(line, scene.time) };
   }
 
   /** Detects a common mistake that the learner has just made. */
   findMistake(scene: MutableScene): LearnerMistake | undefined {
     if (this.#unplanned !== undefined) return this.#unplanned;
-    const { actions: deeds } = this;
-    return deeds.length === 0
+    const { actions } = this;
+    return actions.length === 0
       ? undefined
-      : findLearnerMistake(this.step, this.conditionContext(scene), { deeds, printed: lastLearnerOutput() });
+      : findLearnerMistake(this.step, this.conditionContext(scene), {
+          actions,
+          printed: lastLearnerOutput(),
+        });
   }
 
   /**

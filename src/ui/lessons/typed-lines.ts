@@ -11,11 +11,11 @@ export interface TypedLine {
 
 /** An action's full text. For `ssh`, also the lines typed on the remote machine. */
 export function linesOf(
-  { at, deed, done }: MarkView,
+  { at, deed: action, done }: MarkView,
   entries: readonly HistoryEntry[],
 ): readonly TypedLine[] {
   const own = entries[done]?.command;
-  if (own?.type !== "shell") return [{ at, text: userActionText(deed) }];
+  if (own?.type !== "shell") return [{ at, text: userActionText(action) }];
   const lines = [{ at, text: own.line.length > MAX_LENGTH ? `${own.line.slice(0, MAX_LENGTH)}…` : own.line }];
   if (!own.line.startsWith("ssh ")) return lines;
   for (const { at: when, command } of entries) {

@@ -24,7 +24,7 @@ const web = {
   rolling: false,
 };
 const scene = { workloads: { web }, pods: {}, services: {}, hosts: {}, traffic: { okShare: 0.853 } };
-const sight = { begin: scene, scene, names: {}, ask: () => "no" } as unknown as CheckContext;
+const sight = { begin: scene, scene, names: {}, outputOf: () => "no" } as unknown as CheckContext;
 
 it.each([
   ["web.ready is 9", "8"],
@@ -86,7 +86,7 @@ it("shows the failed lesson command and its output", () => {
   const condition = readCondition("web.ready is 9", 1, new ProblemCollector()) as Condition;
   const state = {
     ...usePlayer.getInitialState(),
-    mishaps: [failed, { kind: "vain", condition, now: 3 }],
+    failures: [failed, { kind: "vain", condition, now: 3 }],
   } as const;
   const shown = renderToStaticMarkup(createElement(Notes, { state }));
   expect(shown).toMatch(/create ns shop\nAlreadyExists.*web\.ready is 9\ntimed out after 20 minutes: now 3/s);

@@ -117,7 +117,7 @@ function WhatIfButton({ knob, workload }: KnobQuestion): ReactNode {
   return (
     <div className="lesson-hurry">
       <Button tone="primary" onClick={() => openWhatIf(knob, workload)}>
-        <Split size={14} aria-hidden /> {lessonMessages().askValues}
+        <Split size={14} aria-hidden /> {lessonMessages().compareValues}
       </Button>
     </div>
   );
@@ -194,12 +194,12 @@ export function Work({ step, state }: { readonly step: Step; readonly state: Pla
         {!isDone && <LessonText text={step.task} typed />}
         {step.ask && <WhatIfButton {...step.ask} />}
         <PollResultsButton step={step} />
-        {!isDone && step.checks.length > 0 && <Checks key={state.asked} step={step} state={state} />}
+        {!isDone && step.checks.length > 0 && <Checks key={state.questionId} step={step} state={state} />}
         {step.wait === undefined && <PausedNotice state={state} />}
         <Wait step={step} state={state} />
       </section>
       {state.phase === "work" && (
-        <div className="lesson-doings">
+        <div className="lesson-actions">
           {step.hint !== "" && !state.hint && <Button onClick={revealHint}>{hint}</Button>}
           {step.moves.length > 0 && (
             <Button disabled={state.showing} onClick={() => attempt(show, showMe())}>

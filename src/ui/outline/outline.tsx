@@ -89,7 +89,7 @@ const HostRow = memo(function HostRow({ id }: { readonly id: string }): ReactNod
         <td>
           {host.powered ? text.outline.on : text.outline.off}
           <div className="grid">
-            <FaultSigns faults={host.faults ?? []} said />
+            <FaultSigns faults={host.faults ?? []} showLabels />
             {host.diskSlowdown !== undefined && text.stage.slowDisk(host.diskSlowdown)}
           </div>
         </td>

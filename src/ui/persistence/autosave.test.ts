@@ -23,14 +23,14 @@ vi.mock("./storage", () => ({
 }));
 
 /** Sets the current session to one that has a user action. */
-function setSession(session: number, content: string, given = 0): void {
+function setSession(session: number, content: string, initialEntryCount = 0): void {
   disk.content = content;
   const { clock } = useCluster.getState();
   const marks = [{ at: 1, done: 0, deed: { key: "power-off", values: { host: "worker-1" } } }];
   useCluster.setState({
     status: "running",
     session,
-    given,
+    initialEntryCount,
     folded: { scene: { time: 2, openedAt: 0 } as unknown as Scene } as never,
     clock: { ...clock, done: 1, marks: marks as never },
   });

@@ -91,9 +91,9 @@ export async function refreshSavedSessions(): Promise<void> {
 
 /** True if the session has actions beyond those of the file or link that it came from. */
 function needsSaving(): boolean {
-  const { clock, branches, given, session } = useCluster.getState();
+  const { clock, branches, initialEntryCount, session } = useCluster.getState();
   if (useAutosave.getState().own?.session === session) return true;
-  if (given > 0 && clock.done === given) return false;
+  if (initialEntryCount > 0 && clock.done === initialEntryCount) return false;
   return clock.marks.length > 0 || branches.branches.length > 1;
 }
 

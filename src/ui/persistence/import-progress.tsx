@@ -8,18 +8,20 @@ import { useDumpImport } from "../store/dumps";
 export function DumpImportProgress(): ReactNode {
   const reading = useDumpImport((state) => state.reading);
   if (!reading) return null;
-  const { name, done, of, asks, answer, stop } = reading;
+  const { name, done, of, needsConfirmation, confirm, stop } = reading;
   const words = twinMessages();
   return (
     <PromptCard as="section" role="status" data-reading>
-      <b>{asks ? words.doubt(name) : words.reading(name)}</b>
-      {!asks && <progress className="w-full" max={of} value={done} aria-label={words.reading(name)} />}
+      <b>{needsConfirmation ? words.doubt(name) : words.reading(name)}</b>
+      {!needsConfirmation && (
+        <progress className="w-full" max={of} value={done} aria-label={words.reading(name)} />
+      )}
       <small className="text-mut">{words.stays}</small>
       <ButtonRow>
-        {asks ? (
+        {needsConfirmation ? (
           <>
-            <Button onClick={() => answer(false)}>{words.asManifests}</Button>
-            <Button tone="primary" onClick={() => answer(true)}>
+            <Button onClick={() => confirm(false)}>{words.asManifests}</Button>
+            <Button tone="primary" onClick={() => confirm(true)}>
               {words.asCluster}
             </Button>
           </>

@@ -52,7 +52,7 @@ function stageElement(): HTMLElement {
 const hide = (selector: string): string => `:is(${selector}){visibility:hidden!important}`;
 
 /** Page controls that share the stage's grid but are excluded from screenshots. */
-const PAGE_CONTROLS = ".view-bar, .toasts, .doings-at";
+const PAGE_CONTROLS = ".view-bar, .toasts, .floating-actions";
 
 /** Captures the stage as it is at the time of the call. */
 export const screenshotOfStage = async (): Promise<Blob> =>
@@ -71,7 +71,7 @@ export async function screenshotOfView(withCaption: boolean): Promise<Blob> {
     document.querySelector(selector)?.getBoundingClientRect();
   const end = withCaption
     ? (rectOf(".dock:has(#dock-gap)") ?? rectOf(".dock-head:has(.caption)"))?.bottom
-    : rectOf(".stage:not(.pocket) > .caption")?.top;
+    : rectOf(".stage:not(.phone-stage) > .caption")?.top;
   const hidden = hide(withCaption ? CONTROLS : `${CONTROLS}, .caption`);
   return draw(stage.parentElement ?? stage, new DOMRect(x, y, width, (end ?? bottom) - y), hidden);
 }

@@ -23,7 +23,7 @@ function recoveryTime(strip: readonly AvailabilitySpan[], subject: Subject): num
   const good = isAboutResponses(subject)
     ? AVAILABILITY_LEVELS.indexOf("fewer")
     : AVAILABILITY_LEVELS.indexOf("declared");
-  const bad = strip.findLastIndex(({ fare }) => AVAILABILITY_LEVELS.indexOf(fare) > good);
+  const bad = strip.findLastIndex(({ fare: level }) => AVAILABILITY_LEVELS.indexOf(level) > good);
   return bad < 0 ? 0 : strip[bad + 1]?.from;
 }
 
@@ -33,16 +33,16 @@ export function GuessPrompt(): ReactNode {
   const words = scenarioMessages();
   const guess = (time: number | undefined): void => attempt(words.title, submitRecoveryGuess(time));
   if (past === null) return null;
-  const question = (isAboutResponses(subject) ? words.guessAnswers : words.guess)(nameOf(workload));
+  const question = (isAboutResponses(subject) ? words.guessOutage : words.guess)(nameOf(workload));
   return (
-    <div className="ask-guess" ref={intoView}>
+    <div className="guess-prompt" ref={intoView}>
       <p>{question}</p>
       <TimeAxis length={length} />
       <TimeLine
         length={length}
         label={question}
-        usual={length / 2}
-        tell={(time) => words.guessHere(formatMinutesSeconds(time))}
+        defaultTime={length / 2}
+        labelAt={(time) => words.guessHere(formatMinutesSeconds(time))}
         choose={guess}
       >
         <i data-fare="none" className="grid place-items-center not-italic" style={{ flexGrow: 1 }}>
@@ -56,10 +56,10 @@ export function GuessPrompt(): ReactNode {
 
 /** Compares the guess with the result once the batch has finished. */
 export function GuessResult(): ReactNode {
-  const { subject, guess, futures, variations, batch } = useScenarios();
+  const { subject, guess, results, variations, batch } = useScenarios();
   const words = scenarioMessages();
   const now = variations.find(({ isNow }) => isNow);
-  const strip = futures.find(({ id }) => id === now?.id && !batch.has(id))?.strip;
+  const strip = results.find(({ id }) => id === now?.id && !batch.has(id))?.strip;
   if (guess === null || guess === undefined || strip === undefined || strip.length === 0) return null;
   const end = recoveryTime(strip, subject);
   const real =

@@ -4,11 +4,11 @@ import { scenarioMessages } from "../../i18n/scenarios";
 
 /** Legend for the strips' colours and patterns. */
 export const Legend = (): ReactNode => (
-  <ul className="future-legend">
-    {AVAILABILITY_LEVELS.map((fare) => (
-      <li key={fare}>
-        <i data-fare={fare} />
-        {scenarioMessages().fares[fare]}
+  <ul className="scenario-legend">
+    {AVAILABILITY_LEVELS.map((level) => (
+      <li key={level}>
+        <i data-fare={level} />
+        {scenarioMessages().availability[level]}
       </li>
     ))}
   </ul>

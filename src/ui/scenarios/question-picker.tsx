@@ -28,7 +28,7 @@ function InlineSelect<T extends string>({
 }: InlineSelectProps<T>): ReactNode {
   const label = options.find((one) => one.value === value)?.label ?? value;
   const trigger = (
-    <Button className="asked">
+    <Button className="question-picker">
       {label}
       {end}
       <ChevronDown size={18} aria-hidden />

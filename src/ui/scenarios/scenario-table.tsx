@@ -7,25 +7,25 @@ import type { ScenarioRow } from "./row-order";
 export function ScenarioTable({ rows }: { readonly rows: readonly ScenarioRow[] }): ReactNode {
   const { columns, waiting } = scenarioMessages();
   return (
-    <table className="future-table">
+    <table className="scenario-table">
       <thead>
         <tr>
           <th scope="col">{columns.what}</th>
           <th scope="col">{columns.result}</th>
-          <th scope="col">{columns.least}</th>
+          <th scope="col">{columns.minReplicas}</th>
         </tr>
       </thead>
       <tbody>
-        {rows.map(({ variation: { id, what }, future }) => (
+        {rows.map(({ variation: { id, what }, result }) => (
           <tr key={id}>
             <th scope="row">{scenarioLabel(what).filter(Boolean).join(" · ")}</th>
             <td>
-              {future
-                ? [`${findingText(future.finding)}.`, ...future.grounds.map(scenarioReasonText)].join(" ")
+              {result
+                ? [`${findingText(result.finding)}.`, ...result.grounds.map(scenarioReasonText)].join(" ")
                 : waiting}
             </td>
             <td>
-              {Object.entries(future?.least ?? {})
+              {Object.entries(result?.least ?? {})
                 .map(([workload, count]) => `${nameOf(workload)}: ${count}`)
                 .join(", ")}
             </td>

@@ -11,7 +11,7 @@ export function Status({ result }: { readonly result: string }): ReactNode {
       <span role="status" className={busy ? "sr-only" : undefined}>
         {busy ? words.waiting : result}
       </span>
-      {busy && wanted > 0 && <span className="tabular-nums">{words.living(done, wanted)}</span>}
+      {busy && wanted > 0 && <span className="tabular-nums">{words.progress(done, wanted)}</span>}
     </>
   );
 }

@@ -8,10 +8,10 @@ import { formatMinutesSeconds, TimeLine } from "./time-line";
 
 function Segments({ strip, length }: Pick<ScenarioResult, "strip" | "length">): ReactNode {
   if (strip.length === 0) return <i data-fare="none" style={{ flexGrow: 1 }} />;
-  return strip.map(({ from, fare }, i) => (
+  return strip.map(({ from, fare: level }, i) => (
     <i
       key={from}
-      data-fare={fare}
+      data-fare={level}
       style={{ flexGrow: ((strip[i + 1]?.from ?? length) - from) / length, flexBasis: 0 }}
     />
   ));
@@ -32,22 +32,22 @@ export function GrowingStrip({ variation }: { readonly variation: Scenario }): R
 }
 
 interface StripProps {
-  readonly future: ScenarioResult;
+  readonly result: ScenarioResult;
   readonly label: string;
   /** The recovery time that the user predicted (µs). */
   readonly guess?: number | undefined;
   readonly enter: (after: number) => void;
 }
 
-export function Strip({ future, label, guess, enter }: StripProps): ReactNode {
-  const { length, strip, worstAt } = future;
+export function Strip({ result, label, guess, enter }: StripProps): ReactNode {
+  const { length, strip, worstAt } = result;
   const words = scenarioMessages();
   return (
     <TimeLine
       length={length}
       label={label}
-      usual={worstAt}
-      tell={(time) => words.goThere(formatMinutesSeconds(time))}
+      defaultTime={worstAt}
+      labelAt={(time) => words.goThere(formatMinutesSeconds(time))}
       choose={enter}
     >
       <Segments strip={strip} length={length} />

@@ -15,9 +15,9 @@ interface TimeLineProps {
   readonly length: number;
   readonly label: string;
   /** Default time for keyboard activation, before any arrow key is pressed. */
-  readonly usual: number;
+  readonly defaultTime: number;
   /** Returns the label for the hovered time. */
-  readonly tell: (time: number) => string;
+  readonly labelAt: (time: number) => string;
   readonly choose: (time: number) => void;
   readonly children?: ReactNode;
 }
@@ -25,8 +25,8 @@ interface TimeLineProps {
 export function TimeLine({
   length,
   label,
-  usual: defaultTime,
-  tell: labelAt,
+  defaultTime,
+  labelAt,
   choose,
   children,
 }: TimeLineProps): ReactNode {
@@ -46,7 +46,7 @@ export function TimeLine({
   return (
     <button
       type="button"
-      className="future-strip"
+      className="scenario-strip"
       aria-label={`${label}: ${labelAt(pointed ?? defaultTime)}`}
       onKeyDown={onKey}
       onBlur={() => setPointed(null)}

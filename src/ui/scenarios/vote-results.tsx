@@ -21,30 +21,30 @@ interface RowProps {
 }
 
 function Row({ variation, count }: RowProps): ReactNode {
-  const { futures, breaking, busy } = useScenarios();
+  const { results, breaking, busy } = useScenarios();
   const words = scenarioMessages();
   const { id, what, steps } = variation;
-  const future = futures.find((one) => one.id === id);
+  const result = results.find((one) => one.id === id);
   const [name] = scenarioLabel(what);
   const isOwn = count === undefined && breaking?.own === id;
   const begins = steps[0]?.after ?? 0;
   return (
-    <li data-future={id} data-finding={future?.finding.key} data-own={isOwn || undefined}>
+    <li data-future={id} data-finding={result?.finding.key} data-own={isOwn || undefined}>
       {count !== undefined && <b className="count">{count}×</b>}
       <p>
         <b>{name}</b>
         <small>
-          {[isOwn ? words.yours : "", future ? findingText(future.finding) : busy && words.waiting]
+          {[isOwn ? words.yours : "", result ? findingText(result.finding) : busy && words.waiting]
             .filter(Boolean)
             .join(" · ")}
         </small>
       </p>
-      {future ? (
+      {result ? (
         <Strip
-          future={future}
+          result={result}
           label={name}
           // There is nothing to see before the fault is injected.
-          enter={(after) => attempt(words.open, enterScenario(future, Math.max(after, begins)))}
+          enter={(after) => attempt(words.open, enterScenario(result, Math.max(after, begins)))}
         />
       ) : (
         <GrowingStrip variation={variation} />
@@ -54,7 +54,7 @@ function Row({ variation, count }: RowProps): ReactNode {
 }
 
 export function VoteResults(): ReactNode {
-  const { variations, futures, busy, error } = useScenarios();
+  const { variations, results, busy, error } = useScenarios();
   const { tally, devices } = useBoard();
   const words = scenarioMessages();
   const answered = tally?.reduce((sum, count) => sum + count, 0) ?? 0;
@@ -62,11 +62,11 @@ export function VoteResults(): ReactNode {
   const countOf = (variation: Scenario): number => tally?.[variations.indexOf(variation)] ?? 0;
   const chosen = chosenScenarios(variations);
   const rows = variations
-    .filter((one) => chosen.includes(one) || futures.some(({ id }) => id === one.id))
+    .filter((one) => chosen.includes(one) || results.some(({ id }) => id === one.id))
     .toSorted((a, b) => countOf(b) - countOf(a));
   const rest = variations.length - rows.length;
   return (
-    <section className="futures survived" aria-label={words.title} data-busy={busy || undefined}>
+    <section className="scenarios survived" aria-label={words.title} data-busy={busy || undefined}>
       <header>
         <h2>{isClass ? words.survived : words.survives}</h2>
         <p className="progress">
@@ -87,7 +87,7 @@ export function VoteResults(): ReactNode {
       </ol>
       <footer>
         <Legend />
-        {futures.length > 0 && <p>{words.seeIt}</p>}
+        {results.length > 0 && <p>{words.seeIt}</p>}
       </footer>
     </section>
   );

@@ -41,15 +41,15 @@ import "./scenarios.css";
 
 /** Progress, with buttons to stop or to run more scenarios. */
 function Progress(): ReactNode {
-  const { busy, futures, others, variations, took, subject } = useScenarios();
+  const { busy, results, others, variations, took, subject } = useScenarios();
   const words = scenarioMessages();
-  const left = variations.length - futures.length;
-  const runCount = futures.length + others.length;
+  const left = variations.length - results.length;
+  const runCount = results.length + others.length;
   const msPerRun = runCount > 0 ? took / runCount : 0;
-  const isChancy = subject !== "lose-pod workload" && futures.length > 0;
+  const isChancy = subject !== "lose-pod workload" && results.length > 0;
   return (
     <p className="progress">
-      <Status result={words.lived(runCount, (took / 1000).toFixed(1))} />
+      <Status result={words.finished(runCount, (took / 1000).toFixed(1))} />
       {busy && <Button onClick={stopScenarios}>{words.stop}</Button>}
       {!busy && isChancy && others.length === 0 && (
         <Button onClick={() => attempt(words.chance, runWithOtherSeeds())}>{words.chance}</Button>
@@ -63,7 +63,7 @@ function Progress(): ReactNode {
   );
 }
 
-function Row({ variation, future }: ScenarioRow): ReactNode {
+function Row({ variation, result }: ScenarioRow): ReactNode {
   const { others, guess, batch } = useScenarios();
   const words = scenarioMessages();
   const isNow = variation.isNow === true;
@@ -72,28 +72,28 @@ function Row({ variation, future }: ScenarioRow): ReactNode {
   return (
     <li
       className={batch.has(variation.id) ? "in-batch" : undefined}
-      data-future={future?.id}
-      data-finding={future?.finding.key}
+      data-future={result?.id}
+      data-finding={result?.finding.key}
     >
       <p className="lost">
         <b>{name}</b>
         {more !== "" && <small>{more}</small>}
       </p>
-      {future ? (
+      {result ? (
         <Strip
-          future={future}
+          result={result}
           label={name}
           guess={isNow ? (guess ?? undefined) : undefined}
-          enter={(after) => attempt(words.open, enterScenario(future, after))}
+          enter={(after) => attempt(words.open, enterScenario(result, after))}
         />
       ) : (
         <GrowingStrip variation={variation} />
       )}
       <p className="follows">
-        {future && <b>{findingText(future.finding)}</b>}
+        {result && <b>{findingText(result.finding)}</b>}
         <small>
-          {future
-            ? [...future.grounds.map(scenarioReasonText), chanceText(future, others)].join(" ")
+          {result
+            ? [...result.grounds.map(scenarioReasonText), chanceText(result, others)].join(" ")
             : words.waiting}
         </small>
       </p>
@@ -108,7 +108,7 @@ function Rows({ rows }: { readonly rows: readonly ScenarioRow[] }): ReactNode {
   const words = scenarioMessages();
   return (
     <>
-      <div className="future-heads" aria-hidden>
+      <div className="scenario-heads" aria-hidden>
         <span>{isKnob(subject) ? words.knobHeads[subject] : words.without[subject]}</span>
         <TimeAxis length={length} />
         <span>{isKnob(subject) || batch.size > 0 ? words.byValue : words.worstFirst}</span>
@@ -124,7 +124,7 @@ function Rows({ rows }: { readonly rows: readonly ScenarioRow[] }): ReactNode {
 }
 
 export function WhatIf(): ReactNode {
-  const { breaking, subject, workload, guess, futures, variations, batch, past, busy, error } =
+  const { breaking, subject, workload, guess, results, variations, batch, past, busy, error } =
     useScenarios();
   const [shown, setShown] = useState<"strips" | "table" | "ci">("strips");
   const section = useRef<HTMLElement>(null);
@@ -132,9 +132,9 @@ export function WhatIf(): ReactNode {
   // The panel replaces the stage, so take focus instead of letting it reset to the top of the page.
   useEffect(() => section.current?.focus({ preventScroll: true }), []);
   const words = scenarioMessages();
-  const rows = rowsOf({ subject, variations, futures, batch });
+  const rows = rowsOf({ subject, variations, results, batch });
   // Content above the rows waits for the batch to end, to avoid layout shift.
-  const faults = futures.find(({ id }) => !batch.has(id))?.faults;
+  const faults = results.find(({ id }) => !batch.has(id))?.faults;
   const awaitsGuess = guess === null;
   const what = variations[0]?.what;
   const flags = isKnob(subject) ? undefined : TRY_FLAGS[subject];
@@ -146,7 +146,7 @@ export function WhatIf(): ReactNode {
     <section
       ref={section}
       tabIndex={-1}
-      className="futures"
+      className="scenarios"
       aria-label={words.title}
       data-busy={busy || undefined}
     >
@@ -167,7 +167,7 @@ export function WhatIf(): ReactNode {
           </Button>
         </span>
         <p className="from">
-          {what?.key === "set" && `${words.fates[what.fate](nameOf(workload))} `}
+          {what?.key === "set" && `${words.faults[what.fate](nameOf(workload))} `}
           {words.from(clockText(time - opened), spanText(variations[0]?.length ?? DEFAULT_SCENARIO_DURATION))}
         </p>
         <GuessResult />

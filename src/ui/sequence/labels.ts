@@ -56,9 +56,13 @@ export const fullName = (lane: Lane): string => `${nameOf(lane).title} ${nameOf(
 export const timeText = (us: number): string =>
   us >= 1e6 && us < 1e7 ? `${(us / 1e6).toFixed(2)} s` : formatShortDuration(us);
 
-export function rootText({ label: { key, name, value, age }, told, deed }: Omit<Root, "id">): string {
-  if (deed) return short(userActionText(deed));
-  if (key === "told") return told ? short(formatCaption(told).sentence) : "";
+export function rootText({
+  label: { key, name, value, age },
+  told: caption,
+  deed: action,
+}: Omit<Root, "id">): string {
+  if (action) return short(userActionText(action));
+  if (key === "told") return caption ? short(formatCaption(caption).sentence) : "";
   const { labels, ages } = sequenceMessages();
   return short(key === "raw" ? name : labels[key](age && key !== "added" ? ages[age](name) : name, value));
 }

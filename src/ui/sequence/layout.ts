@@ -8,7 +8,7 @@ import { nameOf } from "./labels";
 /** Height of the lane headers, and padding below a section's last row. */
 export const HEADER_HEIGHT = 3.1;
 const SECTION_PADDING = 0.4;
-const ROW = { least: 1.75, scrolling: 2.2, most: 2.9 };
+const ROW = { min: 1.75, scrolling: 2.2, max: 2.9 };
 /** Below this width the time column is hidden. */
 const NARROW = 40;
 const TIME_COLUMN_WIDTH = 4;
@@ -82,7 +82,7 @@ export function layoutOf(lanes: readonly Lane[], rows: readonly Row[], size: Siz
   const runs = split(rows, (ids) => need(ids) <= available);
   const fitting =
     (size.height - 0.1 - runs.length * (HEADER_HEIGHT + SECTION_PADDING)) / Math.max(1, rows.length);
-  const rowHeight = fitting < ROW.least ? ROW.scrolling : Math.min(ROW.most, fitting);
+  const rowHeight = fitting < ROW.min ? ROW.scrolling : Math.min(ROW.max, fitting);
   let top = 0;
   const sections = runs.map(({ start, ids }, at): Section => {
     const end = runs[at + 1]?.start ?? rows.length;

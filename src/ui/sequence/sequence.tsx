@@ -23,10 +23,10 @@ import "./sequence.css";
 
 /** Replaces the story caption. */
 function RowCaption({
-  said: { sentence, subject, more },
+  caption: { sentence, subject, more },
   rows,
 }: {
-  readonly said: CaptionText;
+  readonly caption: CaptionText;
   readonly rows: number;
 }): ReactNode {
   const words = sequenceMessages();
@@ -35,7 +35,7 @@ function RowCaption({
   return (
     <div className="seq-sentence" data-past={isPast}>
       <div className="caption" data-sequence-caption aria-hidden>
-        <p className="said" style={styleVars({ "--letters": sentence.length })}>
+        <p className="message" style={styleVars({ "--letters": sentence.length })}>
           {before}
           {after.length > 0 && <em>{subject}</em>}
           {after.join(subject)}
@@ -153,7 +153,7 @@ export function Sequence(): ReactNode {
       <div className="sr-only" aria-live="polite" aria-atomic>
         {caption && `${caption.sentence} ${caption.more}`}
       </div>
-      {caption && <RowCaption said={caption} rows={view.rows.length} />}
+      {caption && <RowCaption caption={caption} rows={view.rows.length} />}
     </>
   );
 }

@@ -47,9 +47,9 @@ const MAX_LINES = 200;
 const CHIP_ROW_WIDTH = 380;
 
 /** Pod grids by pod count. Cells share the available width. */
-const GRIDS: readonly { readonly level: PodLevel; readonly columns: number; readonly most: number }[] = [
-  { level: "card", columns: 3, most: 9 },
-  { level: "square", columns: 6, most: 24 },
+const GRIDS: readonly { readonly level: PodLevel; readonly columns: number; readonly max: number }[] = [
+  { level: "card", columns: 3, max: 9 },
+  { level: "square", columns: 6, max: 24 },
 ];
 
 interface PodsShown {
@@ -58,7 +58,7 @@ interface PodsShown {
 }
 
 function podsShown(slots: number): PodsShown | undefined {
-  const fitting = GRIDS.find(({ most }) => slots <= most);
+  const fitting = GRIDS.find(({ max }) => slots <= max);
   if (!fitting) return undefined;
   const { level, columns } = fitting;
   const rows = Math.max(1, Math.ceil(slots / columns));
@@ -82,10 +82,10 @@ function Etcd({ host }: { readonly host: HostView }): ReactNode {
         {dead && process.frozen
           ? `etcd ${text.stage.frozen}`
           : host.learner
-            ? text.pocket.etcd.learner
+            ? text.phone.etcd.learner
             : dead || !etcd
-              ? text.pocket.noEtcd
-              : text.pocket.etcd[etcd.role]}
+              ? text.phone.noEtcd
+              : text.phone.etcd[etcd.role]}
       </span>
       {etcd && !dead && (
         <span className="log" aria-hidden>
@@ -110,7 +110,7 @@ function MasterRole(props: { readonly host: HostView; readonly actor: string }):
   return (
     <span className="duty">
       {leading.length > 0
-        ? text.pocket.leads(leading.map(({ name }) => processDisplayName(name)).join(", "))
+        ? text.phone.leads(leading.map(({ name }) => processDisplayName(name)).join(", "))
         : ""}
     </span>
   );
@@ -253,7 +253,7 @@ function Outside(): ReactNode {
   const cloud = useCluster((state) => sceneOf(state)?.cloud.present ?? false);
   return (
     <div className="beyond">
-      <h2>{text.pocket.outside}</h2>
+      <h2>{text.phone.outside}</h2>
       <OutsideCard id="users" />
       {cloud && <OutsideCard id="cloud" />}
     </div>
@@ -314,14 +314,14 @@ function onStageClick(event: MouseEvent): void {
 
 interface PhoneStageProps {
   /** The caption, shown above the cluster. */
-  readonly told: ReactNode;
+  readonly caption: ReactNode;
   /** Content above the machines that scrolls with them. */
   readonly first: ReactNode;
   /** Content below the cluster. */
   readonly children: ReactNode;
 }
 
-export function PhoneStage({ told, first, children }: PhoneStageProps): ReactNode {
+export function PhoneStage({ caption, first, children }: PhoneStageProps): ReactNode {
   const root = useRef<HTMLElement>(null);
   const cluster = useRef<HTMLDivElement>(null);
   useHoverHighlight();
@@ -357,14 +357,14 @@ export function PhoneStage({ told, first, children }: PhoneStageProps): ReactNod
       ref={root}
       id="stage"
       data-view="machines"
-      className="stage pocket"
+      className="stage phone-stage"
       aria-label={text.stage.label}
       tabIndex={-1}
       {...entityHandlers}
       onClick={onStageClick}
     >
       <VerdictLoader />
-      <div className="told">{told}</div>
+      <div className="caption-area">{caption}</div>
       <div ref={cluster} className="cluster">
         {hasMasters && (
           <>

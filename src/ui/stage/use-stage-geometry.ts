@@ -34,7 +34,7 @@ export function useLayout({ w, h, zoom, figures }: StageArea): StageLayout {
     );
     const sized = config.machines !== undefined;
     const empty = config.empty === true;
-    return stageLayout({ room: { w, h }, zoom, figures, masters, zones, cloud, podsOnMasters, sized, empty });
+    return stageLayout({ area: { w, h }, zoom, figures, masters, zones, cloud, podsOnMasters, sized, empty });
   }, [w, h, zoom, figures, masters, workers, cloud, config, podsOnMasters]);
   return useChipRows(layout);
 }
@@ -74,14 +74,14 @@ export function useStageGeometry(layout: StageLayout): StageGeometry {
     const scene = sceneOf(state);
     const { podsOf, podCount, volumes } = listsOf(state);
     const narrated = visibility.traced ?? scene?.beat?.about ?? [];
-    const told = [visibility.selected, ...narrated];
+    const narratedIds = [visibility.selected, ...narrated];
     const machines = podCount > MAX_DRAWN_PODS ? layout.masters : [...layout.plans.keys()];
     const letters = podNameLength(machines.flatMap((id) => podsOf[id] ?? []));
     const withVolumes = new Set(volumes.map((id) => scene?.volumes[id]?.node));
     const onMasters = maxUsedSlots(state, listsOf(state).masters);
     const pods = machines.map((id): [string, PodNeeds] => {
       const visible = (podsOf[id] ?? []).filter((pod) => isPodVisible(pod, scene, visibility));
-      const own = podNeeds(visible, told);
+      const own = podNeeds(visible, narratedIds);
       // Visible system pods use the empty slots.
       const slots =
         own.opened.length > 0

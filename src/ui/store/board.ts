@@ -6,7 +6,7 @@ import type { ConsoleAction } from "../../class/entry";
 export interface BoardState {
   readonly board: Board | null;
   /** For the teacher only: speaker notes (Markdown) and the correct answer. */
-  readonly say: string;
+  readonly speakerNotes: string;
   readonly right: number | null;
   /** The stage's focus at the start of a step. `at` is unique to each start of a step. */
   readonly shown: {
@@ -21,17 +21,17 @@ export interface BoardState {
 
 export const useBoard = create<BoardState>()(() => ({
   board: null,
-  say: "",
+  speakerNotes: "",
   right: null,
   shown: null,
   tally: null,
   devices: 0,
 }));
 
-export type LessonContent = Pick<BoardState, "board" | "say" | "right" | "shown">;
+export type LessonContent = Pick<BoardState, "board" | "speakerNotes" | "right" | "shown">;
 
-export const publishLessonContent = ({ board, say, right, shown }: LessonContent): void =>
-  useBoard.setState({ board, say, right, shown });
+export const publishLessonContent = ({ board, speakerNotes, right, shown }: LessonContent): void =>
+  useBoard.setState({ board, speakerNotes, right, shown });
 export const revealVotes = (tally: readonly number[]): void => useBoard.setState({ tally });
 export const hideVotes = (): void => useBoard.setState({ tally: null });
 

@@ -47,7 +47,7 @@ export interface ClusterState {
   /** Incremented whenever the session is replaced. */
   readonly session: number;
   /** Number of history entries that the session was opened with. */
-  readonly given: number;
+  readonly initialEntryCount: number;
   /** Incremented with every snapshot. Nothing may be animated across epochs. */
   readonly epoch: number;
   /** Incremented whenever the user steps to another beat. */
@@ -97,7 +97,7 @@ const mainStore = createStore<ClusterState>()(() => ({
   story: [],
   lookahead: NO_LOOKAHEAD,
   session: 0,
-  given: 0,
+  initialEntryCount: 0,
   epoch: 0,
   turned: 0,
   frame: 0,
@@ -151,9 +151,9 @@ const { setState: set, getState: get } = mainStore;
 // The session and its worker.
 
 export const sessionStarted = (): void =>
-  set({ session: get().session + 1, given: 0, branches: NO_BRANCHES });
+  set({ session: get().session + 1, initialEntryCount: 0, branches: NO_BRANCHES });
 export const sessionOpened = (): void =>
-  set({ session: get().session + 1, given: get().clock.done, lookahead: NO_LOOKAHEAD });
+  set({ session: get().session + 1, initialEntryCount: get().clock.done, lookahead: NO_LOOKAHEAD });
 
 /** Blocks actions on the old cluster. @returns a function to call if the session cannot be opened */
 export function openingBegan(): () => void {

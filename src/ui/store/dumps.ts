@@ -12,8 +12,8 @@ interface DumpImport {
   readonly done: number;
   readonly of: number;
   /** The files are ambiguous, so the user must confirm that they are a cluster dump. */
-  readonly asks: boolean;
-  readonly answer: (isCluster: boolean) => void;
+  readonly needsConfirmation: boolean;
+  readonly confirm: (isCluster: boolean) => void;
   readonly stop: () => void;
 }
 
@@ -27,12 +27,14 @@ export async function openDump(files: readonly ChosenFile[]): Promise<boolean> {
   const set = (changed: Partial<DumpImport>): void =>
     useDumpImport.setState(({ reading }) => ({ reading: reading && { ...reading, ...changed } }));
   let stopped = false;
-  const confirmation = new Promise<boolean>((answer) => {
+  const confirmation = new Promise<boolean>((confirm) => {
     const stop = (): void => {
       stopped = true;
-      answer(false);
+      confirm(false);
     };
-    useDumpImport.setState({ reading: { name, done: 0, of: files.length, asks: false, answer, stop } });
+    useDumpImport.setState({
+      reading: { name, done: 0, of: files.length, needsConfirmation: false, confirm, stop },
+    });
     openLayer({ name: "import" });
   });
   const { outcome, stop } = readDumpInWorker({ name, files }, (done, of) => set({ done, of }));
@@ -41,7 +43,7 @@ export async function openDump(files: readonly ChosenFile[]): Promise<boolean> {
     if (stopped || read === undefined) return true;
     if (read.session === undefined) return false;
     if (read.verdict === "in doubt") {
-      set({ asks: true });
+      set({ needsConfirmation: true });
       const isCluster = await confirmation;
       if (stopped) return true;
       if (!isCluster) return false;

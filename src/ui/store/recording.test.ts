@@ -139,8 +139,8 @@ describe("a recording", () => {
   });
 
   it("has no past or captions when branched before its beginning", () => {
-    const heard = { ...scene([pod("a", "late")], 50 * SECOND), captions: [caption(7, 40 * SECOND)] };
-    const recording = new Recording(heard, 1);
+    const captioned = { ...scene([pod("a", "late")], 50 * SECOND), captions: [caption(7, 40 * SECOND)] };
+    const recording = new Recording(captioned, 1);
     const { delta, ...rest } = moment(50 * SECOND, "late", { done: 1 });
     recording.add({ ...rest, delta: { ...delta, beat: caption(7, 40 * SECOND) } });
     const again = recording.branch({ time: 0, done: 0 }, scene([pod("a", "new")]), 0);

@@ -81,9 +81,9 @@ export class Recording {
 
   /** Takes ownership of the segments in `past`. */
   constructor(scene: Scene, done: number, past?: Past) {
-    const said = past?.captions ?? [];
-    const last = said.at(-1)?.id ?? 0;
-    this.#captions = [...said, ...scene.captions.filter(({ id }) => id > last)];
+    const pastCaptions = past?.captions ?? [];
+    const last = pastCaptions.at(-1)?.id ?? 0;
+    this.#captions = [...pastCaptions, ...scene.captions.filter(({ id }) => id > last)];
     this.#beats = past?.beats ?? [];
     // Keep the previous beat until there is a new one.
     const beat = scene.beat ?? past?.beat ?? null;
@@ -213,8 +213,8 @@ export class Recording {
     const deltas = last.steps.slice(0, step + 1).map(({ delta }) => delta);
     const beat = [last.start, ...deltas].findLast((one) => one.beat !== undefined)?.beat ?? null;
     const newest = deltas.findLast(({ captions = [] }) => captions.length > 0)?.captions;
-    const said = (newest ?? last.start.captions).at(-1)?.id ?? 0;
-    const isPast = ({ id }: CaptionView): boolean => id <= said;
+    const lastCaptionId = (newest ?? last.start.captions).at(-1)?.id ?? 0;
+    const isPast = ({ id }: CaptionView): boolean => id <= lastCaptionId;
     const [captions, beats] = [this.#captions.filter(isPast), this.#beats.filter(isPast)];
     return new Recording(scene, done, { parts, captions, beats, beat });
   }

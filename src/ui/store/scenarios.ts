@@ -60,7 +60,7 @@ export interface WhatIfState {
   readonly guess: number | null | undefined;
   readonly past: StartPoint | null;
   readonly variations: readonly Scenario[];
-  readonly futures: readonly ScenarioResult[];
+  readonly results: readonly ScenarioResult[];
   /** Ids of the scenarios in the current batch, finished or not. */
   readonly batch: ReadonlySet<string>;
   /** Results with other seeds. */
@@ -84,7 +84,7 @@ const INITIAL_STATE: WhatIfState = {
   guess: undefined,
   past: null,
   variations: [],
-  futures: [],
+  results: [],
   others: [],
   wanted: 0,
   done: 0,
@@ -212,23 +212,23 @@ export function submitRecoveryGuess(guess: number | undefined): Promise<void> {
 
 /** Runs the scenarios that have no result yet. */
 async function runMissing(wanted: readonly Scenario[]): Promise<void> {
-  const known = new Set(useScenarios.getState().futures.map(({ id }) => id));
+  const known = new Set(useScenarios.getState().results.map(({ id }) => id));
   const next = wanted.filter(({ id }) => !known.has(id));
 
   await runBatch(
     next.map((variation) => ({ variation })),
-    "futures",
+    "results",
   );
 }
 
 /** @param list the list that receives the results */
-async function runBatch(runs: readonly ScenarioJob[], list: "futures" | "others"): Promise<void> {
+async function runBatch(runs: readonly ScenarioJob[], list: "results" | "others"): Promise<void> {
   const { past, took } = useScenarios.getState();
   if (past === null) return;
   const begun = performance.now();
   const ownGeneration = generation;
   // Runs with other seeds have no strips.
-  const batch = batchOf(list === "futures" ? runs.map(({ variation }) => variation) : []);
+  const batch = batchOf(list === "results" ? runs.map(({ variation }) => variation) : []);
   useProgress.setState({}, true);
   useScenarios.setState({ busy: true, batch, wanted: runs.length, done: 0 });
   const onResult = (result: ScenarioResult): void => {
@@ -257,9 +257,9 @@ async function runBatch(runs: readonly ScenarioJob[], list: "futures" | "others"
 
 /** Reruns each completed scenario with other seeds. */
 export function runWithOtherSeeds(): Promise<void> {
-  const { variations, futures } = useScenarios.getState();
+  const { variations, results } = useScenarios.getState();
   const { seed } = useCluster.getState().config;
-  const completed = new Set(futures.map(({ id }) => id));
+  const completed = new Set(results.map(({ id }) => id));
   useScenarios.setState({ others: [] });
   const runs = variations
     .filter(({ id }) => completed.has(id))

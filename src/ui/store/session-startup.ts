@@ -60,7 +60,7 @@ const allowsStandby = (): boolean => !matchMedia("(width < 640px), (height < 480
 
 /** Starts a cluster in a fresh worker. */
 export async function startSession(config: ClusterConfig): Promise<void> {
-  await startAnew({ t: "init", config, spare: allowsStandby() });
+  await startAnew({ t: "init", config, withStandby: allowsStandby() });
   await sendToWorker({ t: "play" });
 }
 
@@ -77,7 +77,7 @@ export async function startDefaultSession(
   config: ClusterConfig = DEFAULT_CONFIG,
 ): Promise<void> {
   resetSession("started");
-  const booted = restartWorker({ t: "init", config, spare: allowsStandby() });
+  const booted = restartWorker({ t: "init", config, withStandby: allowsStandby() });
   if (config === DEFAULT_CONFIG) setUpcomingCluster(null);
   if (opening) {
     precomputedScene = fingerprintOf(opening);
@@ -99,7 +99,7 @@ function onWorkerSnapshot(snapshot: Snapshot): void {
 
 /** Like `startSession`, for a cluster that follows a leader. */
 export const followSession = (lead: LeaderState): Promise<void> =>
-  startAnew({ t: "follow", lead, spare: allowsStandby() });
+  startAnew({ t: "follow", lead, withStandby: allowsStandby() });
 
 async function startAnew(first: Extract<PageRequest, { t: "init" | "follow" }>): Promise<void> {
   await leave();
@@ -112,9 +112,13 @@ async function startAnew(first: Extract<PageRequest, { t: "init" | "follow" }>):
 let pendingConfig: ClusterConfig | null = null;
 
 /** The inputs, besides the history, from which another worker rebuilds this session. */
-export function sessionSource(): { config: ClusterConfig; spare: boolean; twin?: string } {
+export function sessionSource(): { config: ClusterConfig; withStandby: boolean; twin?: string } {
   const config = pendingConfig ?? useCluster.getState().config;
-  return { config, spare: allowsStandby(), ...(twin && twin.hash === config.twin && { twin: twin.text }) };
+  return {
+    config,
+    withStandby: allowsStandby(),
+    ...(twin && twin.hash === config.twin && { twin: twin.text }),
+  };
 }
 
 export function restartWorker(
@@ -137,7 +141,7 @@ export function restartWorker(
       mirrorBranches(update);
       onBranches(update.branches);
     },
-    film: onRecordedFrames,
+    recording: onRecordedFrames,
     silent: silenceChanged,
     reached: replayReached,
     seeking: seekProgressed,

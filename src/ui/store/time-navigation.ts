@@ -300,7 +300,7 @@ async function enter(from: Moment, time: number, entries: readonly HistoryEntry[
   returnToPresent();
   const branch = useCluster.getState().branches.current;
   const at = { done: 0, time, more: entries };
-  await seek({ t: "go", branch, at, film: true, places: currentPodPlaces(useCluster.getState().folded) });
+  await seek({ t: "go", branch, at, record: true, places: currentPodPlaces(useCluster.getState().folded) });
   const { branches, clock } = useCluster.getState();
   entered = { branch: branches.current, done: clock.done, from };
 }
@@ -308,12 +308,12 @@ async function enter(from: Moment, time: number, entries: readonly HistoryEntry[
 /** Continues at the end of another branch. */
 export async function switchToBranch(branch: number): Promise<void> {
   returnToPresent();
-  await seek({ t: "go", branch, film: !isRecorded(branch) });
+  await seek({ t: "go", branch, record: !isRecorded(branch) });
 }
 
 /** Shows another branch beside the current one. */
 export async function compareWith(branch: number): Promise<void> {
-  if (!isRecorded(branch)) await sendToWorker({ t: "film", branch });
+  if (!isRecorded(branch)) await sendToWorker({ t: "recording", branch });
   openLayer({ name: "compare", branch });
 }
 

@@ -72,7 +72,7 @@ export interface UiState {
   /** User-set height in pixels; null for automatic. */
   readonly dockHeight: number | null;
   /** Height in pixels of the last command's output; null before the first. */
-  readonly answerHeight: number | null;
+  readonly outputHeight: number | null;
   /** A file is open in the editor, at the right of the stage. */
   readonly editing: boolean;
   /** The entity hovered elsewhere on the page, which the stage highlights. */
@@ -110,7 +110,7 @@ export const useUi = create<UiState>()(() => ({
   density: "important",
   gapFrom: null,
   dockHeight: null,
-  answerHeight: null,
+  outputHeight: null,
   editing: false,
   pointed: null,
   explained: null,
@@ -132,7 +132,7 @@ export const toggleTruth = (): void => set(({ truth }) => ({ truth: !truth }));
 export const togglePresenting = (): void => set(({ present }) => ({ present: !present }));
 export const showSystemPods = (systemPods: boolean): void => set({ systemPods });
 
-export const setOutputHeight = (answerHeight: number): void => set({ answerHeight });
+export const setOutputHeight = (outputHeight: number): void => set({ outputHeight });
 export const setPendingLesson = (lesson: UiState["lesson"]): void => set({ lesson });
 export const resizeDock = (dockHeight: number | null): void => set({ dockHeight });
 export const setGapStart = (gapFrom: number | null): void => set({ gapFrom });

@@ -77,8 +77,8 @@ export function indexOfWord(name: string, sentence: string): number {
 function MarkedSentence({
   subject,
   sentence,
-  say: format,
-}: CaptionText & { readonly say?: TextRenderer }): ReactNode {
+  format,
+}: CaptionText & { readonly format?: TextRenderer }): ReactNode {
   const at = indexOfWord(subject, sentence);
   if (at < 0) return withUnbrokenNames(sentence, format);
   return (
@@ -103,7 +103,7 @@ export function Sentence({ caption }: { readonly caption: CaptionView }): ReactN
 
 const GreetingText = ({ welcome, hint }: Readonly<Record<"welcome" | "hint", string>>): ReactNode => (
   <>
-    <p className="said" style={lengthStyle(welcome)}>
+    <p className="message" style={lengthStyle(welcome)}>
       {welcome}
     </p>
     <p className="more" style={lengthStyle(hint)}>
@@ -186,28 +186,28 @@ const Explained = lazy(() =>
 interface BeatProps {
   readonly beat: CaptionView;
   /** One of the caption's terms is being explained. */
-  readonly asked: boolean;
-  readonly onAsk: (asked: boolean) => void;
+  readonly isDefinitionOpen: boolean;
+  readonly onDefinitionToggle: (isOpen: boolean) => void;
 }
 
-function Beat({ beat, asked, onAsk }: BeatProps): ReactNode {
+function Beat({ beat, isDefinitionOpen, onDefinitionToggle }: BeatProps): ReactNode {
   const spoken = captionTextOf(beat);
   const held = useCluster(isHeld);
   const ms = readingTime(spoken);
   useEffect(() => {
-    if (held) holdBeat(beat.id, asked ? EXPLANATION_HOLD_MS : ms);
-  }, [held, beat.id, ms, asked]);
+    if (held) holdBeat(beat.id, isDefinitionOpen ? EXPLANATION_HOLD_MS : ms);
+  }, [held, beat.id, ms, isDefinitionOpen]);
   const format = (words: string, above = ""): ReactNode => (
     <Suspense fallback={<AriaHidden>{words}</AriaHidden>}>
-      <Explained plain={AriaHidden} above={above} onAsk={onAsk}>
+      <Explained plain={AriaHidden} above={above} onDefinitionToggle={onDefinitionToggle}>
         {words}
       </Explained>
     </Suspense>
   );
   return (
     <>
-      <p className="said" style={lengthStyle(spoken.sentence)}>
-        <MarkedSentence {...spoken} say={format} />
+      <p className="message" style={lengthStyle(spoken.sentence)}>
+        <MarkedSentence {...spoken} format={format} />
       </p>
       {spoken.more !== "" && (
         <p className="more" style={lengthStyle(spoken.more)}>
@@ -225,9 +225,9 @@ export function Caption(): ReactNode {
   const now = useCluster((state) => sceneOf(state)?.beat ?? null);
   const turned = useCluster((state) => state.turned + state.epoch);
   // Pins the beat while a term is explained, unless the user navigates.
-  const [asked, setAsked] = useState<{ readonly beat: CaptionView; readonly turned: number } | null>(null);
-  const isAsked = asked?.turned === turned;
-  const beat = isAsked ? asked.beat : now;
+  const [pinned, setPinned] = useState<{ readonly beat: CaptionView; readonly turned: number } | null>(null);
+  const isPinned = pinned?.turned === turned;
+  const beat = isPinned ? pinned.beat : now;
   const spoken = beat && captionTextOf(beat);
   // The tour narrates in this space.
   if (useIsOpen("tour")) return <div className="caption" />;
@@ -238,7 +238,11 @@ export function Caption(): ReactNode {
       </div>
       <Frame beat={beat}>
         {beat ? (
-          <Beat beat={beat} asked={isAsked} onAsk={(asks) => setAsked(asks ? { beat, turned } : null)} />
+          <Beat
+            beat={beat}
+            isDefinitionOpen={isPinned}
+            onDefinitionToggle={(isOpen) => setPinned(isOpen ? { beat, turned } : null)}
+          />
         ) : (
           <Welcome />
         )}

@@ -95,11 +95,11 @@ class ConsoleHarness {
           if (this.hasExited) throw new Error("the command has exited");
           this.inputs.push(input);
         },
-        complete: async (asked) => {
+        complete: async (request) => {
           const { completions: offer } = this;
-          this.completionInput = asked;
+          this.completionInput = request;
           if (offer === null) throw new Error("no cluster is running");
-          const prefix = /\S*$/.exec(asked)?.[0] ?? "";
+          const prefix = /\S*$/.exec(request)?.[0] ?? "";
           return {
             prefix,
             values: offer.filter((v) => v.startsWith(prefix)),

@@ -18,6 +18,6 @@ function resolveShortNodeName(printed: string): string | undefined {
 export function nameHintFor(printed: string): string {
   const node = resolveShortNodeName(printed);
   const pod = suggestPod(printed, Object.values(currentScene()?.pods ?? {}));
-  const hint = node === undefined ? pod && formatNameHint(pod) : text.meant.short(node);
+  const hint = node === undefined ? pod && formatNameHint(pod) : text.nameHints.short(node);
   return (hint ?? "").replaceAll(/\*\*|`/g, "");
 }

@@ -22,8 +22,8 @@ export function trackOutputHeight(terminal: Terminal): (isDemonstrated?: boolean
     if (rowHeight === 0) return;
     // The command, its output and the next prompt.
     const rows = baseY + cursorY - Math.max(0, begun.line) + 1;
-    const answerHeight = rowHeight * Math.max(MIN_ROWS, Math.min(maxRows, rows));
-    if (answerHeight !== useUi.getState().answerHeight) setOutputHeight(answerHeight);
+    const outputHeight = rowHeight * Math.max(MIN_ROWS, Math.min(maxRows, rows));
+    if (outputHeight !== useUi.getState().outputHeight) setOutputHeight(outputHeight);
   };
   terminal.onWriteParsed(() => (timer ??= setTimeout(measure, MEASURE_DELAY_MS)));
   return (isDemonstrated = false) => {

@@ -58,7 +58,7 @@ const EXPECTED: [string, Set<string>][] = [
 
 function playingSession(clock: () => number): Session {
   const session = new Session(clock);
-  request(session, { t: "init", config, spare: false });
+  request(session, { t: "init", config, withStandby: false });
   request(session, { t: "play" });
   return session;
 }

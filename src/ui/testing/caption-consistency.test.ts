@@ -40,7 +40,7 @@ function seenIn(scene: Scene): VisibleState {
 }
 
 /** @returns all captions, and those that the scene contradicted */
-function runRandomSession(seed: number): { told: string[]; lies: string[] } {
+function runRandomSession(seed: number): { captions: string[]; lies: string[] } {
   const rng = new Rng(seed, "truths");
   const config: ClusterConfig = {
     seed,
@@ -56,7 +56,7 @@ function runRandomSession(seed: number): { told: string[]; lies: string[] } {
   session.handle({ t: "pace", pace }, () => undefined);
   session.handle({ t: "play" }, () => undefined);
   forgetRecordings();
-  const told: string[] = [];
+  const captions: string[] = [];
   const lies: string[] = [];
   let last: CaptionView | null = null;
   let trueAt = 0;
@@ -75,20 +75,20 @@ function runRandomSession(seed: number): { told: string[]; lies: string[] } {
     const begins = beat.id !== last?.id;
     last = beat;
     if (begins) {
-      told.push(beat.key);
+      captions.push(beat.key);
       session.handle({ t: "linger", beat: beat.id, ms: 0 }, () => undefined);
     }
     if ((!begins && !describesState(beat)) || beatHolds(beat, seenIn(scene))) trueAt = scene.time;
     else if (begins || scene.time - trueAt > SOON)
       lies.push(`${seed} at ${scene.time / SECOND} s: ${captionToString(beat)}`);
   }
-  return { told, lies };
+  return { captions, lies };
 }
 
 it("never shows a caption while the scene contradicts it", () => {
   const runs = Array.from({ length: SEEDS }, (_, at) => runRandomSession(at + 1));
   expect(runs.flatMap(({ lies }) => lies)).toEqual([]);
-  const told = runs.flatMap((one) => one.told);
-  expect(told.length).toBeGreaterThan(60);
-  expect(new Set(told).size).toBeGreaterThan(20);
+  const captions = runs.flatMap((one) => one.captions);
+  expect(captions.length).toBeGreaterThan(60);
+  expect(new Set(captions).size).toBeGreaterThan(20);
 });

@@ -107,7 +107,7 @@ it("defers an action made during a setup until the setup ends", async () => {
   const setup = block("setup", "scale web to 4\nwait until web.ready is 4");
   await open("worker-1.powered is no", `## Two\nLook.\n${setup}`);
   await Promise.all([toStep(1), powerOff("master-1")]);
-  expect(usePlayer.getState()).toMatchObject({ ready: true, mishaps: [] });
+  expect(usePlayer.getState()).toMatchObject({ ready: true, failures: [] });
   expect(useCluster.getState().clock.marks.at(-1)?.deed.values).toMatchObject({ host: "master-1" });
 });
 

@@ -64,7 +64,7 @@ async function open(number: string, step: number) {
 async function becomesSolved() {
   for (let seconds = 0; seconds < MAX_SECONDS && usePlayer.getState().phase !== "why"; seconds += 2) {
     await passSeconds(2);
-    expect(usePlayer.getState().slip).toBeNull();
+    expect(usePlayer.getState().mistake).toBeNull();
   }
   return usePlayer.getState().phase === "why";
 }

@@ -59,8 +59,8 @@ async function play(entry: CatalogLesson): Promise<void> {
   vi.mocked(runMoves).mockClear();
   await startSession(cluster);
   await openLesson(entry);
-  const slips = new Set<unknown>();
-  onTestFinished(usePlayer.subscribe(({ slip }) => slip && slips.add(slip)));
+  const mistakes = new Set<unknown>();
+  onTestFinished(usePlayer.subscribe(({ mistake }) => mistake && mistakes.add(mistake)));
   for (const [at, { title, question, moves, checks, wait }] of steps.entries()) {
     if (at > 0) await toStep(at);
     if (question !== undefined) predict(0);
@@ -69,12 +69,12 @@ async function play(entry: CatalogLesson): Promise<void> {
     if (moves.length > 0) await showMe();
     run.look(clusterNow()!);
     const isSolved = await solved(wait?.isMost ? wait.seconds : undefined, run);
-    const { mishaps, verdicts } = usePlayer.getState();
-    expect([...mishaps, ...verdicts.filter(({ met }) => !met), ...slips], title).toEqual([]);
+    const { failures, verdicts } = usePlayer.getState();
+    expect([...failures, ...verdicts.filter(({ met }) => !met), ...mistakes], title).toEqual([]);
     expect(isSolved, title).toBe(true);
   }
   // Check the spy, not the player's state: the player rewinds and retries a failed move.
-  expect(vi.mocked(runMoves).mock.settledResults.flatMap(({ value }) => value.mishaps)).toEqual([]);
+  expect(vi.mocked(runMoves).mock.settledResults.flatMap(({ value }) => value.failures)).toEqual([]);
   cacheRun(run);
 }
 
@@ -92,9 +92,9 @@ it("reveals no solution after a mistake in an incident, and ends it on giving up
   await openLesson(entry);
   await type("kubectl drain worker-1 --ignore-daemonsets --timeout=5s");
   expect(await solved(10)).toBe(false);
-  expect(usePlayer.getState().slip).toBeNull();
+  expect(usePlayer.getState().mistake).toBeNull();
   await giveUp();
-  expect(usePlayer.getState()).toMatchObject({ phase: "why", showing: false, mishaps: [] });
+  expect(usePlayer.getState()).toMatchObject({ phase: "why", showing: false, failures: [] });
 });
 
 it("has a check in every step that asks for an action", () => {
@@ -140,7 +140,7 @@ it.each([
     await press(other);
     await press(planned);
     expect(await solved(40)).toBe(false);
-    expect(usePlayer.getState().slip).toMatchObject({ key: "unplanned", component: other.split(" ")[1] });
+    expect(usePlayer.getState().mistake).toMatchObject({ key: "unplanned", component: other.split(" ")[1] });
     await toStep(step);
     predict(0);
     await press(planned);
@@ -190,7 +190,7 @@ it.each(allLessons())("$id is solved by Show me after mistakes", async (entry) =
       await typeUntilPaused("kubectl scale deployment web --replicas=0");
       await showMe();
     }
-    expect([step.title, await solved(), usePlayer.getState().mishaps]).toEqual([step.title, true, []]);
+    expect([step.title, await solved(), usePlayer.getState().failures]).toEqual([step.title, true, []]);
     // Simulate a learner who runs the next step's commands early.
     for (const line of typedIn(steps[at + 1])) await type(line);
   }

@@ -42,7 +42,7 @@ it("resumes in the middle of a step, with its actions and check results", async 
   await pass(2);
   await run({ type: "power-off", host: "master-2" });
   await pass(20);
-  const { verdicts, asked } = usePlayer.getState();
+  const { verdicts, questionId } = usePlayer.getState();
   expect(verdicts.map(({ met }) => met)).toEqual([true, true, true]);
   const { time } = useCluster.getState().clock;
   // Wait until the current state is stored.
@@ -53,7 +53,7 @@ it("resumes in the middle of a step, with its actions and check results", async 
   expect(usePlayer.getState()).toMatchObject({
     phase: "work",
     answer: 1,
-    asked,
+    questionId,
     acted: true,
     astray: false,
     verdicts,
@@ -61,7 +61,7 @@ it("resumes in the middle of a step, with its actions and check results", async 
   expect(useCluster.getState().clock).toMatchObject({ time, marks: [{}, {}] });
   await pass(45);
   await toStep(1);
-  expect(usePlayer.getState()).toMatchObject({ step: 1, ready: true, mishaps: [] });
+  expect(usePlayer.getState()).toMatchObject({ step: 1, ready: true, failures: [] });
   expect(useCluster.getState().clock.time, "no step was lived anew").toBeGreaterThan(time + 40 * SECOND);
 
   visit.type = "navigate";

@@ -31,7 +31,7 @@ const emitResult = (id: string, finding: Finding): void =>
 /** The last character of each id, and "?" while it has no verdict. */
 const rows = (): string =>
   rowsOf(useScenarios.getState())
-    .map(({ variation, future }) => `${variation.id.at(-1)}${future ? "" : "?"}`)
+    .map(({ variation, result }) => `${variation.id.at(-1)}${result ? "" : "?"}`)
     .join(" ");
 
 beforeEach(async () => {

@@ -16,9 +16,9 @@ import type { BranchView } from "../../worker/protocol/protocol";
 import { branchName } from "../../i18n/branch-name";
 
 function rename(branch: BranchView): void {
-  void prompt({ title: text.branches.ask, value: branchName(branch), type: "text" }).then((answer) => {
-    if (answer === null) return;
-    const name = answer.trim().slice(0, 100);
+  void prompt({ title: text.branches.namePrompt, value: branchName(branch), type: "text" }).then((input) => {
+    if (input === null) return;
+    const name = input.trim().slice(0, 100);
     attempt(text.branches.rename(name), sendToWorker({ t: "name-branch", branch: branch.id, name }));
   });
 }

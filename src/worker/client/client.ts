@@ -73,7 +73,7 @@ export type Snapshot = Extract<FromWorker, { t: "snapshot" }>;
 export type Frame = Extract<FromWorker, { t: "frame" }>;
 export type HistoryUpdate = Extract<FromWorker, { t: "history" }>;
 export type BranchesUpdate = Extract<FromWorker, { t: "branches" }>;
-export type RecordingChunk = Extract<FromWorker, { t: "film" }>;
+export type RecordingChunk = Extract<FromWorker, { t: "recording" }>;
 export type LookaheadUpdate = Extract<FromWorker, { t: "foreseen" }>;
 export type Fatal = Extract<FromWorker, { t: "fatal" }>;
 
@@ -83,7 +83,7 @@ export interface ClientHandlers {
   readonly terminal: (news: readonly TerminalEvent[]) => void;
   readonly history: (news: HistoryUpdate) => void;
   readonly branches: (news: BranchesUpdate) => void;
-  readonly film: (part: RecordingChunk) => void;
+  readonly recording: (part: RecordingChunk) => void;
   /** Reports the virtual time that a replay has reached. */
   readonly reached: (time: number) => void;
   readonly seeking: (progress: number | null) => void;
@@ -163,8 +163,8 @@ export function deliver(handlers: ClientHandlers, message: Exclude<FromWorker, R
     case "branches":
       handlers.branches(message);
       return;
-    case "film":
-      handlers.film(message);
+    case "recording":
+      handlers.recording(message);
       return;
     case "seeking":
       handlers.seeking(message.progress);

@@ -25,8 +25,8 @@ class Driver {
   readonly branches: number[] = [];
   readonly session = new Session(() => (this.#wall += 0.1));
 
-  constructor(spare: boolean, seed = 7) {
-    this.send({ t: "init", config: { ...CONFIG, seed }, spare });
+  constructor(withStandby: boolean, seed = 7) {
+    this.send({ t: "init", config: { ...CONFIG, seed }, withStandby });
   }
 
   /** @returns the response or the error */
@@ -108,8 +108,8 @@ it("gives the same hashes and saved session with and without standbys", { timeou
   fc.assert(property, { seed: 20_261_229, numRuns: 8 });
 });
 
-function afterThreeActions(spare = true, isTabHidden = false): Driver {
-  const driver = new Driver(spare);
+function afterThreeActions(withStandby = true, isTabHidden = false): Driver {
+  const driver = new Driver(withStandby);
   driver.session.background.isTabHidden = isTabHidden;
   for (const command of COMMANDS.slice(0, 3)) {
     driver.run(10 * SECOND);

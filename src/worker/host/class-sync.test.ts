@@ -269,7 +269,7 @@ it("predicts the beats that follow", () => {
 
 it("discards its predictions immediately after an action", () => {
   const page = new TestPage();
-  page.request({ t: "init", config: CONFIG, spare: true });
+  page.request({ t: "init", config: CONFIG, withStandby: true });
   page.request({ t: "foresee", on: true });
   // Being busy lets the lookahead start even while paused.
   expect(page.busy).toBe(true);

@@ -7,10 +7,10 @@ import { Replayer } from "./replayer";
 
 it.each([true, false])(
   "keeps the full gap curve of both branches after undo and reload (standby: %s)",
-  (spare) => {
+  (withStandby) => {
     const replayer = new Replayer({});
     const navigator = new HistoryNavigator(replayer);
-    const { cluster } = navigator.begin({ t: "init", config: DEFAULT_CLUSTER, spare });
+    const { cluster } = navigator.begin({ t: "init", config: DEFAULT_CLUSTER, withStandby });
     const [before, left] = ["worker-2", "worker-1"].map((host, place) => {
       cluster.apply({ type: "power-off", host });
       replayer.standbys?.update({

@@ -51,14 +51,14 @@ describe("random sessions", () => {
   });
   interface Story {
     readonly seed: number;
-    readonly spare: boolean;
+    readonly withStandby: boolean;
     readonly steps: readonly { readonly wait: number; readonly command: Command }[];
     readonly back: number;
     readonly other: Command;
   }
   const story: fc.Arbitrary<Story> = fc.record({
     seed: fc.nat(1000),
-    spare: fc.nat(3).map((one) => one === 0),
+    withStandby: fc.nat(3).map((one) => one === 0),
     steps: fc.array(step, { minLength: 1, maxLength: 4 }),
     /** The branch point, as a percentage of the run. */
     back: fc.nat(99),
@@ -74,8 +74,8 @@ describe("random sessions", () => {
         sendRequest(session, { t: "command", command });
       } catch {}
     };
-    const run = ({ seed, spare, steps, back, other }: Story): void => {
-      sendRequest(session, { t: "init", config: { ...CONFIG, seed }, spare });
+    const run = ({ seed, withStandby, steps, back, other }: Story): void => {
+      sendRequest(session, { t: "init", config: { ...CONFIG, seed }, withStandby });
       const from = session.clockView().time;
       for (const { wait: time, command } of steps) {
         wait(session, time);

@@ -65,7 +65,7 @@ export class HistoryNavigator {
   }
 
   /** Starts a new session. */
-  begin({ config, spare: withStandby }: Request<"init">): NavigationResult {
+  begin({ config, withStandby }: Request<"init">): NavigationResult {
     const arrival = this.#boot(config);
     this.#branches.reset();
     return this.#activate(arrival, withStandby);
@@ -81,7 +81,7 @@ export class HistoryNavigator {
     branch,
     branches,
     withoutLast,
-    spare: withStandby,
+    withStandby,
     twin,
   }: Request<"recover">): NavigationResult {
     // Parsing the text registers its twin.
@@ -100,7 +100,7 @@ export class HistoryNavigator {
   }
 
   /** Replays a leader's run up to its current position. */
-  follow({ lead: { config, entries, stand }, spare: withStandby }: Request<"follow">): NavigationResult {
+  follow({ lead: { config, entries, stand }, withStandby }: Request<"follow">): NavigationResult {
     const arrival = this.#replayUntrusted(config, { entries, time: stand.time }, false);
     this.#branches.reset();
     return this.#activate(arrival, withStandby);
@@ -178,7 +178,7 @@ export class HistoryNavigator {
   }
 
   /** Replays another branch only to record its frames. */
-  recordBranch(request: Request<"film">): NavigationResult["past"] {
+  recordBranch(request: Request<"recording">): NavigationResult["past"] {
     const { cluster, past } = this.#takeSeek(request).finish();
     this.#gapLogs.set(request.branch, gapLogOf(cluster));
     return past;
@@ -207,8 +207,8 @@ export class HistoryNavigator {
     this.#seeks.delete(request);
     if (begun) return begun;
     const target = this.#targetOf(request);
-    const recorded = request.t === "film" || (request.t === "go" && request.film);
-    const places = request.t === "film" ? undefined : request.places;
+    const recorded = request.t === "recording" || (request.t === "go" && request.record);
+    const places = request.t === "recording" ? undefined : request.places;
     const { config } = this.#requireCluster();
     return new Seek(this.#replayer.fromNearest(config, target, recorded, places), target.time);
   }
@@ -226,7 +226,7 @@ export class HistoryNavigator {
     const isCurrent = request.t === "go" && request.branch === this.branch;
     const known = isCurrent ? this.#currentState() : this.#branches.get(request.branch);
     if (known === undefined) throw new RequestError(NO_BRANCH);
-    if (request.t === "film" || request.at === undefined) return known;
+    if (request.t === "recording" || request.at === undefined) return known;
     const { done, time, more } = request.at;
     if (time > known.time && more === undefined)
       throw new RequestError("that time is after the branch's end");

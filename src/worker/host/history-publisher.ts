@@ -7,7 +7,7 @@ import type { NavigationResult, HistoryNavigator } from "./history-navigator";
 
 const MOMENTS_PER_CHUNK = 100;
 
-type HistoryMessage = Extract<FromWorker, { t: "history" | "branches" | "film" }>;
+type HistoryMessage = Extract<FromWorker, { t: "history" | "branches" | "recording" }>;
 
 /** Publishes the session's history to the page: entries, action marks, branches and their recordings. */
 export class HistoryPublisher {
@@ -87,14 +87,14 @@ export class HistoryPublisher {
   }
 
   /** Records another branch and sends it to the page. */
-  publishRecording(request: Extract<PageRequest, { t: "film" }>): void {
+  publishRecording(request: Extract<PageRequest, { t: "recording" }>): void {
     const past = this.#navigator.recordBranch(request);
     if (past !== undefined) this.#postRecording(past, request.branch);
   }
 
   #postRecording({ scene, moments }: NonNullable<NavigationResult["past"]>, branch: number): void {
-    this.#post({ t: "film", branch, scene, moments: moments.slice(0, MOMENTS_PER_CHUNK) });
+    this.#post({ t: "recording", branch, scene, moments: moments.slice(0, MOMENTS_PER_CHUNK) });
     for (let at = MOMENTS_PER_CHUNK; at < moments.length; at += MOMENTS_PER_CHUNK)
-      this.#post({ t: "film", branch, moments: moments.slice(at, at + MOMENTS_PER_CHUNK) });
+      this.#post({ t: "recording", branch, moments: moments.slice(at, at + MOMENTS_PER_CHUNK) });
   }
 }

@@ -7,7 +7,7 @@ import { Session } from "./session";
 /** Boots the default cluster as the page does. @returns its first snapshot as JSON */
 export function serializeOpeningSnapshot(): string {
   const session = new Session(() => 0);
-  session.handle({ t: "init", config: DEFAULT_CLUSTER, spare: false }, () => undefined);
+  session.handle({ t: "init", config: DEFAULT_CLUSTER, withStandby: false }, () => undefined);
   session.handle({ t: "play" }, () => undefined);
   return JSON.stringify(session.frame(1));
 }

@@ -69,11 +69,8 @@ function partsOfRequest(request: PageRequest): Parts {
       return partsOfReplay([request]);
     case "recover":
       return ["sessions", ...partsOfReplay(request.branches, request.config)];
-    case "open": {
-      // Text of any other shape throws, and so waits for everything.
-      const { lines, config } = JSON.parse(request.text) as { lines: Branches; config: ClusterConfig };
-      return ["sessions", ...partsOfReplay(lines, config)];
-    }
+    case "open":
+      return partsOfSavedSession(request.text);
     case "play":
     case "pause":
     case "pace":
@@ -96,13 +93,19 @@ function partsOfRequest(request: PageRequest): Parts {
     // These only replay commands whose parts this worker has already loaded.
     case "undo":
     case "restart":
-    case "film":
+    case "recording":
     case "foresee":
     // Requests of external clients wait separately.
     case "bridge":
     case "focus":
       return [];
   }
+}
+
+function partsOfSavedSession(text: string): Parts {
+  // Text of any other shape throws, and so waits for everything.
+  const { lines, config } = JSON.parse(text) as { lines: Branches; config: ClusterConfig };
+  return ["sessions", ...partsOfReplay(lines, config)];
 }
 
 function partsOfReplay(branches: Branches, config?: ClusterConfig): Parts {

@@ -45,7 +45,7 @@ it("runs a scenario of a saved session, which the cluster can enter at any time 
   const branch = session.frame(1);
   if (branch?.t !== "snapshot") throw new Error("there is no cluster");
   const at = { done: 0, time: before.time + (result.restsFrom ?? LENGTH), more: result.entries };
-  send({ t: "go", branch: branch.branch, at, film: true } satisfies PageRequest);
+  send({ t: "go", branch: branch.branch, at, record: true } satisfies PageRequest);
   expect(send({ t: "history" }).hash).toBe(result.hash);
 
   send({ t: "undo" });

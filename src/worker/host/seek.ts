@@ -2,10 +2,10 @@ import type { PageRequest } from "../protocol/protocol";
 import { runToEnd, type Replay, type ReplayResult } from "./replayer";
 
 /** A request that replays a branch of the session. */
-export type SeekRequest = Extract<PageRequest, { t: "go" | "undo" | "restart" | "film" }>;
+export type SeekRequest = Extract<PageRequest, { t: "go" | "undo" | "restart" | "recording" }>;
 
 export const isSeekRequest = (request: PageRequest): request is SeekRequest =>
-  ["go", "undo", "restart", "film"].includes(request.t);
+  ["go", "undo", "restart", "recording"].includes(request.t);
 
 /** The replay for a `SeekRequest`. It can run in slices, so that the worker can receive a cancellation. */
 export class Seek {

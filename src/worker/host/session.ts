@@ -62,7 +62,7 @@ type RequestHandlers = {
 /** Unsolicited messages, posted immediately so that they precede later ones. */
 type SessionNotification = Extract<
   FromWorker,
-  { t: "alive" | "history" | "branches" | "film" | "foreseen" | "progress" }
+  { t: "alive" | "history" | "branches" | "recording" | "foreseen" | "progress" }
 >;
 
 /** The highest numeric suffix among command ids, as in `request-12`. */
@@ -288,7 +288,7 @@ export class Session {
     // History and branches.
     history: () => this.#historyResponse(),
     save: ({ brief }) => this.#navigator.save(brief),
-    film: (request) => this.#publisher.publishRecording(request),
+    recording: (request) => this.#publisher.publishRecording(request),
     viewing: ({ at }) => void (this.background.viewed = at),
     // The worker has already cancelled the seek, when the message arrived.
     "cancel-seek": () => undefined,

@@ -91,8 +91,8 @@ export type TwinView = Pick<Twin, "name" | "takenAt" | "guesses"> & { readonly f
 
 /** A request from the page to the worker. */
 export type PageRequest =
-  /** Builds a cluster and runs it until the stage opens. `spare` allows standby clusters. */
-  | { readonly t: "init"; readonly config: ClusterConfig; readonly spare?: boolean }
+  /** Builds a cluster and runs it until the stage opens. `withStandby` allows standby clusters. */
+  | { readonly t: "init"; readonly config: ClusterConfig; readonly withStandby?: boolean }
   /** Boots a cluster in a worker that has none yet. An `init` with an equal configuration then starts with it. */
   | { readonly t: "prepare"; readonly config: ClusterConfig }
   /**
@@ -105,19 +105,19 @@ export type PageRequest =
       readonly branch: number;
       readonly branches: readonly BranchRecord[];
       readonly withoutLast: boolean;
-      readonly spare?: boolean;
+      readonly withStandby?: boolean;
       /** The session's source text, if it contains a twin. */
       readonly twin?: string;
     }
   /** Opens a serialized session. If it is rejected, nothing changes. `until` ends the replay early. */
   | { readonly t: "open"; readonly text: string; readonly until?: number }
   /** Records another branch without moving the cluster. */
-  | { readonly t: "film"; readonly branch: number }
+  | { readonly t: "recording"; readonly branch: number }
   /** Serializes the session with all its branches. `brief` keeps at most one checkpoint per branch. */
   | { readonly t: "save"; readonly brief?: boolean }
   /**
    * Starts a new branch from `branch` after `done` entries, at `time`, and keeps the old one. Without `at`, resumes
-   * `branch` at its end. `film` records the replay. `more` appends entries from a scenario that another worker ran.
+   * `branch` at its end. `record` records the replay. `more` appends entries from a scenario that another worker ran.
    */
   | {
       readonly t: "go";
@@ -127,7 +127,7 @@ export type PageRequest =
         readonly time: number;
         readonly more?: readonly HistoryEntry[];
       };
-      readonly film?: boolean;
+      readonly record?: boolean;
       readonly places?: Places;
     }
   /** Reports the past instant on which the timeline rests, if any, so that a standby cluster advances to it. */
@@ -208,7 +208,7 @@ export type PageRequest =
    * Replays a leader's history, never past its known position. Rejected with `OTHER_ENGINE` if the leader runs
    * another build.
    */
-  | { readonly t: "follow"; readonly lead: LeaderState; readonly spare?: boolean }
+  | { readonly t: "follow"; readonly lead: LeaderState; readonly withStandby?: boolean }
   /** An update from the leader. Any local action stops following. */
   | {
       readonly t: "led";
@@ -473,7 +473,7 @@ export type FromWorker =
     }
   /** A chunk of a branch's recording. The first chunk includes the initial scene. */
   | {
-      readonly t: "film";
+      readonly t: "recording";
       readonly branch: number;
       readonly scene?: Scene;
       readonly moments: readonly Moment[];

@@ -14,7 +14,7 @@ const recordingMessage = (count: number): FromWorker => {
   const pods = Object.fromEntries(
     Array.from({ length: count }, (_, at) => [`pod-${at}`, { ...pod!, uid: `pod-${at}` }]),
   );
-  return { t: "film", branch: 1, scene: { ...scene, pods }, moments: [] };
+  return { t: "recording", branch: 1, scene: { ...scene, pods }, moments: [] };
 };
 
 it.each([

@@ -18,7 +18,8 @@ function splitTable<T>(table: Table<T>): readonly Table<T>[] {
 }
 
 export function splitIntoChunks(message: FromWorker): readonly FromWorker[] {
-  if ((message.t !== "snapshot" && message.t !== "film") || message.scene === undefined) return [message];
+  if ((message.t !== "snapshot" && message.t !== "recording") || message.scene === undefined)
+    return [message];
   const { scene } = message;
   const { hosts, pods, workloads } = scene;
   if (Object.keys(pods).length <= CHUNK_SIZE) return [message];
@@ -45,7 +46,7 @@ export function createChunkAssembler(): (message: FromWorker) => CompleteMessage
       parts.push(message.part);
       return undefined;
     }
-    const isRest = (message.t === "snapshot" || message.t === "film") && message.scene !== undefined;
+    const isRest = (message.t === "snapshot" || message.t === "recording") && message.scene !== undefined;
     if (parts.length === 0 || !isRest) return message;
     const scene = {
       ...message.scene,

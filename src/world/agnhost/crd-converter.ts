@@ -62,7 +62,7 @@ export function* convertKinds(call: Call, flag: (name: string) => string | undef
     ...speed,
     ports: [Number(flag("port") ?? 443)],
     certificate: () => pair,
-    answer: handleRequest,
+    handleRequest,
   };
   return yield* behave(behaviorWith({ serving }), call);
 }

@@ -26,10 +26,10 @@ const hostname = ({ context }: Call): string => context.sandbox.name;
 function serves(
   call: Call,
   ports: readonly number[],
-  answer: (asked: ProgramRequest) => ProgramResponse,
+  handleRequest: (asked: ProgramRequest) => ProgramResponse,
   more: Partial<Behaviour> = {},
 ): Task<number> {
-  const serving = { ports, latency: [300, 2 * MS], cpuPerRequest: 300, answer } as const;
+  const serving = { ports, latency: [300, 2 * MS], cpuPerRequest: 300, handleRequest } as const;
   return behave(behaviorWith({ startup: 50 * MS, memoryBytes: 10 * MIB, serving, ...more }), call);
 }
 
@@ -38,7 +38,7 @@ function* netexec(call: Call): Task<number> {
   const port = portFlag(call.words, "http-port", 8080);
   const udp = portFlag(call.words, "udp-port", 8081);
   const { process } = call;
-  const voice = {
+  const logFormat = {
     start: () => [
       klogLine(process.wallTime, "I", "log.go:195", `Started HTTP server on port ${port}`),
       klogLine(process.wallTime, "I", "log.go:195", `Started UDP server on port  ${udp}`),
@@ -73,7 +73,7 @@ function* netexec(call: Call): Task<number> {
         return plain("404 page not found\n", 404);
     }
   };
-  return yield* serves(call, [port], answer, { voice });
+  return yield* serves(call, [port], answer, { logFormat });
 }
 
 /** Reports healthy for ten seconds, then unhealthy. */

@@ -80,7 +80,7 @@ export function apachePage(
 
 const httpd = (listeners: Pick<Serving, "ports" | "addresses">, folder: string): Behaviour =>
   behaviorWith({
-    voice: APACHE,
+    logFormat: APACHE,
     memoryBytes: 20 * MIB,
     startup: 200 * MS,
     serving: {
@@ -88,7 +88,7 @@ const httpd = (listeners: Pick<Serving, "ports" | "addresses">, folder: string):
       onlyTcp: true,
       latency: [300, 2 * MS],
       cpuPerRequest: 400,
-      answer(asked, call) {
+      handleRequest(asked, call) {
         return withServerHeaders(
           `${apacheVersion(call.context)} (Unix)`,
           apachePage(asked, findPage(call.files, folder, asked.path, ["index.html"]), call),

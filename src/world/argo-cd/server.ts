@@ -105,7 +105,7 @@ export function* argocdServer(client: RestClient, call: Call): Task<number> {
     ...["", `.${namespace}`, `.${namespace}.svc`].map((end) => `argocd-server${end}`),
   ];
   const certificate = { ...selfSigned([["O", "Argo CD"]], names, podUid), redirectsPlain: true };
-  const answer = (asked: ProgramRequest): ProgramResponse => {
+  const handleRequest = (asked: ProgramRequest): ProgramResponse => {
     if (asked.port === METRICS) return standInResponse(asked, call);
     if (asked.path === "/healthz") return plain("ok\n");
     if (asked.path === "/auth/logout") return withToken("");
@@ -117,7 +117,7 @@ export function* argocdServer(client: RestClient, call: Call): Task<number> {
     latency: [MS, 4 * MS],
     cpuPerRequest: MS,
     certificate: (port: number) => (port === PORT && !isInsecure ? certificate : undefined),
-    answer,
+    handleRequest,
   } as const;
   return yield* behave(behaviorWith({ serving, startup: SECOND / 2, memoryBytes: 24 * MIB }), call);
 }

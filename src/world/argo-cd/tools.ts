@@ -311,7 +311,7 @@ const COMMANDS: Readonly<Record<string, Command>> = {
       (yield* typed(io, "*** Enter password of currently logged in user (admin)"));
     const next = flags.value("new-password") ?? (yield* typed(io, "*** Enter new password for user admin"));
     if (!flags.has("new-password") && next !== (yield* typed(io, "*** Confirm new password for user admin")))
-      return io.complain("Passwords do not match", 20);
+      return io.printError("Passwords do not match", 20);
     if (refusal(yield* kept(io), "admin", old) !== undefined)
       return fatal(io, "InvalidArgument", "current password does not match");
     if (!/^.{8,32}$/.test(next))

@@ -109,14 +109,14 @@ function part(
   memory: number,
   own: (asked: ProgramRequest, call: Call) => ProgramResponse,
 ): Entry {
-  const answer = (asked: ProgramRequest, call: Call): ProgramResponse =>
+  const handleRequest = (asked: ProgramRequest, call: Call): ProgramResponse =>
     asked.path === "/health" ? json({ status: "ok" }) : own(asked, call);
   const serving = {
     ports: [port],
     onlyTcp: true,
     latency: [300, 2 * MS],
     cpuPerRequest: 100,
-    answer,
+    handleRequest,
   } as const;
   const behaviour = behaviorWith({ startup: 200 * MS, memoryBytes: memory * MIB, cpuMilli: 0, serving });
   return runs(`ghcr.io/azure-samples/aks-store-demo/${name}`, "*", name, (call) => behave(behaviour, call));
@@ -125,7 +125,7 @@ function part(
 export const IMAGES: readonly Entry[] = [
   front("mcr.microsoft.com/azuredocs/azure-vote-front", {
     port: 80,
-    answer: (asked, call) => deferredResponse(() => vote(asked, call)),
+    handleRequest: (asked, call) => deferredResponse(() => vote(asked, call)),
   }),
   part("product-service", 3002, 3, products),
   part("order-service", 3000, 45, orders),

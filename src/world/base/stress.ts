@@ -115,7 +115,7 @@ export const STRESS: readonly Entry[] = [
     "*",
     {
       port: 8080,
-      answer: consumeOnRequest,
+      handleRequest: consumeOnRequest,
     },
   ),
   {

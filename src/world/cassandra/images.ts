@@ -43,9 +43,9 @@ const server = behaviorWith({
     ports: [7000, 7001, 7199, CQL],
     latency: [500, 2000],
     cpuPerRequest: 300,
-    answer: () => NO_HTTP,
+    handleRequest: () => NO_HTTP,
   },
-  voice: {
+  logFormat: {
     start: ({ process }) => [
       `INFO  ${timestamp(process.now)} Starting listening for CQL clients on /0.0.0.0:${CQL}`,
     ],

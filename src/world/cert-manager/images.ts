@@ -8,5 +8,5 @@ const controller = controllerProgram(
 );
 
 export const IMAGES: readonly Entry[] = [
-  { ...imageRunning("quay.io/jetstack/cert-manager-controller", 25, controller), tags: "*", asksApi: true },
+  { ...imageRunning("quay.io/jetstack/cert-manager-controller", 25, controller), tags: "*", callsApi: true },
 ];

@@ -273,7 +273,7 @@ export const cfssljson: ShellProgram = function* cfssljson(io) {
   } catch {
     // Empty or invalid input is reported below.
   }
-  if (!isRecord(parts)) return io.complain("Failed to parse input: unexpected end of JSON input");
+  if (!isRecord(parts)) return io.printError("Failed to parse input: unexpected end of JSON input");
   for (const [part, end] of Object.entries({ cert: ".pem", key: "-key.pem", csr: ".csr" }))
     if (typeof parts[part] === "string") io.files.write(resolvePath(io.cwd, name + end), parts[part]);
   return 0;

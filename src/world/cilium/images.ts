@@ -26,5 +26,5 @@ export const IMAGES: readonly Entry[] = [
     programs: { "cilium-dbg": dbg, cilium: dbg },
   },
   controllerImage("quay.io/cilium/operator-generic", ciliumOperator),
-  front("quay.io/cilium/starwars cilium/starwars", { port: 80, answer: deathstar }),
+  front("quay.io/cilium/starwars cilium/starwars", { port: 80, handleRequest: deathstar }),
 ];

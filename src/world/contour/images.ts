@@ -46,7 +46,7 @@ const envoy: Executable = (call) => {
         latency: [200, 1 * MS],
         cpuPerRequest: 200,
         certificate: (port) => (port === HTTPS ? proxy.certificate : undefined),
-        answer: (asked) => (asked.port === HEALTH ? plain("LIVE\n") : proxy.handle(asked)),
+        handleRequest: (asked) => (asked.port === HEALTH ? plain("LIVE\n") : proxy.handle(asked)),
       },
     }),
     call,

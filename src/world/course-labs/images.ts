@@ -114,7 +114,7 @@ export const IMAGES: readonly Entry[] = [
   dotnet("sixeyed/configurable", "configurable.web.dll", configurable, {
     files: { "/app/appsettings.json": JSON.stringify(DEFAULTS, null, 2) },
   }),
-  dotnet("kiamol/ch17-kube-explorer", "KubeExplorer.dll", explorer, { asksApi: true }),
+  dotnet("kiamol/ch17-kube-explorer", "KubeExplorer.dll", explorer, { callsApi: true }),
   {
     names: "courselabs/bad-sleep",
     tags: "*",
@@ -124,5 +124,5 @@ export const IMAGES: readonly Entry[] = [
     env: { SLEEP_SECONDS: "30" },
     cmd: ["sh", "-c", "sleep $SLEEP_SECONDS"],
   },
-  hello("adminer", "*", { port: 8080, size: 30, answer: adminer }),
+  hello("adminer", "*", { port: 8080, size: 30, handleRequest: adminer }),
 ];

@@ -79,6 +79,6 @@ export const FIBONACCI: readonly Entry[] = [
     "/etc/nginx/conf.d/default.conf": "server {\n  listen 3000;\n  root /usr/share/nginx/html;\n}\n",
     "/usr/share/nginx/html/index.html": String(sheet("Fib Calculator", PAGE).body),
   }),
-  hello("stephengrider/multi-server", "*", { port: 5000, size: 50, answer: handleRequest }),
+  hello("stephengrider/multi-server", "*", { port: 5000, size: 50, handleRequest }),
   runs("stephengrider/multi-worker", "*", "worker", worker),
 ];

@@ -78,16 +78,16 @@ export const TUTORIALS: readonly Entry[] = [
     portOf: ({ words }) => Number((flagOf(words, "b") ?? flagOf(words, "bind"))?.split(":").at(-1)),
     addressOf: ({ words }) => flagOf(words, "b") ?? flagOf(words, "bind"),
     commands: ["gunicorn", "pipenv"],
-    answer: httpbin,
+    handleRequest: httpbin,
     tools: "debian",
     size: 150,
   }),
   hello("mongo-express", "*", {
     port: 8081,
     size: 50,
-    answer: mongoExpress,
+    handleRequest: mongoExpress,
     more: {
-      voice: {
+      logFormat: {
         start: () => [
           "Welcome to mongo-express 1.0.2",
           "Mongo Express server listening at http://0.0.0.0:8081",
@@ -95,12 +95,17 @@ export const TUTORIALS: readonly Entry[] = [
       },
     },
   }),
-  hello("mccutchen/go-httpbin", "*", { port: 8080, answer: httpbin, tools: "none", portVariable: "PORT" }),
+  hello("mccutchen/go-httpbin", "*", {
+    port: 8080,
+    handleRequest: httpbin,
+    tools: "none",
+    portVariable: "PORT",
+  }),
   hello("nigelpoulton/k8sbook nigelpoulton/getting-started-k8s nigelpoulton/qsk-book", "any", {
     port: 8080,
     size: 60,
     tools: "alpine with curl",
-    answer: (_, call) => {
+    handleRequest: (_, call) => {
       const said = K8S_BOOK[tagOf(call)];
       if (said !== undefined) return plain(`${said}\nHostname: ${podOf(call)}\n`);
       return page("K8s rocks!", `Version ${versionOf(call.context, "1.0")}, served by ${podOf(call)}`);
@@ -108,11 +113,11 @@ export const TUTORIALS: readonly Entry[] = [
   }),
   hello("bretfisher/httpenv jpetazzo/httpenv", "*", {
     port: 8888,
-    answer: (_, { variables }) => json(Object.fromEntries(variables)),
+    handleRequest: (_, { variables }) => json(Object.fromEntries(variables)),
   }),
   hello("ibmcom/guestbook", "*", {
     port: 3000,
-    answer: ({ path }, call) => {
+    handleRequest: ({ path }, call) => {
       if (path === "/healthz") return plain("OK");
       if (path === "/hello")
         return plain(`Hello from guestbook. Your app is up! (Hostname: ${podOf(call)})\n`);
@@ -123,7 +128,7 @@ export const TUTORIALS: readonly Entry[] = [
   hello("cloudnatived/demo", "any", {
     port: 8888,
     tools: "none",
-    answer: ({ path }, { variables }) => {
+    handleRequest: ({ path }, { variables }) => {
       if (path === "/healthz") return plain("OK\n");
       return plain(`${variables.get("GREETING") ?? "Hello"}, 世界\n`);
     },
@@ -131,7 +136,7 @@ export const TUTORIALS: readonly Entry[] = [
   hello("in28min/hello-world-rest-api", "any", {
     port: 8080,
     size: 60,
-    answer: ({ path }, call) => {
+    handleRequest: ({ path }, call) => {
       if (path === "/") return plain("{healthy:true}");
       const version = /^0\.0\.(\d)/.exec(tagOf(call))?.[1] ?? "1";
       return path === "/hello-world"
@@ -141,7 +146,7 @@ export const TUTORIALS: readonly Entry[] = [
   }),
   hello("containersol/k8s-deployment-strategies", "*", {
     port: 8080,
-    answer: ({ path }, call) =>
+    handleRequest: ({ path }, call) =>
       /^\/(?:ready|live)$/.test(path)
         ? plain("OK")
         : plain(`Host: ${podOf(call)}, Version: ${call.variables.get("VERSION") ?? "v1.0.0"}\n`),
@@ -156,13 +161,14 @@ export const TUTORIALS: readonly Entry[] = [
     },
     tools: "teaching",
     size: 40,
-    answer: (_, call) => plain(`Network MultiTool (with NGINX) - ${podOf(call)} - ${call.process.ip}\n`),
+    handleRequest: (_, call) =>
+      plain(`Network MultiTool (with NGINX) - ${podOf(call)} - ${call.process.ip}\n`),
   }),
   hello("us-docker.pkg.dev/google-samples/containers/gke/whereami gcr.io/google-samples/whereami", "*", {
     port: 8080,
     portOf: ({ variables }) => (variables.get("GRPC_ENABLED") === "True" ? 9090 : undefined),
     tools: "debian with curl",
-    answer: ({ path, headers }, call) => {
+    handleRequest: ({ path, headers }, call) => {
       if (path === "/healthz") return plain("OK");
       const pod_name = podOf(call);
       const all = {

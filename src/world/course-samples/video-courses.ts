@@ -25,11 +25,11 @@ import { FIBONACCI } from "./fibonacci";
 
 /** An Express app that serves one page. */
 function express(call: Call, page: () => ProgramResponse): Task<number> {
-  const answer = ({ path }: ProgramRequest): ProgramResponse =>
+  const handleRequest = ({ path }: ProgramRequest): ProgramResponse =>
     path === "/" ? page() : html(`Cannot GET ${path}\n`, 404);
-  const serving = { ports: [3000], latency: [300, 2000], cpuPerRequest: 500, answer } as const;
-  const voice = { start: () => ["Example app listening at http://:::3000"] };
-  return behave(behaviorWith({ startup: SECOND / 5, memoryBytes: 30 * MIB, serving, voice }), call);
+  const serving = { ports: [3000], latency: [300, 2000], cpuPerRequest: 500, handleRequest } as const;
+  const logFormat = { start: () => ["Example app listening at http://:::3000"] };
+  return behave(behaviorWith({ startup: SECOND / 5, memoryBytes: 30 * MIB, serving, logFormat }), call);
 }
 
 /** Counts visitors in MySQL. Connects only at startup; if that fails, it crashes on the first request. */
@@ -154,9 +154,12 @@ const mosquitto: Executable = function* (call) {
     addresses,
     latency: [200, 500],
     cpuPerRequest: 100,
-    answer: () => NO_HTTP,
+    handleRequest: () => NO_HTTP,
   } as const;
-  return yield* behave(behaviorWith({ memoryBytes: 2 * MIB, serving, voice: { start: () => said } }), call);
+  return yield* behave(
+    behaviorWith({ memoryBytes: 2 * MIB, serving, logFormat: { start: () => said } }),
+    call,
+  );
 };
 
 export const VIDEO_COURSES: readonly Entry[] = [
@@ -177,28 +180,29 @@ export const VIDEO_COURSES: readonly Entry[] = [
   },
   hello("vfarcic/go-demo-2 vfarcic/go-demo-3 vfarcic/go-demo-5", "*", {
     port: 8080,
-    answer: greeting,
+    handleRequest: greeting,
     image: { entrypoint: [], cmd: ["go-demo"], programs: { "go-demo": goDemo } },
   }),
-  hello("jpetazzo/wordsmith-web dockersamples/k8s-wordsmith-web", "*", { port: 80, answer: sentence }),
-  hello("jpetazzo/wordsmith-words dockersamples/k8s-wordsmith-api", "*", { port: 8080, answer: word }),
+  hello("jpetazzo/wordsmith-web dockersamples/k8s-wordsmith-web", "*", { port: 80, handleRequest: sentence }),
+  hello("jpetazzo/wordsmith-words dockersamples/k8s-wordsmith-api", "*", { port: 8080, handleRequest: word }),
   hello("wdenniss/timeserver", "*", {
     port: 80,
     size: 350,
     tools: "debian with curl",
-    answer: (_, { process }) => plain(dateText(unixTime(process.wallTime), "The time is %-I:%M %p, UTC.\n")),
+    handleRequest: (_, { process }) =>
+      plain(dateText(unixTime(process.wallTime), "The time is %-I:%M %p, UTC.\n")),
   }),
   ...["cheddar", "stilton", "wensleydale"].map((cheese) =>
     nginxWith("bretfisher/cheese errm/cheese", `=${cheese}`, {
       "/usr/share/nginx/html/index.html": `<html>\n<body>\n<h1>${cheese}</h1>\n</body>\n</html>\n`,
     }),
   ),
-  hello("wardviaene/http-echo", "*", { port: 8080, answer: chained }),
+  hello("wardviaene/http-echo", "*", { port: 8080, handleRequest: chained }),
   hello("nanajanashia/k8s-demo-app", "*", {
     port: 3000,
     size: 50,
-    more: { voice: { start: () => ["app listening on port 3000!"] } },
-    answer: profile,
+    more: { logFormat: { start: () => ["app listening on port 3000!"] } },
+    handleRequest: profile,
   }),
   {
     names: "eclipse-mosquitto",

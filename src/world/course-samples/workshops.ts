@@ -107,7 +107,7 @@ const java = {
   more: {
     startup: 2 * SECOND,
     memoryBytes: 180 * MIB,
-    voice: { start: () => ["Started Application in 1.9 seconds (process running for 2)"] },
+    logFormat: { start: () => ["Started Application in 1.9 seconds (process running for 2)"] },
   },
 } as const;
 
@@ -134,18 +134,18 @@ const INDEX = "/usr/share/nginx/html/index.html";
 const CONF = "/etc/nginx/conf.d/default.conf";
 
 export const WORKSHOPS: readonly Entry[] = [
-  hello(burr("myboot"), "*", { ...java, port: 8080, answer: myboot }),
+  hello(burr("myboot"), "*", { ...java, port: 8080, handleRequest: myboot }),
   hello(burr("mynode"), "*", {
     port: 8000,
     size: 200,
     tools: "debian with curl",
-    answer: (_, call) => plain(`Node Hello on ${podOf(call)} ${appStateOf(call).greeted++}\n`),
+    handleRequest: (_, call) => plain(`Node Hello on ${podOf(call)} ${appStateOf(call).greeted++}\n`),
   }),
   hello(burr("quarkus-demo"), "*", {
     port: 8080,
     size: 100,
     tools: "debian with curl",
-    answer: ({ path }, call) =>
+    handleRequest: ({ path }, call) =>
       path === "/healthz"
         ? plain("OK")
         : plain(`Supersonic Subatomic Java with Quarkus ${podOf(call)}:${++appStateOf(call).greeted}\n`),
@@ -162,13 +162,13 @@ export const WORKSHOPS: readonly Entry[] = [
   hello("stacksimplify/kube-helloworld", "*", {
     ...java,
     port: 8080,
-    answer: ({ path }, call) =>
+    handleRequest: ({ path }, call) =>
       path === "/hello" ? plain(`Hello World  V1 ${podOf(call).slice(-5)}`) : missing(path),
   }),
   hello(retail("ui"), "*", {
     ...java,
     port: 8080,
-    answer: shop({
+    handleRequest: shop({
       "/": () => ({ status: 302, headers: { location: "/home" }, body: "" }),
       "/home": () => html(page("Retail Store Sample", "The most public secret shop")),
     }),
@@ -176,7 +176,7 @@ export const WORKSHOPS: readonly Entry[] = [
   hello(retail("catalog"), "*", {
     port: 8080,
     tools: "debian with curl",
-    answer: shop({
+    handleRequest: shop({
       "/catalog/products": () => json(PRODUCTS),
       "/catalog/size": () => json({ size: PRODUCTS.length }),
     }),
@@ -184,26 +184,27 @@ export const WORKSHOPS: readonly Entry[] = [
   hello(["cart", "orders", "checkout", "assets"].map(retail).join(" "), "*", {
     ...java,
     port: 8080,
-    answer: shop({}),
+    handleRequest: shop({}),
   }),
   hello("ghcr.io/eficode-academy/quotes-flask-frontend", "*", {
     port: 5000,
     tools: "debian with curl",
-    answer: ({ path }, { variables }) => {
+    handleRequest: ({ path }, { variables }) => {
       const backend = `http://${variables.get("BACKEND_HOST")}:${variables.get("BACKEND_PORT") ?? 5000}`;
       if (path === "/health") return plain("healthy");
       const quotes = html(page("Quotes", "A quote a day"));
-      return variables.has("BACKEND_HOST") ? { ...quotes, asks: [`${backend}/health`] } : quotes;
+      return variables.has("BACKEND_HOST") ? { ...quotes, dependencies: [`${backend}/health`] } : quotes;
     },
   }),
   hello("ghcr.io/eficode-academy/quotes-flask-backend", "*", {
     port: 5000,
     tools: "debian with curl",
-    answer: ({ path }) => (path === "/health" ? plain("healthy") : json(["To begin is half the work."])),
+    handleRequest: ({ path }) =>
+      path === "/health" ? plain("healthy") : json(["To begin is half the work."]),
   }),
   hello("jpetazzo/busyhttp", "*", {
     port: 80,
-    answer: () => ({ ...plain("I've been busy.\n"), cpu: SECOND }),
+    handleRequest: () => ({ ...plain("I've been busy.\n"), cpu: SECOND }),
   }),
   {
     names: "jpetazzo/clock bretfisher/clock",
@@ -216,7 +217,7 @@ export const WORKSHOPS: readonly Entry[] = [
   },
   hello("jpetazzo/color", "*", {
     port: 80,
-    answer: ({ path, ip }, call) => {
+    handleRequest: ({ path, ip }, call) => {
       const { namespace, name } = call.context.sandbox;
       return plain(`This is pod ${namespace}/${name} on linux/amd64, serving ${path} for ${ip}:0.\n`);
     },

@@ -58,7 +58,7 @@ function registry(call: Call): Task<number> {
     onlyTcp: true,
     latency: [300, 2 * MS],
     cpuPerRequest: 500,
-    answer: handleRequest,
+    handleRequest,
   } as const;
   return behave(behaviorWith({ memoryBytes: 14 * MIB, serving }), call);
 }

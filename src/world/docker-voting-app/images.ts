@@ -89,7 +89,7 @@ function* work(call: Call): Task {
 }
 
 export const IMAGES: readonly Entry[] = [
-  front(namesOf("vote"), { port: 80, answer: vote }),
-  front(namesOf("result"), { port: 80, answer: (_, call) => deferredResponse(() => result(call)) }),
+  front(namesOf("vote"), { port: 80, handleRequest: vote }),
+  front(namesOf("result"), { port: 80, handleRequest: (_, call) => deferredResponse(() => result(call)) }),
   runs(namesOf("worker"), "*", "worker", worker),
 ];

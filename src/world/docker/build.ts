@@ -33,7 +33,7 @@ const FLAGS = `tag,t= file,f= build-arg= target= output,o= platform= progress= l
 
 export function* build(io: ShellIo, args: readonly string[]): Task<number> {
   const given = tryGoFlags(args, FLAGS);
-  if (given.problem !== undefined) return io.complain(`${io.name}: ${given.problem}`, 125);
+  if (given.problem !== undefined) return io.printError(`${io.name}: ${given.problem}`, 125);
   const [place] = given.rest;
   if (place === undefined) {
     io.err(`ERROR: ${io.name}: 'docker buildx build' requires 1 argument\n`.replaceAll("docker", io.name));

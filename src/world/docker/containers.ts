@@ -64,7 +64,7 @@ export function* exec(io: ShellIo, cri: CriClient, args: readonly string[]): Tas
   const given = tryGoFlags(args, "detach,d interactive,i tty,t env,e= user,u= workdir,w=", {
     stopsAtFirstArgument: true,
   });
-  if (given.problem !== undefined) return io.complain(`${io.name}: ${given.problem}`, 125);
+  if (given.problem !== undefined) return io.printError(`${io.name}: ${given.problem}`, 125);
   const [name = "", ...command] = given.rest;
   const known = knownNamed(io, name);
   if (known === undefined) return 1;
@@ -261,7 +261,7 @@ export function exported(io: ShellIo, args: readonly string[]): number {
     containers.get(known.id)?.files ?? (sandbox && config && containerFiles(host, sandbox, config));
   const path = given.value("output");
   if (path === undefined && io.isTerminal)
-    return io.complain("cowardly refusing to save to a terminal. Use the -o flag or redirect");
+    return io.printError("cowardly refusing to save to a terminal. Use the -o flag or redirect");
   const archive = writeTar(files === undefined ? [] : entriesIn(files, ""));
   if (path === undefined) io.out(archive);
   else io.files.write(resolvePath(io.cwd, path), archive);

@@ -34,7 +34,7 @@ export function printFound(io: ShellIo, found: readonly object[], template: stri
     return 0;
   } catch (e) {
     if (!(e instanceof TemplateError)) throw e;
-    return io.complain(`template parsing error: ${e.message}`, 64);
+    return io.printError(`template parsing error: ${e.message}`, 64);
   }
 }
 
@@ -89,7 +89,7 @@ export function* inspect(io: ShellIo, cri: CriClient, args: readonly string[]): 
     const image = imageNamed(host, name);
     if (known !== undefined) found.push(yield* container(io, cri, known));
     else if (image !== undefined) found.push(inspected(io, image));
-    else return io.complain(`error: no such object: ${name}`);
+    else return io.printError(`error: no such object: ${name}`);
   }
   return printFound(io, found, given.value("format"));
 }

@@ -153,12 +153,12 @@ function list(io: ShellIo, given: GoFlags): number {
 export function network(io: ShellIo, [verb = "", ...args]: readonly string[]): number {
   const own = verb === "inspect" ? "format,f=" : "filter,f= format=";
   const given = tryGoFlags(args, `${own} quiet,q driver,d= subnet= alias= internal attachable`);
-  if (given.problem !== undefined) return io.complain(given.problem, 125);
+  if (given.problem !== undefined) return io.printError(given.problem, 125);
   if (verb === "ls" || verb === "list") return list(io, given);
   const { host } = io.process;
   const [name, container] = given.rest;
   if (name === undefined || !/^(?:create|inspect|rm|remove|(?:dis)?connect)$/.test(verb))
-    return io.complain(
+    return io.printError(
       `Here: ${io.name} network ls, prune; create, inspect, rm NAME; connect, disconnect NAME CONTAINER`,
     );
   if (verb === "create") {

@@ -53,7 +53,7 @@ function* images(io: ShellIo, cri: CriClient, all: boolean): Task<number> {
 export function* prune(io: ShellIo, cri: CriClient, what: string, args: readonly string[]): Task<number> {
   const given = tryGoFlags(args, "all,a force,f volumes");
   if (given.problem !== undefined)
-    return io.complain(`${io.name}: ${given.problem}. Here: --all, --force, --volumes`, 125);
+    return io.printError(`${io.name}: ${given.problem}. Here: --all, --force, --volumes`, 125);
   if (!given.has("force")) {
     const taken = own(TAKEN, what)?.(given.has("all")) ?? [];
     const list =

@@ -35,7 +35,7 @@ const NAMES =
 /** @param starts false for `docker create` */
 export function* run(io: ShellIo, cri: CriClient, args: readonly string[], starts = true): Task<number> {
   const given = tryGoFlags(args, FLAGS, { stopsAtFirstArgument: true });
-  if (given.problem !== undefined) return io.complain(`${io.name}: ${given.problem}`, 125);
+  if (given.problem !== undefined) return io.printError(`${io.name}: ${given.problem}`, 125);
   const [image = "", ...words] = given.rest;
   const { host } = io.process;
   const refuse = (why: string): number => {

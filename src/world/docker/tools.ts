@@ -82,7 +82,7 @@ export function* docker(io: ShellIo): Task<number> {
       return yield* verb(io, cri, group === undefined ? rest : others);
     } catch (e) {
       if (!(e instanceof FlagError)) throw e;
-      return io.complain(`${io.name}: ${e.message}`, 125);
+      return io.printError(`${io.name}: ${e.message}`, 125);
     }
   }
   const text = `Here: ${io.name} ${Object.keys(VERBS).join(", ")}, system prune.\n`;

@@ -8,7 +8,7 @@ import { printTable } from "./table";
 
 const NAME = /^[a-zA-Z0-9][\w.-]+$/;
 
-const refuse = (io: ShellIo, why: string): number => io.complain(`Error response from daemon: ${why}`);
+const refuse = (io: ShellIo, why: string): number => io.printError(`Error response from daemon: ${why}`);
 const namesOn = ({ files }: ShellIo): readonly string[] =>
   (files.list(VOLUMES) ?? []).map((one) => one.slice(0, -1));
 
@@ -43,7 +43,7 @@ function remove(io: ShellIo, name: string): number {
 export function volume(io: ShellIo, [verb = "", ...args]: readonly string[]): number {
   const own = verb === "rm" ? "force,f" : verb === "inspect" ? "format,f=" : "filter,f= format=";
   const given = tryGoFlags(args, `${own} quiet,q driver,d= label,l=`);
-  if (given.problem !== undefined) return io.complain(`${io.name}: ${given.problem}`, 125);
+  if (given.problem !== undefined) return io.printError(`${io.name}: ${given.problem}`, 125);
   const names = namesOn(io);
   if (verb === "create") {
     const [name = longHash(`volume ${io.process.now}`, 8)] = given.rest;
@@ -55,7 +55,7 @@ export function volume(io: ShellIo, [verb = "", ...args]: readonly string[]): nu
   }
   if (verb === "ls" || verb === "list") return list(io, given);
   if (verb !== "inspect" && verb !== "rm")
-    return io.complain(`Here: ${io.name} volume create, inspect, ls, rm`);
+    return io.printError(`Here: ${io.name} volume create, inspect, ls, rm`);
   const missing = given.rest.find((name) => !names.includes(name));
   if (missing !== undefined && !(verb === "rm" && given.has("force")))
     return refuse(io, `get ${missing}: no such volume`);

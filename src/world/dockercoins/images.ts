@@ -122,7 +122,7 @@ function* worker(call: Call): Task<number> {
   }
 }
 
-const WEBUI = hello("dockercoins/webui", "*", { port: 80, size: 50, answer: webui });
+const WEBUI = hello("dockercoins/webui", "*", { port: 80, size: 50, handleRequest: webui });
 const watching = Object.entries(WEBUI.programs ?? {}).map(([name, serve]): [string, typeof serve] => [
   name,
   typeof serve === "function" ? (call) => (call.process.spawn("speed", watch(call)), serve(call)) : serve,
@@ -131,11 +131,11 @@ const watching = Object.entries(WEBUI.programs ?? {}).map(([name, serve]): [stri
 export const IMAGES: readonly Entry[] = [
   {
     // Broken on purpose.
-    ...hello("dockercoins/rng", "=v0.2", { port: 80, size: 50, answer: rng }),
+    ...hello("dockercoins/rng", "=v0.2", { port: 80, size: 50, handleRequest: rng }),
     entrypoint: ["sh", "-c", "echo 'rng.py: this version does not start' >&2; exit 1"],
   },
-  hello("dockercoins/rng", "*", { port: 80, size: 50, answer: rng, more: { voice: FLASK } }),
-  hello("dockercoins/hasher", "*", { port: 80, size: 50, tools: "alpine with curl", answer: hasher }),
+  hello("dockercoins/rng", "*", { port: 80, size: 50, handleRequest: rng, more: { logFormat: FLASK } }),
+  hello("dockercoins/hasher", "*", { port: 80, size: 50, tools: "alpine with curl", handleRequest: hasher }),
   { ...WEBUI, programs: Object.fromEntries(watching) },
   {
     names: "dockercoins/worker",

@@ -51,7 +51,7 @@ export const gatewayMaker = (maker: GatewayImplementation): Executable =>
       ports: [8081],
       latency: [200, 1 * MS],
       cpuPerRequest: 100,
-      answer: () => plain("ok"),
+      handleRequest: () => plain("ok"),
     } as const;
     return yield* behave(behaviorWith({ serving, startup: 300 * MS, memoryBytes: 60 * 1024 * 1024 }), call);
   };

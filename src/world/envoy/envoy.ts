@@ -31,12 +31,12 @@ export const envoy: Executable = function* (call) {
     behaviorWith({
       memoryBytes: 40 * 1024 * 1024,
       startup: 500 * MS,
-      voice: proxy.voice,
+      logFormat: proxy.logFormat,
       serving: {
         ports: [READY_PORT],
         latency: [200, 1 * MS],
         cpuPerRequest: 200,
-        answer: (asked) => proxy.handle(asked),
+        handleRequest: (asked) => proxy.handle(asked),
         certificate: (port) => proxy.certificate(port),
         opens: (open) => proxy.opensWith(open),
       },
@@ -174,7 +174,7 @@ class Envoy {
   }
 
   /** Logs one JSON line per request. */
-  readonly voice: LogFormat = {
+  readonly logFormat: LogFormat = {
     access: (asked, { status, bytes, at, took, tries }) => {
       if (asked.port === READY_PORT) return undefined;
       const route = this.#entries.get(asked)?.name ?? null;

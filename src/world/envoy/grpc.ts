@@ -46,6 +46,6 @@ function echo({ path, request }: ProgramRequest): ProgramResponse {
 
 /** The gRPC echo server used in routing guides. */
 export const yages: Executable = (call) => {
-  const serving = { ports: [9000], latency: [300, 2000], cpuPerRequest: 300, answer: echo } as const;
+  const serving = { ports: [9000], latency: [300, 2000], cpuPerRequest: 300, handleRequest: echo } as const;
   return behave(behaviorWith({ serving, memoryBytes: 8 * MIB }), call);
 };

@@ -20,7 +20,7 @@ import { configOf, envoyByFile } from "./static-config";
 /** The backend from the Gateway API examples. Echoes the request and the pod's identity. */
 const echoBasic: Executable = function* (call: Call) {
   const { variables } = call;
-  const answer = ({ path, method, headers, query }: ProgramRequest): ProgramResponse => {
+  const handleRequest = ({ path, method, headers, query }: ProgramRequest): ProgramResponse => {
     const { host = "", ...others } = headers;
     const listed = Object.entries(others).map(([name, value]) => [
       name.replaceAll(/(^|-)([a-z])/g, (_, dash: string, letter: string) => dash + letter.toUpperCase()),
@@ -43,7 +43,7 @@ const echoBasic: Executable = function* (call: Call) {
     const wait = Math.max(0, parseGoDuration(query["delay"] ?? "") ?? 0);
     return { status: 200, headers: { ...JSON_TYPE, ...added }, body: JSON.stringify(facts, null, 1), wait };
   };
-  const serving = { ports: [3000], latency: [300, 2000], cpuPerRequest: 300, answer } as const;
+  const serving = { ports: [3000], latency: [300, 2000], cpuPerRequest: 300, handleRequest } as const;
   return yield* behave(behaviorWith({ serving, memoryBytes: 10 * MIB }), call);
 };
 
@@ -56,7 +56,7 @@ const proxy: Executable = (call) => {
 export const IMAGES: readonly Entry[] = [
   {
     names: "envoyproxy/gateway",
-    asksApi: true,
+    callsApi: true,
     tags: "1.0-6",
     base: [],
     size: 42 * MIB,

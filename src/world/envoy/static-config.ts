@@ -118,7 +118,7 @@ export const envoyByFile: Executable = function* (call: Call) {
   }
   const { admin, log, listeners, addresses } = setupOf(text);
   const version = versionOf(call.context, "1.37.0");
-  const answer = (asked: ProgramRequest): ProgramResponse => {
+  const handleRequest = (asked: ProgramRequest): ProgramResponse => {
     if (asked.port === admin) {
       const said = adminPages(asked, call, version);
       if (log !== "") {
@@ -156,13 +156,13 @@ export const envoyByFile: Executable = function* (call: Call) {
     addresses,
     latency: [300, 1 * MS],
     cpuPerRequest: 300,
-    answer,
+    handleRequest,
     certificate,
   } as const;
-  const voice = {
+  const logFormat = {
     start: () => [`[info][main] [source/server/server.cc:1020] starting main dispatch loop`],
   };
-  return yield* behave(behaviorWith({ startup: 200 * MS, memoryBytes: 20 * MIB, serving, voice }), call);
+  return yield* behave(behaviorWith({ startup: 200 * MS, memoryBytes: 20 * MIB, serving, logFormat }), call);
 };
 
 /** An Envoy image, optionally with a built-in configuration. */

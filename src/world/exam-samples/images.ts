@@ -16,15 +16,15 @@ const onNode = (
   name: string,
   port: number,
   line: string,
-  answer: (asked: ProgramRequest, call: Call) => ProgramResponse,
+  handleRequest: (asked: ProgramRequest, call: Call) => ProgramResponse,
 ): Entry =>
   hello(`bmuschko/${name}`, "*", {
     port,
     size: 80,
     tools: "debian with curl",
     image: { more: ["ps", "wget"] },
-    more: { voice: { start: () => [line] } },
-    answer,
+    more: { logFormat: { start: () => [line] } },
+    handleRequest,
   });
 
 const runningAt = (port: number): string => `Server running at http://0.0.0.0:${port}/`;
@@ -226,14 +226,14 @@ export const IMAGES: readonly Entry[] = [
   hello("kodekloud/webapp-conntest", "any", {
     port: 8080,
     tools: "alpine with curl",
-    answer: connectivityTest,
+    handleRequest: connectivityTest,
   }),
   hello("gcr.io/kodekloud/customimage/my-kubernetes-dashboard kodekloud/my-kubernetes-dashboard", "*", {
     port: 8080,
-    answer: podDashboard,
-    image: { asksApi: true },
+    handleRequest: podDashboard,
+    image: { callsApi: true },
   }),
-  hello("kodekloud/webapp-delayed-start", "*", { port: 8080, answer: delayed }),
+  hello("kodekloud/webapp-delayed-start", "*", { port: 8080, handleRequest: delayed }),
   {
     names: "kodekloud/throw-dice",
     tags: "*",
@@ -246,7 +246,7 @@ export const IMAGES: readonly Entry[] = [
   { names: "infoblox/dnstools", tags: "*", base: [alpine], size: 8 * MIB, tools: "teaching", cmd: ["sh"] },
   hello("dgkanatsios/simpleapp", "*", {
     port: 8080,
-    answer: (_, { context }) => plain(`Hello world from ${context.sandbox.name} and version 2.0\n`),
+    handleRequest: (_, { context }) => plain(`Hello world from ${context.sandbox.name} and version 2.0\n`),
   }),
   onNode("nodejs-hello-world", 3000, "Magic happens on port 3000", () => plain("Hello World\n")),
   onNode("web-app", 3000, runningAt(3000), webApp),
@@ -259,7 +259,7 @@ export const IMAGES: readonly Entry[] = [
   })),
   hello("kodekloud/simple-webapp-mysql mmumshad/simple-webapp-mysql", "*", {
     port: 8080,
-    answer: webAppMysql,
+    handleRequest: webAppMysql,
   }),
   {
     names: "kodekloud/event-simulator",

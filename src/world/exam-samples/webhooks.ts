@@ -28,12 +28,12 @@ function serve(
   call: Call,
   port: number,
   certificate: ServerCertificate | undefined,
-  answer: (asked: ProgramRequest) => ProgramResponse,
-  voice: LogFormat = {},
+  handleRequest: (asked: ProgramRequest) => ProgramResponse,
+  logFormat: LogFormat = {},
 ): Task<number> {
   const speed = { latency: [300, 2 * MS], cpuPerRequest: 500 } as const;
-  const serving = { ...speed, ports: [port], onlyTcp: true, certificate: () => certificate, answer };
-  return behave(behaviorWith({ serving, voice }), call);
+  const serving = { ...speed, ports: [port], onlyTcp: true, certificate: () => certificate, handleRequest };
+  return behave(behaviorWith({ serving, logFormat }), call);
 }
 
 const refusal = (message: string): AdmissionDecision => ({ refused: { message, code: 400 } });

@@ -64,7 +64,7 @@ function* haproxy(call: Call): Task<number> {
     }),
   );
   let turn = 0;
-  const answer = ({ port, text: asked }: ProgramRequest): ProgramResponse => {
+  const handleRequest = ({ port, text: asked }: ProgramRequest): ProgramResponse => {
     const servers = served.get(port) ?? [];
     const server = servers[turn++ % servers.length];
     if (server === undefined) return unavailable();
@@ -74,9 +74,9 @@ function* haproxy(call: Call): Task<number> {
   const addresses = sections
     .flatMap((section) => linesOf(section, "bind"))
     .flatMap(([, at = ""]) => at.split(","));
-  const serving = { ports, addresses, latency: [100, 1 * MS], cpuPerRequest: 100, answer } as const;
-  const voice = { start: () => ["[NOTICE]   (1) : Loading success."] };
-  return yield* behave(behaviorWith({ memoryBytes: 20 * MIB, serving, voice }), call);
+  const serving = { ports, addresses, latency: [100, 1 * MS], cpuPerRequest: 100, handleRequest } as const;
+  const logFormat = { start: () => ["[NOTICE]   (1) : Loading success."] };
+  return yield* behave(behaviorWith({ memoryBytes: 20 * MIB, serving, logFormat }), call);
 }
 
 export const IMAGES: readonly Entry[] = [

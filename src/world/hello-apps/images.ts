@@ -92,11 +92,11 @@ const bootcamp = (names: string, tags: string): Entry =>
     port: 8080,
     size: 80,
     tools: "debian with curl",
-    answer: (_, call) =>
+    handleRequest: (_, call) =>
       plain(`Hello Kubernetes bootcamp! | Running on: ${nameOf(call)} | v=${versionOf(call.context, "1")}\n`),
     more: {
       memoryBytes: 30 * MIB,
-      voice: {
+      logFormat: {
         start: (call) => [
           `Kubernetes Bootcamp App Started At: ${formatTime(call.process.wallTime)} | Running On:  ${nameOf(call)} `,
         ],
@@ -135,8 +135,8 @@ function labsWhoami(asked: ProgramRequest, call: Call): ProgramResponse {
 
 const LABS_WHOAMI: Hello = {
   port: 80,
-  answer: labsWhoami,
-  more: { voice: { start: () => ["Starting up on port 80"] } },
+  handleRequest: labsWhoami,
+  more: { logFormat: { start: () => ["Starting up on port 80"] } },
 };
 
 /** Serves the text from its flag or environment. */
@@ -149,19 +149,19 @@ const httpEcho: Executable = (call) => {
       return 127;
     })();
   }
-  const answer = (): ProgramResponse => plain(`${text}\n`);
+  const handleRequest = (): ProgramResponse => plain(`${text}\n`);
   const serving = {
     ports: [port],
     addresses: [flagOf(call.words, "listen")],
     onlyTcp: true,
     latency: [200, 1 * MS],
     cpuPerRequest: 200,
-    answer,
+    handleRequest,
   } as const;
-  const voice = {
+  const logFormat = {
     start: () => [`${slashed(call.process.wallTime)} [INFO] server is listening on :${port}`],
   };
-  return behave(behaviorWith({ memoryBytes: 4 * MIB, serving, voice }), call);
+  return behave(behaviorWith({ memoryBytes: 4 * MIB, serving, logFormat }), call);
 };
 
 /** Request count per podinfo process. */
@@ -185,10 +185,10 @@ export const IMAGES: readonly Entry[] = [
       // Recent builds have no shell, but the documentation's exercises need one.
       tools: "alpine",
       portVariable: "PORT",
-      answer: (_, call) =>
+      handleRequest: (_, call) =>
         plain(`Hello, world!\nVersion: ${versionOf(call.context, "1.0")}.0\nHostname: ${nameOf(call)}\n`),
       more: {
-        voice: {
+        logFormat: {
           start: ({ process }, [port = 8080]) => [
             `${slashed(process.wallTime)} Server listening on port ${port}`,
           ],
@@ -205,38 +205,38 @@ export const IMAGES: readonly Entry[] = [
     size: 240,
     tools: "debian with curl",
     image: { title: "node server.js" },
-    answer: () => plain("Hello Kubernetes!"),
+    handleRequest: () => plain("Hello Kubernetes!"),
   }),
   hello("registry.k8s.io/echoserver registry.k8s.io/e2e-test-images/echoserver", "1.0-10 2.1-9", {
     port: 8080,
     size: 40,
-    answer: echo,
+    handleRequest: echo,
   }),
   hello("kicbase/echo-server jmalloc/echo-server", "*", {
     port: 8080,
     tools: "none",
     portVariable: "PORT",
-    answer: (asked, call) =>
+    handleRequest: (asked, call) =>
       plain(
         `Request served by ${nameOf(call)}\n\nHTTP/1.1 ${asked.method} ${asked.text}\n\n` +
           headerLines(asked, (name, value) => `${capital(name)}: ${value}`),
       ),
-    more: { voice: { start: (_, [port = 8080]) => [`Echo server listening on port ${port}.`] } },
+    more: { logFormat: { start: (_, [port = 8080]) => [`Echo server listening on port ${port}.`] } },
   }),
-  hello("traefik/whoami containous/whoami", "*", { port: 80, tools: "none", answer: whoami }),
+  hello("traefik/whoami containous/whoami", "*", { port: 80, tools: "none", handleRequest: whoami }),
   hello("sixeyed/whoami", "=24.07", LABS_WHOAMI),
   hello("sixeyed/whoami", "*", { ...LABS_WHOAMI, tools: "none" }),
   hello("nginxdemos/hello", "*", {
     port: 80,
     size: 20,
-    answer: (asked, call) =>
+    handleRequest: (asked, call) =>
       plain(`Server address: ${call.process.ip}:80\nServer name: ${nameOf(call)}\nURI: ${asked.text}\n`),
   }),
   hello("paulbouwer/hello-kubernetes", "1.0-10", {
     port: 8080,
     size: 40,
     portVariable: "PORT",
-    answer: (_, call) =>
+    handleRequest: (_, call) =>
       html(
         `<!DOCTYPE html>\n<html>\n<head><title>Hello Kubernetes!</title></head>\n<body>\n` +
           `<h1>${call.variables.get("MESSAGE") ?? "Hello world!"}</h1>\n` +
@@ -245,14 +245,14 @@ export const IMAGES: readonly Entry[] = [
   }),
   hello("pbitty/hello-from", "=latest", {
     port: 80,
-    answer: (_, call) => plain(`Hello from ${nameOf(call)} (${call.process.ip})`),
+    handleRequest: (_, call) => plain(`Hello from ${nameOf(call)} (${call.process.ip})`),
   }),
   hello("quay.io/openshiftlabs/simpleservice", "=0.4.0 0.5.0 latest", {
     port: 9876,
     size: 250,
     tools: "debian with curl",
     portVariable: "PORT0",
-    answer({ path, headers, ip }, call) {
+    handleRequest({ path, headers, ip }, call) {
       const version = call.variables.get("SIMPLE_SERVICE_VERSION") ?? versionOf(call.context, "0.5.0");
       const about = { host: headers.host ?? "", version, from: ip };
       const env = Array.from(call.variables, ([name, value]) => `'${name}': '${value}'`).join(", ");
@@ -264,7 +264,7 @@ export const IMAGES: readonly Entry[] = [
   hello("kodekloud/webapp-color kodekloud/simple-webapp", "=latest v1 v2 v3 red green blue", {
     port: 8080,
     size: 30,
-    answer: ({ path }, call) => {
+    handleRequest: ({ path }, call) => {
       const version = versionOf(call.context, "0").replace(/^v/, "");
       const usual =
         own({ 1: "blue", 2: "green" }, version) ??
@@ -283,7 +283,7 @@ export const IMAGES: readonly Entry[] = [
     port: 9898,
     addressOf: ({ words }) => flagOf(words, "host"),
     size: 25,
-    answer: ({ path }, call) => {
+    handleRequest: ({ path }, call) => {
       const version = versionOf(call.context, "6.9.4");
       const count = (served.get(call.process) ?? 0) + 1;
       served.set(call.process, count);
@@ -302,7 +302,7 @@ export const IMAGES: readonly Entry[] = [
     port: 80,
     size: 150,
     tools: "debian with curl",
-    answer: () => ({ ...html("OK!"), cpu: 100 * MS }),
+    handleRequest: () => ({ ...html("OK!"), cpu: 100 * MS }),
   }),
   {
     names: "hello-world",

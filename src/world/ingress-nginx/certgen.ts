@@ -101,7 +101,7 @@ export const CERTGENS: readonly Entry[] = [
     names:
       "registry.k8s.io/ingress-nginx/kube-webhook-certgen jettech/kube-webhook-certgen " +
       "ghcr.io/jkroepke/kube-webhook-certgen rancher/mirrored-ingress-nginx-kube-webhook-certgen",
-    asksApi: true,
+    callsApi: true,
     tags: "*",
     base: [],
     size: 20 * MIB,

@@ -6,7 +6,7 @@ import { ingressController } from "./program";
 export const IMAGES: readonly Entry[] = [
   {
     names: "registry.k8s.io/ingress-nginx/controller",
-    asksApi: true,
+    callsApi: true,
     tags: "0.40-51 1.0-15",
     base: [alpine],
     size: 90 * MIB,

@@ -92,13 +92,13 @@ export const ingressController: Executable = function* (call) {
       memoryBytes: 90 * MIB,
       cpuMilli: 2,
       startup: 500 * MS,
-      voice: voiceOf(nginx),
+      logFormat: logFormatOf(nginx),
       serving: {
         ports: [HTTP, HTTPS, HEALTH],
         latency: [200, 1 * MS],
         cpuPerRequest: 200,
         certificate: (port) => (port === HTTPS ? nginx.certificate : undefined),
-        answer: (asked) =>
+        handleRequest: (asked) =>
           asked.port === HEALTH ? health(asked, controller.configuration !== undefined) : nginx.handle(asked),
       },
     }),
@@ -153,7 +153,7 @@ function banner({ out }: Call, version: string): void {
   out(`${line}${facts.join("\n")}\n\n${line}\n`);
 }
 
-const voiceOf = (proxy: IngressProxy): LogFormat => ({
+const logFormatOf = (proxy: IngressProxy): LogFormat => ({
   stop: () => [],
   access: (asked, { status, bytes, at, took, tries }) => {
     if (asked.port === HEALTH) return undefined;

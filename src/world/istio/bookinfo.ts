@@ -172,7 +172,7 @@ const BOOK = {
 
 const shop = (
   names: string,
-  answer: (asked: ProgramRequest, call: Call) => ProgramResponse,
+  handleRequest: (asked: ProgramRequest, call: Call) => ProgramResponse,
   env: Record<string, string> = {},
 ): Entry =>
   hello(
@@ -183,7 +183,7 @@ const shop = (
       )
       .join(" "),
     "*",
-    { port: PORT, size: 80, tools: "debian with curl", answer, image: { env, user: "1000" } },
+    { port: PORT, size: 80, tools: "debian with curl", handleRequest, image: { env, user: "1000" } },
   );
 
 export const BOOKINFO: readonly Entry[] = [

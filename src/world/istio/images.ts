@@ -53,9 +53,9 @@ const discovery: Executable = (call) => {
     ports: [15_017, 8080],
     latency: [1000, 4000],
     cpuPerRequest: 1000,
-    answer: reviewed,
+    handleRequest: reviewed,
   } as const;
-  return behave(behaviorWith({ serving, memoryBytes: 60 * MIB, voice: {} }), call);
+  return behave(behaviorWith({ serving, memoryBytes: 60 * MIB, logFormat: {} }), call);
 };
 
 const agent: Executable = function* (call) {
@@ -82,7 +82,7 @@ export const IMAGES: readonly Entry[] = [
   {
     ...image("pilot", "pilot-discovery", discovery),
     user: "1337:1337",
-    asksApi: true,
+    callsApi: true,
     gatewayLabel: "istio",
   },
   { ...image("proxyv2", "pilot-agent", agent), gatewayLabel: "istio" },

@@ -52,5 +52,6 @@ export const KIALI: Entry = hello("quay.io/kiali/kiali", "any", {
   port: 20_001,
   size: 90,
   image: { user: "1000" },
-  answer: ({ path }, call) => (path.endsWith("/healthz") ? plain("") : deferredResponse(() => graph(call))),
+  handleRequest: ({ path }, call) =>
+    path.endsWith("/healthz") ? plain("") : deferredResponse(() => graph(call)),
 });

@@ -103,10 +103,10 @@ export class Proxy {
       ports: OWN_PORTS,
       latency: [200, 1 * MS],
       cpuPerRequest: 100,
-      answer: (asked: ProgramRequest) => this.#status(asked),
+      handleRequest: (asked: ProgramRequest) => this.#status(asked),
     } as const;
     return yield* behave(
-      behaviorWith({ serving, startup: 500 * MS, memoryBytes: 40 * MIB, voice: {} }),
+      behaviorWith({ serving, startup: 500 * MS, memoryBytes: 40 * MIB, logFormat: {} }),
       this.#call,
     );
   }

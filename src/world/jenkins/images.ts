@@ -37,18 +37,18 @@ const server: Executable = (call) => {
     addresses: [`${flagOf(options, "httpListenAddress") ?? ""}:${port}`],
     latency: [2000, 9000],
     cpuPerRequest: 3000,
-    answer: ({ path: asked }: { readonly path: string }) =>
+    handleRequest: ({ path: asked }: { readonly path: string }) =>
       asked === login
         ? html("<!DOCTYPE html><title>Sign in - Jenkins</title>\n")
         : html("<html><head><title>Authentication required</title></head></html>\n", 403),
   } as const;
-  const voice = {
+  const logFormat = {
     start: () => [
       ...password,
       `${slashed(call.process.wallTime)}\tINFO\thudson.lifecycle.Lifecycle#onReady: Jenkins is fully up and running`,
     ],
   };
-  return behave(behaviorWith({ startup, memoryBytes: 400 * MIB, cpuMilli: 20, serving, voice }), call);
+  return behave(behaviorWith({ startup, memoryBytes: 400 * MIB, cpuMilli: 20, serving, logFormat }), call);
 };
 
 function tryWrite({ files, err }: Call, path: string, text: string): boolean {

@@ -51,7 +51,7 @@ export const IMAGES: readonly Entry[] = [
       makes: { "cert-rotation": { "kedaorg-certs": certificate("keda-operator") } },
       program: kedaOperator,
     }),
-    asksApi: true,
+    callsApi: true,
   },
   imageRunning("ghcr.io/kedacore/keda-metrics-apiserver", 40, (call) => standInThat(call, serve)),
 ];

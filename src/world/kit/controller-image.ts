@@ -33,5 +33,5 @@ export const controllerProgram = (controller: Controller, userAgent?: string): E
 
 export const controllerImage = (names: string, controller: Controller, mebibytes = 40): Entry => ({
   ...imageRunning(names, mebibytes, controllerProgram(controller)),
-  asksApi: true,
+  callsApi: true,
 });

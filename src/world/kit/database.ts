@@ -28,15 +28,15 @@ export interface Database {
   /** Path of the file that marks it as initialized. Absent if no initialization is needed. */
   readonly mark?: (call: Call) => string;
   /** Initialization requires one of these variables. Otherwise it prints the error and exits. */
-  readonly needs?: { readonly variables: readonly string[]; readonly complaint: (call: Call) => string };
-  readonly voice: LogFormat;
+  readonly needs?: { readonly variables: readonly string[]; readonly failureMessage: (call: Call) => string };
+  readonly logFormat: LogFormat;
   /** True if the server does not listen on UDP. */
   readonly onlyTcp?: boolean;
   /** Runs the init scripts on first start. Returns false if one fails. */
   readonly runScripts?: (call: Call) => Task<boolean>;
   /** Initial data and request handler, for databases with their own query language. */
   readonly first?: (call: Call) => void;
-  readonly answer?: Serving["answer"];
+  readonly handleRequest?: Serving["handleRequest"];
   readonly clients?: Readonly<Record<string, Executable>>;
   /** Other names for the server binary. */
   readonly aliases?: readonly string[];
@@ -55,7 +55,7 @@ function* setUp({ mark, needs, startup, runScripts, first }: Database, call: Cal
   const path = mark?.(call);
   if (path === undefined || call.files.isFile(path)) return true;
   if (needs !== undefined && !needs.variables.some((name) => isVariableSet(call, name))) {
-    call.err(needs.complaint(call));
+    call.err(needs.failureMessage(call));
     return false;
   }
   yield startup;
@@ -79,10 +79,10 @@ export function database(given: Database): Entry {
     ports,
     program,
     startup,
-    voice,
+    logFormat,
     onlyTcp = false,
     clients,
-    answer,
+    handleRequest,
   } = given;
   const servers = [program, ...(given.aliases ?? [])];
   const serving = {
@@ -90,9 +90,9 @@ export function database(given: Database): Entry {
     onlyTcp,
     latency: [300, 1000],
     cpuPerRequest: 300,
-    answer: answer ?? (() => NO_HTTP),
+    handleRequest: handleRequest ?? (() => NO_HTTP),
   } as const;
-  const server = behaviorWith({ startup, memoryBytes: memory * MIB, cpuMilli: 3, voice });
+  const server = behaviorWith({ startup, memoryBytes: memory * MIB, cpuMilli: 3, logFormat });
   const entrypoint: Executable = function* (call) {
     const [, first = "", ...rest] = call.words;
     const words = first.startsWith("-") ? [program, first, ...rest] : [first, ...rest];

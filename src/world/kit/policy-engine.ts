@@ -58,5 +58,5 @@ export const engineImage = (
       return review === undefined ? plain("ok") : admissionResponse(review, engine.judge(asked.path, review));
     });
   }),
-  asksApi: true,
+  callsApi: true,
 });

@@ -26,7 +26,7 @@ const PROGRAM = behaviorWith({
   standsIn: true,
   startup: 500 * MS,
   memoryBytes: 24 * MIB,
-  voice: PLAIN,
+  logFormat: PLAIN,
 });
 
 /** The default memory usage, capped at half the container's limit. */
@@ -81,7 +81,7 @@ export interface Facts {
 }
 
 /** Runs under any program name. An exec succeeds immediately and identifies itself as a stand-in. */
-export function standIn(call: Call, answer?: Serving["answer"], facts?: Facts): Task<number> {
+export function standIn(call: Call, answer?: Serving["handleRequest"], facts?: Facts): Task<number> {
   // Most images have a command but no entrypoint, so `kubectl run -it NAME --image=… -- bash` replaces it.
   const [own, ...words] = call.words;
   return own === ENTRY && BY_HAND.test(words[0] ?? "") ? call.run(words) : standInThat(call, answer, facts);
@@ -99,7 +99,7 @@ export const standInResponse = (
     : { status: 200, body: `${sandbox.name} ${container.image}\n` };
 
 /** Runs a stand-in with an optional custom request handler. */
-export function* standInThat(call: Call, answer?: Serving["answer"], facts: Facts = {}): Task<number> {
+export function* standInThat(call: Call, answer?: Serving["handleRequest"], facts: Facts = {}): Task<number> {
   const { isMain, container } = call.context;
   // Commands typed into the container's interactive shell must return immediately.
   const isTyped = call.isTerminal && SHELL.test(argvOf(container, imageOf(container)).at(-1) ?? "");
@@ -120,7 +120,7 @@ export function* standInThat(call: Call, answer?: Serving["answer"], facts: Fact
     ports,
     latency: [1 * MS, 4 * MS],
     cpuPerRequest: 1 * MS,
-    answer: answer ?? standInResponse,
+    handleRequest: answer ?? standInResponse,
   } as const;
   return yield* behave({ ...program, serving }, call);
 }

@@ -20,7 +20,7 @@ import { baseName } from "./shared";
 
 export interface Hello {
   readonly port: number;
-  readonly answer: (asked: ProgramRequest, call: Call) => ProgramResponse;
+  readonly handleRequest: (asked: ProgramRequest, call: Call) => ProgramResponse;
   readonly size?: number;
   readonly tools?: Tools;
   readonly more?: Partial<Behaviour>;
@@ -38,7 +38,7 @@ export interface Hello {
 export function hello(names: string, tags: string, given: Hello): Entry {
   const {
     port,
-    answer,
+    handleRequest,
     size = 10,
     tools = "alpine",
     more,
@@ -58,7 +58,7 @@ export function hello(names: string, tags: string, given: Hello): Entry {
       onlyTcp: true,
       latency: [300, 2 * MS],
       cpuPerRequest: 500,
-      answer,
+      handleRequest,
     } as const;
     return behave(behaviorWith({ startup: 200 * MS, memoryBytes: 14 * MIB, serving, ...more }), call);
   };
@@ -76,12 +76,12 @@ interface Front {
   /** Other commands that start the server, and other programs in the image. */
   readonly commands?: readonly string[];
   readonly others?: string;
-  readonly answer: (asked: ProgramRequest, call: Call) => ProgramResponse;
+  readonly handleRequest: (asked: ProgramRequest, call: Call) => ProgramResponse;
 }
 
 export function front(
   names: string,
-  { port, portVariable = "", answer, commands = [], others }: Front,
+  { port, portVariable = "", handleRequest, commands = [], others }: Front,
 ): Entry {
   const server: Executable = (call) => {
     const listeners =
@@ -91,7 +91,7 @@ export function front(
       onlyTcp: true,
       latency: [2 * MS, 8 * MS],
       cpuPerRequest: 2 * MS,
-      answer,
+      handleRequest,
     } as const;
     return behave(behaviorWith({ startup: 500 * MS, memoryBytes: 40 * MIB, serving }), call);
   };

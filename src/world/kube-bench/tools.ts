@@ -55,9 +55,9 @@ export function* kubeBench(io: ShellIo): Task<number> {
   const targets = listed("targets") ?? usual;
   const wrong = targets.find((name) => !Object.hasOwn(TARGETS, name));
   if (wrong !== undefined)
-    return io.complain(`The specified --targets "${targets.join(",")}" are not configured`);
+    return io.printError(`The specified --targets "${targets.join(",")}" are not configured`);
   if (!isMaster && targets.some((name) => name === "master" || name === "etcd"))
-    return io.complain('unable to detect running programs for component "apiserver"');
+    return io.printError('unable to detect running programs for component "apiserver"');
   const facts = factsOf(io);
   const ids = listed("check");
   const groups = listed("group");
@@ -102,7 +102,7 @@ function report(io: ShellIo, target: string, all: readonly Check[]): void {
 function* runOnMaster(io: ShellIo): Task<number> {
   const master = /\s(\S*master\S*)/.exec(io.files.read("/etc/hosts") ?? "")?.[1];
   if (io.known("ssh") === undefined || master === undefined)
-    return io.complain(
+    return io.printError(
       "unable to determine benchmark version: no kubelet runs here (a pod needs hostPID: true to see it)",
     );
   io.err(`No component of Kubernetes runs on ${io.place.system.hostname}: this is ${master}.\n`);

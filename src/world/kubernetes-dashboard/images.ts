@@ -105,7 +105,7 @@ const dashboard: Executable = (call) => {
     cpuPerRequest: 1000,
     certificate: () => (isSecure(call) ? certificate : undefined),
     // The real index page is static, so probes do not depend on the API server.
-    answer: (asked: ProgramRequest) =>
+    handleRequest: (asked: ProgramRequest) =>
       asked.headers["user-agent"]?.startsWith("kube-probe") === true
         ? loginPage(call)
         : deferredResponse(() => handleRequest(asked, call)),
@@ -116,7 +116,7 @@ const dashboard: Executable = (call) => {
 export const IMAGES: readonly Entry[] = [
   {
     names: "kubernetesui/dashboard",
-    asksApi: true,
+    callsApi: true,
     tags: "any",
     base: [],
     size: 72 * MIB,

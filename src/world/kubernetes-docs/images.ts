@@ -87,18 +87,18 @@ function guestbookOfGo(asked: ProgramRequest, call: Call): ProgramResponse {
 }
 
 export const IMAGES: readonly Entry[] = [
-  front("registry.k8s.io/guestbook", { port: 3000, answer: guestbookOfGo }),
+  front("registry.k8s.io/guestbook", { port: 3000, handleRequest: guestbookOfGo }),
   front("gcr.io/google-samples/gb-frontend us-docker.pkg.dev/google-samples/containers/gke/gb-frontend", {
     port: 80,
-    answer: guestbook,
+    handleRequest: guestbook,
   }),
   front("gcr.io/google-samples/hello-go-gke", {
     port: 80,
-    answer: () => ({ status: 200, headers: JSON_TYPE, body: '{"message":"Hello"}\n' }),
+    handleRequest: () => ({ status: 200, headers: JSON_TYPE, body: '{"message":"Hello"}\n' }),
   }),
   front("gcr.io/google-samples/hello-frontend", {
     port: 80,
-    answer: ({ path }) => ({
+    handleRequest: ({ path }) => ({
       ...plain(""),
       passes: { url: `http://hello${path}` },
       otherwise: () => html("<h1>502 Bad Gateway</h1>\n", 502),

@@ -43,13 +43,13 @@ export const settingsOf = (call: Call, ...sources: readonly string[]): ReadonlyM
 /** @param said lines logged at startup */
 export function serve(
   call: Call,
-  answer: (asked: ProgramRequest) => ProgramResponse,
+  handleRequest: (asked: ProgramRequest) => ProgramResponse,
   said = ["Application started. Press Ctrl+C to shut down."],
 ): Task<number> {
   const port = Number(/:(\d+)/.exec(call.variables.get("ASPNETCORE_URLS") ?? "")?.[1] ?? 80);
-  const serving = { ports: [port], latency: [1 * MS, 4 * MS], cpuPerRequest: 1 * MS, answer } as const;
+  const serving = { ports: [port], latency: [1 * MS, 4 * MS], cpuPerRequest: 1 * MS, handleRequest } as const;
   return behave(
-    behaviorWith({ startup: 1 * SECOND, memoryBytes: 40 * MIB, serving, voice: { start: () => said } }),
+    behaviorWith({ startup: 1 * SECOND, memoryBytes: 40 * MIB, serving, logFormat: { start: () => said } }),
     call,
   );
 }

@@ -138,6 +138,6 @@ const users = controller(
 );
 
 export const CONTROLLERS: readonly Entry[] = [
-  dotnet("kiamol/ch20-timecheck-controller", "TimecheckController.dll", timechecks, { asksApi: true }),
-  dotnet("kiamol/ch20-user-controller", "UserController.dll", users, { asksApi: true }),
+  dotnet("kiamol/ch20-timecheck-controller", "TimecheckController.dll", timechecks, { callsApi: true }),
+  dotnet("kiamol/ch20-user-controller", "UserController.dll", users, { callsApi: true }),
 ];

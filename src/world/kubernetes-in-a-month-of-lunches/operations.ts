@@ -19,7 +19,7 @@ import { dotnet, page, serve } from "./applications";
 const simpleProxy: Executable = (call) => {
   const set = (name: string): string | undefined => call.variables.get(`Proxy__${name}`);
   const port = Number(set("Port")) || 1080;
-  const answer = ({ method, headers, text }: ProgramRequest): ProgramResponse => {
+  const handleRequest = ({ method, headers, text }: ProgramRequest): ProgramResponse => {
     const wanted = `http://${headers.host ?? ""}${text}`;
     const target = wanted === set("Request__UriMap__Source") ? set("Request__UriMap__Target") : undefined;
     const isBlocked = target === undefined && set("Request__RejectUnknown") === "true";
@@ -28,9 +28,9 @@ const simpleProxy: Executable = (call) => {
     );
     return isBlocked ? plain("") : { ...plain(""), passes: { url: target ?? wanted, headers: {} } };
   };
-  const serving = { ports: [port], latency: [1 * MS, 2 * MS], cpuPerRequest: 500, answer } as const;
-  const voice = { start: () => [`** Logging proxy listening on port: ${port} **`] };
-  return behave(behaviorWith({ memoryBytes: 30 * MIB, serving, voice }), call);
+  const serving = { ports: [port], latency: [1 * MS, 2 * MS], cpuPerRequest: 500, handleRequest } as const;
+  const logFormat = { start: () => [`** Logging proxy listening on port: ${port} **`] };
+  return behave(behaviorWith({ memoryBytes: 30 * MIB, serving, logFormat }), call);
 };
 
 /** Runs `act` repeatedly until the container is stopped. */
@@ -85,11 +85,11 @@ const PICTURE = {
 
 /** The picture-of-the-day page, which calls an image API and an access log service. */
 const gallery: Executable = (call) => {
-  const asks = [call.variables.get("IMAGE_API_URL") ?? "http://apod-api/image"];
+  const dependencies = [call.variables.get("IMAGE_API_URL") ?? "http://apod-api/image"];
   const url = call.variables.get("ACCESS_API_URL") ?? "http://apod-log/access-log";
   const shown = html(page(`<h1>${PICTURE.caption}</h1>`, `<img src="${PICTURE.url}">`));
   const passes = { url, method: "POST", headers: {}, read: () => shown };
-  return serve(call, () => ({ ...shown, asks, passes }), []);
+  return serve(call, () => ({ ...shown, dependencies, passes }), []);
 };
 
 const accessLog: Executable = (call) => {

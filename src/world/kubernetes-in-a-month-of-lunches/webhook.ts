@@ -38,10 +38,10 @@ const node: Executable = function* (call) {
     latency: [MS, 4 * MS],
     cpuPerRequest: MS,
     certificate: () => certificate,
-    answer: handleRequest,
+    handleRequest,
   } as const;
-  const voice = { start: () => [`restify listening at ${isSecure ? "https" : "http"}://[::]:${port}`] };
-  return yield* behave(behaviorWith({ serving, voice, memoryBytes: 30 * MIB }), call);
+  const logFormat = { start: () => [`restify listening at ${isSecure ? "https" : "http"}://[::]:${port}`] };
+  return yield* behave(behaviorWith({ serving, logFormat, memoryBytes: 30 * MIB }), call);
 };
 
 export const LUNCHES_WEBHOOK: Entry = {

@@ -25,7 +25,7 @@ function count({ process }: Call): number {
 }
 
 const podOf = ({ context }: Call): string => context.sandbox.name;
-const kubiaVoice = {
+const kubiaLogFormat = {
   start: () => ["Kubia server starting..."],
   access:
     ({ ip }: ProgramRequest) =>
@@ -33,15 +33,18 @@ const kubiaVoice = {
       `Received request from ::ffff:${ip}`,
 };
 
-const kubia = (names: string, answer: (request: ProgramRequest, call: Call) => ProgramResponse): Entry =>
+const kubia = (
+  names: string,
+  handleRequest: (request: ProgramRequest, call: Call) => ProgramResponse,
+): Entry =>
   hello(names, "*", {
     port: 8080,
     size: 250,
     tools: "debian with curl",
     // Node.js runs as PID 1 and has no SIGTERM handler.
-    more: { voice: kubiaVoice, onTerm: { kind: "ignore" } },
+    more: { logFormat: kubiaLogFormat, onTerm: { kind: "ignore" } },
     image: { more: ["ping", "ps", "wget"], title: "node app.js" },
-    answer,
+    handleRequest,
   });
 
 /** v3 fails from the fifth request onward, to demonstrate a bad rollout. */
@@ -91,8 +94,11 @@ function* peers(call: Call): Task<ProgramResponse> {
 const batch: Executable = function* (call) {
   call.out("Batch job starting\n");
   const ends = { after: 2 * MINUTE, code: 0 } as const;
-  const voice = { end: () => "Finished successfully" };
-  return yield* behave(behaviorWith({ memoryBytes: 2 * MIB, ends, voice, onTerm: { kind: "ignore" } }), call);
+  const logFormat = { end: () => "Finished successfully" };
+  return yield* behave(
+    behaviorWith({ memoryBytes: 2 * MIB, ends, logFormat, onTerm: { kind: "ignore" } }),
+    call,
+  );
 };
 
 const SAYINGS = ["A short saying oft contains much wisdom.", "Fortune favours the prepared."];

@@ -141,7 +141,7 @@ const kiada: Executable = function* (call) {
       }
     }
   };
-  const voice = {
+  const logFormat = {
     start: () => start.map(stamp),
     ...(since(call, 3) ? { stop: () => [stamp("Received SIGTERM. Server shutting down...")] } : {}),
     access:
@@ -149,19 +149,20 @@ const kiada: Executable = function* (call) {
       () =>
         stamp(`Received request for ${url} from ::ffff:${ip}`),
   };
-  const answer = (asked: ProgramRequest, itself: Call): ProgramResponse => page(asked, itself, startedAt);
+  const handleRequest = (asked: ProgramRequest, itself: Call): ProgramResponse =>
+    page(asked, itself, startedAt);
   const serving = {
     ports: [port],
     onlyTcp: true,
     latency: [300, 2 * MS],
     cpuPerRequest: 1 * MS,
-    answer,
+    handleRequest,
   } as const;
   if (since(call, 2)) process.spawn("input", listen());
   // Versions before 0.3 have no SIGTERM handler.
   const onTerm = since(call, 3) ? ({ kind: "drain", code: 0 } as const) : ({ kind: "ignore" } as const);
   return yield* behave(
-    behaviorWith({ startup: 300 * MS, memoryBytes: 30 * MIB, serving, voice, onTerm }),
+    behaviorWith({ startup: 300 * MS, memoryBytes: 30 * MIB, serving, logFormat, onTerm }),
     call,
   );
 };
@@ -190,7 +191,7 @@ const quiz: Executable = function* (call) {
     headers: JSON_TYPE,
     body: `${JSON.stringify(value)}\n`,
   });
-  const answer = ({ path, request, method }: ProgramRequest): ProgramResponse => {
+  const handleRequest = ({ path, request, method }: ProgramRequest): ProgramResponse => {
     if (path === "/") return plain(`This is the quiz service running in pod ${podOf(call)}\n`);
     if (path === "/healthz/ready") return ask("db.version()", () => plain("Readiness check successful"));
     const [, id = "", posts] = /^\/questions\/(\d+|random)(\/answers)?$/.exec(path) ?? [];
@@ -215,7 +216,7 @@ const quiz: Executable = function* (call) {
     });
   };
   const say = (line: string): string => `${slashed(process.wallTime)} ${line}`;
-  const voice = {
+  const logFormat = {
     start: () => [
       say(`Quiz API Server ${versionOf(call.context, "0.1")} starting...`),
       say(`Listen address:  ":8080"`),
@@ -228,9 +229,9 @@ const quiz: Executable = function* (call) {
     onlyTcp: true,
     latency: [300, 2 * MS],
     cpuPerRequest: 500,
-    answer,
+    handleRequest,
   } as const;
-  return yield* behave(behaviorWith({ startup: 100 * MS, memoryBytes: 10 * MIB, serving, voice }), call);
+  return yield* behave(behaviorWith({ startup: 100 * MS, memoryBytes: 10 * MIB, serving, logFormat }), call);
 };
 
 const QUOTES = [
@@ -324,7 +325,7 @@ export const KIADA_IMAGES: readonly Entry[] = [
   small("quiz-initdb-script-installer", "install", installer),
   hello("luksa/node-agent", "*", {
     port: 80,
-    answer: (_, call) =>
+    handleRequest: (_, call) =>
       plain(`Kubernetes node ${set(call, "NODE_NAME", call.context.host.name)} is up and well\n`),
   }),
 ];

@@ -123,13 +123,13 @@ const java: Executable = function* (call) {
       "=== Max Heap Memory:  240 MB",
     ];
   };
-  const voice = {
+  const logFormat = {
     start,
     stop: () => [">>>> SHUTDOWN HOOK called. Possibly because of a SIGTERM from Kubernetes"],
   };
-  const serving = { ports, latency: [1 * MS, 4 * MS], cpuPerRequest: 1 * MS, answer: handleRequest } as const;
+  const serving = { ports, latency: [1 * MS, 4 * MS], cpuPerRequest: 1 * MS, handleRequest } as const;
   const onTerm = { kind: "drain", code: 143 } as const;
-  return yield* behave(behaviorWith({ startup, memoryBytes: 90 * MIB, serving, voice, onTerm }), call);
+  return yield* behave(behaviorWith({ startup, memoryBytes: 90 * MIB, serving, logFormat, onTerm }), call);
 };
 
 /** A sidecar that derives metrics from the shared log. */
@@ -150,10 +150,10 @@ export const IMAGES: readonly Entry[] = [
     cmd: ["-jar", "app.jar"],
     programs: { java },
   },
-  hello("k8spatterns/random-generator-exporter", "*", { port: 9889, answer: exporter }),
+  hello("k8spatterns/random-generator-exporter", "*", { port: 9889, handleRequest: exporter }),
   hello("k8spatterns/random-generator-log-ambassador", "*", {
     port: 9009,
-    answer: ({ request }, call) => {
+    handleRequest: ({ request }, call) => {
       const body = isRecord(request) ? request["body"] : undefined;
       const told = typeof body === "string" ? readJson(body) : body;
       const [id, duration, random] = ["id", "duration", "random"].map((name) => String(at(told, name)));
@@ -165,6 +165,6 @@ export const IMAGES: readonly Entry[] = [
   }),
   hello("k8spatterns/mini-http-server", "*", {
     port: 8080,
-    answer: (_, { variables }) => plain(`${variables.get("MESSAGE") ?? "Hello"}\n`),
+    handleRequest: (_, { variables }) => plain(`${variables.get("MESSAGE") ?? "Hello"}\n`),
   }),
 ];

@@ -282,15 +282,15 @@ const kuard: Executable = function* (call) {
     onlyTcp: true,
     latency: [300, 2 * MS],
     cpuPerRequest: 500,
-    answer: handleRequest,
+    handleRequest,
     certificate: (at: number) => (at === secure ? certificateFrom(proof ?? "") : undefined),
   } as const;
   const onTerm = { kind: "exit", code: 2 } as const;
   const cpuMilli = generates ? 900 : 1;
-  const voice = { start, access };
+  const logFormat = { start, access };
   const startup = 200 * MS;
   return yield* behave(
-    behaviorWith({ startup, memoryBytes: MEMORY, cpuMilli, serving, voice, onTerm }),
+    behaviorWith({ startup, memoryBytes: MEMORY, cpuMilli, serving, logFormat, onTerm }),
     call,
   );
 };

@@ -178,8 +178,8 @@ export function* gettingStarted(call: Call, path: string): Task<number> {
     onlyTcp: true,
     latency: [MS, 3 * MS],
     cpuPerRequest: MS,
-    answer: serve,
+    handleRequest: serve,
   } as const;
-  const voice = { start: () => ["Listening on port 3000"] };
-  return yield* behave(behaviorWith({ startup: 300 * MS, memoryBytes: 30 * MIB, serving, voice }), call);
+  const logFormat = { start: () => ["Listening on port 3000"] };
+  return yield* behave(behaviorWith({ startup: 300 * MS, memoryBytes: 30 * MIB, serving, logFormat }), call);
 }

@@ -39,7 +39,7 @@ function* pythonServer(call: Call): Task<number> {
   const option = call.words.findIndex((word) => word === "-d" || word === "--directory");
   const folder = option < 0 ? call.cwd : (call.words[option + 1] ?? call.cwd);
   const address = flagOf(call.words.slice(at), "bind") ?? flagOf(call.words.slice(at), "b") ?? "0.0.0.0";
-  const answer = ({ path }: ProgramRequest): ProgramResponse => {
+  const handleRequest = ({ path }: ProgramRequest): ProgramResponse => {
     const found = findPage(call.files, folder, path, ["index.html"]);
     if (found.kind === "page")
       return {
@@ -61,13 +61,15 @@ function* pythonServer(call: Call): Task<number> {
     onlyTcp: true,
     latency: [1 * MS, 3 * MS],
     cpuPerRequest: 1 * MS,
-    answer,
+    handleRequest,
   } as const;
-  const voice = { start: () => [`Serving HTTP on ${address} port ${port} (http://${address}:${port}/) ...`] };
+  const logFormat = {
+    start: () => [`Serving HTTP on ${address} port ${port} (http://${address}:${port}/) ...`],
+  };
   // As PID 1 without a handler, the process ignores SIGTERM.
   const onTerm = { kind: "ignore" } as const;
   return yield* behave(
-    behaviorWith({ startup: 100 * MS, memoryBytes: 15 * MIB, serving, voice, onTerm }),
+    behaviorWith({ startup: 100 * MS, memoryBytes: 15 * MIB, serving, logFormat, onTerm }),
     call,
   );
 }

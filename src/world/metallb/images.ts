@@ -138,7 +138,7 @@ export const IMAGES: readonly Entry[] = [
   {
     ...UNKNOWN,
     names: "quay.io/metallb/speaker",
-    asksApi: true,
+    callsApi: true,
     tags: "*",
     base: [debian],
     size: 25 * MIB,
@@ -150,6 +150,6 @@ export const IMAGES: readonly Entry[] = [
       makes: { "": { memberlist: password("secretkey") } },
       program: controllerProgram(assign, "metallb-controller"),
     }),
-    asksApi: true,
+    callsApi: true,
   },
 ];

@@ -37,8 +37,8 @@ export const IMAGES: readonly Entry[] = [
     others: "mongodump mongoexport mongoimport mongorestore mongos mongostat mongotop",
     // Older images were based on a Debian release that included ping. All versions include procps.
     image: { more: ["ping", "pgrep", "pkill", "ps"] },
-    answer: handleMongoRequest,
-    voice: {
+    handleRequest: handleMongoRequest,
+    logFormat: {
       start: () => [
         `{"s":"I","c":"NETWORK","id":23016,"msg":"Waiting for connections","attr":{"port":${MONGO}}}`,
       ],

@@ -34,7 +34,7 @@ const NGINX: GatewayImplementation = {
 export const IMAGES: readonly Entry[] = [
   {
     names: "ghcr.io/nginx/nginx-gateway-fabric",
-    asksApi: true,
+    callsApi: true,
     tags: "1.0-6 2.0-9",
     base: [],
     size: 30 * MIB,

@@ -159,7 +159,7 @@ export const IMAGES: readonly Entry[] = [
         `${host}/node-problem-detector/node-problem-detector`,
       ])
       .join(" "),
-    asksApi: true,
+    callsApi: true,
     tags: "*",
     base: [debian],
     size: 28 * MIB,

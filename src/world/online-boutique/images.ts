@@ -43,7 +43,7 @@ export const IMAGES: readonly Entry[] = [
     {
       port: 8080,
       portVariable: "PORT",
-      answer: frontend,
+      handleRequest: frontend,
     },
   ),
 ];

@@ -32,5 +32,5 @@ const alone = (name: string, program: Executable): Entry => ({
 
 export const IMAGES: readonly Entry[] = [
   alone("opa", agent),
-  { ...alone("kube-mgmt", manager), asksApi: true },
+  { ...alone("kube-mgmt", manager), callsApi: true },
 ];

@@ -31,9 +31,15 @@ const ran = (
 const serving = (
   call: Call,
   listeners: Pick<Serving, "ports" | "addresses">,
-  answer: Serving["answer"] & {},
+  handleRequest: Serving["handleRequest"] & {},
 ): ReturnType<Executable> => {
-  const serves = { ...listeners, onlyTcp: true, latency: [MS, 4 * MS], cpuPerRequest: MS, answer } as const;
+  const serves = {
+    ...listeners,
+    onlyTcp: true,
+    latency: [MS, 4 * MS],
+    cpuPerRequest: MS,
+    handleRequest,
+  } as const;
   return behave(behaviorWith({ startup: 300 * MS, memoryBytes: 12 * MIB, serving: serves }), call);
 };
 

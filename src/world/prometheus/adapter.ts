@@ -146,7 +146,7 @@ const adapter: Executable = function* (call) {
 export const METRICS_ADAPTER: Entry = {
   ...UNKNOWN,
   names: "registry.k8s.io/prometheus-adapter/prometheus-adapter",
-  asksApi: true,
+  callsApi: true,
   tags: "any",
   base: [],
   size: 30 * MIB,

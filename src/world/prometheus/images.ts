@@ -22,7 +22,7 @@ export const IMAGES: readonly Entry[] = [
     cmd: ["--config.file=/etc/prometheus/prometheus.yml", "--storage.tsdb.path=/prometheus"],
     files: { "/etc/prometheus/prometheus.yml": CONFIG },
     exposes: [9090],
-    asksApi: true,
+    callsApi: true,
   }),
   image("node_exporter", nodeExporter, "prom/node-exporter quay.io/prometheus/node-exporter", 11, {
     exposes: [9100],
@@ -33,7 +33,7 @@ export const IMAGES: readonly Entry[] = [
     "registry.k8s.io/kube-state-metrics/kube-state-metrics k8s.gcr.io/kube-state-metrics/kube-state-metrics " +
       "quay.io/coreos/kube-state-metrics",
     15,
-    { exposes: [8080, 8081], asksApi: true },
+    { exposes: [8080, 8081], callsApi: true },
   ),
   image("prometheus-config-reloader", reloader, "quay.io/prometheus-operator/prometheus-config-reloader", 13),
   OPERATOR,

@@ -34,9 +34,9 @@ export function serve(
   call: Call,
   listeners: Pick<Serving, "ports" | "addresses">,
   mebibytes: number,
-  answer: (asked: ProgramRequest) => ProgramResponse,
+  handleRequest: (asked: ProgramRequest) => ProgramResponse,
 ): Task<number> {
-  const serving = { ...listeners, latency: [1 * MS, 4 * MS], cpuPerRequest: 1 * MS, answer } as const;
+  const serving = { ...listeners, latency: [1 * MS, 4 * MS], cpuPerRequest: 1 * MS, handleRequest } as const;
   return behave(behaviorWith({ serving, memoryBytes: mebibytes * MIB }), call);
 }
 

@@ -15,8 +15,10 @@ export const IMAGES: readonly Entry[] = [
     ports: [AMQP_PORT, 15_672],
     program: "rabbitmq-server",
     startup: 4 * SECOND,
-    voice: { start: ({ process }) => [`${timestamp(process.now)} [info] <0.9.0> Server startup complete`] },
-    answer: handleAmqpRequest,
+    logFormat: {
+      start: ({ process }) => [`${timestamp(process.now)} [info] <0.9.0> Server startup complete`],
+    },
+    handleRequest: handleAmqpRequest,
     version: ["4.2.2", (_, version) => version],
     others: "rabbitmq-plugins rabbitmq-queues rabbitmq-upgrade rabbitmqadmin",
     clients: { rabbitmqctl, "rabbitmq-diagnostics": rabbitmqctl },

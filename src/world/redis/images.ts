@@ -50,7 +50,7 @@ const nobody = (): Pick<Store, "followers" | "listeners"> => ({ followers: new M
 const servingOf = (
   settings: ReadonlyMap<string, string>,
   ip: string,
-  answer: (asked: ProgramRequest) => ProgramResponse,
+  handleRequest: (asked: ProgramRequest) => ProgramResponse,
 ): Serving => ({
   ports: [Number(settings.get("port")) || PORT],
   // A leading `-` marks an address as optional: it is skipped if the pod does not have it.
@@ -61,7 +61,7 @@ const servingOf = (
   onlyTcp: true,
   latency: [100, 300],
   cpuPerRequest: 50,
-  answer,
+  handleRequest,
 });
 
 function* server(call: Call): Task<number> {
@@ -124,8 +124,8 @@ function* server(call: Call): Task<number> {
   const serving = servingOf(settings, call.process.ip, answer);
   follow();
   const onTerm = { kind: "exit", code: 0 } as const;
-  const behaviour = behaviorWith({ voice: REDIS, memoryBytes: 14 * MIB, startup: 100 * MS, serving, onTerm });
-  const code = yield* behave(behaviour, call);
+  const spec = behaviorWith({ logFormat: REDIS, memoryBytes: 14 * MIB, startup: 100 * MS, serving, onTerm });
+  const code = yield* behave(spec, call);
   save();
   return code;
 }

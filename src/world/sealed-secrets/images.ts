@@ -107,7 +107,7 @@ export const IMAGES: readonly Entry[] = [
   {
     ...UNKNOWN,
     names: "bitnami/sealed-secrets-controller",
-    asksApi: true,
+    callsApi: true,
     tags: "any",
     base: [],
     size: 25 * MIB,

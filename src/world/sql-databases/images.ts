@@ -104,7 +104,7 @@ const speaking = (product: Product): Partial<Database> => ({
   onlyTcp: true,
   addresses: (call) => bindAddresses(call, product),
   runScripts: (call) => firstData(call, product),
-  answer: sqlHandler(product),
+  handleRequest: sqlHandler(product),
 });
 
 export const IMAGES: readonly Entry[] = [
@@ -117,8 +117,8 @@ export const IMAGES: readonly Entry[] = [
     program: "mysqld",
     startup: 3 * SECOND,
     mark: () => "/var/lib/mysql/ibdata1",
-    needs: { variables: MYSQL_VARIABLES, complaint: uninitialized(MYSQL_VARIABLES) },
-    voice: mysqlVoice,
+    needs: { variables: MYSQL_VARIABLES, failureMessage: uninitialized(MYSQL_VARIABLES) },
+    logFormat: mysqlVoice,
     ...speaking("mysql"),
     version: [
       NEWEST.mysql,
@@ -139,9 +139,9 @@ export const IMAGES: readonly Entry[] = [
     mark: () => "/var/lib/mysql/ibdata1",
     needs: {
       variables: [...MARIADB_VARIABLES, ...MYSQL_VARIABLES],
-      complaint: uninitialized(MARIADB_VARIABLES),
+      failureMessage: uninitialized(MARIADB_VARIABLES),
     },
-    voice: mysqlVoice,
+    logFormat: mysqlVoice,
     ...speaking("mariadb"),
     aliases: ["mysqld"],
     version: [
@@ -178,11 +178,14 @@ export const IMAGES: readonly Entry[] = [
       home: "/var/lib/postgresql/data",
       files: accountOf("postgres"),
     },
-    needs: { variables: ["POSTGRES_PASSWORD", "POSTGRES_HOST_AUTH_METHOD"], complaint: () => NO_PASSWORD },
+    needs: {
+      variables: ["POSTGRES_PASSWORD", "POSTGRES_HOST_AUTH_METHOD"],
+      failureMessage: () => NO_PASSWORD,
+    },
     ...speaking("postgres"),
     version: [NEWEST.postgres, (name, version) => `${name} (PostgreSQL) ${version}`],
     others: "initdb pg_controldata pg_ctl pg_rewind pg_upgrade pgbench reindexdb vacuumdb",
-    voice: {
+    logFormat: {
       start: (call) =>
         (sourceOf(call.files, dataOf(call, "postgres"))?.runs === true
           ? STANDBY

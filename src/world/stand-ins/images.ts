@@ -44,7 +44,7 @@ export const IMAGES: readonly Entry[] = [
   }),
   front("weaveworksdemos/front-end", {
     port: 8079,
-    answer: ({ path }) =>
+    handleRequest: ({ path }) =>
       path === "/catalogue"
         ? { status: 200, body: "", passes: { url: "http://catalogue/catalogue" } }
         : page("WeaveSocks", "We love socks!"),
@@ -60,6 +60,6 @@ export const IMAGES: readonly Entry[] = [
     image: { keepsData: false },
     startup: SECOND / 10,
     version: ["1.6.40", (name, version) => `${name} ${version}`],
-    voice: {},
+    logFormat: {},
   }),
 ];

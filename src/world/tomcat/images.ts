@@ -58,11 +58,11 @@ const catalina: Executable = (call) => {
     onlyTcp: true,
     latency: [1000, 4000],
     cpuPerRequest: 1000,
-    answer: handleRequest,
+    handleRequest,
   } as const;
   const onTerm = { kind: "drain", code: 143 } as const;
   return behave(
-    behaviorWith({ startup: 1.5 * SECOND, memoryBytes: 80 * MIB, serving, onTerm, voice: { start } }),
+    behaviorWith({ startup: 1.5 * SECOND, memoryBytes: 80 * MIB, serving, onTerm, logFormat: { start } }),
     call,
   );
 };

@@ -128,7 +128,7 @@ const traefik: Executable = function* (call) {
         latency: [200, 1 * MS],
         cpuPerRequest: 200,
         certificate: (port) => (port === points.get("websecure") ? proxy?.certificate : undefined),
-        answer: (asked) => {
+        handleRequest: (asked) => {
           if (asked.path === "/ping" && asked.port === points.get("traefik")) return plain("OK");
           return proxy?.handle(asked) ?? plain(TEXTS[404] ?? "", 404);
         },
@@ -141,7 +141,7 @@ const traefik: Executable = function* (call) {
 export const IMAGES: readonly Entry[] = [
   {
     names: "traefik rancher/mirrored-library-traefik",
-    asksApi: true,
+    callsApi: true,
     tags: "*",
     base: [alpine],
     size: 50 * MIB,

@@ -210,7 +210,7 @@ function whyAbsent({ process: { host } }: ShellIo, image: string): string | unde
 function scanNamed(io: ShellIo, image: string, flags: GoFlags): number {
   const why = whyAbsent(io, image);
   if (why === undefined) return scanOne(io, image, flags);
-  return io.complain(
+  return io.printError(
     "FATAL\tFatal error\trun error: image scan error: scan error: unable to initialize a scan service: " +
       `unable to find the specified image "${image}" in ["docker" "containerd" "podman" "remote"]:\n` +
       `\t* remote error: ${why}`,
@@ -241,7 +241,8 @@ const COMMANDS: Readonly<Record<string, (io: ShellIo, flags: GoFlags) => Task<nu
       return saved === undefined ? 1 : scanOne(io, saved, flags);
     }
     const [image] = flags.rest;
-    if (image === undefined) return io.complain("FATAL\tFatal error\trequires 1 argument: trivy image IMAGE");
+    if (image === undefined)
+      return io.printError("FATAL\tFatal error\trequires 1 argument: trivy image IMAGE");
     return scanNamed(io, image, flags);
   },
   *sbom(io, flags) {
@@ -252,7 +253,7 @@ const COMMANDS: Readonly<Record<string, (io: ShellIo, flags: GoFlags) => Task<nu
     const namespace = flags.value("include-namespaces") ?? flags.value("namespace");
     const where = namespace === undefined ? "-A" : `-n ${namespace.replaceAll(/[^\w-]/g, "")}`;
     const pods = recordsIn(at(readJson(yield* io.output(`kubectl get pods ${where} -o json`)), "items"));
-    if (pods.length === 0) return io.complain("FATAL\tFatal error\tget k8s artifacts error: no pods found");
+    if (pods.length === 0) return io.printError("FATAL\tFatal error\tget k8s artifacts error: no pods found");
     const rows = new Map<string, readonly string[]>();
     for (const pod of pods) {
       const scans = [...new Set(imagesIn(pod))].map(scan);
@@ -283,13 +284,13 @@ export function* trivy(io: ShellIo): Task<number> {
     io.out("Version: 0.68.1\n");
     return 0;
   }
-  if (verb === "") return io.complain("Here: trivy image, sbom, k8s");
+  if (verb === "") return io.printError("Here: trivy image, sbom, k8s");
   const name = { i: "image", kubernetes: "k8s" }[verb] ?? verb;
   const command = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
   // Older versions scanned only images and had no subcommands.
   if (command === undefined && /[:/]/.test(verb)) return scanNamed(io, verb, flags);
   if (command === undefined)
-    return io.complain(`FATAL\tunknown command "${verb}": here trivy knows image, sbom and k8s`);
+    return io.printError(`FATAL\tunknown command "${verb}": here trivy knows image, sbom and k8s`);
   return yield* command(io, { ...flags, rest });
 }
 
@@ -299,7 +300,7 @@ function outline(io: ShellIo, path: string): number {
   if (text === undefined) return 1;
   const name = /(?:"name": "|DocumentName: )([^"\n]+)/.exec(text)?.[1];
   if (name === undefined || !/spdxVersion/i.test(text))
-    return io.complain("opening doc: unable to detect SBOM format");
+    return io.printError("opening doc: unable to detect SBOM format");
   const packages = text.matchAll(
     /(?:Package-|PackageName: )([^"\n]+)"?,?\s+(?:"versionInfo": "|PackageVersion: )([^"\n]+)/g,
   );
@@ -316,7 +317,7 @@ export function* bom(io: ShellIo): Task<number> {
   const image = flags.value("image");
   if (flags.rest[0] === "document" && flags.rest[1] === "outline") return outline(io, flags.rest[2] ?? "");
   if (flags.rest[0] !== "generate" || image === undefined)
-    return io.complain(
+    return io.printError(
       "Here: bom generate --image IMAGE --format json --output FILE, bom document outline FILE",
     );
   const bill = billOf(image, "spdx");

@@ -23,7 +23,7 @@ const server: Executable = function* (call) {
     addresses: [flagOf(words, "dev-listen-address") ?? variables.get("VAULT_DEV_LISTEN_ADDRESS")],
     latency: [300, 1000],
     cpuPerRequest: 300,
-    answer: handleVaultRequest,
+    handleRequest: handleVaultRequest,
   } as const;
   return yield* behave(behaviorWith({ memoryBytes: 60 * MIB, cpuMilli: 3, serving }), call);
 };

@@ -47,7 +47,7 @@ function failed(io: ShellIo, what: string, said: VaultResponse): number {
 function show(io: ShellIo, flags: GoFlags, all: Data, whole: unknown, table: string): number {
   const field = flags.value("field");
   if (field !== undefined) {
-    if (!Object.hasOwn(all, field)) return io.complain(`Field "${field}" not present in secret`, 1);
+    if (!Object.hasOwn(all, field)) return io.printError(`Field "${field}" not present in secret`, 1);
     io.out(`${goText(all[field])}\n`);
   } else io.out(flags.value("format") === "json" ? `${JSON.stringify(whole, null, 2)}\n` : table);
   return 0;
@@ -92,7 +92,7 @@ const KV: Readonly<Record<string, (io: ShellIo, flags: GoFlags) => Task<number>>
     const [name = ""] = placed(flags);
     const path = yield* pathOf(io, name);
     const said = yield* requestVault(io, path);
-    if (said.status === 404) return io.complain(`No value found at ${path}`, 2);
+    if (said.status === 404) return io.printError(`No value found at ${path}`, 2);
     if (!isSuccessful(said)) return failed(io, `reading ${path}`, said);
     const found = dataOf(said);
     if (path === name) return show(io, flags, found, said.body, section("Data", sorted(found)));
@@ -136,7 +136,7 @@ function* pathOf(io: ShellIo, name: string): Task<string> {
 
 function* listAt(io: ShellIo, flags: GoFlags, path: string): Task<number> {
   const said = yield* requestVault(io, `${path}?list=true`);
-  if (said.status === 404) return io.complain(`No value found at ${path}`, 2);
+  if (said.status === 404) return io.printError(`No value found at ${path}`, 2);
   if (!isSuccessful(said)) return failed(io, `listing ${path}`, said);
   const keys = textsIn(dataOf(said)["keys"]);
   return show(io, flags, {}, keys, `Keys\n----\n${keys.map((key) => `${key}\n`).join("")}`);
@@ -197,7 +197,7 @@ const COMMANDS: Readonly<Record<string, (io: ShellIo, flags: GoFlags) => Task<nu
     const [verb = "", ...rest] = flags.rest;
     const command = Object.hasOwn(KV, verb) ? KV[verb] : undefined;
     return command === undefined
-      ? io.complain("Usage: vault kv <subcommand> [options] [args]\n\n  get, put, list, delete", 1)
+      ? io.printError("Usage: vault kv <subcommand> [options] [args]\n\n  get, put, list, delete", 1)
       : yield* command(io, { ...flags, rest });
   },
   *operator(io, flags) {
@@ -249,7 +249,7 @@ const COMMANDS: Readonly<Record<string, (io: ShellIo, flags: GoFlags) => Task<nu
       return 0;
     }
     const said = yield* requestVault(io, `sys/policies/acl/${name}`);
-    if (!isSuccessful(said)) return io.complain(`No policy named: ${name}`, 2);
+    if (!isSuccessful(said)) return io.printError(`No policy named: ${name}`, 2);
     io.out(
       name === ""
         ? textsIn(dataOf(said)["keys"])
@@ -274,7 +274,7 @@ const COMMANDS: Readonly<Record<string, (io: ShellIo, flags: GoFlags) => Task<nu
   *read(io, flags) {
     const [path = ""] = flags.rest;
     const said = yield* requestVault(io, path);
-    if (said.status === 404) return io.complain(`No value found at ${path}`, 2);
+    if (said.status === 404) return io.printError(`No value found at ${path}`, 2);
     if (!isSuccessful(said)) return failed(io, `reading ${path}`, said);
     return show(io, flags, dataOf(said), said.body, keyed(dataOf(said)));
   },
@@ -293,7 +293,7 @@ export const vault: ShellProgram = function* run(io) {
     ? COMMANDS[verb.replace(/^--?/, "")]
     : undefined;
   if (command === undefined)
-    return io.complain(`Usage: vault <command> [args]\n\n  ${Object.keys(COMMANDS).join(", ")}`, 127);
+    return io.printError(`Usage: vault <command> [args]\n\n  ${Object.keys(COMMANDS).join(", ")}`, 127);
   return yield* command(io, goFlags(args, FLAGS, { oneDash: true }));
 };
 

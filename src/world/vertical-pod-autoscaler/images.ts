@@ -19,5 +19,5 @@ const admission: Executable = (call) => {
 
 export const IMAGES: readonly Entry[] = [
   controllerImage(`${VPA}-recommender ${VPA}-updater`, controller),
-  { ...imageRunning(`${VPA}-admission-controller`, 30, admission), asksApi: true },
+  { ...imageRunning(`${VPA}-admission-controller`, 30, admission), callsApi: true },
 ];

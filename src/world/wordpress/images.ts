@@ -69,10 +69,10 @@ export const IMAGES: readonly Entry[] = [
     port: (call) => apacheListeners(call, DEBIAN_PORTS, 80),
     commands: ["apache2-foreground"],
     others: "a2enmod apache2ctl php php-fpm",
-    answer(asked, call) {
+    handleRequest(asked, call) {
       const { host, port } = serverOf(call);
-      const asks = [`http://${host}:${port}/`];
-      return { ...html(""), asks, later: () => site(asked, call), otherwise: () => NO_DATABASE };
+      const dependencies = [`http://${host}:${port}/`];
+      return { ...html(""), dependencies, later: () => site(asked, call), otherwise: () => NO_DATABASE };
     },
   }),
 ];

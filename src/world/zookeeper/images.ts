@@ -170,7 +170,7 @@ class Nodes {
   }
 }
 
-const voice: LogFormat = {
+const logFormat: LogFormat = {
   start: ({ process }) => [
     `${timestamp(process.now)} [main] INFO binding to port 0.0.0.0/0.0.0.0:${CLIENTS}`,
   ],
@@ -180,12 +180,17 @@ const voice: LogFormat = {
 const server: Executable = function* server(call) {
   const nodes = new Nodes(call, settled(call));
   call.process.spawn("follower", nodes.catchUp());
-  const answer = (asked: ProgramRequest): ProgramResponse => nodes.handle(asked);
-  const serving = { ports: [CLIENTS, 2888, 3888], latency: [300, 1000], cpuPerRequest: 100, answer } as const;
+  const handleRequest = (asked: ProgramRequest): ProgramResponse => nodes.handle(asked);
+  const serving = {
+    ports: [CLIENTS, 2888, 3888],
+    latency: [300, 1000],
+    cpuPerRequest: 100,
+    handleRequest,
+  } as const;
   const memoryBytes = 120 * MIB;
   const onTerm = { kind: "exit", code: 143 } as const;
   return yield* behave(
-    behaviorWith({ startup: 3 * SECOND, memoryBytes, cpuMilli: 3, serving, voice, onTerm }),
+    behaviorWith({ startup: 3 * SECOND, memoryBytes, cpuMilli: 3, serving, logFormat, onTerm }),
     call,
   );
 };

@@ -54,7 +54,7 @@ export const apiserver: InsideMessages["apiserver"] = {
   },
   items: (count) => plural(count, "Objekt", "Objekte"),
   nobody: "niemand",
-  said: {
+  captions: {
     authentication: (user) =>
       markedCaption(
         `Die Anfrage kommt von *${user}*.`,

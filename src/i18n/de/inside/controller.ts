@@ -42,8 +42,8 @@ export const controller: InsideMessages["controller"] = {
   silentFor: (seconds) => `letzter Heartbeat vor ${seconds} s gesehen`,
   limit: (seconds) => `Grenze: ${seconds} s`,
   markNotReady: "als NotReady markieren",
-  noAnswer: "keine Antwort",
-  said: {
+  noResponse: "keine Antwort",
+  captions: {
     idle: (who) =>
       markedCaption(
         `Der ${who}-Controller hat *nichts zu tun*.`,
@@ -70,7 +70,7 @@ export const controller: InsideMessages["controller"] = {
       "Sein *Timer* ist abgelaufen.",
       "Manche Arbeit ist zu einer Zeit fällig, nicht nach einer Änderung.",
     ),
-    copy: (kind, name, isThere) =>
+    cache: (kind, name, isThere) =>
       markedCaption(
         `In seinem Cache ${isThere ? "steht" : "fehlt"} ${kind} *${name}*.`,
         "Der Watch hält den Cache aktuell. Ein Controller liest nie in etcd.",

@@ -24,8 +24,8 @@ export const etcd: InsideMessages["etcd"] = {
     frozen: "eingefroren",
     "no-power": "kein Strom",
   },
-  deeds: { create: "neu", update: "geändert", status: "Status", delete: "entfernt", bind: "gebunden" },
-  copies: { missing: "fehlt", writing: "schreibt", stored: "auf Platte", applied: "angewandt" },
+  operations: { create: "neu", update: "geändert", status: "Status", delete: "entfernt", bind: "gebunden" },
+  replicationStates: { missing: "fehlt", writing: "schreibt", stored: "auf Platte", applied: "angewandt" },
   quorum: (needed) => `Quorum: ${needed}`,
   count: (have, all) => `${have} von ${all}`,
   states: { committed: "✓ gilt", waiting: "noch nicht", late: "kein Quorum", lost: "verworfen" },
@@ -37,7 +37,7 @@ export const etcd: InsideMessages["etcd"] = {
   close: "Zurück zum Log",
   encrypted: "verschlüsselt",
   plain: "unverschlüsselt; als YAML gezeigt, ohne managedFields",
-  said: {
+  captions: {
     seeksLeader: markedCaption(
       "Die Änderung *wartet auf einen Leader*.",
       "Nur ein Leader trägt ins Log ein. Seine Wahl braucht ein Quorum.",

@@ -4,7 +4,7 @@ import { plural } from "../plural";
 
 export const faults: InsideMessages["faults"] = {
   frozenFor: (name, seconds) => `${name}: seit ${seconds} s eingefroren`,
-  oldCopy: (seconds, missed) =>
+  staleCache: (seconds, missed) =>
     `Der Cache ist seit ${seconds} s veraltet, um ${plural(missed, "Änderung", "Änderungen")}.`,
   behind: (revisions) => `Seine Daten liegen ${plural(revisions, "Revision", "Revisionen")} zurück.`,
   unread: (count) => `${plural(count, "Nachricht", "Nachrichten")} ungelesen`,

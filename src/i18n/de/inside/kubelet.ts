@@ -55,7 +55,7 @@ export const kubelet: InsideMessages["kubelet"] = {
     "*containerd* antwortet nicht. Seine Container laufen weiter.",
     "Bis es zurück ist, kann das kubelet nichts starten oder stoppen.",
   ),
-  leaseLate: (seconds) =>
+  leaseOverdue: (seconds) =>
     markedCaption(
       `Sein Heartbeat kommt seit *${seconds} s* nicht durch.`,
       "Die Pods hier laufen weiter. Die Control Plane kann das nicht wissen.",
@@ -103,7 +103,7 @@ export const kubelet: InsideMessages["kubelet"] = {
         "Das kubelet prüft jeden laufenden Pod immer wieder.",
       ),
   },
-  said: {
+  captions: {
     refused: (reason, message) => markedCaption(`Das kubelet lehnt den Pod ab: *${reason}*.`, message),
     failed: (reason, left, message) =>
       markedCaption(
@@ -153,10 +153,10 @@ export const kubelet: InsideMessages["kubelet"] = {
       ),
     init: (name) =>
       markedCaption(`Es wartet auf den Init-Container *${name}*.`, "Die anderen Container starten nach ihm."),
-    probing: (complaint) =>
+    probing: (failure) =>
       markedCaption(
         "Es fragt den Container immer wieder: *Bist du bereit?*",
-        complaint || "Bis dahin schickt ihm ein Service keine Anfragen.",
+        failure || "Bis dahin schickt ihm ein Service keine Anfragen.",
       ),
     probed: markedCaption(
       "Es fragt den Container, und die Antwort ist: *bereit*.",

@@ -25,7 +25,7 @@ export const proxy: InsideMessages["proxy"] = {
   noTarget: "kein Pod als Ziel",
   believed: (node) => ({ title: `${node} ist Ready`, term: "sagt die API noch" }),
   on: (node) => `auf ${node}`,
-  troubles: {
+  problems: {
     "no-power": (node) => `${node} ohne Strom`,
     cut: (node) => `kein Weg zu ${node}`,
     gone: () => "er ist weg",
@@ -47,13 +47,13 @@ export const proxy: InsideMessages["proxy"] = {
       `Inzwischen hat ${service} hier *${count(total)}*.`,
       "Die Regeln haben sich seit dieser Runde geändert.",
     ),
-  said: {
+  captions: {
     watch: (kind, service) =>
       markedCaption(
         `Er bekommt eine Nachricht zum *${kind}* ${kind === "Service" ? "" : "von "}${service}.`,
         "Der kube-proxy jeder Maschine beobachtet dieselben Objekte.",
       ),
-    copy: (service, ready) =>
+    cache: (service, ready) =>
       markedCaption(
         `Im Cache hat ${service} *${plural(ready, "bereite Adresse", "bereite Adressen")}*.`,
         "Er prüft keinen Pod selbst. Er folgt dem EndpointSlice.",

@@ -46,11 +46,11 @@ export const scheduler: InsideMessages["scheduler"] = {
   onlyOne: "der einzige: keine Punkte nötig",
   nodes: (count, areMasters) => `${count} ${areMasters ? "Master" : count === 1 ? "Node" : "Nodes"}`,
   moreNodes: (count) => (count === 1 ? "1 weiterer Node" : `${count} weitere Nodes`),
-  asks: (what) => `verlangt ${what === "" ? "nichts" : what}`,
+  requests: (what) => `verlangt ${what === "" ? "nichts" : what}`,
   free: (free, all, isOne) => (isOne ? `${free} von ${all} frei` : `höchstens ${free} frei`),
   rounds: "Entscheidungen",
   none: "kein Node",
-  said: {
+  captions: {
     idle: markedCaption(
       "Der Scheduler *wartet auf einen Pod* ohne Node.",
       "Skaliere einen Workload hoch, dann bekommt er einen.",

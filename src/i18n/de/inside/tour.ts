@@ -20,7 +20,7 @@ export const tour: InsideMessages["tour"] = {
     gets: "erhält",
     sees: "sieht",
     checks: "prüft",
-    answers: "antwortet",
+    response: "antwortet",
     wants: "will",
     counts: "zählt",
     finds: "findet",

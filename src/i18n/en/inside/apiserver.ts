@@ -54,7 +54,7 @@ export const apiserver = {
   },
   items: (count: number) => plural(count, "object"),
   nobody: "no watchers",
-  said: {
+  captions: {
     authentication: (user: string) =>
       markedCaption(
         `The request comes from *${user}*.`,

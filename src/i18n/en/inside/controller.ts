@@ -45,8 +45,8 @@ export const controller = {
   silentFor: (seconds: number) => `last heartbeat seen ${seconds} s ago`,
   limit: (seconds: number) => `limit: ${seconds} s`,
   markNotReady: "mark it NotReady",
-  noAnswer: "no response",
-  said: {
+  noResponse: "no response",
+  captions: {
     idle: (who: string) =>
       markedCaption(`The ${who} controller has *nothing to do*.`, "It is waiting for a watch event."),
     tokens: markedCaption(
@@ -70,7 +70,7 @@ export const controller = {
       "The controller's *timer* has expired.",
       "Some work is triggered by time instead of a change.",
     ),
-    copy: (kind: string, name: string, isThere: boolean) =>
+    cache: (kind: string, name: string, isThere: boolean) =>
       markedCaption(
         `The cache has ${isThere ? "" : "no "}${kind} *${name}*.`,
         "The watch keeps the cache up to date. A controller never reads etcd.",

@@ -24,8 +24,8 @@ export const etcd = {
     frozen: "frozen",
     "no-power": "no power",
   },
-  deeds: { create: "new", update: "changed", status: "status", delete: "removed", bind: "bound" },
-  copies: { missing: "missing", writing: "writing", stored: "on disk", applied: "applied" },
+  operations: { create: "new", update: "changed", status: "status", delete: "removed", bind: "bound" },
+  replicationStates: { missing: "missing", writing: "writing", stored: "on disk", applied: "applied" },
   quorum: (needed: number) => `quorum: ${needed}`,
   count: (have: number, all: number) => `${have} of ${all}`,
   states: { committed: "committed", waiting: "pending", late: "no quorum", lost: "dropped" },
@@ -37,7 +37,7 @@ export const etcd = {
   close: "Back to the log",
   encrypted: "encrypted",
   plain: "not encrypted; shown as YAML, without managedFields",
-  said: {
+  captions: {
     seeksLeader: markedCaption(
       "The write *waits for a leader*.",
       "Only the leader appends to the log. An election requires a quorum.",

@@ -4,7 +4,7 @@ import { plural } from "../plural";
 
 export const faults = {
   frozenFor: (name: string, seconds: number) => `${name}: frozen for ${seconds} s`,
-  oldCopy: (seconds: number, missed: number) =>
+  staleCache: (seconds: number, missed: number) =>
     `Its cache is ${seconds} s out of date and is missing ${plural(missed, "change")}.`,
   behind: (revisions: number) => `Its data is ${plural(revisions, "revision")} behind.`,
   unread: (count: number) => plural(count, "unread message"),

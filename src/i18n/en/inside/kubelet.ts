@@ -55,7 +55,7 @@ export const kubelet = {
     "*containerd* is down. Its containers keep running.",
     "The kubelet cannot start or stop containers until containerd responds.",
   ),
-  leaseLate: (seconds: number) =>
+  leaseOverdue: (seconds: number) =>
     markedCaption(
       `The kubelet has not renewed its lease for *${seconds} s*.`,
       "Its pods keep running, but the control plane cannot confirm that.",
@@ -97,7 +97,7 @@ export const kubelet = {
     status: (pod: string) =>
       markedCaption(`The status of *${pod}* has changed.`, "The kubelet monitors every running pod."),
   },
-  said: {
+  captions: {
     refused: (reason: string, message: string) =>
       markedCaption(`The kubelet rejects the pod: *${reason}*.`, message),
     failed: (reason: string, left: number | undefined, message: string) =>

@@ -23,7 +23,7 @@ export const proxy = {
   noTarget: "no endpoints",
   believed: (node: string) => ({ title: `${node} is Ready`, term: "as last reported" }),
   on: (node: string) => `on ${node}`,
-  troubles: {
+  problems: {
     "no-power": (node: string) => `${node} has no power`,
     cut: (node: string) => `no route to ${node}`,
     gone: () => "not running",
@@ -45,13 +45,13 @@ export const proxy = {
       `${service} now has *${plural(total, "rule")}* here.`,
       "The rules have changed since that round.",
     ),
-  said: {
+  captions: {
     watch: (kind: string, service: string) =>
       markedCaption(
         `kube-proxy sees a change to the *${kind}* ${kind === "Service" ? "" : "of "}${service}.`,
         "On every node, kube-proxy watches the same objects.",
       ),
-    copy: (service: string, ready: number) =>
+    cache: (service: string, ready: number) =>
       markedCaption(
         `In the cache, ${service} has *${plural(ready, "ready address", "ready addresses")}*.`,
         "kube-proxy does not probe pods. It relies on the EndpointSlice.",

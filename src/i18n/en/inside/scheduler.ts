@@ -54,12 +54,12 @@ export const scheduler = {
   onlyOne: "the only candidate: not scored",
   nodes: (count: number, areMasters: boolean) => plural(count, areMasters ? "master" : "node"),
   moreNodes: (count: number) => plural(count, "more node"),
-  asks: (what: string) => (what === "" ? "no requests" : `requests ${what}`),
+  requests: (what: string) => (what === "" ? "no requests" : `requests ${what}`),
   free: (free: string, all: string, isOne: boolean) =>
     isOne ? `${free} of ${all} free` : `at most ${free} free`,
   rounds: "Decisions",
   none: "no node",
-  said: {
+  captions: {
     idle: markedCaption(
       "The scheduler *waits for a pod* without a node.",
       "Scale up a workload to create one.",

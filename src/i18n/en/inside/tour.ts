@@ -18,7 +18,7 @@ export const tour = {
     gets: "gets",
     sees: "sees",
     checks: "checks",
-    answers: "returns",
+    response: "returns",
     wants: "desired",
     counts: "counts",
     finds: "finds",

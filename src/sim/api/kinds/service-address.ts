@@ -41,7 +41,7 @@ export const ipAddresses = defineResource<IpAddress>({
       return [kind, ...(namespace === "" ? [] : [namespace]), name].join("/");
     }),
   ],
-  nameRule: (name) => lazyRules.ifLoaded?.ipAddress.nameComplaints(name) ?? [],
+  nameRule: (name) => lazyRules.ifLoaded?.ipAddress.nameErrors(name) ?? [],
   validate: (address) => lazyRules.ifLoaded?.ipAddress.validate(address) ?? [],
   validateUpdate(next, prev) {
     const errors = lazyRules.ifLoaded?.ipAddress.validate(next) ?? [];

@@ -76,7 +76,7 @@ export const rules: LazyRules = {
   serviceCidr,
   statefulSet,
   storageClass,
-  unheeded: ignoredFieldWarnings,
+  ignoredFieldWarnings,
   volumeAttachment,
   volumeAttributesClass,
   warnings: { pod: podWarnings, secret: secretWarnings, storage: storageWarnings },

@@ -41,7 +41,7 @@ export const serviceCidr: LazyRules["serviceCidr"] = {
 };
 
 export const ipAddress: LazyRules["ipAddress"] = {
-  nameComplaints: strictAddressErrors,
+  nameErrors: strictAddressErrors,
   validate({ spec: { parentRef } }) {
     const errors: FieldError[] = [];
     const field = "spec.parentRef";

@@ -56,23 +56,23 @@ export class AdmissionChain {
 
   /**
    * Runs the plugins and returns the first rejection.
-   * @param judges true for validating plugins only, false for mutating plugins only; default: all
+   * @param isValidating true for validating plugins only, false for mutating plugins only; default: all
    */
-  *admit(attributes: AdmissionAttributes, judges?: boolean): Task<Verdict> {
+  *admit(attributes: AdmissionAttributes, isValidating?: boolean): Task<Verdict> {
     const round = requestRound(this.#environment.process.kernel, attributes.user);
-    round?.enter(judges ? "admission" : "mutation");
-    if (round && !judges) round.defaulted = attributes.object;
+    round?.enter(isValidating ? "admission" : "mutation");
+    if (round && !isValidating) round.defaulted = attributes.object;
     for (const plugin of this.#pluginsFor(attributes)) {
-      if (judges !== undefined && judges !== (plugin.judges === true)) continue;
+      if (isValidating !== undefined && isValidating !== (plugin.isValidating === true)) continue;
       const outcome = plugin.admit(attributes, this.#environment);
       if (outcome === undefined) continue;
-      const gate = plugin.judges ? "admission" : "mutation";
+      const gate = plugin.isValidating ? "admission" : "mutation";
       round?.enter(gate, plugin.name);
       const verdict = "kind" in outcome ? outcome : yield* outcome;
       round?.enter(gate, verdict && plugin.name, verdict);
       if (verdict !== undefined) return verdict;
     }
-    if (round && !judges) round.mutated = attributes.object;
+    if (round && !isValidating) round.mutated = attributes.object;
     return undefined;
   }
 

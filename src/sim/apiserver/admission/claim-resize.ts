@@ -12,7 +12,7 @@ import { refuse, type AdmissionPlugin } from "./plugin";
  */
 export const persistentVolumeClaimResize: AdmissionPlugin = {
   name: "PersistentVolumeClaimResize",
-  judges: true,
+  isValidating: true,
   handles: (def, subresource, operation) =>
     def === persistentVolumeClaims && subresource === "" && operation === "UPDATE",
   admit(attributes, { caches }) {

@@ -18,7 +18,7 @@ export const limitByRanges = new Lazy<{ readonly fill: Step; readonly check: Ste
 
 const plugin = (step: "fill" | "check"): AdmissionPlugin => ({
   name: "LimitRanger",
-  judges: step === "check",
+  isValidating: step === "check",
   handles(def, subresource, operation) {
     if (subresource === "resize") return def === pods;
     if (subresource !== "" || operation === "DELETE") return false;

@@ -19,7 +19,7 @@ export interface AdmissionAttributes {
   /** Empty for the main resource. */
   readonly subresource: string;
   /** The subresource in the original request, such as `scale`, when it modifies the parent object. */
-  readonly door?: string;
+  readonly requestSubresource?: string;
   readonly namespace: string;
   /** `""` while a name is still to be generated, and for deletions of whole collections. */
   readonly name: string;
@@ -48,7 +48,7 @@ export type Verdict = Status | undefined;
 export interface AdmissionPlugin {
   readonly name: string;
   /** Marks a validating plugin, which runs after mutation and object validation. */
-  readonly judges?: boolean;
+  readonly isValidating?: boolean;
   /** Called once per combination of resource, subresource and operation. */
   handles(def: ResourceDefinition, subresource: string, operation: Operation): boolean;
   admit(attributes: AdmissionAttributes, environment: AdmissionEnvironment): Verdict | Task<Verdict>;

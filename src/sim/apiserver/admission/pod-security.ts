@@ -28,7 +28,7 @@ export const podSecurityStandards = new Lazy<
 
 export const podSecurity: AdmissionPlugin = {
   name: "PodSecurity",
-  judges: true,
+  isValidating: true,
   handles(def, subresource, operation) {
     if (operation === "DELETE" || def.custom !== undefined) return false;
     if (def === pods) return ["", "ephemeralcontainers", "resize"].includes(subresource);

@@ -17,7 +17,7 @@ export const mutateByPolicies = new Lazy<Evaluate>("the policies that change wha
 
 const plugin = (name: string, bindings: ResourceDefinition, evaluate: Lazy<Evaluate>): AdmissionPlugin => ({
   name,
-  judges: evaluate === validateByPolicies,
+  isValidating: evaluate === validateByPolicies,
   // Exempt the policies themselves, so that a deny-all policy can still be removed.
   handles: ({ group }) => group !== "admissionregistration.k8s.io",
   admit: (attributes, environment) =>

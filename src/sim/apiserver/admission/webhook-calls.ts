@@ -68,7 +68,7 @@ export function* callWebhooks(
 
 /** A write to the scale subresource updates the parent object, but webhooks receive a Scale. */
 function asRequested(attributes: AdmissionAttributes): AdmissionAttributes {
-  const { def, door: subresource, object, old } = attributes;
+  const { def, requestSubresource: subresource, object, old } = attributes;
   if (subresource !== "scale" || !def.scale || !object || !old) return attributes;
   return { ...attributes, subresource, object: scaleOf(def.scale, object), old: scaleOf(def.scale, old) };
 }

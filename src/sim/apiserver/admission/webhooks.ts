@@ -20,7 +20,7 @@ export const webhookCalls = new Lazy<
 
 const plugin = (name: string, configurations: ResourceDefinition<WebhookConfiguration>): AdmissionPlugin => ({
   name,
-  judges: configurations === validatingWebhookConfigurations,
+  isValidating: configurations === validatingWebhookConfigurations,
   // Exempt webhook configurations, so that a broken webhook can always be fixed.
   handles: (def) => def.group !== configurations.group,
   admit: (attributes, environment) =>

@@ -68,11 +68,11 @@ export function readAudit(
     const wanted = evaluateAuditPolicy(policy.value, served);
     if (wanted.level === "None") return;
     const id = uuid(
-      seededHash(process.kernel.seed, `audit ${process.host.name} ${served.asked} ${++events}`),
+      seededHash(process.kernel.seed, `audit ${process.host.name} ${served.receivedAt} ${++events}`),
     );
     const now = process.wallTime;
     const stages: readonly (readonly [Stage, Micros])[] = [
-      ["RequestReceived", served.asked],
+      ["RequestReceived", served.receivedAt],
       ["ResponseComplete", now],
     ];
     for (const [stage, at] of stages)
@@ -85,7 +85,7 @@ const reaches = (level: Level, needed: Level): boolean => LEVELS.indexOf(level) 
 
 /** Builds an audit event, with fields in Go's serialization order. */
 function eventOf(
-  { info, user, request, response, source, asked }: ServedRequest,
+  { info, user, request, response, source, receivedAt }: ServedRequest,
   { level, omitManagedFields }: AuditDecision,
   { id, stage, at }: { readonly id: string; readonly stage: Stage; readonly at: Micros },
 ): object {
@@ -120,7 +120,7 @@ function eventOf(
     ...(done && { responseStatus: { ...failure, kind: undefined, apiVersion: undefined, code } }),
     ...(done && reaches(level, "Request") && { requestObject: shown(request.body) }),
     ...(done && reaches(level, "RequestResponse") && { responseObject: shown(response?.body) }),
-    requestReceivedTimestamp: formatMicroTime(asked),
+    requestReceivedTimestamp: formatMicroTime(receivedAt),
     stageTimestamp: formatMicroTime(at),
     ...(done && {
       annotations: {

@@ -22,7 +22,7 @@ export interface ServedRequest {
   /** Undefined for a completed stream. */
   readonly response: ApiResponse | undefined;
   readonly source: string;
-  readonly asked: Micros;
+  readonly receivedAt: Micros;
 }
 
 export interface Extras {

@@ -51,7 +51,7 @@ export function imagePolicy(
   }
   return {
     name: "ImagePolicyWebhook",
-    judges: true,
+    isValidating: true,
     handles: (def, subresource, operation) =>
       def === pods && ["", "ephemeralcontainers"].includes(subresource) && operation !== "DELETE",
     *admit(attributes, { process }) {

@@ -91,7 +91,13 @@ export function concerns(
 }
 
 function isAbout(rule: Rule, attributes: AdmissionAttributes): boolean {
-  const { def, door: subresource = attributes.subresource, operation, name, object } = attributes;
+  const {
+    def,
+    requestSubresource: subresource = attributes.subresource,
+    operation,
+    name,
+    object,
+  } = attributes;
   const isIn = (list: readonly string[] | undefined, value: string): boolean =>
     list?.some((one) => one === "*" || one === value) === true;
   const { scope = "*", resourceNames = [], resources = [] } = rule;

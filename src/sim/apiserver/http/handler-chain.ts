@@ -72,7 +72,7 @@ export class HandlerChain {
         if (round) round.user = user.value;
         response = yield* etcd.withDeadline(info, exchange, this.#serve(info, user.value, request, exchange));
         requests.count(info, response?.status ?? 200);
-        audit?.(process, { info, user: user.value, request, response, source, asked: receivedAt });
+        audit?.(process, { info, user: user.value, request, response, source, receivedAt });
       } else response = refusal(user.error);
     } catch (error) {
       response = this.#recover(error, exchange, request);

@@ -58,7 +58,7 @@ interface Operation {
   readonly parameters: readonly Json[];
   /** Schema of the body; undefined for none. */
   readonly body?: Json;
-  readonly answer: Json;
+  readonly response: Json;
   readonly kind: GroupVersionKind;
   readonly patches?: readonly string[];
 }
@@ -120,15 +120,15 @@ function collectionOperations(
   const made: Operation[] = [];
   if (verbs.includes("list")) {
     const parameters = [...SELECTION, ...WATCHING];
-    made.push({ method: "get", action: "list", parameters, answer: list, kind });
+    made.push({ method: "get", action: "list", parameters, response: list, kind });
   }
   if (verbs.includes("create")) {
-    made.push({ method: "post", action: "post", parameters: WRITE, body: own, answer: own, kind });
+    made.push({ method: "post", action: "post", parameters: WRITE, body: own, response: own, kind });
   }
   if (verbs.includes("deletecollection")) {
     const parameters = [...SELECTION, ...DELETION];
     const [body, response] = [refTo(`${META}.DeleteOptions`), refTo(`${META}.Status`)];
-    made.push({ method: "delete", action: "deletecollection", parameters, body, answer: response, kind });
+    made.push({ method: "delete", action: "deletecollection", parameters, body, response, kind });
   }
   return made;
 }
@@ -140,17 +140,17 @@ function objectOperations(
   patches: readonly string[],
 ): Operation[] {
   const made: Operation[] = [];
-  if (verbs.includes("get")) made.push({ method: "get", action: "get", parameters: [], answer: own, kind });
+  if (verbs.includes("get")) made.push({ method: "get", action: "get", parameters: [], response: own, kind });
   if (verbs.includes("update")) {
-    made.push({ method: "put", action: "put", parameters: WRITE, body: own, answer: own, kind });
+    made.push({ method: "put", action: "put", parameters: WRITE, body: own, response: own, kind });
   }
   if (verbs.includes("patch")) {
     const [body, parameters] = [refTo(`${META}.Patch`), [...WRITE, FORCE]];
-    made.push({ method: "patch", action: "patch", parameters, body, answer: own, kind, patches });
+    made.push({ method: "patch", action: "patch", parameters, body, response: own, kind, patches });
   }
   if (verbs.includes("delete")) {
     const [body, response] = [refTo(`${META}.DeleteOptions`), refTo(`${META}.Status`)];
-    made.push({ method: "delete", action: "delete", parameters: DELETION, body, answer: response, kind });
+    made.push({ method: "delete", action: "delete", parameters: DELETION, body, response, kind });
   }
   return made;
 }
@@ -161,7 +161,7 @@ function subresourceOperations(def: ResourceDefinition, sub: Subresource, schema
   const own = bodyOf(schemaOf(type));
   const made = objectOperations(sub.verbs, type, own, patchTypesOf(def));
   if (sub.verbs.includes("create")) {
-    made.push({ method: "post", action: "post", parameters: WRITE, body: own, answer: own, kind: type });
+    made.push({ method: "post", action: "post", parameters: WRITE, body: own, response: own, kind: type });
   }
   return made;
 }
@@ -178,8 +178,8 @@ function pathItem(
 }
 
 function operationObject(def: ResourceDefinition, path: string, operation: Operation): Json {
-  const { method, action, parameters, body, answer, kind, patches } = operation;
-  const responseContent = { content: { "application/json": { schema: answer } } };
+  const { method, action, parameters, body, response, kind, patches } = operation;
+  const responseContent = { content: { "application/json": { schema: response } } };
   return {
     tags: [tagOf(def)],
     operationId: operationId(def, path, operation),

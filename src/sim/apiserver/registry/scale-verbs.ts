@@ -59,7 +59,7 @@ export function* applyScale(server: Server, scope: Scope, body: unknown): Task<R
   }
   const { apiVersion, kind } = def;
   const config = { ...read.value, apiVersion, kind, spec } as ApiObject;
-  const onObject: Scope = { ...scope, subresource: "", door: "scale" };
+  const onObject: Scope = { ...scope, subresource: "", requestSubresource: "scale" };
   const change = (existing: ApiObject) => applied(server, onObject, config, existing, "scale");
   const changed = yield* changeObject(server, onObject, change, asManaged);
   return changed.ok ? ok(scaleOf(access, changed.value.object)) : changed;

@@ -40,7 +40,7 @@ export function* changeScale(
 ): Task<Result<Scale, Status>> {
   const { scale: access } = scope.hub;
   if (access === undefined) return err(pathNotFound());
-  const onObject: Scope = { ...scope, subresource: "", door: "scale" };
+  const onObject: Scope = { ...scope, subresource: "", requestSubresource: "scale" };
   const changed = yield* changeObject(
     server,
     onObject,

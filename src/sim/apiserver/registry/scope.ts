@@ -31,7 +31,7 @@ export interface Scope {
   /** The latest fact in the request's causal chain. */
   readonly story: number;
   /** The subresource through which the parent object is modified. */
-  readonly door?: string;
+  readonly requestSubresource?: string;
   /** The request is a server-side apply. */
   readonly applies?: boolean;
   readonly notes: Notes;

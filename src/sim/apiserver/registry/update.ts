@@ -260,8 +260,19 @@ function* planEphemeral(
 }
 
 export function updateAttributes(scope: Scope, old: ApiObject, object: ApiObject): AdmissionAttributes {
-  const { hub: def, subresource, door = subresource, namespace, name, user, notes } = scope;
-  return { operation: "UPDATE", def, subresource, door, namespace, name, user, notes, object, old };
+  const { hub: def, subresource, requestSubresource = subresource, namespace, name, user, notes } = scope;
+  return {
+    operation: "UPDATE",
+    def,
+    subresource,
+    requestSubresource,
+    namespace,
+    name,
+    user,
+    notes,
+    object,
+    old,
+  };
 }
 
 /** Plans a write to namespaces/NAME/finalize. */

@@ -56,5 +56,5 @@ const CONTROLS = /[\u0000-\u001f\u007f]/g;
 export function warnOf(scope: Scope, object: ApiObject, prev: ApiObject | undefined): void {
   if (scope.quiet) return;
   for (const text of scope.hub.warnings(object, prev)) warn(scope, text);
-  for (const text of lazyRules.ifLoaded?.unheeded(object, prev) ?? []) warn(scope, text);
+  for (const text of lazyRules.ifLoaded?.ignoredFieldWarnings(object, prev) ?? []) warn(scope, text);
 }

@@ -23,7 +23,7 @@ interface Flag {
   readonly name: string;
   readonly value: string;
   /** True if this is one of the component's default flags. */
-  readonly usual: boolean;
+  readonly isDefault: boolean;
 }
 
 export type FlagEntry = readonly [name: string, value: string];
@@ -42,7 +42,7 @@ function flagsOf({ container: { command, args } }: ContainerContext): readonly F
     return {
       name,
       value,
-      usual: KUBEADM_DEFAULT_FLAGS.has(`--${name}=${value}`) || PER_CLUSTER_FLAGS.has(name),
+      isDefault: KUBEADM_DEFAULT_FLAGS.has(`--${name}=${value}`) || PER_CLUSTER_FLAGS.has(name),
     };
   });
 }
@@ -70,7 +70,7 @@ export const withFlagChecks =
   (host: Host, program: ImageProgram): ImageProgram =>
   (context) => {
     const { files } = context;
-    for (const { value, usual: isDefault } of flagsOf(context)) {
+    for (const { value, isDefault } of flagsOf(context)) {
       const isFile = IS_FILE.test(value);
       if (
         isFile &&
@@ -86,7 +86,7 @@ export const withFlagChecks =
 
 /** Reads the API server's options from its non-default flags. */
 export function extrasOf(context: ContainerContext): Result<Extras, string> {
-  const flags = flagsOf(context).filter(({ usual: isDefault }) => !isDefault);
+  const flags = flagsOf(context).filter(({ isDefault }) => !isDefault);
   if (flags.length === 0) return ok({});
   const { files } = context;
   const values = new Map<string, string>();

@@ -9,14 +9,14 @@ const NOW = "web-6bd9785cd7-x2x2x";
 function standIns(): {
   resolve: (name: string, namespace?: string) => string;
   markDeleted: () => void;
-  asked: string[];
+  calls: string[];
 } {
   const calls: string[] = [];
   const resolve = (name: string, namespace = "any"): string => {
     calls.push(`${namespace}/${name}`);
     return name === OLD ? NOW : name;
   };
-  return { resolve, markDeleted: () => void calls.push("deleted"), asked: calls };
+  return { resolve, markDeleted: () => void calls.push("deleted"), calls };
 }
 
 const typed = (line: string): Command => ({ type: "shell", id: "a", session: "1", line, width: 80 });
@@ -54,8 +54,8 @@ it.each([
 it("resolves in the command's namespace, and reports deletions", () => {
   const resolver = standIns();
   substitutePodNames(typed(`kubectl -n kube-system delete pod ${OLD}`), resolver);
-  expect(resolver.asked).toContain(`kube-system/${OLD}`);
-  expect(resolver.asked).toContain("deleted");
+  expect(resolver.calls).toContain(`kube-system/${OLD}`);
+  expect(resolver.calls).toContain("deleted");
 });
 
 const request = (method: HttpRequestSpec["method"], path: string, body?: unknown): Command => ({

@@ -49,12 +49,12 @@ function setup(config: ConstructorParameters<typeof ClusterHarness>[0] = {}) {
       .map((event) => `${event.reason}: ${event.message}`);
   const running = (name: string) => () =>
     pods().some((p) => p.metadata.name === name && p.status.phase === "Running");
-  return { world, kubectl, list, apply, claim, pod, pods, claims, volumes, told: eventsOf, running };
+  return { world, kubectl, list, apply, claim, pod, pods, claims, volumes, eventsOf, running };
 }
 
 describe("in the cloud", () => {
   it("provisions a disk where the claim's first pod runs, and deletes it with the claim", () => {
-    const { world, kubectl, apply, claim, pod, pods, volumes, told, running } = setup();
+    const { world, kubectl, apply, claim, pod, pods, volumes, eventsOf, running } = setup();
     expect(kubectl.run("get sc").out.replace(/ +/g, " ")).toMatch(
       /^standard \(default\) disk\.csi\.kubarium\.dev Delete WaitForFirstConsumer true \d+/m,
     );
@@ -69,13 +69,13 @@ describe("in the cloud", () => {
       spec: { capacity: { storage: "5Gi" }, csi: { driver: "disk.csi.kubarium.dev", volumeHandle: name } },
       status: { phase: "Bound" },
     });
-    expect(told("data").toSorted()).toEqual([
+    expect(eventsOf("data").toSorted()).toEqual([
       expect.stringMatching(/^ExternalProvisioning: Waiting for a volume to be created/),
       'Provisioning: External provisioner is provisioning volume for claim "default/data"',
       `ProvisioningSucceeded: Successfully provisioned volume ${name}`,
       "WaitForFirstConsumer: waiting for first consumer to be created before binding",
     ]);
-    expect(told("db")).toContain(
+    expect(eventsOf("db")).toContain(
       `SuccessfulAttachVolume: AttachVolume.Attach succeeded for volume "${name}" `,
     );
     const node = pods()[0]?.spec.nodeName ?? "";
@@ -97,7 +97,7 @@ describe("in the cloud", () => {
   });
 
   it("attaches a disk to one node at a time, and moves it when its pod is gone", () => {
-    const { world, kubectl, apply, claim, pod, list, told, running } = setup({ workers: 4 });
+    const { world, kubectl, apply, claim, pod, list, eventsOf, running } = setup({ workers: 4 });
     const at = (name: string) => ({ nodeSelector: { "kubernetes.io/hostname": name } });
     apply(claim("data"), pod("first", "data", at("worker-1")));
     world.until("the first runs", running("first"));
@@ -107,7 +107,7 @@ describe("in the cloud", () => {
     const error =
       `FailedAttachVolume: Multi-Attach error for volume "${volume?.metadata.name}" ` +
       "Volume is already used by pod(s) first";
-    world.until("the second is told", () => told("second").includes(error));
+    world.until("the second is told", () => eventsOf("second").includes(error));
     kubectl.run("delete pod first");
     const attachments = () => list<VolumeAttachment>("/apis/storage.k8s.io/v1/volumeattachments");
     world.until("the disk moves on", () =>
@@ -131,7 +131,7 @@ describe("in the cloud", () => {
   });
 
   it("does not attach a deleted volume for another pod, and reports why", () => {
-    const { world, kubectl, apply, claim, pod, volumes, told, running } = setup({ workers: 4 });
+    const { world, kubectl, apply, claim, pod, volumes, eventsOf, running } = setup({ workers: 4 });
     const at = (name: string) => ({ nodeSelector: { "kubernetes.io/hostname": name } });
     apply(claim("data"), pod("first", "data", at("worker-1")));
     world.until("the first runs", running("first"));
@@ -140,7 +140,7 @@ describe("in the cloud", () => {
     kubectl.run("delete pod first --grace-period=1");
     apply(pod("second", "data", at("worker-4")));
     const why = `AttachVolume.Attach failed for volume "${name}" : PersistentVolume "${name}" is marked for deletion`;
-    world.until("the second is told", () => told("second").includes(`FailedAttachVolume: ${why}`));
+    world.until("the second is told", () => eventsOf("second").includes(`FailedAttachVolume: ${why}`));
     kubectl.run("delete pod second --grace-period=1");
     kubectl.run("delete pvc data");
     world.until("the volume is gone", () => volumes().length === 0);
@@ -198,11 +198,11 @@ describe("in the cloud", () => {
   });
 
   it("fails to provision a claim with a selector, and leaves its pod Pending", () => {
-    const { world, apply, claim, pod, told, pods } = setup();
+    const { world, apply, claim, pod, eventsOf, pods } = setup();
     apply(claim("shared", { selector: { matchLabels: { fast: "yes" } } }), pod("web", "shared"));
     world.run(20 * SECOND);
     expect(pods()[0]?.status.phase).toBe("Pending");
-    expect(told("shared").find((text) => text.startsWith("ProvisioningFailed"))).toMatch(
+    expect(eventsOf("shared").find((text) => text.startsWith("ProvisioningFailed"))).toMatch(
       /^ProvisioningFailed: failed to provision volume with StorageClass "standard": claim Selector is not supported/,
     );
   });
@@ -223,7 +223,7 @@ describe("in the cloud", () => {
   });
 
   it("expands a claim if its class allows it, and rejects shrinking", () => {
-    const { world, kubectl, apply, claim, pod, claims, volumes, told, running } = setup();
+    const { world, kubectl, apply, claim, pod, claims, volumes, eventsOf, running } = setup();
     apply(claim("data"), pod("db", "data"));
     world.until("the pod runs", running("db"));
     const resize = (storage: string) =>
@@ -239,7 +239,7 @@ describe("in the cloud", () => {
     expect(resize(volumes()[0]?.spec.capacity?.["storage"] ?? "").err).toContain("less than status.capacity");
     world.until("the disk is larger", () => volumes()[0]?.spec.capacity?.["storage"] === "8Gi");
     world.run(2 * SECOND);
-    expect(told("data")).toContain(
+    expect(eventsOf("data")).toContain(
       `Resizing: External resizer is resizing volume ${volumes()[0]?.metadata.name}`,
     );
     expect(claims()[0]?.spec.resources?.requests).toEqual({ storage: "8Gi" });

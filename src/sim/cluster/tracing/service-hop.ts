@@ -46,9 +46,9 @@ export function matchedRuleHop(
     sourceRewritten: target?.masquerade === true,
     local: endpoints !== port.cluster,
     affinity: rule.affinity > 0,
-    otherProtocol: port.spoken.some(({ protocol }) => protocol === "TCP")
+    otherProtocol: port.protocols.some(({ protocol }) => protocol === "TCP")
       ? undefined
-      : port.spoken[0]?.protocol,
+      : port.protocols[0]?.protocol,
     stale,
   };
   if (target !== undefined) return hop;

@@ -26,9 +26,9 @@ export function sendRequest(
     const round = table.writer && kernel.rounds?.keep(new RequestRound(table.writer, "", key));
     from.start(`curl-${kernel.newId()}`, function* (process) {
       if (round) table.traced.add(Object.assign(round, { port, source }));
-      const { answer, server } = yield* requestSite(process, site, source);
+      const { response, server } = yield* requestSite(process, site, source);
       if (!round) return;
-      round.response = answer;
+      round.response = response;
       // If the first endpoint has no route, the packet is retransmitted and the rule chooses again.
       round.target = server?.ip ?? round.target;
       table.traced.delete(round);

@@ -34,7 +34,7 @@ function behaviourOf(
   const base: Behaviour = {
     ...DEFAULT_BEHAVIOR,
     standsIn: true,
-    voice: PLAIN,
+    logFormat: PLAIN,
     cpuMilli: stub.cpuMilli ?? 1,
     memoryBytes: memoryLimit === 0 ? wanted : Math.min(wanted, Math.floor(memoryLimit / 2)),
   };

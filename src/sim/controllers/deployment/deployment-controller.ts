@@ -117,7 +117,7 @@ class DeploymentController implements Controller {
     if (error !== undefined) return error;
     if (deployment.spec.paused === true) return yield* this.#resize(rollout);
     const revision = rollbackRevision(deployment);
-    if (revision !== undefined) return yield* lazyWork.get().rollBack(rollout, revision);
+    if (revision !== undefined) return yield* lazyWork.get().rollback(rollout, revision);
     if (wasResized(rollout)) return yield* this.#resize(rollout);
     if (deployment.spec.strategy?.type !== "Recreate") return yield* rolloutRolling(rollout);
     const podsOf = (rs: ReplicaSet): Iterable<Pod> =>

@@ -138,8 +138,8 @@ const draft = () =>
   }) as unknown as Deployment;
 
 /** The pod count limits of a rolling update. */
-function boundsOf(replicas: number, surge: number, unavailable: number): { most: number; fewest: number } {
-  return { most: replicas + surge, fewest: replicas - unavailable };
+function boundsOf(replicas: number, surge: number, unavailable: number): { max: number; min: number } {
+  return { max: replicas + surge, min: replicas - unavailable };
 }
 
 describe("a rolling update", () => {
@@ -162,8 +162,8 @@ describe("a rolling update", () => {
       const bounds = boundsOf(replicas, surge, unavailable);
       edit(() => ({ template: image("v2") }));
       kubelet.run(60, () => {
-        expect(activePods().length).toBeLessThanOrEqual(bounds.most);
-        expect(ready()).toBeGreaterThanOrEqual(bounds.fewest);
+        expect(activePods().length).toBeLessThanOrEqual(bounds.max);
+        expect(ready()).toBeGreaterThanOrEqual(bounds.min);
       });
       expect(images()).toEqual({ v2: replicas });
       expect(web().status).toMatchObject({ updatedReplicas: replicas, availableReplicas: replicas });

@@ -50,7 +50,7 @@ function setup() {
       }),
     pv: (name: string) => api.get<PersistentVolume>("persistentvolumes", "", name)!,
     pvc: (name: string) => api.get<PersistentVolumeClaim>("persistentvolumeclaims", "default", name)!,
-    told: (name: string) =>
+    eventsOf: (name: string) =>
       api
         .all<Event>("events")
         .filter((event) => event.involvedObject.name === name)
@@ -99,12 +99,12 @@ describe("a claim", () => {
   });
 
   it("stays pending until a resync finds a large enough volume", () => {
-    const { world, volume, claim, pvc, told } = setup();
+    const { world, volume, claim, pvc, eventsOf } = setup();
     volume("small", "1Gi");
     claim("big", "100Gi", { storageClassName: "" });
     world.run(2);
     expect(pvc("big").status.phase).toBe("Pending");
-    expect(told("big")).toEqual([
+    expect(eventsOf("big")).toEqual([
       "Normal FailedBinding: no persistent volumes available for this claim and no storage class is set",
     ]);
     volume("huge", "200Gi", { storageClassName: "" });
@@ -123,17 +123,17 @@ describe("a claim", () => {
   });
 
   it("reports why its requested volume cannot be bound", () => {
-    const { world, volume, claim, pvc, told } = setup();
+    const { world, volume, claim, pvc, eventsOf } = setup();
     volume("small", "1Gi");
     volume("gone", "1Gi", { claimRef: { namespace: "default", name: "somebody" } });
     world.run(1);
     claim("big", "2Gi", { volumeName: "small" });
     claim("late", "1Gi", { volumeName: "gone" });
     world.run(1);
-    expect(told("big")).toEqual([
+    expect(eventsOf("big")).toEqual([
       'Warning VolumeMismatch: Cannot bind to requested volume "small": requested PV is too small',
     ]);
-    expect(told("late")).toEqual([
+    expect(eventsOf("late")).toEqual([
       'Warning FailedBinding: volume "gone" already bound to a different claim.',
     ]);
     expect(pvc("late").status.phase).toBe("Pending");
@@ -152,7 +152,7 @@ describe("a claim", () => {
   });
 
   it("becomes Lost when its volume is deleted", () => {
-    const { world, api, volume, claim, pvc, told } = setup();
+    const { world, api, volume, claim, pvc, eventsOf } = setup();
     volume("disk", "1Gi");
     world.run(1);
     claim("data", "1Gi");
@@ -160,7 +160,7 @@ describe("a claim", () => {
     api.remove("persistentvolumes", "", "disk");
     world.run(1);
     expect(pvc("data").status).toEqual({ phase: "Lost" });
-    expect(told("data")).toEqual([
+    expect(eventsOf("data")).toEqual([
       "Warning ClaimLost: Bound claim has lost its PersistentVolume. Data on the volume is lost!",
     ]);
   });
@@ -168,21 +168,21 @@ describe("a claim", () => {
 
 describe("a class", () => {
   it("is reported if it is missing or has no provisioner", () => {
-    const { world, claim, storageClass, told } = setup();
+    const { world, claim, storageClass, eventsOf } = setup();
     storageClass("local", { provisioner: "kubernetes.io/no-provisioner" });
     claim("typo", "1Gi", { storageClassName: "fats" });
     claim("by-hand", "1Gi", { storageClassName: "local" });
     world.run(1);
-    expect(told("typo")).toEqual([
+    expect(eventsOf("typo")).toEqual([
       'Warning ProvisioningFailed: storageclass.storage.k8s.io "fats" not found',
     ]);
-    expect(told("by-hand")).toEqual([
+    expect(eventsOf("by-hand")).toEqual([
       "Warning ProvisioningFailed: no volume plugin matched name: kubernetes.io/no-provisioner",
     ]);
   });
 
   it("with WaitForFirstConsumer reports the pod that it waits for", () => {
-    const { world, api, claim, storageClass, told, pvc } = setup();
+    const { world, api, claim, storageClass, eventsOf, pvc } = setup();
     storageClass("standard", { provisioner: "disks", volumeBindingMode: "WaitForFirstConsumer" });
     claim("data", "1Gi", { storageClassName: "standard" });
     world.run(1);
@@ -193,7 +193,7 @@ describe("a class", () => {
       spec: { containers: [], volumes: [{ name: "v", persistentVolumeClaim: { claimName: "data" } }] },
     });
     world.run(15);
-    expect(told("data")).toEqual([
+    expect(eventsOf("data")).toEqual([
       "Normal WaitForFirstConsumer: waiting for first consumer to be created before binding",
       "Normal WaitForPodScheduled: waiting for pod db to be scheduled",
     ]);
@@ -205,7 +205,9 @@ describe("a class", () => {
     expect(pvc("data").metadata.annotations).toMatchObject({
       "volume.kubernetes.io/storage-provisioner": "disks",
     });
-    expect(told("data").at(-1)).toMatch(/^Normal ExternalProvisioning: Waiting for a volume to be created/);
+    expect(eventsOf("data").at(-1)).toMatch(
+      /^Normal ExternalProvisioning: Waiting for a volume to be created/,
+    );
   });
 });
 
@@ -233,10 +235,10 @@ describe("a volume whose claim is deleted", () => {
     expect(after({ persistentVolumeReclaimPolicy: "Delete", hostPath: { path: "/tmp/x" } }).pv("disk")).toBe(
       undefined,
     );
-    const { pv, told } = after({ persistentVolumeReclaimPolicy: "Delete" });
+    const { pv, eventsOf } = after({ persistentVolumeReclaimPolicy: "Delete" });
     const why = "host_path deleter only supports /tmp/.+ but received provided /mnt/disk";
     expect(pv("disk").status).toMatchObject({ phase: "Failed", message: why });
-    expect(told("disk")).toEqual([`Warning VolumeFailedDelete: ${why}`]);
+    expect(eventsOf("disk")).toEqual([`Warning VolumeFailedDelete: ${why}`]);
   });
 
   it("becomes available when its claimRef is cleared", () => {

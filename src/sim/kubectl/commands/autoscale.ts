@@ -69,7 +69,7 @@ function* run(context: Context): Task<number> {
     throw fail("--cpu-percent and --cpu are mutually exclusive");
   const selection = {
     args: context.args,
-    files: fileOptions(flags, context.config.namespaceGiven),
+    files: fileOptions(flags, context.config.isNamespaceExplicit),
     namespace: context.namespace,
     continueOnError: true,
   };
@@ -182,7 +182,7 @@ function* handle(context: Context, info: Info, apiVersion: string, spec: object)
     context.out(objectPrinter(context, request)(object), ref);
   };
   if (dryRun === "client") {
-    const metadata = context.config.namespaceGiven ? { name, namespace } : { name };
+    const metadata = context.config.isNamespaceExplicit ? { name, namespace } : { name };
     print({ ...made, metadata, status }, "created");
     return undefined;
   }

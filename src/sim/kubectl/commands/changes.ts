@@ -40,7 +40,7 @@ export const CHOOSE_FLAGS: readonly Flag[] = [
 export function chosen(context: Context, args: readonly string[]): Selection {
   const { flags } = context;
   const local = flags.has("local") && flags.bool("local");
-  const files = { ...fileOptions(flags, context.config.namespaceGiven), local };
+  const files = { ...fileOptions(flags, context.config.isNamespaceExplicit), local };
   const common = { files, namespace: context.namespace, continueOnError: true };
   if (local) return common;
   return {

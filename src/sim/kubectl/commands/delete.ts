@@ -98,7 +98,7 @@ function optionsOf(context: Context): DeleteOptions {
     flags.bool("all") || flags.string("selector") !== "" || flags.string("field-selector") !== "";
   const ignoreNotFound = flags.changed("ignore-not-found") ? flags.bool("ignore-not-found") : several;
   const wait = flags.bool("wait");
-  const warnClusterScope = context.config.namespaceGiven && !flags.bool("all-namespaces");
+  const warnClusterScope = context.config.isNamespaceExplicit && !flags.bool("all-namespaces");
   return { dryRun, propagationPolicy, gracePeriod, ignoreNotFound, wait, warnClusterScope };
 }
 
@@ -107,7 +107,7 @@ function selectionOf(context: Context): Selection {
   const allNamespaces = flags.bool("all-namespaces");
   return {
     args: context.args,
-    files: fileOptions(flags, context.config.namespaceGiven),
+    files: fileOptions(flags, context.config.isNamespaceExplicit),
     labelSelector: flags.string("selector"),
     fieldSelector: flags.string("field-selector"),
     all: flags.bool("all"),

@@ -85,7 +85,7 @@ function selectionOf(context: Context, args: readonly string[]): Selection {
   const allNamespaces = flags.bool("all-namespaces");
   return {
     args,
-    files: fileOptions(flags, context.config.namespaceGiven && !allNamespaces),
+    files: fileOptions(flags, context.config.isNamespaceExplicit && !allNamespaces),
     labelSelector: flags.string("selector"),
     allNamespaces,
     namespace: context.namespace,

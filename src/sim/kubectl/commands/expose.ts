@@ -59,7 +59,7 @@ function* run(context: Context): Task<number> {
   const print = objectPrinter(context, printRequest(context, operation("exposed", dryRun)));
   const selection = {
     args: context.args,
-    files: fileOptions(flags, context.config.namespaceGiven),
+    files: fileOptions(flags, context.config.isNamespaceExplicit),
     namespace: context.namespace,
     continueOnError: true,
   };
@@ -69,7 +69,9 @@ function* run(context: Context): Task<number> {
     const { namespace } = context;
     const ref = { group: "", resource: "services", namespace, name: service.metadata?.name ?? "" };
     if (dryRun === "client") {
-      const metadata = context.config.namespaceGiven ? { ...service.metadata, namespace } : service.metadata;
+      const metadata = context.config.isNamespaceExplicit
+        ? { ...service.metadata, namespace }
+        : service.metadata;
       context.out(print({ ...service, metadata: metadata ?? {} }), ref);
       return;
     }

@@ -15,7 +15,7 @@ export interface ForwardedPort {
 interface Forwarded {
   readonly connection: Connection;
   readonly port: ForwardedPort;
-  readonly answer: (certificate?: unknown) => void;
+  readonly accept: (certificate?: unknown) => void;
   readonly calls: Map<number, Exchange>;
 }
 
@@ -52,16 +52,16 @@ export class Forwarder {
         this.#fail(known, frame.error);
         return;
       }
-      if (frame.t === "connected") known.answer(frame.certificate);
+      if (frame.t === "connected") known.accept(frame.certificate);
       else this.#onCallFrame(known, frame);
     }
   }
 
-  #connect(port: ForwardedPort, connection: Connection, respond: Forwarded["answer"]): void {
+  #connect(port: ForwardedPort, connection: Connection, respond: Forwarded["accept"]): void {
     const id = this.#count++;
     this.#context.out(`Handling connection for ${port.local}\n`);
     this.#ids.set(connection, id);
-    this.#open.set(id, { connection, port, answer: respond, calls: new Map() });
+    this.#open.set(id, { connection, port, accept: respond, calls: new Map() });
     this.#sendFrame({ t: "connect", id, port: port.remote });
     connection.closed.addWaiter({
       settled: () => {
@@ -112,10 +112,10 @@ export class Forwarder {
   }
 
   /** As upstream, one failed connection closes the whole tunnel. */
-  #fail({ connection, port: { local, remote }, answer }: Forwarded, error: string): void {
+  #fail({ connection, port: { local, remote }, accept }: Forwarded, error: string): void {
     const what = `an error occurred forwarding ${local} -> ${remote}: ${error}`;
     this.#context.err(klogError(this.#context.io.process, "portforward.go:522", what));
-    answer();
+    accept();
     connection.abort();
   }
 

@@ -24,7 +24,7 @@ export function selectionOf(context: Context): Selection {
   const allNamespaces = flags.bool("all-namespaces");
   return {
     args,
-    files: fileOptions(flags, context.config.namespaceGiven && !allNamespaces),
+    files: fileOptions(flags, context.config.isNamespaceExplicit && !allNamespaces),
     labelSelector: flags.string("selector"),
     fieldSelector: flags.string("field-selector"),
     allNamespaces,

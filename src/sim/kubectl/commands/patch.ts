@@ -68,7 +68,7 @@ function* run(context: Context): Task<number> {
   let count = 0;
   const selection = {
     args: local ? [] : context.args,
-    files: { ...fileOptions(flags, context.config.namespaceGiven), local },
+    files: { ...fileOptions(flags, context.config.isNamespaceExplicit), local },
     namespace: context.namespace,
     subresource: flags.string("subresource"),
     continueOnError: true,

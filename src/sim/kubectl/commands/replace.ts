@@ -68,7 +68,7 @@ function* run(context: Context): Task<number> {
   const query = writeQuery(context, dryRun);
   const propagationPolicy = cascadeOf(context);
   const force = flags.bool("force");
-  const files = fileOptions(flags, context.config.namespaceGiven);
+  const files = fileOptions(flags, context.config.isNamespaceExplicit);
   if (!hasFiles(files)) throw bare("error: must specify one of -f and -k\n");
   const gracePeriod = flags.int("grace-period");
   if (gracePeriod >= 0 && !force) throw fail("--grace-period must have --force specified");
@@ -128,7 +128,7 @@ function print(context: Context, info: Info, object: AnyObject, dryRun: DryRun):
 
 function* forceReplace(context: Context, propagationPolicy: string, grace: number): Task<number> {
   const { flags } = context;
-  const files = fileOptions(flags, context.config.namespaceGiven);
+  const files = fileOptions(flags, context.config.isNamespaceExplicit);
   const selection = { files, namespace: context.namespace, continueOnError: true };
   const { infos } = yield* mustFindObjects(context, selection);
   const timeout = flags.duration("timeout");

@@ -217,7 +217,7 @@ function* created(context: Context, object: AnyObject, resource: string): Task<A
   const { namespace } = context;
   const dryRun = dryRunOf(context);
   if (dryRun === "client") {
-    if (!context.config.namespaceGiven) return object;
+    if (!context.config.isNamespaceExplicit) return object;
     return { ...object, metadata: { ...object.metadata, namespace } };
   }
   const body = context.flags.bool("save-config") ? withLastApplied(object) : object;

@@ -68,7 +68,7 @@ function* run(context: Context): Task<number> {
   }
   const { infos, failure } = yield* findObjects(context, {
     args: context.args,
-    files: fileOptions(flags, context.config.namespaceGiven),
+    files: fileOptions(flags, context.config.isNamespaceExplicit),
     namespace: context.namespace,
     labelSelector: flags.string("selector"),
     all: flags.bool("all"),

@@ -83,7 +83,7 @@ function selectionOf(context: Context, conditions: readonly WaitFor[]): Selectio
   const { flags } = context;
   return {
     args: context.args,
-    files: fileOptions(flags, context.config.namespaceGiven),
+    files: fileOptions(flags, context.config.isNamespaceExplicit),
     labelSelector: flags.string("selector"),
     fieldSelector: flags.string("field-selector"),
     all: flags.bool("all"),

@@ -34,7 +34,7 @@ export interface ClientConfig {
   readonly headers: Readonly<Record<string, string>>;
   readonly namespace: string;
   /** Whether the namespace was set by a flag. */
-  readonly namespaceGiven: boolean;
+  readonly isNamespaceExplicit: boolean;
   /** The request timeout in microseconds, or 0 for none. */
   readonly timeout: number;
   /** The log level for requests (`-v`). */
@@ -72,7 +72,7 @@ export function clientConfig(io: ProgramIo, flags: FlagValues): ClientConfig {
     isInsecure: flags.bool("insecure-skip-tls-verify") || cluster["insecure-skip-tls-verify"] === true,
     headers: headersOf(io, flags, user),
     namespace: flags.string("namespace") || context.namespace || "default",
-    namespaceGiven: flags.string("namespace") !== "",
+    isNamespaceExplicit: flags.string("namespace") !== "",
     timeout: parseTimeout(flags.string("request-timeout") || "0"),
     verbosity: flags.int("v"),
   };

@@ -70,7 +70,7 @@ export const PRINT_FLAGS: readonly Flag[] = [
 export function printRequest(context: Pick<Context, "flags" | "out">, operation = ""): PrintRequest {
   const { flags } = context;
   return {
-    trouble: (text) => context.out(text),
+    onErrorOutput: (text) => context.out(text),
     output: flags.string("output"),
     template: flags.string("template"),
     showManagedFields: flags.bool("show-managed-fields"),

@@ -11,7 +11,7 @@ export interface PrintRequest {
   readonly showManagedFields: boolean;
   readonly allowMissingKeys: boolean;
   /** Receives the diagnostic output of a failed template. */
-  readonly trouble?: (text: string) => void;
+  readonly onErrorOutput?: (text: string) => void;
   /** The operation printed after the name, such as `created (dry run)`. */
   readonly operation?: string;
 }

@@ -66,7 +66,7 @@ export function goTemplatePrinter(template: string, request: PrintRequest): Obje
       return run(object);
     } catch (e) {
       if (!(e instanceof TemplateError)) throw e;
-      request.trouble?.(templateErrorText(e.message, template, object));
+      request.onErrorOutput?.(templateErrorText(e.message, template, object));
       throw fail(`error executing template ${goQuote(template)}: ${e.message}`);
     }
   };

@@ -5,7 +5,7 @@ import type { Host } from "../../kernel/host";
 import { SECOND } from "../../kernel/time";
 import type { Endpoint } from "./endpoints";
 import { isAmong, RuleTable } from "./rule-table";
-import type { ServicePortInfo, Spoken } from "./service-ports";
+import type { ServicePortInfo, NamedProtocol } from "./service-ports";
 
 /** The `iptables -A` arguments of one rule. */
 export interface ChainRule {
@@ -118,8 +118,8 @@ export function tablesOn(host: Host): Tables | undefined {
   const filter = [...FILTER];
   const nat = [...NAT];
   for (const port of table.ports) {
-    for (const spoken of port.spoken) {
-      const rules = new PortRules(port, spoken, table);
+    for (const named of port.protocols) {
+      const rules = new PortRules(port, named, table);
       filter.push(...rules.filter());
       nat.push(...rules.nat(host.ip));
     }
@@ -146,7 +146,7 @@ class PortRules {
   readonly #servesInternal: boolean;
   readonly #servesExternal: boolean;
 
-  constructor(port: ServicePortInfo, { name, protocol }: Spoken, table: RuleTable) {
+  constructor(port: ServicePortInfo, { name, protocol }: NamedProtocol, table: RuleTable) {
     this.#port = port;
     this.#pods = table.pods;
     this.#name = port.name.replace(/:[^:]*$/, "") + (name === "" ? "" : `:${name}`);

@@ -50,13 +50,13 @@ function table(of: Service, slices: readonly EndpointSlice[]) {
   const { node, kernel } = fakeWorld();
   const rules = new RuleTable(node, HERE);
   rules.program("default/web", servicePorts(of, slices));
-  const ask = (ip: string, port: number, incoming = false, source = "10.9.9.9"): string => {
+  const send = (ip: string, port: number, incoming = false, source = "10.9.9.9"): string => {
     const to = rules.translate({ ip, port }, incoming, source);
     return typeof to === "object" ? `${to.ip}:${to.port}` : String(to);
   };
   const all = (ip: string, port: number, incoming = false): string[] =>
-    [...new Set(Array.from({ length: 60 }, (_, i) => ask(ip, port, incoming, `10.9.9.${i}`)))].sort();
-  return { rules, ask, all, node, kernel };
+    [...new Set(Array.from({ length: 60 }, (_, i) => send(ip, port, incoming, `10.9.9.${i}`)))].sort();
+  return { rules, send, all, node, kernel };
 }
 
 describe("endpoint choice", () => {
@@ -88,10 +88,10 @@ describe("endpoint choice", () => {
 
   it("enforces loadBalancerSourceRanges", () => {
     const of = service({ loadBalancerSourceRanges: ["198.51.100.0/24"] }, ["203.0.113.7"]);
-    const { ask, node } = table(of, [slice([["1", "other"]])]);
-    const from = (source: string): string => ask("203.0.113.7", 80, true, source);
+    const { send, node } = table(of, [slice([["1", "other"]])]);
+    const from = (source: string): string => send("203.0.113.7", 80, true, source);
     expect([from("198.51.100.9"), from("192.0.2.1")]).toEqual(["1:8080", "drop"]);
-    expect([ask("10.96.0.5", 80), ask(node.ip, 30080, true)]).toEqual(["1:8080", "1:8080"]);
+    expect([send("10.96.0.5", 80), send(node.ip, 30080, true)]).toEqual(["1:8080", "1:8080"]);
   });
 
   it.each([
@@ -151,11 +151,11 @@ describe("endpoint choice", () => {
   });
 
   it("merges slices, and ignores other addresses and ports", () => {
-    const { all, ask } = table(service(), [slice([["1", "a"]]), slice([["2", "a"]], "web-b")]);
+    const { all, send } = table(service(), [slice([["1", "a"]]), slice([["2", "a"]], "web-b")]);
     expect(all("10.96.0.5", 80)).toEqual(["1:8080", "2:8080"]);
-    expect(ask("10.96.0.5", 81)).toBe("undefined");
-    expect(ask("10.96.0.6", 80)).toBe("undefined");
-    expect(ask("10.0.0.12", 30081, true)).toBe("undefined");
+    expect(send("10.96.0.5", 81)).toBe("undefined");
+    expect(send("10.96.0.6", 80)).toBe("undefined");
+    expect(send("10.0.0.12", 30081, true)).toBe("undefined");
   });
 
   it("keeps session affinity until the endpoint is removed or the timeout expires", () => {
@@ -163,16 +163,16 @@ describe("endpoint choice", () => {
       sessionAffinity: "ClientIP",
       sessionAffinityConfig: { clientIP: { timeoutSeconds: 60 } },
     });
-    const { ask, rules, kernel } = table(of, [
+    const { send, rules, kernel } = table(of, [
       slice([
         ["1", "a"],
         ["2", "a"],
         ["3", "a"],
       ]),
     ]);
-    const mine = ask("10.96.0.5", 80);
-    for (let i = 0; i < 20; i++) expect(ask("10.96.0.5", 80)).toBe(mine);
-    const others = new Set(Array.from({ length: 30 }, (_, i) => ask("10.96.0.5", 80, false, `10.8.0.${i}`)));
+    const mine = send("10.96.0.5", 80);
+    for (let i = 0; i < 20; i++) expect(send("10.96.0.5", 80)).toBe(mine);
+    const others = new Set(Array.from({ length: 30 }, (_, i) => send("10.96.0.5", 80, false, `10.8.0.${i}`)));
     expect(others.size).toBe(3);
     kernel.runUntil(kernel.now + 61 * SECOND);
     const left = [
@@ -181,14 +181,14 @@ describe("endpoint choice", () => {
       ["3", "a"],
     ].filter(([ip]) => `${ip}:8080` !== mine);
     rules.program("default/web", servicePorts(of, [slice(left as never)]));
-    expect(ask("10.96.0.5", 80)).not.toBe(mine);
+    expect(send("10.96.0.5", 80)).not.toBe(mine);
   });
 
   it("caches rules for identical objects, and removes rules completely", () => {
     const of = service({}, ["203.0.113.7"]);
     const slices = [slice([["1", "a"]])];
     expect(servicePorts(of, slices)).toBe(servicePorts(of, [...slices]));
-    const { rules, ask, node } = table(of, slices);
+    const { rules, send, node } = table(of, slices);
     expect(rules.program("default/web", servicePorts(of, slices))).toBe(false);
     expect(rules.program("default/web", [])).toBe(true);
     for (const [ip, port] of [
@@ -196,18 +196,18 @@ describe("endpoint choice", () => {
       ["203.0.113.7", 80],
       [node.ip, 30080],
     ] as const) {
-      expect([ask(ip, port), ask(ip, port, true)]).toEqual(["undefined", "undefined"]);
+      expect([send(ip, port), send(ip, port, true)]).toEqual(["undefined", "undefined"]);
     }
   });
 
   it("keeps rules for addresses and ports reassigned to another Service", () => {
-    const { rules, ask, node } = table(service({}, ["203.0.113.7"]), [slice([["1", "a"]])]);
+    const { rules, send, node } = table(service({}, ["203.0.113.7"]), [slice([["1", "a"]])]);
     const next = service({ clusterIP: "10.96.0.6" }, ["203.0.113.7"]);
     const heir = { ...next, metadata: { ...next.metadata, name: "heir" } };
     rules.program("default/heir", servicePorts(heir, [slice([["2", "a"]])]));
     rules.program("default/web", []);
-    expect(ask("10.96.0.5", 80)).toBe("undefined");
-    expect([ask(node.ip, 30080), ask("203.0.113.7", 80, true)]).toEqual(["2:8080", "2:8080"]);
+    expect(send("10.96.0.5", 80)).toBe("undefined");
+    expect([send(node.ip, 30080), send("203.0.113.7", 80, true)]).toEqual(["2:8080", "2:8080"]);
   });
 });
 

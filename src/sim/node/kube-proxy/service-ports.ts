@@ -9,7 +9,7 @@ import { SECOND, type Micros } from "../../kernel/time";
 import { distinct, endpointsOf, usable, type Endpoint } from "./endpoints";
 
 /** A port's name ("" if unnamed) and protocol. */
-export interface Spoken {
+export interface NamedProtocol {
   readonly name: string;
   readonly protocol: string;
 }
@@ -22,7 +22,7 @@ export interface ServicePortInfo {
   readonly port: number;
   readonly targetPort: number | string;
   /** The names and protocols that share this port number. */
-  readonly spoken: readonly Spoken[];
+  readonly protocols: readonly NamedProtocol[];
   /** 0 if unset. */
   readonly nodePort: number;
   /** 0 if unset. */
@@ -82,7 +82,7 @@ export function computeServicePorts(service: Service, slices: readonly EndpointS
       clusterIps,
       port: port.port,
       targetPort: port.targetPort ?? port.port,
-      spoken: (spec.ports ?? [])
+      protocols: (spec.ports ?? [])
         .filter((other) => other.port === port.port)
         .map(({ name = "", protocol = "TCP" }) => ({ name, protocol })),
       nodePort: port.nodePort ?? 0,

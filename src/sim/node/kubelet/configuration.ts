@@ -85,7 +85,7 @@ export function configured({ host }: Process, options: KubeletOptions): KubeletO
   return {
     ...options,
     written: found,
-    answers: {
+    access: {
       anonymous: isRecord(authentication) && isEnabled(authentication["anonymous"]),
       all: isRecord(authorization) && authorization["mode"] === "AlwaysAllow",
     },
@@ -96,7 +96,7 @@ export function configured({ host }: Process, options: KubeletOptions): KubeletO
     // An empty path disables static pods.
     manifestDirectory: textOr(staticPodPath, ""),
     reserved,
-    asksForCertificate: found["serverTLSBootstrap"] === true,
+    serverTlsBootstrap: found["serverTLSBootstrap"] === true,
     seccompDefault: found["seccompDefault"] === true,
     unsafeSysctls: textsIn(found["allowedUnsafeSysctls"]),
   };

@@ -188,7 +188,7 @@ export class Kubelet {
     watchNetwork(process, () => process.spawn("runtime config", this.#configureNetwork()));
     this.#watchPods();
     const uid = yield* this.#nodeAgent.registered;
-    if (this.#options.asksForCertificate === true)
+    if (this.#options.serverTlsBootstrap === true)
       process.spawn("certificate", servingCertificate.get()(process, this.#client, this.#nodeName));
     yield* new NodeLease(process, this.#client.sibling({ qps: API_QPS }), this.#nodeName, heartbeat).run(uid);
   }
@@ -376,7 +376,7 @@ export class Kubelet {
       pleg: this.#pleg,
       allocations: this.#allocations,
       resizes: this.#resizes,
-      room: () => this.#admissionState(),
+      admissionState: () => this.#admissionState(),
       housekeepingSoon: () => this.#housekeepingSoon(),
       process: this.#process,
     });
@@ -389,7 +389,7 @@ export class Kubelet {
       allocations: this.#allocations,
       pod: (uid) => this.#podManager.pods.get(uid),
       active: () => this.#intake.active(),
-      room: () => this.#admissionState(),
+      admissionState: () => this.#admissionState(),
       sourcesReady: () => this.#podInformer.synced.settled,
       sync: (pod) => this.#workers.update(pod),
     });

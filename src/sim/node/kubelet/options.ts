@@ -37,13 +37,13 @@ export interface KubeletOptions {
   /** Whether a flag name is valid. */
   readonly isFlag?: (name: string) => boolean;
   /** Whether to accept anonymous clients (`authentication.anonymous`) and authorize all requests (`AlwaysAllow`). */
-  readonly answers?: { readonly anonymous: boolean; readonly all: boolean };
+  readonly access?: { readonly anonymous: boolean; readonly all: boolean };
   /** The full configuration, served on request. */
   readonly written?: Readonly<Record<string, unknown>>;
   /** The kubelet server's port; default 10250. */
   readonly port?: number;
   /** `serverTLSBootstrap`: request a serving certificate from the cluster. */
-  readonly asksForCertificate?: boolean;
+  readonly serverTlsBootstrap?: boolean;
   readonly maxPods?: number;
   /** Allowed unsafe sysctls. A trailing `*` is a wildcard. */
   readonly unsafeSysctls?: readonly string[];

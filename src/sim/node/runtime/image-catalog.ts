@@ -54,7 +54,7 @@ export interface Image {
   /** Additional tools that slim tags omit. */
   readonly unlessSlim?: readonly string[];
   /** The program calls the API even without a dedicated service account. */
-  readonly asksApi?: boolean;
+  readonly callsApi?: boolean;
   /** A database or broker: separate replicas have separate data unless they are set up to replicate. */
   readonly keepsData?: boolean;
   readonly labels?: Readonly<Record<string, string>>;
@@ -98,7 +98,7 @@ export const DEFAULT_BEHAVIOR: Behaviour = {
   leak: 0,
   cpuMilli: 1,
   onTerm: { kind: "drain", code: 0 },
-  voice: {},
+  logFormat: {},
   configurable: false,
 };
 
@@ -136,7 +136,7 @@ function lesson(behaviour: Partial<Behaviour>): Image {
   const whole = {
     ...DEFAULT_BEHAVIOR,
     configurable: true,
-    voice: PLAIN,
+    logFormat: PLAIN,
     memoryBytes: 24 * MIB,
     ...behaviour,
   };
@@ -200,7 +200,7 @@ const IMAGES: Readonly<Record<string, Image>> = {
   [`${TEACHING}leak`]: lesson({ leak: 4 * MIB, startup: 300 * MS, serving: app }),
   [`${TEACHING}controller`]: {
     ...component(2, { controller: (call) => controllerProgram.get()(call) }),
-    asksApi: true,
+    callsApi: true,
   },
   [`${TEACHING}job`]: lesson({ ends: { after: 10 * SECOND, code: 0 } }),
 };

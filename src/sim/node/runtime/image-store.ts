@@ -268,7 +268,7 @@ function recordOf(catalog: Image, reference: ImageReference): ImageRecord {
     ...(catalog.user === undefined ? {} : { user: catalog.user }),
     ...(catalog.anything &&
       standInRecord(baseName(catalog.entrypoint?.[0] ?? "") in (catalog.programs ?? {}))),
-    ...(catalog.asksApi === true && { asksApi: true }),
+    ...(catalog.callsApi === true && { callsApi: true }),
   };
   if (records.size >= RECORDS_MAX) records.clear();
   records.set(reference.full, record);

@@ -85,14 +85,14 @@ export function* requestSite(
   process: Process,
   { ip, port, host, path = "/" }: Site,
   source = process.ip,
-): Task<{ answer: RpcResult; server: Process | undefined }> {
+): Task<{ response: RpcResult; server: Process | undefined }> {
   const connection = process.connect(ip, port, { dialTimeout: TIMEOUT, source });
   const response = yield* connection.call(host === undefined ? REQUEST : byName(host || ip, path), {
     timeout: TIMEOUT,
     quiet: true,
   });
   connection.close();
-  return { answer: response, server: connection.server };
+  return { response, server: connection.server };
 }
 
 class Users implements UsersView {
@@ -148,10 +148,10 @@ class Users implements UsersView {
   *#request(site: Site): Task {
     const from = this.#process.now;
     const isNewAddress = site.host === undefined && !this.reached.has(site.ip);
-    const { answer } = yield* requestSite(this.#process, site);
-    const status = answer.ok ? (answer.value as ApiResponse).status : 0;
+    const { response } = yield* requestSite(this.#process, site);
+    const status = response.ok ? (response.value as ApiResponse).status : 0;
     let error = "";
-    if (!answer.ok) error = ERRORS[answer.error];
+    if (!response.ok) error = ERRORS[response.error];
     else if (status >= 400) error = `HTTP ${status}`;
     this.total++;
     if (error === "") {

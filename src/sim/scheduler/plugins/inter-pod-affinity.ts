@@ -24,8 +24,12 @@ const AFFINITY_MISMATCH = new Rejection(
   "UnschedulableAndUnresolvable",
   "node(s) didn't match pod affinity rules",
 );
-const FOES_HERE = new Rejection(NAME, "Unschedulable", "node(s) didn't match pod anti-affinity rules");
-const FOE_OF_OTHERS = new Rejection(
+const ANTI_AFFINITY_MISMATCH = new Rejection(
+  NAME,
+  "Unschedulable",
+  "node(s) didn't match pod anti-affinity rules",
+);
+const EXISTING_ANTI_AFFINITY_MISMATCH = new Rejection(
   NAME,
   "Unschedulable",
   "node(s) didn't satisfy existing pods anti-affinity rules",
@@ -37,29 +41,34 @@ class AffinityFilter implements NodeFilter {
   readonly #snapshot: Snapshot;
   readonly #incoming: IncomingMatch;
   /** Topology pairs matched by existing pods' anti-affinity, this pod's affinity, and its anti-affinity. */
-  readonly #unwelcome: TopologyPairs;
-  readonly #friends: TopologyPairs;
-  readonly #foes: TopologyPairs;
+  readonly #existingAntiAffinityCounts: TopologyPairs;
+  readonly #affinityCounts: TopologyPairs;
+  readonly #antiAffinityCounts: TopologyPairs;
 
   constructor(
     pod: PodInfo,
     snapshot: Snapshot,
     incoming: IncomingMatch,
-    pairs: readonly [unwelcome: TopologyPairs, friends: TopologyPairs, foes: TopologyPairs],
+    pairs: readonly [
+      existingAntiAffinityCounts: TopologyPairs,
+      affinityCounts: TopologyPairs,
+      antiAffinityCounts: TopologyPairs,
+    ],
   ) {
     this.#pod = pod;
     this.#snapshot = snapshot;
     this.#incoming = incoming;
-    [this.#unwelcome, this.#friends, this.#foes] = pairs;
+    [this.#existingAntiAffinityCounts, this.#affinityCounts, this.#antiAffinityCounts] = pairs;
   }
 
   check(node: NodeInfo): Rejection | undefined {
     if (!this.#hasFriends(node)) return AFFINITY_MISMATCH;
     for (const { topologyKey } of this.#pod.requiredAntiAffinity) {
       const value = node.labels[topologyKey];
-      if (value !== undefined && this.#foes.get(topologyKey, value) > 0) return FOES_HERE;
+      if (value !== undefined && this.#antiAffinityCounts.get(topologyKey, value) > 0)
+        return ANTI_AFFINITY_MISMATCH;
     }
-    return this.#unwelcome.touches(node) ? FOE_OF_OTHERS : undefined;
+    return this.#existingAntiAffinityCounts.touches(node) ? EXISTING_ANTI_AFFINITY_MISMATCH : undefined;
   }
 
   addPod(pod: PodInfo, node: NodeInfo): void {
@@ -72,9 +81,9 @@ class AffinityFilter implements NodeFilter {
 
   clone(): AffinityFilter {
     return new AffinityFilter(this.#pod, this.#snapshot, this.#incoming, [
-      this.#unwelcome.clone(),
-      this.#friends.clone(),
-      this.#foes.clone(),
+      this.#existingAntiAffinityCounts.clone(),
+      this.#affinityCounts.clone(),
+      this.#antiAffinityCounts.clone(),
     ]);
   }
 
@@ -84,48 +93,54 @@ class AffinityFilter implements NodeFilter {
     for (const { topologyKey } of terms) {
       const value = node.labels[topologyKey];
       if (value === undefined) return false;
-      if (this.#friends.get(topologyKey, value) <= 0) everywhere = false;
+      if (this.#affinityCounts.get(topologyKey, value) <= 0) everywhere = false;
     }
     if (everywhere) return true;
     // Allow the first pod of a group with affinity to itself.
-    return this.#friends.empty && allTermsMatch(terms, this.#pod, this.#snapshot);
+    return this.#affinityCounts.empty && allTermsMatch(terms, this.#pod, this.#snapshot);
   }
 
   #change(pod: PodInfo, node: NodeInfo, change: 1 | -1): void {
     for (const term of pod.requiredAntiAffinity) {
-      if (this.#incoming.by(term)) this.#unwelcome.add(node, term.topologyKey, change);
+      if (this.#incoming.by(term)) this.#existingAntiAffinityCounts.add(node, term.topologyKey, change);
     }
     const own = this.#pod;
     if (allTermsMatch(own.requiredAffinity, pod, this.#snapshot)) {
-      for (const term of own.requiredAffinity) this.#friends.add(node, term.topologyKey, change);
+      for (const term of own.requiredAffinity) this.#affinityCounts.add(node, term.topologyKey, change);
     }
     for (const term of own.requiredAntiAffinity) {
-      if (termMatches(term, pod, this.#snapshot)) this.#foes.add(node, term.topologyKey, change);
+      if (termMatches(term, pod, this.#snapshot))
+        this.#antiAffinityCounts.add(node, term.topologyKey, change);
     }
   }
 }
 
 function prepareFilter(pod: PodInfo, snapshot: Snapshot): NodeFilter | undefined {
   const incoming = new IncomingMatch(pod, snapshot);
-  const unwelcome = new TopologyPairs();
+  const existingAntiAffinityCounts = new TopologyPairs();
   for (const node of snapshot.nodesWithRequiredAntiAffinity) {
     for (const existing of node.withRequiredAntiAffinity) {
       for (const term of existing.requiredAntiAffinity) {
-        if (incoming.by(term)) unwelcome.add(node, term.topologyKey, 1);
+        if (incoming.by(term)) existingAntiAffinityCounts.add(node, term.topologyKey, 1);
       }
     }
   }
   const { requiredAffinity, requiredAntiAffinity } = pod;
-  if (requiredAffinity.length === 0 && requiredAntiAffinity.length === 0 && unwelcome.empty) return undefined;
-  const friends = new TopologyPairs();
+  if (requiredAffinity.length === 0 && requiredAntiAffinity.length === 0 && existingAntiAffinityCounts.empty)
+    return undefined;
+  const affinityCounts = new TopologyPairs();
   forMatchingNodes(requiredAffinity, snapshot, (node, n) => {
-    for (const { topologyKey } of requiredAffinity) friends.add(node, topologyKey, n);
+    for (const { topologyKey } of requiredAffinity) affinityCounts.add(node, topologyKey, n);
   });
-  const foes = new TopologyPairs();
+  const antiAffinityCounts = new TopologyPairs();
   for (const term of requiredAntiAffinity) {
-    forMatchingNodes([term], snapshot, (node, n) => foes.add(node, term.topologyKey, n));
+    forMatchingNodes([term], snapshot, (node, n) => antiAffinityCounts.add(node, term.topologyKey, n));
   }
-  return new AffinityFilter(pod, snapshot, incoming, [unwelcome, friends, foes]);
+  return new AffinityFilter(pod, snapshot, incoming, [
+    existingAntiAffinityCounts,
+    affinityCounts,
+    antiAffinityCounts,
+  ]);
 }
 
 class AffinityScorer implements NodeScorer {

@@ -57,24 +57,27 @@ describe("resources", () => {
 
   // Node capacity, usage and pod requests, each as [millicores, bytes].
   it.each([
-    { has: [4000, 10000], used: [0, 0], asks: [3000, 5000], score: 68 },
-    { has: [6000, 10000], used: [0, 0], asks: [3000, 5000], score: 75 },
-    { has: [10000, 20000], used: [3000, 0], asks: [3000, 5000], score: 73 },
-    { has: [10000, 20000], used: [3000, 5000], asks: [3000, 5000], score: 74 },
-    { has: [10000, 50000], used: [3000, 5000], asks: [3000, 5000], score: 70 },
-    { has: [3000, 5000], used: [3000, 0], asks: [0, 5000], score: 100 },
-    { has: [3000, 5000], used: [0, 0], asks: [0, 5000], score: 50 },
-    { has: [6000, 10000], used: [3000, 0], asks: [3000, 0], score: 62 },
-    { has: [6000, 10000], used: [3000, 5000], asks: [3000, 0], score: 62 },
-    { has: [3500, 40000], used: [0, 0], asks: [3000, 5000], score: 56 },
-    { has: [4000, 0], used: [0, 0], asks: [3000, 5000], score: 75 },
-  ])("prefer balanced allocation: $asks on $used of $has scores $score", ({ has, used, asks, score }) => {
-    const amounts = ([cpu, memory]: readonly number[]) => ({ cpu: `${cpu}m`, memory: `${memory}` });
-    const node = makeNode("n", { status: { allocatable: amounts(has) } });
-    const there = makePod("there", { node: "n", ...amounts(used) });
-    const pod = makePod("p", amounts(asks));
-    expect(scores("NodeResourcesBalancedAllocation", pod, [node], [there])).toEqual({ n: score });
-  });
+    { has: [4000, 10000], used: [0, 0], requests: [3000, 5000], score: 68 },
+    { has: [6000, 10000], used: [0, 0], requests: [3000, 5000], score: 75 },
+    { has: [10000, 20000], used: [3000, 0], requests: [3000, 5000], score: 73 },
+    { has: [10000, 20000], used: [3000, 5000], requests: [3000, 5000], score: 74 },
+    { has: [10000, 50000], used: [3000, 5000], requests: [3000, 5000], score: 70 },
+    { has: [3000, 5000], used: [3000, 0], requests: [0, 5000], score: 100 },
+    { has: [3000, 5000], used: [0, 0], requests: [0, 5000], score: 50 },
+    { has: [6000, 10000], used: [3000, 0], requests: [3000, 0], score: 62 },
+    { has: [6000, 10000], used: [3000, 5000], requests: [3000, 0], score: 62 },
+    { has: [3500, 40000], used: [0, 0], requests: [3000, 5000], score: 56 },
+    { has: [4000, 0], used: [0, 0], requests: [3000, 5000], score: 75 },
+  ])(
+    "prefer balanced allocation: $requests on $used of $has scores $score",
+    ({ has, used, requests, score }) => {
+      const amounts = ([cpu, memory]: readonly number[]) => ({ cpu: `${cpu}m`, memory: `${memory}` });
+      const node = makeNode("n", { status: { allocatable: amounts(has) } });
+      const there = makePod("there", { node: "n", ...amounts(used) });
+      const pod = makePod("p", amounts(requests));
+      expect(scores("NodeResourcesBalancedAllocation", pod, [node], [there])).toEqual({ n: score });
+    },
+  );
 
   it("skip balance scoring for a pod without requests", () => {
     expect(scores("NodeResourcesBalancedAllocation", makePod("p"), nodes)).toBeUndefined();

@@ -21,13 +21,13 @@ export function* apparmorParser(io: ShellIo): Task<number> {
     flags: "qraRTWv",
     long: { quiet: "q", replace: "r", add: "a", remove: "R", "skip-cache": "T", "write-cache": "W" },
   });
-  if (opts.problem !== undefined) return io.complain(`${io.name}: ${opts.problem}`);
+  if (opts.problem !== undefined) return io.printError(`${io.name}: ${opts.problem}`);
   for (const name of opts.rest.length === 0 ? ["-"] : opts.rest) {
     const text = yield* opened(io, name)?.rest() ?? [];
     if (text === undefined) return 1;
     const found = Array.from(text.matchAll(PROFILE));
     if (found.length === 0)
-      return io.complain(`AppArmor parser error for ${name}: syntax error, unexpected end of file`);
+      return io.printError(`AppArmor parser error for ${name}: syntax error, unexpected end of file`);
     if (!opts.has("R") && found.some(({ groups }) => groups?.["flags"]?.includes("complain")))
       return notSimulated(io, "complain mode");
     for (const { 1: named = "", groups } of found) {

@@ -122,7 +122,7 @@ class Repository {
       const matchesPath = (file: string): boolean =>
         path === "" || file === path || file.startsWith(`${path}/`);
       if (![...Object.keys(now), ...Object.keys(index)].some(matchesPath))
-        return this.#io.complain(`fatal: pathspec '${name}' did not match any files`, 128);
+        return this.#io.printError(`fatal: pathspec '${name}' did not match any files`, 128);
       for (const file of Object.keys(index)) if (matchesPath(file)) delete index[file];
       for (const [file, text] of Object.entries(now)) if (matchesPath(file)) index[file] = text;
     }
@@ -139,7 +139,7 @@ class Repository {
     if (changes.length === 0) return this.status(opts) + 1;
     const time = unixTime(this.#io.process.wallTime);
     const message = opts.value("m") ?? "";
-    if (message === "") return this.#io.complain("Aborting commit due to empty commit message.", 1);
+    if (message === "") return this.#io.printError("Aborting commit due to empty commit message.", 1);
     const commit: Commit = { parent: this.#head, message, time, files };
     const id = longHash(JSON.stringify(commit), 5).slice(0, 40);
     const root = this.#head === "" ? " (root-commit)" : "";
@@ -156,7 +156,7 @@ class Repository {
   log(opts: Options): number {
     const { commits, branch } = this.#store;
     if (this.#head === "")
-      return this.#io.complain(`fatal: your current branch '${branch}' does not have any commits yet`, 128);
+      return this.#io.printError(`fatal: your current branch '${branch}' does not have any commits yet`, 128);
     let left = Number(opts.value("n") ?? Infinity);
     for (let id = this.#head; id !== "" && left > 0; left--) {
       const { message = "", time = 0, parent = "" } = commits[id] ?? {};
@@ -212,7 +212,7 @@ class Repository {
     }
     const id = branches[name] ?? Object.keys(commits).find((one) => name.length > 3 && one.startsWith(name));
     if (id === undefined && origin === "")
-      return this.#io.complain(`error: pathspec '${name}' did not match any file(s) known to git`, 1);
+      return this.#io.printError(`error: pathspec '${name}' did not match any file(s) known to git`, 1);
     // A clone has a single snapshot, which is used for all remote revisions.
     const files = commits[id ?? this.#head]?.files ?? {};
     for (const old of Object.keys(index))
@@ -246,7 +246,7 @@ class Repository {
       this.#io.out(opts.has("v") ? `origin\t${origin} (fetch)\norigin\t${origin} (push)\n` : "origin\n");
     else if (verb === "pull") this.#io.out("Already up to date.\n");
     else if (verb === "push")
-      return this.#io.complain(
+      return this.#io.printError(
         origin === ""
           ? "fatal: No configured push destination."
           : `fatal: unable to access '${origin}': the simulated GitHub is read-only`,
@@ -283,7 +283,7 @@ export function* inFolder(io: ShellIo, verb: string, args: readonly string[]): T
   while (top !== "" && !io.files.isFile(`${top}/${STORE}`)) top = top.slice(0, top.lastIndexOf("/"));
   const store = readJson(io.files.read(`${top}/${STORE}`) ?? "");
   if (!isStore(store))
-    return io.complain("fatal: not a git repository (or any of the parent directories): .git", 128);
+    return io.printError("fatal: not a git repository (or any of the parent directories): .git", 128);
   const long = {
     message: "m",
     all: "a",
@@ -318,7 +318,7 @@ export function* inFolder(io: ShellIo, verb: string, args: readonly string[]): T
     case "push":
       return it.remote(verb, opts);
     default:
-      return io.complain(
+      return io.printError(
         `git: '${verb}' is not a git command that Kubarium supports. See 'git status', 'git log'.`,
       );
   }

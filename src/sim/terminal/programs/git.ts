@@ -20,13 +20,13 @@ export function* git(io: ShellIo): Task<number> {
 function* clone(io: ShellIo, args: readonly string[]): Task<number> {
   const long = { branch: "b", depth: "d", quiet: "q", "single-branch": "s", recursive: "s" };
   const opts = options(args, { flags: "qs", values: "bd", long });
-  if (opts.problem !== undefined) return io.complain(`error: ${opts.problem}`, 129);
+  if (opts.problem !== undefined) return io.printError(`error: ${opts.problem}`, 129);
   const [address, folder] = opts.rest;
-  if (address === undefined) return io.complain("fatal: You must specify a repository to clone.", 129);
+  if (address === undefined) return io.printError("fatal: You must specify a repository to clone.", 129);
   const name = folder ?? baseName(address.replace(/(?:\.git)?\/?$/, ""));
   const target = resolvePath(io.cwd, name);
   if ((io.files.list(target) ?? []).length > 0 || io.files.isFile(target))
-    return io.complain(
+    return io.printError(
       `fatal: destination path '${name}' already exists and is not an empty directory.`,
       128,
     );
@@ -36,9 +36,9 @@ function* clone(io: ShellIo, args: readonly string[]): Task<number> {
   const branch = `${raw}${opts.value("b") ?? "HEAD"}/`;
   const listed = repository === undefined ? undefined : yield* io.download(branch);
   if (listed !== undefined && "problem" in listed)
-    return io.complain(`fatal: unable to access '${address}': ${listed.problem}`, 128);
+    return io.printError(`fatal: unable to access '${address}': ${listed.problem}`, 128);
   if (listed?.status !== "200 OK")
-    return io.complain(
+    return io.printError(
       `fatal: repository '${address}' not found\n` +
         "Kubarium simulates only a few GitHub repositories, such as https://github.com/octocat/Spoon-Knife.\n" +
         "To use this one, clone it on your own computer, or download and unpack its ZIP, and drop the folder\n" +

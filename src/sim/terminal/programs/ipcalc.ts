@@ -8,8 +8,8 @@ export function* ipcalc(io: ShellIo): Task<number> {
     .filter((arg) => !arg.startsWith("-"))
     .flatMap((arg) => arg.split("/"));
   const address = ipNumber(text);
-  if (ipText(address) !== text) return io.complain(`INVALID ADDRESS: ${text}`);
-  if (!/^(?:[12]?\d|3[0-2])$/.test(length)) return io.complain(`INVALID MASK1: ${length}`);
+  if (ipText(address) !== text) return io.printError(`INVALID ADDRESS: ${text}`);
+  if (!/^(?:[12]?\d|3[0-2])$/.test(length)) return io.printError(`INVALID MASK1: ${length}`);
   const rest = length === "32" ? 0 : 0xff_ff_ff_ff >>> Number(length);
   const first = address & ~rest;
   // /31 and /32 subnets do not reserve network and broadcast addresses.

@@ -86,7 +86,7 @@ class Makefile {
 export function* make(io: ShellIo): Task<number> {
   const long = { file: "f", directory: "C", "dry-run": "n", silent: "s", "just-print": "n" };
   const opts = options(io.args, { flags: "nsikB", values: "fCj", long });
-  const stop = (why: string): number => io.complain(`make: *** ${why}  Stop.`, 2);
+  const stop = (why: string): number => io.printError(`make: *** ${why}  Stop.`, 2);
   const folder = resolvePath(io.cwd, opts.value("C") ?? ".");
   const file = opts.value("f") ?? NAMES.find((name) => io.files.isFile(`${folder}/${name}`));
   const text = file === undefined ? undefined : io.files.read(resolvePath(folder, file));
@@ -132,7 +132,7 @@ export function* make(io: ShellIo): Task<number> {
       const code = yield* io.run(["sh", "-c", `cd "$0" || exit; ${command}`, folder]);
       if (code === 0) continue;
       const where = `[${file}:${line}: ${target}] Error ${code}`;
-      if (!marks.includes("-")) return io.complain(`make: *** ${where}`, 2);
+      if (!marks.includes("-")) return io.printError(`make: *** ${where}`, 2);
       io.err(`make: ${where} (ignored)\n`);
     }
     return 0;

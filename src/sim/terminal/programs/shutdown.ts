@@ -46,7 +46,7 @@ function* shutdown(io: ShellIo, shutDown: ShutDown): Task<number> {
   const [when = "+1"] = io.name === "shutdown" && !opts.has("c") ? opts.rest : ["now"];
   const seconds = Math.floor(unixTime(io.process.wallTime));
   const delay = delayOf(when, seconds);
-  if (delay === undefined) return io.complain(`Failed to parse time specification: ${when}`);
+  if (delay === undefined) return io.printError(`Failed to parse time specification: ${when}`);
   host.processes.get(SCHEDULED)?.kill({ code: 0, reason: "Completed" });
   if (opts.has("c") || opts.has("k")) return 0;
   if (delay > 0) {

@@ -64,10 +64,10 @@ const fingerprint = (key: Bytes): string => `SHA256:${encodeBytes(sha256Bytes(ke
 function showFingerprint(io: ShellIo, name: string): number {
   const path = resolvePath(io.cwd, name);
   const text = io.files.read(`${path}.pub`) ?? io.files.read(path);
-  if (text === undefined) return io.complain(`${name}: No such file or directory`, 255);
+  if (text === undefined) return io.printError(`${name}: No such file or directory`, 255);
   const [type, encoded = "", ...comment] = text.trim().split(/\s+/);
   const [kind, key] = [KINDS.find((one) => NAMES[one] === type), decodeBytes(encoded)];
-  if (kind === undefined || key === undefined) return io.complain(`${name} is not a public key file.`, 255);
+  if (kind === undefined || key === undefined) return io.printError(`${name} is not a public key file.`, 255);
   const bits = kind === "rsa" ? (key.length - RSA_FRAME) * 8 : 256;
   io.out(`${bits} ${fingerprint(key)} ${comment.join(" ") || "no comment"} (${kind.toUpperCase()})\n`);
   return 0;
@@ -121,7 +121,7 @@ export function* sshCopyId(io: ShellIo): Task<number> {
   const opts = options(io.args, { flags: "f", values: "ipo" });
   const [destination] = opts.rest;
   if (opts.problem !== undefined || destination === undefined)
-    return io.complain(
+    return io.printError(
       "Usage: /usr/bin/ssh-copy-id [-f] [-i identity_file] [-p port] [-o ssh_option] [user@]hostname",
     );
   const log = (text: string): void => io.err(`/usr/bin/ssh-copy-id: ${text}\n`);

@@ -34,14 +34,14 @@ function* ssh(io: ShellIo): Task<number> {
     return FAILED;
   }
   const tunnels = tunnelsIn(opts);
-  if (!tunnels.ok) return io.complain(tunnels.error, FAILED);
+  if (!tunnels.ok) return io.printError(tunnels.error, FAILED);
   const way = yield* connectSsh(io, destination, opts, "p");
   if (typeof way === "number") return way;
   const command = words.slice(words[0] === "--" ? 1 : 0).join(" ") || undefined;
   if (opts.has("N")) return yield* stay(io, opts, way, tunnels.value);
   if (opts.has("f"))
     return command === undefined
-      ? io.complain("Cannot fork into background without a command to execute.", FAILED)
+      ? io.printError("Cannot fork into background without a command to execute.", FAILED)
       : yield* stay(io, opts, way, tunnels.value, command);
   if (!openTunnels(io, io.process, opts, way, tunnels.value)) return FAILED;
   const wanted = command === undefined || opts.has("t");

@@ -79,7 +79,7 @@ function* run(io: ShellIo, words: readonly string[], note: Note): Task<number> {
   const program = system.find(baseName(name));
   if (program === undefined) return reportToolError(io, `Can't stat '${name}': No such file or directory`);
   const files = traced(io.files, note);
-  const inner: System = Object.create(system, { files: { value: files }, tell: { value: note } });
+  const inner: System = Object.create(system, { files: { value: files }, traceSyscall: { value: note } });
   const out = (text: string): void => {
     note("write", `1, ${quoted(text.slice(0, 32))}, ${text.length}`);
     io.out(text);

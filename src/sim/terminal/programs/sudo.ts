@@ -66,7 +66,7 @@ function* list(io: ShellIo, opts: Options): Task<number> {
   const own = grantsOf(system, caller).flatMap(({ commands }) => commands);
   if (caller.uid !== 0 && own.every((one) => one.needsPassword) && !(yield* authenticate(io, opts))) return 1;
   if (caller.uid !== 0 && own.length === 0)
-    return io.complain(`Sorry, user ${caller.name} may not run sudo on ${hostname}.`);
+    return io.printError(`Sorry, user ${caller.name} may not run sudo on ${hostname}.`);
   const grants = grantsOf(system, user);
   if (opts.rest.length > 0) {
     const target = accountOf(io.files, opts.value("u") ?? "root");

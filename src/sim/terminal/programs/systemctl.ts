@@ -42,7 +42,7 @@ const RULES = {
 
 interface Call {
   readonly io: ShellIo;
-  readonly given: Options;
+  readonly flags: Options;
   readonly name: string;
   readonly unit: Unit;
 }
@@ -73,16 +73,16 @@ function listUnits(io: ShellIo, opts: Options, isFiles: boolean): void {
   io.out(`\n${rows.length} ${isFiles ? "unit files" : "loaded units"} listed.\n`);
 }
 
-function printState({ io, given }: Call, word: string, code: number): number {
-  if (!given.has("q")) io.out(`${word}\n`);
+function printState({ io, flags }: Call, word: string, code: number): number {
+  if (!flags.has("q")) io.out(`${word}\n`);
   return code;
 }
 
-function show({ io, given, unit }: Call): number {
-  const requested = given.all("p").flatMap((list) => list.split(","));
+function show({ io, flags, unit }: Call): number {
+  const requested = flags.all("p").flatMap((list) => list.split(","));
   for (const [key, value] of Object.entries(unit))
     if (requested.length === 0 || requested.includes(key))
-      io.out(`${given.has("V") ? "" : `${key}=`}${value}\n`);
+      io.out(`${flags.has("V") ? "" : `${key}=`}${value}\n`);
   return 0;
 }
 
@@ -110,17 +110,17 @@ function restart({ io, name }: Call): number {
 }
 
 const switched = (isOn: boolean) =>
-  function change({ io, given, name, unit }: Call): number {
+  function change({ io, flags, name, unit }: Call): number {
     const { host } = io.process;
     const link = `'${OWN_UNITS}/multi-user.target.wants/${unit.Id}'`;
-    if (isOn === host.disabledUnits.has(name) && !given.has("q"))
+    if (isOn === host.disabledUnits.has(name) && !flags.has("q"))
       io.err(isOn ? `Created symlink ${link} → '${unit.FragmentPath}'.\n` : `Removed ${link}.\n`);
     host.disabledUnits[isOn ? "delete" : "add"](name);
-    if (given.has("N")) host[isOn ? "startUnit" : "stopUnit"](name);
+    if (flags.has("N")) host[isOn ? "startUnit" : "stopUnit"](name);
     return 0;
   };
 
-function mask({ io, given, name, unit }: Call): number {
+function mask({ io, flags, name, unit }: Call): number {
   if (unit.LoadState === "loaded" && unit.FragmentPath.startsWith(OWN_UNITS)) {
     io.err(`Failed to mask unit: File '${unit.FragmentPath}' already exists\n`);
     return 1;
@@ -128,7 +128,7 @@ function mask({ io, given, name, unit }: Call): number {
   io.files.write(`${OWN_UNITS}/${unit.Id}`, "");
   io.err(`Created symlink '${OWN_UNITS}/${unit.Id}' → '/dev/null'.\n`);
   io.process.host.disabledUnits.add(name);
-  if (given.has("N")) io.process.host.stopUnit(name);
+  if (flags.has("N")) io.process.host.stopUnit(name);
   return 0;
 }
 
@@ -157,8 +157,8 @@ const VERBS: typeof QUERIES = {
     io.err(`Failed to reload ${unit.Id}: Job type reload is not applicable for unit ${unit.Id}.\n`);
     return INACTIVE;
   },
-  status({ io, given, name, unit }) {
-    printStatus(io, name, Number(given.value("n") ?? 10));
+  status({ io, flags, name, unit }) {
+    printStatus(io, name, Number(flags.value("n") ?? 10));
     return unit.MainPID === 0 ? INACTIVE : 0;
   },
   cat({ io, name }) {
@@ -195,10 +195,10 @@ function* edit({ io, unit }: Call): Task<number> {
 }
 
 /** `systemctl kill -s STOP containerd` */
-function* kill({ io, given, unit }: Call): Task<number> {
+function* kill({ io, flags, unit }: Call): Task<number> {
   return unit.MainPID === 0
     ? 0
-    : yield* io.run(["kill", `-${given.value("s") ?? "TERM"}`, String(unit.MainPID)]);
+    : yield* io.run(["kill", `-${flags.value("s") ?? "TERM"}`, String(unit.MainPID)]);
 }
 
 export function* systemctl(io: ShellIo): Task<number> {
@@ -228,7 +228,7 @@ export function* systemctl(io: ShellIo): Task<number> {
   }
   let code = 0;
   for (const name of names.map(unitNamed)) {
-    const call = { io, given: opts, name, unit: unitOf(io, name) };
+    const call = { io, flags: opts, name, unit: unitOf(io, name) };
     code = (refused(verb, call) ?? run?.(call) ?? (yield* (verb === "kill" ? kill : edit)(call))) || code;
     if (verb.endsWith("start") || (verb === "enable" && opts.has("N")))
       code = (yield* awaited(io, name)) || code;

@@ -22,7 +22,7 @@ export type FuzzMessage = { readonly seed: number } & (
       readonly goesOn: boolean;
     }
   /** Shrinking progress: the number of actions left. */
-  | { readonly kind: "shorter"; readonly deeds: number }
+  | { readonly kind: "shorter"; readonly actions: number }
   | { readonly kind: "short"; readonly session: string; readonly story: readonly string[] }
 );
 
@@ -44,12 +44,12 @@ export function serve(): void {
     const goesOn = promise !== "" && !known.includes(promise);
     post({ kind: "lived", seed, problems: problemsOf(run), promise, goesOn });
     if (!goesOn) return;
-    const short = shrink(run, (actionCount) => post({ kind: "shorter", seed, deeds: actionCount }));
+    const short = shrink(run, (actionCount) => post({ kind: "shorter", seed, actions: actionCount }));
     const { history, kernel, config } = short.cluster;
     const { masters, workers } = config;
     const story = [
       `masters: ${masters}, workers: ${workers}`,
-      ...short.deeds.map(formatEntry),
+      ...short.actions.map(formatEntry),
       ...problemsOf(short),
     ];
     post({ kind: "short", seed, session: writeSession(sessionOf(history, kernel.now)), story });

@@ -25,7 +25,7 @@ export class Budgets implements Watcher {
   /** The time of the last pod loss that was not an eviction, by namespace. */
   readonly #lost = new Map<string, number>();
   /** Each quota's pod limit and when it was set. Pod creation may not yet reflect a new limit. */
-  readonly #limits = new Map<string, { readonly most: string | undefined; readonly since: number }>();
+  readonly #limits = new Map<string, { readonly max: string | undefined; readonly since: number }>();
 
   /** The time at which each quota's usage was last recalculated. */
   readonly #recounted = new Map<string, number>();
@@ -66,7 +66,7 @@ export class Budgets implements Watcher {
   #limited(subject: string, quota: ResourceQuota | undefined, at: number): void {
     // A quota is not enforced until the controller has written its status.
     const maxPods = quota?.status.hard?.["pods"];
-    if (this.#limits.get(subject)?.most !== maxPods) this.#limits.set(subject, { most: maxPods, since: at });
+    if (this.#limits.get(subject)?.max !== maxPods) this.#limits.set(subject, { max: maxPods, since: at });
   }
 
   #created({ metadata: { name, namespace, uid } }: Pod, at: number): void {
@@ -74,10 +74,10 @@ export class Budgets implements Watcher {
     for (const { metadata } of this.#in<ResourceQuota>(namespace, "resourcequotas")) {
       const subject = `resourcequotas/${namespace}/${metadata.name}`;
       const limit = this.#limits.get(subject);
-      if (limit?.most === undefined || at - limit.since < PROPAGATION_TIMEOUT) continue;
+      if (limit?.max === undefined || at - limit.since < PROPAGATION_TIMEOUT) continue;
       const recounted = this.#recounted.get(subject) ?? -RECOUNT;
       if (at - recounted < RECOUNT) continue;
-      const maxPods = Number(limit.most);
+      const maxPods = Number(limit.max);
       const counted = this.#in<Pod>(namespace, "pods").filter((pod) => isCounted(pod, at));
       const possiblyMissed = counted.filter(
         (pod) => Math.abs((this.#createdAt.get(pod.metadata.uid) ?? Infinity) - recounted) < RECOUNT,

@@ -8,17 +8,17 @@ const MAX_RUNS = 120;
 
 interface Script {
   readonly config: ClusterConfig;
-  readonly deeds: readonly HistoryEntry[];
+  readonly actions: readonly HistoryEntry[];
 }
 
 /** Replays the actions at their original times, up to `end`. Rejected actions are skipped. */
-function again({ config, deeds }: Script, end: Micros, until: string): SwarmRun {
+function again({ config, actions }: Script, end: Micros, until: string): SwarmRun {
   let done = 0;
   return executeRun(
     config,
     (cluster) => {
       const { now } = cluster.kernel;
-      for (let action = deeds[done]; action !== undefined && action.at <= now; action = deeds[++done])
+      for (let action = actions[done]; action !== undefined && action.at <= now; action = actions[++done])
         cluster.apply(action.command);
       return now < end;
     },
@@ -37,7 +37,7 @@ export function shrink(
   const { end } = failedRun;
   const promise = failedRun.problems[0]?.promise ?? "";
   let best = failedRun;
-  let script: Script = { config: failedRun.cluster.config, deeds: failedRun.deeds };
+  let script: Script = { config: failedRun.cluster.config, actions: failedRun.actions };
   let runs = 0;
   const holds = (shorter: Script): boolean => {
     if (runs++ >= MAX_RUNS) return false;
@@ -45,14 +45,18 @@ export function shrink(
     if (!replayed.problems.some((problem) => problem.promise === promise)) return false;
     best = replayed;
     script = shorter;
-    onProgress(script.deeds.length);
+    onProgress(script.actions.length);
     return true;
   };
   const fewer = (): void => {
-    for (let size = Math.ceil(script.deeds.length / 2); size > 0; size = size === 1 ? 0 : Math.ceil(size / 2))
-      for (let from = 0; from < script.deeds.length;) {
-        const actions = [...script.deeds.slice(0, from), ...script.deeds.slice(from + size)];
-        if (!holds({ ...script, deeds: actions })) from += size;
+    for (
+      let size = Math.ceil(script.actions.length / 2);
+      size > 0;
+      size = size === 1 ? 0 : Math.ceil(size / 2)
+    )
+      for (let from = 0; from < script.actions.length;) {
+        const actions = [...script.actions.slice(0, from), ...script.actions.slice(from + size)];
+        if (!holds({ ...script, actions })) from += size;
       }
   };
   fewer();

@@ -41,7 +41,7 @@ export interface SwarmRun {
   readonly cluster: Cluster;
   readonly problems: readonly Problem[];
   /** The actions before the repair phase. */
-  readonly deeds: readonly HistoryEntry[];
+  readonly actions: readonly HistoryEntry[];
   /** The start of the repair phase. */
   readonly end: Micros;
 }
@@ -89,11 +89,11 @@ export function swarm(seed: number): SwarmRun {
 export function executeRun(config: ClusterConfig, act: SwarmActor, until?: string): SwarmRun {
   const cluster = new Cluster(config);
   const problems: Problem[] = [];
-  const faults = (): Pick<SwarmRun, "deeds" | "end"> => ({
-    deeds: [...cluster.history.entries],
+  const faults = (): Pick<SwarmRun, "actions" | "end"> => ({
+    actions: [...cluster.history.entries],
     end: cluster.kernel.now,
   });
-  let before: Pick<SwarmRun, "deeds" | "end"> | undefined;
+  let before: Pick<SwarmRun, "actions" | "end"> | undefined;
   try {
     cluster.boot();
     const invariants = new Invariants(cluster);

@@ -70,15 +70,15 @@ function network() {
     kernel.runUntil(kernel.now + 60 * SECOND);
     return thread.done.value as HttpOutcome;
   };
-  return { a, b, c, ask: send };
+  return { a, b, c, send };
 }
 
 describe("requests", () => {
-  const { a, b, c, ask } = network();
+  const { a, b, c, send } = network();
 
   it("sends the method, headers and parsed JSON body", () => {
     const headers = { "content-type": "application/json" };
-    const outcome = ask("http://web/x?a=1&b", { method: "POST", headers, body: '{"n":1}' });
+    const outcome = send("http://web/x?a=1&b", { method: "POST", headers, body: '{"n":1}' });
     expect(outcome.ok && (JSON.parse(outcome.body) as ApiRequest)).toEqual({
       method: "POST",
       path: "/x",
@@ -89,34 +89,34 @@ describe("requests", () => {
   });
 
   it("resolves names from /etc/hosts, including localhost", () => {
-    expect(ask("http://box/")).toMatchObject({ ok: true, status: 200 });
-    expect(ask("http://localhost/")).toMatchObject({ failure: "refused", address: "127.0.0.1" });
+    expect(send("http://box/")).toMatchObject({ ok: true, status: 200 });
+    expect(send("http://localhost/")).toMatchObject({ failure: "refused", address: "127.0.0.1" });
     a.start(
       "here",
       serving(80, (x) => x.respond({ status: 200, headers: {}, body: "here" })),
     );
-    expect(ask("http://localhost/")).toMatchObject({ body: "here" });
-    expect(ask("http://127.0.0.1/")).toMatchObject({ body: "here" });
+    expect(send("http://localhost/")).toMatchObject({ body: "here" });
+    expect(send("http://127.0.0.1/")).toMatchObject({ body: "here" });
   });
 
   it("verifies the server certificate", () => {
-    expect(ask("https://secure/")).toMatchObject({ failure: "untrusted" });
-    expect(ask("https://secure.svc/")).toMatchObject({ failure: "untrusted" });
+    expect(send("https://secure/")).toMatchObject({ failure: "untrusted" });
+    expect(send("https://secure.svc/")).toMatchObject({ failure: "untrusted" });
     const trust = `# more than one\n${makeAuthority("x").certificate}${AUTHORITY}`;
-    expect(ask("https://secure.svc/", {}, { trust })).toMatchObject({ status: 403, body: "no\n" });
-    expect(ask("https://other.svc/", {}, { trust })).toMatchObject({ failure: "misnamed" });
-    expect(ask("https://other.svc/", {}, { trust: "anybody" })).toMatchObject({ status: 403 });
-    expect(ask("https://web:80/")).toMatchObject({ failure: "no-tls" });
-    expect(ask("http://web:443/")).toMatchObject({ status: 400 });
+    expect(send("https://secure.svc/", {}, { trust })).toMatchObject({ status: 403, body: "no\n" });
+    expect(send("https://other.svc/", {}, { trust })).toMatchObject({ failure: "misnamed" });
+    expect(send("https://other.svc/", {}, { trust: "anybody" })).toMatchObject({ status: 403 });
+    expect(send("https://web:80/")).toMatchObject({ failure: "no-tls" });
+    expect(send("http://web:443/")).toMatchObject({ status: 400 });
   });
 
   it("reports a non-HTTP response as a connection reset", () => {
-    expect(ask("http://web:53/")).toMatchObject({ failure: "reset" });
+    expect(send("http://web:53/")).toMatchObject({ failure: "reset" });
   });
 
   it("reports connection failures with curl's and wget's messages", () => {
     const words = (url: string) => {
-      const outcome = ask(url);
+      const outcome = send(url);
       if (outcome.ok) return [];
       const { code, text } = curlFailure(outcome, parseUrl(url) as Url);
       return [code, text.split("\n")[0], wgetFailure(outcome, parseUrl(url) as Url)];
@@ -139,6 +139,6 @@ describe("requests", () => {
       "download timed out",
     ]);
     b.processes.get("dns")?.kill();
-    expect(ask("http://nowhere")).toMatchObject({ failure: "no-dns" });
+    expect(send("http://nowhere")).toMatchObject({ failure: "no-dns" });
   });
 });

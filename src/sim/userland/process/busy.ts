@@ -42,10 +42,10 @@ export function loadOf({ pid, process }: Child, io: ShellIo): number {
 }
 
 /** Simulates work on one core, subject to the CPU limit. */
-export const labourOf = (process: Process, system: Pick<System, "mostCpu">, pid = () => 0): Labour =>
+export const labourOf = (process: Process, system: Pick<System, "maxCpu">, pid = () => 0): Labour =>
   function* labour(time): Task {
     if (time <= 0) return;
-    const milli = Math.max(0, Math.min(1000, (system.mostCpu?.() ?? Infinity) - process.cpuMilli));
+    const milli = Math.max(0, Math.min(1000, (system.maxCpu?.() ?? Infinity) - process.cpuMilli));
     process.cpuMilli += milli;
     const load = { milli, pid };
     loads.set(process, (loads.get(process) ?? new Set()).add(load));

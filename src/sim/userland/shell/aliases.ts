@@ -26,7 +26,7 @@ export function* runAlias(shell: Interpreter, name: string, command: SimpleComma
   for (const { name: variable, value } of command.assignments)
     envPrefix.push(`${variable}=${quotedForShell(yield* expandText(value, shell.surroundings()))}`);
   const streams = yield* redirect(command.redirects, shell.streams, shell.surroundings(), devicesOf(shell));
-  if ("trouble" in streams) return shell.reportError(streams.trouble, streams.what, streams.why);
+  if ("errorKind" in streams) return shell.reportError(streams.errorKind, streams.what, streams.why);
   const expansion = state.aliases.get(name) ?? "";
   // Prevent recursive expansion of the alias.
   state.aliases.delete(name);

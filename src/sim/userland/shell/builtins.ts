@@ -17,14 +17,14 @@ import { readOnly, setVariable } from "./variables";
 function* cd(io: ShellIo): Task<number> {
   const { state } = io;
   const name = io.args.find((arg) => !/^-[-PL]$/.test(arg));
-  if (io.args.length > 1 && name === io.args[0]) return io.complain("cd: too many arguments");
+  if (io.args.length > 1 && name === io.args[0]) return io.printError("cd: too many arguments");
   const wanted = name === "-" ? state.variables.get("OLDPWD") : (name ?? state.variables.get("HOME"));
-  if (wanted === undefined) return io.complain(`cd: ${name === "-" ? "OLDPWD" : "HOME"} not set`);
+  if (wanted === undefined) return io.printError(`cd: ${name === "-" ? "OLDPWD" : "HOME"} not set`);
   const path = resolvePath(state.cwd, wanted);
   if (!io.files.isFolder(path) && io.files.suppose?.(path, "folder") !== true) {
     const what = io.files.isFile(path) ? "Not a directory" : "No such file or directory";
     io.reportGap("file", path);
-    return io.trouble("cd", wanted, what);
+    return io.reportError("cd", wanted, what);
   }
   if (name === "-") io.out(`${path}\n`);
   state.variables.set("OLDPWD", state.cwd);
@@ -40,7 +40,7 @@ const stacked = (program: "pushd" | "popd"): ShellProgram =>
     const from = state.cwd;
     const wanted = (program === "pushd" ? io.args[0] : undefined) ?? below.shift();
     if (wanted === undefined)
-      return io.complain(
+      return io.printError(
         `${program}: ${program === "popd" ? "directory stack empty" : "no other directory"}`,
       );
     const code = yield* cd({ ...io, args: [wanted] });
@@ -60,7 +60,7 @@ function* alias(io: ShellIo): Task<number> {
     const at = arg.indexOf("=");
     if (at > 0) aliases.set(arg.slice(0, at), arg.slice(at + 1));
     else if (aliases.has(arg)) show(arg);
-    else code = io.complain(`alias: ${arg}: not found`);
+    else code = io.printError(`alias: ${arg}: not found`);
   }
   return code;
 }
@@ -68,7 +68,7 @@ function* alias(io: ShellIo): Task<number> {
 function* unalias(io: ShellIo): Task<number> {
   let code = 0;
   for (const name of io.args)
-    if (!io.state.aliases.delete(name)) code = io.complain(`unalias: ${name}: not found`);
+    if (!io.state.aliases.delete(name)) code = io.printError(`unalias: ${name}: not found`);
   return code;
 }
 
@@ -92,7 +92,7 @@ function* type(io: ShellIo): Task<number> {
     else if (found === "function") io.out(`${name} is a function\n`);
     else if (found === "builtin") io.out(`${name} is a shell builtin\n`);
     else if (found === "program") io.out(`${name} is ${io.place.system.folder}/${name}\n`);
-    else code = io.complain(`type: ${name}: not found`);
+    else code = io.printError(`type: ${name}: not found`);
   }
   return code;
 }
@@ -100,7 +100,7 @@ function* type(io: ShellIo): Task<number> {
 /** Scripts use `hash` to test whether a program exists. */
 function* hash(io: ShellIo): Task<number> {
   const missing = io.args.filter((name) => !name.startsWith("-") && io.known(name) === undefined);
-  for (const name of missing) io.complain(`hash: ${name}: not found`);
+  for (const name of missing) io.printError(`hash: ${name}: not found`);
   return Number(missing.length > 0);
 }
 
@@ -121,7 +121,7 @@ function* command(io: ShellIo): Task<number> {
 function* builtin(io: ShellIo): Task<number> {
   const [name] = io.args;
   if (name === undefined) return 0;
-  if (!builtins.has(name)) return io.complain(`builtin: ${name}: not a shell builtin`);
+  if (!builtins.has(name)) return io.printError(`builtin: ${name}: not a shell builtin`);
   return yield* io.run(io.args, { noFunction: true });
 }
 
@@ -149,7 +149,7 @@ function* set(io: ShellIo): Task<number> {
     for (const letter of arg.slice(1)) {
       const name = letter === "o" ? (args[++i] ?? "") : letter;
       const option = SHORT[name] ?? name;
-      if (letter !== "o" && !LETTERS.includes(letter)) return io.complain(`set: ${arg}: invalid option`, 2);
+      if (letter !== "o" && !LETTERS.includes(letter)) return io.printError(`set: ${arg}: invalid option`, 2);
       if (arg.startsWith("-")) state.options.add(option);
       else state.options.delete(option);
     }
@@ -159,7 +159,7 @@ function* set(io: ShellIo): Task<number> {
 
 function* shift(io: ShellIo): Task<number> {
   const count = Number(io.args[0] ?? "1");
-  if (!Number.isInteger(count)) return io.complain(`shift: ${io.args[0]}: numeric argument required`);
+  if (!Number.isInteger(count)) return io.printError(`shift: ${io.args[0]}: numeric argument required`);
   if (count < 0 || count > io.state.args.length) return 1;
   io.state.args = io.state.args.slice(count);
   return 0;
@@ -175,7 +175,7 @@ function* calculate(io: ShellIo): Task<number> {
         if (!setVariable(io, name, value)) throw new ExpansionError(readOnly(name));
       },
     });
-    if (typeof last === "string") return io.complain(`let: ${last}`);
+    if (typeof last === "string") return io.printError(`let: ${last}`);
   }
   return Number(last === 0n);
 }

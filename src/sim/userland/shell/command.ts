@@ -48,12 +48,12 @@ export function* runSimple(shell: Interpreter, command: SimpleCommand): Task<num
   if (place.group.interrupted) return INTERRUPTED;
   if (state.options.has("x")) trace(shell, command, words);
   const streams = yield* redirect(command.redirects, shell.streams, shell.surroundings(), devicesOf(shell));
-  if ("trouble" in streams) {
+  if ("errorKind" in streams) {
     const path = resolvePath(state.cwd, streams.what);
     const isSocket = /^\/dev\/(?:tcp|udp)\//.test(path);
-    if (streams.trouble === "read" && !isSocket && !place.system.files.isFile(path))
+    if (streams.errorKind === "read" && !isSocket && !place.system.files.isFile(path))
       place.process.reportGap("file", path, place.system.isExec);
-    return shell.reportError(streams.trouble, streams.what, streams.why);
+    return shell.reportError(streams.errorKind, streams.what, streams.why);
   }
   if (words[0] === "exec" && words.length === 1) {
     const named = new Set(
@@ -245,7 +245,7 @@ function* paced(task: Task<number>, waitForSpace: () => Task): Task<number> {
 
 /** Runs a program and converts its errors to exit codes. */
 function* guarded(shell: Interpreter, name: string, program: ShellProgram, io: ShellIo): Task<number> {
-  const { room: waitForSpace } = shell.streams;
+  const { waitForSpace } = shell.streams;
   try {
     const code = yield* waitForSpace === undefined ? program(io) : paced(program(io), waitForSpace);
     if (waitForSpace !== undefined) yield* waitForSpace();
@@ -254,19 +254,19 @@ function* guarded(shell: Interpreter, name: string, program: ShellProgram, io: S
     if (e instanceof BrokenPipe) return BROKEN_PIPE;
     if (e instanceof FileError) {
       const typed = io.args.find((arg) => resolvePath(io.cwd, arg) === e.path) ?? e.path;
-      return io.complain(fileAccessError(name, io.args, typed, e.message));
+      return io.printError(fileAccessError(name, io.args, typed, e.message));
     }
     if (e instanceof LimitExceededError || e instanceof FlagError)
       io.reportGap("feature", `${name}: ${e.message}`);
-    if (e instanceof LimitExceededError) return io.complain(`${name}: ${e.message}`, 2);
+    if (e instanceof LimitExceededError) return io.printError(`${name}: ${e.message}`, 2);
     if (e instanceof HelpRequest) {
       const printUsage = (usage: string): number => (io.passOn(`${usage}\n`), 0);
       if (e.message !== "" || io.args.length === 0) return printUsage(e.message);
-      yield* guarded(shell, name, program, { ...io, args: [], err: io.out, complain: printUsage });
+      yield* guarded(shell, name, program, { ...io, args: [], err: io.out, printError: printUsage });
       return 0;
     }
-    if (e instanceof FlagError) return io.complain(`Error: ${e.message}`);
-    if (e instanceof ExpansionError) return io.complain(`${name}: ${e.message}`);
+    if (e instanceof FlagError) return io.printError(`Error: ${e.message}`);
+    if (e instanceof ExpansionError) return io.printError(`${name}: ${e.message}`);
     // Treat an internal error like a Go panic, which terminates the program but not the shell.
     io.process.kernel.fault(e, `${io.process.host.name}/${name}`);
     shell.streams.err(`panic: ${INTERNAL_FAULT_MESSAGE}\n`);
@@ -400,14 +400,14 @@ function makeIo(
     passOn: (text, ref) => streams.out(text, ref),
     row: (text, ref) => emit(`${text}\n`, ref),
     err: (text) => void streams.err(text),
-    complain(problem, code = 1) {
+    printError(problem, code = 1) {
       if (child === undefined) return shell.reportError("other", problem, "", code);
       streams.err(`${system.dialect.tool(problem)}\n`);
       return code;
     },
     reportGap: (kind, subject) =>
       process.reportGap(kind, kind === "file" ? resolvePath(state.cwd, subject) : subject, system.isExec),
-    trouble: (errorKind, what, why) => shell.reportError(errorKind, what, why),
+    reportError: (errorKind, what, why) => shell.reportError(errorKind, what, why),
     edit: (name, text, editor) => edited(shell, editor, name, text),
     download: (url) => download(process, system.names, url),
     inputAt: (fd) => behind(streams, devicesOf(shell), fd)?.input,

@@ -42,7 +42,8 @@ const declare = (program: string): ShellProgram =>
       return Number(!names.every((name) => functions.has(name)));
     }
     // Namerefs are not supported, so fail instead of producing wrong results.
-    if (program !== "export" && flags.includes("n")) return io.complain(`${program}: -n: invalid option`, 2);
+    if (program !== "export" && flags.includes("n"))
+      return io.printError(`${program}: -n: invalid option`, 2);
     if (names.length === 0 && flags.includes("x"))
       for (const name of [...exported].sort(compareText)) io.out(shown(io.state, name) ?? "");
     let code = 0;
@@ -51,7 +52,7 @@ const declare = (program: string): ShellProgram =>
       const problem =
         text === undefined ? declareOne(io, flags, own === "", arg) : text === "" && `${arg}: not found`;
       if (text) io.out(text);
-      if (problem) code = io.complain(`${program}: ${problem}`);
+      if (problem) code = io.printError(`${program}: ${problem}`);
     }
     return code;
   };
@@ -88,7 +89,7 @@ function* unset(io: ShellIo): Task<number> {
     const index = written?.replaceAll(/\$\{?(\w+)\}?/g, (_, one: string) => variables.get(one) ?? "");
     const array = arrays.get(name);
     if (marks.get(name)?.includes("r") === true)
-      return io.complain(`unset: ${name}: cannot unset: readonly variable`);
+      return io.printError(`unset: ${name}: cannot unset: readonly variable`);
     if (index !== undefined && array !== undefined)
       arrays.set(
         name,

@@ -14,12 +14,12 @@ const SIGNALLED = 143;
 
 function* source(io: ShellIo): Task<number> {
   const [name, ...args] = io.args;
-  if (name === undefined) return io.complain("source: filename argument required", 2);
+  if (name === undefined) return io.printError("source: filename argument required", 2);
   const path = resolvePath(io.cwd, name);
   const text = io.files.read(path);
   if (text === undefined) {
     io.reportGap("file", path);
-    const code = io.trouble("source", name, absence(io.files, path));
+    const code = io.reportError("source", name, absence(io.files, path));
     // This error is fatal in all shells except bash.
     return !io.state.isBash && io.leave({ kind: "exit", levels: 0 }) ? 2 : code;
   }
@@ -44,7 +44,7 @@ const leave = (kind: "exit" | "return"): ShellProgram =>
     const isNumber = /^-?\d{1,9}$/.test(code);
     const status = isNumber
       ? Number(code) & 255
-      : io.complain(`${kind}: ${code}: numeric argument required`, 2);
+      : io.printError(`${kind}: ${code}: numeric argument required`, 2);
     io.leave({ kind, levels: 0 });
     return status;
   };
@@ -52,10 +52,10 @@ const leave = (kind: "exit" | "return"): ShellProgram =>
 const jump = (kind: "break" | "continue"): ShellProgram =>
   function* run(io): Task<number> {
     const [count = "1"] = io.args;
-    if (!/^[1-9]\d{0,8}$/.test(count)) return io.complain(`${kind}: ${count}: loop count out of range`);
+    if (!/^[1-9]\d{0,8}$/.test(count)) return io.printError(`${kind}: ${count}: loop count out of range`);
     const departure: Departure = { kind, levels: Number(count) };
     if (!io.leave(departure) && io.state.isBash)
-      io.complain(`${kind}: only meaningful in a \`for', \`while', or \`until' loop`);
+      io.printError(`${kind}: only meaningful in a \`for', \`while', or \`until' loop`);
     return 0;
   };
 
@@ -80,7 +80,7 @@ function* trap(io: ShellIo): Task<number> {
       : /^(?:ERR|DEBUG|RETURN)$/.test(signalArg)
         ? signalArg
         : signalName(signalArg);
-    if (name === undefined) code = io.complain(`trap: ${signalArg}: invalid signal specification`);
+    if (name === undefined) code = io.printError(`trap: ${signalArg}: invalid signal specification`);
     else if (action === "-" || names.length === 0) traps.delete(name);
     else traps.set(name, action ?? "");
   }
@@ -95,7 +95,7 @@ function* wait(io: ShellIo): Task<number> {
   for (const name of names.length > 0 ? names : state.jobs.map((job) => String(job.child.pid))) {
     const job = jobOf(io.state, name);
     if (job === undefined) {
-      code = io.complain(`wait: pid ${name} is not a child of this shell`, 127);
+      code = io.printError(`wait: pid ${name} is not a child of this shell`, 127);
       continue;
     }
     const { done } = job.child;
@@ -151,7 +151,7 @@ function* background(io: ShellIo): Task<number> {
 /** Brings a job to the foreground and waits for it. */
 function* foreground(io: ShellIo): Task<number> {
   const job = continued(io);
-  if (job === undefined) return io.complain("fg: current: no such job");
+  if (job === undefined) return io.printError("fg: current: no such job");
   io.out(`${job.text}\n`);
   const { group } = io.place;
   group.running.add(job.child);

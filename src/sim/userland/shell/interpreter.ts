@@ -98,7 +98,7 @@ export class Interpreter {
     const { typed, system } = this.place;
     const { isBash, name } = this.state;
     const line = system.dialect.prefix(isBash, typed ? undefined : this.frame.line);
-    this.streams.err(`${name}: ${line}${system.dialect.trouble(isBash, errorKind, what, why)}\n`);
+    this.streams.err(`${name}: ${line}${system.dialect.formatError(isBash, errorKind, what, why)}\n`);
     return code;
   }
 
@@ -259,12 +259,12 @@ export class Interpreter {
       const last = i === commands.length - 1;
       const next = last ? undefined : new Pipe(process.kernel, true);
       const out: Write = next === undefined ? this.streams.out : (text, ref) => next.write(text, ref);
-      const waitForSpace = next === undefined ? this.streams.room : () => next.waitForSpace();
+      const waitForSpace = next === undefined ? this.streams.waitForSpace : () => next.waitForSpace();
       const streams = {
         ...this.streams,
         input,
         out,
-        room: waitForSpace,
+        waitForSpace,
         terminal: this.streams.terminal && last,
       };
       const thread = process.spawn("pipe", this.#subshell(streams).#stage(command, i > 0, next));
@@ -307,7 +307,7 @@ export class Interpreter {
       text += more;
       return true;
     };
-    const shell = this.#subshell({ ...this.streams, terminal: false, out, room: undefined });
+    const shell = this.#subshell({ ...this.streams, terminal: false, out, waitForSpace: undefined });
     // bash ignores `set -e` inside command substitution.
     if (this.state.isBash) shell.state.options.delete("e");
     this.state.status = yield* shell.#whole(shell.#script(script));
@@ -353,7 +353,7 @@ export class Interpreter {
     const { redirects } = command;
     if (redirects.length === 0) return yield* this.#compound(command);
     const streams = yield* redirect(redirects, this.streams, this.surroundings(), devicesOf(this));
-    if ("trouble" in streams) return this.reportError(streams.trouble, streams.what, streams.why);
+    if ("errorKind" in streams) return this.reportError(streams.errorKind, streams.what, streams.why);
     return yield* this.with(streams).#compound(command);
   }
 

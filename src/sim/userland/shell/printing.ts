@@ -54,7 +54,7 @@ function integerOf(text: string): { readonly value: bigint; readonly isWhole: bo
 /** Applies the format string once, taking arguments from `next`. */
 function printed(io: ShellIo, format: string, next: () => string | undefined): Printed {
   let [code, stopped] = [0, false];
-  const wrong = (what: string): void => void (code = io.complain(`printf: ${what}`));
+  const wrong = (what: string): void => void (code = io.printError(`printf: ${what}`));
   const one = (directive: Directive): string => {
     const { kind, time } = directive;
     if (stopped) return "";
@@ -120,21 +120,21 @@ function* printf(io: ShellIo): Task<number> {
     }
     if (used === before || stopped) break;
   } while (used < values.length);
-  if (into !== undefined && !setVariable(io, into, whole)) return io.complain(readOnly(into));
+  if (into !== undefined && !setVariable(io, into, whole)) return io.printError(readOnly(into));
   return code;
 }
 
 /** `test` and `[`. */
 function* condition(io: ShellIo): Task<number> {
   const bracketed = io.name === "[";
-  if (bracketed && io.args.at(-1) !== "]") return io.complain("[: missing `]'", 2);
+  if (bracketed && io.args.at(-1) !== "]") return io.printError("[: missing `]'", 2);
   const stat = (file: string) => {
     const found = io.files.stat(resolvePath(io.cwd, file));
     if (found === undefined) io.reportGap("file", file);
     return found;
   };
   const result = evaluateTest(bracketed ? io.args.slice(0, -1) : io.args, stat);
-  return typeof result === "string" ? io.complain(`${io.name}: ${result}`, 2) : Number(!result);
+  return typeof result === "string" ? io.printError(`${io.name}: ${result}`, 2) : Number(!result);
 }
 
 function* pwd(io: ShellIo): Task<number> {
@@ -156,26 +156,26 @@ function* kill(io: ShellIo): Task<number> {
     at = 1;
   }
   if (signal === undefined)
-    return io.complain(`kill: ${args[at - 1]?.replace(/^-/, "")}: invalid signal specification`);
+    return io.printError(`kill: ${args[at - 1]?.replace(/^-/, "")}: invalid signal specification`);
   const targets = args.slice(at).filter((arg) => arg !== "--");
   if (targets.length === 0)
-    return io.complain("kill: usage: kill [-s sigspec | -signum] pid | jobspec ...", 2);
+    return io.printError("kill: usage: kill [-s sigspec | -signum] pid | jobspec ...", 2);
   let code = 0;
   for (const target of targets) {
     const number = Number(target.replace("%", ""));
     const found = target.startsWith("%")
       ? jobOf(state, target)?.child
       : [...place.system.processes, ...state.jobs.map((job) => job.child)].find((p) => p.pid === number);
-    place.system.tell?.("kill", `${found?.pid ?? number}, ${signal === "0" ? "" : "SIG"}${signal}`);
+    place.system.traceSyscall?.("kill", `${found?.pid ?? number}, ${signal === "0" ? "" : "SIG"}${signal}`);
     if (found !== undefined && !found.done.settled) {
       sendSignal(io, found, signal);
       // The shell resumes a stopped job so that it receives the signal.
       if (target.startsWith("%") && ["TERM", "HUP"].includes(signal) && isStopped(found))
         sendSignal(io, found, "CONT");
-    } else if (target.startsWith("%")) code = io.complain(`kill: ${target}: no such job`);
+    } else if (target.startsWith("%")) code = io.printError(`kill: ${target}: no such job`);
     else if (!/^-?\d+$/.test(target))
-      code = io.complain(`kill: ${target}: arguments must be process or job IDs`);
-    else code = io.complain(`kill: (${target}) - No such process`);
+      code = io.printError(`kill: ${target}: arguments must be process or job IDs`);
+    else code = io.printError(`kill: (${target}) - No such process`);
   }
   return code;
 }

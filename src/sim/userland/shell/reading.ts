@@ -17,12 +17,12 @@ const CLOSED = "invalid file descriptor: Bad file descriptor";
 /** Reads a line into variables. */
 export function* read(io: ShellIo): Task<number> {
   const opts = options(io.args, { flags: "rs", values: "ptanNdui" });
-  if (opts.problem !== undefined) return io.complain(`read: ${opts.problem}`, 2);
+  if (opts.problem !== undefined) return io.printError(`read: ${opts.problem}`, 2);
   const input = io.inputAt(Number(opts.value("u") ?? 0));
-  if (input === undefined) return io.complain(`read: ${opts.value("u")}: ${CLOSED}`);
+  if (input === undefined) return io.printError(`read: ${opts.value("u")}: ${CLOSED}`);
   const names = opts.rest.length === 0 ? ["REPLY"] : opts.rest;
   const wrong = names.find((name) => !NAME.test(name));
-  if (wrong !== undefined) return io.complain(`read: \`${wrong}': not a valid identifier`);
+  if (wrong !== undefined) return io.printError(`read: \`${wrong}': not a valid identifier`);
   if (!input.piped) io.err(opts.value("p") ?? "");
   const typed = yield* lineOf({ ...io, input }, opts.value("t"));
   if (typeof typed === "number") return typed;
@@ -36,18 +36,18 @@ export function* read(io: ShellIo): Task<number> {
     setArray(io.state, array, words.slice(from, words.at(-1) === "" ? -1 : undefined));
   } else
     for (const [i, value] of cut(line, separators, names.length).entries())
-      if (!setVariable(io, names[i] ?? "", value)) return io.complain(readOnly(names[i] ?? ""));
+      if (!setVariable(io, names[i] ?? "", value)) return io.printError(readOnly(names[i] ?? ""));
   return typed.ended ? 1 : 0;
 }
 
 /** `mapfile -t LINES`: reads all lines into an array. */
 export function* mapfile(io: ShellIo): Task<number> {
   const opts = options(io.args, { flags: "t", values: "dnsOu" });
-  if (opts.problem !== undefined) return io.complain(`mapfile: ${opts.problem}`, 2);
+  if (opts.problem !== undefined) return io.printError(`mapfile: ${opts.problem}`, 2);
   const [name = "MAPFILE"] = opts.rest;
-  if (!NAME.test(name)) return io.complain(`mapfile: \`${name}': not a valid identifier`);
+  if (!NAME.test(name)) return io.printError(`mapfile: \`${name}': not a valid identifier`);
   const input = io.inputAt(Number(opts.value("u") ?? 0));
-  if (input === undefined) return io.complain(`mapfile: ${opts.value("u")}: ${CLOSED}`);
+  if (input === undefined) return io.printError(`mapfile: ${opts.value("u")}: ${CLOSED}`);
   const lines: string[] = [];
   const maxLines = Number(opts.value("n") ?? 0) || Infinity;
   for (let left = Number(opts.value("s") ?? 0); lines.length < maxLines;) {
@@ -115,7 +115,7 @@ export function* getopts(io: ShellIo): Task<number> {
   const joined = arg.slice(letter + 1);
   variables.set(name, place < 0 ? "?" : option);
   variables.delete("OPTARG");
-  if (place < 0 && !letters.startsWith(":")) io.complain(`illegal option -- ${option}`);
+  if (place < 0 && !letters.startsWith(":")) io.printError(`illegal option -- ${option}`);
   if (takes) variables.set("OPTARG", joined === "" ? (args[at] ?? "") : joined);
   const next = takes ? at + (joined === "" ? 2 : 1) : joined === "" ? at + 1 : undefined;
   variables.set("OPTIND", next === undefined ? `${at}.${letter + 1}` : String(next));

@@ -87,7 +87,7 @@ function parseArguments(io: ShellIo): ShellArguments | number {
   if (args[at] === "-" || args[at] === "--") at++;
   const [first, second, ...rest] = args.slice(at);
   if (command) {
-    if (first === undefined) return io.complain(`${io.name}: -c: option requires an argument`, 2);
+    if (first === undefined) return io.printError(`${io.name}: -c: option requires an argument`, 2);
     return { name: second ?? io.name, args: rest, options, login, script: first };
   }
   if (first === undefined || options.has("s"))
@@ -96,7 +96,7 @@ function parseArguments(io: ShellIo): ShellArguments | number {
   const script = io.files.read(path);
   if (script === undefined) {
     io.reportGap("file", path);
-    return io.complain(`${io.name}: ${first}: ${absence(io.files, path)}`, 127);
+    return io.printError(`${io.name}: ${first}: ${absence(io.files, path)}`, 127);
   }
   return { name: first, args: args.slice(at + 1), options, login, script, isFile: true };
 }

@@ -112,11 +112,11 @@ export interface ShellIo extends ProgramIo, Means {
   known(name: string): "program" | "builtin" | "function" | undefined;
   names(): readonly string[];
   /** Prints an error in this system's dialect and returns the exit code. */
-  complain(problem: string, code?: number): number;
+  printError(problem: string, code?: number): number;
   /** Reports a feature or file that may exist in reality but is not simulated. File paths may be relative. */
   reportGap(kind: ModelGapKind, subject: string): void;
   /** Prints a builtin's error about `what`. */
-  trouble(errorKind: ShellErrorKind, what: string, why: string): number;
+  reportError(errorKind: ShellErrorKind, what: string, why: string): number;
   /** For builtins: exits the script, function or loop. @returns false if there is no such enclosing construct */
   leave(departure: Departure): boolean;
   /**

@@ -25,7 +25,7 @@ export interface Streams {
   /** Standard output is the terminal. */
   readonly terminal: boolean;
   /** Set if stdout is a pipe. Waits for buffer space. */
-  readonly room?: (() => Task) | undefined;
+  readonly waitForSpace?: (() => Task) | undefined;
   /** Redirections of descriptors above 2, which override the shell's persistent descriptors. */
   readonly others?: Descriptors | undefined;
 }
@@ -40,7 +40,7 @@ export interface Opened {
 
 /** A redirection error. */
 export interface Refusal {
-  readonly trouble: ShellErrorKind;
+  readonly errorKind: ShellErrorKind;
   readonly what: string;
   readonly why: string;
 }
@@ -71,7 +71,7 @@ export function* redirect(
         own =
           one.from === 2
             ? { ...own, err: own.out }
-            : { ...own, out: own.err, terminal: false, room: undefined };
+            : { ...own, out: own.err, terminal: false, waitForSpace: undefined };
       continue;
     }
     if (one.kind === "text") {
@@ -81,7 +81,7 @@ export function* redirect(
     if (one.kind === "copy") {
       const destination = one.to === undefined ? undefined : behind(own, devices, one.to);
       if (one.to !== undefined && destination === undefined)
-        return { trouble: "other", what: `${one.to}: Bad file descriptor`, why: "" };
+        return { errorKind: "other", what: `${one.to}: Bad file descriptor`, why: "" };
       own = withDescriptor(own, one.fd, destination);
       continue;
     }
@@ -90,7 +90,7 @@ export function* redirect(
     const sign = one.kind === "open" ? one.sign : SIGNS[one.kind];
     const found =
       what === "" ? NO_FILE : ((yield* devices.socket(path)) ?? opened(path, sign, own, at.files, devices));
-    if (typeof found === "string") return { trouble: sign === "<" ? "read" : "write", what, why: found };
+    if (typeof found === "string") return { errorKind: sign === "<" ? "read" : "write", what, why: found };
     if (one.kind === "read" || one.kind === "open") {
       own = withDescriptor(own, one.kind === "open" ? one.fd : 0, found);
       continue;
@@ -116,7 +116,7 @@ export const behind = (
 function withDescriptor(streams: Streams, fd: number, destination: Opened | undefined): Streams {
   const { input = streams.input, write = () => true } = destination ?? {};
   if (fd === 0) return { ...streams, input };
-  if (fd === 1) return { ...streams, out: write, terminal: false, room: undefined };
+  if (fd === 1) return { ...streams, out: write, terminal: false, waitForSpace: undefined };
   if (fd === 2) return { ...streams, err: write };
   return { ...streams, others: new Map(streams.others).set(fd, destination) };
 }

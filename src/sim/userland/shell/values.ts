@@ -212,9 +212,9 @@ function* changed(
             return text.endsWith(literal) ? text.slice(0, text.length - literal.length) : text;
           return text.startsWith(literal) ? text.slice(literal.length) : text;
         });
-      const source = patternSource(pattern, change.most || change.atEnd);
+      const source = patternSource(pattern, change.longest || change.atEnd);
       // Match the remainder greedily to remove the shortest match, and lazily to remove the longest.
-      const rest = change.most ? "(.*?)" : "(.*)";
+      const rest = change.longest ? "(.*?)" : "(.*)";
       const search = compiled(change.atEnd ? `^${rest}(?:${source})$` : `^(?:${source})(.*)$`);
       return yield* each(values, search, at, (text) => {
         const [, left] = search.first(text) ?? [];

@@ -108,7 +108,7 @@ const BUSYBOX: readonly (readonly [RegExp, string])[] = [
 /** The message style of a system's shell and tools. */
 export interface Dialect {
   /** Formats a shell error without its prefix. A system's `sh` and `bash` may use different wording. */
-  trouble(isBash: boolean, kind: ShellErrorKind, what: string, why: string): string;
+  formatError(isBash: boolean, kind: ShellErrorKind, what: string, why: string): string;
   /** Returns the error prefix. `line` is undefined in an interactive shell. */
   prefix(isBash: boolean, line: number | undefined): string;
   /** @param text an error message that starts with the tool's name */
@@ -121,14 +121,14 @@ export interface Dialect {
 
 export const GNU: Dialect = {
   busybox: false,
-  trouble: (isBash, kind, what, why) => (isBash ? BASH : DASH)[kind](what, why),
+  formatError: (isBash, kind, what, why) => (isBash ? BASH : DASH)[kind](what, why),
   prefix: (isBash, line) => (line === undefined ? "" : isBash ? `line ${line}: ` : `${line}: `),
   tool: (text) => text,
 };
 
 export const BUSYBOX_DIALECT: Dialect = {
   busybox: true,
-  trouble: (_isBash, kind, what, why) => ASH[kind](what, why),
+  formatError: (_isBash, kind, what, why) => ASH[kind](what, why),
   prefix: () => "",
   tool(text) {
     for (const [gnu, instead] of BUSYBOX) if (gnu.test(text)) return text.replace(gnu, instead);

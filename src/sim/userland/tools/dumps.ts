@@ -65,7 +65,7 @@ const rowsOf = (bytes: readonly number[], width: number): readonly (readonly num
 function undumped(io: ShellIo, text: string, isPlain: boolean): number {
   const digits = isPlain ? text : text.replaceAll(/^\w+: (.*?)(?: {2}.*)?$/gm, "$1");
   const made = fromUtf8((digits.match(/[\da-f]{2}/gi) ?? []).map((pair) => Number.parseInt(pair, 16)));
-  return made === undefined ? io.complain("xxd: binary output is not simulated") : (io.out(made), 0);
+  return made === undefined ? io.printError("xxd: binary output is not simulated") : (io.out(made), 0);
 }
 
 const ESCAPES: Readonly<Record<number, string>> = {
@@ -130,7 +130,7 @@ const dump = (
       io.args.map((arg) => (arg === "-ps" ? "-p" : arg)),
       io.name === "xxd" ? { flags: "pr", values: "lc" } : { flags: "Cv", values: "n" },
     );
-    if (opts.problem !== undefined) return io.complain(`${io.name}: ${opts.problem}`);
+    if (opts.problem !== undefined) return io.printError(`${io.name}: ${opts.problem}`);
     const maxChars = Number(opts.value("n") ?? opts.value("l") ?? Infinity);
     const text = yield* textOf(io, opts.rest[0], maxChars);
     if (text === undefined) return 1;
@@ -157,7 +157,7 @@ const dump = (
 
 const strings: ShellProgram = function* strings(io) {
   const opts = options(io.args, { flags: "a", values: "n" });
-  if (opts.problem !== undefined) return io.complain(`${io.name}: ${opts.problem}`);
+  if (opts.problem !== undefined) return io.printError(`${io.name}: ${opts.problem}`);
   const text = yield* textOf(io, opts.rest[0]);
   const minLength = Number(opts.value("n") ?? 4);
   for (const part of (text ?? "").split(/[^\t -~]+/)) if (part.length >= minLength) io.out(`${part}\n`);
@@ -181,8 +181,8 @@ function kindOf(text: string): string {
 
 const file: ShellProgram = function* file(io) {
   const opts = options(io.args, { flags: "bL", long: { brief: "b" } });
-  if (opts.problem !== undefined) return io.complain(`${io.name}: ${opts.problem}`);
-  if (opts.rest.length === 0) return io.complain("Usage: file [-b] FILE...");
+  if (opts.problem !== undefined) return io.printError(`${io.name}: ${opts.problem}`);
+  if (opts.rest.length === 0) return io.printError("Usage: file [-b] FILE...");
   for (const name of opts.rest) {
     const path = resolvePath(io.cwd, name);
     const isFolder = name !== "-" && io.files.isFolder(path);

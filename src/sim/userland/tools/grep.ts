@@ -55,7 +55,7 @@ const RED = "\u001B[01;31m\u001B[K";
 const PLAIN = "\u001B[m\u001B[K";
 
 interface Wanted {
-  readonly given: Options;
+  readonly flags: Options;
   readonly tests: readonly Search[];
   readonly coloured: boolean;
 }
@@ -79,11 +79,11 @@ class Filter {
     this.#io = io;
     this.#wanted = wanted;
     this.#prefix = prefix;
-    const { given } = wanted;
-    const around = Number(given.value("C") ?? 0);
-    this.#before = Number(given.value("B") ?? around);
-    this.#after = Number(given.value("A") ?? around);
-    this.#maxCount = Number(given.value("m") ?? Number.POSITIVE_INFINITY);
+    const { flags } = wanted;
+    const around = Number(flags.value("C") ?? 0);
+    this.#before = Number(flags.value("B") ?? around);
+    this.#after = Number(flags.value("A") ?? around);
+    this.#maxCount = Number(flags.value("m") ?? Number.POSITIVE_INFINITY);
   }
 
   *read(input: Pipe): Task {
@@ -99,10 +99,10 @@ class Filter {
   /** Processes a line. Returns false if no more input is needed. */
   #take(row: Row): boolean {
     const line = ++this.#line;
-    const { given } = this.#wanted;
+    const { flags } = this.#wanted;
     if (this.#matches(row.text) && this.count < this.#maxCount) {
       this.count++;
-      if (given.has("q") || given.has("l") || given.has("L")) return false;
+      if (flags.has("q") || flags.has("l") || flags.has("L")) return false;
       this.#flush(line);
       this.#print(row, line, ":");
       this.#owed = this.#after;
@@ -121,13 +121,13 @@ class Filter {
   }
 
   #matches(text: string): boolean {
-    return this.#wanted.tests.some((test) => test.test(text)) !== this.#wanted.given.has("v");
+    return this.#wanted.tests.some((test) => test.test(text)) !== this.#wanted.flags.has("v");
   }
 
   #flush(line: number): void {
     const first = this.#held[0]?.line ?? line;
-    const { given } = this.#wanted;
-    if (this.#before + this.#after > 0 && this.#last > 0 && first > this.#last + 1 && !given.has("c"))
+    const { flags } = this.#wanted;
+    if (this.#before + this.#after > 0 && this.#last > 0 && first > this.#last + 1 && !flags.has("c"))
       this.#io.out("--\n");
     for (const held of this.#held) this.#print(held.row, held.line, "-");
     this.#held = [];
@@ -135,22 +135,22 @@ class Filter {
 
   #print(row: Row, line: number, sign: string): void {
     this.#last = line;
-    const { given, tests, coloured } = this.#wanted;
-    if (given.has("c")) return;
+    const { flags, tests, coloured } = this.#wanted;
+    if (flags.has("c")) return;
     const start = (offset: number): string =>
-      [this.#prefix, given.has("n") ? line : "", given.has("b") ? offset : ""]
+      [this.#prefix, flags.has("n") ? line : "", flags.has("b") ? offset : ""]
         .filter((part) => part !== "")
         .map((part) => `${part}${sign}`)
         .join("");
     const shown = (text: string): string => (coloured ? `${RED}${text}${PLAIN}` : text);
-    if (given.has("o")) {
-      if (given.has("v") || sign === "-") return;
+    if (flags.has("o")) {
+      if (flags.has("v") || sign === "-") return;
       for (const test of tests)
         for (const [[from, to] = [0, 0]] of test.all(row.text))
           if (to > from) this.#io.row(start(this.#offset + from) + shown(row.text.slice(from, to)), row.ref);
       return;
     }
-    const isFound = coloured && sign === ":" && !given.has("v");
+    const isFound = coloured && sign === ":" && !flags.has("v");
     const text = isFound
       ? tests.reduce(
           (whole, test) => test.replaced(whole, ([[from, to] = [0, 0]]) => shown(whole.slice(from, to))),
@@ -223,7 +223,7 @@ export function* grep(io: ShellIo): Task<number> {
   let [found, failed] = [false, false];
   for (const name of files) {
     const shown = name === "-" ? "(standard input)" : name;
-    const filter = new Filter(io, { given: opts, tests, coloured: colour }, many ? shown : "");
+    const filter = new Filter(io, { flags: opts, tests, coloured: colour }, many ? shown : "");
     const path = resolvePath(io.cwd, name);
     if (name !== "-" && io.files.isFolder(path)) {
       reportToolError(io, `${name}: Is a directory`);

@@ -27,8 +27,8 @@ export function* inotifywait(io: ShellIo): Task<number> {
   if (opts.problem !== undefined) return unsupported(io, opts.problem);
   const { files, cwd } = io;
   const lost = opts.rest.find((name) => files.stat(resolvePath(cwd, name)) === undefined);
-  if (opts.rest.length === 0) return io.complain("No files specified to watch!");
-  if (lost !== undefined) return io.complain(`Couldn't watch ${lost}: No such file or directory`);
+  if (opts.rest.length === 0) return io.printError("No files specified to watch!");
+  if (lost !== undefined) return io.printError(`Couldn't watch ${lost}: No such file or directory`);
   if (!opts.has("q")) io.err("Setting up watches.\nWatches established.\n");
   const look = (): ReadonlyMap<string, string | undefined> =>
     new Map(opts.rest.flatMap((name) => contentsOf(files, cwd, name)));

@@ -105,7 +105,7 @@ export function rowsIn(text: string, end = "\n"): Row[] {
 
 /** Prints an error prefixed with the program's name, and returns the exit code. */
 export const reportToolError = (io: ShellIo, problem: string, code = 1): number =>
-  io.complain(`${io.name}: ${problem}`, code);
+  io.printError(`${io.name}: ${problem}`, code);
 
 /** Like `reportToolError`, for input that the real program may accept. */
 export function unsupported(io: ShellIo, problem: string, code = 1): number {

@@ -36,21 +36,21 @@ function storageOf({ storage, revision, items }: RequestView): GateText {
 
 function passedGateTexts(request: RequestView): Record<GateView["id"], GateText> {
   const { sender, user, proof, grant, verb, resource, added, watchers, watcherCount } = request;
-  const { said, ...words } = insideMessages().apiserver;
+  const { captions, ...words } = insideMessages().apiserver;
   return {
     authentication: [
       sender === user ? words.known(user, proof) : words.actsAs(sender, user),
-      said.authentication(user.replace(/^system:serviceaccount:[^:]*:/, "")),
+      captions.authentication(user.replace(/^system:serviceaccount:[^:]*:/, "")),
     ],
     authorization: [
       grant ? words.grants[grant.by](grant.name) : words.yes,
-      said.authorization(verb, resource),
+      captions.authorization(verb, resource),
     ],
-    mutation: [words.added(truncatedList(added)), said.mutation(added.length)],
-    validation: [words.yes, said.validation],
-    admission: [words.yes, said.admission],
+    mutation: [words.added(truncatedList(added)), captions.mutation(added.length)],
+    validation: [words.yes, captions.validation],
+    admission: [words.yes, captions.admission],
     storage: storageOf(request),
-    watch: [truncatedList(watchers) || words.nobody, said.watch(watcherCount)],
+    watch: [truncatedList(watchers) || words.nobody, captions.watch(watcherCount)],
   };
 }
 
@@ -69,11 +69,11 @@ export function stationsOf(request: RequestView | undefined): GateStation[] {
   const words = insideMessages().apiserver;
   return TERMS.map(([id, term]) => {
     const gate = request?.gates.find((one) => one.id === id) ?? { id, state: "ahead" };
-    const [outcome = "", said] = request ? gateText(gate, request) : [];
+    const [outcome = "", caption] = request ? gateText(gate, request) : [];
     const heading =
       id === "storage" && request?.isRead
         ? { title: words.lookUp, term: "watch cache, etcd" }
         : { title: words.gates[id], term };
-    return { id, ...heading, state: gate.state === "unneeded" ? "skipped" : gate.state, outcome, said };
+    return { id, ...heading, state: gate.state === "unneeded" ? "skipped" : gate.state, outcome, caption };
   });
 }

@@ -26,7 +26,7 @@ function Squares({
 }): ReactNode {
   return (
     <div className="tally" data-many={count > 5} aria-hidden>
-      <TruncatedList most={MAX_SQUARES} total={count}>
+      <TruncatedList max={MAX_SQUARES} total={count}>
         {Array.from({ length: Math.min(count, MAX_SQUARES) }, (_, at) => (
           <i key={at} data-tally={lookOf(at)} />
         ))}
@@ -35,14 +35,14 @@ function Squares({
   );
 }
 
-export function CacheBox({ sync: { copies, members, memberCount, revision } }: SyncProps): ReactNode {
+export function CacheBox({ sync: { copies: cached, members, memberCount, revision } }: SyncProps): ReactNode {
   const words = insideMessages().controller;
   const sets = members
     .filter(({ replicas }) => replicas !== undefined)
     .toSorted((a, b) => (b.replicas ?? 0) - (a.replicas ?? 0));
   return (
     <>
-      {copies.map(({ kind, name, fields }) => (
+      {cached.map(({ kind, name, fields }) => (
         <div key={kind} className="object">
           <small>{kind}</small>
           <b title={name}>{name}</b>
@@ -63,7 +63,7 @@ export function CacheBox({ sync: { copies, members, memberCount, revision } }: S
       {memberCount !== undefined && (
         <div className="object">
           <small>
-            {copies[0]?.kind === "Deployment" ? words.itsSets(memberCount) : words.itsPods(memberCount)}
+            {cached[0]?.kind === "Deployment" ? words.itsSets(memberCount) : words.itsPods(memberCount)}
           </small>
           {sets.length > 0 ? (
             sets.slice(0, 2).map(({ name, replicas }) => (
@@ -113,7 +113,7 @@ export function QueueState({ waiting, backoff }: Pick<ControllerPicture, "waitin
   return (
     <>
       {waiting > 0 && <em>{words.waiting(waiting)}</em>}
-      <TruncatedList most={1}>
+      <TruncatedList max={1}>
         {backoff.map(({ name, after }) => (
           <small key={name} className="bad">
             {words.backoff(name, after)}
@@ -135,7 +135,7 @@ function Addresses({ diff: { want, have, total, sample } }: { readonly diff: Add
       </b>
       <div className="object">
         <small>{words.readyAddresses}</small>
-        <TruncatedList most={total > sample.length ? sample.length - 1 : total} total={total}>
+        <TruncatedList max={total > sample.length ? sample.length - 1 : total} total={total}>
           {sample.map(({ ip, change }) => (
             <span key={ip} data-address={change}>
               {CHANGE_SIGNS[change]} {ip}
@@ -215,7 +215,7 @@ export function ActBox({ sync }: SyncProps): ReactNode {
     <>
       {summary && <em>{summary}</em>}
       <div className={isRoutine ? "requests detail" : "requests"}>
-        <TruncatedList most={2} total={acts.length + unlisted}>
+        <TruncatedList max={2} total={acts.length + unlisted}>
           {acts.map((act) => (
             <small
               key={`${act.line} ${act.status}`}
@@ -223,7 +223,8 @@ export function ActBox({ sync }: SyncProps): ReactNode {
               title={act.message}
             >
               {act.line.replaceAll(/(?<=\w)\//g, "\u200b/")}
-              {act.count > 1 && ` ×${act.count}`} → {act.status === 0 ? words.noAnswer : (act.status ?? "…")}
+              {act.count > 1 && ` ×${act.count}`} →{" "}
+              {act.status === 0 ? words.noResponse : (act.status ?? "…")}
             </small>
           ))}
         </TruncatedList>

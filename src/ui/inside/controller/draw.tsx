@@ -71,13 +71,13 @@ function ControllerLoop({ view }: { readonly view: InsideView<ControllerPicture>
 }
 
 export function drawController(view: InsideView<ControllerPicture>): Drawing {
-  const { said } = insideMessages().controller;
+  const { captions } = insideMessages().controller;
   const who = loopName(view.loop);
   const [failing] = view.picture.backoff;
   return {
     stations: stationsOf(view.picture.sync, who, view.round?.state === "open"),
-    idle: view.loop === "serviceaccount-token-controller" ? said.tokens : said.idle(who),
-    warning: failing && said.backsOff(failing.name),
+    idle: view.loop === "serviceaccount-token-controller" ? captions.tokens : captions.idle(who),
+    warning: failing && captions.backsOff(failing.name),
     picture: <ControllerLoop view={view} />,
   };
 }

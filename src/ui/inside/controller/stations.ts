@@ -17,12 +17,12 @@ function compareCaption(
   { name, silence, counts, compared, acts }: SyncView,
   controllerName: string,
 ): CaptionText {
-  const { said } = insideMessages().controller;
-  if (silence) return said.silence(name, silence.age, silence.limit, acts.length > 0);
+  const { captions } = insideMessages().controller;
+  if (silence) return captions.silence(name, silence.age, silence.limit, acts.length > 0);
   if (counts && (counts.of !== "replicas" || counts.want !== counts.have))
-    return said[counts.of](controllerName, counts.want, counts.have);
-  if (compared) return said.compared(phraseText(compared.want), phraseText(compared.have));
-  return acts.length > 0 ? said.differs(name) : said.agrees(name);
+    return captions[counts.of](controllerName, counts.want, counts.have);
+  if (compared) return captions.compared(phraseText(compared.want), phraseText(compared.have));
+  return acts.length > 0 ? captions.differs(name) : captions.agrees(name);
 }
 
 /** Expands vague actions such as "write it" for use in a headline. */
@@ -34,8 +34,8 @@ export function actionSummary({ want, action }: NonNullable<SyncView["compared"]
 export const marksNodeNotReady = (sync: SyncView): boolean =>
   sync.silence !== undefined && mainAct(sync)?.line === "PUT /nodes/status";
 
-function actOf(sync: SyncView, isOpen: boolean): Pick<Station, "state" | "said"> {
-  const { said } = insideMessages().controller;
+function actOf(sync: SyncView, isOpen: boolean): Pick<Station, "state" | "caption"> {
+  const { captions } = insideMessages().controller;
   const { compared, name, retryAfter, acts } = sync;
   const main = mainAct(sync);
   if (!main) return { state: isOpen ? "ahead" : "skipped" };
@@ -44,40 +44,44 @@ function actOf(sync: SyncView, isOpen: boolean): Pick<Station, "state" | "said">
   if (failed)
     return {
       state: "failed",
-      said: said.failed(failed.status ?? 0, failed.isCloud, retryAfter, failed.message),
+      caption: captions.failed(failed.status ?? 0, failed.isCloud, retryAfter, failed.message),
     };
   if (main.status === undefined)
     return isOpen
-      ? { state: "waiting", said: said.waits(main.isCloud) }
-      : { state: "failed", said: said.broken };
-  if (marksNodeNotReady(sync)) return { state: "done", said: said.marks(name) };
-  if (main.line.endsWith("/status")) return { state: "done", said: said.reports };
+      ? { state: "waiting", caption: captions.waits(main.isCloud) }
+      : { state: "failed", caption: captions.broken };
+  if (marksNodeNotReady(sync)) return { state: "done", caption: captions.marks(name) };
+  if (main.line.endsWith("/status")) return { state: "done", caption: captions.reports };
   if (sync.counts?.of === "addresses" && /^P(?:UT|ATCH)/.test(main.line))
-    return { state: "done", said: said.acts(insideMessages().controller.rewrite, false) };
-  return { state: "done", said: said.acts(compared ? actionSummary(compared) : main.line, main.isCloud) };
+    return { state: "done", caption: captions.acts(insideMessages().controller.rewrite, false) };
+  return {
+    state: "done",
+    caption: captions.acts(compared ? actionSummary(compared) : main.line, main.isCloud),
+  };
 }
 
 export function stationsOf(sync: SyncView | undefined, controllerName: string, isOpen: boolean): Station[] {
-  const { stations, said } = insideMessages().controller;
+  const { stations, captions } = insideMessages().controller;
   const station = (id: keyof typeof stations, of: (round: SyncView) => CaptionText | undefined): Station => {
     const sentence = sync && of(sync);
-    return { id, ...stations[id], state: !sync ? "ahead" : sentence ? "done" : "skipped", said: sentence };
+    return { id, ...stations[id], state: !sync ? "ahead" : sentence ? "done" : "skipped", caption: sentence };
   };
   return [
     station("watch", ({ change, queue, silence }) =>
       change
-        ? said.watch(change.kind, change.name, change.type)
+        ? captions.watch(change.kind, change.name, change.type)
         : silence
-          ? said.monitors
+          ? captions.monitors
           : (queue?.retries ?? 0) > 0
-            ? said.again
-            : said.timer,
+            ? captions.again
+            : captions.timer,
     ),
     station(
       "copy",
-      ({ copies: [copy] }) => copy && said.copy(copy.kind, copy.name, copy.fields !== undefined),
+      ({ copies: [cached] }) =>
+        cached && captions.cache(cached.kind, cached.name, cached.fields !== undefined),
     ),
-    station("queue", ({ queue, name }) => queue && said.queue(name)),
+    station("queue", ({ queue, name }) => queue && captions.queue(name)),
     station("compare", (round) => compareCaption(round, controllerName)),
     { ...station("act", () => undefined), ...(sync && actOf(sync, isOpen)) },
   ];

@@ -12,7 +12,7 @@ export interface CallStation extends Station {
   readonly request?: string | undefined;
 }
 
-type Result = Pick<Station, "state" | "term" | "said">;
+type Result = Pick<Station, "state" | "term" | "caption">;
 
 /** Formats a call's object, with its namespace only if that differs from the reconciled key's. */
 function objectOf({ kind, namespace, name }: CallView, { key }: ReconcileView): string {
@@ -28,16 +28,19 @@ function successOf(call: CallView, reconcile: ReconcileView): Omit<Result, "stat
   const first = objectOf(call, reconcile);
   const object = count > 1 ? captions.andMore(first, count - 1) : first;
   const found = result.type === "read" ? result.count : 0;
-  if (method === "list") return { term: custom.foundCount(found), said: captions.list(line, kind, found) };
+  if (method === "list") return { term: custom.foundCount(found), caption: captions.list(line, kind, found) };
   if (method === "get") {
     const summary = replicas === undefined || count > 1 ? custom.found : `replicas ${replicas}`;
-    return { term: found > 0 ? summary : controller.notThere, said: captions.get(line, object, found > 0) };
+    return {
+      term: found > 0 ? summary : controller.notThere,
+      caption: captions.get(line, object, found > 0),
+    };
   }
   const node = count > 1 ? undefined : call.node;
   const more = reconcile.cached.some((one) => one.kind === kind)
     ? captions.cacheLags
     : captions.notWatched(kind);
-  return { term: node ?? custom.stored, said: { ...captions.writes(line, method, object, node), more } };
+  return { term: node ?? custom.stored, caption: { ...captions.writes(line, method, object, node), more } };
 }
 
 /** Summarizes a cached kind by the run's first read. Its total would include system objects that the stage hides. */
@@ -51,18 +54,22 @@ function resultOf(call: CallView, reconcile: ReconcileView): Result {
   const { captions } = custom;
   const { result, fault } = call;
   const line = custom.line(call.line);
-  const unanswered: Result = { state: "failed", term: controller.noAnswer, said: captions.unanswered(line) };
+  const unanswered: Result = {
+    state: "failed",
+    term: controller.noResponse,
+    caption: captions.unanswered(line),
+  };
   if (fault === "crash")
-    return { state: "failed", term: custom.storedThenCrash, said: captions.crashesAfter(line) };
+    return { state: "failed", term: custom.storedThenCrash, caption: captions.crashesAfter(line) };
   if (result.type === "pending")
     return reconcile.outcome === "running"
-      ? { state: "waiting", term: "…", said: captions.waits(line) }
+      ? { state: "waiting", term: "…", caption: captions.waits(line) }
       : unanswered;
   if (result.type !== "failed") return { state: "done", ...successOf(call, reconcile) };
   const { code, reason, message } = result;
   if (code === 0) return unanswered;
-  const said = fault ? captions.refused(line) : captions.fails(line, reason || String(code), message);
-  return { state: "failed", term: `${code} ${reason}`, said };
+  const caption = fault ? captions.refused(line) : captions.fails(line, reason || String(code), message);
+  return { state: "failed", term: `${code} ${reason}`, caption };
 }
 
 export function problemCaption({ type, line, message }: ControllerProblem): CaptionText {
@@ -73,11 +80,11 @@ export function problemCaption({ type, line, message }: ControllerProblem): Capt
 function endOf({ outcome, problem, calls, retryAfter, requeueAfter }: ReconcileView): Omit<Station, "id"> {
   const { captions, outcomes, again } = insideMessages().custom;
   if (outcome !== "returned") {
-    const said = problem ? problemCaption(problem) : captions.killed;
+    const caption = problem ? problemCaption(problem) : captions.killed;
     const title = outcome === "threw" ? "throw" : outcomes[outcome];
-    if (retryAfter === undefined) return { title, term: "", state: "failed", said };
-    const sentence = `${said.sentence} ${captions.retries(retryAfter)}`;
-    return { title, term: again(retryAfter), state: "failed", said: { ...said, sentence } };
+    if (retryAfter === undefined) return { title, term: "", state: "failed", caption };
+    const sentence = `${caption.sentence} ${captions.retries(retryAfter)}`;
+    return { title, term: again(retryAfter), state: "failed", caption: { ...caption, sentence } };
   }
   const delay = requeueAfter ?? retryAfter;
   if (delay !== undefined)
@@ -85,7 +92,7 @@ function endOf({ outcome, problem, calls, retryAfter, requeueAfter }: ReconcileV
       title: "return",
       term: again(delay),
       state: "done",
-      said: captions.requeues(delay),
+      caption: captions.requeues(delay),
     };
   const writes = calls.reduce((sum, { result, count }) => sum + (result.type === "written" ? count : 0), 0);
   const hasFailed = calls.some(({ result }) => result.type === "failed");
@@ -93,7 +100,7 @@ function endOf({ outcome, problem, calls, retryAfter, requeueAfter }: ReconcileV
     title: "return",
     term: "",
     state: "done",
-    said: hasFailed ? captions.ignoresFailure : captions.returns(writes),
+    caption: hasFailed ? captions.ignoresFailure : captions.returns(writes),
   };
 }
 
@@ -114,9 +121,9 @@ export function callStationsOf(reconcile: ReconcileView): CallStation[] {
 
 function triggerCaption({ change, retries, isInitial }: ReconcileView): CaptionText {
   const { custom, controller } = insideMessages();
-  if (change) return controller.said.watch(change.kind, change.name, change.type);
+  if (change) return controller.captions.watch(change.kind, change.name, change.type);
   if (isInitial) return custom.captions.started;
-  return retries > 0 ? controller.said.again : custom.captions.requeued;
+  return retries > 0 ? controller.captions.again : custom.captions.requeued;
 }
 
 /** @param hasLaterRuns the cache may have changed since this run read it */
@@ -125,8 +132,8 @@ export function triggerStationsOf(reconcile: ReconcileView | undefined, hasLater
   const state = reconcile ? "done" : "ahead";
   const cache = reconcile && hasLaterRuns ? { ...custom.cache, term: custom.earlierCache } : custom.cache;
   return [
-    { id: "watch", ...controller.stations.watch, state, said: reconcile && triggerCaption(reconcile) },
-    { id: "copy", ...cache, state, said: reconcile && custom.captions.cache },
-    { id: "queue", ...custom.queue, state, said: reconcile && custom.captions.queue(reconcile.key) },
+    { id: "watch", ...controller.stations.watch, state, caption: reconcile && triggerCaption(reconcile) },
+    { id: "copy", ...cache, state, caption: reconcile && custom.captions.cache },
+    { id: "queue", ...custom.queue, state, caption: reconcile && custom.captions.queue(reconcile.key) },
   ];
 }

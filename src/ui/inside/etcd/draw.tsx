@@ -39,6 +39,6 @@ export function drawEtcd(view: InsideView<EtcdPicture>): Drawing {
       />
     </>
   );
-  const warning = isLeaderless && entries.at(-1)?.state !== "late" ? words.said.leaderless : undefined;
+  const warning = isLeaderless && entries.at(-1)?.state !== "late" ? words.captions.leaderless : undefined;
   return { stations, idle: words.idle, warning, picture };
 }

@@ -32,7 +32,7 @@ function Folder({ folder, children, childCount, value }: KeysView): ReactNode {
         ‹&nbsp;{folder.replaceAll(/(?<=.)\//g, "/\u200b")}
       </button>
       <div className="key-list" tabIndex={-1}>
-        <TruncatedList most={children.length} total={childCount}>
+        <TruncatedList max={children.length} total={childCount}>
           {children.map(({ name, keys }) => {
             const path = folder + name;
             const isChosen = path === value?.key;

@@ -17,11 +17,14 @@ function useEntries({ entries, members }: EtcdPicture): readonly EntryView[] {
   const last = entries.at(-1);
   if (!last || !isAppended) return entries;
   const shown = isApplied ? last.copies : (last.copiesAtQuorum ?? last.copies);
-  const copies = shown.map((copy, at) => {
+  const replicas = shown.map((replica, at) => {
     if (!isReplicated && members[at]?.host !== last.leader) return "missing";
-    return copy === "applied" && !isApplied ? "stored" : copy;
+    return replica === "applied" && !isApplied ? "stored" : replica;
   });
-  return [...entries.slice(0, -1), { ...last, copies, state: isCommitted ? last.state : "waiting" }];
+  return [
+    ...entries.slice(0, -1),
+    { ...last, copies: replicas, state: isCommitted ? last.state : "waiting" },
+  ];
 }
 
 export function Logs({ picture }: { readonly picture: EtcdPicture }): ReactNode {
@@ -39,7 +42,7 @@ export function Logs({ picture }: { readonly picture: EtcdPicture }): ReactNode 
             <th key={entry.id} scope="col" title={labelOf(entry)}>
               <small>{entry.kind}</small>
               <b>{entry.name}</b>
-              <small>{words.deeds[entry.deed]}</small>
+              <small>{words.operations[entry.deed]}</small>
             </th>
           ))}
         </tr>
@@ -50,10 +53,10 @@ export function Logs({ picture }: { readonly picture: EtcdPicture }): ReactNode 
             <th scope="row">
               <b>{host}</b> <small>{role && words.roles[role]}</small>
             </th>
-            {entries.map(({ id, index, copies }) => (
-              <td key={id} data-copy={copies[at]}>
-                {copies[at] !== "missing" && index !== undefined && <b>{words.entry(index)}</b>}{" "}
-                <small>{words.copies[copies[at] ?? "missing"]}</small>
+            {entries.map(({ id, index, copies: replicas }) => (
+              <td key={id} data-copy={replicas[at]}>
+                {replicas[at] !== "missing" && index !== undefined && <b>{words.entry(index)}</b>}{" "}
+                <small>{words.replicationStates[replicas[at] ?? "missing"]}</small>
               </td>
             ))}
           </tr>
@@ -65,9 +68,9 @@ export function Logs({ picture }: { readonly picture: EtcdPicture }): ReactNode 
             <b>{words.stations.commit}</b>
             <small>{words.quorum(majorityOf(entries.at(-1)?.voters ?? members.length))}</small>
           </th>
-          {entries.map(({ id, copies, state }) => (
+          {entries.map(({ id, copies: replicas, state }) => (
             <td key={id} data-entry={state}>
-              <b>{words.count(copies.filter(isOnDisk).length, copies.length)}</b>
+              <b>{words.count(replicas.filter(isOnDisk).length, replicas.length)}</b>
               <small>{words.states[state]}</small>
             </td>
           ))}
@@ -96,12 +99,12 @@ export function LaterEntries({
     <div className="box later-entries">
       <h3 className="heading">{words.later}</h3>
       {later.length === 0 && <small>{words.noneLater}</small>}
-      <TruncatedList most={MAX_LATER_ENTRIES} total={later.length}>
+      <TruncatedList max={MAX_LATER_ENTRIES} total={later.length}>
         {later
           .filter((entry) => entry.deed !== "status" || entry.kind === "Pod")
           .map((entry) => (
             <p key={entry.id} title={labelOf(entry)}>
-              {entry.kind}: {words.deeds[entry.deed]} <small>{entry.name}</small>
+              {entry.kind}: {words.operations[entry.deed]} <small>{entry.name}</small>
             </p>
           ))}
       </TruncatedList>

@@ -6,39 +6,43 @@ import { majorityOf } from "../../../shared/kubernetes/quorum";
 
 const STATIONS = ["append", "replicate", "commit", "apply"] as const;
 
-export const isOnDisk = (copy: EntryView["copies"][number] | undefined): boolean =>
-  copy === "stored" || copy === "applied";
+export const isOnDisk = (replica: EntryView["copies"][number] | undefined): boolean =>
+  replica === "stored" || replica === "applied";
 
-export const labelOf = ({ kind, name, deed }: EntryBrief): string =>
-  `${kind} ${name}: ${insideMessages().etcd.deeds[deed]}`;
+export const labelOf = ({ kind, name, deed: operation }: EntryBrief): string =>
+  `${kind} ${name}: ${insideMessages().etcd.operations[operation]}`;
 
-type StationStatus = Pick<Station, "state" | "said">;
+type StationStatus = Pick<Station, "state" | "caption">;
 
 /** Statuses of the stations that the entry has reached. */
 function progressOf(entry: EntryView, members: EtcdPicture["members"]): StationStatus[] {
   const { index, leader, voters, state, revision, name } = entry;
-  const copies = entry.copiesAtQuorum ?? entry.copies;
-  const { said } = insideMessages().etcd;
+  const replicas = entry.copiesAtQuorum ?? entry.copies;
+  const { captions } = insideMessages().etcd;
   if (index === undefined)
     return [
-      state === "waiting" ? { state, said: said.seeksLeader } : { state: "failed", said: said.noLeader },
+      state === "waiting"
+        ? { state, caption: captions.seeksLeader }
+        : { state: "failed", caption: captions.noLeader },
     ];
-  const append: StationStatus = { state: "done", said: said.append(leader, index, labelOf(entry)) };
-  const lacking = members.flatMap(({ host }, at) => (host === leader || isOnDisk(copies[at]) ? [] : host));
+  const append: StationStatus = { state: "done", caption: captions.append(leader, index, labelOf(entry)) };
+  const lacking = members.flatMap(({ host }, at) => (host === leader || isOnDisk(replicas[at]) ? [] : host));
   const others = members.filter(({ host }) => host !== leader).length - lacking.length;
-  if (state === "waiting" && others === 0 && voters > 1) return [append, { state, said: said.sends }];
+  if (state === "waiting" && others === 0 && voters > 1) return [append, { state, caption: captions.sends }];
   const copied: StationStatus =
-    others > 0 ? { state: "done", said: said.copied(others, lacking.join(", ")) } : { state: "skipped" };
+    others > 0
+      ? { state: "done", caption: captions.copied(others, lacking.join(", ")) }
+      : { state: "skipped" };
   const needed = majorityOf(voters);
-  if (state === "waiting") return [append, copied, { state, said: said.waiting(needed, voters) }];
-  if (state !== "committed") return [append, copied, { state: "failed", said: said[state] }];
+  if (state === "waiting") return [append, copied, { state, caption: captions.waiting(needed, voters) }];
+  if (state !== "committed") return [append, copied, { state: "failed", caption: captions[state] }];
   return [
     append,
     copied,
-    { state: "done", said: said.committed(copies.filter(isOnDisk).length, copies.length, needed) },
+    { state: "done", caption: captions.committed(replicas.filter(isOnDisk).length, replicas.length, needed) },
     revision === undefined
-      ? { state: "failed", said: said.inVain }
-      : { state: "done", said: said.applied(name, index) },
+      ? { state: "failed", caption: captions.inVain }
+      : { state: "done", caption: captions.applied(name, index) },
   ];
 }
 

@@ -102,7 +102,9 @@ export function SyncStepsBox({
 function Sandbox({ sync: { name, before, after } }: { readonly sync: PodSyncView }): ReactNode {
   const words = insideMessages().kubelet;
   const { stations, current } = useContext(StationContext);
-  const remaining = current ? stations.slice(stations.indexOf(current) + 1).filter(({ said }) => said) : [];
+  const remaining = current
+    ? stations.slice(stations.indexOf(current) + 1).filter(({ caption }) => caption)
+    : [];
   const asOf = (...steps: StepId[]): typeof after =>
     remaining.some(({ id }) => steps.some((step) => step === id)) ? before : after;
   const { ip } = asOf("sandbox", "teardown");
@@ -113,7 +115,7 @@ function Sandbox({ sync: { name, before, after } }: { readonly sync: PodSyncView
       {ip !== undefined && (
         <div>
           <NameChip data-minor>pause</NameChip>
-          <TruncatedList most={3}>
+          <TruncatedList max={3}>
             {asOf("image", "container", "signal").containers.map(({ name: own, state, pulled, exitCode }) => (
               <NameChip
                 key={own}

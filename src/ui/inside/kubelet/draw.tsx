@@ -47,14 +47,14 @@ function KubeletLoop({ view }: KubeletProps): ReactNode {
 }
 
 export function drawKubelet(view: InsideView<KubeletPicture>): Drawing {
-  const { idle, runtimeDown, leaseLate } = insideMessages().kubelet;
+  const { idle, runtimeDown, leaseOverdue } = insideMessages().kubelet;
   const { sync, isRuntimeDown, lease } = view.picture;
   const stations = stationsOf(sync);
-  const failure = stations.findLast(({ state }) => state === "failed")?.said;
+  const failure = stations.findLast(({ state }) => state === "failed")?.caption;
   return {
     stations,
     idle,
-    warning: isRuntimeDown ? runtimeDown : (failure ?? (lease?.isLate ? leaseLate(lease.age) : undefined)),
+    warning: isRuntimeDown ? runtimeDown : (failure ?? (lease?.isLate ? leaseOverdue(lease.age) : undefined)),
     picture: <KubeletLoop view={view} />,
   };
 }

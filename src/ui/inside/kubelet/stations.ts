@@ -18,26 +18,26 @@ const TERMS: Readonly<Partial<Record<StepId, string>>> = {
 };
 
 function stepCaption({ id, state, what, reason, message, left, hasWaited }: StepView): CaptionText {
-  const { said, runtimeDown } = insideMessages().kubelet;
-  if (id === "admit") return said.refused(reason, message);
-  if (state === "failed") return said.failed(reason, left, message);
+  const { captions, runtimeDown } = insideMessages().kubelet;
+  if (id === "admit") return captions.refused(reason, message);
+  if (state === "failed") return captions.failed(reason, left, message);
   switch (id) {
     case "runtime":
       return runtimeDown;
     case "volumes":
-      return state === "waiting" && hasWaited ? said.volumeWaits(message) : said.volumes(what !== "");
+      return state === "waiting" && hasWaited ? captions.volumeWaits(message) : captions.volumes(what !== "");
     case "backoff":
-      return hasWaited ? said.backoff(left) : said.noBackoff;
+      return hasWaited ? captions.backoff(left) : captions.noBackoff;
     case "image":
-      return hasWaited || state === "waiting" ? said.pull(what) : said.present(what);
+      return hasWaited || state === "waiting" ? captions.pull(what) : captions.present(what);
     case "container":
-      return reason === "PodInitializing" ? said.init(what) : said.container(what);
+      return reason === "PodInitializing" ? captions.init(what) : captions.container(what);
     case "probes":
-      return what === "" ? said.noProbe : state === "done" ? said.probed : said.probing(message);
+      return what === "" ? captions.noProbe : state === "done" ? captions.probed : captions.probing(message);
     case "signal":
-      return said.signal(what, left);
+      return captions.signal(what, left);
     default:
-      return said[id];
+      return captions[id];
   }
 }
 
@@ -45,25 +45,25 @@ function stationOf(step: StepView): Station {
   const { steps, none } = insideMessages().kubelet;
   const { id, state, what, hasWaited } = step;
   const term = TERMS[id] ?? (id === "image" && hasWaited ? `PullImage ${what}` : what || none);
-  return { id, state, title: steps[id], term, said: state === "ahead" ? undefined : stepCaption(step) };
+  return { id, state, title: steps[id], term, caption: state === "ahead" ? undefined : stepCaption(step) };
 }
 
-type StationStatus = Pick<Station, "state" | "said">;
+type StationStatus = Pick<Station, "state" | "caption">;
 
 const AHEAD: StationStatus = { state: "ahead" };
 
 function runsOf({ name, after: { ip, containers } }: PodSyncView): StationStatus {
-  const { said } = insideMessages().kubelet;
+  const { captions } = insideMessages().kubelet;
   const runs = ip !== undefined && containers.some(({ state }) => state === "running");
-  return { state: "done", said: runs ? said.runs(name, ip) : said.runsNot(name) };
+  return { state: "done", caption: runs ? captions.runs(name, ip) : captions.runsNot(name) };
 }
 
 function reportOf({ name, report: { state, status, isReady } }: PodSyncView): StationStatus {
-  const { said, ready, unready } = insideMessages().kubelet;
+  const { captions, ready, unready } = insideMessages().kubelet;
   if (state === "ahead" || state === "gone") return { state: "skipped" };
-  if (state === "deleted") return { state: "done", said: said.deleted(name) };
+  if (state === "deleted") return { state: "done", caption: captions.deleted(name) };
   const statusText = status === "Running" ? `${status}, ${isReady ? ready : unready}` : status;
-  return { state, said: state === "failed" ? said.unsent : said.reports(name, statusText) };
+  return { state, caption: state === "failed" ? captions.unsent : captions.reports(name, statusText) };
 }
 
 export function stationsOf(sync: PodSyncView | undefined): Station[] {
@@ -75,7 +75,7 @@ export function stationsOf(sync: PodSyncView | undefined): Station[] {
   });
   const isFinished = sync !== undefined && sync.steps.every(({ state }) => state !== "waiting");
   return [
-    station("should", sync ? { state: "done", said: should[sync.why](sync.name, sync.cause) } : AHEAD),
+    station("should", sync ? { state: "done", caption: should[sync.why](sync.name, sync.cause) } : AHEAD),
     ...(sync?.steps.map(stationOf) ?? []),
     station("runs", isFinished ? runsOf(sync) : AHEAD),
     station("report", isFinished ? reportOf(sync) : AHEAD),

@@ -71,7 +71,7 @@ function PodContent({
       )}
       <div className="band">
         <div data-inside-caption>
-          <p className="said" aria-live="polite" style={styleVars({ "--letters": sentence.length })}>
+          <p className="message" aria-live="polite" style={styleVars({ "--letters": sentence.length })}>
             {sentence}
           </p>
           <p className="more" style={styleVars({ "--letters": more.length })}>

@@ -34,7 +34,7 @@ function ProxyLoop({ view }: ProxyProps): ReactNode {
         }}
       >
         <div className="proxier">
-          <div className="box own-copy" {...(round?.kind === "change" && cache.marks)}>
+          <div className="box cache-box" {...(round?.kind === "change" && cache.marks)}>
             <Heading {...words.stations.copy} />
             <ServiceChoice view={view} />
             {rules && (!isOrphaned || cache.isCurrent) && (

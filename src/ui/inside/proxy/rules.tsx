@@ -28,7 +28,7 @@ function Rule({
       <p className="box target" data-target={isDead ? "dead" : state} {...(isTaken && end.marks)}>
         <code title={pod}>{pod || ip}</code>
         <small>
-          {state === "up" || state === "unknown" ? node && words.on(node) : words.troubles[state](node)}
+          {state === "up" || state === "unknown" ? node && words.on(node) : words.problems[state](node)}
         </small>
       </p>
     </li>

@@ -7,10 +7,10 @@ import type { Station } from "../drawing";
 
 function station(
   id: keyof InsideMessages["proxy"]["stations"],
-  said?: CaptionText,
+  caption?: CaptionText,
   state: Station["state"] = "done",
 ): Station {
-  return { id, ...insideMessages().proxy.stations[id], said, state: said ? state : "ahead" };
+  return { id, ...insideMessages().proxy.stations[id], caption, state: caption ? state : "ahead" };
 }
 
 function changeStations(
@@ -18,33 +18,33 @@ function changeStations(
   service: string,
   rules: RulesView | undefined,
 ): Station[] {
-  const { said } = insideMessages().proxy;
+  const { captions } = insideMessages().proxy;
   const { ready = 0, total = 0, isLocal = false } = rules ?? {};
-  const none = before > 0 ? said.removed(service) : said.noRule(isLocal);
+  const none = before > 0 ? captions.removed(service) : captions.noRule(isLocal);
   return [
-    station("watch", said.watch(watched, service)),
-    station("copy", said.copy(service, ready)),
-    station("rules", total > 0 ? said.rules(total, before, isLocal) : none),
+    station("watch", captions.watch(watched, service)),
+    station("copy", captions.cache(service, ready)),
+    station("rules", total > 0 ? captions.rules(total, before, isLocal) : none),
   ];
 }
 
 const STATES = { waiting: "waiting", answered: "done", refused: "failed", silent: "failed" } as const;
 
 function requestStations({ hasArrived, outcome, status }: RequestView, rules: RulesView): Station[] {
-  const { said } = insideMessages().proxy;
+  const { captions } = insideMessages().proxy;
   const isInFlight = !hasArrived && outcome === "waiting";
   const address = station(
     "address",
-    said.address(rules.address, rules.isNodePort),
+    captions.address(rules.address, rules.isNodePort),
     isInFlight ? "waiting" : "done",
   );
   const taken = rules.rules.find(({ isLit }) => isLit);
-  const why = hasArrived ? said.noRule(rules.isLocal) : said.lost;
+  const why = hasArrived ? captions.noRule(rules.isLocal) : captions.lost;
   if (!taken) return [address, station("rule", isInFlight ? undefined : why, "failed"), station("pod")];
   return [
     address,
-    station("rule", said.rule(taken.ip, rules.total, rules.isSticky)),
-    station("pod", said[outcome](taken.pod || taken.ip, status), STATES[outcome]),
+    station("rule", captions.rule(taken.ip, rules.total, rules.isSticky)),
+    station("pod", captions[outcome](taken.pod || taken.ip, status), STATES[outcome]),
   ];
 }
 

@@ -122,7 +122,7 @@ export function RequestForm(initial: TraceRequest): ReactNode {
           ))}
         </ul>
         <ButtonRow>
-          <Button onClick={close}>{text.ask.cancel}</Button>
+          <Button onClick={close}>{text.prompts.cancel}</Button>
           <Button tone="primary" type="submit" aria-disabled={isSending}>
             {form.send}
           </Button>

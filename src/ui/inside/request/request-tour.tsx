@@ -97,7 +97,7 @@ function Stops({ trace, hasActed }: { readonly trace: RequestTrace; readonly has
         <HopCard stop={stop} owners={addressOwners(trace, map.nameOf)} check={check} />
       </AnchoredCard>
       <InsideCaptionBar
-        said={hasActed && index === count - 1 ? words.outdated : stop.caption}
+        caption={hasActed && index === count - 1 ? words.outdated : stop.caption}
         canGoBack={index > 0}
         canGoOn
       >

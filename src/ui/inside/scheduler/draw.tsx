@@ -14,7 +14,7 @@ import { stationsOf } from "./stations";
 
 const Pods = ({ queue }: { readonly queue: QueuesView["active"] | undefined }): ReactNode =>
   queue && (
-    <TruncatedList most={queue.count > 2 ? 1 : 2} total={queue.count}>
+    <TruncatedList max={queue.count > 2 ? 1 : 2} total={queue.count}>
       {queue.names.map((name, i) => (
         <NameChip key={i} title={name}>
           {name}
@@ -55,7 +55,7 @@ function Column({ id, children }: { readonly id: string; readonly children?: Rea
 function Table({ attempt }: { readonly attempt: AttemptView | undefined }): ReactNode {
   const words = insideMessages().scheduler;
   const requests = (["cpu", "memory"] as const).flatMap((of) =>
-    attempt?.asks[of] ? amountText(of, attempt.asks[of]) : [],
+    attempt?.requests[of] ? amountText(of, attempt.requests[of]) : [],
   );
   const plugins = attempt?.plugins ?? [];
   return (
@@ -65,7 +65,7 @@ function Table({ attempt }: { readonly attempt: AttemptView | undefined }): Reac
           <NameChip as="b" data-lit>
             {attempt.pod}
           </NameChip>{" "}
-          {words.asks(requests.join(", "))}
+          {words.requests(requests.join(", "))}
         </p>
       )}
       <div className="columns">
@@ -91,7 +91,7 @@ export function drawScheduler(view: InsideView<SchedulerPicture>): Drawing {
   const { attempt, rounds } = view.picture;
   return {
     stations: stationsOf(attempt, view.round?.state === "broken"),
-    idle: words.said.idle,
+    idle: words.captions.idle,
     picture: (
       <>
         <div className="stations scheduling">

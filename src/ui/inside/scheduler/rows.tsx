@@ -68,11 +68,11 @@ function Reason({ row, attempt }: { readonly row: DroppedRow; readonly attempt: 
   const { short, reason, count } = row;
   if (!short) return <small title={reason}>{reason}</small>;
   const { of, used, all } = short;
-  const needed = used + attempt.asks[of];
+  const needed = used + attempt.requests[of];
   const free = amountText(of, Math.max(0, all - used));
   return (
     <>
-      <span className="room" aria-hidden>
+      <span className="capacity-bar" aria-hidden>
         <i style={{ width: percent(all, needed) }} />
         <i style={{ width: percent(used, needed) }} />
         <i style={{ left: percent(used, needed) }} />

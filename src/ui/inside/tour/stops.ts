@@ -65,7 +65,7 @@ function roundStop(stop: TrailStop, now: number): Stop[] {
   if (!summary) return [];
   const { name, title = name, rows, stations, success, about = [] } = summary;
   const blocker = stations.find(({ state }) => state === "failed" || state === "waiting");
-  const last = blocker?.said ?? stations.findLast(({ said }) => said)?.said;
+  const last = blocker?.caption ?? stations.findLast(({ caption }) => caption)?.caption;
   if (!last) return [];
   const isUnfinished = blocker !== undefined || (head.state === "open" && stations.at(-1)?.state === "ahead");
   const progress = now - head.at < STALL_TIMEOUT ? "running" : "stalled";

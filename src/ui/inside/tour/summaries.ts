@@ -60,7 +60,7 @@ function requestSummary(request: RequestView): Summary {
         value: failed ? `✕ ${failed.title}` : passed.map(({ title }) => `✓ ${title}`).join("\n"),
       },
       {
-        label: "answers",
+        label: "response",
         value: request.status ? `${request.status}: ${outcome}` : outcome || apiserver.waiting,
       },
     ],
@@ -211,7 +211,7 @@ function reconcileSummary(reconcile: ReconcileView): Summary {
       { label: "sees", value: change ? `${change.kind} ${change.name}` : key },
       { label: "does", value: writes.map(({ title }) => title).join("\n") },
     ],
-    success: writes[0]?.said,
+    success: writes[0]?.caption,
   };
 }
 

@@ -82,7 +82,7 @@ function MapTour({ action, stops, trailState }: MapTourProps): ReactNode {
       <Strip title={tour.title(userActionText(action.deed))} stops={stops} index={index} hasMore={hasMore} />
       {stop && <Card stop={stop} />}
       <InsideCaptionBar
-        said={stop?.caption ?? tour[trailState === "open" ? "waiting" : trailState]}
+        caption={stop?.caption ?? tour[trailState === "open" ? "waiting" : trailState]}
         canGoBack={index > 0}
         canGoOn={stop !== undefined || !isRunning}
       >

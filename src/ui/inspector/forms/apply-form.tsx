@@ -24,7 +24,7 @@ function changedLines(before: string, after: string): readonly string[] {
   const lines = hunks.flatMap((hunk) =>
     hunk.filter((line, at) => !line.startsWith(" ") || indentOf(hunk[at + 1]) > indentOf(line)),
   );
-  const indent = lines.reduce((least, line) => Math.min(least, indentOf(line)), Infinity);
+  const indent = lines.reduce((min, line) => Math.min(min, indentOf(line)), Infinity);
   return lines.map((line) => `${line.charAt(0)} ${line.slice(1 + indent)}`);
 }
 

@@ -18,16 +18,19 @@ const WEB_IMAGE = "kubarium/web:1.0";
 const POD = "spec.template.spec";
 
 /** @param copies paths of other fields that repeat the name */
-function nameField(...copies: readonly string[]): FormField {
+function nameField(...mirrorPaths: readonly string[]): FormField {
   const field = scalarField("name", "metadata.name");
   return {
     ...field,
     errors:
-      copies.length > 0
+      mirrorPaths.length > 0
         ? /metadata\.name\b|\.labels\b|spec\.(?:selector|serviceName)\b|\]\.name\b|already exists/
         : /metadata\.name\b|already exists/,
     write: (object, value) =>
-      copies.reduce((result, path) => setAt(result, path, textOf(value).trim()), field.write(object, value)),
+      mirrorPaths.reduce(
+        (result, path) => setAt(result, path, textOf(value).trim()),
+        field.write(object, value),
+      ),
   };
 }
 
@@ -83,7 +86,7 @@ function workloadForm(kind: string, name: string, spec: object): CreateForm {
     metadata: { labels },
     spec: { containers: [{ name: "web", image: WEB_IMAGE, ports: [{ containerPort: 8080 }] }] },
   };
-  const copies = [
+  const mirrorPaths = [
     "metadata.labels.app",
     "spec.selector.matchLabels.app",
     "spec.template.metadata.labels.app",
@@ -96,7 +99,7 @@ function workloadForm(kind: string, name: string, spec: object): CreateForm {
       spec: { ...spec, selector: { matchLabels: labels }, template },
     }),
     fields: () => [
-      nameField(...copies, ...("serviceName" in spec ? ["spec.serviceName"] : [])),
+      nameField(...mirrorPaths, ...("serviceName" in spec ? ["spec.serviceName"] : [])),
       workloadImageField,
       ...("replicas" in spec ? [replicasField] : []),
       portField,
@@ -112,7 +115,7 @@ const wordsOf = (command: string): readonly string[] =>
     : quotedWords(command);
 
 /** The fields of a Pod, Job or CronJob whose pod spec is at `pod`. */
-function commandFields(pod: string, ...copies: readonly string[]): readonly FormField[] {
+function commandFields(pod: string, ...mirrorPaths: readonly string[]): readonly FormField[] {
   const path = `${pod}.containers[0].command`;
   const command: FormField = {
     id: "command",
@@ -123,7 +126,7 @@ function commandFields(pod: string, ...copies: readonly string[]): readonly Form
       setAt(object, path, textOf(value).trim() === "" ? undefined : wordsOf(textOf(value))),
   };
   return [
-    nameField(`${pod}.containers[0].name`, ...copies),
+    nameField(`${pod}.containers[0].name`, ...mirrorPaths),
     scalarField("image", `${pod}.containers[0].image`, { type: "image" }),
     command,
   ];

@@ -12,7 +12,7 @@ const OVERDUE_BELOW = 0.7;
 function LeaseRing({ host: { node } }: { readonly host: HostView }): ReactNode {
   if (!node || node.leaseDuration === 0) return null;
   const end = node.leaseRenewed + node.leaseDuration;
-  return <TimerRing start={node.leaseRenewed} end={end} lateBelow={OVERDUE_BELOW} words={text.stage.lease} />;
+  return <TimerRing start={node.leaseRenewed} end={end} warnBelow={OVERDUE_BELOW} words={text.stage.lease} />;
 }
 
 /** Average width of a letter of the lease's label, in px. */
@@ -46,7 +46,7 @@ export function HostTimer({
   const tolerations = useVisiblePods(host.id).flatMap(({ timers }) => timers.filter(isToleration));
   const next = tolerations.toSorted((a, b) => a.end - b.end)[0];
   return next ? (
-    <TimerRing {...next} lateBelow={1.01} words={text.stage.eviction} />
+    <TimerRing {...next} warnBelow={1.01} words={text.stage.eviction} />
   ) : (
     withLease && <LeaseRing host={host} />
   );

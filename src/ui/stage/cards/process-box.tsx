@@ -67,7 +67,7 @@ export const ProcessBox = memo(function ProcessBox({
             {fitsLongName ? text.stage.cloudController : processDisplayName(process.name)}
           </span>
         )}
-        {showsCandidate && <em>{text.pocket.etcd.candidate}</em>}
+        {showsCandidate && <em>{text.phone.etcd.candidate}</em>}
         {learner && w >= 2 * LEARNER_LABEL_WIDTH && <em>{text.masters.learner}</em>}
         {learner && entries > 0 && (
           <span className="log" aria-hidden>

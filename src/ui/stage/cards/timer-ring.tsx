@@ -11,29 +11,29 @@ interface TimerRingProps {
   readonly start: number;
   readonly end: number;
   /** Below this remaining fraction the ring turns gold and the label bold. */
-  readonly lateBelow: number;
+  readonly warnBelow: number;
   /** Formats the label from the whole seconds left. */
   readonly words?: (seconds: number) => string;
   readonly title?: string;
 }
 
-export function TimerRing({ start, end, lateBelow, words, title }: TimerRingProps): ReactNode {
+export function TimerRing({ start, end, warnBelow, words, title }: TimerRingProps): ReactNode {
   const arc = useRef<SVGCircleElement>(null);
   const label = useRef<HTMLSpanElement>(null);
   useEffect(() => {
     let lastSeconds = NaN;
-    let lastLate: boolean | undefined;
+    let wasLow: boolean | undefined;
     return onSlowPaint((time) => {
       const share = end > start ? Math.min(1, Math.max(0, (end - time) / (end - start))) : 0;
-      const late = share < lateBelow;
+      const isLow = share < warnBelow;
       arc.current?.setAttribute(
         "stroke-dasharray",
         `${(share * CIRCUMFERENCE).toFixed(1)} ${CIRCUMFERENCE.toFixed(1)}`,
       );
-      if (late !== lastLate) {
-        lastLate = late;
-        arc.current?.setAttribute("stroke", late ? "var(--gold)" : "var(--ready)");
-        label.current?.classList.toggle("ring-late", late);
+      if (isLow !== wasLow) {
+        wasLow = isLow;
+        arc.current?.setAttribute("stroke", isLow ? "var(--gold)" : "var(--ready)");
+        label.current?.classList.toggle("ring-warning", isLow);
       }
       const seconds = Math.max(0, Math.ceil((end - time) / 1e6));
       if (words && seconds !== lastSeconds && label.current) {
@@ -41,7 +41,7 @@ export function TimerRing({ start, end, lateBelow, words, title }: TimerRingProp
         label.current.textContent = words(seconds);
       }
     });
-  }, [start, end, lateBelow, words]);
+  }, [start, end, warnBelow, words]);
   return (
     <>
       <svg aria-hidden width="16" height="16" viewBox="0 0 16 16" fill="none" strokeWidth="3">

@@ -10,25 +10,25 @@ import { masterPlan } from "./card-plans";
 
 const TERMINAL = { w: 960, h: 335 };
 const SCREENS = {
-  projector: { room: PROJECTOR },
-  "projector with the terminal": { room: TERMINAL },
-  "projector with the inspector": { room: { w: 620, h: 541 } },
-  laptop: { room: { w: 1170, h: 600 }, zoom: 1.07 },
-  "large screen": { room: { w: 1650, h: 890 }, zoom: 1.3, figures: true },
-  tablet: { room: { w: 820, h: 900 }, zoom: 0.85 },
-  "window without room": { room: { w: -20, h: 0 } },
+  projector: { area: PROJECTOR },
+  "projector with the terminal": { area: TERMINAL },
+  "projector with the inspector": { area: { w: 620, h: 541 } },
+  laptop: { area: { w: 1170, h: 600 }, zoom: 1.07 },
+  "large screen": { area: { w: 1650, h: 890 }, zoom: 1.3, figures: true },
+  tablet: { area: { w: 820, h: 900 }, zoom: 0.85 },
+  "window without room": { area: { w: -20, h: 0 } },
 };
 
 /** Lists the boxes that overlap or leave their bounds. */
-function violations(boxes: Iterable<readonly [unknown, Rect]>, room: Rect): string[] {
+function violations(boxes: Iterable<readonly [unknown, Rect]>, area: Rect): string[] {
   const all = [...boxes];
   return all.flatMap(([name, box], at) => [
     ...(box.w > 0 &&
     box.h > 0 &&
-    box.x >= room.x &&
-    box.y >= room.y &&
-    right(box) <= right(room) + 0.5 &&
-    bottom(box) <= bottom(room) + 0.5
+    box.x >= area.x &&
+    box.y >= area.y &&
+    right(box) <= right(area) + 0.5 &&
+    bottom(box) <= bottom(area) + 0.5
       ? []
       : [`${String(name)} is cut`]),
     ...all
@@ -78,16 +78,16 @@ it.each([
   [PROJECTOR, 3, 12, "names", "signs"],
   [TERMINAL, 3, 4, "small", "small"],
   [TERMINAL, 5, 3, "signs", "small"],
-])("keeps the text size in %o with %i masters and %i workers", (room, count, workers, master, worker) => {
-  const { zoom, plans } = testStageGeometry({ room, workers, masters: machines("master", count) });
+])("keeps the text size in %o with %i masters and %i workers", (area, count, workers, master, worker) => {
+  const { zoom, plans } = testStageGeometry({ area, workers, masters: machines("master", count) });
   expect([zoom, plans.get("master-1")?.form, plans.get("worker-1")?.form]).toEqual([1, master, worker]);
   expect([...plans.get("worker-1")!.parts.keys()]).toEqual(NODE_PARTS);
 });
 
 describe("pods", () => {
   const needs = { letters: 9, volumes: false, opened: [], named: [] };
-  const planIn = (room: typeof PROJECTOR, workers = 3) =>
-    testStageGeometry({ room, workers }).plans.get("worker-1")!;
+  const planIn = (area: typeof PROJECTOR, workers = 3) =>
+    testStageGeometry({ area, workers }).plans.get("worker-1")!;
 
   it.each([
     [1, "card"],

@@ -24,7 +24,7 @@ import { COLUMN_GAP, workerGrid, type Zone } from "./worker-grid";
 
 export interface LayoutInput {
   /** Space available for the cluster, in screen pixels. */
-  readonly room: Size;
+  readonly area: Size;
   /** Preferred zoom, used if the layout fits. */
   readonly zoom: number;
   /** Show metrics: a single user is at a large screen. */
@@ -164,7 +164,7 @@ function tryLayout(
   detail: Detail,
   zoom: number,
 ): StageLayout | undefined {
-  const size = { w: Math.floor(input.room.w / zoom), h: Math.floor(input.room.h / zoom) };
+  const size = { w: Math.floor(input.area.w / zoom), h: Math.floor(input.area.h / zoom) };
   const isTight = detail === "tight";
   const isFramed = !isTight || workerMode === "small";
   const left = isTight ? 108 : 120;
@@ -233,7 +233,7 @@ function tryLayout(
 export function stageLayout(requested: LayoutInput): StageLayout {
   const input = {
     ...requested,
-    room: { w: Math.max(80, requested.room.w), h: Math.max(80, requested.room.h) },
+    area: { w: Math.max(80, requested.area.w), h: Math.max(80, requested.area.h) },
   };
   const count = countOf(input);
   // A user sits close to a large screen, so imported and larger clusters can be drawn smaller.

@@ -82,7 +82,7 @@ it.each([
   [620, true, 3],
   [480, true, 2],
 ])("on a stage %i wide, compact is %s, and %i Services fit beside the +N button", (w, isCompact, count) => {
-  const layout = testStageGeometry({ room: { w, h: 541 } });
+  const layout = testStageGeometry({ area: { w, h: 541 } });
   const row = serviceRow(sceneWith(["api", "cart", "db", "shop"]), "default/shop", [], layout.services.w);
   const { shown, moreServices } = placeServices(layout, row);
   expect([row.isCompact, shown.length, shown.at(-1)?.id]).toEqual([isCompact, count, "default/shop"]);

@@ -50,27 +50,27 @@ function useAvailableArea(container: RefObject<HTMLElement | null>): ZoomedArea 
 
 interface GraphProps {
   readonly view: ObjectsView;
-  readonly told: readonly CaptionView[];
+  readonly captions: readonly CaptionView[];
 }
 
-type FlowProps = GraphProps & { readonly room: ZoomedArea };
+type FlowProps = GraphProps & { readonly area: ZoomedArea };
 type Picture = FlowProps & Elements & { readonly layout: Layout; readonly taken: ZoomedArea };
 
 function pictureOf(props: FlowProps, before?: Picture): Picture {
-  const { view, room: area, told } = props;
+  const { view, area, captions } = props;
   const { enlarged } = area;
   // Hysteresis: enlarge again only with ample space, so that the size does not flip with each pod.
   const share = before?.taken === area ? 0.6 : 1;
   const fits = enlarged && layoutOf(view, { ...enlarged, h: Infinity }).height <= enlarged.h * share;
   const taken = fits ? enlarged : area;
   const layout = layoutOf(view, taken, before?.taken.zoom === taken.zoom ? before.layout : undefined);
-  return { ...props, layout, taken, ...elementsOf(view, layout, told, before) };
+  return { ...props, layout, taken, ...elementsOf(view, layout, captions, before) };
 }
 
 /** Derives each layout from the previous one. */
 function usePicture(props: FlowProps): Picture {
   const [picture, setPicture] = useState(() => pictureOf(props));
-  if (picture.view !== props.view || picture.room !== props.room || picture.told !== props.told)
+  if (picture.view !== props.view || picture.area !== props.area || picture.captions !== props.captions)
     setPicture(pictureOf(props, picture));
   return picture;
 }
@@ -157,7 +157,7 @@ export function Graph(props: GraphProps): ReactNode {
   const area = useAvailableArea(container);
   return (
     <div ref={container} className="objects" onScroll={requestSlowPaint}>
-      {area && <Flow {...props} room={area} />}
+      {area && <Flow {...props} area={area} />}
     </div>
   );
 }

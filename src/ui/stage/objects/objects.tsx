@@ -71,7 +71,7 @@ export function Objects(): ReactNode {
     <>
       <Tools view={view} />
       {view.cards.length > 0 ? (
-        <Graph key={view.namespace} view={view} told={captions} />
+        <Graph key={view.namespace} view={view} captions={captions} />
       ) : view.workloads.length > 0 ? (
         <WorkloadList rows={view.workloads} />
       ) : (

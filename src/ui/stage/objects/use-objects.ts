@@ -23,13 +23,13 @@ export function useObjects(captions: readonly CaptionView[]): ObjectsView | Erro
         const at = looked ?? currentScene()?.time;
         const before = last.current;
         const known = before?.epoch === state.epoch ? before.view.version : undefined;
-        const told = captions.flatMap(({ about }) => about);
+        const narratedIds = captions.flatMap(({ about }) => about);
         const query = {
           at,
           namespace,
           workload,
           selected,
-          told,
+          narratedIds,
           known,
           lastNamespace: before?.view.namespace,
         };

@@ -62,7 +62,7 @@ function Half({ branch, other }: { readonly branch: number; readonly other?: boo
   );
   return (
     <section
-      className="half stage pocket"
+      className="half stage phone-stage"
       aria-label={name}
       data-branch={branch}
       data-ended={ended || undefined}

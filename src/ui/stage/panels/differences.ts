@@ -27,7 +27,7 @@ function etcdOf({ hosts }: MutableScene): string {
 function replicasOf({ workloads }: MutableScene, id: string): string {
   const workload = workloads[id];
   return workload
-    ? text.compare.copies(workload.believedReady, workload.reallyReady, workload.want)
+    ? text.compare.replicas(workload.believedReady, workload.reallyReady, workload.want)
     : text.compare.none;
 }
 

@@ -107,7 +107,7 @@ function WantField(props: { readonly workload: WorkloadView; readonly wanted: nu
 }
 
 function Scaler({ workload }: { readonly workload: WorkloadView }): ReactNode {
-  const wanted = usePendingReplicas((wishes) => wishes[workload.id]) ?? workload.want;
+  const wanted = usePendingReplicas((byWorkload) => byWorkload[workload.id]) ?? workload.want;
   return (
     <span className="scaler">
       <Button
@@ -139,13 +139,13 @@ function JobProgress({ workload }: { readonly workload: WorkloadView }): ReactNo
     const pods = sceneOf(state)?.pods;
     return workload.pods.filter((uid) => pods?.[uid]?.look === "succeeded").length;
   });
-  return <div className="said">{text.ledger.job(done, workload.want)}</div>;
+  return <div className="message">{text.ledger.job(done, workload.want)}</div>;
 }
 
 function Counts({ workload }: { readonly workload: WorkloadView }): ReactNode {
   const truth = useTruth();
   const { id, kind, want, believedReady, reallyReady } = workload;
-  const pending = usePendingReplicas((wishes) => wishes[id]) ?? want;
+  const pending = usePendingReplicas((byWorkload) => byWorkload[id]) ?? want;
   return (
     <>
       <dl className="counts">
@@ -165,7 +165,9 @@ function Counts({ workload }: { readonly workload: WorkloadView }): ReactNode {
           </>
         )}
       </dl>
-      {pending !== want && <div className="said asking">{text.ledger.asking(want, pending)}</div>}
+      {pending !== want && (
+        <div className="message scale-pending">{text.ledger.pendingScale(want, pending)}</div>
+      )}
     </>
   );
 }
@@ -206,8 +208,10 @@ function Rollout({ workload, brief = false }: Brief & { readonly workload: Workl
         .map((set) => (
           <SetRow key={set.uid} set={set} uids={workload.pods.filter((_, at) => owners[at] === set.uid)} />
         ))}
-      {!brief && <div className="said">{text.ledger.bounds(workload.maxTotal, workload.minAvailable)}</div>}
-      {!brief && workload.blockedBy && <div className="said">{rolloutBlockerText(workload)}</div>}
+      {!brief && (
+        <div className="message">{text.ledger.bounds(workload.maxTotal, workload.minAvailable)}</div>
+      )}
+      {!brief && workload.blockedBy && <div className="message">{rolloutBlockerText(workload)}</div>}
     </>
   );
 }
@@ -348,7 +352,7 @@ function SystemRows({ ids, brief = false }: Brief & { readonly ids: readonly str
 export function Ledger({ brief = false }: Brief): ReactNode {
   const ids = useCluster((state) => listsOf(state).workloads);
   const isTwin = useCluster((state) => state.twin !== null);
-  const mostStandIn = useCluster((state) => sceneOf(state)?.health.mostStandIn === true);
+  const showsStandInNote = useCluster((state) => sceneOf(state)?.health.mostStandIn === true);
   const system = useCluster(useShallow((state) => ids.filter((id) => sceneOf(state)?.workloads[id]?.system)));
   const own = ids.filter((id) => !system.includes(id));
   // A cluster that is still being built has no API to send to.
@@ -359,7 +363,7 @@ export function Ledger({ brief = false }: Brief): ReactNode {
       <h2 id="ledger-title" className="sr-only">
         {text.ledger.title}
       </h2>
-      {mostStandIn && <p className="stand-ins">{text.pod.mostStandIn}</p>}
+      {showsStandInNote && <p className="stand-ins">{text.pod.standInNote}</p>}
       {isTwin && !brief ? <ByNamespace ids={own} /> : <Rows ids={own} brief={brief} />}
       {system.length > 0 && (
         <Staggered last>

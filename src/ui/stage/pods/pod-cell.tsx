@@ -96,9 +96,9 @@ export const PodCell = memo(function PodCell(props: PodCellProps): ReactNode {
   // A single line has room for one figure. A full count is not worth shortening the name.
   const showsReady = look !== "ready" || letters >= pod.shortName.length + FIGURE_CHARS;
   const figure = level === "name" && (countdown ?? (showsReady && ready));
-  const room = figure ? letters - FIGURE_CHARS : letters;
-  const isMarked = level === "name" && room >= Math.min(12, pod.shortName.length + 2);
-  const name = truncatePodName(pod.shortName, isMarked ? room - 2 : room);
+  const maxChars = figure ? letters - FIGURE_CHARS : letters;
+  const isMarked = level === "name" && maxChars >= Math.min(12, pod.shortName.length + 2);
+  const name = truncatePodName(pod.shortName, isMarked ? maxChars - 2 : maxChars);
   const word =
     isGhost(pod, truth) && !pod.unresponsive && letters >= text.pod.ghost.length
       ? text.pod.ghost

@@ -89,7 +89,8 @@ function useAutoDismiss(entity: Entity | null): readonly [boolean, () => void] {
     if (!watches) return;
     const timer = setInterval(() => {
       // Stay open while the bar has keyboard focus.
-      if (!isUserInteracting() && !document.querySelector(".doings-at :focus-visible")) setLeft(entity);
+      if (!isUserInteracting() && !document.querySelector(".floating-actions :focus-visible"))
+        setLeft(entity);
     }, IDLE_POLL_MS);
     return () => clearInterval(timer);
   }, [watches, entity]);
@@ -163,7 +164,12 @@ function AnchoredBar({ entity, onDone }: AnchoredBarProps): ReactNode {
   }, [entity]);
   return (
     <div className="selection-layer">
-      <section ref={bar} className="doings-at" aria-label={text.selection.label} onClickCapture={onDone}>
+      <section
+        ref={bar}
+        className="floating-actions"
+        aria-label={text.selection.label}
+        onClickCapture={onDone}
+      >
         <Actions entity={entity} named={false} />
       </section>
     </div>

@@ -74,7 +74,7 @@ export function Actions({
           {name}
         </b>
       )}
-      <div className="doings">
+      <div className="action-bar">
         {mainActions(context).map((action) => {
           const words = plain ? action.plain?.(context) : undefined;
           return (

@@ -14,7 +14,7 @@ export function testStageGeometry(
   needs: Partial<PodNeeds> = {},
 ): StageGeometry {
   const layout = stageLayout({
-    room: PROJECTOR,
+    area: PROJECTOR,
     zoom: 1,
     figures: false,
     masters: machines("master", 3),

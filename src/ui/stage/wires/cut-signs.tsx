@@ -14,7 +14,7 @@ import { heal } from "./cuts";
 
 /** Describes a link's delay and loss. */
 function degradationText({ delay, lossPpm }: LinkView): string {
-  const delayed = delay > 0 ? [text.stage.late(delay / 1000)] : [];
+  const delayed = delay > 0 ? [text.stage.delay(delay / 1000)] : [];
   const lost = lossPpm > 0 ? [text.stage.lost(lossPpm / 10_000)] : [];
   return [...delayed, ...lost].join(", ");
 }

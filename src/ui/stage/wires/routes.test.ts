@@ -6,7 +6,7 @@ import { slotRect } from "../layout/pod-places";
 import type { RoutePoint } from "./routes";
 import { pointAlongRoute, createRouter } from "./routes";
 
-const layout = testStageGeometry({ workers: 5, room: { w: 1200, h: 900 } }, { slots: 6 });
+const layout = testStageGeometry({ workers: 5, area: { w: 1200, h: 900 } }, { slots: 6 });
 const route = createRouter(layout, () => [
   { name: "web-1", slot: 4 },
   { name: "web-2", slot: 1 },

@@ -44,7 +44,7 @@ it.each([
 ])(
   "in %i×%i, the wires of %i workers meet those of the masters only at the load balancer",
   (w, h, workers) => {
-    const stage = testStageGeometry({ room: { w, h }, workers });
+    const stage = testStageGeometry({ area: { w, h }, workers });
     const balancer = stage.hosts.get("load-balancer")!;
     const heights = (ids: readonly string[]) =>
       ids.flatMap((id) => {

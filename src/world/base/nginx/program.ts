@@ -161,7 +161,7 @@ export const nginx: Executable = function* (call) {
     const ports = [...new Set(site.servers.flatMap(portsOf))];
     const serves = behave(
       behaviorWith({
-        voice: NGINX,
+        logFormat: NGINX,
         memoryBytes: 4 * MIB,
         startup: 150 * MS,
         serving: {
@@ -184,7 +184,7 @@ export const nginx: Executable = function* (call) {
               }
             );
           },
-          answer: (asked, itself) => handleNginxRequest(state.site, asked, itself),
+          handleRequest: (asked, itself) => handleNginxRequest(state.site, asked, itself),
           log: (asked, line) => writeLog(call, accessLogOf(state.site, asked), line),
         },
       }),

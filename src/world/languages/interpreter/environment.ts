@@ -32,7 +32,7 @@ export class ProgramEnvironment {
     | {
         readonly port: number;
         readonly address: string | undefined;
-        readonly answer: (asked: ProgramRequest) => ProgramResponse;
+        readonly handleRequest: (asked: ProgramRequest) => ProgramResponse;
       }
     | undefined;
   /** Callbacks to run after the top-level code finishes. */
@@ -113,11 +113,11 @@ export class ProgramEnvironment {
     return undefined;
   }
 
-  listen(port: Value, host: Value, answer: (asked: ProgramRequest) => ProgramResponse): void {
+  listen(port: Value, host: Value, handleRequest: (asked: ProgramRequest) => ProgramResponse): void {
     const number = Number(textOf(port));
     if (this.server !== undefined || !Number.isInteger(number) || number < 1 || number > 65_535)
       throw UNSUPPORTED;
-    this.server = { port: number, address: typeof host === "string" ? host : undefined, answer };
+    this.server = { port: number, address: typeof host === "string" ? host : undefined, handleRequest };
   }
 }
 

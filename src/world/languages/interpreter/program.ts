@@ -91,7 +91,7 @@ function weighIn(run: Run, bytes: number): void {
 
 function* repeat(call: Run, scope: Scope, { first, turn }: ProgramEnvironment["turns"][number]): Task {
   const { process, context, err } = call;
-  const labour = labourOf(process, { mostCpu: () => shareOf(context, Infinity) });
+  const labour = labourOf(process, { maxCpu: () => shareOf(context, Infinity) });
   const atFirst = weightIn(scope.effort.here);
   let pause: number | Error = first;
   for (; typeof pause === "number"; pause = attempt(scope, turn)) {
@@ -117,7 +117,7 @@ function createHandler(
   const { server } = world;
   return (asked) => {
     if (server === undefined) return NO_HTTP;
-    const made = attempt(scope, () => server.answer(asked));
+    const made = attempt(scope, () => server.handleRequest(asked));
     const now = weightIn(scope.effort.here);
     if (Math.abs(now - weight) > MIB) weighIn(call, now);
     if (!(made instanceof Error)) return made;
@@ -197,11 +197,11 @@ function* interpret(call: Run, { text, path, language, isWhole = false, served }
     onlyTcp: true,
     latency: [300, 2 * MS],
     cpuPerRequest: 500,
-    answer: createHandler(call, scope, world, weight),
+    handleRequest: createHandler(call, scope, world, weight),
   } as const;
   call.bytes = 20 * MIB + weight;
   return yield* behave(
-    behaviorWith({ startup: 200 * MS, memoryBytes: call.bytes, serving, onTerm, voice: { stop } }),
+    behaviorWith({ startup: 200 * MS, memoryBytes: call.bytes, serving, onTerm, logFormat: { stop } }),
     call,
   );
 }

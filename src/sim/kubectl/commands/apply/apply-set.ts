@@ -30,7 +30,8 @@ export function* applySetOf(context: Context): Task<ApplySet | undefined> {
   if (!flags.bool("prune")) throw fail("--applyset requires --prune");
   for (const other of ["all", "selector", "prune-allowlist"])
     if (flags.changed(other)) throw fail(`--${other} is incompatible with --applyset`);
-  if (!context.config.namespaceGiven) throw fail("namespace is required to use namespace-scoped ApplySet");
+  if (!context.config.isNamespaceExplicit)
+    throw fail("namespace is required to use namespace-scoped ApplySet");
   const mapping = yield* context.resource(type);
   if (mapping.group !== "" || !["Secret", "ConfigMap"].includes(mapping.kind))
     throw fail(`resource "${mapping.resource}" is not permitted as an ApplySet parent`);

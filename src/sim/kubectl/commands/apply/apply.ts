@@ -98,7 +98,7 @@ function* run(context: Context): Task<number> {
   const { flags } = context;
   if (context.args.length > 0) throw context.usage(`Unexpected args: [${context.args.join(" ")}]`);
   const options = optionsOf(context);
-  const files = fileOptions(flags, context.config.namespaceGiven);
+  const files = fileOptions(flags, context.config.isNamespaceExplicit);
   if (!hasFiles(files)) throw bare("error: must specify one of -f and -k\n");
   const set = yield* applySetOf(context);
   const kinds =

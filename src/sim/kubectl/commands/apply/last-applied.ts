@@ -38,11 +38,11 @@ export const viewLastApplied: Command = {
     const texts: { readonly text: string; readonly info: Info }[] = [];
     const selection = {
       args: context.args,
-      files: fileOptions(flags, context.config.namespaceGiven),
+      files: fileOptions(flags, context.config.isNamespaceExplicit),
       labelSelector: flags.string("selector"),
       all: flags.bool("all"),
       namespace: context.namespace,
-      bareTypeIsAll: context.config.namespaceGiven,
+      bareTypeIsAll: context.config.isNamespaceExplicit,
       latest: true,
     };
     // eslint-disable-next-line require-yield
@@ -79,7 +79,7 @@ export const setLastApplied: Command = {
     const dryRun = dryRunOf(context);
     const changes: { readonly info: Info; readonly text: string }[] = [];
     const selection = {
-      files: fileOptions(context.flags, context.config.namespaceGiven),
+      files: fileOptions(context.flags, context.config.isNamespaceExplicit),
       namespace: context.namespace,
     };
     const { failure } = yield* visitObjects(context, selection, function* (info) {

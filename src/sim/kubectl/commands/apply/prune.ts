@@ -107,7 +107,7 @@ export function* visitPrunable(
 ): Task {
   const kept = new Set(applied.map((object) => object.metadata?.uid));
   const namespaces = new Set(infos.filter((info) => info.mapping.namespaced).map((info) => info.namespace));
-  if (context.config.namespaceGiven) namespaces.add(context.namespace);
+  if (context.config.isNamespaceExplicit) namespaces.add(context.namespace);
   const kinds = [...named];
   if (kinds.length === 0) {
     for (const text of DEFAULT_KINDS) {

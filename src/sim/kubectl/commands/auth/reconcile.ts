@@ -51,7 +51,7 @@ interface ReconcileResult {
 function* run(context: Context): Task<number> {
   const dryRun = dryRunOf(context);
   if (dryRun === "server") throw fail("--dry-run=server for command reconcile is not supported yet");
-  const files = { ...fileOptions(context.flags, context.config.namespaceGiven), local: true };
+  const files = { ...fileOptions(context.flags, context.config.isNamespaceExplicit), local: true };
   if (!hasFiles(files)) throw bare("error: must specify one of -f and -k\n");
   const selection = { files, namespace: context.namespace, continueOnError: true };
   const { failure } = yield* visitObjects(context, selection, function* (read) {

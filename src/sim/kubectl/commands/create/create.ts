@@ -67,7 +67,7 @@ export const create: Command = {
 
 function* run(context: Context): Task<number> {
   const { flags, args } = context;
-  const files = fileOptions(flags, context.config.namespaceGiven);
+  const files = fileOptions(flags, context.config.isNamespaceExplicit);
   if (args.length > 0) throw context.usage(`Unexpected args: [${args.join(" ")}]`);
   if (!hasFiles(files)) throw bare("error: must specify one of -f and -k\n");
   if (flags.string("raw") !== "") return yield* raw(context);

@@ -89,7 +89,7 @@ export function* createMade(
   const dryRun = dryRunOf(context);
   const printer = objectPrinter(context, printRequest(context, operation("created", dryRun)));
   const metadata = { ...made.metadata };
-  if (namespaced && context.config.namespaceGiven) metadata["namespace"] = context.namespace;
+  if (namespaced && context.config.isNamespaceExplicit) metadata["namespace"] = context.namespace;
   let object: AnyObject = { apiVersion, kind, ...made, metadata };
   if (context.flags.bool("save-config")) object = withLastApplied(object);
   const ref = {

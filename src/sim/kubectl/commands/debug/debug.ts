@@ -91,7 +91,7 @@ function* run(context: Context): Task<number> {
     custom: customOf(context),
     quiet: flags.bool("quiet"),
   };
-  const files = fileOptions(flags, context.config.namespaceGiven);
+  const files = fileOptions(flags, context.config.isNamespaceExplicit);
   check(context, options, names.length > 0 || hasFiles(files));
   // The resource type defaults to pods.
   const named = names.some((name) => name.includes("/"))

@@ -52,7 +52,7 @@ export const diff: Command = {
 
 function* run(context: Context): Task<number> {
   const { flags, args } = context;
-  const files = fileOptions(flags, context.config.namespaceGiven);
+  const files = fileOptions(flags, context.config.isNamespaceExplicit);
   if (!hasFiles(files)) throw bare("error: must specify one of -f and -k\n");
   if (flags.bool("force-conflicts") && !flags.bool("server-side")) {
     throw fail("--force-conflicts only works with --server-side");

@@ -69,7 +69,7 @@ export const editLastApplied: Command = {
 function* objectsToEdit(context: Context, subresource: string): Task<readonly Info[]> {
   const found = yield* mustFindObjects(context, {
     args: context.args,
-    files: fileOptions(context.flags, context.config.namespaceGiven),
+    files: fileOptions(context.flags, context.config.isNamespaceExplicit),
     namespace: context.namespace,
     bareTypeIsAll: true,
     latest: true,

@@ -22,7 +22,7 @@ export const ROLLED_OUT: readonly string[] = ["deployment", "daemonset", "statef
 /** Builds the selection from the arguments. @throws Failure if no resource is specified */
 export function rolledOut(context: Context): Selection {
   const { flags, args } = context;
-  const files = fileOptions(flags, context.config.namespaceGiven);
+  const files = fileOptions(flags, context.config.isNamespaceExplicit);
   if (args.length === 0 && !hasFiles(files)) throw fail("required resource not specified");
   return {
     args,

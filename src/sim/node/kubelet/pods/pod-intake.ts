@@ -27,7 +27,7 @@ export interface PodIntakeParts {
   readonly allocations: Allocations;
   readonly resizes: ResizeManager;
   /** Returns the node's current admission state. */
-  readonly room: () => NodeAdmissionState;
+  readonly admissionState: () => NodeAdmissionState;
   readonly housekeepingSoon: () => void;
   readonly process: Process;
 }
@@ -151,7 +151,7 @@ export class PodIntake {
    */
   readmit(isExempt: (pod: Pod) => boolean): void {
     const nodeState = {
-      ...this.#parts.room(),
+      ...this.#parts.admissionState(),
       memoryPressure: false,
       diskPressure: false,
       isShuttingDown: false,
@@ -183,7 +183,11 @@ export class PodIntake {
   /** Runs admission. A rejected pod is never started, and its status gives the reason. */
   #admit(pod: Pod): boolean {
     const { allocations } = this.#parts;
-    const refusal = checkPodAdmission(allocations.apply(pod), [...this.#promised()], this.#parts.room());
+    const refusal = checkPodAdmission(
+      allocations.apply(pod),
+      [...this.#promised()],
+      this.#parts.admissionState(),
+    );
     // Pods that were started before a restart of the kubelet are checked by `readmit`.
     if (refusal === undefined || this.#parts.pleg.get(pod.metadata.uid) !== undefined) return true;
     if (pod.status.phase === "Running" || isPodTerminal(pod)) return true;

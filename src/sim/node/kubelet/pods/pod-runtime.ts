@@ -237,7 +237,7 @@ export class PodRuntime {
         return err(this.#failed(pod, container, error.reason, error));
       }
       note("image", "done");
-      if (image.value.asksApi === true) yield* this.#parts.look(pod.metadata.uid);
+      if (image.value.callsApi === true) yield* this.#parts.look(pod.metadata.uid);
     }
     if (cancel.settled) return err({ reason: "ContainerCreating", message: "" });
     const attempt = last === undefined ? restartsSoFar(reported, container.name) : last.attempt + 1;

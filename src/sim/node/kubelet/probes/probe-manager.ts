@@ -42,7 +42,7 @@ interface Worker {
   /** The number of consecutive identical results. */
   streak: number;
   last: boolean | undefined;
-  complaint: string;
+  failureMessage: string;
   /** Waits for the container to be restarted. */
   onHold: boolean;
 }
@@ -54,7 +54,7 @@ export interface ProbeView {
   readonly result: boolean | undefined;
   readonly streak: number;
   /** The Event message of the latest attempt, or "" after a success. */
-  readonly complaint: string;
+  readonly failureMessage: string;
 }
 
 /** Runs the probes of all pods (`pkg/kubelet/prober/{prober_manager,worker}.go`). */
@@ -158,12 +158,12 @@ export class ProbeManager {
 
   view(uid: string): ProbeView[] {
     return (this.#workers.get(uid) ?? []).map(
-      ({ worker: { container, type, result, streak, complaint } }) => ({
+      ({ worker: { container, type, result, streak, failureMessage } }) => ({
         container: container.name,
         type,
         result,
         streak,
-        complaint: complaint.trimEnd(),
+        failureMessage: failureMessage.trimEnd(),
       }),
     );
   }
@@ -194,7 +194,7 @@ export class ProbeManager {
       result: undefined,
       streak: 0,
       last: undefined,
-      complaint: "",
+      failureMessage: "",
       onHold: false,
     };
   }
@@ -268,11 +268,11 @@ export class ProbeManager {
         : { success: override || worker.type !== "readiness", output: "as in the dump" };
     if (worker.id !== id) return;
     const verdict = success === undefined ? "errored and resulted in unknown state" : "failed";
-    worker.complaint = success ? "" : `${TITLES[worker.type]} probe ${verdict}: ${output}`;
+    worker.failureMessage = success ? "" : `${TITLES[worker.type]} probe ${verdict}: ${output}`;
     if (!success) {
       const ref = containerRef(worker.pod, worker.container.name);
       this.#process.kernel.setQuiet(false);
-      this.#recorder.event(ref, "Warning", "Unhealthy", worker.complaint);
+      this.#recorder.event(ref, "Warning", "Unhealthy", worker.failureMessage);
     }
     if (success === undefined) {
       // An error counts towards no threshold, so a container keeps its initial state: alive.

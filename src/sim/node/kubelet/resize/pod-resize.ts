@@ -9,7 +9,7 @@ import type { Resize } from "../pods/pod-actions";
 interface Step extends Resize {
   readonly wanted: ContainerResources;
   /** The resources last applied by the runtime. */
-  given: ContainerResources;
+  applied: ContainerResources;
 }
 
 /**
@@ -25,23 +25,23 @@ export function* resizeContainers(
     container,
     record,
     wanted: desiredResources(container),
-    given: record.resources,
+    applied: record.resources,
   }));
   const tooSmall = yield* checkUsage(cri, pod, steps);
   if (tooSmall !== undefined) return tooSmall;
   for (const [limit, request] of PARTS) {
     const concerned = steps.filter(
-      ({ wanted, given }) => wanted[limit] !== given[limit] || wanted[request] !== given[request],
+      ({ wanted, applied }) => wanted[limit] !== applied[limit] || wanted[request] !== applied[request],
     );
-    const growth = ({ wanted, given }: Step): number =>
-      wanted[limit] - given[limit] || wanted[request] - given[request];
+    const growth = ({ wanted, applied }: Step): number =>
+      wanted[limit] - applied[limit] || wanted[request] - applied[request];
     concerned.sort((a, b) => Number(growth(a) > 0) - Number(growth(b) > 0));
     for (const step of concerned) {
-      const { record, wanted, given } = step;
-      const resources = { ...given, [limit]: wanted[limit], [request]: wanted[request] };
+      const { record, wanted, applied } = step;
+      const resources = { ...applied, [limit]: wanted[limit], [request]: wanted[request] };
       const updated = yield* cri.call("UpdateContainerResources", { containerId: record.id, resources });
       if (!updated.ok) return criErrorText(updated.error);
-      step.given = resources;
+      step.applied = resources;
     }
   }
   return undefined;
@@ -54,9 +54,9 @@ const PARTS = [
 
 /** Rejects a memory limit below current usage, which would cause an OOM kill. */
 function* checkUsage(cri: CriClient, pod: Pod, steps: readonly Step[]): Task<string | undefined> {
-  const lowered = steps.filter(({ wanted, given }) => isLess(wanted.memoryLimit, given.memoryLimit));
+  const lowered = steps.filter(({ wanted, applied }) => isLess(wanted.memoryLimit, applied.memoryLimit));
   const limits = podLimits(pod, steps);
-  const podLowered = isLess(limits.wanted, limits.given);
+  const podLowered = isLess(limits.wanted, limits.applied);
   if (lowered.length === 0 && !podLowered) return undefined;
   const stats = yield* cri.call("ContainerStats", {});
   if (!stats.ok) return criErrorText(stats.error);
@@ -87,14 +87,14 @@ function isLess(limit: number, than: number): boolean {
 }
 
 /** Sums the containers' memory limits; 0 if any is unlimited. */
-function podLimits(pod: Pod, steps: readonly Step[]): { readonly wanted: number; readonly given: number } {
+function podLimits(pod: Pod, steps: readonly Step[]): { readonly wanted: number; readonly applied: number } {
   const containers = [...pod.spec.containers, ...(pod.spec.initContainers ?? []).filter(isSidecar)];
   const wanted = containers.map((container) => desiredResources(container).memoryLimit);
   const actual = containers.map(({ name }, i) => {
     const step = steps.find(({ container }) => container.name === name);
-    return step === undefined ? wanted[i]! : step.given.memoryLimit;
+    return step === undefined ? wanted[i]! : step.applied.memoryLimit;
   });
   const total = (limits: readonly number[]): number =>
     limits.includes(0) ? 0 : limits.reduce((sum, limit) => sum + limit, 0);
-  return { wanted: total(wanted), given: total(actual) };
+  return { wanted: total(wanted), applied: total(actual) };
 }

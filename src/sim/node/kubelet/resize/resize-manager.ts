@@ -29,7 +29,7 @@ export interface ResizeManagerParts {
   readonly pod: (uid: string) => Pod | undefined;
   /** Pods that consume node resources. */
   readonly active: () => Iterable<Pod>;
-  readonly room: () => NodeAdmissionState;
+  readonly admissionState: () => NodeAdmissionState;
   /** Whether the initial pod list has completed. */
   readonly sourcesReady: () => boolean;
   /** Requests a pod sync. */
@@ -167,7 +167,7 @@ export class ResizeManager {
 
   #refuse(pod: Pod): AdmissionRejection | undefined {
     const { allocations, active } = this.#parts;
-    const nodeState = this.#parts.room();
+    const nodeState = this.#parts.admissionState();
     const { cpuMilli, memoryBytes } = specRequests(pod.spec);
     const { allocatable } = nodeState;
     const never = (resource: string, requested: number, capacity: number): AdmissionRejection => {

@@ -28,10 +28,10 @@ interface CachedDecision {
 export class KubeletAuthorizer {
   readonly #process: Process;
   readonly #client: RestClient;
-  readonly #accessOptions: KubeletOptions["answers"];
+  readonly #accessOptions: KubeletOptions["access"];
   readonly #decisions = new Map<string, CachedDecision>();
 
-  constructor(process: Process, client: RestClient, accessOptions: KubeletOptions["answers"]) {
+  constructor(process: Process, client: RestClient, accessOptions: KubeletOptions["access"]) {
     this.#accessOptions = accessOptions;
     this.#process = process;
     this.#client = client;

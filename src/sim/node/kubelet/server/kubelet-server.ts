@@ -23,7 +23,7 @@ export const lazyBearerAuth = new Lazy<typeof bearerOf>("tokens at a kubelet");
 
 /** Starts the server, with one thread per request. */
 export function serveKubelet(parts: ServerParts): void {
-  const authorizer = new KubeletAuthorizer(parts.process, parts.client, parts.options.answers);
+  const authorizer = new KubeletAuthorizer(parts.process, parts.client, parts.options.access);
   parts.process.listen(
     parts.options.port ?? PORTS.kubelet.port,
     httpOnly((exchange) => {

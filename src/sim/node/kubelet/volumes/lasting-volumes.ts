@@ -14,8 +14,8 @@ export type MountProblem =
   | { readonly kind: "failed"; readonly text: string }
   /** The volume could not be resolved, so the pod sync is retried. */
   | { readonly kind: "unknown"; readonly text: string }
-  /** The volume must be attached first. `asked` is true once attachment has been requested. */
-  | { readonly kind: "unattached"; readonly asked: boolean; readonly hasNoDriver?: true };
+  /** The volume must be attached first. `isReportedInUse` is true once attachment has been requested. */
+  | { readonly kind: "unattached"; readonly isReportedInUse: boolean; readonly hasNoDriver?: true };
 
 /** A volume's mount point on the node. */
 export interface MountPlace {

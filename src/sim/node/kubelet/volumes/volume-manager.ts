@@ -122,7 +122,9 @@ export class VolumeManager {
       const unknown = [...problems.values()].filter(({ kind }) => kind === "unknown");
       if (unknown.length > 0) return this.#reportMountFailure(held, unknown.map(textOf).join("; "));
       // The backoff does not grow until the node has requested the disk.
-      const tried = [...problems.values()].some((problem) => problem.kind !== "unattached" || problem.asked);
+      const tried = [...problems.values()].some(
+        (problem) => problem.kind !== "unattached" || problem.isReportedInUse,
+      );
       if (held.backoff === 0 || !tried) held.backoff = RETRY_INITIAL;
       else held.backoff = Math.min(RETRY_MAX, held.backoff * 2);
       held.retryAt = process.now + held.backoff;

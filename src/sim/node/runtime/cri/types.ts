@@ -202,7 +202,7 @@ export interface ImageRecord {
   /** Text appended to Events about the image. */
   readonly note?: string;
   /** The image's program reads its service account token, regardless of the pod spec. */
-  readonly asksApi?: boolean;
+  readonly callsApi?: boolean;
   /** For a locally built image, the name that identifies its content. */
   readonly runs?: string;
 }

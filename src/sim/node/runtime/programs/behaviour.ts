@@ -43,7 +43,7 @@ export interface ProgramResponse {
   readonly cpu?: Micros;
   readonly wait?: Micros;
   /** URLs to call in sequence first. If one fails, so does this request. */
-  readonly asks?: readonly string[];
+  readonly dependencies?: readonly string[];
   /** Produces the response asynchronously. */
   readonly later?: () => Task<ProgramResponse>;
   /** Proxies the request to another server. */
@@ -79,7 +79,7 @@ export interface Serving {
   /** CPU time that a request takes. */
   readonly cpuPerRequest: Micros;
   /** The request handler. By default, every path returns the pod and image names. */
-  readonly answer?: (request: ProgramRequest, call: Call) => ProgramResponse;
+  readonly handleRequest?: (request: ProgramRequest, call: Call) => ProgramResponse;
   /** The certificate presented on a TLS port. */
   readonly certificate?: (port: number) => unknown;
   /** Called once the program is serving, with a function that opens more ports. */
@@ -107,7 +107,7 @@ export interface Behaviour {
   /** With the argument `-v`, it prints this and exits. */
   readonly versionText?: string;
   readonly onTerm: OnTerm;
-  readonly voice: LogFormat;
+  readonly logFormat: LogFormat;
   /** Whether environment variables can override this behavior. */
   readonly configurable: boolean;
   /** Whether this is a stand-in for an unknown program. */

@@ -23,7 +23,7 @@ export function* behave(declared: Behaviour, call: Call): Task<number> {
     return 0;
   }
   const behaviour = configure(declared, call.variables);
-  const { voice, serving } = behaviour;
+  const { logFormat, serving } = behaviour;
   process.cpuMilli = shareOf(context, behaviour.cpuMilli);
   takeMemory(process, context, behaviour.memoryBytes);
   if (behaviour.leak > 0) process.spawn("leak", leak(process, context, behaviour.leak));
@@ -43,11 +43,11 @@ export function* behave(declared: Behaviour, call: Call): Task<number> {
   const standsIn = behaviour.standsIn === true;
   process.view = (server ?? { standsIn }) satisfies ProgramView;
   process.changed();
-  printLines(voice.start?.(call, serving?.ports ?? []));
+  printLines(logFormat.start?.(call, serving?.ports ?? []));
   if (behaviour.ends === undefined) yield* context.term;
   else if ((yield* within(context.term, behaviour.ends.after)) === TIMED_OUT) {
     const { code } = behaviour.ends;
-    if (voice.end !== undefined) printLines([voice.end(code)]);
+    if (logFormat.end !== undefined) printLines([logFormat.end(code)]);
     return code;
   }
   return yield* onTerm(call, behaviour, server);
@@ -63,12 +63,12 @@ export interface ProgramView {
 
 function* onTerm(call: Call, behaviour: Behaviour, server: RequestServer | undefined): Task<number> {
   const { process } = call;
-  const { onTerm: action, voice } = behaviour;
+  const { onTerm: action, logFormat } = behaviour;
   if (action.kind === "ignore") {
     yield* new Future<void>(process.kernel);
     return 0;
   }
-  for (const line of voice.stop?.(process.wallTime) ?? []) call.out(`${line}\n`);
+  for (const line of logFormat.stop?.(process.wallTime) ?? []) call.out(`${line}\n`);
   yield TERM_MOMENT;
   if (action.kind === "drain") {
     while ((server?.inFlight ?? 0) > 0) yield DRAIN_POLL;

@@ -49,7 +49,7 @@ export class RequestServer {
 
   constructor(
     call: Call,
-    behaviour: Pick<Behaviour, "voice" | "cpuMilli" | "standsIn" | "configurable">,
+    behaviour: Pick<Behaviour, "logFormat" | "cpuMilli" | "standsIn" | "configurable">,
     serving: Serving,
     calls: readonly string[],
   ) {
@@ -59,7 +59,7 @@ export class RequestServer {
     this.#rng = call.process.kernel.rng("programs");
     this.#calls = calls;
     this.#upstream = (behaviour.configurable && call.variables.get("UPSTREAM")?.trim()) || "";
-    this.#logFormat = behaviour.voice;
+    this.#logFormat = behaviour.logFormat;
     this.#idleCpu = behaviour.cpuMilli;
     this.standsIn = behaviour.standsIn === true;
   }
@@ -110,13 +110,13 @@ export class RequestServer {
     const pending: Pending = {
       server: this as RequestServer,
       exchange,
-      asked: request,
-      answer: response,
+      request,
+      response,
       from: now,
       tries: [],
     };
     if (
-      (response.asks ?? response.passes ?? response.later) !== undefined ||
+      (response.dependencies ?? response.passes ?? response.later) !== undefined ||
       this.#dependencyUrls(request).length > 0 ||
       this.#needsUpstream(request)
     )
@@ -126,7 +126,7 @@ export class RequestServer {
 
   #buildResponse(request: ProgramRequest): ProgramResponse {
     try {
-      const response = this.#serving.answer?.(request, this.#call) ?? this.#itself();
+      const response = this.#serving.handleRequest?.(request, this.#call) ?? this.#itself();
       const body = traitOf("emptyPages", request.headers["user-agent"]);
       return body !== undefined && response.body === this.#itself().body ? { status: 200, body } : response;
     } catch (e) {
@@ -141,31 +141,31 @@ export class RequestServer {
   }
 
   *#respondAsync(pending: Pending, wait: Micros): Task {
-    const { asked, answer } = pending;
+    const { request, response } = pending;
     yield wait;
-    if (this.#needsUpstream(asked)) {
-      const error = yield* lazyRuntime.get().callUpstream(this.#call, this.#upstream, asked);
-      if (error !== undefined) return this.finish({ ...pending, answer: error });
+    if (this.#needsUpstream(request)) {
+      const error = yield* lazyRuntime.get().callUpstream(this.#call, this.#upstream, request);
+      if (error !== undefined) return this.finish({ ...pending, response: error });
     }
-    for (const url of [...this.#dependencyUrls(asked), ...(answer.asks ?? [])]) {
+    for (const url of [...this.#dependencyUrls(request), ...(response.dependencies ?? [])]) {
       const outcome = yield* this.#callUpstream({ url });
       if (outcome === undefined || (outcome.ok && outcome.status < 400)) continue;
       const why = outcome.ok ? `HTTP ${outcome.status}` : outcome.failure;
       const status = statusOf(outcome);
       const problem = { status, body: `${lazyRuntime.get().parseUrl(url)?.host ?? url}: ${why}\n` };
-      this.finish({ ...pending, answer: answer.otherwise?.(status) ?? problem });
+      this.finish({ ...pending, response: response.otherwise?.(status) ?? problem });
       return;
     }
-    let last = answer.later === undefined ? pending : { ...pending, answer: yield* answer.later() };
+    let last = response.later === undefined ? pending : { ...pending, response: yield* response.later() };
     // An upstream response may lead to another proxied request.
-    while (last.answer.passes !== undefined) last = yield* this.#pass(last, last.answer.passes);
+    while (last.response.passes !== undefined) last = yield* this.#pass(last, last.response.passes);
     this.finish(last);
   }
 
   /** Proxies a request, trying the next upstream on connection failure. */
   *#pass(pending: Pending, passes: UpstreamRequest): Task<Pending> {
-    const { asked } = pending;
-    const { body } = asked.request as Partial<ApiRequest>;
+    const { request } = pending;
+    const { body } = request.request as Partial<ApiRequest>;
     const payload =
       body === undefined ? {} : { body: typeof body === "string" ? body : JSON.stringify(body) };
     const tries: UpstreamAttempt[] = [];
@@ -173,14 +173,14 @@ export class RequestServer {
     for (const url of [passes.url, ...(passes.others ?? [])]) {
       const from = this.#process.now;
       outcome = yield* this.#callUpstream(
-        { method: asked.method, headers: asked.headers, ...payload, ...passes, url },
+        { method: request.method, headers: request.headers, ...payload, ...passes, url },
         "anybody",
       );
       const [status, bytes] = outcome?.ok === true ? [outcome.status, outcome.body.length] : [0, 0];
       tries.push({ url, status, bytes, took: this.#process.now - from });
       if (outcome === undefined || outcome.ok || outcome.failure === "timeout") break;
     }
-    return { ...pending, tries, answer: this.#made(pending.answer, passes, outcome) };
+    return { ...pending, tries, response: this.#made(pending.response, passes, outcome) };
   }
 
   #made(
@@ -226,15 +226,15 @@ export class RequestServer {
   }
 
   /** Sends the response. */
-  finish({ exchange, asked, answer, from, tries }: Pending): void {
+  finish({ exchange, request, response, from, tries }: Pending): void {
     this.inFlight--;
     this.served++;
-    const { status, headers = TEXT } = answer;
-    const body = asked.method === "HEAD" ? "" : answer.body;
+    const { status, headers = TEXT } = response;
+    const body = request.method === "HEAD" ? "" : response.body;
     const { now, wallTime: at } = this.#process;
     const bytes = String(body).length;
-    const line = this.#logFormat.access?.(asked, { status, bytes, at, took: now - from, tries });
-    if (line !== undefined && this.#serving.log !== undefined) this.#serving.log(asked, line);
+    const line = this.#logFormat.access?.(request, { status, bytes, at, took: now - from, tries });
+    if (line !== undefined && this.#serving.log !== undefined) this.#serving.log(request, line);
     else if (line !== undefined) this.#call.context.log(line);
     exchange.respond({ status, headers, body } satisfies ApiResponse);
   }
@@ -286,8 +286,8 @@ function statusOf(outcome: HttpOutcome | undefined): number {
 interface Pending {
   readonly server: RequestServer;
   readonly exchange: Exchange;
-  readonly asked: ProgramRequest;
-  readonly answer: ProgramResponse;
+  readonly request: ProgramRequest;
+  readonly response: ProgramResponse;
   /** The arrival time. */
   readonly from: Micros;
   readonly tries: readonly UpstreamAttempt[];

@@ -12,20 +12,20 @@ export class Fatal extends Error {}
 export interface Call {
   readonly io: ShellIo;
   readonly cri: CriClient;
-  readonly given: GoFlags;
+  readonly flags: GoFlags;
   /** Calls the runtime. @throws Fatal with the runtime's message */
-  ask<M extends CriMethod>(method: M, params: CriCalls[M]["in"]): Task<CriCalls[M]["out"]>;
+  callRuntime<M extends CriMethod>(method: M, params: CriCalls[M]["in"]): Task<CriCalls[M]["out"]>;
 }
 
-export function* all({ ask }: Call): Task<readonly Found[]> {
-  const listed = yield* ask("ListPodSandbox", { podUids: undefined });
+export function* all({ callRuntime }: Call): Task<readonly Found[]> {
+  const listed = yield* callRuntime("ListPodSandbox", { podUids: undefined });
   return listed
     .flatMap((pod) => pod.containers.map((container): Found => ({ pod, container })))
     .toSorted((a, b) => b.container.createdAt - a.container.createdAt);
 }
 
-export function* allPods({ ask }: Call): Task<readonly SandboxStatus[]> {
-  const listed = yield* ask("ListPodSandbox", { podUids: undefined });
+export function* allPods({ callRuntime }: Call): Task<readonly SandboxStatus[]> {
+  const listed = yield* callRuntime("ListPodSandbox", { podUids: undefined });
   return listed.flatMap(({ sandboxes }) => sandboxes).toSorted((a, b) => b.createdAt - a.createdAt);
 }
 
@@ -36,7 +36,7 @@ export function named<T>(
   idOf: (one: T) => string,
   what: string,
 ): readonly T[] {
-  const { rest } = call.given;
+  const { rest } = call.flags;
   if (rest.length === 0) throw new Fatal("ID cannot be empty");
   return rest.map((id) => {
     const found = from.find((one) => idOf(one).startsWith(id));

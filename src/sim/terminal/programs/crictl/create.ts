@@ -31,7 +31,7 @@ function sandboxAt(call: Call, path: string): SandboxConfig {
   const [labels, hostname, runtimeHandler] = [
     at(config, "labels"),
     textIn(config, "hostname"),
-    call.given.value("runtime"),
+    call.flags.value("runtime"),
   ];
   const shares = (what: string): boolean =>
     at(config, `linux.security_context.namespace_options.${what}`) === NODE;
@@ -92,10 +92,10 @@ function containerAt(call: Call, path: string): ContainerConfig {
 }
 
 export function* runPod(call: Call): Task {
-  const [path, ...more] = call.given.rest;
+  const [path, ...more] = call.flags.rest;
   if (path === undefined || more.length > 0) throw new Fatal("USAGE: crictl runp pod-config.[json|yaml]");
   const config = sandboxAt(call, path);
-  const [known] = yield* call.ask("ListPodSandbox", { podUids: [config.podUid] });
+  const [known] = yield* call.callRuntime("ListPodSandbox", { podUids: [config.podUid] });
   const twin = known?.sandboxes.find(
     ({ config: { name, attempt } }) => name === config.name && attempt === config.attempt,
   );
@@ -105,24 +105,24 @@ export function* runPod(call: Call): Task {
       `run pod sandbox: rpc error: code = Unknown desc = failed to reserve sandbox name "${name}": ` +
         `name "${name}" is reserved for "${twin.id}"`,
     );
-  call.io.out(`${yield* call.ask("RunPodSandbox", { config })}\n`);
+  call.io.out(`${yield* call.callRuntime("RunPodSandbox", { config })}\n`);
 }
 
 export function* create(call: Call): Task {
-  const { io, given, ask } = call;
-  const [id = "", path = "", podPath = ""] = given.rest;
-  if (given.rest.length !== 3)
+  const { io, flags, callRuntime } = call;
+  const [id = "", path = "", podPath = ""] = flags.rest;
+  if (flags.rest.length !== 3)
     throw new Fatal("USAGE: crictl create POD container-config.[json|yaml] pod-config.[json|yaml]");
   const config = containerAt(call, path);
   const { podUid } = sandboxAt(call, podPath);
-  if (given.has("with-pull")) yield* ask("PullImage", { image: config.image, podUid });
-  for (const { id: sandboxId } of yield* namedPods({ ...call, given: { ...given, rest: [id] } }))
-    io.out(`${yield* ask("CreateContainer", { sandboxId, config })}\n`);
+  if (flags.has("with-pull")) yield* callRuntime("PullImage", { image: config.image, podUid });
+  for (const { id: sandboxId } of yield* namedPods({ ...call, flags: { ...flags, rest: [id] } }))
+    io.out(`${yield* callRuntime("CreateContainer", { sandboxId, config })}\n`);
 }
 
 export function* start(call: Call): Task {
   for (const [i, { container }] of (yield* namedContainers(call)).entries()) {
-    yield* call.ask("StartContainer", { containerId: container.id });
-    call.io.out(`${call.given.rest[i] ?? ""}\n`);
+    yield* call.callRuntime("StartContainer", { containerId: container.id });
+    call.io.out(`${call.flags.rest[i] ?? ""}\n`);
   }
 }

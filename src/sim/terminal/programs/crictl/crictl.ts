@@ -87,7 +87,7 @@ export function* crictl(io: ShellIo): Task<number> {
   const style = { oneDash: true, stopsAtFirstArgument: verb === "exec" };
   const parsed = tryGoFlags(args, `${flags} runtime-endpoint,r=`, style);
   const cri = new CriClient(io.process);
-  const request: Call["ask"] = function* ask(method, params) {
+  const request: Call["callRuntime"] = function* ask(method, params) {
     const response = yield* cri.call(method, params);
     if (response.ok) return response.value;
     const away = response.error.code === "Unavailable" ? "validate service connection: " : "";
@@ -96,7 +96,7 @@ export function* crictl(io: ShellIo): Task<number> {
   try {
     if (parsed.problem !== undefined) throw new Fatal(parsed.problem);
     yield* validateConnection(io, cri, first.value("timeout"));
-    yield* run({ io, cri, given: parsed, ask: request });
+    yield* run({ io, cri, flags: parsed, callRuntime: request });
     return 0;
   } catch (e) {
     if (e instanceof Ended) return e.code;
@@ -128,14 +128,14 @@ class Ended extends Error {
 }
 
 /** Prints JSON, YAML or template output if requested. @returns whether it printed */
-function written({ io, given }: Call, value: () => object, defaultFormat = "table"): boolean {
-  const format = given.value("output") ?? defaultFormat;
+function written({ io, flags }: Call, value: () => object, defaultFormat = "table"): boolean {
+  const format = flags.value("output") ?? defaultFormat;
   if (format === "table") return false;
   const json = JSON.stringify(value(), null, 2);
   if (format === "json") io.out(`${json}\n`);
   else if (format === "yaml") io.out(toYaml(JSON.parse(json)));
   else if (format === "go-template")
-    io.out(`${compileTemplate(given.value("template") ?? "", true)(JSON.parse(json))}\n`);
+    io.out(`${compileTemplate(flags.value("template") ?? "", true)(JSON.parse(json))}\n`);
   else throw new Fatal(`unsupported output format "${format}"`);
   return true;
 }
@@ -144,29 +144,29 @@ const isLike = (text: string, wanted: string | undefined): boolean =>
   text.toLowerCase().includes((wanted ?? "").replace(/^\^|\$$/g, "").toLowerCase());
 
 /** The number of most recent items requested, or Infinity for all. */
-function limitOf({ given }: Call): number {
-  const last = given.value("last") ?? "0";
+function limitOf({ flags }: Call): number {
+  const last = flags.value("last") ?? "0";
   if (!/^[-+]?\d+$/.test(last)) throw new Fatal(`invalid value "${last}" for flag -n: parse error`);
-  return Number(last) > 0 ? Number(last) : given.has("latest") ? 1 : Infinity;
+  return Number(last) > 0 ? Number(last) : flags.has("latest") ? 1 : Infinity;
 }
 
 function* containers(call: Call): Task {
-  const { io, given } = call;
-  const state = given.value("state");
+  const { io, flags } = call;
+  const state = flags.value("state");
   const found = (yield* all(call)).filter(
     ({ pod, container: c }) =>
-      (given.has("all") || limitOf(call) < Infinity || state !== undefined || c.state === "RUNNING") &&
+      (flags.has("all") || limitOf(call) < Infinity || state !== undefined || c.state === "RUNNING") &&
       isLike(c.state, state) &&
-      isLike(c.name, given.value("name")) &&
-      isLike(c.image, given.value("image")) &&
-      isLike(pod.sandboxes[0]?.config.namespace ?? "", given.value("namespace")) &&
-      given.all("label").every((pair) => hasLabel(containerLabels({ pod, container: c }), pair)) &&
-      c.id.startsWith(given.value("id") ?? "") &&
-      c.sandboxId.startsWith(given.value("pod") ?? ""),
+      isLike(c.name, flags.value("name")) &&
+      isLike(c.image, flags.value("image")) &&
+      isLike(pod.sandboxes[0]?.config.namespace ?? "", flags.value("namespace")) &&
+      flags.all("label").every((pair) => hasLabel(containerLabels({ pod, container: c }), pair)) &&
+      c.id.startsWith(flags.value("id") ?? "") &&
+      c.sandboxId.startsWith(flags.value("pod") ?? ""),
   );
   const shown = found.slice(0, limitOf(call));
   if (written(call, () => ({ containers: shown.map(containerRecord) }))) return;
-  if (given.has("quiet")) for (const { container } of shown) io.out(`${container.id}\n`);
+  if (flags.has("quiet")) for (const { container } of shown) io.out(`${container.id}\n`);
   else printContainers(io, shown);
 }
 
@@ -177,24 +177,24 @@ function hasLabel(labels: Readonly<Record<string, string>>, pair: string): boole
 }
 
 function* pods(call: Call): Task {
-  const { io, given } = call;
-  const state = given.value("state")?.toUpperCase();
+  const { io, flags } = call;
+  const state = flags.value("state")?.toUpperCase();
   const found = (yield* allPods(call)).filter(
     (sandbox) =>
-      isLike(sandbox.config.name, given.value("name")) &&
-      isLike(sandbox.config.namespace, given.value("namespace")) &&
-      sandbox.id.startsWith(given.value("id") ?? "") &&
+      isLike(sandbox.config.name, flags.value("name")) &&
+      isLike(sandbox.config.namespace, flags.value("namespace")) &&
+      sandbox.id.startsWith(flags.value("id") ?? "") &&
       (state === undefined || sandbox.state === state) &&
-      given.all("label").every((pair) => hasLabel(podLabels(sandbox), pair)),
+      flags.all("label").every((pair) => hasLabel(podLabels(sandbox), pair)),
   );
   const shown = found.slice(0, limitOf(call));
   if (written(call, () => ({ items: shown.map(podRecord) }))) return;
-  if (given.has("quiet")) for (const { id } of shown) io.out(`${id}\n`);
+  if (flags.has("quiet")) for (const { id } of shown) io.out(`${id}\n`);
   else printPods(io, shown);
 }
 
 function* inspect(call: Call): Task {
-  const known = yield* call.ask("ContainerDetails", {});
+  const known = yield* call.callRuntime("ContainerDetails", {});
   for (const one of yield* namedContainers(call)) {
     const details = known.find(({ id }) => id === one.container.id);
     written(call, () => containerDetails(one, details, (path) => call.io.files.read(path)), "json");
@@ -206,26 +206,26 @@ function* inspectPods(call: Call): Task {
 }
 
 function* logs(call: Call): Task {
-  const { io, given } = call;
+  const { io, flags } = call;
   const [found] = yield* namedContainers(call);
   const config = found && sandboxOf(found)?.config;
   if (found === undefined || config === undefined) return;
   const { name, attempt } = found.container;
-  const path = logPath(config, name, attempt - (given.has("previous") ? 1 : 0));
+  const path = logPath(config, name, attempt - (flags.has("previous") ? 1 : 0));
   const lines = (): readonly string[] => (io.files.read(path) ?? "").split("\n").slice(0, -1);
   // Each CRI log line starts with a timestamp, a stream name and a tag.
   const show = (line: string): void =>
     io.out(
-      `${given.has("timestamps") ? line.replace(/^(\S+) \S+ \S+/, "$1") : line.replace(/^(?:\S+ ){3}/, "")}\n`,
+      `${flags.has("timestamps") ? line.replace(/^(\S+) \S+ \S+/, "$1") : line.replace(/^(?:\S+ ){3}/, "")}\n`,
     );
-  const tail = given.value("tail");
-  const age = durationOrProblem(given.value("since") ?? "");
+  const tail = flags.value("tail");
+  const age = durationOrProblem(flags.value("since") ?? "");
   const since =
-    typeof age === "string" ? (given.value("since") ?? "") : formatMicroTime(io.process.wallTime - age);
+    typeof age === "string" ? (flags.value("since") ?? "") : formatMicroTime(io.process.wallTime - age);
   let shown = lines();
   for (const line of tail === undefined ? shown : shown.slice(-Number(tail) || shown.length))
     if (line >= since) show(line);
-  while (given.has("follow")) {
+  while (flags.has("follow")) {
     yield 100 * MS;
     const now = lines();
     const last = shown.at(-1);
@@ -235,68 +235,68 @@ function* logs(call: Call): Task {
 }
 
 function* exec(call: Call): Task {
-  const { io, cri, given } = call;
-  const [id = "", ...command] = given.rest;
+  const { io, cri, flags } = call;
+  const [id = "", ...command] = flags.rest;
   const [found] = named(
-    { ...call, given: { ...given, rest: id === "" ? [] : [id] } },
+    { ...call, flags: { ...flags, rest: id === "" ? [] : [id] } },
     yield* all(call),
     ({ container }) => container.id,
     "container",
   );
   if (found === undefined) return;
   if (command.length === 0) throw new Fatal("exec: no command specified");
-  const session = { stdin: given.has("interactive"), tty: given.has("tty") && !io.input.piped };
+  const session = { stdin: flags.has("interactive"), tty: flags.has("tty") && !io.input.piped };
   const exchange = cri.session({ method: "Exec", containerId: found.container.id, command, ...session });
   const code = yield* relayLocalSession(io, exchange, session);
   if (code !== 0) throw new Ended(code);
 }
 
 function* stop(call: Call): Task {
-  const timeout = (Number(call.given.value("timeout")) || 0) * SECOND;
+  const timeout = (Number(call.flags.value("timeout")) || 0) * SECOND;
   for (const { container } of yield* namedContainers(call)) {
-    yield* call.ask("StopContainer", { containerId: container.id, timeout });
+    yield* call.callRuntime("StopContainer", { containerId: container.id, timeout });
     call.io.out(`${container.id}\n`);
   }
 }
 
 function* remove(call: Call): Task {
-  const { io, given, ask } = call;
-  for (const { container } of given.has("all") ? yield* all(call) : yield* namedContainers(call)) {
+  const { io, flags, callRuntime } = call;
+  for (const { container } of flags.has("all") ? yield* all(call) : yield* namedContainers(call)) {
     const containerId = container.id;
     if (container.state === "RUNNING") {
-      if (!given.has("force")) throw new Fatal(`container "${containerId}" is running, please stop it first`);
-      yield* ask("StopContainer", { containerId, timeout: 0 });
+      if (!flags.has("force")) throw new Fatal(`container "${containerId}" is running, please stop it first`);
+      yield* callRuntime("StopContainer", { containerId, timeout: 0 });
     }
-    yield* ask("RemoveContainer", { containerId });
+    yield* callRuntime("RemoveContainer", { containerId });
     io.out(`${containerId}\n`);
   }
 }
 
 function* stopPods(call: Call): Task {
   for (const { id } of yield* namedPods(call)) {
-    yield* call.ask("StopPodSandbox", { sandboxId: id });
+    yield* call.callRuntime("StopPodSandbox", { sandboxId: id });
     call.io.out(`Stopped sandbox ${id}\n`);
   }
 }
 
 function* removePods(call: Call): Task {
-  const { io, given, ask } = call;
-  for (const { id, state } of given.has("all") ? yield* allPods(call) : yield* namedPods(call)) {
+  const { io, flags, callRuntime } = call;
+  for (const { id, state } of flags.has("all") ? yield* allPods(call) : yield* namedPods(call)) {
     if (state === "READY") {
-      if (!given.has("force")) throw new Fatal(`sandbox "${id}" is running, please stop it first`);
-      yield* ask("StopPodSandbox", { sandboxId: id });
+      if (!flags.has("force")) throw new Fatal(`sandbox "${id}" is running, please stop it first`);
+      yield* callRuntime("StopPodSandbox", { sandboxId: id });
     }
-    yield* ask("RemovePodSandbox", { sandboxId: id });
+    yield* callRuntime("RemovePodSandbox", { sandboxId: id });
     io.out(`Removed sandbox ${id}\n`);
   }
 }
 
 function* images(call: Call): Task {
-  const { io, given, ask } = call;
-  const name = given.rest.find((word) => word !== "ls" && word !== "list");
-  const found = (yield* ask("ListImages", {})).filter((image) => isNamed(image, name));
+  const { io, flags, callRuntime } = call;
+  const name = flags.rest.find((word) => word !== "ls" && word !== "list");
+  const found = (yield* callRuntime("ListImages", {})).filter((image) => isNamed(image, name));
   if (written(call, () => ({ images: found.map(imageRecord) }))) return;
-  if (given.has("quiet")) for (const { id } of found) io.out(`${id.replace(/^.*@/, "")}\n`);
+  if (flags.has("quiet")) for (const { id } of found) io.out(`${id.replace(/^.*@/, "")}\n`);
   else printImages(io, found);
 }
 
@@ -309,16 +309,16 @@ function isNamed({ reference, id }: ImageRecord, name: string | undefined): bool
   );
 }
 
-function* pull({ io, given, ask }: Call): Task {
-  const [image] = given.rest;
+function* pull({ io, flags, callRuntime }: Call): Task {
+  const [image] = flags.rest;
   if (image === undefined) throw new Fatal("image name cannot be empty");
-  const { id } = yield* ask("PullImage", { image, podUid: "" });
+  const { id } = yield* callRuntime("PullImage", { image, podUid: "" });
   io.out(`Image is up to date for ${id}\n`);
 }
 
 function* inspectImages(call: Call): Task {
-  const there = yield* call.ask("ListImages", {});
-  for (const name of call.given.rest) {
+  const there = yield* call.callRuntime("ListImages", {});
+  for (const name of call.flags.rest) {
     const found = there.find((image) => isNamed(image, name));
     if (found === undefined) throw new Fatal(`no such image "${name}" present`);
     written(call, () => ({ status: imageRecord(found) }), "json");
@@ -326,22 +326,22 @@ function* inspectImages(call: Call): Task {
 }
 
 function* removeImages(call: Call): Task {
-  const { io, given, ask } = call;
-  const there = yield* ask("ListImages", {});
+  const { io, flags, callRuntime } = call;
+  const there = yield* callRuntime("ListImages", {});
   const used = new Set((yield* all(call)).map(({ container }) => container.imageId));
-  const chosen = there.filter(({ id }) => given.has("all") || (given.has("prune") && !used.has(id)));
-  for (const name of [...given.rest, ...chosen.map(({ reference }) => reference)]) {
+  const chosen = there.filter(({ id }) => flags.has("all") || (flags.has("prune") && !used.has(id)));
+  for (const name of [...flags.rest, ...chosen.map(({ reference }) => reference)]) {
     const found = there.filter((image) => isNamed(image, name));
     if (found.length === 0) throw new Fatal(`no such image ${name}`);
     for (const { reference } of found) {
-      yield* ask("RemoveImage", { image: reference });
+      yield* callRuntime("RemoveImage", { image: reference });
       io.out(`Deleted: ${reference}\n`);
     }
   }
 }
 
-function* stats({ io, ask }: Call): Task {
-  const rows = (yield* ask("ContainerStats", {})).map(({ id, name, cpuMilli, memoryBytes }) => [
+function* stats({ io, callRuntime }: Call): Task {
+  const rows = (yield* callRuntime("ContainerStats", {})).map(({ id, name, cpuMilli, memoryBytes }) => [
     id.slice(0, 13),
     name,
     (cpuMilli / 10).toFixed(2),
@@ -350,8 +350,8 @@ function* stats({ io, ask }: Call): Task {
   print(io, [["CONTAINER", "NAME", "CPU %", "MEM"], ...rows]);
 }
 
-function* info({ io, ask }: Call): Task {
-  const { runtime, network } = yield* ask("Status", {});
+function* info({ io, callRuntime }: Call): Task {
+  const { runtime, network } = yield* callRuntime("Status", {});
   const conditions = [
     ["RuntimeReady", runtime],
     ["NetworkReady", network],
@@ -368,18 +368,18 @@ function* info({ io, ask }: Call): Task {
 }
 
 /** `crictl config --set NAME=VALUE`, `crictl config NAME VALUE`, `crictl config --get NAME` */
-function* config({ io, given }: Call): Task {
+function* config({ io, flags }: Call): Task {
   const path = "/etc/crictl.yaml";
   const pairs = (text: string): [string, string][] =>
     Array.from(text.matchAll(/^([\w-]+)[:= ] *(.*)$/gm), ([, name = "", value = ""]) => [name, value]);
-  const assignments = [...given.all("set").flatMap((list) => list.split(",")), given.rest.join(" ")];
+  const assignments = [...flags.all("set").flatMap((list) => list.split(",")), flags.rest.join(" ")];
   const settings = new Map([...pairs(io.files.read(path) ?? ""), ...pairs(assignments.join("\n"))]);
-  const requestedKey = given.value("get");
+  const requestedKey = flags.value("get");
   if (requestedKey !== undefined) io.out(`${settings.get(requestedKey) ?? ""}\n`);
   else io.files.write(path, Array.from(settings, ([name, value]) => `${name}: ${value}\n`).join(""));
 }
 
-function* version({ io, ask }: Call): Task {
-  yield* ask("Status", {});
+function* version({ io, callRuntime }: Call): Task {
+  yield* callRuntime("Status", {});
   io.out("Version:  0.1.0\nRuntimeName:  containerd\nRuntimeVersion:  v2.2.0\nRuntimeApiVersion:  v1\n");
 }

@@ -82,7 +82,7 @@ function written({
 /** Reports an error and returns the exit code if a container lacks NET_ADMIN or the host network. */
 function refusalOf(io: ShellIo): number | undefined {
   if (!isCapableOf(io, "NET_ADMIN") && io.place.system.machine !== undefined)
-    return io.complain(
+    return io.printError(
       `${io.name} ${VERSION}: Could not fetch rule set generation id: Permission denied (you must be root)`,
       4,
     );

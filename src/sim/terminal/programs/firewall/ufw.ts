@@ -16,17 +16,17 @@ const CONFIGURATION = "/etc/ufw/ufw.conf";
 const DEFAULTS = "/etc/default/ufw";
 const MAX_RULES = 400;
 const WAYS = [
-  { way: "in", word: "incoming", chain: "INPUT", usual: "DROP" },
-  { way: "out", word: "outgoing", chain: "OUTPUT", usual: "ACCEPT" },
+  { way: "in", word: "incoming", chain: "INPUT", defaultPolicy: "DROP" },
+  { way: "out", word: "outgoing", chain: "OUTPUT", defaultPolicy: "ACCEPT" },
 ] as const;
 type Way = (typeof WAYS)[number];
 
 const textAt = ({ disk }: Host, path: string): string => diskFiles(disk).read(path) ?? "";
 const rulesOn = (host: Host): UfwRule[] => rulesIn(textAt(host, RULES));
 const isEnabled = (host: Host): boolean => /^ENABLED=yes/m.test(textAt(host, CONFIGURATION));
-const policyOf = (host: Host, { chain, usual }: Way): string =>
+const policyOf = (host: Host, { chain, defaultPolicy }: Way): string =>
   new RegExp(`^DEFAULT_${chain}_POLICY="?(ACCEPT|DROP|REJECT)`, "m").exec(textAt(host, DEFAULTS))?.[1] ??
-  usual;
+  defaultPolicy;
 
 const chainOf = ({ chain }: Way): string => `ufw-user-${chain.toLowerCase()}`;
 const isActive = (host: Host): boolean => chainsOn(host).has(chainOf(WAYS[0]));

@@ -146,21 +146,24 @@ export function renewCertificate(io: ShellIo, name: string, period: Micros = YEA
 
 export function* renew(io: ShellIo): Task<number> {
   const flags = tryGoFlags(io.args, `cert-dir= config= kubeconfig= ${KLOG_FLAGS}`);
-  if (flags.problem !== undefined) return io.complain(flags.problem);
+  if (flags.problem !== undefined) return io.printError(flags.problem);
   const [wanted = "", more] = flags.rest;
-  if (more !== undefined) return io.complain(`unknown command "${more}" for "kubeadm certs renew ${wanted}"`);
+  if (more !== undefined)
+    return io.printError(`unknown command "${more}" for "kubeadm certs renew ${wanted}"`);
   if (resolvePath(io.cwd, flags.value("cert-dir") ?? PKI) !== PKI)
     return notSimulated(io, "another --cert-dir");
   const config = flags.value("config");
   if (config !== undefined && !io.files.isFile(resolvePath(io.cwd, config)))
-    return io.complain(`unable to read config from "${config}" : open ${config}: no such file or directory`);
+    return io.printError(
+      `unable to read config from "${config}" : open ${config}: no such file or directory`,
+    );
   const period = durationOrProblem(textIn(readKubeadmConfig(io), "certificateValidityPeriod") || "8760h");
-  if (typeof period === "string") return io.complain(period);
+  if (typeof period === "string") return io.printError(period);
   const chosen = Object.entries(FILES).filter(([name]) => wanted === "all" || wanted === name);
   if (chosen.length === 0)
-    return io.complain(`Here: kubeadm certs renew all, ${Object.keys(FILES).join(", ")}`);
+    return io.printError(`Here: kubeadm certs renew all, ${Object.keys(FILES).join(", ")}`);
   for (const [name, [, about]] of chosen) {
-    if (!renewCertificate(io, name, period)) return io.complain(`MISSING! certificate for ${name}`);
+    if (!renewCertificate(io, name, period)) return io.printError(`MISSING! certificate for ${name}`);
     io.out(`certificate ${about} renewed\n`);
   }
   io.out(
@@ -173,11 +176,11 @@ export function* renew(io: ShellIo): Task<number> {
 /** `kubeadm certs generate-csr`: generates keys and CSRs for signing by an external CA. */
 export function* generateRequests(io: ShellIo): Task<number> {
   const flags = tryGoFlags(io.args, "kubeconfig-dir= cert-dir=");
-  if (flags.problem !== undefined) return io.complain(flags.problem);
+  if (flags.problem !== undefined) return io.printError(flags.problem);
   const folders = { conf: flags.value("kubeconfig-dir") ?? CONFIGS, crt: flags.value("cert-dir") ?? PKI };
   for (const [name, [path]] of Object.entries(FILES)) {
     const old = read(io, path);
-    if (old === undefined) return io.complain(`MISSING! certificate for ${name}`);
+    if (old === undefined) return io.printError(`MISSING! certificate for ${name}`);
     const key = newKey("rsa:2048", `${name}/${nowOf(io)}`);
     const request = requestText(old, key);
     const file = isConf(path)
@@ -192,14 +195,14 @@ export function* generateRequests(io: ShellIo): Task<number> {
 /** `kubeadm kubeconfig user`: generates a kubeconfig with a client certificate signed by the cluster CA. */
 export function* userConfig(io: ShellIo): Task<number> {
   const flags = tryGoFlags(io.args, "client-name= org= config= validity-period= token= v,v=");
-  if (flags.problem !== undefined) return io.complain(flags.problem);
+  if (flags.problem !== undefined) return io.printError(flags.problem);
   const name = flags.value("client-name");
-  if (name === undefined) return io.complain('required flag(s) "client-name" not set');
+  if (name === undefined) return io.printError('required flag(s) "client-name" not set');
   const groups = (flags.value("org") ?? "").split(",").filter((one) => one !== "");
   const subject = [...groups.map((group) => ["O", group] as const), ["CN", name] as const];
   const period = durationOrProblem(flags.value("validity-period") ?? "8760h");
   if (typeof period === "string")
-    return io.complain(
+    return io.printError(
       `invalid argument ${JSON.stringify(flags.value("validity-period"))} for "--validity-period" flag: ${period}`,
     );
   const seconds = Math.floor(period / SECOND);

@@ -20,7 +20,7 @@ export const images = (verb: "list" | "pull"): ShellProgram =>
   function* list(io: ShellIo): Task<number> {
     const cri = new CriClient(io.process);
     const found = yield* cri.call("ListImages", {});
-    if (!found.ok) return io.complain(found.error.message);
+    if (!found.ok) return io.printError(found.error.message);
     for (const image of IMAGES) {
       const name = `${REGISTRY}/${image}:`;
       const there = found.value.find(({ reference }) => reference.startsWith(name))?.reference;
@@ -28,7 +28,7 @@ export const images = (verb: "list" | "pull"): ShellProgram =>
       if (own === undefined) continue;
       if (verb === "pull") {
         const pulled = yield* cri.call("PullImage", { image: own, podUid: "" });
-        if (!pulled.ok) return io.complain(pulled.error.message);
+        if (!pulled.ok) return io.printError(pulled.error.message);
       }
       io.out(`${verb === "pull" ? "[config/images] Pulled " : ""}${own}\n`);
     }

@@ -88,7 +88,7 @@ export function* makeCertificates(io: ShellIo): Task<number> {
   const wanted = io.args.find((arg) => arg === "all" || Object.hasOwn(KINDS, arg));
   const chosen = Object.entries(KINDS).filter(([name]) => wanted === "all" || wanted === name);
   if (chosen.length === 0)
-    return io.complain(`Here: kubeadm init phase certs all, ${Object.keys(KINDS).join(", ")}`);
+    return io.printError(`Here: kubeadm init phase certs all, ${Object.keys(KINDS).join(", ")}`);
   for (const [name, { file, signer, subject, names }] of chosen) {
     const path = `${PKI}/${file}`;
     const label = name.startsWith("etcd-") ? file : name;

@@ -146,17 +146,17 @@ export function newToken({ process }: ShellIo): string {
 /** Stores the token as a Secret, like upstream. `--print-join-command` prints the command for a new machine. */
 function* createToken(io: ShellIo): Task<number> {
   const flags = tryGoFlags(io.args, "print-join-command certificate-key= ttl= description= dry-run");
-  if (flags.problem !== undefined) return io.complain(flags.problem);
+  if (flags.problem !== undefined) return io.printError(flags.problem);
   const key = flags.value("certificate-key");
   if (key && !flags.has("print-join-command"))
-    return io.complain("cannot use --certificate-key without --print-join-command");
+    return io.printError("cannot use --certificate-key without --print-join-command");
   const token = flags.rest[0] ?? newToken(io);
   const [id = "", secret = ""] = token.split(".");
   const wrong = tokenProblem(token);
-  if (wrong !== undefined) return io.complain(wrong);
+  if (wrong !== undefined) return io.printError(wrong);
   const ttl = durationOrProblem(flags.value("ttl") ?? "24h");
   if (typeof ttl === "string")
-    return io.complain(`invalid argument ${JSON.stringify(flags.value("ttl"))} for "--ttl" flag: ${ttl}`);
+    return io.printError(`invalid argument ${JSON.stringify(flags.value("ttl"))} for "--ttl" flag: ${ttl}`);
   const end = formatTime(io.process.wallTime + ttl);
   const stringData = {
     "token-id": id,
@@ -186,7 +186,7 @@ function* createToken(io: ShellIo): Task<number> {
       "kubectl config view -o jsonpath='{.clusters[0].cluster.server}'",
     )).replace("https://", "");
     const authority = readCertificate(io.files.read(`${PKI}/ca.crt`) ?? "");
-    if (authority === undefined) return io.complain(`open ${PKI}/ca.crt: no such file or directory`);
+    if (authority === undefined) return io.printError(`open ${PKI}/ca.crt: no such file or directory`);
     const hash = sha256(authority.publicKey);
     const master = key ? `--control-plane --certificate-key ${key}` : "";
     io.out(

@@ -44,7 +44,7 @@ const row = (...cells: readonly string[]): string =>
 export function* planUpgrade(io: ShellIo): Task<number> {
   const parts = partsOf(io);
   const current = parts.find(({ name }) => name === "kube-apiserver")?.version;
-  if (current === undefined) return io.complain(`couldn't find a control plane on this machine`);
+  if (current === undefined) return io.printError(`couldn't find a control plane on this machine`);
   const own = versionOf(io.process);
   const requested = io.args.find((arg) => /^v?1\.\d+\.\d+$/.test(arg));
   const target = requested?.replace(/^v?/, "v") ?? releasesOf(minorOf(own))[0] ?? own;
@@ -52,7 +52,7 @@ export function* planUpgrade(io: ShellIo): Task<number> {
   if (nodes === undefined) return 1;
   io.out("[preflight] Running pre-flight checks.\n");
   const error = yield* checkHealth(io, nodes, tryGoFlags(io.args, FLAGS));
-  if (error !== undefined) return io.complain(`[upgrade/health] FATAL: ${error}`);
+  if (error !== undefined) return io.printError(`[upgrade/health] FATAL: ${error}`);
   const series = minorOf(current);
   io.out(
     "[upgrade] Fetching available versions to upgrade to\n" +
@@ -98,27 +98,27 @@ const FLAGS = `yes,y force,f dry-run etcd-upgrade certificate-renewal ignore-pre
 export function* applyUpgrade(io: ShellIo): Task<number> {
   const flags = tryGoFlags(io.args, FLAGS);
   const [wanted = ""] = flags.rest;
-  if (flags.problem !== undefined || wanted === "") return io.complain(flags.problem ?? "missing version");
+  if (flags.problem !== undefined || wanted === "") return io.printError(flags.problem ?? "missing version");
   const target = `v${wanted.replace(/^v/, "")}`;
-  if (!/^v\d+\.\d+\.\d+$/.test(target)) return io.complain(`version ${JSON.stringify(wanted)} is not one`);
+  if (!/^v\d+\.\d+\.\d+$/.test(target)) return io.printError(`version ${JSON.stringify(wanted)} is not one`);
   const current = partsOf(io).find(({ name }) => name === "kube-apiserver")?.version;
-  if (current === undefined) return io.complain(`couldn't find a control plane on this machine`);
+  if (current === undefined) return io.printError(`couldn't find a control plane on this machine`);
   const configuration = yield* readClusterConfiguration(io);
-  if (!configuration.ok) return io.complain(configuration.error);
+  if (!configuration.ok) return io.printError(configuration.error);
   const nodes = yield* listNodes(io);
   if (nodes === undefined) return 1;
   const versions = { current, target, kubeadm: versionOf(io.process) };
   const refusal =
     (yield* checkHealth(io, nodes, flags)) ?? checkVersions(io, versions, nodes, flags.has("force"));
-  if (refusal !== undefined) return io.complain(`error execution phase preflight: ${refusal}`);
+  if (refusal !== undefined) return io.printError(`error execution phase preflight: ${refusal}`);
   const isDry = flags.has("dry-run");
   if (!isDry && !flags.has("yes") && !flags.has("force")) {
     io.out("[upgrade] Are you sure you want to proceed? [y/N]: ");
     if (!/^y/i.test((yield* io.input.line()) ?? ""))
-      return io.complain("won't proceed without the answer Y or y");
+      return io.printError("won't proceed without the answer Y or y");
   }
   const error = yield* upgradeStaticPods(io, { target, configuration: configuration.value, flags });
-  if (error !== undefined) return io.complain(`error execution phase control-plane: ${error}`);
+  if (error !== undefined) return io.printError(`error execution phase control-plane: ${error}`);
   if (isDry) {
     io.out("[upgrade/successful] Finished dryrunning successfully!\n");
     return 0;
@@ -146,7 +146,7 @@ function* upgradeAddons(io: ShellIo, target: string): Task<number> {
       `-o jsonpath='{range .items[*]}{.spec.nodeName} {.spec.containers[0].image}{"\\n"}{end}'`,
   );
   if (servers === "")
-    return io.complain("failed to determine whether all the control plane instances have been upgraded");
+    return io.printError("failed to determine whether all the control plane instances have been upgraded");
   const behind = servers
     .trim()
     .split("\n")
@@ -172,7 +172,7 @@ const configuredVersion = (io: ShellIo, configuration: object | undefined): stri
 export function* diffUpgrade(io: ShellIo): Task<number> {
   const flags = goFlags(io.args, `${FLAGS} context-lines,c= rootfs= ${KLOG_FLAGS}`);
   const configuration = yield* readClusterConfiguration(io);
-  if (!configuration.ok) return io.complain(configuration.error);
+  if (!configuration.ok) return io.printError(configuration.error);
   const target = (flags.rest[0] ?? configuredVersion(io, configuration.value)).replace(/^v?/, "v");
   for (const name of CONTROL_PLANE.filter((component) => io.files.isFile(manifestPath(component)))) {
     const stdin = newManifest(io, name, { target, configuration: configuration.value, flags });
@@ -214,24 +214,24 @@ function* fetchConfiguration(io: ShellIo): Task {
 /** `kubeadm upgrade node`: upgrades an additional master or a worker. */
 export function* upgradeNode(io: ShellIo): Task<number> {
   const flags = tryGoFlags(io.args, FLAGS);
-  if (flags.problem !== undefined) return io.complain(flags.problem);
+  if (flags.problem !== undefined) return io.printError(flags.problem);
   if (!io.files.isFile(KUBELET_CONF))
-    return io.complain(
+    return io.printError(
       `couldn't create a Kubernetes client from file "${KUBELET_CONF}": failed to load admin kubeconfig: ` +
         `open ${KUBELET_CONF}: no such file or directory`,
     );
   const configuration = yield* readClusterConfiguration(io);
-  if (!configuration.ok) return io.complain(configuration.error);
+  if (!configuration.ok) return io.printError(configuration.error);
   const target = configuredVersion(io, configuration.value);
-  if (!/^v\d+\.\d+\.\d+$/.test(target)) return io.complain(`couldn't parse Kubernetes version "${target}"`);
+  if (!/^v\d+\.\d+\.\d+$/.test(target)) return io.printError(`couldn't parse Kubernetes version "${target}"`);
   const [, chosen] = flags.rest;
   if (chosen !== undefined && !NODE_PHASES.has(chosen))
-    return io.complain(`unknown command "${chosen}" for "kubeadm upgrade node phase"`);
+    return io.printError(`unknown command "${chosen}" for "kubeadm upgrade node phase"`);
   const runs = (phase: string): boolean => (chosen ?? phase) === phase;
   const isMaster = io.files.isFile(manifestPath("kube-apiserver"));
   if (isMaster && runs("control-plane")) {
     const error = yield* upgradeStaticPods(io, { target, configuration: configuration.value, flags });
-    if (error !== undefined) return io.complain(`error execution phase control-plane: ${error}`);
+    if (error !== undefined) return io.printError(`error execution phase control-plane: ${error}`);
   }
   if (flags.has("dry-run")) return 0;
   if (runs("kubelet-config")) yield* fetchConfiguration(io);

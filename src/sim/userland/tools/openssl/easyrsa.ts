@@ -16,21 +16,21 @@ const LONG = { batch: "b", "req-cn": "c", "subject-alt-name": "s", days: "d", "p
 
 interface CommandContext {
   readonly io: ShellIo;
-  readonly given: Options;
+  readonly flags: Options;
   readonly pki: string;
-  readonly desk: OpensslInvocation;
+  readonly invocation: OpensslInvocation;
 }
 
 const extensions = (settings: Readonly<Record<string, string>>): Extensions =>
   extensionsOf(new Map(Object.entries(settings)), new Map());
 
-function notice({ io, given }: CommandContext, text: string): void {
-  if (!given.has("b")) io.out(`\n${text}\n\n`);
+function notice({ io, flags }: CommandContext, text: string): void {
+  if (!flags.has("b")) io.out(`\n${text}\n\n`);
 }
 
 function* initPki(context: CommandContext): Task {
-  const { io, given, pki } = context;
-  if (io.files.isFolder(pki) && !given.has("b")) {
+  const { io, flags, pki } = context;
+  if (io.files.isFolder(pki) && !flags.has("b")) {
     io.out(`\nWARNING!!!\n\nYou are about to remove the EASYRSA_PKI at: ${pki}\n\n  Confirm removal: `);
     if ((yield* io.input.line())?.trim() !== "yes") throw new Refusal("Aborting without confirmation.");
   }
@@ -42,27 +42,27 @@ function* initPki(context: CommandContext): Task {
   );
 }
 
-function mustBeReady({ io, given, pki }: CommandContext): void {
+function mustBeReady({ io, flags, pki }: CommandContext): void {
   if (!io.files.isFolder(`${pki}/private`))
     throw new Refusal("EASYRSA_PKI does not exist (perhaps you need to run init-pki)?");
-  if (!given.rest.includes("nopass")) throw new Refusal("Kubarium's keys have no pass phrases: add nopass");
+  if (!flags.rest.includes("nopass")) throw new Refusal("Kubarium's keys have no pass phrases: add nopass");
 }
 
 function* buildCa(context: CommandContext): Task {
-  const { io, given, pki, desk } = context;
+  const { io, flags, pki, invocation } = context;
   mustBeReady(context);
   if (io.files.isFile(`${pki}/ca.crt`))
     throw new Refusal("Unable to create a CA as you already seem to have one set up.");
-  let name = given.value("c") ?? "ChangeMe";
-  if (!given.has("b")) {
+  let name = flags.value("c") ?? "ChangeMe";
+  if (!flags.has("b")) {
     io.err("Common Name (eg: your user, host, or server name) [Easy-RSA CA]:");
     name = (yield* io.input.line())?.trim() || "Easy-RSA CA";
   }
   const subject: Subject = [["CN", name]];
-  const key = desk.newKey("rsa:2048");
+  const key = invocation.newKey("rsa:2048");
   const may = extensions({ basicConstraints: "CA:true", keyUsage: "cRLSign, keyCertSign" });
   const request = { subject, publicKey: key.publicKey, names: may.names };
-  io.files.write(`${pki}/ca.crt`, signCertificate(desk, request, subject, key.publicKey, may));
+  io.files.write(`${pki}/ca.crt`, signCertificate(invocation, request, subject, key.publicKey, may));
   io.files.write(`${pki}/private/ca.key`, keyText(key));
   io.files.mkdir(`${pki}/issued`);
   notice(
@@ -75,14 +75,14 @@ function* buildCa(context: CommandContext): Task {
 /** Generates a key, a CSR and a signed certificate. */
 const buildFull = (extendedKeyUsage: string, keyUsage: string) =>
   function* build(context: CommandContext): Task {
-    const { io, given, pki, desk } = context;
+    const { io, flags, pki, invocation } = context;
     mustBeReady(context);
     const authority = readCertificate(io.files.read(`${pki}/ca.crt`) ?? "");
     if (authority === undefined)
       throw new Refusal("Missing expected CA file: ca.crt (perhaps you need to run build-ca?)");
-    const signer = desk.key(desk.read(`${pki}/private/ca.key`, "CA private key"), "ca.key");
-    const name = given.rest[1] ?? "";
-    if (!given.rest.slice(2).includes("nopass"))
+    const signer = invocation.key(invocation.read(`${pki}/private/ca.key`, "CA private key"), "ca.key");
+    const name = flags.rest[1] ?? "";
+    if (!flags.rest.slice(2).includes("nopass"))
       throw new Refusal("Error: didn't find a file base name as the first argument.");
     const paths = [
       `${pki}/reqs/${name}.req`,
@@ -92,11 +92,11 @@ const buildFull = (extendedKeyUsage: string, keyUsage: string) =>
     const taken = paths.find((path) => io.files.isFile(path));
     if (taken !== undefined)
       throw new Refusal(`File already exists. Aborting build to avoid overwriting this file: ${taken}`);
-    const may = extensions({ extendedKeyUsage, keyUsage, subjectAltName: given.all("s").join(",") });
-    const key = desk.newKey("rsa:2048");
+    const may = extensions({ extendedKeyUsage, keyUsage, subjectAltName: flags.all("s").join(",") });
+    const key = invocation.newKey("rsa:2048");
     const subject: Subject = [["CN", name]];
     const request = { subject, publicKey: key.publicKey, names: may.names };
-    io.files.write(paths[2], signCertificate(desk, request, authority.subject, signer.publicKey, may));
+    io.files.write(paths[2], signCertificate(invocation, request, authority.subject, signer.publicKey, may));
     io.files.write(paths[0], requestText(request, key));
     io.files.write(paths[1], keyText(key));
     io.err(`writing new private key to '${paths[1]}'\n-----\nSignature ok\n`);
@@ -120,7 +120,7 @@ export function* easyrsa(io: ShellIo): Task<number> {
       "",
       "days",
     );
-    yield* command({ io, given: opts, pki: resolvePath(io.cwd, opts.value("p") ?? "pki"), desk: invocation });
+    yield* command({ io, flags: opts, pki: resolvePath(io.cwd, opts.value("p") ?? "pki"), invocation });
     return 0;
   } catch (e) {
     if (!(e instanceof Refusal)) throw e;

@@ -39,7 +39,8 @@ export function foreignProblem(
   // Machines have neither `iscsiadm` nor Fibre Channel devices.
   if (kinds.has("iscsi")) return failed("WaitForAttach", name, "executable file not found in $PATH");
   if (kinds.has("fc")) return failed("WaitForAttach", name, "no fc disk found");
-  if (ATTACHED.some((kind) => kinds.has(kind))) return { kind: "unattached", asked: true, hasNoDriver: true };
+  if (ATTACHED.some((kind) => kinds.has(kind)))
+    return { kind: "unattached", isReportedInUse: true, hasNoDriver: true };
   const text = `failed to get Plugin from volumeSpec for volume "${name}" err=no volume plugin matched`;
   return { kind: "unknown", text };
 }

@@ -119,7 +119,7 @@ export class Lasting implements LastingVolumes {
     const { volumesInUse, volumesAttached } = this.#parts.node()?.status ?? {};
     const requested = volumesInUse?.includes(attached) === true;
     if (!requested || volumesAttached?.some((v) => v.name === attached) !== true)
-      return { kind: "unattached", asked: requested };
+      return { kind: "unattached", isReportedInUse: requested };
     const { driver = "", volumeHandle = "" } = spec.csi ?? {};
     const device = host.devices.get(volumeHandle);
     const wrong = (why: string): MountProblem =>

@@ -190,7 +190,7 @@ export function containerSystem(process: Process, context: ContainerContext, tty
     machine: host.ip,
     guestKernel: traitOf("guestKernels", sandbox.runtimeHandler),
     isPrivileged: container.privileged === true,
-    mostCpu: () => shareOf(context, Infinity),
+    maxCpu: () => shareOf(context, Infinity),
     hold: (bytes) => takeMore(process, context, bytes),
     user: { ...user, name: nameOf(files, user.uid) },
     // The observer is registered after the main program has started.
@@ -202,7 +202,7 @@ export function containerSystem(process: Process, context: ContainerContext, tty
     folder: dialect.busybox ? "/bin" : "/usr/bin",
     aliases: new Map(),
     console: context.write,
-    tell: (call, args) =>
+    traceSyscall: (call, args) =>
       reportSyscall(host, () => ({ kind: "call", call, args, sandbox, container, uid: user.uid })),
     find: (name, path) => programIn(context, name, path),
     known: () => [...toolsOf(context)],
