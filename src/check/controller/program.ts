@@ -1,4 +1,4 @@
-/** `kubarium test-controller`: runs the tests under faults on controller files. */
+/** `kubarium test-controller`: runs fault-injection tests against controller source files. */
 import { availableParallelism } from "node:os";
 import process from "node:process";
 import { parseArgs } from "node:util";

@@ -62,7 +62,7 @@ it.each([
   ]);
 });
 
-it("gives piped input a file only if Helm names one", () => {
+it("reports a file path for findings from stdin only if there is a Helm `# Source:` comment", () => {
   const texts = [YAML, `# Source: shop/a.yaml\n${YAML}`];
   const located = texts.flatMap((text) => withLocations([FINDING], [{ place: PIPED, text }], "nowhere"));
   expect(located.map(({ file }) => file)).toEqual([undefined, "shop/a.yaml"]);

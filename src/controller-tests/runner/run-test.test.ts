@@ -86,7 +86,7 @@ describe("sample manifests in place of an exercise", SLOW, () => {
   const manifests = [{ ...sampleSite("shop", 2), metadata: { name: "shop" } }, ...setup];
   const source = solutionCode("site");
 
-  it.each(TEST_IDS)("passes %s with a right solution", (test) => {
+  it.each(TEST_IDS)("passes %s with the reference solution", (test) => {
     expect(verdictOf({ manifests, test, source })).toBe("passed");
   });
 

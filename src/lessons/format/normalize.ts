@@ -24,7 +24,7 @@ const SIGN = /^[ \t\u00A0]*(?<sign>#{1,6}|[-*+]|\d{1,3}[.)])[ \t\u00A0]+/;
 const BULLET = /^[ \t\u00A0]*[•·▪◦‣●○][ \t\u00A0]*/;
 
 function normalizeRow(row: string): string {
-  // Most rows are plain already.
+  // Fast path: most lines are plain ASCII and need no normalization.
   if (!/[^ -~]|^\s*["'~]|\t/.test(row)) return row;
   const { ticks, word = "" } = FENCE.exec(row)?.groups ?? {};
   if (ticks !== undefined) return (/^[`~]/.test(ticks) ? ticks : "```") + word;

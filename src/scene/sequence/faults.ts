@@ -1,4 +1,4 @@
-/** Finds the commands that changed machines or links, and the parts that each one affected. */
+/** Finds the commands that injected or repaired faults, and the hosts, processes or pods that each one affected. */
 import { isComponent } from "../../shared/contracts/components";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { Command } from "../../sim/cluster/commands";

@@ -199,7 +199,7 @@ export class Exchange {
     this.#forgetIfDone();
   }
 
-  /** Ends the server side because the client has left. Called by the connection. */
+  /** Closes the server side when the client disconnects. Called by the connection. */
   closeServer(): void {
     this.#serverDone = true;
     if (!this.#clientLeft) this.#input?.push(STREAM_END);

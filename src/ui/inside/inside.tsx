@@ -67,7 +67,7 @@ function useLastCaption({ round, picture }: InsideView, steps: readonly Station[
   return caption && goesOn && isDone ? { ...caption, more: insideMessages().frame.meanwhile } : caption;
 }
 
-/** Replays the history up to the place's time. Later events are kept as another branch. */
+/** Rewinds the cluster to the time being viewed. Later events are saved as a branch. */
 function replayToPlace({ behind }: InsidePlace): void {
   if (behind) lookAtTime(behind.at);
   void branchAtViewedInstant();

@@ -7,8 +7,8 @@ const describesLearnerAction = ({ left }: Condition): boolean =>
   left.kind === "read" && left.subjects.includes("you") && left.property !== "refused";
 
 /**
- * In an unsolved step with a question, a result is hidden until it occurs or is missed. A result that already held at
- * the start, such as "users are unaffected", is only established once the step is solved.
+ * In an unsolved step with a question, a goal is hidden until it is met or has failed. A goal that already held at the
+ * start, such as "users are unaffected", stays hidden until it fails or the step is solved.
  */
 export function isGoalHidden(
   condition: Condition,

@@ -1,4 +1,6 @@
-/** The `?build` address of an empty cluster, with its optional `masters`, `workers`, `seed` and `cloud`. */
+/**
+ * The `?build` URL, which opens an empty cluster. Optional query parameters: `masters`, `workers`, `seed` and `cloud`.
+ */
 import { EMPTY_CLUSTER } from "../../sim/cluster/default-cluster";
 import type { ClusterConfig } from "../../worker/protocol/protocol";
 

@@ -98,7 +98,7 @@ it("marks a DNS name as found only if it has an address", () => {
   expect(namesTried("http://web.default/")).toMatch(/^✕.*✓\sweb.default.svc.cluster.local$/);
 });
 
-it("names the client as a packet's source, or the node that replaced its address", () => {
+it("resolves a packet's source IP to the client pod, or to the node after SNAT", () => {
   const sourceAtPod = (trace: RequestTrace): string | undefined =>
     addressOwners(trace, (name) => name).get(trace.hops.at(-1)?.source ?? "");
   expect(sourceAtPod(send({ from: CLIENT, url: "http://web/" }))).toBe(CLIENT);

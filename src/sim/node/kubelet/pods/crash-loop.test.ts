@@ -9,7 +9,7 @@ function expectSeconds(duration: number, min: number, max: number) {
   expect(duration / SECOND).toBeLessThan(max + 2.5);
 }
 
-it("shows Error until the next sync, and restarts when the pod's timer ends", () => {
+it("shows Error until the next sync, then CrashLoopBackOff, and restarts when the backoff expires", () => {
   const node = testNode();
   node.boot();
   const { uid } = node.create("p", { containers: [shell("sleep 5; exit 3")] }).metadata;
